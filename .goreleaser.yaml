@@ -7,9 +7,9 @@ before:
   hooks:
     - hack/page built
     # Man pages and completions. Emptied first: a command that is gone leaves none.
-    - rm -rf dist-beside
+    - rm -rf dist-docs
     # With the binaries' settings, so that what it compiles is theirs.
-    - env CGO_ENABLED=0 SOURCE_DATE_EPOCH={{ .CommitTimestamp }} go run -trimpath ./hack/beside dist-beside
+    - env CGO_ENABLED=0 SOURCE_DATE_EPOCH={{ .CommitTimestamp }} go run -trimpath ./hack/gendocs dist-docs
 
 # RELEASE_ONLY="linux_amd64 darwin_arm64" makes what is for those only: a test of every change has no time for all.
 builds:
@@ -63,11 +63,11 @@ archives:
         info: *info
       - src: LICENSE
         info: *info
-      - src: dist-beside/man/*
+      - src: dist-docs/man/*
         dst: man
         strip_parent: true
         info: *info
-      - src: dist-beside/completions/*
+      - src: dist-docs/completions/*
         dst: completions
         strip_parent: true
         info: *info
@@ -85,19 +85,19 @@ nfpms:
     rpm:
       buildhost: zae # instead of the name of the machine
     contents:
-      - src: dist-beside/man/*.1
+      - src: dist-docs/man/*.1
         dst: /usr/share/man/man1/
         file_info: &file { mtime: "{{ .CommitDate }}", mode: 0o644, owner: root, group: root }
-      - src: dist-beside/completions/zae.bash
+      - src: dist-docs/completions/zae.bash
         dst: /usr/share/bash-completion/completions/zae
         file_info: *file
-      - src: dist-beside/completions/zae.fish
+      - src: dist-docs/completions/zae.fish
         dst: /usr/share/fish/vendor_completions.d/zae.fish
         file_info: *file
       # Debian has places of its own for these two.
-      - { packager: deb, src: dist-beside/completions/_zae, dst: /usr/share/zsh/vendor-completions/_zae, file_info: *file }
-      - { packager: rpm, src: dist-beside/completions/_zae, dst: /usr/share/zsh/site-functions/_zae, file_info: *file }
-      - { packager: apk, src: dist-beside/completions/_zae, dst: /usr/share/zsh/site-functions/_zae, file_info: *file }
+      - { packager: deb, src: dist-docs/completions/_zae, dst: /usr/share/zsh/vendor-completions/_zae, file_info: *file }
+      - { packager: rpm, src: dist-docs/completions/_zae, dst: /usr/share/zsh/site-functions/_zae, file_info: *file }
+      - { packager: apk, src: dist-docs/completions/_zae, dst: /usr/share/zsh/site-functions/_zae, file_info: *file }
       - { packager: deb, src: LICENSE, dst: /usr/share/doc/zae/copyright, file_info: *file }
       - { packager: rpm, src: LICENSE, dst: /usr/share/licenses/zae/LICENSE, file_info: *file }
       - { packager: apk, src: LICENSE, dst: /usr/share/licenses/zae/LICENSE, file_info: *file }

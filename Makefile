@@ -114,9 +114,9 @@ export RELEASE_ONLY ?=
 .PHONY: released
 released: need snapshot ## prove that a release is what docs/releasing.md says, and can be made again
 	@echo "the release, again and elsewhere"
-	@other=$$(mktemp -d) && trap 'rm -rf "$$other"' EXIT && hack/elsewhere "$$other/zae" \
+	@other=$$(mktemp -d) && trap 'rm -rf "$$other"' EXIT && hack/copy-checkout "$$other/zae" \
 		&& (umask 077 && export TZ=Pacific/Auckland $(if $(FRESH),GOCACHE="$$other/cache") && $(MAKE) --no-print-directory -C "$$other/zae" snapshot) \
-		&& go run ./hack/released -only '$(RELEASE_ONLY)' dist "$$other/zae/dist"
+		&& go run ./hack/verifyrelease -only '$(RELEASE_ONLY)' dist "$$other/zae/dist"
 
 .PHONY: fmt
 fmt: ## format the code
@@ -142,7 +142,7 @@ testbed: need ## build the local control plane, once per version
 .PHONY: test
 test: need need-browser lint page-check testbed bin/zae ## every test
 	@echo "the source, as other systems have it"
-	go run ./hack/compiles darwin/amd64 darwin/arm64 linux/amd64 linux/arm64 windows/amd64 windows/arm64
+	go run ./hack/crosscheck darwin/amd64 darwin/arm64 linux/amd64 linux/arm64 windows/amd64 windows/arm64
 	@echo "unit tests and tests against an API server"
 	KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)" go test -race -timeout 45m ./...
 	@echo "the testbed's own tests"
@@ -182,5 +182,5 @@ demo: need testbed bin/zae ## the main job, visibly; KEEP=1 leaves it running
 
 .PHONY: clean
 clean: ## what was built in this checkout
-	rm -rf bin dist dist-beside web/node_modules
+	rm -rf bin dist dist-docs web/node_modules
 	find web/dist -mindepth 1 ! -name .keep -delete

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// What an image holds is looked at by hack/released, with the program of a release.
+// What an image holds is looked at by hack/verifyrelease, with the program of a release.
 func TestWhatIsNoProgramForAnImageIsRefused(t *testing.T) {
 	t.Parallel()
 	own, err := os.Executable()

@@ -23,8 +23,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/clustertest"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/testutil/clustertest"
 )
 
 // The API server that all tests share; each has a namespace of its own.

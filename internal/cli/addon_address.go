@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 // An addon that somebody else runs is registered from its address, a Service inside the cluster. It has no chart: there is nothing to

@@ -12,7 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/initchart"
+	"zaentrum.io/zae/internal/scaffold"
 )
 
 func newAddonInit(a *app) *cobra.Command {
@@ -58,7 +58,7 @@ func (a *app) addonInit(name, dir string, out format) error {
 		return fault.New(fault.Usage, "%s is there already, and no directory that can be read; nothing was written", dir).
 			WithHint("give --dir, or another name").Because(err)
 	}
-	files, err := initchart.Files(name)
+	files, err := scaffold.Files(name)
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/initchart"
+	"zaentrum.io/zae/internal/scaffold"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -55,7 +55,7 @@ func TestASkeletonUncommentedIsTheChartsOwn(t *testing.T) {
 // What cannot be written is said to be incomplete, and what is there stays.
 func TestInitNeverOverwrites(t *testing.T) {
 	t.Parallel()
-	files, err := initchart.Files("example")
+	files, err := scaffold.Files("example")
 	if err != nil {
 		t.Fatal(err)
 	}

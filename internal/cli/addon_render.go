@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/internal/atomicfile"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/whole"
 )
 
 type renderOptions struct {
@@ -136,9 +136,9 @@ func (a *app) deliver(o *renderOptions, text string) error {
 
 // writeWhole makes a file of this content and these rights, in place of one that is there, or leaves everything as it is.
 func writeWhole(name string, data []byte, mode fs.FileMode) error {
-	name, err := whole.End(name)
+	name, err := atomicfile.End(name)
 	if err != nil {
 		return err
 	}
-	return whole.Write(name, data, mode)
+	return atomicfile.Write(name, data, mode)
 }

@@ -12,8 +12,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zaentrum.io/zae/internal/atomicfile"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/whole"
 )
 
 // configFile is the text of the config file as trees, one for each of its documents. Settings are in the first one.
@@ -30,7 +30,7 @@ type configFile struct {
 func openConfig(path string) (*configFile, error) {
 	f := new(configFile)
 	var err error
-	if f.path, err = whole.End(path); err != nil {
+	if f.path, err = atomicfile.End(path); err != nil {
 		return nil, configTrouble(path, err)
 	}
 	if f.was, err = os.ReadFile(f.path); err != nil && !errors.Is(err, fs.ErrNotExist) || len(f.was) > maxConfig {
@@ -187,7 +187,7 @@ func (f *configFile) write() error {
 	if info, err := os.Stat(f.path); err == nil {
 		mode = info.Mode().Perm()
 	}
-	if err := whole.Write(f.path, text, mode); err != nil {
+	if err := atomicfile.Write(f.path, text, mode); err != nil {
 		return configTrouble(f.path, err)
 	}
 	return nil

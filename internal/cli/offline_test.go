@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/charttest"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/workertest"
+	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/testutil/workertest"
 )
 
 const exampleChart = "../../examples/example/1.3.0"

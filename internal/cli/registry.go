@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 )
 
 func newRegistry(a *app) *cobra.Command {
@@ -31,7 +31,7 @@ kept in PGPASSWORD or PGPASSFILE. FROM may be in use, and is copied as it is at 
   zae registry copy /var/lib/zae/registry.db postgres://zae@db:5432/zae`,
 		Args: exactly("FROM", "TO"),
 		RunE: runE(func(ctx context.Context, args []string) error {
-			rows, err := registry.Copy(ctx, args[0], args[1])
+			rows, err := store.Copy(ctx, args[0], args[1])
 			if err != nil {
 				return err
 			}

@@ -26,9 +26,9 @@ import (
 	"golang.org/x/sys/unix"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/trace"
-	"zaentrum.io/zae/internal/workertest"
 )
 
 var update = flag.Bool("update", false, "write the expected output of scripts anew")
@@ -163,7 +163,7 @@ func cmdDatabase(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 1 {
 		ts.Fatalf("usage: database FILE")
 	}
-	store, err := registry.Open(context.Background(), ts.MkAbs(args[0]))
+	store, err := store.Open(context.Background(), ts.MkAbs(args[0]))
 	ts.Check(err)
 	ts.Check(store.Close())
 }

@@ -20,7 +20,7 @@ import (
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/web"
 )
 
@@ -80,13 +80,13 @@ chart addons are not available.`,
 					o.Election = &portal.Election{Identity: replicaName()}
 				}
 			}
-			store, err := registry.Open(ctx, database)
+			db, err := store.Open(ctx, database)
 			if err != nil {
 				return err
 			}
-			o.Registry = store
+			o.Registry = db
 			err = serveAPI(ctx, o, listen, metrics)
-			return ended(ctx, errors.Join(err, store.Close()))
+			return ended(ctx, errors.Join(err, db.Close()))
 		}),
 	}
 	flags := cmd.Flags()

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 // logLines is a log whose lines can be waited for.
@@ -60,13 +60,13 @@ func TestTheAPIEndsWithItsRequestsFinishedAndItsStreamsTold(t *testing.T) {
 		<-r.Context().Done()
 	}))
 	defer app.Close()
-	store, err := registry.Open(t.Context(), registry.InMemory)
+	store, err := store.Open(t.Context(), store.InMemory)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = store.Close() }()
-	err = store.Register(t.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
+	err = store.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
 	})
 	if err != nil {
 		t.Fatal(err)

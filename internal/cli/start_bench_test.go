@@ -7,7 +7,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/charttest"
+	"zaentrum.io/zae/internal/testutil/charttest"
 )
 
 // BenchmarkStart is how long zae takes from its start to its end beside helm, where neither has anything to do: the medians

@@ -16,9 +16,9 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/charttest"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/testutil/charttest"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )

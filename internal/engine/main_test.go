@@ -8,9 +8,9 @@ import (
 
 	"go.uber.org/goleak"
 
-	"zaentrum.io/zae/internal/clustertest"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/worker"
-	"zaentrum.io/zae/internal/workertest"
 )
 
 func TestMain(m *testing.M) {

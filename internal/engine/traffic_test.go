@@ -17,10 +17,10 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/clustertest"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/testutil/clustertest"
 	"zaentrum.io/zae/internal/values"
 )
 

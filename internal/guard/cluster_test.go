@@ -16,8 +16,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/clustertest"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/testutil/clustertest"
 )
 
 var thorough = flag.Bool("thorough", false, "change everything into every awkward value, rather than into some of them")

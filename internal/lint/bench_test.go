@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"zaentrum.io/zae/internal/charttest"
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/testutil/charttest"
 )
 
 // BenchmarkLintProcess is the whole of zae addon lint, from its start to its end, beside helm lint and helm template:

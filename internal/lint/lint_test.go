@@ -18,8 +18,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/worker"
-	"zaentrum.io/zae/internal/workertest"
 )
 
 const examples = "../../examples/"

@@ -12,8 +12,8 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/worker"
-	"zaentrum.io/zae/internal/workertest"
 )
 
 var update = flag.Bool("update", false, "write what is expected anew")

@@ -17,7 +17,7 @@ func TestMarksChangeNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dirs = append(dirs, "../../examples/example/1.2.0", "../../examples/example/1.3.0", "../../examples/tiny", "../initchart/chart")
+	dirs = append(dirs, "../../examples/example/1.2.0", "../../examples/example/1.3.0", "../../examples/tiny", "../scaffold/chart")
 	compared, found := 0, 0
 	for _, dir := range dirs {
 		archive, err := chart.ReadLocal(dir)

@@ -29,12 +29,12 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/charttest"
-	"zaentrum.io/zae/internal/clustertest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/worker"
-	"zaentrum.io/zae/internal/workertest"
 )
 
 // The API server that tests share; each has a namespace and an operator of its own. No controller manager runs:

@@ -40,12 +40,12 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/charttest"
-	"zaentrum.io/zae/internal/clustertest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/worker"
-	"zaentrum.io/zae/internal/workertest"
 )
 
 // granted is one right of a shipped role.

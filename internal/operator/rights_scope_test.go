@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/clustertest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/testutil/clustertest"
 )
 
 // bind gives a service account of another namespace, or of this one, the role of a house, and waits until it counts.

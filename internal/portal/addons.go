@@ -11,7 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 )
 
 // addons answers GET /api/portal/addons: chart addons next to those installed from an address. Where chart
@@ -49,7 +49,7 @@ func (s *Server) allAddons(ctx context.Context) (apitype.Addons, error) {
 		case v1alpha1.PhasePlanFailed, v1alpha1.PhaseDegraded, v1alpha1.PhaseFailed:
 			one.Message = a.Status.Message
 		}
-		if ok && known.Source == registry.SourceChart {
+		if ok && known.Source == store.SourceChart {
 			one.Registered, one.Title = true, known.Title
 			delete(registered, a.Name)
 		} else if a.Status.Plan != nil {
@@ -62,7 +62,7 @@ func (s *Server) allAddons(ctx context.Context) (apitype.Addons, error) {
 		if !a.RegisteredAt.IsZero() {
 			one.ChangedAt = &metav1.Time{Time: a.RegisteredAt}
 		}
-		if a.Source == registry.SourceChart {
+		if a.Source == store.SourceChart {
 			if note == "" {
 				continue // its resource is gone, and its rows are about to follow
 			}
@@ -85,12 +85,12 @@ func changedAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
 	return &a.CreationTimestamp
 }
 
-func (s *Server) registered(ctx context.Context) (map[string]registry.Addon, map[string]registry.Failure, error) {
+func (s *Server) registered(ctx context.Context) (map[string]store.Addon, map[string]store.Failure, error) {
 	all, err := s.o.Registry.Addons(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	byKey := make(map[string]registry.Addon, len(all))
+	byKey := make(map[string]store.Addon, len(all))
 	for _, a := range all {
 		byKey[a.Key] = a
 	}

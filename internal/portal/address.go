@@ -10,8 +10,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 // addressRoutes are the calls for addons that somebody else runs, which are registered from their address.
@@ -68,8 +68,8 @@ func (s *Server) addAddress(c *call, in apitype.AddressRequest) (apitype.Address
 	if err := s.addressFree(c.mayWait, manifest, address); err != nil {
 		return nothing, err
 	}
-	r := registry.Registration{
-		Source: registry.SourceAddress, Manifest: manifest, At: s.now(), MayMove: in.ReplaceAddress, DryRun: in.DryRun,
+	r := store.Registration{
+		Source: store.SourceAddress, Manifest: manifest, At: s.now(), MayMove: in.ReplaceAddress, DryRun: in.DryRun,
 		Place: capability.Place{ProxyURL: address.URL(), Workload: address.Workload(), PublicOrigin: s.o.PublicOrigin},
 	}
 	if in.Space != "" {
@@ -99,7 +99,7 @@ func (s *Server) addAddress(c *call, in apitype.AddressRequest) (apitype.Address
 	// A chart addon of that name may have been made meanwhile. It was there first, or does not know of this one.
 	if before == nil {
 		if err := s.noChartAddons(c.mustEnd, manifest); err != nil {
-			if _, undone := s.o.Registry.Remove(c.mustEnd, manifest.Service, registry.SourceAddress); undone != nil {
+			if _, undone := s.o.Registry.Remove(c.mustEnd, manifest.Service, store.SourceAddress); undone != nil {
 				return nothing, undone
 			}
 			return nothing, err
@@ -108,11 +108,11 @@ func (s *Server) addAddress(c *call, in apitype.AddressRequest) (apitype.Address
 	return out, nil
 }
 
-func addressAnswer(r registry.Registration, replaced bool) apitype.AddressAnswer {
+func addressAnswer(r store.Registration, replaced bool) apitype.AddressAnswer {
 	rows := r.Manifest.Rows(r.Place)
 	out := apitype.AddressAnswer{
 		Name: rows.App.Key, Address: r.Place.ProxyURL, Version: r.Manifest.Version, DryRun: r.DryRun, Replaced: replaced,
-		App:   wireApp(registry.App{App: rows.App, Addon: rows.App.Key}),
+		App:   wireApp(store.App{App: rows.App, Addon: rows.App.Key}),
 		Tiles: []apitype.Tile{}, Slots: []apitype.Slot{}, Components: []apitype.PartOfAddress{},
 	}
 	for _, t := range rows.Tiles {
@@ -209,7 +209,7 @@ func (s *Server) noChartAddon(ctx context.Context, name string) error {
 	case err != nil:
 		return err
 	}
-	return fault.New(fault.NameTaken, "%s belongs to %s", name, registry.OwnedByChart).WithHint("remove that one first: zae addon remove %s", name)
+	return fault.New(fault.NameTaken, "%s belongs to %s", name, store.OwnedByChart).WithHint("remove that one first: zae addon remove %s", name)
 }
 
 // managesCharts tells whether there can be chart addons. Where that cannot be told now, it is assumed, so that the question
@@ -252,7 +252,7 @@ func (s *Server) removeAddress(c *call, _ none) (apitype.DeleteAnswer, error) {
 	if err != nil {
 		return out, err
 	}
-	if owner == registry.OwnedByChart {
+	if owner == store.OwnedByChart {
 		return out, fault.New(fault.NameTaken, "%s is %s", c.name, owner).WithHint("remove it as one: zae addon remove %s", c.name)
 	}
 	there, err := s.o.Registry.Addon(c.mayWait, c.name)
@@ -262,7 +262,7 @@ func (s *Server) removeAddress(c *call, _ none) (apitype.DeleteAnswer, error) {
 	if there != nil {
 		c.audit.moved(there.Address, "")
 	}
-	if out.Removed, err = s.o.Registry.Remove(c.mustEnd, c.name, registry.SourceAddress); err != nil {
+	if out.Removed, err = s.o.Registry.Remove(c.mustEnd, c.name, store.SourceAddress); err != nil {
 		return out, err
 	}
 	if len(out.Removed) == 0 {

@@ -10,8 +10,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 const byAddress = `{"service":"example","version":"3","proxyKey":"ex","ui":{"app":{"title":"Example"},"space":{"key":"own","title":"Own","ord":4},
@@ -48,7 +48,7 @@ func TestAnAddonIsAddedFromItsAddressRefreshedAndRemoved(t *testing.T) {
 	}
 	addon, err := b.registry.Addon(t.Context(), "example")
 	b.must(err)
-	if addon == nil || addon.Source != registry.SourceAddress || addon.Address != "http://my-addon" || addon.Version != "3" {
+	if addon == nil || addon.Source != store.SourceAddress || addon.Address != "http://my-addon" || addon.Version != "3" {
 		t.Fatalf("%+v", addon)
 	}
 	if !p.hosts["my-addon"] || len(p.hosts) != 1 {
@@ -160,7 +160,7 @@ func TestAnAddressIsRefusedAndNothingIsWritten(t *testing.T) {
 			b := newLoneBench(t, resolving(map[string]*primary{"my-addon": p}))
 			m, err := capability.Parse([]byte(`{"service":"charted","components":[{"name":"a","workload":"charted-web","role":"primary"}]}`))
 			b.must(err)
-			b.must(b.registry.Register(t.Context(), registry.Registration{Source: registry.SourceChart, Manifest: m, Place: capability.Place{ProxyURL: "http://charted-web", Workload: "charted-web"}}))
+			b.must(b.registry.Register(t.Context(), store.Registration{Source: store.SourceChart, Manifest: m, Place: capability.Place{ProxyURL: "http://charted-web", Workload: "charted-web"}}))
 			b.must(b.registry.PutApp(t.Context(), capability.App{Key: "byhand", ProxyURL: "http://x"}))
 			bodies := []string{tc.body}
 			if tc.answer != nil {
@@ -227,7 +227,7 @@ func TestOneKeyHasOneOwnerWhicheverWayItCame(t *testing.T) {
 	// A chart addon is not removed as if it were one from an address.
 	m, err := capability.Parse([]byte(`{"service":"example"}`))
 	b.must(err)
-	b.must(b.registry.Register(t.Context(), registry.Registration{Source: registry.SourceChart, Manifest: m, Place: capability.Place{ProxyURL: "http://example", Workload: "example"}}))
+	b.must(b.registry.Register(t.Context(), store.Registration{Source: store.SourceChart, Manifest: m, Place: capability.Place{ProxyURL: "http://example", Workload: "example"}}))
 	b.refused(http.MethodDelete, apitype.PathAddons+"/example", nil, http.StatusConflict, "name-taken")
 
 	// And the other way round.

@@ -18,7 +18,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
 )
@@ -65,7 +65,7 @@ type auditor struct {
 
 // audited is one write on its way through. A nil one is none.
 type audited struct {
-	entry   registry.AuditEntry
+	entry   store.AuditEntry
 	kept    bool // in the registry
 	skipped bool // it is none: a dry run
 	changes apitype.AuditChanges
@@ -102,9 +102,9 @@ func (a *auditor) entry(r *http.Request, from caller) *audited {
 	if !possibleName(addon) {
 		addon = ""
 	}
-	return &audited{entry: registry.AuditEntry{
+	return &audited{entry: store.AuditEntry{
 		At: a.s.now(), Subject: shown(from.subject), Client: shown(from.client), Username: shown(from.name), Verb: cmp.Or(a.routes[r.Pattern].id, shown(r.Pattern)),
-		Addon: addon, Outcome: registry.AuditBegun, Trace: trace.From(r.Context()).ID(),
+		Addon: addon, Outcome: store.AuditBegun, Trace: trace.From(r.Context()).ID(),
 	}}
 }
 
@@ -114,9 +114,9 @@ func (a *auditor) end(r *http.Request, n *audited, replayed bool, err error) {
 	e.Status = a.routes[r.Pattern].status
 	switch f := fault.From(err); {
 	case err == nil && replayed:
-		e.Outcome = registry.AuditReplayed
+		e.Outcome = store.AuditReplayed
 	case err == nil:
-		e.Outcome = registry.AuditDone
+		e.Outcome = store.AuditDone
 	default:
 		e.Code, e.Status = string(f.Code), f.Code.Means().HTTP
 		if own, ok := errors.AsType[*httpFault](err); ok && own.status != 0 {
@@ -124,15 +124,15 @@ func (a *auditor) end(r *http.Request, n *audited, replayed bool, err error) {
 		}
 		switch {
 		case f.Code == fault.Forbidden:
-			e.Outcome = registry.AuditForbidden
+			e.Outcome = store.AuditForbidden
 		case e.Status < http.StatusInternalServerError, f.Code == fault.Unavailable, f.Code == fault.AddonDown:
-			e.Outcome = registry.AuditRefused
+			e.Outcome = store.AuditRefused
 		default:
-			e.Outcome = registry.AuditFailed
+			e.Outcome = store.AuditFailed
 		}
 	}
 	if n.skipped {
-		e.Outcome = registry.AuditDryRun
+		e.Outcome = store.AuditDryRun
 	}
 	a.say(r.Context(), n)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), auditTimeout)
@@ -187,7 +187,7 @@ func (a *auditor) say(ctx context.Context, n *audited) {
 
 // lost says that an entry is only in the log.
 func (a *auditor) lost(ctx context.Context, n *audited, err error) {
-	a.s.log.ErrorContext(ctx, "an audit entry is not kept", telemetry.KeyTrace, n.entry.Trace, telemetry.KeyError, cmp.Or(registry.Cause(err), err.Error()))
+	a.s.log.ErrorContext(ctx, "an audit entry is not kept", telemetry.KeyTrace, n.entry.Trace, telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
 }
 
 // trim forgets what is too old or too much, the first time and then now and then.
@@ -200,7 +200,7 @@ func (a *auditor) trim(ctx context.Context) {
 		return
 	}
 	if err := a.s.o.Registry.TrimAudit(ctx, a.s.now().Add(-a.limits.Age), a.limits.Entries); err != nil {
-		a.s.log.WarnContext(ctx, "old audit entries are not forgotten", telemetry.KeyError, cmp.Or(registry.Cause(err), err.Error()))
+		a.s.log.WarnContext(ctx, "old audit entries are not forgotten", telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
 	}
 }
 
@@ -369,7 +369,7 @@ func (s *Server) readAudit(c *call, _ none) (apitype.Audit, error) {
 	if query.Has("addon") && !possibleName(addon) {
 		return out, malformed("addon is no name of an addon")
 	}
-	all, err := s.o.Registry.Audit(c.mayWait, registry.AuditQuery{Addon: addon, Before: before, Limit: int(limit) + 1})
+	all, err := s.o.Registry.Audit(c.mayWait, store.AuditQuery{Addon: addon, Before: before, Limit: int(limit) + 1})
 	if err != nil {
 		return out, err
 	}

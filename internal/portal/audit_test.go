@@ -16,8 +16,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/postgrestest"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/testutil/postgrestest"
 )
 
 // audit is what the API tells of the audit, the newest first.
@@ -143,11 +143,11 @@ func TestAWriteThatIsCutOffInTheMiddleLeavesATrace(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	var then []registry.AuditEntry
+	var then []store.AuditEntry
 	b.wire.intercept(func(r *http.Request) *http.Response {
 		if isWrite(r) { // as a process that is killed here leaves it
 			var err error
-			if then, err = b.registry.Audit(t.Context(), registry.AuditQuery{Limit: 10}); err != nil {
+			if then, err = b.registry.Audit(t.Context(), store.AuditQuery{Limit: 10}); err != nil {
 				t.Error(err)
 			}
 		}
@@ -155,7 +155,7 @@ func TestAWriteThatIsCutOffInTheMiddleLeavesATrace(t *testing.T) {
 	})
 	var write apitype.WriteAnswer
 	b.answer(http.MethodPatch, chartPath("example"), `{"suspend":true}`, http.StatusAccepted, &write)
-	if len(then) != 1 || then[0].Outcome != registry.AuditBegun || then[0].Verb != "patchAddonChart" || then[0].Addon != "example" || then[0].Subject != "5f0c" {
+	if len(then) != 1 || then[0].Outcome != store.AuditBegun || then[0].Verb != "patchAddonChart" || then[0].Addon != "example" || then[0].Subject != "5f0c" {
 		t.Errorf("%+v", then)
 	}
 	if e := b.audit(""); len(e.Entries) != 1 || e.Entries[0].Outcome != "done" {
@@ -166,12 +166,12 @@ func TestAWriteThatIsCutOffInTheMiddleLeavesATrace(t *testing.T) {
 func TestADatabaseThatIsAwayLosesNoLineOfTheAudit(t *testing.T) {
 	t.Parallel()
 	db := postgrestest.Start(t)
-	store, err := registry.Open(t.Context(), db.URL(t))
+	db, err := store.Open(t.Context(), db.URL(t))
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = store.Close() })
-	b := newBench(t, func(o *portal.Options) { o.Registry = store })
+	t.Cleanup(func() { _ = db.Close() })
+	b := newBench(t, func(o *portal.Options) { o.Registry = db })
 	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	db.Stop(t)
 	var write apitype.WriteAnswer
@@ -223,7 +223,7 @@ func TestTheAuditIsReadInPages(t *testing.T) {
 	t.Parallel()
 	b := newLoneBench(t)
 	for i := range 7 {
-		_, err := b.registry.AddAudit(t.Context(), registry.AuditEntry{At: time.Now(), Verb: fmt.Sprint(i), Addon: []string{"example", "other"}[i%2], Outcome: registry.AuditDone})
+		_, err := b.registry.AddAudit(t.Context(), store.AuditEntry{At: time.Now(), Verb: fmt.Sprint(i), Addon: []string{"example", "other"}[i%2], Outcome: store.AuditDone})
 		b.must(err)
 	}
 	var verbs []string
@@ -257,7 +257,7 @@ func TestTheAuditIsBounded(t *testing.T) {
 		if i == 19 {
 			at = at.Add(-2 * time.Hour)
 		}
-		_, err := b.registry.AddAudit(t.Context(), registry.AuditEntry{At: at, Verb: "v", Outcome: registry.AuditDone})
+		_, err := b.registry.AddAudit(t.Context(), store.AuditEntry{At: at, Verb: "v", Outcome: store.AuditDone})
 		b.must(err)
 	}
 	b.refused(http.MethodDelete, apitype.PathAddons+"/missing", nil, http.StatusNotFound, "not-found")

@@ -240,16 +240,16 @@ func TestAnIssuerThatIsAnotherIsNotBelieved(t *testing.T) {
 
 func TestOptionsThatCannotBeMeantAreRefused(t *testing.T) {
 	t.Parallel()
-	store := newLoneBench(t).registry
+	db := newLoneBench(t).registry
 	for name, o := range map[string]portal.Options{
 		"no registry":           {},
-		"a symmetric algorithm": {Registry: store, Auth: portal.Auth{Algorithms: []string{"HS256"}}},
-		"no signature":          {Registry: store, Auth: portal.Auth{Algorithms: []string{"none"}}},
+		"a symmetric algorithm": {Registry: db, Auth: portal.Auth{Algorithms: []string{"HS256"}}},
+		"no signature":          {Registry: db, Auth: portal.Auth{Algorithms: []string{"none"}}},
 		"an issuer that is none": {
-			Registry: store, Auth: portal.Auth{Issuer: "example.org"},
+			Registry: db, Auth: portal.Auth{Issuer: "example.org"},
 		},
-		"an origin with a path":  {Registry: store, PublicOrigin: "https://example.org/portal"},
-		"a name without a place": {Registry: store, Resolve: map[string]string{"example": "127.0.0.1"}},
+		"an origin with a path":  {Registry: db, PublicOrigin: "https://example.org/portal"},
+		"a name without a place": {Registry: db, Resolve: map[string]string{"example": "127.0.0.1"}},
 	} {
 		if _, err := portal.New(o); err == nil {
 			t.Errorf("%s passes", name)

@@ -13,8 +13,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/clustertest"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/testutil/clustertest"
 )
 
 // One test, as an API server of its own takes a while: no resource kind, then there is one, then it goes.

@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 )
 
 // chart answers GET /api/portal/addon-charts/{name}.
@@ -61,9 +61,9 @@ func (s *Server) registrationOf(ctx context.Context, name string) (registration,
 	}
 	failure, err := s.o.Registry.Failure(ctx, name)
 	if err != nil || failure == nil {
-		return registration{is: owner == registry.OwnedByChart}, err
+		return registration{is: owner == store.OwnedByChart}, err
 	}
-	return registration{is: owner == registry.OwnedByChart, failure: failure.Message}, nil
+	return registration{is: owner == store.OwnedByChart, failure: failure.Message}, nil
 }
 
 // components is a list that is never null.
@@ -95,7 +95,7 @@ func (s *Server) deleteChart(c *call, _ none) (apitype.DeleteAnswer, error) {
 	}
 	// Once the resource is gone, its rows may be removed by whoever registers, here or in another replica. What
 	// goes with this call is told all the same.
-	before, err := s.o.Registry.Rows(c.mayWait, c.name, registry.SourceChart)
+	before, err := s.o.Registry.Rows(c.mayWait, c.name, store.SourceChart)
 	if err != nil {
 		return out, err
 	}
@@ -104,7 +104,7 @@ func (s *Server) deleteChart(c *call, _ none) (apitype.DeleteAnswer, error) {
 	}
 	out.KeptValues = out.Resource && keep
 	c.audit.gone(out.KeptValues)
-	if out.Removed, err = s.o.Registry.Remove(c.mustEnd, c.name, registry.SourceChart); err != nil {
+	if out.Removed, err = s.o.Registry.Remove(c.mustEnd, c.name, store.SourceChart); err != nil {
 		return out, err
 	}
 	if out.Resource {

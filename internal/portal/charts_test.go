@@ -20,8 +20,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 func TestPostCreatesASuspendedAddonWithItsSecretInputsInOneNewSecret(t *testing.T) {
@@ -282,8 +282,8 @@ func TestGetTellsEverythingButTheSecrets(t *testing.T) {
 		a.Status.Message = "all well"
 		a.Status.Jobs = []v1alpha1.JobRun{{Name: "example-migrate", State: v1alpha1.JobComplete, FinishTime: ptr.To(metav1.Now().Rfc3339Copy()), Deleted: true, Run: "1"}}
 	})
-	b.must(b.registry.Register(t.Context(), registry.Registration{
-		Source: registry.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
+	b.must(b.registry.Register(t.Context(), store.Registration{
+		Source: store.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
 	}))
 	b.must(b.registry.Fail(t.Context(), "example", "did not answer", a.CreationTimestamp.Time))
 	var got apitype.AddonChart
@@ -405,8 +405,8 @@ func TestDelete(t *testing.T) {
 				a.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: tc.was}
 			}
 			b.must(b.cluster.Create(t.Context(), a))
-			b.must(b.registry.Register(t.Context(), registry.Registration{
-				Source: registry.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
+			b.must(b.registry.Register(t.Context(), store.Registration{
+				Source: store.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
 			}))
 			var out apitype.DeleteAnswer
 			b.answer(http.MethodDelete, chartPath("example")+tc.query, nil, http.StatusOK, &out)
@@ -445,8 +445,8 @@ func TestDeleteTakesTheAddonThatWasReadAndNoOther(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
-	b.must(b.registry.Register(t.Context(), registry.Registration{
-		Source: registry.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
+	b.must(b.registry.Register(t.Context(), store.Registration{
+		Source: store.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
 	}))
 	install := func() {
 		a := b.addon("example")
@@ -462,7 +462,7 @@ func TestDeleteTakesTheAddonThatWasReadAndNoOther(t *testing.T) {
 		if a := b.addon("example"); a.DeletionTimestamp != nil {
 			t.Error("it is deleted")
 		}
-		if rows, err := b.registry.Rows(t.Context(), "example", registry.SourceChart); err != nil || len(rows) != 2 {
+		if rows, err := b.registry.Rows(t.Context(), "example", store.SourceChart); err != nil || len(rows) != 2 {
 			t.Errorf("%q, %v", rows, err)
 		}
 	}
@@ -494,9 +494,9 @@ func TestDeleteTakesTheAddonThatWasReadAndNoOther(t *testing.T) {
 }
 
 // forestalled is a registry in which somebody else, who saw that the resource is gone, always removes the rows first.
-type forestalled struct{ registry.Store }
+type forestalled struct{ store.Store }
 
-func (f forestalled) Remove(ctx context.Context, key string, source registry.Source) ([]string, error) {
+func (f forestalled) Remove(ctx context.Context, key string, source store.Source) ([]string, error) {
 	if _, err := f.Store.Remove(ctx, key, source); err != nil {
 		return nil, err
 	}
@@ -507,8 +507,8 @@ func TestDeleteTellsWhatGoesWhoeverRemovesIt(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, func(o *portal.Options) { o.Registry = forestalled{o.Registry} })
 	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.must(b.registry.Register(t.Context(), registry.Registration{
-		Source: registry.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
+	b.must(b.registry.Register(t.Context(), store.Registration{
+		Source: store.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
 	}))
 	var out apitype.DeleteAnswer
 	b.answer(http.MethodDelete, chartPath("example"), nil, http.StatusOK, &out)
@@ -520,8 +520,8 @@ func TestDeleteTellsWhatGoesWhoeverRemovesIt(t *testing.T) {
 func TestDeleteRemovesRowsWhoseResourceIsGone(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
-	b.must(b.registry.Register(t.Context(), registry.Registration{
-		Source: registry.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
+	b.must(b.registry.Register(t.Context(), store.Registration{
+		Source: store.SourceChart, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
 	}))
 	var out apitype.DeleteAnswer
 	b.answer(http.MethodDelete, chartPath("example")+"?keepValues=true", nil, http.StatusOK, &out)

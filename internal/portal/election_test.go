@@ -18,15 +18,15 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/postgrestest"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/testutil/postgrestest"
 )
 
 // replica is one of several portal-api of a namespace, each with a connection of its own to the cluster and the database.
 type replica struct {
 	wire    *wire
 	primary *primary
-	store   registry.Store
+	store   store.Store
 	portal  *portal.Server
 	log     *syncBuffer
 	stop    func()
@@ -54,7 +54,7 @@ func (b *bench) newReplica(name, database string, adjust ...func(*portal.Options
 		_, _ = fmt.Fprintf(w, `{"service":"example","version":%q}`, name)
 	})
 	var err error
-	r.store, err = registry.Open(b.t.Context(), database)
+	r.store, err = store.Open(b.t.Context(), database)
 	b.must(err)
 	o := portal.Options{
 		Client: b.clientOver(r.wire), Namespace: b.namespace, Registry: r.store, PublicOrigin: "https://media.example.org",
@@ -217,7 +217,7 @@ func TestAReplicaThatWasFrozenWritesNothingWhenItComesBack(t *testing.T) {
 	mu.Lock()
 	ahead = time.Hour
 	mu.Unlock()
-	_, err := one.store.Remove(t.Context(), "example", registry.SourceChart)
+	_, err := one.store.Remove(t.Context(), "example", store.SourceChart)
 	b.must(err)
 	close(goOn)
 	b.eventually("it notices", func() error {

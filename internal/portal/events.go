@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 )
 
 const (
@@ -189,7 +189,7 @@ func (b *streams) sweep(ctx context.Context) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for name, t := range b.topics {
-		now := registration{is: sources[name] == registry.SourceChart, failure: failures[name].Message}
+		now := registration{is: sources[name] == store.SourceChart, failure: failures[name].Message}
 		if t.last != nil && now != t.with {
 			t.stale = true
 		}
@@ -204,7 +204,7 @@ func (b *streams) sweep(ctx context.Context) {
 	}
 }
 
-func (b *streams) registrations(ctx context.Context) (map[string]registry.Source, map[string]registry.Failure, error) {
+func (b *streams) registrations(ctx context.Context) (map[string]store.Source, map[string]store.Failure, error) {
 	ctx, cancel := context.WithTimeout(ctx, b.s.o.RequestTimeout)
 	defer cancel()
 	sources, err := b.s.o.Registry.Sources(ctx)
@@ -402,12 +402,12 @@ func (s *Server) joinEvents(ctx context.Context, r *http.Request) (from caller, 
 
 // noting is the registry, with a word on each write about an addon.
 type noting struct {
-	registry.Store
+	store.Store
 	changed func(name string)
 }
 
 // Register writes an addon's rows.
-func (n *noting) Register(ctx context.Context, r registry.Registration) error {
+func (n *noting) Register(ctx context.Context, r store.Registration) error {
 	err := n.Store.Register(ctx, r)
 	if err == nil {
 		n.changed(r.Manifest.Service)
@@ -416,7 +416,7 @@ func (n *noting) Register(ctx context.Context, r registry.Registration) error {
 }
 
 // Remove removes an addon's rows.
-func (n *noting) Remove(ctx context.Context, key string, source registry.Source) ([]string, error) {
+func (n *noting) Remove(ctx context.Context, key string, source store.Source) ([]string, error) {
 	removed, err := n.Store.Remove(ctx, key, source)
 	n.changed(key)
 	return removed, err

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store/capability"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
 )

@@ -19,7 +19,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
 )
@@ -348,7 +348,7 @@ func (s *Server) problem(w http.ResponseWriter, r *http.Request, err error) {
 		s.log.ErrorContext(r.Context(), "internal error", telemetry.KeyTrace, p.Trace, "route", r.Pattern, telemetry.KeyError, err)
 		p.Detail, p.Hint = "something went wrong inside portal-api; its log says what", ""
 	case fault.Database:
-		s.log.ErrorContext(r.Context(), "registry failed", telemetry.KeyTrace, p.Trace, "route", r.Pattern, telemetry.KeyError, registry.Cause(err))
+		s.log.ErrorContext(r.Context(), "registry failed", telemetry.KeyTrace, p.Trace, "route", r.Pattern, telemetry.KeyError, store.Cause(err))
 	case fault.Unavailable:
 		p.Note = f.Error()
 	}

@@ -13,8 +13,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 func TestABodyIsBoundedAndDeclaredAsJSON(t *testing.T) {
@@ -98,8 +98,8 @@ func TestOutsideAClusterChartsAreNotAvailableAndTheRestWorks(t *testing.T) {
 			t.Errorf("%v: note %q", p, got.Note)
 		}
 	}
-	b.must(b.registry.Register(t.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: "byaddress", UI: capability.UI{App: capability.AppInfo{Title: "By address"}}},
+	b.must(b.registry.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "byaddress", UI: capability.UI{App: capability.AppInfo{Title: "By address"}}},
 		Place: capability.Place{ProxyURL: "http://byaddress", Workload: "byaddress"},
 	}))
 	var addons apitype.Addons
@@ -120,8 +120,8 @@ func TestDiscoveryNeedsNoBearerAndTellsTheManifests(t *testing.T) {
 		t.Errorf("got %s", raw)
 	}
 	for _, name := range []string{"zeta", "alpha"} {
-		b.must(b.registry.Register(t.Context(), registry.Registration{
-			Source:   registry.SourceChart,
+		b.must(b.registry.Register(t.Context(), store.Registration{
+			Source:   store.SourceChart,
 			Manifest: &capability.Manifest{Service: name, Commands: []capability.Command{{Name: "scan", Path: "/scan"}}},
 			Place:    capability.Place{ProxyURL: "http://" + name, Workload: name},
 		}))

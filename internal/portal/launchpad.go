@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 // launchpadRoutes are what the launchpad reads, whoever is in front of it: it is no admin's. The answers are the same for
@@ -44,7 +44,7 @@ func (s *Server) apps(c *call, _ none) (apitype.Apps, error) {
 	return out, err
 }
 
-func wireApp(a registry.App) apitype.App {
+func wireApp(a store.App) apitype.App {
 	return apitype.App{
 		Key: a.Key, Addon: a.Addon, ProxyKey: a.ProxyKey, BaseURL: a.BaseURL, Title: a.Title, Description: a.Description, Icon: a.Icon,
 	}

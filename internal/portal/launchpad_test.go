@@ -8,8 +8,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 // register registers an addon from an address, as it stands in the registry.
@@ -17,8 +17,8 @@ func (b *bench) register(text string) {
 	b.t.Helper()
 	m, err := capability.Parse([]byte(text))
 	b.must(err)
-	b.must(b.registry.Register(b.t.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: m,
+	b.must(b.registry.Register(b.t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: m,
 		Place: capability.Place{ProxyURL: "http://" + m.Service, Workload: m.Service, PublicOrigin: "https://media.example.org"},
 	}))
 }

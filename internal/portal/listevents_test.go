@@ -14,8 +14,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 const listEvents = apitype.PathAddons + "/events"
@@ -59,9 +59,9 @@ func one(name string, is func(apitype.Addon) bool) func([]apitype.Addon) bool {
 	}
 }
 
-func anAddressAddon(name string) registry.Registration {
-	return registry.Registration{
-		Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: name, UI: capability.UI{App: capability.AppInfo{Title: "By address"}}},
+func anAddressAddon(name string) store.Registration {
+	return store.Registration{
+		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: name, UI: capability.UI{App: capability.AppInfo{Title: "By address"}}},
 		Place: capability.Place{ProxyURL: "http://" + name, Workload: name},
 	}
 }
@@ -133,7 +133,7 @@ func TestTheListsEventsTellOfRegistrationsFailuresAndAddressAddons(t *testing.T)
 	// What another replica registers, which nothing tells this one.
 	b.must(b.registry.Register(t.Context(), anAddressAddon("byaddress")))
 	s.untilList("an addon from an address", one("byaddress", func(a apitype.Addon) bool { return a.Registered && a.Address == "http://byaddress" }))
-	_, err := b.registry.Remove(t.Context(), "byaddress", registry.SourceAddress)
+	_, err := b.registry.Remove(t.Context(), "byaddress", store.SourceAddress)
 	b.must(err)
 	s.untilList("the list without it", func(all []apitype.Addon) bool { return slices.Equal(names(all), []string{"example"}) })
 }

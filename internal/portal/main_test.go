@@ -34,10 +34,10 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/clustertest"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/postgrestest"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/postgrestest"
 )
 
 // The API server that tests share; each has a namespace of its own, and a portal-api with the rights of the
@@ -165,7 +165,7 @@ type bench struct {
 	cluster   client.Client // the cluster's admin
 	wire      *wire
 	limited   client.WithWatch // as portal-api reaches the cluster
-	registry  registry.Store
+	registry  store.Store
 	issuer    *testIssuer
 	portal    *portal.Server
 	url       string
@@ -225,7 +225,7 @@ func (b *bench) start(adjust ...func(*portal.Options)) {
 	t.Helper()
 	b.log = &syncBuffer{}
 	var err error
-	b.registry, err = registry.Open(t.Context(), filepath.Join(t.TempDir(), "registry.db"))
+	b.registry, err = store.Open(t.Context(), filepath.Join(t.TempDir(), "registry.db"))
 	b.must(err)
 	t.Cleanup(func() {
 		if err := b.registry.Close(); err != nil {

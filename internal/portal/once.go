@@ -18,7 +18,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -61,7 +61,7 @@ func onlyOnce[In, Out any](s *Server, c *call, in In, do func(*call, In) (Out, e
 		return out, err
 	}
 	now := s.now()
-	begun, err := s.o.Registry.BeginRequest(c.mustEnd, registry.Request{
+	begun, err := s.o.Registry.BeginRequest(c.mustEnd, store.Request{
 		ID: o.id, Fingerprint: asked, Attempt: o.attempt, Suffix: o.suffix,
 		At: now, BusyUntil: now.Add(s.o.RequestTimeout + onceGrace), Expires: now.Add(onceFor),
 	})
@@ -69,20 +69,20 @@ func onlyOnce[In, Out any](s *Server, c *call, in In, do func(*call, In) (Out, e
 		return out, err
 	}
 	switch begun.Standing {
-	case registry.RequestOther:
+	case store.RequestOther:
 		return out, fault.New(fault.KeyReused, "the %s was sent before with another request", apitype.HeaderIdempotencyKey).
 			WithHint("make a new key for each request, and send it again only with the same one")
-	case registry.RequestBusy:
+	case store.RequestBusy:
 		return out, later(fault.New(fault.InFlight, "the same request is being worked on").WithHint("send it again in a moment"), time.Second)
-	case registry.RequestDone:
+	case store.RequestDone:
 		if err := json.Unmarshal(begun.Answer, &out); err != nil {
 			return out, fmt.Errorf("the answer that is kept cannot be read: %w", err)
 		}
 		c.header.Set(apitype.HeaderReplayed, "true")
 		return out, nil
-	case registry.RequestNew, registry.RequestAgain:
+	case store.RequestNew, store.RequestAgain:
 	}
-	o.again, o.suffix = begun.Standing == registry.RequestAgain, begun.Suffix
+	o.again, o.suffix = begun.Standing == store.RequestAgain, begun.Suffix
 	c.once = o
 	ended := false
 	defer func() {

@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 )
 
 func keyed(key string) func(*http.Request) {
@@ -152,12 +152,12 @@ func TestAKeyHoldsOnEveryReplica(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "registry.db")
 	shared := func(o *portal.Options) {
-		store, err := registry.Open(t.Context(), file)
+		db, err := store.Open(t.Context(), file)
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(func() { _ = store.Close() })
-		o.Registry = store
+		t.Cleanup(func() { _ = db.Close() })
+		o.Registry = db
 	}
 	a := newBench(t, shared, func(o *portal.Options) { o.RequestTimeout = time.Minute }) // so long is the first one at work
 	second := a.replica(shared)

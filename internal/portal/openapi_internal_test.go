@@ -22,7 +22,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 )
 
 var update = flag.Bool("update", false, "write docs/openapi.yaml anew")
@@ -32,12 +32,12 @@ const openAPIFile = "../../docs/openapi.yaml"
 // TestOpenAPIIsMadeOfTheRoutes holds docs/openapi.yaml, which is what is served, against the table of routes and the types.
 func TestOpenAPIIsMadeOfTheRoutes(t *testing.T) {
 	t.Parallel()
-	store, err := registry.Open(t.Context(), registry.InMemory)
+	db, err := store.Open(t.Context(), store.InMemory)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = store.Close() }()
-	s, err := New(Options{Registry: store})
+	defer func() { _ = db.Close() }()
+	s, err := New(Options{Registry: db})
 	if err != nil {
 		t.Fatal(err)
 	}

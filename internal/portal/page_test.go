@@ -13,7 +13,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/web"
 )
 
@@ -295,12 +295,12 @@ func TestABinaryWithoutThePageSaysSoAndHowToGetIt(t *testing.T) {
 
 func TestAPageWithoutADocumentIsNone(t *testing.T) {
 	t.Parallel()
-	store, err := registry.Open(t.Context(), registry.InMemory)
+	db, err := store.Open(t.Context(), store.InMemory)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = store.Close() }()
-	_, err = portal.New(portal.Options{Registry: store, Page: fstest.MapFS{"assets/a.js": {}}})
+	defer func() { _ = db.Close() }()
+	_, err = portal.New(portal.Options{Registry: db, Page: fstest.MapFS{"assets/a.js": {}}})
 	if err == nil || !strings.Contains(err.Error(), "index.html") {
 		t.Errorf("got %v", err)
 	}

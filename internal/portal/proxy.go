@@ -18,8 +18,8 @@ import (
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/apppath"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
 )
@@ -111,7 +111,7 @@ func (p *proxy) close() {
 // passage is one call on its way through the proxy.
 type passage struct {
 	way    way
-	app    *registry.App
+	app    *store.App
 	target *url.URL // of the app's server
 	// base is where the app begins in the portal on this way, other on the other one, and rest what follows base in the
 	// call's path, percent-encoded as it was sent.
@@ -308,7 +308,7 @@ func socketBearer(values []string) (token string, rest []string) {
 }
 
 // targetOf is where an app's server is. The registry holds what was checked when it was written, and is not relied upon.
-func targetOf(app *registry.App) (*url.URL, error) {
+func targetOf(app *store.App) (*url.URL, error) {
 	u, err := url.Parse(app.ProxyURL)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
 		return nil, fault.New(fault.AddonFailed, "%s is registered with an address that is none", named(app))
@@ -448,7 +448,7 @@ func addonFault(pass *passage, r *http.Request, err error) (result string, _ err
 }
 
 // named is an app for people.
-func named(app *registry.App) string {
+func named(app *store.App) string {
 	if app.Addon == "" {
 		return "app " + app.Key
 	}

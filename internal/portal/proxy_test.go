@@ -20,8 +20,8 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 const (
@@ -92,8 +92,8 @@ func newProxyBench(t *testing.T, apps map[string]string, adjust ...func(*portal.
 
 func (b *bench) registerApp(name, address string) {
 	b.t.Helper()
-	b.must(b.registry.Register(b.t.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: name},
+	b.must(b.registry.Register(b.t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: name},
 		Place: capability.Place{ProxyURL: address, Workload: name},
 	}))
 }
@@ -164,11 +164,11 @@ func TestOnlyWhoIsSignedInReachesRegisteredApps(t *testing.T) {
 	if got := app.last(); got != nil {
 		t.Errorf("the app got %v", got)
 	}
-	_, err := b.registry.Remove(t.Context(), "example", registry.SourceAddress)
+	_, err := b.registry.Remove(t.Context(), "example", store.SourceAddress)
 	b.must(err)
 	b.problem(b.do("GET", apiBase+"/x", nil), 404, "not-found")
-	b.must(b.registry.Register(t.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: "example", ProxyKey: "short"},
+	b.must(b.registry.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example", ProxyKey: "short"},
 		Place: capability.Place{ProxyURL: "http://other/base/", Workload: "example"},
 	}))
 	for _, key := range []string{"example", "short"} {
@@ -890,13 +890,13 @@ func BenchmarkProxy(b *testing.B) {
 	app := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, answer) }))
 	defer app.Close()
 	issuer := newTestIssuer(b)
-	store, err := registry.Open(b.Context(), registry.InMemory)
+	store, err := store.Open(b.Context(), store.InMemory)
 	if err != nil {
 		b.Fatal(err)
 	}
 	defer func() { _ = store.Close() }()
-	if err := store.Register(b.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
+	if err := store.Register(b.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
 	}); err != nil {
 		b.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"zaentrum.io/zae/internal/portal/apppath"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 // consolePolicy is what a console may load and do: everything of the portal's origin, styles written into pages, and

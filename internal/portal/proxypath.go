@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 // way is one of the two ways to an app: the API, with a bearer, and the console, whose files browsers ask for without.

@@ -17,8 +17,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 // manyInputs are n secret inputs as the body's field.
@@ -149,8 +149,8 @@ func TestPatchRefusesWhatIsWrongAndWritesNothing(t *testing.T) {
 func TestANameOfAnotherKindOfAppIsTaken(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
-	b.must(b.registry.Register(t.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: "byaddress", ProxyKey: "byproxy"}, Place: capability.Place{ProxyURL: "http://byaddress", Workload: "byaddress"},
+	b.must(b.registry.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "byaddress", ProxyKey: "byproxy"}, Place: capability.Place{ProxyURL: "http://byaddress", Workload: "byaddress"},
 	}))
 	b.must(b.registry.PutApp(t.Context(), capability.App{Key: "byhand", ProxyURL: "http://somewhere"}))
 	for _, name := range []string{"byaddress", "byhand", "byproxy", "kafka"} {
@@ -161,7 +161,7 @@ func TestANameOfAnotherKindOfAppIsTaken(t *testing.T) {
 		// Its rows are not a chart addon's, so there is nothing to delete.
 		b.refused(http.MethodDelete, chartPath(name), nil, http.StatusNotFound, "not-found")
 	}
-	if owner, err := b.registry.Owner(t.Context(), "byaddress"); err != nil || owner != registry.OwnedByAddress {
+	if owner, err := b.registry.Owner(t.Context(), "byaddress"); err != nil || owner != store.OwnedByAddress {
 		t.Errorf("owner %s, %v", owner, err)
 	}
 }

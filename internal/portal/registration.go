@@ -18,8 +18,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
 )
@@ -253,9 +253,9 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 		}
 	}
 	applied := addon.Status.LastAppliedChart
-	registration := registry.Registration{
-		Source:   registry.SourceChart,
-		Chart:    registry.Chart{Ref: applied.Ref, Version: applied.Version, Digest: applied.Digest},
+	registration := store.Registration{
+		Source:   store.SourceChart,
+		Chart:    store.Chart{Ref: applied.Ref, Version: applied.Version, Digest: applied.Digest},
 		Place:    capability.Place{ProxyURL: address, Workload: primary, PublicOrigin: r.s.o.PublicOrigin},
 		Manifest: manifest, At: r.s.now(),
 	}
@@ -301,7 +301,7 @@ func (r *registrar) keyFree(addon, key string) error {
 	}
 	other, err := r.watched.get(key)
 	if err == nil && other != nil {
-		err = fault.New(fault.NameTaken, "proxyKey %s belongs to %s", key, registry.OwnedByChart)
+		err = fault.New(fault.NameTaken, "proxyKey %s belongs to %s", key, store.OwnedByChart)
 	}
 	return err
 }
@@ -322,7 +322,7 @@ func (r *registrar) free(addon, workload string) error {
 
 // same tells whether the registry holds this registration already. A primary or public origin that moved is
 // in the app's and slots' rows.
-func (r *registrar) same(ctx context.Context, now registry.Registration) (bool, error) {
+func (r *registrar) same(ctx context.Context, now store.Registration) (bool, error) {
 	addon, err := r.s.o.Registry.Addon(ctx, now.Manifest.Service)
 	if err != nil || addon == nil || addon.Source != now.Source || addon.Chart != now.Chart {
 		return false, err
@@ -333,7 +333,7 @@ func (r *registrar) same(ctx context.Context, now registry.Registration) (bool, 
 	}
 	rows := now.Manifest.Rows(now.Place)
 	apps, err := r.s.o.Registry.Apps(ctx)
-	if err != nil || !slices.Contains(apps, registry.App{App: rows.App, Addon: addon.Key}) {
+	if err != nil || !slices.Contains(apps, store.App{App: rows.App, Addon: addon.Key}) {
 		return false, err
 	}
 	slots, err := r.s.o.Registry.Slots(ctx)
@@ -372,7 +372,7 @@ func (r *registrar) databaseFails(err error) {
 	defer r.mu.Unlock()
 	if !r.down {
 		r.down = true
-		r.s.log.Error("registry failed: addons are registered when it is back", telemetry.KeyError, registry.Cause(err))
+		r.s.log.Error("registry failed: addons are registered when it is back", telemetry.KeyError, store.Cause(err))
 	}
 }
 
@@ -394,7 +394,7 @@ func (r *registrar) unregister(ctx context.Context, name string) error {
 	if !r.may() {
 		return errNotElected
 	}
-	removed, err := r.s.o.Registry.Remove(ctx, name, registry.SourceChart)
+	removed, err := r.s.o.Registry.Remove(ctx, name, store.SourceChart)
 	if err != nil {
 		if fault.CodeOf(err) == fault.Database && ctx.Err() == nil {
 			r.databaseFails(err)

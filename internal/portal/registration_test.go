@@ -17,8 +17,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 // primary is the server behind an addon's primary Service.
@@ -109,8 +109,8 @@ func TestAReadyAddonIsRegisteredAgainWhenItChangesAndUnregisteredWhenItIsGone(t 
 	b.shows("example", true, "")
 	addon, err := b.registry.Addon(t.Context(), "example")
 	b.must(err)
-	want := &registry.Addon{
-		Key: "example", Source: registry.SourceChart, Chart: registry.Chart{Ref: exampleRef, Version: "1.2.0", Digest: digestA},
+	want := &store.Addon{
+		Key: "example", Source: store.SourceChart, Chart: store.Chart{Ref: exampleRef, Version: "1.2.0", Digest: digestA},
 		Title: "Example", Version: "1", Manifest: []byte(`{"service":"example","kind":"addon","version":"1","ui":{"app":{"title":"Example"},"console":true}}`),
 		Components: []capability.Component{{Name: "example", Workload: "example", Role: "primary"}}, RegisteredAt: addon.RegisteredAt,
 	}
@@ -179,8 +179,8 @@ func TestAReadyAddonIsRegisteredAgainWhenItChangesAndUnregisteredWhenItIsGone(t 
 func TestAnAddonThatWentWhileNobodyWatchedIsUnregistered(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
-	for name, source := range map[string]registry.Source{"gone": registry.SourceChart, "byaddress": registry.SourceAddress} {
-		b.must(b.registry.Register(t.Context(), registry.Registration{
+	for name, source := range map[string]store.Source{"gone": store.SourceChart, "byaddress": store.SourceAddress} {
+		b.must(b.registry.Register(t.Context(), store.Registration{
 			Source: source, Manifest: &capability.Manifest{Service: name}, Place: capability.Place{ProxyURL: "http://" + name, Workload: name},
 		}))
 	}
@@ -227,8 +227,8 @@ func TestARefusedRegistrationSaysWhyAndTheRestGoesOn(t *testing.T) {
 		"another addon's workload, declared": {
 			answer: text(`{"service":"example","components":[{"name":"a","workload":"other-web","role":"primary"}]}`),
 			before: func(b *bench) {
-				b.must(b.registry.Register(b.t.Context(), registry.Registration{
-					Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: "other"}, Place: capability.Place{ProxyURL: "http://other-web", Workload: "other-web"},
+				b.must(b.registry.Register(b.t.Context(), store.Registration{
+					Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "other"}, Place: capability.Place{ProxyURL: "http://other-web", Workload: "other-web"},
 				}))
 			},
 			want: "other-web belongs to addon other",
@@ -254,8 +254,8 @@ func TestARefusedRegistrationSaysWhyAndTheRestGoesOn(t *testing.T) {
 		"a name that is an address addon's": {
 			answer: text(exampleManifest),
 			before: func(b *bench) {
-				b.must(b.registry.Register(b.t.Context(), registry.Registration{
-					Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://elsewhere", Workload: "elsewhere"},
+				b.must(b.registry.Register(b.t.Context(), store.Registration{
+					Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://elsewhere", Workload: "elsewhere"},
 				}))
 			},
 			want: "belongs to an addon installed from an address",
@@ -322,8 +322,8 @@ func TestAnAddonWhoseNameIsTakenIsRegisteredSoonAfterItIsFree(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, resolving(map[string]*primary{"example": newPrimary(t, exampleManifest), "lost": newPrimary(t, "no manifest")}),
 		func(o *portal.Options) { o.RetryInterval, o.NameInterval = time.Hour, 50*time.Millisecond })
-	b.must(b.registry.Register(t.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://elsewhere", Workload: "elsewhere"},
+	b.must(b.registry.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://elsewhere", Workload: "elsewhere"},
 	}))
 	for _, name := range []string{"example", "lost"} {
 		b.commit(name, v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
@@ -333,7 +333,7 @@ func TestAnAddonWhoseNameIsTakenIsRegisteredSoonAfterItIsFree(t *testing.T) {
 	b.shows("lost", false, "manifest")
 	b.shows("example", false, "belongs to an addon installed from an address")
 	// By another replica, say: this one is not told.
-	if _, err := b.registry.Remove(t.Context(), "example", registry.SourceAddress); err != nil {
+	if _, err := b.registry.Remove(t.Context(), "example", store.SourceAddress); err != nil {
 		t.Fatal(err)
 	}
 	b.shows("example", true, "")
@@ -415,8 +415,8 @@ func TestTheListHasChartAddonsNextToThoseFromAnAddress(t *testing.T) {
 	p := newPrimary(t, `{"service":"zeta","ui":{"app":{"title":"Zeta"}}}`)
 	b := newBench(t, resolving(map[string]*primary{"zeta": p}))
 	registered, installed := metav1.Date(2031, 5, 4, 12, 0, 0, 0, time.UTC), metav1.Date(2031, 5, 5, 12, 0, 0, 0, time.UTC)
-	b.must(b.registry.Register(t.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: &capability.Manifest{Service: "beta"}, At: registered.Time,
+	b.must(b.registry.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "beta"}, At: registered.Time,
 		Place: capability.Place{ProxyURL: "http://beta", Workload: "beta"},
 	}))
 	b.commit("zeta", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})

@@ -25,8 +25,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/clustertest"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/testutil/clustertest"
 )
 
 // rightsOf are rules, each right as a text: verb, resource and group, and the name where there is one.

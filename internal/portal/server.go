@@ -30,7 +30,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -42,7 +42,7 @@ type Options struct {
 	// Namespace is the platform's.
 	Namespace string
 	// Registry keeps what is registered. The caller closes it, after Run has returned.
-	Registry registry.Store
+	Registry store.Store
 	// Auth says whose bearer tokens are believed.
 	Auth Auth
 	// Page are the files of the settings page, as web.Files has them; nil when the binary was built without it.

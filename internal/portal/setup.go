@@ -13,8 +13,8 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
 )
@@ -74,7 +74,7 @@ func (s *Server) setup(c *call, _ none) (apitype.Setup, error) {
 }
 
 // setup reads an addon's checklist with the caller's bearer, within bounds. Its errors are in our words.
-func (p *proxy) setup(ctx context.Context, r *http.Request, from string, app *registry.App, path string) (status setupStatus, _ error) {
+func (p *proxy) setup(ctx context.Context, r *http.Request, from string, app *store.App, path string) (status setupStatus, _ error) {
 	pass := &passage{way: wayAPI, app: app, base: wayAPI.base(app.Key), origin: p.origin}
 	var err error
 	if pass.target, err = targetOf(app); err != nil {
@@ -118,7 +118,7 @@ func (p *proxy) setup(ctx context.Context, r *http.Request, from string, app *re
 	return status, err
 }
 
-func setupFault(app *registry.App, pass *passage, request *http.Request, err error) (string, error) {
+func setupFault(app *store.App, pass *passage, request *http.Request, err error) (string, error) {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return telemetry.ProxyLate, fault.New(fault.AddonFailed, "%s did not answer in time", named(app))
 	}
@@ -126,7 +126,7 @@ func setupFault(app *registry.App, pass *passage, request *http.Request, err err
 }
 
 // readSetup reads a checklist. What is odd makes all of it unknown: half of one would be taken for the whole.
-func readSetup(app *registry.App, response *http.Response) (status setupStatus, _ error) {
+func readSetup(app *store.App, response *http.Response) (status setupStatus, _ error) {
 	odd := func(what string, args ...any) error {
 		return fault.New(fault.AddonFailed, "%s "+what, append([]any{named(app)}, args...)...)
 	}

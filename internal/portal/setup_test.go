@@ -13,8 +13,8 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
-	"zaentrum.io/zae/internal/registry/capability"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/capability"
 )
 
 const setupManifest = `{"service":"example","setup":{"path":"/api/setup","sections":[
@@ -26,8 +26,8 @@ func (b *bench) registerManifest(text string) {
 	b.t.Helper()
 	m, err := capability.Parse([]byte(text))
 	b.must(err)
-	b.must(b.registry.Register(b.t.Context(), registry.Registration{
-		Source: registry.SourceAddress, Manifest: m, Place: capability.Place{ProxyURL: "http://" + m.Service, Workload: m.Service},
+	b.must(b.registry.Register(b.t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: m, Place: capability.Place{ProxyURL: "http://" + m.Service, Workload: m.Service},
 	}))
 }
 

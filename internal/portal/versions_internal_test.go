@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"zaentrum.io/zae/internal/charttest"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/testutil/charttest"
 )
 
 func TestARegistryIsAskedForVersionsOnceAMinute(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/charttest"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/testutil/charttest"
 )
 
 func TestVersionsAreToldAsTheRegistryHasThem(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/registry"
+	"zaentrum.io/zae/internal/store"
 )
 
 // maxAttempts is how often a write is done over because the resource changed under it.
@@ -95,7 +95,7 @@ func (s *Server) nameFree(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	if owner != registry.OwnedByNobody && owner != registry.OwnedByChart {
+	if owner != store.OwnedByNobody && owner != store.OwnedByChart {
 		return fault.New(fault.NameTaken, "the name %s belongs to %s", name, owner).
 			WithHint("remove that one first, or give the addon another name if its manifest allows")
 	}

@@ -8,8 +8,8 @@ import (
 
 	"golang.org/x/oauth2"
 
+	"zaentrum.io/zae/internal/atomicfile"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/whole"
 )
 
 // leeway is how long before its expiry a token is renewed: longer than a call takes. A token that lives
@@ -165,7 +165,7 @@ func (b Bearers) renew(ctx context.Context, instance string) (string, error) {
 }
 
 // trade renews a session at its issuer. What it gets has room on the disk before the refresh token is spent.
-func (b Bearers) trade(ctx context.Context, one Session) (*Provider, *oauth2.Token, *whole.Pending, error) {
+func (b Bearers) trade(ctx context.Context, one Session) (*Provider, *oauth2.Token, *atomicfile.Pending, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	p, err := Discover(ctx, b.Web, one.Issuer, one.ClientID)

@@ -15,8 +15,8 @@ import (
 
 	"github.com/gofrs/flock"
 
+	"zaentrum.io/zae/internal/atomicfile"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/whole"
 )
 
 // Session is what a sign-in left: the tokens of one person at one instance.
@@ -243,7 +243,7 @@ var errGone = errors.New("the session is not there any more")
 
 // renewed stores a session in the place of the one it was renewed from, which has to be there still. No room is for one
 // whose tokens the keyring can have.
-func (s *Store) renewed(ctx context.Context, one Session, room *whole.Pending) (Place, error) {
+func (s *Store) renewed(ctx context.Context, one Session, room *atomicfile.Pending) (Place, error) {
 	var at Place
 	err := s.locked(ctx, changeName, changeWait, s.outlasts(one), func() error {
 		doc, err := s.read()
@@ -268,7 +268,7 @@ func (s *Store) outlasts(one Session) bool {
 }
 
 // reserve makes room on the disk for what a session is renewed to. There is none, and no error, where there has to be none.
-func (s *Store) reserve(one Session) (*whole.Pending, error) {
+func (s *Store) reserve(one Session) (*atomicfile.Pending, error) {
 	room, err := s.room(one)
 	if err != nil && s.outlasts(one) {
 		return nil, nil
@@ -276,7 +276,7 @@ func (s *Store) reserve(one Session) (*whole.Pending, error) {
 	return room, err
 }
 
-func (s *Store) room(one Session) (*whole.Pending, error) {
+func (s *Store) room(one Session) (*atomicfile.Pending, error) {
 	unkept := func(err error) error {
 		return fault.New(fault.NoBearer, "the session of %s is not renewed: what it is renewed to cannot be kept in %s%s", one.Instance, s.dir, reason(err)).
 			Because(err).WithHint("the session is kept as it is: make room there, or make it writable, and try again; or set ZAE_TOKEN")
@@ -363,7 +363,7 @@ func (s *Store) takeOut(ctx context.Context, one Session) (Session, error) {
 // replace puts a session in the place of the one with its key. It goes into the keyring when it says that it is there, and
 // into the file when the keyring does not take it: a session that was renewed must not be lost. The lock of changes must
 // be held since the document was read.
-func (s *Store) replace(ctx context.Context, doc document, one Session, room *whole.Pending) (Place, error) {
+func (s *Store) replace(ctx context.Context, doc document, one Session, room *atomicfile.Pending) (Place, error) {
 	kept, at := s.putIn(ctx, one)
 	i := slices.IndexFunc(doc.Sessions, one.sameKey)
 	wasInKeyring := i >= 0 && doc.Sessions[i].InKeyring
@@ -518,8 +518,8 @@ func (s *Store) write(doc document) error {
 }
 
 // begin makes what takes the place of the store's file.
-func (s *Store) begin() (*whole.Pending, error) {
-	next, err := whole.Begin(s.Path())
+func (s *Store) begin() (*atomicfile.Pending, error) {
+	next, err := atomicfile.Begin(s.Path())
 	if err != nil {
 		return nil, s.trouble("cannot be written", err)
 	}
@@ -527,7 +527,7 @@ func (s *Store) begin() (*whole.Pending, error) {
 }
 
 // commit writes the document and puts it in the place of the store's.
-func (s *Store) commit(next *whole.Pending, doc document) error {
+func (s *Store) commit(next *atomicfile.Pending, doc document) error {
 	text, err := json.MarshalIndent(doc, "", "  ")
 	if err == nil {
 		err = next.Commit(append(text, '\n'), 0o600)

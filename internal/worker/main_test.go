@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/charttest"
+	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
-	"zaentrum.io/zae/internal/workertest"
 )
 
 func TestMain(m *testing.M) { workertest.Main(m) }
