@@ -23,10 +23,10 @@ rules:
     verbs: [get, update]
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
-    resourceNames: [zae-operator] # whether the operator lives
+    resourceNames: [zae-operator] # to check that the operator is running
     verbs: [get]
   - apiGroups: [events.k8s.io]
-    resources: [events] # what the operator said of an addon
+    resources: [events] # to show an addon's events
     verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -72,7 +72,7 @@ metadata:
 spec:
   replicas: 1
   strategy:
-    type: Recreate # one writer of the SQLite file
+    type: Recreate # SQLite allows only one writer
   selector:
     matchLabels:
       app.kubernetes.io/name: zae-api
@@ -95,7 +95,7 @@ spec:
             - serve-api
             - --namespace=$(POD_NAMESPACE)
             - --issuer=https://media.example.org/auth/realms/zaentrum # set the platform's issuer
-            - --public-origin=https://media.example.org # set where the portal is seen
+            - --public-origin=https://media.example.org # set the portal's public URL
             - --database=/var/lib/zae/registry.db
           env:
             - name: POD_NAMESPACE

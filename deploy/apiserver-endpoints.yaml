@@ -1,7 +1,6 @@
-# Lets the operator read where the cluster's API server is, so that no chart reference can reach it behind its
-# Service either. It may be left out: the Service and the address in the operator's own configuration are refused
-# without it. Several platforms share the Role and have a binding each: its name, and the namespace of its subject, are
-# the platform's.
+# Optional. Lets the operator read the API server's endpoints, so that it can block chart fetches from them.
+# Without it, only the Service IP and the configured API server address are blocked.
+# Platforms share the Role. Create one RoleBinding per platform, and set its name and subject namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

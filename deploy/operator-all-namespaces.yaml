@@ -1,5 +1,5 @@
-# One operator for the platforms of all namespaces: instead of operator.yaml, in a namespace of its own. What each
-# verb is for: docs/operating.md, Rights.
+# A cluster-wide operator. Apply this instead of operator.yaml, in a dedicated namespace.
+# docs/operating.md explains each permission.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -54,7 +54,7 @@ subjects:
     name: zae-operator
     namespace: zaentrum-system # the operator's own namespace
 ---
-# To lead, in the operator's own namespace.
+# For leader election, in the operator's own namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -136,7 +136,7 @@ spec:
               cpu: 50m
               memory: 128Mi
             limits:
-              # The operator's own and its two render workers', which may have 384 MiB each.
+              # Covers the operator and two render workers of 384 MiB each.
               memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false

@@ -8,8 +8,8 @@ kind: Role
 metadata:
   name: zae-operator
   labels:
-    app.kubernetes.io/component: role # to pick it by, for further namespaces: docs/operating.md, Shards
-# What each verb is for, and what happens without it: docs/operating.md, Rights.
+    app.kubernetes.io/component: role # select by this label to apply the Role to more namespaces
+# docs/operating.md explains each permission.
 rules:
   - apiGroups: [zaentrum.io]
     resources: [zaentrumaddons]
@@ -117,7 +117,7 @@ spec:
               cpu: 50m
               memory: 128Mi
             limits:
-              # The operator's own and its two render workers', which may have 384 MiB each.
+              # Covers the operator and two render workers of 384 MiB each.
               memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
