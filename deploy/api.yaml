@@ -82,6 +82,7 @@ spec:
         app.kubernetes.io/name: zae-api
     spec:
       serviceAccountName: zae-api
+      enableServiceLinks: false # a Service name could otherwise override KUBERNETES_SERVICE_PORT
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532

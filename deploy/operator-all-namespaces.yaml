@@ -100,6 +100,7 @@ spec:
         app.kubernetes.io/name: zae-operator
     spec:
       serviceAccountName: zae-operator
+      enableServiceLinks: false # a Service name could otherwise override KUBERNETES_SERVICE_PORT
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
