@@ -1,7 +1,5 @@
-// Package v1alpha1 holds the zaentrum.io/v1alpha1 API types: ZaentrumAddon, which asks for one addon
-// chart and reports its plan and progress, and the part of Zaentrum, the platform, that zae reads.
-//
-// It is vocabulary: names, types and constants, no behaviour beyond what the types themselves need.
+// Package v1alpha1 contains the zaentrum.io/v1alpha1 API types: ZaentrumAddon, and the subset of the Zaentrum platform
+// resource that zae reads.
 //
 // +kubebuilder:object:generate=true
 // +groupName=zaentrum.io

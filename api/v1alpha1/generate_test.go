@@ -8,7 +8,6 @@ import (
 	"testing"
 )
 
-// TestGeneratedFilesAreCurrent generates the deep copies and the CRDs anew and compares.
 func TestGeneratedFilesAreCurrent(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped with -short: runs controller-gen")
@@ -42,6 +41,6 @@ func TestGeneratedFilesAreCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(made) != 3 {
-		t.Errorf("controller-gen makes %d files, of which only 3 are compared: add the others", len(made))
+		t.Errorf("controller-gen wrote %d files, but only 3 are compared; add the others", len(made))
 	}
 }

@@ -11,11 +11,11 @@ const FieldManager = "zaentrum-addon"
 
 // Labels the operator sets on every object it applies (contract §3).
 const (
-	// LabelAddon names the addon an object, one of its pods, or a values object belongs to.
+	// LabelAddon names the addon that an object, pod or values object belongs to.
 	LabelAddon = "zaentrum.io/addon"
-	// LabelComponent names the Deployment a Deployment or its pods are.
+	// LabelComponent holds a Deployment's name, on the Deployment and its pods.
 	LabelComponent = "zaentrum.io/component"
-	// LabelKeep with the value "true" marks a values Secret that is never touched.
+	// LabelKeep set to "true" marks a values Secret that is never garbage collected.
 	LabelKeep = "zaentrum.io/keep"
 
 	LabelManagedBy = "app.kubernetes.io/managed-by"
@@ -35,18 +35,16 @@ const (
 	AnnotationValuesChecksum = "zaentrum.io/values-checksum"
 	// AnnotationApplied on an applied object is the digest of what was applied, without Secret data.
 	AnnotationApplied = "zaentrum.io/applied"
-	// AnnotationRun on an applied Job is a digest of all that makes it run again when it changes.
+	// AnnotationRun on a Job is a digest of its inputs. The Job runs again when it changes.
 	AnnotationRun = "zaentrum.io/run"
-	// AnnotationUnreferencedSince on a values Secret is the moment, RFC 3339, from which nothing
-	// referenced it.
+	// AnnotationUnreferencedSince on a values Secret is the RFC 3339 time at which it lost its last reference.
 	AnnotationUnreferencedSince = "zaentrum.io/unreferenced-since"
-	// AnnotationTraceparent on a ZaentrumAddon is the trace that its spec was last changed in, as in a traceparent
-	// header, and AnnotationTracedGeneration the generation that this made. Without the latter every generation is
-	// taken to be of that trace.
+	// AnnotationTraceparent on a ZaentrumAddon is the W3C traceparent of the last spec change.
+	// AnnotationTracedGeneration limits it to one generation; if absent, the trace applies to all.
 	AnnotationTraceparent      = "zaentrum.io/traceparent"
 	AnnotationTracedGeneration = "zaentrum.io/traced-generation"
-	// AnnotationRequest on a ZaentrumAddon names the request with an idempotency key that last wrote it, and the
-	// generation that this made: <request>.<generation>.
+	// AnnotationRequest on a ZaentrumAddon identifies the last idempotent request that changed it, as
+	// <request>.<generation>.
 	AnnotationRequest = "zaentrum.io/request"
 )
 
@@ -63,18 +61,18 @@ const (
 const FinalizerValues = "zaentrum.io/addon-values"
 
 const (
-	// ReservedPrefix is the start of the names of values objects; charts may not render it.
+	// ReservedPrefix is the name prefix of values objects. Charts may not use it.
 	ReservedPrefix = "zaentrum-addon-"
 	// PlatformKey is the top-level values key that only the operator sets.
 	PlatformKey = "zaentrum"
-	// MaxNameLength is the longest name of an addon (contract §1).
+	// MaxNameLength is the maximum length of an addon name (contract §1).
 	MaxNameLength = 40
 )
 
-// ValuesObjectPrefix is the start of the names of the values objects that belong to an addon.
+// ValuesObjectPrefix returns the name prefix of an addon's values objects.
 func ValuesObjectPrefix(addon string) string { return ReservedPrefix + addon + "-" }
 
-// ValuesSecretPrefix is the start of the names of the values Secrets that portal-api creates.
+// ValuesSecretPrefix returns the name prefix of the values Secrets that the API creates.
 func ValuesSecretPrefix(addon string) string { return ValuesObjectPrefix(addon) + "values-" }
 
 // GeneratedSecretName is the name of the Secret with an addon's generated values.

@@ -5,8 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// Zaentrum is the platform. Another controller owns it; zae reads the fields declared here and keeps
-// every other one.
+// Zaentrum is the platform. Another controller owns it; zae only reads the fields declared here.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -35,7 +34,7 @@ type ZaentrumList struct {
 	Items           []Zaentrum `json:"items"`
 }
 
-// ZaentrumSpec is the part of the platform's specification that addons learn about.
+// ZaentrumSpec is the part of the platform's spec that is exposed to addons.
 type ZaentrumSpec struct {
 	// Hostname is the platform's public hostname; zaentrum.localhost when empty.
 	//
@@ -65,13 +64,13 @@ type ZaentrumSpec struct {
 	EventStreaming ZaentrumEventStreaming `json:"eventStreaming,omitempty"`
 }
 
-// Modes of a platform part.
+// Modes of a platform component.
 const (
 	ModeBundled  = "bundled"
 	ModeExternal = "external"
 )
 
-// ZaentrumIdentity says who issues the platform's tokens.
+// ZaentrumIdentity configures the platform's token issuer.
 type ZaentrumIdentity struct {
 	// Mode is bundled, the default, or external.
 	//
@@ -101,7 +100,7 @@ type ZaentrumEventStreaming struct {
 	//
 	// +optional
 	Bootstrap string `json:"bootstrap,omitempty"`
-	// TopicPrefix is the tenant prefix of every topic; stube. when empty.
+	// TopicPrefix is the tenant prefix of every topic. Defaults to "stube.".
 	//
 	// +optional
 	TopicPrefix string `json:"topicPrefix,omitempty"`

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// ZaentrumAddon asks for one addon chart in the platform's namespace. Its name is the addon's name.
+// ZaentrumAddon installs a Helm chart as an addon in the platform's namespace.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -25,8 +25,7 @@ type ZaentrumAddon struct {
 	Status ZaentrumAddonStatus `json:"status,omitempty"`
 }
 
-// Traceparent is the trace that the resource's spec was last changed in, as in a traceparent header; empty when that is
-// not known. Whoever else changed it since wrote another generation.
+// Traceparent returns the W3C traceparent of the change that created the current generation, or "" if unknown.
 func (a *ZaentrumAddon) Traceparent() string {
 	if g := a.Annotations[AnnotationTracedGeneration]; g != "" && g != strconv.FormatInt(a.Generation, 10) {
 		return ""
@@ -43,9 +42,9 @@ type ZaentrumAddonList struct {
 	Items           []ZaentrumAddon `json:"items"`
 }
 
-// ZaentrumAddonSpec is what an admin asks for.
+// ZaentrumAddonSpec is the desired state of an addon.
 type ZaentrumAddonSpec struct {
-	// Chart says which chart to install.
+	// Chart is the chart to install.
 	Chart ChartSource `json:"chart"`
 
 	// Values are the non-secret values: a JSON object.
@@ -61,8 +60,7 @@ type ZaentrumAddonSpec struct {
 	// +kubebuilder:validation:MaxItems=256
 	ValuesFrom []ValuesSource `json:"valuesFrom,omitempty"`
 
-	// Suspend true plans only: fetch, render, validate and report the plan; apply and prune nothing.
-	//
+	// Suspend makes the operator compute and report the plan without applying or pruning anything.
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
 }
@@ -70,8 +68,8 @@ type ZaentrumAddonSpec struct {
 // ChartSource names a chart.
 //
 // +kubebuilder:validation:XValidation:rule="!self.ref.startsWith('oci://') || (has(self.version) && self.version != \"\")",message="version is required for an oci:// chart"
-// +kubebuilder:validation:XValidation:rule="!self.ref.startsWith('oci://') || !self.ref.substring(6).contains('@')",message="ref takes no digest: use digest"
-// +kubebuilder:validation:XValidation:rule="!self.ref.startsWith('oci://') || !self.ref.substring(self.ref.lastIndexOf('/')).contains(':')",message="ref takes no tag: use version"
+// +kubebuilder:validation:XValidation:rule="!self.ref.startsWith('oci://') || !self.ref.substring(6).contains('@')",message="ref must not include a digest; set digest instead"
+// +kubebuilder:validation:XValidation:rule="!self.ref.startsWith('oci://') || !self.ref.substring(self.ref.lastIndexOf('/')).contains(':')",message="ref must not include a tag; set version instead"
 type ChartSource struct {
 	// Ref is oci://registry/path/chart, without a tag or digest, or an https:// link to a chart archive.
 	//
@@ -117,8 +115,8 @@ const (
 // DefaultValuesKey is the key a ValuesSource reads when it names none.
 const DefaultValuesKey = "values.yaml"
 
-// ValuesSource reads values from one key of a Secret or ConfigMap that belongs to the addon: named
-// zaentrum-addon-<addon>-… and labelled zaentrum.io/addon: <addon>. Anything else is refused unread.
+// ValuesSource reads values from one key of a Secret or ConfigMap. The object must be named zaentrum-addon-<addon>-…
+// and labeled zaentrum.io/addon=<addon>; any other is refused without being read.
 type ValuesSource struct {
 	Kind ValuesSourceKind `json:"kind"`
 
@@ -153,7 +151,7 @@ func (s ValuesSource) Key() string {
 	return s.ValuesKey
 }
 
-// Phase is where an addon is in its life (contract §2). It is empty before the first reconcile.
+// Phase is the lifecycle phase of an addon. It is empty before the first reconcile.
 type Phase string
 
 // The phases of an addon.
@@ -172,16 +170,15 @@ const (
 	ConditionReady   = "Ready"
 )
 
-// ReasonRegistry is the reason of ConditionPlanned where the chart's registry failed, as opposed to having answered.
+// ReasonRegistry is the reason of ConditionPlanned when the chart's registry is unavailable.
 const ReasonRegistry = "RegistryFailed"
 
-// ZaentrumAddonStatus is the plan and the progress.
+// ZaentrumAddonStatus is the observed state of an addon.
 type ZaentrumAddonStatus struct {
 	// +optional
 	Phase Phase `json:"phase,omitempty"`
 
-	// Message is one human line.
-	//
+	// Message is a one-line, human-readable summary.
 	// +optional
 	Message string `json:"message,omitempty"`
 
@@ -191,15 +188,12 @@ type ZaentrumAddonStatus struct {
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// LastAppliedChart is what actually runs.
-	//
+	// LastAppliedChart is the deployed chart.
 	// +optional
 	LastAppliedChart *AppliedChart `json:"lastAppliedChart,omitempty"`
 
-	// Reviewed is the content that was planned last while the resource was suspended: where it is set, somebody
-	// reads plans before they are applied, and content that is published in its place under the same version
-	// waits for a plan of its own. It stays when a later plan cannot be made.
-	//
+	// Reviewed is the chart last planned while the addon was suspended. When set, content republished under the same
+	// version is not applied until it has been planned too. It is retained when a later plan fails.
 	// +optional
 	Reviewed *AppliedChart `json:"reviewed,omitempty"`
 
@@ -212,23 +206,19 @@ type ZaentrumAddonStatus struct {
 	// +listType=atomic
 	Components []Component `json:"components,omitempty"`
 
-	// Jobs are the last runs of the applied Jobs, by name. A Job that has run and that somebody deletes stays
-	// among them, and is not run again until it changes.
-	//
+	// Jobs lists the last run of each Job, sorted by name. A finished Job stays listed after it is deleted, and does
+	// not run again until it changes.
 	// +optional
 	// +listType=atomic
 	Jobs []JobRun `json:"jobs,omitempty"`
 
-	// ValuesSecrets are the addon's values Secrets, by name: those it reads, those that nothing reads any more and that are
-	// still there, those kept from an addon of the same name before it, and the generated one. Never what is in them.
-	//
+	// ValuesSecrets lists the addon's values Secrets without their data, sorted by name. It includes unreferenced
+	// Secrets, those kept from a previous addon of the same name, and the generated one.
 	// +optional
 	// +listType=atomic
 	ValuesSecrets []ValuesSecret `json:"valuesSecrets,omitempty"`
 
-	// History are the last installations that differ in chart, values or values sources, the newest first: what a rollback
-	// goes back to. At most 5, of which one was Ready if any ever was.
-	//
+	// History lists up to 5 distinct revisions for rollback, newest first. It always includes the last Ready one.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
@@ -240,12 +230,12 @@ type ZaentrumAddonStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// MaxHistory is the most installations that a status remembers.
+// MaxHistory is the maximum length of status.history.
 const MaxHistory = 5
 
-// Installation is what an addon was installed from.
+// Installation is one deployed revision of an addon.
 type Installation struct {
-	// Chart is what was applied.
+	// Chart is the chart that was applied.
 	Chart AppliedChart `json:"chart"`
 
 	// Values are spec.values at that time.
@@ -254,27 +244,23 @@ type Installation struct {
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Values *runtime.RawExtension `json:"values,omitempty"`
 
-	// ValuesLeftOut tells that Values are not remembered: they were too long, or had a secret among them.
-	//
+	// ValuesLeftOut is true if the values were omitted because they were too large or contained a secret.
 	// +optional
 	ValuesLeftOut bool `json:"valuesLeftOut,omitempty"`
 
-	// ValuesFrom are spec.valuesFrom at that time: where secret inputs were read from, never what was read.
-	//
+	// ValuesFrom is spec.valuesFrom at that time. It holds references only, never secret data.
 	// +optional
 	// +listType=atomic
 	ValuesFrom []ValuesSource `json:"valuesFrom,omitempty"`
 
-	// InstalledAt is when it was applied first.
+	// InstalledAt is when the revision was first applied.
 	InstalledAt metav1.Time `json:"installedAt"`
 
-	// Generation is that of the resource at that time.
-	//
+	// Generation is metadata.generation at that time.
 	// +optional
 	Generation int64 `json:"generation,omitempty"`
 
-	// Ready tells that the addon was Ready with it.
-	//
+	// Ready is true if the addon became Ready with this revision.
 	// +optional
 	Ready bool `json:"ready,omitempty"`
 }
@@ -282,24 +268,21 @@ type Installation struct {
 // ValuesSecret is a values Secret of an addon, without its data.
 type ValuesSecret struct {
 	Name string `json:"name"`
-	// Keys are the keys it has, sorted; each is the dotted path of an input, or a document's name.
-	//
+	// Keys are the Secret's keys, sorted. Each is an input path or the name of a values document.
 	// +optional
 	// +listType=atomic
 	Keys []string `json:"keys,omitempty"`
-	// CreatedAt is when it was made.
+	// CreatedAt is the Secret's creation time.
 	CreatedAt metav1.Time `json:"createdAt"`
-	// Kept tells that it outlives the addon.
-	//
+	// Kept is true if the Secret outlives the addon.
 	// +optional
 	Kept bool `json:"kept,omitempty"`
-	// Generated tells that it holds the generated values.
-	//
+	// Generated is true if the Secret holds the generated values.
 	// +optional
 	Generated bool `json:"generated,omitempty"`
 }
 
-// Plan says what installing the addon as asked for would do, and what stands in the way.
+// Plan describes what applying the spec would change, and any errors that block it.
 type Plan struct {
 	// +optional
 	Chart PlanChart `json:"chart,omitempty"`
@@ -321,9 +304,8 @@ type Plan struct {
 	// +listType=atomic
 	Violations []string `json:"violations,omitempty"`
 
-	// Findings are what the guardrails found, refusals and warnings, in the order of Violations and Warnings, with
-	// the id of their rule. What the cluster does not accept is not among them: no guardrail judged it.
-	//
+	// Findings are the guardrail violations and warnings with their rule IDs, in the order of Violations and Warnings.
+	// Rejections by the API server are not included.
 	// +optional
 	// +listType=atomic
 	Findings []Finding `json:"findings,omitempty"`
@@ -340,44 +322,39 @@ type Plan struct {
 	// +listType=atomic
 	Workloads []Workload `json:"workloads,omitempty"`
 
-	// Changes are against what was last applied.
-	//
+	// Changes are the differences from the deployed objects.
 	// +optional
 	Changes Changes `json:"changes,omitempty"`
 
-	// Effects say in words what installing would set off beyond the changes themselves: Jobs that run again and
-	// why, Deployments whose pods roll, claims that go with their data, values that are generated.
-	//
+	// Effects describe the side effects of applying the plan: Jobs that run again, pods that restart, PVCs that are
+	// deleted with their data, and values that are generated.
 	// +optional
 	// +listType=atomic
 	Effects []string `json:"effects,omitempty"`
 
-	// Warnings are what an admin should know and what forbids nothing, such as a field that differs each time
-	// the chart is rendered.
-	//
+	// Warnings are problems that do not block the plan, such as a field that changes on every render.
 	// +optional
 	// +listType=atomic
 	Warnings []string `json:"warnings,omitempty"`
 
-	// Inputs tell where the value of each input of ValuesSchema comes from, in document order.
-	//
+	// Inputs lists the source of each input's value, in schema order.
 	// +optional
 	// +listType=atomic
 	Inputs []PlanInput `json:"inputs,omitempty"`
 }
 
-// Blocked tells whether the plan has violations or values errors, either of which forbids installing.
+// Blocked reports whether the plan has violations or values errors, which prevent installation.
 func (p *Plan) Blocked() bool {
 	return p != nil && (len(p.Violations) > 0 || len(p.ValuesErrors) > 0)
 }
 
-// Finding is one place where a guardrail is broken.
+// Finding is one guardrail violation or warning.
 type Finding struct {
-	// ID is the rule's. It never changes.
+	// ID is the stable identifier of the rule.
 	ID    string       `json:"id"`
 	Level FindingLevel `json:"level"`
 
-	// Object is where the rule is broken; the chart itself is of kind Chart and has no name.
+	// Object is the offending object. The chart itself has kind Chart and no name.
 	Object ObjectRef `json:"object"`
 
 	// Path is the field, such as spec.template.spec.volumes[1]; empty for the object as a whole.
@@ -385,33 +362,31 @@ type Finding struct {
 	// +optional
 	Path string `json:"path,omitempty"`
 
-	// Title is what must hold, in a few words.
+	// Title is a short description of the rule.
 	Title string `json:"title"`
 }
 
-// FindingLevel is what a finding means for the plan.
+// FindingLevel is the severity of a finding.
 //
 // +kubebuilder:validation:Enum=refuse;warn
 type FindingLevel string
 
 // The levels of findings.
 const (
-	// FindingRefuses is a violation: nothing of the chart is applied.
+	// FindingRefuses blocks the whole plan.
 	FindingRefuses FindingLevel = "refuse"
-	// FindingWarns forbids nothing.
+	// FindingWarns does not block the plan.
 	FindingWarns FindingLevel = "warn"
 )
 
-// PlanInput is where the value of an input comes from, and what the chart has for it.
+// PlanInput describes the source and the chart default of an input.
 type PlanInput struct {
 	// Path is the dotted path of the input.
 	Path  string     `json:"path"`
 	State InputState `json:"state"`
 
-	// ChartValue is what the chart's own values have for the input, as JSON text, such as "true", "1" or "\"info\"": what
-	// counts where nothing is given. It is absent where they have nothing or something long, where a secret value stands
-	// in it, and always of secret and generated inputs. What the schema suggests as default is no value of the chart.
-	//
+	// ChartValue is the input's default in values.yaml (not in the schema), encoded as JSON. It is omitted if it is
+	// large or contains a secret, and for secret and generated inputs.
 	// +optional
 	ChartValue string `json:"chartValue,omitempty"`
 }
@@ -423,18 +398,17 @@ type InputState string
 
 // The states of an input.
 const (
-	// InputSet is an input that spec.values or spec.valuesFrom gives.
+	// InputSet means that spec.values or spec.valuesFrom sets the input.
 	InputSet InputState = "set"
-	// InputGenerated is an input that nobody gives and the operator generated, or will.
+	// InputGenerated means that the operator generates the value.
 	InputGenerated InputState = "generated"
-	// InputFromChart is an input that nobody gives and the chart's values.yaml has.
+	// InputFromChart means that the value comes from the chart's values.yaml.
 	InputFromChart InputState = "chart"
-	// InputDefault is an input without a value, for which the schema names a default. The default is a
-	// suggestion: it is not among the values.
+	// InputDefault means that the input is unset and the schema suggests a default, which is not applied.
 	InputDefault InputState = "default"
-	// InputMissing is an input without a value that the schema requires.
+	// InputMissing means that a required input is unset.
 	InputMissing InputState = "missing"
-	// InputUnset is an input without a value that may go without.
+	// InputUnset means that an optional input is unset.
 	InputUnset InputState = "unset"
 )
 
@@ -457,9 +431,8 @@ type PlanChart struct {
 	// +optional
 	Annotations map[string]string `json:"annotations,omitempty"`
 
-	// Requested is what the resource asked for when the plan was made. What is applied later is what was
-	// planned then, also when the tag has moved since.
-	//
+	// Requested is spec.chart at the time of the plan. It lets the operator apply the planned content even if the tag
+	// has moved since.
 	// +optional
 	Requested *AppliedChart `json:"requested,omitempty"`
 }
@@ -473,7 +446,7 @@ type ObjectRef struct {
 // String is Kind/name.
 func (r ObjectRef) String() string { return r.Kind + "/" + r.Name }
 
-// Workload is a Deployment or Job with its images and container ports, each in template order and once.
+// Workload is a Deployment or Job with its distinct images and container ports, in template order.
 type Workload struct {
 	Kind string `json:"kind"`
 	Name string `json:"name"`
@@ -485,7 +458,7 @@ type Workload struct {
 	Ports []int32 `json:"ports,omitempty"`
 }
 
-// Changes are what the plan would change against what was last applied.
+// Changes are the differences between the plan and the deployed objects.
 type Changes struct {
 	// +optional
 	// +listType=atomic
@@ -497,15 +470,14 @@ type Changes struct {
 	// +listType=atomic
 	Images []ImageChange `json:"images,omitempty"`
 
-	// Modified are the objects that exist and would be written to. A Deployment among them rolls when its pods
-	// change, and a Job runs again.
-	//
+	// Modified lists the existing objects that would be updated. If its pod template changes, a Deployment rolls out
+	// and a Job runs again.
 	// +optional
 	// +listType=atomic
 	Modified []ModifiedObject `json:"modified,omitempty"`
 }
 
-// ModifiedObject is an object that exists and would be written to.
+// ModifiedObject is an existing object that would be updated.
 type ModifiedObject struct {
 	Kind string `json:"kind"`
 	Name string `json:"name"`
@@ -537,8 +509,7 @@ type Component struct {
 	Ready   int32  `json:"ready"`
 	Desired int32  `json:"desired"`
 
-	// Reason says why the component is not ready; empty when it is.
-	//
+	// Reason explains why the component is not ready.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 }
@@ -548,8 +519,7 @@ type JobRun struct {
 	Name  string   `json:"name"`
 	State JobState `json:"state"`
 
-	// Reason says why the Job failed, or what keeps it from running; empty when there is nothing to say.
-	//
+	// Reason explains why the Job failed or cannot run.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
@@ -558,37 +528,34 @@ type JobRun struct {
 	// +optional
 	StartTime *metav1.Time `json:"startTime,omitempty"`
 
-	// FinishTime is when it was complete or had failed.
-	//
+	// FinishTime is when the Job completed or failed.
 	// +optional
 	FinishTime *metav1.Time `json:"finishTime,omitempty"`
 
-	// Deleted tells that somebody deleted the Job after it had finished.
-	//
+	// Deleted is true if the Job was deleted after it finished.
 	// +optional
 	Deleted bool `json:"deleted,omitempty"`
 
-	// Run is a digest of what the Job ran with. It runs again when that changes.
-	//
+	// Run is a digest of the Job's inputs. The Job runs again when it changes.
 	// +optional
 	Run string `json:"run,omitempty"`
 }
 
-// JobState is how far a Job is.
+// JobState is the state of a Job.
 //
 // +kubebuilder:validation:Enum=Waiting;Running;Suspended;Complete;Failed
 type JobState string
 
 // The states of a Job.
 const (
-	// JobWaiting is a Job that is created once the one of before is gone, its pods included.
+	// JobWaiting means that the previous Job or its pods are still terminating.
 	JobWaiting JobState = "Waiting"
-	// JobRunning is a Job that has not finished, whether its pods are at work yet or not.
+	// JobRunning means that the Job has not finished. Its pods may not have started yet.
 	JobRunning JobState = "Running"
-	// JobSuspended is a Job that does not run because its own spec says so.
+	// JobSuspended means that the Job has spec.suspend set.
 	JobSuspended JobState = "Suspended"
-	// JobComplete is a Job that did its work.
+	// JobComplete means that the Job succeeded.
 	JobComplete JobState = "Complete"
-	// JobFailed is a Job that gave up.
+	// JobFailed means that the Job failed and will not be retried.
 	JobFailed JobState = "Failed"
 )
