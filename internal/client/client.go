@@ -202,7 +202,7 @@ func (c *Client) List(ctx context.Context) (*Answer[apitype.Addons], error) {
 func (c *Client) Discovery(ctx context.Context) (*Answer[apitype.Discovery], error) {
 	got, err := call[apitype.Discovery](ctx, c, request{method: http.MethodGet, path: apitype.PathDiscovery, anonymous: true})
 	if fault.CodeOf(err) == fault.NotFound { // every platform has it: there is none at this address
-		return nil, c.foreign("has nothing at %s, as a zaentrum platform does", apitype.PathDiscovery).Because(err).
+		return nil, c.foreign("is not a zae server: %s not found", apitype.PathDiscovery).Because(err).
 			WithHint("%s", c.o.Instance.elsewhere())
 	}
 	return got, err
@@ -232,7 +232,7 @@ func call[T any](ctx context.Context, c *Client, r request) (*Answer[T], error) 
 	}
 	a := &Answer[T]{Raw: raw, ETag: strongTag(header.Get("ETag"))}
 	if err := decode(raw, &a.Doc); err != nil {
-		return nil, c.foreign("answered %s %s with JSON of another shape", r.method, r.path).Because(err)
+		return nil, c.foreign("returned unexpected JSON for %s %s", r.method, r.path).Because(err)
 	}
 	return a, nil
 }
@@ -263,7 +263,7 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 	start := time.Now()
 	res, err := c.http.Do(req)
 	if err != nil {
-		c.debug(req, "no answer", start)
+		c.debug(req, "no response", start)
 		return nil, nil, lostAnswer(err, c.broken(ctx, err))
 	}
 	defer func() { _ = res.Body.Close() }()
@@ -288,7 +288,7 @@ func (c *Client) prepare(ctx, limited context.Context, r request) (_ *http.Reque
 			return nil, "", err
 		}
 		if !Sendable(bearer) {
-			return nil, "", fault.New(fault.NoBearer, "the bearer token holds characters that no token has")
+			return nil, "", fault.New(fault.NoBearer, "the token contains invalid characters")
 		}
 	}
 	req, err := c.build(limited, r, bearer)
@@ -309,7 +309,7 @@ func (c *Client) build(ctx context.Context, r request, bearer string) (*http.Req
 		text, err := json.Marshal(r.body)
 		if err != nil {
 			// The error's text may quote a value.
-			return nil, fault.New(fault.Internal, "the request for %s %s cannot be written as JSON", r.method, r.path).Because(err)
+			return nil, fault.New(fault.Internal, "cannot encode the request for %s %s as JSON", r.method, r.path).Because(err)
 		}
 		body = bytes.NewReader(text)
 	}
@@ -319,7 +319,7 @@ func (c *Client) build(ctx context.Context, r request, bearer string) (*http.Req
 	}
 	req, err := http.NewRequestWithContext(ctx, r.method, target, body)
 	if err != nil {
-		return nil, fault.New(fault.Internal, "no request can be made for %s %s", r.method, r.path).Because(err)
+		return nil, fault.New(fault.Internal, "cannot build the request for %s %s", r.method, r.path).Because(err)
 	}
 	req.Header.Set("Accept", firstOf(r.accept, "application/json")+", "+apitype.ProblemType)
 	if r.lastEvent != "" {
@@ -348,27 +348,27 @@ func (c *Client) read(r request, res *http.Response) (json.RawMessage, error) {
 	what := r.method + " " + r.path
 	switch {
 	case res.StatusCode >= 300 && res.StatusCode < 400:
-		to := "elsewhere"
+		to := "another location"
 		if u, err := res.Location(); err == nil && u.Host != "" {
 			to = u.Scheme + "://" + u.Host
 		}
-		return nil, c.foreign("answered %s with a redirect to %s, which is not followed", what, to).
-			WithHint("give the address the platform itself is served at with --url")
+		return nil, c.foreign("redirected %s to %s; redirects are not followed", what, to).
+			WithHint("set --url to the platform's own URL")
 	case res.StatusCode >= 400:
 		return nil, c.problem(what, res)
 	case res.StatusCode < 200:
-		return nil, c.foreign("answered %s with status %d", what, res.StatusCode)
+		return nil, c.foreign("responded to %s with status %d", what, res.StatusCode)
 	}
 	kind := mediaType(res)
 	if kind != "application/json" {
-		return nil, c.foreign("answered %s with %s instead of JSON", what, kindText(kind))
+		return nil, c.foreign("responded to %s with %s instead of JSON", what, kindText(kind))
 	}
 	raw, err := c.bounded(what, res.Body, maxAnswer)
 	if err != nil {
 		return nil, err
 	}
 	if !json.Valid(raw) {
-		return nil, c.foreign("answered %s with text that is not JSON", what)
+		return nil, c.foreign("responded to %s with invalid JSON", what)
 	}
 	return raw, nil
 }
@@ -378,12 +378,12 @@ func (c *Client) bounded(what string, body io.Reader, limit int64) ([]byte, erro
 	raw, err := io.ReadAll(io.LimitReader(body, limit+1))
 	if err != nil {
 		if errors.Is(err, context.DeadlineExceeded) {
-			return nil, c.foreign("did not finish its answer to %s within %s", what, c.o.Timeout).Because(err)
+			return nil, c.foreign("did not finish responding to %s within %s", what, c.o.Timeout).Because(err)
 		}
-		return nil, c.foreign("broke off its answer to %s", what).Because(err)
+		return nil, c.foreign("sent a truncated response to %s", what).Because(err)
 	}
 	if int64(len(raw)) > limit {
-		return nil, c.foreign("answered %s with more than %d KiB", what, limit>>10)
+		return nil, c.foreign("responded to %s with more than %d KiB", what, limit>>10)
 	}
 	return raw, nil
 }
@@ -395,8 +395,8 @@ var traceID = lazy.Regexp(`^[0-9a-f]{32}$`)
 func (c *Client) problem(what string, res *http.Response) error {
 	kind := mediaType(res)
 	if kind != apitype.ProblemType && kind != "application/json" {
-		return c.foreign("answered %s with status %d and %s, not as portal-api does", what, res.StatusCode, kindText(kind)).
-			WithHint("check that --url is the address of a zaentrum platform")
+		return c.foreign("responded to %s with status %d and %s instead of an API error", what, res.StatusCode, kindText(kind)).
+			WithHint("check that --url points to a zaentrum platform")
 	}
 	raw, err := c.bounded(what, res.Body, maxProblem)
 	if err != nil {
@@ -404,7 +404,7 @@ func (c *Client) problem(what string, res *http.Response) error {
 	}
 	var p apitype.Problem
 	if json.Unmarshal(raw, &p) != nil {
-		return c.foreign("answered %s with status %d and text that is not JSON", what, res.StatusCode)
+		return c.foreign("responded to %s with status %d and invalid JSON", what, res.StatusCode)
 	}
 	code := codeOf(p.Code, res.StatusCode)
 	text := firstOf(p.Detail, p.Note, p.Title, strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
@@ -424,7 +424,7 @@ func (c *Client) broken(ctx context.Context, err error) error {
 		return context.Cause(ctx)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		return c.foreign("did not answer within %s", c.o.Timeout).Because(err)
+		return c.foreign("did not respond within %s", c.o.Timeout).Because(err)
 	}
 	why := err
 	var ue *url.Error
@@ -519,7 +519,7 @@ func mediaType(res *http.Response) string {
 
 func kindText(kind string) string {
 	if kind == "" {
-		return "an unknown kind of document"
+		return "an unknown content type"
 	}
 	return shorten(kind)
 }

@@ -50,7 +50,7 @@ func (c *Client) WatchList(ctx context.Context, see func(*Answer[apitype.Addons]
 
 // errStop ends a watch with its result; errNoStream says that there is no stream to be had.
 var (
-	errStop     = errors.New("enough seen")
+	errStop     = errors.New("watch stopped")
 	errNoStream = errors.New("no event stream")
 )
 
@@ -139,7 +139,7 @@ func (w *watching[T]) stream(ctx context.Context) (news bool, end apitype.EndRea
 	limited, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	// Silence ends it: every word sets the time anew.
-	silent := w.c.foreign("said nothing for too long")
+	silent := w.c.foreign("stopped sending heartbeats")
 	watchdog := time.AfterFunc(min(firstWord, w.c.o.Silence), func() { cancel(silent) })
 	defer watchdog.Stop()
 	r := request{method: http.MethodGet, path: w.path, accept: apitype.EventStreamType, lastEvent: w.lastID}
@@ -150,7 +150,7 @@ func (w *watching[T]) stream(ctx context.Context) (news bool, end apitype.EndRea
 	start := time.Now()
 	res, err := w.c.http.Do(req)
 	if err != nil {
-		w.c.debug(req, "no answer", start)
+		w.c.debug(req, "no response", start)
 		if errors.Is(context.Cause(limited), silent) {
 			return false, "", errNoStream
 		}
@@ -168,7 +168,7 @@ func (w *watching[T]) stream(ctx context.Context) (news bool, end apitype.EndRea
 		case kind == w.kind:
 			a := &Answer[T]{Raw: data}
 			if err := decode(data, &a.Doc); err != nil {
-				return w.c.foreign("sent an event of another shape").Because(err)
+				return w.c.foreign("sent a malformed event").Because(err)
 			}
 			w.lastID, news = id, true
 			return w.show(a)

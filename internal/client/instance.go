@@ -21,41 +21,41 @@ func (i Instance) String() string { return i.base }
 func (i Instance) elsewhere() string {
 	u, err := url.Parse(i.base)
 	if err != nil || u.Path == "" {
-		return "check that --url is the address of a zaentrum platform"
+		return "check that --url points to a zaentrum platform"
 	}
 	path := u.EscapedPath()
 	u.Path, u.RawPath = "", ""
-	return "give the address without " + path + ": --url " + u.String()
+	return "try the URL without " + path + ": --url " + u.String()
 }
 
 // ParseInstance reads the address of a platform: https://host, or http:// on this machine only, because
 // a bearer must not travel in the clear. Its faults are fault.Usage.
 func ParseInstance(raw string) (Instance, error) {
 	bad := func(why string) (Instance, error) {
-		return Instance{}, fault.New(fault.Usage, "the instance's address %s", why).
-			WithHint("give it as https://host, with --url, ZAE_URL or url in the config file")
+		return Instance{}, fault.New(fault.Usage, "the server URL %s", why).
+			WithHint("set it to https://host with --url, ZAE_URL or url in the config file")
 	}
 	trimmed := strings.TrimSpace(raw)
 	if trimmed == "" {
 		return bad("is empty")
 	}
 	if with, ok := withScheme(trimmed); ok {
-		return Instance{}, fault.New(fault.Usage, "the instance's address must start with https://").WithHint("write %s", with)
+		return Instance{}, fault.New(fault.Usage, "the server URL must start with https://").WithHint("use %s", with)
 	}
 	u, err := url.Parse(trimmed)
 	switch {
 	case err != nil:
-		return bad("cannot be read") // the error repeats the text, which may hold a password
+		return bad("is invalid") // the error repeats the text, which may hold a password
 	case u.User != nil:
-		return bad("must not hold a user or password")
+		return bad("must not contain a user or password")
 	case u.Scheme != "https" && u.Scheme != "http":
 		return bad("must start with https://")
 	case u.Hostname() == "":
-		return bad("names no host")
+		return bad("has no host")
 	case u.RawQuery != "" || u.ForceQuery || u.Fragment != "":
-		return bad("must not hold a query or fragment")
+		return bad("must not contain a query or fragment")
 	case !SafeScheme(u):
-		return bad("must be https: a bearer would travel in the clear")
+		return bad("must use https, or the token would be sent unencrypted")
 	}
 	host := strings.ToLower(u.Host)
 	if port := u.Port(); port == "" || u.Scheme == "https" && port == "443" || u.Scheme == "http" && port == "80" {

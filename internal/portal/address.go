@@ -19,8 +19,8 @@ func (s *Server) addressRoutes() []route {
 	add := route{
 		method: "POST", path: apitype.PathAddons, id: "addAddon", who: admin, status: http.StatusAccepted,
 		in: bodyType[apitype.AddressRequest](), out: bodyType[apitype.AddressAnswer](),
-		summary: "Registers an addon from its address, or reads its manifest again; a dry run is answered 200.",
-		also:    map[int]string{http.StatusOK: "A dry run: what would be registered."},
+		summary: "Register an addon by address, or refresh its manifest.",
+		also:    map[int]string{http.StatusOK: "Dry run: shows what would be registered."},
 		codes:   []fault.Code{fault.NameTaken, fault.Manifest, fault.AddonDown, fault.AddonFailed, fault.Conflict},
 	}
 	add.handler = func(w http.ResponseWriter, r *http.Request) {
@@ -37,7 +37,7 @@ func (s *Server) addressRoutes() []route {
 	}
 	return []route{add, endpoint(s, route{
 		method: "DELETE", path: apitype.PathAddons + "/{name}", id: "removeAddon", who: admin, status: http.StatusOK,
-		summary: "Removes an addon that was registered from its address; what runs there is left alone.",
+		summary: "Unregister an addon that was added by address, leaving its workloads running.",
 		codes:   []fault.Code{fault.NameTaken},
 	}, s.removeAddress)}
 }
@@ -58,7 +58,7 @@ func (s *Server) addAddress(c *call, in apitype.AddressRequest) (apitype.Address
 		}
 	}
 	if in.Space != "" && !capability.IsKey(in.Space) {
-		return nothing, invalid("space must be letters, digits, '-', '_' and '.'")
+		return nothing, invalid("space may only contain letters, digits, '-', '_' and '.'")
 	}
 	manifest, err := s.fetch.manifest(c.mayWait, address.URL())
 	if err != nil {
@@ -132,7 +132,7 @@ func ofAddress(err error) error {
 	f := fault.From(err)
 	switch f.Code {
 	case fault.Unreachable:
-		return fault.New(fault.AddonDown, "%s", f.Message).Because(err).WithHint("see whether the Service has pods that are ready, and serves its manifest")
+		return fault.New(fault.AddonDown, "%s", f.Message).Because(err).WithHint("check that the Service has ready pods and serves a manifest")
 	case fault.Invalid:
 		return fault.New(fault.Manifest, "%s", f.Message).Because(err)
 	}
@@ -209,7 +209,7 @@ func (s *Server) noChartAddon(ctx context.Context, name string) error {
 	case err != nil:
 		return err
 	}
-	return fault.New(fault.NameTaken, "%s belongs to %s", name, store.OwnedByChart).WithHint("remove that one first: zae addon remove %s", name)
+	return fault.New(fault.NameTaken, "%s belongs to %s", name, store.OwnedByChart).WithHint("remove it first: zae addon remove %s", name)
 }
 
 // managesCharts tells whether there can be chart addons. Where that cannot be told now, it is assumed, so that the question
@@ -253,7 +253,7 @@ func (s *Server) removeAddress(c *call, _ none) (apitype.DeleteAnswer, error) {
 		return out, err
 	}
 	if owner == store.OwnedByChart {
-		return out, fault.New(fault.NameTaken, "%s is %s", c.name, owner).WithHint("remove it as one: zae addon remove %s", c.name)
+		return out, fault.New(fault.NameTaken, "%s is %s", c.name, owner).WithHint("remove it with: zae addon remove %s", c.name)
 	}
 	there, err := s.o.Registry.Addon(c.mayWait, c.name)
 	if err != nil {
@@ -266,8 +266,8 @@ func (s *Server) removeAddress(c *call, _ none) (apitype.DeleteAnswer, error) {
 		return out, err
 	}
 	if len(out.Removed) == 0 {
-		return out, fault.New(fault.NotFound, "there is no addon %s that was registered from an address", shown(c.name)).
-			WithHint("zae addon list shows those there are")
+		return out, fault.New(fault.NotFound, "no addon %s is registered by address", shown(c.name)).
+			WithHint("run zae addon list to see installed addons")
 	}
 	s.log.Info("addon unregistered", "addon", c.name, "rows", len(out.Removed))
 	return out, nil

@@ -187,7 +187,7 @@ func (a *auditor) say(ctx context.Context, n *audited) {
 
 // lost says that an entry is only in the log.
 func (a *auditor) lost(ctx context.Context, n *audited, err error) {
-	a.s.log.ErrorContext(ctx, "an audit entry is not kept", telemetry.KeyTrace, n.entry.Trace, telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
+	a.s.log.ErrorContext(ctx, "cannot store audit entry", telemetry.KeyTrace, n.entry.Trace, telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
 }
 
 // trim forgets what is too old or too much, the first time and then now and then.
@@ -200,7 +200,7 @@ func (a *auditor) trim(ctx context.Context) {
 		return
 	}
 	if err := a.s.o.Registry.TrimAudit(ctx, a.s.now().Add(-a.limits.Age), a.limits.Entries); err != nil {
-		a.s.log.WarnContext(ctx, "old audit entries are not forgotten", telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
+		a.s.log.WarnContext(ctx, "cannot prune audit entries", telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
 	}
 }
 
@@ -340,11 +340,11 @@ func cutPaths(paths []string) []string {
 func (s *Server) auditRoutes() []route {
 	return []route{endpoint(s, route{
 		method: "GET", path: apitype.PathAudit, id: "listAudit", who: admin, status: http.StatusOK,
-		summary: "Lists the writes that were asked for, from the newest on.",
+		summary: "List audited write requests, newest first.",
 		query: []parameter{
-			{"addon", "The addon that the entries are about; absent, all are listed."},
-			{"before", "The id that the entries come before: what next said."},
-			{"limit", "How many entries there are at most, from 1 to 1000; 100 unless given."},
+			{"addon", "Only list entries for this addon."},
+			{"before", "Only list entries older than this id. Pass the previous page's next value."},
+			{"limit", "Maximum number of entries, from 1 to 1000. Defaults to 100."},
 		},
 		codes: []fault.Code{fault.Malformed},
 	}, s.readAudit)}
@@ -367,7 +367,7 @@ func (s *Server) readAudit(c *call, _ none) (apitype.Audit, error) {
 	}
 	addon := query.Get("addon")
 	if query.Has("addon") && !possibleName(addon) {
-		return out, malformed("addon is no name of an addon")
+		return out, malformed("parameter addon is not a valid addon name")
 	}
 	all, err := s.o.Registry.Audit(c.mayWait, store.AuditQuery{Addon: addon, Before: before, Limit: int(limit) + 1})
 	if err != nil {

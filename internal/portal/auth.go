@@ -73,7 +73,7 @@ func newAuthenticator(a Auth, now func() time.Time, tracing *telemetry.Tracing) 
 	a = a.withDefaults()
 	if a.Issuer != "" {
 		if u, err := url.Parse(a.Issuer); err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
-			return nil, errors.New("portal: the issuer is not an http or https address")
+			return nil, errors.New("portal: the issuer must be an http or https URL")
 		}
 	}
 	asymmetric := []jose.SignatureAlgorithm{
@@ -128,11 +128,11 @@ func (a *authenticator) verify(ctx context.Context, r *http.Request) (caller, ma
 		return caller{}, nil, err
 	}
 	if a.auth.Issuer == "" {
-		return caller{}, nil, issuerFault("no issuer is configured, so nobody can sign in")
+		return caller{}, nil, issuerFault("sign-in is unavailable: no issuer is configured")
 	}
 	// A token that is none must not make anybody ask the issuer.
 	if _, err := jose.ParseSignedCompact(raw, a.algorithms); err != nil {
-		return caller{}, nil, invalidToken("the bearer is not a signed token of an accepted algorithm")
+		return caller{}, nil, invalidToken("the token is not a JWT signed with an accepted algorithm")
 	}
 	token, claims, err := a.issuer.verify(ctx, raw)
 	if err != nil {
@@ -141,7 +141,7 @@ func (a *authenticator) verify(ctx context.Context, r *http.Request) (caller, ma
 	// Where the issuer tells token types apart, only an access token is a bearer.
 	switch kind, _ := claims["typ"].(string); strings.ToLower(kind) {
 	case "id", "refresh", "offline", "logout":
-		return caller{}, nil, invalidToken("the bearer is not an access token")
+		return caller{}, nil, invalidToken("the token is not an access token")
 	}
 	return caller{
 		subject: token.Subject, client: issuedTo(claims), name: text(claims, "preferred_username"), expires: token.Expiry,
@@ -160,12 +160,12 @@ func issuedTo(claims map[string]any) string {
 func bearer(r *http.Request) (string, error) {
 	headers := r.Header.Values("Authorization")
 	if len(headers) == 0 {
-		return "", unauthorized(`Bearer realm="zaentrum"`, "a bearer token is needed")
+		return "", unauthorized(`Bearer realm="zaentrum"`, "a bearer token is required")
 	}
 	scheme, raw, _ := strings.Cut(headers[0], " ")
 	raw = strings.TrimSpace(raw)
 	if len(headers) > 1 || !strings.EqualFold(scheme, "Bearer") || raw == "" || len(raw) > maxToken {
-		return "", invalidToken("the Authorization header is not one bearer token")
+		return "", invalidToken("the Authorization header must contain exactly one bearer token")
 	}
 	return raw, nil
 }
@@ -174,7 +174,7 @@ func bearer(r *http.Request) (string, error) {
 func (a *authenticator) decide(claims map[string]any) error {
 	client := issuedTo(claims)
 	if !slices.Contains(a.auth.Clients, client) && !a.serviceAccount(claims, client) {
-		return forbidden("the token was issued to a client that may not administer")
+		return forbidden("the token was issued to a client without admin access")
 	}
 	if !slices.Contains(roles(claims, a.auth.RoleClaim), a.auth.AdminRole) {
 		return forbidden("the token has no admin role")
@@ -240,7 +240,7 @@ func invalidToken(what string) error {
 
 func forbidden(what string) error {
 	return &httpFault{
-		Fault: fault.New(fault.Forbidden, "%s", what).WithHint("sign in as an admin, through zae or the portal"),
+		Fault: fault.New(fault.Forbidden, "%s", what).WithHint("sign in as an admin with zae or the portal"),
 		header: http.Header{"Www-Authenticate": {
 			fmt.Sprintf(`Bearer realm="zaentrum", error="insufficient_scope", error_description=%q`, what),
 		}},

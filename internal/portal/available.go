@@ -24,9 +24,9 @@ const (
 
 // Why chart addons are not available.
 const (
-	noteOutside = "this portal-api does not run in a cluster"
-	noteNoKind  = "the cluster has no ZaentrumAddon resource (zaentrum.io/v1alpha1)"
-	noteRole    = "portal-api's Role does not let it "
+	noteOutside = "portal-api is not running in a cluster"
+	noteNoKind  = "the ZaentrumAddon CRD (zaentrum.io/v1alpha1) is not installed"
+	noteRole    = "portal-api's Role does not allow it to "
 )
 
 // needed are the rights without which chart addons cannot be managed.
@@ -126,7 +126,7 @@ func (a *availability) lacks(ctx context.Context) (lacks []string, _ error) {
 			if apierrors.IsForbidden(err) || apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 				return lacks, nil
 			}
-			return lacks, clusterFault(err, "ask for its own rights")
+			return lacks, clusterFault(err, "check portal-api's permissions")
 		}
 		if !review.Status.Allowed {
 			lacks = append(lacks, right.Verb+" "+right.Resource)

@@ -138,7 +138,7 @@ func queryGeneration(c *call) (*int64, error) {
 	}
 	n, err := strconv.ParseInt(given[0], 10, 64)
 	if err != nil || n < 1 {
-		return nil, malformed("generation must be a whole number of at least 1").WithHint("send the generation of the addon that was read")
+		return nil, malformed("generation must be a positive integer").WithHint("send the generation you last read")
 	}
 	return &n, nil
 }
@@ -155,7 +155,7 @@ func (s *Server) deleteResource(ctx context.Context, audit *audited, name string
 		r, err := s.read(ctx, name)
 		if fault.CodeOf(err) == fault.NotFound {
 			if first != "" && keep { // somebody else deleted it just now, and did not say to keep anything
-				return false, fault.New(fault.Conflict, "addon %s was deleted meanwhile", name)
+				return false, fault.New(fault.Conflict, "addon %s was deleted during the request", name)
 			}
 			return first != "", nil
 		}
@@ -165,7 +165,7 @@ func (s *Server) deleteResource(ctx context.Context, audit *audited, name string
 		audit.was(&r.addon)
 		uid := r.object.GetUID()
 		if first != "" && uid != first {
-			return false, fault.New(fault.Conflict, "addon %s was deleted and made anew meanwhile", name)
+			return false, fault.New(fault.Conflict, "addon %s was deleted and recreated during the request", name)
 		}
 		first = uid
 		kept := r.object.GetAnnotations()[v1alpha1.AnnotationKeepValues] == "true"
@@ -215,5 +215,5 @@ func (s *Server) deleteResource(ctx context.Context, audit *audited, name string
 		}
 		return false, s.refusal(ctx, err, doing)
 	}
-	return false, fault.New(fault.Conflict, "addon %s changed again and again meanwhile", name)
+	return false, fault.New(fault.Conflict, "too many concurrent changes to addon %s", name)
 }

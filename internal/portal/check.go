@@ -38,7 +38,7 @@ func (s *Server) check(c *call, _ none) (apitype.Checks, error) {
 	note, err := s.available.get(c.mayWait)
 	switch {
 	case err != nil:
-		out.Checks = append(out.Checks, apitype.PartCheck{Name: "charts", State: apitype.CheckFailed, Note: "the cluster does not answer, or not as it should"})
+		out.Checks = append(out.Checks, apitype.PartCheck{Name: "charts", State: apitype.CheckFailed, Note: "the Kubernetes API server is unavailable"})
 	case note != "":
 		out.Checks = append(out.Checks, apitype.PartCheck{Name: "charts", State: apitype.CheckFailed, Note: note})
 	default:
@@ -46,7 +46,7 @@ func (s *Server) check(c *call, _ none) (apitype.Checks, error) {
 	}
 	if err != nil || note != "" {
 		for _, name := range []string{"operator", "registry"} {
-			out.Checks = append(out.Checks, apitype.PartCheck{Name: name, State: apitype.CheckUnknown, Note: "not to be known without the cluster"})
+			out.Checks = append(out.Checks, apitype.PartCheck{Name: name, State: apitype.CheckUnknown, Note: "cannot be checked without cluster access"})
 		}
 		return out, nil
 	}
@@ -74,13 +74,13 @@ func (s *Server) operatorCheck(ctx context.Context, addons []*v1alpha1.ZaentrumA
 	err := s.o.Client.Get(ctx, client.ObjectKey{Namespace: s.o.Namespace, Name: operatorLease}, lease)
 	switch {
 	case apierrors.IsNotFound(err):
-		out.Note = fmt.Sprintf("there is no Lease %s in namespace %s: no operator was here yet, or it works without one, or keeps it elsewhere", operatorLease, s.o.Namespace)
+		out.Note = fmt.Sprintf("Lease %s not found in namespace %s: the operator has never run, has leader election disabled, or uses another namespace", operatorLease, s.o.Namespace)
 	case apierrors.IsForbidden(err):
-		out.Note = "portal-api's Role does not let it get the Lease " + operatorLease
+		out.Note = "portal-api's Role does not allow it to get Lease " + operatorLease
 	case err != nil || lease.Spec.RenewTime == nil && holder(lease) != "":
-		out.Note = "the cluster did not tell of the Lease " + operatorLease
+		out.Note = "cannot read Lease " + operatorLease
 	case holder(lease) == "":
-		out.State, out.Note = apitype.CheckFailed, "nobody holds the Lease "+operatorLease+": the operator does not run"
+		out.State, out.Note = apitype.CheckFailed, "Lease "+operatorLease+" has no holder: the operator is not running"
 	default:
 		lasts := time.Duration(0)
 		if d := lease.Spec.LeaseDurationSeconds; d != nil {
@@ -88,10 +88,10 @@ func (s *Server) operatorCheck(ctx context.Context, addons []*v1alpha1.ZaentrumA
 		}
 		age := s.now().Sub(lease.Spec.RenewTime.Time)
 		if age > lasts+leaseMargin {
-			out.State, out.Note = apitype.CheckFailed, fmt.Sprintf("its Lease %s was renewed last %s ago: the operator does not run, or does not reach the cluster", operatorLease, age.Round(time.Second))
+			out.State, out.Note = apitype.CheckFailed, fmt.Sprintf("Lease %s was last renewed %s ago: the operator is not running or cannot reach the cluster", operatorLease, age.Round(time.Second))
 			break
 		}
-		out.State, out.Note = apitype.CheckOK, "it renews its Lease "+operatorLease
+		out.State, out.Note = apitype.CheckOK, "running and renewing Lease "+operatorLease
 	}
 	if len(waiting) > 0 {
 		out.Note += fmt.Sprintf("; not planned yet: %s", fault.Some(waiting))
@@ -135,18 +135,18 @@ func registryChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
 		one := apitype.PartCheck{Name: "registry", About: host}
 		switch {
 		case len(f.failing) > 0:
-			one.State, one.Note = apitype.CheckFailed, "the operator could not fetch from it when it looked last, for "+fault.Some(f.failing)
+			one.State, one.Note = apitype.CheckFailed, "last pull failed for "+fault.Some(f.failing)
 		case len(f.asked) > 0:
-			one.State, one.Note = apitype.CheckOK, "the operator fetched from it when it looked last, for "+fault.Some(f.asked)
+			one.State, one.Note = apitype.CheckOK, "last pull succeeded for "+fault.Some(f.asked)
 		default:
-			one.State, one.Note = apitype.CheckUnknown, "no addon from it is planned"
+			one.State, one.Note = apitype.CheckUnknown, "no addon from this registry has been planned"
 		}
 		if out = append(out, one); len(out) == maxRegistries {
 			break
 		}
 	}
 	if len(out) == 0 {
-		out = append(out, apitype.PartCheck{Name: "registry", State: apitype.CheckUnknown, Note: "there is no addon yet, so that the operator has asked no registry"})
+		out = append(out, apitype.PartCheck{Name: "registry", State: apitype.CheckUnknown, Note: "no charts have been pulled yet"})
 	}
 	return out
 }

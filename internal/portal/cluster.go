@@ -54,7 +54,7 @@ func (r *resource) see() error {
 	}
 	r.addon = v1alpha1.ZaentrumAddon{}
 	if err := json.Unmarshal(raw, &r.addon); err != nil {
-		return fault.New(fault.Cluster, "the resource %s cannot be read as a ZaentrumAddon", r.object.GetName()).Because(err)
+		return fault.New(fault.Cluster, "cannot decode %s as a ZaentrumAddon", r.object.GetName()).Because(err)
 	}
 	return nil
 }
@@ -111,7 +111,7 @@ func (r *resource) put(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 			return false, err
 		}
 		if err := unstructured.SetNestedField(r.object.Object, tree, path...); err != nil {
-			return false, fault.New(fault.Cluster, "the resource's spec has another shape than expected")
+			return false, fault.New(fault.Cluster, "the addon's spec has an unexpected structure")
 		}
 	}
 	return len(fields) > 0, nil
@@ -176,24 +176,24 @@ func clusterFault(err error, doing string) error {
 	case kindMissing(err):
 		return unavailable(noteNoKind)
 	case errors.Is(err, context.DeadlineExceeded), apierrors.IsTimeout(err), apierrors.IsServerTimeout(err):
-		return fault.New(fault.Cluster, "the cluster did not answer in time: cannot %s", doing).Because(err)
+		return fault.New(fault.Cluster, "cannot %s: the Kubernetes API server timed out", doing).Because(err)
 	case errors.Is(err, context.Canceled):
-		return fault.New(fault.Cluster, "the request ended before the cluster answered: cannot %s", doing).Because(err)
+		return fault.New(fault.Cluster, "cannot %s: the request was cancelled", doing).Because(err)
 	case apierrors.IsConflict(err), apierrors.IsAlreadyExists(err):
-		return fault.New(fault.Conflict, "the resource changed meanwhile: cannot %s", doing).Because(err)
+		return fault.New(fault.Conflict, "cannot %s: the resource was modified concurrently", doing).Because(err)
 	case apierrors.IsRequestEntityTooLargeError(err):
-		return fault.New(fault.TooLarge, "the cluster finds it too large: cannot %s", doing).Because(err)
+		return fault.New(fault.TooLarge, "cannot %s: the object is too large for the cluster", doing).Because(err)
 	case apierrors.IsForbidden(err):
-		return fault.New(fault.Refused, "the cluster does not admit it: cannot %s (%s)", doing, apierrors.ReasonForError(err)).
-			WithHint("a quota, a policy or a namespace on its way out may be in the way").Because(err)
+		return fault.New(fault.Refused, "cannot %s: denied by the cluster (%s)", doing, apierrors.ReasonForError(err)).
+			WithHint("check for a resource quota, an admission policy or a terminating namespace").Because(err)
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		return fault.New(fault.Refused, "the cluster refuses it: cannot %s (%s)", doing, refusedFields(err)).Because(err)
+		return fault.New(fault.Refused, "cannot %s: rejected by the cluster (%s)", doing, refusedFields(err)).Because(err)
 	}
 	reason := apierrors.ReasonForError(err)
 	if reason == metav1.StatusReasonUnknown {
-		return fault.New(fault.Cluster, "the cluster cannot be reached: cannot %s", doing).Because(err)
+		return fault.New(fault.Cluster, "cannot %s: the Kubernetes API server is unreachable", doing).Because(err)
 	}
-	return fault.New(fault.Cluster, "the cluster failed: cannot %s (%s)", doing, reason).Because(err)
+	return fault.New(fault.Cluster, "cannot %s: Kubernetes API server error (%s)", doing, reason).Because(err)
 }
 
 // refusedFields are the reason and the fields an API server names, without what it says about them.

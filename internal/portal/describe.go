@@ -68,11 +68,11 @@ func noPlainSecrets(a *v1alpha1.ZaentrumAddon, ref string, tree map[string]any) 
 		if was, there := stands[path]; there && same(was, found[path]) {
 			continue
 		}
-		refusal := invalid("values: %s is a secret input and must not stand among the plain values", path)
+		refusal := invalid("values: %s is a secret and cannot be set as a plain value", path)
 		if in, known := s.Input(path); !known || in.Unaddressable {
-			return refusal.WithHint("take it out of values: the chart has it where no secret input can be given")
+			return refusal.WithHint("remove it from values; the chart declares it at a path that cannot be set as a secret input")
 		}
-		return refusal.WithHint("take it out of values and send it in secretValues, or name a Secret of the addon in secretRefs")
+		return refusal.WithHint("move it to secretValues, or reference one of the addon's Secrets in secretRefs")
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ import (
 const dialTimeout = 5 * time.Second
 
 // errAddress says that a name leads to an address where no Service is.
-var errAddress = errors.New("leads to an address that is no Service's")
+var errAddress = errors.New("resolves to a blocked address")
 
 // dialer connects to Services by their names, and to nothing else: what a name leads to is judged when the socket is
 // about to connect, so that a name cannot change its meaning in between.

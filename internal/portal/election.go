@@ -46,7 +46,7 @@ func (e Election) withDefaults() Election {
 }
 
 // errNotElected ends what a replica that does not surely hold the lease any more was about to write.
-var errNotElected = errors.New("this replica does not register addons any more")
+var errNotElected = errors.New("this replica is no longer the leader")
 
 // register registers addons until ctx ends: always, or whenever this replica is the elected one.
 func (s *Server) register(ctx context.Context, watched *addonWatch) error {
@@ -99,7 +99,7 @@ func (s *Server) term(ctx context.Context, watched *addonWatch, lease *lease) er
 		s.metrics.Registering(true)
 		defer func() {
 			s.metrics.Registering(false)
-			s.log.Info("not registering addons any more", "lease", LeaseName, "identity", lease.election.Identity)
+			s.log.Info("stopped registering addons", "lease", LeaseName, "identity", lease.election.Identity)
 		}()
 		both, cancel := context.WithCancel(ctx)
 		defer cancel()
@@ -160,7 +160,7 @@ func (l *lease) Update(ctx context.Context, record resourcelock.LeaderElectionRe
 	object := l.object
 	l.mu.Unlock()
 	if object == nil {
-		return errors.New("the lease was not read before it is written")
+		return errors.New("the lease must be read before it is updated")
 	}
 	object = object.DeepCopy()
 	object.Spec = resourcelock.LeaderElectionRecordToLeaseSpec(&record)
@@ -202,7 +202,7 @@ func (l *lease) keep(object *coordinationv1.Lease) {
 	l.object = object
 	if l.failing {
 		l.failing = false
-		l.s.log.Info("the lease can be read and written again", "lease", LeaseName)
+		l.s.log.Info("lease access restored", "lease", LeaseName)
 	}
 }
 
@@ -216,7 +216,7 @@ func (l *lease) renew(record resourcelock.LeaderElectionRecord, sent time.Time) 
 
 // failed says once that the lease cannot be had; that somebody else was faster is no failure.
 func (l *lease) failed(err error) error {
-	said := clusterFault(err, "hold the lease "+LeaseName)
+	said := clusterFault(err, "acquire Lease "+LeaseName)
 	if fault.CodeOf(said) == fault.Conflict || errors.Is(err, context.Canceled) {
 		return said
 	}
@@ -224,7 +224,7 @@ func (l *lease) failed(err error) error {
 	defer l.mu.Unlock()
 	if !l.failing {
 		l.failing = true
-		l.s.log.Warn("addons may not be registered: the lease cannot be read or written", "lease", LeaseName, "reason", said.Error())
+		l.s.log.Warn("cannot read or update the lease; addons may not be registered", "lease", LeaseName, "reason", said.Error())
 	}
 	return said
 }

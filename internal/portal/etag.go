@@ -43,8 +43,8 @@ func ifMatch(header http.Header) (tags, error) {
 		return nil, nil
 	}
 	if !tagList().MatchString(list) {
-		return nil, malformed("If-Match is no list of entity tags").
-			WithHint("send what ETag said when the plan was read, quotes included")
+		return nil, malformed("If-Match is not a valid list of entity tags").
+			WithHint("send the ETag returned with the plan, including the quotes")
 	}
 	return oneTag().FindAllString(list, -1), nil
 }

@@ -372,7 +372,7 @@ func (b *streams) join(from caller, live *v1alpha1.ZaentrumAddon, seen string) (
 }
 
 func notWatched() error {
-	return later(fault.New(fault.Busy, "addons are not watched: portal-api starts or stops"), 0)
+	return later(fault.New(fault.Busy, "event streams are unavailable while portal-api is starting or stopping"), 0)
 }
 
 // chartEvents answers GET /api/portal/addon-charts/{name}/events.
@@ -394,7 +394,7 @@ func (s *Server) joinEvents(ctx context.Context, r *http.Request) (from caller, 
 		return from, nil, nil, err
 	}
 	if !s.streams.ready(ctx) {
-		return from, nil, nil, later(fault.New(fault.Busy, "addons are not watched yet"), 0)
+		return from, nil, nil, later(fault.New(fault.Busy, "the addon cache has not synced yet"), 0)
 	}
 	reader, leave, err := s.streams.join(from, &live.addon, r.Header.Get("Last-Event-ID"))
 	return from, reader, leave, err

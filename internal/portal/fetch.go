@@ -74,7 +74,7 @@ func (f *fetcher) manifest(ctx context.Context, address string) (*capability.Man
 func (f *fetcher) read(ctx context.Context, here trace.Context, address string) (int, *capability.Manifest, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address+capability.WellKnownPath, nil)
 	if err != nil {
-		return 0, nil, fault.New(fault.Invalid, "%s is no address", shown(address))
+		return 0, nil, fault.New(fault.Invalid, "%s is not a valid URL", shown(address))
 	}
 	request.Header.Set("Accept", "application/json")
 	if here.Valid() {
@@ -86,7 +86,7 @@ func (f *fetcher) read(ctx context.Context, here trace.Context, address string) 
 	}
 	defer func() { _ = response.Body.Close() }() // nothing of it is needed any more
 	if response.StatusCode != http.StatusOK {
-		return response.StatusCode, nil, fault.New(fault.Unreachable, "%s answers %d for its manifest", address, response.StatusCode)
+		return response.StatusCode, nil, fault.New(fault.Unreachable, "%s returned HTTP %d for its manifest", address, response.StatusCode)
 	}
 	raw, err := io.ReadAll(io.LimitReader(response.Body, capability.MaxBytes+1))
 	if err != nil {
@@ -99,20 +99,20 @@ func (f *fetcher) read(ctx context.Context, here trace.Context, address string) 
 // unreached says why an address did not answer.
 func unreached(err error) string {
 	if named, ok := errors.AsType[*net.DNSError](err); ok && named.IsNotFound {
-		return "is no Service that can be found"
+		return "cannot be resolved to a Service"
 	}
 	if wrapped, ok := errors.AsType[*url.Error](err); ok && wrapped.Timeout() {
-		return "did not answer in time"
+		return "timed out"
 	}
 	switch {
 	case errors.Is(err, errElsewhere):
-		return "redirects elsewhere"
+		return "redirected to another host or too many times"
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
-		return "did not answer in time"
+		return "timed out"
 	case errors.Is(err, errAddress):
 		return errAddress.Error()
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return "refuses the connection"
+		return "refused the connection"
 	}
-	return "cannot be reached"
+	return "is unreachable"
 }

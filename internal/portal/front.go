@@ -26,7 +26,7 @@ func (s *Server) front(next http.Handler) http.Handler {
 // unwelcome says why a request is refused whatever it asks for; nil when it is not.
 func (s *Server) unwelcome(r *http.Request) error {
 	if r.Method == http.MethodConnect || r.Method == http.MethodTrace {
-		return notAllowed("every other method")
+		return notAllowed("any other method")
 	}
 	if err := s.crossOrigin.Check(r); err != nil {
 		return crossOriginFault()
@@ -36,6 +36,6 @@ func (s *Server) unwelcome(r *http.Request) error {
 
 // crossOriginFault refuses a call that the page of another site makes.
 func crossOriginFault() error {
-	return fault.New(fault.Forbidden, "the page of another site asks for this").
-		WithHint("call from the portal's own pages, or from a program, which sends neither Origin nor Sec-Fetch-Site")
+	return fault.New(fault.Forbidden, "cross-origin requests are not allowed").
+		WithHint("send the request from the portal's origin, or without the Origin and Sec-Fetch-Site headers")
 }

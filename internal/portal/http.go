@@ -133,7 +133,7 @@ func (s *Server) asked(r *http.Request) error {
 		return nil
 	}
 	if _, err := url.ParseQuery(r.URL.RawQuery); err != nil { // URL.Query leaves out what it cannot read
-		return malformed("the query cannot be read").WithHint("write it as name=value, with & in between, percent-encoded")
+		return malformed("invalid query string").WithHint("use percent-encoded name=value pairs separated by &")
 	}
 	if !writes(r.Method) {
 		return nil
@@ -149,12 +149,12 @@ func (s *Server) asked(r *http.Request) error {
 	}
 	for _, condition := range conditions {
 		if len(r.Header.Values(condition)) > 0 && !slices.Contains(names(takes.header), condition) {
-			return malformed("this call takes no %s", condition).WithHint("leave it out")
+			return malformed("this endpoint does not support %s", condition).WithHint("remove the header")
 		}
 	}
 	if r.Method == http.MethodDelete {
 		if n, _ := io.ReadFull(r.Body, make([]byte, 1)); n > 0 {
-			return malformed("this call takes no body").WithHint("what it takes goes into the query")
+			return malformed("this endpoint does not accept a body").WithHint("pass options as query parameters")
 		}
 	}
 	return nil
@@ -200,7 +200,7 @@ func decodeBody(w http.ResponseWriter, r *http.Request, into any) error {
 		if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
 			return fault.New(fault.TooLarge, "the body is larger than %d KiB", maxBody>>10)
 		}
-		return fault.New(fault.Malformed, "the body could not be read")
+		return fault.New(fault.Malformed, "cannot read the request body")
 	}
 	switch into.(type) {
 	case *none, *apitype.InstallRequest: // which need none
@@ -209,11 +209,11 @@ func decodeBody(w http.ResponseWriter, r *http.Request, into any) error {
 		}
 	}
 	if coding := r.Header.Values("Content-Encoding"); len(coding) > 0 && !strings.EqualFold(strings.Join(coding, ","), "identity") {
-		return fault.New(fault.NotJSON, "the body is encoded otherwise than as JSON").WithHint("send it without Content-Encoding")
+		return fault.New(fault.NotJSON, "unsupported Content-Encoding").WithHint("send the body uncompressed")
 	}
 	media, params, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if charset := strings.ToLower(params["charset"]); err != nil || media != "application/json" || charset != "" && charset != "utf-8" {
-		return fault.New(fault.NotJSON, "the body is not declared as JSON").
+		return fault.New(fault.NotJSON, "unsupported Content-Type").
 			WithHint("send Content-Type: application/json")
 	}
 	return decodeStrict(body, into)
@@ -226,14 +226,14 @@ func decodeStrict(body []byte, into any) error {
 	case len(trimmed) == 0:
 		return fault.New(fault.Malformed, "the body is empty")
 	case !utf8.Valid(body):
-		return fault.New(fault.Malformed, "the body is not UTF-8 text")
+		return fault.New(fault.Malformed, "the body is not valid UTF-8")
 	case trimmed[0] != '{':
 		return fault.New(fault.Malformed, "the body is not a JSON object")
 	}
 	strict, err := kjson.UnmarshalStrict(body, into)
 	if err != nil {
 		if is, at := kjson.SyntaxErrorOffset(err); is {
-			return fault.New(fault.Malformed, "the body is not JSON: wrong at byte %d", at)
+			return fault.New(fault.Malformed, "the body is not valid JSON: syntax error at byte %d", at)
 		}
 		if typed, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && typed.Field != "" {
 			return fault.New(fault.Malformed, "%s has the wrong type", shown(typed.Field))
@@ -249,7 +249,7 @@ func decodeStrict(body []byte, into any) error {
 	}
 	slices.Sort(what)
 	return fault.New(fault.Malformed, "%s", strings.Join(slices.Compact(what), "; ")).
-		WithHint("field names are taken to the letter, upper and lower case included")
+		WithHint("field names are case-sensitive")
 }
 
 // refuseLost refuses what would become something else on its way into a request. No field may be null, which would be the
@@ -264,11 +264,11 @@ func refuseLost(body []byte) error {
 	}
 	for _, name := range sortedKeys(fields) {
 		if fields[name] == nil {
-			return malformed("%s is null", shown(name)).WithHint("leave it out, or give it a value")
+			return malformed("%s is null", shown(name)).WithHint("omit the field or set a value")
 		}
 	}
 	if at := firstInexact("", fields); at != "" {
-		return malformed("%s is a whole number that cannot be kept exactly", shown(at)).WithHint("send it as a text, in quotes")
+		return malformed("%s is an integer too large to store exactly", shown(at)).WithHint("send it as a string")
 	}
 	return nil
 }
@@ -346,9 +346,9 @@ func (s *Server) problem(w http.ResponseWriter, r *http.Request, err error) {
 	case fault.Internal:
 		// What went wrong inside is for those who run this, not for those who call it.
 		s.log.ErrorContext(r.Context(), "internal error", telemetry.KeyTrace, p.Trace, "route", r.Pattern, telemetry.KeyError, err)
-		p.Detail, p.Hint = "something went wrong inside portal-api; its log says what", ""
+		p.Detail, p.Hint = "internal error; see the portal-api log", ""
 	case fault.Database:
-		s.log.ErrorContext(r.Context(), "registry failed", telemetry.KeyTrace, p.Trace, "route", r.Pattern, telemetry.KeyError, store.Cause(err))
+		s.log.ErrorContext(r.Context(), "database error", telemetry.KeyTrace, p.Trace, "route", r.Pattern, telemetry.KeyError, store.Cause(err))
 	case fault.Unavailable:
 		p.Note = f.Error()
 	}
@@ -372,7 +372,7 @@ func writeJSON(w http.ResponseWriter, status int, media string, body any) {
 }
 
 func noAddon(name string) error {
-	return fault.New(fault.NotFound, "there is no chart addon %s", shown(name)).WithHint("zae addon list shows those there are")
+	return fault.New(fault.NotFound, "chart addon %s not found", shown(name)).WithHint("run zae addon list to see installed addons")
 }
 
 func malformed(format string, args ...any) *fault.Fault {

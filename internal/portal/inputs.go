@@ -55,9 +55,9 @@ func newInputs(addon string, set map[string]string, refs map[string]apitype.Secr
 		}
 		if other, ok := seen[path]; ok {
 			if other == field {
-				return invalid("%s names %s twice", field, path)
+				return invalid("%s lists %s twice", field, path)
 			}
-			return invalid("%s is in both %s and %s", path, other, field).WithHint("a path goes into one of them")
+			return invalid("%s is in both %s and %s", path, other, field).WithHint("list each path only once")
 		}
 		seen[path] = field
 		return nil
@@ -67,11 +67,11 @@ func newInputs(addon string, set map[string]string, refs map[string]apitype.Secr
 			return in, err
 		}
 		if set[path] == "" {
-			return in, invalid("secretValues: %s is empty", path).WithHint("name it in clearSecrets to clear it")
+			return in, invalid("secretValues: %s is empty", path).WithHint("to remove it, list it in clearSecrets")
 		}
 		// Half of a surrogate pair, decoded: what would be stored is not what was meant.
 		if strings.ContainsRune(set[path], utf8.RuneError) {
-			return in, invalid("secretValues: %s holds something that is no character", path)
+			return in, invalid("secretValues: %s is not valid Unicode", path)
 		}
 	}
 	for _, path := range slices.Sorted(maps.Keys(refs)) {
@@ -99,7 +99,7 @@ func newInputs(addon string, set map[string]string, refs map[string]apitype.Secr
 }
 
 func tooMany() error {
-	return invalid("an addon has at most %d secret inputs", maxSecretInputs)
+	return invalid("an addon can have at most %d secret inputs", maxSecretInputs)
 }
 
 func checkPath(field, path string) error {
@@ -107,14 +107,14 @@ func checkPath(field, path string) error {
 		return invalid("%s: a path is longer than %d characters", field, maxInputPath)
 	}
 	if !inputPath().MatchString(path) {
-		return invalid("%s: a path holds something else than letters, digits, '-', '_' and '.'", field)
+		return invalid("%s: a path may only contain letters, digits, '-', '_' and '.'", field)
 	}
 	segments, err := values.ParsePath(path)
 	if err != nil {
 		return invalid("%s: path %s has an empty segment", field, path)
 	}
 	if segments[0] == v1alpha1.PlatformKey {
-		return invalid("%s: %s is the platform's: only the operator sets what is under %s", field, path, v1alpha1.PlatformKey)
+		return invalid("%s: %s is reserved: only the operator sets values under %s", field, path, v1alpha1.PlatformKey)
 	}
 	return nil
 }
@@ -122,11 +122,11 @@ func checkPath(field, path string) error {
 func checkRef(addon, path string, ref apitype.SecretRef) error {
 	prefix := v1alpha1.ValuesObjectPrefix(addon)
 	if len(validation.IsDNS1123Subdomain(ref.Name)) > 0 || !strings.HasPrefix(ref.Name, prefix) || ref.Name == prefix {
-		return invalid("secretRefs: the Secret of %s is not one of the addon", path).
-			WithHint("its name starts with %s, and it is labelled %s: %s", prefix, v1alpha1.LabelAddon, addon)
+		return invalid("secretRefs: the Secret for %s does not belong to the addon", path).
+			WithHint("its name must start with %s and it must have the label %s: %s", prefix, v1alpha1.LabelAddon, addon)
 	}
 	if len(validation.IsConfigMapKey(ref.Key)) > 0 {
-		return invalid("secretRefs: the key of %s is not a key a Secret can have", path)
+		return invalid("secretRefs: the key for %s is not a valid Secret key", path)
 	}
 	return nil
 }
@@ -143,7 +143,7 @@ func (in inputs) apply(was []v1alpha1.ValuesSource, secret string) ([]v1alpha1.V
 	}
 	for _, path := range in.clear {
 		if !slices.ContainsFunc(was, func(v v1alpha1.ValuesSource) bool { return isInput(v) && v.TargetPath == path }) {
-			return nil, invalid("clearSecrets: %s is not set", path).WithHint("the plan and secretKeys name those that are")
+			return nil, invalid("clearSecrets: %s is not set", path).WithHint("see secretKeys for the secret inputs that are set")
 		}
 	}
 	// Of several entries for one path the last one counts, so that is the place to keep.
@@ -175,8 +175,8 @@ func (in inputs) apply(was []v1alpha1.ValuesSource, secret string) ([]v1alpha1.V
 	keys := secretKeys(now)
 	for _, path := range slices.Sorted(maps.Keys(wanted)) {
 		if outer, inner := nested(keys, path); outer != "" {
-			return nil, invalid("secret input %s is inside %s, which is one itself", inner, outer).
-				WithHint("keep one of them: clear %s, or leave %s out", outer, inner)
+			return nil, invalid("secret input %s is nested inside secret input %s", inner, outer).
+				WithHint("clear %s or omit %s", outer, inner)
 		}
 	}
 	return now, nil
@@ -261,7 +261,7 @@ func secretSuffix(random io.Reader) (string, error) {
 // checkValues makes what a resource holds of the values in a request.
 func checkValues(tree map[string]any) (*runtime.RawExtension, error) {
 	if _, ok := tree[v1alpha1.PlatformKey]; ok {
-		return nil, invalid("values: the top-level key %s is the platform's: only the operator sets it", v1alpha1.PlatformKey)
+		return nil, invalid("values: the top-level key %s is reserved for the operator", v1alpha1.PlatformKey)
 	}
 	if len(tree) == 0 {
 		return nil, nil
@@ -271,7 +271,7 @@ func checkValues(tree map[string]any) (*runtime.RawExtension, error) {
 	}
 	raw, err := json.Marshal(tree)
 	if err != nil {
-		return nil, invalid("values hold something that JSON cannot hold")
+		return nil, invalid("values cannot be encoded as JSON")
 	}
 	return &runtime.RawExtension{Raw: raw}, nil
 }

@@ -64,7 +64,7 @@ func newIssuer(a Auth, algorithms []jose.SignatureAlgorithm, now func() time.Tim
 		Transport: &issuerTransport{next: transport, tracing: tracing}, Timeout: issuerTimeout,
 		CheckRedirect: func(r *http.Request, via []*http.Request) error {
 			if len(via) > 3 || via[0].URL.Scheme == "https" && r.URL.Scheme != "https" {
-				return errors.New("the issuer redirects too often, or away from https")
+				return errors.New("the issuer redirected too many times or from https to http")
 			}
 			return nil
 		},
@@ -87,21 +87,21 @@ func (i *issuer) close() {
 func (i *issuer) verify(ctx context.Context, raw string) (*oidc.IDToken, map[string]any, error) {
 	verifier := i.find(ctx)
 	if verifier == nil {
-		return nil, nil, issuerFault("the issuer cannot be reached, so the bearer cannot be checked")
+		return nil, nil, issuerFault("cannot verify the token: the issuer is unreachable")
 	}
 	var unread bool // the library's errors do not tell
 	token, err := verifier.Verify(context.WithValue(ctx, unreadKey{}, &unread), raw)
 	switch {
 	case unread, err != nil && ctx.Err() != nil:
 		// The keys at hand did not fit, and new ones could not be read.
-		return nil, nil, issuerFault("the issuer's keys cannot be read, so the bearer cannot be checked")
+		return nil, nil, issuerFault("cannot verify the token: the issuer's signing keys are unavailable")
 	case err != nil:
 		// The library's text quotes claims.
-		return nil, nil, invalidToken("the bearer is not a valid token of this instance's issuer")
+		return nil, nil, invalidToken("the token is not valid for this server's issuer")
 	}
 	claims := map[string]any{}
 	if err := token.Claims(&claims); err != nil {
-		return nil, nil, invalidToken("the bearer's claims cannot be read")
+		return nil, nil, invalidToken("cannot decode the token's claims")
 	}
 	return token, claims, i.inTime(token, claims)
 }
@@ -110,15 +110,15 @@ func (i *issuer) verify(ctx context.Context, raw string) (*oidc.IDToken, map[str
 func (i *issuer) inTime(token *oidc.IDToken, claims map[string]any) error {
 	now := i.now()
 	if token.Expiry.IsZero() {
-		return invalidToken("the bearer does not say when it expires")
+		return invalidToken("the token has no expiry")
 	}
 	if !now.Before(token.Expiry.Add(leeway)) {
-		return invalidToken("the bearer has expired")
+		return invalidToken("the token has expired")
 	}
 	if given, ok := claims["nbf"]; ok {
 		from, ok := given.(float64)
 		if !ok || from > float64(now.Add(leeway).Unix()) {
-			return invalidToken("the bearer is not to be used yet")
+			return invalidToken("the token is not valid yet")
 		}
 	}
 	return nil
@@ -193,7 +193,7 @@ func (i *issuer) discover(ctx context.Context) (*oidc.IDTokenVerifier, *keySet, 
 		return nil, nil, nil, err
 	}
 	if at, err := url.Parse(doc.Keys); err != nil || at.Host == "" || at.Scheme != "https" && at.Scheme != issuer.Scheme {
-		return nil, nil, nil, errors.New("the issuer has its keys where they cannot be read safely")
+		return nil, nil, nil, errors.New("the issuer's jwks_uri is invalid or insecure")
 	}
 	keys := &keySet{client: i.client, url: doc.Keys, algorithms: i.algorithms, now: i.now}
 	return oidc.NewVerifier(i.auth.Issuer, keys, &oidc.Config{
@@ -289,7 +289,7 @@ func fetchKeys(ctx context.Context, client *http.Client, address string) ([]jose
 	}
 	defer func() { _ = response.Body.Close() }() // nothing of it is needed any more
 	if response.StatusCode != http.StatusOK {
-		return nil, fmt.Errorf("the issuer answers %d for its keys", response.StatusCode)
+		return nil, fmt.Errorf("the issuer returned HTTP %d for its signing keys", response.StatusCode)
 	}
 	var set struct {
 		Keys []json.RawMessage `json:"keys"`

@@ -29,8 +29,8 @@ const (
 
 var (
 	// errNoKeys says that the issuer's keys cannot be read.
-	errNoKeys = errors.New("the issuer's keys cannot be read")
-	errNoFit  = errors.New("no key of the issuer fits")
+	errNoKeys = errors.New("cannot fetch the issuer's signing keys")
+	errNoFit  = errors.New("no signing key matches the token")
 )
 
 // unreadKey is where a context has the bool that is set when the keys cannot be read.

@@ -17,16 +17,16 @@ func (s *Server) launchpadRoutes() []route {
 	return []route{
 		conditional(s, route{
 			method: "GET", path: apitype.PathApps, id: "listApps", who: signedIn, status: http.StatusOK,
-			summary: "Lists all registered apps.",
+			summary: "List registered apps.",
 		}, s.apps),
 		conditional(s, route{
 			method: "GET", path: apitype.PathTiles, id: "listTiles", who: signedIn, status: http.StatusOK,
-			summary: "Lists the tiles of the launchpad, in its order.",
+			summary: "List launchpad tiles in display order.",
 		}, s.tiles),
 		conditional(s, route{
 			method: "GET", path: apitype.PathSlots, id: "listSlots", who: signedIn, status: http.StatusOK,
-			summary: "Lists what apps put into slots of other user interfaces: into one (slot), or into all.",
-			query:   []parameter{{"slot", "The name of one slot; absent, the rows of all are listed."}},
+			summary: "List the entries that apps add to slots in other user interfaces.",
+			query:   []parameter{{"slot", "Only list entries for this slot."}},
 		}, s.slots),
 	}
 }
@@ -82,7 +82,7 @@ func (s *Server) slots(c *call, _ none) (apitype.Slots, error) {
 	}
 	wanted, given := c.request.URL.Query()["slot"]
 	if given && wanted[0] == "" {
-		return out, malformed("slot is empty").WithHint("name a slot, or leave the parameter out for all of them")
+		return out, malformed("slot is empty").WithHint("pass a slot name, or omit the parameter to list all slots")
 	}
 	all, err := s.o.Registry.Slots(c.mayWait)
 	slices.SortFunc(all, func(a, b capability.SlotRow) int {
@@ -111,7 +111,7 @@ func onlyParameters(r *http.Request, allowed ...string) error {
 		case !slices.Contains(allowed, name):
 			return malformed("unknown parameter %s", shown(name)).WithHint("%s", parametersOf(allowed))
 		case len(query[name]) > 1:
-			return malformed("parameter %s is there twice", name)
+			return malformed("duplicate parameter %s", name)
 		}
 	}
 	return nil
@@ -119,7 +119,7 @@ func onlyParameters(r *http.Request, allowed ...string) error {
 
 func parametersOf(allowed []string) string {
 	if len(allowed) == 0 {
-		return "this call takes none"
+		return "this endpoint has no query parameters"
 	}
-	return "this call takes " + strings.Join(allowed, ", ")
+	return "supported parameters: " + strings.Join(allowed, ", ")
 }

@@ -57,7 +57,7 @@ func wireValues(name string, values *runtime.RawExtension) (map[string]any, erro
 	}
 	tree, err := plain(json.RawMessage(values.Raw))
 	if err != nil {
-		return out, fault.New(fault.Cluster, "the values of addon %s cannot be read", name)
+		return out, fault.New(fault.Cluster, "cannot decode the values of addon %s", name)
 	}
 	if object, ok := tree.(map[string]any); ok && object != nil {
 		out = object

@@ -70,13 +70,13 @@ func onlyOnce[In, Out any](s *Server, c *call, in In, do func(*call, In) (Out, e
 	}
 	switch begun.Standing {
 	case store.RequestOther:
-		return out, fault.New(fault.KeyReused, "the %s was sent before with another request", apitype.HeaderIdempotencyKey).
-			WithHint("make a new key for each request, and send it again only with the same one")
+		return out, fault.New(fault.KeyReused, "the %s was already used for a different request", apitype.HeaderIdempotencyKey).
+			WithHint("use a new key for each request, and reuse it only for retries")
 	case store.RequestBusy:
-		return out, later(fault.New(fault.InFlight, "the same request is being worked on").WithHint("send it again in a moment"), time.Second)
+		return out, later(fault.New(fault.InFlight, "a request with this key is still in progress").WithHint("retry in a moment"), time.Second)
 	case store.RequestDone:
 		if err := json.Unmarshal(begun.Answer, &out); err != nil {
-			return out, fmt.Errorf("the answer that is kept cannot be read: %w", err)
+			return out, fmt.Errorf("decode stored response: %w", err)
 		}
 		c.header.Set(apitype.HeaderReplayed, "true")
 		return out, nil
@@ -117,7 +117,7 @@ func (s *Server) endRequest(c *call, o *once, answer []byte, failed error) {
 		err = s.o.Registry.ForgetRequest(ctx, o.id, o.attempt)
 	}
 	if err != nil {
-		s.log.WarnContext(ctx, "the outcome of a request is not kept", telemetry.KeyError, fault.From(err).Error())
+		s.log.WarnContext(ctx, "cannot store the result of an idempotent request", telemetry.KeyError, fault.From(err).Error())
 	}
 }
 
@@ -140,8 +140,8 @@ func idempotencyKey(header http.Header) (string, error) {
 	key := given[0]
 	odd := strings.ContainsFunc(key, func(r rune) bool { return r < ' ' || r > '~' })
 	if len(given) > 1 || key == "" || len(key) > maxKey || odd {
-		return "", malformed("%s is not one text of up to %d plain characters", apitype.HeaderIdempotencyKey, maxKey).
-			WithHint("a random UUID does well")
+		return "", malformed("%s must be a single value of at most %d printable ASCII characters", apitype.HeaderIdempotencyKey, maxKey).
+			WithHint("use a random UUID")
 	}
 	return key, nil
 }
@@ -159,7 +159,7 @@ func fingerprint(r *http.Request, in any) (string, error) {
 	}
 	var text bytes.Buffer
 	if err := json.NewEncoder(&text).Encode(in); err != nil {
-		return "", invalid("the body holds something that JSON cannot hold")
+		return "", invalid("the body cannot be encoded as JSON")
 	}
 	return digest(r.Method, r.URL.Path, r.URL.Query().Encode(), strings.Join(r.Header.Values("If-Match"), ","), text.String()), nil
 }

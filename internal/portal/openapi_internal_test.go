@@ -25,7 +25,7 @@ import (
 	"zaentrum.io/zae/internal/store"
 )
 
-var update = flag.Bool("update", false, "write docs/openapi.yaml anew")
+var update = flag.Bool("update", false, "regenerate docs/openapi.yaml")
 
 const openAPIFile = "../../docs/openapi.yaml"
 
@@ -87,11 +87,11 @@ func tableOfCodes(routes []route) string {
 	slices.SortFunc(all, func(a, b fault.Code) int {
 		return cmp.Or(cmp.Compare(a.Means().HTTP, b.Means().HTTP), cmp.Compare(a, b))
 	})
-	out := "| status | code | title | try again |\n|---|---|---|---|\n"
+	out := "| Status | Code | Title | Retryable |\n|---|---|---|---|\n"
 	for _, code := range slices.Compact(all) {
 		again := ""
 		if code.Means().Retry {
-			again = "may help"
+			again = "yes"
 		}
 		out += fmt.Sprintf("| %d | `%s` | %s | %s |\n", code.Means().HTTP, code, code.Means().Title, again)
 	}
@@ -205,17 +205,17 @@ func (d *describer) document(routes []route) map[string]any {
 		"openapi": "3.1.0",
 		"info": map[string]any{
 			"title": "portal-api", "version": "1",
-			"summary": "Chart addons of a zaentrum platform, and the registry of apps.",
-			"description": "Calls to apps themselves, /api/portal/apps/{key}/… with any method, are forwarded and are not described here. " +
+			"summary": "Manage the addons and registered apps of a zaentrum platform.",
+			"description": "Requests to /api/portal/apps/{key}/… are proxied to the app and are not described here. " +
 				"See docs/api.md for events, idempotency and limits.",
 			"license": map[string]any{"name": "Apache-2.0", "identifier": "Apache-2.0"},
 		},
-		"servers": []any{map[string]any{"url": "/", "description": "The instance."}},
+		"servers": []any{map[string]any{"url": "/", "description": "This server."}},
 		"paths":   paths,
 		"components": map[string]any{
 			"schemas": d.schemas,
 			"securitySchemes": map[string]any{"bearer": map[string]any{
-				"type": "http", "scheme": "bearer", "bearerFormat": "JWT", "description": "An access token of the instance's issuer; see discover.",
+				"type": "http", "scheme": "bearer", "bearerFormat": "JWT", "description": "An access token from the issuer that the discover operation returns.",
 			}},
 		},
 	}
@@ -244,7 +244,7 @@ func (d *describer) operation(r route) map[string]any {
 		params = append(params, p)
 	}
 	for _, m := range inPath.FindAllStringSubmatch(r.path, -1) {
-		param("path", m[1], "The addon.", true)
+		param("path", m[1], "The addon name.", true)
 	}
 	for _, q := range r.query {
 		param("query", q.name, q.about, false)
@@ -253,7 +253,7 @@ func (d *describer) operation(r route) map[string]any {
 		param("header", h.name, h.about, false)
 	}
 	if r.once() {
-		param("header", apitype.HeaderIdempotencyKey, "Stands for this request and no other: sent again with it, the request happens once.", false)
+		param("header", apitype.HeaderIdempotencyKey, "A unique key for this request. Retries with the same key are applied only once.", false)
 	}
 	if params != nil {
 		op["parameters"] = params
@@ -283,7 +283,7 @@ func (d *describer) responses(r route) map[string]any {
 		header(headers, h.name, h.about)
 	}
 	if r.once() {
-		header(headers, apitype.HeaderReplayed, "true when the answer is of an earlier request with the same key.")
+		header(headers, apitype.HeaderReplayed, "Set to true when the response is replayed from an earlier request with the same key.")
 	}
 	answer := func(about string) map[string]any {
 		media := cmp.Or(r.media, "application/json")
@@ -294,8 +294,8 @@ func (d *describer) responses(r route) map[string]any {
 		case media == apitype.EventStreamType:
 			schema = map[string]any{
 				"type": "string",
-				"description": "Server-sent events. addon has an AddonChart, deleted a Deleted and end a StreamEnd as data; " +
-					"the latter two are the last of a stream.",
+				"description": "Server-sent events. The data is an AddonChart for addon, Addons for addons, Deleted for deleted and StreamEnd for end. " +
+					"The stream closes after deleted or end.",
 			}
 		case strings.HasPrefix(media, "text/"), media == mediaYAML:
 			schema["type"] = "string"
@@ -315,8 +315,8 @@ func (d *describer) responses(r route) map[string]any {
 		return a
 	}
 	out[strconv.Itoa(r.status)] = answer(cmp.Or(map[int]string{
-		http.StatusAccepted: "Written; the operator goes on from here.",
-	}[r.status], "Done."))
+		http.StatusAccepted: "Accepted.",
+	}[r.status], "OK."))
 	for status, about := range r.also {
 		if status == http.StatusNotModified {
 			out[strconv.Itoa(status)] = map[string]any{"description": about, "headers": headers}
@@ -349,9 +349,9 @@ func (d *describer) problem(status int, codes []string, header func(map[string]a
 	headers := map[string]any{}
 	switch status {
 	case http.StatusUnauthorized, http.StatusForbidden:
-		header(headers, "WWW-Authenticate", "How to get in (RFC 6750).")
+		header(headers, "WWW-Authenticate", "The authentication challenge (RFC 6750).")
 	case http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusConflict:
-		header(headers, "Retry-After", "Seconds after which the same call may succeed.")
+		header(headers, "Retry-After", "Seconds to wait before retrying.")
 	}
 	if len(headers) > 0 {
 		p["headers"] = headers

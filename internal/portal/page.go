@@ -74,7 +74,7 @@ func newPage(s *Server, files fs.FS) (*page, error) {
 		return nil
 	})
 	if err == nil && len(p.files[pageIndex].plain.body) == 0 {
-		err = errors.New("it has no " + pageIndex)
+		err = errors.New("missing " + pageIndex)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("portal: the settings page: %w", err)
@@ -151,8 +151,8 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 	if !found {
 		if strings.HasPrefix(name, pageAssets) {
 			p.s.problem(w, r, &httpFault{
-				Fault: fault.New(fault.NotFound, "the settings page has no such file").
-					WithHint("load the page again: it was built anew since it was opened"),
+				Fault: fault.New(fault.NotFound, "file not found").
+					WithHint("reload the page; it has been updated since you opened it"),
 				status: http.StatusNotFound,
 			})
 			return
@@ -198,9 +198,9 @@ const pageMissing = `<!doctype html>
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>addons</title></head>
 <body>
 <h1>The settings page is not part of this binary</h1>
-<p>It was built without the page. Build it with <code>make build</code> on a machine with Node.js 20.19 or newer, and without
-<code>PAGE=no</code>, or take the binary or the image of a release.</p>
-<p>Meanwhile <code>zae addon list</code>, <code>zae addon add</code> and the other commands do the same from a terminal.</p>
+<p>Use a release binary or image, or run <code>make build</code> with Node.js 20.19 or newer and without
+<code>PAGE=no</code>.</p>
+<p>You can also manage addons from a terminal with <code>zae addon list</code>, <code>zae addon add</code> and related commands.</p>
 </body>
 </html>
 `

@@ -212,7 +212,7 @@ func (p *proxy) admit(r *http.Request, w way, key, rest string) (*passage, func(
 	}
 	if rest != "" {
 		if what := apppath.Problem(rest); what != "" {
-			return nil, nil, malformed("%s, and is not passed on", what)
+			return nil, nil, malformed("cannot proxy the request: %s", what)
 		}
 	}
 	if pass.app, err = p.s.o.Registry.App(ctx, key); err != nil {
@@ -252,7 +252,7 @@ func (p *proxy) identify(ctx context.Context, r *http.Request, pass *passage) (s
 			return "", notAllowed("GET, HEAD")
 		case r.Header.Get("Service-Worker") != "":
 			// One that is there once answers for the app for ever after, in the place of whatever is installed then.
-			return "", fault.New(fault.Forbidden, "a console has no service worker")
+			return "", fault.New(fault.Forbidden, "consoles may not register service workers")
 		case len(r.Header.Values("Authorization")) == 0:
 			return "", nil
 		}
@@ -283,7 +283,7 @@ func upgrades(r *http.Request) (bool, error) {
 		return false, nil
 	}
 	if r.Method != http.MethodGet || len(r.Header.Values("Upgrade")) > 1 || !strings.EqualFold(r.Header.Get("Upgrade"), "websocket") || r.ContentLength != 0 {
-		return false, malformed("the proxy switches to no other protocol than websocket")
+		return false, malformed("the proxy only supports websocket upgrades")
 	}
 	return true, nil
 }
@@ -311,7 +311,7 @@ func socketBearer(values []string) (token string, rest []string) {
 func targetOf(app *store.App) (*url.URL, error) {
 	u, err := url.Parse(app.ProxyURL)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
-		return nil, fault.New(fault.AddonFailed, "%s is registered with an address that is none", named(app))
+		return nil, fault.New(fault.AddonFailed, "%s is registered with an invalid address", named(app))
 	}
 	return u, nil
 }
@@ -330,11 +330,11 @@ func (p *proxy) enter(pass *passage, from string) (func(), error) {
 	case -1:
 		return func() { p.open.leave(of) }, nil
 	case 0:
-		return nil, fault.New(fault.AddonDown, "the proxy has as many calls open as it may, and takes none to %s", named(pass.app))
+		return nil, fault.New(fault.AddonDown, "cannot forward to %s: the proxy has too many open requests", named(pass.app))
 	case 2:
-		return nil, later(fault.New(fault.RateLimited, "you have %d calls to %s open, which is as many as one may have", most[full], named(pass.app)), time.Second)
+		return nil, later(fault.New(fault.RateLimited, "you have reached the limit of %d open requests to %s", most[full], named(pass.app)), time.Second)
 	}
-	return nil, fault.New(fault.AddonDown, "%s has %d calls open, which is as many as it may have", named(pass.app), most[full])
+	return nil, fault.New(fault.AddonDown, "%s has reached its limit of %d open requests", named(pass.app), most[full])
 }
 
 // rewrite makes the call that an app gets.
@@ -353,10 +353,10 @@ func (p *proxy) rewrite(r *httputil.ProxyRequest) {
 }
 
 // errProtocol says that an app answered with something that was not asked for.
-var errProtocol = errors.New("switches to another protocol than was asked for")
+var errProtocol = errors.New("switched to a protocol that was not requested")
 
 // errStatus says that an app answered with a status that there is not: one of three digits, and less than 100.
-var errStatus = errors.New("answers with a status that there is not")
+var errStatus = errors.New("returned an invalid status code")
 
 // modify makes the answer that a caller gets.
 func (p *proxy) modify(res *http.Response) error {
@@ -409,7 +409,7 @@ func (p *proxy) keep(pass *passage, res *http.Response) error {
 }
 
 // errEnding says that portal-api ends.
-var errEnding = errors.New("portal-api is about to end")
+var errEnding = errors.New("portal-api is shutting down")
 
 // failed answers a call whose app did not answer, or not as it should.
 func (p *proxy) failed(_ http.ResponseWriter, r *http.Request, err error) {
@@ -426,25 +426,25 @@ func addonFault(pass *passage, r *http.Request, err error) (result string, _ err
 	dial, isOp := errors.AsType[*net.OpError](err)
 	switch {
 	case errors.Is(err, errEnding):
-		return telemetry.ProxyAborted, fault.New(fault.AddonDown, "portal-api is about to end, and takes no new streams")
+		return telemetry.ProxyAborted, fault.New(fault.AddonDown, "portal-api is shutting down and accepts no new streams")
 	case errors.Is(err, errAddress):
 		return telemetry.ProxyUnreachable, fault.New(fault.AddonDown, "%s cannot be reached: its name %s", who, errAddress)
 	case errors.Is(err, errElsewhereRefused), errors.Is(err, errProtocol), errors.Is(err, errStatus):
 		return telemetry.ProxyFailed, fault.New(fault.AddonFailed, "%s %s", who, err)
 	case pass.flooded.Load():
-		return telemetry.ProxyFailed, fault.New(fault.AddonFailed, "%s gives interim answers without end", who)
+		return telemetry.ProxyFailed, fault.New(fault.AddonFailed, "%s sent too many 1xx responses", who)
 	case r.Context().Err() != nil:
-		return telemetry.ProxyAborted, fault.New(fault.AddonFailed, "the call to %s was broken off", who)
+		return telemetry.ProxyAborted, fault.New(fault.AddonFailed, "the request to %s was cancelled", who)
 	case isOp && dial.Op == "dial", errors.Is(err, syscall.ECONNREFUSED):
 		return telemetry.ProxyUnreachable, fault.New(fault.AddonDown, "%s cannot be reached: it %s", who, unreached(err)).
-			WithHint("zae addon status %s shows how it is", pass.app.Key)
+			WithHint("run zae addon status %s for details", pass.app.Key)
 	case isNet && timeout.Timeout():
 		return telemetry.ProxyLate, &httpFault{
-			Fault:  fault.New(fault.AddonFailed, "%s did not answer in time", who),
+			Fault:  fault.New(fault.AddonFailed, "%s timed out", who),
 			status: http.StatusGatewayTimeout,
 		}
 	}
-	return telemetry.ProxyFailed, fault.New(fault.AddonFailed, "%s broke off, or did not answer as HTTP has it", who)
+	return telemetry.ProxyFailed, fault.New(fault.AddonFailed, "%s closed the connection or sent an invalid HTTP response", who)
 }
 
 // named is an app for people.
@@ -457,14 +457,14 @@ func named(app *store.App) string {
 
 func noApp(key string) error {
 	return &httpFault{
-		Fault:  fault.New(fault.NotFound, "there is no app %s", shown(key)).WithHint("zae addon list shows the addons and whether they are registered"),
+		Fault:  fault.New(fault.NotFound, "app %s not found", shown(key)).WithHint("run zae addon list to see which addons are registered"),
 		status: http.StatusNotFound,
 	}
 }
 
 func notAllowed(allow string) error {
 	f := &httpFault{
-		Fault:  fault.New(fault.Malformed, "this address does not take this method").WithHint("it takes %s", allow),
+		Fault:  fault.New(fault.Malformed, "method not allowed").WithHint("use %s", allow),
 		status: http.StatusMethodNotAllowed,
 	}
 	if !strings.Contains(allow, " other ") {

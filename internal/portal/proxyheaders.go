@@ -188,7 +188,7 @@ func (p *passage) rewriteCookies(res *http.Response) {
 }
 
 // errElsewhereRefused says that an app redirects to where its callers are not sent.
-var errElsewhereRefused = errors.New("redirects to where no caller is sent")
+var errElsewhereRefused = errors.New("redirected to a location that is not allowed")
 
 // rewriteLocation makes the address in an answer one of the portal's. Within the app it is rewritten. Elsewhere on the web a
 // browser that opened a console may go; a call, which may take its bearer along, may not.

@@ -37,8 +37,8 @@ func (l *rates) take(from caller) error {
 		return nil
 	}
 	wait.CancelAt(now) // a write that is refused counts for nothing
-	return later(fault.New(fault.RateLimited, "more writes than one caller may make").
-		WithHint("a caller may make %d at once, and %g a second from then on", l.burst, float64(l.limit)), after)
+	return later(fault.New(fault.RateLimited, "write rate limit exceeded").
+		WithHint("each caller is limited to a burst of %d writes, then %g per second", l.burst, float64(l.limit)), after)
 }
 
 func (l *rates) of(key string) *rate.Limiter {

@@ -25,16 +25,16 @@ func (s *Server) Development() []string { return development(s.o) }
 func development(o Options) []string {
 	var out []string
 	if len(o.Resolve) > 0 {
-		out = append(out, "resolve: Services are reached elsewhere: "+strings.Join(slices.Sorted(maps.Keys(o.Resolve)), ", "))
+		out = append(out, "resolve: Service addresses are overridden: "+strings.Join(slices.Sorted(maps.Keys(o.Resolve)), ", "))
 	}
 	if len(o.LoopbackRegistries) > 0 {
-		out = append(out, "allow-loopback-registry: registries on this machine are asked over http")
+		out = append(out, "allow-loopback-registry: loopback registries are accessed over http")
 	}
 	if inTheClear(o.Auth.Issuer) {
-		out = append(out, "issuer: its keys are read over http")
+		out = append(out, "issuer: signing keys are fetched over http")
 	}
 	if inTheClear(o.PublicOrigin) {
-		out = append(out, "public-origin: bearers are sent over http")
+		out = append(out, "public-origin: tokens are sent over http")
 	}
 	slices.Sort(out)
 	return out
@@ -64,8 +64,8 @@ func (s *Server) ready(w http.ResponseWriter, r *http.Request) {
 	asJSON := wantsJSON(r)
 	out := apitype.Readiness{Checks: map[string]apitype.Check{}, Development: s.Development()}
 	if err := s.o.Registry.Ping(ctx); err != nil {
-		s.log.Error("registry cannot be read", "error", err)
-		out.Checks["database"] = apitype.Check{Note: "the registry cannot be read"}
+		s.log.Error("cannot read the database", "error", err)
+		out.Checks["database"] = apitype.Check{Note: "cannot read the database"}
 	} else {
 		out.Ready = true
 		out.Checks["database"] = apitype.Check{OK: true}
@@ -116,7 +116,7 @@ func readyText(r apitype.Readiness) string {
 func (s *Server) clusterCheck(ctx context.Context) apitype.Check {
 	switch note, err := s.available.get(ctx); {
 	case err != nil:
-		return apitype.Check{Note: "the cluster does not answer, or not as it should"}
+		return apitype.Check{Note: "the Kubernetes API server is unavailable"}
 	case note == noteOutside:
 		return apitype.Check{OK: true, Note: note}
 	case note != "":
@@ -128,11 +128,11 @@ func (s *Server) clusterCheck(ctx context.Context) apitype.Check {
 func (s *Server) issuerCheck(ctx context.Context) apitype.Check {
 	switch {
 	case s.auth.auth.Issuer == "":
-		return apitype.Check{Note: "no issuer is configured, so nobody can sign in"}
+		return apitype.Check{Note: "sign-in is unavailable: no issuer is configured"}
 	case s.auth.issuer.find(ctx) == nil:
-		return apitype.Check{Note: "the issuer cannot be reached"}
+		return apitype.Check{Note: "the issuer is unreachable"}
 	case s.auth.issuer.unread():
-		return apitype.Check{Note: "the issuer's keys could not be read"}
+		return apitype.Check{Note: "cannot fetch the issuer's signing keys"}
 	}
 	return apitype.Check{OK: true}
 }

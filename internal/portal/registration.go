@@ -125,7 +125,7 @@ func (r *registrar) run(ctx context.Context) error {
 func (r *registrar) enqueueKnown(ctx context.Context) {
 	addons, failures, err := r.s.registered(ctx)
 	if err != nil {
-		r.s.log.Error("registry cannot be read", telemetry.KeyError, err)
+		r.s.log.Error("cannot read the database", telemetry.KeyError, err)
 		return
 	}
 	for key := range addons {
@@ -225,7 +225,7 @@ func (r *registrar) rest(name string, state [sha256.Size]byte) time.Duration {
 func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon) error {
 	primary := addon.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary]
 	if !capability.IsServiceName(primary) {
-		return fault.New(fault.Invalid, "the chart's annotation %s names no Service", v1alpha1.ChartAnnotationPrimary)
+		return fault.New(fault.Invalid, "the chart annotation %s is not a valid Service name", v1alpha1.ChartAnnotationPrimary)
 	}
 	if err := r.free(addon.Name, primary); err != nil {
 		return err
@@ -239,7 +239,7 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 		return err
 	}
 	if manifest.Service != addon.Name {
-		return fault.New(fault.Invalid, "the manifest's service is %s, and the addon's name is %s: they must be the same", manifest.Service, addon.Name)
+		return fault.New(fault.Invalid, "the manifest's service %s does not match the addon name %s", manifest.Service, addon.Name)
 	}
 	if err := r.s.manifestFree(manifest, primary); err != nil {
 		return err
@@ -356,7 +356,7 @@ func (r *registrar) fail(ctx context.Context, name string, err error) error {
 	message := err.Error()
 	if fault.CodeOf(err) == fault.Internal {
 		r.s.log.Error("addon cannot be registered", telemetry.KeyAddon, name, telemetry.KeyError, err)
-		message = "something went wrong inside portal-api; its log says what"
+		message = "internal error; see the portal-api log"
 	}
 	before, failed := r.s.o.Registry.Failure(ctx, name)
 	if failed == nil && (before == nil || before.Message != message) {
@@ -372,7 +372,7 @@ func (r *registrar) databaseFails(err error) {
 	defer r.mu.Unlock()
 	if !r.down {
 		r.down = true
-		r.s.log.Error("registry failed: addons are registered when it is back", telemetry.KeyError, store.Cause(err))
+		r.s.log.Error("database unavailable; registration is paused", telemetry.KeyError, store.Cause(err))
 	}
 }
 
@@ -382,7 +382,7 @@ func (r *registrar) databaseWorks() {
 	defer r.mu.Unlock()
 	if r.down {
 		r.down = false
-		r.s.log.Info("registry works again")
+		r.s.log.Info("database recovered")
 	}
 }
 

@@ -114,7 +114,7 @@ func (s *Server) mux(routes []route) *http.ServeMux {
 	}
 	s.page.serve(mux)
 	mux.HandleFunc("/", func(w http.ResponseWriter, req *http.Request) {
-		s.problem(w, req, &httpFault{Fault: fault.New(fault.NotFound, "there is nothing at this address"), status: http.StatusNotFound})
+		s.problem(w, req, &httpFault{Fault: fault.New(fault.NotFound, "no such endpoint"), status: http.StatusNotFound})
 	})
 	return mux
 }

@@ -134,11 +134,11 @@ type Server struct {
 // New makes a portal-api. It reaches for nothing: the cluster and the issuer may come up later.
 func New(o Options) (*Server, error) {
 	if o.Registry == nil {
-		return nil, errors.New("portal: no registry")
+		return nil, errors.New("portal: a database is required")
 	}
 	if o.Client != nil {
 		if o.Namespace == "" {
-			return nil, errors.New("portal: no namespace")
+			return nil, errors.New("portal: a namespace is required")
 		}
 		for _, object := range []runtime.Object{
 			&v1alpha1.ZaentrumAddon{}, &corev1.Secret{}, &authorizationv1.SelfSubjectAccessReview{},
@@ -153,17 +153,17 @@ func New(o Options) (*Server, error) {
 		u, err := url.Parse(o.PublicOrigin)
 		origin = u
 		if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || u.Path != "" && u.Path != "/" {
-			return nil, errors.New("portal: the public origin is not like https://media.example.org")
+			return nil, errors.New("portal: the public origin must look like https://media.example.org")
 		}
 	}
 	for name, to := range o.Resolve {
 		if _, _, err := net.SplitHostPort(to); err != nil {
-			return nil, fmt.Errorf("portal: %s resolves to something that is not host:port", name)
+			return nil, fmt.Errorf("portal: the address for %s must be host:port", name)
 		}
 	}
 	if o.Election != nil {
 		if o.Election.Identity == "" {
-			return nil, errors.New("portal: no identity to be elected by")
+			return nil, errors.New("portal: leader election requires an identity")
 		}
 		filled := o.Election.withDefaults()
 		o.Election = &filled
@@ -222,7 +222,7 @@ func New(o Options) (*Server, error) {
 	}
 	if origin != nil {
 		if err := s.crossOrigin.AddTrustedOrigin(origin.Scheme + "://" + origin.Host); err != nil {
-			return nil, errors.New("portal: the public origin is not like https://media.example.org")
+			return nil, errors.New("portal: the public origin must look like https://media.example.org")
 		}
 	}
 	if s.documents, err = newDocuments(); err != nil {
@@ -260,98 +260,98 @@ func (s *Server) Close() {
 func (s *Server) routes() []route {
 	const charts, chart = apitype.PathAddonCharts, apitype.PathAddonCharts + "/{name}"
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.TooLarge, fault.Invalid}
-	lastEvent := []parameter{{"Last-Event-ID", "The id of the last event of a stream that this one goes on from."}}
-	unbuffered := []parameter{{"X-Accel-Buffering", "no: proxies pass each event on at once."}}
+	lastEvent := []parameter{{"Last-Event-ID", "The id of the last event received, to resume a stream."}}
+	unbuffered := []parameter{{"X-Accel-Buffering", "Always no, so that proxies do not buffer events."}}
 	all := []route{
 		endpoint(s, route{
 			method: "GET", path: charts, id: "getAvailability", who: admin, status: http.StatusOK,
-			summary: "Tells whether chart addons can be managed here, and if not, why.",
+			summary: "Check whether this server can manage chart addons.",
 		}, s.availability),
 		endpoint(s, route{
 			method: "POST", path: charts, id: "createAddonChart", who: chartAdmin, status: http.StatusAccepted,
-			summary: "Creates a chart addon, suspended, or updates the one of that name, so that it is planned.",
-			detail: "Values are replaced; secret inputs are added to those already set, in a Secret of their own. The plan is that of " +
-				"this write once observedGeneration reaches the generation that is answered.",
+			summary: "Create or update a chart addon and suspend it for planning.",
+			detail: "Values are replaced. Secret inputs are stored in a new Secret and added to those already set. The plan reflects " +
+				"this write once observedGeneration reaches the returned generation.",
 			codes: append(refused, fault.NameTaken),
 		}, s.createChart),
 		endpoint(s, route{
 			method: "GET", path: chart, id: "getAddonChart", who: chartAdmin, status: http.StatusOK,
-			summary: "Reads a chart addon: what it asks for, its plan, and what runs.",
-			tells:   []parameter{{"ETag", "Stands for the plan as it is shown; If-Match of an install takes it."}},
+			summary: "Get a chart addon's desired state, plan and deployed state.",
+			tells:   []parameter{{"ETag", "Identifies the plan. Pass it in If-Match when installing."}},
 		}, s.chart),
 		endpoint(s, route{
 			method: "PATCH", path: chart, id: "patchAddonChart", who: chartAdmin, status: http.StatusAccepted,
-			summary: "Changes what the body names of a chart addon, and leaves the rest.",
-			detail: "A new chart, version or digest suspends the addon, so that it is planned first, unless the body says \"suspend\": false. " +
-				"A new chart or version drops the digest unless the body has one.",
+			summary: "Update selected fields of a chart addon.",
+			detail: "Changing the chart, version or digest suspends the addon for planning, unless the body sets \"suspend\": false. " +
+				"Changing the chart or version clears the digest, unless the body sets one.",
 			codes: refused,
 		}, s.patchChart),
 		endpoint(s, route{
 			method: "DELETE", path: chart, id: "deleteAddonChart", who: chartAdmin, status: http.StatusOK,
-			summary: "Deletes a chart addon with everything that it applied, and its registry rows.",
-			detail:  "With a generation, another addon than the one that was read is refused, as one that was installed or changed since.",
+			summary: "Delete a chart addon, its objects and its registration.",
+			detail:  "Pass generation to fail if the addon was installed or changed since you read it.",
 			query: []parameter{
-				{"keepValues", "true keeps the values Secrets and the generated values; false, the default, does not."},
-				{"generation", "The generation of the addon as the caller read it; without one, any is deleted."},
+				{"keepValues", "Set to true to keep the values Secrets and generated values. Defaults to false."},
+				{"generation", "Only delete the addon if it is at this generation."},
 			},
 			codes: refused,
 		}, s.deleteChart),
 		endpoint(s, route{
 			method: "POST", path: chart + "/install", id: "installAddonChart", who: chartAdmin, status: http.StatusAccepted,
-			summary: "Installs the current plan of a chart addon.",
-			detail:  "The body may be left out. With a generation, or an If-Match, another plan than the one that was read is refused.",
-			header:  []parameter{{"If-Match", "ETags that the plan was read with, one of which must still be its, or * for any."}},
+			summary: "Install a chart addon's current plan.",
+			detail:  "The body is optional. Pass generation or If-Match to fail if the plan has changed since you read it.",
+			header:  []parameter{{"If-Match", "Only install if the plan has one of these ETags. * matches any plan."}},
 			codes:   append(refused, fault.NoPlan, fault.PlanBlocked),
 		}, s.installChart),
 		{
 			method: "GET", path: chart + "/events", id: "watchAddonChart", who: chartAdmin, status: http.StatusOK, media: apitype.EventStreamType,
-			summary: "Streams a chart addon as server-sent events: as it is, and each time that it changes.",
+			summary: "Stream a chart addon's current state and changes as server-sent events.",
 			header:  lastEvent, tells: unbuffered, codes: []fault.Code{fault.Busy, fault.RateLimited},
 			handler: s.chartEvents,
 		},
 		endpoint(s, route{
 			method: "GET", path: chart + "/values-secrets", id: "listValuesSecrets", who: chartAdmin, status: http.StatusOK,
-			summary: "Lists the values Secrets of an addon that secretRefs may name, by name, keys and time; never what is in them.",
-			detail: "The operator tells them when it plans the addon. Secrets that were kept when an addon was removed are listed once there is " +
-				"an addon of that name again, which may stay suspended.",
+			summary: "List the names, keys and creation times of an addon's values Secrets, for use in secretRefs.",
+			detail: "Secret data is never returned. The operator records the list when it plans the addon. Secrets kept from a removed addon " +
+				"appear once an addon with the same name exists, even a suspended one.",
 		}, s.valuesSecrets),
 		endpoint(s, route{
 			method: "GET", path: chart + "/resource", id: "getAddonResource", who: chartAdmin, status: http.StatusOK,
-			summary: "Reads the ZaentrumAddon of an addon as kubectl apply takes it, for a deployment repository.",
-			detail:  "It names the Secrets that secret inputs are read from, and never what is in them.",
+			summary: "Export an addon's ZaentrumAddon for kubectl apply or a GitOps repository.",
+			detail:  "Secret inputs appear as references, never as values.",
 		}, s.resource),
 		endpoint(s, route{
 			method: "GET", path: chart + "/history", id: "getAddonHistory", who: chartAdmin, status: http.StatusOK,
-			summary: "Lists what an addon was installed from, the newest first: what a rollback goes back to.",
-			detail: "The operator remembers the last 5 installations that differ in chart, values or where secret inputs are read from. What is " +
-				"asked for is changed back with a PATCH.",
+			summary: "List the revisions an addon can roll back to, newest first.",
+			detail: "The operator keeps the last 5 revisions that differ in chart, values or secret references. " +
+				"To roll back, send a revision's settings in a PATCH.",
 		}, s.history),
 		endpoint(s, route{
 			method: "GET", path: chart + "/versions", id: "getChartVersions", who: chartAdmin, status: http.StatusOK,
-			summary: "Lists the versions that the registry has of an addon's chart, the newest first, and which of them are newer.",
-			detail: "portal-api asks the registry itself, anonymously, and keeps its answer for a minute, and a failure for ten seconds. A chart that " +
-				"is an archive behind a link has no versions, and a note says so.",
+			summary: "List the available versions of an addon's chart, newest first.",
+			detail: "portal-api queries the registry itself, and caches the result for a minute or a failure for ten seconds. " +
+				"A chart referenced by archive URL has no versions; the response has a note instead.",
 			codes: []fault.Code{fault.Registry, fault.ChartMissing, fault.Chart},
 		}, s.versions),
 		endpoint(s, route{
 			method: "GET", path: chart + "/event-log", id: "getAddonEventLog", who: chartAdmin, status: http.StatusOK,
-			summary: "Lists what the operator said of an addon in Kubernetes events, the oldest first.",
-			detail:  "A cluster keeps events for an hour, unless it is told otherwise.",
+			summary: "List the Kubernetes events the operator recorded for an addon, oldest first.",
+			detail:  "By default, a cluster keeps events for one hour.",
 		}, s.eventLog),
 		endpoint(s, route{
 			method: "GET", path: apitype.PathCheck, id: "getCheck", who: admin, status: http.StatusOK,
-			summary: "Tells how the parts of the instance are that an addon needs: chart addons, the operator, the registries of the addons.",
-			detail: "It asks the cluster alone: the operator is known by its Lease, a registry by what the operator found when it looked last. " +
-				"What cannot be known is unknown, and not taken to be right or wrong.",
+			summary: "Check chart addon support, the operator and the chart registries.",
+			detail: "Only the cluster is queried: the operator is checked through its Lease, and a registry through the operator's last pull. " +
+				"A check that cannot be determined has the state unknown.",
 			codes: []fault.Code{fault.Malformed},
 		}, s.check),
 		endpoint(s, route{
 			method: "GET", path: apitype.PathAddons, id: "listAddons", who: admin, status: http.StatusOK,
-			summary: "Lists all addons, from charts and from addresses.",
+			summary: "List all addons, whether installed from a chart or registered by address.",
 		}, s.addons),
 		{
 			method: "GET", path: apitype.PathAddons + "/events", id: "watchAddons", who: admin, status: http.StatusOK, media: apitype.EventStreamType,
-			summary: "Streams the list of all addons as server-sent events: as it is, and when it changes, once a second at most.",
+			summary: "Stream the addon list as server-sent events, at most once per second.",
 			header:  lastEvent, tells: unbuffered, codes: []fault.Code{fault.Busy, fault.RateLimited},
 			handler: s.listEvents,
 		},
@@ -360,31 +360,31 @@ func (s *Server) routes() []route {
 	return append(all,
 		endpoint(s, route{
 			method: "GET", path: apitype.PathSetup, id: "getSetup", who: admin, status: http.StatusOK,
-			summary: "Reads the setup checklist of a registered addon.",
+			summary: "Get a registered addon's setup checklist.",
 		}, s.setup),
 		endpoint(s, route{
 			method: "GET", path: apitype.PathDiscovery, id: "discover", who: anybody, status: http.StatusOK,
-			summary: "Tells where to sign in, and the manifests of registered addons.",
+			summary: "Get the sign-in settings and the manifests of registered addons.",
 			codes:   []fault.Code{fault.Database},
 		}, s.discovery),
 		route{
 			method: "GET", path: apitype.PathOpenAPI + ".json", id: "getOpenAPI", status: http.StatusOK,
-			summary: "This document, in JSON.", handler: s.openAPI("application/json", s.documents.json),
+			summary: "Get this document as JSON.", handler: s.openAPI("application/json", s.documents.json),
 		},
 		route{
 			method: "GET", path: apitype.PathOpenAPI + ".yaml", id: "getOpenAPIYAML", status: http.StatusOK, media: mediaYAML,
-			summary: "This document, in YAML.", handler: s.openAPI(mediaYAML, s.documents.yaml),
+			summary: "Get this document as YAML.", handler: s.openAPI(mediaYAML, s.documents.yaml),
 		},
-		route{method: "GET", path: "/healthz", id: "getHealth", status: http.StatusOK, media: textPlain, summary: "Tells that the process serves.", handler: s.healthy},
+		route{method: "GET", path: "/healthz", id: "getHealth", status: http.StatusOK, media: textPlain, summary: "Check liveness.", handler: s.healthy},
 		route{
 			method: "GET", path: "/readyz", id: "getReadiness", status: http.StatusOK, media: textPlain,
-			out: bodyType[apitype.Readiness](), also: map[int]string{http.StatusServiceUnavailable: "Requests cannot be served."},
-			summary: "Tells whether requests can be served: in text, or in JSON when that is what the caller accepts.", handler: s.ready,
-			query: []parameter{{"verbose", "Tells of the cluster and the issuer too, in the text."}},
+			out: bodyType[apitype.Readiness](), also: map[int]string{http.StatusServiceUnavailable: "The server is not ready."},
+			summary: "Check readiness, as text or as JSON depending on the Accept header.", handler: s.ready,
+			query: []parameter{{"verbose", "Include the cluster and issuer checks in the text response."}},
 		},
 		route{
 			method: "GET", path: "/metrics", id: "getMetrics", status: http.StatusOK, media: textPlain, codes: []fault.Code{fault.NotFound},
-			summary: "Metrics in Prometheus' text format, unless they are served elsewhere.", handler: s.metricsHere,
+			summary: "Get Prometheus metrics, unless they are served on a separate address.", handler: s.metricsHere,
 		},
 	)
 }
@@ -416,7 +416,7 @@ func (s *Server) MetricsServer() *http.Server {
 // metricsHere answers with the metrics, unless they are served elsewhere.
 func (s *Server) metricsHere(w http.ResponseWriter, r *http.Request) {
 	if s.o.MetricsElsewhere {
-		s.problem(w, r, &httpFault{Fault: fault.New(fault.NotFound, "there is nothing at this address"), status: http.StatusNotFound})
+		s.problem(w, r, &httpFault{Fault: fault.New(fault.NotFound, "no such endpoint"), status: http.StatusNotFound})
 		return
 	}
 	s.metrics.ServeHTTP(w, r)

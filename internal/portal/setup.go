@@ -46,7 +46,7 @@ func (s *Server) setup(c *call, _ none) (apitype.Setup, error) {
 		return out, err
 	}
 	if addon == nil {
-		return out, fault.New(fault.NotFound, "there is no registered addon %s", c.name).WithHint("zae addon list shows those there are")
+		return out, fault.New(fault.NotFound, "addon %s is not registered", c.name).WithHint("run zae addon list to see installed addons")
 	}
 	var manifest capability.Manifest
 	if err := json.Unmarshal(addon.Manifest, &manifest); err != nil {
@@ -54,7 +54,7 @@ func (s *Server) setup(c *call, _ none) (apitype.Setup, error) {
 	}
 	if manifest.Setup == nil {
 		return out, &httpFault{
-			Fault:  fault.New(fault.NotFound, "addon %s has no setup checklist", c.name).WithHint("there is nothing to set up, or its console says so"),
+			Fault:  fault.New(fault.NotFound, "addon %s has no setup checklist", c.name).WithHint("it needs no setup, or is set up in its own console"),
 			status: http.StatusNotFound,
 		}
 	}
@@ -94,11 +94,11 @@ func (p *proxy) setup(ctx context.Context, r *http.Request, from string, app *st
 	pass.trace = here
 	// The manifest's rules are the registry's, and are not relied upon.
 	if what := capability.PathProblem(path); what != "" {
-		return status, fault.New(fault.AddonFailed, "%s is registered with a setup path that is none", named(app))
+		return status, fault.New(fault.AddonFailed, "%s is registered with an invalid setup path", named(app))
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimSuffix(pass.target.String(), "/")+path, nil)
 	if err != nil {
-		return status, fault.New(fault.AddonFailed, "%s is registered with a setup path that is none", named(app))
+		return status, fault.New(fault.AddonFailed, "%s is registered with an invalid setup path", named(app))
 	}
 	pass.rewriteHeaders(&http.Request{RemoteAddr: r.RemoteAddr}, request.Header)
 	request.Header.Set("Accept", "application/json")
@@ -120,7 +120,7 @@ func (p *proxy) setup(ctx context.Context, r *http.Request, from string, app *st
 
 func setupFault(app *store.App, pass *passage, request *http.Request, err error) (string, error) {
 	if errors.Is(err, context.DeadlineExceeded) {
-		return telemetry.ProxyLate, fault.New(fault.AddonFailed, "%s did not answer in time", named(app))
+		return telemetry.ProxyLate, fault.New(fault.AddonFailed, "%s timed out", named(app))
 	}
 	return addonFault(pass, request, err)
 }
@@ -131,22 +131,22 @@ func readSetup(app *store.App, response *http.Response) (status setupStatus, _ e
 		return fault.New(fault.AddonFailed, "%s "+what, append([]any{named(app)}, args...)...)
 	}
 	if response.StatusCode != http.StatusOK {
-		return status, odd("answers %d for its setup checklist", response.StatusCode)
+		return status, odd("returned HTTP %d for its setup checklist", response.StatusCode)
 	}
 	raw, err := io.ReadAll(io.LimitReader(response.Body, maxSetup+1))
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
-		return status, odd("did not answer in time")
+		return status, odd("timed out")
 	case err != nil:
-		return status, odd("broke off its setup checklist")
+		return status, odd("returned a truncated setup checklist")
 	case len(raw) > maxSetup:
-		return status, odd("answers its setup checklist with more than %d KiB", maxSetup>>10)
+		return status, odd("returned a setup checklist larger than %d KiB", maxSetup>>10)
 	}
 	if err := json.Unmarshal(raw, &status); err != nil {
-		return setupStatus{}, odd("answers its setup checklist with something else")
+		return setupStatus{}, odd("returned an invalid setup checklist")
 	}
 	if setupState(status.State) == apitype.SetupUnknown {
-		return setupStatus{}, odd("answers its setup checklist with a state that there is not")
+		return setupStatus{}, odd("returned a setup checklist with an unknown state")
 	}
 	return status, nil
 }

@@ -109,11 +109,11 @@ func (p *places) take(from caller) (release func(), err error) {
 	key := from.key()
 	switch {
 	case p.byCaller[key] >= p.perCaller:
-		return nil, later(fault.New(fault.RateLimited, "%d event streams of this caller are open already", p.byCaller[key]).
-			WithHint("close one first, or read without a stream"), 30*time.Second)
+		return nil, later(fault.New(fault.RateLimited, "you have reached the limit of %d open event streams", p.byCaller[key]).
+			WithHint("close a stream, or poll instead"), 30*time.Second)
 	case p.open >= p.most:
-		return nil, later(fault.New(fault.Busy, "%d event streams are open already", p.open).
-			WithHint("read without a stream"), 30*time.Second)
+		return nil, later(fault.New(fault.Busy, "the server has reached its limit of %d open event streams", p.open).
+			WithHint("poll instead"), 30*time.Second)
 	}
 	p.open++
 	p.byCaller[key]++

@@ -22,7 +22,7 @@ const (
 	maxVersions = 500
 )
 
-const noteOneVersion = "the chart is an archive behind a link, which is one version"
+const noteOneVersion = "the chart is an archive URL, so it has no other versions"
 
 // versions answers GET /api/portal/addon-charts/{name}/versions.
 func (s *Server) versions(c *call, _ none) (apitype.ChartVersions, error) {
@@ -46,7 +46,7 @@ func (s *Server) versions(c *call, _ none) (apitype.ChartVersions, error) {
 	// A caller that goes away leaves an answer for the next one.
 	all, err := s.listings.of(c.mustEnd, out.Chart.Ref)
 	if fault.CodeOf(err) == fault.Registry {
-		return out, fault.From(err).WithHint("the operator, which fetches the chart, may reach it all the same: name the version that is wanted")
+		return out, fault.From(err).WithHint("the operator may still be able to pull the chart; specify the version explicitly")
 	}
 	if err != nil {
 		return out, err

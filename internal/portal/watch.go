@@ -87,7 +87,7 @@ func (w *addonWatch) failed(_ context.Context, _ *cache.Reflector, err error) {
 	defer w.mu.Unlock()
 	if !w.silent {
 		w.silent = true
-		w.s.log.Warn("addons cannot be watched", "reason", clusterFault(err, "watch addons").Error())
+		w.s.log.Warn("cannot watch addons", "reason", clusterFault(err, "watch addons").Error())
 	}
 }
 

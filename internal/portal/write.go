@@ -42,7 +42,7 @@ type write struct {
 func (s *Server) createChart(c *call, in apitype.CreateRequest) (apitype.WriteAnswer, error) {
 	var nothing apitype.WriteAnswer
 	if in.Chart == "" {
-		return nothing, invalid("chart is missing").WithHint("name a chart: oci://… with a version, or https://… to an archive")
+		return nothing, invalid("chart is required").WithHint("pass an oci:// reference with a version, or the https:// URL of an archive")
 	}
 	source, err := chart.Source(in.Chart, in.Version, in.Digest)
 	if err != nil {
@@ -58,7 +58,7 @@ func (s *Server) createChart(c *call, in apitype.CreateRequest) (apitype.WriteAn
 		return nothing, err
 	}
 	if in.Generation != nil && *in.Generation < 0 {
-		return nothing, invalid("generation is less than 0").WithHint("send the generation of the addon that was read, or 0 for none")
+		return nothing, invalid("generation must not be negative").WithHint("send the generation you last read, or 0 for a new addon")
 	}
 	c.audit.about(name)
 	tree, err := checkValues(in.Values)
@@ -97,7 +97,7 @@ func (s *Server) nameFree(ctx context.Context, name string) error {
 	}
 	if owner != store.OwnedByNobody && owner != store.OwnedByChart {
 		return fault.New(fault.NameTaken, "the name %s belongs to %s", name, owner).
-			WithHint("remove that one first, or give the addon another name if its manifest allows")
+			WithHint("remove it first, or choose another name if the addon's manifest allows it")
 	}
 	return nil
 }
@@ -107,11 +107,11 @@ func (s *Server) patchChart(c *call, in apitype.PatchRequest) (apitype.WriteAnsw
 	var nothing apitype.WriteAnswer
 	if in.Chart == nil && in.Version == nil && in.Digest == nil && in.Values == nil && in.Suspend == nil &&
 		len(in.SecretValues) == 0 && len(in.SecretRefs) == 0 && len(in.ClearSecrets) == 0 {
-		return nothing, invalid("the patch changes nothing").
-			WithHint("give chart, version, digest, values, secretValues, secretRefs, clearSecrets or suspend")
+		return nothing, invalid("the patch is empty").
+			WithHint("set chart, version, digest, values, secretValues, secretRefs, clearSecrets or suspend")
 	}
 	if in.Generation != nil && *in.Generation < 1 {
-		return nothing, invalid("generation is less than 1").WithHint("send the generation of the addon that was read")
+		return nothing, invalid("generation must be at least 1").WithHint("send the generation you last read")
 	}
 	w := write{name: c.name, generation: in.Generation}
 	var err error
@@ -205,15 +205,15 @@ func (s *Server) installChart(c *call, in apitype.InstallRequest) (apitype.Write
 		return apitype.WriteAnswer{}, err
 	}
 	if in.Generation != nil && *in.Generation < 1 {
-		return apitype.WriteAnswer{}, invalid("generation is less than 1").WithHint("send the generation that the plan was read with")
+		return apitype.WriteAnswer{}, invalid("generation must be at least 1").WithHint("send the generation you last read")
 	}
 	var seen int64 // the generation whose plan is installed
 	return s.write(c, write{
 		name: c.name,
 		admit: func(addon *v1alpha1.ZaentrumAddon) error {
 			if seen != 0 && addon.Generation != seen {
-				return fault.New(fault.Conflict, "addon %s changed while it was about to be installed", addon.Name).
-					WithHint("look at the new plan first")
+				return fault.New(fault.Conflict, "addon %s changed during the install request", addon.Name).
+					WithHint("review the new plan first")
 			}
 			seen = addon.Generation
 			if err := asRead(addon, in.Generation); err != nil {
@@ -221,7 +221,7 @@ func (s *Server) installChart(c *call, in apitype.InstallRequest) (apitype.Write
 			}
 			if !wanted.matches(planTag(addon)) {
 				return fault.New(fault.Conflict, "the plan of addon %s changed since it was read", addon.Name).
-					WithHint("read it again, and install it with the ETag that comes with it")
+					WithHint("review the new plan and install it with its ETag")
 			}
 			return installable(addon)
 		},
@@ -238,13 +238,13 @@ func asRead(a *v1alpha1.ZaentrumAddon, generation *int64) error {
 	case generation == nil || *generation == a.Generation:
 		return nil
 	case *generation == 0:
-		return fault.New(fault.Conflict, "there is an addon %s already, of generation %d", a.Name, a.Generation).
-			WithHint("read it, and send its generation to replace it")
+		return fault.New(fault.Conflict, "addon %s already exists at generation %d", a.Name, a.Generation).
+			WithHint("send its current generation to replace it")
 	case a.UID == "":
-		return fault.New(fault.Conflict, "there is no addon %s any more", a.Name).WithHint("send generation 0 to create it")
+		return fault.New(fault.Conflict, "addon %s no longer exists", a.Name).WithHint("send generation 0 to create it")
 	default:
-		return fault.New(fault.Conflict, "addon %s is of generation %d, not %d", a.Name, a.Generation, *generation).
-			WithHint("read it again: somebody changed it since")
+		return fault.New(fault.Conflict, "addon %s is at generation %d, not %d", a.Name, a.Generation, *generation).
+			WithHint("the addon has changed; read it again")
 	}
 }
 
@@ -259,7 +259,7 @@ func installable(a *v1alpha1.ZaentrumAddon) error {
 		return fault.New(fault.PlanBlocked, "the plan of addon %s has %s and %s", a.Name,
 			count(len(status.Plan.Violations), "violation", "violations"),
 			count(len(status.Plan.ValuesErrors), "values error", "values errors")).
-			WithHint("zae addon status %s shows them", a.Name)
+			WithHint("run zae addon status %s for details", a.Name)
 	}
 	planned := true
 	for _, condition := range status.Conditions {
@@ -268,8 +268,8 @@ func installable(a *v1alpha1.ZaentrumAddon) error {
 		}
 	}
 	if status.Plan == nil || !planned || status.Phase == v1alpha1.PhasePlanFailed {
-		return fault.New(fault.NoPlan, "there is no plan of addon %s as it is asked for", a.Name).
-			WithHint("zae addon status %s says why", a.Name)
+		return fault.New(fault.NoPlan, "addon %s has no plan for its current spec", a.Name).
+			WithHint("run zae addon status %s for details", a.Name)
 	}
 	return nil
 }
@@ -333,7 +333,7 @@ func (s *Server) write(c *call, w write) (apitype.WriteAnswer, error) {
 		}
 		return nothing, s.refusal(ctx, err, doing)
 	}
-	return nothing, fault.New(fault.Conflict, "addon %s changed again and again meanwhile", w.name)
+	return nothing, fault.New(fault.Conflict, "too many concurrent changes to addon %s", w.name)
 }
 
 // pause waits a little longer before each attempt after the first.
@@ -363,7 +363,7 @@ func (s *Server) prepare(ctx context.Context, w write, first types.UID, secret s
 	missing := fault.CodeOf(err) == fault.NotFound
 	switch {
 	case missing && first != "", err == nil && first != "" && r.object.GetUID() != first:
-		return nil, false, fault.New(fault.Conflict, "addon %s was deleted meanwhile", w.name)
+		return nil, false, fault.New(fault.Conflict, "addon %s was deleted during the request", w.name)
 	case missing && w.create:
 		r = newResource(s.o.Namespace, w.name)
 	case err != nil:
@@ -395,7 +395,7 @@ func (s *Server) prepare(ctx context.Context, w write, first types.UID, secret s
 }
 
 func beingDeleted(name string) error {
-	return fault.New(fault.Deleting, "addon %s is being deleted", name).WithHint("try again when it is gone")
+	return fault.New(fault.Deleting, "addon %s is being deleted", name).WithHint("retry after the deletion finishes")
 }
 
 // send writes the object. An update holds the identity and the version that were read, so that it changes

@@ -74,7 +74,7 @@ func (s *store) AddAudit(ctx context.Context, e AuditEntry) (int64, error) {
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)`,
 			id, e.At.UnixMilli(), e.Subject, e.Client, e.Username, e.Verb, e.Addon, string(e.Outcome), e.Code, e.Status, e.Trace, changesOf(e))
 		if err != nil {
-			return fmt.Errorf("registry: audit: %w", err)
+			return fmt.Errorf("database: audit: %w", err)
 		}
 		return nil
 	})
@@ -86,7 +86,7 @@ func (s *store) EndAudit(ctx context.Context, e AuditEntry) error {
 		_, err := tx.ExecContext(ctx, "UPDATE audit SET addon = $1, outcome = $2, code = $3, status = $4, changes = $5 WHERE id = $6",
 			e.Addon, string(e.Outcome), e.Code, e.Status, changesOf(e), e.ID)
 		if err != nil {
-			return fmt.Errorf("registry: audit: %w", err)
+			return fmt.Errorf("database: audit: %w", err)
 		}
 		return nil
 	})
@@ -138,7 +138,7 @@ func (s *store) TrimAudit(ctx context.Context, before time.Time, most int) error
 			{"DELETE FROM audit WHERE id <= (SELECT id FROM audit ORDER BY id DESC LIMIT 1 OFFSET $1)", []any{most}},
 		} {
 			if _, err := tx.ExecContext(ctx, trim.statement, trim.args...); err != nil {
-				return fmt.Errorf("registry: audit: %w", err)
+				return fmt.Errorf("database: audit: %w", err)
 			}
 		}
 		return nil

@@ -29,7 +29,7 @@ func Copy(ctx context.Context, from, to string) (int, error) {
 	}
 	target, ok := opened.(*store)
 	if !ok {
-		return 0, errors.New("registry: the target is of another kind")
+		return 0, errors.New("database: the target is of another kind")
 	}
 	rows, err := copyRows(ctx, source, target)
 	return rows, errors.Join(err, target.db.Close())
@@ -39,7 +39,7 @@ func Copy(ctx context.Context, from, to string) (int, error) {
 func openExisting(ctx context.Context, where string) (*store, error) {
 	if !strings.Contains(where, "://") {
 		if _, err := os.Stat(where); err != nil {
-			return nil, fault.New(fault.Usage, "there is no registry %s", where).Because(err)
+			return nil, fault.New(fault.Usage, "database %s not found", where).Because(err)
 		}
 	}
 	s, err := open(where)
@@ -51,8 +51,8 @@ func openExisting(ctx context.Context, where string) (*store, error) {
 		var current, target int64
 		current, target, err = p.GetVersions(ctx)
 		if err == nil && current != target {
-			err = fault.New(fault.Invalid, "registry %s: tables are of version %d, and those of this release of %d", s.name, current, target).
-				WithHint("use the release that serves it")
+			err = fault.New(fault.Invalid, "database %s has schema version %d, but this release uses %d", s.name, current, target).
+				WithHint("run the copy with the zae release that uses this database")
 		}
 	}
 	if err != nil {
@@ -79,7 +79,7 @@ func copyRows(ctx context.Context, source, target *store) (total int, _ error) {
 			return 0, target.told(err)
 		}
 		if there > 0 {
-			return 0, fault.New(fault.Usage, "registry %s is not empty: it has %d rows of %s", target.name, there, table).
+			return 0, fault.New(fault.Usage, "database %s is not empty: it has %d rows in %s", target.name, there, table).
 				WithHint("copy into a new database")
 		}
 		rows, err := copyTable(ctx, in, out, table)

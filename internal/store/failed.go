@@ -43,13 +43,13 @@ func (s *store) failed(err error) error {
 	said := &failure{text: s.scrub(explain(err)), err: err}
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), pgconn.Timeout(err):
-		return fault.New(fault.Database, "the registry's database did not answer in time").Because(said)
+		return fault.New(fault.Database, "the database timed out").Because(said)
 	case errors.Is(err, context.Canceled):
-		return fault.New(fault.Database, "the request ended before the registry's database answered").Because(said)
+		return fault.New(fault.Database, "the request was cancelled before the database responded").Because(said)
 	case lost(err):
-		return fault.New(fault.Database, "the registry's database cannot be reached").Because(said)
+		return fault.New(fault.Database, "the database is unreachable").Because(said)
 	case unfit(err):
-		return fault.New(fault.Database, "the registry's database does not take the request").Because(said)
+		return fault.New(fault.Database, "the database rejected the request").Because(said)
 	}
 	return said
 }
@@ -65,7 +65,7 @@ func (s *store) scrub(text string) string {
 // explain is what went wrong in one line. What PostgreSQL says of data quotes it, so that only its code is told.
 func explain(err error) string {
 	if said, ok := errors.AsType[*pgconn.PgError](err); ok {
-		text := "PostgreSQL answers " + said.Code
+		text := "PostgreSQL error " + said.Code
 		if class := class(said); class != "22" && class != "23" {
 			text += ": " + said.Message
 		}

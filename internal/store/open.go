@@ -43,11 +43,11 @@ func (s *store) told(err error) error {
 	err = s.failed(err)
 	switch f, ok := errors.AsType[*fault.Fault](err); {
 	case ok && f.Code == fault.Database:
-		return fault.New(fault.Database, "registry %s: %s", s.name, Cause(err)).Because(err)
+		return fault.New(fault.Database, "database %s: %s", s.name, Cause(err)).Because(err)
 	case ok && strings.Contains(f.Message, s.name):
 		return err
 	}
-	return fmt.Errorf("registry %s: %w", s.name, err)
+	return fmt.Errorf("database %s: %w", s.name, err)
 }
 
 func open(where string) (*store, error) {
@@ -56,17 +56,17 @@ func open(where string) (*store, error) {
 	case scheme == "postgres" && remote, scheme == "postgresql" && remote:
 		return openPostgres(where)
 	case remote:
-		return nil, fault.New(fault.Usage, "the registry cannot be kept in a database of that kind").WithHint("%s", databases)
+		return nil, fault.New(fault.Usage, "unsupported database type").WithHint("%s", databases)
 	case strings.Contains(where, "host=") || strings.Contains(where, "password="):
-		return nil, fault.New(fault.Usage, "the registry's database is given as keywords").WithHint("%s", databases)
+		return nil, fault.New(fault.Usage, "keyword/value connection strings are not supported").WithHint("%s", databases)
 	case where == "":
-		return nil, fault.New(fault.Usage, "the registry's database is not named").WithHint("%s", databases)
+		return nil, fault.New(fault.Usage, "no database specified").WithHint("%s", databases)
 	}
 	return openSQLite(where)
 }
 
 // databases says what a database may be.
-const databases = "give the path of an SQLite file, or postgres://USER@HOST:5432/NAME"
+const databases = "pass the path of an SQLite file, or postgres://USER@HOST:5432/NAME"
 
 // dialect is what is different about the two databases.
 type dialect struct {
@@ -132,8 +132,8 @@ func (s *store) refuseNewer(ctx context.Context, p *goose.Provider) error {
 		return s.failed(fmt.Errorf("migrations: %w", err))
 	}
 	if current > target {
-		return fault.New(fault.Invalid, "tables are of version %d, and this release knows %d", current, target).
-			WithHint("use the release that wrote them, or one after it")
+		return fault.New(fault.Invalid, "schema version %d is newer than this release supports (%d)", current, target).
+			WithHint("use the release that last migrated the database, or a newer one")
 	}
 	return nil
 }

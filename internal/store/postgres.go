@@ -31,7 +31,7 @@ const (
 func openPostgres(address string) (*store, error) {
 	config, err := pgx.ParseConfig(address)
 	if err != nil { // which holds the address, and with it the password
-		return nil, fault.New(fault.Usage, "the address of the registry's database cannot be read").WithHint("%s", databases)
+		return nil, fault.New(fault.Usage, "invalid database URL").WithHint("%s", databases)
 	}
 	if config.ConnectTimeout == 0 {
 		config.ConnectTimeout = connectTimeout

@@ -16,18 +16,18 @@ import (
 // collect reads all rows of a query and closes it.
 func collect[T any](rows *sql.Rows, err error, scan func(*sql.Rows) (T, error)) (all []T, _ error) {
 	if err != nil {
-		return nil, fmt.Errorf("registry: %w", err)
+		return nil, fmt.Errorf("database: %w", err)
 	}
 	defer func() { _ = rows.Close() }() // Err below is the one that counts
 	for rows.Next() {
 		one, err := scan(rows)
 		if err != nil {
-			return nil, fmt.Errorf("registry: %w", err)
+			return nil, fmt.Errorf("database: %w", err)
 		}
 		all = append(all, one)
 	}
 	if err := rows.Err(); err != nil {
-		return nil, fmt.Errorf("registry: %w", err)
+		return nil, fmt.Errorf("database: %w", err)
 	}
 	return all, nil
 }

@@ -79,10 +79,10 @@ type Owner string
 const (
 	OwnedByNobody  Owner = ""
 	OwnedByChart   Owner = "a chart addon"
-	OwnedByAddress Owner = "an addon installed from an address"
-	OwnedByHand    Owner = "an app registered by hand"
+	OwnedByAddress Owner = "an addon registered by address"
+	OwnedByHand    Owner = "a manually registered app"
 	// OwnedByProxy is a key that another addon's app has in the portal proxy.
-	OwnedByProxy Owner = "another addon's place in the portal proxy"
+	OwnedByProxy Owner = "another addon, as its proxy key"
 )
 
 // Store is the registry. Its methods may be called at the same time.

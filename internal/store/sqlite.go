@@ -31,16 +31,16 @@ func openSQLite(path string) (*store, error) {
 		// SQLite gives its files the mode of the first one, and others have no business in them.
 		f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
 		if err != nil {
-			return nil, fault.New(fault.Database, "registry: %s", err).Because(err)
+			return nil, fault.New(fault.Database, "database: %s", err).Because(err)
 		}
 		if err := f.Close(); err != nil {
-			return nil, fault.New(fault.Database, "registry: %s", err).Because(err)
+			return nil, fault.New(fault.Database, "database: %s", err).Because(err)
 		}
 	}
 	dsn := "file:" + (&url.URL{Path: path}).EscapedPath() + "?" + query.Encode()
 	db, err := sql.Open("sqlite", dsn)
 	if err != nil {
-		return nil, fmt.Errorf("registry %s: %w", path, err)
+		return nil, fmt.Errorf("database %s: %w", path, err)
 	}
 	db.SetMaxOpenConns(connections)
 	db.SetMaxIdleConns(connections)

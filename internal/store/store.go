@@ -151,14 +151,14 @@ func (s *store) Register(ctx context.Context, r Registration) error {
 		}
 		if owner != OwnedByNobody && owner != ownerFor(r.Source) {
 			return fault.New(fault.NameTaken, "%s belongs to %s", key, owner).
-				WithHint("remove that one first")
+				WithHint("remove it first")
 		}
 		if err := refuseMove(ctx, tx, r); err != nil {
 			return err
 		}
 		// The addon's rows go with its record.
 		if _, err := tx.ExecContext(ctx, "DELETE FROM addons WHERE key = $1", key); err != nil {
-			return fmt.Errorf("registry: %w", err)
+			return fmt.Errorf("database: %w", err)
 		}
 		if err := refuseTaken(ctx, tx, rows); err != nil {
 			return err
@@ -194,10 +194,10 @@ func refuseMove(ctx context.Context, tx querier, r Registration) error {
 	case errors.Is(err, sql.ErrNoRows):
 		return nil
 	case err != nil:
-		return fmt.Errorf("registry: %w", err)
+		return fmt.Errorf("database: %w", err)
 	case address != r.Place.ProxyURL:
 		return fault.New(fault.NameTaken, "addon %s is registered at %s", r.Manifest.Service, address).
-			WithHint("send replaceAddress to move it")
+			WithHint("set replaceAddress to move it")
 	}
 	return nil
 }
@@ -219,7 +219,7 @@ func refuseTaken(ctx context.Context, tx querier, rows capability.Rows) error {
 		case errors.Is(err, sql.ErrNoRows):
 			return nil
 		case err != nil:
-			return fmt.Errorf("registry: %w", err)
+			return fmt.Errorf("database: %w", err)
 		case owner == "":
 			return fault.New(fault.NameTaken, "%s %s belongs to %s", what, value, OwnedByHand)
 		}
@@ -259,7 +259,7 @@ func insertAddon(ctx context.Context, tx querier, r Registration, app capability
 		app.Key, string(r.Source), r.Chart.Ref, r.Chart.Version, r.Chart.Digest, address, app.Title, r.Manifest.Version,
 		string(doc), r.At.UnixMilli())
 	if err != nil {
-		return fmt.Errorf("registry: addon %s: %w", app.Key, err)
+		return fmt.Errorf("database: addon %s: %w", app.Key, err)
 	}
 	return nil
 }
@@ -274,7 +274,7 @@ func insertRows(ctx context.Context, tx querier, key string, rows capability.Row
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)`,
 			t.Key, key, t.App, t.Title, t.Description, t.Icon, t.Target, t.Space.Key, t.Space.Title, t.Space.Ord, t.Ord)
 		if err != nil {
-			return fmt.Errorf("registry: tile %s: %w", t.Key, err)
+			return fmt.Errorf("database: tile %s: %w", t.Key, err)
 		}
 	}
 	for _, sl := range rows.Slots {
@@ -282,19 +282,19 @@ func insertRows(ctx context.Context, tx querier, key string, rows capability.Row
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
 			sl.Key, key, sl.App, sl.Slot, sl.Kind, sl.Label, sl.Icon, sl.URL, sl.Ord)
 		if err != nil {
-			return fmt.Errorf("registry: slot %s: %w", sl.Key, err)
+			return fmt.Errorf("database: slot %s: %w", sl.Key, err)
 		}
 	}
 	for i, c := range rows.Components {
 		topics, err := json.Marshal(append([]string{}, c.Topics...))
 		if err != nil {
-			return fmt.Errorf("registry: component %s: %w", c.Name, err)
+			return fmt.Errorf("database: component %s: %w", c.Name, err)
 		}
 		_, err = tx.ExecContext(ctx, `INSERT INTO components (addon, name, workload, role, summary, topics, ord)
 			VALUES ($1, $2, $3, $4, $5, $6, $7)`,
 			key, c.Name, c.Workload, c.Role, c.Summary, string(topics), i)
 		if err != nil {
-			return fmt.Errorf("registry: component %s: %w", c.Name, err)
+			return fmt.Errorf("database: component %s: %w", c.Name, err)
 		}
 	}
 	return nil
@@ -307,7 +307,7 @@ func insertApp(ctx context.Context, tx querier, addon *string, a capability.App)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`,
 		a.Key, addon, a.ProxyKey, a.ProxyURL, a.BaseURL, a.Title, a.Description, a.Icon)
 	if err != nil {
-		return fmt.Errorf("registry: app %s: %w", a.Key, err)
+		return fmt.Errorf("database: app %s: %w", a.Key, err)
 	}
 	return nil
 }
@@ -325,7 +325,7 @@ func (s *store) Remove(ctx context.Context, key string, source Source) ([]string
 				return err
 			}
 			if _, err := tx.ExecContext(ctx, "DELETE FROM addons WHERE key = $1", key); err != nil {
-				return fmt.Errorf("registry: %w", err)
+				return fmt.Errorf("database: %w", err)
 			}
 		}
 		// A chart addon whose name is another's has a failure and no rows.
@@ -384,7 +384,7 @@ func ownerOf(ctx context.Context, q querier, key string) (Owner, error) {
 		return ownerFor(Source(source)), nil
 	}
 	if !errors.Is(err, sql.ErrNoRows) {
-		return "", fmt.Errorf("registry: %w", err)
+		return "", fmt.Errorf("database: %w", err)
 	}
 	var addon string
 	err = q.QueryRowContext(ctx, "SELECT COALESCE(addon, '') FROM apps WHERE key = $1 OR proxy_key = $1", key).Scan(&addon)
@@ -392,7 +392,7 @@ func ownerOf(ctx context.Context, q querier, key string) (Owner, error) {
 	case errors.Is(err, sql.ErrNoRows):
 		return OwnedByNobody, nil
 	case err != nil:
-		return "", fmt.Errorf("registry: %w", err)
+		return "", fmt.Errorf("database: %w", err)
 	case addon == "":
 		return OwnedByHand, nil
 	}
@@ -412,10 +412,10 @@ func (s *store) PutApp(ctx context.Context, app capability.App) error {
 			return err
 		}
 		if owner != OwnedByNobody && owner != OwnedByHand {
-			return fault.New(fault.NameTaken, "%s belongs to an addon", app.Key).WithHint("remove that one first")
+			return fault.New(fault.NameTaken, "%s belongs to an addon", app.Key).WithHint("remove it first")
 		}
 		if _, err := tx.ExecContext(ctx, "DELETE FROM apps WHERE key = $1", app.Key); err != nil {
-			return fmt.Errorf("registry: %w", err)
+			return fmt.Errorf("database: %w", err)
 		}
 		return insertApp(ctx, tx, nil, app)
 	})
@@ -427,7 +427,7 @@ func (s *store) Fail(ctx context.Context, key, message string, at time.Time) err
 			ON CONFLICT (addon) DO UPDATE SET message = excluded.message, since = excluded.since
 			WHERE registration_errors.message <> excluded.message`, key, message, at.UnixMilli())
 		if err != nil {
-			return fmt.Errorf("registry: failure of %s: %w", key, err)
+			return fmt.Errorf("database: failure of %s: %w", key, err)
 		}
 		return nil
 	})
@@ -439,7 +439,7 @@ func (s *store) Clear(ctx context.Context, key string) error {
 
 func clearFailure(ctx context.Context, q querier, key string) error {
 	if _, err := q.ExecContext(ctx, "DELETE FROM registration_errors WHERE addon = $1", key); err != nil {
-		return fmt.Errorf("registry: failure of %s: %w", key, err)
+		return fmt.Errorf("database: failure of %s: %w", key, err)
 	}
 	return nil
 }

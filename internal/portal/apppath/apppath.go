@@ -45,18 +45,18 @@ func segmentProblem(segment string) string {
 		name, _, _ := strings.Cut(segment, ";")
 		switch {
 		case name == "." || name == "..":
-			return "the path has a segment of dots"
+			return "the path has a dot segment"
 		case strings.ContainsRune(segment, '\\'):
 			return "the path has a backslash"
 		case level > 0 && strings.ContainsRune(segment, '/'):
 			return "the path has an encoded slash"
 		case !utf8.ValidString(segment):
-			return "the path is not UTF-8 text"
+			return "the path is not valid UTF-8"
 		case strings.ContainsFunc(segment, unicode.IsControl):
 			return "the path has control characters"
 		}
 		if _, err := url.PathUnescape(segment); err != nil && level == 0 {
-			return "the path has a wrong percent escape"
+			return "the path has an invalid percent escape"
 		}
 		decoded := unescaped(segment)
 		if decoded == segment {
@@ -64,7 +64,7 @@ func segmentProblem(segment string) string {
 		}
 		segment = decoded
 	}
-	return "the path is percent-encoded too often"
+	return "the path has too many levels of percent-encoding"
 }
 
 // unescaped decodes what is an escape and leaves other percent signs, as lenient servers do.

@@ -29,7 +29,7 @@ type Address struct {
 func ParseAddress(raw, namespace string) (Address, error) {
 	refuse := func(what string) (Address, error) {
 		return Address{}, fault.New(fault.Invalid, "proxyUrl: %s", what).
-			WithHint("name a Service: http://my-addon, http://my-addon:8080 or http://my-addon.its-namespace.svc")
+			WithHint("use a Service URL: http://my-addon, http://my-addon:8080 or http://my-addon.its-namespace.svc")
 	}
 	switch {
 	case raw == "":
@@ -37,18 +37,18 @@ func ParseAddress(raw, namespace string) (Address, error) {
 	case len(raw) > maxAddress:
 		return refuse("is longer than " + strconv.Itoa(maxAddress) + " bytes")
 	case strings.ContainsFunc(raw, func(r rune) bool { return r <= ' ' || r >= 0x7f || r == '\\' }):
-		return refuse("has a character that no address has")
+		return refuse("contains an invalid character")
 	}
 	u, err := url.Parse(raw)
 	switch {
 	case err != nil:
-		return refuse("is no address")
+		return refuse("is not a valid URL")
 	case !strings.EqualFold(u.Scheme, "http") || u.Opaque != "":
 		return refuse("must start with http://")
 	case u.User != nil:
 		return refuse("must not contain credentials")
 	case u.Path != "" && u.Path != "/" || u.RawQuery != "" || u.ForceQuery || strings.Contains(raw, "#"):
-		return refuse("must be a Service alone, without a path, query or fragment")
+		return refuse("must not have a path, query or fragment")
 	}
 	a := Address{Port: 80}
 	if port := u.Port(); port != "" || strings.HasSuffix(u.Host, ":") {
@@ -72,10 +72,10 @@ func ParseAddress(raw, namespace string) (Address, error) {
 		return refuse("the host must be the name of a Service, not an IP address")
 	}
 	if a.Service == "localhost" {
-		return refuse("the host must be the name of a Service, not this machine")
+		return refuse("the host must be the name of a Service, not localhost")
 	}
 	if a.Namespace == "default" && a.Service == "kubernetes" || strings.HasPrefix(a.Namespace, "kube-") {
-		return refuse("the cluster's own Services are no addons")
+		return refuse("Kubernetes system Services cannot be addons")
 	}
 	if a.Namespace == namespace {
 		a.Namespace = ""

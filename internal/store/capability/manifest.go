@@ -150,7 +150,7 @@ func Parse(raw []byte) (*Manifest, error) {
 		return nil, fault.New(fault.Invalid, "manifest is larger than %d KiB", MaxBytes>>10)
 	}
 	if !utf8.Valid(raw) {
-		return nil, fault.New(fault.Invalid, "manifest is not UTF-8 text")
+		return nil, fault.New(fault.Invalid, "manifest is not valid UTF-8")
 	}
 	var m Manifest
 	// Names to the letter: SERVICE is an unknown field, and does not stand for service.
@@ -177,9 +177,9 @@ func decodeFault(err error) error {
 		return fault.New(fault.Invalid, "manifest: %s has the wrong type", typed.Field)
 	}
 	if is, at := kjson.SyntaxErrorOffset(err); is {
-		return fault.New(fault.Invalid, "manifest is not JSON: wrong at byte %d", at)
+		return fault.New(fault.Invalid, "manifest is not valid JSON: syntax error at byte %d", at)
 	}
-	return fault.New(fault.Invalid, "manifest is not JSON")
+	return fault.New(fault.Invalid, "manifest is not valid JSON")
 }
 
 // clean drops control characters from all texts that people will see, so that none of them can steer a

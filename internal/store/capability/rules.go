@@ -71,7 +71,7 @@ func (m *Manifest) commandProblems(r *report) {
 		case utf8.RuneCountInString(c.Name) > maxCommandLength:
 			r.add(at+".name", "is longer than %d characters", maxCommandLength)
 		case names[c.Name]:
-			r.add(at+".name", "is there twice")
+			r.add(at+".name", "is a duplicate")
 		}
 		names[c.Name] = true
 		if !slices.Contains(methods, c.Method) {
@@ -94,7 +94,7 @@ func (m *Manifest) commandProblems(r *report) {
 
 func (m *Manifest) uiProblems(r *report) {
 	if s := m.UI.Space; s != nil && !keyShape().MatchString(s.Key) {
-		r.add("ui.space.key", "must be letters, digits, '-', '_' and '.'")
+		r.add("ui.space.key", "may only contain letters, digits, '-', '_' and '.'")
 	}
 	tiles := map[string]bool{}
 	for i, t := range m.UI.Tiles {
@@ -122,9 +122,9 @@ func (r *report) key(at, key string, seen map[string]bool) {
 	case key == "":
 		r.add(at+".key", "is required")
 	case !keyShape().MatchString(key):
-		r.add(at+".key", "must be letters, digits, '-', '_' and '.'")
+		r.add(at+".key", "may only contain letters, digits, '-', '_' and '.'")
 	case seen[key]:
-		r.add(at+".key", "is there twice")
+		r.add(at+".key", "is a duplicate")
 	}
 	seen[key] = true
 }
@@ -134,7 +134,7 @@ func (m *Manifest) componentProblems(r *report) {
 		return
 	}
 	if len(m.Components) > maxComponents {
-		r.add("components", "more than %d", maxComponents)
+		r.add("components", "must have at most %d entries", maxComponents)
 	}
 	names, workloads, primaries := map[string]bool{}, map[string]bool{}, 0
 	for i, c := range m.Components {
@@ -153,7 +153,7 @@ func (m *Manifest) componentProblems(r *report) {
 		}
 	}
 	if primaries != 1 {
-		r.add("components", "%d of them are primary, and one must be", primaries)
+		r.add("components", "exactly one must be primary, found %d", primaries)
 	}
 }
 
@@ -162,7 +162,7 @@ func (r *report) label(at, label string, seen map[string]bool) {
 	case !IsLabel(label):
 		r.add(at, "must be a DNS-1123 label")
 	case seen[label]:
-		r.add(at, "is there twice")
+		r.add(at, "is a duplicate")
 	}
 	seen[label] = true
 }
@@ -175,7 +175,7 @@ func (m *Manifest) setupProblems(r *report) {
 		r.add("setup.path", "%s", what)
 	}
 	if len(m.Setup.Sections) > maxSections {
-		r.add("setup.sections", "more than %d", maxSections)
+		r.add("setup.sections", "must have at most %d entries", maxSections)
 	}
 	keys := map[string]bool{}
 	for i, s := range m.Setup.Sections {
@@ -236,14 +236,14 @@ func PathProblem(path string) string {
 		}
 		decoded, err := url.PathUnescape(path)
 		if err != nil {
-			return "has a wrong percent escape"
+			return "has an invalid percent escape"
 		}
 		if decoded == path {
 			return ""
 		}
 		path = decoded
 	}
-	return "is percent-encoded too often"
+	return "has too many levels of percent-encoding"
 }
 
 // targetProblem says what is wrong with where a tile or a setup section leads: nothing, a hash route, or a
@@ -289,7 +289,7 @@ func urlProblem(raw string) string {
 	}
 	u, err := url.Parse(raw)
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
-		return "must be a path starting with / or an http or https address"
+		return "must be a path starting with / or an http or https URL"
 	}
 	if u.User != nil {
 		return "must not contain credentials"

@@ -98,7 +98,7 @@ func Run(m *testing.M) int {
 	defer shared.Unlock()
 	if shared.server != nil {
 		if err := shared.server.remove(); err != nil {
-			fmt.Fprintln(os.Stderr, "end PostgreSQL:", err)
+			fmt.Fprintln(os.Stderr, "stop PostgreSQL:", err)
 			code = max(code, 1)
 		}
 	}
@@ -108,7 +108,7 @@ func Run(m *testing.M) int {
 func need(tb testing.TB) {
 	tb.Helper()
 	if testing.Short() {
-		tb.Skip("needs PostgreSQL: left out with -short")
+		tb.Skip("needs PostgreSQL: skipped with -short")
 	}
 }
 
@@ -279,9 +279,9 @@ func (s *Server) run() error {
 		}
 		select {
 		case <-p.done:
-			return fmt.Errorf("PostgreSQL ended:\n%s", log)
+			return fmt.Errorf("PostgreSQL exited:\n%s", log)
 		case <-ctx.Done():
-			return errors.Join(fmt.Errorf("PostgreSQL does not answer: %w", err), s.end(syscall.SIGQUIT))
+			return errors.Join(fmt.Errorf("PostgreSQL is not responding: %w", err), s.end(syscall.SIGQUIT))
 		case <-time.After(20 * time.Millisecond):
 		}
 	}
@@ -305,7 +305,7 @@ func (s *Server) end(with syscall.Signal) error {
 	case <-time.After(stopTimeout):
 		_ = p.cmd.Process.Kill() // what is left of it
 		<-p.done
-		return fmt.Errorf("PostgreSQL did not end:\n%s", strings.TrimSpace(p.log.String()))
+		return fmt.Errorf("PostgreSQL did not stop:\n%s", strings.TrimSpace(p.log.String()))
 	}
 }
 
