@@ -28,7 +28,7 @@ var layers = [][]string{
 	{"internal/chart", "internal/render", "internal/apply", "internal/client", "internal/session", "internal/store"},
 	{"internal/apitype"},
 	{"internal/inputs", "internal/values", "internal/guard", "internal/plan"},
-	{"hack/epoch", "internal/fault", "internal/manifest", "internal/trace", "internal/lazy", "internal/atomicfile", "api/v1alpha1"},
+	{"hack/epoch", "internal/fault", "internal/manifest", "internal/trace", "internal/lazy", "internal/lastwrite", "internal/atomicfile", "api/v1alpha1"},
 	{"web", "deploy", "docs", "examples", "internal/scaffold"}, // files that are built in
 }
 
@@ -71,7 +71,8 @@ var fences = []struct {
 		"charm.land/huh", "charm.land/lipgloss", "charm.land/bubbletea",
 	}, []string{"internal/cli", "hack/gendocs"}},
 	{[]string{"database/sql", "modernc.org/sqlite", "github.com/jackc/pgx", "github.com/pressly/goose"}, []string{"internal/store"}},
-	{[]string{"github.com/prometheus", "go.opentelemetry.io"}, []string{"internal/telemetry"}},
+	{[]string{"github.com/prometheus"}, []string{"internal/telemetry"}},
+	{[]string{"go.opentelemetry.io"}, []string{"internal/telemetry", "internal/trace"}},
 	{[]string{module + "/internal/telemetry"}, []string{"internal/operator", "internal/portal", "internal/cli"}},
 	{[]string{"github.com/zalando/go-keyring"}, []string{"internal/session"}},
 	{[]string{module + "/internal/cli"}, []string{"cmd/zae", "hack/gendocs"}},
