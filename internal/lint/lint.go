@@ -51,6 +51,10 @@ type Options struct {
 	// MaxRenders bounds how often each chart is rendered; 0 is DefaultMaxRenders. With 1, the chart is only
 	// rendered with what must be given.
 	MaxRenders int
+	// Exhaustive raises the default render limit. An explicit MaxRenders still applies.
+	Exhaustive bool
+	// Values are the author's --values and --set. Every render starts from them.
+	Values map[string]any
 	// Progress is told how many of the renders are done; nil for nobody.
 	Progress func(done, all int)
 }
@@ -91,6 +95,9 @@ func (r *Report) Count(s Severity) int {
 func Check(ctx context.Context, src Source, o Options) (*Report, error) {
 	if o.MaxRenders <= 0 {
 		o.MaxRenders = DefaultMaxRenders
+		if o.Exhaustive {
+			o.MaxRenders = 5000
+		}
 	}
 	out := &Report{Source: src.Label, Dir: src.Dir, Tracked: src.Tracked, Findings: []Finding{}}
 	l := &linter{o: o, src: src, out: out, f: newFound(), located: map[string]position{}, shown: map[uint64]bool{}, fields: map[uint64]bool{}, probed: map[string]bool{}}
@@ -217,6 +224,7 @@ func (l *linter) run(ctx context.Context) error {
 		return nil
 	}
 	l.space = newSpace(s.schema, loaded, s.defaults, s.reads.forms(), func() bool { return ctx.Err() != nil })
+	l.space.repairs = flat(nil, l.o.Values)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
