@@ -1,6 +1,7 @@
 package guard
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"maps"
@@ -56,7 +57,7 @@ func TestDocumentedRules(t *testing.T) {
 		fmt.Fprintf(&b, "### %s\n\n| Rule | What must hold | Looks at | Why |\n|---|---|---|---|\n", section.title)
 		for _, r := range Rules() {
 			if section.has(r) {
-				fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", r.ID, r.Title, or(strings.Join(r.Kinds, ", "), "every object"), r.Why)
+				fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", r.ID, r.Title, cmp.Or(strings.Join(r.Kinds, ", "), "every object"), r.Why)
 			}
 		}
 		b.WriteString("\n")

@@ -1,31 +1,36 @@
 package guard
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
-// Level is what a finding means for the plan.
+// Level is the severity of a finding.
 type Level string
 
 // The levels.
 const (
-	Refuse Level = "refuse" // a violation: nothing of the chart is applied
-	Warn   Level = "warn"   // worth a look; it blocks nothing
+	Refuse Level = "refuse" // blocks the plan
+	Warn   Level = "warn"   // does not block the plan
 )
 
-// Rule is one guardrail. It is a value: its text is the catalogue, its check is the rule.
+// Rule is one guardrail: its description and its check.
 type Rule struct {
 	ID    string   `json:"id"`    // permanent, kebab-case
-	Title string   `json:"title"` // what must hold, in a few words
+	Title string   `json:"title"` // the requirement in a few words
 	Level Level    `json:"level"`
-	Kinds []string `json:"kinds,omitempty"` // what it looks at; empty for objects of every kind
-	// Ours tells that the rule is no row of the contract's table.
+	Kinds []string `json:"kinds,omitempty"` // empty means every kind
+	// Ours marks a rule that zae adds to the addon contract.
 	Ours bool `json:"ours,omitempty"`
-	// Notice tells that the rule is for the admin who reads a plan, rather than for the author of the chart.
+	// Allowable marks a rule that an AllowList can downgrade. Contract rules, Pod Security baseline rules and
+	// rules that the other checks depend on are never allowable.
+	Allowable bool `json:"allowable,omitempty"`
+	// Notice marks a warning for the admin who reviews the plan rather than for the chart's author.
 	Notice bool   `json:"notice,omitempty"`
 	Why    string `json:"why"`
-	Fix    string `json:"fix"` // the way out, for the author of the chart
+	Fix    string `json:"fix"`
 
-	// How it is decided: once for the chart, for each object, from what was observed in the cluster, or for each
-	// object beside what others have there.
+	// Exactly one of these is set.
 	chart      func(*scope) []hit
 	object     func(*scope, *object) []hit
 	observed   bool
@@ -44,7 +49,7 @@ func (r Rule) finding(kind, name, source string, h hit) Finding {
 	}
 }
 
-// RuleByID finds a rule of the table.
+// RuleByID looks up a rule.
 func RuleByID(id string) (Rule, bool) {
 	for _, r := range Rules() {
 		if r.ID == id {
@@ -54,25 +59,22 @@ func RuleByID(id string) (Rule, bool) {
 	return Rule{}, false
 }
 
-// Finding is one place where a rule is broken. All its text is fit to be shown.
+// Finding is one violation of a rule. Its strings are safe to print.
 type Finding struct {
 	Rule   string `json:"rule"`
 	Level  Level  `json:"level"`
 	Kind   string `json:"kind"`             // Chart for the chart itself; empty when the object has none
 	Name   string `json:"name,omitempty"`   // empty for the chart, and when the object has none
 	Path   string `json:"path,omitempty"`   // the field, such as spec.template.spec.volumes[1]
-	What   string `json:"what"`             // what is wrong there
+	What   string `json:"what"`             // the problem
 	Source string `json:"source,omitempty"` // the template the object comes from
 }
 
-// String is "Kind/name: what (where)", and "Chart: what" for the chart.
+// String returns "Kind/name: problem (path)", or "Chart: problem".
 func (f Finding) String() string {
-	var subject string
-	switch {
-	case f.Kind == ChartKind && f.Name == "":
+	subject := cmp.Or(f.Kind, "(no kind)") + "/" + cmp.Or(f.Name, "(no name)")
+	if f.Kind == ChartKind && f.Name == "" {
 		subject = f.Kind
-	default:
-		subject = or(f.Kind, "(no kind)") + "/" + or(f.Name, "(no name)")
 	}
 	s := subject + ": " + f.What
 	if f.Path != "" {
@@ -81,7 +83,7 @@ func (f Finding) String() string {
 	return s
 }
 
-// Refused are the findings that block a plan, in their order.
+// Refused returns the findings that block a plan.
 func Refused(found []Finding) []Finding {
 	var out []Finding
 	for _, f := range found {
@@ -90,11 +92,4 @@ func Refused(found []Finding) []Finding {
 		}
 	}
 	return out
-}
-
-func or(s, otherwise string) string {
-	if s == "" {
-		return otherwise
-	}
-	return s
 }

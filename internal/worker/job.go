@@ -71,6 +71,8 @@ type Result struct {
 	Warnings []string
 	// Leaks are secret inputs that the chart puts where everybody reads them.
 	Leaks []string
+	// Notes are warnings about how the output was adjusted, such as a dropped duplicate env entry.
+	Notes []string
 	// Dependence is what depends on secrets; nil when there are none, and when it was not asked for.
 	Dependence *Dependence
 }
