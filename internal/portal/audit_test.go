@@ -165,15 +165,15 @@ func TestAWriteThatIsCutOffInTheMiddleLeavesATrace(t *testing.T) {
 
 func TestADatabaseThatIsAwayLosesNoLineOfTheAudit(t *testing.T) {
 	t.Parallel()
-	db := postgrestest.Start(t)
-	db, err := store.Open(t.Context(), db.URL(t))
+	pg := postgrestest.Start(t)
+	db, err := store.Open(t.Context(), pg.URL(t))
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = db.Close() })
 	b := newBench(t, func(o *portal.Options) { o.Registry = db })
 	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	db.Stop(t)
+	pg.Stop(t)
 	var write apitype.WriteAnswer
 	b.answer(http.MethodPatch, chartPath("example"), `{"suspend":true}`, http.StatusAccepted, &write)
 	if log := b.log.String(); strings.Count(log, "msg=audit verb=patchAddonChart addon=example subject=5f0c") != 1 || !strings.Contains(log, "outcome=done") ||
@@ -181,7 +181,7 @@ func TestADatabaseThatIsAwayLosesNoLineOfTheAudit(t *testing.T) {
 		t.Errorf("log:\n%s", log)
 	}
 	b.problem(b.do(http.MethodGet, apitype.PathAudit, nil), http.StatusServiceUnavailable, "database-failed")
-	db.Resume(t)
+	pg.Resume(t)
 	b.answer(http.MethodPatch, chartPath("example"), `{"suspend":false}`, http.StatusAccepted, &write)
 	if e := b.audit(""); len(e.Entries) != 1 || e.Entries[0].Outcome != "done" || e.Entries[0].Before == nil || !e.Entries[0].Before.Suspended {
 		t.Errorf("%+v", e)

@@ -890,18 +890,18 @@ func BenchmarkProxy(b *testing.B) {
 	app := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, answer) }))
 	defer app.Close()
 	issuer := newTestIssuer(b)
-	store, err := store.Open(b.Context(), store.InMemory)
+	db, err := store.Open(b.Context(), store.InMemory)
 	if err != nil {
 		b.Fatal(err)
 	}
-	defer func() { _ = store.Close() }()
-	if err := store.Register(b.Context(), store.Registration{
+	defer func() { _ = db.Close() }()
+	if err := db.Register(b.Context(), store.Registration{
 		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
 	}); err != nil {
 		b.Fatal(err)
 	}
 	server, err := portal.New(portal.Options{
-		Registry: store, Auth: portal.Auth{Issuer: issuer.url}, Resolve: map[string]string{"example": strings.TrimPrefix(app.URL, "http://")},
+		Registry: db, Auth: portal.Auth{Issuer: issuer.url}, Resolve: map[string]string{"example": strings.TrimPrefix(app.URL, "http://")},
 	})
 	if err != nil {
 		b.Fatal(err)
