@@ -226,7 +226,7 @@ func (p *fakePortal) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // chartAddon is an addon that has a chart; nil where there is none of that name.
 func (p *fakePortal) chartAddon(name string) *fakeAddon {
 	one := p.addons[name]
-	if one != nil && isAddress(one.Chart.Ref) {
+	if one != nil && strings.HasPrefix(one.Chart.Ref, "http://") {
 		return nil
 	}
 	return one
@@ -627,7 +627,7 @@ func (p *fakePortal) list() apitype.Addons {
 	for _, name := range slices.Sorted(maps.Keys(p.addons)) {
 		a := p.addons[name]
 		one := apitype.Addon{Name: name, Phase: a.Phase, Suspended: a.Suspended, Registered: a.Registered, RegistrationError: a.RegistrationError, Components: a.Components}
-		if !isAddress(a.Chart.Ref) {
+		if !strings.HasPrefix(a.Chart.Ref, "http://") {
 			one.Chart = &apitype.AddonListChart{Ref: a.Chart.Ref, Version: a.Chart.Version, LastApplied: a.LastAppliedChart}
 		} else {
 			one.Address, one.Phase = a.Chart.Ref, ""

@@ -14,6 +14,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
 )
 
 // allCommands are the program's commands.
@@ -28,7 +30,7 @@ func allCommands(t *testing.T) []*cobra.Command {
 			walk(sub)
 		}
 	}
-	walk(newRoot(offlineApp(t)))
+	walk(newRoot(quick()))
 	if len(out) < 20 {
 		t.Fatalf("only %d commands", len(out))
 	}
@@ -90,7 +92,7 @@ func TestTheDocumentationHasTheExitStatusesInTheSameWords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for exit, means := range exits {
+	for exit, means := range exitCodes {
 		if row := fmt.Sprintf("| %d | %s |", exit, strings.ReplaceAll(means, "|", `\|`)); !strings.Contains(string(text), row+"\n") {
 			t.Errorf("docs/cli.md has no line %s", row)
 		}
@@ -108,7 +110,7 @@ func TestEveryCommandThatAnswersTakesAFormat(t *testing.T) {
 		case f == nil:
 			t.Errorf("%s has no -o", c.CommandPath())
 		case c.Name() == "render": // its answer is a file
-		case !isFormat(f) || !strings.Contains(f.Value.Type(), string(asYAML)):
+		case !cmdutil.IsFormat(f) || !strings.Contains(f.Value.Type(), string(cmdutil.FormatYAML)):
 			t.Errorf("%s: -o takes %s", c.CommandPath(), f.Value.Type())
 		}
 	}

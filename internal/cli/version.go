@@ -6,6 +6,8 @@ import (
 	"runtime/debug"
 
 	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
 )
 
 // Version is the version of the program where the linker is told one (-X); else the module's is used.
@@ -42,26 +44,26 @@ func build() buildInfo {
 	return b
 }
 
-func newVersion(a *app) *cobra.Command {
-	var out format
+func newVersion(a *cmdutil.App) *cobra.Command {
+	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "show the version of this program",
 		Long:  `Show the version of this program: its commit, the Go it was built with, and its platform.`,
 		Example: `  zae version
   zae version -o json`,
-		Args: exactly(),
-		RunE: runE(func(context.Context, []string) error {
+		Args: cmdutil.ExactArgs(),
+		RunE: cmdutil.RunE(func(context.Context, []string) error {
 			b := build()
-			return a.respond(out, b, []string{b.Version}, func() {
-				a.out.printf("zae %s", b.Version)
+			return a.Print(out, b, []string{b.Version}, func() {
+				a.Out.Printf("zae %s", b.Version)
 				if b.Commit != "" {
-					a.out.printf(" (%.12s)", b.Commit)
+					a.Out.Printf(" (%.12s)", b.Commit)
 				}
-				a.out.printf(" %s %s\n", b.Go, b.Platform)
+				a.Out.Printf(" %s %s\n", b.Go, b.Platform)
 			})
 		}),
 	}
-	out.register(cmd.Flags())
+	out.Register(cmd.Flags())
 	return cmd
 }

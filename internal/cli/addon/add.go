@@ -1,0 +1,118 @@
+package addon
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/inputs"
+)
+
+type addOptions struct {
+	changeFlags
+	values                valueflags.Flags
+	address               addressFlags
+	name, version, digest string
+}
+
+func NewAdd(a *cmdutil.App) *cobra.Command {
+	var o addOptions
+	cmd := &cobra.Command{
+		Use:   "add REF",
+		Short: "add an addon from a chart: plan, ask, install; or register one that runs already",
+		Long: `Add an addon from a chart: REF is oci://registry/path/chart or an https:// link to a chart archive.
+The instance plans it first; the plan is shown, and installed once you agree. A plan that is
+refused is never installed. Inputs that are missing are asked for.
+
+--plan-only ends with the plan: zae addon install finishes it, whoever gives it.
+
+A plan that is not installed stays: zae addon install takes it up again, zae addon remove drops it.
+An addon that exists already is changed to the chart and the values given here, and put back to
+what it was when they are not installed.
+
+An http:// address is that of an addon that somebody else runs, a Service inside the cluster. What
+registering it makes is shown, and registered once you agree; again, it reads the manifest again.`,
+		Example: `  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 \
+    --set worker.replicas=2 --set-secret database.url
+  zae addon add oci://ghcr.io/example/charts/example:1.2.0 --plan-only --yes
+  zae addon add https://example.org/charts/example-1.2.0.tgz --values values.yaml --yes --wait
+  zae addon add http://my-addon`,
+		Args: cmdutil.ExactArgs("REF"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if isAddress(args[0]) {
+				return registerAddress(cmd.Context(), a, args[0], &o, cmdutil.FirstFlagExcept(cmd, addressFlagNames))
+			}
+			return runAdd(cmd.Context(), a, args[0], &o)
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&o.version, "version", "", "`VERSION` of the chart; needed for oci:// without a tag")
+	flags.StringVar(&o.digest, "digest", "", "`DIGEST`, sha256:…, that the chart archive must have")
+	flags.StringVar(&o.name, "name", "", "`NAME` of the addon; by default the last part of REF")
+	o.values.Register(flags, false)
+	o.register(flags, true)
+	o.registerPlanOnly(flags)
+	o.address.register(flags)
+	return cmd
+}
+
+func runAdd(ctx context.Context, a *cmdutil.App, ref string, o *addOptions) error {
+	if only := o.address.firstSet(); only != "" {
+		return fault.New(fault.Usage, "--%s is for the address of an addon, as in http://my-addon, and that is a chart", only)
+	}
+	src, err := chart.Source(ref, o.version, o.digest)
+	if err != nil {
+		return cmdutil.UsageError(err)
+	}
+	name := o.name
+	if name == "" {
+		if name, err = chart.DefaultName(ref); err != nil {
+			return cmdutil.UsageError(err)
+		}
+	}
+	if err := cmdutil.CheckNewName(name); err != nil {
+		return err
+	}
+	ch, err := newChange(ctx, a, name, &o.changeFlags, &o.values)
+	if err != nil {
+		return err
+	}
+	defer ch.c.Close()
+	if ch.before, err = getIfExists(ctx, ch.c, name); err != nil {
+		return ch.noteCancelled(err)
+	}
+	if ch.before != nil {
+		a.Err.Printf("addon %s exists (%s): this changes it, and replaces its values\n", name,
+			strings.Join(ui.NonEmpty(ch.before.Chart.Version, string(ch.before.Phase)), ", "))
+	}
+	if err := ch.values.CheckPlainSecretsFor(ch.before, src.Ref); err != nil {
+		return err
+	}
+	if ch.before != nil && ch.before.Chart.Ref == src.Ref && ch.before.Chart.Version == src.Version {
+		if err := ch.values.Validate(valueflags.PlannedSchema(ch.before)); err != nil {
+			return err
+		}
+	}
+	if err := ch.values.CheckLossless(valueflags.NothingSent); err != nil {
+		return err
+	}
+	var schema *inputs.Schema
+	if ch.before != nil && ch.before.Chart.Ref == src.Ref {
+		schema = valueflags.PlannedSchema(ch.before)
+	}
+	if err := valueflags.PromptSecrets(ctx, a, ch.values, schema); err != nil {
+		return ch.noteCancelled(err)
+	}
+	body := apitype.CreateRequest{
+		Name: o.name, Chart: src.Ref, Version: src.Version, Digest: src.Digest,
+		Values: ch.values.Merged, SecretValues: ch.values.Secrets, SecretRefs: ch.values.Refs,
+	}
+	return ch.run(ctx, ch.create(ctx, body))
+}

@@ -1,0 +1,52 @@
+package addon
+
+import (
+	"bytes"
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+func TestPutBackRestoresOnlyWhatDiffers(t *testing.T) {
+	t.Parallel()
+	was := apitype.Chart{Ref: "oci://x/y", Version: "1", Digest: "sha256:a"}
+	tree := map[string]any{"n": json.Number("9007199254740993")}
+	for name, tc := range map[string]struct {
+		now, before apitype.AddonChart
+		want        string
+	}{
+		"suspension":              {apitype.AddonChart{Chart: was, Suspended: true}, apitype.AddonChart{Chart: was}, `{"suspend":false}`},
+		"stays suspended":         {apitype.AddonChart{Chart: was, Values: tree, Suspended: true}, apitype.AddonChart{Chart: was, Values: tree, Suspended: true}, `{"suspend":true}`},
+		"values":                  {apitype.AddonChart{Chart: was, Values: map[string]any{}}, apitype.AddonChart{Chart: was, Values: tree}, `{"values":{"n":9007199254740993},"suspend":false}`},
+		"values that are no more": {apitype.AddonChart{Chart: was, Values: tree}, apitype.AddonChart{Chart: was}, `{"values":{},"suspend":false}`},
+		"a digest":                {apitype.AddonChart{Chart: apitype.Chart{Ref: was.Ref, Version: "1"}}, apitype.AddonChart{Chart: was}, `{"chart":"oci://x/y","version":"1","digest":"sha256:a","suspend":false}`},
+		"no digest":               {apitype.AddonChart{Chart: was}, apitype.AddonChart{Chart: apitype.Chart{Ref: was.Ref, Version: "0"}}, `{"chart":"oci://x/y","version":"0","digest":"","suspend":false}`},
+		"an archive":              {apitype.AddonChart{Chart: apitype.Chart{Ref: "https://b"}}, apitype.AddonChart{Chart: apitype.Chart{Ref: "https://a"}}, `{"chart":"https://a","digest":"","suspend":false}`},
+		"from oci to archive":     {apitype.AddonChart{Chart: was}, apitype.AddonChart{Chart: apitype.Chart{Ref: "https://a"}}, `{"chart":"https://a","version":"","digest":"","suspend":false}`},
+	} {
+		got, err := json.Marshal(restorePatch(&tc.now, &tc.before))
+		if err != nil || string(got) != tc.want {
+			t.Errorf("%s: got %s, want %s", name, got, tc.want)
+		}
+	}
+}
+
+func TestRowsOfAWatchedListStandBelowTheOthers(t *testing.T) {
+	t.Parallel()
+	var out bytes.Buffer
+	l := &listView{p: &ui.Printer{Writer: &out, Redactor: new(ui.Redactor)}}
+	one := func(name string, phase v1alpha1.Phase) apitype.Addon {
+		return apitype.Addon{Name: name, Phase: phase}
+	}
+	l.update(&apitype.Addons{Addons: []apitype.Addon{one("a-long-name", "Installing"), one("b", "Ready")}})
+	l.update(&apitype.Addons{Addons: []apitype.Addon{one("a-long-name", "Installing"), one("b", "Failed")}})
+	lines := strings.Split(strings.TrimSpace(out.String()), "\n")
+	last := lines[len(lines)-1]
+	if len(lines) != 4 || strings.Index(last, "Failed") != strings.Index(lines[0], "PHASE") {
+		t.Errorf("got\n%s", out.String())
+	}
+}

@@ -1,0 +1,179 @@
+package addon
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+func NewEvents(a *cmdutil.App) *cobra.Command {
+	var o viewOptions
+	cmd := &cobra.Command{
+		Use:   "events NAME",
+		Short: "show what happened to an addon, and with --watch what happens",
+		Long: `Show what the operator said of an addon in Kubernetes events, the oldest first. A cluster keeps them
+for an hour, unless it is told otherwise.
+
+--watch goes on with each change of the addon, of its components and Jobs, until it is removed or you
+end it with Ctrl-C; with -o json each event and each change is a document on a line of its own.`,
+		Example: `  zae addon events example
+  zae addon events example --watch`,
+		Args: cmdutil.ExactArgs("NAME"),
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runEvents(ctx, a, args[0], &o) }),
+	}
+	flags := cmd.Flags()
+	flags.BoolVarP(&o.watch, "watch", "w", false, "go on with what happens")
+	o.output.Register(flags)
+	return cmd
+}
+
+func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions) error {
+	if err := cmdutil.CheckName(name); err != nil {
+		return err
+	}
+	if err := o.check(); err != nil {
+		return err
+	}
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	got, err := c.EventLog(ctx, name)
+	switch {
+	case err != nil && o.watch && fault.CodeOf(err) == fault.Unavailable:
+		a.Err.Printf("note: %s\n", fault.From(err).Message) // what happens is told all the same
+		got = &client.Answer[apitype.EventLog]{}
+	case err != nil:
+		return err
+	}
+	said := &eventPrinter{a: a, out: o.output, seen: map[string]bool{}, formatTime: func(t time.Time) string { return timestamp(a, t) }}
+	if !o.watch {
+		said.formatTime = func(t time.Time) string { return a.Since(&metav1.Time{Time: t}) }
+		return a.Print(o.output, got.Raw, []string{name}, func() {
+			_ = said.print(got.Doc.Events) // what cannot be written is told at the end of the run
+			if len(got.Doc.Events) == 0 {
+				a.Err.Printf("there are no events of %s: none happened, or the cluster keeps them no longer\n", name)
+			}
+		})
+	}
+	if err := said.print(got.Doc.Events); err != nil {
+		return err
+	}
+	return watchEvents(ctx, a, c, name, said)
+}
+
+// eventPrinter tells events, each as often as it happens and is seen: lines on a terminal or elsewhere, or documents.
+type eventPrinter struct {
+	a    *cmdutil.App
+	out  cmdutil.Format
+	seen map[string]bool
+	// formatTime is how a line tells a time.
+	formatTime func(time.Time) string
+}
+
+// timestamp is a time in a line that stands while time goes on: of the day here on a terminal, RFC 3339 elsewhere.
+func timestamp(a *cmdutil.App, t time.Time) string {
+	if a.Out.TTY {
+		return t.Local().Format(time.DateTime)
+	}
+	return t.UTC().Format(time.RFC3339)
+}
+
+func (l *eventPrinter) print(events []apitype.LoggedEvent) error {
+	for i, e := range events {
+		key := fmt.Sprint(e.At.UTC(), e.Count, e.Reason, e.Note)
+		if l.seen[key] {
+			continue
+		}
+		l.seen[key] = true
+		if l.out != cmdutil.FormatTable {
+			if err := l.a.Stream(l.out, &events[i]); err != nil {
+				return err
+			}
+			continue
+		}
+		note := e.Note
+		if e.Count > 1 {
+			note += fmt.Sprintf(" (%d times", e.Count)
+			if e.Since != nil {
+				note += " since " + l.formatTime(e.Since.Time)
+			}
+			note += ")"
+		}
+		mark := ui.Normal
+		if e.Type == "Warning" {
+			mark = ui.Changed
+		}
+		printEvent(l.a.Out, l.formatTime(e.At.Time), ui.Style(mark, e.Reason), note)
+	}
+	return l.a.Out.Err()
+}
+
+// state tells what an addon, or a part of it, is now.
+func (l *eventPrinter) state(who, what string) error {
+	if l.out != cmdutil.FormatTable {
+		return l.a.Stream(l.out, &apitype.LoggedEvent{At: metav1.NewTime(l.a.Process.Now().UTC()), Type: "State", Reason: who, Note: what, Count: 1})
+	}
+	printEvent(l.a.Out, l.formatTime(l.a.Process.Now()), ui.Style(ui.Normal, who), what)
+	return l.a.Out.Err()
+}
+
+// reasonWidth is the room of a reason beside the others.
+const reasonWidth = 14
+
+// printEvent is one line of what happened: when, why and what.
+func printEvent(p *ui.Printer, when string, reason ui.Styled, note string) {
+	text := p.Sanitize(reason.Text)
+	pad := strings.Repeat(" ", max(reasonWidth-ui.Width(text), 0)+ui.ColumnGap)
+	head := when + "  " + fmt.Sprint(p.Safe(ui.Styled{reason.Role, text}))
+	if p.Width == 0 || ui.Width(head+pad) <= p.Width/2 {
+		p.Wrapped(head+pad, note)
+		return
+	}
+	p.Raw(head + "\n")
+	p.Wrapped(strings.Repeat(" ", ui.Indent), note)
+}
+
+// watchEvents tells each change of an addon, and the events that come with it, until it is gone or ctx ends.
+func watchEvents(ctx context.Context, a *cmdutil.App, c *client.Client, name string, said *eventPrinter) error {
+	states := &watch.Progress{Name: name}
+	shown := map[string]string{}
+	phase, generation := "", int64(0)
+	err := c.Watch(ctx, name, func(got *client.Answer[apitype.AddonChart]) (bool, error) {
+		doc := &got.Doc
+		if now := string(doc.Phase); now != phase || doc.Generation != generation {
+			phase, generation = now, doc.Generation
+			if log, err := c.EventLog(ctx, name); err == nil {
+				if err := said.print(log.Doc.Events); err != nil {
+					return false, err
+				}
+			}
+		}
+		for _, r := range states.Rows(doc, doc.Generation) {
+			if shown[r.Subject] == r.Status {
+				continue
+			}
+			shown[r.Subject] = r.Status
+			if err := said.state(r.Subject, r.Status); err != nil {
+				return false, err
+			}
+		}
+		return false, nil
+	})
+	if fault.CodeOf(err) == fault.NotFound && phase != "" {
+		return said.state("Removed", name+" was removed")
+	}
+	return err
+}

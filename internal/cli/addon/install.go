@@ -1,0 +1,60 @@
+package addon
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/fault"
+)
+
+func NewInstall(a *cmdutil.App) *cobra.Command {
+	var o changeFlags
+	cmd := &cobra.Command{
+		Use:   "install NAME",
+		Short: "install the plan of an addon that was only planned",
+		Long:  `Install the plan of an addon that was only planned: it is shown again, and installed once you agree.`,
+		Example: `  zae addon install example --wait
+  zae addon install example --yes`,
+		Args: cmdutil.ExactArgs("NAME"),
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runInstall(ctx, a, args[0], &o) }),
+	}
+	o.register(cmd.Flags(), true)
+	return cmd
+}
+
+func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags) error {
+	if err := cmdutil.CheckName(name); err != nil {
+		return err
+	}
+	ch, err := newChangeToExisting(ctx, a, name, o, &valueflags.Flags{})
+	if err != nil {
+		return err
+	}
+	defer ch.c.Close()
+	ch.generation = ch.before.Generation
+	if !ch.before.Suspended {
+		a.Err.Printf("%s is not suspended: its plan is installed already\n", name)
+		ch.noop = true
+		return ch.afterInstall(ctx)
+	}
+	err = ch.reviewPlan(ctx)
+	switch {
+	case err == nil:
+		return ch.afterInstall(ctx)
+	case ch.installSent:
+		a.Err.Printf("the install may have been accepted\n")
+		ch.printStatusHint()
+		ch.emitEnd(ui.EndLeft, "")
+	case isCancelled(err), fault.CodeOf(err) == fault.PlanBlocked, fault.CodeOf(err) == fault.NotReady:
+		if ch.planned == nil {
+			ch.planned = ch.before
+		}
+		ch.printPending(ch.planned, nil)
+		ch.emitEnd(ui.EndPlanned, "")
+	}
+	return err
+}

@@ -1,0 +1,200 @@
+package addon
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
+)
+
+func NewList(a *cmdutil.App) *cobra.Command {
+	var o viewOptions
+	cmd := &cobra.Command{
+		Use:     "list",
+		Aliases: []string{"ls"},
+		Short:   "list addons, from charts and from addresses",
+		Long: `List the addons of the instance, those from charts and those from addresses.
+
+--watch goes on until you end it, and follows the instance's event stream: what changed is told
+again, or with -o json all of it, on a line of its own.`,
+		Example: `  zae addon list
+  zae addon list -o json`,
+		Args: cmdutil.ExactArgs(),
+		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runList(ctx, a, &o) }),
+	}
+	o.output.Register(cmd.Flags())
+	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "go on, and tell what changes")
+	return cmd
+}
+
+func runList(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
+	if err := o.check(); err != nil {
+		return err
+	}
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	if o.watch {
+		return watchList(ctx, a, c, o.output)
+	}
+	got, err := c.List(ctx)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, one := range got.Doc.Addons {
+		names = append(names, one.Name)
+	}
+	return a.Print(o.output, got.Raw, names, func() { printList(a, &got.Doc) })
+}
+
+func printList(a *cmdutil.App, doc *apitype.Addons) {
+	if len(doc.Addons) == 0 {
+		a.Err.Printf("there are no addons; add one: zae addon add oci://registry/path/chart --version X.Y.Z\n")
+		return
+	}
+	t := listTable(doc)
+	t.Print(a.Out)
+}
+
+func listTable(doc *apitype.Addons) ui.Table {
+	var t ui.Table
+	t.Header("NAME", "PHASE", "VERSION", "READY", "REGISTERED", "FROM")
+	for _, one := range doc.Addons {
+		version, from := "-", one.Address
+		if c := one.Chart; c != nil {
+			from, version = ui.DisplayRef(c.Ref), listVersion(c)
+		}
+		t.Row(one.Name, phaseText(one.Phase, one.Suspended), version, readyText(one.Components), registeredText(one.Registered, one.RegistrationError), from)
+	}
+	return t
+}
+
+// listVersion is the version asked for, and the one that runs where that is another.
+func listVersion(c *apitype.AddonListChart) string {
+	wanted := ui.OrDash(c.Version)
+	if c.LastApplied != nil && c.LastApplied.Version != "" && c.LastApplied.Version != c.Version {
+		return fmt.Sprintf("%s (runs %s)", wanted, c.LastApplied.Version)
+	}
+	return wanted
+}
+
+func phaseText(p v1alpha1.Phase, suspended bool) ui.Styled {
+	text := string(p)
+	if text == "" {
+		text = "-"
+	}
+	switch p {
+	case v1alpha1.PhaseReady:
+		return ui.Style(ui.Good, text)
+	case v1alpha1.PhaseFailed, v1alpha1.PhasePlanFailed:
+		return ui.Style(ui.Bad, text)
+	case v1alpha1.PhaseDegraded, v1alpha1.PhaseInstalling:
+		return ui.Style(ui.Changed, text)
+	}
+	if p == "" && suspended {
+		text = "suspended"
+	}
+	return ui.Style(ui.Normal, text)
+}
+
+func readyText(components []v1alpha1.Component) string {
+	if len(components) == 0 {
+		return "-"
+	}
+	ready := 0
+	for _, c := range components {
+		if c.Ready >= c.Desired && c.Reason == "" {
+			ready++
+		}
+	}
+	return fmt.Sprintf("%d/%d", ready, len(components))
+}
+
+func registeredText(registered bool, why string) string {
+	switch {
+	case registered:
+		return "yes"
+	case why != "":
+		return "no: " + why
+	default:
+		return "no"
+	}
+}
+
+// watchList shows the addons and then what changes of them, until the person ends it.
+func watchList(ctx context.Context, a *cmdutil.App, c *client.Client, out cmdutil.Format) error {
+	view := &listView{p: a.Out}
+	var last json.RawMessage
+	return c.WatchList(ctx, func(got *client.Answer[apitype.Addons]) (bool, error) {
+		switch {
+		case last != nil && bytes.Equal(last, got.Raw): // it was read anew, and is as before
+			return false, a.Out.Err()
+		case out != cmdutil.FormatTable:
+			last = got.Raw
+			return false, a.StreamRaw(out, got.Raw)
+		}
+		last = got.Raw
+		view.update(&got.Doc)
+		return false, a.Out.Err()
+	})
+}
+
+// listView is the list of addons as it changes: one table on a terminal, elsewhere the rows that are new.
+type listView struct {
+	p     *ui.Printer
+	shown map[string]string // rows by name; nil before the first
+	block int               // lines of the table that stand above the cursor
+	wide  []int             // the columns of what was shown before
+}
+
+func (l *listView) update(doc *apitype.Addons) {
+	all := listTable(doc)
+	if lines := all.Lines(l.p); l.p.Live && len(lines) < max(l.p.Height, 2) {
+		if l.block > 0 {
+			l.p.EraseLines(l.block)
+		}
+		all.Print(l.p)
+		l.block = len(lines)
+		return
+	}
+	var news ui.Table
+	now := map[string]string{}
+	for i, r := range all.Rows {
+		if i == 0 {
+			if l.shown == nil {
+				news.Row(r...)
+			}
+			continue
+		}
+		var cells []string
+		for _, c := range r {
+			cells = append(cells, l.p.Plain(c))
+		}
+		name := cells[0]
+		if now[name] = strings.Join(cells, "\x00"); now[name] != l.shown[name] {
+			news.Row(r...)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(l.shown)) {
+		if _, there := now[name]; !there {
+			news.Row(name, "removed")
+		}
+	}
+	l.shown = now
+	news.MinWidths = l.wide
+	l.wide = news.Widths(l.p)
+	news.Print(l.p)
+}

@@ -1,0 +1,381 @@
+package addon
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/prompt"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+type removeOptions struct {
+	changeFlags
+	keep bool
+}
+
+func NewRemove(a *cmdutil.App) *cobra.Command {
+	var o removeOptions
+	cmd := &cobra.Command{
+		Use:     "remove NAME",
+		Aliases: []string{"rm"},
+		// What others call it; "uninstall" is nearly "install" otherwise.
+		SuggestFor: []string{"uninstall", "delete", "del", "purge"},
+		Short:      "remove an addon and everything it created",
+		Long: `Remove an addon: every object its chart created, its registry rows and, unless they are kept, its
+secret inputs and generated values. Data that was encrypted with a generated value cannot be read
+without it. What goes is listed first: claims, with their data, and generated keys by name. Where data
+goes, the addon's name has to be typed. The command that adds the addon again is told.
+
+Of an addon that was registered from its address only the rows go: what runs there is left alone.`,
+		Example: `  zae addon remove example --keep-values
+  zae addon remove example --yes`,
+		Args: cmdutil.ExactArgs("NAME"),
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runRemove(ctx, a, args[0], &o) }),
+	}
+	cmd.Flags().BoolVar(&o.keep, "keep-values", false, "keep secret inputs and generated values for a later addon of this name")
+	o.register(cmd.Flags(), false)
+	return cmd
+}
+
+func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOptions) error {
+	if err := cmdutil.CheckName(name); err != nil {
+		return err
+	}
+	ch, err := newChange(ctx, a, name, &o.changeFlags, &valueflags.Flags{})
+	if err != nil {
+		return err
+	}
+	defer ch.c.Close()
+	before, err := getIfExists(ctx, ch.c, name)
+	if code := fault.CodeOf(err); before == nil && (err == nil || code == fault.Unavailable) {
+		if list, failed := ch.c.List(ctx); failed == nil {
+			if at := cmdutil.FindExternal(list, name); at != nil {
+				return removeExternal(ctx, a, ch.c, at, o)
+			}
+		}
+	}
+	if err != nil {
+		return err
+	}
+	var outlives map[string]bool
+	if before != nil {
+		if outlives = retainedSecrets(ctx, ch.c, name); ctx.Err() != nil {
+			return context.Cause(ctx) // before anything was asked for
+		}
+	}
+	var read int64 // the generation of what was shown; nothing else is removed in its place
+	if !o.yes {
+		if before != nil {
+			read = before.Generation
+		}
+		l := planRemoval(before, o.keep, outlives)
+		printRemoval(a, name, before, l)
+		if err := confirmRemoval(ctx, a, name, l); err != nil {
+			a.Err.Printf("%s stays as it is; nothing was removed\n", name)
+			return err
+		}
+	}
+	steady, cancel := a.WriteContext(ctx)
+	gone, err := ch.c.Delete(steady, name, o.keep, read)
+	cancel()
+	if err != nil {
+		if fault.CodeOf(err) == fault.Conflict {
+			a.Err.Printf("%s is not what was shown any more; nothing was removed\n", name)
+		}
+		if cmdutil.MayHaveApplied(err) {
+			a.Err.Printf("%s may be on its way out\n", name)
+			ch.printStatusHint()
+		}
+		return err
+	}
+	if gone.Doc.Resource {
+		if err := waitDeleted(ctx, a, ch.c, name, o); err != nil {
+			return err
+		}
+	}
+	return a.Print(o.output, gone.Raw, []string{gone.Doc.Name}, func() {
+		kept := func(secret string) bool { return gone.Doc.KeptValues || outlives[secret] }
+		rows := slices.DeleteFunc(valuesSecrets(before, outlives), func(r keptSecret) bool { return !kept(r.name) })
+		printRemoved(a, &gone.Doc, rows)
+		if before != nil {
+			printReinstall(a, before, kept)
+		}
+	})
+}
+
+// retainedSecrets are the addon's Secrets that outlive it whatever is asked for, as those that were kept of an addon of its name do. None
+// are known where the list cannot be had, which is no reason to remove nothing.
+func retainedSecrets(ctx context.Context, c *client.Client, name string) map[string]bool {
+	got, err := c.ValuesSecrets(ctx, name)
+	if err != nil {
+		return nil
+	}
+	out := map[string]bool{}
+	for _, s := range got.Doc.Secrets {
+		if s.Kept {
+			out[s.Name] = true
+		}
+	}
+	return out
+}
+
+// removal is what goes with an addon.
+type removal struct {
+	objects   []v1alpha1.ObjectRef // those that are there, but for claims
+	claims    []v1alpha1.ObjectRef
+	secrets   []string // secret inputs that are set, and go with it
+	generated []string // inputs that the operator generated, and that go with it
+	retained  []string // Secrets of such inputs that stay in any case, sorted
+	unknown   bool     // the plan does not tell what was generated
+	kept      bool     // secret inputs and generated values are not among it
+	deployed  bool     // something was applied, so that there may be data
+}
+
+// losesData tells whether something goes that nobody can give again.
+func (l *removal) losesData() bool {
+	return l.deployed && (len(l.claims) > 0 || !l.kept && (len(l.generated) > 0 || l.unknown))
+}
+
+func planRemoval(doc *apitype.AddonChart, keep bool, outlives map[string]bool) *removal {
+	l := &removal{kept: keep}
+	if doc == nil {
+		return l
+	}
+	for _, r := range valuesSecrets(doc, outlives) {
+		if outlives[r.name] {
+			l.retained = append(l.retained, r.name)
+		}
+	}
+	for _, path := range doc.SecretKeys {
+		if !outlives[doc.SecretRefs[path].Name] {
+			l.secrets = append(l.secrets, path)
+		}
+	}
+	generatedStay := outlives[v1alpha1.GeneratedSecretName(doc.Name)]
+	l.deployed = doc.LastAppliedChart != nil || !doc.Suspended
+	if doc.Plan == nil {
+		l.unknown = !generatedStay
+		return l
+	}
+	for _, in := range doc.Plan.Inputs {
+		if in.State == v1alpha1.InputGenerated && !generatedStay {
+			l.generated = append(l.generated, in.Path)
+		}
+	}
+	l.unknown = doc.Plan.ValuesSchema == "" && doc.Plan.Blocked() && !generatedStay
+	if !l.deployed {
+		return l
+	}
+	objects := slices.Clone(doc.Plan.Objects)
+	if doc.Suspended { // a plan that is not installed: what it would add is not there, and what it would remove is
+		added := doc.Plan.Changes.Added
+		objects = slices.DeleteFunc(objects, func(o v1alpha1.ObjectRef) bool { return slices.Contains(added, o) })
+		objects = append(objects, doc.Plan.Changes.Removed...)
+	}
+	for _, o := range objects {
+		if o.Kind == "PersistentVolumeClaim" {
+			l.claims = append(l.claims, o)
+		} else {
+			l.objects = append(l.objects, o)
+		}
+	}
+	return l
+}
+
+// printRemoval lists what would go. Rows can be left of an addon whose resource is gone.
+func printRemoval(a *cmdutil.App, name string, doc *apitype.AddonChart, l *removal) {
+	if doc == nil {
+		a.Err.Printf("there is no resource of %s; removing it deletes its registry rows, if there are any\n", name)
+		return
+	}
+	a.Err.Printf("removing %s deletes:\n", strings.Join(ui.NonEmpty(doc.Name, doc.Chart.Version), " "))
+	t := ui.Table{Indent: "  "}
+	for _, o := range l.objects {
+		t.Row(o, "")
+	}
+	for _, o := range l.claims {
+		t.Row(ui.Style(ui.Bad, o.String()), "its data may go with it")
+	}
+	if l.kept {
+		t.Row("nothing of its secret inputs and generated values: they are kept")
+	} else {
+		if len(l.secrets) > 0 {
+			t.Row("secret inputs", strings.Join(l.secrets, ", "))
+		}
+		switch {
+		case len(l.generated) > 0 && l.deployed:
+			t.Row(ui.Style(ui.Bad, "generated values"), strings.Join(l.generated, ", ")+": data encrypted with them cannot be read afterwards")
+		case len(l.generated) > 0:
+			t.Row("generated values", strings.Join(l.generated, ", ")+": nothing ran with them")
+		case l.unknown && l.deployed:
+			t.Row(ui.Style(ui.Bad, "generated values"), "if there are any; data encrypted with them cannot be read afterwards")
+		}
+	}
+	t.Row("registry rows", "app, tiles and slots")
+	t.Print(a.Err)
+	if !l.kept && len(l.retained) > 0 {
+		a.Err.Printf("not what is to be kept in any case: Secret/%s\n", strings.Join(l.retained, ", Secret/"))
+	}
+	if !l.kept && len(l.secrets)+len(l.generated) > 0 {
+		a.Err.Printf("to keep secret inputs and generated values: --keep-values\n")
+	}
+}
+
+// confirmRemoval asks; for the name itself where data goes, so that no slip of a finger is an answer.
+func confirmRemoval(ctx context.Context, a *cmdutil.App, name string, l *removal) error {
+	if !l.losesData() {
+		return a.Confirm(ctx, "Remove "+name+"?")
+	}
+	text, err := a.Prompter().Text(ctx, prompt.Question{Label: "Data goes. Type " + name + " to remove it:"})
+	if err != nil {
+		return err
+	}
+	if strings.TrimSpace(text) != name {
+		return fault.New(fault.Declined, "that is not the addon's name")
+	}
+	return nil
+}
+
+// waitDeleted waits until the resource is gone, with everything that holds it.
+func waitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, name string, o *removeOptions) error {
+	err := watch.Addon(ctx, a, c, name, o.timeout, func(*client.Answer[apitype.AddonChart]) (bool, error) { return false, nil })
+	switch {
+	case fault.CodeOf(err) == fault.NotFound:
+		return nil
+	case errors.Is(err, watch.ErrTimeout):
+		return fault.New(fault.NotReady, "%s is being removed, and is not gone after %s", name, o.timeout).
+			WithHint("look again: zae addon status %s", name)
+	case err != nil && ctx.Err() != nil:
+		return fault.From(err).WithHint("the removal goes on; look again: zae addon status %s", name)
+	default:
+		return err
+	}
+}
+
+func printRemoved(a *cmdutil.App, doc *apitype.DeleteAnswer, kept []keptSecret) {
+	var t ui.Table
+	t.Row("removed", "addon "+doc.Name)
+	for _, row := range doc.Removed {
+		t.Row("removed", row)
+	}
+	for _, r := range kept {
+		t.Row("kept", "Secret/"+r.name, strings.Join(r.paths, ", "))
+	}
+	if doc.KeptValues && len(kept) == 0 {
+		t.Row("kept", "secret inputs and generated values, if there were any")
+	}
+	t.Print(a.Out)
+}
+
+// keptSecret is a Secret that stays, with the inputs that are in it.
+type keptSecret struct {
+	name  string
+	paths []string
+}
+
+// valuesSecrets are the Secrets that are kept with an addon's values: those it reads, and the one of generated inputs, also where the
+// plan does not tell of those and it outlives the addon.
+func valuesSecrets(doc *apitype.AddonChart, outlives map[string]bool) []keptSecret {
+	if doc == nil {
+		return nil
+	}
+	in := map[string][]string{}
+	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
+		name := doc.SecretRefs[path].Name
+		in[name] = append(in[name], path)
+	}
+	name := v1alpha1.GeneratedSecretName(doc.Name)
+	if outlives[name] {
+		in[name] = nil
+	}
+	if doc.Plan != nil {
+		for _, input := range doc.Plan.Inputs {
+			if input.State == v1alpha1.InputGenerated {
+				in[name] = append(in[name], input.Path)
+			}
+		}
+	}
+	var out []keptSecret
+	for _, name := range slices.Sorted(maps.Keys(in)) {
+		out = append(out, keptSecret{name, in[name]})
+	}
+	return out
+}
+
+// printReinstall says how to have it back: with the very command where that can be given as it stands.
+func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret string) bool) {
+	args := []string{doc.Chart.Ref}
+	if hasQuery(doc.Chart.Ref) {
+		args[0] = ui.DisplayRef(doc.Chart.Ref)
+	}
+	if doc.Chart.Version != "" && strings.HasPrefix(doc.Chart.Ref, "oci://") {
+		args = append(args, "--version", doc.Chart.Version)
+	}
+	if doc.Chart.Digest != "" {
+		args = append(args, "--digest", doc.Chart.Digest)
+	}
+	args = append(args, "--name", doc.Name)
+	var missing []string
+	if hasQuery(doc.Chart.Ref) {
+		missing = append(missing, "the query of the link")
+	}
+	plain, apart := reinstallValues(doc)
+	args = append(args, plain...)
+	some := kept(v1alpha1.GeneratedSecretName(doc.Name))
+	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
+		if kept(doc.SecretRefs[path].Name) {
+			some = true
+			args = append(args, "--secret-ref", valueflags.FormatRef(path, doc.SecretRefs[path]))
+		} else {
+			args = append(args, "--set-secret", path)
+		}
+	}
+	again := "to add it again"
+	if some {
+		again += " with what is kept"
+	}
+	a.Err.Printf("%s: %s\n", again, ui.CommandLine("zae addon add", args...))
+	switch {
+	case apart != "":
+		a.Err.Printf("with its plain values in values.yaml:\n")
+		a.Err.Raw(apart)
+	case len(doc.Values) > 0 && plain == nil:
+		missing = append(missing, "its plain values, which have a secret among them")
+	}
+	if len(missing) > 0 {
+		a.Err.Printf("to be given besides, since it is not shown: %s\n", strings.Join(missing, "; "))
+	}
+}
+
+// reinstallValues are the flags that give an addon's plain values again, and, where they are too much for flags, the
+// file that these name. There are none where a secret is among the values.
+func reinstallValues(doc *apitype.AddonChart) (flags []string, file string) {
+	if len(doc.Values) == 0 || len(valueflags.PlainSecrets(doc)) > 0 {
+		return nil, ""
+	}
+	flags, ok := valueflags.Diff(nil, doc.Values, nil)
+	if ok && len(ui.CommandLine("", flags...)) <= maxCommand && !valueflags.AnyUnknown(doc, flags) {
+		return flags, ""
+	}
+	tree, err := valueflags.Normalize(doc.Values)
+	if err != nil {
+		return nil, ""
+	}
+	text, err := ui.YAML(tree)
+	if err != nil {
+		return nil, ""
+	}
+	return []string{"--values", "values.yaml"}, text
+}

@@ -1,0 +1,209 @@
+package addon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+type viewOptions struct {
+	output cmdutil.Format
+	watch  bool
+}
+
+func NewStatus(a *cmdutil.App) *cobra.Command {
+	var o viewOptions
+	cmd := &cobra.Command{
+		Use:        "status NAME",
+		SuggestFor: []string{"get", "show", "describe"},
+		Short:      "show an addon's plan and progress",
+		Long: `Show an addon: what it is asked to be, what runs, its plan and why it is refused, its components and
+whether it is registered.
+
+--watch goes on until you end it or the addon is gone: a line for each change, or with -o json a
+document on a line of its own.`,
+		Example: `  zae addon status example
+  zae addon status example -o yaml`,
+		Args: cmdutil.ExactArgs("NAME"),
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runStatus(ctx, a, args[0], &o) }),
+	}
+	o.output.Register(cmd.Flags())
+	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "go on, and tell each change")
+	return cmd
+}
+
+func runStatus(ctx context.Context, a *cmdutil.App, name string, o *viewOptions) error {
+	if err := cmdutil.CheckName(name); err != nil {
+		return err
+	}
+	if err := o.check(); err != nil {
+		return err
+	}
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	if o.watch {
+		err := watchStatus(ctx, a, c, name, o.output)
+		if fault.CodeOf(err) == fault.NotFound {
+			if _, why := cmdutil.FindAddon(ctx, c, name); why != nil {
+				return why
+			}
+		}
+		return err
+	}
+	got, err := cmdutil.FindAddon(ctx, c, name)
+	if at := (*cmdutil.ExternalAddonError)(nil); errors.As(err, &at) {
+		return a.Print(o.output, at.Raw, []string{at.Doc.Name}, func() { printExternal(a, &at.Doc) })
+	}
+	if err != nil {
+		return err
+	}
+	return a.Print(o.output, got.Raw, []string{got.Doc.Name}, func() {
+		printStatus(a, &got.Doc)
+		noteNewerVersion(ctx, a, c, &got.Doc)
+	})
+}
+
+func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
+	var t ui.Table
+	t.Row("addon", doc.Name)
+	t.Row("phase", phaseText(doc.Phase, doc.Suspended))
+	if doc.Message != "" {
+		t.Row("message", doc.Message)
+	}
+	t.Row("chart", chartText(doc.Chart))
+	if r := doc.LastAppliedChart; r != nil {
+		t.Row("runs", strings.TrimSpace(r.Version+" "+ui.ShortDigest(r.Digest)))
+	} else {
+		t.Row("runs", "nothing yet")
+	}
+	t.Row("plan", planText(doc))
+	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
+	if len(doc.SecretKeys) > 0 {
+		t.Row("secrets set", strings.Join(doc.SecretKeys, ", "))
+	}
+	t.Print(a.Out)
+	if len(doc.Components) > 0 {
+		a.Out.Printf("\n")
+		var t ui.Table
+		t.Header("COMPONENT", "READY", "REASON")
+		for _, c := range doc.Components {
+			t.Row(c.Name, fmt.Sprintf("%d/%d", c.Ready, c.Desired), ui.OrDash(c.Reason))
+		}
+		t.Print(a.Out)
+	}
+	printJobs(a, doc.Jobs)
+	if doc.Plan != nil && doc.PlanCurrent() {
+		v := planview.New(doc, nil, nil)
+		c := doc.Plan.Changes
+		if doc.Suspended && len(c.Added)+len(c.Removed)+len(c.Images)+len(c.Modified) > 0 {
+			a.Out.Printf("\n")
+			v.PrintObjects(a.Out)
+		}
+		v.PrintNotices(a.Out)
+		var why *ui.DetailedError
+		if errors.As(v.Refusal(), &why) {
+			a.Out.Printf("\nthe plan is refused:\n")
+			why.Print(a.Out)
+		}
+	}
+	if doc.Suspended && doc.Phase == v1alpha1.PhasePlanned {
+		a.Err.Printf("to install the plan: zae addon install %s\n", doc.Name)
+	}
+}
+
+func chartText(c apitype.Chart) string {
+	return strings.Join(ui.NonEmpty(ui.DisplayRef(c.Ref), c.Version, ui.ShortDigest(c.Digest)), " ")
+}
+
+func planText(doc *apitype.AddonChart) string {
+	switch {
+	case !doc.PlanCurrent():
+		return fmt.Sprintf("being made for generation %d", doc.Generation)
+	case doc.Plan == nil:
+		return "none"
+	case doc.Plan.Blocked():
+		return fmt.Sprintf("refused, generation %d", doc.Generation)
+	case doc.Suspended:
+		return fmt.Sprintf("can be installed, generation %d", doc.Generation)
+	default:
+		return fmt.Sprintf("applied, generation %d", doc.Generation)
+	}
+}
+
+// printJobs is a table of the last runs of an addon's Jobs; nothing for an addon without Jobs.
+func printJobs(a *cmdutil.App, list []v1alpha1.JobRun) {
+	if len(list) == 0 {
+		return
+	}
+	a.Out.Printf("\n")
+	var t ui.Table
+	t.Header("JOB", "STATE", "SINCE", "REASON")
+	for _, j := range list {
+		since := j.StartTime
+		if j.FinishTime != nil {
+			since = j.FinishTime
+		}
+		t.Row(j.Name, jobStyle(j), ui.OrDash(a.Since(since)), ui.OrDash(watch.JobReason(j)))
+	}
+	t.Print(a.Out)
+}
+
+func jobStyle(j v1alpha1.JobRun) any {
+	if j.State == v1alpha1.JobFailed {
+		return ui.Style(ui.Bad, string(j.State))
+	}
+	return string(j.State)
+}
+
+// check refuses what does not go together.
+func (o *viewOptions) check() error {
+	if o.watch && o.output == cmdutil.FormatName {
+		return fault.New(fault.Usage, "--watch and -o name exclude each other: a name does not change").WithHint("give -o json")
+	}
+	return nil
+}
+
+// watchStatus shows an addon and then each change of it, until it is gone or the person ends it.
+func watchStatus(ctx context.Context, a *cmdutil.App, c *client.Client, name string, out cmdutil.Format) error {
+	view := &watch.Progress{Printer: a.Out, Now: a.Process.Now, Name: name}
+	var last *client.Answer[apitype.AddonChart]
+	err := watch.Addon(ctx, a, c, name, 0, func(one *client.Answer[apitype.AddonChart]) (bool, error) {
+		news := last != one
+		first := last == nil
+		last = one
+		if out != cmdutil.FormatTable {
+			if !news {
+				return false, a.Out.Err()
+			}
+			return false, a.StreamRaw(out, one.Raw)
+		}
+		if first {
+			printStatus(a, &one.Doc)
+			a.Out.Printf("\n")
+		}
+		view.Update(&one.Doc, one.Doc.Generation)
+		return false, a.Out.Err()
+	})
+	if fault.CodeOf(err) != fault.NotFound || last == nil {
+		return err
+	}
+	if out == cmdutil.FormatTable { // of what is gone there is no document
+		view.End()
+		view.Line(name, "was removed")
+	}
+	return a.Out.Err()
+}

@@ -1,0 +1,137 @@
+package addon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// waitReady waits until what was installed is Ready and registered, and gives up as soon as it is clear that
+// it will not be. The operator goes on in any case.
+func (ch *change) waitReady(ctx context.Context) error {
+	f := &readyWaiter{ch: ch, start: ch.a.Process.Now(), view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name}}
+	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, f.observe)
+	f.view.End()
+	switch {
+	case err == nil:
+		f.view.Line("result", fmt.Sprintf("Ready and registered after %s", f.elapsed()))
+		if ch.flags.output == cmdutil.FormatTable {
+			ch.a.Out.Printf("%s%s is %s and registered\n", ch.a.Out.Mark(ui.Good), strings.Join(ui.NonEmpty(ch.name, f.version), " "), ui.Style(ui.Good, "Ready"))
+		}
+		return nil
+	case errors.Is(err, watch.ErrTimeout):
+		return ch.notReady("%s is not Ready after %s: %s", ch.name, ch.flags.timeout, f.state())
+	default:
+		return ch.withContinueHint(ctx, err)
+	}
+}
+
+func (ch *change) notReady(format string, args ...any) error {
+	return fault.New(fault.NotReady, format, args...).
+		WithHint("the operator goes on trying; look again: zae addon status %s", ch.name)
+}
+
+// degraded is what ends a wait for an addon that stays Degraded. A Job that failed is not tried again by anybody.
+func (f *readyWaiter) degraded() error {
+	err := f.ch.notReady("%s is Degraded after %s: %s", f.ch.name, f.elapsed(), f.state())
+	for _, j := range f.last.Jobs {
+		if j.State == v1alpha1.JobFailed && !j.Deleted {
+			return fault.From(err).WithHint("its logs, in the platform's namespace: kubectl logs job/%s; it runs again when it changes", j.Name)
+		}
+	}
+	return err
+}
+
+// readyWaiter remembers how long a bad state has lasted: one look is not enough to give up on.
+type readyWaiter struct {
+	ch      *change
+	view    *watch.Progress
+	start   time.Time
+	version string
+	last    *apitype.AddonChart
+
+	badSince time.Time
+	bad      string
+}
+
+func (f *readyWaiter) elapsed() time.Duration {
+	return f.ch.a.Process.Now().Sub(f.start).Round(time.Second)
+}
+
+func (f *readyWaiter) observe(got *client.Answer[apitype.AddonChart]) (bool, error) {
+	doc := &got.Doc
+	f.last = doc
+	if doc.Generation > f.ch.generation {
+		return false, watch.ConflictError(f.ch.name, doc.Generation, f.ch.generation)
+	}
+	f.view.Update(doc, f.ch.generation)
+	if doc.ObservedGeneration < f.ch.generation {
+		return false, nil // the status is still of the time before the install
+	}
+	if doc.LastAppliedChart != nil {
+		f.version = doc.LastAppliedChart.Version
+	}
+	pace := f.ch.a.Timing
+	switch {
+	case doc.Phase == v1alpha1.PhaseReady && doc.Registered:
+		f.bad = ""
+		return watch.ActiveJobs(doc) == 0, nil
+	case doc.Phase == v1alpha1.PhaseReady && doc.RegistrationError != "":
+		if f.persisted("registration: "+doc.RegistrationError, pace.Registration) {
+			return false, f.ch.notReady("%s runs, but is not registered: %s", f.ch.name, doc.RegistrationError)
+		}
+	case doc.Phase == v1alpha1.PhaseFailed || doc.Phase == v1alpha1.PhasePlanFailed:
+		return false, f.ch.notReady("%s is %s: %s", f.ch.name, doc.Phase, f.state())
+	case doc.Phase == v1alpha1.PhaseDegraded:
+		if f.persisted("degraded", pace.Degraded) {
+			return false, f.degraded()
+		}
+	default:
+		f.bad = ""
+	}
+	return false, nil
+}
+
+// persisted tells whether the same bad state has been seen for long enough.
+func (f *readyWaiter) persisted(what string, long time.Duration) bool {
+	now := f.ch.a.Process.Now()
+	if f.bad != what {
+		f.bad, f.badSince = what, now
+	}
+	return now.Sub(f.badSince) >= long
+}
+
+// state is what the addon was last seen doing, in words.
+func (f *readyWaiter) state() string {
+	if f.last == nil {
+		return "its status could not be read"
+	}
+	var parts []string
+	for _, c := range f.last.Components {
+		if c.Ready < c.Desired || c.Reason != "" {
+			parts = append(parts, c.Name+" "+watch.ComponentText(c))
+		}
+	}
+	for _, j := range f.last.Jobs {
+		if j.State == v1alpha1.JobFailed || watch.JobActive(j) {
+			parts = append(parts, "job "+j.Name+" "+watch.JobText(j))
+		}
+	}
+	if len(parts) == 0 {
+		if f.last.Phase == v1alpha1.PhaseReady {
+			return "it runs, but is not registered"
+		}
+		return strings.Join(ui.NonEmpty(f.last.Message), "")
+	}
+	return strings.Join(parts, "; ")
+}

@@ -1,0 +1,282 @@
+package authoring
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"reflect"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+func NewPlan(a *cmdutil.App) *cobra.Command {
+	var o offlineFlags
+	var out planFormat
+	cmd := &cobra.Command{
+		Use:   "plan CHART|NAME",
+		Short: "plan a chart as the operator would, or show the plan of an addon",
+		Long: `Plan a chart as the operator would for an instance that has nothing of it yet: layer the values,
+validate, render, check against the guardrails. No cluster and no instance is asked, so that what
+only a cluster can refuse is not found.
+
+` + chartHelp + `
+
+Generated inputs have placeholders.
+
+Of an addon of the instance, show the plan that the operator has of it, and change nothing.
+` + nameHelp + `
+
+Exit status: 0 the plan could be installed; 1 it is refused; 2 wrong usage.`,
+		Example: `  zae addon plan ./example --set-secret database.url=env:DATABASE_URL
+  zae addon plan --addon example
+  zae addon plan example-1.2.0.tgz --values values.yaml \
+    --set-secret database.url=@url.txt -o markdown > plan.md`,
+		Args: cmdutil.ExactArgs("CHART or NAME"),
+	}
+	var f addonFlag
+	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
+		of, err := isAddon(a, args[0], f, cmd)
+		switch {
+		case err != nil:
+			return err
+		case !of:
+			return runChartPlan(ctx, a, args[0], &o, out)
+		}
+		return runAddonPlan(ctx, a, args[0], out)
+	})
+	o.register(cmd.Flags())
+	f.register(cmd.Flags())
+	cmd.Flags().VarP(&out, "output", "o", "answer as `FORMAT` "+planFormats+": markdown is a summary for a pull request, and names are those of the objects")
+	return cmd
+}
+
+// planFormat is the value of -o of a plan.
+type planFormat string
+
+const planFormats = "json, yaml, table, name or markdown"
+
+func (f *planFormat) String() string { return string(*f) }
+
+// Type says what the value should be.
+func (f *planFormat) Type() string { return planFormats }
+
+// Set takes one of the formats.
+func (f *planFormat) Set(v string) error {
+	if v == "markdown" {
+		*f = "markdown"
+		return nil
+	}
+	return (*cmdutil.Format)(f).Set(v)
+}
+
+func runChartPlan(ctx context.Context, a *cmdutil.App, arg string, o *offlineFlags, out planFormat) error {
+	c, checked, done, err := openAndCheck(ctx, a, arg, o)
+	if err != nil {
+		return err
+	}
+	defer done()
+	v := c.view(checked)
+	if out == "markdown" {
+		a.Out.Raw(planview.Markdown(a.Out.Sanitize, v, checked.Findings))
+	} else {
+		var names []string
+		for _, o := range v.Doc.Plan.Objects {
+			names = append(names, o.String())
+		}
+		if err := a.Print(cmdutil.Format(out), redactPlan(a, v.Doc.Plan), names, func() { v.Print(a.Out) }); err != nil {
+			return err
+		}
+	}
+	c.notePlaceholders()
+	c.printNotes(c.schema)
+	return withSources(v.Refusal(), checked.Findings)
+}
+
+// plan is what the operator would plan for an instance that has nothing of the addon. Its warnings are the operator's,
+// and then those for the chart's author.
+func (c *offlineChart) plan(checked *engine.Checked) *v1alpha1.Plan {
+	p := checked.Plan(nil)
+	for i := range p.Workloads {
+		w := &p.Workloads[i]
+		w.Ports = slices.DeleteFunc(w.Ports, func(port int32) bool { return slices.Contains(c.a.Out.Redactor.Numbers, int64(port)) })
+	}
+	for _, w := range checked.Chart.SchemaWarnings {
+		p.Warnings = append(p.Warnings, "values.schema.json: "+w.String()+": "+w.Fix)
+	}
+	return p
+}
+
+// view is the plan as zae addon add shows it.
+func (c *offlineChart) view(checked *engine.Checked) *planview.View {
+	p := c.plan(checked)
+	doc := &apitype.AddonChart{
+		Name: c.request.Name, Suspended: true, Phase: v1alpha1.PhasePlanned, Plan: p, Values: c.request.Spec,
+		Chart:      apitype.Chart{Ref: c.request.Chart.Ref, Version: p.Chart.Version, Digest: p.Chart.Digest},
+		SecretKeys: slices.Sorted(maps.Keys(c.values.Secrets)),
+	}
+	return &planview.View{Doc: doc, Values: c.values, SchemaText: c.facts.Schema, Schema: c.schema, Inputs: c.withDefaults(), ChartValues: true, Rendered: c.flags.verbatim}
+}
+
+// withDefaults are the inputs with what the chart's values.yaml has as their defaults, or that of a bundled chart, which is
+// what counts; a generated value comes before either.
+func (c *offlineChart) withDefaults() []inputs.Input {
+	defaults, err := lint.Defaults(c.archive)
+	if err != nil {
+		return c.facts.Inputs // the chart was loaded: it has some
+	}
+	known := chartInputs{defaults: defaults}
+	out := slices.Clone(c.facts.Inputs)
+	for i := range out {
+		if v, there := known.fromChart(out[i]); there || out[i].Generate != "" {
+			out[i].Default = v
+		}
+	}
+	return out
+}
+
+// owner stands for the resource, which only a cluster has.
+func (c *offlineChart) owner() apply.Owner {
+	return apply.Owner{
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon,
+		Namespace: c.request.Namespace, Name: c.request.Name,
+	}
+}
+
+// desired are the objects as the operator would apply them, in apply order, but for the owner reference, which has the
+// resource's UID in it, and the digests that have it in them too.
+func (c *offlineChart) desired(checked *engine.Checked) manifest.Set {
+	out := apply.Decorate(checked.Objects, engine.Marks(c.owner(), checked.PartOf, checked.Checksum))
+	for _, o := range out {
+		stripClusterFields(o.Tree)
+	}
+	return out
+}
+
+// stripClusterFields takes away what only a cluster knows.
+func stripClusterFields(tree map[string]any) {
+	meta, _ := tree["metadata"].(map[string]any)
+	delete(meta, "ownerReferences")
+	annotations, _ := meta["annotations"].(map[string]any)
+	delete(annotations, v1alpha1.AnnotationApplied)
+	delete(annotations, v1alpha1.AnnotationRun)
+	if len(annotations) == 0 {
+		delete(meta, "annotations")
+	}
+}
+
+// redactPlan is a copy without secret values in what comes from rendering. What the chart says of itself stays: it
+// stands in the archive for everybody to read, and a word taken out of it would tell which word is a secret.
+func redactPlan(a *cmdutil.App, p *v1alpha1.Plan) *v1alpha1.Plan {
+	out := p.DeepCopy()
+	mapStrings(reflect.ValueOf(out).Elem(), a.Out.Sanitize)
+	out.Chart, out.ValuesSchema = p.Chart, p.ValuesSchema
+	return out
+}
+
+// mapStrings replaces all texts inside a value.
+func mapStrings(v reflect.Value, clean func(string) string) {
+	switch v.Kind() {
+	case reflect.String:
+		v.SetString(clean(v.String()))
+	case reflect.Pointer:
+		if !v.IsNil() {
+			mapStrings(v.Elem(), clean)
+		}
+	case reflect.Struct:
+		for i := range v.NumField() {
+			mapStrings(v.Field(i), clean)
+		}
+	case reflect.Slice:
+		for i := range v.Len() {
+			mapStrings(v.Index(i), clean)
+		}
+	default: // numbers; the one map is in Chart
+	}
+}
+
+// printNotes says what was given beside what the chart declares.
+func (c *offlineChart) printNotes(schema *inputs.Schema) {
+	for _, note := range c.values.Notes(schema) {
+		c.a.Err.Printf("note: %s\n", note)
+	}
+}
+
+// withSources is a refusal with the template under each violation.
+func withSources(refusal error, findings []guard.Finding) error {
+	var d *ui.DetailedError
+	if !errors.As(refusal, &d) {
+		return refusal
+	}
+	for i := range d.Details {
+		at := slices.IndexFunc(findings, func(f guard.Finding) bool { return f.Rule == d.Details[i].Rule && f.String() == d.Details[i].Message })
+		if at >= 0 {
+			d.Details[i].Source = findings[at].Source
+		}
+	}
+	return d
+}
+
+// planWait is how long reading a plan waits for one that is being made.
+const planWait = time.Minute
+
+// runAddonPlan shows the plan that the operator has of an addon.
+func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out planFormat) error {
+	c, got, err := readAddon(ctx, a, name)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	if !got.Doc.PlanCurrent() {
+		if got, err = watch.Plan(ctx, a, c, name, got.Doc.Generation, planWait); err != nil {
+			return err
+		}
+	}
+	v := planview.New(&got.Doc, nil, nil)
+	v.LoadDeployed(ctx, c)
+	v.LoadKeptSecrets(ctx, c)
+	if out == "markdown" && got.Doc.Plan != nil {
+		a.Out.Raw(planview.Markdown(a.Out.Sanitize, v, nil))
+	} else {
+		var raw struct {
+			Plan json.RawMessage `json:"plan"`
+		}
+		if err := json.Unmarshal(got.Raw, &raw); err != nil || raw.Plan == nil {
+			raw.Plan = json.RawMessage("null")
+		}
+		var names []string
+		if got.Doc.Plan != nil {
+			for _, o := range got.Doc.Plan.Objects {
+				names = append(names, o.String())
+			}
+		}
+		if out == "markdown" {
+			out = planFormat(cmdutil.FormatTable)
+		}
+		if err := a.Print(cmdutil.Format(out), raw.Plan, names, func() { v.Print(a.Out) }); err != nil {
+			return err
+		}
+	}
+	if refusal := v.Refusal(); refusal != nil {
+		return refusal
+	}
+	if got.Doc.Suspended {
+		a.Err.Printf("to install the plan: zae addon install %s\n", name)
+	}
+	return nil
+}

@@ -1,0 +1,159 @@
+package authoring
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/atomicfile"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+)
+
+type renderOptions struct {
+	offlineFlags
+	show   bool
+	output string
+}
+
+func NewRender(a *cmdutil.App) *cobra.Command {
+	var o renderOptions
+	cmd := &cobra.Command{
+		Use:        "render CHART",
+		SuggestFor: []string{"template"},
+		Short:      "print a chart's objects as the operator would apply them",
+		Long: `Print a chart's objects as the operator would apply them, in the order it would: with its labels, its
+pod defaults and the values checksum, and without what only a cluster knows, the owner reference and
+the digest over all.
+
+` + chartHelp + `
+
+The data of Secrets is masked, and so is all that depends on a secret input in other objects.
+--show-secrets shows both, on a terminal and into a file only. Generated inputs have placeholders.
+Nothing is printed while there are values errors. Where a template fails, its words are told when no
+secret can be in them.
+
+Exit status: 0 printed; 1 refused; 2 wrong usage.`,
+		Example: `  zae addon render ./example --set-secret database.url=env:DATABASE_URL
+  zae addon render ./example --set-secret database.url=@url.txt \
+    --show-secrets --output manifests.yaml`,
+		Args: cmdutil.ExactArgs("CHART"),
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runRender(ctx, a, args[0], &o) }),
+	}
+	o.register(cmd.Flags())
+	cmd.Flags().BoolVar(&o.show, "show-secrets", false, "show secrets: on a terminal, or into a file")
+	cmd.Flags().StringVar(&o.output, "output", "", "write the objects to `FILE`")
+	return cmd
+}
+
+func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions) error {
+	if err := checkOutput(a, o); err != nil {
+		return err
+	}
+	o.verbatim = true
+	c, checked, done, err := openAndCheck(ctx, a, arg, &o.offlineFlags)
+	if err != nil {
+		return err
+	}
+	defer done()
+	if err := c.revealTemplateErrors(ctx, checked); err != nil {
+		return err
+	}
+	refusal := withSources(c.view(checked).Refusal(), checked.Findings)
+	if len(checked.ValuesErrors) > 0 {
+		return refusal
+	}
+	m := &masker{redactor: a.Out.Redactor.WithoutDerived(), show: o.show}
+	var blind []string
+	if !o.show {
+		if m.controls, blind, err = c.controlRenders(ctx, checked.Dependence); err != nil {
+			return err
+		}
+		m.blind = len(blind) > 0
+	}
+	text, err := m.documents(c.desired(checked))
+	if err != nil {
+		return err
+	}
+	if err := writeManifests(a, o, text); err != nil {
+		return err
+	}
+	c.notePlaceholders()
+	if m.secrets > 0 {
+		a.Err.Printf("note: the data of %s is masked; --show-secrets shows it\n", ui.Count(m.secrets, "Secret"))
+	}
+	switch {
+	case m.blind:
+		a.Err.Printf("note: the chart renders with no other value of %s, so that nothing can be told from it: everything else is masked, too\n", fault.Some(blind))
+	case m.elsewhere > 0:
+		verb := "depend"
+		if m.elsewhere == 1 {
+			verb += "s"
+		}
+		a.Err.Printf("note: %s outside of Secrets %s on a secret input, shown as [secret]\n", ui.Count(m.elsewhere, "text"), verb)
+	}
+	return refusal
+}
+
+// checkOutput refuses secrets on their way to another program, and files that are none, before anything is read.
+func checkOutput(a *cmdutil.App, o *renderOptions) error {
+	if o.output != "" {
+		info, err := os.Stat(o.output)
+		switch {
+		case errors.Is(err, fs.ErrNotExist):
+			return nil
+		case err != nil:
+			return fault.New(fault.Usage, "--output %s cannot be written", o.output).Because(err)
+		case !info.Mode().IsRegular():
+			return fault.New(fault.Usage, "--output %s is no regular file", o.output)
+		}
+		return nil
+	}
+	if o.show && !regularOrTerminal(a.Process.Stdout) {
+		return fault.New(fault.Usage, "--show-secrets would hand secrets to another program: standard output is neither a terminal nor a file").
+			WithHint("give --output FILE, or leave --show-secrets out")
+	}
+	return nil
+}
+
+func writeManifests(a *cmdutil.App, o *renderOptions, text string) error {
+	if o.output == "" {
+		a.Out.Raw(text)
+		return nil
+	}
+	mode := fs.FileMode(0o644)
+	if o.show {
+		mode = 0o600
+	}
+	if err := writeAtomic(o.output, []byte(text), mode); err != nil {
+		return fault.New(fault.Usage, "--output %s cannot be written", o.output).Because(err)
+	}
+	a.Err.Printf("written to %s\n", o.output)
+	return nil
+}
+
+// writeAtomic makes a file of this content and these rights, in place of one that is there, or leaves everything as it is.
+func writeAtomic(name string, data []byte, mode fs.FileMode) error {
+	name, err := atomicfile.End(name)
+	if err != nil {
+		return err
+	}
+	return atomicfile.Write(name, data, mode)
+}
+
+// regularOrTerminal tells whether what is written to a stream stays with the person.
+func regularOrTerminal(w any) bool {
+	f, ok := w.(*os.File)
+	if !ok {
+		return false
+	}
+	if ui.IsTerminal(f) {
+		return true
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode().IsRegular()
+}

@@ -1,0 +1,389 @@
+package authoring
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/worker"
+)
+
+// mask stands for a value in a Secret. It is not base64, so that what is masked cannot be applied by mistake.
+const mask = "[masked]"
+
+// masker writes objects without secrets, and counts where it found some.
+//
+// What depends on a secret, in whatever way a template made it, is found by holding the objects against those of a twin:
+// the same chart and values, rendered with other secrets.
+type masker struct {
+	redactor           *ui.Redactor
+	show               bool
+	controls           []*controlRender
+	blind              bool // there is no twin, and nothing can be told from a secret
+	secrets, elsewhere int
+}
+
+// documents writes a set as YAML documents, each with the template it comes from.
+func (m *masker) documents(set manifest.Set) (string, error) {
+	var out strings.Builder
+	set = set.Clone()
+	if !m.show {
+		m.maskSet(set)
+	}
+	for _, o := range set {
+		tree := any(o.Tree)
+		if !m.show {
+			tree = m.redact(tree)
+		}
+		text, err := ui.YAML(tree)
+		if err != nil {
+			return "", err
+		}
+		out.WriteString("---\n# Source: " + m.redactor.Redact(ui.Printable(o.Source)) + "\n" + text)
+	}
+	return out.String(), nil
+}
+
+// maskSet takes out of a set's trees the data of Secrets and whatever the twins have otherwise.
+func (m *masker) maskSet(set manifest.Set) {
+	for _, o := range set {
+		if strings.EqualFold(o.ID().Kind, "Secret") { // whatever its version: what is refused is shown, too
+			m.maskData(o.Tree)
+		}
+	}
+	for i := range set {
+		if m.blind {
+			set[i].Tree = m.maskObject(set[i].Tree, true)
+		}
+		for _, t := range m.controls {
+			pair := m.pair(set, t)
+			other, found := pair[i]
+			if !found {
+				known := slices.ContainsFunc(t.set, func(o manifest.Object) bool { return o.ID().Kind == set[i].ID().Kind })
+				set[i].Tree = m.maskObject(set[i].Tree, known)
+				continue
+			}
+			set[i].Tree, _ = m.maskDiff(set[i].Tree, other.Tree, t).(map[string]any)
+		}
+	}
+}
+
+// pair finds for each object of a set the one of a twin: of the same identity but for the secrets in it, else the next
+// of the same kind from the same template.
+func (m *masker) pair(set manifest.Set, t *controlRender) map[int]manifest.Object {
+	out := map[int]manifest.Object{}
+	taken := map[int]bool{}
+	find := func(i int, same func(other manifest.Object) bool) {
+		if _, done := out[i]; done {
+			return
+		}
+		for j, other := range t.set {
+			if !taken[j] && same(other) {
+				out[i], taken[j] = other, true
+				return
+			}
+		}
+	}
+	for i, o := range set {
+		find(i, func(other manifest.Object) bool {
+			return m.redactor.Redact(o.ID().String()) == t.redactor.Redact(other.ID().String())
+		})
+	}
+	for i, o := range set {
+		find(i, func(other manifest.Object) bool { return o.Source == other.Source && o.ID().Kind == other.ID().Kind })
+	}
+	return out
+}
+
+// maskObject is an object of which nothing is known to be no secret, but what kind it is.
+func (m *masker) maskObject(tree map[string]any, kind bool) map[string]any {
+	out := make(map[string]any, len(tree))
+	for k, v := range tree {
+		if kind && (k == "kind" || k == "apiVersion") {
+			out[k] = v
+			continue
+		}
+		out[k] = m.derived(v)
+	}
+	return out
+}
+
+// derived stands for something that a secret makes.
+func (m *masker) derived(v any) string {
+	if v == any(mask) {
+		return mask
+	}
+	if v != any(ui.Redacted) {
+		m.elsewhere++
+	}
+	return ui.Redacted
+}
+
+// maskDiff is a value without what the twin's value has otherwise. Where that is the secret itself, hide takes it out, and
+// leaves what is around it.
+func (m *masker) maskDiff(v, other any, t *controlRender) any {
+	switch v := v.(type) {
+	case map[string]any:
+		theirs, ok := other.(map[string]any)
+		if !ok {
+			return m.derived(v)
+		}
+		return m.maskMapDiff(v, theirs, t)
+	case []any:
+		theirs, ok := other.([]any)
+		if !ok || len(theirs) != len(v) {
+			return m.derived(v)
+		}
+		for i := range v {
+			v[i] = m.maskDiff(v[i], theirs[i], t)
+		}
+		return v
+	case string:
+		text, ok := other.(string)
+		if v == mask || v == ui.Redacted || ok && m.redactor.Redact(v) == t.redactor.Redact(text) {
+			return v
+		}
+		return m.derived(v)
+	default:
+		switch other.(type) {
+		case map[string]any, []any:
+			return m.derived(v)
+		}
+		if v == other {
+			return v
+		}
+		return m.derived(v)
+	}
+}
+
+func (m *masker) maskMapDiff(v, theirs map[string]any, t *controlRender) map[string]any {
+	byKey := make(map[string]any, len(theirs))
+	for k, item := range theirs {
+		byKey[t.redactor.Redact(k)] = item
+	}
+	out := make(map[string]any, len(v))
+	for _, k := range slices.Sorted(maps.Keys(v)) {
+		other, found := byKey[m.redactor.Redact(k)]
+		switch {
+		case !found:
+			putUnique(out, ui.Redacted, m.derived(v[k]))
+		case k == v1alpha1.AnnotationValuesChecksum && v[k] != other:
+			out[k] = mask // the operator's, not the chart's: the secret inputs are in it
+		default:
+			out[k] = m.maskDiff(v[k], other, t)
+		}
+	}
+	return out
+}
+
+// putUnique adds an entry without losing one whose key looks the same by now.
+func putUnique(tree map[string]any, key string, v any) {
+	unique := key
+	for n := 2; ; n++ {
+		if _, there := tree[unique]; !there {
+			tree[unique] = v
+			return
+		}
+		unique = fmt.Sprintf("%s %d", key, n)
+	}
+}
+
+func (m *masker) maskData(tree map[string]any) {
+	found := false
+	for _, field := range []string{"data", "stringData"} {
+		if v, there := tree[field]; there {
+			tree[field] = masked(v)
+			found = true
+		}
+	}
+	if found {
+		m.secrets++
+	}
+}
+
+// masked is a value with its keys, and nothing else of it.
+func masked(v any) any {
+	tree, ok := v.(map[string]any)
+	if !ok {
+		return mask
+	}
+	for k, item := range tree {
+		tree[k] = masked(item)
+	}
+	return tree
+}
+
+// redact takes secrets out of texts, keys and numbers.
+func (m *masker) redact(v any) any {
+	text := func(s string) string {
+		h := m.redactor.Redact(s)
+		if h != s {
+			m.elsewhere++
+		}
+		return h
+	}
+	switch v := v.(type) {
+	case string:
+		return text(v)
+	case int64:
+		if s := strconv.FormatInt(v, 10); text(s) != s {
+			return ui.Redacted
+		}
+		return v
+	case float64:
+		for _, form := range []byte("fg") {
+			if s := strconv.FormatFloat(v, form, -1, 64); text(s) != s {
+				return ui.Redacted
+			}
+		}
+		return v
+	case []any:
+		for i := range v {
+			v[i] = m.redact(v[i])
+		}
+		return v
+	case map[string]any:
+		out := make(map[string]any, len(v))
+		for _, k := range slices.Sorted(maps.Keys(v)) {
+			putUnique(out, text(k), m.redact(v[k]))
+		}
+		return out
+	default:
+		return v
+	}
+}
+
+// controlRender is what the chart renders with the same values and other secrets.
+type controlRender struct {
+	set      manifest.Set
+	redactor *ui.Redactor // knows the twin's secrets
+	errors   []string     // instead of a set
+}
+
+// controlRenders renders the chart with other secrets: made of nothing but the schema, and alike in form, for charts that take a
+// secret apart or look at how it begins. blind are the inputs of which no other value renders.
+func (c *offlineChart) controlRenders(ctx context.Context, d *worker.Dependence) (found []*controlRender, blind []string, _ error) {
+	if d == nil {
+		return nil, nil, nil
+	}
+	free, err := c.renderControl(ctx, c.schemaSecrets(), false)
+	if err != nil {
+		return nil, nil, err
+	}
+	if free != nil && len(free.errors) == 0 {
+		found = append(found, free)
+	} else {
+		blind = d.Blind
+	}
+	if len(d.Others) == 0 {
+		return found, blind, nil
+	}
+	alike, err := c.renderControl(ctx, d.Others, false)
+	if err != nil {
+		return nil, nil, err
+	}
+	if alike != nil && len(alike.errors) == 0 {
+		found = append(found, alike)
+	}
+	return found, blind, nil
+}
+
+// schemaSecrets are other secrets that the schema accepts; nil where there are none for one of the inputs.
+func (c *offlineChart) schemaSecrets() map[string]string {
+	judged, _ := inputs.Parse(c.facts.Schema) // the worker has read it
+	out := map[string]string{}
+	for path, secret := range c.secrets() {
+		in, known := judged.Input(path)
+		if !known {
+			in = inputs.Input{Path: path, Type: inputs.TypeString}
+		}
+		text, _ := lint.Other(judged, in, "another")
+		if text == "" || text == secret {
+			return nil
+		}
+		out[path] = text
+	}
+	return out
+}
+
+// secrets are the values of these inputs.
+func (c *offlineChart) secrets() map[string]string {
+	out := maps.Clone(c.values.Secrets)
+	if out == nil {
+		out = map[string]string{}
+	}
+	for path, text := range c.placeholders {
+		if in, _ := c.schema.Input(path); in.Secret {
+			out[path] = text
+		}
+	}
+	return out
+}
+
+// renderControl renders with other values of these inputs. It is nil where there are none.
+func (c *offlineChart) renderControl(ctx context.Context, others map[string]string, verbatim bool) (*controlRender, error) {
+	if len(others) == 0 {
+		return nil, nil
+	}
+	t := &controlRender{redactor: new(ui.Redactor)}
+	secrets := c.secrets()
+	maps.Copy(secrets, others)
+	for _, text := range secrets {
+		t.redactor.AddEncodings(text)
+	}
+	request := c.request
+	request.From, request.Verbatim = nil, verbatim
+	for _, path := range slices.Sorted(maps.Keys(c.values.Secrets)) {
+		request.From = append(request.From, values.From{TargetPath: path, Text: secrets[path], Secret: true})
+	}
+	request.Generated = func(_ context.Context, wanted []inputs.Input) (map[string]string, error) {
+		out := make(map[string]string, len(wanted))
+		for _, in := range wanted {
+			out[in.Path] = c.placeholders[in.Path]
+			if in.Secret {
+				out[in.Path] = secrets[in.Path]
+			}
+		}
+		return out, nil
+	}
+	checked, err := c.engine.Check(ctx, request)
+	if err != nil {
+		return nil, err
+	}
+	if t.errors = checked.ValuesErrors; len(t.errors) == 0 {
+		t.set = c.desired(checked)
+	}
+	return t, nil
+}
+
+// revealTemplateErrors are errors of templates with the chart's own words, where no secret can be in them: there is none, or there are
+// others, made up, in its place, with which the chart fails at the same place. Other errors are as they are.
+func (c *offlineChart) revealTemplateErrors(ctx context.Context, checked *engine.Checked) error {
+	failed := slices.ContainsFunc(checked.ValuesErrors, planview.IsTemplateError)
+	if !failed || len(c.values.Secrets) == 0 { // it was verbatim in the first place
+		return nil
+	}
+	t, err := c.renderControl(ctx, c.schemaSecrets(), true)
+	if t == nil || err != nil {
+		return err
+	}
+	for i, text := range checked.ValuesErrors {
+		for _, theirs := range t.errors {
+			if planview.IsTemplateError(text) && strings.HasPrefix(theirs, text+": ") {
+				checked.ValuesErrors[i] = t.redactor.Redact(theirs)
+			}
+		}
+	}
+	return nil
+}

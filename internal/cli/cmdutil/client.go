@@ -1,0 +1,204 @@
+package cmdutil
+
+import (
+	"context"
+	"crypto/rand"
+	"net/http"
+	"runtime"
+	"time"
+
+	"zaentrum.io/zae/internal/cli/configfile"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/session"
+	"zaentrum.io/zae/internal/trace"
+)
+
+// Instance is the platform that is talked to.
+func (a *App) Instance() (client.Instance, error) {
+	raw, err := a.ServerURL()
+	if err != nil {
+		return client.Instance{}, err
+	}
+	if raw == "" {
+		f := fault.New(fault.Usage, "no instance is given")
+		if c, err := a.Config(); err == nil && len(c.Contexts) > 0 {
+			return client.Instance{}, f.WithHint("make a context the current one, zae context use %s, or give --url or ZAE_URL", c.Contexts[0].Name)
+		}
+		return client.Instance{}, f.WithHint("sign in to one, zae login --url https://host, or give --url or ZAE_URL")
+	}
+	return client.ParseInstance(raw)
+}
+
+// instanceText is for hints only.
+func (a *App) instanceText() string {
+	if i, err := a.Instance(); err == nil {
+		return i.String()
+	}
+	return "https://…"
+}
+
+func (a *App) roundTripper() *http.Transport {
+	if a.transport == nil {
+		a.transport = client.NewTransport()
+	}
+	return a.transport
+}
+
+func (a *App) debugHook() func(string) {
+	if !a.Flags.Debug {
+		return nil
+	}
+	return func(line string) { a.Err.Printf("debug: %s\n", line) }
+}
+
+// trace is a new place in the one trace that all calls of this command are part of.
+func (a *App) trace() trace.Context {
+	a.traceOnce.Do(func() { a.rootTrace, _ = trace.New(rand.Reader) }) // without one nothing is lost but the trace
+	here, _ := a.rootTrace.Child(rand.Reader)
+	return here
+}
+
+// AnonymousClient is a client that sends no bearer.
+func (a *App) AnonymousClient(i client.Instance) *client.Client {
+	return client.New(a.ClientOptions(i))
+}
+
+func (a *App) ClientOptions(i client.Instance) client.Options {
+	return client.Options{
+		Instance: i, Transport: a.roundTripper(), Debug: a.debugHook(), Trace: a.trace, Poll: a.Timing.Poll, PollList: a.Timing.PollList,
+		Timeout:   a.Timing.Request,
+		UserAgent: "zae/" + a.Version + " (" + runtime.GOOS + "/" + runtime.GOARCH + ")",
+	}
+}
+
+func (a *App) Sessions() (session.Bearers, error) {
+	dir, err := a.configDir()
+	if err != nil {
+		return session.Bearers{}, err
+	}
+	store, err := a.withKeyring(session.NewStore(dir))
+	if err != nil {
+		return session.Bearers{}, err
+	}
+	return session.Bearers{
+		Store: store, Web: a.web(), Now: a.Process.Now, Grace: a.Timing.WriteGrace,
+		Moved: func(to session.Place) {
+			a.Err.Printf("note: the renewed session is in %s now: of the system keyring, %s\n", to.File, to.Why)
+		},
+		Unkept: func(instance string, why error) {
+			a.Err.Printf("%s the session was renewed and could not be kept, so it ends with this command: %s; sign in again: zae login --url %s\n",
+				ui.Style(ui.Bad, "warning:"), why, instance)
+		},
+		Unwritten: func(_ string, why error) {
+			a.Err.Printf("note: the session was renewed, and the system keyring has it; %s\n", fault.From(why).Message)
+		},
+		Waiting: func(issuer string, most time.Duration) {
+			a.Err.Printf("waiting up to %s for %s, which is renewing the session …\n", most, issuer)
+		},
+	}, nil
+}
+
+// withKeyring gives a store the keyring that the settings say. Nobody is asked yet.
+func (a *App) withKeyring(s *session.Store) (*session.Store, error) {
+	where, _, err := a.Setting(configfile.KeySessions)
+	if err != nil {
+		return nil, err
+	}
+	s = s.WithKeyring(a.Keyring(), a.Timing.Keyring)
+	switch where {
+	case "", "keyring":
+		return s, nil
+	case "file":
+		return s.FileOnly(), nil
+	default:
+		return nil, fault.New(fault.Usage, "ZAE_SESSIONS, or sessions in the config file, is neither keyring nor file")
+	}
+}
+
+func (a *App) Keyring() session.Keyring {
+	if a.Process.Keyring != nil {
+		return a.Process.Keyring()
+	}
+	return session.System(a.Process.Env)
+}
+
+func (a *App) web() session.Web {
+	return session.Web{Transport: a.roundTripper(), Safe: client.SafeScheme, Debug: a.debugHook(), Timeout: a.Timing.Request}
+}
+
+// Connect makes the client of the instance, and fails at once when there is no bearer for it, before
+// anybody is asked for anything.
+func (a *App) Connect(ctx context.Context) (*client.Client, error) {
+	i, err := a.Instance()
+	if err != nil {
+		return nil, err
+	}
+	o := a.ClientOptions(i)
+	if token := a.Token(); token != "" {
+		a.Err.Redactor.Add(token)
+		if err := CheckEnvToken(token); err != nil {
+			return nil, err
+		}
+		o.Bearer = func(context.Context) (string, error) { return token, nil }
+		return client.New(o), nil
+	}
+	b, err := a.Sessions()
+	if err != nil {
+		return nil, err
+	}
+	o.Bearer = func(ctx context.Context) (string, error) { return SessionToken(ctx, b, i) }
+	if _, err := o.Bearer(ctx); err != nil {
+		return nil, err
+	}
+	return client.New(o), nil
+}
+
+// CheckEnvToken refuses a token of the environment that no request can carry.
+func CheckEnvToken(token string) error {
+	if client.Sendable(token) {
+		return nil
+	}
+	return fault.New(fault.NoBearer, "ZAE_TOKEN holds characters that no token has").
+		WithHint("set it to the token alone, without \"Bearer\", quotes or line breaks")
+}
+
+// SessionToken is the bearer of the instance's session.
+func SessionToken(ctx context.Context, b session.Bearers, i client.Instance) (string, error) {
+	token, err := b.Bearer(ctx, i.String())
+	if err == nil && !client.Sendable(token) {
+		return "", fault.New(fault.NoBearer, "the session of %s holds a token with characters that no token has", i).
+			WithHint("sign in again: zae login --url %s", i)
+	}
+	return token, err
+}
+
+// WriteContext is a context for a write: an interruption lets it finish, for a moment, because a write of
+// which nobody knows whether it happened cannot be put back.
+func (a *App) WriteContext(ctx context.Context) (context.Context, func()) {
+	out, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, func() {
+		t := time.NewTimer(a.Timing.WriteGrace)
+		defer t.Stop()
+		select {
+		case <-t.C:
+			cancel(context.Cause(ctx))
+		case <-out.Done():
+		}
+	})
+	return out, func() {
+		stop()
+		cancel(nil)
+	}
+}
+
+// MayHaveApplied tells whether a write that failed may have happened all the same.
+func MayHaveApplied(err error) bool {
+	switch fault.CodeOf(err) {
+	case fault.Unreachable, fault.Internal, fault.Cluster, fault.Interrupted, fault.Terminated:
+		return true
+	default:
+		return false
+	}
+}

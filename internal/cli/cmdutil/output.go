@@ -1,0 +1,187 @@
+package cmdutil
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+	"sigs.k8s.io/yaml"
+
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
+)
+
+// Format is the value of -o: what a command answers with. Empty is a table, for people.
+type Format string
+
+const (
+	FormatTable Format = ""
+	FormatJSON  Format = "json"
+	FormatYAML  Format = "yaml"
+	FormatName  Format = "name"
+)
+
+// formats is what -o takes, in the words of help and of errors.
+const formats = "json, yaml, table or name"
+
+// String is the format's name; none for a table, which is what there is without the flag.
+func (f *Format) String() string { return string(*f) }
+
+// Type says what the value should be.
+func (f *Format) Type() string { return formats }
+
+// Set takes one of the formats.
+func (f *Format) Set(v string) error {
+	if v == "table" {
+		*f = FormatTable
+		return nil
+	}
+	if !slices.Contains([]Format{FormatJSON, FormatYAML, FormatName}, Format(v)) {
+		return fmt.Errorf("not %s", formats)
+	}
+	*f = Format(v)
+	return nil
+}
+
+// Register adds -o to a command that answers with data: see respond.
+func (f *Format) Register(flags *pflag.FlagSet) {
+	flags.VarP(f, "output", "o", "answer as `FORMAT` "+formats)
+}
+
+// Print writes a command's answer to standard output: a document as JSON or YAML, the names of what it is about, one a
+// line, or a table for people. The document is the API's own where it is json.RawMessage, else anything that JSON can hold.
+func (a *App) Print(f Format, doc any, names []string, table func()) error {
+	switch f {
+	case FormatTable:
+		table()
+		return nil
+	case FormatName:
+		for _, name := range names {
+			a.Out.Printf("%s\n", name)
+		}
+		return nil
+	}
+	if raw, ok := doc.(json.RawMessage); ok {
+		return a.printRaw(f, a.redactJSON(raw))
+	}
+	raw, err := ui.JSON(doc)
+	if err != nil {
+		return fault.New(fault.Internal, "the answer cannot be written as JSON").Because(err)
+	}
+	return a.PrintDocument(f, raw)
+}
+
+// IsFormat tells -o of an answer from the name of a file.
+func IsFormat(f *pflag.Flag) bool { return strings.Contains(f.Value.Type(), string(FormatJSON)) }
+
+// printRaw prints the API's own document, and nothing else, to standard output.
+func (a *App) printRaw(f Format, raw json.RawMessage) error {
+	var text bytes.Buffer
+	if err := json.Indent(&text, bytes.TrimSpace(raw), "", "  "); err != nil {
+		return fault.New(fault.Internal, "the answer cannot be written as JSON").Because(err)
+	}
+	if f == FormatYAML {
+		out, err := yaml.JSONToYAML(text.Bytes())
+		if err != nil {
+			return fault.New(fault.Internal, "the answer cannot be written as YAML").Because(err)
+		}
+		if !strings.ContainsFunc(string(out), func(r rune) bool { return r != '\n' && ui.IsControl(r) }) {
+			a.Out.Raw(string(out))
+			return nil
+		}
+		return a.PrintDocument(f, raw) // in which such characters are escaped, between quotes
+	}
+	a.Out.Raw(ui.EscapeControls(text.String()) + "\n")
+	return nil
+}
+
+// redactJSON is the API's document without the secrets that this command was given, should the server repeat one.
+// What has none is as the server sent it.
+func (a *App) redactJSON(raw json.RawMessage) json.RawMessage {
+	hidden := a.Out.Redactor.WithoutDerived()
+	if len(hidden.Secrets) == 0 {
+		return raw
+	}
+	var out []byte
+	for rest := raw; ; {
+		start := bytes.IndexByte(rest, '"')
+		if start < 0 {
+			return append(out, rest...)
+		}
+		end := start + 1
+		for end < len(rest) && rest[end] != '"' {
+			if rest[end] == '\\' {
+				end++
+			}
+			end++
+		}
+		if end >= len(rest) { // no JSON
+			return append(out, rest...)
+		}
+		end++
+		literal := rest[start:end]
+		out = append(out, rest[:start]...)
+		var text string
+		if json.Unmarshal(literal, &text) == nil {
+			if clean := hidden.Redact(text); clean != text {
+				literal, _ = ui.JSON(clean) // a text is never refused
+			}
+		}
+		out = append(out, literal...)
+		rest = rest[end:]
+	}
+}
+
+// PrintDocument prints a document without anything that could steer a terminal.
+func (a *App) PrintDocument(f Format, raw []byte) error {
+	if f != "yaml" {
+		return a.printRaw(f, raw)
+	}
+	var tree any
+	dec := json.NewDecoder(bytes.NewReader(raw))
+	dec.UseNumber()
+	err := dec.Decode(&tree)
+	if err == nil {
+		tree, err = values.Normalize(tree)
+	}
+	if err != nil {
+		return fault.New(fault.Internal, "the answer cannot be written as YAML").Because(err)
+	}
+	text, err := ui.YAML(tree)
+	if err != nil {
+		return err
+	}
+	a.Out.Raw(text)
+	return nil
+}
+
+// Stream is next of anything that JSON can hold.
+func (a *App) Stream(f Format, doc any) error {
+	raw, err := ui.JSON(doc)
+	if err != nil {
+		return fault.New(fault.Internal, "the answer cannot be written as JSON").Because(err)
+	}
+	return a.StreamRaw(f, raw)
+}
+
+// StreamRaw writes one document of several: JSON on a line of its own, or the next document of a YAML stream.
+func (a *App) StreamRaw(f Format, raw json.RawMessage) error {
+	raw = a.redactJSON(raw)
+	if f == FormatYAML {
+		a.Out.Raw("---\n")
+		if err := a.printRaw(f, raw); err != nil {
+			return err
+		}
+		return a.Out.Err()
+	}
+	var line bytes.Buffer
+	if err := json.Compact(&line, raw); err != nil {
+		return fault.New(fault.Internal, "the answer cannot be written as JSON").Because(err)
+	}
+	a.Out.Raw(ui.EscapeControls(line.String()) + "\n")
+	return a.Out.Err()
+}

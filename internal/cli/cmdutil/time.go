@@ -1,0 +1,48 @@
+package cmdutil
+
+import (
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+// Until is a time: relative on a terminal, RFC 3339 elsewhere.
+func (a *App) Until(t time.Time) string { return FormatUntil(a.Err, t, a.Process.Now()) }
+
+// Since is a time that has been: relative on a terminal, RFC 3339 elsewhere; empty for none.
+func (a *App) Since(t *metav1.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	if !a.Out.TTY {
+		return t.UTC().Format(time.RFC3339)
+	}
+	switch d := a.Process.Now().Sub(t.Time); {
+	case d < time.Second:
+		return "now"
+	case d < time.Minute:
+		return d.Round(time.Second).String() + " ago"
+	case d < 48*time.Hour:
+		return strings.TrimSuffix(d.Round(time.Minute).String(), "0s") + " ago"
+	default:
+		return ui.Count(int(d.Hours()/24), "day") + " ago"
+	}
+}
+
+func FormatUntil(p *ui.Printer, t, now time.Time) string {
+	if t.IsZero() {
+		return "at a time it does not tell"
+	}
+	if p.Width == 0 {
+		return "at " + t.UTC().Format(time.RFC3339)
+	}
+	d := t.Sub(now).Round(time.Second)
+	if d >= time.Minute {
+		d = d.Round(time.Minute)
+		return "in " + strings.TrimSuffix(d.String(), "0s")
+	}
+	return "in " + d.String()
+}

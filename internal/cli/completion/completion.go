@@ -1,0 +1,389 @@
+// Package completion provides dynamic shell completion.
+package completion
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/authoring"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/inputs"
+)
+
+// maxCompletions bounds what a shell is given to list.
+const maxCompletions = 500
+
+// A completer makes the candidates that begin with what was typed. It is silent: whatever goes wrong, there are none.
+type completer func(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion
+
+// Requested tells whether a shell asks for completions: nothing else needs them.
+func Requested(args []string) bool {
+	return slices.Contains(args, cobra.ShellCompRequestCmd) || slices.Contains(args, cobra.ShellCompNoDescRequestCmd)
+}
+
+// Register gives every command what a shell can complete on its line. It runs after all commands are there, so that a new
+// one has its completions by what its usage line and its flags say.
+func Register(a *cmdutil.App, cmd *cobra.Command) {
+	if cmd.ValidArgsFunction == nil {
+		cmd.ValidArgsFunction = completeArguments(a, cmd)
+	}
+	for flag, find := range map[string]completer{
+		"set":          completeSettings,
+		"set-json":     completePaths(isAnyInput, "="),
+		"set-file":     completePaths(isText, "="),
+		"set-secret":   completePaths(isSecret, ""),
+		"secret-ref":   completeRefs,
+		"unset":        completePaths(isPlain, ""),
+		"clear-secret": completePaths(isSecret, ""),
+		"version":      completeVersions,
+		"to":           completeRevisions,
+	} {
+		if f := cmd.LocalFlags().Lookup(flag); f != nil && f.Value.Type() != "bool" {
+			// It fails only for a flag that is not there, or has this already.
+			_ = cmd.RegisterFlagCompletionFunc(flag, withTimeout(a, find))
+		}
+	}
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if name, _ := pflag.UnquoteUsage(f); f.Value.Type() == "bool" || strings.Contains(name, "FILE") || strings.Contains(name, "DIR") {
+			return
+		}
+		if _, has := cmd.GetFlagCompletionFunc(f.Name); !has {
+			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.NoFileCompletions)
+		}
+	})
+	for _, c := range cmd.Commands() {
+		Register(a, c)
+	}
+}
+
+// completeArguments completes what the usage line names: NAME is an addon of the instance where the command is one for admins,
+// charts and files are the shell's, everything else is not known.
+func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc {
+	first := firstArgument(cmd)
+	names := withTimeout(a, func(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []string, _ string) []cobra.Completion {
+		return addonNames(ctx, a)
+	})
+	files := func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		return nil, cobra.ShellCompDirectiveDefault
+	}
+	var at cobra.CompletionFunc
+	switch {
+	case takesName(cmd):
+		at = names
+	case strings.Contains(first, "|NAME"):
+		at = func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+			list, _ := names(cmd, args, typed)
+			return list, cobra.ShellCompDirectiveDefault
+		}
+	case strings.HasSuffix(first, "…"): // any number
+		return files
+	case strings.HasPrefix(first, "CHART") || strings.HasPrefix(first, "REF"):
+		at = files
+	default:
+		return cobra.NoFileCompletions
+	}
+	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		if len(args) > 0 {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		return at(cmd, args, typed)
+	}
+}
+
+// firstArgument is the first argument as the usage line names it.
+func firstArgument(cmd *cobra.Command) string {
+	_, after, _ := strings.Cut(cmd.Use, " ")
+	first, _, _ := strings.Cut(after, " ")
+	return first
+}
+
+// takesName tells whether the first argument is an addon of the instance.
+func takesName(cmd *cobra.Command) bool {
+	return cmd.GroupID == cmdutil.GroupAddons && firstArgument(cmd) == "NAME"
+}
+
+// withTimeout bounds a completer in time. What it has begun is cancelled then and not waited for: the process ends.
+func withTimeout(a *cmdutil.App, find completer) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		a.Flags.Debug = false // a shell shows what is said here in the middle of the line
+		ctx, cancel := context.WithTimeout(context.Background(), a.Timing.Completion)
+		defer cancel()
+		found := make(chan []cobra.Completion, 1)
+		go func() {
+			defer func() {
+				if recover() != nil { // nor must a fault of ours show there
+					found <- nil
+				}
+			}()
+			found <- find(ctx, a, cmd, args, typed)
+		}()
+		var list []cobra.Completion
+		select {
+		case list = <-found:
+		case <-ctx.Done():
+		}
+		list = slices.DeleteFunc(list, func(c cobra.Completion) bool { return !strings.HasPrefix(c, typed) })
+		directive := cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
+		if slices.ContainsFunc(list, unfinished) {
+			directive |= cobra.ShellCompDirectiveNoSpace
+		}
+		return list[:min(len(list), maxCompletions)], directive
+	}
+}
+
+// unfinished tells of a word that something has to follow.
+func unfinished(c cobra.Completion) bool {
+	word, _, _ := strings.Cut(c, "\t")
+	return strings.HasSuffix(word, "=")
+}
+
+// candidate is a candidate with what the shell shows beside it. Both come from charts and instances: what could move a cursor
+// or be taken for another candidate is not offered.
+func candidate(word, text string) (cobra.Completion, bool) {
+	if word == "" || ui.Printable(word) != word || strings.ContainsAny(word, " \t\n'\"\\$`") {
+		return "", false
+	}
+	if text = strings.Join(strings.Fields(ui.Printable(text)), " "); text != "" {
+		return cobra.CompletionWithDesc(word, text), true
+	}
+	return word, true
+}
+
+// cachedClient is a client with the bearer at hand, or nil: renewing a session takes longer than a shell waits, and a renewal
+// that is given up half-way loses the session.
+func cachedClient(ctx context.Context, a *cmdutil.App) *client.Client {
+	i, err := a.Instance()
+	if err != nil {
+		return nil
+	}
+	token := a.Token()
+	if token == "" {
+		b, err := a.Sessions()
+		if err != nil {
+			return nil
+		}
+		if token = b.AtHand(ctx, i.String()); token == "" {
+			return nil
+		}
+	}
+	o := a.ClientOptions(i)
+	o.Bearer = func(context.Context) (string, error) { return token, nil }
+	return client.New(o)
+}
+
+// getAddon is an addon as it can be read at once; nil when it cannot.
+func getAddon(ctx context.Context, a *cmdutil.App, name string) *apitype.AddonChart {
+	c := cachedClient(ctx, a)
+	if c == nil {
+		return nil
+	}
+	got, err := c.Get(ctx, name)
+	if err != nil {
+		return nil
+	}
+	return &got.Doc
+}
+
+// addonNames are the names of the instance's addons, with what they are.
+func addonNames(ctx context.Context, a *cmdutil.App) []cobra.Completion {
+	c := cachedClient(ctx, a)
+	if c == nil {
+		return nil
+	}
+	got, err := c.List(ctx)
+	if err != nil {
+		return nil
+	}
+	var list []cobra.Completion
+	for _, one := range got.Doc.Addons {
+		if one.Chart == nil {
+			continue // it was added by its address, and has no plan, values or versions
+		}
+		if word, ok := candidate(one.Name, strings.TrimSpace(one.Chart.Version+" "+string(one.Phase))); ok {
+			list = append(list, word)
+		}
+	}
+	return list
+}
+
+// inputsOf are the inputs of what the line names first: an addon of the instance, or a chart.
+func inputsOf(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string) []inputs.Input {
+	if len(args) == 0 {
+		return nil
+	}
+	if takesName(cmd) {
+		var all []inputs.Input
+		if doc := getAddon(ctx, a, args[0]); doc != nil {
+			for _, in := range doc.Inputs {
+				all = append(all, in.Input)
+			}
+		}
+		return all
+	}
+	return authoring.ChartInputs(ctx, a, cmd, args[0])
+}
+
+func isAnyInput(in inputs.Input) bool { return !in.Unaddressable }
+func isSecret(in inputs.Input) bool   { return in.Secret && !in.Unaddressable }
+func isPlain(in inputs.Input) bool    { return !in.Secret && !in.Unaddressable }
+func isText(in inputs.Input) bool     { return isPlain(in) && in.Type == inputs.TypeString }
+
+// completePaths completes paths of inputs, with what has to follow them.
+func completePaths(fits func(inputs.Input) bool, then string) completer {
+	return func(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
+		if strings.Contains(typed, "=") {
+			return nil
+		}
+		return pathsOf(inputsOf(ctx, a, cmd, args), fits, then)
+	}
+}
+
+func pathsOf(all []inputs.Input, fits func(inputs.Input) bool, then string) []cobra.Completion {
+	var list []cobra.Completion
+	for _, in := range all {
+		if !fits(in) {
+			continue
+		}
+		text := cmp.Or(in.Title, in.Description)
+		if in.Required {
+			text = strings.TrimSuffix("required; "+text, "; ")
+		}
+		if word, ok := candidate(in.Path+then, text); ok {
+			list = append(list, word)
+		}
+	}
+	return list
+}
+
+// completeSettings completes --set: the path, and after = the members of an enum and both of a boolean.
+func completeSettings(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
+	path, _, valued := strings.Cut(typed, "=")
+	all := inputsOf(ctx, a, cmd, args)
+	if !valued {
+		return pathsOf(all, isPlain, "=")
+	}
+	var list []cobra.Completion
+	for _, in := range all {
+		if in.Path != path || !isPlain(in) {
+			continue
+		}
+		members := in.Enum
+		if len(members) == 0 && in.Type == inputs.TypeBoolean {
+			members = []any{true, false}
+		}
+		for _, m := range members {
+			if word, ok := candidate(path+"="+fmt.Sprint(m), ""); ok && m != nil {
+				list = append(list, word)
+			}
+		}
+	}
+	return list
+}
+
+// completeRefs completes --secret-ref: the path of a secret input, and after = the addon's values Secrets.
+func completeRefs(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
+	path, _, valued := strings.Cut(typed, "=")
+	if !valued {
+		return pathsOf(inputsOf(ctx, a, cmd, args), isSecret, "=")
+	}
+	c := cachedClient(ctx, a)
+	if c == nil || len(args) == 0 {
+		return nil
+	}
+	got, err := c.ValuesSecrets(ctx, args[0])
+	if err != nil {
+		return nil
+	}
+	var list []cobra.Completion
+	for _, s := range got.Doc.Secrets {
+		text := "in use"
+		if s.Kept {
+			text = "kept"
+		}
+		if word, ok := candidate(path+"="+s.Name, text); ok && !s.Generated {
+			list = append(list, word)
+		}
+	}
+	return list
+}
+
+// completeVersions completes --version: what the registry has of the chart that the line names, the newest first.
+func completeVersions(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, _ string) []cobra.Completion {
+	if len(args) == 0 {
+		return nil
+	}
+	ref := args[0]
+	if other := cmdutil.FlagValue(cmd, "chart"); other != "" {
+		ref = other
+	} else if takesName(cmd) {
+		doc := getAddon(ctx, a, ref)
+		if doc == nil {
+			return nil
+		}
+		ref = doc.Chart.Ref
+	}
+	if !strings.HasPrefix(ref, "oci://") {
+		return nil
+	}
+	loopback, _ := cmd.Flags().GetStringSlice("allow-loopback-registry")
+	all, err := a.ChartVersions(ctx, ref, loopback)
+	if err != nil {
+		return nil
+	}
+	var list []cobra.Completion
+	for _, v := range all {
+		if word, ok := candidate(v, ""); ok {
+			list = append(list, word)
+		}
+	}
+	return list
+}
+
+// completeRevisions completes --to of rollback: the installations that are remembered, by their numbers.
+func completeRevisions(ctx context.Context, a *cmdutil.App, _ *cobra.Command, args []string, _ string) []cobra.Completion {
+	c := cachedClient(ctx, a)
+	if c == nil || len(args) == 0 {
+		return nil
+	}
+	past, err := c.History(ctx, args[0])
+	if err != nil {
+		return nil
+	}
+	var list []cobra.Completion
+	for i, one := range past.Doc.Installs {
+		what := []string{cmdutil.RevisionText(one)}
+		if !one.Ready {
+			what = append(what, "was not Ready")
+		}
+		if i == 0 {
+			what = append(what, "runs")
+		}
+		if word, ok := candidate(strconv.Itoa(i+1), strings.Join(what, ", ")); ok {
+			list = append(list, word)
+		}
+	}
+	return list
+}
+
+// RegisterFormats offers the formats of each command where a shell asks for them.
+func RegisterFormats(cmd *cobra.Command) {
+	if f := cmd.Flags().Lookup("output"); f != nil && cmdutil.IsFormat(f) {
+		list := strings.FieldsFunc(f.Value.Type(), func(r rune) bool { return r == ',' || r == ' ' })
+		list = slices.DeleteFunc(list, func(word string) bool { return word == "or" })
+		// It fails only for a flag that is not there, or has this already.
+		_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(list, cobra.ShellCompDirectiveNoFileComp))
+	}
+	for _, c := range cmd.Commands() {
+		RegisterFormats(c)
+	}
+}

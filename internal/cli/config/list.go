@@ -1,0 +1,97 @@
+package config
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/configfile"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
+)
+
+func newList(a *cmdutil.App) *cobra.Command {
+	var out cmdutil.Format
+	cmd := &cobra.Command{
+		Use:     "list",
+		Aliases: []string{"ls"},
+		Short:   "list contexts, and where there is a session",
+		Long:    `List the contexts. The current one is marked with *. The keyring is not asked, and nor is an instance.`,
+		Example: `  zae context list
+  zae context list -o json`,
+		Args: cmdutil.ExactArgs(),
+		RunE: cmdutil.RunE(func(context.Context, []string) error { return runList(a, out) }),
+	}
+	out.Register(cmd.Flags())
+	return cmd
+}
+
+// contextRow is a context in the document of zae context list.
+type contextRow struct {
+	Name    string `json:"name"`
+	URL     string `json:"url"`
+	Current bool   `json:"current"`
+	// Session is where the session of its instance is, keyring or file; empty when there is none.
+	Session string `json:"session,omitempty"`
+}
+
+func runList(a *cmdutil.App, out cmdutil.Format) error {
+	rows, err := contextRows(a)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, one := range rows {
+		names = append(names, one.Name)
+	}
+	return a.Print(out, map[string][]contextRow{"contexts": rows}, names, func() { printContexts(a, rows) })
+}
+
+func printContexts(a *cmdutil.App, rows []contextRow) {
+	if len(rows) == 0 {
+		a.Err.Printf("there are no contexts; add one: zae context add NAME https://host\n")
+		return
+	}
+	var t ui.Table
+	t.Header(" ", "NAME", "INSTANCE", "SESSION")
+	for _, one := range rows {
+		mark := " "
+		if one.Current {
+			mark = "*"
+		}
+		t.Row(mark, one.Name, one.URL, ui.OrDash(one.Session))
+	}
+	t.Print(a.Out)
+	if a.Env("ZAE_URL") != "" {
+		a.Err.Printf("note: ZAE_URL is set, and comes before the current context\n")
+	}
+}
+
+// contextRows are the contexts in the order of their names.
+func contextRows(a *cmdutil.App) ([]contextRow, error) {
+	c, err := a.Config()
+	if err != nil {
+		return nil, err
+	}
+	current, _, err := a.Setting(configfile.KeyContext)
+	if err != nil {
+		return nil, err
+	}
+	kept, err := sessionLocations(a)
+	if err != nil {
+		return nil, err
+	}
+	rows := []contextRow{}
+	for _, one := range c.Contexts {
+		row := contextRow{Name: one.Name, URL: one.URL, Current: one.Name == current}
+		if i, err := client.ParseInstance(one.URL); err == nil {
+			row.Session = kept[i.String()]
+		}
+		rows = append(rows, row)
+	}
+	slices.SortFunc(rows, func(x, y contextRow) int { return cmp.Compare(x.Name, y.Name) })
+	return rows, nil
+}

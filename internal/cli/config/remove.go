@@ -1,0 +1,57 @@
+package config
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/configfile"
+	"zaentrum.io/zae/internal/client"
+)
+
+func newRemove(a *cmdutil.App) *cobra.Command {
+	var out cmdutil.Format
+	cmd := &cobra.Command{
+		Use:               "remove NAME",
+		Aliases:           []string{"rm"},
+		Short:             "remove a context",
+		Long:              `Remove a context. The session of its instance is kept: see zae logout.`,
+		Example:           `  zae context remove home`,
+		Args:              cmdutil.ExactArgs("NAME"),
+		ValidArgsFunction: completeContexts(a),
+		RunE:              cmdutil.RunE(func(ctx context.Context, args []string) error { return runRemove(ctx, a, args[0], out) }),
+	}
+	out.Register(cmd.Flags())
+	return cmd
+}
+
+func runRemove(ctx context.Context, a *cmdutil.App, name string, out cmdutil.Format) error {
+	var one configfile.Context
+	current := false
+	err := a.UpdateConfig(ctx, func(c *configfile.Config, f *configfile.File) error {
+		n := c.Index(name)
+		if n < 0 {
+			return c.UnknownContext(name, "there is no context %s", name)
+		}
+		one = c.Contexts[n]
+		f.RemoveContext(n)
+		if current = c.V.GetString(configfile.KeyContext) == name; current {
+			f.Set(configfile.KeyContext, "")
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	a.Err.Printf("removed %s\n", name)
+	if current {
+		a.Err.Printf("it was the current context; choose another one: zae context use NAME\n")
+	}
+	if i, err := client.ParseInstance(one.URL); err == nil { // an address that is none has no session
+		if kept, err := sessionLocations(a); err == nil && kept[i.String()] != "" {
+			a.Err.Printf("its session is kept; to end it: zae logout --url %s\n", i)
+		}
+	}
+	return printContext(a, out, one, current)
+}

@@ -1,0 +1,179 @@
+package planview
+
+import (
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/cli/prompt"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/values"
+)
+
+func (v *View) printInputs(p *ui.Printer) {
+	if len(v.Inputs) == 0 {
+		return
+	}
+	p.Printf("%s\n", ui.Style(ui.Strong, "Inputs"))
+	t := ui.Table{Indent: "  "}
+	for _, in := range v.Inputs {
+		if in.Secret {
+			t.Row(in.Path, "secret", v.SecretState(in))
+			continue
+		}
+		kind := ""
+		if in.Generate != "" {
+			kind = "generated"
+		}
+		t.Row(in.Path, kind, v.PlainState(in))
+	}
+	t.Print(p)
+}
+
+// SecretState never shows more than that a secret is there.
+func (v *View) SecretState(in inputs.Input) any {
+	set := slices.Contains(v.Doc.SecretKeys, in.Path)
+	_, plain := values.Get(v.Doc.Values, strings.Split(in.Path, "."))
+	now := v.Values != nil && v.Values.Secrets[in.Path] != ""
+	switch {
+	case set && now:
+		return "set now"
+	case set:
+		return "set"
+	case plain:
+		return ui.Style(ui.Changed, "set in the plain values, where anybody who may read them sees it: give --set-secret "+in.Path)
+	case in.Generate != "":
+		return "generated"
+	case v.missing(in):
+		return ui.Style(ui.Bad, "missing")
+	default:
+		return "not set"
+	}
+}
+
+// planInput is what the plan says of an input.
+func (v *View) planInput(path string) v1alpha1.PlanInput {
+	if v.Doc.Plan != nil {
+		for _, in := range v.Doc.Plan.Inputs {
+			if in.Path == path {
+				return in
+			}
+		}
+	}
+	return v1alpha1.PlanInput{}
+}
+
+// chartValue is what the chart's own values have for an input, where that is known: here, or by the plan.
+func (v *View) chartValue(in inputs.Input) (any, bool) {
+	if v.ChartValues {
+		return in.Default, in.Default != nil
+	}
+	text := v.planInput(in.Path).ChartValue
+	has, err := prompt.ParseValue(text)
+	return has, err == nil && text != ""
+}
+
+func (v *View) PlainState(in inputs.Input) any {
+	path := strings.Split(in.Path, ".")
+	shown := prompt.DisplayValue
+	if in.HoldsSecrets {
+		shown = func(any) string { return "set" }
+	}
+	now, given := values.Get(v.Doc.Values, path)
+	chart, inChart := v.chartValue(in)
+	text := "not set"
+	switch {
+	case slices.Contains(v.Doc.SecretKeys, in.Path):
+		text = "set, from a Secret"
+	case given:
+		text = shown(now)
+		if inChart {
+			text += "   (chart: " + shown(chart) + ")"
+		}
+	case v.missing(in):
+		return ui.Style(ui.Bad, "missing")
+	case inChart:
+		text = shown(chart) + "   (chart)"
+	case v.planInput(in.Path).State == v1alpha1.InputFromChart:
+		text = "as the chart has it"
+	case v.planInput(in.Path).State == v1alpha1.InputDefault:
+		text = "not set   (suggested: " + shown(in.Default) + ")"
+	case in.Generate != "":
+		text = "generated"
+	}
+	if !v.deployedKnown {
+		return text
+	}
+	was, wasGiven := values.Get(v.deployed, path)
+	switch {
+	case wasGiven && given && shown(was) != shown(now):
+		return ui.Style(ui.Changed, shown(was)+" → "+text)
+	case wasGiven && !given:
+		return ui.Style(ui.Changed, shown(was)+" → "+text)
+	case !wasGiven && given && len(v.Doc.Values) > 0 && v.Doc.LastAppliedChart != nil:
+		return ui.Style(ui.Changed, text+"   (new)")
+	default:
+		return text
+	}
+}
+
+// missing tells whether the plan says that an input has to be given. An input can be missing as part of a
+// whole group that is.
+func (v *View) missing(in inputs.Input) bool {
+	if v.Doc.Plan == nil {
+		return false
+	}
+	for _, e := range v.Doc.Plan.ValuesErrors {
+		place, what, _ := strings.Cut(e, ": ")
+		if !strings.HasPrefix(what, "is required") && what != "must not be empty" {
+			continue
+		}
+		if place == in.Path || in.Required && in.Generate == "" && strings.HasPrefix(in.Path, place+".") {
+			return true
+		}
+	}
+	return false
+}
+
+// MissingInputs are those that only need to be given.
+func (v *View) MissingInputs() []inputs.Input {
+	var out []inputs.Input
+	for _, in := range v.Inputs {
+		if v.missing(in) {
+			out = append(out, in)
+		}
+	}
+	return out
+}
+
+// OnlyMissing tells whether giving the missing inputs is all that the plan asks for, as far as it tells.
+func (v *View) OnlyMissing() bool {
+	if v.Doc.Plan == nil || len(v.Doc.Plan.Violations) > 0 || len(v.MissingInputs()) == 0 {
+		return false
+	}
+	for _, e := range v.Doc.Plan.ValuesErrors {
+		place, _, _ := strings.Cut(e, ": ")
+		if !slices.ContainsFunc(v.MissingInputs(), func(in inputs.Input) bool {
+			return in.Path == place || strings.HasPrefix(in.Path, place+".")
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+// Secrecy tells secret and generated inputs.
+func Secrecy(in inputs.Input) string {
+	var parts []string
+	switch {
+	case in.Secret:
+		parts = append(parts, "secret")
+	case in.HoldsSecrets:
+		parts = append(parts, "parts are secret")
+	}
+	if in.Generate != "" {
+		parts = append(parts, "generated")
+	}
+	return strings.Join(parts, ", ")
+}

@@ -1,0 +1,205 @@
+package planview
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/lazy"
+)
+
+// PrintObjects writes a row per object that comes, changes or goes, and counts every one.
+func (v *View) PrintObjects(p *ui.Printer) map[string]int {
+	n := map[string]int{}
+	plan := v.Doc.Plan
+	if plan == nil || len(plan.Objects)+len(plan.Changes.Removed) == 0 {
+		return n
+	}
+	t := ui.Table{Indent: "  "}
+	t.Header(ui.Style(ui.Faint, "op"), ui.Style(ui.Faint, "object"), ui.Style(ui.Faint, "because"), ui.Style(ui.Faint, "waits for"))
+	for _, o := range plan.Objects {
+		m, modified := modifiedObject(plan.Changes.Modified, o)
+		because := strings.Join(append(imageChanges(plan.Changes.Images, o), changedFields(plan.Changes, m)...), ", ")
+		switch {
+		case slices.Contains(plan.Changes.Added, o):
+			n["add"]++
+			t.Row(ui.Style(ui.Good, "add"), o, ui.OrDash(workloadText(plan.Workloads, o)), waitsFor(o))
+		case modified && because == "" && refused(plan, o):
+			t.Row(ui.Style(ui.Bad, "refused"), o, "the cluster does not accept the change", "-")
+		case !modified && because == "":
+			n["keep"]++
+		case runsAgain(plan, m, o):
+			n["re-run"]++
+			t.Row(ui.Style(ui.Changed, "re-run"), o, cmp.Or(because, "values or pod template changed"), waitsFor(o))
+		case o.Kind == "Job":
+			n["update"]++
+			t.Row(ui.Style(ui.Changed, "update"), o, because, "-")
+		default:
+			n["update"]++
+			t.Row(ui.Style(ui.Changed, "update"), o, cmp.Or(because, "values or chart changed"), waitsFor(o))
+		}
+	}
+	for _, o := range plan.Changes.Removed {
+		n["delete"]++
+		because := "no longer in the chart"
+		if o.Kind == "PersistentVolumeClaim" {
+			because += ": its data may go with it"
+		}
+		t.Row(ui.Style(ui.Bad, "delete"), o, because, "gone")
+	}
+	if n["keep"] > 0 {
+		if len(n) == 1 {
+			t = ui.Table{Indent: "  "} // there is nothing for its head to be over
+		}
+		t.Row("keep", ui.Count(n["keep"], "object"))
+	}
+	t.Print(p)
+	return n
+}
+
+// PrintNotices writes what the plan would set off, and what it warns of.
+func (v *View) PrintNotices(p *ui.Printer) {
+	if v.Doc.Plan == nil {
+		return
+	}
+	for _, section := range []struct {
+		title string
+		lines []string
+	}{{"Effects", v.Doc.Plan.Effects}, {"Warnings", v.Doc.Plan.Warnings}} {
+		if len(section.lines) > 0 {
+			p.Printf("%s\n", ui.Style(ui.Strong, section.title))
+		}
+		for _, line := range section.lines {
+			p.Wrapped("  ", line)
+		}
+	}
+}
+
+func modifiedObject(list []v1alpha1.ModifiedObject, o v1alpha1.ObjectRef) (v1alpha1.ModifiedObject, bool) {
+	for _, m := range list {
+		if m.Ref() == o {
+			return m, true
+		}
+	}
+	return v1alpha1.ModifiedObject{}, false
+}
+
+// refused tells whether a violation is about the object.
+func refused(plan *v1alpha1.Plan, o v1alpha1.ObjectRef) bool {
+	return slices.ContainsFunc(plan.Violations, func(text string) bool { return strings.HasPrefix(text, o.String()+": ") })
+}
+
+// runsAgain tells whether the object is a Job that the plan runs again. Where the plan does not tell what
+// changes in it, it may.
+func runsAgain(plan *v1alpha1.Plan, m v1alpha1.ModifiedObject, o v1alpha1.ObjectRef) bool {
+	return o.Kind == "Job" && (len(m.Fields) == 0 || slices.ContainsFunc(plan.Effects, func(text string) bool {
+		return strings.HasPrefix(text, o.String()+" runs again")
+	}))
+}
+
+// shownFields is how many changed fields of an object are shown.
+const shownFields = 3
+
+var moreFields = lazy.Regexp(`^… and (\d+) more$`)
+
+// changedFields are the first fields of an object that change, but for images, which are told with what they
+// were, and how many more there are.
+func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string {
+	images := len(imageChanges(changes.Images, m.Ref())) > 0
+	var out []string
+	more := 0
+	for _, f := range m.Fields {
+		counted := moreFields().FindStringSubmatch(f)
+		switch {
+		case counted != nil:
+			n, _ := strconv.Atoi(counted[1])
+			more += n
+		case images && strings.HasPrefix(f, "spec.template.spec.") && strings.HasSuffix(f, "].image"):
+		case len(out) < shownFields:
+			out = append(out, shortField(f))
+		default:
+			more++
+		}
+	}
+	if more > 0 {
+		last := len(out) - 1
+		if last < 0 {
+			return []string{fmt.Sprintf("%d more fields", more)}
+		}
+		out[last] += fmt.Sprintf(" and %d more", more)
+	}
+	return out
+}
+
+// shortField is a path without what goes without saying.
+func shortField(path string) string {
+	if path == "spec.template.metadata.annotations["+v1alpha1.AnnotationValuesChecksum+"]" {
+		return "values checksum"
+	}
+	for _, prefix := range []string{"spec.template.spec.", "spec.template.", "spec."} {
+		if short, ok := strings.CutPrefix(path, prefix); ok {
+			return short
+		}
+	}
+	return path
+}
+
+func waitsFor(o v1alpha1.ObjectRef) string {
+	switch o.Kind {
+	case "Deployment":
+		return "rollout"
+	case "Job":
+		return "completion"
+	default:
+		return "-"
+	}
+}
+
+func workloadText(all []v1alpha1.Workload, o v1alpha1.ObjectRef) string {
+	for _, w := range all {
+		if w.Kind != o.Kind || w.Name != o.Name {
+			continue
+		}
+		var parts []string
+		for _, image := range w.Images {
+			parts = append(parts, "image "+image)
+		}
+		for _, port := range w.Ports {
+			parts = append(parts, fmt.Sprintf("port %d", port))
+		}
+		return strings.Join(parts, ", ")
+	}
+	return ""
+}
+
+func imageChanges(all []v1alpha1.ImageChange, o v1alpha1.ObjectRef) []string {
+	var out []string
+	for _, c := range all {
+		if c.Kind == o.Kind && c.Name == o.Name {
+			from, to := c.From, c.To
+			if fr, ft, ok := splitImage(from); ok {
+				if tr, tt, ok := splitImage(to); ok && fr == tr {
+					from, to = ft, tt
+				}
+			}
+			out = append(out, "image "+from+" → "+to)
+		}
+	}
+	return out
+}
+
+// splitImage takes the tag or digest off an image.
+func splitImage(image string) (repository, rest string, ok bool) {
+	if r, d, found := strings.Cut(image, "@"); found {
+		return r, d, true
+	}
+	i := strings.LastIndexByte(image, ':')
+	if i < 0 || strings.Contains(image[i:], "/") {
+		return image, "", false
+	}
+	return image[:i], image[i+1:], true
+}

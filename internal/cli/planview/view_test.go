@@ -1,0 +1,130 @@
+package planview
+
+import (
+	"bytes"
+	"encoding/json"
+	"regexp"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/inputs"
+)
+
+func TestImageChangesShowWhatDiffers(t *testing.T) {
+	t.Parallel()
+	o := v1alpha1.ObjectRef{Kind: "Deployment", Name: "d"}
+	for want, c := range map[string][2]string{
+		"image 1 → 2":                       {"r/i:1", "r/i:2"},
+		"image a/i:1 → b/i:1":               {"a/i:1", "b/i:1"},
+		"image sha256:a → sha256:b":         {"r/i@sha256:a", "r/i@sha256:b"},
+		"image host:5000/i → host:5000/i:2": {"host:5000/i", "host:5000/i:2"},
+		"image host:5000/i → host:5000/j":   {"host:5000/i", "host:5000/j"},
+	} {
+		got := imageChanges([]v1alpha1.ImageChange{{Kind: "Deployment", Name: "d", From: c[0], To: c[1]}}, o)
+		if len(got) != 1 || got[0] != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAChartThatIsNotPlannedIsRefused(t *testing.T) {
+	t.Parallel()
+	plan := &v1alpha1.Plan{}
+	for name, tc := range map[string]struct {
+		doc     apitype.AddonChart
+		refused bool
+	}{
+		"planned":                         {apitype.AddonChart{Phase: v1alpha1.PhasePlanned, Plan: plan}, false},
+		"failed with an older plan":       {apitype.AddonChart{Phase: v1alpha1.PhasePlanFailed, Plan: plan, Message: "registry down"}, true},
+		"the platform is underivable":     {apitype.AddonChart{Phase: v1alpha1.PhaseFailed, Plan: plan}, true},
+		"no plan":                         {apitype.AddonChart{Phase: v1alpha1.PhasePlanned}, true},
+		"values errors":                   {apitype.AddonChart{Phase: v1alpha1.PhasePlanFailed, Plan: &v1alpha1.Plan{ValuesErrors: []string{"a: is required"}}}, true},
+		"violations, whatever phase says": {apitype.AddonChart{Phase: v1alpha1.PhasePlanned, Plan: &v1alpha1.Plan{Violations: []string{"v"}}}, true},
+	} {
+		err := New(&tc.doc, nil, nil).Refusal()
+		if (err != nil) != tc.refused || err != nil && fault.CodeOf(err) != fault.PlanBlocked {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
+// FuzzPlanView proves that no answer of a server makes the view of a plan panic.
+func FuzzPlanView(f *testing.F) {
+	f.Add([]byte(`{"plan":{"valuesSchema":"{\"properties\":{\"a\":{\"type\":\"string\",\"writeOnly\":true}}}","valuesErrors":["a: is required"]},"values":{"a":null}}`), 20)
+	f.Add([]byte(`{"plan":{"objects":[{"kind":"Job","name":"j"}],"changes":{"images":[{"kind":"Job","name":"j","from":":","to":"@"}]}}}`), 0)
+	f.Fuzz(func(t *testing.T, raw []byte, width int) {
+		var doc apitype.AddonChart
+		if json.Unmarshal(raw, &doc) != nil {
+			return
+		}
+		var out bytes.Buffer
+		p := &ui.Printer{Writer: &out, Redactor: new(ui.Redactor), Width: max(0, width%500)}
+		v := New(&doc, &doc, &valueflags.Values{Merged: doc.Values, FromFlags: doc.Values, FromFiles: doc.Values})
+		v.Print(p)
+		_, _ = v.Refusal(), v.Values.Notes(v.Schema)
+		if strings.ContainsFunc(out.String(), func(r rune) bool { return r != '\n' && ui.IsControl(r) }) {
+			t.Fatalf("%q", out.String())
+		}
+	})
+}
+
+var codeCell = regexp.MustCompile(`^<code>([A-Za-z0-9 /,.:-]|[^\x00-\x7f]|&#[0-9]+;)*</code>$`)
+
+// FuzzMarkdown: no text of a chart is read as markup.
+func FuzzMarkdown(f *testing.F) {
+	for _, s := range []string{"", "a|b", `a\|b`, "`a`", "<img src=x>", "a\nb", "@everyone", "#1", "http://x.org", "WWW.x.org", "**a**", "&amp;", "[a](b)", "</code>", "---"} {
+		f.Add(s)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		m := &markdown{show: ui.Printable}
+		got := m.code(text)
+		if got != "-" && !codeCell.MatchString(got) {
+			t.Errorf("%q: got %q", text, got)
+		}
+		if strings.Contains(got, "://") || strings.Contains(strings.ToLower(got), "www.") {
+			t.Errorf("%q: a link in %q", text, got)
+		}
+	})
+}
+
+// A chart that writes markup into all its texts changes nothing about the tables.
+func TestChartTextBreaksOutOfNoTable(t *testing.T) {
+	t.Parallel()
+	const evil = "x | y\n| a | b |\n\n# head <script>alert(1)</script> `code` @someone [l](http://evil.example) \\| ![i](http://evil.example/i.png)"
+	p := &v1alpha1.Plan{
+		Chart:   v1alpha1.PlanChart{Name: evil, Version: evil, Digest: evil},
+		Objects: []v1alpha1.ObjectRef{{Kind: evil, Name: evil}}, Warnings: []string{evil}, ValuesErrors: []string{evil}, Violations: []string{evil},
+		Workloads: []v1alpha1.Workload{{Kind: evil, Name: evil, Images: []string{evil}}},
+		Inputs:    []v1alpha1.PlanInput{{Path: evil, State: v1alpha1.InputUnset}},
+	}
+	v := &View{Doc: &apitype.AddonChart{Name: evil, Plan: p}, Inputs: []inputs.Input{{Path: evil, Type: "string", Title: evil}}}
+	got := Markdown(ui.Printable, v, []guard.Finding{{Rule: "r", Level: guard.Refuse, Kind: evil, Name: evil, What: evil, Source: evil}})
+	columns := 0
+	for line := range strings.Lines(got) {
+		line = strings.TrimSuffix(line, "\n")
+		switch {
+		case strings.HasPrefix(line, "| ---"), strings.HasPrefix(line, "|"):
+			n := strings.Count(line, "|")
+			if columns > 0 && n != columns {
+				t.Errorf("a row of %d cells in a table of %d: %s", n-1, columns-1, line)
+			}
+			columns = n
+		default:
+			columns = 0
+		}
+	}
+	for _, bad := range []string{"<script", "`", "@someone", "http://", "# head", "[l]", "![", `\|`} {
+		if strings.Contains(got, bad) {
+			t.Errorf("%s is in %s", bad, got)
+		}
+	}
+	if n := strings.Count(got, "\n#### "); n != 7 {
+		t.Errorf("%d headings:\n%s", n, got)
+	}
+}

@@ -1,0 +1,226 @@
+package prompt
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/term"
+
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+)
+
+const maxLine = 64 << 10
+
+// LineReader reads what a person types, one line per question.
+type LineReader struct{ R io.Reader }
+
+// next reads up to the end of a line, byte by byte: what follows belongs to the next question, or to
+// the terminal.
+func (l *LineReader) next() (string, error) {
+	var text []byte
+	one := make([]byte, 1)
+	for {
+		n, err := l.R.Read(one)
+		if n == 1 {
+			if one[0] == '\n' {
+				return strings.TrimSuffix(string(text), "\r"), nil
+			}
+			if text = append(text, one[0]); len(text) > maxLine {
+				return "", ErrTooLong
+			}
+		}
+		if err != nil {
+			if err == io.EOF && len(text) > 0 {
+				return string(text), nil
+			}
+			return "", err
+		}
+	}
+}
+
+// Lines asks with plain lines, where ? is a request for help if there is any, and writes no escape byte: for terminals that are not to be drawn on.
+type Lines struct {
+	Printer   *ui.Printer
+	In        *LineReader
+	Stdin     io.Reader
+	Interrupt func() // what Ctrl-C does while the terminal makes no signal of it
+}
+
+// ask shows a question and waits for one answer or for the context.
+func (l *Lines) ask(ctx context.Context, title string, read func() (string, error)) (string, error) {
+	text, err := l.wait(ctx, title, read)
+	if err != nil {
+		l.Printer.Raw("\n") // the question stands there without an end
+	}
+	return text, err
+}
+
+// wait is ask without a line break.
+func (l *Lines) wait(ctx context.Context, title string, read func() (string, error)) (string, error) {
+	if ctx.Err() != nil {
+		return "", context.Cause(ctx)
+	}
+	l.Printer.Printf("%s ", title)
+	text, err := Interruptible(ctx, read)
+	switch {
+	case err != nil && ctx.Err() != nil:
+		return "", context.Cause(ctx)
+	case err != nil:
+		return "", noAnswer(err)
+	}
+	return text, nil
+}
+
+func (l *Lines) KeyHelp() string { return "end with Ctrl-C, ? explains" }
+
+func (l *Lines) Confirm(ctx context.Context, title string) (bool, error) {
+	text, err := l.ask(ctx, title+" [y/N]", l.In.next)
+	if err != nil {
+		return false, err
+	}
+	switch strings.ToLower(strings.TrimSpace(text)) {
+	case "y", "yes":
+		return true, nil
+	default:
+		return false, nil
+	}
+}
+
+func (l *Lines) Text(ctx context.Context, q Question) (string, error) {
+	for {
+		text, err := l.readAnswer(ctx, q)
+		if err != nil {
+			return "", err
+		}
+		if !utf8.ValidString(text) { // JSON holds text, and other bytes would be replaced in it
+			l.Printer.Printf("    %s\n", errNotText)
+			continue
+		}
+		if text == "" {
+			text = q.Default
+		}
+		if q.Help != "" && text == "?" {
+			l.Printer.Printf("    %s\n", q.Help)
+			continue
+		}
+		if q.Validate == nil {
+			return text, nil
+		}
+		if err := q.Validate(text); err != nil {
+			l.Printer.Printf("    %s\n", err)
+			continue
+		}
+		return text, nil
+	}
+}
+
+var errNotText = errors.New("it is not UTF-8 text: set the terminal to UTF-8, or end with Ctrl-C and give it in a file")
+
+func (l *Lines) readAnswer(ctx context.Context, q Question) (string, error) {
+	if q.Secret {
+		return l.Hidden(ctx, q.Label, ReadRawLine)
+	}
+	label := q.Label
+	if q.Default != "" {
+		label += " [" + ui.Truncate(q.Default, 60) + "]"
+	}
+	return l.ask(ctx, label, l.In.next)
+}
+
+// Hidden asks for what is not shown: a line, or a whole text. The terminal is raw meanwhile: one that only leaves out the echo cannot be
+// told the end of input from a line that is not there yet.
+func (l *Lines) Hidden(ctx context.Context, label string, read func(io.Reader) (string, error)) (string, error) {
+	f, ok := l.Stdin.(*os.File)
+	if !ok || !term.IsTerminal(int(f.Fd())) {
+		return "", fault.New(fault.Usage, "there is no terminal to ask for a secret on")
+	}
+	before, err := term.MakeRaw(int(f.Fd()))
+	if err != nil {
+		return "", fault.New(fault.Usage, "the terminal cannot hide what is typed").Because(err)
+	}
+	text, err := l.wait(ctx, label, func() (string, error) { return read(f) })
+	_ = term.Restore(int(f.Fd()), before)
+	l.Printer.Raw("\n")
+	if errors.Is(err, errCtrlC) {
+		l.Interrupt()
+		<-ctx.Done()
+		return "", context.Cause(ctx)
+	}
+	return text, err
+}
+
+var errCtrlC = errors.New("interrupted at the keyboard")
+
+// ReadRawLine reads a line from a raw terminal, byte by byte, with the keys that every terminal has for correcting one.
+func ReadRawLine(r io.Reader) (string, error) {
+	text, end, err := readRawUntil(r, maxLine, '\r', '\n')
+	if err == nil && end == ctrlD {
+		err = io.EOF
+	}
+	return text, err
+}
+
+// ReadRawText is unseen for lines, up to Ctrl-D.
+func ReadRawText(r io.Reader) (string, error) {
+	text, _, err := readRawUntil(r, MaxInput)
+	return text, err
+}
+
+// readRawUntil reads until one of the keys, or Ctrl-D: anywhere where nothing else ends it, and else where nothing was typed.
+func readRawUntil(r io.Reader, most int, ends ...byte) (typed string, end byte, err error) {
+	var text []byte
+	one := make([]byte, 1)
+	for len(text) <= most {
+		if n, err := r.Read(one); n == 0 {
+			return "", 0, errors.Join(err, io.EOF)
+		}
+		if slices.Contains(ends, one[0]) || one[0] == ctrlD && (len(ends) == 0 || len(text) == 0) {
+			return string(text), one[0], nil
+		}
+		switch one[0] {
+		case ctrlC:
+			return "", 0, errCtrlC
+		case ctrlD:
+		case '\r':
+			text = append(text, '\n')
+		case ctrlU:
+			text = text[:bytes.LastIndexByte(text, '\n')+1]
+		case '\b', del:
+			_, size := utf8.DecodeLastRune(text)
+			text = text[:len(text)-size]
+		default:
+			text = append(text, one[0])
+		}
+	}
+	return "", 0, ErrTooLong
+}
+
+// What the keys send.
+const (
+	ctrlC = 'C' - '@'
+	ctrlD = 'D' - '@'
+	ctrlU = 'U' - '@'
+	del   = 0x7f
+)
+
+func (l *Lines) Choose(ctx context.Context, q Question, options []string) (int, error) {
+	q.Validate = func(text string) error {
+		switch {
+		case text == "":
+			return errRequired
+		case !slices.Contains(options, text):
+			return errors.New("it is one of " + strings.Join(options, ", "))
+		default:
+			return nil
+		}
+	}
+	text, err := l.Text(ctx, q)
+	return slices.Index(options, text), err
+}

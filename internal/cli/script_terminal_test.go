@@ -1,0 +1,192 @@
+package cli
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"github.com/rogpeppe/go-internal/testscript"
+	"golang.org/x/sys/unix"
+)
+
+// term [-pipe] [-width N] STATUS DIALOGUE zae … runs the program on a terminal and follows a dialogue: lines
+// "expect TEXT", "type TEXT" (with Enter), "paste TEXT" (\n being a line break), "key ctrl-c", "ahead KEYS" and "signal TERM".
+// What a dialogue begins with as "ahead" is typed before the program starts.
+// The terminal must never be asked anything, and be left as it was. What the terminal showed is stdout for what follows; with
+// -pipe the program's standard output is a pipe, shown as stdout, and the terminal is stderr.
+func cmdTerm(ts *testscript.TestScript, _ bool, args []string) {
+	pipe, width := false, 200
+	for strings.HasPrefix(args[0], "-") {
+		if args[0] == "-pipe" {
+			pipe = true
+		} else {
+			n, err := strconv.Atoi(args[1])
+			ts.Check(err)
+			width, args = n, args[1:]
+		}
+		args = args[1:]
+	}
+	want, err := strconv.Atoi(args[0])
+	ts.Check(err)
+	master, slave, err := openTerminal(width)
+	ts.Check(err)
+	defer func() { _ = master.Close() }()
+	before, err := unix.IoctlGetTermios(int(master.Fd()), unix.TCGETS)
+	ts.Check(err)
+	cmd := command(ts, args[2:])
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = slave, slave, slave
+	screenTo := ts.Stdout()
+	if pipe {
+		cmd.Stdout, screenTo = ts.Stdout(), ts.Stderr()
+	}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true, Ctty: 0}
+	dialogue := ts.ReadFile(args[1])
+	if rest, typed := strings.CutPrefix(dialogue, "ahead "); typed {
+		keys, after, _ := strings.Cut(rest, "\n")
+		_, err := io.WriteString(master, keys)
+		ts.Check(err)
+		dialogue = after
+	}
+	ts.Check(cmd.Start())
+	_ = slave.Close()
+	s := &screen{changed: make(chan struct{}, 1)}
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		_, _ = io.Copy(s, master) // ends with an error once the program has closed its side
+	}()
+	problem := s.follow(master, cmd.Process, dialogue)
+	if problem != nil {
+		_ = cmd.Process.Kill()
+	}
+	late := time.AfterFunc(patience, func() { _ = cmd.Process.Kill() })
+	err = cmd.Wait()
+	late.Stop()
+	<-done
+	_, _ = screenTo.Write(s.text())
+	if problem != nil {
+		ts.Fatalf("%v", problem)
+	}
+	if asked := asksTerminal.Find(s.text()); asked != nil {
+		ts.Fatalf("the terminal was asked %q", asked)
+	}
+	if after, err := unix.IoctlGetTermios(int(master.Fd()), unix.TCGETS); err == nil && *after != *before {
+		ts.Fatalf("the terminal was left as %+v, and was %+v", *after, *before)
+	}
+	checkExit(ts, err, want)
+}
+
+// asksTerminal matches what a terminal answers: reports of attributes, status, modes, keyboard, window and
+// size, everything in strings (colours, clipboard, capabilities), and ENQ.
+var asksTerminal = regexp.MustCompile(`\x1b\[[<=>?]?[0-9;:]*(\$p|[cnqtux])|\x1b\[>[^m]*[a-z]|\x1b[\]PX^_Z]|\x05|\x9b`)
+
+// screen collects what a terminal shows.
+type screen struct {
+	mu      sync.Mutex
+	buf     bytes.Buffer
+	changed chan struct{}
+}
+
+func (s *screen) Write(b []byte) (int, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.buf.Write(b)
+	select {
+	case s.changed <- struct{}{}:
+	default:
+	}
+	return len(b), nil
+}
+
+// text is what was shown, with the line ends of a file.
+func (s *screen) text() []byte {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return bytes.ReplaceAll(s.buf.Bytes(), []byte("\r\n"), []byte("\n"))
+}
+
+func (s *screen) follow(keyboard io.Writer, p *os.Process, dialogue string) error {
+	from := 0
+	for line := range strings.Lines(dialogue) {
+		verb, what, _ := strings.Cut(strings.TrimRight(line, "\n"), " ")
+		switch verb {
+		case "expect":
+			deadline := time.After(patience)
+			for {
+				text := s.text()
+				if i := bytes.Index(text[min(from, len(text)):], []byte(what)); i >= 0 {
+					from += i + len(what)
+					break
+				}
+				select {
+				case <-s.changed:
+				case <-deadline:
+					return fmt.Errorf("%q was not shown", what)
+				}
+			}
+		case "type":
+			time.Sleep(30 * time.Millisecond) // the echo is switched off right after a question is shown
+			if _, err := io.WriteString(keyboard, what+"\r"); err != nil {
+				return err
+			}
+		case "ahead":
+			if _, err := io.WriteString(keyboard, what); err != nil {
+				return err
+			}
+		case "paste":
+			time.Sleep(30 * time.Millisecond)
+			if _, err := io.WriteString(keyboard, "\x1b[200~"+strings.ReplaceAll(what, `\n`, "\r")+"\x1b[201~"); err != nil {
+				return err
+			}
+		case "key":
+			time.Sleep(30 * time.Millisecond)
+			if _, err := io.WriteString(keyboard, keyCodes[what]); err != nil {
+				return err
+			}
+		case "signal":
+			if err := p.Signal(signals[what]); err != nil {
+				return err
+			}
+		case "":
+		default:
+			return fmt.Errorf("unknown step %q", verb)
+		}
+	}
+	return nil
+}
+
+var keyCodes = map[string]string{
+	"ctrl-c": "\x03", "ctrl-d": "\x04", "esc": "\x1b", "enter": "\r", "left": "\x1b[D", "down": "\x1b[B", "y": "y", "n": "n", "ctrl-u": "\x15", "latin-1": "\xe4",
+}
+
+// openTerminal makes a pseudo-terminal.
+func openTerminal(width int) (master, slave *os.File, err error) {
+	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC, 0)
+	if err != nil {
+		return nil, nil, err
+	}
+	master = os.NewFile(uintptr(fd), "/dev/ptmx")
+	if err := unix.IoctlSetPointerInt(fd, unix.TIOCSPTLCK, 0); err != nil {
+		return nil, nil, errors.Join(err, master.Close())
+	}
+	n, err := unix.IoctlGetInt(fd, unix.TIOCGPTN)
+	if err != nil {
+		return nil, nil, errors.Join(err, master.Close())
+	}
+	if err := unix.IoctlSetWinsize(fd, unix.TIOCSWINSZ, &unix.Winsize{Row: 40, Col: uint16(width)}); err != nil {
+		return nil, nil, errors.Join(err, master.Close())
+	}
+	slave, err = os.OpenFile("/dev/pts/"+strconv.Itoa(n), os.O_RDWR|unix.O_NOCTTY, 0)
+	if err != nil {
+		return nil, nil, errors.Join(err, master.Close())
+	}
+	return master, slave, nil
+}

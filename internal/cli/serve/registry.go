@@ -1,0 +1,45 @@
+package serve
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/store"
+)
+
+func NewRegistry(a *cmdutil.App) *cobra.Command {
+	cmd := cmdutil.Group(&cobra.Command{
+		Use:     "registry COMMAND",
+		Short:   "look after the database of zae serve-api",
+		Long:    `Look after the database in which zae serve-api keeps the registry.`,
+		Example: `  zae registry copy /var/lib/zae/registry.db backup.db`,
+	})
+	cmd.AddCommand(newRegistryCopy(a))
+	return cmd
+}
+
+func newRegistryCopy(a *cmdutil.App) *cobra.Command {
+	var out cmdutil.Format
+	cmd := &cobra.Command{
+		Use:   "copy FROM TO",
+		Short: "copy the registry into another, empty database",
+		Long: `Copy the registry into another, empty database: a backup, or the way from SQLite to PostgreSQL and
+back. Each is the path of an SQLite file, or postgres://USER@HOST:5432/NAME; passwords are better
+kept in PGPASSWORD or PGPASSFILE. FROM may be in use, and is copied as it is at one moment.`,
+		Example: `  zae registry copy /var/lib/zae/registry.db backup.db
+  zae registry copy /var/lib/zae/registry.db postgres://zae@db:5432/zae`,
+		Args: cmdutil.ExactArgs("FROM", "TO"),
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
+			rows, err := store.Copy(ctx, args[0], args[1])
+			if err != nil {
+				return err
+			}
+			a.Err.Printf("copied %d rows\n", rows)
+			return a.Print(out, map[string]int{"rows": rows}, nil, func() {})
+		}),
+	}
+	out.Register(cmd.Flags())
+	return cmd
+}

@@ -1,0 +1,177 @@
+package ui
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Table aligns rows in columns. Where there is less room than it takes, cells are broken into lines, and columns at the end
+// go on lines of their own below their row: nothing of it is lost.
+type Table struct {
+	Indent    string
+	hasHeader bool // the first row has the names of the columns
+	Rows      [][]any
+	MinWidths []int // what columns take at least, as those of a table above it do
+}
+
+func (t *Table) Row(cells ...any) { t.Rows = append(t.Rows, cells) }
+
+// Header is the first row, which names the columns.
+func (t *Table) Header(cells ...any) {
+	t.hasHeader = true
+	t.Row(cells...)
+}
+
+const (
+	ColumnGap = 2
+	// Indent is how much further a line below a row is indented.
+	Indent = 4
+	// minColumnWidth is the width from which a column can be read in lines.
+	minColumnWidth = 16
+)
+
+func (t *Table) Print(p *Printer) {
+	for _, line := range t.Lines(p) {
+		p.Raw(line + "\n")
+	}
+}
+
+// Lines are the lines of the table as they are shown.
+func (t *Table) Lines(p *Printer) []string {
+	widths := t.Widths(p)
+	var out []string
+	for i, row := range t.Rows {
+		out = append(out, t.columnLines(p, row, widths)...)
+		if t.hasHeader && i == 0 {
+			continue
+		}
+		for at := len(widths); at < len(row); at++ {
+			out = append(out, t.overflowLines(p, row[at], t.label(p, at))...)
+		}
+	}
+	return out
+}
+
+// Widths are those of the columns that stand side by side.
+func (t *Table) Widths(p *Printer) []int {
+	natural, least := slices.Clone(t.MinWidths), make([]int, len(t.MinWidths))
+	for _, row := range t.Rows {
+		for i, c := range row {
+			if i == len(natural) {
+				natural, least = append(natural, 0), append(least, 0)
+			}
+			text := p.Plain(c)
+			natural[i] = max(natural[i], Width(text))
+			least[i] = max(least[i], min(Width(text), minColumnWidth))
+			for word := range strings.FieldsSeq(text) {
+				if !t.hasHeader { // nothing would name what stands beneath: a long word is rather broken
+					word = Truncate(word, minColumnWidth)
+				}
+				least[i] = max(least[i], Width(word))
+			}
+		}
+	}
+	if p.Width <= 0 {
+		return natural
+	}
+	room := func(n int) int { return p.Width - Width(t.Indent) - ColumnGap*(n-1) }
+	n := len(natural)
+	for n > 1 && sum(least[:n]) > room(n) {
+		n--
+	}
+	if n == 1 {
+		return []int{max(1, min(natural[0], room(1)))}
+	}
+	return distribute(natural[:n], least[:n], room(n))
+}
+
+// distribute are the least widths with what room is left divided among those that need more, the modest ones first.
+func distribute(natural, least []int, room int) []int {
+	out := slices.Clone(least)
+	order := make([]int, len(out))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return (natural[a] - least[a]) - (natural[b] - least[b]) })
+	left := room - sum(least)
+	for k, i := range order {
+		more := min(natural[i]-least[i], left/(len(order)-k))
+		out[i] += more
+		left -= more
+	}
+	return out
+}
+
+func sum(all []int) int {
+	n := 0
+	for _, one := range all {
+		n += one
+	}
+	return n
+}
+
+// columnLines are the lines of the cells of a row that stand side by side.
+func (t *Table) columnLines(p *Printer, row []any, widths []int) []string {
+	row = row[:min(len(row), len(widths))]
+	parts := make([][]string, len(row))
+	deep := 1
+	for i, c := range row {
+		room := 0
+		if p.Width > 0 {
+			room = widths[i]
+		}
+		parts[i] = Wrap(p.Plain(c), room)
+		deep = max(deep, len(parts[i]))
+	}
+	out := make([]string, deep)
+	for n := range out {
+		var line strings.Builder
+		line.WriteString(t.Indent)
+		gap := 0 // before the next cell that says something
+		for i, c := range row {
+			text := ""
+			if n < len(parts[i]) {
+				text = parts[i][n]
+			}
+			if text != "" {
+				line.WriteString(strings.Repeat(" ", gap))
+				line.WriteString(t.styled(p, c, text))
+				gap = 0
+			}
+			gap += widths[i] - Width(text) + ColumnGap
+		}
+		out[n] = strings.TrimRight(line.String(), " ")
+	}
+	return out
+}
+
+// overflowLines are the lines of a cell that has no room beside the others; one that says nothing has none.
+func (t *Table) overflowLines(p *Printer, c any, label string) []string {
+	text := p.Plain(c)
+	if text == "" || text == "-" {
+		return nil
+	}
+	indent := strings.Repeat(" ", min(Width(t.Indent)+Indent, max(p.Width-8, 0)))
+	parts := Wrap(label+text, max(1, p.Width-Width(indent)))
+	for i, part := range parts {
+		parts[i] = indent + t.styled(p, c, part)
+	}
+	return parts
+}
+
+// label names a column that stands beneath.
+func (t *Table) label(p *Printer, at int) string {
+	if !t.hasHeader || at >= len(t.Rows[0]) {
+		return ""
+	}
+	return strings.ToLower(p.Plain(t.Rows[0][at])) + ": "
+}
+
+// styled is a part of a cell in its style.
+func (t *Table) styled(p *Printer, c any, text string) string {
+	if s, ok := c.(Styled); ok {
+		return fmt.Sprint(p.Safe(Styled{s.Role, text}))
+	}
+	return text
+}

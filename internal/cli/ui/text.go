@@ -1,0 +1,148 @@
+package ui
+
+import (
+	"fmt"
+	"strings"
+	"unicode"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"zaentrum.io/zae/internal/chart"
+)
+
+// Printable is text without what could steer a terminal or hide what it says. Line breaks and tabs
+// become spaces.
+func Printable(s string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r == '\n' || r == '\t' || r == '\r' || r == '\u2028' || r == '\u2029':
+			return ' '
+		case IsControl(r):
+			return -1
+		default:
+			return r
+		}
+	}, s)
+}
+
+// IsControl tells whether r is a control character, a line break or a mark that turns the direction of writing.
+func IsControl(r rune) bool {
+	switch {
+	case unicode.IsControl(r), r == '\u2028', r == '\u2029', r == '\u061c', r == '\u200e', r == '\u200f', r == '\ufeff':
+		return true
+	default:
+		return r >= '\u202a' && r <= '\u202e' || r >= '\u2066' && r <= '\u2069'
+	}
+}
+
+// EscapeControls writes characters that steer a terminal, and that JSON allows bare in its strings, as \u.
+func EscapeControls(text string) string {
+	if !strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && IsControl(r) }) {
+		return text
+	}
+	var b strings.Builder
+	for _, r := range text {
+		if r != '\n' && IsControl(r) {
+			fmt.Fprintf(&b, `\u%04x`, r)
+			continue
+		}
+		b.WriteRune(r)
+	}
+	return b.String()
+}
+
+// Count is a number with its noun.
+func Count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+// ShortDigest is enough of a digest to tell it from another.
+func ShortDigest(digest string) string {
+	kind, hex, ok := strings.Cut(digest, ":")
+	if !ok || len(hex) < 12 {
+		return digest
+	}
+	return kind + ":" + hex[:8] + "…" + hex[len(hex)-4:]
+}
+
+func NonEmpty(texts ...string) []string {
+	var out []string
+	for _, t := range texts {
+		if t != "" {
+			out = append(out, t)
+		}
+	}
+	return out
+}
+
+func OrDash(s string) string {
+	if s == "" {
+		return "-"
+	}
+	return s
+}
+
+// CommandLine is a command as a shell takes it.
+func CommandLine(name string, args ...string) string {
+	words := []string{name}
+	for _, a := range args {
+		words = append(words, ShellQuote(a))
+	}
+	return strings.Join(words, " ")
+}
+
+// ShellQuote is a word as a shell takes it.
+func ShellQuote(word string) string {
+	if word != "" && !strings.ContainsFunc(word, func(r rune) bool {
+		return !strings.ContainsRune("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-+=./:,@", r)
+	}) {
+		return word
+	}
+	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+// DisplayRef is an argument fit to be shown: the query of a link may be a credential.
+func DisplayRef(arg string) string {
+	if r, err := chart.ParseReference(arg); err == nil {
+		return r.String()
+	}
+	return arg
+}
+
+// Wrap breaks text into lines of so many cells, at spaces where there are some; no width is one line.
+func Wrap(text string, width int) []string {
+	if width <= 0 || Width(text) <= width {
+		return []string{text}
+	}
+	var out []string
+	line, used := "", 0
+	end := func() {
+		if line = strings.TrimRight(line, " "); line != "" {
+			out = append(out, line)
+		}
+		line, used = "", 0
+	}
+	for word := range strings.SplitAfterSeq(text, " ") {
+		if used+Width(strings.TrimRight(word, " ")) > width {
+			end()
+		}
+		for Width(strings.TrimRight(word, " ")) > width { // a word by itself, such as an image
+			part := ansi.Truncate(word, width, "")
+			if part == "" { // wider than the line
+				break
+			}
+			if at := strings.LastIndexByte(part, '/'); at > len(part)/3 {
+				part = part[:at+1]
+			}
+			out = append(out, part)
+			word = word[len(part):]
+		}
+		line += word
+		used += Width(word)
+	}
+	end()
+	return out
+}

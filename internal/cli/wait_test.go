@@ -1,0 +1,81 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+func quick() *cmdutil.App {
+	return cmdutil.NewApp(cmdutil.Process{Stdout: new(bytes.Buffer), Stderr: new(bytes.Buffer), Now: time.Now, Env: func(string) (string, bool) { return "", false }}, cmdutil.Timing{Poll: time.Millisecond, Tick: time.Millisecond, WriteGrace: time.Second})
+}
+
+// unchanging is a client of an instance with one addon that never changes.
+func unchanging(t *testing.T) *client.Client {
+	t.Helper()
+	p := newFakePortal()
+	t.Cleanup(p.close)
+	p.mode = "noplan"
+	p.addons["example"] = &fakeAddon{AddonChart: apitype.AddonChart{Name: "example", Generation: 1, Components: []v1alpha1.Component{}}}
+	i, err := client.ParseInstance(p.srv.URL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := client.New(client.Options{Instance: i, Bearer: func(context.Context) (string, error) { return fakeToken, nil }})
+	t.Cleanup(c.Close)
+	return c
+}
+
+func TestAWaitEndsWithItsLimitOrTheInterruption(t *testing.T) {
+	t.Parallel()
+	type answer = client.Answer[apitype.AddonChart]
+	never := func(*answer) (bool, error) { return false, nil }
+	if err := watch.Addon(t.Context(), quick(), unchanging(t), "example", 50*time.Millisecond, never); !errors.Is(err, watch.ErrTimeout) {
+		t.Errorf("got %v", err)
+	}
+	looks := 0
+	tenth := func(*answer) (bool, error) { looks++; return looks == 10, nil }
+	if err := watch.Addon(t.Context(), quick(), unchanging(t), "example", patience, tenth); err != nil {
+		t.Errorf("after %d looks: %v; nobody would see that a state lasts", looks, err)
+	}
+	ctx, cancel := context.WithCancelCause(t.Context())
+	interrupted := func(*answer) (bool, error) { cancel(fault.New(fault.Terminated, "terminated")); return false, nil }
+	if err := watch.Addon(ctx, quick(), unchanging(t), "example", 0, interrupted); fault.CodeOf(err) != fault.Terminated {
+		t.Errorf("got %v", err)
+	}
+	if err := watch.Addon(ctx, quick(), unchanging(t), "example", time.Minute, never); fault.CodeOf(err) != fault.Terminated {
+		t.Errorf("got %v", err)
+	}
+	if err := watch.Addon(t.Context(), quick(), unchanging(t), "other", time.Minute, never); fault.CodeOf(err) != fault.NotFound {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestAWriteIsLetFinishForAMoment(t *testing.T) {
+	t.Parallel()
+	a := quick()
+	ctx, cancel := context.WithCancelCause(t.Context())
+	steady, done := a.WriteContext(ctx)
+	defer done()
+	cancel(fault.New(fault.Interrupted, "interrupted"))
+	if steady.Err() != nil {
+		t.Error("cut short at once")
+	}
+	select {
+	case <-steady.Done():
+	case <-time.After(patience):
+		t.Fatal("let run for ever")
+	}
+	if fault.CodeOf(context.Cause(steady)) != fault.Interrupted {
+		t.Errorf("got %v", context.Cause(steady))
+	}
+}

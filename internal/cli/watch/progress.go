@@ -1,0 +1,255 @@
+package watch
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+// Progress shows how far an addon is: one live block on a terminal, elsewhere a line or an event per change.
+type Progress struct {
+	Printer *ui.Printer
+	Now     func() time.Time
+	Name    string
+	shown   map[string]string
+	block   int // lines of the live block that stand above the cursor
+	start   time.Time
+}
+
+// Rows are the lines of an addon's progress, the addon's own first.
+func (g *Progress) Rows(doc *apitype.AddonChart, generation int64) []row {
+	rows := []row{{Subject: g.Name, Status: addonText(doc, generation), addon: doc, mark: addonMark(doc, generation)}}
+	if doc.ObservedGeneration < generation {
+		return rows
+	}
+	for i, c := range doc.Components {
+		r := row{Subject: c.Name, Status: ComponentText(c), component: &doc.Components[i]}
+		if c.Name == g.Name { // a line of its own would read as the addon's
+			r.Subject = "component " + c.Name
+		}
+		if c.Ready >= c.Desired && c.Reason == "" {
+			r.mark = ui.Good
+		}
+		rows = append(rows, r)
+	}
+	for i, j := range doc.Jobs {
+		r := row{Subject: "job " + j.Name, Status: JobText(j), job: &doc.Jobs[i]}
+		switch j.State {
+		case v1alpha1.JobFailed:
+			r.mark = ui.Bad
+		case v1alpha1.JobComplete:
+			r.mark = ui.Good
+		}
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
+	if g.start.IsZero() {
+		g.start = g.Now()
+		g.shown = map[string]string{}
+	}
+	rows := g.Rows(doc, generation)
+	if g.Printer.Live {
+		if lines := g.lines(rows); len(lines) < max(g.Printer.Height, 2) {
+			g.draw(lines)
+			return
+		}
+	}
+	for _, r := range rows {
+		if g.shown[r.Subject] == r.Status {
+			continue
+		}
+		g.shown[r.Subject] = r.Status
+		if g.Printer.Events != nil {
+			emitState(g.Printer.Events, g.Name, r)
+			continue
+		}
+		g.Line(r.Subject, r.Status)
+	}
+}
+
+// draw writes the live block in place of the one before.
+func (g *Progress) draw(lines []string) {
+	g.clear()
+	for _, line := range lines {
+		g.Printer.Raw(line + "\n")
+	}
+	g.block = len(lines)
+}
+
+// lines are those of the live block.
+func (g *Progress) lines(rows []row) []string {
+	var out []string
+	elapsed := g.Now().Sub(g.start).Round(time.Second)
+	for i, r := range rows {
+		what := r.Status
+		if i == 0 {
+			what += fmt.Sprintf("  %s", elapsed)
+		}
+		mark := g.Printer.Mark(r.mark)
+		if mark.Text == "" && !g.Printer.ASCII {
+			mark.Text = "  "
+		}
+		var t ui.Table
+		t.Row(ui.Style(mark.Role, fmt.Sprintf("%s%-24s", mark.Text, r.Subject)), what)
+		out = append(out, t.Lines(g.Printer)...)
+	}
+	return out
+}
+
+// Line is one line with the time: of day on a terminal, RFC 3339 elsewhere.
+func (g *Progress) Line(who, what string) {
+	if g.Printer.Events != nil {
+		g.Printer.Printf("%s: %s\n", who, what)
+		return
+	}
+	at := g.Now().Format(time.TimeOnly)
+	if !g.Printer.TTY {
+		at = g.Now().UTC().Format(time.RFC3339)
+	}
+	g.Printer.Printf("%s %-24s %s\n", at, who, what)
+}
+
+// clear takes the live block away.
+func (g *Progress) clear() {
+	if g.block > 0 {
+		g.Printer.EraseLines(g.block)
+		g.block = 0
+	}
+}
+
+// End leaves the last block standing.
+func (g *Progress) End() { g.block = 0 }
+
+func addonMark(doc *apitype.AddonChart, generation int64) ui.Role {
+	switch {
+	case doc.ObservedGeneration < generation:
+		return ui.Normal
+	case doc.Phase == v1alpha1.PhaseReady && doc.Registered && ActiveJobs(doc) == 0:
+		return ui.Good
+	case doc.Phase == v1alpha1.PhaseFailed, doc.Phase == v1alpha1.PhasePlanFailed, doc.Phase == v1alpha1.PhaseDegraded:
+		return ui.Bad
+	default:
+		return ui.Normal
+	}
+}
+
+func addonText(doc *apitype.AddonChart, generation int64) string {
+	if doc.ObservedGeneration < generation {
+		return "accepted, waiting for the operator"
+	}
+	waiting := 0
+	for _, c := range doc.Components {
+		if c.Ready < c.Desired || c.Reason != "" {
+			waiting++
+		}
+	}
+	switch {
+	case doc.Phase == v1alpha1.PhaseInstalling && waiting > 0:
+		return "applied, waiting for " + ui.Count(waiting, "component")
+	case doc.Phase == v1alpha1.PhaseReady && doc.Registered && ActiveJobs(doc) > 0:
+		return "Ready and registered, waiting for " + ui.Count(ActiveJobs(doc), "job")
+	case doc.Phase == v1alpha1.PhaseReady && doc.Registered:
+		return "Ready and registered"
+	case doc.Phase == v1alpha1.PhaseReady && doc.RegistrationError != "":
+		return "Ready, not registered: " + doc.RegistrationError
+	case doc.Phase == v1alpha1.PhaseReady:
+		return "Ready, waiting for the registration"
+	case doc.Phase == "":
+		return "waiting for the operator"
+	default:
+		return string(doc.Phase)
+	}
+}
+
+// JobActive tells whether a Job has something to do yet. An addon is Ready without it.
+func JobActive(j v1alpha1.JobRun) bool {
+	return !j.Deleted && (j.State == v1alpha1.JobRunning || j.State == v1alpha1.JobWaiting)
+}
+
+// ActiveJobs counts the addon's Jobs that are at work.
+func ActiveJobs(doc *apitype.AddonChart) int {
+	n := 0
+	for _, j := range doc.Jobs {
+		if JobActive(j) {
+			n++
+		}
+	}
+	return n
+}
+
+func ComponentText(c v1alpha1.Component) string {
+	text := fmt.Sprintf("%d/%d", c.Ready, c.Desired)
+	if c.Reason != "" {
+		return text + " " + c.Reason
+	}
+	if c.Ready >= c.Desired {
+		return text + " ready"
+	}
+	return text
+}
+
+// JobReason is why a Job is where it is, and what has become of it.
+func JobReason(j v1alpha1.JobRun) string {
+	parts := ui.NonEmpty(j.Reason)
+	if j.Deleted {
+		parts = append(parts, "deleted since; it runs again when it changes")
+	}
+	return strings.Join(parts, "; ")
+}
+
+// JobText is a Job's state on one line, for people who wait.
+func JobText(j v1alpha1.JobRun) string {
+	return strings.Join(ui.NonEmpty(string(j.State), JobReason(j)), ": ")
+}
+
+// stateEvent is a change of an addon, one of its components or one of its Jobs.
+type stateEvent struct {
+	ui.EventHead
+	Addon string `json:"addon"`
+	// Subject is addon, component or job, and Name its name.
+	Subject string `json:"subject"`
+	Name    string `json:"name"`
+	// Phase, Generation and Registered are of an addon, State of a job, Ready and Desired of a component.
+	Phase      v1alpha1.Phase `json:"phase,omitempty"`
+	Generation int64          `json:"generation,omitempty"`
+	Registered *bool          `json:"registered,omitempty"`
+	State      string         `json:"state,omitempty"`
+	Ready      *int32         `json:"ready,omitempty"`
+	Desired    *int32         `json:"desired,omitempty"`
+	Reason     string         `json:"reason,omitempty"`
+	// Message is what a person reads.
+	Message string `json:"message"`
+}
+
+// emitState tells of a line of progress.
+func emitState(e *ui.Emitter, addon string, r row) {
+	show := e.Printer.Sanitize
+	s := stateEvent{EventHead: e.Head("state"), Addon: show(addon), Subject: "addon", Name: show(addon), Message: show(r.Status)}
+	switch {
+	case r.component != nil:
+		s.Subject, s.Name, s.Reason = "component", show(r.component.Name), show(r.component.Reason)
+		s.Ready, s.Desired = &r.component.Ready, &r.component.Desired
+	case r.job != nil:
+		s.Subject, s.Name, s.State, s.Reason = "job", show(r.job.Name), string(r.job.State), show(r.job.Reason)
+	case r.addon != nil:
+		s.Phase, s.Generation, s.Registered = v1alpha1.Phase(show(string(r.addon.Phase))), r.addon.Generation, &r.addon.Registered
+		s.Reason = show(r.addon.RegistrationError)
+	}
+	e.Emit(s)
+}
+
+// row is one line of progress, and what it is about.
+type row struct {
+	Subject, Status string
+	addon           *apitype.AddonChart
+	component       *v1alpha1.Component
+	job             *v1alpha1.JobRun
+	mark            ui.Role
+}
