@@ -37,7 +37,7 @@ var sideways = map[string]string{"internal/render": "internal/chart"}
 
 // exempt stand outside the house.
 var exempt = []string{
-	"internal/archtest",
+	"internal/archtest", "internal/compat",
 	"internal/testutil", "internal/telemetry/otlptest", // for tests
 }
 

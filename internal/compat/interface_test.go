@@ -1,0 +1,56 @@
+package compat
+
+import (
+	"flag"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+)
+
+var record = flag.Bool("record", false, "record this checkout as the released interface")
+
+const baseline = "testdata/interface.txt"
+
+func TestInterface_OnlyGrows(t *testing.T) {
+	current := describeInterface(t)
+	if *record {
+		must(t, os.WriteFile(baseline, []byte(strings.Join(current, "\n")+"\n"), 0o644))
+	}
+	released := strings.Split(strings.TrimSpace(read(t, baseline)), "\n")
+	for _, entry := range missing(released, current) {
+		t.Errorf("removed or changed since the release: %s", entry)
+	}
+}
+
+// missing returns the released entries that current lacks.
+//
+// A "json PACKAGE FIELD…" entry describes an internal struct, which may be renamed, moved within its package tree and
+// extended. It matches a new entry with at least the same fields.
+func missing(released, current []string) []string {
+	added := without(current, released)
+	return slices.DeleteFunc(without(released, current), func(entry string) bool {
+		return strings.HasPrefix(entry, "json ") && slices.ContainsFunc(added, func(candidate string) bool {
+			return len(without(strings.Fields(entry), strings.Fields(candidate))) == 0
+		})
+	})
+}
+
+func without(all, excluded []string) []string {
+	return slices.DeleteFunc(slices.Clone(all), func(s string) bool { return slices.Contains(excluded, s) })
+}
+
+func TestMissing(t *testing.T) {
+	const yes, small, large = "flag zae --yes", "json cli/ name url", "json cli/ name url user"
+	for name, tc := range map[string]struct{ current, want []string }{
+		"flag added":                            {[]string{yes, "flag zae --no", small, large}, nil},
+		"field added":                           {[]string{yes, "json cli/ age name url", large}, nil},
+		"flag removed":                          {[]string{small, large}, []string{yes}},
+		"field renamed":                         {[]string{yes, small, "json cli/ login name url"}, []string{large}},
+		"field removed that another struct has": {[]string{yes, "json cli/ name", large}, []string{small}},
+	} {
+		if got := missing([]string{yes, small, large}, tc.current); !slices.Equal(got, tc.want) {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}

@@ -1,0 +1,45 @@
+package compat
+
+import (
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/internal/cli"
+	"zaentrum.io/zae/internal/testutil/postgrestest"
+)
+
+// recordedAt is the clock with which the stored data was written.
+var recordedAt = time.Date(2026, time.December, 1, 12, 0, 0, 0, time.UTC)
+
+func TestMain(m *testing.M) { os.Exit(postgrestest.Run(m)) }
+
+// zae runs the CLI with a user configuration directory and returns its standard output.
+func zae(t *testing.T, configDir string, args ...string) string {
+	t.Helper()
+	var stdout, stderr strings.Builder
+	dir := func() (string, error) { return configDir, nil }
+	if exit := cli.Main(cli.Process{
+		Args: args, Stdin: strings.NewReader(""), Stdout: &stdout, Stderr: &stderr, ConfigDir: dir, CacheDir: dir,
+		Env: func(string) (string, bool) { return "", false },
+		Now: func() time.Time { return recordedAt },
+	}); exit != 0 {
+		t.Fatalf("zae %s: exit %d: %s", strings.Join(args, " "), exit, &stderr)
+	}
+	return stdout.String()
+}
+
+func read(t *testing.T, path string) string {
+	t.Helper()
+	data, err := os.ReadFile(path)
+	must(t, err)
+	return string(data)
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
