@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -14,40 +13,8 @@ import (
 	"runtime"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 )
-
-// Binaries are the paths of the programs of a control plane.
-type Binaries struct {
-	Etcd              string
-	APIServer         string
-	ControllerManager string
-	Scheduler         string
-	Kubectl           string
-	Kwok              string
-}
-
-// Assets is a directory with the programs that controller-runtime's envtest looks for, under the names it expects: the
-// value for KUBEBUILDER_ASSETS. It holds links, and lies beside the programs it was made from.
-func (b Binaries) Assets() (string, error) {
-	dir := filepath.Join(filepath.Dir(b.APIServer), "assets")
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return "", err
-	}
-	for name, path := range map[string]string{"etcd": b.Etcd, "kube-apiserver": b.APIServer, "kubectl": b.Kubectl} {
-		link := filepath.Join(dir, name)
-		if at, err := os.Readlink(link); err == nil && at == path {
-			continue
-		}
-		// Renamed into place: somebody may be starting the old one.
-		fresh := fmt.Sprintf("%s.%d", link, os.Getpid())
-		if err := errors.Join(os.Symlink(path, fresh), os.Rename(fresh, link)); err != nil {
-			return "", err
-		}
-	}
-	return dir, nil
-}
 
 // program is one binary: its file name, the package it is built from, and where its path is kept.
 type program struct {
@@ -95,28 +62,6 @@ func modules() []module {
 			{"kubectl", "k8s.io/kubernetes/cmd/kubectl", func(b *Binaries) *string { return &b.Kubectl }},
 		},
 	}}
-}
-
-// Build builds what is missing in the user's cache and returns the paths of all programs. The first build takes
-// minutes; progress gets a line before and after each. Several processes may call it at once: one builds, the others
-// wait for it.
-func Build(ctx context.Context, progress io.Writer) (Binaries, error) {
-	var bins Binaries
-	sources, err := sourceDir(ctx)
-	if err != nil {
-		return bins, err
-	}
-	cache, err := os.UserCacheDir()
-	if err != nil {
-		return bins, fmt.Errorf("cache directory: %w", err)
-	}
-	cache = filepath.Join(cache, "zae-testbed")
-	for _, m := range modules() {
-		if err := m.build(ctx, filepath.Join(sources, m.dir), cache, &bins, progressTo(progress)); err != nil {
-			return bins, fmt.Errorf("build %s: %w", m.dir, err)
-		}
-	}
-	return bins, nil
 }
 
 func (m module) build(ctx context.Context, dir, cache string, bins *Binaries, progress progressFunc) error {
@@ -213,52 +158,6 @@ func (m module) missing(bins *Binaries) []program {
 	return missing
 }
 
-// sourceDir finds the testbed's directory: the modules to build lie below it and are part of no other module, so they
-// cannot be embedded.
-func sourceDir(ctx context.Context) (string, error) {
-	if _, file, _, ok := runtime.Caller(0); ok {
-		if dir := filepath.Dir(file); isSourceDir(dir) {
-			return dir, nil
-		}
-	}
-	// Built with -trimpath, a program does not know where its sources were.
-	cmd := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}", "zaentrum.io/zae/testbed")
-	cmd.Env = append(os.Environ(), "GOWORK=off")
-	out, err := cmd.Output()
-	if dir := strings.TrimSpace(string(out)); err == nil && isSourceDir(dir) {
-		return dir, nil
-	}
-	// From the repository's root or anywhere below it.
-	for dir, _ := os.Getwd(); dir != ""; dir = parent(dir) {
-		for _, d := range []string{dir, filepath.Join(dir, "testbed")} {
-			if isSourceDir(d) {
-				return d, nil
-			}
-		}
-	}
-	return "", errors.New("testbed sources not found; run it inside the repository")
-}
-
-func isSourceDir(dir string) bool {
-	if dir == "" {
-		return false
-	}
-	for _, m := range modules() {
-		if _, err := os.Stat(filepath.Join(dir, m.dir, "go.sum")); err != nil {
-			return false
-		}
-	}
-	return true
-}
-
-// parent is the directory above dir, or "" at the root.
-func parent(dir string) string {
-	if up := filepath.Dir(dir); up != dir {
-		return up
-	}
-	return ""
-}
-
 // requiredVersion reads the version of one module from a go.mod: the one place where it is kept.
 func requiredVersion(gomod, path string) (string, error) {
 	data, err := os.ReadFile(gomod)
@@ -272,48 +171,6 @@ func requiredVersion(gomod, path string) (string, error) {
 		}
 	}
 	return "", fmt.Errorf("%s: no version of %s", gomod, path)
-}
-
-// lock takes an exclusive lock on a file, and calls waiting once when another process holds it. The kernel drops the
-// lock of a process that dies.
-func lock(ctx context.Context, path string, waiting func()) (unlock func(), err error) {
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o644)
-	if err != nil {
-		return nil, err
-	}
-	for said := false; ; {
-		err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
-		if err == nil {
-			return func() { f.Close() }, nil
-		}
-		if !errors.Is(err, syscall.EWOULDBLOCK) && !errors.Is(err, syscall.EINTR) {
-			f.Close()
-			return nil, fmt.Errorf("lock %s: %w", path, err)
-		}
-		if !said {
-			waiting()
-			said = true
-		}
-		select {
-		case <-ctx.Done():
-			f.Close()
-			return nil, ctx.Err()
-		case <-time.After(200 * time.Millisecond):
-		}
-	}
-}
-
-// tryLock takes the lock, or fails when another process holds it.
-func tryLock(path string) (unlock func(), err error) {
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o644)
-	if err != nil {
-		return nil, err
-	}
-	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		f.Close()
-		return nil, err
-	}
-	return func() { f.Close() }, nil
 }
 
 // progressFunc says one line to whoever follows; several goroutines may call it.

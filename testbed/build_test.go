@@ -101,10 +101,7 @@ func TestWaitingForABuildEndsWithTheContext(t *testing.T) {
 
 func TestSourcesAreFound(t *testing.T) {
 	t.Parallel()
-	dir, err := sourceDir(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	dir := filepath.Join(Root(), "testbed")
 	for _, m := range modules() {
 		if v, err := requiredVersion(filepath.Join(dir, m.dir, "go.mod"), m.require); err != nil || !strings.HasPrefix(v, "v") {
 			t.Errorf("%s: %s, %v", m.dir, v, err)

@@ -488,6 +488,7 @@ func (h *house) reconciles() int {
 
 // TestThePlanIsThereSoon measures from POST until the plan is visible.
 func TestThePlanIsThereSoon(t *testing.T) {
+	slow(t)
 	h := newHouse(t)
 	var took []time.Duration
 	for i := range 15 {

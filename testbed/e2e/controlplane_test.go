@@ -42,6 +42,7 @@ func (h *house) kubelet(programs ...*testbed.Process) {
 
 // TestFaultControlPlane takes API server and etcd away in the course of adding, upgrading, changing and removing.
 func TestFaultControlPlane(t *testing.T) {
+	slow(t)
 	rounds, outage := 1, 6*time.Second
 	if chaos() {
 		rounds, outage = 5, 30*time.Second

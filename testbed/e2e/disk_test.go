@@ -44,6 +44,7 @@ func (zeros) Read(p []byte) (int, error) {
 // TestFaultFullDisk gives the operator's cache of charts a file system of its own (tmpfs) and fills it: while it runs and
 // before it starts again.
 func TestFaultFullDisk(t *testing.T) {
+	slow(t)
 	own := serveBadRegistry(t)
 	dir := filepath.Join(bed.Dir, "small-disk")
 	if err := os.MkdirAll(dir, 0o700); err != nil {

@@ -13,6 +13,7 @@ import (
 // kinds. The operator asks the cluster in dry runs under its own Role: an object that the guardrails let pass and the
 // cluster does not take is a failure.
 func TestWhatTheGuardrailsAcceptTheClusterAccepts(t *testing.T) {
+	slow(t)
 	h := newHouse(t)
 	const sets = 45
 	fields, objects, accepted := map[string]bool{}, 0, 0

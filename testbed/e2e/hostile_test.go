@@ -16,7 +16,6 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
-	"zaentrum.io/zae/testbed/stack"
 )
 
 // What the operator itself may take, at its peak, while charts that mean harm come and go; each of its render workers
@@ -62,11 +61,12 @@ var hostile = map[string]struct{ says, phase string }{
 // TestHostileChartsFailAlone plans every chart that means harm, one after the other, while another addon is kept as it
 // was rendered. It prints how long the slowest took, for which docs/performance.md has the bound.
 func TestHostileChartsFailAlone(t *testing.T) {
+	slow(t)
 	h := newHouse(t, "--resync", "2s")
 	h.login()
 	h.zae(0, h.add("--yes", "--wait")...)
 
-	dirs, err := os.ReadDir(filepath.Join(stack.Root(), "examples", "hostile"))
+	dirs, err := os.ReadDir(filepath.Join(testbed.Root(), "examples", "hostile"))
 	if err != nil {
 		t.Fatal(err)
 	}

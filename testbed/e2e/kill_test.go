@@ -154,7 +154,7 @@ func (g *gate) wrap(next http.Handler) http.Handler {
 // removed: before a request of its own or when that is done and not yet answered, by the count, and at any time. Each time
 // all must come out as if it had not been killed.
 func TestFaultKilledOperator(t *testing.T) {
-	kills := setting(t, "KILLS", 20)
+	kills := setting(t, "KILLS", pick(4, 20))
 	g := &gate{}
 	// A lease that nobody gives back would be waited for after each kill: leaders have tests of their own.
 	h := openHouse(t, opening{args: []string{"--leader-elect=false"}, gate: g.wrap, within: time.Duration(kills)*time.Minute + 4*time.Minute})
@@ -174,6 +174,7 @@ func TestFaultKilledOperator(t *testing.T) {
 // TestFaultLostAnswers has the API server do what the operator asks for, and cuts the connection before the answer, for a
 // part of all its requests.
 func TestFaultLostAnswers(t *testing.T) {
+	slow(t)
 	rounds := 4
 	if chaos() {
 		rounds = 40

@@ -63,6 +63,7 @@ func (h *house) killedIn(g *gate, token, method, path, body string, n int, after
 // TestFaultKilledAPI kills the API (SIGKILL) at each of its own requests that write, before it and after it, in the course of
 // each kind of write. Made again under its key, a write has happened once: one Secret, one resource; nothing set earlier is lost.
 func TestFaultKilledAPI(t *testing.T) {
+	slow(t)
 	g := &gate{}
 	h := openHouse(t, opening{apiGate: g.wrap, within: 20 * time.Minute})
 	token := h.token("admin", "zae")

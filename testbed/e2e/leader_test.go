@@ -67,6 +67,7 @@ func (p *pair) stepAll() {
 // for longer than its lease, and in order. Nothing may be done twice, and one that comes back from being frozen must write
 // nothing.
 func TestFaultTwoOperators(t *testing.T) {
+	slow(t)
 	moves := 1
 	if chaos() {
 		moves = 8

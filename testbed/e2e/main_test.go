@@ -5,6 +5,7 @@ package e2e
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -51,6 +52,10 @@ func run(m *testing.M) int {
 			fmt.Fprintln(os.Stderr, err)
 		}
 	}()
+	if err := stack.InstallCRDs(ctx, bed); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
 	if zae = os.Getenv("ZAE_BIN"); zae == "" {
 		if zae, err = stack.BuildZae(ctx, bed.Dir); err != nil {
 			fmt.Fprintln(os.Stderr, err)
@@ -74,6 +79,25 @@ func run(m *testing.M) int {
 		}
 	}
 	return m.Run()
+}
+
+// allTiers reports whether this is "make test-all" or "make chaos".
+func allTiers() bool { return os.Getenv("ZAE_TEST_ALL") != "" || chaos() }
+
+// slow skips a test in "make test".
+func slow(t *testing.T) {
+	t.Helper()
+	if !allTiers() {
+		t.Skip("slow: run make test-all, or set ZAE_TEST_ALL=1")
+	}
+}
+
+// pick returns the size of a corpus or loop for the current tier.
+func pick(fast, all int) int {
+	if allTiers() {
+		return all
+	}
+	return fast
 }
 
 // house is one test's product.
@@ -106,6 +130,8 @@ func newHouse(t *testing.T, operatorArgs ...string) *house {
 type opening struct {
 	args []string // of the operator
 	api  []string // arguments of the API
+	// binary and manifests replace the zae binary and the deploy directory.
+	binary, manifests string
 	// alone has no other test run meanwhile: for those that take the control plane away.
 	alone bool
 	// gate is put between the operator and the API server when set.
@@ -133,7 +159,7 @@ func openHouse(t *testing.T, o opening) *house {
 		t.Fatal(err)
 	}
 	s, err := stack.Start(ctx, stack.Options{
-		Bed: bed, Zae: zae, Namespace: name, Primary: primary,
+		Bed: bed, Zae: cmp.Or(o.binary, zae), Manifests: o.manifests, Namespace: name, Primary: primary,
 		OperatorArgs: o.args, APIArgs: o.api, Gate: o.gate, APIGate: o.apiGate,
 	})
 	if err != nil {
@@ -247,12 +273,6 @@ func (h *house) apply(yaml string) {
 	}
 }
 
-// get is one field of an object, by JSONPath, or empty.
-func (h *house) get(object, path string) string {
-	h.Helper()
-	return strings.TrimSpace(h.kubectl("get", object, "--ignore-not-found", "-o", "jsonpath={"+path+"}"))
-}
-
 // patience is how long a condition is waited for: longer than a chart that took too long on a busy machine is left alone for.
 const patience = 2 * time.Minute
 
@@ -260,11 +280,11 @@ const patience = 2 * time.Minute
 func (h *house) eventually(what string, holds func() bool) {
 	h.Helper()
 	deadline := time.Now().Add(patience)
-	for !holds() {
+	for pause := 50 * time.Millisecond; !holds(); pause = min(2*pause, time.Second) {
 		if time.Now().After(deadline) {
 			h.Fatalf("not within %s: %s", patience, what)
 		}
-		time.Sleep(100 * time.Millisecond)
+		time.Sleep(pause)
 	}
 }
 

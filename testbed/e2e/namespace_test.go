@@ -31,7 +31,7 @@ func (h *house) isGone(what string) {
 
 func (h *house) namespacePhase() string {
 	h.Helper()
-	return strings.TrimSpace(h.kubectl("get", "namespace", h.Namespace, "--ignore-not-found", "-o", "jsonpath={.status.phase}"))
+	return h.get("namespace/"+h.Namespace, ".status.phase")
 }
 
 // With the operator stopped the namespace can be deleted: nothing of an addon's waits for it.
@@ -48,6 +48,7 @@ func TestANamespaceEndsWithTheOperatorStopped(t *testing.T) {
 // Without an operator a namespace waits for values to be kept: the finalizer is the contract's. It ends as soon as one is
 // back whose rights did not go with the namespace; and it lets go of the finalizer only, for nobody is left to keep for.
 func TestANamespaceWithValuesToKeepWaitsForAnOperator(t *testing.T) {
+	slow(t)
 	h := newHouse(t)
 	h.login()
 	h.zae(0, h.add("--yes", "--wait")...)

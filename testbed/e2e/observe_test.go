@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/testbed"
-	"zaentrum.io/zae/testbed/stack"
 )
 
 // TestOneTraceLeadsFromTheCommandLineToTheReconcile follows an install through the logs, by the id that --debug shows.
@@ -143,7 +142,7 @@ func TestDashboardAndAlertsAreAboutWhatIsMeasured(t *testing.T) {
 // queries are all queries of the dashboard and of the alerts, by where they stand.
 func queries(t *testing.T) map[string]string {
 	t.Helper()
-	dir := filepath.Join(stack.Root(), "deploy", "monitoring")
+	dir := filepath.Join(testbed.Root(), "deploy", "monitoring")
 	text, err := os.ReadFile(filepath.Join(dir, "alerts.yaml"))
 	if err != nil {
 		t.Fatal(err)
@@ -165,7 +164,7 @@ func queries(t *testing.T) map[string]string {
 		t.Fatal(err)
 	}
 	out := map[string]string{}
-	operating, err := os.ReadFile(filepath.Join(stack.Root(), "docs", "operating.md"))
+	operating, err := os.ReadFile(filepath.Join(testbed.Root(), "docs", "operating.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

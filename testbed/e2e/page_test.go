@@ -3,6 +3,7 @@ package e2e
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"io"
@@ -16,15 +17,15 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/oidc"
-	"zaentrum.io/zae/testbed/stack"
 )
 
 // The settings page is tried in a real browser: web/e2e has the tests, which Node runs and Chromium is driven by; here is
 // what they are run against. Each file of them has a platform of its own.
 
-// chromium is where Debian has it.
-const chromium = "/usr/bin/chromium"
+// chromium is the browser that the tests drive: $CHROMIUM, else chromium in PATH.
+var chromium, _ = exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium"))
 
 // paged is a provided house, with what stands between a browser and its API, and what tests in a browser may ask for.
 type paged struct {
@@ -119,7 +120,7 @@ func serveDocs(t *testing.T, docs map[string]string) (addr string) {
 
 const pagePath = "/portal/settings/addons"
 
-func webDir() string { return filepath.Join(stack.Root(), "web") }
+func webDir() string { return filepath.Join(testbed.Root(), "web") }
 
 // browse runs a file of web/e2e, and makes a test of each of its tests.
 func (h *paged) browse(file string) {
@@ -163,7 +164,7 @@ func screenshots() string {
 	if os.Getenv("SCREENSHOTS") == "" {
 		return ""
 	}
-	return filepath.Join(stack.Root(), "docs", "screenshots")
+	return filepath.Join(testbed.Root(), "docs", "screenshots")
 }
 
 // results makes a test of each test in the browser, and answers how many there were.

@@ -147,6 +147,7 @@ var registryFaults = []struct {
 // TestFaultRegistry has a registry misbehave in every way: what runs stays as it is, others are not held up, and what is
 // asked for meanwhile comes as soon as the registry is well again.
 func TestFaultRegistry(t *testing.T) {
+	slow(t)
 	bad := serveBadRegistry(t)
 	h := openHouse(t, opening{args: []string{"--resync", "2s", "--allow-loopback-registry", bad.Addr()}, within: 20 * time.Minute})
 	push := func(name, mark string) {

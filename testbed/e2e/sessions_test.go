@@ -337,7 +337,7 @@ func sessionPhase(ts *testscript.TestScript, _ bool, args []string) {
 	h := houseOf(ts)
 	got := ""
 	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(100 * time.Millisecond) {
-		out, err := h.Kubectl(h.ctx, "", "get", "zaddon", args[0], "-o", "jsonpath={.metadata.generation} {.status.observedGeneration} {.status.phase}")
+		out, err := reader().jsonPath(h.ctx, h.Namespace, "zaddon/"+args[0], ".metadata.generation} {.status.observedGeneration} {.status.phase")
 		ts.Check(err)
 		got = out
 		if f := strings.Fields(out); len(f) == 3 && f[0] == f[1] && f[2] == args[1] {

@@ -62,6 +62,7 @@ var rivals = []rival{
 // TestFaultRivals has others write to the addon's objects in loops. What they set of their own stays, all else is as
 // rendered in the end, and the operator writes about as often as they do, not in a loop of its own.
 func TestFaultRivals(t *testing.T) {
+	slow(t)
 	long := 8 * time.Second
 	if chaos() {
 		long = 2 * time.Minute

@@ -14,7 +14,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"time"
 
@@ -27,9 +26,11 @@ type Options struct {
 	Bed *testbed.Bed
 	// Zae is the path of the zae binary.
 	Zae string
+	// Manifests is the directory with the RBAC manifests. It defaults to deploy.
+	Manifests string
 	// Namespace is created, and becomes the platform's.
 	Namespace string
-	// Primary is the path of the example's primary server, from BuildPrimary.
+	// Primary is the path of the example's primary server, built from examples/example/primary.
 	Primary string
 	// OperatorArgs and APIArgs are added to the programs' arguments.
 	OperatorArgs, APIArgs []string
@@ -59,37 +60,7 @@ type Stack struct {
 	others  []*testbed.Process // operators that were started besides
 }
 
-// Root is the directory of the product's module.
-func Root() string {
-	_, file, _, _ := runtime.Caller(0)
-	return filepath.Dir(filepath.Dir(filepath.Dir(file)))
-}
-
-// BuildPrimary builds the example's primary server into dir.
-func BuildPrimary(ctx context.Context, dir string) (string, error) {
-	out := filepath.Join(dir, "example-primary")
-	cmd := exec.CommandContext(ctx, "go", "build", "-o", out, "./examples/example/primary")
-	cmd.Dir = Root()
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if text, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build the example's primary: %w\n%s", err, text)
-	}
-	return out, nil
-}
-
-// BuildZae builds the zae binary into dir, for those who were not given one.
-func BuildZae(ctx context.Context, dir string) (string, error) {
-	out := filepath.Join(dir, "zae")
-	cmd := exec.CommandContext(ctx, "go", "build", "-o", out, "./cmd/zae")
-	cmd.Dir = Root()
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if text, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build zae: %w\n%s", err, text)
-	}
-	return out, nil
-}
-
-// Start puts the product on the testbed. After an error nothing of it is left running; the namespace stays.
+// Start runs zae on a testbed that has the CRDs; see [InstallCRDs]. After an error nothing of it is left running; the namespace stays.
 func Start(ctx context.Context, o Options) (_ *Stack, err error) {
 	s := &Stack{Bed: o.Bed, Namespace: o.Namespace, options: o}
 	defer func() {
@@ -100,7 +71,7 @@ func Start(ctx context.Context, o Options) (_ *Stack, err error) {
 	if s.Home, err = os.MkdirTemp(o.Bed.Dir, "home-"+o.Namespace+"-"); err != nil {
 		return nil, err
 	}
-	s.say("namespace %s with a Zaentrum resource, CRDs and roles", o.Namespace)
+	s.say("namespace %s with a Zaentrum resource and roles", o.Namespace)
 	if err = s.prepare(ctx); err != nil {
 		return nil, err
 	}
@@ -136,84 +107,12 @@ func (s *Stack) Stop() error {
 	return errors.Join(errs...)
 }
 
-// Platform is the Zaentrum resource of a namespace.
-const Platform = `apiVersion: zaentrum.io/v1alpha1
-kind: Zaentrum
-metadata:
-  name: platform
-spec:
-  hostname: media.example.org
-  identity:
-    issuerScheme: https
-`
-
-func (s *Stack) prepare(ctx context.Context) error {
-	deploy := filepath.Join(Root(), "deploy")
-	namespace := "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: " + s.Namespace + "\n"
-	for _, step := range []func() error{
-		func() error { return s.Apply(ctx, namespace) },
-		func() error {
-			_, err := s.Kubectl(ctx, "", "apply", "--server-side", "-f", filepath.Join(deploy, "crds"))
-			return err
-		},
-		func() error {
-			_, err := s.Kubectl(ctx, "", "wait", "--for=condition=Established", "--timeout=60s",
-				"crd/zaentrumaddons.zaentrum.io", "crd/zaentrums.zaentrum.io")
-			return err
-		},
-		// Clients discover the kinds by what is aggregated, which comes after that.
-		func() error {
-			_, err := s.Kubectl(ctx, "", "wait", "--for=condition=Available", "--timeout=60s", "apiservice/v1alpha1.zaentrum.io")
-			return err
-		},
-		func() error { return s.Apply(ctx, Platform) },
-		// The media claim belongs to the platform, not to an addon.
-		func() error {
-			return s.Apply(ctx, "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: media\nspec:\n  accessModes: [ReadWriteMany]\n  resources:\n    requests:\n      storage: 1Gi\n")
-		},
-		func() error { return s.applyRights(ctx, filepath.Join(deploy, "operator.yaml")) },
-		func() error { return s.applyEndpoints(ctx, filepath.Join(deploy, "apiserver-endpoints.yaml")) },
-		func() error { return s.applyRights(ctx, filepath.Join(deploy, "api.yaml")) },
-	} {
-		if err := step(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// applyEndpoints applies what lets the operator know the API server's endpoints, for this namespace.
-func (s *Stack) applyEndpoints(ctx context.Context, file string) error {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	own := strings.NewReplacer("zae-operator-apiserver-zaentrum", "zae-operator-apiserver-"+s.Namespace, "namespace: zaentrum", "namespace: "+s.Namespace)
-	_, err = s.Kubectl(ctx, own.Replace(string(text)), "apply", "-n", "default", "--server-side", "-f", "-")
-	return err
-}
-
-// applyRights applies the service account, role and binding of a shipped file, and nothing that would start pods: the
-// programs run as processes here.
-func (s *Stack) applyRights(ctx context.Context, file string) error {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	var rights []string
-	for _, doc := range strings.Split(string(text), "\n---\n") {
-		for _, kind := range []string{"ServiceAccount", "Role", "RoleBinding"} {
-			if strings.Contains("\n"+doc, "\nkind: "+kind+"\n") {
-				rights = append(rights, doc)
-			}
-		}
-	}
-	return s.Apply(ctx, strings.Join(rights, "\n---\n"))
-}
-
 // Kubectl runs kubectl as cluster-admin in the stack's namespace.
 func (s *Stack) Kubectl(ctx context.Context, stdin string, args ...string) (string, error) {
-	cmd := exec.CommandContext(ctx, s.Bed.Binaries.Kubectl, append([]string{"--kubeconfig", s.Bed.Kubeconfig, "-n", s.Namespace}, args...)...)
+	cmd := exec.CommandContext(ctx, s.Bed.Binaries.Kubectl, append([]string{
+		"--kubeconfig", s.Bed.Kubeconfig, "--cache-dir", filepath.Join(s.Bed.Dir, "kubectl-cache"), "-n", s.Namespace,
+	}, args...)...)
+	cmd.Env = append(os.Environ(), "GOGC=off") // kubectl is short-lived; collecting garbage only costs CPU time
 	cmd.Stdin = strings.NewReader(stdin)
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
@@ -392,7 +291,7 @@ func (s *Stack) Env() []string {
 // PushChart packages the chart in a directory of the product's module and pushes it. It answers with the reference to
 // install it by, which has no tag, and the archive's digest.
 func (s *Stack) PushChart(ctx context.Context, dir, name, version string) (ref, digest string, err error) {
-	archive, err := registry.Package(filepath.Join(Root(), dir))
+	archive, err := registry.Package(filepath.Join(testbed.Root(), dir))
 	if err != nil {
 		return "", "", err
 	}

@@ -60,6 +60,9 @@ func run(ctx context.Context, zae string, n, streams, rate int, lasts time.Durat
 		return err
 	}
 	defer func() { err = errors.Join(err, bed.Stop()) }()
+	if err := stack.InstallCRDs(ctx, bed); err != nil {
+		return err
+	}
 	s, err := stack.Start(ctx, stack.Options{
 		Bed: bed, Zae: zae, Namespace: namespace, Progress: os.Stdout,
 		APIArgs: []string{"--writes-per-second", "1000", "--write-burst", "1000", "--event-streams-per-caller", strconv.Itoa(streams)},

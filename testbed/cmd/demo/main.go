@@ -21,9 +21,11 @@ import (
 
 func main() {
 	zae := flag.String("zae", "", "path of the zae binary")
+	chart := flag.String("chart", "", "chart directory or archive to install after the example")
+	values := flag.String("values", "", "values file for -chart")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	err := run(ctx, *zae, os.Getenv("KEEP") != "")
+	err := run(ctx, *zae, *chart, *values, os.Getenv("KEEP") != "")
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "demo:", err)
@@ -36,11 +38,16 @@ const namespace = "zaentrum"
 // secret is the value of the demo's secret input. It must show up nowhere; the demo checks that.
 const secret = "postgres://example:demo-p4ssw0rd@postgres:5432/example"
 
-func run(ctx context.Context, zae string, keep bool) (err error) {
+func run(ctx context.Context, zae, chart, values string, keep bool) (err error) {
 	if zae == "" {
 		return errors.New("-zae is missing: run make demo")
 	}
-	title("A control plane on this machine")
+	for _, path := range []string{chart, values} {
+		if _, err := os.Stat(path); path != "" && err != nil {
+			return err
+		}
+	}
+	title("Start a local control plane")
 	options := testbed.Full()
 	options.Progress = os.Stdout
 	bed, err := testbed.Start(ctx, options)
@@ -52,6 +59,9 @@ func run(ctx context.Context, zae string, keep bool) (err error) {
 	title("The product on it: the operator and the API under their own shipped roles")
 	primary, err := stack.BuildPrimary(ctx, bed.Dir)
 	if err != nil {
+		return err
+	}
+	if err := stack.InstallCRDs(ctx, bed); err != nil {
 		return err
 	}
 	s, err := stack.Start(ctx, stack.Options{Bed: bed, Zae: zae, Namespace: namespace, Primary: primary, Progress: os.Stdout})
@@ -77,13 +87,16 @@ func run(ctx context.Context, zae string, keep bool) (err error) {
 	d.zae("addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 	d.zae("addon", "list")
 
+	if keep && chart != "" {
+		d.installChart(chart, values)
+	}
 	if keep && d.err == nil {
 		return wait(ctx, s)
 	}
 	d.page()
 	title("Remove, with the values kept")
 	d.zae("addon", "remove", "example", "--keep-values", "--yes")
-	d.gone()
+	d.gone("example")
 	if d.err != nil {
 		return d.err
 	}
@@ -95,6 +108,11 @@ func run(ctx context.Context, zae string, keep bool) (err error) {
 	}
 	if d.err == nil && strings.Contains(d.seen.String(), secret) {
 		d.err = errors.New("the secret input was shown")
+	}
+	if chart != "" {
+		name := d.installChart(chart, values)
+		d.zae("addon", "remove", name, "--yes")
+		d.gone(name)
 	}
 	if d.err == nil {
 		fmt.Println("\ndemo: done")
@@ -134,13 +152,14 @@ func (d *demo) login() {
 	d.take(r, err)
 }
 
-func (d *demo) zae(args ...string) {
+func (d *demo) zae(args ...string) string {
 	if d.err != nil {
-		return
+		return ""
 	}
 	fmt.Printf("\n$ zae %s\n", strings.Join(args, " "))
 	r, err := d.stack.Zae(d.ctx, stack.Call{Args: args, Env: []string{"DATABASE_URL=" + secret}, Echo: os.Stdout})
 	d.take(r, err)
+	return r.Stdout
 }
 
 func (d *demo) take(r stack.Result, err error) {
@@ -198,9 +217,8 @@ func tellPage(ctx context.Context, s *stack.Stack) error {
 	return nil
 }
 
-// gone waits for the garbage collector, and fails when something the chart created stays. The collector looks for new
-// kinds of resources twice a minute, so in a cluster as young as this one it may come late.
-func (d *demo) gone() {
+// gone waits until the garbage collector has deleted an addon's objects.
+func (d *demo) gone(addon string) {
 	if d.err != nil {
 		return
 	}
@@ -208,7 +226,7 @@ func (d *demo) gone() {
 	deadline := time.Now().Add(90 * time.Second)
 	for {
 		left, err := d.stack.Kubectl(d.ctx, "", "get", "deploy,job,svc,configmap,pvc,serviceaccount,pod,secret", "-o", "name",
-			"-l", "zaentrum.io/addon=example,zaentrum.io/keep!=true")
+			"-l", "zaentrum.io/addon="+addon+",zaentrum.io/keep!=true")
 		if err != nil || left == "" {
 			d.err = err
 			return

@@ -56,6 +56,9 @@ func run(ctx context.Context, zae string, n int, resync, within time.Duration) (
 		return err
 	}
 	defer func() { err = errors.Join(err, bed.Stop()) }()
+	if err := stack.InstallCRDs(ctx, bed); err != nil {
+		return err
+	}
 	s, err := stack.Start(ctx, stack.Options{
 		Bed: bed, Zae: zae, Namespace: namespace, Progress: os.Stdout,
 		OperatorArgs: []string{"--resync", resync.String()},

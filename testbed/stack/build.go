@@ -1,0 +1,31 @@
+package stack
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+
+	"zaentrum.io/zae/testbed"
+)
+
+// BuildPrimary builds the example addon's server into dir.
+func BuildPrimary(ctx context.Context, dir string) (string, error) {
+	return build(ctx, "./examples/example/primary", dir)
+}
+
+// BuildZae builds the zae binary into dir.
+func BuildZae(ctx context.Context, dir string) (string, error) { return build(ctx, "./cmd/zae", dir) }
+
+// build uses the compiler flags of the Makefile, so that it shares the build cache.
+func build(ctx context.Context, pkg, dir string) (string, error) {
+	out := filepath.Join(dir, filepath.Base(pkg))
+	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-o", out, pkg)
+	cmd.Dir = testbed.Root()
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
+	if output, err := cmd.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("build %s: %w\n%s", pkg, err, output)
+	}
+	return out, nil
+}
