@@ -1,13 +1,10 @@
-# make demo   the main job, visibly, on a local control plane
-# make test   every test: unit, API server, end to end; what .ci/run calls
-# make check  the quick subset: format, vet, lint, unit tests
-# make help   the rest
+# "make help" lists the targets. docs/testing.md describes the test tiers.
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
 
-# Tools and control plane binaries are built once and kept outside the checkout, by version.
+# Tools are built once per version and cached outside the checkout.
 CACHE         := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/zae-tools
 GOLANGCI      := v2.15.0
 GOLANGCI_LINT := $(CACHE)/golangci-lint-$(GOLANGCI)/golangci-lint
@@ -17,63 +14,77 @@ GOMOD         := v1.10.0
 CYCLONEDX     := $(CACHE)/cyclonedx-gomod-$(GOMOD)/cyclonedx-gomod
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
-# -race needs a C compiler.
-export CGO_ENABLED ?= 1
-# The settings page is built where Node.js is; PAGE=no leaves it out. Tests and releases need it, and get Node.js.
+# The commit that compatibility is tested against, and the oldest supported Kubernetes.
+RELEASED      := 4a91e65
+OLDEST_K8S    := 1.29
+export ZAE_RELEASED := $(CACHE)/zae-$(RELEASED)
+# Builds, tests, linters and tools use the same compiler flags, so that each dependency is compiled once.
+export CGO_ENABLED := 0
+export GOFLAGS     := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
+# golangci-lint runs vet.
+GOTEST        := go test -vet=off -timeout 45m
+ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
+# End-to-end tests mostly wait, so more of them run at once than there are cores.
+E2E           := cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 6
+CONCURRENT    := $(patsubst %,./internal/%/...,chart client lastwrite operator portal session telemetry)
+# The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
-PAGE          ?= $(if $(NODE)$(filter test e2e snapshot release released,$(MAKECMDGOALS)),yes,no)
-PAGE_SOURCES  := $(shell find web/src web/public web/index.html web/package.json web/package-lock.json web/tsconfig.json $(wildcard web/*.ts) \
+PAGE          ?= $(if $(NODE)$(filter test test-all test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
+PAGE_SOURCES  := $(shell find web/src web/public web/index.html web/package.json web/package-lock.json web/tsconfig.json docs/openapi.yaml $(wildcard web/*.ts) \
 	-type f ! -name '*.test.*' 2>/dev/null)
 
 .PHONY: help
-help: ## this list
-	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 14
+help: ## list the targets
+	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
 
 .PHONY: build
-build: bin/zae ## the binary, bin/zae, with the settings page where Node.js is
+build: bin/zae ## build bin/zae, with the settings page if Node.js is installed
 
-# With -trimpath as a release, so that what is compiled for one is for both.
 bin/zae: page FORCE
 	@mkdir -p bin
-	CGO_ENABLED=0 go build -trimpath -ldflags '$(LDFLAGS)' -o $@ ./cmd/zae
+	go build -ldflags '$(LDFLAGS)' -o $@ ./cmd/zae
 
 .PHONY: image
-image: bin/zae ## the binary as a container image for Linux, bin/zae.image.tar
-	SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) go run -trimpath ./hack/image bin/zae bin/zae.image.tar '$(VERSION)'
+image: bin/zae ## build the container image, bin/zae.image.tar
+	SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) go run ./hack/image bin/zae bin/zae.image.tar '$(VERSION)'
 
 .PHONY: FORCE
 FORCE:
 
 .PHONY: page
 ifeq ($(PAGE),yes)
-page: web/dist/index.html ## the settings page, when it is out of date
+page: web/dist/index.html ## build the settings page
 else
 page:
-	@echo "the settings page is left out: $(if $(NODE),PAGE=$(PAGE),there is no Node.js 20.19 or newer here)"
+	@echo "skipping the settings page: $(if $(NODE),PAGE=$(PAGE),Node.js 20.19 or newer is not installed)"
 	@find web/dist -mindepth 1 ! -name .keep -delete
 endif
 
 web/dist/index.html: $(PAGE_SOURCES) web/node_modules/.package-lock.json
-	@echo "the settings page"
+	@echo "building the settings page"
 	@cd web && npm run --silent build
 	@touch $@
 
 web/node_modules/.package-lock.json: web/package-lock.json | need-node
-	@echo "the settings page's packages"
+	@echo "installing the settings page's packages"
 	@cd web && npm ci --no-progress
 	@touch $@
 
 .PHONY: page-check
-page-check: web/node_modules/.package-lock.json ## lint, types and tests of the settings page
+page-check: web/node_modules/.package-lock.json ## lint, type-check and test the settings page
 	@hack/page check
+	@touch web/node_modules/.checked
+
+web/node_modules/.checked: $(wildcard $(shell git ls-files web)) docs/openapi.yaml
+	@$(MAKE) --no-print-directory page-check
 
 .PHONY: generate
-generate: ## CRDs, deep copies and roles from the Go types
+generate: ## generate CRDs, deep copies and roles
 	go generate ./...
 
 .PHONY: need
 need:
-	@hack/need gcc libc6-dev git ca-certificates postgresql bash-completion dbus-daemon dbus-bin gnome-keyring rpm
+	@hack/need gcc libc6-dev git ca-certificates postgresql bash-completion dbus-daemon dbus-bin gnome-keyring
 
 .PHONY: need-node
 need-node:
@@ -86,34 +97,33 @@ need-browser:
 $(GOLANGCI_LINT):
 	@echo "building golangci-lint $(GOLANGCI), about 2 minutes, once"
 	@mkdir -p $(@D)
-	@GOBIN=$(@D) GOFLAGS= CGO_ENABLED=0 go install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(GOLANGCI)
+	@GOBIN=$(@D) go install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(GOLANGCI)
 
 $(GORELEASER): FROM := github.com/goreleaser/goreleaser/v2@$(RELEASER)
 $(CYCLONEDX): FROM := github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@$(GOMOD)
 $(GORELEASER) $(CYCLONEDX):
 	@echo "building $(@F) $(lastword $(subst @, ,$(FROM))), once"
 	@mkdir -p $(@D)
-	@GOBIN=$(@D) GOFLAGS= CGO_ENABLED=0 go install $(FROM)
+	@GOBIN=$(@D) go install $(FROM)
 
-# Bills of materials are made by a program that goreleaser looks for. In a checkout without a remote it does not find the
-# commit, so it is told of one that is nowhere.
+# goreleaser looks for the SBOM generator in PATH, and needs a git remote to identify the commit.
 RELEASE := PATH="$(dir $(CYCLONEDX)):$$PATH" GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=remote.origin.url GIT_CONFIG_VALUE_0=none \
 	$(GORELEASER) release --clean
 
 .PHONY: snapshot
-snapshot: page $(GORELEASER) $(CYCLONEDX) ## all that a release is made of, of this commit, in dist
+snapshot: page $(GORELEASER) $(CYCLONEDX) ## build the release artifacts of this commit in dist
 	$(RELEASE) --snapshot
 
 .PHONY: release
-release: page $(GORELEASER) $(CYCLONEDX) ## the same, of the tag that is checked out
+release: page $(GORELEASER) $(CYCLONEDX) ## build the release artifacts of the current tag
 	$(RELEASE)
 
-# The second time elsewhere, with nothing the same but the files, Go and its cache; FRESH=1 gives it a cache of its own, and
-# RELEASE_ONLY=linux_amd64 makes and proves that one only.
+# The second build uses another directory, umask and time zone. FRESH=1 also gives it an empty build cache;
+# RELEASE_ONLY=linux_amd64 limits both builds to one platform.
 export RELEASE_ONLY ?=
-.PHONY: released
-released: need snapshot ## prove that a release is what docs/releasing.md says, and can be made again
-	@echo "the release, again and elsewhere"
+.PHONY: verify-release
+verify-release: snapshot ## check the release artifacts and that they are reproducible
+	@hack/need rpm
 	@other=$$(mktemp -d) && trap 'rm -rf "$$other"' EXIT && hack/copy-checkout "$$other/zae" \
 		&& (umask 077 && export TZ=Pacific/Auckland $(if $(FRESH),GOCACHE="$$other/cache") && $(MAKE) --no-print-directory -C "$$other/zae" snapshot) \
 		&& go run ./hack/verifyrelease -only '$(RELEASE_ONLY)' dist "$$other/zae/dist"
@@ -123,64 +133,80 @@ fmt: ## format the code
 	gofmt -w $$(git ls-files '*.go')
 
 .PHONY: lint
-lint: $(GOLANGCI_LINT) ## golangci-lint over both modules
-	@echo "format"; out=$$(gofmt -l $$(git ls-files '*.go')); if [ -n "$$out" ]; then echo "not formatted: $$out (make fmt)"; exit 1; fi
-	@echo "lint"; $(GOLANGCI_LINT) run --allow-parallel-runners ./...
-	@cd testbed && $(GOLANGCI_LINT) run --allow-parallel-runners --config ../.golangci.yaml ./...
-
-.PHONY: check
-check: need lint page-check ## format, vet, lint, unit tests
-	go vet ./...
-	go test -short ./...
+lint: $(GOLANGCI_LINT) ## run gofmt, vet and the other Go linters on both modules
+	$(GOLANGCI_LINT) run --allow-parallel-runners ./...
+	cd testbed && $(GOLANGCI_LINT) run --allow-parallel-runners --config ../.golangci.yaml ./...
 
 .PHONY: testbed
-testbed: need ## build the local control plane, once per version
-	@cd testbed && go run ./cmd/testbed build
+testbed: ## install the local control plane; KUBERNETES=1.29 selects a version
+	@cd testbed && go run ./cmd/testbed build >/dev/null
 
-# A release for this machine only: compiling everything for five more takes another quarter of an hour on two cores, the first
-# time. Of those, the types are checked. make released is run before a tag.
+.PHONY: check
+check: need lint web/node_modules/.checked ## lint and run the unit tests affected by a change
+	$(GOTEST) -short ./...
+
 .PHONY: test
-test: need need-browser lint page-check testbed bin/zae ## every test
-	@echo "the source, as other systems have it"
+test: need need-browser lint page-check testbed bin/zae ## lint and run unit, API server and end-to-end tests
+	$(ASSETS) $(GOTEST) -count=1 -p 3 ./...
+	CGO_ENABLED=1 $(GOTEST) -count=1 -race -short $(CONCURRENT)
+	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -v /e2e)
+	$(E2E)
+
+.PHONY: test-all
+test-all: export ZAE_TEST_ALL := 1
+test-all: $(ZAE_RELEASED)/bin/zae test test-race test-oldest crosscheck ## also run the slow tests and release checks
+	@$(MAKE) --no-print-directory verify-release RELEASE_ONLY=linux_$$(go env GOARCH)
+
+.PHONY: test-race
+test-race: need testbed ## run the API server tests of concurrent packages with the race detector
+	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race $(CONCURRENT) $(patsubst %,./internal/%/...,apply engine store worker)
+
+.PHONY: test-oldest
+test-oldest: bin/zae ## run the main end-to-end tests on the oldest supported Kubernetes
+	export KUBERNETES=$(OLDEST_K8S) ZAE_TESTBED_BIN=$(OLDEST_BIN) && $(E2E) -run 'TestMainJob|TestCLI_Lifecycle'
+
+.PHONY: test-upgrade
+test-upgrade: $(ZAE_RELEASED)/bin/zae bin/zae ## upgrade from the released binary to this one
+	export ZAE_TEST_ALL=1 && $(E2E) -run TestUpgradeFromRelease
+
+$(ZAE_RELEASED)/bin/zae:
+	mkdir -p $(ZAE_RELEASED) && git archive $(RELEASED) | tar -x -C $(ZAE_RELEASED)
+	cd $(ZAE_RELEASED) && go build -buildvcs=false -o $@ ./cmd/zae
+
+.PHONY: crosscheck
+crosscheck: ## type-check the source for every released platform
 	go run ./hack/crosscheck darwin/amd64 darwin/arm64 linux/amd64 linux/arm64 windows/amd64 windows/arm64
-	@echo "unit tests and tests against an API server"
-	KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)" go test -race -timeout 45m ./...
-	@echo "the testbed's own tests"
-	cd testbed && go test -race -timeout 45m $$(go list ./... | grep -v /e2e)
-	@echo "end-to-end tests"
-	cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" go test -count=1 -timeout 50m -v ./e2e
-	@$(MAKE) --no-print-directory released RELEASE_ONLY=linux_$$(go env GOARCH)
 
 .PHONY: e2e
-e2e: testbed need-browser bin/zae ## only the end-to-end tests; RUN=TestName for some of them, SCREENSHOTS=1 for pictures of the page
-	cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" go test -count=1 -timeout 50m -v -run '$(or $(RUN),.)' ./e2e/...
+e2e: testbed need-browser bin/zae ## run end-to-end tests; RUN=Pattern selects some, SCREENSHOTS=1 updates the screenshots
+	$(E2E) -run '$(or $(RUN),.)'
 
 .PHONY: chaos
-chaos: testbed bin/zae ## the fault suite at length: KILLS=300 kills of the operator, long outages; SEED=n does the same again
-	cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" CHAOS=1 KILLS=$(or $(KILLS),300) SEED=$(SEED) \
-		go test -count=1 -timeout 3h -v -run '$(or $(RUN),TestFault|TestAnIdle|TestANamespace|TestKeepValues)' ./e2e
+chaos: testbed bin/zae ## run the fault suite at full length; KILLS=300, SEED=n repeats a run
+	export CHAOS=1 KILLS=$(or $(KILLS),300) && $(E2E) -timeout 3h -run '$(or $(RUN),TestFault|TestIdle|TestNamespace|TestKeepValues)'
 
 .PHONY: bench
-bench: ## the benchmarks of docs/performance.md
+bench: ## run the engine benchmarks
 	go test -run '^$$' -bench . -benchmem -count 6 ./internal/engine/...
 
 .PHONY: load
-load: testbed bin/zae ## what 500 addons cost on the local control plane; ADDONS=n, RESYNC=5m
+load: testbed bin/zae ## measure the operator under load; ADDONS=500, RESYNC=5m
 	cd testbed && go run ./cmd/load -zae "$(CURDIR)/bin/zae" -addons $(or $(ADDONS),500) -resync $(or $(RESYNC),5m)
 
 .PHONY: load-api
-load-api: testbed bin/zae ## what the API takes with 1,000 addons and 200 event streams; ADDONS=n, STREAMS=n
+load-api: testbed bin/zae ## measure the API under load; ADDONS=1000, STREAMS=200
 	cd testbed && go run ./cmd/apiload -zae "$(CURDIR)/bin/zae" -addons $(or $(ADDONS),1000) -streams $(or $(STREAMS),200)
 
 .PHONY: fuzz
-fuzz: ## every fuzz target for FUZZTIME, a minute by default; RUN=Pattern for some of them
+fuzz: ## run each fuzz target; FUZZTIME=1m, RUN=Pattern
 	hack/fuzz '$(or $(FUZZTIME),1m)' '$(or $(RUN),.)'
 
 .PHONY: demo
-demo: need testbed bin/zae ## the main job, visibly; KEEP=1 leaves it running
-	@cd testbed && KEEP=$(KEEP) go run ./cmd/demo -zae "$(CURDIR)/bin/zae"
+demo: bin/zae ## run zae on a local control plane; CHART=path [VALUES=file] adds your chart, KEEP=1 leaves it running
+	@cd testbed && go build -ldflags '-s -w' -o ../bin/demo ./cmd/demo
+	@bin/demo -zae "$(CURDIR)/bin/zae" -chart "$${CHART:-}" -values "$${VALUES:-}"
 
 .PHONY: clean
-clean: ## what was built in this checkout
+clean: ## delete build output
 	rm -rf bin dist dist-docs web/node_modules
 	find web/dist -mindepth 1 ! -name .keep -delete
