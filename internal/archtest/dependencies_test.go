@@ -8,8 +8,7 @@ import (
 	"testing"
 )
 
-// TestEveryDirectDependencyHasItsReason compares go.mod with docs/dependencies.md, both ways.
-func TestEveryDirectDependencyHasItsReason(t *testing.T) {
+func TestGoDependencies_AreDocumented(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("../../docs/dependencies.md")
 	if err != nil {
@@ -51,14 +50,13 @@ func TestEveryDirectDependencyHasItsReason(t *testing.T) {
 	}
 	for m := range told {
 		if !direct[m] {
-			t.Errorf("docs/dependencies.md gives a reason for %s, which is no direct dependency", m)
+			t.Errorf("docs/dependencies.md lists %s, which is not a direct dependency", m)
 		}
 	}
 }
 
-// TestEveryPackageOfThePageHasItsReason compares web/package.json with docs/dependencies.md, both ways, and looks for hosts of
-// registries in what it is locked to.
-func TestEveryPackageOfThePageHasItsReason(t *testing.T) {
+// The lock file must also name no registry host, so that any mirror works.
+func TestPageDependencies_AreDocumented(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("../../docs/dependencies.md")
 	if err != nil {
@@ -81,7 +79,7 @@ func TestEveryPackageOfThePageHasItsReason(t *testing.T) {
 		for name, version := range all {
 			direct[name] = true
 			if strings.Trim(version, "0123456789.") != "" {
-				t.Errorf("%s is %s: name one version", name, version)
+				t.Errorf("%s is %s: pin an exact version", name, version)
 			}
 		}
 	}
@@ -102,7 +100,7 @@ func TestEveryPackageOfThePageHasItsReason(t *testing.T) {
 	}
 	for name := range told {
 		if !direct[name] {
-			t.Errorf("docs/dependencies.md gives a reason for %s, which the page does not depend on itself", name)
+			t.Errorf("docs/dependencies.md lists %s, which is not a direct dependency of the page", name)
 		}
 	}
 	lock, err := os.ReadFile("../../web/package-lock.json")
@@ -110,6 +108,6 @@ func TestEveryPackageOfThePageHasItsReason(t *testing.T) {
 		t.Fatal(err)
 	}
 	if strings.Contains(string(lock), `"resolved": "http`) {
-		t.Error("web/package-lock.json names the host of a registry: it must not matter which one packages come from")
+		t.Error("web/package-lock.json contains a registry host")
 	}
 }

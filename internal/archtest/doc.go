@@ -1,3 +1,3 @@
-// Package archtest proves, with go list, that the packages of this module stand as the architecture says:
-// imports point down, and each outside library has its place. It holds tests only.
+// Package archtest tests the structure of the repository: imports point down, third-party libraries stay in their
+// packages, and every dependency is documented.
 package archtest

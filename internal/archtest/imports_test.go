@@ -16,8 +16,7 @@ import (
 
 const module = "zaentrum.io/zae"
 
-// layers are the floors of the house, top first. A package imports from the floors below its own, never
-// from its own or from above. A part is the module's path of a package, and of the packages inside it.
+// layers lists package trees from top to bottom. A package may import its own tree and lower layers.
 var layers = [][]string{
 	{"cmd/zae", "hack/gendocs", "hack/crosscheck", "hack/image", "hack/verifyrelease"},
 	{"internal/cli"},
@@ -29,41 +28,41 @@ var layers = [][]string{
 	{"internal/apitype"},
 	{"internal/inputs", "internal/values", "internal/guard", "internal/plan"},
 	{"hack/epoch", "internal/fault", "internal/manifest", "internal/trace", "internal/lazy", "internal/lastwrite", "internal/atomicfile", "api/v1alpha1"},
-	{"web", "deploy", "docs", "examples", "internal/scaffold"}, // files that are built in
+	{"web", "deploy", "docs", "examples", "internal/scaffold"}, // embedded files
 }
 
-// sideways are the imports inside a floor that are wanted.
+// sideways lists the imports allowed within a layer.
 var sideways = map[string]string{"internal/render": "internal/chart"}
 
-// exempt stand outside the house.
+// exempt lists test-only packages.
 var exempt = []string{
 	"internal/archtest", "internal/compat",
-	"internal/testutil", "internal/telemetry/otlptest", // for tests
+	"internal/testutil", "internal/telemetry/otlptest",
 }
 
-// pure are the parts that decide: what they need comes in as arguments.
+// pure lists the packages that do no I/O.
 var pure = []string{
 	"internal/inputs", "internal/values", "internal/guard", "internal/plan",
 	"internal/fault", "internal/manifest", "api/v1alpha1",
 }
 
-// impure is what pure parts may not import: contexts, clocks, randomness, files, environment, network, logs.
+// impure lists the imports that pure packages must not have.
 var impure = []string{
 	"context", "time", "math/rand", "math/rand/v2", "crypto/rand", "os", "os/exec", "os/signal", "os/user", "io/ioutil",
 	"net", "net/http", "net/rpc", "net/smtp", "crypto/tls", "database/sql", "syscall", "log", "log/slog",
 	"k8s.io/klog/v2", "sigs.k8s.io/controller-runtime/pkg/log",
 }
 
-// clients talk to something outside. Pure parts may not have one among their dependencies, however far.
+// clients lists the libraries that pure packages must not depend on, even indirectly.
 var clients = []string{
 	"k8s.io/client-go", "sigs.k8s.io/controller-runtime", "helm.sh/helm", "github.com/google/go-containerregistry",
 	"modernc.org/sqlite", "github.com/jackc/pgx", "golang.org/x/oauth2",
 }
 
-// fences are the libraries that only some parts may import.
-var fences = []struct {
+// restricted lists the libraries that only some package trees may import.
+var restricted = []struct {
 	libraries []string
-	parts     []string
+	trees     []string
 }{
 	{[]string{"helm.sh/helm"}, []string{"internal/chart", "internal/render"}},
 	{[]string{
@@ -75,10 +74,10 @@ var fences = []struct {
 	{[]string{"go.opentelemetry.io"}, []string{"internal/telemetry", "internal/trace"}},
 	{[]string{module + "/internal/telemetry"}, []string{"internal/operator", "internal/portal", "internal/cli"}},
 	{[]string{"github.com/zalando/go-keyring"}, []string{"internal/session"}},
-	{[]string{module + "/internal/cli"}, []string{"cmd/zae", "hack/gendocs"}},
+	{[]string{module + "/internal/cli"}, []string{"cmd/zae", "hack/gendocs", "internal/cli"}},
 }
 
-// pkg is what go list says of a package. Test files are not looked at: a test may need the whole house.
+// pkg is the output of go list. Test imports are unrestricted.
 type pkg struct {
 	ImportPath string
 	Imports    []string
@@ -92,25 +91,25 @@ func TestImportsPointDown(t *testing.T) {
 	}
 }
 
-// problems are all the places where packages do not stand as they should, in the order of the packages.
+// problems returns every violation of the import rules.
 func problems(pkgs []pkg) []string {
 	var found []string
 	for _, p := range pkgs {
 		name := strings.TrimPrefix(p.ImportPath, module+"/")
-		if part(name, exempt) != "" {
+		if treeOf(name, exempt) != "" {
 			continue
 		}
-		own, floor := place(name)
+		own, layer := layerOf(name)
 		if own == "" {
-			found = append(found, name+" is on no floor: give it one in this file")
+			found = append(found, name+" has no layer: add it to this file")
 			continue
 		}
 		for _, imported := range p.Imports {
-			found = append(found, judge(own, floor, name, imported)...)
+			found = append(found, checkImport(own, layer, name, imported)...)
 		}
-		if part(name, pure) != "" {
+		if treeOf(name, pure) != "" {
 			for _, dep := range p.Deps {
-				if c := under(dep, clients); c != "" {
+				if c := treeOf(dep, clients); c != "" {
 					found = append(found, name+" is pure and depends on "+dep)
 					break
 				}
@@ -120,12 +119,12 @@ func problems(pkgs []pkg) []string {
 	return found
 }
 
-// judge is what is wrong with one import of a package.
-func judge(own string, floor int, name, imported string) []string {
+// checkImport returns the rules that one import violates.
+func checkImport(own string, layer int, name, imported string) []string {
 	var found []string
-	for _, f := range fences {
-		if under(imported, f.libraries) != "" && !slices.Contains(f.parts, own) {
-			found = append(found, name+" imports "+imported+", which only "+strings.Join(f.parts, " and ")+" may")
+	for _, f := range restricted {
+		if treeOf(imported, f.libraries) != "" && !slices.Contains(f.trees, own) {
+			found = append(found, name+" imports "+imported+", which only "+strings.Join(f.trees, " and ")+" may")
 		}
 	}
 	if slices.Contains(pure, own) && slices.Contains(impure, imported) {
@@ -135,45 +134,40 @@ func judge(own string, floor int, name, imported string) []string {
 	if !ok {
 		return found
 	}
-	other, below := place(inside)
+	other, below := layerOf(inside)
 	switch {
-	case part(inside, exempt) != "":
-		found = append(found, name+" imports "+inside+", which stands outside the house")
+	case treeOf(inside, exempt) != "":
+		found = append(found, name+" imports "+inside+", which is for tests only")
 	case own == other, sideways[own] == other && other != "":
-	case other != "" && below == floor:
+	case other != "" && below == layer:
 		found = append(found, name+" imports sideways: "+inside)
-	case other != "" && below < floor:
+	case other != "" && below < layer:
 		found = append(found, name+" imports upward: "+inside)
 	}
 	if own == "cmd/zae" && other != "internal/cli" && other != own {
-		found = append(found, name+" imports "+inside+": it is for calling internal/cli and nothing else")
+		found = append(found, name+" imports "+inside+": only internal/cli is allowed")
 	}
 	return found
 }
 
-// place is the part that a package belongs to and the number of its floor, counted from the top.
-func place(name string) (string, int) {
-	for floor, parts := range layers {
-		if p := part(name, parts); p != "" {
-			return p, floor
+// layerOf returns a package's tree and the index of its layer.
+func layerOf(name string) (string, int) {
+	for layer, trees := range layers {
+		if p := treeOf(name, trees); p != "" {
+			return p, layer
 		}
 	}
 	return "", -1
 }
 
-// part is the one of the parts that a package is, or is inside of.
-func part(name string, parts []string) string {
-	for _, p := range parts {
+// treeOf returns the tree that contains a package, or "".
+func treeOf(name string, trees []string) string {
+	for _, p := range trees {
 		if name == p || strings.HasPrefix(name, p+"/") {
 			return p
 		}
 	}
 	return ""
-}
-
-// under is the one of the libraries that a package belongs to, whatever its version.
-func under(imported string, libraries []string) string {
-	return part(imported, libraries)
 }
 
 func TestProblemsAreFound(t *testing.T) {
@@ -183,25 +177,25 @@ func TestProblemsAreFound(t *testing.T) {
 		pkg  pkg
 		want string
 	}{
-		"down is fine":                    {pkg{m + "internal/engine", []string{m + "internal/guard", m + "api/v1alpha1", "context"}, nil}, ""},
-		"render may import chart":         {pkg{m + "internal/render", []string{m + "internal/chart", "helm.sh/helm/v3/pkg/engine"}, nil}, ""},
-		"a part is free inside":           {pkg{m + "internal/portal/pages", []string{m + "internal/portal", m + "web"}, nil}, ""},
-		"cli may use its libraries":       {pkg{m + "internal/cli", []string{"github.com/spf13/cobra", "charm.land/huh/v2"}, nil}, ""},
-		"main calls cli":                  {pkg{m + "cmd/zae", []string{m + "internal/cli", "os"}, nil}, ""},
-		"outside the house":               {pkg{m + "internal/testutil/charttest", []string{"helm.sh/helm/v3/pkg/chart"}, nil}, ""},
-		"a pure part may use API types":   {pkg{m + "internal/guard", []string{"k8s.io/api/core/v1"}, []string{"context", "net"}}, ""},
-		"a name that only starts alike":   {pkg{m + "internal/chart", []string{"helm.sh/helmet"}, nil}, ""},
-		"upward":                          {pkg{m + "internal/guard", []string{m + "internal/engine"}, nil}, "internal/guard imports upward: internal/engine"},
-		"upward, from inside":             {pkg{m + "internal/guard/x", []string{m + "internal/apitype"}, nil}, "internal/guard/x imports upward: internal/apitype"},
-		"sideways":                        {pkg{m + "internal/plan", []string{m + "internal/values"}, nil}, "internal/plan imports sideways: internal/values"},
-		"chart must not import render":    {pkg{m + "internal/chart", []string{m + "internal/render"}, nil}, "internal/chart imports sideways: internal/render"},
-		"Helm elsewhere":                  {pkg{m + "internal/engine", []string{"helm.sh/helm/v3/pkg/chart"}, nil}, "internal/engine imports helm.sh/helm/v3/pkg/chart, which only internal/chart and internal/render may"},
-		"cobra elsewhere":                 {pkg{m + "internal/portal", []string{"github.com/spf13/cobra"}, nil}, "internal/portal imports github.com/spf13/cobra, which only internal/cli and hack/gendocs may"},
-		"a clock in a pure part":          {pkg{m + "internal/values", []string{"time"}, nil}, "internal/values is pure and imports time"},
-		"a client deep in a pure part":    {pkg{m + "internal/plan", nil, []string{"k8s.io/client-go/rest"}}, "internal/plan is pure and depends on k8s.io/client-go/rest"},
-		"a package without a floor":       {pkg{m + "internal/util", nil, nil}, "internal/util is on no floor: give it one in this file"},
-		"main does more":                  {pkg{m + "cmd/zae", []string{m + "internal/fault"}, nil}, "cmd/zae imports internal/fault: it is for calling internal/cli and nothing else"},
-		"something outside is leant upon": {pkg{m + "internal/cli", []string{m + "internal/testutil/charttest"}, nil}, "internal/cli imports internal/testutil/charttest, which stands outside the house"},
+		"down is fine":                     {pkg{m + "internal/engine", []string{m + "internal/guard", m + "api/v1alpha1", "context"}, nil}, ""},
+		"render may import chart":          {pkg{m + "internal/render", []string{m + "internal/chart", "helm.sh/helm/v3/pkg/engine"}, nil}, ""},
+		"within a tree":                    {pkg{m + "internal/portal/pages", []string{m + "internal/portal", m + "web"}, nil}, ""},
+		"cli may use its libraries":        {pkg{m + "internal/cli", []string{"github.com/spf13/cobra", "charm.land/huh/v2"}, nil}, ""},
+		"main calls cli":                   {pkg{m + "cmd/zae", []string{m + "internal/cli", "os"}, nil}, ""},
+		"test-only package":                {pkg{m + "internal/testutil/charttest", []string{"helm.sh/helm/v3/pkg/chart"}, nil}, ""},
+		"a pure package may use API types": {pkg{m + "internal/guard", []string{"k8s.io/api/core/v1"}, []string{"context", "net"}}, ""},
+		"a name that only starts alike":    {pkg{m + "internal/chart", []string{"helm.sh/helmet"}, nil}, ""},
+		"upward":                           {pkg{m + "internal/guard", []string{m + "internal/engine"}, nil}, "internal/guard imports upward: internal/engine"},
+		"upward, from inside":              {pkg{m + "internal/guard/x", []string{m + "internal/apitype"}, nil}, "internal/guard/x imports upward: internal/apitype"},
+		"sideways":                         {pkg{m + "internal/plan", []string{m + "internal/values"}, nil}, "internal/plan imports sideways: internal/values"},
+		"chart must not import render":     {pkg{m + "internal/chart", []string{m + "internal/render"}, nil}, "internal/chart imports sideways: internal/render"},
+		"Helm elsewhere":                   {pkg{m + "internal/engine", []string{"helm.sh/helm/v3/pkg/chart"}, nil}, "internal/engine imports helm.sh/helm/v3/pkg/chart, which only internal/chart and internal/render may"},
+		"cobra elsewhere":                  {pkg{m + "internal/portal", []string{"github.com/spf13/cobra"}, nil}, "internal/portal imports github.com/spf13/cobra, which only internal/cli and hack/gendocs may"},
+		"a clock in a pure package":        {pkg{m + "internal/values", []string{"time"}, nil}, "internal/values is pure and imports time"},
+		"a client deep in a pure package":  {pkg{m + "internal/plan", nil, []string{"k8s.io/client-go/rest"}}, "internal/plan is pure and depends on k8s.io/client-go/rest"},
+		"a package without a layer":        {pkg{m + "internal/util", nil, nil}, "internal/util has no layer: add it to this file"},
+		"main does more":                   {pkg{m + "cmd/zae", []string{m + "internal/fault"}, nil}, "cmd/zae imports internal/fault: only internal/cli is allowed"},
+		"import of a test-only package":    {pkg{m + "internal/cli", []string{m + "internal/testutil/charttest"}, nil}, "internal/cli imports internal/testutil/charttest, which is for tests only"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -212,7 +206,7 @@ func TestProblemsAreFound(t *testing.T) {
 	}
 }
 
-// list asks go list about all packages of the module.
+// list returns the module's packages.
 func list(t *testing.T) []pkg {
 	t.Helper()
 	goMod, err := exec.Command("go", "env", "GOMOD").Output()
@@ -220,7 +214,7 @@ func list(t *testing.T) []pkg {
 		t.Fatalf("go env: %v", err)
 	}
 	root := filepath.Dir(strings.TrimSpace(string(goMod)))
-	lookAt(t, root)
+	statSources(t, root)
 	cmd := exec.Command("go", "list", "-e", "-json=ImportPath,Imports,Deps", "./...")
 	cmd.Dir = root
 	out, err := cmd.Output()
@@ -234,7 +228,7 @@ func list(t *testing.T) []pkg {
 		switch err := dec.Decode(&p); {
 		case errors.Is(err, io.EOF):
 			if !slices.ContainsFunc(pkgs, func(p pkg) bool { return p.ImportPath == module+"/internal/fault" }) {
-				t.Fatalf("go list named %d packages, and not those of this module", len(pkgs))
+				t.Fatalf("go list returned %d packages, but not this module's", len(pkgs))
 			}
 			return pkgs
 		case err != nil:
@@ -244,14 +238,13 @@ func list(t *testing.T) []pkg {
 	}
 }
 
-// lookAt touches all Go files, so that go test runs this test again when one of them changes: what a
-// program that a test starts has read, go test does not know.
-func lookAt(t *testing.T, root string) {
+// statSources makes every Go file an input of go test's cache, which cannot see what a subprocess reads.
+func statSources(t *testing.T, root string) {
 	t.Helper()
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
-			return nil //nolint:nilerr // gone meanwhile
+			return nil //nolint:nilerr // deleted during the walk
 		case d.IsDir() && (strings.HasPrefix(d.Name(), ".") || d.Name() == "node_modules" || d.Name() == "testbed"):
 			return filepath.SkipDir
 		case strings.HasSuffix(path, ".go"):

@@ -12,9 +12,8 @@ import (
 	"testing"
 )
 
-// TestWhatIsCompiledLateCompiles compiles each expression given to lazy.Regexp, which nobody may meet for a long time, and
-// finds those that a start would compile.
-func TestWhatIsCompiledLateCompiles(t *testing.T) {
+// A lazy.Regexp is compiled on first use, so a syntax error could otherwise go unnoticed. Eager ones slow down startup.
+func TestRegexps_AreLazyAndValid(t *testing.T) {
 	found := 0
 	err := filepath.WalkDir(filepath.Join("..", "..", "internal"), func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") || strings.HasSuffix(path, "lazy.go") {
@@ -28,7 +27,7 @@ func TestWhatIsCompiledLateCompiles(t *testing.T) {
 		for _, declared := range file.Decls {
 			if variables, ok := declared.(*ast.GenDecl); ok {
 				ast.Inspect(variables, func(n ast.Node) bool {
-					if _, inside := n.(*ast.FuncLit); inside { // which runs when it is called
+					if _, inside := n.(*ast.FuncLit); inside { // not evaluated at startup
 						return false
 					}
 					if called(n, "regexp", "MustCompile") {
@@ -45,7 +44,7 @@ func TestWhatIsCompiledLateCompiles(t *testing.T) {
 			found++
 			text, ok := constant(n.(*ast.CallExpr).Args[0])
 			if !ok {
-				t.Errorf("%s: not made of literals, so that nobody knows whether it compiles", set.Position(n.Pos()))
+				t.Errorf("%s: the pattern must consist of string literals", set.Position(n.Pos()))
 			} else if _, err := regexp.Compile(text); err != nil {
 				t.Errorf("%s: %v", set.Position(n.Pos()), err)
 			}
@@ -57,7 +56,7 @@ func TestWhatIsCompiledLateCompiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	if found < 50 {
-		t.Errorf("%d expressions found: looked in the wrong place?", found)
+		t.Errorf("found only %d patterns", found)
 	}
 }
 
@@ -74,7 +73,7 @@ func called(n ast.Node, from, name string) bool {
 	return ok && x.Name == from && selector.Sel.Name == name
 }
 
-// constant is the text that literals and their sums are.
+// constant evaluates a string literal or a concatenation of literals.
 func constant(e ast.Expr) (string, bool) {
 	switch e := e.(type) {
 	case *ast.BasicLit:
