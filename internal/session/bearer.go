@@ -12,40 +12,38 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// leeway is how long before its expiry a token is renewed: longer than a call takes. A token that lives
-// for a few minutes or less is renewed in the last quarter of its life, not for each call.
+// leeway is how long before expiry a token is refreshed, so that it outlives a request. Short-lived tokens are
+// refreshed in the last quarter of their lifetime instead.
 const leeway = 30 * time.Second
 
-// Why there is no bearer.
 var (
-	// ErrNone is an instance that nobody signed in to.
-	ErrNone = errors.New("no session")
-	// ErrEnded is a session whose token cannot be renewed any more.
-	ErrEnded = errors.New("the session has ended")
+	// ErrNoSession means that the user has not signed in to the instance.
+	ErrNoSession = errors.New("no session")
+	// ErrEnded means that the session can no longer be refreshed.
+	ErrEnded = errors.New("session expired")
 )
 
-// Bearers hands out the bearer of stored sessions and renews them.
+// Bearers returns the access tokens of stored sessions, refreshing them as needed. All callbacks are optional.
 type Bearers struct {
 	Store *Store
 	Web   Web
 	Now   func() time.Time
-	// Moved is told of a session that was in the keyring and is in a file since it was renewed; nil: nobody is.
+	// Moved is called when a refreshed session falls back from the keyring to the file.
 	Moved func(Place)
-	// Unkept is told why a renewed session could not be stored. Its token is of use as long as the store is; the session
-	// that is stored is spent. Nil: nobody is told.
+	// Unkept is called when a refreshed session cannot be saved. This process can still use it, but the stored refresh
+	// token is now invalid.
 	Unkept func(instance string, why error)
-	// Unwritten is told why the file does not know of a renewed session that the keyring has; nil: nobody is.
+	// Unwritten is called when a refreshed session was saved to the keyring but the file could not be updated.
 	Unwritten func(instance string, why error)
-	// Grace is how long a renewal that was sent may still be answered once the context has ended; GraceWait when zero.
+	// Grace is how long to wait for an in-flight refresh after cancellation. It defaults to 5s.
 	Grace time.Duration
-	// Waiting is told that it is, for that long at most; nil: nobody is.
-	Waiting func(issuer string, most time.Duration)
+	// Waiting is called when the grace period starts.
+	Waiting func(issuer string, timeout time.Duration)
 }
 
-// GraceWait is how long an interrupted renewal is waited for.
-const GraceWait = 5 * time.Second
+const defaultGrace = 5 * time.Second
 
-// From is the session that a sign-in's tokens make.
+// From builds a session from the tokens of a sign-in.
 func (b Bearers) From(instance, issuer, clientID string, t *oauth2.Token) Session {
 	return Session{
 		Instance: instance, Issuer: issuer, ClientID: clientID,
@@ -53,37 +51,36 @@ func (b Bearers) From(instance, issuer, clientID string, t *oauth2.Token) Sessio
 	}
 }
 
-// lead is how long before its expiry the session's token is renewed.
-func (s Session) lead() time.Duration {
+// refreshMargin returns how long before expiry the access token is refreshed.
+func (s Session) refreshMargin() time.Duration {
 	if s.Obtained.IsZero() {
 		return leeway
 	}
 	return min(leeway, s.Expiry.Sub(s.Obtained)/4)
 }
 
-// Bearer is a token of the instance's session that does not expire at once. It renews under the store's
-// lock and reads the store again first: two processes that use one rotating refresh token log each
-// other out. Absent and ended sessions are fault.NoBearer.
+// Bearer returns a valid access token for the instance, or fault.NoBearer if the session is missing or expired. It
+// refreshes under a file lock, because two processes that use the same rotating refresh token sign each other out.
 func (b Bearers) Bearer(ctx context.Context, instance string) (string, error) {
-	if one, ok := b.Store.spare.of(instance); ok && b.fresh(one, one.lead()) {
-		return one.AccessToken, nil
+	if sess, ok := b.Store.unsavedSession(instance); ok && b.validFor(sess, sess.refreshMargin()) {
+		return sess.AccessToken, nil
 	}
-	one, ok, err := b.Store.Of(instance)
+	sess, ok, err := b.Store.Of(instance)
 	if err != nil {
 		return "", err
 	}
 	if !ok {
-		return "", none(instance)
+		return "", notSignedIn(instance)
 	}
-	if one, err = b.Store.open(ctx, one); err != nil {
+	if sess, err = b.Store.loadTokens(ctx, sess); err != nil {
 		return "", err
 	}
-	if b.fresh(one, one.lead()) {
-		return one.AccessToken, nil
+	if b.validFor(sess, sess.refreshMargin()) {
+		return sess.AccessToken, nil
 	}
 	var token string
-	err = b.Store.renewing(ctx, one, func() (err error) {
-		token, err = b.renew(ctx, instance)
+	err = b.Store.withRefreshLock(ctx, sess, func() (err error) {
+		token, err = b.refresh(ctx, instance)
 		return err
 	})
 	switch {
@@ -95,109 +92,109 @@ func (b Bearers) Bearer(ctx context.Context, instance string) (string, error) {
 	return token, nil
 }
 
-// AtHand is the token of the instance's session if it is there and does not end at once, and empty otherwise. It renews
-// nothing: for callers that cannot wait for a renewal, or end in the middle of one.
+// AtHand returns the stored access token, or "" if it is missing or expired. It never refreshes, for callers that
+// cannot wait or may be killed mid-request.
 func (b Bearers) AtHand(ctx context.Context, instance string) string {
-	one, ok, err := b.Store.Of(instance)
+	sess, ok, err := b.Store.Of(instance)
 	if err != nil || !ok {
 		return ""
 	}
-	if one, err = b.Store.open(ctx, one); err != nil || !b.fresh(one, 0) {
+	if sess, err = b.Store.loadTokens(ctx, sess); err != nil || !b.validFor(sess, 0) {
 		return ""
 	}
-	return one.AccessToken
+	return sess.AccessToken
 }
 
-// renew runs under the store's lock of renewals.
-func (b Bearers) renew(ctx context.Context, instance string) (string, error) {
+// refresh rereads the session and refreshes it if still needed. The caller must hold the refresh lock.
+func (b Bearers) refresh(ctx context.Context, instance string) (string, error) {
 	doc, err := b.Store.read()
 	if err != nil {
 		return "", err
 	}
-	one, ok := newest(doc, instance)
+	sess, ok := newest(doc, instance)
 	if !ok {
-		return "", none(instance)
+		return "", notSignedIn(instance)
 	}
-	if one, err = b.Store.open(ctx, one); err != nil {
+	if sess, err = b.Store.loadTokens(ctx, sess); err != nil {
 		return "", err
 	}
 	switch {
-	case b.fresh(one, one.lead()): // another process was faster
-		return one.AccessToken, nil
-	case one.RefreshToken == "":
-		if b.fresh(one, 0) {
-			return one.AccessToken, nil
+	case b.validFor(sess, sess.refreshMargin()): // another process was faster
+		return sess.AccessToken, nil
+	case sess.RefreshToken == "":
+		if b.validFor(sess, 0) {
+			return sess.AccessToken, nil
 		}
-		return "", ended(instance)
+		return "", sessionExpired(instance)
 	}
-	p, token, room, err := b.trade(ctx, one)
+	p, token, pending, err := b.exchange(ctx, sess)
 	if err != nil {
-		return b.without(ctx, one, err)
+		return b.refreshFailed(ctx, sess, err)
 	}
-	defer room.Drop()
-	next := b.From(one.Instance, one.Issuer, one.ClientID, token)
-	next.SignedIn, next.InKeyring = one.SignedIn, one.InKeyring
+	defer pending.Drop()
+	next := b.From(sess.Instance, sess.Issuer, sess.ClientID, token)
+	next.SignedIn, next.InKeyring = sess.SignedIn, sess.InKeyring
 	if next.RefreshToken == "" {
-		next.RefreshToken = one.RefreshToken // the issuer does not rotate
+		next.RefreshToken = sess.RefreshToken // the issuer does not rotate
 	}
-	// The refresh token is spent: what came for it is kept, whoever interrupts.
-	at, err := b.Store.renewed(context.WithoutCancel(ctx), next, room)
+	// The old refresh token is now invalid, so save the new one even if interrupted.
+	loc, err := b.Store.saveRefreshed(context.WithoutCancel(ctx), next, pending)
 	switch {
-	case errors.Is(err, errGone):
-		newer, err := b.renew(ctx, instance)
-		if errors.Is(err, ErrNone) {
+	case errors.Is(err, errReplaced):
+		newer, err := b.refresh(ctx, instance)
+		if errors.Is(err, ErrNoSession) {
 			late, cancel := context.WithTimeout(context.WithoutCancel(ctx), b.grace())
 			defer cancel()
-			_ = p.Revoke(late, next) // whoever signed out did not know of it
+			_ = p.Revoke(late, next) // the concurrent logout could not revoke this token
 		}
 		return newer, err
 	case err != nil:
-		b.Store.spare.set(next)
+		b.Store.unsaved.Store(next.Instance, next)
 		if b.Unkept != nil {
 			b.Unkept(instance, err)
 		}
-	case at.Unwritten != nil && b.Unwritten != nil:
-		b.Unwritten(instance, at.Unwritten)
-	case at.Why != "" && b.Moved != nil:
-		b.Moved(at)
+	case loc.Unwritten != nil && b.Unwritten != nil:
+		b.Unwritten(instance, loc.Unwritten)
+	case loc.Why != "" && b.Moved != nil:
+		b.Moved(loc)
 	}
 	return next.AccessToken, nil
 }
 
-// trade renews a session at its issuer. What it gets has room on the disk before the refresh token is spent.
-func (b Bearers) trade(ctx context.Context, one Session) (*Provider, *oauth2.Token, *atomicfile.Pending, error) {
+// exchange redeems the refresh token, after reserving disk space for the result.
+func (b Bearers) exchange(ctx context.Context, sess Session) (*Provider, *oauth2.Token, *atomicfile.Pending, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	p, err := Discover(ctx, b.Web, one.Issuer, one.ClientID)
+	p, err := Discover(ctx, b.Web, sess.Issuer, sess.ClientID)
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	room, err := b.Store.reserve(one)
+	pending, err := b.Store.reserve(sess)
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	if ctx.Err() != nil { // nothing is spent yet
-		room.Drop()
-		return nil, nil, nil, unreachable(ctx, one.Issuer, ctx.Err())
+	if ctx.Err() != nil { // the refresh token is still unused
+		pending.Drop()
+		return nil, nil, nil, unreachable(ctx, sess.Issuer, ctx.Err())
 	}
-	ctx, end := b.steady(ctx, one.Issuer)
+	ctx, end := b.withGrace(ctx, sess.Issuer)
 	defer end()
-	token, err := p.refresh(ctx, one)
+	token, err := p.refresh(ctx, sess)
 	if err != nil {
-		room.Drop()
-		return nil, nil, nil, p.unrenewed(ctx, one, err)
+		pending.Drop()
+		return nil, nil, nil, p.refreshError(ctx, sess, err)
 	}
-	return p, token, room, nil
+	return p, token, pending, nil
 }
 
-// steady is a context for a renewal that is sent: the refresh token is spent once the issuer has it, so an interruption
-// leaves it a while to answer.
-func (b Bearers) steady(ctx context.Context, issuer string) (context.Context, func()) {
+// withGrace returns a context that outlives the cancellation of ctx by the grace period. A refresh token is used up
+// once the issuer receives it, so dropping the response would lose the session.
+func (b Bearers) withGrace(ctx context.Context, issuer string) (context.Context, func()) {
 	out, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {
 		cause := context.Cause(ctx)
 		if errors.Is(cause, context.DeadlineExceeded) {
-			cancel(cause) // it had its time
+			cancel(cause) // timeouts get no grace period
 			return
 		}
 		if b.Waiting != nil {
@@ -217,31 +214,31 @@ func (b Bearers) steady(ctx context.Context, issuer string) (context.Context, fu
 	}
 }
 
-func (b Bearers) grace() time.Duration { return cmp.Or(b.Grace, GraceWait) }
+func (b Bearers) grace() time.Duration { return cmp.Or(b.Grace, defaultGrace) }
 
-// without decides what a failed renewal means: a session the issuer ended is removed; a token that still
-// has a moment is used when it could not be renewed for another reason.
-func (b Bearers) without(ctx context.Context, one Session, err error) (string, error) {
+// refreshFailed deletes a session that the issuer rejected. After any other error it falls back to the current access
+// token if that is still valid.
+func (b Bearers) refreshFailed(ctx context.Context, sess Session, err error) (string, error) {
 	if errors.Is(err, ErrEnded) {
-		_ = b.Store.drop(context.WithoutCancel(ctx), one) // one that stays is told of its end again
+		_ = b.Store.drop(context.WithoutCancel(ctx), sess) // on failure, the next refresh tries again
 		return "", err
 	}
-	if ctx.Err() == nil && b.fresh(one, 0) {
-		return one.AccessToken, nil
+	if ctx.Err() == nil && b.validFor(sess, 0) {
+		return sess.AccessToken, nil
 	}
 	return "", err
 }
 
-func (b Bearers) fresh(s Session, ahead time.Duration) bool {
+func (b Bearers) validFor(s Session, ahead time.Duration) bool {
 	return s.AccessToken != "" && (s.Expiry.IsZero() || b.Now().Add(ahead).Before(s.Expiry))
 }
 
-func none(instance string) *fault.Fault {
-	return fault.New(fault.NoBearer, "not signed in to %s", instance).WithHint("%s", signIn(instance)).Because(ErrNone)
+func notSignedIn(instance string) *fault.Fault {
+	return fault.New(fault.NoBearer, "not signed in to %s", instance).WithHint("%s", loginHint(instance)).Because(ErrNoSession)
 }
 
-func ended(instance string) *fault.Fault {
-	return fault.New(fault.NoBearer, "the session of %s has ended", instance).WithHint("%s", signIn(instance)).Because(ErrEnded)
+func sessionExpired(instance string) *fault.Fault {
+	return fault.New(fault.NoBearer, "session for %s has expired", instance).WithHint("%s", loginHint(instance)).Because(ErrEnded)
 }
 
-func signIn(instance string) string { return "zae login --url " + instance }
+func loginHint(instance string) string { return "zae login --url " + instance }

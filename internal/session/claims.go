@@ -7,8 +7,7 @@ import (
 	"time"
 )
 
-// Claims are what an access token says of itself. Nothing of it is proven here: it is for showing only, and whether the
-// token holds is for the instance to say.
+// Claims holds the unverified claims of an access token. Use them for display only.
 type Claims struct {
 	Issuer  string
 	Subject string
@@ -17,10 +16,10 @@ type Claims struct {
 	Email   string
 	Client  string // azp, else client_id
 	Roles   []string
-	Expires time.Time // zero when it does not say
+	Expires time.Time // zero if the token has no exp claim
 }
 
-// Read is what a token says, if it is one that can be read: a signed JWT.
+// Read parses the claims of a JWT without verifying its signature. It returns false for opaque tokens.
 func Read(token string) (Claims, bool) {
 	parts := strings.Split(token, ".")
 	if len(parts) != 3 {

@@ -18,14 +18,13 @@ import (
 	"zaentrum.io/zae/internal/session/issuertest"
 )
 
-// page is what the browser is shown in the end.
 type page struct {
 	status int
 	header http.Header
 	text   string
 }
 
-// visit opens an address as a browser does, redirects included.
+// visit requests a URL and follows redirects, like a browser.
 func visit(t *testing.T, address string, change ...func(*http.Request)) page {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
@@ -50,8 +49,8 @@ func visit(t *testing.T, address string, change ...func(*http.Request)) page {
 	return page{res.StatusCode, res.Header, string(text)}
 }
 
-// code signs in with a browser that does this.
-func code(t *testing.T, i *issuertest.Issuer, web Web, wait time.Duration, browser func(address string) error) (*oauth2.Token, error) {
+// browserSignIn runs the authorization code flow with a fake browser.
+func browserSignIn(t *testing.T, i *issuertest.Issuer, web Web, wait time.Duration, browser func(address string) error) (*oauth2.Token, error) {
 	t.Helper()
 	p, err := Discover(t.Context(), web, i.URL, "zae")
 	if err != nil {
@@ -66,11 +65,11 @@ func code(t *testing.T, i *issuertest.Issuer, web Web, wait time.Duration, brows
 	}})
 }
 
-func TestABrowserSignsInWithPKCE(t *testing.T) {
+func TestBrowserLogin_UsesPKCE(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	var shown page
-	token, err := code(t, i, web, time.Minute, func(address string) error {
+	token, err := browserSignIn(t, i, web, time.Minute, func(address string) error {
 		shown = visit(t, address)
 		return nil
 	})
@@ -80,7 +79,7 @@ func TestABrowserSignsInWithPKCE(t *testing.T) {
 	if token.AccessToken == "" || token.RefreshToken == "" || token.Expiry.IsZero() {
 		t.Errorf("token %v", token.Valid())
 	}
-	if shown.status != http.StatusOK || !strings.Contains(shown.text, "can be closed") || strings.Contains(shown.text, "<script") {
+	if shown.status != http.StatusOK || !strings.Contains(shown.text, "close this page") || strings.Contains(shown.text, "<script") {
 		t.Errorf("the page: %d %s", shown.status, shown.text)
 	}
 	for name, want := range map[string]string{
@@ -92,11 +91,11 @@ func TestABrowserSignsInWithPKCE(t *testing.T) {
 	}
 }
 
-func TestStrayRequestsDoNotEndASignIn(t *testing.T) {
+func TestBrowserLogin_IgnoresStrayRequests(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	var listener string
-	token, err := code(t, i, web, time.Minute, func(address string) error {
+	token, err := browserSignIn(t, i, web, time.Minute, func(address string) error {
 		u, err := url.Parse(address)
 		if err != nil {
 			return err
@@ -117,7 +116,7 @@ func TestStrayRequestsDoNotEndASignIn(t *testing.T) {
 			{back + "?code=&" + state + iss, nil, http.StatusBadRequest},
 			{back + "?code=a&code=b&" + state + iss, nil, http.StatusBadRequest},
 			{back + "?code=a&error=b&" + state + iss, nil, http.StatusBadRequest},
-			{back + "?code=a&" + state, nil, http.StatusBadRequest}, // the issuer says who it is, always
+			{back + "?code=a&" + state, nil, http.StatusBadRequest}, // iss is required
 			{back + "?code=a&" + state + "&iss=https://evil.example.org", nil, http.StatusBadRequest},
 			{back + "?code=a&" + state + iss, func(r *http.Request) { r.Method = http.MethodPost }, http.StatusMethodNotAllowed},
 			{back + "?code=a&" + state + iss, func(r *http.Request) { r.Method = http.MethodHead }, http.StatusMethodNotAllowed},
@@ -142,43 +141,42 @@ func TestStrayRequestsDoNotEndASignIn(t *testing.T) {
 	if err != nil || token.AccessToken == "" {
 		t.Fatal(err)
 	}
-	// Nobody listens any more.
 	if c, err := (&net.Dialer{}).DialContext(t.Context(), "tcp", listener); err == nil {
 		_ = c.Close()
 		t.Error("the port is still open")
 	}
 }
 
-func TestABrowserSignInThatFails(t *testing.T) {
+func TestBrowserLogin_Errors(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		change func(*issuertest.Issuer)
-		code   fault.Code
-		says   string
+		change  func(*issuertest.Issuer)
+		code    fault.Code
+		message string
 	}{
-		"refused":         {func(i *issuertest.Issuer) { i.Fail = "access_denied" }, fault.Forbidden, "refused at the issuer"},
+		"refused":         {func(i *issuertest.Issuer) { i.Fail = "access_denied" }, fault.Forbidden, "denied by the issuer"},
 		"another error":   {func(i *issuertest.Issuer) { i.Fail = "unauthorized_client" }, fault.NoBearer, "unauthorized_client"},
-		"a passing error": {func(i *issuertest.Issuer) { i.Fail = "temporarily_unavailable" }, fault.Unreachable, "temporarily_unavailable"},
-		"a hostile error": {func(i *issuertest.Issuer) { i.Fail = "\x1b[31m" + issuertest.Canary }, fault.NoBearer, "an error of its own"},
+		"transient error": {func(i *issuertest.Issuer) { i.Fail = "temporarily_unavailable" }, fault.Unreachable, "temporarily_unavailable"},
+		"a hostile error": {func(i *issuertest.Issuer) { i.Fail = "\x1b[31m" + issuertest.Canary }, fault.NoBearer, "unrecognized error"},
 		"HTML":            {func(i *issuertest.Issuer) { i.FailStatus = 502 }, fault.Unreachable, "status 502"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			i, web := newIssuer(t, tc.change)
-			_, err := code(t, i, web, time.Minute, func(address string) error { visit(t, address); return nil })
-			wantFault(t, err, tc.code, tc.says)
+			_, err := browserSignIn(t, i, web, time.Minute, func(address string) error { visit(t, address); return nil })
+			wantFault(t, err, tc.code, tc.message)
 		})
 	}
-	t.Run("nobody comes back", func(t *testing.T) {
+	t.Run("timeout", func(t *testing.T) {
 		t.Parallel()
 		i, web := newIssuer(t)
-		_, err := code(t, i, web, 50*time.Millisecond, func(string) error { return nil })
-		wantFault(t, err, fault.NoBearer, "within 50ms", "--device")
+		_, err := browserSignIn(t, i, web, 50*time.Millisecond, func(string) error { return nil })
+		wantFault(t, err, fault.NoBearer, "after 50ms", "--device")
 	})
 	t.Run("no browser", func(t *testing.T) {
 		t.Parallel()
 		i, web := newIssuer(t)
-		_, err := code(t, i, web, time.Minute, func(string) error { return errors.New("exit status 3") })
+		_, err := browserSignIn(t, i, web, time.Minute, func(string) error { return errors.New("exit status 3") })
 		if !errors.Is(err, ErrNoBrowser) {
 			t.Errorf("got %v", err)
 		}
@@ -188,12 +186,12 @@ func TestABrowserSignInThatFails(t *testing.T) {
 		i, web := newIssuer(t, func(i *issuertest.Issuer) {
 			i.Metadata = func(m map[string]any) { delete(m, "authorization_endpoint") }
 		})
-		_, err := code(t, i, web, time.Second, func(string) error { t.Error("opened"); return nil })
-		wantFault(t, err, fault.Unreachable, "no sign-in with a browser")
+		_, err := browserSignIn(t, i, web, time.Second, func(string) error { t.Error("opened"); return nil })
+		wantFault(t, err, fault.Unreachable, "does not support browser sign-in")
 	})
 }
 
-func TestWaitingForABrowserEndsWithTheContext(t *testing.T) {
+func TestBrowserLogin_Cancellation(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	p, err := Discover(t.Context(), web, i.URL, "zae")
@@ -208,14 +206,14 @@ func TestWaitingForABrowserEndsWithTheContext(t *testing.T) {
 	wantFault(t, err, fault.Interrupted)
 }
 
-func TestReadShowsWhatATokenSays(t *testing.T) {
+func TestParseClaims(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) {
 		i.Claims = map[string]any{
 			"iss": "https://i", "sub": "1", "preferred_username": "ada", "azp": "zae", "realm_access": map[string]any{"roles": []string{"b", "a"}},
 		}
 	})
-	token, err := code(t, i, web, time.Minute, func(address string) error { visit(t, address); return nil })
+	token, err := browserSignIn(t, i, web, time.Minute, func(address string) error { visit(t, address); return nil })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -230,7 +228,6 @@ func TestReadShowsWhatATokenSays(t *testing.T) {
 	}
 }
 
-// FuzzRead proves that no token makes the reader panic.
 func FuzzRead(f *testing.F) {
 	f.Add("a.eyJleHAiOjFlOTk5fQ.c")
 	f.Fuzz(func(_ *testing.T, token string) { Read(token) })

@@ -14,13 +14,13 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// smallDisk is a directory with little room.
+// smallDisk mounts a 64 KiB tmpfs.
 func smallDisk(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=64k,mode=0700"); err != nil {
 		if errors.Is(err, syscall.EPERM) {
-			t.Skip("needs the right to mount a file system")
+			t.Skip("needs permission to mount a file system")
 		}
 		t.Fatal(err)
 	}
@@ -32,9 +32,9 @@ func smallDisk(t *testing.T) string {
 	return dir
 }
 
-func TestADiskThatTakesNothingHoldsUpNoSessionOfTheKeyring(t *testing.T) {
+func TestRefresh_KeyringNeedsNoWritableDisk(t *testing.T) {
 	t.Parallel()
-	for name, spoil := range map[string]func(dir string) error{
+	for name, breakDisk := range map[string]func(dir string) error{
 		"full": func(dir string) error {
 			err := os.WriteFile(filepath.Join(dir, "filler"), make([]byte, 1<<20), 0o600)
 			if errors.Is(err, syscall.ENOSPC) {
@@ -50,23 +50,23 @@ func TestADiskThatTakesNothingHoldsUpNoSessionOfTheKeyring(t *testing.T) {
 			i, web := newIssuer(t)
 			b, k := inKeyringAt(t, i, web, dir, -time.Minute)
 			before := fileText(t, b.Store)
-			if err := spoil(dir); err != nil {
+			if err := breakDisk(dir); err != nil {
 				t.Fatal(err)
 			}
-			var told []error
-			b.Unwritten = func(_ string, why error) { told = append(told, why) }
+			var reported []error
+			b.Unwritten = func(_ string, why error) { reported = append(reported, why) }
 			b.Unkept = func(_ string, why error) { t.Errorf("unkept: %v", why) }
 			got, err := b.Bearer(t.Context(), instance)
 			if err != nil || got == "old-access" || i.Refreshes() != 1 {
 				t.Fatalf("got %q, %v, after %d refreshes", got, err, i.Refreshes())
 			}
-			if len(told) != 1 || !strings.Contains(told[0].Error(), "cannot be written: ") {
-				t.Errorf("told %v", told)
+			if len(reported) != 1 || !strings.Contains(reported[0].Error(), "cannot write sessions file") {
+				t.Errorf("reported %v", reported)
 			}
 			if fileText(t, b.Store) != before || !strings.Contains(k.text(), got) {
 				t.Error("the file was changed, or the keyring was not")
 			}
-			wantNothingLeft(t, b.Store)
+			wantNoTempFiles(t, b.Store)
 			// Another command finds it in the keyring.
 			if again, err := b.Bearer(t.Context(), instance); err != nil || again != got || i.Refreshes() != 1 {
 				t.Errorf("then got %q, %v", again, err)
@@ -75,20 +75,20 @@ func TestADiskThatTakesNothingHoldsUpNoSessionOfTheKeyring(t *testing.T) {
 	}
 }
 
-func TestAFullDiskSpendsNoRefreshToken(t *testing.T) {
+func TestRefresh_FullDiskPreservesRefreshToken(t *testing.T) {
 	t.Parallel()
 	dir := smallDisk(t)
 	i, web := newIssuer(t)
 	b := stored(t, i, web, -time.Minute)
-	one, _, err := b.Store.Of(instance)
+	sess, _, err := b.Store.Of(instance)
 	if err != nil {
 		t.Fatal(err)
 	}
 	b.Store = NewStore(dir)
-	if _, err := b.Store.Keep(t.Context(), one); err != nil {
+	if _, err := b.Store.Keep(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
-	if err := b.Store.renewing(t.Context(), Session{}, func() error { return nil }); err != nil { // its lock is there
+	if err := b.Store.withRefreshLock(t.Context(), Session{}, func() error { return nil }); err != nil { // creates the lock file
 		t.Fatal(err)
 	}
 	before := fileText(t, b.Store)
@@ -97,11 +97,11 @@ func TestAFullDiskSpendsNoRefreshToken(t *testing.T) {
 		t.Fatalf("not full: %v", err)
 	}
 	_, err = b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "is not renewed", "no space left on device", "the session is kept as it is")
+	wantFault(t, err, fault.NoBearer, "cannot refresh", "no space left on device", "the session was kept")
 	if fileText(t, b.Store) != before || i.Refreshes() != 0 {
 		t.Errorf("after %d refreshes the file has changed: %v", i.Refreshes(), fileText(t, b.Store) != before)
 	}
-	wantNothingLeft(t, b.Store)
+	wantNoTempFiles(t, b.Store)
 	if err := os.Remove(filler); err != nil {
 		t.Fatal(err)
 	}

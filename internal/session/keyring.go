@@ -11,40 +11,40 @@ import (
 	"github.com/zalando/go-keyring"
 )
 
-// Keyring keeps secrets for a person beyond the end of this process. Its calls may take as long as they like: a store
-// waits for them for a while only.
+// Keyring is a persistent secret store. Its methods may block indefinitely; Store applies a timeout.
 type Keyring interface {
-	// Get is the secret of an account, or ErrNoItem.
+	// Get returns the account's secret, or ErrNoItem.
 	Get(account string) (string, error)
 	Set(account, secret string) error
-	// Delete removes the secret of an account; ErrNoItem when there is none.
+	// Delete removes the account's secret, or returns ErrNoItem.
 	Delete(account string) error
 }
 
-// What a keyring may answer.
+// Errors returned by a Keyring.
 var (
 	ErrNoItem = errors.New("no such item")
-	ErrTooBig = errors.New("the tokens are larger than it takes")
+	ErrTooBig = errors.New("tokens exceed the keyring's size limit")
 )
 
-// errSilent is a keyring that does not answer in time.
-var errSilent = errors.New("no answer in time")
+var (
+	errKeyringTimeout = errors.New("timed out")
+	errNoKeyring      = errors.New("no keyring is available")
+)
 
-// KeyringWait is how long a store waits for one call of a keyring: a bus that has to start its service takes a second or
-// two.
+// KeyringWait is the timeout of one keyring call. D-Bus can take a second or two to start the service.
 const KeyringWait = 5 * time.Second
 
-// System is the keyring of the operating system, or nil where there is none to ask. It asks nobody before it is used.
+// System returns the operating system's keyring, or nil if there is none. It connects on first use.
 func System(env func(string) (string, bool)) Keyring {
-	if !askable(env, runtime.GOOS, os.Getuid(), exists) {
+	if !keyringAvailable(env, runtime.GOOS, os.Getuid(), exists) {
 		return nil
 	}
-	return system{}
+	return systemKeyring{}
 }
 
-// askable tells whether asking for the keyring is without consequences. Where a keyring is reached over a session bus, the
-// library starts a bus of its own when there is none, which would outlive the command and hold an empty keyring.
-func askable(env func(string) (string, bool), goos string, uid int, exists func(string) bool) bool {
+// keyringAvailable reports whether the keyring can be used without side effects. Without a session bus, the library
+// would start one that outlives the command and holds an empty keyring.
+func keyringAvailable(env func(string) (string, bool), goos string, uid int, exists func(string) bool) bool {
 	switch goos {
 	case "darwin", "windows":
 		return true
@@ -62,23 +62,24 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// system asks the system's keyring, in which all items of zae have its name.
-type system struct{}
+type systemKeyring struct{}
 
 const keyringService = "zae"
 
-func (system) Get(account string) (string, error) {
+func (systemKeyring) Get(account string) (string, error) {
 	secret, err := keyring.Get(keyringService, account)
-	return secret, ownError(err)
+	return secret, translateError(err)
 }
 
-func (system) Set(account, secret string) error {
-	return ownError(keyring.Set(keyringService, account, secret))
+func (systemKeyring) Set(account, secret string) error {
+	return translateError(keyring.Set(keyringService, account, secret))
 }
 
-func (system) Delete(account string) error { return ownError(keyring.Delete(keyringService, account)) }
+func (systemKeyring) Delete(account string) error {
+	return translateError(keyring.Delete(keyringService, account))
+}
 
-func ownError(err error) error {
+func translateError(err error) error {
 	switch {
 	case errors.Is(err, keyring.ErrNotFound):
 		return ErrNoItem
@@ -89,68 +90,69 @@ func ownError(err error) error {
 	}
 }
 
-// patient asks a keyring and waits for it for a while. One that was silent once is not asked again.
-type patient struct {
-	keyring Keyring
-	wait    time.Duration
-	silent  bool
+// timedKeyring adds a timeout to a Keyring. After one timeout, all further calls fail immediately.
+type timedKeyring struct {
+	keyring  Keyring
+	timeout  time.Duration
+	timedOut bool
 }
 
-func (p *patient) get(ctx context.Context, account string) (string, error) {
+func (p *timedKeyring) get(ctx context.Context, account string) (string, error) {
 	var secret string
-	err := p.ask(ctx, func() (err error) {
+	err := p.call(ctx, func() (err error) {
 		secret, err = p.keyring.Get(account)
 		return err
 	})
 	if err != nil {
-		return "", err // what a late answer writes is not read
+		return "", err // a late call may still write to secret
 	}
 	return secret, nil
 }
 
-func (p *patient) set(ctx context.Context, account, secret string) error {
-	return p.ask(ctx, func() error { return p.keyring.Set(account, secret) })
+func (p *timedKeyring) set(ctx context.Context, account, secret string) error {
+	return p.call(ctx, func() error { return p.keyring.Set(account, secret) })
 }
 
-func (p *patient) remove(ctx context.Context, account string) error {
-	err := p.ask(ctx, func() error { return p.keyring.Delete(account) })
+func (p *timedKeyring) remove(ctx context.Context, account string) error {
+	err := p.call(ctx, func() error { return p.keyring.Delete(account) })
 	if errors.Is(err, ErrNoItem) {
 		return nil
 	}
 	return err
 }
 
-// ask ends in time, whatever the keyring does. A call that is late cannot be called back: it goes on until the process
-// ends, and nobody looks at what it finds.
-func (p *patient) ask(ctx context.Context, do func() error) error {
-	if p.silent {
-		return errSilent
+// call runs do with a timeout. Keyring calls cannot be cancelled, so a late one is abandoned.
+func (p *timedKeyring) call(ctx context.Context, do func() error) error {
+	if p.timedOut {
+		return errKeyringTimeout
 	}
 	answer := make(chan error, 1)
 	go func() { answer <- do() }()
-	late := time.NewTimer(p.wait)
-	defer late.Stop()
+	timer := time.NewTimer(p.timeout)
+	defer timer.Stop()
 	select {
 	case err := <-answer:
 		return err
-	case <-late.C:
-		p.silent = true
-		return errSilent
+	case <-timer.C:
+		p.timedOut = true
+		return errKeyringTimeout
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
 }
 
-// keyringText says why a keyring did not do what it was asked, in words of our own: it might quote the secret.
-func keyringText(err error, wait time.Duration) string {
+// describe summarizes a keyring error without its text, which might quote the secret. p may be nil.
+func (p *timedKeyring) describe(err error) string {
 	switch {
-	case errors.Is(err, errSilent):
-		return "it did not answer within " + wait.String()
+	case p == nil:
+		return errNoKeyring.Error()
+	case errors.Is(err, errKeyringTimeout):
+		return "timed out after " + p.timeout.String()
 	case errors.Is(err, ErrTooBig):
 		return ErrTooBig.Error()
 	case errors.Is(err, ErrNoItem):
-		return "the session is not there any more"
+		return "session not found"
 	default:
-		return "it refused"
+		return "access denied"
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -15,13 +16,13 @@ import (
 	"zaentrum.io/zae/internal/session/issuertest"
 )
 
-// fakeKeyring is a fake: a map that can be made to refuse, or to be silent.
+// fakeKeyring is an in-memory keyring that can fail or hang.
 type fakeKeyring struct {
 	mu     sync.Mutex
 	items  map[string]string
 	calls  int
 	refuse error
-	silent chan struct{} // calls wait until it is closed
+	hang   chan struct{} // calls wait until it is closed
 }
 
 func newFakeKeyring() *fakeKeyring { return &fakeKeyring{items: map[string]string{}} }
@@ -29,7 +30,7 @@ func newFakeKeyring() *fakeKeyring { return &fakeKeyring{items: map[string]strin
 func (k *fakeKeyring) call() error {
 	k.mu.Lock()
 	k.calls++
-	silent, refuse := k.silent, k.refuse
+	silent, refuse := k.hang, k.refuse
 	k.mu.Unlock()
 	if silent != nil {
 		<-silent
@@ -95,7 +96,7 @@ func (k *fakeKeyring) size() int {
 	return len(k.items)
 }
 
-// inKeyring is a store with one session in a keyring, which is renewed when left is short.
+// inKeyring stores one session in a keyring, with a token that expires after left.
 func inKeyring(t *testing.T, i *issuertest.Issuer, web Web, left time.Duration) (Bearers, *fakeKeyring) {
 	t.Helper()
 	return inKeyringAt(t, i, web, filepath.Join(t.TempDir(), "zae"), left)
@@ -110,7 +111,7 @@ func inKeyringAt(t *testing.T, i *issuertest.Issuer, web Web, dir string, left t
 		Expiry: time.Now().Add(left), SignedIn: time.Now(),
 	})
 	if err != nil || at != (Place{}) || k.size() != 1 {
-		t.Fatalf("kept at %+v, %v", at, err)
+		t.Fatalf("saved at %+v, %v", at, err)
 	}
 	return b, k
 }
@@ -124,11 +125,11 @@ func fileText(t *testing.T, s *Store) string {
 	return string(text)
 }
 
-func TestTokensInAKeyringAreNotInTheFile(t *testing.T) {
+func TestKeyring_KeepsTokensOutOfFile(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b, k := inKeyring(t, i, web, -time.Minute)
-	for range 2 { // renewed, and used as it is
+	for range 2 { // the first call refreshes, the second reuses the token
 		if got, err := b.Bearer(t.Context(), instance); err != nil || got == "old-access" {
 			t.Fatalf("got %q, %v", got, err)
 		}
@@ -136,18 +137,18 @@ func TestTokensInAKeyringAreNotInTheFile(t *testing.T) {
 	if text := fileText(t, b.Store); strings.Contains(text, issuertest.Canary) || strings.Contains(text, "old-access") || i.Refreshes() != 1 {
 		t.Errorf("after %d refreshes the file holds %s", i.Refreshes(), text)
 	}
-	gone, err := b.Store.Forget(t.Context(), instance)
-	if err != nil || len(gone) != 1 || gone[0].RefreshToken == "" || k.size() != 0 {
-		t.Errorf("forgot %d, %v; %d items left", len(gone), err, k.size())
+	deleted, err := b.Store.Forget(t.Context(), instance)
+	if err != nil || len(deleted) != 1 || deleted[0].RefreshToken == "" || k.size() != 0 {
+		t.Errorf("deleted %d, %v; %d items left", len(deleted), err, k.size())
 	}
 }
 
-func TestAKeyringIsAskedOnlyForWhatIsInIt(t *testing.T) {
+func TestKeyring_UnusedForFileSessions(t *testing.T) {
 	t.Parallel()
 	k := newFakeKeyring()
 	s := NewStore(t.TempDir())
-	one := Session{Instance: instance, Issuer: "i", AccessToken: "a", Expiry: time.Now().Add(time.Hour)}
-	if _, err := s.Keep(t.Context(), one); err != nil {
+	sess := Session{Instance: instance, Issuer: "i", AccessToken: "a", Expiry: time.Now().Add(time.Hour)}
+	if _, err := s.Keep(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
 	b := Bearers{Store: s.WithKeyring(k, time.Minute), Now: time.Now}
@@ -163,39 +164,39 @@ func TestAKeyringIsAskedOnlyForWhatIsInIt(t *testing.T) {
 		t.Error(err)
 	}
 	if k.calls != 0 {
-		t.Errorf("it was asked %d times", k.calls)
+		t.Errorf("%d keyring calls", k.calls)
 	}
-	if at, err := b.Store.FileOnly().Keep(t.Context(), one); err != nil || at.File == "" || k.calls != 0 {
-		t.Errorf("kept at %+v, %v, after %d calls", at, err, k.calls)
+	if at, err := b.Store.FileOnly().Keep(t.Context(), sess); err != nil || at.File == "" || k.calls != 0 {
+		t.Errorf("saved at %+v, %v, after %d calls", at, err, k.calls)
 	}
 }
 
-func TestAKeyringThatDoesNotTakeASessionLeavesItToTheFile(t *testing.T) {
+func TestKeyring_FallsBackToFile(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		change func(*fakeKeyring)
-		says   string
+		change  func(*fakeKeyring)
+		message string
 	}{
-		"refuses": {func(k *fakeKeyring) { k.refuse = errors.New("locked " + issuertest.Canary) }, "it refused"},
-		"too big": {func(k *fakeKeyring) { k.refuse = ErrTooBig }, "larger than it takes"},
-		"silent":  {func(k *fakeKeyring) { k.silent = make(chan struct{}) }, "did not answer within 50ms"},
+		"refuses": {func(k *fakeKeyring) { k.refuse = errors.New("locked " + issuertest.Canary) }, "access denied"},
+		"too big": {func(k *fakeKeyring) { k.refuse = ErrTooBig }, "size limit"},
+		"hangs":   {func(k *fakeKeyring) { k.hang = make(chan struct{}) }, "timed out after 50ms"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			k, wait := newFakeKeyring(), time.Minute
 			tc.change(k)
-			if k.silent != nil {
-				defer close(k.silent)
+			if k.hang != nil {
+				defer close(k.hang)
 				wait = 50 * time.Millisecond
 			}
 			s := NewStore(t.TempDir()).WithKeyring(k, wait)
 			start := time.Now()
 			at, err := s.Keep(t.Context(), Session{Instance: instance, Issuer: "i", AccessToken: "a"})
-			if err != nil || at.File != s.Path() || !strings.Contains(at.Why, tc.says) {
-				t.Errorf("kept at %+v, %v", at, err)
+			if err != nil || at.File != s.Path() || !strings.Contains(at.Why, tc.message) {
+				t.Errorf("saved at %+v, %v", at, err)
 			}
-			if one, ok, err := s.Of(instance); err != nil || !ok || one.InKeyring || one.AccessToken != "a" {
-				t.Errorf("the file has %+v, %v", one, err)
+			if sess, ok, err := s.Of(instance); err != nil || !ok || sess.InKeyring || sess.AccessToken != "a" {
+				t.Errorf("the file has %+v, %v", sess, err)
 			}
 			if took := time.Since(start); took > 30*time.Second {
 				t.Errorf("it took %s", took)
@@ -204,43 +205,45 @@ func TestAKeyringThatDoesNotTakeASessionLeavesItToTheFile(t *testing.T) {
 	}
 }
 
-func TestASilentKeyringIsWaitedForOnce(t *testing.T) {
+func TestKeyring_TimesOutOnce(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b, k := inKeyring(t, i, web, time.Hour)
-	k.set(func() { k.silent = make(chan struct{}) })
-	defer close(k.silent)
-	b.Store = NewStore(b.Store.dir).WithKeyring(k, 500*time.Millisecond)
+	k.set(func() { k.hang = make(chan struct{}) })
+	defer close(k.hang)
+	b.Store = NewStore(b.Store.dir).WithKeyring(k, 50*time.Millisecond)
 	before := k.calls
 	for range 3 {
 		_, err := b.Bearer(t.Context(), instance)
-		wantFault(t, err, fault.NoBearer, "did not answer within 500ms", "ZAE_SESSIONS=file", "ZAE_TOKEN")
+		wantFault(t, err, fault.NoBearer, "timed out after 50ms", "ZAE_SESSIONS=file", "ZAE_TOKEN")
 	}
 	_, err := b.Store.Forget(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "did not answer")
+	wantFault(t, err, fault.NoBearer, "timed out")
 	if _, ok, _ := b.Store.Of(instance); !ok {
 		t.Error("a session that is still in the keyring was forgotten")
 	}
-	k.set(func() {})
+	for called := false; !called; runtime.Gosched() { // the abandoned call may not have started yet
+		k.set(func() { called = k.calls > before })
+	}
 	if k.calls != before+1 {
-		t.Errorf("it was asked %d times", k.calls-before)
+		t.Errorf("%d keyring calls", k.calls-before)
 	}
 }
 
-func TestAWaitForAKeyringEndsWithTheContext(t *testing.T) {
+func TestKeyring_Cancellation(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b, k := inKeyring(t, i, web, time.Hour)
-	k.set(func() { k.silent = make(chan struct{}) })
-	defer close(k.silent)
+	k.set(func() { k.hang = make(chan struct{}) })
+	defer close(k.hang)
 	ctx, cancel := context.WithCancelCause(t.Context())
 	time.AfterFunc(20*time.Millisecond, func() { cancel(fault.New(fault.Interrupted, "interrupted")) })
 	_, err := b.Bearer(ctx, instance)
 	wantFault(t, err, fault.Interrupted)
 }
 
-// A renewal spends the old refresh token, so what came for it is kept wherever it can be.
-func TestARenewedSessionIsNotLostWithTheKeyring(t *testing.T) {
+// A refresh invalidates the old refresh token, so the new one must be saved somewhere.
+func TestKeyring_FailureDuringRefreshKeepsSession(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b, k := inKeyring(t, i, web, -time.Minute)
@@ -255,66 +258,66 @@ func TestARenewedSessionIsNotLostWithTheKeyring(t *testing.T) {
 			t.Fatalf("got %q, %v", got, err)
 		}
 	}
-	one, _, err := b.Store.Of(instance)
-	if err != nil || one.InKeyring || one.RefreshToken == "" || len(moved) != 1 || moved[0].File != b.Store.Path() || i.Refreshes() != 1 {
-		t.Errorf("%+v, %v, told %+v, %d refreshes", one, err, moved, i.Refreshes())
+	sess, _, err := b.Store.Of(instance)
+	if err != nil || sess.InKeyring || sess.RefreshToken == "" || len(moved) != 1 || moved[0].File != b.Store.Path() || i.Refreshes() != 1 {
+		t.Errorf("%+v, %v, reported %+v, %d refreshes", sess, err, moved, i.Refreshes())
 	}
 }
 
-func TestASessionThatTheKeyringLost(t *testing.T) {
+func TestKeyring_MissingOrCorruptEntry(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b, k := inKeyring(t, i, web, time.Hour)
 	k.set(func() { clear(k.items) })
 	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "not in the keyring any more", "zae login")
+	wantFault(t, err, fault.NoBearer, "no longer in the keyring", "zae login")
 	k.set(func() {
 		k.items[b.Store.account(Session{Instance: instance, Issuer: i.URL})] = `{"instance":"` + issuertest.Canary
 	})
 	_, err = b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "is none", "zae login")
-	if gone, err := b.Store.Forget(t.Context(), instance); err != nil || len(gone) != 1 || k.size() != 0 {
-		t.Errorf("forgot %d, %v; %d left", len(gone), err, k.size())
+	wantFault(t, err, fault.NoBearer, "not a valid session", "zae login")
+	if deleted, err := b.Store.Forget(t.Context(), instance); err != nil || len(deleted) != 1 || k.size() != 0 {
+		t.Errorf("deleted %d, %v; %d left", len(deleted), err, k.size())
 	}
 	_, err = Bearers{Store: NewStore(b.Store.dir), Now: time.Now}.Bearer(t.Context(), instance)
 	wantFault(t, err, fault.NoBearer, "not signed in")
 }
 
-func TestAKeyringThatIsNotHere(t *testing.T) {
+func TestKeyring_Unavailable(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b, _ := inKeyring(t, i, web, time.Hour)
 	b.Store = NewStore(b.Store.dir)
 	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "there is none to ask", "ZAE_SESSIONS=file")
+	wantFault(t, err, fault.NoBearer, "no keyring is available", "ZAE_SESSIONS=file")
 }
 
-func TestASessionThatEndedLeavesTheKeyring(t *testing.T) {
+func TestKeyring_DeletesExpiredSession(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.Fail = "invalid_grant" })
 	b, k := inKeyring(t, i, web, -time.Minute)
 	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "has ended")
+	wantFault(t, err, fault.NoBearer, "has expired")
 	if k.size() != 0 || !errors.Is(err, ErrEnded) {
 		t.Errorf("%d left, %v", k.size(), err)
 	}
 }
 
-func TestManyRenewOnceInAKeyring(t *testing.T) {
+func TestKeyring_ConcurrentRefresh(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b, k := inKeyring(t, i, web, -time.Minute)
-	eightRenewOnce(t, i, func() Bearers {
+	wantSingleRefresh(t, i, func() Bearers {
 		return Bearers{Store: NewStore(b.Store.dir).WithKeyring(k, time.Minute), Web: web, Now: time.Now}
 	})
 }
 
-func TestTwoStoresOfAPersonShareNoItem(t *testing.T) {
+func TestKeyring_SeparatesStores(t *testing.T) {
 	t.Parallel()
 	k := newFakeKeyring()
-	one := Session{Instance: instance, Issuer: "i", AccessToken: "a"}
+	sess := Session{Instance: instance, Issuer: "i", AccessToken: "a"}
 	for range 2 {
-		if _, err := NewStore(t.TempDir()).WithKeyring(k, time.Minute).Keep(t.Context(), one); err != nil {
+		if _, err := NewStore(t.TempDir()).WithKeyring(k, time.Minute).Keep(t.Context(), sess); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -323,7 +326,7 @@ func TestTwoStoresOfAPersonShareNoItem(t *testing.T) {
 	}
 }
 
-func TestTheSystemIsAskedOnlyWhereItHasABus(t *testing.T) {
+func TestKeyring_RequiresSessionBus(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
 		goos, address, there string
@@ -340,7 +343,7 @@ func TestTheSystemIsAskedOnlyWhereItHasABus(t *testing.T) {
 		{"plan9", "unix:path=/x", "", false},
 	} {
 		env := func(string) (string, bool) { return tc.address, tc.address != "" }
-		if got := askable(env, tc.goos, 7, func(path string) bool { return path == tc.there }); got != tc.want {
+		if got := keyringAvailable(env, tc.goos, 7, func(path string) bool { return path == tc.there }); got != tc.want {
 			t.Errorf("%+v: %v", tc, got)
 		}
 	}

@@ -1,8 +1,7 @@
-// Package session signs a person in with OpenID Connect and keeps the sessions: device grant with PKCE,
-// a file that only its owner reads, and renewal before a token expires.
+// Package session signs users in with OpenID Connect, and stores and refreshes their tokens.
 //
-// Tokens go to the issuer's own endpoints and nowhere else. It must never print or log a token, put one
-// or an issuer's raw answer into an error, or ask a person anything itself: it hands out what to show.
+// Tokens are sent only to the issuer's endpoints. The package never prompts or prints, and its errors contain neither
+// tokens nor raw responses.
 package session
 
 import (
@@ -24,24 +23,24 @@ import (
 )
 
 const (
-	maxAnswer   = 1 << 20
-	callTimeout = 30 * time.Second
+	maxResponseSize = 1 << 20
+	callTimeout     = 30 * time.Second
 )
 
-// Web is how an issuer is reached.
+// Web configures HTTP requests to an issuer.
 type Web struct {
-	// Transport defaults to one made for the purpose.
+	// Transport defaults to http.DefaultTransport.
 	Transport http.RoundTripper
-	// Safe tells whether tokens may be sent to an address; nil means https only.
+	// Safe reports whether tokens may be sent to a URL. If nil, only https is allowed.
 	Safe func(*url.URL) bool
-	// Timeout of one call; 30 s when zero.
+	// Timeout limits each request. It defaults to 30s.
 	Timeout time.Duration
-	// Debug is told of each call: its request line, status and time, never a header or body.
+	// Debug receives each request's method, URL, status and duration, never its headers or body.
 	Debug func(line string)
 }
 
-// client follows no redirect: a token request that is sent on is a token that is given away. Its calls end
-// with ctx, whatever context the library that makes them gives them.
+// client returns a client that does not follow redirects, which could leak a token. Cancelling ctx aborts its requests,
+// even those that a library makes with another context.
 func (w Web) client(ctx context.Context) *http.Client {
 	if w.Transport == nil {
 		w.Transport = http.DefaultTransport
@@ -50,23 +49,23 @@ func (w Web) client(ctx context.Context) *http.Client {
 		w.Timeout = callTimeout
 	}
 	return &http.Client{
-		Transport: guarded{ctx: ctx, w: w},
+		Transport: guardedTransport{ctx: ctx, w: w},
 		CheckRedirect: func(*http.Request, []*http.Request) error {
 			return http.ErrUseLastResponse
 		},
 	}
 }
 
-// guarded refuses unsafe addresses, and bounds calls in time and answers in size, whichever library makes
-// the call. An answer is read as a whole, because not every library closes it.
-type guarded struct {
-	ctx context.Context //nolint:containedctx // it outlives no call of the client it is made for
+// guardedTransport rejects unsafe URLs and limits request time and response size. It buffers the body because some
+// libraries never close it.
+type guardedTransport struct {
+	ctx context.Context //nolint:containedctx // the client lives for a single operation
 	w   Web
 }
 
 var errUnsafe = errors.New("not https")
 
-func (g guarded) RoundTrip(r *http.Request) (*http.Response, error) {
+func (g guardedTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if !g.w.safe(r.URL) {
 		return nil, errUnsafe
 	}
@@ -76,7 +75,7 @@ func (g guarded) RoundTrip(r *http.Request) (*http.Response, error) {
 	start := time.Now()
 	res, err := g.w.Transport.RoundTrip(r.Clone(ctx))
 	if g.w.Debug != nil {
-		status := "no answer"
+		status := "no response"
 		if err == nil {
 			status = fmt.Sprint(res.StatusCode)
 		}
@@ -85,7 +84,7 @@ func (g guarded) RoundTrip(r *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := io.ReadAll(io.LimitReader(res.Body, maxAnswer))
+	text, err := io.ReadAll(io.LimitReader(res.Body, maxResponseSize))
 	if err := errors.Join(err, res.Body.Close()); err != nil {
 		return nil, err
 	}
@@ -100,17 +99,17 @@ func (w Web) safe(u *url.URL) bool {
 	return w.Safe(u)
 }
 
-// Provider is an issuer whose endpoints are known.
+// Provider is an issuer with discovered endpoints.
 type Provider struct {
 	issuer string
 	config oauth2.Config
 	revoke string
 	web    Web
-	// named tells that the issuer says who it is when it sends a person back (RFC 9207).
-	named bool
+	// sendsIss is true if authorization responses include the iss parameter (RFC 9207).
+	sendsIss bool
 }
 
-// metadata is the part of an issuer's discovery document that is read (OpenID Connect Discovery §3).
+// metadata is a subset of the discovery document (OpenID Connect Discovery §3).
 type metadata struct {
 	Issuer     string   `json:"issuer"`
 	Auth       string   `json:"authorization_endpoint"`
@@ -118,46 +117,46 @@ type metadata struct {
 	Device     string   `json:"device_authorization_endpoint"`
 	Revocation string   `json:"revocation_endpoint"`
 	Scopes     []string `json:"scopes_supported"`
-	Named      bool     `json:"authorization_response_iss_parameter_supported"`
+	SendsIss   bool     `json:"authorization_response_iss_parameter_supported"`
 }
 
-// Discover reads an issuer's endpoints. They and the issuer must be addresses that tokens may go to.
+// Discover fetches an issuer's endpoints and checks that tokens may be sent to all of them.
 func Discover(ctx context.Context, w Web, issuer, clientID string) (*Provider, error) {
 	u, err := url.Parse(issuer)
 	if err != nil || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
-		return nil, fault.New(fault.Unreachable, "the instance names an issuer that is no address to sign in at")
+		return nil, fault.New(fault.Unreachable, "the server's issuer URL is invalid")
 	}
 	if !w.safe(u) {
-		return nil, fault.New(fault.Unreachable, "the issuer %s is not https: tokens would travel in the clear", issuer).
+		return nil, fault.New(fault.Unreachable, "issuer %s does not use https, so tokens would be sent unencrypted", issuer).
 			WithHint("serve the issuer over https, or set ZAE_TOKEN")
 	}
 	if clientID == "" {
-		return nil, fault.New(fault.Unreachable, "the instance names no client to sign in as")
+		return nil, fault.New(fault.Unreachable, "the server has no client ID configured for sign-in")
 	}
 	doc, err := fetchMetadata(ctx, w, issuer)
 	if err != nil {
 		return nil, err
 	}
 	if doc.Issuer != issuer {
-		return nil, fault.New(fault.Unreachable, "%s calls itself by another name than the instance does: tokens could be of somebody else", issuer)
+		return nil, fault.New(fault.Unreachable, "issuer mismatch: the discovery document of %s names a different issuer", issuer)
 	}
 	for _, endpoint := range []string{doc.Auth, doc.Token, doc.Device, doc.Revocation} {
 		if endpoint == "" {
 			continue
 		}
 		if e, err := url.Parse(endpoint); err != nil || e.Host == "" || !w.safe(e) {
-			return nil, fault.New(fault.Unreachable, "the issuer %s names an endpoint that is not https", issuer)
+			return nil, fault.New(fault.Unreachable, "issuer %s has an endpoint that is not https", issuer)
 		}
 	}
 	if doc.Token == "" {
-		return nil, fault.New(fault.Unreachable, "the issuer %s names no token endpoint", issuer)
+		return nil, fault.New(fault.Unreachable, "issuer %s has no token endpoint", issuer)
 	}
 	scopes := []string{"openid"}
 	if slices.Contains(doc.Scopes, "offline_access") {
-		scopes = append(scopes, "offline_access") // most issuers give a refresh token only for it
+		scopes = append(scopes, "offline_access") // most issuers require it for a refresh token
 	}
 	return &Provider{
-		issuer: issuer, revoke: doc.Revocation, web: w, named: doc.Named,
+		issuer: issuer, revoke: doc.Revocation, web: w, sendsIss: doc.SendsIss,
 		config: oauth2.Config{
 			ClientID: clientID,
 			Scopes:   scopes,
@@ -174,7 +173,7 @@ func fetchMetadata(ctx context.Context, w Web, issuer string) (metadata, error) 
 	where := strings.TrimSuffix(issuer, "/") + "/.well-known/openid-configuration"
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, where, nil)
 	if err != nil {
-		return doc, fault.New(fault.Unreachable, "the instance names an issuer that is no address to sign in at").Because(err)
+		return doc, fault.New(fault.Unreachable, "the server's issuer URL is invalid").Because(err)
 	}
 	req.Header.Set("Accept", "application/json")
 	res, err := w.client(ctx).Do(req)
@@ -183,73 +182,72 @@ func fetchMetadata(ctx context.Context, w Web, issuer string) (metadata, error) 
 	}
 	defer func() { _ = res.Body.Close() }()
 	if res.StatusCode != http.StatusOK {
-		return doc, fault.New(fault.Unreachable, "the issuer %s answered status %d when asked for its endpoints", issuer, res.StatusCode)
+		return doc, fault.New(fault.Unreachable, "discovery failed: issuer %s returned status %d", issuer, res.StatusCode)
 	}
 	text, err := io.ReadAll(res.Body)
 	if err != nil {
 		return doc, unreachable(ctx, issuer, err)
 	}
 	if err := json.Unmarshal(text, &doc); err != nil {
-		return doc, fault.New(fault.Unreachable, "the issuer %s did not answer with its endpoints", issuer).Because(err)
+		return doc, fault.New(fault.Unreachable, "issuer %s returned an invalid discovery document", issuer).Because(err)
 	}
 	return doc, nil
 }
 
-// Revokes tells whether the issuer can be told that a session is over.
+// Revokes reports whether the issuer supports token revocation.
 func (p *Provider) Revokes() bool { return p.revoke != "" }
 
-// Prompt is what a person needs to approve the sign-in on any device.
+// Prompt holds the instructions to show for a device sign-in.
 type Prompt struct {
-	URL      string // where to go
-	Code     string // what to enter there
-	Complete string // the address with the code in it; may be empty
+	URL      string
+	Code     string
+	Complete string // URL including the code; may be empty
 	Expires  time.Time
 }
 
-// Device signs in with the device grant and PKCE: it calls show once, then waits until the person has
-// approved, refused, or let the code expire.
+// Device signs in with the device flow and PKCE. It calls show once, then polls until the user approves or denies the
+// request, or the code expires.
 func (p *Provider) Device(ctx context.Context, show func(Prompt)) (*oauth2.Token, error) {
-	if p.config.Endpoint.DeviceAuthURL == "" {
-		return nil, fault.New(fault.Unreachable, "the issuer %s offers no sign-in with a device code", p.issuer).
-			WithHint("sign in where a browser can be opened, or give a token: zae login --token-stdin")
+	if !p.WithDevice() {
+		return nil, fault.New(fault.Unreachable, "issuer %s does not support device code sign-in", p.issuer).
+			WithHint("sign in on a machine with a browser, or pass a token with zae login --token-stdin")
 	}
 	ctx = context.WithValue(ctx, oauth2.HTTPClient, p.web.client(ctx))
 	verifier := oauth2.GenerateVerifier()
 	da, err := p.config.DeviceAuth(ctx, oauth2.S256ChallengeOption(verifier))
 	if err != nil {
-		return nil, p.refused(ctx, "start a sign-in", err)
+		return nil, p.signInError(ctx, "start a sign-in", err)
 	}
-	if da.UserCode == "" || da.DeviceCode == "" || !webAddress(da.VerificationURI) {
-		return nil, fault.New(fault.Unreachable, "the issuer %s answered without a code and an address to enter it at", p.issuer)
+	if da.UserCode == "" || da.DeviceCode == "" || !isHTTPURL(da.VerificationURI) {
+		return nil, fault.New(fault.Unreachable, "issuer %s returned no device code or verification URL", p.issuer)
 	}
 	prompt := Prompt{URL: da.VerificationURI, Code: da.UserCode, Expires: da.Expiry}
-	if webAddress(da.VerificationURIComplete) {
+	if isHTTPURL(da.VerificationURIComplete) {
 		prompt.Complete = da.VerificationURIComplete
 	}
 	show(prompt)
 	token, err := p.config.DeviceAccessToken(ctx, da, oauth2.VerifierOption(verifier))
 	if err != nil {
 		if ctx.Err() == nil && errors.Is(err, context.DeadlineExceeded) && !da.Expiry.IsZero() && !time.Now().Before(da.Expiry) {
-			return nil, fault.New(fault.NoBearer, "the code was not used in time").WithHint("run zae login again")
+			return nil, fault.New(fault.NoBearer, "the device code has expired").WithHint("run zae login again")
 		}
-		return nil, p.refused(ctx, "finish the sign-in", err)
+		return nil, p.signInError(ctx, "finish the sign-in", err)
 	}
 	return token, nil
 }
 
-func webAddress(raw string) bool {
+func isHTTPURL(raw string) bool {
 	u, err := url.Parse(raw)
 	return err == nil && u.Host != "" && u.User == nil && (u.Scheme == "https" || u.Scheme == "http")
 }
 
-// refresh trades the refresh token for new tokens.
 func (p *Provider) refresh(ctx context.Context, old Session) (*oauth2.Token, error) {
 	ctx = context.WithValue(ctx, oauth2.HTTPClient, p.web.client(ctx))
-	// Only the refresh token is given, so that the library cannot decide that the old one still does.
+	// Omit the access token, or the library might decide that it is still valid.
 	return p.config.TokenSource(ctx, &oauth2.Token{RefreshToken: old.RefreshToken}).Token()
 }
 
-// Revoke tells the issuer that a session is over (RFC 7009). It does nothing where that is not offered.
+// Revoke revokes the session's token (RFC 7009), if the issuer supports that.
 func (p *Provider) Revoke(ctx context.Context, s Session) error {
 	token, hint := s.RefreshToken, "refresh_token"
 	if token == "" {
@@ -261,7 +259,7 @@ func (p *Provider) Revoke(ctx context.Context, s Session) error {
 	form := url.Values{"token": {token}, "token_type_hint": {hint}, "client_id": {p.config.ClientID}}
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, p.revoke, strings.NewReader(form.Encode()))
 	if err != nil {
-		return fault.New(fault.Unreachable, "the issuer %s cannot be told", p.issuer).Because(err)
+		return fault.New(fault.Unreachable, "issuer %s has an invalid revocation endpoint", p.issuer).Because(err)
 	}
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	res, err := p.web.client(ctx).Do(req)
@@ -270,33 +268,33 @@ func (p *Provider) Revoke(ctx context.Context, s Session) error {
 	}
 	defer func() { _ = res.Body.Close() }()
 	if res.StatusCode != http.StatusOK {
-		return fault.New(fault.Unreachable, "the issuer %s answered status %d when told", p.issuer, res.StatusCode)
+		return fault.New(fault.Unreachable, "cannot revoke the token: issuer %s returned status %d", p.issuer, res.StatusCode)
 	}
 	return nil
 }
 
-// refused is the fault of a token call of a sign-in that failed. Of an issuer's answer only the error code is shown:
-// its text, and the library's, hold the whole body.
-func (p *Provider) refused(ctx context.Context, doing string, err error) error {
+// signInError describes a failed token request. It shows only the OAuth error code, because the library's message
+// includes the whole response body.
+func (p *Provider) signInError(ctx context.Context, action string, err error) error {
 	var re *oauth2.RetrieveError
 	if !errors.As(err, &re) {
 		return unreachable(ctx, p.issuer, err)
 	}
 	switch code := re.ErrorCode; {
-	case code == "" || passing(code, statusOf(re)):
-		return p.inTrouble(doing, re)
+	case code == "" || isTransient(code, statusOf(re)):
+		return p.statusError(action, re)
 	case code == "access_denied":
-		return fault.New(fault.Forbidden, "the sign-in was refused at the issuer").Because(err)
+		return fault.New(fault.Forbidden, "sign-in was denied by the issuer").Because(err)
 	case code == "expired_token":
-		return fault.New(fault.NoBearer, "the code was not used in time").Because(err).WithHint("run zae login again")
+		return fault.New(fault.NoBearer, "the device code has expired").Because(err).WithHint("run zae login again")
 	default:
-		return fault.New(fault.NoBearer, "the issuer %s refused to %s: %s", p.issuer, doing, errorCode(code)).Because(err)
+		return fault.New(fault.NoBearer, "issuer %s refused to %s: %s", p.issuer, action, errorCode(code)).Because(err)
 	}
 }
 
-// unrenewed is the fault of a session that was not renewed. Only the one answer that says so ends it (RFC 6749 §5.2):
-// whatever else an issuer, or a proxy before it, answers, the refresh token may be good the next time.
-func (p *Provider) unrenewed(ctx context.Context, one Session, err error) error {
+// refreshError describes a failed refresh. Only invalid_grant ends the session (RFC 6749 §5.2); after any other
+// response from the issuer or a proxy, the refresh token may still be valid.
+func (p *Provider) refreshError(ctx context.Context, sess Session, err error) error {
 	var re *oauth2.RetrieveError
 	if !errors.As(err, &re) {
 		return unreachable(ctx, p.issuer, err)
@@ -305,28 +303,28 @@ func (p *Provider) unrenewed(ctx context.Context, one Session, err error) error 
 	refusal := status == http.StatusBadRequest || status == http.StatusUnauthorized
 	switch {
 	case refusal && code == "invalid_grant":
-		return ended(one.Instance).Because(errors.Join(ErrEnded, err))
-	case code == "" || status < http.StatusBadRequest || passing(code, status) || code == "invalid_grant":
-		return p.inTrouble("renew the session", re).
-			WithHint("the session is kept: try again later; if that does not help: %s", signIn(one.Instance))
+		return sessionExpired(sess.Instance).Because(errors.Join(ErrEnded, err))
+	case code == "" || status < http.StatusBadRequest || isTransient(code, status) || code == "invalid_grant":
+		return p.statusError("refresh the session", re).
+			WithHint("the session was kept; try again later, or run %s", loginHint(sess.Instance))
 	default:
-		return fault.New(fault.NoBearer, "the issuer %s refused to renew the session of %s: %s", p.issuer, one.Instance, errorCode(code)).
-			Because(err).WithHint("the session is kept: the issuer objects to the client %s, which whoever runs the instance can mend; "+
-			"or sign in again: %s", p.config.ClientID, signIn(one.Instance))
+		return fault.New(fault.NoBearer, "issuer %s refused to refresh the session for %s: %s", p.issuer, sess.Instance, errorCode(code)).
+			Because(err).WithHint("the session was kept; ask an admin to check the issuer's settings for client %s, "+
+			"or run %s", p.config.ClientID, loginHint(sess.Instance))
 	}
 }
 
-// inTrouble is the fault of an issuer that answered, and did not do what it was asked.
-func (p *Provider) inTrouble(doing string, re *oauth2.RetrieveError) *fault.Fault {
-	f := fault.New(fault.Unreachable, "the issuer %s answered status %d when asked to %s", p.issuer, statusOf(re), doing)
+// statusError describes an unexpected response from the issuer.
+func (p *Provider) statusError(action string, re *oauth2.RetrieveError) *fault.Fault {
+	f := fault.New(fault.Unreachable, "cannot %s: issuer %s returned status %d", action, p.issuer, statusOf(re))
 	if re.ErrorCode != "" {
 		f.Message += ": " + errorCode(re.ErrorCode)
 	}
 	return f.Because(re)
 }
 
-// passing tells whether an error is of the issuer's own state, and says nothing of who asked for what.
-func passing(code string, status int) bool {
+// isTransient reports whether the error is a temporary failure of the issuer, not a rejection.
+func isTransient(code string, status int) bool {
 	switch code {
 	case "temporarily_unavailable", "server_error", "slow_down":
 		return true
@@ -342,12 +340,12 @@ func statusOf(re *oauth2.RetrieveError) int {
 	return re.Response.StatusCode
 }
 
-// errorCode passes on what RFC 6749 allows in an error code as far as it looks like one.
+// errorCode returns code if it looks like an RFC 6749 error code and is therefore safe to print.
 func errorCode(code string) string {
 	if len(code) > 64 || strings.ContainsFunc(code, func(r rune) bool {
 		return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9') && r != '_' && r != '-' && r != '.'
 	}) {
-		return "an error of its own"
+		return "unrecognized error"
 	}
 	return code
 }
@@ -357,15 +355,15 @@ func unreachable(ctx context.Context, issuer string, err error) error {
 		return context.Cause(ctx)
 	}
 	if errors.Is(err, errUnsafe) {
-		return fault.New(fault.Unreachable, "the issuer %s leads to an address that is not https", issuer).Because(err)
+		return fault.New(fault.Unreachable, "issuer %s points to a URL that is not https", issuer).Because(err)
 	}
-	why := "no usable answer"
+	why := "invalid response"
 	var ue *url.Error
 	if errors.As(err, &ue) {
 		why = ue.Err.Error()
-		if ue.Timeout() || errors.Is(err, context.DeadlineExceeded) { // before the answer, or in the middle of it
-			why = "no answer in time"
+		if ue.Timeout() || errors.Is(err, context.DeadlineExceeded) { // waiting for the headers or the body
+			why = "timed out"
 		}
 	}
-	return fault.New(fault.Unreachable, "the issuer %s cannot be reached: %s", issuer, why).Because(err)
+	return fault.New(fault.Unreachable, "cannot reach issuer %s: %s", issuer, why).Because(err)
 }

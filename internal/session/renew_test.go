@@ -17,23 +17,22 @@ import (
 	"zaentrum.io/zae/internal/session/issuertest"
 )
 
-// answers makes a token endpoint answer an error with a status.
-func answers(status int, code string) func(*issuertest.Issuer) {
+func respondWith(status int, code string) func(*issuertest.Issuer) {
 	return func(i *issuertest.Issuer) { i.OnToken = issuertest.Refusal(status, code) }
 }
 
-func TestOnlyARefusedGrantEndsASession(t *testing.T) {
+func TestRefresh_OnlyInvalidGrantEndsSession(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
-		status int
-		code   string
-		want   fault.Code
-		ends   bool
-		says   string
+		status  int
+		code    string
+		want    fault.Code
+		ends    bool
+		message string
 	}{
-		{400, "invalid_grant", fault.NoBearer, true, "has ended"},
-		{401, "invalid_grant", fault.NoBearer, true, "has ended"},
-		{503, "temporarily_unavailable", fault.Unreachable, false, "status 503 when asked to renew the session: temporarily_unavailable"},
+		{400, "invalid_grant", fault.NoBearer, true, "has expired"},
+		{401, "invalid_grant", fault.NoBearer, true, "has expired"},
+		{503, "temporarily_unavailable", fault.Unreachable, false, "status 503: temporarily_unavailable"},
 		{400, "temporarily_unavailable", fault.Unreachable, false, "try again later"},
 		{500, "server_error", fault.Unreachable, false, "server_error"},
 		{400, "server_error", fault.Unreachable, false, "server_error"},
@@ -46,32 +45,32 @@ func TestOnlyARefusedGrantEndsASession(t *testing.T) {
 		{200, "invalid_grant", fault.Unreachable, false, "zae login --url " + instance},
 		{200, "invalid_client", fault.Unreachable, false, "status 200"},
 		{503, "invalid_client", fault.Unreachable, false, "status 503"},
-		{400, "invalid_request", fault.NoBearer, false, "the session is kept"},
+		{400, "invalid_request", fault.NoBearer, false, "the session was kept"},
 		{401, "invalid_client", fault.NoBearer, false, "zae login --url " + instance},
-		{400, "unauthorized_client", fault.NoBearer, false, "the client zae"},
+		{400, "unauthorized_client", fault.NoBearer, false, "client zae"},
 		{400, "unsupported_grant_type", fault.NoBearer, false, "unsupported_grant_type"},
 		{403, "access_denied", fault.NoBearer, false, "access_denied"},
 		{400, "expired_token", fault.NoBearer, false, "expired_token"},
-		{400, "because " + issuertest.Canary, fault.NoBearer, false, "an error of its own"},
+		{400, "because " + issuertest.Canary, fault.NoBearer, false, "unrecognized error"},
 	} {
 		t.Run(fmt.Sprint(tc.status, " ", tc.code), func(t *testing.T) {
 			t.Parallel()
-			i, web := newIssuer(t, answers(tc.status, tc.code))
+			i, web := newIssuer(t, respondWith(tc.status, tc.code))
 			b := stored(t, i, web, -time.Minute)
 			before := fileText(t, b.Store)
 			_, err := b.Bearer(t.Context(), instance)
-			wantFault(t, err, tc.want, tc.says)
+			wantFault(t, err, tc.want, tc.message)
 			if errors.Is(err, ErrEnded) != tc.ends {
 				t.Errorf("ended: %v", errors.Is(err, ErrEnded))
 			}
 			if kept := fileText(t, b.Store) == before; kept == tc.ends {
-				t.Errorf("the session is as it was: %v", kept)
+				t.Errorf("session unchanged: %v", kept)
 			}
-			wantNothingLeft(t, b.Store)
+			wantNoTempFiles(t, b.Store)
 			if tc.ends {
 				return
 			}
-			i.Answer(nil) // the trouble is over
+			i.Answer(nil)
 			if got, err := b.Bearer(t.Context(), instance); err != nil || got == "old-access" {
 				t.Errorf("afterwards got %q, %v", got, err)
 			}
@@ -79,10 +78,10 @@ func TestOnlyARefusedGrantEndsASession(t *testing.T) {
 	}
 }
 
-func TestATokenWithAMomentLeftIsUsedWhateverTheIssuerSays(t *testing.T) {
+func TestRefresh_FallsBackToValidToken(t *testing.T) {
 	t.Parallel()
 	for _, code := range []string{"temporarily_unavailable", "invalid_client"} {
-		i, web := newIssuer(t, answers(400, code))
+		i, web := newIssuer(t, respondWith(400, code))
 		b := stored(t, i, web, leeway/2)
 		if got, err := b.Bearer(t.Context(), instance); err != nil || got != "old-access" {
 			t.Errorf("%s: got %q, %v", code, got, err)
@@ -90,8 +89,8 @@ func TestATokenWithAMomentLeftIsUsedWhateverTheIssuerSays(t *testing.T) {
 	}
 }
 
-// wantNothingLeft finds temporary files.
-func wantNothingLeft(t *testing.T, s *Store) {
+// wantNoTempFiles fails if the store left temporary files behind.
+func wantNoTempFiles(t *testing.T, s *Store) {
 	t.Helper()
 	names, err := filepath.Glob(s.Path() + ".*")
 	if err != nil || len(names) > 0 {
@@ -99,11 +98,11 @@ func wantNothingLeft(t *testing.T, s *Store) {
 	}
 }
 
-func TestWhatAnEndedRenewalLeftGoesWithTheNextOne(t *testing.T) {
+func TestRefresh_RemovesStaleTempFiles(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b := stored(t, i, web, -time.Minute)
-	left := b.Store.Path() + ".tmp-1234567890" // of a command that a second signal ended
+	left := b.Store.Path() + ".tmp-1234567890" // left by a killed process
 	long := time.Now().Add(-2 * time.Minute)
 	if err := errors.Join(os.WriteFile(left, []byte("{}"), 0o600), os.Chtimes(left, long, long)); err != nil {
 		t.Fatal(err)
@@ -111,71 +110,71 @@ func TestWhatAnEndedRenewalLeftGoesWithTheNextOne(t *testing.T) {
 	if _, err := b.Bearer(t.Context(), instance); err != nil || i.Refreshes() != 1 {
 		t.Fatalf("after %d refreshes: %v", i.Refreshes(), err)
 	}
-	wantNothingLeft(t, b.Store)
+	wantNoTempFiles(t, b.Store)
 }
 
-func TestARenewalThatCannotBeStoredAfterAllIsUsedAndToldOf(t *testing.T) {
+func TestRefresh_ReportsSaveFailure(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.Lifetime = 20 * time.Second })
 	b := stored(t, i, web, -time.Minute)
 	now := time.Now()
 	b.Now = func() time.Time { return now }
-	var told []string
-	b.Unkept = func(of string, why error) { told = append(told, of+": "+why.Error()) }
+	var reported []string
+	b.Unkept = func(of string, why error) { reported = append(reported, of+": "+why.Error()) }
 	old := fileText(t, b.Store)
-	spoil := func(http.ResponseWriter, *http.Request) bool {
+	breakDisk := func(http.ResponseWriter, *http.Request) bool {
 		_ = os.Remove(b.Store.Path())
 		if err := os.MkdirAll(filepath.Join(b.Store.Path(), "in the way"), 0o700); err != nil {
 			t.Error(err)
 		}
 		return false
 	}
-	i.Answer(spoil)
+	i.Answer(breakDisk)
 	first, err := b.Bearer(t.Context(), instance)
 	if err != nil || first == "old-access" {
 		t.Fatalf("got %q, %v", first, err)
 	}
-	if len(told) != 1 || !strings.HasPrefix(told[0], instance+": ") || strings.Contains(told[0], issuertest.Canary) || strings.Contains(told[0], "\n") {
-		t.Errorf("told %q", told)
+	if len(reported) != 1 || !strings.HasPrefix(reported[0], instance+": ") || strings.Contains(reported[0], issuertest.Canary) || strings.Contains(reported[0], "\n") {
+		t.Errorf("reported %q", reported)
 	}
-	// A command asks for its bearer with each call.
+	// Commands get the token again for every request.
 	if again, err := b.Bearer(t.Context(), instance); err != nil || again != first || i.Refreshes() != 1 {
 		t.Errorf("then got %q, %v, after %d refreshes", again, err, i.Refreshes())
 	}
-	// Once the file is what it was, the newer refresh token is traded, not the one that is spent.
+	// Once the file is restored, the in-memory refresh token is used, not the stale one on disk.
 	if err := errors.Join(os.RemoveAll(b.Store.Path()), os.WriteFile(b.Store.Path(), []byte(old), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	i.Answer(nil)
 	now = now.Add(time.Minute)
-	if got, err := b.Bearer(t.Context(), instance); err != nil || got == first || len(told) != 1 {
-		t.Errorf("after a minute got %q, %v, told %q", got, err, told)
+	if got, err := b.Bearer(t.Context(), instance); err != nil || got == first || len(reported) != 1 {
+		t.Errorf("after a minute got %q, %v, reported %q", got, err, reported)
 	}
 	fresh := Bearers{Store: NewStore(b.Store.dir), Web: web, Now: b.Now}
-	if got, err := fresh.Bearer(t.Context(), instance); err != nil || i.Refreshes() != 3 { // with one that holds
+	if got, err := fresh.Bearer(t.Context(), instance); err != nil || i.Refreshes() != 3 { // the saved refresh token is valid
 		t.Errorf("another process got %q, %v, after %d refreshes", got, err, i.Refreshes())
 	}
-	wantNothingLeft(t, b.Store)
+	wantNoTempFiles(t, b.Store)
 }
 
-// hanging makes a token endpoint wait until it is let go, and tells when it was asked.
-func hanging(i *issuertest.Issuer) (asked, let chan struct{}) {
-	asked, let = make(chan struct{}, 8), make(chan struct{})
+// blockTokenEndpoint signals each token request on requested and blocks it until release is closed.
+func blockTokenEndpoint(i *issuertest.Issuer) (requested, release chan struct{}) {
+	requested, release = make(chan struct{}, 8), make(chan struct{})
 	i.OnToken = func(_ http.ResponseWriter, r *http.Request) bool {
-		body, _ := io.ReadAll(r.Body) // or the server does not see that the client is gone
-		asked <- struct{}{}
+		body, _ := io.ReadAll(r.Body) // otherwise the server misses the disconnect
+		requested <- struct{}{}
 		select {
-		case <-let:
+		case <-release:
 			r.Body = io.NopCloser(strings.NewReader(string(body)))
 			return false
 		case <-r.Context().Done():
 			return true
 		}
 	}
-	return asked, let
+	return requested, release
 }
 
-func TestAnInterruptedRenewalHasAWhileToBeAnswered(t *testing.T) {
+func TestRefresh_GracePeriod(t *testing.T) {
 	t.Parallel()
 	for name, cause := range map[string]error{
 		"interrupted": fault.New(fault.Interrupted, "interrupted"), "terminated": fault.New(fault.Terminated, "terminated"),
@@ -184,61 +183,61 @@ func TestAnInterruptedRenewalHasAWhileToBeAnswered(t *testing.T) {
 			t.Parallel()
 			i, web := newIssuer(t)
 			web.Timeout = 2 * time.Minute
-			asked, _ := hanging(i)
+			requested, _ := blockTokenEndpoint(i)
 			b := stored(t, i, web, -time.Minute)
 			before := fileText(t, b.Store)
 			b.Grace = 100 * time.Millisecond
-			told := make(chan string, 1)
-			b.Waiting = func(issuer string, most time.Duration) { told <- fmt.Sprint(issuer, most) }
+			reported := make(chan string, 1)
+			b.Waiting = func(issuer string, timeout time.Duration) { reported <- fmt.Sprint(issuer, timeout) }
 			ctx, cancel := context.WithCancelCause(t.Context())
-			go func() { <-asked; cancel(cause) }()
+			go func() { <-requested; cancel(cause) }()
 			start := time.Now()
 			_, err := b.Bearer(ctx, instance)
 			wantFault(t, err, fault.CodeOf(cause), name)
 			if took := time.Since(start); took > time.Minute {
 				t.Errorf("it took %s", took)
 			}
-			if got := <-told; got != i.URL+"100ms" {
-				t.Errorf("told %q", got)
+			if got := <-reported; got != i.URL+"100ms" {
+				t.Errorf("reported %q", got)
 			}
 			if fileText(t, b.Store) != before {
 				t.Error("the session was changed")
 			}
-			wantNothingLeft(t, b.Store)
+			wantNoTempFiles(t, b.Store)
 		})
 	}
 }
 
-func TestASessionIsForgottenWhileItIsRenewed(t *testing.T) {
+func TestRefresh_ConcurrentLogout(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
-	asked, let := hanging(i)
+	requested, release := blockTokenEndpoint(i)
 	b := stored(t, i, web, -time.Minute)
 	got := make(chan error, 1)
 	go func() { _, err := b.Bearer(t.Context(), instance); got <- err }()
-	<-asked
+	<-requested
 	other := NewStore(b.Store.dir)
-	other.renewal = 50 * time.Millisecond
+	other.refreshWait = 50 * time.Millisecond
 	start := time.Now()
-	gone, err := other.Forget(t.Context(), instance)
-	if err != nil || len(gone) != 1 || time.Since(start) > 20*time.Second {
-		t.Fatalf("forgot %d after %s, %v", len(gone), time.Since(start), err)
+	deleted, err := other.Forget(t.Context(), instance)
+	if err != nil || len(deleted) != 1 || time.Since(start) > 20*time.Second {
+		t.Fatalf("deleted %d after %s, %v", len(deleted), time.Since(start), err)
 	}
-	close(let)
+	close(release)
 	wantFault(t, <-got, fault.NoBearer, "not signed in")
 	if _, ok, err := other.Of(instance); ok || err != nil {
-		t.Errorf("the renewal put it back: %v", err)
+		t.Errorf("the refresh restored the session: %v", err)
 	}
-	if revoked := i.Revoked(); len(revoked) != 1 || slices.Contains(revoked, gone[0].RefreshToken) {
-		t.Errorf("of the renewed session the issuer was told %d times", len(revoked))
+	if revoked := i.Revoked(); len(revoked) != 1 || slices.Contains(revoked, deleted[0].RefreshToken) {
+		t.Errorf("revoked %d tokens, want only the refreshed one", len(revoked))
 	}
-	wantNothingLeft(t, other)
+	wantNoTempFiles(t, other)
 }
 
-func TestASignInWhileARenewalIsUnderWayStays(t *testing.T) {
+func TestRefresh_ConcurrentLogin(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
-	asked, let := hanging(i)
+	requested, release := blockTokenEndpoint(i)
 	b := stored(t, i, web, -time.Minute)
 	type answer struct {
 		token string
@@ -246,12 +245,12 @@ func TestASignInWhileARenewalIsUnderWayStays(t *testing.T) {
 	}
 	got := make(chan answer, 1)
 	go func() { token, err := b.Bearer(t.Context(), instance); got <- answer{token, err} }()
-	<-asked
-	one := Session{Instance: instance, Issuer: i.URL, ClientID: "zae", AccessToken: "newer", Expiry: time.Now().Add(time.Hour), SignedIn: time.Now()}
-	if _, err := NewStore(b.Store.dir).Keep(t.Context(), one); err != nil {
+	<-requested
+	sess := Session{Instance: instance, Issuer: i.URL, ClientID: "zae", AccessToken: "newer", Expiry: time.Now().Add(time.Hour), SignedIn: time.Now()}
+	if _, err := NewStore(b.Store.dir).Keep(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
-	close(let)
+	close(release)
 	if g := <-got; g.err != nil || g.token != "newer" || len(i.Revoked()) != 0 {
 		t.Errorf("got %q, %v; %d revoked", g.token, g.err, len(i.Revoked()))
 	}

@@ -14,9 +14,11 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.uber.org/goleak"
+	"golang.org/x/oauth2"
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/session/issuertest"
@@ -49,7 +51,7 @@ func wantFault(t *testing.T, err error, code fault.Code, texts ...string) {
 	f := fault.From(err)
 	for _, text := range texts {
 		if !strings.Contains(f.Message+" "+f.Hint, text) {
-			t.Errorf("%q (%q) does not say %q", f.Message, f.Hint, text)
+			t.Errorf("%q (%q) does not contain %q", f.Message, f.Hint, text)
 		}
 	}
 	if strings.Contains(f.Message+f.Hint, issuertest.Canary) {
@@ -57,15 +59,25 @@ func wantFault(t *testing.T, err error, code fault.Code, texts ...string) {
 	}
 }
 
-func TestADeviceSignsInWithPKCE(t *testing.T) {
+// deviceSignIn runs the device flow on a fake clock, so polling takes no real time.
+func deviceSignIn(t *testing.T, i *issuertest.Issuer, web Web, show func(Prompt)) (token *oauth2.Token, err error) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) {
+		web.Transport = &http.Transport{DisableKeepAlives: true} // an idle connection would stop the clock
+		var p *Provider
+		if p, err = Discover(t.Context(), web, i.URL, "zae"); err != nil {
+			t.Fatal(err)
+		}
+		token, err = p.Device(t.Context(), show)
+	})
+	return token, err
+}
+
+func TestDeviceLogin_UsesPKCE(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.Pending = 1 })
-	p, err := Discover(t.Context(), web, i.URL, "zae")
-	if err != nil {
-		t.Fatal(err)
-	}
 	shown := 0
-	token, err := p.Device(t.Context(), func(pr Prompt) {
+	token, err := deviceSignIn(t, i, web, func(pr Prompt) {
 		shown++
 		if pr.Code != "WXYZ-1234" || pr.URL != i.URL+"/activate" || pr.Complete == "" || pr.Expires.IsZero() {
 			t.Errorf("prompt %+v", pr)
@@ -79,24 +91,24 @@ func TestADeviceSignsInWithPKCE(t *testing.T) {
 	}
 }
 
-func TestASignInThatFails(t *testing.T) {
+func TestDeviceLogin_Errors(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		change func(*issuertest.Issuer)
-		code   fault.Code
-		says   string
+		change  func(*issuertest.Issuer)
+		code    fault.Code
+		message string
 	}{
-		"refused":           {func(i *issuertest.Issuer) { i.Fail = "access_denied" }, fault.Forbidden, "refused at the issuer"},
-		"too late":          {func(i *issuertest.Issuer) { i.Fail = "expired_token" }, fault.NoBearer, "not used in time"},
-		"code ended":        {func(i *issuertest.Issuer) { i.Pending, i.CodeLifetime = 99, time.Second }, fault.NoBearer, "not used in time"},
+		"refused":           {func(i *issuertest.Issuer) { i.Fail = "access_denied" }, fault.Forbidden, "denied by the issuer"},
+		"too late":          {func(i *issuertest.Issuer) { i.Fail = "expired_token" }, fault.NoBearer, "code has expired"},
+		"code ended":        {func(i *issuertest.Issuer) { i.Pending, i.CodeLifetime = 99, time.Second }, fault.NoBearer, "code has expired"},
 		"another error":     {func(i *issuertest.Issuer) { i.Fail = "invalid_client" }, fault.NoBearer, "invalid_client"},
-		"a passing error":   {func(i *issuertest.Issuer) { i.Fail = "temporarily_unavailable" }, fault.Unreachable, "status 400 when asked to finish the sign-in: temporarily_unavailable"},
-		"a hostile error":   {func(i *issuertest.Issuer) { i.Fail = "\x1b[31m" + issuertest.Canary }, fault.NoBearer, "an error of its own"},
+		"transient error":   {func(i *issuertest.Issuer) { i.Fail = "temporarily_unavailable" }, fault.Unreachable, "status 400: temporarily_unavailable"},
+		"a hostile error":   {func(i *issuertest.Issuer) { i.Fail = "\x1b[31m" + issuertest.Canary }, fault.NoBearer, "unrecognized error"},
 		"HTML":              {func(i *issuertest.Issuer) { i.FailStatus = 502 }, fault.Unreachable, "status 502"},
-		"HTML with success": {func(i *issuertest.Issuer) { i.FailStatus = 200 }, fault.Unreachable, "no usable answer"},
+		"HTML with success": {func(i *issuertest.Issuer) { i.FailStatus = 200 }, fault.Unreachable, "invalid response"},
 		"a closed connection": {func(i *issuertest.Issuer) {
 			i.OnToken = func(http.ResponseWriter, *http.Request) bool { panic(http.ErrAbortHandler) }
-		}, fault.Unreachable, "cannot be reached"},
+		}, fault.Unreachable, "cannot reach"},
 		"a redirect": {func(i *issuertest.Issuer) {
 			i.OnToken = func(w http.ResponseWriter, r *http.Request) bool {
 				http.Redirect(w, r, i.URL+"/elsewhere", http.StatusTemporaryRedirect)
@@ -107,17 +119,13 @@ func TestASignInThatFails(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			i, web := newIssuer(t, tc.change)
-			p, err := Discover(t.Context(), web, i.URL, "zae")
-			if err != nil {
-				t.Fatal(err)
-			}
-			_, err = p.Device(t.Context(), func(Prompt) {})
-			wantFault(t, err, tc.code, tc.says)
+			_, err := deviceSignIn(t, i, web, func(Prompt) {})
+			wantFault(t, err, tc.code, tc.message)
 		})
 	}
 }
 
-func TestWaitingForApprovalEndsWithTheContext(t *testing.T) {
+func TestDeviceLogin_CancelWhilePolling(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.Pending = 99 })
 	p, err := Discover(t.Context(), web, i.URL, "zae")
@@ -129,12 +137,12 @@ func TestWaitingForApprovalEndsWithTheContext(t *testing.T) {
 	wantFault(t, err, fault.Interrupted)
 }
 
-func TestStartingASignInEndsWithTheContext(t *testing.T) {
+func TestDeviceLogin_CancelWhileStarting(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithCancelCause(t.Context())
 	hang := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		cancel(fault.New(fault.Interrupted, "interrupted"))
-		_, _ = io.Copy(io.Discard, r.Body) // or the server does not see that the client is gone
+		_, _ = io.Copy(io.Discard, r.Body) // otherwise the server misses the disconnect
 		<-r.Context().Done()
 	}))
 	defer hang.Close()
@@ -149,28 +157,28 @@ func TestStartingASignInEndsWithTheContext(t *testing.T) {
 	wantFault(t, err, fault.Interrupted)
 }
 
-func TestAnIssuerThatIsNotTrusted(t *testing.T) {
+func TestDiscover_RejectsInvalidMetadata(t *testing.T) {
 	t.Parallel()
 	set := func(key string, value any) func(*issuertest.Issuer) {
 		return func(i *issuertest.Issuer) { i.Metadata = func(m map[string]any) { m[key] = value } }
 	}
 	for name, tc := range map[string]struct {
-		change func(*issuertest.Issuer)
-		says   string
+		change  func(*issuertest.Issuer)
+		message string
 	}{
-		"another name":           {set("issuer", "https://evil.example.org"), "calls itself by another name"},
-		"a token endpoint":       {set("token_endpoint", "http://evil.example.org/token"), "an endpoint that is not https"},
-		"a device endpoint":      {set("device_authorization_endpoint", "http://evil.example.org/d"), "an endpoint that is not https"},
-		"a revocation endpoint":  {set("revocation_endpoint", "ftp://x"), "an endpoint that is not https"},
-		"a relative endpoint":    {set("token_endpoint", "/token"), "an endpoint that is not https"},
-		"no token endpoint":      {set("token_endpoint", ""), "no token endpoint"},
-		"a document of no shape": {set("issuer", 1), "did not answer with its endpoints"},
+		"another name":          {set("issuer", "https://evil.example.org"), "issuer mismatch"},
+		"a token endpoint":      {set("token_endpoint", "http://evil.example.org/token"), "an endpoint that is not https"},
+		"a device endpoint":     {set("device_authorization_endpoint", "http://evil.example.org/d"), "an endpoint that is not https"},
+		"a revocation endpoint": {set("revocation_endpoint", "ftp://x"), "an endpoint that is not https"},
+		"a relative endpoint":   {set("token_endpoint", "/token"), "an endpoint that is not https"},
+		"no token endpoint":     {set("token_endpoint", ""), "no token endpoint"},
+		"malformed document":    {set("issuer", 1), "invalid discovery document"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			i, web := newIssuer(t, tc.change)
 			_, err := Discover(t.Context(), web, i.URL, "zae")
-			wantFault(t, err, fault.Unreachable, tc.says)
+			wantFault(t, err, fault.Unreachable, tc.message)
 		})
 	}
 	t.Run("no device endpoint", func(t *testing.T) {
@@ -181,11 +189,11 @@ func TestAnIssuerThatIsNotTrusted(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, err = p.Device(t.Context(), func(Prompt) { t.Error("shown") })
-		wantFault(t, err, fault.Unreachable, "no sign-in with a device code", "zae login --token-stdin")
+		wantFault(t, err, fault.Unreachable, "does not support device code sign-in", "zae login --token-stdin")
 	})
 }
 
-func TestAnIssuerMustBeHTTPSOrAllowed(t *testing.T) {
+func TestDiscover_RequiresHTTPS(t *testing.T) {
 	t.Parallel()
 	for _, issuer := range []string{"http://issuer.example.org", "http://127.0.0.1:1", "ftp://x", "", "issuer", "https://u:p@issuer.example.org", "https://i?x"} {
 		_, err := Discover(t.Context(), Web{}, issuer, "zae")
@@ -195,7 +203,7 @@ func TestAnIssuerMustBeHTTPSOrAllowed(t *testing.T) {
 	wantFault(t, err, fault.Unreachable, "no client")
 }
 
-func TestDiscoveryFollowsNoRedirectAndReadsNoFlood(t *testing.T) {
+func TestDiscover_LimitsRedirectsSizeAndTime(t *testing.T) {
 	t.Parallel()
 	var visited atomic.Bool
 	mux := http.NewServeMux()
@@ -219,33 +227,33 @@ func TestDiscoveryFollowsNoRedirectAndReadsNoFlood(t *testing.T) {
 	srv := httptest.NewServer(mux)
 	defer srv.Close()
 	web := Web{Transport: &http.Transport{DisableKeepAlives: true}, Safe: issuertest.Loopback}
-	for path, says := range map[string]string{"/r": "status 302", "/flood": "did not answer with its endpoints", "/hang": "no answer in time", "/half": "no answer in time"} {
+	for path, message := range map[string]string{"/r": "status 302", "/flood": "invalid discovery document", "/hang": "timed out", "/half": "timed out"} {
 		if web.Timeout = 30 * time.Second; path == "/hang" || path == "/half" {
-			web.Timeout = 300 * time.Millisecond
+			web.Timeout = 100 * time.Millisecond
 		}
 		_, err := Discover(t.Context(), web, srv.URL+path, "zae")
-		wantFault(t, err, fault.Unreachable, says)
+		wantFault(t, err, fault.Unreachable, message)
 	}
 	if visited.Load() {
 		t.Error("the redirect was followed")
 	}
 }
 
-// stored is a store with one session that has expired.
+// stored saves one session with a token that expires after left.
 func stored(t *testing.T, i *issuertest.Issuer, web Web, left time.Duration) Bearers {
 	t.Helper()
 	b := Bearers{Store: NewStore(filepath.Join(t.TempDir(), "zae")), Web: web, Now: time.Now}
-	one := Session{
+	sess := Session{
 		Instance: instance, Issuer: i.URL, ClientID: "zae", AccessToken: "old-access", RefreshToken: i.SignedIn(),
 		Expiry: time.Now().Add(left), SignedIn: time.Now(),
 	}
-	if _, err := b.Store.Keep(t.Context(), one); err != nil {
+	if _, err := b.Store.Keep(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
 	return b
 }
 
-func TestAFreshTokenIsUsedWithoutARequest(t *testing.T) {
+func TestToken_ReusesValidToken(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b := stored(t, i, web, time.Hour)
@@ -255,7 +263,7 @@ func TestAFreshTokenIsUsedWithoutARequest(t *testing.T) {
 	}
 }
 
-func TestATokenIsRenewedBeforeItExpires(t *testing.T) {
+func TestToken_RefreshesBeforeExpiry(t *testing.T) {
 	t.Parallel()
 	for _, keep := range []bool{false, true} {
 		i, web := newIssuer(t, func(i *issuertest.Issuer) { i.KeepRefresh = keep })
@@ -265,14 +273,14 @@ func TestATokenIsRenewedBeforeItExpires(t *testing.T) {
 				t.Fatalf("got %q, %v", got, err)
 			}
 		}
-		one, _, _ := b.Store.Of(instance)
-		if one.RefreshToken == "" || i.Refreshes() != 1 {
-			t.Errorf("refresh token %q after %d refreshes", one.RefreshToken, i.Refreshes())
+		sess, _, _ := b.Store.Of(instance)
+		if sess.RefreshToken == "" || i.Refreshes() != 1 {
+			t.Errorf("refresh token %q after %d refreshes", sess.RefreshToken, i.Refreshes())
 		}
 	}
 }
 
-func TestAShortLivedTokenIsNotRenewedForEachCall(t *testing.T) {
+func TestToken_ReusesShortLivedToken(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.Lifetime = 100 * time.Second })
 	now := time.Now()
@@ -292,20 +300,20 @@ func TestAShortLivedTokenIsNotRenewedForEachCall(t *testing.T) {
 	}
 }
 
-func TestManyRenewOnce(t *testing.T) {
+func TestToken_ConcurrentRefresh(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) {
 		i.OnToken = func(http.ResponseWriter, *http.Request) bool { time.Sleep(50 * time.Millisecond); return false }
 	})
 	b := stored(t, i, web, -time.Minute)
-	eightRenewOnce(t, i, func() Bearers {
-		// A store of its own, as another process has; its lock is another open file.
+	wantSingleRefresh(t, i, func() Bearers {
+		// A separate store opens its own lock file, like another process.
 		return Bearers{Store: NewStore(filepath.Dir(b.Store.Path())), Web: web, Now: time.Now}
 	})
 }
 
-// eightRenewOnce has eight processes want a bearer at once: they all get the new one, and it is renewed once.
-func eightRenewOnce(t *testing.T, i *issuertest.Issuer, another func() Bearers) {
+// wantSingleRefresh checks that eight concurrent callers share one refresh.
+func wantSingleRefresh(t *testing.T, i *issuertest.Issuer, another func() Bearers) {
 	t.Helper()
 	var wg sync.WaitGroup
 	got := make([]string, 8)
@@ -328,12 +336,12 @@ func eightRenewOnce(t *testing.T, i *issuertest.Issuer, another func() Bearers) 
 	}
 }
 
-func TestASessionThatTheIssuerEndedIsForgotten(t *testing.T) {
+func TestToken_DeletesRejectedSession(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.Fail = "invalid_grant" })
 	b := stored(t, i, web, -time.Minute)
 	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "has ended", "zae login --url "+instance)
+	wantFault(t, err, fault.NoBearer, "has expired", "zae login --url "+instance)
 	_, err = b.Bearer(t.Context(), instance)
 	wantFault(t, err, fault.NoBearer, "not signed in", "zae login --url "+instance)
 	if i.Refreshes() != 1 {
@@ -341,40 +349,40 @@ func TestASessionThatTheIssuerEndedIsForgotten(t *testing.T) {
 	}
 }
 
-func TestAnIssuerThatIsAway(t *testing.T) {
+func TestToken_IssuerUnavailable(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.FailStatus = 503 })
 	b := stored(t, i, web, leeway/2)
 	if got, err := b.Bearer(t.Context(), instance); err != nil || got != "old-access" {
-		t.Errorf("a token with a moment left was not used: %q, %v", got, err)
+		t.Errorf("a still-valid token was not used: %q, %v", got, err)
 	}
 	b = stored(t, i, web, -time.Minute)
 	_, err := b.Bearer(t.Context(), instance)
 	wantFault(t, err, fault.Unreachable, "status 503")
 	if _, ok, _ := b.Store.Of(instance); !ok {
-		t.Error("the session was forgotten because the issuer was away")
+		t.Error("the session was deleted during an issuer outage")
 	}
 }
 
-func TestASessionWithoutARefreshTokenEnds(t *testing.T) {
+func TestToken_ExpiresWithoutRefreshToken(t *testing.T) {
 	t.Parallel()
 	b := Bearers{Store: NewStore(t.TempDir()), Now: time.Now}
-	one := Session{Instance: instance, Issuer: "https://i", AccessToken: "a", Expiry: time.Now().Add(leeway / 2)}
-	if _, err := b.Store.Keep(t.Context(), one); err != nil {
+	sess := Session{Instance: instance, Issuer: "https://i", AccessToken: "a", Expiry: time.Now().Add(leeway / 2)}
+	if _, err := b.Store.Keep(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
 	if got, err := b.Bearer(t.Context(), instance); err != nil || got != "a" {
 		t.Errorf("got %q, %v", got, err)
 	}
-	one.Expiry = time.Now().Add(-time.Second)
-	if _, err := b.Store.Keep(t.Context(), one); err != nil {
+	sess.Expiry = time.Now().Add(-time.Second)
+	if _, err := b.Store.Keep(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
 	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "has ended")
+	wantFault(t, err, fault.NoBearer, "has expired")
 }
 
-func TestAnInterruptedRenewalKeepsTheNewToken(t *testing.T) {
+func TestToken_SavesInterruptedRefresh(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithCancelCause(t.Context())
 	i, web := newIssuer(t, func(i *issuertest.Issuer) {
@@ -395,7 +403,7 @@ func TestAnInterruptedRenewalKeepsTheNewToken(t *testing.T) {
 	}
 }
 
-func TestARefreshTokenIsNotSentElsewhere(t *testing.T) {
+func TestToken_IgnoresRedirects(t *testing.T) {
 	t.Parallel()
 	var visited atomic.Bool
 	other := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { visited.Store(true) }))
@@ -431,7 +439,7 @@ func TestRevoke(t *testing.T) {
 	}
 }
 
-func TestTheStoreIsForItsOwnerOnly(t *testing.T) {
+func TestStore_OwnerOnlyPermissions(t *testing.T) {
 	t.Parallel()
 	s := NewStore(filepath.Join(t.TempDir(), "a", "zae"))
 	for range 2 {
@@ -451,7 +459,7 @@ func TestTheStoreIsForItsOwnerOnly(t *testing.T) {
 	}
 }
 
-func TestAStoreThatOthersCouldReadIsClosed(t *testing.T) {
+func TestStore_TightensPermissions(t *testing.T) {
 	t.Parallel()
 	s := NewStore(t.TempDir())
 	if _, err := s.Keep(t.Context(), Session{Instance: instance, Issuer: "i"}); err != nil {
@@ -468,40 +476,40 @@ func TestAStoreThatOthersCouldReadIsClosed(t *testing.T) {
 	}
 }
 
-func TestSessionsAreKeyedByInstanceAndIssuer(t *testing.T) {
+func TestStore_KeysByInstanceAndIssuer(t *testing.T) {
 	t.Parallel()
 	s := NewStore(t.TempDir())
 	now := time.Now()
-	for n, one := range []Session{
+	for n, sess := range []Session{
 		{Instance: instance, Issuer: "a", AccessToken: "1"},
 		{Instance: instance, Issuer: "b", AccessToken: "2"},
 		{Instance: "https://other", Issuer: "a", AccessToken: "3"},
 		{Instance: instance, Issuer: "a", AccessToken: "4"},
 	} {
-		one.SignedIn = now.Add(time.Duration(n) * time.Second)
-		if _, err := s.Keep(t.Context(), one); err != nil {
+		sess.SignedIn = now.Add(time.Duration(n) * time.Second)
+		if _, err := s.Keep(t.Context(), sess); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if one, ok, err := s.Of(instance); err != nil || !ok || one.AccessToken != "4" {
-		t.Errorf("got %+v, %v, %v", one, ok, err)
+	if sess, ok, err := s.Of(instance); err != nil || !ok || sess.AccessToken != "4" {
+		t.Errorf("got %+v, %v, %v", sess, ok, err)
 	}
-	gone, err := s.Forget(t.Context(), instance)
-	if err != nil || len(gone) != 2 {
-		t.Errorf("forgot %d, %v", len(gone), err)
+	deleted, err := s.Forget(t.Context(), instance)
+	if err != nil || len(deleted) != 2 {
+		t.Errorf("deleted %d, %v", len(deleted), err)
 	}
 	if _, ok, _ := s.Of(instance); ok {
 		t.Error("still there")
 	}
-	if one, ok, _ := s.Of("https://other"); !ok || one.AccessToken != "3" {
+	if sess, ok, _ := s.Of("https://other"); !ok || sess.AccessToken != "3" {
 		t.Error("another instance's session is gone")
 	}
-	if gone, err := s.Forget(t.Context(), instance); err != nil || len(gone) != 0 {
-		t.Errorf("forgot %d, %v", len(gone), err)
+	if deleted, err := s.Forget(t.Context(), instance); err != nil || len(deleted) != 0 {
+		t.Errorf("deleted %d, %v", len(deleted), err)
 	}
 }
 
-func TestForgettingNothingMakesNothing(t *testing.T) {
+func TestStore_DeleteCreatesNoDirectory(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "zae")
 	if _, err := NewStore(dir).Forget(t.Context(), instance); err != nil {
@@ -512,7 +520,7 @@ func TestForgettingNothingMakesNothing(t *testing.T) {
 	}
 }
 
-func TestADamagedStoreIsToldOfAndNotOverwritten(t *testing.T) {
+func TestStore_PreservesCorruptFile(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{"{", "[]", `{"sessions":[{"accessToken":"` + issuertest.Canary + `"`, strings.Repeat("x", maxStore+1)} {
 		s := NewStore(t.TempDir())
@@ -529,11 +537,11 @@ func TestADamagedStoreIsToldOfAndNotOverwritten(t *testing.T) {
 	}
 }
 
-func TestAWaitForTheLockEndsWithTheContext(t *testing.T) {
+func TestStore_CancelWhileLocked(t *testing.T) {
 	t.Parallel()
 	s := NewStore(t.TempDir())
 	ctx, cancel := context.WithCancelCause(t.Context())
-	err := s.changing(t.Context(), func() error {
+	err := s.withWriteLock(t.Context(), func() error {
 		cancel(fault.New(fault.Interrupted, "interrupted"))
 		_, err := NewStore(s.dir).Keep(ctx, Session{})
 		return err
@@ -541,7 +549,7 @@ func TestAWaitForTheLockEndsWithTheContext(t *testing.T) {
 	wantFault(t, err, fault.Interrupted)
 }
 
-func TestTheStoreKeepsWhatLaterVersionsNeed(t *testing.T) {
+func TestStore_FileFormat(t *testing.T) {
 	t.Parallel()
 	text, err := json.Marshal(document{[]Session{{Instance: "i", Issuer: "s", ClientID: "c", AccessToken: "a", RefreshToken: "r"}}})
 	want := `{"sessions":[{"instance":"i","issuer":"s","clientId":"c","accessToken":"a","refreshToken":"r","signedIn":"0001-01-01T00:00:00Z"}]}`

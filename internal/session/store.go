@@ -19,136 +19,114 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// Session is what a sign-in left: the tokens of one person at one instance.
+// Session holds a user's tokens for one instance.
 type Session struct {
-	// Instance and Issuer are the key: tokens of one issuer are never mistaken for another's.
+	// Instance and Issuer form the key, so tokens of different issuers never mix.
 	Instance string `json:"instance"`
 	Issuer   string `json:"issuer"`
 	ClientID string `json:"clientId"`
 
-	// InKeyring tells that the tokens are in the keyring, and that what the file has of them is only when they end.
+	// InKeyring is true if the tokens are in the keyring and the file holds only metadata.
 	InKeyring bool `json:"inKeyring,omitempty"`
 
 	AccessToken  string    `json:"accessToken"`
 	RefreshToken string    `json:"refreshToken,omitempty"`
-	Expiry       time.Time `json:"expiry,omitzero"`   // of the access token; zero when the issuer named none
-	Obtained     time.Time `json:"obtained,omitzero"` // when the access token was
+	Expiry       time.Time `json:"expiry,omitzero"`   // of the access token; zero if unknown
+	Obtained     time.Time `json:"obtained,omitzero"` // when the access token was issued
 	SignedIn     time.Time `json:"signedIn"`
 }
 
 func (s Session) sameKey(o Session) bool { return s.Instance == o.Instance && s.Issuer == o.Issuer }
 
-// sameSignIn tells whether two are the same sign-in, renewed or not.
+// sameSignIn reports whether both sessions come from the same sign-in, ignoring refreshes.
 func (s Session) sameSignIn(o Session) bool { return s.sameKey(o) && s.SignedIn.Equal(o.SignedIn) }
 
-// Store keeps sessions in a file that only its owner can read, with the tokens in a keyring where there is one.
+// Store saves sessions in an owner-only file, with their tokens in a keyring if one is available. The keyring is
+// accessed only when those tokens are needed.
 //
-// Two locks are respected by other processes. That of renewals lets one at a time ask an issuer, and is held as long as
-// that takes. That of changes is held for a moment, by whoever changes the file, on what it holds at that moment. Who needs
-// both takes the one of renewals first.
-//
-// A keyring is asked only when tokens of a session that is in it are needed, and waited for a while only.
+// Two file locks coordinate processes. The refresh lock is held during a request to the issuer. The write lock is held
+// briefly for each read-modify-write of the file. To hold both, take the refresh lock first.
 type Store struct {
 	dir      string
-	keyring  *patient // nil: none
+	keyring  *timedKeyring // may be nil
 	fileOnly bool
-	spare    *spare
-	// renewal is how long a session that is to be forgotten waits for a renewal under way.
-	renewal time.Duration
+	unsaved  *sync.Map // instance -> refreshed Session that could not be saved
+	// refreshWait is how long a logout waits for an in-flight refresh.
+	refreshWait time.Duration
 }
 
 const (
-	storeName  = "sessions.json"
-	lockName   = "sessions.lock"
-	changeName = "sessions.change.lock"
-	lockRetry  = 20 * time.Millisecond
-	lockWait   = 45 * time.Second // longer than a refresh may take
-	changeWait = 15 * time.Second // longer than a keyring may take
-	forgetWait = 3 * time.Second
-	maxStore   = 1 << 20
+	storeName       = "sessions.json"
+	refreshLockName = "sessions.lock"
+	writeLockName   = "sessions.change.lock"
+	lockRetry       = 20 * time.Millisecond
+	refreshLockWait = 45 * time.Second // longer than a refresh may take
+	writeLockWait   = 15 * time.Second // longer than a keyring may take
+	logoutWait      = 3 * time.Second
+	maxStore        = 1 << 20
 )
 
-// NewStore is a store in this directory, which is made when a session is first kept. It has no keyring.
-func NewStore(dir string) *Store { return &Store{dir: dir, spare: new(spare), renewal: forgetWait} }
+// NewStore returns a store without a keyring. The directory is created on the first save.
+func NewStore(dir string) *Store {
+	return &Store{dir: dir, unsaved: new(sync.Map), refreshWait: logoutWait}
+}
 
-// WithKeyring is the store with a keyring, each call of which is waited for that long. A nil keyring is none.
+// WithKeyring returns a copy of the store that uses k, which may be nil, with a timeout per call.
 func (s *Store) WithKeyring(k Keyring, wait time.Duration) *Store {
 	if k == nil {
 		return NewStore(s.dir)
 	}
 	with := *s
-	with.keyring = &patient{keyring: k, wait: wait}
+	with.keyring = &timedKeyring{keyring: k, timeout: wait}
 	return &with
 }
 
-// FileOnly is the store that keeps new sessions in the file. Those that are in the keyring stay of use.
+// FileOnly returns a copy of the store that saves new sessions to the file but still reads the keyring.
 func (s *Store) FileOnly() *Store {
 	only := *s
 	only.fileOnly = true
 	return &only
 }
 
-// spare are renewed sessions that could not be stored, by instance: for as long as this process lives.
-type spare struct {
-	mu       sync.Mutex
-	sessions map[string]Session
+func (s *Store) unsavedSession(instance string) (Session, bool) {
+	v, _ := s.unsaved.Load(instance)
+	sess, ok := v.(Session)
+	return sess, ok
 }
 
-func (s *spare) of(instance string) (Session, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	one, ok := s.sessions[instance]
-	return one, ok
-}
-
-func (s *spare) set(one Session) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.sessions == nil {
-		s.sessions = map[string]Session{}
-	}
-	s.sessions[one.Instance] = one
-}
-
-func (s *spare) clear(instance string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.sessions, instance)
-}
-
-// Place is where a session's tokens are.
+// Place describes where a session's tokens are stored.
 type Place struct {
-	// File is the file they are in; empty: the keyring.
+	// File is empty if the tokens are in the keyring.
 	File string
-	// Why says why they are not in the keyring, where there is one.
+	// Why explains a fallback from the keyring to the file.
 	Why string
-	// Unwritten says why the file was not told of a renewal whose tokens the keyring has; nil: it was.
+	// Unwritten is set if the keyring was updated but the file could not be.
 	Unwritten error
 }
 
-// Place is where the tokens of one stored session are.
-func (s *Store) Place(one Session) Place {
-	if one.InKeyring {
+// Place returns where the session's tokens are stored.
+func (s *Store) Place(sess Session) Place {
+	if sess.InKeyring {
 		return Place{}
 	}
 	return Place{File: s.Path()}
 }
 
-// account is what the keyring knows a session by. Two stores of one person have each its own: a session that they shared
-// would be renewed by both, without a lock between them.
-func (s *Store) account(one Session) string {
+// account returns the session's keyring account. It depends on the directory because two stores share no lock, so they
+// must not refresh the same session.
+func (s *Store) account(sess Session) string {
 	sum := sha256.Sum256([]byte(s.dir))
-	return one.Instance + " " + one.Issuer + " " + hex.EncodeToString(sum[:4])
+	return sess.Instance + " " + sess.Issuer + " " + hex.EncodeToString(sum[:4])
 }
 
-// Path is the file the sessions are in.
+// Path returns the path of the sessions file.
 func (s *Store) Path() string { return filepath.Join(s.dir, storeName) }
 
 type document struct {
 	Sessions []Session `json:"sessions"`
 }
 
-// Of is the newest session of an instance, as the file has it: see open for its tokens. No keyring is asked.
+// Of returns the newest session of an instance, without reading its tokens from the keyring.
 func (s *Store) Of(instance string) (Session, bool, error) {
 	doc, err := s.read()
 	if err != nil {
@@ -161,148 +139,141 @@ func (s *Store) Of(instance string) (Session, bool, error) {
 func newest(doc document, instance string) (Session, bool) {
 	var found Session
 	ok := false
-	for _, one := range doc.Sessions {
-		if one.Instance == instance && (!ok || one.SignedIn.After(found.SignedIn)) {
-			found, ok = one, true
+	for _, sess := range doc.Sessions {
+		if sess.Instance == instance && (!ok || sess.SignedIn.After(found.SignedIn)) {
+			found, ok = sess, true
 		}
 	}
 	return found, ok
 }
 
-// All are the stored sessions in the order they were kept, as the file has them. No keyring is asked.
+// All returns the sessions in the order they were saved, without reading the keyring.
 func (s *Store) All() ([]Session, error) {
 	doc, err := s.read()
 	return doc.Sessions, err
 }
 
-// open is a session with its tokens. One whose tokens cannot be had is fault.NoBearer.
-func (s *Store) open(ctx context.Context, one Session) (Session, error) {
-	if newer, ok := s.spare.of(one.Instance); ok && newer.sameSignIn(one) {
+// loadTokens returns the session with its tokens, or fault.NoBearer if they are unavailable.
+func (s *Store) loadTokens(ctx context.Context, sess Session) (Session, error) {
+	if newer, ok := s.unsavedSession(sess.Instance); ok && newer.sameSignIn(sess) {
 		return newer, nil
 	}
-	if !one.InKeyring {
-		return one, nil
+	if !sess.InKeyring {
+		return sess, nil
 	}
 	err := errNoKeyring
 	var text string
 	if s.keyring != nil {
-		text, err = s.keyring.get(ctx, s.account(one))
+		text, err = s.keyring.get(ctx, s.account(sess))
 	}
 	switch {
 	case ctx.Err() != nil:
 		return Session{}, context.Cause(ctx)
 	case errors.Is(err, ErrNoItem):
-		return Session{}, fault.New(fault.NoBearer, "the session of %s is not in the keyring any more", one.Instance).
-			WithHint("%s", signIn(one.Instance)).Because(err)
+		return Session{}, fault.New(fault.NoBearer, "session for %s is no longer in the keyring", sess.Instance).
+			WithHint("%s", loginHint(sess.Instance)).Because(err)
 	case err != nil:
-		return Session{}, s.closed(one, err)
+		return Session{}, s.keyringError(sess, err)
 	}
 	var inside Session
-	if err := json.Unmarshal([]byte(text), &inside); err != nil || !inside.sameKey(one) {
-		return Session{}, fault.New(fault.NoBearer, "what the keyring has as the session of %s is none", one.Instance).
-			WithHint("%s", signIn(one.Instance))
+	if err := json.Unmarshal([]byte(text), &inside); err != nil || !inside.sameKey(sess) {
+		return Session{}, fault.New(fault.NoBearer, "keyring entry for %s is not a valid session", sess.Instance).
+			WithHint("%s", loginHint(sess.Instance))
 	}
 	inside.InKeyring = true
 	return inside, nil
 }
 
-var errNoKeyring = errors.New("there is none to ask")
-
-// closed is the fault of a keyring that has a session and does not give it.
-func (s *Store) closed(one Session, err error) error {
-	why := errNoKeyring.Error()
-	if !errors.Is(err, errNoKeyring) {
-		why = keyringText(err, s.keyring.wait)
-	}
-	return fault.New(fault.NoBearer, "the session of %s is in the system keyring, which cannot be used: %s", one.Instance, why).
+func (s *Store) keyringError(sess Session, err error) error {
+	return fault.New(fault.NoBearer, "cannot read the session for %s from the system keyring: %s", sess.Instance, s.keyring.describe(err)).
 		WithHint("unlock the keyring, sign in again with ZAE_SESSIONS=file set, or set ZAE_TOKEN").Because(err)
 }
 
-// Keep stores a session in place of an earlier one with the same key, and tells where its tokens are.
-func (s *Store) Keep(ctx context.Context, one Session) (Place, error) {
-	one.InKeyring = s.keyring != nil && !s.fileOnly
-	var at Place
-	err := s.changing(ctx, func() error {
+// Keep saves a session, replacing any with the same key, and returns where its tokens are stored.
+func (s *Store) Keep(ctx context.Context, sess Session) (Place, error) {
+	sess.InKeyring = s.keyring != nil && !s.fileOnly
+	var loc Place
+	err := s.withWriteLock(ctx, func() error {
 		doc, err := s.read()
 		if err != nil {
 			return err
 		}
-		room, err := s.begin()
+		pending, err := s.begin()
 		if err != nil {
 			return err
 		}
-		defer room.Drop()
-		at, err = s.replace(ctx, doc, one, room)
+		defer pending.Drop()
+		loc, err = s.replace(ctx, doc, sess, pending)
 		return err
 	})
-	return at, err
+	return loc, err
 }
 
-// errGone is a session that was forgotten, or signed in to anew, while it was renewed.
-var errGone = errors.New("the session is not there any more")
+// errReplaced means that a logout or a new login happened during a refresh.
+var errReplaced = errors.New("session no longer exists")
 
-// renewed stores a session in the place of the one it was renewed from, which has to be there still. No room is for one
-// whose tokens the keyring can have.
-func (s *Store) renewed(ctx context.Context, one Session, room *atomicfile.Pending) (Place, error) {
-	var at Place
-	err := s.locked(ctx, changeName, changeWait, s.outlasts(one), func() error {
+// saveRefreshed replaces a session with its refreshed version, if it still exists. pending may be nil.
+func (s *Store) saveRefreshed(ctx context.Context, sess Session, pending *atomicfile.Pending) (Place, error) {
+	var loc Place
+	err := s.withLock(ctx, writeLockName, writeLockWait, s.usesKeyring(sess), func() error {
 		doc, err := s.read()
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(doc.Sessions, one.sameSignIn) {
-			return errGone
+		if !slices.ContainsFunc(doc.Sessions, sess.sameSignIn) {
+			return errReplaced
 		}
-		at, err = s.replace(ctx, doc, one, room)
+		loc, err = s.replace(ctx, doc, sess, pending)
 		return err
 	})
 	if err == nil {
-		s.spare.clear(one.Instance)
+		s.unsaved.Delete(sess.Instance)
 	}
-	return at, err
+	return loc, err
 }
 
-// outlasts tells whether a session can be renewed though no file can be written: its tokens are in the keyring.
-func (s *Store) outlasts(one Session) bool {
-	return one.InKeyring && s.keyring != nil && !s.keyring.silent
+// usesKeyring reports whether the tokens are in a working keyring, so that a refresh needs no writable disk.
+func (s *Store) usesKeyring(sess Session) bool {
+	return sess.InKeyring && s.keyring != nil && !s.keyring.timedOut
 }
 
-// reserve makes room on the disk for what a session is renewed to. There is none, and no error, where there has to be none.
-func (s *Store) reserve(one Session) (*atomicfile.Pending, error) {
-	room, err := s.room(one)
-	if err != nil && s.outlasts(one) {
+// reserve allocates disk space for a refreshed session. It returns nil, nil if that fails but the keyring can take the
+// tokens.
+func (s *Store) reserve(sess Session) (*atomicfile.Pending, error) {
+	pending, err := s.allocate(sess)
+	if err != nil && s.usesKeyring(sess) {
 		return nil, nil
 	}
-	return room, err
+	return pending, err
 }
 
-func (s *Store) room(one Session) (*atomicfile.Pending, error) {
-	unkept := func(err error) error {
-		return fault.New(fault.NoBearer, "the session of %s is not renewed: what it is renewed to cannot be kept in %s%s", one.Instance, s.dir, reason(err)).
-			Because(err).WithHint("the session is kept as it is: make room there, or make it writable, and try again; or set ZAE_TOKEN")
+func (s *Store) allocate(sess Session) (*atomicfile.Pending, error) {
+	wrap := func(err error) error {
+		return fault.New(fault.NoBearer, "cannot refresh the session for %s: cannot write to %s%s", sess.Instance, s.dir, osReason(err)).
+			Because(err).WithHint("the session was kept; free up space or make the directory writable and try again, or set ZAE_TOKEN")
 	}
-	room, err := s.begin()
+	pending, err := s.begin()
 	if err != nil {
-		return nil, unkept(err)
+		return nil, wrap(err)
 	}
 	size := int64(16 << 10) // tokens may grow
 	if info, err := os.Stat(s.Path()); err == nil {
 		size += 2 * info.Size()
 	}
-	if err := room.Fill(size); err != nil {
-		room.Drop()
-		return nil, unkept(err)
+	if err := pending.Fill(size); err != nil {
+		pending.Drop()
+		return nil, wrap(err)
 	}
-	return room, nil
+	return pending, nil
 }
 
-// Forget removes the sessions of an instance and returns them, with their tokens. One that the keyring does not give up
-// stays. A renewal under way is waited for only a while: when it ends, it leaves forgotten what is forgotten.
+// Forget removes an instance's sessions and returns them with their tokens. It fails if they cannot be removed from the
+// keyring. It waits only briefly for an in-flight refresh, which never restores a deleted session.
 func (s *Store) Forget(ctx context.Context, instance string) ([]Session, error) {
 	if _, err := os.Stat(s.Path()); errors.Is(err, fs.ErrNotExist) {
-		return nil, nil // do not make a directory to forget nothing
+		return nil, nil // avoid creating the directory
 	}
-	release, err := s.hold(ctx, lockName, s.renewal)
+	release, err := s.lock(ctx, refreshLockName, s.refreshWait)
 	switch {
 	case ctx.Err() != nil:
 		return nil, context.Cause(ctx)
@@ -311,141 +282,136 @@ func (s *Store) Forget(ctx context.Context, instance string) ([]Session, error) 
 	case !errors.Is(err, errHeld):
 		return nil, err
 	}
-	var gone []Session
-	err = s.changing(ctx, func() error {
+	var deleted []Session
+	err = s.withWriteLock(ctx, func() error {
 		doc, err := s.read()
 		if err != nil {
 			return err
 		}
-		kept := slices.DeleteFunc(slices.Clone(doc.Sessions), func(one Session) bool { return one.Instance == instance })
+		kept := slices.DeleteFunc(slices.Clone(doc.Sessions), func(sess Session) bool { return sess.Instance == instance })
 		if len(kept) == len(doc.Sessions) {
 			return nil
 		}
-		for _, one := range doc.Sessions {
-			if one.Instance != instance {
+		for _, sess := range doc.Sessions {
+			if sess.Instance != instance {
 				continue
 			}
-			if one, err = s.takeOut(ctx, one); err != nil {
+			if sess, err = s.removeFromKeyring(ctx, sess); err != nil {
 				return err
 			}
-			gone = append(gone, one)
+			deleted = append(deleted, sess)
 		}
 		return s.write(document{Sessions: kept})
 	})
 	if err != nil {
 		return nil, err
 	}
-	return gone, nil
+	return deleted, nil
 }
 
-// takeOut removes a session's tokens from the keyring, if they are there, and returns it with them as far as they can be
-// read.
-func (s *Store) takeOut(ctx context.Context, one Session) (Session, error) {
-	if !one.InKeyring {
-		return one, nil
+// removeFromKeyring deletes the session's keyring entry. The result includes the tokens if they were readable.
+func (s *Store) removeFromKeyring(ctx context.Context, sess Session) (Session, error) {
+	if !sess.InKeyring {
+		return sess, nil
 	}
 	if s.keyring == nil {
-		return one, s.closed(one, errNoKeyring)
+		return sess, s.keyringError(sess, errNoKeyring)
 	}
-	opened, err := s.open(ctx, one)
+	opened, err := s.loadTokens(ctx, sess)
 	switch {
 	case err == nil:
-		one = opened
-	case s.keyring.silent || ctx.Err() != nil:
-		return one, err
+		sess = opened
+	case s.keyring.timedOut || ctx.Err() != nil:
+		return sess, err
 	}
-	if err := s.keyring.remove(ctx, s.account(one)); err != nil {
-		return one, s.closed(one, err)
+	if err := s.keyring.remove(ctx, s.account(sess)); err != nil {
+		return sess, s.keyringError(sess, err)
 	}
-	return one, nil
+	return sess, nil
 }
 
-// replace puts a session in the place of the one with its key. It goes into the keyring when it says that it is there, and
-// into the file when the keyring does not take it: a session that was renewed must not be lost. The lock of changes must
-// be held since the document was read.
-func (s *Store) replace(ctx context.Context, doc document, one Session, room *atomicfile.Pending) (Place, error) {
-	kept, at := s.putIn(ctx, one)
-	i := slices.IndexFunc(doc.Sessions, one.sameKey)
+// replace saves a session over the one with the same key. The caller must have held the write lock since reading doc.
+func (s *Store) replace(ctx context.Context, doc document, sess Session, pending *atomicfile.Pending) (Place, error) {
+	kept, loc := s.moveToKeyring(ctx, sess)
+	i := slices.IndexFunc(doc.Sessions, sess.sameKey)
 	wasInKeyring := i >= 0 && doc.Sessions[i].InKeyring
 	if wasInKeyring && !kept.InKeyring && s.keyring != nil {
-		_ = s.keyring.remove(ctx, s.account(one)) // an older one, that nobody looks at any more
+		_ = s.keyring.remove(ctx, s.account(sess)) // best effort: the entry is stale
 	}
-	known := i >= 0 && doc.Sessions[i].sameSignIn(one)
-	doc.Sessions = slices.DeleteFunc(doc.Sessions, one.sameKey)
+	known := i >= 0 && doc.Sessions[i].sameSignIn(sess)
+	doc.Sessions = slices.DeleteFunc(doc.Sessions, sess.sameKey)
 	doc.Sessions = append(doc.Sessions, kept)
 	var err error
-	if room == nil { // there may be by now
-		if room, err = s.begin(); err == nil {
-			defer room.Drop()
+	if pending == nil { // space may have been freed since
+		if pending, err = s.begin(); err == nil {
+			defer pending.Drop()
 		}
 	}
 	if err == nil {
-		err = s.commit(room, doc)
+		err = s.commit(pending, doc)
 	}
 	if known && wasInKeyring && kept.InKeyring {
-		at.Unwritten, err = err, nil // nothing is lost: the file leads to the keyring as it is
+		loc.Unwritten, err = err, nil // the old file still points to the keyring entry
 	}
-	return at, err
+	return loc, err
 }
 
-// putIn is a session as the file is to have it, and where its tokens are.
-func (s *Store) putIn(ctx context.Context, one Session) (Session, Place) {
-	at := Place{File: s.Path()}
-	if !one.InKeyring {
-		return one, at
+// moveToKeyring saves the tokens of an InKeyring session and returns the record for the file. If the keyring fails, the
+// tokens stay in the record so that a refreshed session is not lost.
+func (s *Store) moveToKeyring(ctx context.Context, sess Session) (Session, Place) {
+	loc := Place{File: s.Path()}
+	if !sess.InKeyring {
+		return sess, loc
 	}
 	err := errNoKeyring
 	if s.keyring != nil {
 		var text []byte
-		if text, err = json.Marshal(one); err == nil {
-			err = s.keyring.set(ctx, s.account(one), string(text))
+		if text, err = json.Marshal(sess); err == nil {
+			err = s.keyring.set(ctx, s.account(sess), string(text))
 		}
 	}
 	if err != nil {
-		if at.Why = errNoKeyring.Error(); s.keyring != nil {
-			at.Why = keyringText(err, s.keyring.wait)
-		}
-		one.InKeyring = false
-		return one, at
+		loc.Why = s.keyring.describe(err)
+		sess.InKeyring = false
+		return sess, loc
 	}
-	one.AccessToken, one.RefreshToken = "", ""
-	return one, Place{}
+	sess.AccessToken, sess.RefreshToken = "", ""
+	return sess, Place{}
 }
 
-// drop removes one session, if it is still the same sign-in.
-func (s *Store) drop(ctx context.Context, one Session) error {
-	return s.changing(ctx, func() error {
+// drop removes a session unless a newer sign-in has replaced it.
+func (s *Store) drop(ctx context.Context, sess Session) error {
+	return s.withWriteLock(ctx, func() error {
 		doc, err := s.read()
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(doc.Sessions, one.sameSignIn) {
+		if !slices.ContainsFunc(doc.Sessions, sess.sameSignIn) {
 			return nil
 		}
-		if one.InKeyring && s.keyring != nil {
-			_ = s.keyring.remove(ctx, s.account(one)) // it has ended, so what stays is of no use to anybody
+		if sess.InKeyring && s.keyring != nil {
+			_ = s.keyring.remove(ctx, s.account(sess)) // best effort: the tokens are invalid
 		}
-		doc.Sessions = slices.DeleteFunc(doc.Sessions, one.sameSignIn)
+		doc.Sessions = slices.DeleteFunc(doc.Sessions, sess.sameSignIn)
 		return s.write(doc)
 	})
 }
 
-// renewing runs do while no other process renews a session.
-func (s *Store) renewing(ctx context.Context, one Session, do func() error) error {
-	return s.locked(ctx, lockName, lockWait, s.outlasts(one), do)
+func (s *Store) withRefreshLock(ctx context.Context, sess Session, do func() error) error {
+	return s.withLock(ctx, refreshLockName, refreshLockWait, s.usesKeyring(sess), do)
 }
 
-// changing runs do while no other process changes the store. It must take no longer than a keyring does.
-func (s *Store) changing(ctx context.Context, do func() error) error {
-	return s.locked(ctx, changeName, changeWait, false, do)
+// withWriteLock runs do under the write lock. do must not take longer than a keyring call.
+func (s *Store) withWriteLock(ctx context.Context, do func() error) error {
+	return s.withLock(ctx, writeLockName, writeLockWait, false, do)
 }
 
-// locked runs do under a lock. Where there can be none, for want of a file, it runs without one if that will do: somebody who
-// renews at the same moment may lose the session, and whoever waits for a disk loses the command.
-func (s *Store) locked(ctx context.Context, name string, most time.Duration, without bool, do func() error) error {
-	release, err := s.hold(ctx, name, most)
+// withLock runs do under a file lock. An optional lock is skipped if its file cannot be created: that risks losing the
+// session to a concurrent refresh, but otherwise the command would certainly fail.
+func (s *Store) withLock(ctx context.Context, name string, timeout time.Duration, optional bool, do func() error) error {
+	release, err := s.lock(ctx, name, timeout)
 	switch {
-	case without && errors.Is(err, errNoLock):
+	case optional && errors.Is(err, errNoLock):
 		return do()
 	case err != nil:
 		return err
@@ -455,18 +421,15 @@ func (s *Store) locked(ctx context.Context, name string, most time.Duration, wit
 }
 
 var (
-	// errHeld is a lock that another process kept.
-	errHeld = errors.New("the lock is held")
-	// errNoLock is a lock that there cannot be.
-	errNoLock = errors.New("there can be no lock")
+	errHeld   = errors.New("the lock is held")
+	errNoLock = errors.New("cannot create the lock")
 )
 
-// hold takes a lock that other processes respect, and waits for it for a while.
-func (s *Store) hold(ctx context.Context, name string, most time.Duration) (release func(), err error) {
+func (s *Store) lock(ctx context.Context, name string, timeout time.Duration) (release func(), err error) {
 	if err := os.MkdirAll(s.dir, 0o700); err != nil {
-		return nil, s.trouble("cannot be made", errors.Join(errNoLock, err))
+		return nil, s.fileError("create the directory of", errors.Join(errNoLock, err))
 	}
-	wait, cancel := context.WithTimeout(ctx, most)
+	wait, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	lock := flock.New(filepath.Join(s.dir, name), flock.SetPermissions(0o600))
 	held, err := lock.TryLockContext(wait, lockRetry)
@@ -477,10 +440,10 @@ func (s *Store) hold(ctx context.Context, name string, most time.Duration) (rele
 		}
 		return nil, context.Cause(ctx)
 	case err != nil && wait.Err() == nil:
-		return nil, s.trouble("cannot be locked", errors.Join(errNoLock, err))
+		return nil, s.fileError("lock", errors.Join(errNoLock, err))
 	case !held:
-		return nil, fault.New(fault.Internal, "another zae keeps the sessions in %s locked", s.dir).
-			WithHint("wait for it to end, or set ZAE_TOKEN").Because(errHeld)
+		return nil, fault.New(fault.Internal, "sessions in %s are locked by another zae process", s.dir).
+			WithHint("wait for it to exit, or set ZAE_TOKEN").Because(errHeld)
 	}
 	return func() { _ = lock.Unlock() }, nil
 }
@@ -491,23 +454,23 @@ func (s *Store) read() (document, error) {
 		return document{}, nil
 	}
 	if err != nil {
-		return document{}, s.trouble("cannot be read", err)
+		return document{}, s.fileError("read", err)
 	}
 	if !info.Mode().IsRegular() || info.Size() > maxStore {
-		return document{}, s.trouble("is not a file that zae wrote", nil)
+		return document{}, s.fileError("read", &fs.PathError{Err: errors.New("not a regular file of at most 1 MiB")})
 	}
 	text, err := os.ReadFile(s.Path())
 	if err != nil {
-		return document{}, s.trouble("cannot be read", err)
+		return document{}, s.fileError("read", err)
 	}
 	var doc document
 	if err := json.Unmarshal(text, &doc); err != nil {
-		return document{}, s.trouble("is damaged", err)
+		return document{}, s.fileError("parse", err)
 	}
 	return doc, nil
 }
 
-// write replaces the file. The lock of changes must be held.
+// write replaces the file. The caller must hold the write lock.
 func (s *Store) write(doc document) error {
 	next, err := s.begin()
 	if err != nil {
@@ -517,36 +480,32 @@ func (s *Store) write(doc document) error {
 	return s.commit(next, doc)
 }
 
-// begin makes what takes the place of the store's file.
 func (s *Store) begin() (*atomicfile.Pending, error) {
 	next, err := atomicfile.Begin(s.Path())
 	if err != nil {
-		return nil, s.trouble("cannot be written", err)
+		return nil, s.fileError("write", err)
 	}
 	return next, nil
 }
 
-// commit writes the document and puts it in the place of the store's.
 func (s *Store) commit(next *atomicfile.Pending, doc document) error {
 	text, err := json.MarshalIndent(doc, "", "  ")
 	if err == nil {
 		err = next.Commit(append(text, '\n'), 0o600)
 	}
 	if err != nil {
-		return s.trouble("cannot be written", err)
+		return s.fileError("write", err)
 	}
 	return nil
 }
 
-// trouble is a fault of the store. The cause's text is left out where it may quote the file.
-func (s *Store) trouble(what string, err error) error {
-	f := fault.New(fault.NoBearer, "the stored sessions in %s: the file or its directory %s", s.Path(), what)
-	f.Message += reason(err)
-	return f.Because(err).WithHint("mend or remove it and sign in again, or set ZAE_TOKEN")
+func (s *Store) fileError(verb string, err error) error {
+	return fault.New(fault.NoBearer, "cannot %s sessions file %s%s", verb, s.Path(), osReason(err)).
+		Because(err).WithHint("fix or delete the file and sign in again, or set ZAE_TOKEN")
 }
 
-// reason is what the system says, with a colon before it. The rest of an error's text may quote the file.
-func reason(err error) string {
+// osReason returns ": " and the OS error in err, if any. Other errors are omitted because they may quote the file.
+func osReason(err error) string {
 	var pe *fs.PathError
 	var le *os.LinkError
 	switch {

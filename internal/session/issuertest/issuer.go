@@ -1,9 +1,10 @@
-// Package issuertest is a small OpenID provider for tests: the device grant and the authorization code, each with PKCE,
-// refresh tokens that rotate and end the session when one is used twice, and revocation. Whoever asks is let in. Nobody
-// signs its tokens, and it must never be part of a program.
+// Package issuertest is a fake OpenID provider for tests only. It supports the device and authorization code flows with
+// PKCE, refresh token rotation with reuse detection, and revocation. It approves every sign-in and does not sign
+// tokens.
 package issuertest
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
@@ -16,27 +17,27 @@ import (
 	"time"
 )
 
-// Canary is in every token and in every text of an error: it must not be seen anywhere.
+// Canary appears in every token and error description, so tests can detect leaks.
 const Canary = "c4n4ry"
 
 // Issuer is the provider. Set its fields before the first request.
 type Issuer struct {
 	*httptest.Server
 
-	// Pending is how often a poll is told to wait.
+	// Pending is the number of polls that get authorization_pending.
 	Pending int
-	// Fail is the error code that the token endpoint answers, and FailStatus, when set, its status.
+	// Fail makes the token endpoint return this error code; FailStatus, an HTML page with this status.
 	Fail       string
 	FailStatus int
-	// Lifetime of access tokens; an hour when zero. CodeLifetime of device codes; ten minutes when zero.
+	// Lifetime applies to access tokens (default 1h), CodeLifetime to device codes (default 10m).
 	Lifetime, CodeLifetime time.Duration
-	// Claims are what access tokens say of themselves, beside when they expire; nil makes opaque ones.
+	// Claims are added to access tokens along with exp. If nil, tokens are opaque.
 	Claims map[string]any
-	// KeepRefresh does not rotate refresh tokens.
+	// KeepRefresh disables refresh token rotation.
 	KeepRefresh bool
 	// Metadata changes the discovery document.
 	Metadata func(map[string]any)
-	// OnToken is called before the token endpoint answers; when it returns true it has answered itself.
+	// OnToken intercepts token requests. It returns true if it wrote the response.
 	OnToken func(http.ResponseWriter, *http.Request) bool
 
 	mu        sync.Mutex
@@ -63,35 +64,35 @@ func New() *Issuer {
 	return i
 }
 
-// Refreshes is how many refresh tokens were presented.
+// Refreshes returns the number of refresh requests.
 func (i *Issuer) Refreshes() int {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return i.refreshes
 }
 
-// Break makes the issuer answer an error from now on.
+// Break sets Fail on a running issuer.
 func (i *Issuer) Break(code string) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.Fail = code
 }
 
-// Give makes tokens live for so long from now on.
+// Give sets Lifetime on a running issuer.
 func (i *Issuer) Give(lifetime time.Duration) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.Lifetime = lifetime
 }
 
-// Answer makes the token endpoint answer so from now on; nil: as it should.
+// Answer sets OnToken on a running issuer.
 func (i *Issuer) Answer(how func(http.ResponseWriter, *http.Request) bool) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.OnToken = how
 }
 
-// Refusal answers an error with a status.
+// Refusal returns an OnToken hook that responds with an OAuth error.
 func Refusal(status int, code string) func(http.ResponseWriter, *http.Request) bool {
 	return func(w http.ResponseWriter, _ *http.Request) bool {
 		answer(w, status, map[string]any{"error": code, "error_description": "because " + Canary})
@@ -99,14 +100,14 @@ func Refusal(status int, code string) func(http.ResponseWriter, *http.Request) b
 	}
 }
 
-// Revoked are the tokens that were revoked.
+// Revoked returns the revoked tokens.
 func (i *Issuer) Revoked() []string {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return append([]string(nil), i.revoked...)
 }
 
-// SignedIn makes a session without a sign-in, and returns its refresh token.
+// SignedIn creates a session directly and returns its refresh token.
 func (i *Issuer) SignedIn() string {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -132,7 +133,7 @@ func (i *Issuer) metadata(w http.ResponseWriter, _ *http.Request) {
 	answer(w, http.StatusOK, doc)
 }
 
-// authorize sends whoever comes back at once, as if they had signed in.
+// authorize redirects back immediately, as if the user had signed in.
 func (i *Issuer) authorize(w http.ResponseWriter, r *http.Request) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -169,7 +170,7 @@ func (i *Issuer) exchange(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// challengeOf is the challenge of the verifier that a request has.
+// challengeOf computes the PKCE challenge for the request's verifier.
 func challengeOf(r *http.Request) string {
 	sum := sha256.Sum256([]byte(r.FormValue("code_verifier")))
 	return base64.RawURLEncoding.EncodeToString(sum[:])
@@ -183,10 +184,7 @@ func (i *Issuer) device(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	i.challenge = r.FormValue("code_challenge")
-	life := i.CodeLifetime
-	if life == 0 {
-		life = 10 * time.Minute
-	}
+	life := cmp.Or(i.CodeLifetime, 10*time.Minute)
 	answer(w, http.StatusOK, map[string]any{
 		"device_code": "device-" + Canary, "user_code": "WXYZ-1234", "verification_uri": i.URL + "/activate",
 		"verification_uri_complete": i.URL + "/activate?user_code=WXYZ-1234", "expires_in": int(life.Seconds()), "interval": 1,
@@ -234,7 +232,7 @@ func (i *Issuer) refresh(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case i.Fail != "" || i.FailStatus != 0:
 		i.fail(w)
-	case i.spent[token]: // used twice: whoever has the newer one may be a thief
+	case i.spent[token]: // reuse suggests theft, so revoke everything
 		clear(i.live)
 		refuse(w, "invalid_grant")
 	case !i.live[token]:
@@ -260,10 +258,7 @@ func (i *Issuer) fail(w http.ResponseWriter) {
 
 func (i *Issuer) issue(w http.ResponseWriter, refresh string) {
 	i.serial++
-	life := i.Lifetime
-	if life == 0 {
-		life = time.Hour
-	}
+	life := cmp.Or(i.Lifetime, time.Hour)
 	doc := map[string]any{"access_token": i.access(life), "token_type": "Bearer", "expires_in": int(life.Seconds())}
 	if refresh != "" {
 		doc["refresh_token"] = refresh
@@ -271,7 +266,7 @@ func (i *Issuer) issue(w http.ResponseWriter, refresh string) {
 	answer(w, http.StatusOK, doc)
 }
 
-// access is a new access token. One that says something is written as a JWT is, and signed by nobody.
+// access returns a new access token: an unsigned JWT if Claims is set, otherwise opaque.
 func (i *Issuer) access(life time.Duration) string {
 	token := fmt.Sprintf("access-%s-%d", Canary, i.serial)
 	if i.Claims == nil {
@@ -300,5 +295,5 @@ func answer(w http.ResponseWriter, status int, doc any) {
 	_ = json.NewEncoder(w).Encode(doc)
 }
 
-// Loopback tells whether an address is of this issuer's kind: on this machine.
+// Loopback reports whether u points to 127.0.0.1.
 func Loopback(u *url.URL) bool { return u.Hostname() == "127.0.0.1" }
