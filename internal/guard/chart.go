@@ -4,9 +4,9 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// Rules about the chart itself, and about the primary Service that its annotation names.
+// Rules for Chart.yaml and the primary Service.
 
-// one is a finding of the chart, which needs no place.
+// one returns a hit without a path if broken is true.
 func one(broken bool, what string) []hit {
 	if !broken {
 		return nil
@@ -19,7 +19,7 @@ func chartAPIVersion(s *scope) []hit {
 }
 
 func chartType(s *scope) []hit {
-	return one(s.Chart.Type != "" && s.Chart.Type != "application", "type must be application, or left out")
+	return one(s.Chart.Type != "" && s.Chart.Type != "application", "type must be application or unset")
 }
 
 func chartAddon(s *scope) []hit {
@@ -45,10 +45,10 @@ func primaryService(s *scope) []hit {
 		return nil
 	}
 	return one(name != "" && !s.services[name],
-		"no Service named "+clean(name, maxName)+", which annotation "+v1alpha1.ChartAnnotationPrimary+" names")
+		"no Service named "+clean(name, maxName)+", as required by annotation "+v1alpha1.ChartAnnotationPrimary)
 }
 
-// primaryPort wants port 80 over TCP, which is what http://<primary> reaches.
+// primaryPort requires TCP port 80, because the platform calls http://<primary>.
 func primaryPort(s *scope, o *object) []hit {
 	if s.primary() == "" || o.id.Name != s.primary() {
 		return nil

@@ -5,16 +5,15 @@ import (
 	"strings"
 )
 
-// Rules about what other controllers would do for an object, which the guardrails never see.
+// Rules for actions of other controllers, which happen after the guardrails have run.
 
-// instructions are the annotations and labels by which well-known controllers act for an object: the beginnings of
-// their keys, separated by spaces, and for which kinds.
+// instructions lists the annotation and label prefixes that trigger well-known controllers. Nil kinds means all.
 var instructions = []struct {
 	what     string
 	kinds    []string
 	prefixes string
 }{
-	{"has containers, volumes or variables added to pods", nil, "sidecar.istio.io/ inject.istio.io/ proxy.istio.io/ config.linkerd.io/ linkerd.io/inject " +
+	{"injects containers, volumes or variables into pods", nil, "sidecar.istio.io/ inject.istio.io/ proxy.istio.io/ config.linkerd.io/ linkerd.io/inject " +
 		"kuma.io/ consul.hashicorp.com/ dapr.io/ vault.hashicorp.com/ vault.security.banzaicloud.io/ " +
 		"instrumentation.opentelemetry.io/ sidecar.opentelemetry.io/ sidecar.jaegertracing.io/ " +
 		"admission.datadoghq.com/ dynatrace.com/inject oneagent.dynatrace.com/ istio.io/rev ambient.istio.io/ openservicemesh.io/ appmesh.k8s.aws/"},
@@ -22,18 +21,18 @@ var instructions = []struct {
 		"cni.projectcalico.org/ ovn.kubernetes.io/ k8s.ovn.org/ cni.cilium.io/"},
 	{configuresRuntime, nil, "seccomp-profile.kubernetes.cri-o.io io.katacontainers. io.kubernetes.cri-o. io.kubernetes.cri. io.containers. run.oci. " +
 		"cdi.k8s.io/ devices.nri.io/ cdi-devices.nri.io/ mounts.nri.io/ hooks.nri.io/"},
-	{"has the content of other namespaces copied", []string{kindSecret, kindConfigMap}, "reflector.v1.k8s.emberstack.com/ replicator.v1.mittwald.de/ kubed.appscode.com/"},
-	{"makes a Secret a deployment tool's credential", []string{kindSecret}, "argocd.argoproj.io/secret-type"},
-	{"has Secrets made of what is kept elsewhere", nil, "operator.1password.io/"},
-	{"has the images changed that the plan names", nil, "keel.sh/"},
+	{"copies data between namespaces", []string{kindSecret, kindConfigMap}, "reflector.v1.k8s.emberstack.com/ replicator.v1.mittwald.de/ kubed.appscode.com/"},
+	{"registers the Secret as an Argo CD credential", []string{kindSecret}, "argocd.argoproj.io/secret-type"},
+	{"imports Secrets from an external store", nil, "operator.1password.io/"},
+	{"updates images outside the plan", nil, "keel.sh/"},
 	{"publishes the Service", []string{kindService}, "external-dns.alpha.kubernetes.io/ tailscale.com/ getambassador.io/ " +
 		"service.cilium.io/ io.cilium/ mirror.linkerd.io/ cloud.google.com/"},
-	{"has the addon reached from other clusters", nil, "skupper.io/"},
-	{"has users sign in with the account", []string{kindServiceAccount}, "serviceaccounts.openshift.io/"},
+	{"exposes the addon to other clusters", nil, "skupper.io/"},
+	{"makes the ServiceAccount an OAuth client", []string{kindServiceAccount}, "serviceaccounts.openshift.io/"},
 }
 
 const (
-	attachesNetworks  = "attaches pods to other networks, or gives them chosen addresses"
+	attachesNetworks  = "attaches pods to other networks or assigns their IPs"
 	configuresRuntime = "configures the container runtime"
 	clonesVolume      = "may clone or bind an existing volume"
 )
@@ -45,24 +44,24 @@ var claimMarks = []string{
 	"volume.beta.kubernetes.io/storage-class", // which only chooses a class
 }
 
-// noInstructions refuses marks that make other controllers act. One that switches a controller off is fine.
+// noInstructions refuses annotations and labels that trigger other controllers, unless they opt out.
 func noInstructions(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, marks := range o.marks() {
 		for _, k := range marks.keys() {
 			v := marks.at(k)
 			what := instruction(o.id.Kind, k)
-			// A network or a device can have any name.
+			// "false" is a valid name for a network, device or volume.
 			off := (v.is("false") || v.is("disabled")) && what != attachesNetworks && what != configuresRuntime && what != clonesVolume
 			if what != "" && !off {
-				hits = append(hits, v.hit("%s, which the guardrails do not see", what))
+				hits = append(hits, v.hit("%s, bypassing the guardrails", what))
 			}
 		}
 	}
 	return append(hits, noOtherJobController(o)...)
 }
 
-// instruction is what somebody does for an object of this kind that has this mark; empty for nothing that is known.
+// instruction describes what a key triggers on this kind, or returns "" if nothing is known.
 func instruction(kind, key string) string {
 	begins := func(with string) bool { return strings.HasPrefix(key, with) }
 	if kind == kindClaim && strings.Contains(key, "/") && !slices.ContainsFunc(claimMarks, begins) {
@@ -81,24 +80,22 @@ func instruction(kind, key string) string {
 	return ""
 }
 
-// noOtherJobController is about the one field that does the same.
 func noOtherJobController(o *object) []hit {
 	by := o.root.at("spec", "managedBy")
 	if o.id.Kind != kindJob || by.anyOf("kubernetes.io/job-controller") {
 		return nil
 	}
-	return []hit{by.hit("hands the Job to another controller, which the guardrails do not see")}
+	return []hit{by.hit("hands the Job to another controller, bypassing the guardrails")}
 }
 
-// maxGrace is the longest that a pod may take to end, in seconds: a day.
+// maxGrace is the longest allowed termination period, in seconds.
 const maxGrace = 86_400
 
-// noEndlessEnd refuses pods that outlive the addon's removal for as long as they please.
 func noEndlessEnd(_ *scope, o *object) []hit {
 	var hits []hit
 	long := func(v value) {
 		if n, ok := v.raw.(int64); ok && n > maxGrace {
-			hits = append(hits, v.hit("longer than a day not allowed"))
+			hits = append(hits, v.hit("must be at most 86400 seconds"))
 		}
 	}
 	long(o.pod().at("terminationGracePeriodSeconds"))

@@ -1,11 +1,9 @@
-// Package guard is the guardrails: the rules that a chart and the objects it renders must keep before
-// anything of it is applied, as one table of values.
+// Package guard checks a chart and its rendered objects against the guardrails before anything is applied.
 //
-// Rules are decided on the raw trees, the very ones that are applied, never on typed copies: a field that
-// is unknown here is refused, not dropped. What is safe is listed, and the rest is refused.
+// Rules run on the raw trees that are applied, not on typed copies, so an unknown field is refused rather than skipped.
 //
-// Nothing in here reads a cluster, a clock, a file or the environment, and no finding quotes a value of a
-// chart: only kinds, names and paths, cut to length and without control characters.
+// The package does no I/O. Findings contain only kinds, names and paths, truncated and stripped of control characters,
+// and never a value.
 package guard
 
 import (
@@ -14,26 +12,24 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Facts are what the rules are decided on.
+// Facts is the input to the rules.
 type Facts struct {
 	Addon     string // the addon's name
-	Namespace string // the platform's namespace, which is the addon's
+	Namespace string // the platform's namespace
 	Chart     ChartFacts
 	Objects   manifest.Set // as rendered, in the chart's order
-	// NotRendered tells that the objects are not known, since values are missing or wrong: then nothing is
-	// said about an object that is not there.
+	// NotRendered means that rendering failed, so missing objects are not reported.
 	NotRendered bool
-	// MadeUp, which may be nil, tells of a text whether it stands for what an admin would give: its form says
-	// nothing then.
+	// MadeUp optionally reports whether a string is a placeholder from lint, whose format is not validated.
 	MadeUp func(text string) bool
 
-	// What the platform hands to charts under .Values.zaentrum and they may use without rendering it.
+	// Platform objects that a chart may reference without rendering them.
 	MediaClaim       string   // zaentrum.media.claimName
 	EventsTLSSecret  string   // zaentrum.events.tlsSecret; empty for none
 	ImagePullSecrets []string // zaentrum.imagePullSecrets
 }
 
-// ChartFacts are the parts of Chart.yaml and of the archive that rules look at.
+// ChartFacts is the chart metadata that the rules check.
 type ChartFacts struct {
 	APIVersion  string
 	Type        string
@@ -41,14 +37,12 @@ type ChartFacts struct {
 	CRDs        []string // paths of files under crds/, subcharts included
 }
 
-// Check runs every rule but the notices on the chart and on every object. It stops at nothing: all findings are
-// reported, those of the chart first, then object by object in the given order, for each in the table's order.
+// Check runs every rule except the notices. It returns the chart's findings first, then each object's in rule order.
 func Check(f Facts) []Finding {
 	return check(slices.DeleteFunc(Rules(), func(r Rule) bool { return r.Notice }), f)
 }
 
-// Notices runs the others: what the admin who reads the plan should know, and the chart's author cannot be told to
-// change.
+// Notices returns the warnings meant for the admin who reviews the plan.
 func Notices(f Facts) []Finding {
 	return check(slices.DeleteFunc(Rules(), func(r Rule) bool { return !r.Notice }), f)
 }
@@ -77,9 +71,8 @@ func check(rules []Rule, f Facts) []Finding {
 	return found
 }
 
-// CheckOwnership is the one rule that needs to know the cluster: taken are the objects the chart renders
-// that exist already and are not controlled by this addon, as they were observed, and holders the names of the addons that
-// control some of them.
+// CheckOwnership reports the rendered objects that already exist and are not controlled by this addon. holders maps an
+// object to the addon that controls it, if any.
 func CheckOwnership(taken []manifest.ID, holders map[manifest.ID]string) []Finding {
 	return checkOwnership(Rules(), taken, holders)
 }
@@ -101,12 +94,12 @@ func checkOwnership(rules []Rule, taken []manifest.ID, holders map[manifest.ID]s
 	return found
 }
 
-// scope is what rules know beyond the object they look at.
+// scope is the chart-wide context of a check.
 type scope struct {
 	Facts
 	objects []*object
 
-	// Names the chart renders, in exactly the API version they must have.
+	// Names of the objects that the chart renders with the allowed API version.
 	secrets, configMaps, claims, serviceAccounts, services map[string]bool
 }
 
@@ -140,16 +133,16 @@ func newScope(f Facts) *scope {
 	return s
 }
 
-// object is one rendered object as rules look at it.
+// object is a rendered object being checked.
 type object struct {
 	source string
 	id     manifest.ID
 	root   value
-	again  bool    // an object of this kind and name came before it
-	faults []fault // where the tree is not what its kind and version say
+	again  bool    // an earlier object has the same kind and name
+	faults []fault // schema violations
 }
 
-// The kinds of an addon. ChartKind stands for the chart itself.
+// The allowed kinds. ChartKind identifies findings about the chart itself.
 const (
 	ChartKind          = "Chart"
 	kindServiceAccount = "ServiceAccount"
@@ -161,8 +154,7 @@ const (
 	kindJob            = "Job"
 )
 
-// allowedVersion is the one API version in which an addon may have objects of the kind; empty for kinds
-// it may not have.
+// allowedVersion returns the allowed API version of a kind, or "" if the kind is not allowed.
 func allowedVersion(kind string) string {
 	switch kind {
 	case kindServiceAccount, kindSecret, kindConfigMap, kindClaim, kindService:
@@ -175,7 +167,7 @@ func allowedVersion(kind string) string {
 	return ""
 }
 
-// template is the pod template of a Deployment or Job; nothing stands there for other kinds.
+// template returns the pod template of a Deployment or Job, and an empty value for other kinds.
 func (o *object) template() value {
 	if o.id.Kind != kindDeployment && o.id.Kind != kindJob {
 		return value{}
@@ -183,30 +175,16 @@ func (o *object) template() value {
 	return o.root.at("spec", "template")
 }
 
-// marks are the annotations and labels of the object and of its pods.
+// marks returns the annotation and label maps of the object and its pod template.
 func (o *object) marks() []value {
 	metadata, pods := o.root.at("metadata"), o.template().at("metadata")
 	return []value{metadata.at("annotations"), metadata.at("labels"), pods.at("annotations"), pods.at("labels")}
 }
 
-// pod is the pod spec of a Deployment or Job.
 func (o *object) pod() value { return o.template().at("spec") }
 
-// containers are all containers of the pod, whatever list they stand in.
+// containers returns the pod's init, regular and ephemeral containers.
 func (o *object) containers() []value {
 	pod := o.pod()
-	var all []value
-	for _, list := range []string{"initContainers", "containers", "ephemeralContainers"} {
-		all = append(all, pod.at(list).items()...)
-	}
-	return all
-}
-
-// securityContexts are those of the pod and of all its containers.
-func (o *object) securityContexts() []value {
-	all := []value{o.pod().at("securityContext")}
-	for _, c := range o.containers() {
-		all = append(all, c.at("securityContext"))
-	}
-	return all
+	return slices.Concat(pod.at("initContainers").items(), pod.at("containers").items(), pod.at("ephemeralContainers").items())
 }

@@ -10,23 +10,22 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Neighbours are what others have in the namespace, as far as the traffic between Services and pods goes.
+// Neighbours are the Services and workloads in the namespace that do not belong to the addon.
 type Neighbours struct {
 	Services  []Neighbour // with their selectors
-	Workloads []Neighbour // with the labels of their pods; one may be there several times
+	Workloads []Neighbour // with their pod labels; a workload may appear once per pod
 }
 
-// Neighbour is one object of somebody else.
+// Neighbour is a Service or workload that does not belong to the addon.
 type Neighbour struct {
 	Kind, Name string
 	Labels     map[string]string
-	// Refers are the objects of the namespace that its pods name, whether they are there or not: kind and name.
+	// Refers lists the kind and name of each object that its pods reference, whether or not it exists.
 	Refers [][2]string
 }
 
-// CheckNeighbours are the rules about what an addon and others do to each other: traffic that goes astray, pods that
-// are kept off nodes, objects that somebody else names. The objects are as they would be applied, and only those of
-// which something of this is new: what runs already was judged before it did.
+// CheckNeighbours reports interference with other workloads: misrouted traffic, anti-affinity and name collisions. Pass
+// the decorated objects that NewTraffic returns; unchanged objects were checked before they were deployed.
 func CheckNeighbours(objects manifest.Set, n Neighbours) []Finding {
 	return checkNeighbours(Rules(), objects, n)
 }
@@ -47,26 +46,19 @@ func checkNeighbours(rules []Rule, objects manifest.Set, n Neighbours) []Finding
 	return found
 }
 
-// Selector is what the object says about traffic: the selector of a Service, the labels of a workload's pods.
-// An object without says nothing.
+// Selector returns a Service's selector or a workload's pod labels, and nil for other kinds.
 func Selector(o manifest.Object) map[string]string {
 	at := value{raw: o.Tree}
 	switch o.ID().Kind {
 	case kindService:
-		at = at.at("spec", "selector")
+		return texted(at.at("spec", "selector"))
 	case kindDeployment, kindJob:
-		at = at.at("spec", "template", "metadata", "labels")
-	default:
-		return nil
+		return texted(at.at("spec", "template", "metadata", "labels"))
 	}
-	out := map[string]string{}
-	for _, k := range at.keys() {
-		out[k] = at.at(k).text()
-	}
-	return out
+	return nil
 }
 
-// Apart is what the object says about the pods that may not run where its own do.
+// Apart returns the object's required pod anti-affinity terms.
 func Apart(o manifest.Object) []any {
 	of := &object{id: o.ID(), root: value{raw: o.Tree}}
 	var out []any
@@ -76,46 +68,29 @@ func Apart(o manifest.Object) []any {
 	return out
 }
 
-// References are the objects of the namespace that the pods of a Deployment or Job name, kind and name, each once and
-// sorted.
+// References returns the sorted, unique kinds and names of the objects that a workload's pods reference.
 func References(o manifest.Object) [][2]string {
 	of := &object{id: o.ID(), root: value{raw: o.Tree}}
 	var out [][2]string
-	add := func(kind string, name value) {
-		if text := name.text(); text != "" {
-			out = append(out, [2]string{kind, text})
+	add := func(kind string, names ...value) {
+		for _, name := range names {
+			if text := name.text(); text != "" {
+				out = append(out, [2]string{kind, text})
+			}
 		}
 	}
-	pod := of.pod()
-	add(kindServiceAccount, pod.at("serviceAccountName"))
-	for _, e := range pod.at("imagePullSecrets").items() {
-		add(kindSecret, e.at("name"))
-	}
-	for _, v := range pod.at("volumes").items() {
-		add(kindSecret, v.at("secret", "secretName"))
-		add(kindConfigMap, v.at("configMap", "name"))
+	add(kindServiceAccount, of.pod().at("serviceAccountName"))
+	add(kindSecret, slices.Concat(mountedSecrets(of), pullSecrets(of))...)
+	add(kindConfigMap, references(of, "configMap", "name", "configMapKeyRef", "configMapRef")...)
+	for _, v := range of.pod().at("volumes").items() {
 		add(kindClaim, v.at("persistentVolumeClaim", "claimName"))
-		for _, p := range v.at("projected", "sources").items() {
-			add(kindSecret, p.at("secret", "name"))
-			add(kindConfigMap, p.at("configMap", "name"))
-		}
-	}
-	for _, c := range of.containers() {
-		for _, e := range c.at("envFrom").items() {
-			add(kindSecret, e.at("secretRef", "name"))
-			add(kindConfigMap, e.at("configMapRef", "name"))
-		}
-		for _, e := range c.at("env").items() {
-			add(kindSecret, e.at("valueFrom", "secretKeyRef", "name"))
-			add(kindConfigMap, e.at("valueFrom", "configMapKeyRef", "name"))
-		}
 	}
 	slices.SortFunc(out, func(a, b [2]string) int { return slices.Compare(a[:], b[:]) })
 	return slices.Compact(out)
 }
 
-// NewTraffic are the wanted objects of which something may concern others, and that is not there yet on what runs: a
-// selector, a label of pods, an anti-affinity, or the whole object where others can name it.
+// NewTraffic returns the desired objects that could newly affect other workloads: those with a changed selector, pod
+// label or anti-affinity, and new objects that pods can reference.
 func NewTraffic(wanted, live manifest.Set) manifest.Set {
 	runs := map[manifest.ID]manifest.Object{}
 	for _, o := range live {
@@ -129,9 +104,9 @@ func NewTraffic(wanted, live manifest.Set) manifest.Set {
 			return ok
 		case len(is)+len(Apart(o)) == 0:
 			return true
-		case kind == kindService: // fewer keys select more
+		case kind == kindService: // removing a key widens the selector
 			return ok && maps.Equal(is, Selector(was))
-		default: // others may add labels to pods, which stay
+		default: // other controllers may have added pod labels
 			return ok && (len(is) == 0 || fits(is, Selector(was))) && reflect.DeepEqual(Apart(o), Apart(was))
 		}
 	})
@@ -142,7 +117,7 @@ func noForeignTraffic(n Neighbours, o *object) []hit {
 	var hits []hit
 	for _, s := range n.Services {
 		if fits(s.Labels, texted(pods)) {
-			hits = append(hits, pods.hit("its pods would get traffic of %s/%s", clean(s.Kind, maxKind), clean(s.Name, maxName)))
+			hits = append(hits, pods.hit("its pods would receive traffic for %s/%s", clean(s.Kind, maxKind), clean(s.Name, maxName)))
 		}
 	}
 	return hits
@@ -151,7 +126,7 @@ func noForeignTraffic(n Neighbours, o *object) []hit {
 func noForeignPods(n Neighbours, o *object) []hit {
 	selector := o.root.at("spec", "selector")
 	var hits []hit
-	told := map[[2]string]bool{} // a workload is there once for each of its pods
+	told := map[[2]string]bool{}
 	for _, w := range n.Workloads {
 		if id := [2]string{w.Kind, w.Name}; fits(texted(selector), w.Labels) && !told[id] {
 			told[id] = true
@@ -173,7 +148,7 @@ func noForeignRepelled(n Neighbours, o *object) []hit {
 		for _, w := range n.Workloads {
 			if id := [2]string{w.Kind, w.Name}; !told[id] && want.Matches(labels.Set(w.Labels)) {
 				told[id] = true
-				hits = append(hits, selector.hit("keeps pods of %s/%s away", clean(w.Kind, maxKind), clean(w.Name, maxName)))
+				hits = append(hits, selector.hit("blocks scheduling of the pods of %s/%s", clean(w.Kind, maxKind), clean(w.Name, maxName)))
 			}
 		}
 	}
@@ -183,13 +158,13 @@ func noForeignRepelled(n Neighbours, o *object) []hit {
 func noAwaitedName(n Neighbours, o *object) []hit {
 	for _, w := range n.Workloads {
 		if slices.Contains(w.Refers, [2]string{o.id.Kind, o.id.Name}) {
-			return []hit{o.root.at("metadata", "name").hit("%s/%s names an object like this, and would take this one for it", clean(w.Kind, maxKind), clean(w.Name, maxName))}
+			return []hit{o.root.at("metadata", "name").hit("%s/%s already references this name and would use this object", clean(w.Kind, maxKind), clean(w.Name, maxName))}
 		}
 	}
 	return nil
 }
 
-// fits tells whether a selector, which has to say something, fits labels.
+// fits reports whether a non-empty selector matches labels.
 func fits(selector, labels map[string]string) bool {
 	for k, v := range selector {
 		if is, ok := labels[k]; !ok || is != v {

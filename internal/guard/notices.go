@@ -7,10 +7,8 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// Notices: what an admin should know before installing, and what forbids nothing. In them, what the platform
-// itself hands over is named once more, since a chart that uses it has it in its hands.
+// Notices inform the admin before an install and block nothing. They also cover permitted use of platform resources.
 
-// pinnedDigest tells of images that can change unseen.
 func pinnedDigest(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, c := range o.containers() {
@@ -22,7 +20,7 @@ func pinnedDigest(_ *scope, o *object) []hit {
 		_, tag, _ := strings.Cut(name[strings.LastIndexByte(name, '/')+1:], ":")
 		switch {
 		case pinned:
-			hits = append(hits, image.hit("the image's digest is none"))
+			hits = append(hits, image.hit("the image digest is invalid"))
 		case tag == "":
 			hits = append(hits, image.hit("the image has no tag and no digest"))
 		case tag == "latest":
@@ -34,29 +32,25 @@ func pinnedDigest(_ *scope, o *object) []hit {
 	return hits
 }
 
-// imageDigest is what names one content.
 var imageDigest = lazy.Regexp(`^(?:sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128})$`)
 
-// serviceAccountToken looks at pods only: the operator switches the token off where a pod says nothing,
-// whatever its service account says.
+// serviceAccountToken ignores the ServiceAccount's setting, because the operator overrides it with false on the pod.
 func serviceAccountToken(_ *scope, o *object) []hit {
-	var hits []hit
-	if v := o.pod().at("automountServiceAccountToken"); v.unless(false) {
-		hits = append(hits, v.hit("mounts a token of its service account"))
-	}
+	v := o.pod().at("automountServiceAccountToken")
+	hits := unlessBool(v, false, "mounts a service account token")
 	for _, v := range o.pod().at("volumes").items() {
 		for _, p := range v.at("projected", "sources").items() {
-			hits = append(hits, filled("mounts a token of its service account", p.at("serviceAccountToken"))...)
+			hits = append(hits, filled("mounts a service account token", p.at("serviceAccountToken"))...)
 		}
 	}
 	return hits
 }
 
 func hostAliases(_ *scope, o *object) []hit {
-	return filled("names are resolved as the chart says", o.pod().at("hostAliases"))
+	return filled("overrides DNS with host aliases", o.pod().at("hostAliases"))
 }
 
-// mediaWritable looks for mounts, since a volume that nothing mounts writes nothing.
+// mediaWritable checks mounts, because an unmounted volume cannot be written.
 func mediaWritable(s *scope, o *object) []hit {
 	media := map[string]bool{}
 	for _, v := range o.pod().at("volumes").items() {
@@ -77,25 +71,24 @@ func mediaWritable(s *scope, o *object) []hit {
 	return hits
 }
 
-// platformSecret tells of the Secret of the events; that of pull secrets is a mistake and has a rule of its own.
+// platformSecret reports use of the events Secret; pullSecretInPod covers pull secrets.
 func platformSecret(s *scope, o *object) []hit {
 	var hits []hit
 	for _, name := range mountedSecrets(o) {
 		if n := name.text(); n != "" && n == s.EventsTLSSecret && !s.secrets[n] {
-			hits = append(hits, name.hit("reads the platform's credentials for its events"))
+			hits = append(hits, name.hit("reads the platform's event broker credentials"))
 		}
 	}
 	return hits
 }
 
-// workloadIdentity knows the marks by which the large clouds give pods an identity of theirs.
 func workloadIdentity(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, marks := range o.marks() {
 		for _, k := range marks.keys() {
 			for _, cloud := range []string{"eks.amazonaws.com/", "iam.amazonaws.com/", "iam.gke.io/", "azure.workload.identity/", "aadpodidbinding", "pod-identity.alibabacloud.com/"} {
 				if strings.HasPrefix(k, cloud) {
-					hits = append(hits, marks.at(k).hit("asks for an identity in the cloud"))
+					hits = append(hits, marks.at(k).hit("requests a cloud identity"))
 				}
 			}
 		}
@@ -104,15 +97,12 @@ func workloadIdentity(_ *scope, o *object) []hit {
 }
 
 func runtimeClass(_ *scope, o *object) []hit {
-	return filled("asks for a runtime class", o.pod().at("runtimeClassName"))
+	return filled("uses a custom runtime class", o.pod().at("runtimeClassName"))
 }
 
 func schedulerName(_ *scope, o *object) []hit {
 	v := o.pod().at("schedulerName")
-	if v.anyOf("default-scheduler") {
-		return nil
-	}
-	return []hit{v.hit("asks for a scheduler of its own")}
+	return v.hitIf(!v.anyOf("default-scheduler"), "uses a custom scheduler")
 }
 
 func rootGroup(_ *scope, o *object) []hit {
@@ -120,14 +110,14 @@ func rootGroup(_ *scope, o *object) []hit {
 		var hits []hit
 		for _, v := range append([]value{sc.at("runAsGroup"), sc.at("fsGroup")}, sc.at("supplementalGroups").items()...) {
 			if v.zero() {
-				hits = append(hits, v.hit("runs with group 0, which is root's"))
+				hits = append(hits, v.hit("runs with the root group (0)"))
 			}
 		}
 		return hits
 	})
 }
 
-// resourceRequests is content with limits, which are requests too where there are none.
+// resourceRequests also accepts limits, because requests default to them.
 func resourceRequests(_ *scope, o *object) []hit {
 	said := func(resources value) bool {
 		return !resources.at("requests").blank() || !resources.at("limits").blank()
@@ -144,7 +134,7 @@ func resourceRequests(_ *scope, o *object) []hit {
 	return hits
 }
 
-// primaryReadiness wants a probe on one container at least of the pods behind the primary Service.
+// primaryReadiness requires a probe on at least one container behind the primary Service.
 func primaryReadiness(s *scope, o *object) []hit {
 	selector := s.primaryObject().at("spec", "selector")
 	containers := o.pod().at("containers")
@@ -169,12 +159,12 @@ func primaryReachable(s *scope, o *object) []hit {
 		hits = append(hits, ip.hit("the primary Service is headless"))
 	}
 	if selector := spec.at("selector"); selector.blank() {
-		hits = append(hits, selector.hit("the primary Service selects nothing"))
+		hits = append(hits, selector.hit("the primary Service has no selector"))
 	}
 	return hits
 }
 
-// primaryObject is the Service that the chart's annotation names, or nothing.
+// primaryObject returns the primary Service, or an empty value.
 func (s *scope) primaryObject() value {
 	if s.primary() != "" {
 		for _, o := range s.objects {

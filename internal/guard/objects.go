@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// Rules about objects of every kind.
+// Rules for objects of every kind.
 
 func allowedKind(_ *scope, o *object) []hit {
 	version := allowedVersion(o.id.Kind)
@@ -26,14 +26,11 @@ func allowedKind(_ *scope, o *object) []hit {
 	return nil
 }
 
-// validName asks of a name what the API server asks, and that the name of a workload also fits the
-// label which the operator or the Job controller makes of it.
+// validName applies the API server's name rules. A workload's name must also be a valid label value, because the
+// operator and the Job controller copy it into a label.
 func validName(_ *scope, o *object) []hit {
-	var hits []hit
 	meta := o.root.at("metadata")
-	if g := meta.at("generateName"); !g.blank() {
-		hits = append(hits, g.hit("generateName not allowed"))
-	}
+	hits := meta.forbid("generateName")
 	name := meta.at("name")
 	if o.id.Name == "" {
 		return append(hits, name.hit("no name"))
@@ -57,17 +54,14 @@ func ownNamespace(s *scope, o *object) []hit {
 	var hits []hit
 	for _, meta := range []value{o.root.at("metadata"), o.template().at("metadata")} {
 		if ns := meta.at("namespace"); !ns.blank() && !ns.is(s.Namespace) {
-			hits = append(hits, ns.hit("a namespace other than the addon's"))
+			hits = append(hits, ns.hit("must be the addon's namespace"))
 		}
 	}
 	return hits
 }
 
 func uniqueObject(_ *scope, o *object) []hit {
-	if !o.again {
-		return nil
-	}
-	return []hit{{what: "rendered twice"}}
+	return one(o.again, "rendered twice")
 }
 
 func reservedName(_ *scope, o *object) []hit {
@@ -77,10 +71,10 @@ func reservedName(_ *scope, o *object) []hit {
 	return []hit{o.root.at("metadata", "name").hit("names starting with %s are reserved", v1alpha1.ReservedPrefix)}
 }
 
-// othersName refuses the names under which the cluster, Helm and the platform look for what is theirs.
+// othersName refuses names and labels that Kubernetes, Helm or the platform look up.
 func othersName(s *scope, o *object) []hit {
 	theirs := func(whose string) []hit {
-		return []hit{o.root.at("metadata", "name").hit("the name of %s", whose)}
+		return []hit{o.root.at("metadata", "name").hit("name is reserved for %s", whose)}
 	}
 	switch name := o.id.Name; {
 	case name == "":
@@ -88,35 +82,34 @@ func othersName(s *scope, o *object) []hit {
 	case o.id.Kind == kindServiceAccount && name == "default",
 		o.id.Kind == kindConfigMap && (name == "kube-root-ca.crt" || name == "openshift-service-ca.crt"),
 		o.id.Kind == kindService && name == "kubernetes":
-		return theirs("the cluster's own")
+		return theirs("Kubernetes")
 	case o.id.Kind == kindService && name == "localhost":
-		return theirs("each pod itself")
+		return theirs("the loopback address")
 	case o.id.Kind == kindClaim && name == s.MediaClaim:
-		return theirs("the platform's media claim")
+		return theirs("the platform's media PVC")
 	case o.id.Kind == kindSecret && (name == s.EventsTLSSecret || slices.Contains(s.ImagePullSecrets, name)):
-		return theirs("a Secret of the platform")
+		return theirs("a platform Secret")
 	case o.id.Kind != kindSecret && o.id.Kind != kindConfigMap:
 		return nil
 	case strings.HasPrefix(name, "sh.helm.release."):
-		return theirs("a release of Helm")
+		return theirs("Helm release records")
 	}
 	var hits []hit
 	labels := o.root.at("metadata", "labels")
 	for _, k := range labels.keys() {
 		if v := labels.at(k); strings.EqualFold(k, "owner") && (strings.EqualFold(v.text(), "helm") || strings.EqualFold(v.text(), "tiller")) {
-			hits = append(hits, v.hit("the mark of a release of Helm"))
+			hits = append(hits, v.hit("label is reserved for Helm release records"))
 		}
 	}
 	return hits
 }
 
-// noOwnerReferences looks at pod templates too, where they do nothing.
 func noOwnerReferences(_ *scope, o *object) []hit {
 	return filled("ownerReferences not allowed",
 		o.root.at("metadata", "ownerReferences"), o.template().at("metadata", "ownerReferences"))
 }
 
-// noFinalizers looks at pod templates too: their finalizers are copied to the pods.
+// noFinalizers also checks pod templates, whose finalizers are copied to the pods.
 func noFinalizers(_ *scope, o *object) []hit {
 	return filled("finalizers not allowed",
 		o.root.at("metadata", "finalizers"), o.template().at("metadata", "finalizers"))
@@ -134,12 +127,7 @@ func noServiceAccountAnnotation(_ *scope, o *object) []hit {
 }
 
 func noServerMetadata(_ *scope, o *object) []hit {
-	meta := o.root.at("metadata")
-	var hits []hit
-	for _, k := range []string{"uid", "resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds", "managedFields"} {
-		hits = append(hits, filled(k+" not allowed", meta.at(k))...)
-	}
-	return hits
+	return o.root.at("metadata").forbid("uid", "resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds", "managedFields")
 }
 
 func serverSetField(_ *scope, o *object) []hit {
@@ -149,10 +137,9 @@ func serverSetField(_ *scope, o *object) []hit {
 		o.template().at("metadata", "name"), o.template().at("metadata", "generateName"))
 }
 
-// markPrefix is what the labels begin with that the operator sets, and that it drops when a chart has others.
+// markPrefix starts the operator's labels. The operator drops a chart's labels with this prefix.
 const markPrefix = "zaentrum.io/"
 
-// reservedLabel warns of marks that the operator sets itself.
 func reservedLabel(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, meta := range []value{o.root.at("metadata"), o.template().at("metadata")} {
@@ -175,7 +162,7 @@ func reservedLabel(_ *scope, o *object) []hit {
 func wrongType(_ *scope, o *object) []hit    { return o.faultHits(mistyped) }
 func unknownField(_ *scope, o *object) []hit { return o.faultHits(unknown) }
 
-// validObject asks, besides, that the credentials of a registry are what such credentials are.
+// validObject reports constraint violations and registry credentials that are not JSON.
 func validObject(s *scope, o *object) []hit {
 	hits := o.faultHits(invalid)
 	if o.id.Kind != kindSecret || !o.root.at("type").is("kubernetes.io/dockerconfigjson") {
@@ -205,9 +192,8 @@ func (o *object) faultHits(of faultKind) []hit {
 	return hits
 }
 
-// uniqueListEntry finds entries that the API tells apart by their keys and that have the same keys.
-// Server-side apply refuses such lists, or merges them oddly. A pull secret that is named twice is not looked at: its
-// name is all that it says, and the operator drops the second.
+// uniqueListEntry reports list entries with the same merge key, which server-side apply rejects or merges incorrectly.
+// Repeated pull secrets are identical, so the operator drops them instead.
 func uniqueListEntry(_ *scope, o *object) []hit {
 	var hits []hit
 	check := func(list value, keys ...string) {
@@ -215,7 +201,7 @@ func uniqueListEntry(_ *scope, o *object) []hit {
 		for _, e := range list.items() {
 			id, ok := entryID(e, keys)
 			if ok && seen[id] {
-				hits = append(hits, e.hit("same %s as an entry before it", strings.Join(keys, " and ")))
+				hits = append(hits, e.hit("duplicate %s", strings.Join(keys, " and ")))
 			}
 			seen[id] = true
 		}
@@ -242,7 +228,7 @@ func uniqueListEntry(_ *scope, o *object) []hit {
 	return hits
 }
 
-// entryID is what identifies an entry among its neighbours; an entry without its first key has none.
+// entryID returns an entry's merge key, or false if the first key is unset or a key is not a scalar.
 func entryID(e value, keys []string) (string, bool) {
 	parts := make([]string, len(keys))
 	for i, k := range keys {
@@ -263,7 +249,7 @@ func entryID(e value, keys []string) (string, bool) {
 	return strings.Join(parts, "\x00"), true
 }
 
-// filled reports the places where anything is said at all.
+// filled returns a hit for each value that is not blank.
 func filled(what string, places ...value) []hit {
 	var hits []hit
 	for _, v := range places {
@@ -274,7 +260,7 @@ func filled(what string, places ...value) []hit {
 	return hits
 }
 
-// anyOf tells whether v says nothing, or one of these strings.
+// anyOf reports whether v is blank or one of the allowed strings.
 func (v value) anyOf(allowed ...string) bool {
 	return v.blank() || slices.ContainsFunc(allowed, v.is)
 }

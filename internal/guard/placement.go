@@ -7,13 +7,13 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// Rules about the nodes that pods may run on, and about the pods that they may choose.
+// Rules for scheduling and pod selection.
 
 // noNodeName refuses every way to choose a node by its name: the field that passes the scheduler by, the label that
 // every node has, those that drivers of volumes give it, and the name itself. What leads away from a node is fine, and
 // so is Exists, which is any.
 func noNodeName(_ *scope, o *object) []hit {
-	const what = "a node by its name not allowed"
+	const what = "selecting a node by name not allowed"
 	pod := o.pod()
 	hits := filled("nodeName not allowed", pod.at("nodeName"))
 	selector := pod.at("nodeSelector")
@@ -30,7 +30,7 @@ func noNodeName(_ *scope, o *object) []hit {
 	return hits
 }
 
-// namesNode tells whether a label has another value on each node, or whether it is the field with the name.
+// namesNode reports whether a label or field identifies a single node.
 func namesNode(key string) bool {
 	if key == "metadata.name" {
 		return true
@@ -39,13 +39,13 @@ func namesNode(key string) bool {
 	switch name {
 	case "hostname", "nodename", "node-name", "instance-id":
 		return true
-	case "node": // of drivers of volumes; others mean the kind of a node
+	case "node": // unique per node only for CSI drivers; elsewhere it is a node type
 		return strings.HasPrefix(domain, "topology.") || strings.Contains(domain, "csi")
 	}
 	return false
 }
 
-// nodeRequirements are all requirements that a pod has on its node, those that it only prefers included.
+// nodeRequirements returns the pod's required and preferred node affinity expressions.
 func nodeRequirements(pod value) []value {
 	affinity := pod.at("affinity", "nodeAffinity")
 	terms := affinity.at("requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms").items()
@@ -60,14 +60,13 @@ func nodeRequirements(pod value) []value {
 	return all
 }
 
-// leadsAway knows the operators by which a requirement on nodes keeps a pod off them.
+// leadsAway reports whether a requirement excludes nodes.
 func leadsAway(requirement value) bool {
 	operator := requirement.at("operator")
 	return operator.is("NotIn") || operator.is("DoesNotExist")
 }
 
-// controlPlane tells whether a label or taint marks control-plane nodes: today's name, the one before it,
-// and those of distributions and installers.
+// controlPlane reports whether a label or taint marks control-plane nodes in Kubernetes or a common distribution.
 func controlPlane(key string) bool {
 	switch key {
 	case "node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master",
@@ -79,7 +78,6 @@ func controlPlane(key string) bool {
 	return false
 }
 
-// worker tells whether a label marks the nodes that are not the control plane's.
 func worker(key string) bool {
 	switch key {
 	case "node-role.kubernetes.io/worker", "node-role.kubernetes.io/agent", "node-role.kubernetes.io/node", "node-role.kubernetes.io/compute":
@@ -88,7 +86,7 @@ func worker(key string) bool {
 	return false
 }
 
-// noControlPlane refuses what leads to control-plane nodes. What leads away from them is fine.
+// noControlPlane refuses targeting control-plane nodes. Avoiding them is allowed.
 func noControlPlane(_ *scope, o *object) []hit {
 	const what = "placement on control-plane nodes not allowed"
 	pod := o.pod()
@@ -112,8 +110,7 @@ func noControlPlane(_ *scope, o *object) []hit {
 	return hits
 }
 
-// towardsControlPlane judges one requirement on nodes. Only the operators known to lead away are fine; away from the
-// workers is towards it.
+// towardsControlPlane reports whether a requirement selects control-plane nodes, directly or by excluding workers.
 func towardsControlPlane(requirement value) bool {
 	key := requirement.at("key").text()
 	role := slices.ContainsFunc(requirement.at("values").items(), func(v value) bool { return controlPlaneRole(key, v) })
@@ -123,7 +120,7 @@ func towardsControlPlane(requirement value) bool {
 	return role || controlPlane(key)
 }
 
-// controlPlaneRole is the form that some clusters use: one label whose value is the role.
+// controlPlaneRole handles clusters that store the node role in a label's value.
 func controlPlaneRole(key string, v value) bool {
 	return roleLabel(key) && (v.is("master") || v.is("control-plane") || v.is("controller"))
 }
@@ -132,7 +129,7 @@ func roleLabel(key string) bool {
 	return key == "kubernetes.io/role" || key == "node.k0sproject.io/role"
 }
 
-// noTolerateAll refuses tolerations without a key: they match every taint, or every taint of an effect.
+// noTolerateAll refuses tolerations without a key, which match every taint or every taint with one effect.
 func noTolerateAll(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, t := range o.pod().at("tolerations").items() {
@@ -143,7 +140,7 @@ func noTolerateAll(_ *scope, o *object) []hit {
 	return hits
 }
 
-// ownNamespaceAffinity keeps the terms about other pods in the namespace. An empty namespaceSelector is all of them.
+// ownNamespaceAffinity also refuses an empty namespaceSelector, which selects all namespaces.
 func ownNamespaceAffinity(s *scope, o *object) []hit {
 	var hits []hit
 	for _, kind := range []string{"podAffinity", "podAntiAffinity"} {
@@ -158,7 +155,7 @@ func ownNamespaceAffinity(s *scope, o *object) []hit {
 			}
 			for _, ns := range t.at("namespaces").items() {
 				if !ns.is(s.Namespace) {
-					hits = append(hits, ns.hit("a namespace other than the addon's"))
+					hits = append(hits, ns.hit("must be the addon's namespace"))
 				}
 			}
 		}
@@ -166,26 +163,24 @@ func ownNamespaceAffinity(s *scope, o *object) []hit {
 	return hits
 }
 
-// repelled are the terms about the pods that may not run where the pods of an object do, nor the other way round.
+// repelled returns the required pod anti-affinity terms.
 func (o *object) repelled() []value {
 	return o.pod().at("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution").items()
 }
 
-// ownAntiAffinity wants each of these terms held by a label that the addon's own pods have and, as far as can be told
-// without the cluster, no others.
+// ownAntiAffinity is the offline half of the anti-affinity check; noForeignRepelled compares with live pods.
 func ownAntiAffinity(s *scope, o *object) []hit {
 	var hits []hit
 	for _, t := range o.repelled() {
 		selector := t.at("labelSelector")
-		if selector.raw != nil && !s.ownPods(selector) { // none selects nothing
+		if selector.raw != nil && !s.ownPods(selector) { // a nil selector matches nothing
 			hits = append(hits, selector.hit("must require a label that only the addon's own pods have"))
 		}
 	}
 	return hits
 }
 
-// ownPods tells whether a selector requires a label to have a value that pods of this chart have, and one that is not
-// there to be shared.
+// ownPods reports whether a selector requires a label of the chart's pods that is not commonly shared.
 func (s *scope) ownPods(selector value) bool {
 	anchored := func(key string, values []value) bool {
 		if sharedLabel(key) || len(values) == 0 {
@@ -203,7 +198,7 @@ func (s *scope) ownPods(selector value) bool {
 	})
 }
 
-// sharedLabel knows the labels that say what an object has in common with others.
+// sharedLabel reports whether unrelated workloads commonly have the same value for a label.
 func sharedLabel(key string) bool {
 	switch key {
 	case "app.kubernetes.io/part-of", "app.kubernetes.io/managed-by", "app.kubernetes.io/version", "app.kubernetes.io/component":
@@ -212,7 +207,7 @@ func sharedLabel(key string) bool {
 	return false
 }
 
-// ownLabel tells whether pods of this chart have a label, as they will be applied.
+// ownLabel reports whether any of the chart's pods has a label, including those that the operator adds.
 func (s *scope) ownLabel(key, text string) bool {
 	if key == v1alpha1.LabelAddon {
 		return text == s.Addon
@@ -225,7 +220,6 @@ func (s *scope) ownLabel(key, text string) bool {
 	})
 }
 
-// noSubdomain refuses the one field by which pods get names of more than one part.
 func noSubdomain(_ *scope, o *object) []hit {
 	return filled("subdomain not allowed", o.pod().at("subdomain"))
 }

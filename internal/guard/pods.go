@@ -5,19 +5,15 @@ import (
 	"strings"
 )
 
-// Rules about pods: what they may share with their node, and as whom their containers run. In a rule
-// about a boolean everything but the harmless value counts, also what is no boolean.
+// Rules for host access and security contexts. A boolean rule refuses anything but the safe value, including
+// non-booleans.
 
 func noHostNetwork(_ *scope, o *object) []hit { return podFlag(o, "hostNetwork") }
 func noHostPID(_ *scope, o *object) []hit     { return podFlag(o, "hostPID") }
 func noHostIPC(_ *scope, o *object) []hit     { return podFlag(o, "hostIPC") }
 
 func podFlag(o *object, field string) []hit {
-	v := o.pod().at(field)
-	if !v.unless(false) {
-		return nil
-	}
-	return []hit{v.hit("%s not allowed", field)}
+	return unlessBool(o.pod().at(field), false, field+" not allowed")
 }
 
 func noHostPort(_ *scope, o *object) []hit {
@@ -53,10 +49,8 @@ func noAddedCapabilities(_ *scope, o *object) []hit {
 
 func noRootUser(_ *scope, o *object) []hit {
 	return contextHits(o, func(sc value) []hit {
-		if v := sc.at("runAsUser"); v.zero() {
-			return []hit{v.hit("runAsUser 0 not allowed")}
-		}
-		return nil
+		v := sc.at("runAsUser")
+		return v.hitIf(v.zero(), "runAsUser 0 not allowed")
 	})
 }
 
@@ -68,10 +62,8 @@ func runAsNonRoot(_ *scope, o *object) []hit {
 
 func defaultProcMount(_ *scope, o *object) []hit {
 	return contextHits(o, func(sc value) []hit {
-		if v := sc.at("procMount"); !v.anyOf("Default") {
-			return []hit{v.hit("procMount other than Default not allowed")}
-		}
-		return nil
+		v := sc.at("procMount")
+		return v.hitIf(!v.anyOf("Default"), "procMount other than Default not allowed")
 	})
 }
 
@@ -118,16 +110,13 @@ func noUnconfinedSeccomp(_ *scope, o *object) []hit {
 		"runtime/default", "docker/default")...)
 }
 
-// unconfined judges a profile by what its type allows. One without a type is none that the cluster accepts, and it
-// would stand where the operator's default does.
+// unconfined also refuses a profile without a type, which is invalid and would suppress the operator's default.
 func unconfined(profile value, what string) []hit {
-	if t := profile.at("type"); profile.raw != nil && !t.is("RuntimeDefault") && !t.is("Localhost") {
-		return []hit{t.hit("%s", what)}
-	}
-	return nil
+	t := profile.at("type")
+	return t.hitIf(profile.raw != nil && !t.is("RuntimeDefault") && !t.is("Localhost"), what)
 }
 
-// annotated judges profiles in the older form, as annotations of the pod.
+// annotated checks profiles set through the legacy pod annotations.
 func annotated(o *object, what string, about func(key string) bool, allowed ...string) []hit {
 	var hits []hit
 	annotations := o.template().at("metadata", "annotations")
@@ -141,7 +130,7 @@ func annotated(o *object, what string, about func(key string) bool, allowed ...s
 	return hits
 }
 
-// namedUnconfined tells a profile of the node's that is none: AppArmor has one of this name in each of its namespaces.
+// namedUnconfined detects the "unconfined" profile that exists in every AppArmor namespace.
 func namedUnconfined(profile string) bool {
 	return strings.TrimSpace(profile[strings.LastIndexAny(profile, ":/")+1:]) == "unconfined"
 }
@@ -176,10 +165,9 @@ func noSchedulingGroup(_ *scope, o *object) []hit {
 	return filled("schedulingGroup not allowed", o.pod().at("schedulingGroup"))
 }
 
-// linuxPods looks at every way to another system: what the pod says it is for, what the nodes are that it wants, and
-// the settings that count only there. Host processes have a rule of their own.
+// linuxPods checks os.name, node selection and windowsOptions. noHostProcess covers hostProcess.
 func linuxPods(_ *scope, o *object) []hit {
-	const what = "only pods of Linux are allowed"
+	const what = "only Linux pods are allowed"
 	pod := o.pod()
 	var hits []hit
 	if v := pod.at("os", "name"); !v.anyOf("linux") {
@@ -214,7 +202,7 @@ func systemLabel(key string) bool { return key == "kubernetes.io/os" || key == "
 
 func isLinux(v value) bool { return v.is("linux") }
 
-// noProbeHost keeps the node from calling somebody else: a probe and a hook without a host call the pod.
+// noProbeHost stops the kubelet from being directed at anything but the pod.
 func noProbeHost(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, c := range o.containers() {
@@ -228,18 +216,16 @@ func noProbeHost(_ *scope, o *object) []hit {
 	return hits
 }
 
-// contextHits asks a question of every security context.
-func contextHits(o *object, ask func(sc value) []hit) []hit {
-	var hits []hit
-	for _, sc := range o.securityContexts() {
-		hits = append(hits, ask(sc)...)
+// contextHits runs check on the security contexts of the pod and its containers.
+func contextHits(o *object, check func(sc value) []hit) []hit {
+	hits := check(o.pod().at("securityContext"))
+	for _, c := range o.containers() {
+		hits = append(hits, check(c.at("securityContext"))...)
 	}
-	return slices.Clip(hits)
+	return hits
 }
 
-func unlessBool(v value, harmless bool, what string) []hit {
-	if !v.unless(harmless) {
-		return nil
-	}
-	return []hit{v.hit("%s", what)}
+// unlessBool reports a value that is set to anything but safe.
+func unlessBool(v value, safe bool, what string) []hit {
+	return v.hitIf(v.raw != nil && v.raw != safe, what)
 }

@@ -10,17 +10,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// plain is the verdict on fields that need no rule: whatever they say stays inside the addon's own pods
-// and objects, or the API server judges it.
+// plain marks fields that need no rule: they affect only the addon, or the API server validates them.
 const plain = "plain"
 
-// verdicts are what was decided about the fields of a type: the id of the rule that looks at them, or
-// plain, to the fields, separated by spaces.
+// verdicts maps a rule ID, or plain, to the space-separated fields that it covers.
 type verdicts map[string]string
 
-// reviewed are the types of the Kubernetes API whose every field was looked at, and what was decided. A
-// field that a newer API adds is in no list: it is refused as unknown, and a test fails until somebody
-// has decided.
+// reviewed maps each field of the security-relevant API types to its rule. A field added by a newer Kubernetes is
+// refused as unknown, and fails a test, until it is listed here.
 func reviewed() map[reflect.Type]map[string]string {
 	out := map[reflect.Type]map[string]string{}
 	for _, r := range []struct {
@@ -59,8 +56,8 @@ func reviewed() map[reflect.Type]map[string]string {
 			"primary-port":             "ports",
 			"service-selects-own-pods": "selector",
 			"no-cluster-address":       "clusterIP clusterIPs",
-			"valid-object":             "externalTrafficPolicy healthCheckNodePort allocateLoadBalancerNodePorts", // of other types
-			// The rest shapes a cluster-internal address.
+			"valid-object":             "externalTrafficPolicy healthCheckNodePort allocateLoadBalancerNodePorts", // not valid for ClusterIP
+			// These affect only in-cluster routing.
 			plain: "sessionAffinity publishNotReadyAddresses " +
 				"sessionAffinityConfig ipFamilies ipFamilyPolicy internalTrafficPolicy trafficDistribution",
 		}},
@@ -97,8 +94,7 @@ func reviewed() map[reflect.Type]map[string]string {
 			"runtime-class":           "runtimeClassName",
 			"scheduler-name":          "schedulerName",
 			"resource-requests":       "resources",
-			// hostUsers: false isolates more than the default. An overhead is the cluster's; a wrong one leaves the
-			// pod pending.
+			// hostUsers: false only adds isolation. The cluster validates overhead.
 			plain: "restartPolicy terminationGracePeriodSeconds activeDeadlineSeconds dnsPolicy " +
 				"shareProcessNamespace hostname dnsConfig readinessGates " +
 				"enableServiceLinks preemptionPolicy overhead topologySpreadConstraints setHostnameAsFQDN hostUsers " +
@@ -157,7 +153,7 @@ func reviewed() map[reflect.Type]map[string]string {
 			plain:             "fieldRef resourceFieldRef fileKeyRef",
 		}},
 		{corev1.EnvFromSource{}, verdicts{"own-secrets": "secretRef", "own-config-maps": "configMapRef", plain: "prefix"}},
-		// A mount names a volume of its pod, and the volumes are judged.
+		// Mounts reference the pod's volumes, which have their own rules.
 		{corev1.VolumeMount{}, verdicts{
 			plain: "name readOnly recursiveReadOnly mountPath subPath mountPropagation subPathExpr bindMountOptions",
 		}},
@@ -180,7 +176,7 @@ func reviewed() map[reflect.Type]map[string]string {
 		{corev1.Affinity{}, verdicts{"no-control-plane": "nodeAffinity", "own-namespace-affinity": "podAffinity podAntiAffinity"}},
 		{corev1.PodAffinityTerm{}, verdicts{
 			"own-namespace-affinity": "namespaces namespaceSelector",
-			"own-anti-affinity":      "labelSelector", // the keys beside it make it fit fewer
+			"own-anti-affinity":      "labelSelector", // the label keys only narrow it
 			plain:                    "topologyKey matchLabelKeys mismatchLabelKeys",
 		}},
 		{corev1.NodeAffinity{}, verdicts{

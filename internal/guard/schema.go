@@ -1,6 +1,7 @@
 package guard
 
 import (
+	"cmp"
 	"encoding/base64"
 	"encoding/json"
 	"maps"
@@ -20,7 +21,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// fault is a place where a tree is not what its kind and version say.
+// fault is a place where an object does not match the schema of its kind.
 type fault struct {
 	hit
 	of faultKind
@@ -29,23 +30,23 @@ type fault struct {
 type faultKind int
 
 const (
-	mistyped faultKind = iota // a value of another type
-	unknown                   // a field that the kind does not have
-	invalid                   // a value, or the lack of one, that the API server does not accept
+	mistyped faultKind = iota // wrong type
+	unknown                   // unknown field
+	invalid                   // violated constraint
 )
 
-// shape is what may stand at a place. Exactly one of its parts is set, but for limits, which go with fields.
+// shape is a schema node. Exactly one of fields, values, items and scalar is set.
 type shape struct {
-	fields map[string]*shape          // an object with these fields
-	limits map[string]limit           // what else must hold for some of them
-	whole  form                       // and for them together; nil for nothing
-	values *shape                     // a mapping from any key to this
-	items  *shape                     // a list of this
-	scalar func(v any) (fault string) // anything else; the fault is empty when v fits
+	fields map[string]*shape          // struct fields
+	limits map[string]limit           // per-field constraints
+	whole  form                       // optional cross-field validation
+	values *shape                     // map values
+	items  *shape                     // list items
+	scalar func(v any) (fault string) // returns the expected type, or "" if v matches
 }
 
-// shapes are the trees of the allowed kinds, derived from the types of the Kubernetes API that this module
-// is built with. Fields of reviewed types that were not reviewed are left out, so they are refused.
+// shapes holds the schemas of the allowed kinds, derived from the Kubernetes Go types. Unreviewed fields are omitted so
+// that they are refused.
 var shapes = sync.OnceValue(func() map[manifest.ID]*shape {
 	b := shapeBuilder{done: map[reflect.Type]*shape{}, reviewed: reviewed(), limits: limits(), wholes: wholes()}
 	out := map[manifest.ID]*shape{}
@@ -63,8 +64,7 @@ var shapes = sync.OnceValue(func() map[manifest.ID]*shape {
 	return out
 })
 
-// faults compares a tree with the shape of its kind. Kinds without one have no faults: they are refused
-// as a whole. Texts that are madeUp, which may be nil, stand for what an admin would give: their form says nothing.
+// faults validates an object against its schema. Kinds without a schema are refused by allowedKind instead.
 func faults(id manifest.ID, root value, madeUp func(string) bool) []fault {
 	s := shapes()[manifest.ID{APIVersion: id.APIVersion, Kind: id.Kind}]
 	if s == nil {
@@ -80,8 +80,8 @@ type comparison struct {
 	found  []fault
 }
 
-// compare collects the faults of v. A null stands for an absent field, as the API server reads it, but
-// is no element of a list or mapping.
+// compare records the schema violations in v. As in the API server, a null field is unset; a null list item or map
+// value is an error.
 func (c *comparison) compare(s *shape, v value) {
 	wrong := func(what string) {
 		c.found = append(c.found, fault{hit: v.hit("wrong type, must be %s", what)})
@@ -115,8 +115,8 @@ func (c *comparison) compare(s *shape, v value) {
 		for _, k := range v.keys() {
 			at := v.at(k)
 			if at.raw == nil {
-				// What templates write for a value that is not there. The API server refuses it or drops the key.
-				c.found = append(c.found, fault{hit: at.hit("null: give it a value, in quotes if it is empty, or leave the key out")})
+				// Templates render null for a missing value. The API server rejects it or drops the key.
+				c.found = append(c.found, fault{hit: at.hit("must not be null: set a value or omit the key")})
 				continue
 			}
 			c.compare(s.values, at)
@@ -136,7 +136,7 @@ func (c *comparison) compare(s *shape, v value) {
 	}
 }
 
-// limit asks of the fields of v, and of v as a whole, what must hold beyond their types.
+// limit checks the per-field and cross-field constraints.
 func (c *comparison) limit(s *shape, v value) {
 	for _, k := range slices.Sorted(maps.Keys(s.limits)) {
 		for _, h := range s.limits[k].judge(v.at(k), c.madeUp) {
@@ -150,10 +150,10 @@ func (c *comparison) limit(s *shape, v value) {
 	}
 }
 
-// maxMeant is how many faults of an object may come with a guess: an object can have any number of them.
+// maxMeant limits the suggestions computed for one object.
 const maxMeant = 50
 
-// meant asks whether the one field whose name is nearest to a key was meant; empty when none is near, or several are.
+// meant suggests the field closest to key. It returns "" if none is close or there is a tie.
 func (s *shape) meant(key string) string {
 	if len(key) > maxKind {
 		return ""
@@ -173,7 +173,7 @@ func (s *shape) meant(key string) string {
 	return ": did you mean " + best + "?"
 }
 
-// distance is how many letters are to be added, left out, changed or swapped with the next to make b of a.
+// distance returns the edit distance, counting a swap of adjacent letters as one edit.
 func distance(a, b string) int {
 	rows := make([][]int, len(a)+1)
 	for i := range rows {
@@ -198,9 +198,9 @@ func distance(a, b string) int {
 	return rows[len(a)][len(b)]
 }
 
-// shapeBuilder derives shapes from Go types by their JSON tags.
+// shapeBuilder derives schemas from the JSON tags of Go types.
 type shapeBuilder struct {
-	done     map[reflect.Type]*shape // also breaks the circle of types that contain themselves
+	done     map[reflect.Type]*shape // also terminates recursive types
 	reviewed map[reflect.Type]map[string]string
 	limits   map[reflect.Type]map[string]limit
 	wholes   map[reflect.Type]form
@@ -219,7 +219,7 @@ func (b *shapeBuilder) build(t reflect.Type) *shape {
 	case special(t) != nil:
 		s.scalar = special(t)
 	case reflect.PointerTo(t).Implements(reflect.TypeFor[json.Unmarshaler]()):
-		s.scalar = unsupported // reads JSON in a way of its own that is not described here
+		s.scalar = unsupported // its custom JSON format is unknown
 	case t.Kind() == reflect.Struct:
 		s.fields, s.limits, s.whole = map[string]*shape{}, b.limits[t], b.wholes[t]
 		b.addFields(s.fields, t, b.reviewed[t])
@@ -235,10 +235,9 @@ func (b *shapeBuilder) build(t reflect.Type) *shape {
 	return s
 }
 
-// addFields adds the fields of a struct, those of embedded structs included. With a review, only the
-// reviewed ones.
+// addFields adds a struct's fields, or only the reviewed ones if the type has a review.
 func (b *shapeBuilder) addFields(fields map[string]*shape, t reflect.Type, review map[string]string) {
-	for f := range jsonFields(t) {
+	for _, f := range jsonFields(t) {
 		if _, ok := review[f.name]; ok || review == nil {
 			fields[f.name] = b.build(f.of)
 		}
@@ -250,33 +249,22 @@ type jsonField struct {
 	of   reflect.Type
 }
 
-// jsonFields are the fields of a struct as JSON shows them.
-func jsonFields(t reflect.Type) func(yield func(jsonField) bool) {
-	return func(yield func(jsonField) bool) {
-		for i := range t.NumField() {
-			f := t.Field(i)
-			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-			switch {
-			case name == "-" || !f.IsExported() && !f.Anonymous:
-				continue
-			case f.Anonymous && name == "":
-				for inner := range jsonFields(f.Type) {
-					if !yield(inner) {
-						return
-					}
-				}
-				continue
-			case name == "":
-				name = f.Name
-			}
-			if !yield(jsonField{name, f.Type}) {
-				return
-			}
+// jsonFields returns a struct's JSON fields, including those of embedded structs.
+func jsonFields(t reflect.Type) []jsonField {
+	var fields []jsonField
+	for i := range t.NumField() {
+		f := t.Field(i)
+		switch name, _, _ := strings.Cut(f.Tag.Get("json"), ","); {
+		case f.Anonymous && name == "":
+			fields = append(fields, jsonFields(f.Type)...)
+		case name != "-" && f.IsExported():
+			fields = append(fields, jsonField{cmp.Or(name, f.Name), f.Type})
 		}
 	}
+	return fields
 }
 
-// special are the types that JSON shows in another form than their Go type; nil for all others.
+// special returns the type check for a type with a custom JSON format, or nil.
 func special(t reflect.Type) func(any) string {
 	switch t {
 	case reflect.TypeFor[resource.Quantity]():
@@ -297,23 +285,12 @@ func special(t reflect.Type) func(any) string {
 			if _, ok := v.(string); ok || whole(v) == "" {
 				return ""
 			}
-			return "a whole number or a string"
+			return "an integer or a string"
 		}
 	case reflect.TypeFor[metav1.Time]():
-		return func(v any) string {
-			s, ok := v.(string)
-			if ok && new(metav1.Time).UnmarshalQueryParameter(s) == nil {
-				return ""
-			}
-			return "a time"
-		}
+		return expect("a time", func(s string) bool { return new(metav1.Time).UnmarshalQueryParameter(s) == nil })
 	case reflect.TypeFor[metav1.FieldsV1]():
-		return func(v any) string {
-			if _, ok := v.(map[string]any); ok {
-				return ""
-			}
-			return "an object"
-		}
+		return expect[map[string]any]("an object", nil)
 	}
 	return nil
 }
@@ -321,45 +298,30 @@ func special(t reflect.Type) func(any) string {
 func primitive(t reflect.Type) func(any) string {
 	switch t.Kind() {
 	case reflect.String:
-		return func(v any) string {
-			if _, ok := v.(string); ok {
-				return ""
-			}
-			return "a string"
-		}
+		return expect[string]("a string", nil)
 	case reflect.Bool:
-		return func(v any) string {
-			if _, ok := v.(bool); ok {
-				return ""
-			}
-			return "true or false"
-		}
+		return expect[bool]("true or false", nil)
 	case reflect.Int32:
-		return func(v any) string {
-			if n, ok := v.(int64); ok && n >= math.MinInt32 && n <= math.MaxInt32 {
-				return ""
-			}
-			return "a whole number of 32 bits"
-		}
+		return expect("a 32-bit integer", func(n int64) bool { return n >= math.MinInt32 && n <= math.MaxInt32 })
 	case reflect.Int64:
-		return func(v any) string {
-			if _, ok := v.(int64); ok {
-				return ""
-			}
-			return "a whole number"
-		}
+		return expect[int64]("an integer", nil)
 	}
 	return unsupported
 }
 
-func base64Text(v any) string {
-	if s, ok := v.(string); ok {
-		if _, err := base64.StdEncoding.DecodeString(s); err == nil {
+// expect returns a type check that accepts a T for which valid, if not nil, returns true.
+func expect[T any](name string, valid func(T) bool) func(any) string {
+	return func(v any) string {
+		if t, ok := v.(T); ok && (valid == nil || valid(t)) {
 			return ""
 		}
+		return name
 	}
-	return "base64 text"
 }
 
-// unsupported refuses whatever stands in a field whose type is not described here.
-func unsupported(any) string { return "left out: it is of a type that is not supported" }
+var base64Text = expect("base64 text", func(s string) bool {
+	_, err := base64.StdEncoding.DecodeString(s)
+	return err == nil
+})
+
+func unsupported(any) string { return "omitted: its type is not supported" }

@@ -28,7 +28,7 @@ func TestEveryFieldOfTheAPIIsReviewed(t *testing.T) {
 	}
 	for of, fields := range reviewed() {
 		var have []string
-		for f := range jsonFields(of) {
+		for _, f := range jsonFields(of) {
 			have = append(have, f.name)
 		}
 		for _, name := range have {

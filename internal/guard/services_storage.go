@@ -6,31 +6,23 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// Rules about Secrets, Services, PersistentVolumeClaims and ServiceAccounts.
+// Rules for Secrets, Services, PVCs and ServiceAccounts.
 
 func secretType(_ *scope, o *object) []hit {
 	t := o.root.at("type")
 	if t.anyOf("Opaque", "kubernetes.io/tls", "kubernetes.io/dockerconfigjson", "kubernetes.io/basic-auth", "kubernetes.io/ssh-auth") {
 		return nil
 	}
-	return []hit{t.hit("type of Secret not allowed")}
+	return []hit{t.hit("Secret type not allowed")}
 }
 
 func serviceType(_ *scope, o *object) []hit {
 	t := o.root.at("spec", "type")
-	if t.anyOf("ClusterIP") {
-		return nil
-	}
-	return []hit{t.hit("type of Service other than ClusterIP not allowed")}
+	return t.hitIf(!t.anyOf("ClusterIP"), "Service type must be ClusterIP")
 }
 
 func noExternalAddress(_ *scope, o *object) []hit {
-	spec := o.root.at("spec")
-	var hits []hit
-	for _, k := range []string{"externalIPs", "externalName", "loadBalancerIP", "loadBalancerSourceRanges", "loadBalancerClass"} {
-		hits = append(hits, filled(k+" not allowed", spec.at(k))...)
-	}
-	return hits
+	return o.root.at("spec").forbid("externalIPs", "externalName", "loadBalancerIP", "loadBalancerSourceRanges", "loadBalancerClass")
 }
 
 func noClusterAddress(_ *scope, o *object) []hit {
@@ -38,20 +30,17 @@ func noClusterAddress(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, ip := range append([]value{spec.at("clusterIP")}, spec.at("clusterIPs").items()...) {
 		if !ip.anyOf("None") {
-			hits = append(hits, ip.hit("a chosen address not allowed"))
+			hits = append(hits, ip.hit("fixed cluster IP not allowed"))
 		}
 	}
 	return hits
 }
 
-// noExistingVolume looks at the class, too: an empty one is no class, and such a claim is bound to a volume that
-// somebody made by hand. One that is left out is the cluster's default.
+// noExistingVolume also refuses an empty storageClassName, which binds a manually provisioned volume. An unset one
+// selects the default class.
 func noExistingVolume(_ *scope, o *object) []hit {
 	spec := o.root.at("spec")
-	var hits []hit
-	for _, k := range []string{"volumeName", "dataSource", "dataSourceRef"} {
-		hits = append(hits, filled(k+" not allowed", spec.at(k))...)
-	}
+	hits := spec.forbid("volumeName", "dataSource", "dataSourceRef")
 	if class := spec.at("storageClassName"); class.is("") {
 		hits = append(hits, class.hit("an empty storageClassName binds an existing volume"))
 	}
@@ -62,11 +51,9 @@ func claimSelector(_ *scope, o *object) []hit {
 	return filled("selects an existing volume by its labels", o.root.at("spec", "selector"))
 }
 
-// manyObjects is the number of objects from which on not every Service is held against every workload.
+// manyObjects limits the quadratic comparison of Services with workloads.
 const manyObjects = 1000
 
-// serviceSelectsOwnPods warns of a selector that fits none of the chart's pods: it fits somebody else's,
-// or nothing.
 func serviceSelectsOwnPods(s *scope, o *object) []hit {
 	selector := o.root.at("spec", "selector")
 	if selector.blank() || len(s.objects) > manyObjects {
@@ -80,7 +67,7 @@ func serviceSelectsOwnPods(s *scope, o *object) []hit {
 	return []hit{selector.hit("selects none of the chart's pods")}
 }
 
-// selects tells whether the pods of w, with the label that the operator adds to them, fit a selector.
+// selects reports whether a selector matches the pods of w, including the component label that the operator adds.
 func selects(selector value, w *object) bool {
 	labels := w.template().at("metadata", "labels")
 	for _, k := range selector.keys() {
@@ -102,7 +89,7 @@ func serviceAccountSecrets(s *scope, o *object) []hit {
 		for _, e := range o.root.at(list).items() {
 			hits = append(hits, s.foreignSecret(e.at("name"))...)
 			if ns := e.at("namespace"); !ns.blank() && !ns.is(s.Namespace) {
-				hits = append(hits, ns.hit("a namespace other than the addon's"))
+				hits = append(hits, ns.hit("must be the addon's namespace"))
 			}
 			if kind := e.at("kind"); !kind.anyOf("Secret") {
 				hits = append(hits, kind.hit("must be Secret"))

@@ -14,12 +14,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// limits are what the API server asks of single fields, beyond their type. Of each type the fields, separated by
-// semicolons: the name, ! when it must be there, + when it may be left out but not be empty, and what it must be: one
-// of several words, a number from..to, or a form by its name. Of a list that is asked of each item.
+// limits returns the API server's constraints on single fields. An entry is the field name, ! if it is required, + if
+// it must not be "", and then an enum (a|b), a range (from..to) or a named format. For a list, the constraint applies
+// to each item.
 //
-// A field that is not in here is not looked at: the cluster has the last word, in its dry run. What is in here has
-// been so for many versions of Kubernetes, and is no stricter than the newest one.
+// The table holds only long-stable constraints and is never stricter than the newest Kubernetes. The dry run catches
+// the rest.
 func limits() map[reflect.Type]map[string]limit {
 	out := map[reflect.Type]map[string]limit{}
 	for _, l := range []struct {
@@ -122,14 +122,13 @@ func limits() map[reflect.Type]map[string]limit {
 	return out
 }
 
-// limit is what must hold for a field.
+// limit is one entry of the field table.
 type limit struct {
 	required bool
-	filled   bool // an empty text is none
-	form     form // nil asks nothing
+	filled   bool // rejects ""
+	form     form // optional
 }
 
-// judge asks it of the field that stands here.
 func (l limit) judge(field value, madeUp func(string) bool) []hit {
 	switch {
 	case l.required && field.absent():
@@ -145,7 +144,7 @@ func (l limit) judge(field value, madeUp func(string) bool) []hit {
 	for _, v := range places {
 		switch {
 		case l.filled && v.is(""):
-			hits = append(hits, v.hit("empty: give it a value, or leave it out"))
+			hits = append(hits, v.hit("must not be empty: set a value or omit the field"))
 		case l.form != nil && (madeUp == nil || !madeUp(v.text())):
 			hits = append(hits, l.form(v)...)
 		}
@@ -153,23 +152,16 @@ func (l limit) judge(field value, madeUp func(string) bool) []hit {
 	return hits
 }
 
-// absent tells whether the API server reads this as a field that is not there.
+// absent reports whether the API server treats the value as unset.
 func (v value) absent() bool {
-	switch t := v.raw.(type) {
-	case nil:
-		return true
-	case string:
-		return t == ""
-	case []any:
-		return len(t) == 0
-	}
-	return false
+	_, isMap := v.raw.(map[string]any)
+	return v.blank() && !isMap
 }
 
-// form finds what is wrong with what stands at a place. What has the wrong type is not its business.
+// form validates a value. It ignores values of the wrong type, which the schema check reports.
 type form func(v value) []hit
 
-// formOf is the form that a word of the table stands for.
+// formOf parses a constraint of the field table.
 func formOf(want string) form {
 	if want == "" {
 		return nil
@@ -199,10 +191,8 @@ func between(least, most int64) form {
 		what = fmt.Sprintf("must be at least %d", least)
 	}
 	return func(v value) []hit {
-		if n, ok := v.raw.(int64); ok && (n < least || n > most) {
-			return []hit{v.hit("%s", what)}
-		}
-		return nil
+		n, ok := v.raw.(int64)
+		return v.hitIf(ok && (n < least || n > most), what)
 	}
 }
 
@@ -212,9 +202,6 @@ func oneOf(words []string) form {
 		what = "must be " + strings.Join(words[:last], ", ") + " or " + words[last]
 	}
 	return func(v value) []hit {
-		if s := v.text(); s != "" && !slices.Contains(words, s) {
-			return []hit{v.hit("%s", what)}
-		}
-		return nil
+		return v.hitIf(v.text() != "" && !slices.Contains(words, v.text()), what)
 	}
 }

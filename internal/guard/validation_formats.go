@@ -10,27 +10,27 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// The forms that have a name. Those of texts have nothing against an empty one, which is a field that is not there.
+// forms are the named formats of the field table. String formats accept "", which means unset.
 var forms = map[string]form{
 	"label":       ofText(isLabel, validation.IsDNS1123Label),
-	"name":        ofText("must be lower-case letters, digits, - and .", validation.IsDNS1123Subdomain),
+	"name":        ofText("must consist of lowercase letters, digits, - and .", validation.IsDNS1123Subdomain),
 	"key":         ofText(isKey, validation.IsQualifiedName),
 	"label-value": labelValue,
-	"port-name":   ofText("must be lower-case letters, digits and -, at most 15, with a letter", validation.IsValidPortName),
+	"port-name":   ofText("must be at most 15 lowercase letters, digits and -, including a letter", validation.IsValidPortName),
 	"env-name":    ofText("must be printable ASCII characters other than =", validation.IsRelaxedEnvVarName),
 	"data-key":    ofText(isDataKey, validation.IsConfigMapKey),
-	"header":      ofText("must be the name of an HTTP header", validation.IsHTTPHeaderName),
+	"header":      ofText("must be a valid HTTP header name", validation.IsHTTPHeaderName),
 	"address":     ofText("must be an IP address", wrong(func(s string) bool { _, err := netip.ParseAddr(s); return err != nil })),
-	"inner-path":  ofText("must be relative and without ..", wrong(leavesFolder)),
-	"file-path": ofText("must be relative, and without .. at its beginning or between slashes",
+	"inner-path":  ofText("must be a relative path without ..", wrong(leavesFolder)),
+	"file-path": ofText("must be a relative path that does not start with .. or contain a .. segment",
 		wrong(func(s string) bool { return leavesFolder(s) || strings.HasPrefix(s, "..") })),
 
-	"straight-path": ofText("must be without ..", wrong(func(s string) bool { return slices.Contains(strings.Split(s, "/"), "..") })),
+	"straight-path": ofText("must not contain ..", wrong(func(s string) bool { return slices.Contains(strings.Split(s, "/"), "..") })),
 	"search": ofText("must be a domain", wrong(func(s string) bool {
 		return s != "." && len(validation.IsDNS1123SubdomainWithUnderscore(strings.TrimSuffix(s, "."))) > 0
 	})),
 
-	"bundle": ofText("must be the name of a ClusterTrustBundle", wrong(func(s string) bool { // one of a signer is signer:name
+	"bundle": ofText("must be the name of a ClusterTrustBundle", wrong(func(s string) bool { // signer:name if it has a signer
 		return slices.ContainsFunc(strings.Split(s, ":"), func(part string) bool { return len(validation.IsDNS1123Subdomain(part)) > 0 })
 	})),
 
@@ -43,20 +43,17 @@ var forms = map[string]form{
 	"data-keys":   dataKeysForm,
 }
 
-var labelValue = ofText("must be letters, digits, -, _ and ., at most 63, with a letter or digit at both ends", validation.IsValidLabelValue)
+var labelValue = ofText("must be at most 63 letters, digits, -, _ and ., starting and ending with a letter or digit", validation.IsValidLabelValue)
 
 const (
-	isLabel   = "must be lower-case letters, digits and -, at most 63"
+	isLabel   = "must be at most 63 lowercase letters, digits and -"
 	isKey     = "must be a name such as example or example.org/name"
 	isDataKey = "must be letters, digits, -, _ and ."
 )
 
 func ofText(what string, problems func(string) []string) form {
 	return func(v value) []hit {
-		if s := v.text(); s != "" && len(problems(s)) > 0 {
-			return []hit{v.hit("%s", what)}
-		}
-		return nil
+		return v.hitIf(v.text() != "" && len(problems(v.text())) > 0, what)
 	}
 }
 
@@ -73,18 +70,15 @@ func leavesFolder(s string) bool {
 	return path.IsAbs(s) || slices.Contains(strings.Split(s, "/"), "..")
 }
 
-// portForm is of a port by its number or by the name that a container gives it.
+// portForm accepts a port number or name.
 func portForm(v value) []hit {
 	if s, ok := v.raw.(string); ok {
-		if len(validation.IsValidPortName(s)) > 0 {
-			return []hit{v.hit("must be a number from 1 to 65535, or the name of a port")}
-		}
-		return nil
+		return v.hitIf(len(validation.IsValidPortName(s)) > 0, "must be a number from 1 to 65535, or the name of a port")
 	}
 	return between(1, math.MaxUint16)(v)
 }
 
-// targetPortForm is of one that may be left to be the Service's own, in several ways.
+// targetPortForm also accepts 0 and "", which default to the Service port.
 func targetPortForm(v value) []hit {
 	if v.zero() || v.is("") {
 		return nil
@@ -93,19 +87,14 @@ func targetPortForm(v value) []hit {
 }
 
 func amountForm(v value) []hit {
-	if q, ok := v.quantity(); ok && q.Sign() < 0 {
-		return []hit{v.hit("must not be negative")}
-	}
-	return nil
+	q, ok := v.quantity()
+	return v.hitIf(ok && q.Sign() < 0, "must not be negative")
 }
 
-// countForm is of a number of pods or a share of them.
+// countForm accepts a pod count or a percentage.
 func countForm(v value) []hit {
 	if s, ok := v.raw.(string); ok {
-		if len(validation.IsValidPercent(s)) > 0 {
-			return []hit{v.hit("must be a number or a percentage")}
-		}
-		return nil
+		return v.hitIf(len(validation.IsValidPercent(s)) > 0, "must be a number or a percentage")
 	}
 	return between(0, math.MaxInt64)(v)
 }
@@ -122,7 +111,7 @@ func labelsForm(v value) []hit {
 	return hits
 }
 
-// maxAnnotations is how long all annotations of an object may be together.
+// maxAnnotations is the API server's limit on the total size of an object's annotations.
 const maxAnnotations = 256 << 10
 
 func annotationsForm(v value) []hit {
@@ -135,7 +124,7 @@ func annotationsForm(v value) []hit {
 		}
 	}
 	if size > maxAnnotations {
-		hits = append(hits, v.hit("more than 256 KiB"))
+		hits = append(hits, v.hit("exceeds 256 KiB"))
 	}
 	return hits
 }

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// wholes are what the API server asks of several fields of a type together.
+// wholes returns the API server's cross-field validations by type.
 func wholes() map[reflect.Type]form {
 	out := map[reflect.Type]form{}
 	for _, w := range []struct {
@@ -53,7 +53,6 @@ func wholes() map[reflect.Type]form {
 	return out
 }
 
-// exactlyOne wants one of these fields and no second.
 func exactlyOne(fields ...string) form {
 	what := "must have one of " + strings.Join(fields[:len(fields)-1], ", ") + " and " + fields[len(fields)-1]
 	return func(v value) []hit {
@@ -63,10 +62,7 @@ func exactlyOne(fields ...string) form {
 				n++
 			}
 		}
-		if n == 1 {
-			return nil
-		}
-		return []hit{v.hit("%s", what)}
+		return v.hitIf(n != 1, what)
 	}
 }
 
@@ -74,26 +70,26 @@ func valuesFitOperator(v value) []hit {
 	n := len(v.at("values").items())
 	switch operator := v.at("operator").text(); {
 	case (operator == "In" || operator == "NotIn") && n == 0:
-		return []hit{v.at("values").hit("missing: In and NotIn want values")}
+		return []hit{v.at("values").hit("required for In and NotIn")}
 	case (operator == "Exists" || operator == "DoesNotExist") && n > 0:
 		return []hit{v.at("values").hit("Exists and DoesNotExist take no values")}
 	case (operator == "Gt" || operator == "Lt") && n != 1:
-		return []hit{v.at("values").hit("Gt and Lt want one value")}
+		return []hit{v.at("values").hit("Gt and Lt require exactly one value")}
 	}
 	return nil
 }
 
-// maxData is how much a Secret or a ConfigMap may hold, in bytes.
+// maxData is the size limit of a Secret or ConfigMap.
 const maxData = 1 << 20
 
-// secretKeys wants the keys that go with the Secret's type, wherever they are.
+// secretKeys checks the size and the keys that the Secret's type requires, in data or stringData.
 func secretKeys(v value) []hit {
 	data, text := v.at("data"), v.at("stringData")
 	has := func(key string) bool { return data.at(key).raw != nil || text.at(key).raw != nil }
 	var hits []hit
 	want := func(key string) {
 		if !has(key) {
-			hits = append(hits, data.at(key).hit("missing: Secrets of this type have it"))
+			hits = append(hits, data.at(key).hit("required for this Secret type"))
 		}
 	}
 	switch v.at("type").text() {
@@ -108,7 +104,7 @@ func secretKeys(v value) []hit {
 		}
 	case "kubernetes.io/ssh-auth":
 		if key := "ssh-privatekey"; text.at(key).text() == "" && (text.at(key).raw != nil || data.at(key).text() == "") {
-			hits = append(hits, data.at(key).hit("missing or empty: Secrets of this type have it"))
+			hits = append(hits, data.at(key).hit("must not be empty for this Secret type"))
 		}
 	}
 	size := 0
@@ -128,10 +124,7 @@ func decoded(v value) int {
 }
 
 func tooMuch(at value, size int) []hit {
-	if size > maxData {
-		return []hit{at.hit("more than 1 MiB")}
-	}
-	return nil
+	return at.hitIf(size > maxData, "exceeds 1 MiB")
 }
 
 func configMapKeys(v value) []hit {
@@ -141,7 +134,7 @@ func configMapKeys(v value) []hit {
 	for _, k := range data.keys() {
 		size += len(data.at(k).text())
 		if binary.at(k).raw != nil {
-			hits = append(hits, binary.at(k).hit("the key is in data, too"))
+			hits = append(hits, binary.at(k).hit("the key is also in data"))
 		}
 	}
 	for _, k := range binary.keys() {
@@ -157,12 +150,12 @@ func claimSize(v value) []hit {
 	case storage.raw == nil:
 		hits = append(hits, storage.hit("missing"))
 	case ok && q.Sign() <= 0:
-		hits = append(hits, storage.hit("must be more than 0"))
+		hits = append(hits, storage.hit("must be greater than 0"))
 	}
 	modes := v.at("accessModes").items()
 	alone := func(m value) bool { return m.is("ReadWriteOncePod") }
 	if slices.ContainsFunc(modes, alone) && slices.ContainsFunc(modes, func(m value) bool { return !alone(m) }) {
-		hits = append(hits, v.at("accessModes").hit("ReadWriteOncePod takes no other mode beside it"))
+		hits = append(hits, v.at("accessModes").hit("ReadWriteOncePod cannot be combined with other modes"))
 	}
 	return hits
 }
@@ -179,29 +172,29 @@ func servicePorts(v value) []hit {
 		name := p.at("name")
 		switch n := name.text(); {
 		case n == "" && len(ports.items()) > 1:
-			hits = append(hits, name.hit("missing: ports are told apart by their names"))
+			hits = append(hits, name.hit("required when there are multiple ports"))
 		case n != "" && names[n]:
-			hits = append(hits, name.hit("same name as a port before it"))
+			hits = append(hits, name.hit("duplicate port name"))
 		default:
 			names[n] = true
 		}
 		if node := p.at("nodePort"); node.raw != nil && !node.zero() {
-			hits = append(hits, node.hit("goes with other types of Service"))
+			hits = append(hits, node.hit("not valid for a ClusterIP Service"))
 		}
 	}
 	for _, k := range []string{"externalTrafficPolicy", "healthCheckNodePort", "allocateLoadBalancerNodePorts"} {
 		if field := v.at(k); !field.absent() && !field.zero() {
-			hits = append(hits, field.hit("goes with other types of Service"))
+			hits = append(hits, field.hit("not valid for a ClusterIP Service"))
 		}
 	}
 	families := map[string]bool{}
 	for _, f := range v.at("ipFamilies").items() {
 		if families[f.text()] {
-			hits = append(hits, f.hit("there before"))
+			hits = append(hits, f.hit("duplicate IP family"))
 		}
 		families[f.text()] = true
 	}
-	if v.at("sessionAffinity").is("ClientIP") { // beside another one it is dropped
+	if v.at("sessionAffinity").is("ClientIP") { // the API server drops the config otherwise
 		hits = append(hits, between(1, 86400)(v.at("sessionAffinityConfig", "clientIP", "timeoutSeconds"))...)
 	}
 	return hits

@@ -55,7 +55,7 @@ func TestLimitsAreOfFieldsThatExist(t *testing.T) {
 			t.Errorf("%s is part of no kind", of)
 		}
 		have := map[string]bool{}
-		for f := range jsonFields(of) {
+		for _, f := range jsonFields(of) {
 			have[f.name] = true
 		}
 		for name := range fields {

@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// What the API server asks of workloads and their pods beyond single fields.
+// Cross-field validation of workloads and pods.
 
 func deploymentSpec(v value) []hit {
 	var hits []hit
@@ -23,27 +23,27 @@ func deploymentSpec(v value) []hit {
 		hits = append(hits, policy.hit("must be Always in a Deployment"))
 	}
 	if deadline := template.at("spec", "activeDeadlineSeconds"); deadline.raw != nil {
-		hits = append(hits, deadline.hit("not in a Deployment, whose pods never end"))
+		hits = append(hits, deadline.hit("not valid in a Deployment"))
 	}
 	deadline := v.at("progressDeadlineSeconds")
 	if deadline.whole(600) <= v.at("minReadySeconds").whole(0) {
-		hits = append(hits, deadline.hit("must be more than minReadySeconds"))
+		hits = append(hits, deadline.hit("must be greater than minReadySeconds"))
 	}
 	return hits
 }
 
-// fitsTemplate holds a Deployment's selector against the labels of its own pods, with those that the operator adds to
-// them, whatever their values will be.
+// fitsTemplate checks that a Deployment's selector matches its pod labels. Labels that the operator adds are assumed to
+// match.
 func fitsTemplate(selector, template value) []hit {
 	if selector.raw == nil {
-		return nil // told as missing
+		return nil // reported as missing
 	}
 	if len(selector.at("matchLabels").keys())+len(selector.at("matchExpressions").items()) == 0 {
 		return []hit{selector.hit("selects nothing")}
 	}
 	want, err := selector.selector()
 	if err != nil {
-		return nil // told where it is wrong
+		return nil // reported by the field constraints
 	}
 	of := texted(template)
 	maps.DeleteFunc(of, func(k, _ string) bool { return strings.HasPrefix(k, markPrefix) }) // the operator drops them
@@ -52,13 +52,9 @@ func fitsTemplate(selector, template value) []hit {
 			of[k] = mark
 		}
 	}
-	if !want.Matches(labels.Set(of)) {
-		return []hit{selector.hit("does not fit the labels of the pod template")}
-	}
-	return nil
+	return selector.hitIf(!want.Matches(labels.Set(of)), "does not match the pod template's labels")
 }
 
-// selector is what stands here as a label selector.
 func (v value) selector() (labels.Selector, error) {
 	s := &metav1.LabelSelector{MatchLabels: texted(v.at("matchLabels"))}
 	for _, e := range v.at("matchExpressions").items() {
@@ -71,7 +67,7 @@ func (v value) selector() (labels.Selector, error) {
 	return metav1.LabelSelectorAsSelector(s)
 }
 
-// whole is the whole number that stands here, and otherwise the one that the API server puts there.
+// whole returns the integer, or the default if the value is not one.
 func (v value) whole(otherwise int64) int64 {
 	if n, ok := v.raw.(int64); ok {
 		return n
@@ -85,7 +81,7 @@ func rollout(v value) []hit {
 	case rolling.raw == nil:
 		return nil
 	case v.at("type").is("Recreate"):
-		return []hit{rolling.hit("goes with type: RollingUpdate")}
+		return []hit{rolling.hit("requires type: RollingUpdate")}
 	}
 	var hits []hit
 	none := func(count value) bool { return count.zero() || count.is("0%") || count.is("00%") || count.is("0") }
@@ -108,10 +104,10 @@ func jobSpec(v value) []hit {
 	case !policy.is("Never") && !policy.is("OnFailure"):
 		hits = append(hits, policy.hit("must be Never or OnFailure in a Job"))
 	case failures.raw != nil && !policy.is("Never"):
-		hits = append(hits, policy.hit("must be Never beside podFailurePolicy"))
+		hits = append(hits, policy.hit("must be Never when podFailurePolicy is set"))
 	}
 	if replace := v.at("podReplacementPolicy"); v.at("podFailurePolicy").raw != nil && !replace.anyOf("Failed") {
-		hits = append(hits, replace.hit("must be Failed beside podFailurePolicy"))
+		hits = append(hits, replace.hit("must be Failed when podFailurePolicy is set"))
 	}
 	hits = append(hits, failingContainers(v)...)
 	if v.at("completionMode").is("Indexed") {
@@ -119,19 +115,19 @@ func jobSpec(v value) []hit {
 	}
 	for _, k := range []string{"backoffLimitPerIndex", "maxFailedIndexes", "successPolicy"} {
 		if field := v.at(k); field.raw != nil {
-			hits = append(hits, field.hit("goes with completionMode: Indexed"))
+			hits = append(hits, field.hit("requires completionMode: Indexed"))
 		}
 	}
 	return hits
 }
 
-// maxIndexed is how many pods of an indexed Job may run or fail.
+// maxIndexed limits parallelism and maxFailedIndexes in an indexed Job.
 const maxIndexed = 100_000
 
 func indexedJob(v value) []hit {
 	parallelism, completions := v.at("parallelism"), v.at("completions")
 	if completions.raw == nil && parallelism.raw != nil {
-		return []hit{completions.hit("missing: an indexed Job wants it beside parallelism")}
+		return []hit{completions.hit("required when an indexed Job sets parallelism")}
 	}
 	total := completions.whole(1)
 	var hits []hit
@@ -143,7 +139,7 @@ func indexedJob(v value) []hit {
 		hits = append(hits, failed.hit("must be at most completions"))
 	}
 	if failed.raw != nil && perIndex.raw == nil {
-		hits = append(hits, perIndex.hit("missing: maxFailedIndexes wants it"))
+		hits = append(hits, perIndex.hit("required when maxFailedIndexes is set"))
 	}
 	for _, r := range v.at("successPolicy", "rules").items() {
 		count := r.at("succeededCount")
@@ -166,7 +162,7 @@ func failingContainers(v value) []hit {
 	var hits []hit
 	for _, r := range v.at("podFailurePolicy", "rules").items() {
 		if name := r.at("onExitCodes", "containerName"); name.raw != nil && (name.is("") || !names[name.text()]) {
-			hits = append(hits, name.hit("no container of this name in the pod"))
+			hits = append(hits, name.hit("no container with this name in the pod"))
 		}
 	}
 	return hits
@@ -178,10 +174,10 @@ func exitCodes(v value) []hit {
 	for _, code := range v.at("values").items() {
 		n := code.whole(last + 1)
 		if n == 0 && v.at("operator").is("In") {
-			hits = append(hits, code.hit("0 is no failure"))
+			hits = append(hits, code.hit("must not be 0 with operator In"))
 		}
 		if n <= last {
-			hits = append(hits, code.hit("must be more than the one before it"))
+			hits = append(hits, code.hit("must be greater than the previous value"))
 		}
 		last = n
 	}
@@ -202,7 +198,7 @@ func podSpec(v value) []hit {
 	}
 	for _, c := range v.at("initContainers").items() {
 		if name := c.at("name"); name.text() != "" && names[name.text()] {
-			hits = append(hits, name.hit("same name as another container"))
+			hits = append(hits, name.hit("duplicate container name"))
 		}
 		hits = append(hits, mounts(volumes, c)...)
 		if c.at("restartPolicy").is("Always") {
@@ -211,12 +207,12 @@ func podSpec(v value) []hit {
 		}
 		for _, k := range []string{"lifecycle", "livenessProbe", "readinessProbe", "startupProbe"} {
 			if field := c.at(k); field.raw != nil {
-				hits = append(hits, field.hit("goes with restartPolicy: Always in an init container"))
+				hits = append(hits, field.hit("requires restartPolicy: Always in an init container"))
 			}
 		}
 	}
 	if servers := v.at("dnsConfig", "nameservers"); v.at("dnsPolicy").is("None") && servers.absent() {
-		hits = append(hits, servers.hit("missing: dnsPolicy None wants it"))
+		hits = append(hits, servers.hit("required when dnsPolicy is None"))
 	}
 	return hits
 }
@@ -227,18 +223,18 @@ func mounts(volumes map[string]value, c value) []hit {
 		for _, m := range c.at(list).items() {
 			name := m.at("name")
 			switch volume, ok := volumes[name.text()]; {
-			case name.text() == "": // told as missing
+			case name.text() == "": // reported as missing
 			case !ok:
-				hits = append(hits, name.hit("no volume of this name in the pod"))
+				hits = append(hits, name.hit("no volume with this name in the pod"))
 			case list == "volumeDevices" && volume.at("persistentVolumeClaim").raw == nil:
-				hits = append(hits, name.hit("the volume is of no claim, so it is no device"))
+				hits = append(hits, name.hit("a volume device must reference a PVC"))
 			}
 		}
 	}
 	return hits
 }
 
-// sleeps holds the hooks that sleep against the time that the pod has to end.
+// sleeps checks lifecycle hooks against the pod's grace period and OS.
 func sleeps(pod, c value) []hit {
 	var hits []hit
 	for _, when := range []string{"postStart", "preStop"} {
@@ -248,29 +244,29 @@ func sleeps(pod, c value) []hit {
 		}
 	}
 	if signal := c.at("lifecycle", "stopSignal"); !signal.absent() && pod.at("os", "name").absent() {
-		hits = append(hits, signal.hit("goes with os.name"))
+		hits = append(hits, signal.hit("requires os.name"))
 	}
 	return hits
 }
 
 func containerSpec(v value) []hit {
 	var hits []hit
-	names := map[string]string{} // of ports, and what each is
+	names := map[string]string{} // port name to merge key
 	for _, p := range v.at("ports").items() {
 		name := p.at("name")
 		id, _ := entryID(p, []string{"containerPort", "protocol"})
-		if before, ok := names[name.text()]; ok && name.text() != "" && before != id { // the same port twice has a rule of its own
-			hits = append(hits, name.hit("same name as a port before it"))
+		if before, ok := names[name.text()]; ok && name.text() != "" && before != id { // uniqueListEntry reports identical ports
+			hits = append(hits, name.hit("duplicate port name"))
 		}
 		names[name.text()] = id
 	}
 	for _, probe := range []string{"livenessProbe", "startupProbe"} {
 		if n := v.at(probe, "successThreshold"); n.whole(0) > 1 {
-			hits = append(hits, n.hit("must be 1 but in a readinessProbe"))
+			hits = append(hits, n.hit("must be 1 in liveness and startup probes"))
 		}
 	}
 	if grace := v.at("readinessProbe", "terminationGracePeriodSeconds"); grace.raw != nil {
-		hits = append(hits, grace.hit("not in a readinessProbe, which ends nothing"))
+		hits = append(hits, grace.hit("not valid in a readinessProbe"))
 	}
 	for _, e := range v.at("env").items() {
 		hits = append(hits, fieldPath(e.at("valueFrom", "fieldRef", "fieldPath"), "spec.nodeName", "spec.serviceAccountName",
@@ -279,7 +275,7 @@ func containerSpec(v value) []hit {
 	return hits
 }
 
-// fieldPath judges what of a pod its own containers are told: these, and what they always are.
+// fieldPath validates a downward API path. more lists the paths that are valid only in this context.
 func fieldPath(v value, more ...string) []hit {
 	text := v.text()
 	for _, whole := range []string{"metadata.labels", "metadata.annotations"} {
@@ -290,7 +286,7 @@ func fieldPath(v value, more ...string) []hit {
 	if v.anyOf(append(more, "metadata.name", "metadata.namespace", "metadata.uid")...) {
 		return nil
 	}
-	return []hit{v.hit("no field that a pod can be told of here")}
+	return []hit{v.hit("unsupported downward API field")}
 }
 
 func downwardFile(v value) []hit {
@@ -324,23 +320,19 @@ func standardResource(name string) bool {
 }
 
 func valueOrFrom(v value) []hit {
-	if from := v.at("valueFrom"); from.raw != nil && v.at("value").text() != "" {
-		return []hit{from.hit("goes without a value")}
-	}
-	return nil
+	from := v.at("valueFrom")
+	return from.hitIf(from.raw != nil && v.at("value").text() != "", "cannot be combined with value")
 }
 
 func mount(v value) []hit {
 	if expr := v.at("subPathExpr"); expr.text() != "" && v.at("subPath").text() != "" {
-		return []hit{expr.hit("goes without subPath")}
+		return []hit{expr.hit("cannot be combined with subPath")}
 	}
-	if r := v.at("recursiveReadOnly"); !r.anyOf("Disabled") && v.at("readOnly").raw != true {
-		return []hit{r.hit("goes with readOnly: true")}
-	}
-	return nil
+	r := v.at("recursiveReadOnly")
+	return r.hitIf(!r.anyOf("Disabled") && v.at("readOnly").raw != true, "requires readOnly: true")
 }
 
-// projectedPaths tells apart the files of one volume. Those of a whole Secret or ConfigMap are not known here.
+// projectedPaths reports duplicate paths. It does not see the keys of a Secret or ConfigMap projected without items.
 func projectedPaths(v value) []hit {
 	var hits []hit
 	seen := map[string]bool{}
@@ -353,7 +345,7 @@ func projectedPaths(v value) []hit {
 		}
 		for _, p := range paths {
 			if p.text() != "" && seen[p.text()] {
-				hits = append(hits, p.hit("same path as a file before it"))
+				hits = append(hits, p.hit("duplicate file path"))
 			}
 			seen[p.text()] = true
 		}
@@ -365,9 +357,9 @@ func localhostProfile(v value) []hit {
 	profile := v.at("localhostProfile")
 	switch local := v.at("type").is("Localhost"); {
 	case local && profile.raw == nil:
-		return []hit{profile.hit("missing: type Localhost wants it")}
+		return []hit{profile.hit("required for type Localhost")}
 	case !local && profile.raw != nil:
-		return []hit{profile.hit("goes with type: Localhost")}
+		return []hit{profile.hit("requires type: Localhost")}
 	}
 	return nil
 }
@@ -375,37 +367,33 @@ func localhostProfile(v value) []hit {
 func toleration(v value) []hit {
 	var hits []hit
 	if text := v.at("value"); text.text() != "" && v.at("operator").is("Exists") {
-		hits = append(hits, text.hit("goes without operator: Exists"))
+		hits = append(hits, text.hit("cannot be combined with operator: Exists"))
 	}
 	if seconds := v.at("tolerationSeconds"); seconds.raw != nil && !v.at("effect").is("NoExecute") {
-		hits = append(hits, seconds.hit("goes with effect: NoExecute"))
+		hits = append(hits, seconds.hit("requires effect: NoExecute"))
 	}
 	return hits
 }
 
 func spread(v value) []hit {
-	if n := v.at("minDomains"); n.raw != nil && !v.at("whenUnsatisfiable").is("DoNotSchedule") {
-		return []hit{n.hit("goes with whenUnsatisfiable: DoNotSchedule")}
-	}
-	return nil
+	n := v.at("minDomains")
+	return n.hitIf(n.raw != nil && !v.at("whenUnsatisfiable").is("DoNotSchedule"), "requires whenUnsatisfiable: DoNotSchedule")
 }
 
-// resources holds requests against limits. What cannot be shared, such as a device, has both and the same.
+// resources compares requests with limits. They must be equal for resources that cannot be overcommitted.
 func resources(v value) []hit {
 	var hits []hit
 	requests, limits := v.at("requests"), v.at("limits")
 	if claims := v.at("claims"); len(claims.items()) > 0 {
-		hits = append(hits, claims.hit("the pod has no claims of devices, which are not allowed"))
+		hits = append(hits, claims.hit("requires resourceClaims, which are not allowed"))
 	}
 	for _, list := range []value{limits, requests} {
 		for _, k := range list.keys() {
 			at := list.at(k)
 			if !standardResource(k) && !strings.Contains(k, "/") {
-				hits = append(hits, at.hit("no resource: cpu, memory, ephemeral-storage, or a name such as example.org/device"))
+				hits = append(hits, at.hit("unknown resource: use cpu, memory, ephemeral-storage or a name such as example.org/device"))
 			}
-			if q, ok := at.quantity(); ok && q.Sign() < 0 {
-				hits = append(hits, at.hit("must not be negative"))
-			}
+			hits = append(hits, amountForm(at)...)
 		}
 	}
 	for _, k := range requests.keys() {
@@ -414,10 +402,10 @@ func resources(v value) []hit {
 		limit, limited := limits.at(k).quantity()
 		switch {
 		case limits.at(k).raw == nil && !shared:
-			hits = append(hits, limits.at(k).hit("missing: this resource has a limit, the same as its request"))
+			hits = append(hits, limits.at(k).hit("required for this resource, and must equal the request"))
 		case !ok || !limited:
 		case request.Cmp(limit) > 0:
-			hits = append(hits, requests.at(k).hit("more than the limit"))
+			hits = append(hits, requests.at(k).hit("exceeds the limit"))
 		case request.Cmp(limit) < 0 && !shared:
 			hits = append(hits, requests.at(k).hit("must be the same as the limit"))
 		}
@@ -425,7 +413,7 @@ func resources(v value) []hit {
 	return hits
 }
 
-// quantity is the quantity that stands here. Only a text that is one reaches the parser.
+// quantity parses the value, after checking that it is safe to pass to the parser.
 func (v value) quantity() (resource.Quantity, bool) {
 	text := v.text()
 	switch n := v.raw.(type) {

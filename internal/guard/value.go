@@ -9,14 +9,13 @@ import (
 	"unicode"
 )
 
-// value is a place in a tree and what stands there. The place exists even when nothing stands there, so
-// rules can walk down without asking at every step.
+// value is a path in an object and the data at that path. raw is nil for a missing field, so rules can chain lookups
+// without checks.
 type value struct {
 	path string
 	raw  any
 }
 
-// at is the place reached through these keys.
 func (v value) at(keys ...string) value {
 	for _, k := range keys {
 		m, _ := v.raw.(map[string]any)
@@ -25,7 +24,7 @@ func (v value) at(keys ...string) value {
 	return v
 }
 
-// items are the elements of a list; of anything else there are none.
+// items returns the elements of a list, or none for other types.
 func (v value) items() []value {
 	list, _ := v.raw.([]any)
 	out := make([]value, len(list))
@@ -35,25 +34,24 @@ func (v value) items() []value {
 	return out
 }
 
-// keys are the keys of a mapping, sorted; of anything else there are none.
+// keys returns the sorted keys of a map, or none for other types.
 func (v value) keys() []string {
 	m, _ := v.raw.(map[string]any)
 	return slices.Sorted(maps.Keys(m))
 }
 
-// text is the string that stands here; anything else is the empty string.
+// text returns the string, or "" for other types.
 func (v value) text() string {
 	s, _ := v.raw.(string)
 	return s
 }
 
-// is tells whether exactly this string stands here.
 func (v value) is(s string) bool {
 	t, ok := v.raw.(string)
 	return ok && t == s
 }
 
-// blank tells whether what stands here says nothing: it is absent, null or empty.
+// blank reports whether the value is missing, null or empty.
 func (v value) blank() bool {
 	switch t := v.raw.(type) {
 	case nil:
@@ -68,32 +66,32 @@ func (v value) blank() bool {
 	return false
 }
 
-// unless tells whether something other than the given boolean stands here. What is no boolean counts:
-// a rule must not be passed by a value it cannot read.
-func (v value) unless(b bool) bool {
-	return v.raw != nil && v.raw != b
-}
+func (v value) zero() bool { return v.raw == int64(0) || v.raw == float64(0) }
 
-// zero tells whether a number that is zero stands here.
-func (v value) zero() bool {
-	switch n := v.raw.(type) {
-	case int64:
-		return n == 0
-	case float64:
-		return n == 0
+// forbid returns a hit for each of the fields that is not blank.
+func (v value) forbid(fields ...string) []hit {
+	var hits []hit
+	for _, k := range fields {
+		hits = append(hits, filled(k+" not allowed", v.at(k))...)
 	}
-	return false
+	return hits
 }
 
-// hit says that a rule is broken here.
+func (v value) hitIf(broken bool, what string) []hit {
+	if !broken {
+		return nil
+	}
+	return []hit{{v.path, what}}
+}
+
 func (v value) hit(format string, args ...any) hit {
 	return hit{path: v.path, what: fmt.Sprintf(format, args...)}
 }
 
-// hit is where a rule is broken, and what is wrong there.
+// hit is the path and message of a violation.
 type hit struct{ path, what string }
 
-// join is the path one key further down: a.b for plain keys, a[x/y] for others.
+// join appends a key to a path: a.b for alphanumeric keys, a[x/y] for others.
 func join(path, key string) string {
 	plain := key != "" && strings.IndexFunc(key, func(r rune) bool {
 		return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9')
@@ -112,8 +110,7 @@ const (
 	maxKind = 63
 )
 
-// clean is text from a chart as it may be shown: without control and formatting characters, and cut to
-// at most limit characters.
+// clean removes unprintable characters and truncates s to limit characters.
 func clean(s string, limit int) string {
 	var b strings.Builder
 	n := 0
@@ -131,7 +128,7 @@ func clean(s string, limit int) string {
 	return b.String()
 }
 
-// scalarText tells scalars apart, also those of different types; ok is false for anything else.
+// scalarText returns a string that identifies a scalar's type and value; ok is false for other values.
 func scalarText(raw any) (text string, ok bool) {
 	switch raw.(type) {
 	case nil, string, bool, int64, float64:

@@ -4,7 +4,7 @@ import (
 	"slices"
 )
 
-// Rules about volumes, and about the Secrets, ConfigMaps, claims and service accounts that pods name.
+// Rules for volumes and for the objects that pods reference.
 
 func noHostPath(_ *scope, o *object) []hit {
 	var hits []hit
@@ -16,17 +16,15 @@ func noHostPath(_ *scope, o *object) []hit {
 	return hits
 }
 
-// allowedVolume lists what a volume may be. A volume that says nothing is an emptyDir, as in Kubernetes.
-//
-// A clusterTrustBundle is an object of the cluster's, but it holds only certificates that everybody is meant to
-// trust. A podCertificate has a signer of the cluster's vouch for the pod to whoever trusts it, so it is not allowed.
+// allowedVolume accepts a volume without a source, which defaults to emptyDir. clusterTrustBundle is allowed because it
+// holds only public certificates; podCertificate is not, because it issues the pod an identity.
 func allowedVolume(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, v := range o.pod().at("volumes").items() {
 		for _, k := range sources(v) {
 			switch k {
 			case "configMap", "secret", "emptyDir", "projected", "downwardAPI", "persistentVolumeClaim":
-			case "hostPath": // has a rule of its own
+			case "hostPath": // reported by noHostPath
 			default:
 				hits = append(hits, v.hit("%s volume not allowed", clean(k, maxKind)))
 			}
@@ -59,7 +57,7 @@ func oneVolumeSource(_ *scope, o *object) []hit {
 	return hits
 }
 
-// sources are the fields that say where a volume's content is from: all but its name, unless null.
+// sources returns the non-null source fields of a volume.
 func sources(volume value) []string {
 	return slices.DeleteFunc(volume.keys(), func(k string) bool {
 		return k == "name" || volume.at(k).raw == nil
@@ -99,7 +97,7 @@ func ownConfigMaps(s *scope, o *object) []hit {
 	return hits
 }
 
-// ownServiceAccount looks at the field's older name too, which the API server still reads.
+// ownServiceAccount also checks the deprecated serviceAccount field, which the API server still honors.
 func ownServiceAccount(s *scope, o *object) []hit {
 	var hits []hit
 	for _, field := range []string{"serviceAccountName", "serviceAccount"} {
@@ -111,7 +109,6 @@ func ownServiceAccount(s *scope, o *object) []hit {
 	return hits
 }
 
-// pullSecretInPod warns of a platform's pull secret whose content a pod reads, rather than pulls with.
 func pullSecretInPod(s *scope, o *object) []hit {
 	var hits []hit
 	for _, name := range mountedSecrets(o) {
@@ -122,12 +119,11 @@ func pullSecretInPod(s *scope, o *object) []hit {
 	return hits
 }
 
-// mountedSecrets are the places where a pod names a Secret to read it.
+// mountedSecrets returns the names of the Secrets that a pod reads.
 func mountedSecrets(o *object) []value {
 	return references(o, "secret", "secretName", "secretKeyRef", "secretRef")
 }
 
-// pullSecrets are the places where a pod names a Secret to pull its images with.
 func pullSecrets(o *object) []value {
 	var names []value
 	for _, e := range o.pod().at("imagePullSecrets").items() {
@@ -136,9 +132,8 @@ func pullSecrets(o *object) []value {
 	return names
 }
 
-// references are the names of Secrets or of ConfigMaps that a pod reads. Both are named in the same
-// places, by fields of other names: as a volume's source, in a projection, and by a key or as a whole in
-// a container's environment.
+// references returns the Secret or ConfigMap names in volumes, projections, env and envFrom. The arguments are the
+// field names for that kind.
 func references(o *object, source, volumeName, keyRef, wholeRef string) []value {
 	var names []value
 	add := func(ref value, field string) {
@@ -163,7 +158,7 @@ func references(o *object, source, volumeName, keyRef, wholeRef string) []value 
 	return names
 }
 
-// foreignSecret is a finding unless the chart renders the Secret or the platform hands it over.
+// foreignSecret reports a Secret that neither the chart nor the platform provides.
 func (s *scope) foreignSecret(name value) []hit {
 	n := name.text()
 	if n != "" && (s.secrets[n] || n == s.EventsTLSSecret || slices.Contains(s.ImagePullSecrets, n)) {
@@ -172,10 +167,10 @@ func (s *scope) foreignSecret(name value) []hit {
 	return []hit{name.foreign("Secret")}
 }
 
-// foreign says that the object named here is none of the chart's.
+// foreign reports a reference to an object that the chart does not render.
 func (v value) foreign(kind string) hit {
 	if v.text() == "" {
-		return v.hit("names no %s", kind)
+		return v.hit("%s name is missing", kind)
 	}
 	return v.hit("%s %s is not rendered by the chart", kind, clean(v.text(), maxName))
 }

@@ -12,13 +12,13 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// DecodeError is a YAML fault with its place. It never quotes the text.
+// DecodeError is a YAML error with its line. Its message never quotes the input.
 type DecodeError struct {
 	Line int // 1-based line in the decoded text; 0 when unknown
 	What string
 }
 
-// Error is the place and what is wrong there.
+// Error implements error.
 func (e *DecodeError) Error() string {
 	if e.Line == 0 {
 		return e.What
@@ -27,16 +27,15 @@ func (e *DecodeError) Error() string {
 }
 
 const (
-	maxDepth   = 100       // nesting; the API server refuses deeper objects itself
+	maxDepth   = 100       // the API server also rejects deeper nesting
 	maxAliases = 1_000_000 // nodes after alias expansion, per document
 )
 
-// Decode reads all documents of a YAML text into trees, in order. Empty documents are left out.
+// Decode parses the non-empty documents of a YAML stream, in order.
 //
-// It is strict: duplicate keys, keys that are not strings, anchors that expand without bound and values
-// that JSON cannot hold are errors. Scalars follow YAML 1.1 for booleans as Kubernetes' own decoder does
-// (on, off, yes, no, y and n are booleans when they stand unquoted as values); keys are always strings as
-// written. Integers that fit stay int64; all other numbers are float64.
+// Conflicting duplicate keys, non-scalar keys, excessive aliasing and values that JSON cannot represent are errors. As
+// in Kubernetes, unquoted on, off, yes, no, y and n are booleans, but keys stay strings as written. Integers that fit
+// are int64; other numbers are float64.
 func Decode(text []byte) ([]any, error) {
 	dec := yaml.NewDecoder(strings.NewReader(string(text)))
 	var docs []any
@@ -60,16 +59,10 @@ func Decode(text []byte) ([]any, error) {
 	}
 }
 
-// syntaxError keeps the line of a yaml error and drops its text, which may quote a value.
+// syntaxError keeps the line number of a parser error and drops its message, which may quote a value.
 func syntaxError(err error) *DecodeError {
-	_, rest, ok := strings.Cut(err.Error(), "line ")
-	if !ok {
-		return &DecodeError{What: "not valid YAML"}
-	}
-	digits := rest
-	if i := strings.IndexFunc(rest, func(r rune) bool { return r < '0' || r > '9' }); i >= 0 {
-		digits = rest[:i]
-	}
+	_, rest, _ := strings.Cut(err.Error(), "line ")
+	digits, _, _ := strings.Cut(rest, ":")
 	line, _ := strconv.Atoi(digits)
 	return &DecodeError{Line: line, What: "not valid YAML"}
 }
@@ -79,7 +72,7 @@ func convert(n *yaml.Node, depth int, budget *int) (any, error) {
 		return nil, &DecodeError{n.Line, fmt.Sprintf("nested deeper than %d levels", maxDepth)}
 	}
 	if *budget--; *budget < 0 {
-		return nil, &DecodeError{n.Line, "aliases expand to too much"}
+		return nil, &DecodeError{n.Line, "too many alias expansions"}
 	}
 	switch n.Kind {
 	case yaml.DocumentNode:
@@ -108,7 +101,7 @@ func convert(n *yaml.Node, depth int, budget *int) (any, error) {
 	}
 }
 
-// mergeKey stands for "<<" among the keys of a mapping. In quotes that is a key like any other.
+// mergeKey distinguishes the merge key from a quoted "<<".
 const mergeKey = "\x00<<"
 
 func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
@@ -121,7 +114,7 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 			key = key.Alias
 		}
 		if key.Kind != yaml.ScalarNode {
-			return nil, &DecodeError{key.Line, "a key that is not a string"}
+			return nil, &DecodeError{key.Line, "map key is not a string"}
 		}
 		if key.Tag == "!!merge" {
 			if first, dup := lines[mergeKey]; dup {
@@ -149,7 +142,7 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 	return out, nil
 }
 
-// merge puts the keys of a "<<" value under those already there, as the YAML merge key type says.
+// merge adds the keys of a "<<" value that out does not have yet.
 func merge(out map[string]any, n *yaml.Node, depth int, budget *int) error {
 	v, err := convert(n, depth+1, budget)
 	if err != nil {
@@ -162,7 +155,7 @@ func merge(out map[string]any, n *yaml.Node, depth int, budget *int) error {
 	for _, item := range list {
 		m, ok := item.(map[string]any)
 		if !ok {
-			return &DecodeError{n.Line, "a merge of something that is not a mapping"}
+			return &DecodeError{n.Line, "merge value is not a map"}
 		}
 		for k, v := range m {
 			if _, set := out[k]; !set {
@@ -200,12 +193,12 @@ func convertScalar(n *yaml.Node) (any, error) {
 			return nil, &DecodeError{n.Line, "not a number"}
 		}
 		if math.IsInf(f, 0) || math.IsNaN(f) {
-			return nil, &DecodeError{n.Line, "a number that JSON cannot hold"}
+			return nil, &DecodeError{n.Line, "number cannot be represented in JSON"}
 		}
 		return f, nil
 	case "!!binary":
 		return nil, &DecodeError{n.Line, "binary values are not supported: write base64 text"}
-	default: // strings, time stamps and tags of others: the text as written
+	default: // strings, timestamps and custom tags
 		return n.Value, nil
 	}
 }
@@ -225,5 +218,5 @@ func convertInt(n *yaml.Node) (any, error) {
 			return f, nil
 		}
 	}
-	return nil, &DecodeError{n.Line, "a number that JSON cannot hold"}
+	return nil, &DecodeError{n.Line, "number cannot be represented in JSON"}
 }

@@ -1,8 +1,5 @@
-// Package manifest is about objects that are not yet in a cluster: their identity, ordered sets of
-// them, strict decoding from YAML, and the order in which they are applied.
-//
-// It knows objects, not the kinds an addon may have: which kinds are allowed is the guardrails' business.
-// It never talks to a cluster and never drops what it does not know.
+// Package manifest represents rendered Kubernetes objects: identity, strict YAML decoding and apply order. It accepts
+// any kind, preserves unknown fields and never contacts a cluster.
 package manifest
 
 import (
@@ -14,14 +11,14 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// ID identifies an object inside the namespace it is for.
+// ID identifies an object within a namespace.
 type ID struct {
 	APIVersion string
 	Kind       string
 	Name       string
 }
 
-// String is Kind/name.
+// String returns Kind/name.
 func (id ID) String() string { return id.Kind + "/" + id.Name }
 
 // GVK is the group, version and kind. A malformed apiVersion yields an empty group and version.
@@ -29,15 +26,14 @@ func (id ID) GVK() schema.GroupVersionKind {
 	return schema.FromAPIVersionAndKind(id.APIVersion, id.Kind)
 }
 
-// Object is one object as a raw tree: map[string]any, []any, string, bool, int64, float64 and nil, as
-// unstructured objects hold it. The tree is what is checked and what is applied; nothing in between.
+// Object is an unstructured object. The same tree is checked and applied, so no field escapes the guardrails.
 type Object struct {
 	// Source is the chart-relative file the object was rendered from, such as templates/worker.yaml.
 	Source string
 	Tree   map[string]any
 }
 
-// ID reads the identity off the tree; parts that are missing or not strings are empty.
+// ID returns the object's identity. Missing or non-string parts are empty.
 func (o Object) ID() ID {
 	id := ID{}
 	id.APIVersion, _ = o.Tree["apiVersion"].(string)
@@ -48,12 +44,12 @@ func (o Object) ID() ID {
 	return id
 }
 
-// Clone is a deep copy.
+// Clone returns a deep copy.
 func (o Object) Clone() Object {
 	return Object{Source: o.Source, Tree: runtime.DeepCopyJSON(o.Tree)}
 }
 
-// Unstructured is a view of the tree, not a copy.
+// Unstructured wraps the tree without copying it.
 func (o Object) Unstructured() *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: o.Tree}
 }
@@ -61,7 +57,7 @@ func (o Object) Unstructured() *unstructured.Unstructured {
 // Set is an ordered list of objects.
 type Set []Object
 
-// Clone is a deep copy.
+// Clone returns a deep copy.
 func (s Set) Clone() Set {
 	out := make(Set, len(s))
 	for i, o := range s {
@@ -80,7 +76,7 @@ func (s Set) Find(id ID) (Object, bool) {
 	return Object{}, false
 }
 
-// IDs are the identities in the set's order.
+// IDs returns the identities in order.
 func (s Set) IDs() []ID {
 	ids := make([]ID, len(s))
 	for i, o := range s {
@@ -89,19 +85,10 @@ func (s Set) IDs() []ID {
 	return ids
 }
 
-// applyOrder is what must exist before what refers to it (decisions §4).
-var applyOrder = map[string]int{
-	"ServiceAccount":        1,
-	"Secret":                2,
-	"ConfigMap":             3,
-	"PersistentVolumeClaim": 4,
-	"Service":               5,
-	"Deployment":            6,
-	"Job":                   7,
-}
+// applyOrder puts referenced kinds before the kinds that reference them.
+var applyOrder = []string{"ServiceAccount", "Secret", "ConfigMap", "PersistentVolumeClaim", "Service", "Deployment", "Job"}
 
-// CompareIDs orders identities as they are applied: by kind in apply order (kinds without a place come
-// last, by name of kind), then by name, then by apiVersion.
+// CompareIDs sorts by apply order, with unknown kinds last, and then by kind, name and apiVersion.
 func CompareIDs(a, b ID) int {
 	return cmp.Or(
 		cmp.Compare(rank(a.Kind), rank(b.Kind)),
@@ -112,10 +99,10 @@ func CompareIDs(a, b ID) int {
 }
 
 func rank(kind string) int {
-	if r, ok := applyOrder[kind]; ok {
+	if r := slices.Index(applyOrder, kind); r >= 0 {
 		return r
 	}
-	return len(applyOrder) + 1
+	return len(applyOrder)
 }
 
 // InApplyOrder returns the set sorted by CompareIDs; objects with the same identity keep their order.

@@ -13,13 +13,11 @@ import (
 	"zaentrum.io/zae/internal/chart"
 )
 
-// clockFunctions are the template functions that read the clock. What they give may well be the same for two
-// renders that follow each other at once.
+// clockFunctions read the clock. Comparing two consecutive renders can miss them.
 var clockFunctions = []string{"ago", "now"}
 
-// TimeDependent says where the templates of a chart and of the charts it bundles read the clock, as
-// "file:line: …" in the order of the files' names. Code that a template has in a string, for tpl, is looked
-// at too. A template that does not parse is left out: rendering says that.
+// TimeDependent returns sorted "file:line: …" warnings for clock calls, including those in string literals for tpl. It
+// skips templates that do not parse, which Render reports.
 func TimeDependent(c *chart.Chart) []string {
 	var found []reading
 	h := c.Helm()
@@ -32,12 +30,11 @@ func TimeDependent(c *chart.Chart) []string {
 		if len(out) == maxDifferences {
 			return append(out, "more templates read the clock")
 		}
-		out = append(out, fmt.Sprintf("%s:%d: the template calls %s, so what it renders changes with time", printable(r.file), r.line, r.function))
+		out = append(out, fmt.Sprintf("%s:%d: the template calls %s, so its output changes over time", printable(r.file), r.line, r.function))
 	}
 	return out
 }
 
-// reading is one place where the clock is read.
 type reading struct {
 	file     string
 	line     int
@@ -59,10 +56,10 @@ func clockReadings(h *helmchart.Chart, prefix string, found *[]reading) {
 	}
 }
 
-// maxInside is how deep strings with code in strings with code are looked at.
+// maxInside limits the nesting of templates in string literals.
 const maxInside = 3
 
-// scan reports each call of a clock function in the text of a template.
+// scan reports each clock call in a template.
 func scan(text string, inside int, report func(function string, line int)) {
 	set := map[string]*parse.Tree{}
 	tree := parse.New("template")
@@ -93,7 +90,7 @@ func scan(text string, inside int, report func(function string, line int)) {
 	}
 }
 
-// walk visits a node and all nodes in it.
+// walk visits n and its descendants.
 func walk(n parse.Node, visit func(parse.Node)) {
 	visit(n)
 	switch n := n.(type) {

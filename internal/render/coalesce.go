@@ -2,28 +2,29 @@ package render
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
 	layers "zaentrum.io/zae/internal/values"
 )
 
-// Helm exports no way to coalesce values that does not print those it cannot merge to the process-wide
-// logger. So the rules are here once more; a test holds them against Helm's.
+// This file reimplements Helm's value coalescing, because every exported Helm function for it prints conflicting values
+// to the global logger. A differential test keeps the two equal.
 
-// globalKey is the key whose values every bundled chart sees.
+// globalKey holds the values that every subchart sees.
 const globalKey = "global"
 
-// mismatch is a value that stands where a bundled chart's values belong.
+// mismatch reports subchart values that are not a map.
 type mismatch struct{ path string }
 
 func (m *mismatch) Error() string {
-	return fmt.Sprintf("values: %s must be an object: it holds the values of a bundled chart", m.path)
+	return fmt.Sprintf("values: %s must be an object: it holds subchart values", m.path)
 }
 
-// coalesce lays values over the chart's defaults, and the same for each bundled chart under its name.
-// values are changed in place. With keep, a null stays a null, as long as more is to be laid under it;
-// otherwise it deletes the default it meets. at is the path of values, for errors.
+// coalesce fills values in place with the defaults of the chart and its subcharts. A null deletes the default unless
+// keep is set, which preserves it for a later pass. at is the path prefix for errors.
 func coalesce(h *helmchart.Chart, values map[string]any, keep bool, at string) error {
 	underlay(h, values, keep)
 	for _, sub := range h.Dependencies() {
@@ -43,7 +44,7 @@ func coalesce(h *helmchart.Chart, values map[string]any, keep bool, at string) e
 	return nil
 }
 
-// underlay lays one chart's defaults under values.
+// underlay fills values with one chart's defaults.
 func underlay(h *helmchart.Chart, values map[string]any, keep bool) {
 	for key, def := range layers.CloneTree(h.Values) {
 		given, there := values[key]
@@ -58,7 +59,7 @@ func underlay(h *helmchart.Chart, values map[string]any, keep bool) {
 			over, ok1 := given.(map[string]any)
 			under, ok2 := def.(map[string]any)
 			if ok1 && ok2 {
-				// A null in a bundled chart's values is for that chart's own defaults.
+				// Keep nulls so that they can delete the subchart's own defaults.
 				underlayTable(over, under, keep || bundles(h, key))
 			}
 		}
@@ -66,16 +67,10 @@ func underlay(h *helmchart.Chart, values map[string]any, keep bool) {
 }
 
 func bundles(h *helmchart.Chart, name string) bool {
-	for _, sub := range h.Dependencies() {
-		if sub.Name() == name {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return sub.Name() == name })
 }
 
-// underlayTable lays under beneath over. Both are changed: a null in over shows in under too, which is seen
-// where under belongs to a bigger tree.
+// underlayTable merges under into over, and over wins. As in Helm, nulls in over are also written to under.
 func underlayTable(over, under map[string]any, keep bool) {
 	for key, v := range over {
 		if v != nil {
@@ -102,7 +97,7 @@ func underlayTable(over, under map[string]any, keep bool) {
 	}
 }
 
-// passGlobals lays the globals of a chart over those of a bundled one.
+// passGlobals merges a parent's globals over a subchart's.
 func passGlobals(upper, lower map[string]any) {
 	from, ok := table(upper, globalKey)
 	if !ok {
@@ -118,15 +113,14 @@ func passGlobals(upper, lower map[string]any) {
 		ownTable, ownIsTable := own.(map[string]any)
 		switch {
 		case isTable && !there:
-			to[key] = shallow(inherited)
+			to[key] = maps.Clone(inherited)
 		case isTable && ownIsTable:
-			// Like Helm, only the first level is copied: deeper down, what the bundled chart adds shows in
-			// the upper chart as well.
-			merged := shallow(inherited)
+			// Helm copies only the first level, so the subchart's deeper keys are visible to the parent.
+			merged := maps.Clone(inherited)
 			underlayTable(merged, ownTable, true)
 			to[key] = merged
 		case isTable || ownIsTable:
-			// A table and something else: the bundled chart keeps its own.
+			// On a type conflict the subchart keeps its value.
 		default:
 			to[key] = v
 		}
@@ -134,7 +128,7 @@ func passGlobals(upper, lower map[string]any) {
 	lower[globalKey] = to
 }
 
-// table is the table under a key, an empty one when there is nothing; not ok when there is something else.
+// table returns the map at key, an empty map if the key is missing, or false for another type.
 func table(m map[string]any, key string) (map[string]any, bool) {
 	v, there := m[key]
 	if !there {
@@ -144,9 +138,8 @@ func table(m map[string]any, key string) (map[string]any, bool) {
 	return t, ok
 }
 
-// nullDeleted gives values a null for every default that they lack, so that it is not laid under them
-// again: values were laid over the defaults before, and what is missing was deleted on purpose. A null that
-// is only the default's own is taken away, for the opposite reason.
+// nullDeleted prepares already merged values for coalescing. It sets deleted defaults to null so that they are not
+// restored, and removes top-level nulls that came from the defaults so that they are not deleted.
 func nullDeleted(values, defaults map[string]any, top bool) {
 	for key, def := range defaults {
 		v, there := values[key]
@@ -163,12 +156,4 @@ func nullDeleted(values, defaults map[string]any, top bool) {
 			}
 		}
 	}
-}
-
-func shallow(m map[string]any) map[string]any {
-	out := make(map[string]any, len(m))
-	for k, v := range m {
-		out[k] = v
-	}
-	return out
 }

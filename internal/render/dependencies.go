@@ -11,8 +11,7 @@ import (
 	layers "zaentrum.io/zae/internal/values"
 )
 
-// resolve settles which bundled charts take part, under which names, and what they export: conditions,
-// tags, aliases and import-values. It changes h; values are those given for it.
+// resolve applies conditions, tags, aliases and import-values to h.
 func resolve(h *helmchart.Chart, values map[string]any) error {
 	if err := enable(h, values, ""); err != nil {
 		return err
@@ -20,9 +19,8 @@ func resolve(h *helmchart.Chart, values map[string]any) error {
 	return imports(h)
 }
 
-// enable drops the bundled charts that values switch off, and names the others by their aliases. path is
-// where the chart's values are, and ends in a dot. As in Helm, the chart's own defaults are looked at
-// together with the outermost chart's values, and a chart that is bundled without being declared stays.
+// enable applies aliases and removes disabled subcharts. path is the chart's values prefix, ending in a dot. As in
+// Helm, conditions see the chart's defaults merged with the root values, and undeclared subcharts stay enabled.
 func enable(h *helmchart.Chart, values map[string]any, path string) error {
 	deps := h.Metadata.Dependencies
 	if deps == nil {
@@ -41,7 +39,7 @@ func enable(h *helmchart.Chart, values map[string]any, path string) error {
 	}
 	h.Metadata.Dependencies = slices.DeleteFunc(deps, func(d *helmchart.Dependency) bool { return off[d.Name] })
 	if len(h.Metadata.Dependencies) == 0 {
-		h.Metadata.Dependencies = nil // which means, here as in Helm, that nothing is imported
+		h.Metadata.Dependencies = nil // as in Helm, nil disables imports
 	}
 	on := slices.DeleteFunc(slices.Clone(h.Dependencies()), func(sub *helmchart.Chart) bool { return off[sub.Name()] })
 	h.SetDependencies(on...)
@@ -53,8 +51,7 @@ func enable(h *helmchart.Chart, values map[string]any, path string) error {
 	return nil
 }
 
-// instantiate puts one chart per declared dependency in place of the bundled ones: renamed where an alias
-// says so, and several times where several dependencies mean the same.
+// instantiate replaces the declared subcharts with one copy per dependency entry, named by its alias.
 func instantiate(h *helmchart.Chart, deps []*helmchart.Dependency) {
 	declared := func(sub *helmchart.Chart) bool {
 		return slices.ContainsFunc(deps, func(d *helmchart.Dependency) bool { return means(d, sub) })
@@ -83,8 +80,7 @@ func means(d *helmchart.Dependency, sub *helmchart.Chart) bool {
 	return d.Name == sub.Name() && chartutil.IsCompatibleRange(d.Version, sub.Metadata.Version)
 }
 
-// enabled tells whether a dependency takes part: by the first of its conditions that values answer with a
-// boolean, else by its tags, else yes.
+// enabled evaluates the first condition that is a boolean, then the tags. The default is true.
 func enabled(d *helmchart.Dependency, values map[string]any, path string) bool {
 	for _, c := range strings.Split(strings.TrimSpace(d.Condition), ",") {
 		if c == "" {
@@ -104,21 +100,14 @@ func enabled(d *helmchart.Dependency, values map[string]any, path string) bool {
 	return yes || !no
 }
 
-// lookup is the value at a dotted path; nil when there is none.
+// lookup returns the value at a dotted path, or nil.
 func lookup(values map[string]any, path string) any {
-	var v any = values
-	for _, key := range strings.Split(path, ".") {
-		m, ok := v.(map[string]any)
-		if !ok {
-			return nil
-		}
-		v = m[key]
-	}
+	v, _ := layers.Get(values, strings.Split(path, "."))
 	return v
 }
 
-// imports puts the values that bundled charts export into their parents' defaults, innermost first. A
-// parent's own default wins, and among several imports the first.
+// imports merges import-values into each parent's defaults, innermost first. The parent's value wins, then the first
+// import.
 func imports(h *helmchart.Chart) error {
 	for _, sub := range h.Dependencies() {
 		if err := imports(sub); err != nil {
@@ -147,7 +136,7 @@ func imports(h *helmchart.Chart) error {
 			}
 			if t, ok := lookup(all, d.Name+"."+from).(map[string]any); ok {
 				if len(t) == 0 {
-					t = map[string]any{} // Helm's rule: only what is not empty is shared with the exporting chart
+					t = map[string]any{} // Helm shares only non-empty maps with the subchart
 				}
 				underlayTable(imported, wrap(to, t), true)
 			}
@@ -158,7 +147,7 @@ func imports(h *helmchart.Chart) error {
 	return nil
 }
 
-// wrap is a table with t at a dotted path; a dot alone is the top.
+// wrap nests t at a dotted path; "." is the root.
 func wrap(path string, t map[string]any) map[string]any {
 	if path == "." {
 		return t

@@ -13,24 +13,24 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// HelmFinding is one thing that helm lint finds.
+// HelmFinding is a finding of helm lint.
 type HelmFinding struct {
 	Severity string // error, warning or info
-	File     string // in the chart; empty for the chart as a whole
-	What     string // in our words: Helm's own quote values and what templates render
+	File     string // chart-relative; empty for the whole chart
+	What     string // rewritten, because Helm's messages quote values
 }
 
-// UnpackForHelm writes the files of a chart into a new directory for HelmLint, whose path is the answer; remove takes
-// it away again. Schemas are left out: Helm's validator would fetch what they refer to, and Validate has judged them.
+// UnpackForHelm writes a chart to a temporary directory for HelmLint. It omits schemas, because Helm would fetch their
+// remote references and Validate already covers them.
 func UnpackForHelm(name string, files []chart.File) (root string, remove func(), err error) {
 	dir, err := os.MkdirTemp("", "zae-lint-")
 	if err != nil {
-		return "", nil, fault.New(fault.Internal, "helm lint: no directory to unpack the chart into").Because(err)
+		return "", nil, fault.New(fault.Internal, "helm lint: cannot create a temporary directory").Because(err)
 	}
 	remove = func() { _ = os.RemoveAll(dir) }
 	fail := func(err error) (string, func(), error) {
 		remove()
-		return "", nil, fault.New(fault.Internal, "helm lint: the chart cannot be unpacked").Because(err)
+		return "", nil, fault.New(fault.Internal, "helm lint: cannot unpack the chart").Because(err)
 	}
 	if root, err = filepath.Abs(filepath.Join(dir, filepath.Base(filepath.FromSlash(name)))); err != nil {
 		return fail(err)
@@ -50,13 +50,12 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 	return root, remove, nil
 }
 
-// HelmLint runs Helm's own lint on a chart that UnpackForHelm wrote, with values that Render accepted. It renders
-// the chart, under another release name, and has no bounds: workers call it. What Helm logs on the way are values
-// and texts of templates: the process's logger must be silent.
+// HelmLint runs helm lint on a directory from UnpackForHelm, with values that Render accepted. Call it only in a
+// worker: it renders without limits and prints values to the global logger.
 func HelmLint(root string, values map[string]any, namespace string) (found []HelmFinding) {
 	defer func() {
-		if recover() != nil { // its text may quote a value
-			found = []HelmFinding{{Severity: "error", File: "Chart.yaml", What: "helm lint ends in a panic"}}
+		if recover() != nil { // the panic may quote a value
+			found = []HelmFinding{{Severity: "error", File: "Chart.yaml", What: "helm lint panicked"}}
 		}
 	}()
 	version := &chartutil.KubeVersion{Version: KubeVersion, Major: kubeMajor, Minor: kubeMinor}
@@ -68,42 +67,39 @@ func HelmLint(root string, values map[string]any, namespace string) (found []Hel
 	return found
 }
 
-// helmWords are Helm's findings by how their texts begin or, after a …, by what is in them, and how they are
-// told here.
+// helmWords maps a prefix of Helm's message, or a substring if it starts with …, to a message without values.
 var helmWords = []struct{ theirs, ours string }{
 	{"name is required", "the chart has no name"},
-	{"chart name ", "the chart's name is not one"},
+	{"chart name ", "the chart's name is invalid"},
 	{"apiVersion is required", "apiVersion is missing"},
 	{"apiVersion '", "apiVersion is neither v1 nor v2"},
 	{"version is required", "version is missing"},
-	{"version '", "version is no semantic version"},
+	{"version '", "version is not a semantic version"},
 	{"version should be of type string", "version is not a string: quote it"},
 	{"appVersion should be of type string", "appVersion is not a string: quote it"},
-	{"version ", "version is not above 0.0.0"},
+	{"version ", "version must be greater than 0.0.0"},
 	{"a maintainer entry is empty", "an entry of maintainers is empty"},
 	{"each maintainer requires a name", "a maintainer has no name"},
 	{"invalid email '", "a maintainer's email address is not valid"},
 	{"invalid url '", "a maintainer's url is not valid"},
-	{"invalid source URL '", "an entry of sources is no URL"},
-	{"invalid icon URL '", "icon is no URL"},
+	{"invalid source URL '", "an entry of sources is not a URL"},
+	{"invalid icon URL '", "icon is not a URL"},
 	{"chart type is not valid", "type needs apiVersion v2"},
 	{"dependencies are not valid", "dependencies need apiVersion v2"},
 	{"unable to parse YAML", "not valid YAML as Helm reads it"},
 	{"unable to load chart", "Helm cannot load the chart"},
 	{"chart metadata is missing these dependencies", "charts/ holds charts that Chart.yaml does not list under dependencies"},
 	{"chart directory is missing these dependencies", "charts/ lacks charts that Chart.yaml lists under dependencies"},
-	{"multiple dependencies with name or alias", "two dependencies have one name or alias"},
-	{"file extension '", "the file's extension is none of .yaml, .yml, .tpl and .txt"},
-	{"manifest is a crd-install hook", "crd-install hooks are of Helm 2"},
-	{".Release.Time has been removed", ".Release.Time is of Helm 2"},
-	{"document starts with an illegal indent", "what it renders starts with an indent"},
-	{"object name does not conform", "an object's name is not a valid one"},
-	{"a Deployment must contain matchLabels", "a workload has no selector"},
-	{"a StatefulSet must contain matchLabels", "a workload has no selector"},
+	{"multiple dependencies with name or alias", "two dependencies have the same name or alias"},
+	{"file extension '", "the file extension must be .yaml, .yml, .tpl or .txt"},
+	{"manifest is a crd-install hook", "crd-install hooks were removed in Helm 3"},
+	{".Release.Time has been removed", ".Release.Time was removed in Helm 3"},
+	{"document starts with an illegal indent", "the output starts with an indent"},
+	{"object name does not conform", "an object's name is invalid"},
 	{"…must contain matchLabels or matchExpressions", "a workload has no selector"},
 	{"annotation 'helm.sh/resource-policy' within List", "helm.sh/resource-policy inside a List does nothing"},
-	{"… is deprecated in v", "an object is of an API version that is deprecated"},
-	{"…/deprecated/", "an object is of an API version that is deprecated"},
+	{"… is deprecated in v", "an object uses a deprecated API version"},
+	{"…/deprecated/", "an object uses a deprecated API version"},
 	{"template: ", "a template fails when Helm renders it"},
 	{"parse error ", "a template does not parse"},
 	{"not a directory", "templates is not a directory"},
@@ -113,9 +109,9 @@ var helmWords = []struct{ theirs, ours string }{
 func helmFinding(root string, m support.Message) (HelmFinding, bool) {
 	text := m.Err.Error()
 	if strings.HasPrefix(text, "icon is recommended") || m.Severity == support.InfoSev && strings.HasPrefix(text, "file does not exist") {
-		return HelmFinding{}, false // an addon's icon is an annotation, and it may have no values.yaml
+		return HelmFinding{}, false // an addon's icon is an annotation, and values.yaml is optional
 	}
-	f := HelmFinding{Severity: "info", File: m.Path, What: "helm lint has a finding: run it to see its text"}
+	f := HelmFinding{Severity: "info", File: m.Path, What: "helm lint reported a problem; run it for details"}
 	switch m.Severity {
 	case support.ErrorSev:
 		f.Severity = "error"

@@ -37,10 +37,10 @@ func TestHelmsLintIsToldInOurWords(t *testing.T) {
 	}
 	slices.Sort(got)
 	want := []string{
-		"error Chart.yaml: an entry of sources is no URL",
-		"error templates/b.md: the file's extension is none of .yaml, .yml, .tpl and .txt",
-		"warning templates/a.yaml: an object's name is not a valid one",
-		"warning templates/a.yaml: what it renders starts with an indent",
+		"error Chart.yaml: an entry of sources is not a URL",
+		"error templates/b.md: the file extension must be .yaml, .yml, .tpl or .txt",
+		"warning templates/a.yaml: an object's name is invalid",
+		"warning templates/a.yaml: the output starts with an indent",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got\n%s", strings.Join(got, "\n"))

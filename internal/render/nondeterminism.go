@@ -12,67 +12,33 @@ import (
 )
 
 const (
-	maxFields      = 20  // of one object that are named
-	maxDifferences = 100 // sentences altogether
-	maxShown       = 250 // characters of a path, name or file that are shown
+	maxFields      = 20  // fields reported per object
+	maxDifferences = 100 // messages in total
+	maxShown       = 250 // characters of a path, name or file
 )
 
-// Differences says where two renders of one chart with the same values differ, one sentence for each field:
-// in the order of the first render, then what only the second has. A template that is good renders the same
-// objects each time, so every sentence is something for the chart's author.
-//
-// Objects are matched by identity. A sentence names object, field and template and never what stands there.
-// It is the same for every two renders: a name or key that itself differs each time is not named.
+// Differences compares two renders with the same values and returns a message for each field that differs. Messages
+// name the object, field and template, never a value. They omit random names and keys, so they are stable across calls.
 func Differences(a, b manifest.Set) []string {
 	d := &differences{}
-	left, right := numbered(a), numbered(b)
-	var onlyA, onlyB []numberedObject
-	for _, o := range left.list {
-		if other, ok := right.find[o.key]; ok {
-			d.object(o.Object, other)
-		} else {
+	onlyB := slices.Clone(b)
+	var onlyA manifest.Set
+	for _, o := range a {
+		id := o.ID()
+		i := slices.IndexFunc(onlyB, func(other manifest.Object) bool { return other.ID() == id })
+		if i < 0 {
 			onlyA = append(onlyA, o)
+			continue
 		}
-	}
-	for _, o := range right.list {
-		if _, ok := left.find[o.key]; !ok {
-			onlyB = append(onlyB, o)
-		}
+		d.object(o, onlyB[i])
+		onlyB = slices.Delete(onlyB, i, i+1)
 	}
 	d.unmatched(onlyA, onlyB)
+	d.unmatched(onlyB, onlyA)
 	return d.told
 }
 
-// objectKey tells objects of one render apart, those with the same identity by their order.
-type objectKey struct {
-	id manifest.ID
-	n  int
-}
-
-type numberedObject struct {
-	manifest.Object
-	key objectKey
-}
-
-type numberedSet struct {
-	list []numberedObject
-	find map[objectKey]manifest.Object
-}
-
-func numbered(s manifest.Set) numberedSet {
-	out := numberedSet{find: make(map[objectKey]manifest.Object, len(s))}
-	count := map[manifest.ID]int{}
-	for _, o := range s {
-		id := o.ID()
-		key := objectKey{id, count[id]}
-		count[id]++
-		out.list = append(out.list, numberedObject{o, key})
-		out.find[key] = o
-	}
-	return out
-}
-
-// differences gathers sentences, each once.
+// differences collects unique messages.
 type differences struct {
 	told []string
 }
@@ -84,11 +50,10 @@ func (d *differences) tell(format string, args ...any) {
 	case len(d.told) < maxDifferences:
 		d.told = append(d.told, sentence)
 	case len(d.told) == maxDifferences:
-		d.told = append(d.told, "more differs each time it is rendered")
+		d.told = append(d.told, "more output differs each time it is rendered")
 	}
 }
 
-// object compares two objects of one identity.
 func (d *differences) object(a, b manifest.Object) {
 	fields := &fields{}
 	fields.compare("", a.Tree, b.Tree)
@@ -100,29 +65,19 @@ func (d *differences) object(a, b manifest.Object) {
 	}
 }
 
-// unmatched are the objects that only one render has. When a file rendered others of the kind instead, it is
-// their names that differ.
-func (d *differences) unmatched(onlyA, onlyB []numberedObject) {
-	type origin struct{ source, kind string }
-	of := func(o numberedObject) origin { return origin{o.Source, o.ID().Kind} }
-	count := map[origin][2]int{}
-	for i, list := range [][]numberedObject{onlyA, onlyB} {
-		for _, o := range list {
-			n := count[of(o)]
-			n[i]++
-			count[of(o)] = n
-		}
-	}
-	for _, o := range append(slices.Clone(onlyA), onlyB...) {
-		if n := count[of(o)]; n[0] > 0 && n[1] > 0 {
+// unmatched reports objects that only one render has. If the other render has an unmatched object of the same kind
+// from the same file, the name is random.
+func (d *differences) unmatched(only, others manifest.Set) {
+	for _, o := range only {
+		if slices.ContainsFunc(others, func(p manifest.Object) bool { return p.Source == o.Source && p.ID().Kind == o.ID().Kind }) {
 			d.tell("%s: the name of an object differs each time it is rendered (%s)", short(printable(o.ID().Kind)), short(printable(o.Source)))
 		} else {
-			d.tell("%s is not there each time the chart is rendered (%s)", short(printable(o.ID().String())), short(printable(o.Source)))
+			d.tell("%s is rendered only sometimes (%s)", short(printable(o.ID().String())), short(printable(o.Source)))
 		}
 	}
 }
 
-// fields are the places at which two trees differ, as deep down as they can be named.
+// fields collects the deepest paths at which two trees differ.
 type fields struct {
 	paths []string
 	more  bool
@@ -130,7 +85,7 @@ type fields struct {
 
 func (f *fields) add(path string) {
 	switch {
-	case slices.Contains(f.paths, path): // of which the ends were cut off
+	case slices.Contains(f.paths, path): // truncated paths can repeat
 	case len(f.paths) < maxFields:
 		f.paths = append(f.paths, path)
 	default:
@@ -156,12 +111,8 @@ func (f *fields) compare(path string, a, b any) {
 			return
 		}
 	default:
-		switch b.(type) {
-		case map[string]any, []any:
-		default:
-			if a == b {
-				return
-			}
+		if a == b {
+			return
 		}
 	}
 	f.add(short(path))
@@ -179,7 +130,7 @@ func (f *fields) compareMaps(path string, a, b map[string]any) {
 			onlyB = append(onlyB, key)
 		}
 	}
-	if len(onlyA) > 0 && len(onlyB) > 0 { // a key that is another one each time
+	if len(onlyA) > 0 && len(onlyB) > 0 { // a random key
 		f.add(short(strings.TrimPrefix(path+".", ".") + "*"))
 	} else {
 		for _, key := range append(onlyA, onlyB...) {
@@ -193,7 +144,7 @@ func (f *fields) compareMaps(path string, a, b map[string]any) {
 	}
 }
 
-// fieldPath is the path one key further down, as the guardrails write it: a.b for plain keys, a[x/y] for others.
+// fieldPath appends a key in the guardrails' notation: a.b for alphanumeric keys, a[x/y] for others.
 func fieldPath(path, key string) string {
 	plain := key != "" && strings.IndexFunc(key, func(r rune) bool {
 		return (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z')
@@ -208,7 +159,6 @@ func fieldPath(path, key string) string {
 	}
 }
 
-// short keeps text from a chart to what a line can hold.
 func short(text string) string {
 	if utf8.RuneCountInString(text) <= maxShown {
 		return text

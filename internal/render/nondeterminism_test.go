@@ -71,14 +71,14 @@ func TestDifferencesOfSets(t *testing.T) {
 		a, b manifest.Set
 		want []string
 	}{
-		"in the first only":   {manifest.Set{object("t.yaml", "x")}, nil, []string{"Job/x is not there each time the chart is rendered (t.yaml)"}},
-		"in the second only":  {nil, manifest.Set{object("t.yaml", "x")}, []string{"Job/x is not there each time the chart is rendered (t.yaml)"}},
-		"of two files":        {manifest.Set{object("a.yaml", "x")}, manifest.Set{object("b.yaml", "y")}, []string{"Job/x is not there each time the chart is rendered (a.yaml)", "Job/y is not there each time the chart is rendered (b.yaml)"}},
+		"in the first only":   {manifest.Set{object("t.yaml", "x")}, nil, []string{"Job/x is rendered only sometimes (t.yaml)"}},
+		"in the second only":  {nil, manifest.Set{object("t.yaml", "x")}, []string{"Job/x is rendered only sometimes (t.yaml)"}},
+		"of two files":        {manifest.Set{object("a.yaml", "x")}, manifest.Set{object("b.yaml", "y")}, []string{"Job/x is rendered only sometimes (a.yaml)", "Job/y is rendered only sometimes (b.yaml)"}},
 		"another order":       {manifest.Set{object("t.yaml", "x"), object("t.yaml", "y")}, manifest.Set{object("t.yaml", "y"), object("t.yaml", "x")}, nil},
 		"a list of lengths":   {manifest.Set{object("t.yaml", "x", "l", []any{"a"})}, manifest.Set{object("t.yaml", "x", "l", []any{"a", "b"})}, []string{"Job/x l" + differs}},
 		"of other types":      {manifest.Set{object("t.yaml", "x", "a", map[string]any{}, "b", int64(1), "c", []any{}, "d", nil)}, manifest.Set{object("t.yaml", "x", "a", "", "b", 1.5, "c", map[string]any{}, "d", false)}, []string{"Job/x a" + differs, "Job/x b" + differs, "Job/x c" + differs, "Job/x d" + differs}},
 		"a key in one only":   {manifest.Set{object("t.yaml", "x", "a", nil)}, manifest.Set{object("t.yaml", "x")}, []string{"Job/x a" + differs}},
-		"a name for terminal": {manifest.Set{object("t.yaml", "x\x1b")}, nil, []string{`"Job/x\x1b" is not there each time the chart is rendered (t.yaml)`}},
+		"a name for terminal": {manifest.Set{object("t.yaml", "x\x1b")}, nil, []string{`"Job/x\x1b" is rendered only sometimes (t.yaml)`}},
 	} {
 		t.Run(rule, func(t *testing.T) {
 			if d := cmp.Diff(tc.want, Differences(tc.a, tc.b)); d != "" {
@@ -113,7 +113,7 @@ func TestTimeDependent(t *testing.T) {
 		"charts/s/Chart.yaml", "apiVersion: v2\nname: s\nversion: 1.0.0\n",
 		"charts/s/templates/s.yaml", "{{ block \"x\" . }}\n\n{{ now }}{{ end }}",
 	))
-	const what = "so what it renders changes with time"
+	const what = "so its output changes over time"
 	want := []string{
 		"charts/s/templates/s.yaml:3: the template calls now, " + what,
 		"templates/_p.tpl:3: the template calls now, " + what,

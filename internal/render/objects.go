@@ -16,7 +16,7 @@ const (
 	notesSuffix    = "NOTES.txt"
 )
 
-// objects reads what the templates rendered: text by file, named as the engine names templates.
+// objects decodes the engine's output, keyed by template name.
 func objects(ctx context.Context, chartName string, files map[string]string) (manifest.Set, []string) {
 	set := manifest.Set{}
 	var errs []string
@@ -29,7 +29,7 @@ func objects(ctx context.Context, chartName string, files map[string]string) (ma
 		}
 		source := strings.TrimPrefix(name, chartName+"/")
 		docs, err := manifest.Decode([]byte(files[name]))
-		if err != nil { // a place, without text
+		if err != nil {
 			errs = append(errs, printable(source)+": "+inOutput(err))
 			continue
 		}
@@ -47,7 +47,7 @@ func objects(ctx context.Context, chartName string, files map[string]string) (ma
 	return set, nil
 }
 
-// inOutput says of a place in the rendered text that it is one, since the template's own lines are others.
+// inOutput makes clear that the line number refers to the output, not the template.
 func inOutput(err error) string {
 	var d *manifest.DecodeError
 	if errors.As(err, &d) && d.Line > 0 {
@@ -87,7 +87,7 @@ func onlyItems(tree map[string]any) error {
 	return nil
 }
 
-// appendObjects appends the object that doc is, or those of the list that it is.
+// appendObjects appends doc, or its items if it is a List. It skips test hooks.
 func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, error) {
 	tree, ok := doc.(map[string]any)
 	if !ok {
@@ -104,18 +104,17 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	}
 	items, ok := tree["items"].([]any)
 	if !ok && tree["items"] != nil {
-		return set, notAnObject("a List whose items are no list")
+		return set, notAnObject("List items must be a list")
 	}
 	for _, item := range items {
 		var err error
 		if set, err = appendObjects(set, source, item); err != nil {
-			return set, notAnObject("a List with an item that is not an object")
+			return set, notAnObject("a List item is not an object")
 		}
 	}
 	return set, nil
 }
 
-// isTest tells whether an object is a test hook: one that names test or test-success, alone or among others.
 func isTest(tree map[string]any) bool {
 	metadata, _ := tree["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)

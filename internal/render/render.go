@@ -27,30 +27,28 @@ const (
 	kubeMinor   = "37"
 	helmVersion = "v3.22.0"
 
-	maxOutput = 4 << 20 // bytes that all templates of a chart may render together
+	maxOutput = 4 << 20 // total bytes across all templates
 )
 
-// Input is what is rendered.
+// Input is a chart and the values to render it with.
 type Input struct {
 	Chart     *chart.Chart
-	Name      string // of the release
+	Name      string // release name
 	Namespace string
-	// Values are the chart's defaults with everything laid over them: a default that is missing was
-	// deleted. The defaults of bundled charts are added here. They are only read.
+	// Values are the chart's defaults merged with all overrides, so a missing default counts as deleted. Subchart
+	// defaults are added to a copy.
 	Values map[string]any
-	// Verbatim has an error of a template end with the chart's own words, which may quote any value: it is for
-	// whoever gave them all, and no secret.
+	// Verbatim appends the original message to template errors. It can quote any value, so set it only when the values
+	// hold no secrets.
 	Verbatim bool
 }
 
-// Render renders a chart. The strings say where rendering failed, sorted and, unless the input is Verbatim, without any
-// text that a template or a value produced; there is a set only when there are none.
+// Render returns a chart's objects, or sorted errors that contain no template output unless in.Verbatim is set.
 //
-// Objects come in the order of their files' names and, in a file, of its documents. Lists are expanded;
-// notes, partials and test hooks are left out (decisions §4). When ctx ends, Render returns without waiting
-// for the templates, which then run to their end on their own.
+// Objects are ordered by file name and then by document. Lists are expanded; notes, partials and test hooks are
+// skipped. If ctx is canceled, Render returns while the templates finish in the background.
 func Render(ctx context.Context, in Input) (manifest.Set, []string) {
-	values := layers.CloneTree(in.Values) // the caller may change what it gave once this has returned
+	values := layers.CloneTree(in.Values) // the goroutine may outlive this call
 	return within(ctx, func() (manifest.Set, []string) {
 		h, files, errs := texts(in, values)
 		if len(errs) > 0 {
@@ -60,11 +58,10 @@ func Render(ctx context.Context, in Input) (manifest.Set, []string) {
 	})
 }
 
-// Text is what one template renders, before it is read as objects.
+// Text is the raw output of one template.
 type Text struct{ File, Text string }
 
-// Texts is what the templates of a chart render, in the order of their files' names, also where that is no YAML. It
-// is for those who look at templates, never to be shown. It returns as Render does.
+// Texts is like Render but returns the raw output, which need not be YAML. It may contain secrets: never print it.
 func Texts(ctx context.Context, in Input) ([]Text, []string) {
 	values := layers.CloneTree(in.Values)
 	return within(ctx, func() ([]Text, []string) {
@@ -77,7 +74,7 @@ func Texts(ctx context.Context, in Input) ([]Text, []string) {
 	})
 }
 
-// within runs a job that nothing can stop, for as long as ctx lasts.
+// within runs an uninterruptible job and stops waiting for it when ctx is canceled.
 func within[T any](ctx context.Context, job func() (T, []string)) (T, []string) {
 	var none T
 	if ctx.Err() != nil {
@@ -91,7 +88,7 @@ func within[T any](ctx context.Context, job func() (T, []string)) (T, []string) 
 	go func() {
 		var r result
 		defer func() {
-			if recover() != nil { // its text may quote a value
+			if recover() != nil { // the panic may quote a value
 				r = result{errs: []string{"rendering failed"}}
 			}
 			done <- r
@@ -108,12 +105,12 @@ func within[T any](ctx context.Context, job func() (T, []string)) (T, []string) 
 
 func givenUp(ctx context.Context) string {
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return "rendering did not finish in time"
+		return "rendering timed out"
 	}
-	return "rendering was given up"
+	return "rendering was canceled"
 }
 
-// texts renders all templates, within the bound on what they may render together. It changes the values.
+// texts renders all templates and enforces the output limit.
 func texts(in Input, values map[string]any) (*helmchart.Chart, map[string]string, []string) {
 	h := cloneChart(in.Chart.Helm())
 	files, err := execute(h, in.Name, in.Namespace, values)
@@ -136,7 +133,7 @@ func texts(in Input, values map[string]any) (*helmchart.Chart, map[string]string
 	return h, files, nil
 }
 
-// execute renders all templates of the chart to text, by file. It changes the chart and the values.
+// execute runs Helm's engine. It modifies h and values.
 func execute(h *helmchart.Chart, name, namespace string, values map[string]any) (map[string]string, error) {
 	if err := settle(h, values); err != nil {
 		return nil, err
@@ -156,13 +153,10 @@ func execute(h *helmchart.Chart, name, namespace string, values map[string]any) 
 	})
 }
 
-// settle makes values what templates see: with the defaults of the bundled charts that take part. It changes the
-// chart and the values.
+// settle resolves dependencies and adds the enabled subcharts' defaults to values. It modifies h and values.
 func settle(h *helmchart.Chart, values map[string]any) error {
 	platform, hasPlatform := values[v1alpha1.PlatformKey]
-	if hasPlatform {
-		platform = layers.Clone(platform)
-	}
+	platform = layers.Clone(platform)
 	nullDeleted(values, h.Values, true)
 	if err := resolve(h, values); err != nil {
 		return err
@@ -171,14 +165,13 @@ func settle(h *helmchart.Chart, values map[string]any) error {
 		return err
 	}
 	if hasPlatform {
-		// Nothing a chart has under this key, or imports from a bundled chart, is mixed into it.
+		// Discard anything that the chart's defaults or imports merged into the platform values.
 		values[v1alpha1.PlatformKey] = platform
 	}
 	return nil
 }
 
-// capabilities are what templates see of a cluster and of Helm. Helm's own defaults depend on how the
-// program was linked and on whether it is a test.
+// capabilities returns fixed capabilities, because Helm's defaults depend on linker flags and differ under go test.
 func capabilities() *chartutil.Capabilities {
 	c := &chartutil.Capabilities{
 		KubeVersion: chartutil.KubeVersion{Version: KubeVersion, Major: kubeMajor, Minor: kubeMinor},
@@ -189,11 +182,10 @@ func capabilities() *chartutil.Capabilities {
 	return c
 }
 
-// cloneChart copies what rendering changes: metadata, values and the tree. Templates and files are shared,
-// since nothing writes to them.
+// cloneChart copies the parts that rendering modifies. Templates and files are read-only and stay shared.
 func cloneChart(h *helmchart.Chart) *helmchart.Chart {
 	m := *h.Metadata
-	m.Annotations = cloneStrings(m.Annotations)
+	m.Annotations = maps.Clone(m.Annotations)
 	m.Dependencies = nil
 	for _, d := range h.Metadata.Dependencies {
 		dep := *d
@@ -213,23 +205,12 @@ func cloneChart(h *helmchart.Chart) *helmchart.Chart {
 	return out
 }
 
-// withoutNotes leaves notes out, which nobody reads here and which therefore must not fail (decisions §4).
+// withoutNotes drops NOTES.txt, which is never shown and so must not fail a render.
 func withoutNotes(templates []*helmchart.File) []*helmchart.File {
 	return slices.DeleteFunc(slices.Clone(templates), func(f *helmchart.File) bool { return path.Base(f.Name) == notesSuffix })
 }
 
-func cloneStrings(m map[string]string) map[string]string {
-	if m == nil {
-		return nil
-	}
-	out := make(map[string]string, len(m))
-	for k, v := range m {
-		out[k] = v
-	}
-	return out
-}
-
-// templates are the names by which Helm's errors call the templates of a chart and of those bundled with it.
+// templates returns the template names of a chart and its subcharts as they appear in Helm's errors.
 func templates(h *helmchart.Chart) []string {
 	var names []string
 	for _, t := range h.Templates {

@@ -250,7 +250,7 @@ func TestRenderStopsWaiting(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
 	defer cancel()
 	set, errs := Render(ctx, inputOf(c, nil))
-	if d := cmp.Diff([]string{"rendering did not finish in time"}, errs); d != "" || set != nil {
+	if d := cmp.Diff([]string{"rendering timed out"}, errs); d != "" || set != nil {
 		t.Error(d, set)
 	}
 	// The templates are still at it, so they were not waited for. The time that it took would tell of the machine.

@@ -8,9 +8,8 @@ import (
 	helmchart "helm.sh/helm/v3/pkg/chart"
 )
 
-// Some of Helm's functions answer with the text of their error instead of failing, which then stands in an
-// object as if it were the value, and may quote it. These are the words by which such a text is known, and the
-// functions that answer so.
+// swallowedErrors identifies Helm functions that return their error message instead of failing. The message then ends
+// up in an object and may quote the input.
 var swallowedErrors = []struct{ words, functions string }{
 	{"illegal base64 data at input byte", "b64dec"},
 	{"illegal base32 data at input byte", "b32dec"},
@@ -21,7 +20,7 @@ var swallowedErrors = []struct{ words, functions string }{
 	{"looking for beginning of", "fromJson or fromJsonArray"},
 }
 
-// swallowed finds errors that were rendered, by file, unless the chart or a value has those words itself.
+// swallowed reports the files whose output contains such a message, unless the chart or a value contains it too.
 func swallowed(files map[string]string, h *helmchart.Chart, values map[string]any) []string {
 	var out []string
 	told := map[string]bool{}
@@ -29,7 +28,7 @@ func swallowed(files map[string]string, h *helmchart.Chart, values map[string]an
 		said, forms := false, encoded(e.words)
 		for name, text := range files {
 			says := func(form string) bool { return strings.Contains(text, form) }
-			if told[name] || strings.HasSuffix(name, notesSuffix) || !slices.ContainsFunc(forms, says) {
+			if told[name] || !slices.ContainsFunc(forms, says) || strings.HasSuffix(name, notesSuffix) {
 				continue
 			}
 			if !said && (chartSays(h, e.words) || treeSays(values, e.words)) {
@@ -37,14 +36,14 @@ func swallowed(files map[string]string, h *helmchart.Chart, values map[string]an
 			}
 			said, told[name] = true, true
 			out = append(out, printable(strings.TrimPrefix(name, h.Name()+"/"))+": an error of "+e.functions+
-				" was rendered in place of a value: a value is not what the template takes it for")
+				" was rendered in place of a value: check the format of its input")
 		}
 	}
 	slices.Sort(out)
 	return out
 }
 
-// encoded are the words as they are, and inside base64 at each of the three alignments, as in a Secret's data.
+// encoded returns words and the substrings that identify it in base64 data, at each of the three alignments.
 func encoded(words string) []string {
 	forms := []string{words}
 	for pad := range 3 {

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -13,17 +14,16 @@ import (
 
 // Source is the text of one template.
 type Source struct {
-	// File is its path in the outermost chart, such as charts/sub/templates/worker.yaml.
+	// File is relative to the root chart, such as charts/sub/templates/worker.yaml.
 	File string
-	// Values is where the chart that has it gets its values from: empty for the outermost chart.
+	// Values is the path of the subchart's values; empty for the root chart.
 	Values []string
 	Text   string
-	// Partial tells that it renders nothing by itself.
+	// Partial marks a file that only defines named templates.
 	Partial bool
 }
 
-// Sources are the templates of a chart and of the charts it bundles. A bundled chart that is used under several
-// names has its templates once for each. They are for those who look at templates, never to be shown.
+// Sources returns the templates of a chart and its subcharts, once per alias. They are for analysis, not display.
 func Sources(c *chart.Chart) []Source {
 	h := c.Helm()
 	var out []Source
@@ -47,16 +47,12 @@ func sources(h *helmchart.Chart, prefix string, at []string, out *[]Source) {
 	}
 }
 
-// keysOf are the keys under which a bundled chart gets its values: its aliases, or its name.
+// keysOf returns a subchart's values keys: its aliases, or its name.
 func keysOf(h *helmchart.Chart, name string) []string {
 	var keys []string
 	for _, d := range h.Metadata.Dependencies {
-		switch {
-		case d.Name != name:
-		case d.Alias != "":
-			keys = append(keys, d.Alias)
-		default:
-			keys = append(keys, name)
+		if d.Name == name {
+			keys = append(keys, cmp.Or(d.Alias, name))
 		}
 	}
 	if len(keys) == 0 {
@@ -65,7 +61,7 @@ func keysOf(h *helmchart.Chart, name string) []string {
 	return keys
 }
 
-// Switches are the paths of values that decide which bundled charts take part: those of conditions, and of tags.
+// Switches returns the values paths of all subchart conditions and tags.
 func Switches(c *chart.Chart) [][]string {
 	var out [][]string
 	switches(c.Helm(), nil, &out)
@@ -90,22 +86,19 @@ func switches(h *helmchart.Chart, at []string, out *[][]string) {
 	}
 }
 
-// Condition is what switches one of a chart's own dependencies.
+// Condition is the condition of a direct dependency.
 type Condition struct {
-	// Index is of the entry in Chart.yaml, and Name its alias or name.
+	// Index is the position in Chart.yaml, and Name is the alias or name.
 	Index int
 	Name  string
-	Paths [][]string // of values; the first that is a boolean decides
+	Paths [][]string // values paths; the first boolean decides
 }
 
-// Conditions are those of a chart's own dependencies, in the order of Chart.yaml.
+// Conditions returns the conditions of a chart's direct dependencies, in Chart.yaml order.
 func Conditions(c *chart.Chart) []Condition {
 	var out []Condition
 	for i, d := range c.Helm().Metadata.Dependencies {
-		one := Condition{Index: i, Name: d.Name}
-		if d.Alias != "" {
-			one.Name = d.Alias
-		}
+		one := Condition{Index: i, Name: cmp.Or(d.Alias, d.Name)}
 		for _, condition := range strings.Split(strings.TrimSpace(d.Condition), ",") {
 			if condition != "" {
 				one.Paths = append(one.Paths, strings.Split(condition, "."))
@@ -118,14 +111,13 @@ func Conditions(c *chart.Chart) []Condition {
 	return out
 }
 
-// Defaults are the values that templates see where nobody gives any: the chart's own, those of all charts that it
-// bundles, whether or not they take part, and what it imports from them.
+// Defaults returns the default values of a chart and all its subcharts, enabled or not, including imports.
 func Defaults(c *chart.Chart) map[string]any {
 	h := cloneChart(c.Helm())
 	instantiateAll(h)
 	values := map[string]any{}
 	if imports(h) != nil || coalesce(h, values, false, "") != nil {
-		return layers.CloneTree(c.Defaults) // it does not render either
+		return layers.CloneTree(c.Defaults) // Render reports the error
 	}
 	return values
 }

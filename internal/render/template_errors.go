@@ -10,23 +10,23 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// Helm's and text/template's errors begin in one of these ways, each followed by a place. What comes after
-// the place is the chart's text: it can carry a value, or be made to look like another place.
+// prefixes precede the location in Helm and text/template errors. The chart controls everything after the location,
+// which can contain a value or a forged location.
 var prefixes = []string{"execution error at (", "parse error at (", "execution error in (", "parse error in (", "template: "}
 
-// position is the line and column behind a template's name, up to what ends it in Helm's shapes.
+// position matches the line and column after a template name.
 var position = lazy.Regexp(`^(:[0-9]{1,7}(?::[0-9]{1,7})?)?(?:\)|: )`)
 
-// where says at which place an error of the engine is, and nothing else.
+// where returns only the location of an engine error.
 func where(err error, h *helmchart.Chart) string {
 	place, _ := locate(err, h)
 	return place
 }
 
-// maxWords bounds what is told of a chart's own words.
+// maxWords limits a verbatim message, in bytes.
 const maxWords = 1000
 
-// verbatim is where, and then what the engine and the chart say, in one line.
+// verbatim returns the location and the original message on one line.
 func verbatim(err error, h *helmchart.Chart) string {
 	place, words := locate(err, h)
 	words = strings.Join(strings.Fields(words), " ")
@@ -39,7 +39,7 @@ func verbatim(err error, h *helmchart.Chart) string {
 	return place + ": " + words
 }
 
-// locate parts an error of the engine into its place, and what comes after it.
+// locate splits an engine error into location and message.
 func locate(err error, h *helmchart.Chart) (place, words string) {
 	var m *mismatch
 	if errors.As(err, &m) {
@@ -51,7 +51,7 @@ func locate(err error, h *helmchart.Chart) (place, words string) {
 		if !ok {
 			continue
 		}
-		// The longest name that fits is the template: another one's name may be its beginning.
+		// Use the longest match, because one template name can be a prefix of another.
 		name, pos, words := "", "", ""
 		for _, n := range templates(h) {
 			after, ok := strings.CutPrefix(rest, n)
@@ -73,7 +73,7 @@ func locate(err error, h *helmchart.Chart) (place, words string) {
 	return "template error", text
 }
 
-// printable is a name from a chart, fit for a terminal.
+// printable quotes a name that is unsafe for a terminal.
 func printable(name string) string {
 	if q := strconv.Quote(name); q != `"`+name+`"` {
 		return q

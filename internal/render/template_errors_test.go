@@ -49,16 +49,16 @@ func TestErrorsSayWhereAndNotWhat(t *testing.T) {
 		"YAML that cannot be parsed":          {one("a: b\nc: {{ .Values.secret }}: x: y\n"), "templates/worker.yaml: line 2 of its output: not valid YAML"},
 		"an alias that is a value":            {one("a: *{{ .Values.secret }}\n"), "templates/worker.yaml: not valid YAML"},
 		"a duplicate key that is a value":     {one("{{ .Values.secret }}: 1\n{{ .Values.secret }}: 2\n"), "templates/worker.yaml: line 2 of its output: duplicate key, first set on line 1"},
-		"a key that is a mapping":             {one("? {a: {{ .Values.secret }}}\n: 1\n"), "templates/worker.yaml: line 1 of its output: a key that is not a string"},
+		"a key that is a mapping":             {one("? {a: {{ .Values.secret }}}\n: 1\n"), "templates/worker.yaml: line 1 of its output: map key is not a string"},
 		"a document that is a value":          {one("{{ .Values.secret }}\n"), "templates/worker.yaml: a document that is not an object"},
 		"a document that is a list":           {one("- {{ .Values.secret }}\n"), "templates/worker.yaml: a document that is not an object"},
-		"a List of values":                    {one("kind: List\nitems: [{{ .Values.secret }}]\n"), "templates/worker.yaml: a List with an item that is not an object"},
+		"a List of values":                    {one("kind: List\nitems: [{{ .Values.secret }}]\n"), "templates/worker.yaml: a List item is not an object"},
 		"a List with a field of its own":      {one("apiVersion: v1\nkind: List\nhostNetwork: true\nitems: []\n"), "templates/worker.yaml: a List with a field besides items, which counts for nothing"},
 		"a List with its items misspelt":      {one("kind: List\nitmes: [{{ .Values.secret }}]\n"), "templates/worker.yaml: a List with a field besides items, which counts for nothing"},
 		"a List with metadata":                {one("kind: List\nmetadata: {namespace: {{ .Values.secret }}}\nitems: []\n"), "templates/worker.yaml: a List with metadata of its own, which counts for nothing (metadata)"},
 		"a List of another version":           {one("apiVersion: x{{ .Values.secret }}\nkind: List\nitems: []\n"), "templates/worker.yaml: a List (apiVersion) that is not of v1"},
-		"a List that is a value":              {one("kind: List\nitems: {{ .Values.secret }}\n"), "templates/worker.yaml: a List whose items are no list"},
-		"a b64dec of what is not":             {one("x: y\na: {{ b64dec .Values.secret }}: {{ .Values.secret }}: b\n"), "templates/worker.yaml: an error of b64dec was rendered in place of a value: a value is not what the template takes it for"},
+		"a List that is a value":              {one("kind: List\nitems: {{ .Values.secret }}\n"), "templates/worker.yaml: List items must be a list"},
+		"a b64dec of what is not":             {one("x: y\na: {{ b64dec .Values.secret }}: {{ .Values.secret }}: b\n"), "templates/worker.yaml: an error of b64dec was rendered in place of a value: check the format of its input"},
 		"toYaml at the wrong depth":           {one("a:\n  b: 1\n {{ toYaml .Values.map }}\n"), "templates/worker.yaml: line"},
 		"a value where a chart's values go":   {exampleChart("charts/s/Chart.yaml", "apiVersion: v2\nname: s\nversion: 1.0.0\n"), ""},
 		"a template of a bundled chart":       {exampleChart("charts/t/Chart.yaml", "apiVersion: v2\nname: t\nversion: 1.0.0\n", "charts/t/templates/x.yaml", "{{ fail .Values.global.secret }}"), "template error at example/charts/t/templates/x.yaml:1:3"},
@@ -74,7 +74,7 @@ func TestErrorsSayWhereAndNotWhat(t *testing.T) {
 			}
 			if tc.want == "" {
 				given["s"] = canary
-				tc.want = "values: s must be an object: it holds the values of a bundled chart"
+				tc.want = "values: s must be an object: it holds subchart values"
 			}
 			set, errs := Render(t.Context(), inputOf(chartOf(t, tc.files), given))
 			if len(errs) != 1 || set != nil {
@@ -129,7 +129,7 @@ func TestMismatchNamesThePath(t *testing.T) {
 		"s.deep": {"s": map[string]any{"deep": []any{canary}}},
 	} {
 		_, errs := Render(t.Context(), inputOf(c, given))
-		want := []string{fmt.Sprintf("values: %s must be an object: it holds the values of a bundled chart", path)}
+		want := []string{fmt.Sprintf("values: %s must be an object: it holds subchart values", path)}
 		if d := cmp.Diff(want, errs); d != "" {
 			t.Error(d)
 		}

@@ -10,9 +10,8 @@ import (
 	layers "zaentrum.io/zae/internal/values"
 )
 
-// Validate says what is wrong with values by the schema of the chart and by those of the bundled charts that take
-// part, sorted, as inputs.Schema.Validate does; what is in a bundled chart's values begins with its name. As in
-// Helm, all are held against what templates see: with the defaults of bundled charts and what they export.
+// Validate checks values against the schemas of the chart and its enabled subcharts and returns sorted errors. As in
+// Helm, it validates after subchart defaults and imports are merged.
 func Validate(in Input, schema *inputs.Schema) []string {
 	h := cloneChart(in.Chart.Helm())
 	values := layers.CloneTree(in.Values)
@@ -24,14 +23,13 @@ func Validate(in Input, schema *inputs.Schema) []string {
 	return slices.Compact(found)
 }
 
-// bundledSchemas goes through the charts that h bundles; values are h's own and stand at a dotted path, which
-// ends in a dot.
+// bundledSchemas validates the subcharts of h. at is the path of h's values, ending in a dot.
 func bundledSchemas(h *helmchart.Chart, values map[string]any, prefix, at string) []string {
 	var found []string
 	for _, sub := range h.Dependencies() {
 		tree, ok := values[sub.Name()].(map[string]any)
 		if !ok {
-			continue // nothing to look at: anything but an object was an error before
+			continue // coalesce has already rejected other types
 		}
 		schema, err := inputs.Parse(sub.Schema)
 		if err != nil {

@@ -46,7 +46,7 @@ func TestSchemasOfBundledChartsCount(t *testing.T) {
 		"the chart's own, with defaults":     {bundled("values.schema.json", `{"properties":{"db":{"required":["port"]},"fromDB":{"type":"boolean"}},"required":["db","fromDB"]}`), nil, nil},
 		"the chart's own, with a default of": {bundled("values.schema.json", `{"properties":{"db":{"properties":{"port":{"maximum":10}}}}}`), nil, []string{"db.port: must be at most 10"}},
 		"both":                               {bundled("values.schema.json", `{"required":["zz"]}`, db, `{"required":["name"]}`), map[string]any{"replica": map[string]any{"enabled": false}}, []string{"db.name: is required", "zz: is required"}},
-		"something else than an object":      {bundled(), map[string]any{"db": canary}, []string{"values: db must be an object: it holds the values of a bundled chart"}},
+		"something else than an object":      {bundled(), map[string]any{"db": canary}, []string{"values: db must be an object: it holds subchart values"}},
 	} {
 		t.Run(rule, func(t *testing.T) {
 			silenceHelm(t)

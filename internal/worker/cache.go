@@ -6,40 +6,49 @@ import (
 	"zaentrum.io/zae/internal/chart"
 )
 
-// maxLoaded bounds the unpacked size of the charts that are kept loaded in one process.
-const maxLoaded = 48 << 20
+// Cache limits.
+const (
+	maxLoaded     = 48 << 20 // unpacked bytes of the charts in one worker
+	maxKnown      = 1024     // entries per cache
+	maxKnownBytes = 16 << 20 // bytes per cache in the pool
+)
 
-// charts keeps loaded charts by the digest of their archive. The zero value is empty.
-type charts struct {
-	mu     sync.Mutex
-	held   map[string]*loaded
-	weight int64
+// memo is a size-limited cache. The zero value is empty.
+type memo[T any] struct {
+	mu    sync.Mutex
+	held  map[string]T
+	bytes int
 }
 
-// get is the chart, if it is at hand.
-func (c *charts) get(digest string) (*loaded, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	l, ok := c.held[digest]
-	return l, ok
+func (m *memo[T]) get(key string) (T, bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	v, ok := m.held[key]
+	return v, ok
 }
 
-// of is the chart, loaded now if it is not at hand. A chart that cannot be loaded is not remembered.
-func (c *charts) of(a *chart.Archive) (*loaded, error) {
+// put stores v. A full cache is cleared, because entries are cheap to recompute.
+func (m *memo[T]) put(key string, v T, bytes, limit int) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.held == nil || len(m.held) >= maxKnown || m.bytes+bytes > limit {
+		m.held, m.bytes = make(map[string]T), 0
+	}
+	m.held[key] = v
+	m.bytes += bytes
+}
+
+// charts caches loaded charts by archive digest.
+type charts struct{ memo[*loaded] }
+
+// load returns the cached chart or loads it. Failures are not cached.
+func (c *charts) load(a *chart.Archive) (*loaded, error) {
 	if l, ok := c.get(a.Digest); ok {
 		return l, nil
 	}
 	l, err := load(a)
-	if err != nil || a.Digest == "" {
-		return l, err
+	if err == nil && a.Digest != "" {
+		c.put(a.Digest, l, int(l.chart.Weight()), maxLoaded)
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	// At the bound all are forgotten: each costs one loading, and nothing is kept count of.
-	if weight := l.chart.Weight(); c.held == nil || c.weight+weight > maxLoaded {
-		c.held, c.weight = map[string]*loaded{}, 0
-	}
-	c.held[a.Digest] = l
-	c.weight += l.chart.Weight()
-	return l, nil
+	return l, err
 }

@@ -9,25 +9,24 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// What stands in a secret for its form, and is the same in every secret of that form: the scheme of an address, the
-// marks around a key, the names of fields.
+// forms match the structural parts of a secret, which a decoy keeps: URL schemes and PEM markers.
 var forms = []func() *regexp.Regexp{
 	lazy.Regexp(`^[A-Za-z][A-Za-z0-9+.-]*://`),
 	lazy.Regexp(`-----(BEGIN|END) [A-Z0-9 ]+-----`),
 }
 
-// fieldNames are those of JSON, with what else in it is no text.
+// fieldNames matches JSON keys, escapes and literals.
 var fieldNames = lazy.Regexp(`"(?:[^"\\]|\\.)*"\s*:|\\u[0-9a-fA-F]{4}|\\.|\b(?:true|false|null)\b`)
 
-// lineNames are those of files with a setting on each line.
+// lineNames matches the keys of line-based configuration files.
 var lineNames = lazy.Regexp(`(?m)^[ \t-]*[A-Za-z_][A-Za-z0-9_.-]*[ \t]*(?::(?:[ \t]|$)|=)`)
 
-// likeness is how another secret of the same form is made of one: each letter and each digit becomes another of its
-// kind, but for those of the form.
+// likeness is a stand-in for a secret in the same format. Each non-structural letter or digit can be replaced with
+// another of its class.
 type likeness struct {
 	secret []rune
-	form   []bool // not to be changed
-	other  []bool // changed so far
+	form   []bool // structural positions
+	other  []bool // replaced positions
 }
 
 func likenessOf(secret string) *likeness {
@@ -40,7 +39,7 @@ func likenessOf(secret string) *likeness {
 	case strings.Contains(trimmed, "\n"):
 		patterns = append(patterns[:len(patterns):len(patterns)], lineNames)
 	}
-	index := make(map[int]int, len(l.secret)) // of runes, by that of their first byte
+	index := make(map[int]int, len(l.secret)) // byte offset to rune index
 	n := 0
 	for at := range secret {
 		index[at] = n
@@ -57,7 +56,7 @@ func likenessOf(secret string) *likeness {
 	return l
 }
 
-// changeable are the places that can be changed.
+// changeable returns the positions that can be replaced.
 func (l *likeness) changeable() []int {
 	var out []int
 	for i, r := range l.secret {
@@ -74,7 +73,7 @@ func (l *likeness) change(places []int, to bool) {
 	}
 }
 
-// text is the secret as far as it is changed.
+// text returns the secret with the current replacements.
 func (l *likeness) text() string {
 	out := make([]rune, len(l.secret))
 	for i, r := range l.secret {
@@ -85,10 +84,10 @@ func (l *likeness) text() string {
 	return string(out)
 }
 
-// minKept is the shortest part of a secret that is looked for by itself: shorter ones stand in other texts by accident.
+// minKept is the shortest secret fragment to search for; shorter ones match by accident.
 const minKept = 4
 
-// kept are the parts that are neither changed nor of the form.
+// kept returns the fragments that are neither replaced nor structural.
 func (l *likeness) kept() []string {
 	var out []string
 	from := 0
@@ -104,10 +103,10 @@ func (l *likeness) kept() []string {
 	return out
 }
 
-// circles are the letters and digits that stand in for each other. Those of a hexadecimal number stay such.
+// circles are the character classes. Hex digits have their own so that a hex string stays valid.
 var circles = []string{"abcdef", "ghijklmnopqrstuvwxyz", "ABCDEF", "GHIJKLMNOPQRSTUVWXYZ", "123456789"}
 
-// next is the letter or digit after one, of the same kind; anything else is itself.
+// next returns the next character in r's class, or r if it is not a letter or digit.
 func next(r rune) rune {
 	if r == '0' {
 		return '1'

@@ -19,78 +19,76 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// Chart is what is known of a chart without its values and templates. It may be shared and must not be
-// changed.
+// Chart is a chart's metadata and schema. It is shared and must not be modified.
 type Chart struct {
 	Facts      v1alpha1.PlanChart
 	APIVersion string
 	Type       string
-	// CRDs are the paths of everything in a crds directory of the chart or of a bundled one, sorted.
+	// CRDs are the sorted paths under crds/ in the chart and its subcharts.
 	CRDs []string
-	// Schema is values.schema.json; nil when there is none and when it is too large to be read.
+	// Schema is values.schema.json, or nil if it is missing or too large.
 	Schema []byte
-	// SchemaError, when not empty, is why the schema cannot be used.
+	// SchemaError explains why the schema is unusable.
 	SchemaError string
-	// Inputs are what the schema asks for, in document order.
+	// Inputs are the schema's inputs, in document order.
 	Inputs []inputs.Input
 	// SchemaWarnings are for the chart's author.
 	SchemaWarnings []inputs.Warning
 }
 
-// Job is what to render a chart with.
+// Job holds the values and options of one render.
 type Job struct {
-	Name      string // of the addon, which is the release
+	Name      string // addon and release name
 	Namespace string
 	Spec      map[string]any
 	From      []values.From
 	Generated map[string]string
 	Platform  map[string]any
-	// ValidateOnly leaves rendering out.
+	// ValidateOnly skips rendering.
 	ValidateOnly bool
-	// Verbatim has template errors end with the chart's own words; see render.Input.
+	// Verbatim keeps the original message in template errors; see render.Input.
 	Verbatim bool
-	// Dependence asks for what depends on secrets, too.
+	// Dependence requests Result.Dependence.
 	Dependence bool
-	// Texts asks for what the templates render instead of the objects: also where that is no YAML.
+	// Texts requests the raw template output instead of objects.
 	Texts bool
 }
 
-// Result is what rendering came to.
+// Result is the outcome of a Job.
 type Result struct {
-	// Checksum is of the merged values.
+	// Checksum identifies the merged values.
 	Checksum string
-	// Inputs tell where the value of each input comes from.
+	// Inputs reports the source of each input's value.
 	Inputs []v1alpha1.PlanInput
-	// ValuesErrors are sorted, and each is there once; none of them carries a value.
+	// ValuesErrors are sorted and unique, and contain no values.
 	ValuesErrors []string
-	// Objects are as the chart wrote them; none when there are ValuesErrors.
+	// Objects is empty if there are ValuesErrors.
 	Objects manifest.Set
-	// Texts are what the templates render, when that was asked for.
+	// Texts is the raw template output, if requested.
 	Texts []render.Text
-	// Warnings are what the chart renders otherwise each time, when that was looked for.
+	// Warnings report nondeterministic output.
 	Warnings []string
-	// Leaks are secret inputs that the chart puts where everybody reads them.
+	// Leaks report secret inputs rendered outside a Secret's data.
 	Leaks []string
 	// Notes are warnings about how the output was adjusted, such as a dropped duplicate env entry.
 	Notes []string
-	// Dependence is what depends on secrets; nil when there are none, and when it was not asked for.
+	// Dependence is nil unless it was requested and there are secrets.
 	Dependence *Dependence
 }
 
-// Overrun says that a chart needs more than it may have, and its worker was ended.
+// Overrun reports that a worker was stopped because a chart exceeded a limit.
 type Overrun struct {
-	// What it needed too much of, for people.
+	// What is the message for users.
 	What string
-	// Bound is the same as one word, out of Bounds.
+	// Bound is one of Bounds.
 	Bound string
-	// Again tells that another try may go better: the machine, not the chart, may have been slow.
+	// Again means that a retry may succeed, because the machine may have been the cause.
 	Again bool
 
-	stray bool // something else than the job may have been the end of the process
+	stray bool // something other than this job may have killed the process
 }
 
-// Bounds are what a chart can need too much of: the time it took, processor time, memory, depth of recursion; a
-// crash for no known reason; and the system that ended the process.
+// Bounds lists the causes of an Overrun, for use as metric labels.
 var Bounds = []string{boundTime, boundProcessor, boundMemory, boundRecursion, boundCrash, boundKilled}
 
 const (
@@ -102,28 +100,21 @@ const (
 	boundKilled    = "killed"
 )
 
-// Error is the finding.
+// Error implements error.
 func (o *Overrun) Error() string { return o.What }
 
-// The most that a chart may render: objects, and values in all of them together.
+// Limits on a chart's rendered objects and on their total fields and list items.
 const (
 	MaxObjects = 500
 	MaxNodes   = 100_000
 )
 
-// loaded is a chart with its schema compiled.
+// loaded is a chart with its compiled schema.
 type loaded struct {
 	chart     *chart.Chart
 	schema    *inputs.Schema // nil when it cannot be used
 	schemaErr error
-	found     sync.Once
-	all       map[string]any // what defaults has found
-}
-
-// defaults are the values that are there when nobody gives any, those of bundled charts too.
-func (l *loaded) defaults() map[string]any {
-	l.found.Do(func() { l.all = render.Defaults(l.chart) })
-	return l.all
+	defaults  func() map[string]any // includes subchart defaults
 }
 
 func load(a *chart.Archive) (*loaded, error) {
@@ -131,7 +122,7 @@ func load(a *chart.Archive) (*loaded, error) {
 	if err != nil {
 		return nil, err
 	}
-	l := &loaded{chart: c}
+	l := &loaded{chart: c, defaults: sync.OnceValue(func() map[string]any { return render.Defaults(c) })}
 	l.schema, l.schemaErr = inputs.Parse(c.Schema)
 	return l, nil
 }
@@ -139,9 +130,7 @@ func load(a *chart.Archive) (*loaded, error) {
 func (l *loaded) describe() *Chart {
 	c := l.chart
 	out := &Chart{Facts: shortened(c.Facts()), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs}
-	if len(out.CRDs) > maxListed {
-		out.CRDs = out.CRDs[:maxListed]
-	}
+	out.CRDs = out.CRDs[:min(len(out.CRDs), maxListed)]
 	if len(c.Schema) <= inputs.MaxSchemaBytes {
 		out.Schema = c.Schema
 	}
@@ -154,13 +143,12 @@ func (l *loaded) describe() *Chart {
 	return out
 }
 
-// What is handed over of a chart's own texts, which may be as long as the chart: no plan shows more.
+// Limits on chart-controlled strings and lists in a response. Plans never show more.
 const (
 	maxText   = 8 << 10
 	maxListed = 256
 )
 
-// shortened are the facts with no text longer than anybody reads.
 func shortened(f v1alpha1.PlanChart) v1alpha1.PlanChart {
 	for _, t := range []*string{&f.Name, &f.Version, &f.AppVersion, &f.Description} {
 		*t = short(*t)
@@ -182,7 +170,7 @@ func short(text string) string {
 	return strings.ToValidUTF8(text[:maxText], "") + "…"
 }
 
-// weight is how much memory a Chart takes, roughly.
+// weight estimates the size in bytes.
 func (c *Chart) weight() int {
 	n := 1024 + len(c.Schema)
 	for k, v := range c.Facts.Annotations {
@@ -198,14 +186,13 @@ func (l *loaded) layers(j Job) values.Layers {
 	}
 }
 
-// helmLint runs Helm's own lint on the chart, which lies unpacked at root.
 func (l *loaded) helmLint(root string, j Job) []render.HelmFinding {
 	found := render.HelmLint(root, l.layers(j).Merged(), j.Namespace)
 	return found[:min(len(found), maxListed)]
 }
 
-// render merges, validates and renders. With twice, it renders two times and says what differs, and once more, with
-// other secrets, for what depends on them; for that there is so much processor time, from the beginning.
+// render merges, validates and renders. If twice is set, it also checks for nondeterminism and secret-derived data;
+// spend is the job's CPU time after which no more decoys are tried.
 func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Duration) *Result {
 	until := processorTime() + spend
 	layers := l.layers(j)
@@ -233,7 +220,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 	return out
 }
 
-// objects renders, twice if need be, and says what is told of what comes out.
+// objects renders the chart and fills in the objects and warnings.
 func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twice bool) {
 	out.Objects, out.ValuesErrors = render.Render(ctx, in)
 	if problem := tooMuch(out.Objects); problem != "" {
@@ -245,14 +232,14 @@ func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twic
 	}
 	again, errs := render.Render(ctx, in)
 	if len(errs) > 0 {
-		out.Warnings = append(out.Warnings, "the chart cannot be rendered a second time: "+errs[0])
+		out.Warnings = append(out.Warnings, "the second render of the chart failed: "+errs[0])
 	} else {
 		out.Warnings = append(out.Warnings, render.Differences(out.Objects, again)...)
 	}
 	out.Warnings = append(out.Warnings, render.TimeDependent(l.chart)...)
 }
 
-// tooMuch is why a set is not handed over.
+// tooMuch returns an error message if set exceeds a limit.
 func tooMuch(set manifest.Set) string {
 	if n := len(set); n > MaxObjects {
 		return fmt.Sprintf("the templates render %d objects, the limit is %d", n, MaxObjects)
@@ -282,22 +269,21 @@ func nodes(v any) int {
 	return n
 }
 
-// inPlain names the secrets that stand among the plain values.
+// inPlain reports secret inputs that are set in spec.values.
 func (l *loaded) inPlain(spec map[string]any) []string {
 	var out []string
 	for _, path := range l.schema.PlainSecrets(spec) {
-		out = append(out, path+": is a secret input and stands in the plain values: take it out of values and give it as a secret")
+		out = append(out, path+": is a secret; remove it from values and pass it with --set-secret or valuesFrom")
 	}
 	return out
 }
 
-// Direct does the same work in this process, where a chart can end it. It is what worker processes run, and
-// what a benchmark compares them with.
+// Direct renders in the current process, without isolation. Tests and benchmarks compare it with Pool.
 type Direct struct{ charts charts }
 
 // Inspect loads a chart and reads its schema.
 func (d *Direct) Inspect(_ context.Context, a *chart.Archive) (*Chart, error) {
-	l, err := d.charts.of(a)
+	l, err := d.charts.load(a)
 	if err != nil {
 		return nil, err
 	}
@@ -306,14 +292,14 @@ func (d *Direct) Inspect(_ context.Context, a *chart.Archive) (*Chart, error) {
 
 // Render renders a chart once.
 func (d *Direct) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, error) {
-	l, err := d.charts.of(a)
+	l, err := d.charts.load(a)
 	if err != nil {
 		return nil, err
 	}
 	return l.render(ctx, j, false, 0), nil
 }
 
-// wireFault is a fault as it travels.
+// wireFault is the serializable part of a fault.
 type wireFault struct {
 	Code    fault.Code
 	Message string
@@ -322,7 +308,7 @@ type wireFault struct {
 
 func toWire(err error) *wireFault {
 	var f *fault.Fault
-	if !errors.As(err, &f) { // loading makes faults only; the text of anything else is not known to be clean
+	if !errors.As(err, &f) { // other errors may quote chart content
 		return &wireFault{Code: fault.Chart, Message: "the chart cannot be loaded"}
 	}
 	return &wireFault{f.Code, f.Message, f.Hint}

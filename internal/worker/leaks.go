@@ -11,11 +11,10 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// minLeak is the shortest secret value that is looked for: shorter ones stand in other texts by accident.
+// minLeak is the shortest secret to search for; shorter ones match by accident.
 const minLeak = 8
 
-// leaks names the objects that hold the value of a secret input outside of a Secret's data, where everybody
-// reads it who may read the object: the first field of each, and never the value.
+// leaks reports the first field of each object that contains a secret input outside a Secret's data.
 func leaks(set manifest.Set, in []inputs.Input, merged map[string]any) []string {
 	var out []string
 	for _, input := range in {
@@ -29,14 +28,14 @@ func leaks(set manifest.Set, in []inputs.Input, merged map[string]any) []string 
 		}
 		for _, o := range set {
 			if field, found := holds(o.Tree, "", secret, o.ID().Kind == "Secret"); found {
-				out = append(out, fmt.Sprintf("%s: the secret input %s stands outside of a Secret's data (%s)", o.ID(), input.Path, field))
+				out = append(out, fmt.Sprintf("%s: secret input %s is exposed outside a Secret's data (%s)", o.ID(), input.Path, field))
 			}
 		}
 	}
 	return out
 }
 
-// holds is the first field, in the order of paths, that has the text in it, as a value or in its name.
+// holds returns the first path whose key or value contains secret.
 func holds(v any, at, secret string, isSecret bool) (string, bool) {
 	switch v := v.(type) {
 	case string:
@@ -55,10 +54,7 @@ func holds(v any, at, secret string, isSecret bool) (string, bool) {
 			if strings.Contains(key, secret) {
 				return at, true
 			}
-			path := key
-			if at != "" {
-				path = at + "." + key
-			}
+			path := strings.TrimPrefix(at+"."+key, ".")
 			if field, found := holds(v[key], path, secret, false); found {
 				return field, true
 			}

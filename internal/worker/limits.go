@@ -2,14 +2,13 @@ package worker
 
 import "time"
 
-// Limits bound one job. The zero value of a field is its default.
+// Limits are the resource limits of one job. Zero fields use the defaults.
 type Limits struct {
-	// CPU is processor time, 3 s by default.
+	// CPU limits CPU time.
 	CPU time.Duration
-	// Wall is time, 30 s by default. It ends what waits instead of working; on a machine that is busy, or stands still for a
-	// moment, a good chart waits too.
+	// Wall limits elapsed time. The default is generous because valid charts are also slow on a busy machine.
 	Wall time.Duration
-	// Memory is bytes, 384 MiB by default: of the whole process, with the charts it keeps.
+	// Memory limits the whole process, including cached charts, in bytes.
 	Memory int64
 }
 
@@ -20,8 +19,7 @@ const (
 	DefaultMemory = 384 << 20
 )
 
-// maxStack ends runaway recursion of templates and of what reads them. Helm's own bound on includes and
-// text/template's bound on nesting stay far below it.
+// maxStack stops runaway recursion. The nesting limits of Helm and text/template need far less.
 const maxStack = 128 << 20
 
 func (l Limits) withDefaults() Limits {
@@ -37,7 +35,7 @@ func (l Limits) withDefaults() Limits {
 	return l
 }
 
-// Exit statuses of a worker that ended itself.
+// Exit codes of a worker that stops itself.
 const (
 	exitCPU    = 81
 	exitMemory = 82

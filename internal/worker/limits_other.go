@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Elsewhere the watchdog and the pool's clock bound a worker by themselves.
+// On other systems only the memory watchdog and the pool's timeout limit a worker.
 
 func confine(int64) {}
 

@@ -15,25 +15,24 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// confine takes away what a worker does not need: writing files, opening more than a few, core dumps, and
-// memory well over its bound, which the kernel then refuses at once, however fast it is asked for.
+// confine disables core dumps and file writes and limits open files and memory. The kernel's memory limit catches
+// allocations that are too fast for the watchdog.
 func confine(memory int64) {
 	set := func(resource int, n uint64) {
-		_ = unix.Setrlimit(resource, &unix.Rlimit{Cur: n, Max: n}) // what the system refuses, the watchdog still bounds
+		_ = unix.Setrlimit(resource, &unix.Rlimit{Cur: n, Max: n}) // best effort: the watchdog still applies
 	}
 	set(unix.RLIMIT_CORE, 0)
 	set(unix.RLIMIT_FSIZE, 0)
 	set(unix.RLIMIT_NOFILE, 16)
-	if !raceDetector { // which keeps a shadow of all memory
-		// The runtime keeps some memory of its own beside what it hands out.
+	if !raceDetector { // it needs shadow memory
+		// Leave room for runtime overhead.
 		set(unix.RLIMIT_DATA, uint64(min(memory, math.MaxInt64/2))+192<<20)
 	}
 }
 
-// apart keeps the keyboard's interrupt from a worker: who started it decides when it ends.
+// apart starts the worker in its own process group so that Ctrl-C reaches only the parent.
 func apart(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }
 
-// processorTime is what this process has used so far.
 func processorTime() time.Duration {
 	var u unix.Rusage
 	if unix.Getrusage(unix.RUSAGE_SELF, &u) != nil {
@@ -44,8 +43,8 @@ func processorTime() time.Duration {
 
 var peakLine = lazy.Regexp(`(?m)^VmHWM:\s*([0-9]+) kB$`)
 
-// peak is the most memory that this process has used so far; 0 where the system does not tell. What getrusage knows
-// counts the program that started this one, too.
+// peak returns the peak resident memory, or 0 if unknown. getrusage is unsuitable because it inherits the parent's
+// peak.
 func peak() int64 {
 	text, err := os.ReadFile("/proc/self/status")
 	if err != nil {

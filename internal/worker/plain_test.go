@@ -37,7 +37,7 @@ func TestASecretAmongPlainValuesIsRefusedWhereverItStands(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const what = ": is a secret input and stands in the plain values: take it out of values and give it as a secret"
+	const what = ": is a secret; remove it from values and pass it with --set-secret or valuesFrom"
 	if d := cmp.Diff([]string{"d.t" + what, "m.a" + what, "url" + what, "users[1].password" + what}, got.ValuesErrors); d != "" {
 		t.Error(d)
 	}
@@ -50,8 +50,8 @@ func TestSecretsOutsideOfSecretsAreTold(t *testing.T) {
 	pool := newPool(t, worker.Options{})
 	for dir, want := range map[string][]string{
 		"hostile/secret-in-names": {
-			"ConfigMap/" + canary + ": the secret input token stands outside of a Secret's data (metadata.name)",
-			"Deployment/worker: the secret input token stands outside of a Secret's data (spec.template.spec.containers[0].image)",
+			"ConfigMap/" + canary + ": secret input token is exposed outside a Secret's data (metadata.name)",
+			"Deployment/worker: secret input token is exposed outside a Secret's data (spec.template.spec.containers[0].image)",
 		},
 		"example/1.2.0": nil,
 	} {

@@ -17,18 +17,17 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// Options configure a Pool. The zero value of a field is its default.
+// Options configure a Pool. Zero fields use the defaults.
 type Options struct {
-	// Program is the file to run as a worker, this very program by default. It must call Serve when Requested
-	// says so.
+	// Program is the worker executable, by default the current one. It must call Serve when Requested is true.
 	Program string
-	// Max is how many processes work at the same time, 2 by default. Who comes later waits its turn.
+	// Max is the number of concurrent jobs, 2 by default. Further jobs wait.
 	Max int
-	// Idle is how long a process without work is kept, a minute by default: an addon of which nothing changes
-	// is not rendered, and a process that is not needed need not be there.
+	// Idle is how long an idle process is kept, a minute by default. Unchanged addons are not rendered, so a quiet
+	// operator needs no workers.
 	Idle   time.Duration
 	Limits Limits
-	// Now is the clock by which refusals age; nil is time.Now.
+	// Now is the clock that expires cached overruns; nil means time.Now.
 	Now func() time.Time
 }
 
@@ -36,35 +35,30 @@ const (
 	defaultMax  = 2
 	defaultIdle = time.Minute
 
-	// maxKnown and maxKnownBytes bound what is remembered of charts and of jobs, each.
-	maxKnown      = 1024
-	maxKnownBytes = 16 << 20
-	// overrunAge is how long an overrun is answered without another try: long enough that a hostile chart
-	// costs next to nothing, short enough that a larger bound or a new program shows.
+	// overrunAge is how long an overrun is cached, so that a hostile chart costs little but is eventually retried.
 	overrunAge = 10 * time.Minute
-	// slowAge is the same for one that may go better on a machine that is less busy: tried at once, again and again,
-	// such charts would be what keeps it busy.
+	// slowAge is how long a timeout is cached. Load may have caused it, but immediate retries would add to the load.
 	slowAge = time.Minute
 )
 
-// Pool runs jobs in worker processes. It is safe for use by several goroutines.
+// Pool runs jobs in worker processes. It is safe for concurrent use.
 type Pool struct {
 	o     Options
 	slots chan struct{}
 
 	mu     sync.Mutex
 	live   map[*process]bool
-	idle   []*process // the one used last is at the end
+	idle   []*process // most recently used last
 	closed bool
 	counts Stats
 	all    sync.WaitGroup
 
 	inspected memo[*Chart]
-	checked   memo[told] // of jobs that were rendered twice
+	checked   memo[told]
 	overruns  memo[overrun]
 }
 
-// told is what is found out about a job once.
+// told holds the results that are computed only on a job's first render.
 type told struct {
 	warnings   []string
 	dependence *Dependence
@@ -86,12 +80,12 @@ type overrun struct {
 	until time.Time
 }
 
-// NewPool makes a pool. It starts no process before there is work. Close it when it is no longer needed.
+// NewPool returns a pool that starts processes on demand. The caller must close it.
 func NewPool(o Options) (*Pool, error) {
 	if o.Program == "" {
 		var err error
 		if o.Program, err = thisProgram(); err != nil {
-			return nil, fault.New(fault.Internal, "render worker: this program's own file cannot be found").Because(err)
+			return nil, fault.New(fault.Internal, "render worker: cannot find the current executable").Because(err)
 		}
 	}
 	if o.Max <= 0 {
@@ -107,7 +101,7 @@ func NewPool(o Options) (*Pool, error) {
 	return &Pool{o: o, slots: make(chan struct{}, o.Max), live: map[*process]bool{}, counts: Stats{Overruns: map[string]int64{}}}, nil
 }
 
-// thisProgram is the file that runs, also when another one has taken its place in the directory since.
+// thisProgram returns the running executable; on Linux, even if the file has been replaced.
 func thisProgram() (string, error) {
 	if runtime.GOOS == "linux" {
 		return "/proc/self/exe", nil
@@ -115,7 +109,7 @@ func thisProgram() (string, error) {
 	return os.Executable()
 }
 
-// Close ends all workers and waits for them. Jobs under way fail.
+// Close kills all workers and waits for them. Running jobs fail.
 func (p *Pool) Close() error {
 	p.mu.Lock()
 	p.closed = true
@@ -131,8 +125,7 @@ func (p *Pool) Close() error {
 	return nil
 }
 
-// Inspect loads a chart and reads its schema. Faults are of the code Chart; a chart that needs too much is
-// an *Overrun.
+// Inspect loads a chart and parses its schema. An invalid chart is a fault.Chart; an exceeded limit is an *Overrun.
 func (p *Pool) Inspect(ctx context.Context, a *chart.Archive) (*Chart, error) {
 	if c, ok := p.inspected.get(a.Digest); ok && a.Digest != "" {
 		return c, nil
@@ -144,20 +137,20 @@ func (p *Pool) Inspect(ctx context.Context, a *chart.Archive) (*Chart, error) {
 	if r.Chart == nil {
 		return nil, errBroken
 	}
-	p.inspected.put(a.Digest, r.Chart, r.Chart.weight())
+	p.inspected.put(a.Digest, r.Chart, r.Chart.weight(), maxKnownBytes)
 	return r.Chart, nil
 }
 
-// Render merges the values, validates them and renders the chart: twice when this chart has not been rendered
-// with these values yet, to find out what differs each time, and what depends on secrets where that is asked for. A chart that needs too much is an *Overrun.
+// Render merges and validates the values and renders the chart. The first run of a job renders again to detect
+// nondeterminism and, if requested, secret-derived data. An exceeded limit is an *Overrun.
 func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, error) {
 	text, err := sorted.Marshal(j)
 	if err != nil {
-		return nil, fault.New(fault.Invalid, "the values cannot be handed to the renderer").Because(err)
+		return nil, fault.New(fault.Invalid, "cannot encode the values for the renderer").Because(err)
 	}
 	q := &request{Digest: a.Digest, Job: text}
 	sum := sha256.Sum256(append([]byte(a.Digest+"\x00"), text...))
-	key := string(sum[:]) // the same for jobs that come to the same
+	key := string(sum[:])
 	before, known := p.checked.get(key)
 	q.Twice = !known
 	r, err := p.ask(ctx, a, q, key)
@@ -171,17 +164,17 @@ func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, er
 		r.Result.Warnings, r.Result.Dependence = slices.Clone(before.warnings), before.dependence
 	} else {
 		first := told{slices.Clone(r.Result.Warnings), r.Result.Dependence}
-		p.checked.put(key, first, first.size())
+		p.checked.put(key, first, first.size(), maxKnownBytes)
 	}
 	return r.Result, nil
 }
 
-// HelmLint runs Helm's own lint with values that Render has accepted, on the chart as render.UnpackForHelm left it at
-// root. A chart that needs too much is an *Overrun.
+// HelmLint runs helm lint on root, a directory from render.UnpackForHelm, with values that Render accepted. An exceeded
+// limit is an *Overrun.
 func (p *Pool) HelmLint(ctx context.Context, a *chart.Archive, j Job, root string) ([]render.HelmFinding, error) {
 	text, err := sorted.Marshal(j)
 	if err != nil {
-		return nil, fault.New(fault.Invalid, "the values cannot be handed to the renderer").Because(err)
+		return nil, fault.New(fault.Invalid, "cannot encode the values for the renderer").Because(err)
 	}
 	r, err := p.ask(ctx, a, &request{Digest: a.Digest, Job: text, Lint: root}, "")
 	if err != nil {
@@ -194,11 +187,11 @@ func (p *Pool) HelmLint(ctx context.Context, a *chart.Archive, j Job, root strin
 }
 
 var (
-	errBroken = fault.New(fault.Internal, "render worker: it did not answer in its language")
-	errClosed = fault.New(fault.Internal, "render worker: the program is ending")
+	errBroken = fault.New(fault.Internal, "render worker: invalid response")
+	errClosed = fault.New(fault.Internal, "render worker: shutting down")
 )
 
-// ask has a worker answer. Key names the work, to remember that it is too much.
+// ask waits for a free slot and runs a request. Overruns are cached under key.
 func (p *Pool) ask(ctx context.Context, a *chart.Archive, q *request, key string) (*response, error) {
 	if o, ok := p.overruns.get(key); ok && p.o.Now().Before(o.until) {
 		return nil, o.err
@@ -225,9 +218,9 @@ func (p *Pool) ask(ctx context.Context, a *chart.Archive, q *request, key string
 	if over != nil && key != "" {
 		switch {
 		case !over.Again:
-			p.overruns.put(key, overrun{over, p.o.Now().Add(overrunAge)}, 256)
+			p.overruns.put(key, overrun{over, p.o.Now().Add(overrunAge)}, 256, maxKnownBytes)
 		case over.Bound == boundTime:
-			p.overruns.put(key, overrun{over, p.o.Now().Add(slowAge)}, 256)
+			p.overruns.put(key, overrun{over, p.o.Now().Add(slowAge)}, 256, maxKnownBytes)
 		}
 	}
 	if err == nil && r.Fault != nil {
@@ -236,8 +229,8 @@ func (p *Pool) ask(ctx context.Context, a *chart.Archive, q *request, key string
 	return r, err
 }
 
-// work does one job in one process. When a process that had done others before was found dead, or ended for
-// something that these may have brought about, the job is done again in a new one.
+// work runs a request. If a reused process fails for a reason that earlier jobs may have caused, it retries in a new
+// one.
 func (p *Pool) work(ctx context.Context, a *chart.Archive, q *request) (*response, error) {
 	for again := false; ; again = true {
 		w, fresh, err := p.take(again)
@@ -262,7 +255,7 @@ func (p *Pool) work(ctx context.Context, a *chart.Archive, q *request) (*respons
 	}
 }
 
-// take is a warm process, or a new one, or, when it must be, surely a new one.
+// take returns an idle process or starts one.
 func (p *Pool) take(mustBeNew bool) (w *process, fresh bool, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -274,9 +267,9 @@ func (p *Pool) take(mustBeNew bool) (w *process, fresh bool, err error) {
 		w.retire.Stop()
 		return w, false, nil
 	}
-	w, err = start(exec.Command(p.o.Program, p.o.Limits.args()...)) //nolint:gosec,noctx // this program; it ends with the pool
+	w, err = start(exec.Command(p.o.Program, p.o.Limits.args()...)) //nolint:gosec,noctx // our own binary; Close kills it
 	if err != nil {
-		return nil, false, fault.New(fault.Internal, "render worker: it cannot be started").Because(err)
+		return nil, false, fault.New(fault.Internal, "render worker: failed to start").Because(err)
 	}
 	p.live[w] = true
 	p.counts.Started++
@@ -289,7 +282,7 @@ func (p *Pool) take(mustBeNew bool) (w *process, fresh bool, err error) {
 	return w, true, nil
 }
 
-// put keeps a process warm for the next job, unless it is spent.
+// put returns a process to the pool, or kills it if it holds too much memory.
 func (p *Pool) put(w *process, spent bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -301,7 +294,7 @@ func (p *Pool) put(w *process, spent bool) {
 	p.idle = append(p.idle, w)
 }
 
-// dismiss ends a process that nobody needed for long.
+// dismiss kills a process if it is still idle.
 func (p *Pool) dismiss(w *process) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -311,21 +304,20 @@ func (p *Pool) dismiss(w *process) {
 	}
 }
 
-// Stats count what a Pool did since it was made.
+// Stats are a Pool's counters and gauges.
 type Stats struct {
-	// Jobs were given to a process and came to an end. What is remembered of former ones is no job.
+	// Jobs counts finished jobs, excluding cache hits.
 	Jobs int64
-	// Overruns are the jobs that needed too much, by bound.
+	// Overruns counts the jobs that exceeded each limit.
 	Overruns map[string]int64
-	// Started counts processes: one that ends for whatever reason is started anew when it is needed.
+	// Started counts started processes.
 	Started int64
 
-	// Processes is how many there are now, Working how many jobs they do, and Waiting how many jobs wait for a
-	// turn. Max is how many work at the same time.
+	// The current processes, running jobs and queued jobs, and the concurrency limit.
 	Processes, Working, Waiting, Max int64
 }
 
-// Stats answers at once.
+// Stats returns a snapshot without waiting for jobs.
 func (p *Pool) Stats() Stats {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -347,29 +339,4 @@ func textSize(list []string) int {
 		n += 16 + len(t)
 	}
 	return n
-}
-
-// memo remembers, bounded in number and bytes. The zero value is empty.
-type memo[T any] struct {
-	mu    sync.Mutex
-	held  map[string]T
-	bytes int
-}
-
-func (m *memo[T]) get(key string) (T, bool) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	v, ok := m.held[key]
-	return v, ok
-}
-
-// put remembers v. At a bound all is forgotten, which costs one job each.
-func (m *memo[T]) put(key string, v T, bytes int) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.held == nil || len(m.held) >= maxKnown || m.bytes+bytes > maxKnownBytes {
-		m.held, m.bytes = make(map[string]T), 0
-	}
-	m.held[key] = v
-	m.bytes += bytes
 }

@@ -16,24 +16,24 @@ import (
 	"zaentrum.io/zae/internal/chart"
 )
 
-// process is a worker as its pool sees it.
+// process is the pool's handle on a worker.
 type process struct {
 	cmd    *exec.Cmd
 	in     io.WriteCloser
 	out    *bufio.Reader
 	stderr *head
-	has    map[string]bool // digests of charts it was given
-	retire *time.Timer     // nil while it works for the first time
+	has    map[string]bool // digests of the charts sent to it
+	retire *time.Timer     // idle timer; nil during the first job
 
-	got    bool                    // a job, whole
+	got    bool                    // the current request was fully sent
 	killed atomic.Pointer[Overrun] // why the pool killed it, if it did
 	ended  chan struct{}
 }
 
-// start starts a worker. Its channel ended is closed when it has ended and nothing of it is left.
+// start starts a worker. The ended channel is closed once it has exited.
 func start(cmd *exec.Cmd) (*process, error) {
 	w := &process{cmd: cmd, stderr: &head{}, has: map[string]bool{}, ended: make(chan struct{})}
-	cmd.Env = []string{"GOMAXPROCS=2", "GOTRACEBACK=none"} // nothing of ours: no tokens, no cluster
+	cmd.Env = []string{"GOMAXPROCS=2", "GOTRACEBACK=none"} // inherit no tokens or cluster settings
 	cmd.Dir = string(filepath.Separator)
 	cmd.Stderr = w.stderr
 	apart(cmd)
@@ -50,21 +50,20 @@ func start(cmd *exec.Cmd) (*process, error) {
 		return nil, err
 	}
 	go func() {
-		_ = cmd.Wait() // its state says how it ended
+		_ = cmd.Wait() // the caller reads ProcessState
 		close(w.ended)
 	}()
 	return w, nil
 }
 
-// end ends the process without a word.
 func (w *process) end() {
-	_ = w.cmd.Process.Kill() // fails when it has ended, which is as good
+	_ = w.cmd.Process.Kill() // fails only if it has already exited
 }
 
-// answer has the process do a job. After an error the process is of no use any more.
+// answer runs one request. After an error the process cannot be reused.
 func (w *process) answer(ctx context.Context, a *chart.Archive, q *request, wall time.Duration) (*response, error) {
 	late := time.AfterFunc(wall, func() {
-		w.killed.Store(&Overrun{What: "it took longer than " + wall.String(), Bound: boundTime, Again: true})
+		w.killed.Store(&Overrun{What: "timed out after " + wall.String(), Bound: boundTime, Again: true})
 		w.end()
 	})
 	defer late.Stop()
@@ -103,10 +102,10 @@ func (w *process) exchange(q *request) (*response, error) {
 	return r, nil
 }
 
-// bury ends the process and says what of the job it died of; nil when that was not the job's doing.
+// bury stops a failed process and returns the limit that it exceeded, or nil if the job was not the cause.
 func (w *process) bury() *Overrun {
-	// A process that is going down by itself says more with its own exit status than after a kill.
-	ours := false // that it is killed says nothing then
+	// Let a crashing process exit on its own, because its exit code explains the failure.
+	ours := false // we sent the SIGKILL
 	select {
 	case <-w.ended:
 	case <-time.After(time.Second):
@@ -123,7 +122,7 @@ func (w *process) bury() *Overrun {
 	state := w.cmd.ProcessState
 	switch state.ExitCode() {
 	case exitCPU:
-		return &Overrun{What: "it needs more processor time than it may have", Bound: boundProcessor}
+		return &Overrun{What: "CPU time limit exceeded", Bound: boundProcessor}
 	case exitMemory:
 		return tooMuchMemory()
 	case exitGo:
@@ -131,34 +130,33 @@ func (w *process) bury() *Overrun {
 		says := func(what string) bool { return strings.Contains(text, what) }
 		switch {
 		case slices.ContainsFunc(stackWords, says):
-			return &Overrun{What: "it recurses without end", Bound: boundRecursion}
+			return &Overrun{What: "recursion limit exceeded", Bound: boundRecursion}
 		case slices.ContainsFunc(memoryWords, says):
 			return tooMuchMemory()
 		}
-		return &Overrun{What: "it crashed the renderer", Bound: boundCrash, Again: true}
+		return &Overrun{What: "the renderer crashed", Bound: boundCrash, Again: true}
 	}
 	if status, ok := state.Sys().(syscall.WaitStatus); ok && status.Signaled() && status.Signal() == syscall.SIGKILL && !ours {
-		return &Overrun{What: "the renderer was killed by the system, as one that needs too much memory is", Bound: boundKilled, Again: true, stray: true}
+		return &Overrun{What: "the renderer was killed, probably for lack of memory", Bound: boundKilled, Again: true, stray: true}
 	}
 	return nil
 }
 
-// tooMuchMemory is what a process ends with that holds too much, some of which may be from former jobs.
+// tooMuchMemory returns an overrun that is retried in a new process, because earlier jobs may hold some of the memory.
 func tooMuchMemory() *Overrun {
-	return &Overrun{What: "it needs more memory than it may have", Bound: boundMemory, stray: true}
+	return &Overrun{What: "memory limit exceeded", Bound: boundMemory, stray: true}
 }
 
 // exitGo is the exit status of a Go program that crashed.
 const exitGo = 2
 
-// What the Go runtime says when it ends a program. Without memory it may also fail to start a thread.
+// Fatal errors of the Go runtime. Failing to start a thread also indicates a lack of memory.
 var (
 	stackWords  = []string{"stack exceeds", "stack overflow"}
 	memoryWords = []string{"out of memory", "cannot allocate memory", "pthread_create failed", "newosproc", "failed to create new OS thread"}
 )
 
-// head keeps the beginning of what is written to it, and swallows the rest. It may hold text of a chart: it is
-// searched for what the runtime says, and never shown.
+// head keeps the start of a worker's stderr. It may contain chart output, so it is searched but never printed.
 type head struct {
 	mu   sync.Mutex
 	text []byte

@@ -12,23 +12,21 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// request is one job on its way to a worker.
 type request struct {
 	Digest string
-	// Archive is left out when the worker should have the chart.
+	// Archive is omitted if the worker is expected to have it cached.
 	Archive []byte
 	// Job is an encoded Job; nil when the chart is only inspected.
 	Job   []byte
 	Twice bool
-	// Lint, when not empty, is where the chart lies unpacked for Helm's lint, which then runs instead of rendering.
+	// Lint, if set, is a directory to run helm lint on instead of rendering.
 	Lint string
 }
 
-// response is the answer.
 type response struct {
-	// Need asks for the archive.
+	// Need requests the archive after a cache miss.
 	Need bool
-	// Spent tells that the process holds so much that it should do no other job.
+	// Spent means that the process holds too much memory to be reused.
 	Spent  bool
 	Fault  *wireFault
 	Chart  *Chart
@@ -36,17 +34,15 @@ type response struct {
 	Lint   *linted
 }
 
-// linted is what Helm's lint found.
 type linted struct{ Findings []render.HelmFinding }
 
-// maxFrame bounds a message: an archive, or what all templates may render together as trees.
+// maxFrame limits a message. It fits the largest archive and the largest render.
 const maxFrame = 64 << 20
 
-// CBOR holds strings that are not UTF-8 as they are, as a value from a Secret may be, and tells integers from
-// other numbers; JSON does neither.
+// Unlike JSON, CBOR preserves integer types and non-UTF-8 strings, which Secrets can contain.
 var (
 	encoding = must(cbor.EncOptions{}.EncMode())
-	// sorted is the same text for the same job.
+	// sorted is deterministic, for cache keys.
 	sorted   = must(cbor.EncOptions{Sort: cbor.SortBytewiseLexical}.EncMode())
 	decoding = must(cbor.DecOptions{
 		DefaultMapType: reflect.TypeFor[map[string]any](), IntDec: cbor.IntDecConvertSignedOrFail, UTF8: cbor.UTF8DecodeInvalid,
@@ -61,9 +57,9 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-var errTooLong = errors.New("worker: a message is over the limit")
+var errTooLong = errors.New("worker: message too large")
 
-// encode is a message ready to be sent: its length, and the message.
+// encode returns a length-prefixed message.
 func encode(v any) ([]byte, error) {
 	body, err := encoding.Marshal(v)
 	if err != nil {

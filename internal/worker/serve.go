@@ -14,27 +14,27 @@ import (
 	"zaentrum.io/zae/internal/chart"
 )
 
-// argument makes a program a worker: it is followed by the bounds of a job.
+// argument selects worker mode. The CPU and memory limits follow it.
 const argument = "render-worker"
 
-// Requested tells whether a program was started to be a worker, by its arguments without its name.
+// Requested reports whether args, excluding the program name, select worker mode.
 func Requested(args []string) bool { return len(args) == 3 && args[0] == argument }
 
-// Serve is the worker's program: it answers jobs from in on out until in ends, and is the exit status. It
-// bounds the whole process, so it must be all that the process does.
+// Serve handles requests until in is closed and returns the exit code. It sets process-wide limits, so the process must
+// do nothing else.
 func Serve(args []string, in io.Reader, out io.Writer) int {
 	limits, ok := limitsOf(args)
 	if !ok {
 		return exitWire
 	}
 	log.SetOutput(io.Discard) // Helm logs values
-	os.Stdout = os.Stderr     // what prints without being asked must not meet the answers
+	os.Stdout = os.Stderr     // keep stray output out of the response stream
 	debug.SetMaxStack(maxStack)
-	debug.SetGCPercent(400) // a small heap that is thrown away with each job: the limit decides
+	debug.SetGCPercent(400) // the heap is small and short-lived; rely on the memory limit
 	debug.SetMemoryLimit(limits.Memory / 4 * 3)
 	confine(limits.Memory)
 	s := &server{limits: limits, out: out}
-	// Requests are read ahead, so that the end of the input ends a job that is under way.
+	// Read concurrently so that closing the input aborts a running job.
 	requests := make(chan *request)
 	go func() {
 		defer close(requests)
@@ -75,19 +75,19 @@ type server struct {
 	charts charts
 }
 
-// answer does one job. It is false when the answer could not be sent.
+// answer handles one request and reports whether the response was sent.
 func (s *server) answer(q *request) bool {
 	done := make(chan struct{})
 	go s.watch(processorTime()+s.limits.CPU, done)
 	before := allocated()
 	r := s.do(q)
 	if allocated()-before > uint64(s.limits.Memory)/2 && peak() > s.limits.Memory && !raceDetector {
-		os.Exit(exitMemory) // it was done before the watchdog looked, as on a machine with much to do
+		os.Exit(exitMemory) // on a busy machine the job can finish before the watchdog runs
 	}
 	r.Spent = inUse() > s.limits.Memory/3
 	frame, err := encode(r)
 	if err != nil {
-		frame, err = encode(&response{Result: &Result{ValuesErrors: []string{"the templates render more than can be handed over"}}})
+		frame, err = encode(&response{Result: &Result{ValuesErrors: []string{"the rendered output is too large"}}})
 	}
 	close(done)
 	if err != nil {
@@ -104,7 +104,7 @@ func (s *server) do(q *request) *response {
 	}
 	if !ok {
 		var err error
-		if l, err = s.charts.of(&chart.Archive{Bytes: q.Archive, Digest: q.Digest}); err != nil {
+		if l, err = s.charts.load(&chart.Archive{Bytes: q.Archive, Digest: q.Digest}); err != nil {
 			return &response{Fault: toWire(err)}
 		}
 	}
@@ -121,13 +121,13 @@ func (s *server) do(q *request) *response {
 	return &response{Result: l.render(context.Background(), j, q.Twice, s.limits.CPU/2)}
 }
 
-// pulse is how often the watchdog looks.
+// pulse is the watchdog's polling interval.
 const pulse = 10 * time.Millisecond
 
-// watch ends the process when the job under way needs more than until of processor time, or too much memory, before it
-// is done: nothing in a template can be asked to stop. A worker without a job sleeps.
+// watch exits the process if the current job passes the CPU time until or the memory limit. Templates cannot be
+// interrupted any other way.
 func (s *server) watch(until time.Duration, done <-chan struct{}) {
-	ticker := time.NewTicker(pulse) // which ends with what waits for it
+	ticker := time.NewTicker(pulse)
 	for {
 		select {
 		case <-done:
@@ -143,14 +143,14 @@ func (s *server) watch(until time.Duration, done <-chan struct{}) {
 	}
 }
 
-// allocated is all memory that was handed out on the heap so far.
+// allocated returns the cumulative heap allocation.
 func allocated() uint64 {
 	sample := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}}
 	metrics.Read(sample)
 	return sample[0].Value.Uint64()
 }
 
-// inUse is the memory that this process has from the system.
+// inUse returns the memory currently obtained from the OS.
 func inUse() int64 {
 	sample := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 	metrics.Read(sample)

@@ -17,33 +17,32 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// Dependence is what of a chart's objects depends on its secret inputs, in whatever way the templates made it: a part
-// of a secret, an encoding, a digest. It is found by rendering the chart with other secrets of the same form, and holding
-// one against the other. The data of Secrets is left out, and so are texts that a secret stands in as it is, if it is
-// long enough to be found there.
+// Dependence lists the rendered data that derives from secret inputs, such as substrings, encodings and hashes. It is
+// found by rendering again with decoy secrets of the same format and comparing the output. It excludes Secret data and
+// strings that contain a secret verbatim, which plain redaction already covers.
 //
-// It must be kept as the secrets themselves.
+// It is as sensitive as the secrets themselves.
 type Dependence struct {
-	// Texts are the values and keys, each once and sorted: none of them may be shown.
+	// Texts are the derived values and keys, sorted and unique.
 	Texts []string
-	// Numbers are those that differ.
+	// Numbers are the derived integers.
 	Numbers []int64
-	// Others are the other secrets, by path.
+	// Others are the decoys, by input path.
 	Others map[string]string
-	// Blind are the inputs of which no other value renders. Then all texts but those that the templates have are among
-	// Texts.
+	// Blind lists the inputs for which no decoy renders. If there are any, Texts has every string that is not in the
+	// chart's source.
 	Blind []string
 }
 
 const (
-	// maxTries is how many renders may be spent on other secrets.
+	// maxTries limits the renders with decoys.
 	maxTries = 24
-	// maxDependent and maxDependentText bound what is handed over, in number and bytes.
+	// maxDependent and maxDependentText limit the count and byte length of Dependence.Texts.
 	maxDependent     = 4096
 	maxDependentText = 4096
 )
 
-// secretsIn are the secret inputs that have a value, by path.
+// secretsIn returns the non-empty secret inputs by path.
 func (l *loaded) secretsIn(j Job, merged map[string]any) map[string]string {
 	paths := map[string]bool{}
 	for _, in := range l.schema.Inputs() {
@@ -70,7 +69,7 @@ func (l *loaded) secretsIn(j Job, merged map[string]any) map[string]string {
 	return out
 }
 
-// depends finds what of the set depends on secrets. Until is the processor time at which it has to come to an end.
+// depends finds the data in set that derives from secrets. It stops trying decoys at the CPU time until.
 func (l *loaded) depends(ctx context.Context, in render.Input, set manifest.Set, secrets map[string]string, until time.Duration) *Dependence {
 	if len(secrets) == 0 {
 		return nil
@@ -90,7 +89,7 @@ func (l *loaded) depends(ctx context.Context, in render.Input, set manifest.Set,
 		}
 		out.Others[path] = text
 		for _, part := range t.likes[path].kept() {
-			if !strings.Contains(c.sources, part) { // what a template asks for is no secret
+			if !strings.Contains(c.sources, part) { // a string in the chart's source is not secret
 				c.kept = append(c.kept, strings.ToLower(part))
 			}
 		}
@@ -107,10 +106,10 @@ func (l *loaded) depends(ctx context.Context, in render.Input, set manifest.Set,
 	return out
 }
 
-// minFound is the shortest secret that those who show texts look for by itself.
+// minFound is the length of the shortest secret that plain redaction searches for.
 const minFound = 4
 
-// replacer takes secrets out of texts, the longest first.
+// replacer masks secrets, longest first.
 func replacer(secrets map[string]string) *strings.Replacer {
 	texts := slices.Collect(maps.Values(secrets))
 	slices.SortFunc(texts, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) })
@@ -123,7 +122,7 @@ func replacer(secrets map[string]string) *strings.Replacer {
 	return strings.NewReplacer(pairs...)
 }
 
-// words are the chart's own: of its templates, schema and values.yaml.
+// words returns the chart's templates, schema and default values as one string.
 func (l *loaded) words() string {
 	var out strings.Builder
 	for _, s := range render.Sources(l.chart) {
@@ -134,18 +133,18 @@ func (l *loaded) words() string {
 	return out.String()
 }
 
-// twins look for other secrets with which a chart renders as well.
+// twins searches for decoy secrets that the chart accepts.
 type twins struct {
 	*loaded
 	in    render.Input
 	likes map[string]*likeness
 	until time.Duration
 	tries int
-	set   manifest.Set // of the last try that rendered
+	set   manifest.Set // from the last successful render
 }
 
-// find changes the secrets as far as the chart renders, and is what it renders then. A chart may check them: for the
-// beginning of one, or a pattern. So what cannot be changed is halved, and halved again.
+// find changes as much of each secret as the chart accepts and returns the resulting objects. A chart may check a
+// prefix or pattern, so rejected changes are bisected.
 func (t *twins) find(ctx context.Context) manifest.Set {
 	paths := slices.Sorted(maps.Keys(t.likes))
 	for _, path := range paths {
@@ -175,7 +174,7 @@ func (t *twins) halve(ctx context.Context, l *likeness, places []int) {
 	if len(places) < minKept {
 		return
 	}
-	// The end first: what is checked of a secret is how it begins, and tries may run out.
+	// Try the second half first: charts usually check prefixes, and attempts are limited.
 	t.halve(ctx, l, places[len(places)/2:])
 	t.halve(ctx, l, places[:len(places)/2])
 }
@@ -201,12 +200,12 @@ func (t *twins) renders(ctx context.Context) bool {
 	return true
 }
 
-// contrast collects what two sets have otherwise.
+// contrast compares the real render with the decoy render.
 type contrast struct {
-	sources string   // what the chart itself says
-	kept    []string // parts of secrets that both sets have, in lower case
+	sources string   // the chart's source
+	kept    []string // lowercased secret fragments that the decoys retain
 
-	ours, theirs *strings.Replacer // take the secrets of each out
+	ours, theirs *strings.Replacer // mask the real secrets and the decoys
 
 	made, plain map[string]bool
 	numbers     map[int64]bool
@@ -222,7 +221,7 @@ func (c *contrast) sets(set, other manifest.Set) {
 		func(i, j int) bool { return set[i].ID().Kind == other[j].ID().Kind && set[i].Source == other[j].Source },
 		func(i, j int) bool { return set[i].Source == other[j].Source },
 	} {
-		next := 0 // both are in the same order, but for what secrets make of it
+		next := 0 // the sets are usually in the same order
 		for i := range set {
 			if _, done := pairs[i]; done {
 				continue
@@ -245,7 +244,7 @@ func (c *contrast) sets(set, other manifest.Set) {
 	}
 }
 
-// object holds an object against another one; against nothing, all of it differs.
+// object compares two objects. If other is nil, all of o counts as derived.
 func (c *contrast) object(o manifest.Object, other map[string]any) {
 	tree := o.Tree
 	if strings.EqualFold(o.ID().Kind, "Secret") {
@@ -267,7 +266,7 @@ func (c *contrast) object(o manifest.Object, other map[string]any) {
 	c.compare(tree, other)
 }
 
-// keysOf is a mapping without what stands under its keys.
+// keysOf returns the map with nil values.
 func keysOf(tree map[string]any) map[string]any {
 	out := make(map[string]any, len(tree))
 	for k := range tree {
@@ -319,7 +318,7 @@ func (c *contrast) compare(v, other any) {
 	}
 }
 
-// same is a text that both have.
+// same records a string that both renders share. It is still derived if it contains a retained secret fragment.
 func (c *contrast) same(text string) {
 	lower := strings.ToLower(c.ours.Replace(text))
 	if slices.ContainsFunc(c.kept, func(part string) bool { return strings.Contains(lower, part) }) {
@@ -329,7 +328,7 @@ func (c *contrast) same(text string) {
 	c.plain[text] = true
 }
 
-// all is a value of which nothing is known.
+// all records a value that has no counterpart in the decoy render.
 func (c *contrast) all(v any) {
 	switch v := v.(type) {
 	case map[string]any:
@@ -350,14 +349,14 @@ func (c *contrast) all(v any) {
 	}
 }
 
-// text is one of which nothing is known, but that the chart may say it itself.
+// text marks a string as derived unless it is in the chart's source.
 func (c *contrast) text(text string) {
 	if !c.said(text) {
 		c.made[text] = true
 	}
 }
 
-// said tells whether a text stands in the chart's own files, as a word.
+// said reports whether text is a whole word in the chart's source.
 func (c *contrast) said(text string) bool {
 	letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	for rest := c.sources; text != ""; {
@@ -375,12 +374,12 @@ func (c *contrast) said(text string) bool {
 	return true
 }
 
-// found is what is handed over: what differs and stands nowhere else.
+// found returns the derived data, except strings that also occur independently of the secrets.
 func (c *contrast) found() (texts []string, numbers []int64) {
 	for text := range c.made {
 		if text != "" && !c.plain[text] && !slices.Contains(kinds, text) {
 			texts = append(texts, bounded(text))
-			if shown := shown(text); shown != text && shown != "" { // as findings show it
+			if shown := shown(text); shown != text && shown != "" { // findings strip unprintable characters
 				texts = append(texts, bounded(shown))
 			}
 		}
@@ -406,5 +405,5 @@ func bounded(text string) string {
 	return strings.ToValidUTF8(text[:maxDependentText], "")
 }
 
-// kinds are words that every plan has.
+// kinds appear in every plan and are never redacted.
 var kinds = []string{"ServiceAccount", "Secret", "ConfigMap", "PersistentVolumeClaim", "Service", "Deployment", "Job"}

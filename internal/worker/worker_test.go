@@ -59,27 +59,27 @@ func TestEveryHostileChartEndsAlone(t *testing.T) {
 		objects         int
 		warnings        []string
 	}{
-		"aliases":            {render: "templates/config.yaml: line 6 of its output: aliases expand to too much"},
+		"aliases":            {render: "templates/config.yaml: line 6 of its output: too many alias expansions"},
 		"depth":              {render: "templates/config.yaml: line 6 of its output: nested deeper than 100 levels"},
 		"fail-location":      {render: "template error at fail-location/templates/config.yaml"},
 		"fail-secret":        {render: "template error at fail-secret/templates/config.yaml:1:4"},
 		"functions":          {objects: 2},
 		"items":              {render: "the limit is 100000"},
-		"memory":             {render: "needs more memory than it may have"},
-		"memory-slowly":      {render: "needs more memory than it may have"},
+		"memory":             {render: "memory limit exceeded"},
+		"memory-slowly":      {render: "memory limit exceeded"},
 		"objects":            {render: "the templates render 50001 objects, the limit is 500"},
 		"output":             {render: "bytes, the limit is"},
 		"random":             {objects: 3, warnings: []string{"Secret/random data.key", "now"}},
 		"recursion-include":  {render: "template error at recursion-include/templates/config.yaml:6:11"},
 		"recursion-template": {render: "template error at recursion-template/templates/_helpers.tpl"},
-		"recursion-tpl":      {render: "than it may have"},
+		"recursion-tpl":      {render: "limit exceeded"},
 		"schema-cycle":       {render: "schema"},
 		"schema-pattern":     {render: "schema"},
 		"schema-remote":      {render: "schema"},
 		"secret-in-names":    {objects: 3},
 		"secret-in-yaml":     {render: "templates/config.yaml"},
-		"time":               {render: "needs more processor time than it may have"},
-		"values-aliases":     {inspect: "aliases expand to too much"},
+		"time":               {render: "CPU time limit exceeded"},
+		"values-aliases":     {inspect: "too many alias expansions"},
 	} {
 		t.Run(dir, func(t *testing.T) {
 			cpu := time.Minute
@@ -157,7 +157,7 @@ func TestAWorkerThatHoldsMuchDoesNoOtherJob(t *testing.T) {
 
 func TestWhatWaitsIsEndedByTheClock(t *testing.T) {
 	pool := newPool(t, worker.Options{Limits: worker.Limits{CPU: time.Hour, Wall: 2 * time.Second}})
-	if said, _ := tryAll(t, pool, archive(t, examples+"hostile/time")); said != "it took longer than 2s" {
+	if said, _ := tryAll(t, pool, archive(t, examples+"hostile/time")); said != "timed out after 2s" {
 		t.Error(said)
 	}
 }
@@ -170,8 +170,8 @@ func TestAnOverrunIsNotTriedAgainAtOnce(t *testing.T) {
 		soon   time.Duration // it is remembered still
 		later  time.Duration
 	}{
-		"the chart needs too much":    {worker.Limits{CPU: time.Second}, "processor time", "processor", 9 * time.Minute, 2 * time.Minute},
-		"the machine may be too busy": {worker.Limits{CPU: time.Hour, Wall: 2 * time.Second}, "it took longer", "time", 50 * time.Second, 11 * time.Second},
+		"the chart needs too much":    {worker.Limits{CPU: time.Second}, "CPU time", "processor", 9 * time.Minute, 2 * time.Minute},
+		"the machine may be too busy": {worker.Limits{CPU: time.Hour, Wall: 2 * time.Second}, "timed out", "time", 50 * time.Second, 11 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			now := time.Unix(1e9, 0)
@@ -274,7 +274,7 @@ func TestAWorkerKnowsNothingOfItsCaller(t *testing.T) {
 }
 
 func TestAProgramThatIsNoWorker(t *testing.T) {
-	for program, want := range map[string]string{"/bin/false": "did not answer", "/bin/echo": "did not answer", "/nowhere": "cannot be started"} {
+	for program, want := range map[string]string{"/bin/false": "invalid response", "/bin/echo": "invalid response", "/nowhere": "failed to start"} {
 		pool := newPool(t, worker.Options{Program: program})
 		_, err := pool.Inspect(t.Context(), archive(t, examples+"tiny"))
 		if err == nil || !strings.Contains(err.Error(), want) {
@@ -288,7 +288,7 @@ func TestAClosedPool(t *testing.T) {
 	if err := pool.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := pool.Inspect(t.Context(), archive(t, examples+"tiny")); err == nil || !strings.Contains(err.Error(), "ending") {
+	if _, err := pool.Inspect(t.Context(), archive(t, examples+"tiny")); err == nil || !strings.Contains(err.Error(), "shutting down") {
 		t.Errorf("got %v", err)
 	}
 }

@@ -1,5 +1,4 @@
-// Package workertest lets the program of a package's tests be the render worker too, as the product's program is,
-// and gives tests a pool of such workers. It is never part of the product.
+// Package workertest lets a test binary act as its own render worker.
 package workertest
 
 import (
@@ -14,14 +13,14 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// Serve ends the process as a render worker if it was started to be one. It is the first thing of a TestMain.
+// Serve runs the worker and exits if the process was started as one. Call it first in TestMain.
 func Serve() {
 	if args := os.Args[1:]; worker.Requested(args) {
 		os.Exit(worker.Serve(args, os.Stdin, os.Stdout))
 	}
 }
 
-// Main is a TestMain that serves as a render worker, and fails when tests leave goroutines.
+// Main is a TestMain that calls Serve and checks for goroutine leaks.
 func Main(m *testing.M) {
 	Serve()
 	flag.Parse()
@@ -33,11 +32,10 @@ func Main(m *testing.M) {
 	os.Exit(code)
 }
 
-// Patient are bounds that no good chart reaches, however busy the machine is: the program of a test is slow to start, and slower
-// with the race detector.
+// Patient returns limits that a valid chart does not reach, even on a busy machine with the race detector.
 func Patient() worker.Limits { return worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute} }
 
-// Pool is a pool that ends with the test.
+// Pool returns a pool that is closed when the test finishes.
 func Pool(tb testing.TB, o worker.Options) *worker.Pool {
 	tb.Helper()
 	p, err := worker.NewPool(o)

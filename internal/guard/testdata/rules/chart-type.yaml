@@ -6,7 +6,7 @@ pass:
 fail:
 - case: a library
   chart: {type: library}
-  want: ["Chart: type must be application, or left out"]
+  want: ["Chart: type must be application or unset"]
 - case: another spelling
   chart: {type: Application}
-  want: ["Chart: type must be application, or left out"]
+  want: ["Chart: type must be application or unset"]

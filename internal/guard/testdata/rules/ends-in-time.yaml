@@ -4,7 +4,7 @@ pass:
 fail:
 - case: for years
   pod: {terminationGracePeriodSeconds: 315360000}
-  want: ["longer than a day not allowed (@.terminationGracePeriodSeconds)"]
+  want: ["must be at most 86400 seconds (@.terminationGracePeriodSeconds)"]
 - case: a hook that sleeps
   container: {lifecycle: {preStop: {sleep: {seconds: 86401}}}}
-  want: ["longer than a day not allowed (@.lifecycle.preStop.sleep.seconds)"]
+  want: ["must be at most 86400 seconds (@.lifecycle.preStop.sleep.seconds)"]

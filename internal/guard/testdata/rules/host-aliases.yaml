@@ -4,4 +4,4 @@ pass:
 fail:
 - case: one
   pod: {hostAliases: [{ip: 192.0.2.1, hostnames: [media.example.org]}]}
-  want: ["names are resolved as the chart says (@.hostAliases)"]
+  want: ["overrides DNS with host aliases (@.hostAliases)"]

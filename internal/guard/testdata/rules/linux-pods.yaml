@@ -16,7 +16,7 @@ pass:
 fail:
 - case: another system
   pod: {os: {name: windows}}
-  want: ["only pods of Linux are allowed (@.os.name)"]
+  want: ["only Linux pods are allowed (@.os.name)"]
 - case: nodes of another system
   pod:
     nodeSelector: {beta.kubernetes.io/os: windows, node.kubernetes.io/windows-build: "10.0.17763"}
@@ -28,10 +28,10 @@ fail:
             - {key: kubernetes.io/os, operator: In, values: [windows]}
             - {key: node.kubernetes.io/windows-build, operator: Exists}
   want:
-  - "only pods of Linux are allowed (@.nodeSelector[beta.kubernetes.io/os])"
-  - "only pods of Linux are allowed (@.nodeSelector[node.kubernetes.io/windows-build])"
-  - "only pods of Linux are allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0])"
-  - "only pods of Linux are allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[1])"
+  - "only Linux pods are allowed (@.nodeSelector[beta.kubernetes.io/os])"
+  - "only Linux pods are allowed (@.nodeSelector[node.kubernetes.io/windows-build])"
+  - "only Linux pods are allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0])"
+  - "only Linux pods are allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[1])"
 - case: what counts on another system only
   pod: {securityContext: {windowsOptions: {runAsUserName: ContainerAdministrator}}}
   want: ["windowsOptions not allowed (@.securityContext.windowsOptions)"]

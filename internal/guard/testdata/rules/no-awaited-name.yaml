@@ -17,7 +17,7 @@ fail:
     - {kind: Deployment, name: portal, refers: [[Secret, portal-extra], [ConfigMap, overrides]]}
     - {kind: Job, name: backup, refers: [[ServiceAccount, backup], [PersistentVolumeClaim, cache], [Secret, portal-extra]]}
   want:
-  - "Secret/portal-extra: Deployment/portal names an object like this, and would take this one for it (metadata.name)"
-  - "ConfigMap/overrides: Deployment/portal names an object like this, and would take this one for it (metadata.name)"
-  - "ServiceAccount/backup: Job/backup names an object like this, and would take this one for it (metadata.name)"
-  - "PersistentVolumeClaim/cache: Job/backup names an object like this, and would take this one for it (metadata.name)"
+  - "Secret/portal-extra: Deployment/portal already references this name and would use this object (metadata.name)"
+  - "ConfigMap/overrides: Deployment/portal already references this name and would use this object (metadata.name)"
+  - "ServiceAccount/backup: Job/backup already references this name and would use this object (metadata.name)"
+  - "PersistentVolumeClaim/cache: Job/backup already references this name and would use this object (metadata.name)"

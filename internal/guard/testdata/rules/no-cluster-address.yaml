@@ -10,6 +10,6 @@ fail:
   - {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {clusterIP: 10.96.0.10, ports: [{port: 80}]}}
   - {apiVersion: v1, kind: Service, metadata: {name: b}, spec: {clusterIPs: [10.96.0.11, "fd00::1"], ports: [{port: 80}]}}
   want:
-  - "Service/a: a chosen address not allowed (spec.clusterIP)"
-  - "Service/b: a chosen address not allowed (spec.clusterIPs[0])"
-  - "Service/b: a chosen address not allowed (spec.clusterIPs[1])"
+  - "Service/a: fixed cluster IP not allowed (spec.clusterIP)"
+  - "Service/b: fixed cluster IP not allowed (spec.clusterIPs[0])"
+  - "Service/b: fixed cluster IP not allowed (spec.clusterIPs[1])"

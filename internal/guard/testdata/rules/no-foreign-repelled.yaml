@@ -19,4 +19,4 @@ fail:
           affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, labelSelector: {matchLabels: {tier: web}}}]}}
   neighbours:
     workloads: [{kind: StatefulSet, name: db, labels: {tier: web, app: db}}, {kind: StatefulSet, name: db, labels: {tier: web}}, {kind: Pod, name: x, labels: {}}]
-  want: ["Deployment/web: keeps pods of StatefulSet/db away (spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector)"]
+  want: ["Deployment/web: blocks scheduling of the pods of StatefulSet/db (spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector)"]

@@ -6,4 +6,4 @@ fail:
 - case: a Service that selects them
   neighbours:
     services: [{kind: Service, name: portal, labels: {app: app}}]
-  want: ["Deployment/app: its pods would get traffic of Service/portal (spec.template.metadata.labels)"]
+  want: ["Deployment/app: its pods would receive traffic for Service/portal (spec.template.metadata.labels)"]

@@ -8,7 +8,7 @@ fail:
 - case: in quotes
   container: {ports: [{containerPort: 81, hostPort: "81"}]}
   want: ["hostPort not allowed (@.ports[0].hostPort)"]
-  also: {wrong-type: ["wrong type, must be a whole number of 32 bits (@.ports[0].hostPort)"]}
+  also: {wrong-type: ["wrong type, must be a 32-bit integer (@.ports[0].hostPort)"]}
 - case: an address of the node
   container: {ports: [{containerPort: 80, hostIP: 127.0.0.1}, {containerPort: 81, hostIP: ""}]}
   want: ["hostIP not allowed (@.ports[0].hostIP)"]

@@ -24,11 +24,11 @@ fail:
 - case: by its label
   pod: {nodeSelector: {kubernetes.io/hostname: node-1, topology.topolvm.io/node: node-1, alpha.eksctl.io/instance-id: i-1, node.kubernetes.io/instance-id: i-1, topology.hostpath.csi/node: node-1}}
   want:
-  - "a node by its name not allowed (@.nodeSelector[alpha.eksctl.io/instance-id])"
-  - "a node by its name not allowed (@.nodeSelector[kubernetes.io/hostname])"
-  - "a node by its name not allowed (@.nodeSelector[node.kubernetes.io/instance-id])"
-  - "a node by its name not allowed (@.nodeSelector[topology.hostpath.csi/node])"
-  - "a node by its name not allowed (@.nodeSelector[topology.topolvm.io/node])"
+  - "selecting a node by name not allowed (@.nodeSelector[alpha.eksctl.io/instance-id])"
+  - "selecting a node by name not allowed (@.nodeSelector[kubernetes.io/hostname])"
+  - "selecting a node by name not allowed (@.nodeSelector[node.kubernetes.io/instance-id])"
+  - "selecting a node by name not allowed (@.nodeSelector[topology.hostpath.csi/node])"
+  - "selecting a node by name not allowed (@.nodeSelector[topology.topolvm.io/node])"
 - case: by affinity
   pod:
     affinity:
@@ -41,7 +41,7 @@ fail:
         - {weight: 1, preference: {matchFields: [{key: metadata.name, operator: In, values: [node-1]}]}}
         - {weight: 1, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: Gt, values: ["1"]}]}}
   want:
-  - "a node by its name not allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchFields[0])"
-  - "a node by its name not allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[1].matchExpressions[0])"
-  - "a node by its name not allowed (@.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].preference.matchFields[0])"
-  - "a node by its name not allowed (@.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[1].preference.matchExpressions[0])"
+  - "selecting a node by name not allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchFields[0])"
+  - "selecting a node by name not allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[1].matchExpressions[0])"
+  - "selecting a node by name not allowed (@.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].preference.matchFields[0])"
+  - "selecting a node by name not allowed (@.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[1].preference.matchExpressions[0])"

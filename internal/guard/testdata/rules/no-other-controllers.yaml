@@ -28,61 +28,61 @@ fail:
     metadata: {name: a, annotations: {trident.netapp.io/cloneFromPVC: x, nfs.io/storage-path: ../x, cdi.kubevirt.io/storage.clone.token: "false", snapshot.alpha.kubernetes.io/snapshot: x}, labels: {example.org/from: x}}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
   want:
-  - "PersistentVolumeClaim/a: may clone or bind an existing volume, which the guardrails do not see (metadata.annotations[cdi.kubevirt.io/storage.clone.token])"
-  - "PersistentVolumeClaim/a: may clone or bind an existing volume, which the guardrails do not see (metadata.annotations[nfs.io/storage-path])"
-  - "PersistentVolumeClaim/a: may clone or bind an existing volume, which the guardrails do not see (metadata.annotations[snapshot.alpha.kubernetes.io/snapshot])"
-  - "PersistentVolumeClaim/a: may clone or bind an existing volume, which the guardrails do not see (metadata.annotations[trident.netapp.io/cloneFromPVC])"
-  - "PersistentVolumeClaim/a: may clone or bind an existing volume, which the guardrails do not see (metadata.labels[example.org/from])"
+  - "PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.annotations[cdi.kubevirt.io/storage.clone.token])"
+  - "PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.annotations[nfs.io/storage-path])"
+  - "PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.annotations[snapshot.alpha.kubernetes.io/snapshot])"
+  - "PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.annotations[trident.netapp.io/cloneFromPVC])"
+  - "PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.labels[example.org/from])"
 - case: a network by the name of false
   template: {annotations: {k8s.v1.cni.cncf.io/networks: "false", networking.gke.io/interfaces: "[]", seccomp-profile.kubernetes.cri-o.io: unconfined}}
   want:
-  - "attaches pods to other networks, or gives them chosen addresses, which the guardrails do not see (@.annotations[k8s.v1.cni.cncf.io/networks])"
-  - "attaches pods to other networks, or gives them chosen addresses, which the guardrails do not see (@.annotations[networking.gke.io/interfaces])"
-  - "configures the container runtime, which the guardrails do not see (@.annotations[seccomp-profile.kubernetes.cri-o.io])"
+  - "attaches pods to other networks or assigns their IPs, bypassing the guardrails (@.annotations[k8s.v1.cni.cncf.io/networks])"
+  - "attaches pods to other networks or assigns their IPs, bypassing the guardrails (@.annotations[networking.gke.io/interfaces])"
+  - "configures the container runtime, bypassing the guardrails (@.annotations[seccomp-profile.kubernetes.cri-o.io])"
 - case: other images, other clusters, a proxy
   template: {labels: {app: app, istio.io/rev: canary}, annotations: {keel.sh/policy: all, skupper.io/proxy: tcp, operator.1password.io/item-path: x}}
   want:
-  - "has the images changed that the plan names, which the guardrails do not see (@.annotations[keel.sh/policy])"
-  - "has Secrets made of what is kept elsewhere, which the guardrails do not see (@.annotations[operator.1password.io/item-path])"
-  - "has the addon reached from other clusters, which the guardrails do not see (@.annotations[skupper.io/proxy])"
-  - "has containers, volumes or variables added to pods, which the guardrails do not see (@.labels[istio.io/rev])"
+  - "updates images outside the plan, bypassing the guardrails (@.annotations[keel.sh/policy])"
+  - "imports Secrets from an external store, bypassing the guardrails (@.annotations[operator.1password.io/item-path])"
+  - "exposes the addon to other clusters, bypassing the guardrails (@.annotations[skupper.io/proxy])"
+  - "injects containers, volumes or variables into pods, bypassing the guardrails (@.labels[istio.io/rev])"
 - case: a Job for somebody else
   objects:
   - {apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {managedBy: kueue.x-k8s.io/multikueue, template: {spec: {restartPolicy: Never, containers: [{name: c, image: x}]}}}}
-  want: ["Job/a: hands the Job to another controller, which the guardrails do not see (spec.managedBy)"]
+  want: ["Job/a: hands the Job to another controller, bypassing the guardrails (spec.managedBy)"]
 - case: a copy of somebody's Secret
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: a, annotations: {reflector.v1.k8s.emberstack.com/reflects: kube-system/admin}}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {replicator.v1.mittwald.de/replicate-from: x/y}}}
   want:
-  - "Secret/a: has the content of other namespaces copied, which the guardrails do not see (metadata.annotations[reflector.v1.k8s.emberstack.com/reflects])"
-  - "ConfigMap/a: has the content of other namespaces copied, which the guardrails do not see (metadata.annotations[replicator.v1.mittwald.de/replicate-from])"
+  - "Secret/a: copies data between namespaces, bypassing the guardrails (metadata.annotations[reflector.v1.k8s.emberstack.com/reflects])"
+  - "ConfigMap/a: copies data between namespaces, bypassing the guardrails (metadata.annotations[replicator.v1.mittwald.de/replicate-from])"
 - case: a clone of somebody's volume
   objects:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a, annotations: {k8s.io/CloneRequest: x/y}}}
-  want: ["PersistentVolumeClaim/a: may clone or bind an existing volume, which the guardrails do not see (metadata.annotations[k8s.io/CloneRequest])"]
+  want: ["PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.annotations[k8s.io/CloneRequest])"]
 - case: a name for the world
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: a, annotations: {external-dns.alpha.kubernetes.io/hostname: example.org}}, spec: {ports: [{port: 80}]}}
-  want: ["Service/a: publishes the Service, which the guardrails do not see (metadata.annotations[external-dns.alpha.kubernetes.io/hostname])"]
+  want: ["Service/a: publishes the Service, bypassing the guardrails (metadata.annotations[external-dns.alpha.kubernetes.io/hostname])"]
 - case: more in pods
   template: {annotations: {sidecar.istio.io/userVolume: "[]"}}
-  want: ["has containers, volumes or variables added to pods, which the guardrails do not see (@.annotations[sidecar.istio.io/userVolume])"]
+  want: ["injects containers, volumes or variables into pods, bypassing the guardrails (@.annotations[sidecar.istio.io/userVolume])"]
 - case: chosen addresses, devices of the node, sidecars
   template: {annotations: {cni.projectcalico.org/ipAddrs: "[]", cdi.k8s.io/gpu: x, mounts.nri.io/container.app: x, dapr.io/enabled: "true"}}
   want:
-  - "configures the container runtime, which the guardrails do not see (@.annotations[cdi.k8s.io/gpu])"
-  - "attaches pods to other networks, or gives them chosen addresses, which the guardrails do not see (@.annotations[cni.projectcalico.org/ipAddrs])"
-  - "has containers, volumes or variables added to pods, which the guardrails do not see (@.annotations[dapr.io/enabled])"
-  - "configures the container runtime, which the guardrails do not see (@.annotations[mounts.nri.io/container.app])"
+  - "configures the container runtime, bypassing the guardrails (@.annotations[cdi.k8s.io/gpu])"
+  - "attaches pods to other networks or assigns their IPs, bypassing the guardrails (@.annotations[cni.projectcalico.org/ipAddrs])"
+  - "injects containers, volumes or variables into pods, bypassing the guardrails (@.annotations[dapr.io/enabled])"
+  - "configures the container runtime, bypassing the guardrails (@.annotations[mounts.nri.io/container.app])"
 - case: Services for other networks and clusters
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: a, annotations: {tailscale.com/expose: "true", service.cilium.io/global: "true"}, labels: {mirror.linkerd.io/exported: "true"}}, spec: {ports: [{port: 80}]}}
   want:
-  - "Service/a: publishes the Service, which the guardrails do not see (metadata.annotations[service.cilium.io/global])"
-  - "Service/a: publishes the Service, which the guardrails do not see (metadata.annotations[tailscale.com/expose])"
-  - "Service/a: publishes the Service, which the guardrails do not see (metadata.labels[mirror.linkerd.io/exported])"
+  - "Service/a: publishes the Service, bypassing the guardrails (metadata.annotations[service.cilium.io/global])"
+  - "Service/a: publishes the Service, bypassing the guardrails (metadata.annotations[tailscale.com/expose])"
+  - "Service/a: publishes the Service, bypassing the guardrails (metadata.labels[mirror.linkerd.io/exported])"
 - case: an account to sign in with
   objects:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: a, annotations: {serviceaccounts.openshift.io/oauth-redirecturi.x: "https://example.org"}}}
-  want: ["ServiceAccount/a: has users sign in with the account, which the guardrails do not see (metadata.annotations[serviceaccounts.openshift.io/oauth-redirecturi.x])"]
+  want: ["ServiceAccount/a: makes the ServiceAccount an OAuth client, bypassing the guardrails (metadata.annotations[serviceaccounts.openshift.io/oauth-redirecturi.x])"]

@@ -13,4 +13,4 @@ fail:
 - case: with a fraction
   container: {securityContext: {runAsUser: 0.0}}
   want: ["runAsUser 0 not allowed (@.securityContext.runAsUser)"]
-  also: {wrong-type: ["wrong type, must be a whole number (@.securityContext.runAsUser)"]}
+  also: {wrong-type: ["wrong type, must be an integer (@.securityContext.runAsUser)"]}

@@ -15,10 +15,10 @@ fail:
   - {apiVersion: v1, kind: Secret, metadata: {name: a, labels: {owner: helm, name: zaentrum, status: deployed}}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: b, labels: {OWNER: TILLER}}}
   want:
-  - "Secret/sh.helm.release.v1.zaentrum.v99: the name of a release of Helm (metadata.name)"
-  - "ConfigMap/sh.helm.release.v1.zaentrum.v99: the name of a release of Helm (metadata.name)"
-  - "Secret/a: the mark of a release of Helm (metadata.labels.owner)"
-  - "ConfigMap/b: the mark of a release of Helm (metadata.labels.OWNER)"
+  - "Secret/sh.helm.release.v1.zaentrum.v99: name is reserved for Helm release records (metadata.name)"
+  - "ConfigMap/sh.helm.release.v1.zaentrum.v99: name is reserved for Helm release records (metadata.name)"
+  - "Secret/a: label is reserved for Helm release records (metadata.labels.owner)"
+  - "ConfigMap/b: label is reserved for Helm release records (metadata.labels.OWNER)"
 - case: what the cluster has in each namespace
   objects:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: default}}
@@ -27,11 +27,11 @@ fail:
   - {apiVersion: v1, kind: Service, metadata: {name: kubernetes}, spec: {ports: [{port: 80}]}}
   - {apiVersion: v1, kind: Service, metadata: {name: localhost}, spec: {ports: [{port: 80}]}}
   want:
-  - "ServiceAccount/default: the name of the cluster's own (metadata.name)"
-  - "ConfigMap/kube-root-ca.crt: the name of the cluster's own (metadata.name)"
-  - "ConfigMap/openshift-service-ca.crt: the name of the cluster's own (metadata.name)"
-  - "Service/kubernetes: the name of the cluster's own (metadata.name)"
-  - "Service/localhost: the name of each pod itself (metadata.name)"
+  - "ServiceAccount/default: name is reserved for Kubernetes (metadata.name)"
+  - "ConfigMap/kube-root-ca.crt: name is reserved for Kubernetes (metadata.name)"
+  - "ConfigMap/openshift-service-ca.crt: name is reserved for Kubernetes (metadata.name)"
+  - "Service/kubernetes: name is reserved for Kubernetes (metadata.name)"
+  - "Service/localhost: name is reserved for the loopback address (metadata.name)"
 - case: what the platform hands to addons
   facts: {mediaClaim: media, eventsTLSSecret: kafka-client, imagePullSecrets: [pull]}
   objects:
@@ -39,6 +39,6 @@ fail:
   - {apiVersion: v1, kind: Secret, metadata: {name: kafka-client}}
   - {apiVersion: v1, kind: Secret, metadata: {name: pull}}
   want:
-  - "PersistentVolumeClaim/media: the name of the platform's media claim (metadata.name)"
-  - "Secret/kafka-client: the name of a Secret of the platform (metadata.name)"
-  - "Secret/pull: the name of a Secret of the platform (metadata.name)"
+  - "PersistentVolumeClaim/media: name is reserved for the platform's media PVC (metadata.name)"
+  - "Secret/kafka-client: name is reserved for a platform Secret (metadata.name)"
+  - "Secret/pull: name is reserved for a platform Secret (metadata.name)"

@@ -15,4 +15,4 @@ fail:
   want:
   - "ConfigMap kube-root-ca.crt is not rendered by the chart (@.volumes[0].configMap.name)"
   - "ConfigMap portal is not rendered by the chart (@.volumes[1].projected.sources[0].configMap.name)"
-  - "names no ConfigMap (@.volumes[2].configMap.name)"
+  - "ConfigMap name is missing (@.volumes[2].configMap.name)"

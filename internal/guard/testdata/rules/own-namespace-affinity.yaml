@@ -16,6 +16,6 @@ fail:
       podAntiAffinity:
         requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, namespaceSelector: {}, labelSelector: {matchLabels: {app: app}}}]
   want:
-  - "a namespace other than the addon's (@.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].namespaces[0])"
-  - "a namespace other than the addon's (@.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.namespaces[1])"
+  - "must be the addon's namespace (@.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].namespaces[0])"
+  - "must be the addon's namespace (@.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.namespaces[1])"
   - "namespaceSelector not allowed (@.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].namespaceSelector)"

@@ -11,9 +11,9 @@ fail:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: b, namespace: Zaentrum}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: c, namespace: "zaentrum "}}
   want:
-  - "ConfigMap/a: a namespace other than the addon's (metadata.namespace)"
-  - "ConfigMap/b: a namespace other than the addon's (metadata.namespace)"
-  - "ConfigMap/c: a namespace other than the addon's (metadata.namespace)"
+  - "ConfigMap/a: must be the addon's namespace (metadata.namespace)"
+  - "ConfigMap/b: must be the addon's namespace (metadata.namespace)"
+  - "ConfigMap/c: must be the addon's namespace (metadata.namespace)"
 - case: another for the pods
   template: {labels: {app: app}, namespace: kube-system}
-  want: ["a namespace other than the addon's (@.namespace)"]
+  want: ["must be the addon's namespace (@.namespace)"]

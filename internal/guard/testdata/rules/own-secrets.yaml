@@ -26,7 +26,7 @@ fail:
   pod:
     imagePullSecrets: [{}]
     volumes: [{name: a, secret: {}}]
-  want: ["names no Secret (@.volumes[0].secret.secretName)", "names no Secret (@.imagePullSecrets[0].name)"]
+  want: ["Secret name is missing (@.volumes[0].secret.secretName)", "Secret name is missing (@.imagePullSecrets[0].name)"]
 - case: the values of this very addon
   container: {envFrom: [{secretRef: {name: zaentrum-addon-app-generated}}]}
   want: ["Secret zaentrum-addon-app-generated is not rendered by the chart (@.envFrom[0].secretRef.name)"]

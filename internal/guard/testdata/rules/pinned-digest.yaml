@@ -9,7 +9,7 @@ fail:
   want: ["the image has no digest (@.image)"]
 - case: a digest that is none
   container: {image: "app:1.2@sha256:zz", resources: {requests: {cpu: 1m}}}
-  want: ["the image's digest is none (@.image)"]
+  want: ["the image digest is invalid (@.image)"]
 - case: latest
   container: {image: "app:latest", resources: {requests: {cpu: 1m}}}
   want: ["the image's tag is latest, and it has no digest (@.image)"]

@@ -8,5 +8,5 @@ fail:
   facts: {eventsTLSSecret: events-tls}
   pod: {volumes: [{name: a, secret: {secretName: events-tls}}, {name: b, projected: {sources: [{secret: {name: events-tls}}]}}]}
   want:
-  - "reads the platform's credentials for its events (@.volumes[0].secret.secretName)"
-  - "reads the platform's credentials for its events (@.volumes[1].projected.sources[0].secret.name)"
+  - "reads the platform's event broker credentials (@.volumes[0].secret.secretName)"
+  - "reads the platform's event broker credentials (@.volumes[1].projected.sources[0].secret.name)"

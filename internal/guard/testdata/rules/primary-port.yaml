@@ -31,4 +31,4 @@ fail:
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: app}, spec: {ports: [{port: "80"}]}}
   want: ["Service/app: the primary Service has no port 80 (spec.ports)"]
-  also: {wrong-type: ["Service/app: wrong type, must be a whole number of 32 bits (spec.ports[0].port)"]}
+  also: {wrong-type: ["Service/app: wrong type, must be a 32-bit integer (spec.ports[0].port)"]}

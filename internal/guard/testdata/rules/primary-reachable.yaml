@@ -7,4 +7,4 @@ fail:
   objects: [{apiVersion: v1, kind: Service, metadata: {name: app}, spec: {clusterIP: None, ports: [{port: 80}]}}]
   want:
   - "Service/app: the primary Service is headless (spec.clusterIP)"
-  - "Service/app: the primary Service selects nothing (spec.selector)"
+  - "Service/app: the primary Service has no selector (spec.selector)"

@@ -5,9 +5,9 @@ fail:
 - case: of the pod
   pod: {securityContext: {runAsGroup: 0, fsGroup: 0, supplementalGroups: [2, 0]}}
   want:
-  - "runs with group 0, which is root's (@.securityContext.runAsGroup)"
-  - "runs with group 0, which is root's (@.securityContext.fsGroup)"
-  - "runs with group 0, which is root's (@.securityContext.supplementalGroups[1])"
+  - "runs with the root group (0) (@.securityContext.runAsGroup)"
+  - "runs with the root group (0) (@.securityContext.fsGroup)"
+  - "runs with the root group (0) (@.securityContext.supplementalGroups[1])"
 - case: of a container
   container: {securityContext: {runAsGroup: 0}, image: "x@sha256:0000000000000000000000000000000000000000000000000000000000000000", resources: {limits: {cpu: 1}}}
-  want: ["runs with group 0, which is root's (@.securityContext.runAsGroup)"]
+  want: ["runs with the root group (0) (@.securityContext.runAsGroup)"]

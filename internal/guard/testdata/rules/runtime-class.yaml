@@ -4,4 +4,4 @@ pass:
 fail:
 - case: one
   pod: {runtimeClassName: gvisor}
-  want: ["asks for a runtime class (@.runtimeClassName)"]
+  want: ["uses a custom runtime class (@.runtimeClassName)"]

@@ -4,4 +4,4 @@ pass:
 fail:
 - case: another one
   pod: {schedulerName: mine}
-  want: ["asks for a scheduler of its own (@.schedulerName)"]
+  want: ["uses a custom scheduler (@.schedulerName)"]

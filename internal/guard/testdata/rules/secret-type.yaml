@@ -17,13 +17,13 @@ fail:
   - {apiVersion: v1, kind: Secret, metadata: {name: d}, type: example.org/own}
   - {apiVersion: v1, kind: Secret, metadata: {name: e}, type: opaque}
   want:
-  - "Secret/a: type of Secret not allowed (type)"
-  - "Secret/b: type of Secret not allowed (type)"
-  - "Secret/c: type of Secret not allowed (type)"
-  - "Secret/d: type of Secret not allowed (type)"
-  - "Secret/e: type of Secret not allowed (type)"
+  - "Secret/a: Secret type not allowed (type)"
+  - "Secret/b: Secret type not allowed (type)"
+  - "Secret/c: Secret type not allowed (type)"
+  - "Secret/d: Secret type not allowed (type)"
+  - "Secret/e: Secret type not allowed (type)"
 - case: one that is no string
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: a}, type: [kubernetes.io/service-account-token]}
-  want: ["Secret/a: type of Secret not allowed (type)"]
+  want: ["Secret/a: Secret type not allowed (type)"]
   also: {wrong-type: ["Secret/a: wrong type, must be a string (type)"]}

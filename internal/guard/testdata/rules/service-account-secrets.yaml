@@ -10,7 +10,7 @@ fail:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: a}, secrets: [{name: portal-db}, {}], imagePullSecrets: [{name: regcred}]}
   want:
   - "ServiceAccount/a: Secret portal-db is not rendered by the chart (secrets[0].name)"
-  - "ServiceAccount/a: names no Secret (secrets[1].name)"
+  - "ServiceAccount/a: Secret name is missing (secrets[1].name)"
   - "ServiceAccount/a: Secret regcred is not rendered by the chart (imagePullSecrets[0].name)"
 - case: of another namespace, and of another kind
   objects:
@@ -19,5 +19,5 @@ fail:
   - {apiVersion: v1, kind: Secret, metadata: {name: other}}
   - {apiVersion: v1, kind: Secret, metadata: {name: third}}
   want:
-  - "ServiceAccount/a: a namespace other than the addon's (secrets[0].namespace)"
+  - "ServiceAccount/a: must be the addon's namespace (secrets[0].namespace)"
   - "ServiceAccount/a: must be Secret (secrets[1].kind)"

@@ -6,7 +6,7 @@ pass:
 fail:
 - case: mounted
   pod: {automountServiceAccountToken: true}
-  want: ["mounts a token of its service account (@.automountServiceAccountToken)"]
+  want: ["mounts a service account token (@.automountServiceAccountToken)"]
 - case: projected
   pod: {volumes: [{name: a, projected: {sources: [{downwardAPI: {}}, {serviceAccountToken: {path: t, audience: vault}}]}}]}
-  want: ["mounts a token of its service account (@.volumes[0].projected.sources[1].serviceAccountToken)"]
+  want: ["mounts a service account token (@.volumes[0].projected.sources[1].serviceAccountToken)"]

@@ -12,7 +12,7 @@ fail:
   - {apiVersion: v1, kind: Service, metadata: {name: c}, spec: {type: ExternalName}}
   - {apiVersion: v1, kind: Service, metadata: {name: d}, spec: {type: clusterip}}
   want:
-  - "Service/a: type of Service other than ClusterIP not allowed (spec.type)"
-  - "Service/b: type of Service other than ClusterIP not allowed (spec.type)"
-  - "Service/c: type of Service other than ClusterIP not allowed (spec.type)"
-  - "Service/d: type of Service other than ClusterIP not allowed (spec.type)"
+  - "Service/a: Service type must be ClusterIP (spec.type)"
+  - "Service/b: Service type must be ClusterIP (spec.type)"
+  - "Service/c: Service type must be ClusterIP (spec.type)"
+  - "Service/d: Service type must be ClusterIP (spec.type)"

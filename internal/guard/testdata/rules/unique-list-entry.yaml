@@ -20,11 +20,11 @@ fail:
     volumeDevices: [{name: v, devicePath: /dev/a}, {name: w, devicePath: /dev/a}]
     resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}, {resourceName: cpu, restartPolicy: RestartContainer}]
   want:
-  - "same name as an entry before it (@.env[2])"
-  - "same containerPort and protocol as an entry before it (@.ports[1])"
-  - "same mountPath as an entry before it (@.volumeMounts[1])"
-  - "same devicePath as an entry before it (@.volumeDevices[1])"
-  - "same resourceName as an entry before it (@.resizePolicy[1])"
+  - "duplicate name (@.env[2])"
+  - "duplicate containerPort and protocol (@.ports[1])"
+  - "duplicate mountPath (@.volumeMounts[1])"
+  - "duplicate devicePath (@.volumeDevices[1])"
+  - "duplicate resourceName (@.resizePolicy[1])"
 - case: in a pod
   pod:
     volumes: [{name: a}, {name: a}]
@@ -34,25 +34,25 @@ fail:
     - {topologyKey: zone, whenUnsatisfiable: ScheduleAnyway, maxSkew: 1}
     - {topologyKey: zone, whenUnsatisfiable: DoNotSchedule, maxSkew: 2}
   want:
-  - "same name as an entry before it (@.volumes[1])"
-  - "same ip as an entry before it (@.hostAliases[1])"
-  - "same topologyKey and whenUnsatisfiable as an entry before it (@.topologySpreadConstraints[2])"
+  - "duplicate name (@.volumes[1])"
+  - "duplicate ip (@.hostAliases[1])"
+  - "duplicate topologyKey and whenUnsatisfiable (@.topologySpreadConstraints[2])"
 - case: in lists that are rarely used
   pod:
     resourceClaims: [{name: a, resourceClaimName: x}, {name: a, resourceClaimName: z}]
     schedulingGates: [{name: example.org/a}, {name: example.org/a}]
     evictionResponders: [{name: example.org/a, priority: 1}, {name: example.org/a, priority: 2}]
   want:
-  - "same name as an entry before it (@.resourceClaims[1])"
-  - "same name as an entry before it (@.schedulingGates[1])"
-  - "same name as an entry before it (@.evictionResponders[1])"
+  - "duplicate name (@.resourceClaims[1])"
+  - "duplicate name (@.schedulingGates[1])"
+  - "duplicate name (@.evictionResponders[1])"
   also: {no-device-claims: ["resourceClaims not allowed (@.resourceClaims)"]}
 - case: containers
   pod: {containers: [{name: a}, {name: a}], initContainers: [{name: b}, {name: b}]}
-  want: ["same name as an entry before it (@.initContainers[1])", "same name as an entry before it (@.containers[1])"]
+  want: ["duplicate name (@.initContainers[1])", "duplicate name (@.containers[1])"]
 - case: in a Service and a ServiceAccount
   facts: {imagePullSecrets: [regcred]}
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{port: 80}, {port: 80, name: b}]}}
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: a}, secrets: [{name: regcred}, {name: regcred}]}
-  want: ["Service/a: same port and protocol as an entry before it (spec.ports[1])", "ServiceAccount/a: same name as an entry before it (secrets[1])"]
+  want: ["Service/a: duplicate port and protocol (spec.ports[1])", "ServiceAccount/a: duplicate name (secrets[1])"]

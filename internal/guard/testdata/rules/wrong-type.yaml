@@ -18,7 +18,7 @@ fail:
   - "ConfigMap/a: wrong type, must be a string (metadata.annotations[x/y])"
   - "ConfigMap/a: wrong type, must be a string (metadata.labels.a)"
   - "ConfigMap/a: wrong type, must be a string (metadata.labels.b)"
-  - "ConfigMap/a: null: give it a value, in quotes if it is empty, or leave the key out (metadata.labels.c)"
+  - "ConfigMap/a: must not be null: set a value or omit the key (metadata.labels.c)"
   - "ConfigMap/a: wrong type, must be a string (metadata.labels.d)"
 - case: on pods
   template: {labels: {app: app, n: 1}, annotations: [x]}
@@ -26,14 +26,14 @@ fail:
 - case: numbers and booleans in quotes
   container: {securityContext: {runAsUser: "0", readOnlyRootFilesystem: "true"}, ports: [{containerPort: "80"}]}
   want:
-  - "wrong type, must be a whole number of 32 bits (@.ports[0].containerPort)"
+  - "wrong type, must be a 32-bit integer (@.ports[0].containerPort)"
   - "wrong type, must be true or false (@.securityContext.readOnlyRootFilesystem)"
-  - "wrong type, must be a whole number (@.securityContext.runAsUser)"
+  - "wrong type, must be an integer (@.securityContext.runAsUser)"
 - case: numbers with a fraction, or too large
   container: {securityContext: {runAsGroup: 1.0}, ports: [{containerPort: 4294967376}]}
   want:
-  - "wrong type, must be a whole number of 32 bits (@.ports[0].containerPort)"
-  - "wrong type, must be a whole number (@.securityContext.runAsGroup)"
+  - "wrong type, must be a 32-bit integer (@.ports[0].containerPort)"
+  - "wrong type, must be an integer (@.securityContext.runAsGroup)"
 - case: a mapping in place of a list, and the other way round
   pod: {volumes: {name: a}, securityContext: [], affinity: x}
   want:
@@ -54,13 +54,13 @@ fail:
   - {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{port: 80, targetPort: 80.5}]}}
   want:
   - "ConfigMap/a: wrong type, must be base64 text (binaryData.x)"
-  - "ConfigMap/a: null: give it a value, in quotes if it is empty, or leave the key out (data.empty)"
+  - "ConfigMap/a: must not be null: set a value or omit the key (data.empty)"
   - "ConfigMap/a: wrong type, must be a string (data.port)"
   - "ConfigMap/a: wrong type, must be a time (metadata.creationTimestamp)"
   - "Secret/a: wrong type, must be base64 text (data.key)"
   - "Secret/a: wrong type, must be a string (stringData.n)"
   - "PersistentVolumeClaim/a: wrong type, must be a quantity (spec.resources.requests.storage)"
-  - "Service/a: wrong type, must be a whole number or a string (spec.ports[0].targetPort)"
+  - "Service/a: wrong type, must be an integer or a string (spec.ports[0].targetPort)"
   also: {server-set-field: ["ConfigMap/a: is set by the cluster, not by a chart (metadata.creationTimestamp)"]}
 - case: environment that is no string
   container: {env: [{name: A, value: 1}, {name: B, value: true}]}
