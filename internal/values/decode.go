@@ -1,43 +1,103 @@
 package values
 
 import (
+	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"math"
 	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// maxDepth bounds recursion over trees that come from outside.
+// maxDepth limits recursion over untrusted trees.
 const maxDepth = 200
 
-// Decode reads one values document, YAML or JSON, as Kubernetes and Helm read it. Integers are int64. An
-// empty document is an empty object. Errors say where, never what.
-func Decode(text []byte) (map[string]any, error) {
-	docs, err := manifest.Decode(text)
+// Decode parses a single YAML or JSON values document. Empty input is an empty object, and integers are int64.
+// Errors report the line and the cause, never a value.
+func Decode(data []byte) (map[string]any, error) { return decode(data, false) }
+
+// DecodeFile is like Decode, but merges multiple documents in order, as Helm 4 does.
+func DecodeFile(data []byte) (map[string]any, error) { return decode(data, true) }
+
+func decode(data []byte, multiple bool) (map[string]any, error) {
+	data, err := ToYAML(data)
 	if err != nil {
-		return nil, fault.New(fault.Malformed, "%s", err.Error()).Because(err)
+		return nil, err
 	}
-	switch len(docs) {
-	case 0:
-		return map[string]any{}, nil
-	case 1:
-	default:
-		return nil, fault.New(fault.Malformed, "%d documents where one is expected", len(docs))
+	docs, err := manifest.Decode(data)
+	if err != nil {
+		return nil, fault.New(fault.Malformed, "%s%s", err, syntaxCause(data)).Because(err)
 	}
-	tree, ok := docs[0].(map[string]any)
-	if !ok {
-		return nil, fault.New(fault.Malformed, "not an object").
-			WithHint("a values document is a mapping of keys to values")
+	if len(docs) > 1 && !multiple {
+		return nil, fault.New(fault.Malformed, "expected one document, found %d", len(docs))
 	}
-	return tree, nil
+	out := map[string]any{}
+	for _, doc := range docs {
+		tree, ok := doc.(map[string]any)
+		if !ok {
+			return nil, fault.New(fault.Malformed, "not an object").WithHint("values must be a mapping, such as key: value")
+		}
+		Overlay(out, tree)
+	}
+	return out, nil
 }
 
-// Normalize returns a copy of a JSON-like tree that holds only map[string]any, []any, string, bool, int64,
-// float64 and nil. A number that is integral and fits is an int64, so that 10737418240 renders as written;
-// every other number is a float64. Anything that JSON cannot hold is a fault that names the place.
+var (
+	jsonString = lazy.Regexp(`"(?:[^"\\]|\\.)*"(\s*:)?`)
+	yamlError  = lazy.Regexp(`^yaml: (?:line (\d+): )?(.*)`)
+)
+
+// ToYAML converts YAML or JSON to UTF-8 YAML with the same line numbers. JSON needs rewriting because the YAML
+// parser rejects some of it: \/, surrogate pairs, leading tabs and long keys.
+func ToYAML(data []byte) ([]byte, error) {
+	data, err := ToUTF8(data)
+	if err != nil || !json.Valid(data) {
+		return data, err
+	}
+	data = bytes.ReplaceAll(data, []byte("\t"), []byte(" "))
+	return jsonString().ReplaceAllFunc(data, func(match []byte) []byte {
+		var s string
+		end := bytes.LastIndexByte(match, '"') + 1
+		_ = json.Unmarshal(match[:end], &s) // validated above
+		if end < len(match) {
+			return fmt.Appendf(nil, "? %+q%s ", s, match[end:])
+		}
+		return strconv.AppendQuoteToASCII(nil, s)
+	}), nil
+}
+
+// syntaxCause returns the reason for a YAML syntax error as ": reason", or "" if the syntax is valid. The parser's
+// reasons are fixed strings, except that it quotes an unknown anchor, which may be a password that starts with *.
+func syntaxCause(data []byte) string {
+	var err error
+	for dec := yaml.NewDecoder(bytes.NewReader(data)); err == nil; {
+		err = dec.Decode(new(yaml.Node))
+	}
+	match := yamlError().FindStringSubmatch(err.Error())
+	if errors.Is(err, io.EOF) || match == nil {
+		return ""
+	}
+	n, _ := strconv.Atoi(match[1])
+	lines := strings.Split(string(data), "\n")
+	switch {
+	case strings.HasPrefix(match[2], "unknown anchor"):
+		return ": unknown alias; quote values that start with *"
+	case n <= len(lines) && strings.HasPrefix(strings.TrimLeft(lines[max(n-1, 0)], " "), "\t"):
+		return ": indented with a tab; use spaces"
+	}
+	return ": " + match[2]
+}
+
+// Normalize returns a copy of a tree that contains only map[string]any, []any, string, bool, int64, float64 and nil.
+// Whole numbers become int64, so that 10737418240 renders as written. Non-JSON values are an error.
 func Normalize(v any) (any, error) {
 	return normalize(v, nil)
 }
@@ -75,7 +135,7 @@ func normalize(v any, at []string) (any, error) {
 		}
 		f, err := v.Float64()
 		if err != nil {
-			return nil, notJSON(at, "a number that JSON cannot hold")
+			return nil, notJSON(at, "number is out of range for JSON")
 		}
 		return normalizeFloat(f, at)
 	case float64:
@@ -94,16 +154,16 @@ func normalize(v any, at []string) (any, error) {
 		}
 		return int64(v), nil
 	default:
-		return nil, notJSON(at, fmt.Sprintf("a %T, which is no JSON value", v))
+		return nil, notJSON(at, fmt.Sprintf("%T is not a JSON value", v))
 	}
 }
 
-// maxExact is the largest integer up to which float64 holds every integer.
+// maxExact is the limit up to which float64 represents every integer.
 const maxExact = 1 << 53
 
 func normalizeFloat(f float64, at []string) (any, error) {
 	if math.IsNaN(f) || math.IsInf(f, 0) {
-		return nil, notJSON(at, "a number that JSON cannot hold")
+		return nil, notJSON(at, "number is out of range for JSON")
 	}
 	if f == math.Trunc(f) && math.Abs(f) <= maxExact {
 		return int64(f), nil

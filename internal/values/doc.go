@@ -1,6 +1,5 @@
-// Package values layers what a chart is rendered with: the chart's defaults, generated values, what the
-// resource says, what its values objects hold and, above all of them, the platform's facts.
+// Package values decodes and merges chart values: chart defaults, generated values, spec.values, spec.valuesFrom and
+// the platform values, in increasing precedence.
 //
-// It is pure: randomness and text are arguments. It never changes a tree it was given, and no error it
-// makes carries a value; an error may carry a dotted path, which is a name.
+// It does no I/O. Errors may contain a path but never a value.
 package values

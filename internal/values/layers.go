@@ -10,19 +10,19 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// From is what one valuesFrom entry holds.
+// From is the content of one valuesFrom entry.
 type From struct {
-	// TargetPath, when set, is the dotted path that Text is put at.
+	// TargetPath, if not empty, is the dotted path to set to Text.
 	TargetPath string
-	// Text is the raw text of the key, never parsed.
+	// Text is the raw, unparsed content of the key.
 	Text string
-	// Document is the values document; read when there is no TargetPath.
+	// Document is the parsed content, used when TargetPath is empty.
 	Document map[string]any
-	// Secret tells that Text is of a Secret, whatever the schema says of the path.
+	// Secret marks Text as coming from a Secret, regardless of the schema.
 	Secret bool
 }
 
-// Layers are all sources of an addon's values, lowest first (contract §1).
+// Layers are the sources of an addon's values, in increasing precedence.
 type Layers struct {
 	// Defaults are the chart's values.yaml.
 	Defaults map[string]any
@@ -34,30 +34,26 @@ type Layers struct {
 	From []From
 	// Platform is the block under the key zaentrum.
 	Platform map[string]any
-	// Subcharts are the top-level keys that hold values of bundled subcharts. A null below one is kept,
-	// since it may delete a default that only the subchart has.
+	// Subcharts are the top-level keys that hold subchart values. A null under one of them is kept, because it may
+	// delete one of the subchart's own defaults.
 	Subcharts []string
 }
 
-// Merged is what the chart is rendered with. The layers are left as they are and share nothing with the
-// result. Target paths and generated paths that ParsePath refuses are left out: refuse them before.
-//
-// A generated value gives way to one that Spec or From gives. Null and the empty string are not given, at
-// the path itself or in place of an object above it; a scalar above it is, and replaces the generated value
-// as any higher layer would.
+// Merged returns the values to render the chart with, as a deep copy. Invalid target paths and generated paths are
+// skipped, so callers must validate them first. A generated value is used only where the user set nothing.
 func (l Layers) Merged() map[string]any {
-	given := l.given()
+	user := l.userValues()
 	for _, dotted := range slices.Sorted(maps.Keys(l.Generated)) {
 		path, err := ParsePath(dotted)
-		if err == nil && open(given, path) {
-			Set(given, path, l.Generated[dotted])
+		if err == nil && isUnset(user, path) {
+			Set(user, path, l.Generated[dotted])
 		}
 	}
 	keep := make(map[string]bool, len(l.Subcharts))
 	for _, name := range l.Subcharts {
 		keep[name] = true
 	}
-	merged := merge(l.Defaults, given, keep, true)
+	merged := merge(l.Defaults, user, keep, true)
 	delete(merged, v1alpha1.PlatformKey)
 	if l.Platform != nil {
 		merged[v1alpha1.PlatformKey] = CloneTree(l.Platform)
@@ -65,26 +61,25 @@ func (l Layers) Merged() map[string]any {
 	return merged
 }
 
-// Given tells whether Spec or From gives a value for the path, or something that is no object in place of one
-// around it, so that a generated value has no place there. Null and the empty string are not given (decisions §3).
-// Chart defaults and generated values do not count.
+// Given reports whether Spec or From sets the path, or replaces one of its parents with a non-object. Null and the
+// empty string count as unset.
 func (l Layers) Given(path string) bool {
 	keys, err := ParsePath(path)
-	return err == nil && !open(l.given(), keys)
+	return err == nil && !isUnset(l.userValues(), keys)
 }
 
-// Lookup looks up what Spec and From together have at a path, nulls included.
+// Lookup returns a function that reads a path from the merged Spec and From, including nulls.
 func (l Layers) Lookup() func(path []string) (any, bool) {
-	given := l.given()
-	return func(path []string) (any, bool) { return Get(given, path) }
+	user := l.userValues()
+	return func(path []string) (any, bool) { return Get(user, path) }
 }
 
-// given are the values that people gave, in one tree of its own. Nulls are kept.
-func (l Layers) given() map[string]any {
+// userValues merges Spec and From into a new tree, keeping nulls.
+func (l Layers) userValues() map[string]any {
 	out := CloneTree(l.Spec)
 	for _, f := range l.From {
 		if f.TargetPath == "" {
-			out = overlay(out, f.Document)
+			Overlay(out, f.Document)
 			continue
 		}
 		if path, err := ParsePath(f.TargetPath); err == nil {
@@ -94,8 +89,8 @@ func (l Layers) given() map[string]any {
 	return out
 }
 
-// open tells whether nothing given stands at the path or in the way to it.
-func open(tree map[string]any, path []string) bool {
+// isUnset reports whether the path can be set without overwriting a value.
+func isUnset(tree map[string]any, path []string) bool {
 	for _, key := range path[:len(path)-1] {
 		v, ok := tree[key]
 		if !ok || empty(v) {
@@ -110,8 +105,7 @@ func open(tree map[string]any, path []string) bool {
 
 func empty(v any) bool { return v == nil || v == "" }
 
-// Checksum is the SHA-256, in lower-case hex, of the merged values as JSON with sorted keys. It is the same
-// for trees that are equal as JSON. The tree must hold what Normalize returns; otherwise it is empty.
+// Checksum returns the hex SHA-256 of the values as JSON with sorted keys, or "" if they cannot be encoded.
 func Checksum(merged map[string]any) string {
 	text, err := json.Marshal(merged)
 	if err != nil {

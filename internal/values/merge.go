@@ -1,22 +1,20 @@
 package values
 
-// Merge lays src, the values somebody gave, over dst, a chart's defaults, as Helm does: objects merge key by
-// key, everything else replaces. A null in src over something in dst deletes the key; a null over nothing
-// stays a null. Neither tree is changed and the result shares nothing with them.
+// Merge returns a deep copy of the chart defaults dst with the user values src applied, as Helm does: objects merge by
+// key and other values replace. A null deletes a default, and is kept if there is none.
 func Merge(dst, src map[string]any) map[string]any {
 	return merge(dst, src, nil, true)
 }
 
-// merge is Merge with two of Helm's distinctions: below the keys in keep, which name subcharts, a null stays
-// a null, because it is the subchart's own default that it deletes; and a null over a null deletes at the
-// top and stays below it.
+// merge implements two special cases from Helm. Under the subchart keys in keep, nulls are kept so that they can delete
+// the subchart's defaults. A null over a null default deletes the key only at the top level.
 func merge(dst, src map[string]any, keep map[string]bool, top bool) map[string]any {
 	out := CloneTree(dst)
 	for key, v := range src {
-		below, there := dst[key]
+		below, exists := dst[key]
 		switch v := v.(type) {
 		case nil:
-			if there && (below != nil || top) {
+			if exists && (below != nil || top) {
 				delete(out, key)
 			} else {
 				out[key] = nil
@@ -27,7 +25,7 @@ func merge(dst, src map[string]any, keep map[string]bool, top bool) map[string]a
 			case !ok:
 				out[key] = CloneTree(v)
 			case keep[key]:
-				out[key] = overlay(lower, v)
+				out[key] = Overlay(CloneTree(lower), v)
 			default:
 				out[key] = merge(lower, v, nil, false)
 			}
@@ -38,23 +36,24 @@ func merge(dst, src map[string]any, keep map[string]bool, top bool) map[string]a
 	return out
 }
 
-// overlay lays one layer of given values over another: objects merge key by key, everything else replaces,
-// and a null stays a null, because what it deletes are the chart's defaults further down.
-func overlay(dst, src map[string]any) map[string]any {
-	out := CloneTree(dst)
+// Overlay merges a copy of src into dst and returns dst, which is allocated if nil. Unlike Merge it keeps nulls, so
+// that they can delete chart defaults later.
+func Overlay(dst, src map[string]any) map[string]any {
+	if dst == nil {
+		dst = make(map[string]any, len(src))
+	}
 	for key, v := range src {
-		upper, ok := v.(map[string]any)
-		lower, ok2 := out[key].(map[string]any)
-		if ok && ok2 {
-			out[key] = overlay(lower, upper)
+		if upper, ok := v.(map[string]any); ok {
+			lower, _ := dst[key].(map[string]any)
+			dst[key] = Overlay(lower, upper)
 		} else {
-			out[key] = Clone(v)
+			dst[key] = Clone(v)
 		}
 	}
-	return out
+	return dst
 }
 
-// Clone is a deep copy of a tree, a list or a scalar.
+// Clone returns a deep copy of a value.
 func Clone(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
@@ -73,11 +72,5 @@ func Clone(v any) any {
 	}
 }
 
-// CloneTree is a deep copy of a tree that is never nil.
-func CloneTree(m map[string]any) map[string]any {
-	out := make(map[string]any, len(m))
-	for k, v := range m {
-		out[k] = Clone(v)
-	}
-	return out
-}
+// CloneTree returns a deep copy of a tree. The result is never nil.
+func CloneTree(m map[string]any) map[string]any { return Overlay(nil, m) }

@@ -1,6 +1,7 @@
 package values
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -8,38 +9,32 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// MaxPathLength is the longest dotted path, in bytes; it is the limit of targetPath in the resource.
+// MaxPathLength is the maximum length of a dotted path in bytes. It matches the CRD's limit for targetPath.
 const MaxPathLength = 1024
 
-// ParsePath splits a dotted path, such as worker.replicas, into its keys. There are no array indices and
-// there is no way to write a key that holds a dot. An empty path, an empty segment, a control character and
-// a path longer than MaxPathLength are faults.
+// ParsePath splits a dotted path, such as worker.replicas, into keys. It supports neither indexes nor escapes.
 func ParsePath(dotted string) ([]string, error) {
 	if dotted == "" {
-		return nil, fault.New(fault.Invalid, "an empty path names no value").
-			WithHint("write the keys with dots between them, such as worker.replicas")
+		return nil, fault.New(fault.Invalid, "path is empty").
+			WithHint("use a dotted path, such as worker.replicas")
 	}
 	if len(dotted) > MaxPathLength {
-		return nil, fault.New(fault.Invalid, "a path of %d bytes is longer than %d", len(dotted), MaxPathLength)
+		return nil, fault.New(fault.Invalid, "path is too long: %d bytes, limit is %d", len(dotted), MaxPathLength)
 	}
 	if !utf8.ValidString(dotted) || strings.ContainsFunc(dotted, unicode.IsControl) {
-		return nil, fault.New(fault.Invalid, "path %q holds a control character or is not UTF-8", dotted)
+		return nil, fault.New(fault.Invalid, "path %q contains a control character or invalid UTF-8", dotted)
 	}
 	path := strings.Split(dotted, ".")
-	for _, key := range path {
-		if key == "" {
-			return nil, fault.New(fault.Invalid, "path %q has an empty segment", dotted).
-				WithHint("write one dot between two keys and none at either end")
-		}
+	if slices.Contains(path, "") {
+		return nil, fault.New(fault.Invalid, "path %q has an empty segment", dotted).WithHint("remove the extra dot")
 	}
 	return path, nil
 }
 
-// JoinPath is the dotted path of keys.
+// JoinPath joins keys into a dotted path.
 func JoinPath(path []string) string { return strings.Join(path, ".") }
 
-// Get returns what is at the path. It is false when a key is missing or something that is no object is in
-// the way; a null that is there is returned with true.
+// Get returns the value at path and whether it exists. An explicit null exists.
 func Get(tree map[string]any, path []string) (any, bool) {
 	var at any = tree
 	for _, key := range path {
@@ -54,8 +49,7 @@ func Get(tree map[string]any, path []string) (any, bool) {
 	return at, true
 }
 
-// Set puts v at the path of a tree that the caller owns. Missing objects are made, and whatever is in the
-// way and is no object is replaced by one. An empty path changes nothing.
+// Set stores v at path, creating parents and replacing any that are not objects. An empty path is a no-op.
 func Set(tree map[string]any, path []string, v any) {
 	if len(path) == 0 {
 		return
@@ -72,9 +66,7 @@ func Set(tree map[string]any, path []string, v any) {
 	tree[path[last]] = v
 }
 
-// Delete removes what is at the path of a tree that the caller owns, and then the objects along the path
-// that this left empty, so that clearing the only field of a group clears the group. It tells whether
-// something was there.
+// Delete removes the value at path and any parents that become empty. It reports whether the value existed.
 func Delete(tree map[string]any, path []string) bool {
 	if len(path) == 0 {
 		return false

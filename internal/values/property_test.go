@@ -119,7 +119,7 @@ func TestLayeringHoldsForAnyLayers(t *testing.T) {
 // blocked tells whether something given and not empty stands above the path and is no object.
 func blocked(l Layers, path []string) bool {
 	for i := 1; i < len(path); i++ {
-		v, ok := Get(l.given(), path[:i])
+		v, ok := Get(l.userValues(), path[:i])
 		if _, object := v.(map[string]any); ok && !object && !empty(v) {
 			return true
 		}
