@@ -2,8 +2,7 @@ package chart
 
 import "net/netip"
 
-// ranges that no chart is fetched from, beside those that netip.Addr knows by itself. Private ranges
-// (RFC 1918, unique local) are not among them: registries live there.
+// refusedRanges supplements the checks of netip.Addr. Private ranges are allowed, because registries run there.
 var refusedRanges = []struct {
 	prefix netip.Prefix
 	why    string
@@ -19,19 +18,13 @@ var refusedRanges = []struct {
 	{netip.MustParsePrefix("240.0.0.0/4"), "a reserved address"},
 }
 
-// RefuseAddress says why nothing that others name is reached at a: loopback, link-local, metadata and the like, and
-// what deny, which may be nil, names besides. It is empty when a may be reached.
+// RefuseAddress returns the reason why connecting to a is forbidden, or "" if it is allowed. The optional deny forbids
+// more addresses. IPv4 addresses embedded in an IPv6 address are checked too, since a gateway may route to them.
 func RefuseAddress(a netip.Addr, deny func(netip.Addr) (string, bool)) string {
-	return refuseAddress(a, deny)
-}
-
-// refuseAddress says why no connection may be made to a; empty when one may. An IPv6 address that carries
-// an IPv4 one is judged by both, since a gateway may lead to the inner one.
-func refuseAddress(a netip.Addr, deny func(netip.Addr) (string, bool)) string {
-	for _, a := range carried(a.WithZone("")) {
+	for _, a := range embeddedAddresses(a.WithZone("")) {
 		switch {
 		case !a.IsValid():
-			return "not an address"
+			return "an invalid address"
 		case a.IsLoopback():
 			return "a loopback address"
 		case a.IsUnspecified():
@@ -66,8 +59,8 @@ var (
 	isatapMarks = [][4]byte{{0, 0, 0x5e, 0xfe}, {2, 0, 0x5e, 0xfe}} // RFC 5214
 )
 
-// carried is a itself, an IPv4-mapped one as IPv4, and the IPv4 addresses inside it.
-func carried(a netip.Addr) []netip.Addr {
+// embeddedAddresses returns a, unmapped, followed by any IPv4 addresses embedded in it.
+func embeddedAddresses(a netip.Addr) []netip.Addr {
 	a = a.Unmap()
 	out := []netip.Addr{a}
 	if !a.Is6() {
@@ -83,8 +76,8 @@ func carried(a netip.Addr) []netip.Addr {
 	case translated.Contains(a), nat64.Contains(a):
 		out = append(out, inner(12))
 	case nat64Local.Contains(a):
-		// The operator of the network chooses where in it the IPv4 address lies (RFC 6052 §2.2). What starts
-		// with zero in one reading belongs to another; the last one counts unless it is empty.
+		// The position of the IPv4 address depends on the network's prefix length (RFC 6052 §2.2), so try each one. A
+		// leading zero byte indicates the wrong position.
 		for _, v4 := range []netip.Addr{
 			netip.AddrFrom4([4]byte{b[6], b[7], b[9], b[10]}), netip.AddrFrom4([4]byte{b[7], b[9], b[10], b[11]}), inner(9),
 		} {

@@ -65,11 +65,11 @@ func TestAddresses(t *testing.T) {
 		"2606:50c0:8000::153":        "",
 		"64:ff9b::140.82.121.33":     "",
 	} {
-		if got := refuseAddress(netip.MustParseAddr(addr), deny); got != want {
+		if got := RefuseAddress(netip.MustParseAddr(addr), deny); got != want {
 			t.Errorf("%s: got %q, want %q", addr, got, want)
 		}
 	}
-	if refuseAddress(netip.Addr{}, nil) == "" {
+	if RefuseAddress(netip.Addr{}, nil) == "" {
 		t.Error("no address at all is let through")
 	}
 }
@@ -90,7 +90,7 @@ func FuzzDialGuard(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, a, b, c, d byte, high, low uint64) {
 		v4 := netip.AddrFrom4([4]byte{a, b, c, d})
-		why := refuseAddress(v4, deny)
+		why := RefuseAddress(v4, deny)
 		if (v4.IsLoopback() || v4.IsUnspecified() || v4.IsMulticast() || v4.IsLinkLocalUnicast() || v4.As4()[0] == 0 || v4.As4()[0] >= 240) != (why != "") &&
 			why != "a cloud metadata address" && why != "the cluster's API server" {
 			t.Errorf("%s: %q", v4, why)
@@ -102,10 +102,10 @@ func FuzzDialGuard(f *testing.F) {
 		binary.BigEndian.PutUint64(rest[:8], high)
 		binary.BigEndian.PutUint64(rest[8:], low)
 		for form, addr := range carriers(v4.As4(), rest) {
-			if got := refuseAddress(addr, deny); why != "" && got == "" {
+			if got := RefuseAddress(addr, deny); why != "" && got == "" {
 				t.Errorf("%s is refused (%s), and let through as %s (%s)", v4, why, addr, form)
 			}
-			if got := refuseAddress(addr.WithZone("eth0"), deny); why != "" && got == "" {
+			if got := RefuseAddress(addr.WithZone("eth0"), deny); why != "" && got == "" {
 				t.Errorf("%s is refused (%s), and let through in a zone as %s (%s)", v4, why, addr, form)
 			}
 		}

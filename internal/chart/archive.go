@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -18,24 +19,35 @@ import (
 )
 
 const (
-	maxArchive  = maxResponse // bytes packed (decisions §8)
-	maxUnpacked = 20 << 20    // bytes unpacked, bundled archives included (decisions §8)
-	maxEntries  = 5000        // entries, bundled archives included
-	maxNesting  = 8           // charts within charts
-	maxPath     = 512         // bytes of one entry's name
+	maxArchive  = maxResponse // compressed bytes
+	maxUnpacked = 20 << 20    // uncompressed bytes, including subcharts
+	maxEntries  = 5000        // entries, including subcharts
+	maxNesting  = 8           // subchart depth
+	maxPath     = 512         // bytes in an entry's name
 )
 
-// file is one file of a chart, by its path inside the chart.
-type file struct {
-	name string
-	data []byte
+// File is a chart file. Its name is relative to the chart's root.
+type File struct {
+	Name string
+	Data []byte
 }
 
-// budget is what is left of the limits while a chart is unpacked, with everything bundled in it.
+func (f File) isDir() bool { return strings.HasSuffix(f.Name, "/") }
+
+// Files returns the files of an archive in order, within the limits of Load. Subchart archives are not unpacked.
+func Files(a *Archive) ([]File, error) {
+	if len(a.Bytes) > maxArchive {
+		return nil, archiveTooLarge(len(a.Bytes))
+	}
+	files, err := unpack(a.Bytes, "", newBudget())
+	return slices.DeleteFunc(files, File.isDir), err
+}
+
+// budget tracks the remaining limits while a chart and its subcharts are unpacked.
 type budget struct {
 	bytes   int64
 	entries int
-	raw     int64 // headers and padding included, generously, or an archive of nothing but headers never ends
+	raw     int64 // includes tar headers and padding, to stop an archive of endless headers
 }
 
 const maxRaw = 2*maxUnpacked + maxEntries*1024
@@ -53,30 +65,27 @@ func (b *budget) entry() error {
 
 func (b *budget) take(n int64) error {
 	if b.bytes -= n; b.bytes < 0 {
-		return tooLarge(maxUnpacked - b.bytes)
+		return unpackedTooLarge(maxUnpacked - b.bytes)
 	}
 	return nil
 }
 
-func tooLarge(unpacked int64) *fault.Fault {
-	return fault.New(fault.Chart, "a chart archive that unpacks to at least %s is over the limit of %s", size(unpacked), size(maxUnpacked)).WithHint(hintSize)
+func unpackedTooLarge(unpacked int64) *fault.Fault {
+	return fault.New(fault.Chart, "a chart archive that unpacks to at least %s is over the limit of %s", formatSize(unpacked), formatSize(maxUnpacked)).WithHint(hintSize)
 }
 
-// unpack reads a chart archive: a gzipped tar with everything below one folder, whatever its name. at says
-// where the archive is inside the chart, for errors.
-//
-// Only files and folders are taken, with plain relative names, each once. Directories are dropped, apart
-// from empty ones called crds, which are returned as a file without a name after the slash, since having one
-// is refused.
-func unpack(archive []byte, at string, b *budget) ([]file, error) {
+// unpack reads a gzipped tar with a single top-level directory. at is the archive's location in the parent chart, for
+// errors. Directories are omitted, except that crds directories are returned with a trailing slash, because even an
+// empty one is a violation.
+func unpack(archive []byte, at string, b *budget) ([]File, error) {
 	zip, err := gzip.NewReader(bytes.NewReader(archive))
 	if err != nil {
-		return nil, broken(at)
+		return nil, corruptArchive(at)
 	}
 	raw := &io.LimitedReader{R: zip, N: b.raw}
 	defer func() { b.raw = raw.N }()
 	tr := tar.NewReader(raw)
-	var files []file
+	var files []File
 	seen := map[string]bool{}
 	for {
 		h, err := tr.Next()
@@ -85,9 +94,9 @@ func unpack(archive []byte, at string, b *budget) ([]file, error) {
 		}
 		if err != nil {
 			if raw.N <= 0 {
-				return nil, tooLarge(maxRaw)
+				return nil, unpackedTooLarge(maxRaw)
 			}
-			return nil, broken(at)
+			return nil, corruptArchive(at)
 		}
 		if err := b.entry(); err != nil {
 			return nil, err
@@ -96,7 +105,7 @@ func unpack(archive []byte, at string, b *budget) ([]file, error) {
 			continue
 		}
 		if h.Typeflag != tar.TypeReg && h.Typeflag != tar.TypeDir {
-			return nil, badEntry(at, h.Name, "is neither a file nor a folder")
+			return nil, badEntry(at, h.Name, "is not a regular file or directory")
 		}
 		name, err := entryName(at, h.Name, h.Typeflag == tar.TypeDir)
 		if err != nil {
@@ -104,12 +113,12 @@ func unpack(archive []byte, at string, b *budget) ([]file, error) {
 		}
 		if h.Typeflag == tar.TypeDir {
 			if name == crdsDir || strings.HasSuffix(name, "/"+crdsDir) {
-				files = append(files, file{name: name + "/"})
+				files = append(files, File{Name: name + "/"})
 			}
 			continue
 		}
 		if seen[name] {
-			return nil, badEntry(at, h.Name, "is there twice")
+			return nil, badEntry(at, h.Name, "is a duplicate entry")
 		}
 		seen[name] = true
 		if h.Size > b.bytes {
@@ -117,12 +126,12 @@ func unpack(archive []byte, at string, b *budget) ([]file, error) {
 		}
 		data, err := io.ReadAll(io.LimitReader(tr, h.Size))
 		if err != nil || int64(len(data)) != h.Size {
-			return nil, broken(at)
+			return nil, corruptArchive(at)
 		}
 		if err := b.take(h.Size); err != nil {
 			return nil, err
 		}
-		files = append(files, file{name, bytes.TrimPrefix(data, utf8BOM)})
+		files = append(files, File{name, bytes.TrimPrefix(data, utf8BOM)})
 	}
 }
 
@@ -130,26 +139,26 @@ var utf8BOM = []byte{0xEF, 0xBB, 0xBF}
 
 const crdsDir = "crds"
 
-// entryName is the name inside the chart of an archive's entry.
+// entryName validates an entry's name and strips the top-level directory.
 func entryName(at, name string, dir bool) (string, error) {
 	if dir {
 		name = strings.TrimSuffix(name, "/")
 	}
-	if why := refuseName(name); why != "" {
+	if why := checkEntryName(name); why != "" {
 		return "", badEntry(at, name, why)
 	}
 	_, inside, ok := strings.Cut(name, "/")
 	if dir && !ok {
-		return "", nil // the folder around the chart
+		return "", nil // the top-level directory itself
 	}
 	if !ok || inside == "" {
-		return "", badEntry(at, name, "is not below the chart's folder")
+		return "", badEntry(at, name, "is outside the chart directory")
 	}
 	return path.Clean(inside), nil
 }
 
-// refuseName says why a path cannot be one inside a chart.
-func refuseName(name string) string {
+// checkEntryName returns the reason why a path is not allowed in a chart, or "".
+func checkEntryName(name string) string {
 	switch {
 	case name == "":
 		return "has no name"
@@ -158,14 +167,11 @@ func refuseName(name string) string {
 	case strings.HasPrefix(name, "/"):
 		return "has an absolute path"
 	case strings.Contains(name, `\`), len(name) > 1 && name[1] == ':':
-		return "has a path of another system"
+		return "has a Windows-style path"
 	case !utf8.ValidString(name), strings.ContainsFunc(name, unicode.IsControl):
 		return "has control characters in its path"
-	}
-	for _, segment := range strings.Split(name, "/") {
-		if segment == ".." {
-			return "has a path that leads out of the chart"
-		}
+	case slices.Contains(strings.Split(name, "/"), ".."):
+		return "has a path that escapes the chart directory"
 	}
 	return ""
 }
@@ -174,12 +180,12 @@ func badEntry(at, name, why string) *fault.Fault {
 	return fault.New(fault.Chart, "chart archive: %s%s %s", at, printable(name), why)
 }
 
-func broken(at string) *fault.Fault {
+func corruptArchive(at string) *fault.Fault {
 	return fault.New(fault.Chart, "chart archive: %s is not a complete gzipped tar", cmp.Or(strings.TrimSuffix(at, ": "), "the file")).
-		WithHint("pack the chart with helm package")
+		WithHint("package the chart with helm package")
 }
 
-// printable is a name from a chart, fit for a terminal.
+// printable truncates and escapes an untrusted name for display.
 func printable(name string) string {
 	const most = 120
 	if len(name) > most {

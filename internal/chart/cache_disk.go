@@ -2,10 +2,10 @@ package chart
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,23 +16,19 @@ import (
 	"time"
 )
 
-// disk is a store that survives restarts: blobs/<hex of the archive's digest> and refs/<id>.json. A file
-// appears whole or not at all, and a blob is hashed again whenever it is read, so a torn or altered file is
-// a missing one. The modification time is when it was used last.
-//
-// What cannot be written, because the disk is full, is kept in memory.
-type disk struct {
-	dir   string
-	bytes int64
-	now   func() time.Time
-	spare *memory
-	mu    sync.Mutex // one eviction at a time
+// diskStore persists blobs/<digest> and refs/<id>.json across restarts. Writes are atomic and reads verify the digest,
+// so a corrupt file is a cache miss. The modification time records the last use.
+type diskStore struct {
+	dir      string
+	bytes    int64
+	now      func() time.Time
+	overflow *memoryStore // holds what could not be written because the disk is full
+	mu       sync.Mutex   // serializes eviction
 
-	archives, size, evicted atomic.Int64 // after the last one
+	archives, size, evicted atomic.Int64 // as of the last eviction
 }
 
-// spareBytes bounds what is kept in memory where a disk is full.
-const spareBytes = 32 << 20
+const overflowBytes = 32 << 20
 
 const (
 	blobsDir   = "blobs"
@@ -40,39 +36,36 @@ const (
 	tempPrefix = ".tmp-"
 )
 
-func newDisk(dir string, bytes int64, now func() time.Time) (*disk, error) {
-	d := &disk{dir: dir, bytes: bytes, now: now, spare: newMemory(min(bytes, spareBytes))}
+func newDiskStore(dir string, bytes int64, now func() time.Time) (*diskStore, error) {
+	d := &diskStore{dir: dir, bytes: bytes, now: now, overflow: newMemoryStore(min(bytes, overflowBytes))}
 	for _, sub := range []string{blobsDir, refsDir} {
 		path := filepath.Join(dir, sub)
 		if err := os.MkdirAll(path, 0o700); err != nil {
 			return nil, err
 		}
-		// What a process left behind that was killed while writing.
+		// Remove temporary files left by a killed process.
 		left, err := filepath.Glob(filepath.Join(path, tempPrefix+"*"))
 		if err != nil {
 			return nil, err
 		}
 		for _, f := range left {
-			_ = os.Remove(f) // only wastes space when it stays
+			_ = os.Remove(f) // best effort
 		}
 	}
-	// A cache that cannot be written would be found out at the worst of times: after a restart, with the
-	// registry down. One that is only full holds what it has, and may have room again at any time.
+	// Fail now on a read-only cache, rather than after a restart during a registry outage. A full disk is tolerated,
+	// since it can still serve reads and may recover.
 	probe := filepath.Join(blobsDir, "probe")
 	switch err := d.write(probe, []byte("probe")); {
 	case err == nil:
 		if err := os.Remove(filepath.Join(dir, probe)); err != nil {
 			return nil, err
 		}
-	case !full(err):
+	case !errors.Is(err, syscall.ENOSPC) && !errors.Is(err, syscall.EDQUOT):
 		return nil, fmt.Errorf("not writable: %w", err)
 	}
-	d.evict("") // the bound may be smaller than last time
+	d.evict("") // the limit may have been lowered
 	return d, nil
 }
-
-// full tells that there is no room, on the disk or in a quota.
-func full(err error) bool { return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) }
 
 func blobFile(digest string) string {
 	return filepath.Join(blobsDir, strings.TrimPrefix(digest, "sha256:"))
@@ -80,7 +73,7 @@ func blobFile(digest string) string {
 
 func recordsFile(id string) string { return filepath.Join(refsDir, id+".json") }
 
-func (d *disk) getBlob(digest string) ([]byte, bool) {
+func (d *diskStore) getBlob(digest string) ([]byte, bool) {
 	if !digestPattern().MatchString(digest) {
 		return nil, false
 	}
@@ -89,36 +82,36 @@ func (d *disk) getBlob(digest string) ([]byte, bool) {
 		return data, true
 	}
 	if ok {
-		_ = os.Remove(filepath.Join(d.dir, blobFile(digest))) // it is fetched again
+		_ = os.Remove(filepath.Join(d.dir, blobFile(digest))) // corrupt
 	}
-	if data, ok = d.spare.getBlob(digest); ok {
-		d.putBlob(digest, data) // there may be room again
+	if data, ok = d.overflow.getBlob(digest); ok {
+		d.putBlob(digest, data) // the disk may have space again
 	}
 	return data, ok
 }
 
-func (d *disk) hasBlob(digest string) bool {
+func (d *diskStore) hasBlob(digest string) bool {
 	if !digestPattern().MatchString(digest) {
 		return false
 	}
 	now := d.now()
-	return os.Chtimes(filepath.Join(d.dir, blobFile(digest)), now, now) == nil || d.spare.hasBlob(digest)
+	return os.Chtimes(filepath.Join(d.dir, blobFile(digest)), now, now) == nil || d.overflow.hasBlob(digest)
 }
 
-func (d *disk) putBlob(digest string, data []byte) {
+func (d *diskStore) putBlob(digest string, data []byte) {
 	if !digestPattern().MatchString(digest) {
 		return
 	}
 	if d.write(blobFile(digest), data) != nil {
-		d.spare.putBlob(digest, data)
+		d.overflow.putBlob(digest, data)
 		return
 	}
-	d.spare.dropBlob(digest)
+	d.overflow.blobs.remove(digest)
 	d.evict(blobFile(digest))
 }
 
-func (d *disk) getRecords(id string) []record {
-	if recs := d.spare.getRecords(id); recs != nil { // newer than what is on the disk
+func (d *diskStore) getRecords(id string) []record {
+	if recs := d.overflow.getRecords(id); recs != nil { // newer than the copy on disk
 		d.putRecords(id, recs)
 		return recs
 	}
@@ -129,16 +122,16 @@ func (d *disk) getRecords(id string) []record {
 	return decodeRecords(text)
 }
 
-func (d *disk) putRecords(id string, recs []record) {
-	if d.write(recordsFile(id), encodeRecords(recs)) != nil {
-		d.spare.putRecords(id, recs)
+func (d *diskStore) putRecords(id string, recs []record) {
+	if data, err := json.Marshal(recs); err != nil || d.write(recordsFile(id), data) != nil {
+		d.overflow.putRecords(id, recs)
 		return
 	}
-	d.spare.dropRecords(id)
+	d.overflow.recs.remove(id)
 }
 
 // read returns a file's content and marks it as used.
-func (d *disk) read(name string, limit int64) ([]byte, bool) {
+func (d *diskStore) read(name string, limit int64) ([]byte, bool) {
 	path := filepath.Join(d.dir, name)
 	f, err := os.Open(path)
 	if err != nil {
@@ -153,7 +146,7 @@ func (d *disk) read(name string, limit int64) ([]byte, bool) {
 	return data, true
 }
 
-func (d *disk) write(name string, data []byte) (err error) {
+func (d *diskStore) write(name string, data []byte) (err error) {
 	path := filepath.Join(d.dir, name)
 	f, err := os.CreateTemp(filepath.Dir(path), tempPrefix+"*")
 	if err != nil {
@@ -175,9 +168,8 @@ func (d *disk) write(name string, data []byte) (err error) {
 	return os.Rename(f.Name(), path)
 }
 
-// evict removes the blobs used least recently until the rest fits, but never the one just written, and the
-// oldest of too many records.
-func (d *disk) evict(keep string) {
+// evict removes the least recently used blobs and records until the cache is within its limits. It never removes keep.
+func (d *diskStore) evict(keep string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	blobs := d.list(blobsDir)
@@ -204,7 +196,7 @@ func (d *disk) evict(keep string) {
 	}
 }
 
-func (d *disk) held() (archives, bytes, evicted int64) {
+func (d *diskStore) usage() (archives, bytes, evicted int64) {
 	return d.archives.Load(), d.size.Load(), d.evicted.Load()
 }
 
@@ -214,22 +206,17 @@ type cachedFile struct {
 	used time.Time
 }
 
-// list are the files below a directory, used least recently first.
-func (d *disk) list(sub string) []cachedFile {
+// list returns the files in a directory, least recently used first.
+func (d *diskStore) list(sub string) []cachedFile {
 	entries, err := os.ReadDir(filepath.Join(d.dir, sub))
 	if err != nil {
 		return nil
 	}
 	var files []cachedFile
 	for _, e := range entries {
-		info, err := e.Info()
-		if err != nil || !info.Mode().IsRegular() || strings.HasPrefix(e.Name(), tempPrefix) {
-			if err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return nil
-			}
-			continue
+		if info, err := e.Info(); err == nil && info.Mode().IsRegular() && !strings.HasPrefix(e.Name(), tempPrefix) {
+			files = append(files, cachedFile{filepath.Join(sub, e.Name()), info.Size(), info.ModTime()})
 		}
-		files = append(files, cachedFile{filepath.Join(sub, e.Name()), info.Size(), info.ModTime()})
 	}
 	slices.SortFunc(files, func(a, b cachedFile) int {
 		return cmp.Or(a.used.Compare(b.used), cmp.Compare(a.name, b.name))

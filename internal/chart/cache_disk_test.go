@@ -34,9 +34,9 @@ func smallDisk(t *testing.T) string {
 
 func TestAFullDiskKeepsWhatItHasAndTheRestIsInMemory(t *testing.T) {
 	dir := smallDisk(t)
-	open := func() *disk {
+	open := func() *diskStore {
 		t.Helper()
-		d, err := newDisk(dir, 1<<20, time.Now)
+		d, err := newDiskStore(dir, 1<<20, time.Now)
 		if err != nil {
 			t.Fatal(err)
 		}

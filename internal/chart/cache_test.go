@@ -22,7 +22,7 @@ func stores(t *testing.T, bytes int64) map[string]store {
 	t.Helper()
 	clock := time.Unix(1_000_000, 0)
 	var mu sync.Mutex
-	d, err := newDisk(t.TempDir(), bytes, func() time.Time {
+	d, err := newDiskStore(t.TempDir(), bytes, func() time.Time {
 		mu.Lock()
 		defer mu.Unlock()
 		clock = clock.Add(time.Second)
@@ -31,7 +31,7 @@ func stores(t *testing.T, bytes int64) map[string]store {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return map[string]store{"disk": d, "memory": newMemory(bytes)}
+	return map[string]store{"disk": d, "memory": newMemoryStore(bytes)}
 }
 
 func TestStores(t *testing.T) {
@@ -66,7 +66,7 @@ func TestStores(t *testing.T) {
 			if _, ok := s.getBlob(digestOf(big)); !ok {
 				t.Error("the archive that was just fetched must stay, however big")
 			}
-			if n, size, gone := s.held(); n != 1 || size != 1000 || gone != 3 {
+			if n, size, gone := s.usage(); n != 1 || size != 1000 || gone != 3 {
 				t.Errorf("holds %d archives of %d bytes, and %d had to go; want one of 1000, and 3", n, size, gone)
 			}
 			recs := []record{{Archive: da, Manifest: db, ETag: `"x"`, LastModified: "y"}}
@@ -108,9 +108,9 @@ func TestADamagedCacheIsAnEmptyOne(t *testing.T) {
 				f := fetcher(t, FetcherOptions{CacheDir: dir}, reg.server)
 				mustFetch(t, f, unpinned, one)
 				mustFetch(t, f, src, one)
-				reg.asked()
+				reg.requests()
 				mustFetch(t, f, src, one)
-				if hits := reg.asked(); len(hits) != 0 {
+				if hits := reg.requests(); len(hits) != 0 {
 					t.Errorf("it is not whole again: %v", hits)
 				}
 			})
@@ -149,7 +149,7 @@ func TestLeftoversAreRemoved(t *testing.T) {
 	if err := os.WriteFile(left, []byte("x"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := newDisk(dir, 100, time.Now); err != nil {
+	if _, err := newDiskStore(dir, 100, time.Now); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(left); !os.IsNotExist(err) {
@@ -161,14 +161,14 @@ func TestRecordsAreBounded(t *testing.T) {
 	for kind, s := range stores(t, 1<<20) {
 		c := &cache{store: s}
 		for i := range 3 * maxRecords {
-			c.remember("key", record{Archive: digestOf(fmt.Append(nil, i))})
+			c.addRecord("key", record{Archive: digestOf(fmt.Append(nil, i))})
 		}
-		got := c.known("key")
+		got := c.records("key")
 		if len(got) != maxRecords || got[0].Archive != digestOf(fmt.Append(nil, 3*maxRecords-1)) {
 			t.Errorf("%s: %d records, newest %v", kind, len(got), got[0])
 		}
-		c.remember("key", got[3])
-		again := c.known("key")
+		c.addRecord("key", got[3])
+		again := c.records("key")
 		if len(again) != maxRecords || again[0] != got[3] || again[1] != got[0] {
 			t.Errorf("%s: an old one that is current again is not the newest: %v", kind, again)
 		}
@@ -187,21 +187,21 @@ func TestAPinnedDigestStaysAtHandHoweverOftenTheTagMoves(t *testing.T) {
 			next := example(t, fmt.Sprint("next ", i))
 			reg.push("example", "1.2.0", next)
 			mustFetch(t, f, current, next)
-			reg.asked()
+			reg.requests()
 			mustFetch(t, f, pinned, first)
-			if hits := reg.asked(); len(hits) != 0 {
+			if hits := reg.requests(); len(hits) != 0 {
 				t.Fatalf("after %d moves the registry was asked: %v", i+1, hits)
 			}
-			if newest := f.cache.known(mustWish(t, current).key())[0]; newest.Archive != digestOf(next) {
+			if newest := f.cache.records(mustRequest(t, current).key())[0]; newest.Archive != digestOf(next) {
 				t.Fatalf("what is pinned passes for the newest after %d moves", i+1)
 			}
 		}
 	}
 }
 
-func mustWish(t *testing.T, src v1alpha1.ChartSource) wish {
+func mustRequest(t *testing.T, src v1alpha1.ChartSource) request {
 	t.Helper()
-	w, err := newWish(src)
+	w, err := newRequest(src)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -220,7 +220,7 @@ func TestTheCacheDirectoryMustBeUsable(t *testing.T) {
 
 func TestASmallerCacheIsMadeSmallerAtOnce(t *testing.T) {
 	dir := t.TempDir()
-	d, err := newDisk(dir, 100, time.Now)
+	d, err := newDiskStore(dir, 100, time.Now)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -228,7 +228,7 @@ func TestASmallerCacheIsMadeSmallerAtOnce(t *testing.T) {
 	d.putBlob(digestOf(old), old)
 	d.now = func() time.Time { return time.Now().Add(time.Hour) }
 	d.putBlob(digestOf(recent), recent)
-	if d, err = newDisk(dir, 50, time.Now); err != nil {
+	if d, err = newDiskStore(dir, 50, time.Now); err != nil {
 		t.Fatal(err)
 	}
 	if _, ok := d.getBlob(digestOf(old)); ok {
@@ -245,8 +245,8 @@ func TestAPanicInAFetchIsAFaultOfThatFetch(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	whole := f.courier
-	f.courier = nil // a fault of this package's own
+	whole := f.transport
+	f.transport = nil // a fault of this package's own
 	src := v1alpha1.ChartSource{Ref: "oci://registry.example.org/example", Version: "1.0.0"}
 	for range 2 { // the second is not kept waiting for the first
 		if _, err := f.Fetch(t.Context(), src); fault.CodeOf(err) != fault.Internal {
@@ -255,7 +255,7 @@ func TestAPanicInAFetchIsAFaultOfThatFetch(t *testing.T) {
 			t.Error("it does not tell where")
 		}
 	}
-	f.courier = whole
+	f.transport = whole
 	if err := f.Close(); err != nil {
 		t.Error(err)
 	}

@@ -10,21 +10,21 @@ import (
 	"testing"
 )
 
-// names is a name server on loopback for tests.
-type names struct {
+// dnsServer is a name server on loopback for tests.
+type dnsServer struct {
 	conn net.PacketConn
 	mu   sync.Mutex
 	// answer are the addresses of a name; none is no such name.
 	answer func(name string) []netip.Addr
 }
 
-func newNames(t testing.TB, answer func(name string) []netip.Addr) *names {
+func newDNSServer(t testing.TB, answer func(name string) []netip.Addr) *dnsServer {
 	t.Helper()
 	conn, err := (&net.ListenConfig{}).ListenPacket(t.Context(), "udp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := &names{conn: conn, answer: answer}
+	n := &dnsServer{conn: conn, answer: answer}
 	var serving sync.WaitGroup
 	serving.Go(n.serve)
 	t.Cleanup(func() {
@@ -34,8 +34,8 @@ func newNames(t testing.TB, answer func(name string) []netip.Addr) *names {
 	return n
 }
 
-// become changes what every name means.
-func (n *names) become(addrs ...string) {
+// resolveTo changes what every name means.
+func (n *dnsServer) resolveTo(addrs ...string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.answer = always(addrs...)
@@ -49,13 +49,13 @@ func always(addrs ...string) func(string) []netip.Addr {
 	return func(string) []netip.Addr { return parsed }
 }
 
-func (n *names) resolver() *net.Resolver {
+func (n *dnsServer) resolver() *net.Resolver {
 	return &net.Resolver{PreferGo: true, Dial: func(ctx context.Context, _, _ string) (net.Conn, error) {
 		return (&net.Dialer{}).DialContext(ctx, "udp", n.conn.LocalAddr().String())
 	}}
 }
 
-func (n *names) serve() {
+func (n *dnsServer) serve() {
 	buf := make([]byte, 1500)
 	for {
 		size, from, err := n.conn.ReadFrom(buf)
@@ -69,7 +69,7 @@ func (n *names) serve() {
 }
 
 // reply answers one question (RFC 1035 §4).
-func (n *names) reply(query []byte) []byte {
+func (n *dnsServer) reply(query []byte) []byte {
 	const header = 12
 	end, labels := header, []string{}
 	for end < len(query) && query[end] != 0 {

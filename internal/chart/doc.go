@@ -1,7 +1,5 @@
-// Package chart turns a reference into a loaded chart: it parses references and names, fetches archives
-// through one guarded client, keeps them in a content-addressed cache, and loads them within limits.
+// Package chart parses chart references and fetches, caches, loads, packages and pushes chart archives.
 //
-// It must never connect to an address the guard refuses, use a credential of its surroundings, unpack
-// without a bound, download a chart's dependencies, or put the query or the credentials of a URL into an
-// error. Helm appears here and in package render, and nowhere else.
+// Fetching never connects to a forbidden address, uses ambient credentials or downloads dependencies. Unpacking is
+// size-limited, and errors never contain a URL's query or credentials.
 package chart

@@ -1,118 +1,155 @@
 package chart
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"net"
 	"net/http"
 	"syscall"
+	"time"
 
 	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
 )
 
-// statusError is an answer that is not the one asked for.
+const (
+	hintWait  = "retry later; if the error persists, check the registry"
+	hintReach = "check that the registry is running and reachable"
+)
+
+// statusError is an unexpected HTTP status.
 type statusError struct{ status int }
 
 func (e *statusError) Error() string { return fmt.Sprintf("status %d", e.status) }
 
-// explain makes the fault of an error on the way, without its text, which may carry a URL or what the
-// registry wrote. outage tells whether the registry failed, as opposed to having answered or being refused by
-// us.
-func (f *Fetcher) explain(w wish, err error) (flt *fault.Fault, outage bool) {
-	var own *fault.Fault
-	if errors.As(err, &own) {
-		return own, false
+// explain converts a fetch error to a fault without using its text, which may contain a URL or the registry's response.
+// outage reports whether the failure may be temporary, so that a cached archive can be used.
+func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool) {
+	if own, ok := errors.AsType[*fault.Fault](err); ok {
+		return own, own.Code == fault.Registry
 	}
-	var no *refusal
-	if errors.As(err, &no) {
-		return fault.New(fault.Chart, "chart %s: %s", w, no.why).WithHint("%s", no.hint).Because(err), no.sent
+	if refused, ok := errors.AsType[*refusal](err); ok {
+		return fault.New(fault.Chart, "chart %s: %s", req, refused).WithHint("%s", refused.hint).Because(err), refused.oversized
 	}
-	var pe *proxyError
-	if errors.As(err, &pe) {
-		return registryFault(w, "cannot be reached: the proxy answered with status %d", pe.status).
-			WithHint("let the proxy through to it, or do without one").Because(err), passing(pe.status)
+	if proxy, ok := errors.AsType[*proxyError](err); ok {
+		return registryFault(req, "cannot be reached: %s", proxy).WithHint("allow the registry in the proxy").Because(err), isTransient(proxy.status)
 	}
-	if status := statusOf(err); status != 0 {
-		return explainStatus(w, status, err)
+	status := statusOf(err)
+	flt = registryFault(req, "returned status %d", status)
+	hint := "check that the reference points to a chart"
+	switch {
+	case status == 0:
+		return networkFault(req, err, f.timeout), true
+	case status == http.StatusNotFound || status == http.StatusGone:
+		flt, hint = fault.New(fault.ChartMissing, "chart %s not found", req), "check the chart reference and version"
+	case isDenied(status) && f.keychain != "" && req.ref.Scheme == SchemeOCI:
+		flt = fault.New(fault.ChartMissing, "chart %s not found, or access denied", req)
+		hint = "check the credentials for " + req.ref.Host + " in the --registry-config file"
+	case isDenied(status):
+		flt = fault.New(fault.ChartMissing, "chart %s not found, or not public", req)
+		hint = "charts are pulled anonymously; for a private OCI registry, an admin can set --registry-config"
+	case status == http.StatusTooManyRequests:
+		hint = "the registry is rate limiting; retry later, pin the digest or use a mirror"
+	case isTransient(status):
+		hint = hintWait
 	}
-	what, hint := f.trouble(err)
-	return registryFault(w, "%s", what).WithHint("%s", hint).Because(err), true
+	return flt.WithHint("%s", hint).Because(err), isTransient(status)
 }
 
-// registryFault is a fault of the registry of w.
-func registryFault(w wish, format string, args ...any) *fault.Fault {
-	return fault.New(fault.Registry, "chart %s: the registry %s %s", w, w.ref.Host, fmt.Sprintf(format, args...))
+// errorCode matches OCI error codes such as DENIED, the only part of a response body that is safe to display.
+var errorCode = lazy.Regexp(`^[A-Z_]{1,40}$`)
+
+// explainPush is like explain, for a push.
+func explainPush(ref Reference, err error) error {
+	if own, ok := errors.AsType[*fault.Fault](err); ok {
+		return own
+	}
+	if refused, ok := errors.AsType[*refusal](err); ok {
+		return fault.New(fault.Registry, "chart %s: %s", ref, refused).WithHint("%s", refused.hint).Because(err)
+	}
+	if errors.Is(err, context.Canceled) {
+		return err
+	}
+	resp, ok := errors.AsType[*transport.Error](err)
+	if !ok {
+		flt := networkFault(request{ref: ref}, err, pushTimeout)
+		if flt.Hint == hintWait {
+			return flt.WithHint("retry; if the error persists, check the registry and your Docker credential configuration")
+		}
+		return flt
+	}
+	code := ""
+	if len(resp.Errors) > 0 && errorCode().MatchString(string(resp.Errors[0].Code)) {
+		code = ", " + string(resp.Errors[0].Code)
+	}
+	login := fmt.Sprintf("run helm registry login %s or docker login %[1]s", ref.Host)
+	const immutable = "the tag may be immutable; increase the version in Chart.yaml"
+	hint := map[int]string{
+		http.StatusUnauthorized:          login,
+		http.StatusForbidden:             login,
+		http.StatusNotFound:              "check the path; some registries require creating the repository first",
+		http.StatusConflict:              immutable,
+		http.StatusPreconditionFailed:    immutable,
+		http.StatusRequestEntityTooLarge: hintSize,
+	}[resp.StatusCode]
+	return registryFault(request{ref: ref}, "rejected the push (status %d%s)", resp.StatusCode, code).
+		WithHint("%s", cmp.Or(hint, "check the registry's logs")).Because(err)
 }
 
+func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
+	var dns *net.DNSError
+	var netErr net.Error
+	what, hint := "failed: the connection broke or the response was invalid", hintWait
+	switch {
+	case errors.Is(err, context.DeadlineExceeded):
+		what, hint = "did not respond within "+timeout.String(), hintReach
+	case errors.Is(err, context.Canceled):
+		what = "did not respond before the request was canceled"
+	case errors.As(err, &dns) && dns.IsNotFound:
+		what, hint = "cannot be reached: no such host", "check the host in the reference"
+	case errors.As(err, &dns):
+		what, hint = "cannot be reached: DNS lookup failed", hintReach
+	case errors.Is(err, syscall.ECONNREFUSED):
+		what, hint = "cannot be reached: connection refused", hintReach
+	case errors.As(err, new(x509.UnknownAuthorityError)):
+		what, hint = "has a TLS certificate signed by an unknown authority", "add the CA to /etc/ssl/certs or set SSL_CERT_FILE"
+	case errors.As(err, new(x509.HostnameError)):
+		what, hint = "has a TLS certificate for a different host", "use a host name that the certificate lists"
+	case errors.As(err, new(*tls.CertificateVerificationError)):
+		what, hint = "has an expired or invalid TLS certificate", "renew the certificate, or check the system clock"
+	case errors.As(err, new(tls.RecordHeaderError)), errors.Is(err, http.ErrSchemeMismatch):
+		what, hint = "does not support HTTPS", "enable TLS; for a registry on this machine, use --allow-loopback-registry"
+	case errors.As(err, &netErr) && netErr.Timeout():
+		what, hint = "timed out", hintReach
+	}
+	return registryFault(req, "%s", what).WithHint("%s", hint).Because(err)
+}
+
+func registryFault(req request, format string, args ...any) *fault.Fault {
+	return fault.New(fault.Registry, "chart %s: the registry %s %s", req, req.ref.Host, fmt.Sprintf(format, args...))
+}
+
+// statusOf returns the HTTP status in err, or 0.
 func statusOf(err error) int {
-	var se *statusError
-	if errors.As(err, &se) {
-		return se.status
+	if e, ok := errors.AsType[*statusError](err); ok {
+		return e.status
 	}
-	var te *transport.Error
-	if errors.As(err, &te) {
-		return te.StatusCode
+	if e, ok := errors.AsType[*transport.Error](err); ok {
+		return e.StatusCode
 	}
 	return 0
 }
 
-// passing tells whether a status is one of a server in trouble.
-func passing(status int) bool {
+func isDenied(status int) bool {
+	return status == http.StatusUnauthorized || status == http.StatusForbidden
+}
+
+func isTransient(status int) bool {
 	return status >= 500 || status == http.StatusTooManyRequests || status == http.StatusRequestTimeout
-}
-
-func explainStatus(w wish, status int, err error) (*fault.Fault, bool) {
-	switch {
-	case status == http.StatusNotFound || status == http.StatusGone:
-		return fault.New(fault.ChartMissing, "chart %s not found", w).
-			WithHint("check reference and version: this is what the registry %s is asked for", w.ref.Host).Because(err), false
-	case status == http.StatusUnauthorized || status == http.StatusForbidden:
-		return fault.New(fault.ChartMissing, "chart %s not found, or not public", w).
-			WithHint("charts are fetched anonymously: make the chart public, or serve it from a registry that lets anonymous clients read").Because(err), false
-	case status == http.StatusTooManyRequests:
-		return registryFault(w, "answered with status %d: it is asked too often", status).
-			WithHint("it is asked again later; a registry of your own, or pinning the digest, asks less").Because(err), true
-	case passing(status):
-		return registryFault(w, "answered with status %d", status).WithHint(hintWait).Because(err), true
-	default:
-		return registryFault(w, "answered with status %d", status).
-			WithHint("check that the reference leads to a chart: a registry or server of archives does not answer so for one").Because(err), false
-	}
-}
-
-const (
-	hintWait  = "it is asked again later; if that does not help, look at the registry"
-	hintReach = "check that the registry is up, and reachable from here"
-)
-
-// trouble is what kind of network failure err is, and the way out.
-func (f *Fetcher) trouble(err error) (what, hint string) {
-	var dns *net.DNSError
-	var cert *tls.CertificateVerificationError
-	var record tls.RecordHeaderError
-	var ne net.Error
-	switch {
-	case errors.Is(err, context.DeadlineExceeded):
-		return fmt.Sprintf("did not answer within %s", f.timeout), hintReach
-	case errors.Is(err, context.Canceled):
-		return "was not waited for", hintWait
-	case errors.As(err, &dns) && dns.IsNotFound:
-		return "cannot be reached: no such host", "check the host in the reference"
-	case errors.As(err, &dns):
-		return "cannot be reached: its name cannot be looked up", hintReach
-	case errors.Is(err, syscall.ECONNREFUSED):
-		return "cannot be reached: connection refused", hintReach
-	case errors.As(err, &cert):
-		return "cannot be trusted: its TLS certificate is not valid", "give it a certificate that is trusted here"
-	case errors.As(err, &record):
-		return "does not speak https", hintScheme
-	case errors.As(err, &ne) && ne.Timeout():
-		return "did not answer in time", hintReach
-	default:
-		return "failed: the connection broke or the answer could not be understood", hintWait
-	}
 }

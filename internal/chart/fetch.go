@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"crypto/x509"
@@ -17,43 +18,42 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// DefaultTimeout is how long one fetch may take (decisions §8).
+// DefaultTimeout is the default time limit for one fetch.
 const DefaultTimeout = 30 * time.Second
 
-// DefaultCacheBytes is the size of the archive cache when FetcherOptions name none.
+// DefaultCacheBytes is the default size of the archive cache.
 const DefaultCacheBytes = 512 << 20
 
-// FetcherOptions say how charts are fetched. The zero value fetches from public and private addresses and
-// keeps archives in memory.
+// FetcherOptions configure a Fetcher. The zero value pulls anonymously and caches in memory.
 type FetcherOptions struct {
-	// CacheDir keeps fetched archives across restarts; empty keeps them in memory only. One process uses a
-	// directory at a time.
+	// CacheDir persists archives across restarts. It must not be shared between processes.
 	CacheDir string
-	// CacheBytes bounds the archives kept; 0 is DefaultCacheBytes. Those used least recently go first.
+	// CacheBytes limits the cache size. It defaults to DefaultCacheBytes.
 	CacheBytes int64
-	// AllowLoopback lists the host:port of registries that are on loopback and may speak plain http. For
-	// development and tests.
+	// AllowLoopback lists loopback registries (host:port) to allow, also over plain HTTP. For development only.
 	AllowLoopback []string
-	// Deny names more addresses to refuse, such as the cluster's API server, and says what they are. It is
-	// asked on every connection, from several goroutines. May be nil.
+	// Deny optionally forbids more addresses, such as the API server's. It is called concurrently, for every
+	// connection.
 	Deny func(netip.Addr) (why string, denied bool)
-	// Timeout of one fetch with all its requests; 0 is DefaultTimeout.
+	// Timeout limits one fetch, including all its requests. It defaults to DefaultTimeout.
 	Timeout time.Duration
-	// Proxy is the URL of a proxy, http://host:port or https://host:port, that all requests go through, apart
-	// from those to AllowLoopback; empty for none, whatever the environment says. What it connects to is out
-	// of the guard's sight: it must refuse the same addresses.
+	// Proxy is the URL of an HTTP proxy for all but loopback registries. Proxy environment variables are ignored. The
+	// proxy resolves names itself, so it must block forbidden addresses too.
 	Proxy string
-	// Now is the clock; nil is time.Now.
+	// RegistryConfig is the path of a Docker config.json with credentials for OCI registries. The file is read again
+	// when a registry rejects them, so it can be rotated without a restart.
+	RegistryConfig string
+	// Now defaults to time.Now.
 	Now func() time.Time
-	// Sleep waits before a request is sent again; nil waits that long, or until the context ends.
+	// Sleep waits between retries. It defaults to a timer.
 	Sleep func(context.Context, time.Duration) error
-	// Random spreads such requests: a number in [0, 1), asked for from several goroutines; nil is rand.Float64.
+	// Random returns the retry jitter in [0, 1). It defaults to rand.Float64.
 	Random func() float64
 
-	// For tests:
-	roots    *x509.CertPool        // instead of the system's
-	resolver *net.Resolver         // instead of the system's
-	outside  func(netip.Addr) bool // addresses of this machine that stand for some outside
+	// Overrides for Push and tests.
+	roots    *x509.CertPool
+	resolver *net.Resolver
+	outside  func(netip.Addr) bool // exempts addresses from RefuseAddress
 }
 
 func (o *FetcherOptions) defaults() {
@@ -74,46 +74,50 @@ func (o *FetcherOptions) defaults() {
 	}
 }
 
-// Fetcher fetches chart archives. It is safe for use by several goroutines.
+// Fetcher downloads and caches chart archives. It is safe for concurrent use.
 type Fetcher struct {
-	courier *courier
-	cache   *cache
-	parsed  *parsedCache
-	timeout time.Duration
-	stats   counts
-	now     func() time.Time
-	pullers pullers
-	// base is what fetches run under: one serves several callers, so it cannot end with one of them.
+	transport *guardedTransport
+	cache     *cache
+	parsed    *lru[*Chart]
+	keychain  registryConfig
+	timeout   time.Duration
+	stats     counts
+	now       func() time.Time
+	pullers   pullers
+	// base is the context for all fetches. A fetch is shared, so one caller must not be able to cancel it.
 	base context.Context
 	stop context.CancelFunc
 
 	mu      sync.Mutex
-	flights map[string]*flight
+	flights map[request]*flight
 	closed  bool
 	running sync.WaitGroup
 }
 
-// flight is one fetch that several callers wait for.
+// flight is an in-progress fetch shared by concurrent callers.
 type flight struct {
 	done    chan struct{}
 	archive *Archive
 	err     error
 }
 
-// Archive is a fetched chart archive. Its bytes must not be changed.
+// Archive is a packaged chart. Its bytes must not be modified.
 type Archive struct {
 	Bytes  []byte
 	Digest string // sha256:… of Bytes
-	// Stale is not empty when the registry did not answer and this is the archive at hand; it says so.
+	// Stale is a warning, set when the archive came from the cache because the registry was unavailable.
 	Stale string
 
-	parsed *parsedCache // of the fetcher it came from; may be nil
+	parsed *lru[*Chart] // the fetcher's cache of loaded charts, or nil
 }
 
-// NewFetcher makes a fetcher. Close it when it is no longer needed.
+// NewFetcher returns a Fetcher, which the caller must close.
 func NewFetcher(o FetcherOptions) (*Fetcher, error) {
 	o.defaults()
-	c, err := newCourier(o)
+	if _, err := registryConfig(o.RegistryConfig).load(); err != nil {
+		return nil, err
+	}
+	c, err := newGuardedTransport(o)
 	if err != nil {
 		return nil, err
 	}
@@ -122,56 +126,50 @@ func NewFetcher(o FetcherOptions) (*Fetcher, error) {
 		return nil, fmt.Errorf("chart cache: %w", err)
 	}
 	f := &Fetcher{
-		courier: c,
-		cache:   &cache{store: store},
-		parsed:  newParsedCache(parsedBytes),
-		timeout: o.Timeout,
-		now:     o.Now,
-		flights: map[string]*flight{},
+		transport: c,
+		cache:     &cache{store: store},
+		parsed:    newLRU[*Chart](parsedBytes),
+		keychain:  registryConfig(o.RegistryConfig),
+		timeout:   o.Timeout,
+		now:       o.Now,
+		flights:   map[request]*flight{},
 	}
 	f.base, f.stop = context.WithCancel(context.Background())
 	return f, nil
 }
 
-// Close ends the fetches that are under way and waits for them.
+// Close cancels running fetches and waits for them.
 func (f *Fetcher) Close() error {
 	f.mu.Lock()
 	f.closed = true
 	f.mu.Unlock()
 	f.stop()
 	f.running.Wait()
-	f.courier.base.CloseIdleConnections()
+	f.transport.base.CloseIdleConnections()
 	return nil
 }
 
-// Fetch returns the archive that src names. An archive with the digest that src asks for is served from the
-// cache without a request when it was fetched under the same reference and version before; any other is
-// revalidated. Callers that ask for the same at the same time share one fetch.
+// Fetch returns the archive for src. If src pins a digest that is cached for the same reference and version, the
+// registry is not contacted. Otherwise the cached archive is revalidated.
 //
-// Faults: Invalid (src is not acceptable), ChartMissing, Digest, Registry (no answer, and nothing at hand),
-// Chart (the answer is no chart, is too large, or comes from where no chart is fetched from) and Internal (a panic).
+// Error codes are Invalid (bad src), ChartMissing, Digest, Registry (unavailable and not cached), Chart (not a chart,
+// too large or at a forbidden address) and Internal.
 func (f *Fetcher) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*Archive, error) {
-	w, err := newWish(src)
-	if err != nil {
-		return nil, err
-	}
-	return f.wait(ctx, w)
+	return f.wait(ctx, src, false)
 }
 
-// Look answers with the digest that Fetch would answer with now, and with why it is Stale, if it is. An archive at hand
-// is not read for that, however large it is: the Bytes may be missing.
+// Look is like Fetch, but does not read a cached archive, so Bytes may be nil.
 func (f *Fetcher) Look(ctx context.Context, src v1alpha1.ChartSource) (*Archive, error) {
-	w, err := newWish(src)
+	return f.wait(ctx, src, true)
+}
+
+func (f *Fetcher) wait(ctx context.Context, src v1alpha1.ChartSource, digestOnly bool) (*Archive, error) {
+	req, err := newRequest(src)
 	if err != nil {
 		return nil, err
 	}
-	w.look = true
-	return f.wait(ctx, w)
-}
-
-// wait answers with what comes of the flight for w.
-func (f *Fetcher) wait(ctx context.Context, w wish) (*Archive, error) {
-	fl, err := f.join(w)
+	req.digestOnly = digestOnly
+	fl, err := f.join(req)
 	if err != nil {
 		return nil, err
 	}
@@ -179,141 +177,133 @@ func (f *Fetcher) wait(ctx context.Context, w wish) (*Archive, error) {
 	case <-fl.done:
 		return fl.archive, fl.err
 	case <-ctx.Done():
-		return nil, fault.New(fault.Registry, "chart %s: fetching was given up", w).WithHint(hintWait).Because(ctx.Err())
+		return nil, fault.New(fault.Registry, "chart %s: fetch canceled", req).WithHint(hintWait).Because(ctx.Err())
 	}
 }
 
-// join finds the flight for w or starts one.
-func (f *Fetcher) join(w wish) (*flight, error) {
-	key := w.key() + "\x00" + w.digest
-	if w.look {
-		key += "\x00look"
-	}
+// join returns the running fetch for req, starting one if needed.
+func (f *Fetcher) join(req request) (*flight, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.closed {
 		return nil, errors.New("the chart fetcher is closed")
 	}
-	if fl, ok := f.flights[key]; ok {
+	if fl, ok := f.flights[req]; ok {
 		return fl, nil
 	}
 	fl := &flight{done: make(chan struct{})}
-	f.flights[key] = fl
+	f.flights[req] = fl
 	f.running.Go(func() {
 		ctx, cancel := context.WithTimeout(f.base, f.timeout)
 		defer cancel()
 		defer func() {
-			if p := recover(); p != nil { // what a registry answers must not end the program
-				fl.archive, fl.err = nil, fault.Recovered(p, "chart %s: fetching it failed inside zae", w)
+			if p := recover(); p != nil { // a registry response must not crash the process
+				fl.archive, fl.err = nil, fault.Recovered(p, "chart %s: internal error while fetching", req)
 			}
 			f.mu.Lock()
-			delete(f.flights, key)
+			delete(f.flights, req)
 			f.mu.Unlock()
 			close(fl.done)
 		}()
-		var how origin
-		fl.archive, how, fl.err = f.fetch(f.courier.retries.within(ctx, f.timeout), w)
+		var how outcome
+		fl.archive, how, fl.err = f.fetch(f.transport.retries.withDeadline(ctx, f.timeout), req)
 		f.stats.count(how, fl.archive)
 	})
 	return fl, nil
 }
 
-// wish is a chart source, understood.
-type wish struct {
-	ref     Reference
-	version string // empty for https
-	digest  string // empty when any will do
-	look    bool   // its bytes are not needed
+// request is a validated chart source.
+type request struct {
+	ref        Reference
+	version    string // empty for https
+	digest     string // empty if not pinned
+	digestOnly bool   // the caller does not need the bytes
 }
 
-func newWish(src v1alpha1.ChartSource) (wish, error) {
+func newRequest(src v1alpha1.ChartSource) (request, error) {
 	ref, err := ParseReference(src.Ref)
 	if err != nil {
-		return wish{}, err
+		return request{}, err
 	}
-	if err := checkVersion(src.Version); err != nil {
-		return wish{}, err
+	if err := cmp.Or(checkVersion(src.Version), checkDigest(src.Digest)); err != nil {
+		return request{}, err
 	}
-	if err := checkDigest(src.Digest); err != nil {
-		return wish{}, err
-	}
-	w := wish{ref: ref, digest: src.Digest}
+	req := request{ref: ref, digest: src.Digest}
 	if ref.Scheme == SchemeOCI {
 		if ref.Tag != "" {
-			return wish{}, fault.New(fault.Invalid, "chart %s has a tag in its reference", ref).WithHint("give it as version")
+			return request{}, fault.New(fault.Invalid, "chart %s has a tag in its reference", ref).WithHint("move the tag to the version field")
 		}
 		if src.Version == "" {
-			return wish{}, needsVersion(ref)
+			return request{}, needsVersion(ref)
 		}
-		w.version = src.Version
+		req.version = src.Version
 	}
-	return w, nil
+	return req, nil
 }
 
-// key names what is asked for, apart from the digest.
-func (w wish) key() string { return w.ref.canonical() + "\x00" + tagOf(w.version) }
+// key is the cache key, which excludes the digest.
+func (req request) key() string { return req.ref.url() + "\x00" + tagOf(req.version) }
 
-// String is for people.
-func (w wish) String() string {
-	if w.version == "" {
-		return w.ref.String()
+// String returns the reference and version for display.
+func (req request) String() string {
+	if req.version == "" {
+		return req.ref.String()
 	}
-	return w.ref.String() + " " + w.version
+	return req.ref.String() + " " + req.version
 }
 
-func (f *Fetcher) fetch(ctx context.Context, w wish) (*Archive, origin, error) {
-	known := f.cache.known(w.key())
-	if w.digest != "" {
+func (f *Fetcher) fetch(ctx context.Context, req request) (*Archive, outcome, error) {
+	known := f.cache.records(req.key())
+	if req.digest != "" {
 		for i, r := range known {
-			if r.matches(w.digest) {
-				if data, ok := f.cache.blob(r.Archive, w); ok {
-					if i >= maxRecords/2 { // near the front nothing is forgotten soon
-						f.cache.use(w.key(), r)
+			if r.matches(req.digest) {
+				if data, ok := f.cache.blob(r.Archive, req); ok {
+					if i >= maxRecords/2 { // only records near the end risk eviction
+						f.cache.touch(req.key(), r)
 					}
 					return f.archive(data, r.Archive), cached, nil
 				}
 			}
 		}
 	}
-	var g got
+	var g result
 	var err error
-	if w.ref.Scheme == SchemeOCI {
-		g, err = f.fetchOCI(ctx, w, known)
+	if req.ref.Scheme == SchemeOCI {
+		g, err = f.fetchOCI(ctx, req, known)
 	} else {
-		g, err = f.fetchHTTPS(ctx, w, known)
+		g, err = f.fetchHTTPS(ctx, req, known)
 	}
 	if err != nil {
-		fl, outage := f.explain(w, err)
-		if outage && w.digest == "" {
-			if a := f.atHand(known, w, fl); a != nil {
+		fl, outage := f.explain(req, err)
+		if outage && req.digest == "" {
+			if a := f.staleArchive(known, req, fl); a != nil {
 				return a, stale, nil
 			}
 		}
 		return nil, failed, fl
 	}
-	if w.digest != "" && !g.record.matches(w.digest) {
-		return nil, failed, mismatch(w, g.record)
+	if req.digest != "" && !g.record.matches(req.digest) {
+		return nil, failed, digestMismatch(req, g.record)
 	}
 	if len(known) == 0 || known[0] != g.record {
-		f.cache.remember(w.key(), g.record)
+		f.cache.addRecord(req.key(), g.record)
 	}
-	return f.archive(g.data, g.record.Archive), g.origin, nil
+	return f.archive(g.data, g.record.Archive), g.outcome, nil
 }
 
-// got is what a registry or server was asked for.
-type got struct {
-	data   []byte
-	record record
-	origin origin
+type result struct {
+	data    []byte
+	record  record
+	outcome outcome
 }
 
-// AtHand is in Archive.Stale, and in what is made of it.
-const AtHand = "using the archive at hand"
+// AtHand is the phrase that identifies an Archive.Stale warning in a status message.
+const AtHand = "using the cached archive"
 
-// atHand is the last archive fetched under the same reference and version, for when the registry fails.
-func (f *Fetcher) atHand(known []record, w wish, why *fault.Fault) *Archive {
+// staleArchive returns the newest cached archive with a warning, or nil if there is none.
+func (f *Fetcher) staleArchive(known []record, req request, why *fault.Fault) *Archive {
 	for _, r := range known {
-		if data, ok := f.cache.blob(r.Archive, w); ok {
+		if data, ok := f.cache.blob(r.Archive, req); ok {
 			a := f.archive(data, r.Archive)
 			a.Stale = fmt.Sprintf("%s; "+AtHand+", %s", why.Message, r.Archive)
 			return a
@@ -326,16 +316,15 @@ func (f *Fetcher) archive(data []byte, digest string) *Archive {
 	return &Archive{Bytes: data, Digest: digest, parsed: f.parsed}
 }
 
-func mismatch(w wish, got record) *fault.Fault {
+func digestMismatch(req request, got record) *fault.Fault {
 	what := "archive " + got.Archive
 	if got.Manifest != "" {
 		what += ", manifest " + got.Manifest
 	}
-	return fault.New(fault.Digest, "chart %s is not %s (%s)", w, w.digest, what).
-		WithHint("the version was published again with other content, or the digest is another chart's: review it and give the new digest")
+	return fault.New(fault.Digest, "chart %s does not match digest %s (got %s)", req, req.digest, what).
+		WithHint("the version was republished or the digest belongs to another chart; review the chart and update the digest")
 }
 
-// digestOf is sha256:… of data.
 func digestOf(data []byte) string {
 	sum := sha256.Sum256(data)
 	return "sha256:" + hex.EncodeToString(sum[:])

@@ -13,16 +13,15 @@ import (
 
 const userAgent = "zae"
 
-// fetchHTTPS returns the archive behind a link. When the last one fetched is at hand, the server is asked
-// whether it changed.
-func (f *Fetcher) fetchHTTPS(ctx context.Context, w wish, known []record) (got, error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, w.ref.url(), nil)
+// fetchHTTPS downloads an archive, with a conditional request if it is cached.
+func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (result, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, src.ref.url(), nil)
 	if err != nil {
-		return got{}, badReference("is not a valid URL")
+		return result{}, badReference("is not a valid URL")
 	}
 	req.Header.Set("User-Agent", userAgent)
 	req.Header.Set("Accept", "*/*")
-	last, data, conditional := f.cache.newest(known, w)
+	last, data, conditional := f.cache.newest(known, src)
 	conditional = conditional && (last.ETag != "" || last.LastModified != "")
 	if conditional {
 		if last.ETag != "" {
@@ -32,36 +31,36 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, w wish, known []record) (got, 
 			req.Header.Set("If-Modified-Since", last.LastModified)
 		}
 	}
-	resp, err := f.courier.client.Do(req)
+	resp, err := f.transport.client.Do(req)
 	if err != nil {
-		return got{}, err
+		return result{}, err
 	}
-	defer func() { _ = resp.Body.Close() }() // it is only read from
+	defer func() { _ = resp.Body.Close() }()
 	switch {
 	case resp.StatusCode == http.StatusNotModified && conditional:
-		return got{data, last, revalidated}, nil
+		return result{data, last, revalidated}, nil
 	case resp.StatusCode != http.StatusOK:
-		return got{}, &statusError{resp.StatusCode}
+		return result{}, &statusError{resp.StatusCode}
 	}
 	body, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return got{}, err
+		return result{}, err
 	}
 	if len(body) == 0 {
-		return got{}, fault.New(fault.Chart, "chart %s: the archive is empty", w).WithHint("check that the link leads to a packed chart")
+		return result{}, fault.New(fault.Chart, "chart %s: the archive is empty", src).WithHint("check that the URL points to a chart archive")
 	}
 	rec := record{
 		Archive:      digestOf(body),
 		ETag:         resp.Header.Get("ETag"),
 		LastModified: resp.Header.Get("Last-Modified"),
 	}
-	if w.digest == "" || rec.matches(w.digest) {
-		f.cache.keep(rec.Archive, body)
+	if src.digest == "" || rec.matches(src.digest) {
+		f.cache.putBlob(rec.Archive, body)
 	}
-	return got{body, rec, downloaded}, nil
+	return result{body, rec, downloaded}, nil
 }
 
-// isNetwork tells whether a request failed on its way, as opposed to being answered oddly.
+// isNetwork distinguishes a connection failure from a malformed response.
 func isNetwork(err error) bool {
 	var ne net.Error
 	var ue *url.Error

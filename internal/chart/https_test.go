@@ -68,10 +68,10 @@ func TestAnArchiveByHTTPS(t *testing.T) {
 			if want := 3; validator != "" && statuses != want {
 				t.Errorf("%d conditional requests, want %d", statuses, want)
 			}
-			s.asked()
+			s.requests()
 			src.Digest = digestOf(one)
 			mustFetch(t, f, src, one)
-			if hits := s.asked(); len(hits) != 0 {
+			if hits := s.requests(); len(hits) != 0 {
 				t.Errorf("pinned and at hand, and asked: %v", hits)
 			}
 			src.Digest = digestOf([]byte("x"))

@@ -4,9 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,24 +12,21 @@ import (
 	helmchart "helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chart/loader"
 	"helm.sh/helm/v3/pkg/chartutil"
-	"helm.sh/helm/v3/pkg/ignore"
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
-// Load loads a chart from its archive, within the limits: 10 MiB packed, 20 MiB unpacked with everything
-// bundled in it, and plain files below one folder only. Faults are of the code Chart and say where, not what.
-//
-// The result may be shared with other callers: see Chart.
+// Load loads an archive of at most 10 MiB, or 20 MiB unpacked including subcharts. Errors have the code Chart and never
+// quote values. The result may be shared with other callers.
 func Load(a *Archive) (*Chart, error) {
 	if c, ok := a.parsed.get(a.Digest); ok {
 		return c, nil
 	}
 	if len(a.Bytes) > maxArchive {
-		return nil, fault.New(fault.Chart, "a chart archive of %s is over the limit of %s", size(int64(len(a.Bytes))), size(maxArchive))
+		return nil, archiveTooLarge(len(a.Bytes))
 	}
 	b := newBudget()
 	files, err := unpack(a.Bytes, "", b)
@@ -43,79 +38,14 @@ func Load(a *Archive) (*Chart, error) {
 		return nil, err
 	}
 	c.Digest = a.Digest
-	if digestOf(a.Bytes) == a.Digest { // nobody's mistake may poison what others get
-		a.parsed.put(c)
+	if digestOf(a.Bytes) == a.Digest { // a wrong digest must not poison the shared cache
+		a.parsed.put(c.Digest, c, c.weight)
 	}
 	return c, nil
 }
 
-// LoadDir loads a chart from a directory on this machine, within the same limits. Files that .helmignore
-// names are left out; links are not followed.
-func LoadDir(dir string) (*Chart, error) {
-	b := newBudget()
-	files, err := walk(dir, b)
-	if err != nil {
-		return nil, err
-	}
-	return load(files, b)
-}
-
-func walk(dir string, b *budget) ([]file, error) {
-	rules := ignore.Empty()
-	if f, err := os.Open(filepath.Join(dir, ignore.HelmIgnore)); err == nil {
-		parsed, err := ignore.Parse(f)
-		if err := errors.Join(err, f.Close()); err != nil {
-			return nil, fault.New(fault.Chart, "chart %s: .helmignore cannot be read", printable(dir)).Because(err)
-		}
-		rules = parsed
-	}
-	rules.AddDefaults()
-	var files []file
-	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return fault.New(fault.Chart, "chart %s cannot be read", printable(dir)).Because(err)
-		}
-		if name == "." {
-			return nil
-		}
-		info, err := d.Info()
-		if err != nil {
-			return fault.New(fault.Chart, "chart %s: %s cannot be read", printable(dir), printable(name)).Because(err)
-		}
-		if rules.Ignore(name, info) {
-			if d.IsDir() {
-				return fs.SkipDir
-			}
-			return nil
-		}
-		if err := b.entry(); err != nil {
-			return err
-		}
-		switch {
-		case d.IsDir():
-			if d.Name() == crdsDir {
-				files = append(files, file{name: name + "/"})
-			}
-			return nil
-		case !info.Mode().IsRegular():
-			return fault.New(fault.Chart, "chart %s: %s is neither a file nor a folder", printable(dir), printable(name)).
-				WithHint("links are not followed: put a copy in its place")
-		}
-		if err := b.take(info.Size()); err != nil {
-			return err
-		}
-		data, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(name)))
-		if err != nil {
-			return fault.New(fault.Chart, "chart %s: %s cannot be read", printable(dir), printable(name)).Because(err)
-		}
-		files = append(files, file{name, []byte(strings.TrimPrefix(string(data), string(utf8BOM)))})
-		return nil
-	})
-	return files, err
-}
-
-func load(files []file, b *budget) (*Chart, error) {
-	l := &loading{budget: b}
+func load(files []File, b *budget) (*Chart, error) {
+	l := &chartLoader{budget: b}
 	h, err := l.chart(files, "", 0)
 	if err != nil {
 		return nil, err
@@ -125,7 +55,7 @@ func load(files []file, b *budget) (*Chart, error) {
 		return nil, err
 	}
 	slices.Sort(l.crds)
-	c := &Chart{
+	return &Chart{
 		Name:        m.Name,
 		Version:     m.Version,
 		AppVersion:  m.AppVersion,
@@ -139,25 +69,23 @@ func load(files []file, b *budget) (*Chart, error) {
 		CRDs:        l.crds,
 		helm:        h,
 		weight:      maxUnpacked - b.bytes,
-	}
-	return c, nil
+	}, nil
 }
 
-// KubeVersion is the Kubernetes version that charts see and are checked against, whatever the cluster's is, so
-// that a chart is the same everywhere.
+// KubeVersion is the Kubernetes version that charts see. It is fixed so that a chart renders the same everywhere.
 const KubeVersion = "v1.37.0"
 
-// checkKubeVersion refuses a chart that is not for KubeVersion, as Helm does. Like Helm, it is asked about the
-// outermost chart only: a bundled one may be off, or may name a range that its vendor no longer keeps.
+// checkKubeVersion checks the top-level chart's constraint. Like Helm, it ignores subcharts, which may be disabled or
+// have an outdated range.
 func checkKubeVersion(constraint string) error {
 	if constraint == "" || chartutil.IsCompatibleRange(constraint, KubeVersion) {
 		return nil
 	}
-	return unusable("", "Chart.yaml: kubeVersion: the chart requires %s, which Kubernetes %s is not", printable(constraint), KubeVersion).
-		WithHint("take a version of the chart that is for Kubernetes %s", KubeVersion)
+	return invalidChart("", "Chart.yaml: kubeVersion: the chart requires %s, which is incompatible with Kubernetes %s", printable(constraint), KubeVersion).
+		WithHint("use a chart version that supports Kubernetes %s", KubeVersion)
 }
 
-// valueKeys are the keys under which the bundled charts get their values.
+// valueKeys returns the keys that hold subchart values.
 func valueKeys(h *helmchart.Chart) []string {
 	keys := map[string]bool{}
 	for _, sub := range h.Dependencies() {
@@ -171,46 +99,45 @@ func valueKeys(h *helmchart.Chart) []string {
 	return slices.Sorted(maps.Keys(keys))
 }
 
-// loading is the state of loading one chart with everything bundled in it.
-type loading struct {
+// chartLoader holds the state shared between a chart and its subcharts.
+type chartLoader struct {
 	budget *budget
 	crds   []string
 }
 
-// chart assembles one chart of its files. at is where it is inside the outermost one: empty, or a path that
-// ends in a slash. Helm reads one chart's own files only: bundled charts and values are read here, for
-// their limits and number types.
-func (l *loading) chart(files []file, at string, depth int) (*helmchart.Chart, error) {
+// chart builds a chart from its files. at is its path in the top-level chart, empty or ending in a slash. Subcharts and
+// values bypass Helm's loader, to enforce the limits and keep integers exact.
+func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Chart, error) {
 	if depth > maxNesting {
-		return nil, unusable(at, "charts within charts %d deep, over the limit of %d", depth, maxNesting)
+		return nil, invalidChart(at, "subcharts are nested %d deep, over the limit of %d", depth, maxNesting)
 	}
-	slices.SortFunc(files, func(a, b file) int { return strings.Compare(a.name, b.name) })
+	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
 	var own []*loader.BufferedFile
-	var meta, values, requirements []byte
-	bundled := map[string][]file{}
+	var meta, defaults, requirements []byte
+	subcharts := map[string][]File{}
 	for _, f := range files {
-		switch rest, inCharts := strings.CutPrefix(f.name, "charts/"); {
-		case inCharts && filepath.Ext(f.name) != ".prov":
+		switch rest, inCharts := strings.CutPrefix(f.Name, "charts/"); {
+		case inCharts && filepath.Ext(f.Name) != ".prov":
 			name, inside, _ := strings.Cut(rest, "/")
-			bundled[name] = append(bundled[name], file{inside, f.data})
-		case strings.HasSuffix(f.name, "/"), f.name == "Chart.lock", f.name == "requirements.lock":
-			// An empty folder; or what was locked when the chart was packed, which changes nothing now.
-		case f.name == "values.yaml":
-			values = f.data
-		case f.name == "requirements.yaml":
-			requirements = f.data
+			subcharts[name] = append(subcharts[name], File{inside, f.Data})
+		case strings.HasSuffix(f.Name, "/"), f.Name == "Chart.lock", f.Name == "requirements.lock":
+			// Directories and lock files do not affect rendering.
+		case f.Name == "values.yaml":
+			defaults = f.Data
+		case f.Name == "requirements.yaml":
+			requirements = f.Data
 		default:
-			if f.name == "Chart.yaml" {
-				meta = f.data
+			if f.Name == "Chart.yaml" {
+				meta = f.Data
 			}
-			own = append(own, &loader.BufferedFile{Name: f.name, Data: f.data})
+			own = append(own, &loader.BufferedFile{Name: f.Name, Data: f.Data})
 		}
 	}
 	l.crds = append(l.crds, crds(files, at)...)
 	if meta == nil {
-		return nil, unusable(at, "Chart.yaml is missing")
+		return nil, invalidChart(at, "Chart.yaml is missing")
 	}
-	about, err := document(at+"Chart.yaml", meta)
+	about, err := decodeMapping(at+"Chart.yaml", meta)
 	if err != nil {
 		return nil, err
 	}
@@ -218,16 +145,16 @@ func (l *loading) chart(files []file, at string, depth int) (*helmchart.Chart, e
 	if err != nil {
 		return nil, badMetadata(at+"Chart.yaml", err)
 	}
-	// Helm makes texts of booleans and numbers. Of our own annotations only texts count.
+	// Helm converts booleans and numbers to strings, but zaentrum.io annotations must be written as strings.
 	written, _ := about["annotations"].(map[string]any)
 	maps.DeleteFunc(h.Metadata.Annotations, func(k, _ string) bool {
-		_, isText := written[k].(string)
-		return !isText && strings.HasPrefix(k, v1alpha1.GroupVersion.Group+"/")
+		_, isString := written[k].(string)
+		return !isString && strings.HasPrefix(k, v1alpha1.GroupVersion.Group+"/")
 	})
-	h.Raw = nil // nothing reads it, and it would hold every file twice
+	h.Raw = nil // unused, and doubles the memory
 	if requirements != nil {
 		// Helm reads it for charts of any apiVersion.
-		if _, err := document(at+"requirements.yaml", requirements); err != nil {
+		if _, err := decodeMapping(at+"requirements.yaml", requirements); err != nil {
 			return nil, err
 		}
 		if err := yaml.Unmarshal(requirements, h.Metadata); err != nil {
@@ -237,28 +164,28 @@ func (l *loading) chart(files []file, at string, depth int) (*helmchart.Chart, e
 			return nil, badMetadata(at+"requirements.yaml", err)
 		}
 	}
-	if h.Values, err = document(at+"values.yaml", values); err != nil {
-		return nil, err
+	if h.Values, err = values.DecodeFile(defaults); err != nil {
+		return nil, invalidChart("", "%s: %s", printable(at+"values.yaml"), err)
 	}
-	for _, name := range slices.Sorted(maps.Keys(bundled)) {
+	for _, name := range slices.Sorted(maps.Keys(subcharts)) {
 		if strings.HasPrefix(name, "_") || strings.HasPrefix(name, ".") {
 			continue
 		}
-		sub, err := l.bundled(bundled[name], at+"charts/"+name, depth+1)
+		sub, err := l.subchart(subcharts[name], at+"charts/"+name, depth+1)
 		if err != nil {
 			return nil, err
 		}
 		h.AddDependency(sub)
 	}
-	return h, missing(h, at)
+	return h, checkDependencies(h, at)
 }
 
-// crds are the paths of what lies in the crds directory, or of the directory itself when it is empty.
-func crds(files []file, at string) []string {
+// crds returns the paths in the crds directory, or the directory itself if it is empty.
+func crds(files []File, at string) []string {
 	var paths []string
 	for _, f := range files {
-		if strings.HasPrefix(f.name, crdsDir+"/") {
-			paths = append(paths, at+f.name)
+		if strings.HasPrefix(f.Name, crdsDir+"/") {
+			paths = append(paths, at+f.Name)
 		}
 	}
 	if len(paths) > 1 { // the directory comes first
@@ -267,77 +194,64 @@ func crds(files []file, at string) []string {
 	return paths
 }
 
-// bundled loads the chart at a path below charts: a folder or an archive.
-func (l *loading) bundled(files []file, at string, depth int) (*helmchart.Chart, error) {
+// subchart loads a directory or archive under charts/.
+func (l *chartLoader) subchart(files []File, at string, depth int) (*helmchart.Chart, error) {
 	if filepath.Ext(at) == ".tgz" {
-		if len(files) != 1 || files[0].name != "" {
-			return nil, unusable("", "%s is a folder and not an archive", printable(at))
+		if len(files) != 1 || files[0].Name != "" {
+			return nil, invalidChart("", "%s is a directory, not an archive", printable(at))
 		}
 		var err error
-		if files, err = unpack(files[0].data, at+": ", l.budget); err != nil {
+		if files, err = unpack(files[0].Data, at+": ", l.budget); err != nil {
 			return nil, err
 		}
 	} else {
-		files = slices.DeleteFunc(files, func(f file) bool { return f.name == "" })
+		files = slices.DeleteFunc(files, func(f File) bool { return f.Name == "" })
 	}
 	return l.chart(files, at+"/", depth)
 }
 
-// document reads a file with one YAML mapping in it. No text is an empty mapping.
-func document(path string, text []byte) (map[string]any, error) {
-	docs, err := manifest.Decode(text)
-	var de *manifest.DecodeError
-	switch {
-	case errors.As(err, &de):
-		return nil, unusable("", "%s: %s", printable(path), de)
-	case err != nil:
-		return nil, unusable("", "%s: not valid YAML", printable(path))
-	case len(docs) == 0:
-		return map[string]any{}, nil
-	case len(docs) > 1:
-		return nil, unusable("", "%s: more than one YAML document", printable(path))
+func decodeMapping(path string, data []byte) (map[string]any, error) {
+	tree, err := values.Decode(data)
+	if err != nil {
+		return nil, invalidChart("", "%s: %s", printable(path), err)
 	}
-	m, ok := docs[0].(map[string]any)
-	if !ok {
-		return nil, unusable("", "%s: not a mapping", printable(path))
-	}
-	return m, nil
+	return tree, nil
 }
 
-// badMetadata says what Helm does not like about a chart's description of itself.
+// badMetadata translates Helm's error for invalid chart metadata.
 func badMetadata(path string, err error) *fault.Fault {
 	var ve helmchart.ValidationError
 	var te *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &ve):
-		return unusable("", "%s: %s", printable(path), strings.TrimPrefix(ve.Error(), "validation: "))
+		return invalidChart("", "%s: %s", printable(path), strings.TrimPrefix(ve.Error(), "validation: "))
 	case errors.As(err, &te) && te.Field != "":
-		return unusable("", "%s: %s: a value of the wrong type", printable(path), printable(te.Field))
+		return invalidChart("", "%s: %s has the wrong type", printable(path), printable(te.Field))
 	default:
-		return unusable("", "%s: not a valid description of a chart", printable(path))
+		return invalidChart("", "%s: invalid chart metadata", printable(path))
 	}
 }
 
-// missing names the dependencies of h that are not bundled with it.
-func missing(h *helmchart.Chart, at string) error {
+// checkDependencies fails if a declared dependency is missing from charts/.
+func checkDependencies(h *helmchart.Chart, at string) error {
 	var names []string
 	for _, d := range h.Metadata.Dependencies {
-		there := slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool {
+		found := slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool {
 			return sub.Name() == d.Name && (d.Version == "" || chartutil.IsCompatibleRange(d.Version, sub.Metadata.Version))
 		})
-		if !there {
+		if !found {
 			names = append(names, printable(strings.TrimSpace(d.Name+" "+d.Version)))
 		}
 	}
 	if len(names) == 0 {
 		return nil
 	}
-	return unusable(at, "missing from charts/: %s", strings.Join(names, ", ")).
-		WithHint("nothing is downloaded for a chart: run helm dependency build before packaging it")
+	return invalidChart(at, "missing from charts/: %s", strings.Join(names, ", ")).
+		WithHint("dependencies are not downloaded; run helm dependency build before packaging")
 }
 
-// unusable is a fault of a chart at a place inside it; at is empty, or a path that ends in a slash.
-func unusable(at, format string, args ...any) *fault.Fault {
+// invalidChart returns an error for the subchart at the path at, or for the top-level chart if at is empty.
+func invalidChart(at, format string, args ...any) *fault.Fault {
 	where := ""
 	if at != "" {
 		where = printable(strings.TrimSuffix(at, "/")) + ": "

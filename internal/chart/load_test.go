@@ -259,7 +259,7 @@ func TestLoadDir(t *testing.T) {
 }
 
 func TestLoadingTheSameArchiveAgainIsCheap(t *testing.T) {
-	p := newParsedCache(parsedBytes)
+	p := newLRU[*Chart](parsedBytes)
 	a := archiveOf(example(t, "x"))
 	a.parsed = p
 	first, err := Load(a)
@@ -336,24 +336,24 @@ func FuzzArchive(f *testing.F) {
 		var headers []tar.Header
 		content := map[string]string{}
 		for _, file := range files {
-			total += int64(len(file.data))
-			h := tar.Header{Name: "chart/" + file.name, Typeflag: tar.TypeReg}
-			if strings.HasSuffix(file.name, "/") {
+			total += int64(len(file.Data))
+			h := tar.Header{Name: "chart/" + file.Name, Typeflag: tar.TypeReg}
+			if strings.HasSuffix(file.Name, "/") {
 				h.Typeflag = tar.TypeDir
-			} else if why := refuseName(file.name); why != "" || path.Clean(file.name) != file.name {
-				t.Errorf("%q %s", file.name, why)
+			} else if why := checkEntryName(file.Name); why != "" || path.Clean(file.Name) != file.Name {
+				t.Errorf("%q %s", file.Name, why)
 			}
 			if _, twice := content[h.Name]; twice && h.Typeflag == tar.TypeReg {
-				t.Errorf("%q is there twice", file.name)
+				t.Errorf("%q is there twice", file.Name)
 			}
 			headers = append(headers, h)
-			content[h.Name] = string(file.data)
+			content[h.Name] = string(file.Data)
 		}
 		if total > maxUnpacked || len(files) > maxEntries || b.bytes < 0 || b.entries < 0 {
 			t.Errorf("%d bytes in %d files, of which %d and %d are left", total, len(files), b.bytes, b.entries)
 		}
 		again, err := unpack(pack(t, headers, func(h tar.Header) string { return content[h.Name] }), "", newBudget())
-		if d := cmp.Diff(files, again, cmp.AllowUnexported(file{})); err != nil || d != "" {
+		if d := cmp.Diff(files, again); err != nil || d != "" {
 			t.Errorf("packed again: %v %s", err, d)
 		}
 	})

@@ -16,14 +16,12 @@ var (
 	labelPattern    = lazy.Regexp(`^[a-z0-9]([a-z0-9-]*[a-z0-9])?$`)
 )
 
-// DefaultName is the addon's name when nobody names it: the last segment of the reference without tag,
-// digest, archive extension and trailing -<version>, in lower case (contract §1, decisions §2). It looks at
-// the name only; whether the reference is acceptable is ParseReference's business. The fault is Invalid when
-// nothing usable is left.
+// DefaultName derives an addon name from a reference: the last path segment in lowercase, without tag, digest, archive
+// extension or version suffix. It does not validate the rest of the reference.
 func DefaultName(ref string) (string, error) {
 	u, err := url.Parse(ref)
 	if err != nil {
-		return "", nameless()
+		return "", noDefaultName()
 	}
 	name := u.Path[strings.LastIndexByte(u.Path, '/')+1:]
 	if i := strings.IndexAny(name, ":@"); i >= 0 {
@@ -33,25 +31,25 @@ func DefaultName(ref string) (string, error) {
 	name = trailingVersion().ReplaceAllString(name, "")
 	name = strings.ToLower(name)
 	if CheckName(name) != nil {
-		return "", nameless()
+		return "", noDefaultName()
 	}
 	return name, nil
 }
 
-func nameless() *fault.Fault {
-	return fault.New(fault.Invalid, "the chart reference gives no usable name").
-		WithHint("name the addon: lower-case letters, digits and -, at most %d, the same as the service in its manifest", v1alpha1.MaxNameLength)
+func noDefaultName() *fault.Fault {
+	return fault.New(fault.Invalid, "cannot derive an addon name from the chart reference").
+		WithHint("set a name that matches the service in the addon's manifest: at most %d lowercase letters, digits and hyphens", v1alpha1.MaxNameLength)
 }
 
-// CheckName tells whether name can be an addon's: a DNS-1123 label of at most 40 characters.
+// CheckName checks that an addon name is a DNS-1123 label of at most 40 characters.
 func CheckName(name string) error {
 	switch {
 	case name == "":
-		return fault.New(fault.Invalid, "the addon needs a name")
+		return fault.New(fault.Invalid, "addon name is required")
 	case len(name) > v1alpha1.MaxNameLength:
-		return fault.New(fault.Invalid, "the addon's name has %d characters, at most %d are allowed", len(name), v1alpha1.MaxNameLength)
+		return fault.New(fault.Invalid, "addon name is too long: %d characters, limit is %d", len(name), v1alpha1.MaxNameLength)
 	case !labelPattern().MatchString(name):
-		return fault.New(fault.Invalid, "the addon's name must be lower-case letters, digits and -, and start and end with a letter or digit")
+		return fault.New(fault.Invalid, "addon name must consist of lowercase letters, digits and hyphens, and start and end with a letter or digit")
 	}
 	return nil
 }

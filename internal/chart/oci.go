@@ -1,139 +1,149 @@
 package chart
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"io"
-	"net/http"
+	"slices"
 
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
-	"github.com/google/go-containerregistry/pkg/v1/types"
 
 	"zaentrum.io/zae/internal/fault"
 )
 
-// chartMediaType is the media type of the layer that holds a chart.
-const chartMediaType = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
+// Media types of a Helm chart in an OCI registry.
+const (
+	configMediaType = "application/vnd.cncf.helm.config.v1+json"
+	chartMediaType  = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
+	legacyMediaType = "application/tar+gzip" // the chart layer before Helm 3.7
+)
 
-// fetchOCI returns the archive behind a tag. When the tag still names a manifest whose archive is at hand,
-// nothing but the manifest's head is asked for.
-func (f *Fetcher) fetchOCI(ctx context.Context, w wish, known []record) (got, error) {
-	repo, err := f.repository(w.ref)
+// maxIndexEntries limits the manifests that are fetched to find the chart in an index.
+const maxIndexEntries = 32
+
+// fetchOCI pulls a tag. If the tag is unchanged and its archive is cached, that takes a single HEAD request.
+func (f *Fetcher) fetchOCI(ctx context.Context, req request, known []record) (result, error) {
+	repo, err := f.transport.loopback.repository(req.ref)
 	if err != nil {
-		return got{}, err
+		return result{}, err
 	}
 	for {
 		puller, fresh, err := f.pullers.get(repo, f.now(), f.newPuller)
 		if err != nil {
-			return got{}, err
+			return result{}, err
 		}
-		found, err := f.pullOCI(ctx, w, known, repo, puller)
+		found, err := f.pullOCI(ctx, req, known, repo, puller)
 		if err == nil {
 			return found, nil
 		}
 		f.pullers.drop(repo, puller)
-		if status := statusOf(err); fresh || status != http.StatusUnauthorized && status != http.StatusForbidden {
-			return got{}, err
+		if fresh || !isDenied(statusOf(err)) {
+			return result{}, err
 		}
-		// The registry may want to be asked in another way by now.
+		// The credentials or the authentication scheme may have changed, so retry with a new puller.
 	}
 }
 
-// pullOCI asks a repository for the archive behind a tag.
-func (f *Fetcher) pullOCI(ctx context.Context, w wish, known []record, repo name.Repository, puller *remote.Puller) (got, error) {
-	tag := repo.Tag(tagOf(w.version))
+func (f *Fetcher) pullOCI(ctx context.Context, req request, known []record, repo name.Repository, puller *remote.Puller) (result, error) {
+	tag := repo.Tag(tagOf(req.version))
 
-	if rec, data, ok := f.cache.newest(known, w); ok && rec.Manifest != "" {
+	if rec, data, ok := f.cache.newest(known, req); ok && rec.Manifest != "" {
 		head, err := puller.Head(ctx, tag)
 		switch {
 		case err == nil && head.Digest.String() == rec.Manifest:
-			return got{data, rec, revalidated}, nil
+			return result{data, rec, revalidated}, nil
 		case err == nil:
 		default:
-			// Some registries answer a HEAD oddly; then the manifest itself decides.
-			if _, outage := f.explain(w, err); outage && (statusOf(err) != 0 || ctx.Err() != nil || isNetwork(err)) {
-				return got{}, err
+			// Some registries mishandle HEAD, so fall back to GET unless the registry is down.
+			if _, outage := f.explain(req, err); outage && (statusOf(err) != 0 || ctx.Err() != nil || isNetwork(err)) {
+				return result{}, err
 			}
 		}
 	}
 
 	desc, err := puller.Get(ctx, tag)
 	if err != nil {
-		return got{}, err
+		return result{}, err
 	}
-	layer, err := chartLayer(w, desc.Manifest)
+	layers, err := chartLayers(ctx, req, puller, repo, desc.Manifest, true)
 	if err != nil {
-		return got{}, err
+		return result{}, err
+	}
+	layer, err := singleLayer(req, layers)
+	if err != nil {
+		return result{}, err
 	}
 	rec := record{Archive: layer.Digest.String(), Manifest: digestOf(desc.Manifest)}
-	if w.digest != "" && !rec.matches(w.digest) {
-		return got{}, mismatch(w, rec) // without downloading what would be thrown away
+	if req.digest != "" && !rec.matches(req.digest) {
+		return result{}, digestMismatch(req, rec) // skip the download
 	}
-	if data, ok := f.cache.blob(rec.Archive, w); ok {
-		return got{data, rec, revalidated}, nil
+	if data, ok := f.cache.blob(rec.Archive, req); ok {
+		return result{data, rec, revalidated}, nil
 	}
 	data, err := pull(ctx, puller, repo.Digest(rec.Archive))
 	if err != nil {
-		return got{}, err
+		return result{}, err
 	}
 	if sum := digestOf(data); sum != rec.Archive {
-		return got{}, registryFault(w, "sent other content than its manifest names").WithHint("push the chart again")
+		return result{}, registryFault(req, "sent an archive that does not match its manifest").WithHint("push the chart again")
 	}
-	f.cache.keep(rec.Archive, data)
-	return got{data, rec, downloaded}, nil
+	f.cache.putBlob(rec.Archive, data)
+	return result{data, rec, downloaded}, nil
 }
 
-// repository is the reference as the registry client has it. A host without a dot is a host here, not a
-// user of Docker Hub.
-func (f *Fetcher) repository(ref Reference) (name.Repository, error) {
-	opts := []name.Option{name.StrictValidation}
-	if f.courier.loopback[ref.Host] {
-		opts = append(opts, name.Insecure)
-	}
-	reg, err := name.NewRegistry(ref.Host, opts...)
-	if err != nil {
-		return name.Repository{}, badReference("has no valid host")
-	}
-	return reg.Repo(ref.Path), nil
-}
-
-// chartLayer finds the one layer that is the chart.
-func chartLayer(w wish, manifest []byte) (v1.Descriptor, error) {
+// chartLayers returns the chart layers of a manifest. With followIndex, it also searches one level into an index.
+func chartLayers(ctx context.Context, req request, puller *remote.Puller, repo name.Repository, manifest []byte, followIndex bool) ([]v1.Descriptor, error) {
 	var m struct {
-		MediaType types.MediaType `json:"mediaType"`
-		Layers    []v1.Descriptor `json:"layers"`
-		Manifests []any           `json:"manifests"`
+		Config            struct{ MediaType string }
+		Layers, Manifests []v1.Descriptor
 	}
 	if err := json.Unmarshal(manifest, &m); err != nil {
-		return v1.Descriptor{}, fault.New(fault.Chart, "chart %s: the registry's manifest cannot be read", w).WithHint("push the chart again").Because(err)
+		return nil, fault.New(fault.Chart, "chart %s: invalid OCI manifest", req).WithHint("push the chart again").Because(err)
 	}
-	var found []v1.Descriptor
-	for _, l := range m.Layers {
-		if l.MediaType == chartMediaType {
-			found = append(found, l)
+	found := slices.DeleteFunc(m.Layers, func(l v1.Descriptor) bool {
+		return l.MediaType != chartMediaType && (l.MediaType != legacyMediaType || m.Config.MediaType != configMediaType)
+	})
+	if !followIndex {
+		return found, nil
+	}
+	if len(m.Manifests) > maxIndexEntries {
+		return nil, notAChart(req, "is an index with too many entries")
+	}
+	for _, entry := range m.Manifests {
+		desc, err := puller.Get(ctx, repo.Digest(entry.Digest.String()))
+		if err != nil {
+			return nil, err
 		}
+		layers, err := chartLayers(ctx, req, puller, repo, desc.Manifest, false)
+		if err != nil {
+			return nil, err
+		}
+		found = append(found, layers...)
 	}
+	// An index may list the same chart once per platform.
+	return slices.CompactFunc(found, func(a, b v1.Descriptor) bool { return a.Digest == b.Digest }), nil
+}
+
+// singleLayer checks that there is exactly one chart layer and that it can be downloaded.
+func singleLayer(req request, found []v1.Descriptor) (v1.Descriptor, error) {
 	switch {
 	case len(found) > 1:
-		return v1.Descriptor{}, fault.New(fault.Chart, "chart %s: the artifact holds %d charts instead of one", w, len(found))
-	case len(found) == 0 && (m.MediaType.IsIndex() || len(m.Manifests) > 0):
-		return v1.Descriptor{}, notAChart(w, "is an index of several artifacts")
+		return v1.Descriptor{}, fault.New(fault.Chart, "chart %s: the artifact contains %d charts, expected one", req, len(found))
 	case len(found) == 0:
-		return v1.Descriptor{}, notAChart(w, "has no layer of that type")
+		return v1.Descriptor{}, notAChart(req, "has no chart layer")
 	case found[0].Digest.Algorithm != "sha256":
-		return v1.Descriptor{}, notAChart(w, "names its chart by another digest than sha256")
+		return v1.Descriptor{}, notAChart(req, "uses a digest algorithm other than sha256")
 	case found[0].Size > maxResponse:
-		return v1.Descriptor{}, fault.New(fault.Chart, "chart %s: an archive of %s is over the limit of %s", w, size(found[0].Size), size(maxResponse)).WithHint(hintSize)
+		return v1.Descriptor{}, fault.New(fault.Chart, "chart %s: %s", req, archiveTooLarge(int(found[0].Size))).WithHint(hintSize)
 	}
 	return found[0], nil
 }
 
-func notAChart(w wish, why string) *fault.Fault {
-	return fault.New(fault.Chart, "chart %s is not a Helm chart: the artifact %s", w, why).
+func notAChart(req request, why string) *fault.Fault {
+	return fault.New(fault.Chart, "chart %s is not a Helm chart: the artifact %s", req, why).
 		WithHint("push it with helm push, which stores it as %s", chartMediaType)
 }
 
@@ -146,10 +156,6 @@ func pull(ctx context.Context, puller *remote.Puller, ref name.Digest) ([]byte, 
 	if err != nil {
 		return nil, err
 	}
-	var buf bytes.Buffer
-	_, err = io.Copy(&buf, body)
-	if err := errors.Join(err, body.Close()); err != nil {
-		return nil, err
-	}
-	return buf.Bytes(), nil
+	data, err := io.ReadAll(body)
+	return data, errors.Join(err, body.Close())
 }

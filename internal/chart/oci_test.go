@@ -57,27 +57,27 @@ func TestATagIsRevalidatedWithoutDownloading(t *testing.T) {
 	reg.push("example", "1.2.0", one)
 	mustFetch(t, f, src, one)
 	full := []string{"GET /v2/", "GET /v2/example/blobs/DIGEST", "GET /v2/example/manifests/1.2.0"}
-	if d := cmp.Diff(full, kinds(reg.asked())); d != "" {
+	if d := cmp.Diff(full, kinds(reg.requests())); d != "" {
 		t.Error("first fetch:", d)
 	}
 	mustFetch(t, f, src, one)
-	if d := cmp.Diff([]string{"HEAD /v2/example/manifests/1.2.0"}, kinds(reg.asked())); d != "" {
+	if d := cmp.Diff([]string{"HEAD /v2/example/manifests/1.2.0"}, kinds(reg.requests())); d != "" {
 		t.Error("unchanged:", d)
 	}
 	head := []string{"GET /v2/", "HEAD /v2/example/manifests/1.2.0"} // how the registry is to be asked is found out anew
 	f = fetcher(t, FetcherOptions{CacheDir: dir}, reg.server)
 	mustFetch(t, f, src, one)
-	if d := cmp.Diff(head, kinds(reg.asked())); d != "" {
+	if d := cmp.Diff(head, kinds(reg.requests())); d != "" {
 		t.Error("unchanged after a restart:", d)
 	}
 	reg.push("example", "1.2.0", one)
 	mustFetch(t, f, src, one)
-	if d := cmp.Diff([]string{"GET /v2/example/manifests/1.2.0", "HEAD /v2/example/manifests/1.2.0"}, kinds(reg.asked())); d != "" {
+	if d := cmp.Diff([]string{"GET /v2/example/manifests/1.2.0", "HEAD /v2/example/manifests/1.2.0"}, kinds(reg.requests())); d != "" {
 		t.Error("pushed again with the same content:", d)
 	}
 	reg.push("example", "1.2.0", two)
 	mustFetch(t, f, src, two)
-	if d := cmp.Diff(append(full[1:], "HEAD /v2/example/manifests/1.2.0"), kinds(reg.asked())); d != "" {
+	if d := cmp.Diff(append(full[1:], "HEAD /v2/example/manifests/1.2.0"), kinds(reg.requests())); d != "" {
 		t.Error("moved:", d)
 	}
 	reg.intercept(func(w http.ResponseWriter, r *http.Request) bool {
@@ -120,16 +120,16 @@ func TestDigests(t *testing.T) {
 	for what, digest := range map[string]string{"the archive's": digestOf(one), "the manifest's": first} {
 		f := fetcher(t, FetcherOptions{}, reg.server)
 		mustFetch(t, f, reg.source("example", "1.2.0", digest), one)
-		reg.asked()
+		reg.requests()
 		mustFetch(t, f, reg.source("example", "1.2.0", digest), one)
-		if hits := reg.asked(); len(hits) != 0 {
+		if hits := reg.requests(); len(hits) != 0 {
 			t.Errorf("%s digest is at hand, and the registry was asked: %v", what, hits)
 		}
 	}
 
 	_, err := f.Fetch(t.Context(), reg.source("example", "1.2.0", digestOf(two)))
 	wantFault(t, err, fault.Digest, digestOf(two), digestOf(one), first)
-	for _, hit := range reg.asked() {
+	for _, hit := range reg.requests() {
 		if strings.Contains(hit, "/blobs/") {
 			t.Errorf("an archive that is not the one asked for was downloaded: %s", hit)
 		}
@@ -139,11 +139,11 @@ func TestDigests(t *testing.T) {
 	mustFetch(t, f, reg.source("example", "1.2.0", ""), one)
 	second := reg.push("example", "1.2.0", two)
 	mustFetch(t, f, reg.source("example", "1.2.0", ""), two)
-	reg.asked()
+	reg.requests()
 	for digest, want := range map[string][]byte{digestOf(one): one, first: one, digestOf(two): two, second: two} {
 		mustFetch(t, f, reg.source("example", "1.2.0", digest), want)
 	}
-	if hits := reg.asked(); len(hits) != 0 {
+	if hits := reg.requests(); len(hits) != 0 {
 		t.Errorf("asked: %v", hits)
 	}
 
@@ -375,7 +375,7 @@ func TestHowARepositoryIsAskedIsRemembered(t *testing.T) {
 		if a := mustFetch(t, f, src, one); a.Stale != "" {
 			t.Errorf("%s: stale: %s", what, a.Stale)
 		}
-		if d := cmp.Diff(want, kinds(reg.asked())); d != "" {
+		if d := cmp.Diff(want, kinds(reg.requests())); d != "" {
 			t.Errorf("%s: %s", what, d)
 		}
 	}
@@ -391,7 +391,7 @@ func TestHowARepositoryIsAskedIsRemembered(t *testing.T) {
 
 	// From now on it wants a token, and later another one.
 	token := "first"
-	reg.wantsToken(t, &token)
+	reg.requireToken(t, &token)
 	asksToken := "GET /token?scope=repository%3Aexample%3Apull&service=x"
 	asks("a token is wanted", asksToken, "GET /v2/", "GET /v2/example/manifests/1.2.0", head)
 	asks("the token is remembered", head)
@@ -407,13 +407,13 @@ func TestHowARepositoryIsAskedIsRemembered(t *testing.T) {
 	if a, err := f.Fetch(t.Context(), src); err != nil || a.Stale == "" {
 		t.Errorf("%+v, %v", a, err)
 	}
-	reg.asked()
+	reg.requests()
 	reg.intercept(nil)
 	asks("after a failure", "GET /v2/", head)
 }
 
-// wantsToken has a registry answer only who has the token that its token server gives to everybody.
-func (r *ociRegistry) wantsToken(t *testing.T, token *string) {
+// requireToken has a registry answer only who has the token that its token server gives to everybody.
+func (r *ociRegistry) requireToken(t *testing.T, token *string) {
 	t.Helper()
 	r.intercept(func(w http.ResponseWriter, req *http.Request) bool {
 		if req.URL.Path == "/token" {
@@ -446,7 +446,7 @@ func TestPullsAreAnonymous(t *testing.T) {
 	t.Setenv("REGISTRY_AUTH_FILE", filepath.Join(home, "config.json"))
 
 	token := "anonymous-token"
-	reg.wantsToken(t, &token)
+	reg.requireToken(t, &token)
 	mustFetch(t, fetcher(t, FetcherOptions{}, reg.server), reg.source("example", "1.2.0", ""), one)
 
 	reg.intercept(func(w http.ResponseWriter, r *http.Request) bool {

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"compress/gzip"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path"
@@ -19,87 +18,97 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// Pack makes the archive of the chart in a directory: what .helmignore does not name, below one folder with
-// the chart's name, in name order, without times, owners and rights, so that the same files are the same bytes.
-// Faults are of the code Chart: links and other files that are none, names that fetching would refuse, and what
-// is over a limit that fetching has. What is inside the files is judged when the archive is loaded.
+// Pack packages a chart directory, honoring .helmignore. The archive is reproducible: entries are sorted and have no
+// timestamps or owners. Names and sizes are checked here, and the content is checked by Load.
 func Pack(dir string) ([]byte, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-		return nil, fault.New(fault.Chart, "chart %s is not a directory that can be read", printable(dir)).Because(err)
+		return nil, fault.New(fault.Chart, "chart %s is not a readable directory", printable(dir)).Because(err)
 	}
 	files, err := walk(dir, newBudget())
 	if err != nil {
 		return nil, err
 	}
-	meta := slices.IndexFunc(files, func(f file) bool { return f.name == "Chart.yaml" })
+	meta := slices.IndexFunc(files, func(f File) bool { return f.Name == "Chart.yaml" })
 	if meta < 0 {
 		return nil, fault.New(fault.Chart, "chart %s: Chart.yaml is missing", printable(dir)).
-			WithHint("give the directory that Chart.yaml is in; zae addon init NAME makes one")
+			WithHint("pass the directory that contains Chart.yaml, or create one with zae addon init NAME")
 	}
-	folder, err := folderOf(files[meta].data)
+	folder, err := rootDirName(files[meta].Data)
 	if err != nil {
 		return nil, err
 	}
+	slices.SortFunc(files, func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
+	for _, f := range files {
+		if why := checkEntryName(folder + "/" + f.Name); why != "" {
+			return nil, badEntry("", f.Name, why)
+		}
+	}
+	data, err := writeArchive(folder, files, gzip.BestCompression)
+	if len(data) > maxArchive {
+		return nil, archiveTooLarge(len(data))
+	}
+	return data, err
+}
+
+// Repack builds a reproducible archive with the files under the top-level directory root.
+func Repack(root string, files []File) (*Archive, error) {
+	data, err := writeArchive(root, files, gzip.DefaultCompression)
+	if err != nil {
+		return nil, err
+	}
+	return &Archive{Bytes: data, Digest: digestOf(data)}, nil
+}
+
+func writeArchive(root string, files []File, level int) ([]byte, error) {
 	var out bytes.Buffer
-	zipped, err := gzip.NewWriterLevel(&out, gzip.BestCompression)
+	zipped, err := gzip.NewWriterLevel(&out, level)
 	if err != nil {
 		return nil, err
 	}
 	archive := tar.NewWriter(zipped)
-	slices.SortFunc(files, func(a, b file) int { return cmp.Compare(a.name, b.name) })
 	for _, f := range files {
-		name := folder + "/" + f.name
-		if why := refuseName(name); why != "" {
-			return nil, badEntry("", f.name, why)
+		h := &tar.Header{Typeflag: tar.TypeReg, Name: path.Join(root, f.Name), Mode: 0o644, Size: int64(len(f.Data))}
+		if f.isDir() {
+			h.Typeflag, h.Name, h.Mode = tar.TypeDir, h.Name+"/", 0o755
 		}
-		h := &tar.Header{Typeflag: tar.TypeReg, Name: name, Mode: 0o644, Size: int64(len(f.data))}
-		if strings.HasSuffix(name, "/") {
-			h.Typeflag, h.Mode = tar.TypeDir, 0o755
+		if err = archive.WriteHeader(h); err == nil {
+			_, err = archive.Write(f.Data)
 		}
-		if err := archive.WriteHeader(h); err != nil {
-			return nil, badEntry("", f.name, "cannot be packed")
-		}
-		if _, err := archive.Write(f.data); err != nil {
-			return nil, badEntry("", f.name, "cannot be packed")
+		if err != nil {
+			return nil, badEntry("", f.Name, "cannot be packaged").Because(err)
 		}
 	}
-	if err := errors.Join(archive.Close(), zipped.Close()); err != nil {
-		return nil, fmt.Errorf("chart %s: %w", printable(dir), err)
-	}
-	if out.Len() > maxArchive {
-		return nil, tooHeavy(out.Len())
-	}
-	return out.Bytes(), nil
+	err = errors.Join(archive.Close(), zipped.Close())
+	return out.Bytes(), err
 }
 
-func tooHeavy(n int) *fault.Fault {
-	return fault.New(fault.Chart, "a chart archive of %s is over the limit of %s", size(int64(n)), size(maxArchive)).WithHint(hintSize)
+func archiveTooLarge(n int) *fault.Fault {
+	return fault.New(fault.Chart, "a chart archive of %s is over the limit of %s", formatSize(int64(n)), formatSize(maxArchive)).WithHint(hintSize)
 }
 
-// folderOf is the chart's name, or a stand-in for one that cannot be a folder's: what is wrong with it is said
-// when the chart is loaded.
-func folderOf(meta []byte) (string, error) {
-	tree, err := document("Chart.yaml", meta)
+// rootDirName returns the chart's name, or a placeholder if it is not a valid directory name. Load reports that.
+func rootDirName(meta []byte) (string, error) {
+	tree, err := decodeMapping("Chart.yaml", meta)
 	if err != nil {
 		return "", err
 	}
 	name, _ := tree["name"].(string)
-	if name == "" || name == "." || strings.Contains(name, "/") || refuseName(name) != "" {
+	if name == "" || name == "." || strings.Contains(name, "/") || checkEntryName(name) != "" {
 		return "chart", nil
 	}
 	return name, nil
 }
 
-// NewArchive is an archive that is at hand. The fault is of the code Chart: it is over the limit.
+// NewArchive wraps the bytes of an archive. It fails if they exceed the size limit.
 func NewArchive(data []byte) (*Archive, error) {
 	if len(data) > maxArchive {
-		return nil, tooHeavy(len(data))
+		return nil, archiveTooLarge(len(data))
 	}
 	return &Archive{Bytes: data, Digest: digestOf(data)}, nil
 }
 
-// ReadLocal is the archive at a path of this machine: packed now when it is a directory, else read. An error
-// that there is nothing at the path is an fs.ErrNotExist; all others are faults of the code Chart.
+// ReadLocal reads a local archive, or packages a local directory. A missing path is fs.ErrNotExist, and other errors
+// have the code Chart.
 func ReadLocal(name string) (*Archive, error) {
 	info, err := os.Stat(name)
 	switch {
@@ -114,9 +123,9 @@ func ReadLocal(name string) (*Archive, error) {
 		}
 		return NewArchive(data)
 	case !info.Mode().IsRegular():
-		return nil, fault.New(fault.Chart, "chart %s is neither a file nor a directory", printable(name))
+		return nil, fault.New(fault.Chart, "chart %s is not a regular file or directory", printable(name))
 	case info.Size() > maxArchive:
-		return nil, tooHeavy(int(info.Size()))
+		return nil, archiveTooLarge(int(info.Size()))
 	}
 	data, err := os.ReadFile(name)
 	if err != nil {
@@ -125,30 +134,18 @@ func ReadLocal(name string) (*Archive, error) {
 	return NewArchive(data)
 }
 
-// file finds one of the chart's own files.
-func (a *Archive) file(name string) ([]byte, error) {
-	files, err := unpack(a.Bytes, "", newBudget())
-	if err != nil {
-		return nil, err
-	}
-	for _, f := range files {
-		if f.name == name {
-			return f.data, nil
-		}
-	}
-	return nil, nil
-}
-
-// metadata is Chart.yaml.
+// metadata parses Chart.yaml.
 func (a *Archive) metadata() (*helmchart.Metadata, error) {
-	text, err := a.file("Chart.yaml")
+	files, err := Files(a)
 	if err != nil {
 		return nil, err
 	}
-	if text == nil {
-		return nil, unusable("", "Chart.yaml is missing")
+	i := slices.IndexFunc(files, func(f File) bool { return f.Name == "Chart.yaml" })
+	if i < 0 {
+		return nil, invalidChart("", "Chart.yaml is missing")
 	}
-	if _, err := document("Chart.yaml", text); err != nil {
+	text := files[i].Data
+	if _, err := decodeMapping("Chart.yaml", text); err != nil {
 		return nil, err
 	}
 	var m helmchart.Metadata
@@ -161,15 +158,15 @@ func (a *Archive) metadata() (*helmchart.Metadata, error) {
 	return &m, nil
 }
 
-// FileName is what the archive is called: <name>-<version>.tgz of its Chart.yaml.
+// FileName returns <name>-<version>.tgz.
 func (a *Archive) FileName() (string, error) {
 	m, err := a.metadata()
 	if err != nil {
 		return "", err
 	}
 	file := m.Name + "-" + m.Version + ".tgz"
-	if path.Base(file) != file || refuseName(file) != "" || strings.HasPrefix(file, ".") {
-		return "", unusable("", "Chart.yaml: name and version make no file name")
+	if path.Base(file) != file || checkEntryName(file) != "" || strings.HasPrefix(file, ".") {
+		return "", invalidChart("", "Chart.yaml: name and version do not form a valid file name")
 	}
 	return file, nil
 }

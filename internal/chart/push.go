@@ -3,65 +3,54 @@ package chart
 import (
 	"bytes"
 	"context"
-	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"net"
+	"maps"
 	"net/http"
 	"net/netip"
 	"net/url"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/google/go-containerregistry/pkg/authn"
-	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/partial"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/static"
 	"github.com/google/go-containerregistry/pkg/v1/types"
-
-	"zaentrum.io/zae/internal/fault"
+	helmchart "helm.sh/helm/v3/pkg/chart"
 )
 
-// configMediaType is the media type of a chart's configuration, which is its Chart.yaml as JSON.
-const configMediaType = "application/vnd.cncf.helm.config.v1+json"
-
-// pushTimeout is how long one push may take: 10 MiB over a slow line.
+// pushTimeout allows for 10 MiB over a slow connection.
 const pushTimeout = 10 * time.Minute
 
-// PushOptions say how a chart is pushed.
+// PushOptions configure Push.
 type PushOptions struct {
-	// AllowLoopback lists the host:port of registries that are on loopback and may speak plain http.
+	// AllowLoopback lists loopback registries (host:port) that may use plain HTTP.
 	AllowLoopback []string
-	// Keychain has the credentials; nil is that of docker's configuration. Only the registry that is pushed to gets them.
+	// Keychain provides credentials. It defaults to the user's Helm login, then their Docker login.
 	Keychain authn.Keychain
 
-	// For tests:
-	roots *x509.CertPool                        // instead of the system's
-	proxy func(*http.Request) (*url.URL, error) // instead of the environment's
+	// Test overrides.
+	roots *x509.CertPool
+	proxy func(*http.Request) (*url.URL, error)
 }
 
-// Pushed is what a push came to.
+// Pushed is the result of a push.
 type Pushed struct {
 	Reference string // oci://…/name:tag
 	Manifest  string // sha256:… of the manifest
 	Archive   string // sha256:… of the archive, which is what a plan reports
-	// Replaced is the digest of another manifest that had the tag before; empty for none, and when the registry did not
-	// tell.
+	// Replaced is the digest of a different manifest that the tag pointed to before, if known.
 	Replaced string
 }
 
-// Push pushes an archive as Helm does, to to + "/" + name under its version as tag. to is oci://registry/path, without
-// a tag. Only https is spoken, but to AllowLoopback.
-//
-// Faults: Invalid (to is not acceptable), Chart (the archive is no chart) and Registry.
+// Push uploads an archive to <to>/<name>:<version>, like helm push. to is oci://registry[/path]. Error codes are
+// Invalid (bad destination), Chart and Registry.
 func Push(ctx context.Context, a *Archive, to string, o PushOptions) (*Pushed, error) {
 	if digestOf(a.Bytes) != a.Digest {
-		return nil, errors.New("the archive is not what its digest says")
+		return nil, errors.New("the archive does not match its digest")
 	}
 	image, err := newArtifact(a)
 	if err != nil {
@@ -76,23 +65,22 @@ func Push(ctx context.Context, a *Archive, to string, o PushOptions) (*Pushed, e
 		return nil, err
 	}
 	defer t.base.CloseIdleConnections()
-	var opts []name.Option
-	if t.loopback[ref.Host] {
-		opts = append(opts, name.Insecure)
-	}
-	registry, err := name.NewRegistry(ref.Host, append(opts, name.StrictValidation)...)
+	repo, err := t.loopback.repository(ref)
 	if err != nil {
-		return nil, badReference("has no valid host")
+		return nil, err
 	}
-	tag := registry.Repo(ref.Path).Tag(ref.Tag)
+	tag := repo.Tag(ref.Tag)
 	keychain := o.Keychain
 	if keychain == nil {
-		keychain = authn.DefaultKeychain
+		keychain = loginKeychain{}
 	}
+	secure := roundTripperFunc(func(req *http.Request) (*http.Response, error) {
+		return t.base.RoundTrip(t.loopback.upgrade(req))
+	})
 	ctx, cancel := context.WithTimeout(ctx, pushTimeout)
 	defer cancel()
 	remoteOptions := []remote.Option{
-		remote.WithContext(ctx), remote.WithTransport(t), remote.WithUserAgent(userAgent), remote.WithAuthFromKeychain(keychain),
+		remote.WithContext(ctx), remote.WithTransport(secure), remote.WithUserAgent(userAgent), remote.WithAuthFromKeychain(keychain),
 	}
 	out := &Pushed{Reference: ref.String() + ":" + ref.Tag, Manifest: digestOf(image.manifest), Archive: a.Digest}
 	if before, err := remote.Head(tag, remoteOptions...); err == nil && before.Digest.String() != out.Manifest {
@@ -108,28 +96,23 @@ func Push(ctx context.Context, a *Archive, to string, o PushOptions) (*Pushed, e
 	return out, nil
 }
 
-// pushReference is where the chart goes: below to, under its name, its version being the tag.
+// pushReference appends the chart's name and version to the destination.
 func pushReference(to string, image *artifact) (Reference, error) {
-	ref, err := ParseReference(to)
-	if err != nil {
-		return Reference{}, err
+	rest, isOCI := strings.CutPrefix(strings.TrimRight(to, "/"), SchemeOCI+"://")
+	_, path, _ := strings.Cut(rest, "/")
+	switch tag := tagOf(image.version); {
+	case !isOCI:
+		return Reference{}, badReference("must start with oci:// to push").WithHint("use oci://registry/path, without the chart name")
+	case strings.Contains(path, ":"):
+		return Reference{}, badReference("has a tag or digest").WithHint("use oci://registry/path; the name and tag come from Chart.yaml")
+	case !repoPattern().MatchString(image.name):
+		return Reference{}, invalidChart("", "Chart.yaml: name: %s is not a valid repository name", printable(image.name)).
+			WithHint("use lowercase letters and digits, separated by '.', '_' or '-'")
+	case len(tag) > maxVersion || !tagPattern().MatchString(tag):
+		return Reference{}, invalidChart("", "Chart.yaml: version: %s is not a valid tag", printable(image.version))
+	default:
+		return ParseReference(SchemeOCI + "://" + rest + "/" + image.name + ":" + tag)
 	}
-	switch {
-	case ref.Scheme != SchemeOCI:
-		return Reference{}, badReference("is not one to push to").WithHint("give oci://registry/path")
-	case ref.Tag != "":
-		return Reference{}, badReference("has a tag, and a chart is pushed under its version").WithHint("leave the tag out, and the chart's name too")
-	}
-	ref.Path += "/" + image.name
-	ref.Tag = tagOf(image.version)
-	if len(ref.Path) > 255 || !repoPattern().MatchString(ref.Path) {
-		return Reference{}, unusable("", "Chart.yaml: name: %s is no name that a registry takes", printable(image.name)).
-			WithHint("lower-case letters and digits, separated by . _ and -")
-	}
-	if len(ref.Tag) > maxVersion || !tagPattern().MatchString(ref.Tag) {
-		return Reference{}, unusable("", "Chart.yaml: version: %s is no tag that a registry takes", printable(image.version))
-	}
-	return ref, nil
 }
 
 // artifact is a chart as an OCI artifact.
@@ -146,7 +129,7 @@ func newArtifact(a *Archive) (*artifact, error) {
 	}
 	config, err := json.Marshal(meta)
 	if err != nil {
-		return nil, unusable("", "Chart.yaml cannot be held in JSON")
+		return nil, invalidChart("", "Chart.yaml cannot be converted to JSON")
 	}
 	out := &artifact{name: meta.Name, version: meta.Version, config: config, layer: static.NewLayer(a.Bytes, chartMediaType)}
 	digest, err := out.layer.Digest()
@@ -157,133 +140,60 @@ func newArtifact(a *Archive) (*artifact, error) {
 	if err != nil {
 		return nil, err
 	}
-	annotations := map[string]string{
-		"org.opencontainers.image.title": meta.Name, "org.opencontainers.image.version": meta.Version,
-	}
-	if meta.Description != "" {
-		annotations["org.opencontainers.image.description"] = meta.Description
-	}
-	// No time of creation: the same chart is the same manifest.
 	out.manifest, err = json.Marshal(v1.Manifest{
-		SchemaVersion: 2, MediaType: types.OCIManifestSchema1, Annotations: annotations,
+		SchemaVersion: 2, MediaType: types.OCIManifestSchema1, Annotations: ociAnnotations(meta),
 		Config: v1.Descriptor{MediaType: configMediaType, Size: size, Digest: hash},
 		Layers: []v1.Descriptor{{MediaType: chartMediaType, Size: int64(len(a.Bytes)), Digest: digest}},
 	})
 	return out, err
 }
 
-// RawConfigFile is Chart.yaml as JSON.
+// RawConfigFile returns Chart.yaml as JSON.
 func (a *artifact) RawConfigFile() ([]byte, error) { return a.config, nil }
 
-// RawManifest is the manifest.
+// RawManifest implements partial.CompressedImageCore.
 func (a *artifact) RawManifest() ([]byte, error) { return a.manifest, nil }
 
-// MediaType is that of an OCI manifest.
+// MediaType implements partial.CompressedImageCore.
 func (a *artifact) MediaType() (types.MediaType, error) { return types.OCIManifestSchema1, nil }
 
-// LayerByDigest is the one layer, the archive.
+// LayerByDigest returns the archive, which is the only layer.
 func (a *artifact) LayerByDigest(v1.Hash) (partial.CompressedLayer, error) { return a.layer, nil }
 
-// pushTransport speaks https, and plain http to the listed loopback registries only.
-type pushTransport struct {
-	base     *http.Transport
-	loopback map[string]bool
-	proxy    func(*http.Request) (*url.URL, error)
+// ociAnnotations returns the annotations that Helm sets, without the creation time so that pushes are reproducible.
+func ociAnnotations(meta *helmchart.Metadata) map[string]string {
+	const prefix = "org.opencontainers.image."
+	authors := make([]string, len(meta.Maintainers))
+	for i, m := range meta.Maintainers {
+		if authors[i] = m.Name; m.Email != "" {
+			authors[i] += " (" + m.Email + ")"
+		}
+	}
+	out := map[string]string{prefix + "description": meta.Description, prefix + "url": meta.Home, prefix + "authors": strings.Join(authors, ", ")}
+	if len(meta.Sources) > 0 {
+		out[prefix+"source"] = meta.Sources[0]
+	}
+	maps.DeleteFunc(out, func(_, v string) bool { return strings.TrimSpace(v) == "" })
+	maps.Copy(out, meta.Annotations)
+	out[prefix+"title"], out[prefix+"version"] = meta.Name, meta.Version
+	return out
 }
 
-func newPushTransport(o PushOptions) (*pushTransport, error) {
-	t := &pushTransport{loopback: map[string]bool{}, proxy: o.proxy}
-	if t.proxy == nil {
-		t.proxy = http.ProxyFromEnvironment // an author's own; charts are fetched without
+// newPushTransport allows any address and uses the environment's proxy, because a push runs on the user's own machine.
+func newPushTransport(o PushOptions) (*guardedTransport, error) {
+	t, err := newGuardedTransport(FetcherOptions{AllowLoopback: o.AllowLoopback, roots: o.roots, outside: func(netip.Addr) bool { return true }})
+	if err != nil {
+		return nil, err
 	}
-	for _, hostport := range o.AllowLoopback {
-		host, port, err := net.SplitHostPort(hostport)
-		if err != nil || host == "" || port == "" {
-			return nil, fault.New(fault.Invalid, "loopback registry %q: want host:port", hostport)
+	if o.proxy == nil {
+		o.proxy = http.ProxyFromEnvironment
+	}
+	t.base.ResponseHeaderTimeout = 0 // committing an upload can be slow
+	t.base.Proxy = func(req *http.Request) (*url.URL, error) {
+		if t.loopback[hostport(req.URL)] {
+			return nil, nil //nolint:nilnil // nil means no proxy
 		}
-		t.loopback[strings.ToLower(hostport)] = true
-	}
-	t.base = &http.Transport{
-		Proxy:                  t.proxyFor,
-		DialContext:            t.dial,
-		TLSClientConfig:        &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: o.roots},
-		TLSHandshakeTimeout:    10 * time.Second,
-		MaxResponseHeaderBytes: maxHeaders,
-		ForceAttemptHTTP2:      true,
+		return o.proxy(req)
 	}
 	return t, nil
-}
-
-func (t *pushTransport) proxyFor(req *http.Request) (*url.URL, error) {
-	if t.loopback[hostport(req.URL)] {
-		return nil, nil //nolint:nilnil // as http.Transport has it
-	}
-	return t.proxy(req)
-}
-
-// dial holds what is listed as a loopback registry to being one.
-func (t *pushTransport) dial(ctx context.Context, network, addr string) (net.Conn, error) {
-	d := net.Dialer{Timeout: dialTimeout}
-	if t.loopback[strings.ToLower(addr)] {
-		d.ControlContext = func(_ context.Context, _, address string, _ syscall.RawConn) error {
-			ap, err := netip.ParseAddrPort(address)
-			if err != nil || !ap.Addr().Unmap().IsLoopback() {
-				return refuse("take it off the loopback registries", "refusing to connect: %s is given as a loopback registry and is none", addr)
-			}
-			return nil
-		}
-	}
-	return d.DialContext(ctx, network, addr)
-}
-
-// RoundTrip sends a request. The registry client tries plain http for hosts that look local; where that is not allowed,
-// https is used in its place.
-func (t *pushTransport) RoundTrip(req *http.Request) (*http.Response, error) {
-	if req.URL.Scheme != "https" && !t.loopback[hostport(req.URL)] {
-		req = req.Clone(req.Context())
-		req.URL.Scheme = "https"
-	}
-	return t.base.RoundTrip(req)
-}
-
-// explainPush makes the fault of an error on the way, without its text.
-func explainPush(ref Reference, err error) error {
-	at := fmt.Sprintf("chart %s: ", ref)
-	var no *refusal
-	if errors.As(err, &no) {
-		return fault.New(fault.Registry, "%s%s", at, no.why).WithHint("%s", no.hint).Because(err)
-	}
-	var cert *tls.CertificateVerificationError
-	var dns *net.DNSError
-	var record tls.RecordHeaderError
-	registry := "the registry " + ref.Host + " "
-	switch status := statusOf(err); {
-	case status == http.StatusUnauthorized || status == http.StatusForbidden:
-		return fault.New(fault.Registry, "%s%sdoes not let you push (status %d)", at, registry, status).
-			WithHint("sign in with docker login %s: the credentials of docker's configuration are used", ref.Host).Because(err)
-	case status == http.StatusNotFound:
-		return fault.New(fault.Registry, "%s%shas no such repository (status %d)", at, registry, status).
-			WithHint("check the path; some registries want a repository to be made first").Because(err)
-	case status == http.StatusRequestEntityTooLarge:
-		return fault.New(fault.Registry, "%s%stakes no archive of that size (status %d)", at, registry, status).WithHint(hintSize).Because(err)
-	case status != 0:
-		return fault.New(fault.Registry, "%s%sanswered with status %d", at, registry, status).WithHint("look at the registry; push again").Because(err)
-	case errors.Is(err, context.Canceled):
-		return err
-	case errors.Is(err, context.DeadlineExceeded):
-		return fault.New(fault.Registry, "%s%sdid not answer within %s", at, registry, pushTimeout).WithHint(hintReach).Because(err)
-	case errors.As(err, &dns):
-		return fault.New(fault.Registry, "%s%scannot be reached: no such host", at, registry).WithHint("check the host in the reference").Because(err)
-	case errors.Is(err, syscall.ECONNREFUSED):
-		return fault.New(fault.Registry, "%s%scannot be reached: connection refused", at, registry).WithHint(hintReach).Because(err)
-	case errors.As(err, &record), strings.Contains(err.Error(), "server gave HTTP response to HTTPS client"):
-		return fault.New(fault.Registry, "%s%sdoes not speak https", at, registry).
-			WithHint("push to a registry that does; for one on this machine, see --allow-loopback-registry").Because(err)
-	case errors.As(err, &cert):
-		return fault.New(fault.Registry, "%s%scannot be trusted: its TLS certificate is not valid", at, registry).
-			WithHint("give it a certificate that is trusted here").Because(err)
-	default:
-		return fault.New(fault.Registry, "%s%sfailed: the connection broke, the answer could not be understood, or the credentials could not be read", at, registry).
-			WithHint("push again; if that does not help, look at the registry and at docker's configuration").Because(err)
-	}
 }

@@ -213,7 +213,7 @@ func TestAPushThatCannotBe(t *testing.T) {
 			wantFault(t, err, tc.code, tc.want)
 		})
 	}
-	if asked := plain.asked(); len(asked) > 0 {
+	if asked := plain.requests(); len(asked) > 0 {
 		t.Errorf("the plain registry was asked %q", asked)
 	}
 }

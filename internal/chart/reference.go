@@ -1,12 +1,15 @@
 package chart
 
 import (
+	"cmp"
 	"errors"
 	"net/url"
 	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/Masterminds/semver/v3"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
@@ -21,23 +24,23 @@ const (
 
 const (
 	maxReference = 2048 // characters
-	maxVersion   = 128  // characters; the longest tag a registry takes
+	maxVersion   = 128  // characters; the OCI limit for a tag
 )
 
 // Reference is a parsed chart reference.
 type Reference struct {
 	Scheme string // SchemeOCI or SchemeHTTPS
 	Host   string // host or host:port, in lower case
-	Path   string // without the leading slash; as written, so still percent-encoded for https
-	Tag    string // the tag of an oci reference; empty for none
+	Path   string // no leading slash; percent-encoded for HTTPS
+	Tag    string // OCI only; optional
 
-	query string // of an https reference; may be a credential, so it is never shown
+	query string // HTTPS only; never displayed, since it may be a credential
 }
 
-// String is the reference without its tag and query, fit to be shown.
+// String returns the reference for display, without tag or query.
 func (r Reference) String() string { return r.Scheme + "://" + r.Host + "/" + r.Path }
 
-// url is what an https reference is fetched from.
+// url returns the reference with its query but no tag. This is the form stored in the resource.
 func (r Reference) url() string {
 	if r.query == "" {
 		return r.String()
@@ -45,27 +48,24 @@ func (r Reference) url() string {
 	return r.String() + "?" + r.query
 }
 
-// canonical is what a resource holds: everything but the tag.
-func (r Reference) canonical() string { return r.url() }
-
 var (
 	tagPattern     = lazy.Regexp(`^[A-Za-z0-9_][A-Za-z0-9._-]*$`)
 	versionPattern = lazy.Regexp(`^[A-Za-z0-9_][A-Za-z0-9._+-]*$`)
 	digestPattern  = lazy.Regexp(`^sha256:[a-f0-9]{64}$`)
 	// hostPattern is a host name or an IPv4 address; IPv6 has brackets and is left to net/url.
 	hostPattern = lazy.Regexp(`^[a-z0-9_]([a-z0-9_.-]*[a-z0-9_])?\.?$`)
-	// repoPattern is the name of a repository, as the OCI distribution specification has it.
+	// repoPattern is the repository name grammar of the OCI distribution specification.
 	repoPattern = lazy.Regexp(`^[a-z0-9]+((\.|_|__|-+)[a-z0-9]+)*(/[a-z0-9]+((\.|_|__|-+)[a-z0-9]+)*)*$`)
 )
 
-// ParseReference parses oci://registry/path/chart, with or without a tag, or an https:// link to a chart
-// archive (decisions §2). Faults are Invalid and never repeat what was given.
+// ParseReference parses oci://registry/path/chart[:tag] or the HTTPS URL of a chart archive. Errors have the code
+// Invalid and never quote the input.
 func ParseReference(raw string) (Reference, error) {
 	if raw == "" {
-		return Reference{}, badReference("is empty").WithHint("give oci://registry/path/chart or an https:// link to a chart archive")
+		return Reference{}, badReference("is empty").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
 	}
 	if !utf8.ValidString(raw) {
-		return Reference{}, badReference("is not valid text")
+		return Reference{}, badReference("is not valid UTF-8")
 	}
 	if utf8.RuneCountInString(raw) > maxReference {
 		return Reference{}, badReference("is longer than 2,048 characters")
@@ -82,20 +82,20 @@ func ParseReference(raw string) (Reference, error) {
 	case ok && scheme == SchemeHTTPS:
 		return parseHTTPS(raw)
 	default:
-		return Reference{}, badReference("must start with oci:// or https://").WithHint("give oci://registry/path/chart or an https:// link to a chart archive")
+		return Reference{}, badReference("must start with oci:// or https://").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
 	}
 }
 
 func parseOCI(rest string) (Reference, error) {
 	host, path, _ := strings.Cut(rest, "/")
 	if strings.Contains(host, "@") {
-		return Reference{}, credentials()
+		return Reference{}, hasCredentials()
 	}
 	if strings.Contains(path, "@") {
-		return Reference{}, badReference("has a digest").WithHint("leave @… out of the reference and give it as digest").Because(ErrDigest)
+		return Reference{}, badReference("has a digest").WithHint("remove @sha256:… from the reference and set the digest separately").Because(ErrDigest)
 	}
 	if strings.ContainsAny(rest, "?#") {
-		return Reference{}, badReference("has a query or a fragment, which an oci:// reference does not take")
+		return Reference{}, badReference("has a query or fragment, which oci:// does not support")
 	}
 	r := Reference{Scheme: SchemeOCI, Path: path}
 	var err error
@@ -106,28 +106,28 @@ func parseOCI(rest string) (Reference, error) {
 		i += strings.LastIndexByte(path, '/') + 1
 		r.Path, r.Tag = path[:i], path[i+1:]
 		if len(r.Tag) > maxVersion || !tagPattern().MatchString(r.Tag) {
-			return Reference{}, badReference("has a tag that is none: letters, digits, _ . and -, at most 128")
+			return Reference{}, badReference("has an invalid tag: use at most 128 letters, digits, '_', '.' and '-'")
 		}
 	}
 	switch {
 	case r.Path == "":
-		return Reference{}, badReference("names no chart").WithHint("give oci://registry/path/chart")
+		return Reference{}, badReference("is missing the chart name").WithHint("use oci://registry/path/chart")
 	case !repoPattern().MatchString(r.Path) || len(r.Path) > 255:
-		return Reference{}, badReference("has a path that no registry takes: lower-case letters and digits, separated by . _ - and /, at most 255")
+		return Reference{}, badReference("has an invalid path: use at most 255 lowercase letters and digits, separated by '.', '_', '-' or '/'")
 	}
 	return r, nil
 }
 
 func parseHTTPS(raw string) (Reference, error) {
 	u, err := url.Parse(raw)
-	if err != nil { // its text repeats the reference
+	if err != nil { // the error quotes the URL
 		return Reference{}, badReference("is not a valid URL")
 	}
 	if u.User != nil {
-		return Reference{}, credentials()
+		return Reference{}, hasCredentials()
 	}
 	if strings.Contains(raw, "#") {
-		return Reference{}, badReference("has a fragment, which is never sent").WithHint("leave #… out")
+		return Reference{}, badReference("has a fragment").WithHint("remove the # and everything after it")
 	}
 	r := Reference{Scheme: SchemeHTTPS, query: u.RawQuery}
 	if r.Host, err = parseHost(u.Host); err != nil {
@@ -135,7 +135,7 @@ func parseHTTPS(raw string) (Reference, error) {
 	}
 	r.Path = strings.TrimPrefix(u.EscapedPath(), "/")
 	if r.Path == "" {
-		return Reference{}, badReference("names no archive").WithHint("give an https:// link to a chart archive")
+		return Reference{}, badReference("is missing the archive path").WithHint("use the https:// URL of a chart archive")
 	}
 	return r, nil
 }
@@ -143,15 +143,15 @@ func parseHTTPS(raw string) (Reference, error) {
 func parseHost(host string) (string, error) {
 	u, err := url.Parse("//" + host)
 	if err != nil || u.Host != host || u.Hostname() == "" || u.User != nil || strings.HasSuffix(host, ":") {
-		return "", badReference("has no valid host")
+		return "", badReference("has an invalid host")
 	}
 	name := strings.ToLower(u.Hostname())
 	if !strings.HasPrefix(host, "[") && !hostPattern().MatchString(name) {
-		return "", badReference("has no valid host")
+		return "", badReference("has an invalid host")
 	}
 	if p := u.Port(); p != "" {
 		if n, err := strconv.Atoi(p); err != nil || n < 1 || n > 65535 {
-			return "", badReference("has no valid port")
+			return "", badReference("has an invalid port")
 		}
 	}
 	return strings.ToLower(host), nil
@@ -161,22 +161,18 @@ func badReference(what string) *fault.Fault {
 	return fault.New(fault.Invalid, "chart reference %s", what)
 }
 
-func credentials() *fault.Fault {
-	return badReference("has credentials in it").WithHint("charts are fetched anonymously: leave user and password out")
+func hasCredentials() *fault.Fault {
+	return badReference("must not contain credentials").WithHint("remove them; private OCI registries are configured with --registry-config")
 }
 
-// Source makes what a resource holds of what the CLI and the API accept: it splits a tag off an oci
-// reference into the version and refuses contradictions. version and digest may be empty; an oci reference
-// needs one of tag and version, an https archive ignores the version. Faults are Invalid.
+// Source validates user input and converts it to the resource's form, moving an OCI tag into the version. An OCI
+// reference needs a tag or a version, while an HTTPS archive ignores the version.
 func Source(ref, version, digest string) (v1alpha1.ChartSource, error) {
 	r, err := ParseReference(ref)
 	if err != nil {
 		return v1alpha1.ChartSource{}, err
 	}
-	if err := checkVersion(version); err != nil {
-		return v1alpha1.ChartSource{}, err
-	}
-	if err := checkDigest(digest); err != nil {
+	if err := cmp.Or(checkVersion(version), checkDigest(digest)); err != nil {
 		return v1alpha1.ChartSource{}, err
 	}
 	if r.Scheme == SchemeOCI {
@@ -186,17 +182,17 @@ func Source(ref, version, digest string) (v1alpha1.ChartSource, error) {
 		case version == "":
 			version = r.Tag
 		case r.Tag != "" && r.Tag != tagOf(version):
-			return v1alpha1.ChartSource{}, fault.New(fault.Invalid, "chart %s has the tag %s and the version %s", r, r.Tag, version).
-				WithHint("give one of them, or the same twice")
+			return v1alpha1.ChartSource{}, fault.New(fault.Invalid, "chart %s: tag %s conflicts with version %s", r, r.Tag, version).
+				WithHint("specify only one of them")
 		}
 	}
-	return v1alpha1.ChartSource{Ref: r.canonical(), Version: version, Digest: digest}, nil
+	return v1alpha1.ChartSource{Ref: r.url(), Version: version, Digest: digest}, nil
 }
 
-// tagOf is the tag of a version: a tag cannot hold the + of build metadata, so Helm pushes it as _.
+// tagOf converts a version to a tag. Tags cannot contain +, so Helm uses _ instead.
 func tagOf(version string) string { return strings.ReplaceAll(version, "+", "_") }
 
-// What is asked for in other words by whoever has flags.
+// Causes that let the CLI suggest the right flag.
 var (
 	// ErrNoVersion is an oci reference without a version.
 	ErrNoVersion = errors.New("no version")
@@ -205,19 +201,22 @@ var (
 )
 
 func needsVersion(r Reference) *fault.Fault {
-	return fault.New(fault.Invalid, "chart %s needs a version", r).WithHint("give the tag as version").Because(ErrNoVersion)
+	return fault.New(fault.Invalid, "chart %s needs a version", r).WithHint("set the version to the chart's tag").Because(ErrNoVersion)
 }
 
 func checkVersion(version string) error {
-	if version != "" && (len(version) > maxVersion || !versionPattern().MatchString(version)) {
-		return fault.New(fault.Invalid, "chart version is none: letters, digits, _ . + and -, at most 128")
+	if version == "" || len(version) <= maxVersion && versionPattern().MatchString(version) {
+		return nil
 	}
-	return nil
+	if _, err := semver.NewConstraint(version); err == nil && len(version) <= maxVersion {
+		return fault.New(fault.Invalid, "invalid version %q: ranges are not supported; use an exact version", version)
+	}
+	return fault.New(fault.Invalid, "invalid version: use at most 128 letters, digits, '_', '.', '+' and '-'")
 }
 
 func checkDigest(digest string) error {
 	if digest != "" && !digestPattern().MatchString(digest) {
-		return fault.New(fault.Invalid, "chart digest is none: sha256: and 64 lower-case hexadecimal digits")
+		return fault.New(fault.Invalid, "invalid digest: expected sha256: followed by 64 lowercase hex digits")
 	}
 	return nil
 }

@@ -196,9 +196,9 @@ func FuzzReference(f *testing.F) {
 		if strings.ContainsFunc(shown, func(r rune) bool { return !unicode.IsPrint(r) || unicode.IsSpace(r) }) {
 			t.Errorf("%q is shown as %q", raw, shown)
 		}
-		again, err := ParseReference(r.canonical())
+		again, err := ParseReference(r.url())
 		if r.Tag = ""; err != nil || again != r {
-			t.Errorf("%q: its canonical form %q parses to %+v, %v; want %+v", raw, r.canonical(), again, err, r)
+			t.Errorf("%q: its canonical form %q parses to %+v, %v; want %+v", raw, r.url(), again, err, r)
 		}
 	})
 }

@@ -26,12 +26,12 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// surroundings is a proxy that the environment names to all tests here. Nobody may use it.
-var surroundings atomic.Int32
+// envProxyRequests is a proxy that the environment names to all tests here. Nobody may use it.
+var envProxyRequests atomic.Int32
 
 func TestMain(m *testing.M) {
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		surroundings.Add(1)
+		envProxyRequests.Add(1)
 		w.WriteHeader(http.StatusBadGateway)
 	}))
 	for _, name := range []string{"HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY"} {
@@ -43,7 +43,7 @@ func TestMain(m *testing.M) {
 	}
 	goleak.VerifyTestMain(m, goleak.IgnoreCurrent(), goleak.Cleanup(func(code int) {
 		proxy.Close()
-		if n := surroundings.Load(); n > 0 && code == 0 {
+		if n := envProxyRequests.Load(); n > 0 && code == 0 {
 			fmt.Fprintf(os.Stderr, "the environment's proxy was used %d times\n", n)
 			code = 1
 		}
@@ -52,7 +52,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestTheEnvironmentsProxyIsNotUsed(t *testing.T) {
-	nowhere := newNames(t, always())
+	nowhere := newDNSServer(t, always())
 	f := fetcher(t, FetcherOptions{resolver: nowhere.resolver()})
 	for _, ref := range []string{"https://example.com/a.tgz", "oci://example.com/a"} {
 		_, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: ref, Version: "1"})
@@ -61,7 +61,7 @@ func TestTheEnvironmentsProxyIsNotUsed(t *testing.T) {
 			t.Error("no way out")
 		}
 	}
-	if n := surroundings.Load(); n > 0 {
+	if n := envProxyRequests.Load(); n > 0 {
 		t.Errorf("it was used %d times", n)
 	}
 }
@@ -122,8 +122,8 @@ func start(t testing.TB, l net.Listener, tls bool, next http.Handler) *server {
 
 func (s *server) host() string { return s.Listener.Addr().String() }
 
-// asked are the requests since the last call.
-func (s *server) asked() []string {
+// requests are the requests since the last call.
+func (s *server) requests() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	hits := s.hits
@@ -219,7 +219,7 @@ func (r *ociRegistry) manifest(repo, tag string, layers ...layer) string {
 func (r *ociRegistry) push(repo, tag string, archive []byte) string {
 	r.t.Helper()
 	d := r.manifest(repo, tag, r.blob(repo, chartMediaType, archive))
-	r.asked()
+	r.requests()
 	return d
 }
 

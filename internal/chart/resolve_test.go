@@ -14,10 +14,10 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// look is the digest that a look answers with, and that no more than these requests were made for it.
-func look(t *testing.T, f *Fetcher, s *server, src v1alpha1.ChartSource, want []byte, requests ...string) *Archive {
+// mustResolve is the digest that a look answers with, and that no more than these requests were made for it.
+func mustResolve(t *testing.T, f *Fetcher, s *server, src v1alpha1.ChartSource, want []byte, requests ...string) *Archive {
 	t.Helper()
-	s.asked()
+	s.requests()
 	a, err := f.Look(t.Context(), src)
 	if err != nil {
 		t.Fatal(err)
@@ -26,7 +26,7 @@ func look(t *testing.T, f *Fetcher, s *server, src v1alpha1.ChartSource, want []
 		t.Errorf("%s, want %s", a.Digest, digestOf(want))
 	}
 	// How the registry is to be asked may have to be found out first.
-	got := slices.DeleteFunc(kinds(s.asked()), func(request string) bool { return request == "GET /v2/" })
+	got := slices.DeleteFunc(kinds(s.requests()), func(request string) bool { return request == "GET /v2/" })
 	slices.Sort(requests)
 	if d := cmp.Diff(requests, got); d != "" {
 		t.Error(d)
@@ -44,24 +44,24 @@ func TestLookingReadsNoArchive(t *testing.T) {
 			src, pinned := reg.source("example", "1.2.0", ""), reg.source("example", "1.2.0", digestOf(one))
 			f := fetcher(t, FetcherOptions{CacheDir: dir}, reg.server)
 			head, full := "HEAD /v2/example/manifests/1.2.0", []string{"GET /v2/example/blobs/DIGEST", "GET /v2/example/manifests/1.2.0"}
-			look(t, f, reg.server, src, one, full...) // nothing is at hand
+			mustResolve(t, f, reg.server, src, one, full...) // nothing is at hand
 			mustFetch(t, f, src, one)
 			for _, src := range []v1alpha1.ChartSource{src, pinned} {
 				var asked []string
 				if src.Digest == "" {
 					asked = []string{head}
 				}
-				if a := look(t, f, reg.server, src, one, asked...); a.Bytes != nil || a.Stale != "" {
+				if a := mustResolve(t, f, reg.server, src, one, asked...); a.Bytes != nil || a.Stale != "" {
 					t.Errorf("%d bytes were read; %q", len(a.Bytes), a.Stale)
 				}
 			}
 			reg.push("example", "1.2.0", two)
-			look(t, f, reg.server, src, two, append(slices.Clone(full), head)...)
-			look(t, f, reg.server, src, two, head)
+			mustResolve(t, f, reg.server, src, two, append(slices.Clone(full), head)...)
+			mustResolve(t, f, reg.server, src, two, head)
 			mustFetch(t, f, src, two)
 
 			reg.fail(http.StatusServiceUnavailable)
-			reg.asked()
+			reg.requests()
 			a, err := f.Look(t.Context(), src)
 			if err != nil || a.Digest != digestOf(two) || a.Bytes != nil || !strings.Contains(a.Stale, "at hand") {
 				t.Errorf("%+v, %v", a, err)
@@ -84,8 +84,8 @@ func TestLookingAtALink(t *testing.T) {
 	s := serve(t, true, &archives{data: one, etag: `"x"`})
 	f := fetcher(t, FetcherOptions{CacheDir: t.TempDir(), roots: roots(s)}, s)
 	src := link(s, "/a.tgz")
-	look(t, f, s, src, one, "GET /a.tgz")
-	if a := look(t, f, s, src, one, "GET /a.tgz"); a.Bytes != nil {
+	mustResolve(t, f, s, src, one, "GET /a.tgz")
+	if a := mustResolve(t, f, s, src, one, "GET /a.tgz"); a.Bytes != nil {
 		t.Error("it was read")
 	}
 	mustFetch(t, f, src, one)
@@ -103,7 +103,7 @@ func TestLookingFindsThatAnArchiveIsGone(t *testing.T) {
 		if err := os.Remove(filepath.Join(dir, blobFile(digestOf(one)))); err != nil {
 			t.Fatal(err)
 		}
-		look(t, f, reg.server, src, one, "GET /v2/example/blobs/DIGEST", "GET /v2/example/manifests/1.2.0")
+		mustResolve(t, f, reg.server, src, one, "GET /v2/example/blobs/DIGEST", "GET /v2/example/manifests/1.2.0")
 		reg.fail(http.StatusServiceUnavailable)
 		mustFetch(t, f, src, one)
 		reg.recover()

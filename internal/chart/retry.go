@@ -11,37 +11,36 @@ import (
 )
 
 const (
-	maxAttempts = 3 // of one request
-	firstPause  = 500 * time.Millisecond
-	maxDrained  = 4 << 10 // bytes read from an answer that is not wanted, so that its connection can be used again
+	maxAttempts    = 3 // per request
+	initialBackoff = 500 * time.Millisecond
+	maxDrained     = 4 << 10 // bytes of a failed response to read so that its connection can be reused
 )
 
-// retries decide whether a request is sent again. A request is, when the registry is overloaded or failed
-// (429, 5xx) or did not answer in time; never for another status, a broken connection or a refused address.
+// retries repeats a GET or HEAD request after a 429, a 5xx or a timeout. Other failures are final.
 type retries struct {
 	now    func() time.Time
 	sleep  func(context.Context, time.Duration) error
 	random func() float64 // in [0, 1)
 }
 
-type boundKey struct{}
+type deadlineKey struct{}
 
-// within notes in the context until when, by the clock of the retries, everything must be done.
-func (r retries) within(ctx context.Context, timeout time.Duration) context.Context {
-	return context.WithValue(ctx, boundKey{}, r.now().Add(timeout))
+// withDeadline records the fetch deadline in the context, measured on the injected clock.
+func (r retries) withDeadline(ctx context.Context, timeout time.Duration) context.Context {
+	return context.WithValue(ctx, deadlineKey{}, r.now().Add(timeout))
 }
 
-// do sends a request until it is answered well enough, and waits in between: longer each time, never in step
-// with others, as long as the registry asks for, and only when that leaves time to ask again.
+// do sends a request with jittered exponential backoff. It honors Retry-After, and stops if the delay would pass the
+// deadline.
 func (r retries) do(req *http.Request, send func(*http.Request) (*http.Response, error)) (*http.Response, error) {
 	for attempt := 1; ; attempt++ {
 		resp, err := send(req)
-		pause, again := r.pause(req, resp, err, attempt)
+		pause, again := r.backoff(req, resp, err, attempt)
 		if !again {
 			return resp, err
 		}
 		if resp != nil {
-			_, _ = io.CopyN(io.Discard, resp.Body, maxDrained) // at worst the connection is not used again
+			_, _ = io.CopyN(io.Discard, resp.Body, maxDrained) // best effort
 			_ = resp.Body.Close()
 		}
 		if err := r.sleep(req.Context(), pause); err != nil {
@@ -50,15 +49,15 @@ func (r retries) do(req *http.Request, send func(*http.Request) (*http.Response,
 	}
 }
 
-// pause is how long to wait before a request is sent again, if it is.
-func (r retries) pause(req *http.Request, resp *http.Response, err error, attempt int) (time.Duration, bool) {
+// backoff returns the delay before the next attempt, and whether to make one.
+func (r retries) backoff(req *http.Request, resp *http.Response, err error, attempt int) (time.Duration, bool) {
 	if attempt >= maxAttempts || req.Context().Err() != nil {
 		return 0, false
 	}
 	if (req.Method != http.MethodGet && req.Method != http.MethodHead) || (req.Body != nil && req.Body != http.NoBody) {
 		return 0, false
 	}
-	step := firstPause << (attempt - 1)
+	step := initialBackoff << (attempt - 1)
 	pause := step/2 + time.Duration(r.random()*float64(step)/2)
 	if err != nil {
 		var ne net.Error
@@ -71,14 +70,14 @@ func (r retries) pause(req *http.Request, resp *http.Response, err error, attemp
 		}
 		pause += retryAfter(resp.Header.Get("Retry-After"), r.now())
 	}
-	until, bounded := req.Context().Value(boundKey{}).(time.Time)
+	until, bounded := req.Context().Value(deadlineKey{}).(time.Time)
 	if bounded && !r.now().Add(pause).Before(until) {
 		return 0, false
 	}
 	return pause, true
 }
 
-// retryAfter is how long an answer asks to wait (RFC 9110 §10.2.3); 0 when it does not, or not clearly.
+// retryAfter parses a Retry-After header (RFC 9110 §10.2.3). It returns 0 if that is missing or invalid.
 func retryAfter(header string, now time.Time) time.Duration {
 	if seconds, err := strconv.ParseUint(header, 10, 31); err == nil {
 		return time.Duration(seconds) * time.Second
@@ -89,7 +88,6 @@ func retryAfter(header string, now time.Time) time.Duration {
 	return 0
 }
 
-// sleep waits, or answers with the context's error when that ends first.
 func sleep(ctx context.Context, d time.Duration) error {
 	timer := time.NewTimer(d)
 	defer timer.Stop()

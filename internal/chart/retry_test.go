@@ -14,20 +14,20 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// pauses is a clock that sleeping moves.
-type pauses struct {
+// fakeClock is a clock that sleeping moves.
+type fakeClock struct {
 	mu    sync.Mutex
 	at    time.Time
 	slept []time.Duration
 }
 
-func (p *pauses) now() time.Time {
+func (p *fakeClock) now() time.Time {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.at
 }
 
-func (p *pauses) sleep(ctx context.Context, d time.Duration) error {
+func (p *fakeClock) sleep(ctx context.Context, d time.Duration) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.slept = append(p.slept, d)
@@ -74,14 +74,14 @@ func TestWhatIsTriedAgain(t *testing.T) {
 		t.Run(rule, func(t *testing.T) {
 			s := serve(t, true, nil)
 			s.intercept(func(w http.ResponseWriter, _ *http.Request) bool { tc.answer(w); return true })
-			p := &pauses{at: start}
+			p := &fakeClock{at: start}
 			f := fetcher(t, FetcherOptions{roots: roots(s), Timeout: 30 * time.Second, Now: p.now, Sleep: p.sleep, Random: func() float64 { return tc.random }}, s)
 			_, err := f.Fetch(t.Context(), link(s, "/a.tgz"))
 			wantFault(t, err, tc.code)
 			if d := cmp.Diff(tc.slept, p.slept); d != "" {
 				t.Error("pauses:", d)
 			}
-			if n := len(s.asked()); n != len(tc.slept)+1 {
+			if n := len(s.requests()); n != len(tc.slept)+1 {
 				t.Errorf("asked %d times after %d pauses", n, len(tc.slept))
 			}
 		})
@@ -111,9 +111,9 @@ func TestAPassingFaultPasses(t *testing.T) {
 }
 
 func TestATimeOutIsTriedAgain(t *testing.T) {
-	p := &pauses{at: time.Unix(0, 0)}
+	p := &fakeClock{at: time.Unix(0, 0)}
 	r := retries{p.now, p.sleep, func() float64 { return 0 }}
-	ctx := r.within(t.Context(), time.Minute)
+	ctx := r.withDeadline(t.Context(), time.Minute)
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://example.org", nil)
 	if err != nil {
 		t.Fatal(err)
@@ -168,13 +168,13 @@ func TestPausesAreSpread(t *testing.T) {
 	for range 20 {
 		s := serve(t, true, nil)
 		s.fail(http.StatusServiceUnavailable)
-		p := &pauses{}
+		p := &fakeClock{}
 		f := fetcher(t, FetcherOptions{roots: roots(s), Now: p.now, Sleep: p.sleep}, s)
 		if _, err := f.Fetch(t.Context(), link(s, "/a.tgz")); err == nil {
 			t.Error("fetched")
 		}
 		for i, d := range p.slept {
-			if low := firstPause << i / 2; d < low || d >= 2*low {
+			if low := initialBackoff << i / 2; d < low || d >= 2*low {
 				t.Errorf("pause %d: %s", i, d)
 			}
 			seen[strconv.Itoa(i)+d.String()] = true

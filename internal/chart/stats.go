@@ -2,34 +2,32 @@ package chart
 
 import "sync"
 
-// Stats count what a Fetcher did since it was made. A fetch that several callers waited for counts once.
+// Stats are a Fetcher's counters. A fetch shared by several callers counts once.
 type Stats struct {
-	// Fetches by what came of them: Cached were at hand, and pinned by their digest, so that nobody was asked.
-	// Revalidated were at hand, and the registry said that they are current. Stale were at hand, and the registry
-	// did not answer.
+	// Fetches by outcome. Cached, Revalidated and Stale are all cache hits: pinned by digest, confirmed by the
+	// registry, and served during an outage.
 	Cached, Revalidated, Downloaded, Stale, Failed int64
 	// DownloadedBytes is the size of the archives that were Downloaded.
 	DownloadedBytes int64
 
-	// Archives is how many the cache holds now, and Bytes their size; Evicted is how many were removed for others.
+	// Archives and Bytes are the current cache usage. Evicted counts archives removed to make room.
 	Archives, Bytes int64
 	Evicted         int64
 }
 
-// Stats answers at once: nothing is looked up for it.
+// Stats returns the current counters without doing I/O.
 func (f *Fetcher) Stats() Stats {
 	f.stats.mu.Lock()
-	s := f.stats.so
+	s := f.stats.totals
 	f.stats.mu.Unlock()
-	s.Archives, s.Bytes, s.Evicted = f.cache.store.held()
+	s.Archives, s.Bytes, s.Evicted = f.cache.store.usage()
 	return s
 }
 
-// origin is what came of a fetch.
-type origin int
+type outcome int
 
 const (
-	failed origin = iota
+	failed outcome = iota
 	cached
 	revalidated
 	downloaded
@@ -37,24 +35,24 @@ const (
 )
 
 type counts struct {
-	mu sync.Mutex
-	so Stats
+	mu     sync.Mutex
+	totals Stats
 }
 
-func (c *counts) count(how origin, a *Archive) {
+func (c *counts) count(how outcome, a *Archive) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch how {
 	case cached:
-		c.so.Cached++
+		c.totals.Cached++
 	case revalidated:
-		c.so.Revalidated++
+		c.totals.Revalidated++
 	case downloaded:
-		c.so.Downloaded++
-		c.so.DownloadedBytes += int64(len(a.Bytes))
+		c.totals.Downloaded++
+		c.totals.DownloadedBytes += int64(len(a.Bytes))
 	case stale:
-		c.so.Stale++
+		c.totals.Stale++
 	default:
-		c.so.Failed++
+		c.totals.Failed++
 	}
 }

@@ -12,81 +12,122 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/google/go-containerregistry/pkg/authn"
+	"github.com/google/go-containerregistry/pkg/name"
+	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
+
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
 )
 
 const (
-	maxResponse  = 10 << 20 // bytes of one response's body (decisions §8)
+	maxResponse  = 10 << 20 // bytes per response body
 	maxHeaders   = 256 << 10
 	maxRedirects = 10
 	dialTimeout  = 10 * time.Second
 )
 
-// refusal is our own decision not to go on. Its text is ours, so it may be shown.
+// refusal is a request or response that the transport blocked. Its message is safe to display.
 type refusal struct {
-	why, hint string
-	// sent tells that it is about what the other side sent, not about where it is: a registry that talks too much
-	// is as good as one that fails.
-	sent bool
+	reason, hint string
+	// oversized marks a response over the size limit, which is treated as a registry outage.
+	oversized bool
 }
 
-func (r *refusal) Error() string { return r.why }
+func (r *refusal) Error() string { return r.reason }
 
 func refuse(hint, format string, args ...any) *refusal {
-	return &refusal{why: fmt.Sprintf(format, args...), hint: hint}
+	return &refusal{reason: fmt.Sprintf(format, args...), hint: hint}
 }
 
-// answerTooLarge refuses an answer, of at least that size when it is not known.
-func answerTooLarge(atLeast string, n int64) *refusal {
-	r := refuse(hintSize, "a response of %s%s is over the limit of %s", atLeast, size(n), size(maxResponse))
-	r.sent = true
+func responseTooLarge(atLeast string, n int64) *refusal {
+	r := refuse(hintSize, "a response of %s%s is over the limit of %s", atLeast, formatSize(n), formatSize(maxResponse))
+	r.oversized = true
 	return r
 }
 
-// The ways out of a refusal.
 const (
-	hintAddress = "serve the chart from a registry on a public or private network address"
-	hintScheme  = "serve the chart, and everything its address leads to, over https"
-	hintSize    = "leave out of the chart what it does not need"
-	hintCircle  = "give the address that the redirects end at"
+	hintAddress   = "serve the chart from a registry on a public or private network address"
+	hintScheme    = "serve the chart and all its redirects over HTTPS"
+	hintSize      = "exclude unneeded files with .helmignore"
+	hintRedirects = "use the final URL of the redirects"
 )
 
-// courier is the one way to the network: every request of every protocol, every hop of a redirect and every
-// connection goes through it. It follows redirects itself, so that the rules for them are the same whoever
-// sends the request.
-type courier struct {
-	client *http.Client
-	base   *http.Transport
-	// loopback are the host:port that may be, and must be, loopback, and may be plain http.
-	loopback map[string]bool
-	deny     func(netip.Addr) (string, bool)
-	retries  retries
-	proxy    *url.URL // nil for none
-	outside  func(netip.Addr) bool
-	resolver *net.Resolver // nil for the system's
+// loopbackRegistries is a set of host:port addresses that must resolve to loopback and may use plain HTTP.
+type loopbackRegistries map[string]bool
+
+func parseLoopback(addrs []string) (loopbackRegistries, error) {
+	set := loopbackRegistries{}
+	for _, addr := range addrs {
+		if host, port, err := net.SplitHostPort(addr); err != nil || host == "" || port == "" {
+			return nil, fault.New(fault.Invalid, "loopback registry %q: expected host:port", addr)
+		}
+		set[strings.ToLower(addr)] = true
+	}
+	return set, nil
 }
 
-func newCourier(o FetcherOptions) (*courier, error) {
-	c := &courier{
-		loopback: make(map[string]bool, len(o.AllowLoopback)),
+// repository converts ref for the registry client, which would otherwise take a host without a dot for a Docker Hub user.
+func (l loopbackRegistries) repository(ref Reference) (name.Repository, error) {
+	opts := []name.Option{name.StrictValidation}
+	if l[ref.Host] {
+		opts = append(opts, name.Insecure)
+	}
+	reg, err := name.NewRegistry(ref.Host, opts...)
+	if err != nil {
+		return name.Repository{}, badReference("has an invalid host")
+	}
+	return reg.Repo(ref.Path), nil
+}
+
+// upgrade returns a copy of req that uses HTTPS, unless it is for a loopback registry. The registry client tries
+// plain HTTP for every host that looks local.
+func (l loopbackRegistries) upgrade(req *http.Request) *http.Request {
+	req = req.Clone(req.Context())
+	if req.URL.Scheme == "http" && !l[hostport(req.URL)] {
+		req.URL.Scheme = "https"
+	}
+	return req
+}
+
+// dialContext is replaced in tests, so that they cannot reach other machines.
+var dialContext = (*net.Dialer).DialContext
+
+type roundTripperFunc func(*http.Request) (*http.Response, error)
+
+func (f roundTripperFunc) RoundTrip(req *http.Request) (*http.Response, error) { return f(req) }
+
+// guardedTransport carries all of a Fetcher's traffic. It follows redirects itself, so that the same rules apply to
+// OCI and HTTPS.
+type guardedTransport struct {
+	client   *http.Client
+	base     *http.Transport
+	loopback loopbackRegistries
+	deny     func(netip.Addr) (string, bool)
+	retries  retries
+	proxy    *url.URL // optional
+	outside  func(netip.Addr) bool
+	resolver *net.Resolver // optional
+}
+
+func newGuardedTransport(o FetcherOptions) (*guardedTransport, error) {
+	c := &guardedTransport{
 		deny:     o.Deny,
 		retries:  retries{o.Now, o.Sleep, o.Random},
 		outside:  o.outside,
 		resolver: o.resolver,
 	}
 	var err error
-	if c.proxy, err = proxyOf(o.Proxy); err != nil {
+	if c.proxy, err = parseProxy(o.Proxy); err != nil {
 		return nil, err
 	}
-	for _, hostport := range o.AllowLoopback {
-		host, port, err := net.SplitHostPort(hostport)
-		if err != nil || host == "" || port == "" {
-			return nil, fmt.Errorf("loopback registry %q: want host:port", hostport)
-		}
-		c.loopback[strings.ToLower(hostport)] = true
+	if c.loopback, err = parseLoopback(o.AllowLoopback); err != nil {
+		return nil, err
 	}
 	c.base = &http.Transport{
 		Proxy:                  c.proxyFor,
-		OnProxyConnectResponse: proxyAnswered,
+		OnProxyConnectResponse: checkProxyResponse,
 		DialContext:            c.dial,
 		TLSClientConfig:        &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: o.roots},
 		TLSHandshakeTimeout:    10 * time.Second,
@@ -96,17 +137,17 @@ func newCourier(o FetcherOptions) (*courier, error) {
 		MaxIdleConnsPerHost:    2,
 		IdleConnTimeout:        30 * time.Second,
 		ForceAttemptHTTP2:      true,
-		DisableCompression:     true, // what is counted and hashed is what was sent
+		DisableCompression:     true, // size limits and digests apply to the bytes on the wire
 	}
-	c.client = &http.Client{Transport: hop{c}, CheckRedirect: c.checkRedirect}
+	retrying := func(req *http.Request) (*http.Response, error) { return c.retries.do(req, c.send) }
+	c.client = &http.Client{Transport: roundTripperFunc(retrying), CheckRedirect: c.checkRedirect}
 	return c, nil
 }
 
-// dial connects to addr unless the address it resolves to, checked when the socket is about to connect, is
-// refused. A name that resolves to several addresses may still connect to one that is not.
-func (c *courier) dial(ctx context.Context, network, addr string) (net.Conn, error) {
+// dial checks each resolved address just before connecting, which defeats DNS rebinding.
+func (c *guardedTransport) dial(ctx context.Context, network, addr string) (net.Conn, error) {
 	if c.proxy != nil && addr == hostport(c.proxy) {
-		return dialProxy(ctx, network, addr)
+		return dialContext(&net.Dialer{Timeout: dialTimeout}, ctx, network, addr) // the admin chose this address
 	}
 	listed := c.loopback[addr]
 	d := net.Dialer{
@@ -115,55 +156,51 @@ func (c *courier) dial(ctx context.Context, network, addr string) (net.Conn, err
 		ControlContext: func(_ context.Context, _, address string, _ syscall.RawConn) error {
 			ap, err := netip.ParseAddrPort(address)
 			if err != nil {
-				return refuse(hintAddress, "refusing to connect: not an address")
+				return refuseTo("an invalid address")
 			}
 			if listed {
 				if ap.Addr().Unmap().IsLoopback() {
 					return nil
 				}
-				return refuse("take it off the loopback registries", "refusing to connect: %s is configured as a loopback registry and is none", addr)
+				return refuse("remove it from --allow-loopback-registry", "refusing to connect: loopback registry %s is not on a loopback address", addr)
 			}
 			if c.outside != nil && c.outside(ap.Addr()) {
 				return nil
 			}
-			if why := refuseAddress(ap.Addr(), c.deny); why != "" {
+			if why := RefuseAddress(ap.Addr(), c.deny); why != "" {
 				return refuseTo(why)
 			}
 			return nil
 		},
 	}
-	return d.DialContext(ctx, network, addr)
+	return dialContext(&d, ctx, network, addr)
 }
 
 func refuseTo(why string) *refusal {
-	return refuse(hintAddress, "refusing to connect to %s: charts are not fetched from there", why)
+	return refuse(hintAddress, "refusing to connect to %s", why)
 }
 
-func (c *courier) checkRedirect(req *http.Request, via []*http.Request) error {
+func (c *guardedTransport) checkRedirect(req *http.Request, via []*http.Request) error {
 	if len(via) > maxRedirects {
-		return refuse(hintCircle, "redirected more than %d times", maxRedirects)
+		return refuse(hintRedirects, "redirected more than %d times", maxRedirects)
 	}
-	if !c.mayUse(req) {
-		return refuse(hintScheme, "redirected to another scheme than https")
+	if !c.schemeAllowed(req) {
+		return refuse(hintScheme, "redirected to a non-HTTPS URL")
 	}
-	req.Header.Del("Referer") // it would carry the query of the hop before
+	// net/http keeps the token for subdomains and other ports, where it leaks and breaks presigned URLs.
+	if hostport(req.URL) != hostport(via[0].URL) {
+		req.Header.Del("Authorization")
+	}
+	req.Header.Del("Referer") // it would leak the previous URL's query
 	req.URL.User = nil
 	return nil
 }
 
-// mayUse tells whether the scheme of a request is acceptable for its host.
-func (c *courier) mayUse(req *http.Request) bool {
-	switch req.URL.Scheme {
-	case "https":
-		return true
-	case "http":
-		return c.loopback[hostport(req.URL)]
-	default:
-		return false
-	}
+func (c *guardedTransport) schemeAllowed(req *http.Request) bool {
+	return req.URL.Scheme == "https" || req.URL.Scheme == "http" && c.loopback[hostport(req.URL)]
 }
 
-// hostport is what is dialed for a URL.
+// hostport returns the address to dial for a URL.
 func hostport(u *url.URL) string {
 	port := u.Port()
 	if port == "" {
@@ -172,70 +209,86 @@ func hostport(u *url.URL) string {
 	return net.JoinHostPort(strings.ToLower(u.Hostname()), port)
 }
 
-// RoundTrip sends a request and follows its redirects. The registry client tries plain http for hosts that
-// look local; where that is not allowed, https is used in its place.
-func (c *courier) RoundTrip(req *http.Request) (*http.Response, error) {
-	req = req.Clone(req.Context())
-	if req.URL.Scheme == "http" && !c.mayUse(req) {
-		req.URL.Scheme = "https"
+var repositoryPath = lazy.Regexp(`^/v2/(.+)/(?:manifests|blobs|tags)/[^/]+$`)
+
+// RoundTrip sends a request for the registry client. If it is redirected to another registry that requires a token,
+// RoundTrip obtains an anonymous one there.
+func (c *guardedTransport) RoundTrip(req *http.Request) (*http.Response, error) {
+	resp, err := c.follow(req)
+	if err != nil || resp.StatusCode != http.StatusUnauthorized {
+		return resp, err
 	}
-	resp, err := c.client.Do(req)
+	target := resp.Request
+	path := repositoryPath().FindStringSubmatch(target.URL.Path)
+	if path == nil || hostport(target.URL) == hostport(c.loopback.upgrade(req).URL) {
+		return resp, nil
+	}
+	_ = resp.Body.Close()
+	repo, err := c.loopback.repository(Reference{Host: target.URL.Host, Path: path[1]})
 	if err != nil {
-		return nil, err // of a refused redirect, Do answers with both
+		return nil, &statusError{resp.StatusCode}
+	}
+	scopes := []string{repo.Scope(transport.PullScope)}
+	authorized, err := transport.NewWithContext(req.Context(), repo.Registry, authn.Anonymous, roundTripperFunc(c.follow), scopes)
+	if err != nil {
+		return nil, err
+	}
+	return authorized.RoundTrip(target.Clone(req.Context()))
+}
+
+// follow sends a request and follows its redirects.
+func (c *guardedTransport) follow(req *http.Request) (*http.Response, error) {
+	resp, err := c.client.Do(c.loopback.upgrade(req))
+	if err != nil {
+		return nil, err // Do also returns a response when it refuses a redirect
 	}
 	return resp, nil
 }
 
-// hop sends one request, redirected or not, again when that may help.
-type hop struct{ c *courier }
-
-func (h hop) RoundTrip(req *http.Request) (*http.Response, error) {
-	return h.c.retries.do(req, h.once)
-}
-
-func (h hop) once(req *http.Request) (*http.Response, error) {
-	if !h.c.mayUse(req) {
-		return nil, refuse(hintScheme, "refusing another scheme than https")
+// send makes a single attempt at a single hop.
+func (c *guardedTransport) send(req *http.Request) (*http.Response, error) {
+	if !c.schemeAllowed(req) {
+		return nil, refuse(hintScheme, "refusing a non-HTTPS URL")
 	}
-	if h.c.proxy != nil && !h.c.loopback[hostport(req.URL)] {
-		if why := refuseHost(req.URL.Hostname(), h.c.deny); why != "" {
+	if c.proxy != nil && !c.loopback[hostport(req.URL)] {
+		if why := refuseHost(req.URL.Hostname(), c.deny); why != "" {
 			return nil, refuseTo(why)
 		}
 	}
-	resp, err := h.c.base.RoundTrip(req)
+	resp, err := c.base.RoundTrip(req)
 	if err != nil {
 		return nil, err
 	}
 	if req.Method != http.MethodHead && resp.ContentLength > maxResponse {
-		_ = resp.Body.Close() // nothing was read from it
-		return nil, answerTooLarge("", resp.ContentLength)
+		_ = resp.Body.Close()
+		return nil, responseTooLarge("", resp.ContentLength)
 	}
-	resp.Body = &limited{body: resp.Body, left: maxResponse}
+	resp.Body = &limitedBody{body: resp.Body, left: maxResponse}
 	return resp, nil
 }
 
-// limited is a body that fails when it is longer than it may be.
-type limited struct {
+// limitedBody fails once a response exceeds the size limit.
+type limitedBody struct {
 	body io.ReadCloser
 	left int64
 }
 
-func (l *limited) Read(p []byte) (int, error) {
+func (l *limitedBody) Read(p []byte) (int, error) {
 	if int64(len(p)) > l.left+1 {
 		p = p[:l.left+1]
 	}
 	n, err := l.body.Read(p)
 	l.left -= int64(n)
 	if l.left < 0 {
-		return 0, answerTooLarge("at least ", maxResponse-l.left)
+		return 0, responseTooLarge("at least ", maxResponse-l.left)
 	}
 	return n, err
 }
 
-func (l *limited) Close() error { return l.body.Close() }
+func (l *limitedBody) Close() error { return l.body.Close() }
 
-// size is a number of bytes for people, exact where rounding would hide on which side of a limit it lies.
-func size(n int64) string {
+// formatSize includes the exact byte count when rounding could hide that a limit is exceeded.
+func formatSize(n int64) string {
 	if n >= 1<<20 && n%(1<<20) == 0 {
 		return fmt.Sprintf("%d MiB", n>>20)
 	}

@@ -15,15 +15,15 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// victim listens on the loopback addresses, and counts who connects.
-type victim struct {
+// connCounter listens on the loopback addresses, and counts who connects.
+type connCounter struct {
 	port        string
 	connections atomic.Int32
 }
 
-func newVictim(t *testing.T) *victim {
+func newConnCounter(t *testing.T) *connCounter {
 	t.Helper()
-	v := &victim{port: "0"}
+	v := &connCounter{port: "0"}
 	var accepting sync.WaitGroup
 	var listeners []net.Listener
 	t.Cleanup(func() {
@@ -70,12 +70,12 @@ var loopbackForms = []string{
 // TestForbiddenTargetsAreNeverReached tries every way to listeners on loopback that are not allowed, and wants no
 // connection made to them.
 func TestForbiddenTargetsAreNeverReached(t *testing.T) {
-	v := newVictim(t)
-	everything := newNames(t, always("127.0.0.1", "::1"))
-	door := newRegistry(t, false) // allowed, and sends on to the victim
-	door.push("example", "1.2.0", example(t, "one"))
-	gate, second := serve(t, true, nil), serve(t, true, nil) // the same, over https
-	throughDoor, throughGate := door.source("example", "1.2.0", ""), link(gate, "/example.tgz")
+	v := newConnCounter(t)
+	everything := newDNSServer(t, always("127.0.0.1", "::1"))
+	reg := newRegistry(t, false) // allowed, and sends on to the victim
+	reg.push("example", "1.2.0", example(t, "one"))
+	first, second := serve(t, true, nil), serve(t, true, nil) // the same, over https
+	viaRegistry, viaLink := reg.source("example", "1.2.0", ""), link(first, "/example.tgz")
 
 	redirect := func(to string) func(http.ResponseWriter, *http.Request) bool {
 		return func(w http.ResponseWriter, r *http.Request) bool {
@@ -110,29 +110,29 @@ func TestForbiddenTargetsAreNeverReached(t *testing.T) {
 		for _, scheme := range []string{"https", "http"} {
 			to := scheme + "://" + host + "/x"
 			for how, prep := range map[string]func(){
-				"a redirect of a registry":   func() { door.intercept(redirect(to)) },
-				"a redirect of a manifest":   func() { door.intercept(of("/manifests/", to)) },
-				"a redirect of a layer":      func() { door.intercept(of("/blobs/", to)) },
-				"a token server":             func() { door.intercept(realm("Bearer", to)) },
-				"a token server, in capital": func() { door.intercept(realm("BEARER", to)) },
+				"a redirect of a registry":   func() { reg.intercept(redirect(to)) },
+				"a redirect of a manifest":   func() { reg.intercept(of("/manifests/", to)) },
+				"a redirect of a layer":      func() { reg.intercept(of("/blobs/", to)) },
+				"a token server":             func() { reg.intercept(realm("Bearer", to)) },
+				"a token server, in capital": func() { reg.intercept(realm("BEARER", to)) },
 			} {
-				ways[how+" to "+scheme] = way{throughDoor, prep}
+				ways[how+" to "+scheme] = way{viaRegistry, prep}
 			}
-			ways["a redirect of a link to "+scheme] = way{throughGate, func() { gate.intercept(redirect(to)) }}
-			ways["the second redirect of a link to "+scheme] = way{throughGate, func() {
-				gate.intercept(redirect(second.URL + "/next"))
+			ways["a redirect of a link to "+scheme] = way{viaLink, func() { first.intercept(redirect(to)) }}
+			ways["the second redirect of a link to "+scheme] = way{viaLink, func() {
+				first.intercept(redirect(second.URL + "/next"))
 				second.intercept(redirect(to))
 			}}
 		}
-		ways["a redirect without a scheme"] = way{throughGate, func() { gate.intercept(redirect("//" + host + "/x")) }}
-		ways["a redirect with credentials"] = way{throughGate, func() { gate.intercept(redirect("https://example.org@" + host + "/x")) }}
+		ways["a redirect without a scheme"] = way{viaLink, func() { first.intercept(redirect("//" + host + "/x")) }}
+		ways["a redirect with credentials"] = way{viaLink, func() { first.intercept(redirect("https://example.org@" + host + "/x")) }}
 		for how, w := range ways {
 			tried++
-			door.recover()
+			reg.recover()
 			if w.prep != nil {
 				w.prep()
 			}
-			f := fetcher(t, FetcherOptions{resolver: everything.resolver(), roots: roots(gate, second)}, door.server, gate, second)
+			f := fetcher(t, FetcherOptions{resolver: everything.resolver(), roots: roots(first, second)}, reg.server, first, second)
 			_, err := f.Fetch(t.Context(), w.src)
 			if code := fault.CodeOf(err); code != fault.Chart && code != fault.Registry && code != fault.Invalid {
 				t.Errorf("%s by %s: got %v", host, how, err)
@@ -146,7 +146,7 @@ func TestForbiddenTargetsAreNeverReached(t *testing.T) {
 
 	// The listeners do count: allowed, they are reached.
 	victim := "127.0.0.1:" + v.port
-	f := fetcher(t, FetcherOptions{AllowLoopback: []string{victim}}, door.server)
+	f := fetcher(t, FetcherOptions{AllowLoopback: []string{victim}}, reg.server)
 	if _, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: "oci://" + victim + "/example", Version: "1"}); err == nil || v.connections.Load() == 0 {
 		t.Errorf("%v, %d connections", err, v.connections.Load())
 	}
@@ -155,14 +155,14 @@ func TestForbiddenTargetsAreNeverReached(t *testing.T) {
 // TestANameMayNotChangeItsMeaning is about names that lead outside first, and to this machine then. 127.0.0.2
 // plays the outside.
 func TestANameMayNotChangeItsMeaning(t *testing.T) {
-	v := newVictim(t)
+	v := newConnCounter(t)
 	l, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.2:"+v.port)
 	if err != nil {
 		t.Fatal(err)
 	}
 	one := example(t, "one")
 	outside := serveOn(t, l, &archives{data: one})
-	dns := newNames(t, nil)
+	dns := newDNSServer(t, nil)
 	f := fetcher(t, FetcherOptions{
 		resolver: dns.resolver(), roots: roots(outside),
 		outside: func(a netip.Addr) bool { return a == netip.MustParseAddr("127.0.0.2") },
@@ -172,7 +172,7 @@ func TestANameMayNotChangeItsMeaning(t *testing.T) {
 	refused := func(parts ...string) {
 		t.Helper()
 		outside.CloseClientConnections()
-		f.courier.base.CloseIdleConnections()
+		f.transport.base.CloseIdleConnections()
 		_, err := f.Fetch(t.Context(), src)
 		wantFault(t, err, fault.Chart, parts...)
 		if n := v.connections.Load(); n != 0 {
@@ -180,42 +180,42 @@ func TestANameMayNotChangeItsMeaning(t *testing.T) {
 		}
 	}
 
-	dns.become("127.0.0.2")
+	dns.resolveTo("127.0.0.2")
 	mustFetch(t, f, src, one)
-	dns.become("127.0.0.1")
+	dns.resolveTo("127.0.0.1")
 	refused("a loopback address")
-	dns.become("::1", "127.0.0.1")
+	dns.resolveTo("::1", "127.0.0.1")
 	refused("a loopback address")
-	dns.become("169.254.169.254")
+	dns.resolveTo("169.254.169.254")
 	refused("a cloud metadata address")
-	dns.become("::ffff:169.254.169.254", "64:ff9b::a9fe:a9fe")
+	dns.resolveTo("::ffff:169.254.169.254", "64:ff9b::a9fe:a9fe")
 	refused("a cloud metadata address")
 
 	// Of several addresses only those outside are used.
-	dns.become("127.0.0.1", "127.0.0.2", "::1")
-	f.courier.base.CloseIdleConnections()
+	dns.resolveTo("127.0.0.1", "127.0.0.2", "::1")
+	f.transport.base.CloseIdleConnections()
 	mustFetch(t, f, src, one)
 	if n := v.connections.Load(); n != 0 {
 		t.Errorf("%d connections", n)
 	}
 
 	// Between two hops.
-	dns.become("127.0.0.2")
+	dns.resolveTo("127.0.0.2")
 	outside.intercept(func(w http.ResponseWriter, r *http.Request) bool {
-		dns.become("127.0.0.1")
+		dns.resolveTo("127.0.0.1")
 		w.Header().Set("Connection", "close")
 		http.Redirect(w, r, src.Ref+"?next", http.StatusFound)
 		return true
 	})
 	refused("a loopback address")
-	if hits := outside.asked(); len(hits) == 0 {
+	if hits := outside.requests(); len(hits) == 0 {
 		t.Error("the first hop was not made")
 	}
 }
 
 func TestRefusedAddressesAreNotTriedAgain(t *testing.T) {
 	looked := atomic.Int32{}
-	dns := newNames(t, func(string) []netip.Addr {
+	dns := newDNSServer(t, func(string) []netip.Addr {
 		looked.Add(1)
 		return always("127.0.0.1")("")
 	})
@@ -246,7 +246,7 @@ func TestAProxyIsUsedOnlyWhenConfigured(t *testing.T) {
 		tunnel(t, w, target.host())
 	}))
 	src := v1alpha1.ChartSource{Ref: "https://example.com/a.tgz"}
-	nowhere := newNames(t, always())
+	nowhere := newDNSServer(t, always())
 	f := fetcher(t, FetcherOptions{Proxy: proxy.URL, roots: roots(target), resolver: nowhere.resolver()})
 	mustFetch(t, f, src, example(t, "one"))
 	if len(asked) != 1 || asked[0] != "CONNECT example.com:443" {
@@ -264,17 +264,17 @@ func TestAProxyIsUsedOnlyWhenConfigured(t *testing.T) {
 	}
 
 	// A loopback registry is reached without it.
-	door := newRegistry(t, false)
-	door.push("example", "1.2.0", example(t, "two"))
-	both := fetcher(t, FetcherOptions{Proxy: proxy.URL}, door.server)
-	mustFetch(t, both, door.source("example", "1.2.0", ""), example(t, "two"))
+	reg := newRegistry(t, false)
+	reg.push("example", "1.2.0", example(t, "two"))
+	both := fetcher(t, FetcherOptions{Proxy: proxy.URL}, reg.server)
+	mustFetch(t, both, reg.source("example", "1.2.0", ""), example(t, "two"))
 	if len(asked) != 0 {
 		t.Errorf("the proxy was asked for %v", asked)
 	}
 
 	// Its refusal is told as such, without its words.
 	status = http.StatusForbidden
-	f.courier.base.CloseIdleConnections()
+	f.transport.base.CloseIdleConnections()
 	_, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: "https://example.com/b.tgz"})
 	wantFault(t, err, fault.Registry, "https://example.com/b.tgz", "example.com", "the proxy answered with status 403")
 	if strings.Contains(err.Error()+fault.From(err).Hint, "hunter2") {

@@ -3,64 +3,77 @@ package chart
 import (
 	"cmp"
 	"context"
+	"net/http"
 	"slices"
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
 )
 
 const (
-	// maxTags is how many tags of a chart are looked at, and maxTagPages in how many answers.
-	maxTags     = 10_000
-	maxTagPages = 20
+	maxTags     = 50_000 // tags to list per chart
+	minPageCost = 50     // tags to count per page, so that endless empty pages reach the limit too
 )
 
-// Versions are the versions that a registry has of an oci:// chart, the newest first: its tags that are semantic versions,
-// which is what charts have. The same guard as for a fetch is in front of it.
-//
-// Faults: Invalid (ref is not acceptable, or an archive, which is one version), ChartMissing and Registry.
-func (f *Fetcher) Versions(ctx context.Context, ref string) ([]string, error) {
+// ListVersions returns the semantic versions of an OCI chart, newest first. If the chart has too many tags, truncated
+// is true and newer versions may be missing. Error codes are Invalid, ChartMissing, Registry and Chart.
+func (f *Fetcher) ListVersions(ctx context.Context, ref string) (versions []string, truncated bool, err error) {
 	r, err := ParseReference(ref)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	if r.Scheme != SchemeOCI {
-		return nil, fault.New(fault.Invalid, "chart %s is an archive, which is one version", r).WithHint("name another archive")
+		return nil, false, fault.New(fault.Invalid, "chart %s is an archive URL and has no other versions", r).WithHint("use the URL of another archive")
 	}
-	repo, err := f.repository(r)
-	if err != nil {
-		return nil, err
-	}
-	ctx, cancel := context.WithTimeout(ctx, f.timeout)
+	ctx, cancel := context.WithTimeout(f.transport.retries.withDeadline(ctx, f.timeout), f.timeout)
 	defer cancel()
-	w := wish{ref: r}
-	puller, err := f.newPuller()
+	tags, truncated, err := f.listTags(ctx, r)
 	if err != nil {
-		return nil, err
+		flt, _ := f.explain(request{ref: r}, err)
+		return nil, false, flt
 	}
-	lister, err := puller.Lister(f.courier.retries.within(ctx, f.timeout), repo)
-	if err != nil {
-		flt, _ := f.explain(w, err)
-		return nil, flt
-	}
-	var tags []string
-	for page := 0; lister.HasNext(); page++ {
-		if page == maxTagPages || len(tags) > maxTags {
-			break // the newest are told from those that were listed
-		}
-		some, err := lister.Next(ctx)
-		if err != nil {
-			flt, _ := f.explain(w, err)
-			return nil, flt
-		}
-		tags = append(tags, some.Tags...)
-	}
-	return sortVersions(tags), nil
+	return sortVersions(tags), truncated, nil
 }
 
-// sortVersions are those tags that are versions, the newest first.
+var linkTarget = lazy.Regexp(`^<[^?>]*\?`)
+
+func (f *Fetcher) listTags(ctx context.Context, ref Reference) (tags []string, truncated bool, err error) {
+	repo, err := f.transport.loopback.repository(ref)
+	if err != nil {
+		return nil, false, err
+	}
+	// The client rejects a next-page link unless it has the scheme and host that it guessed, which is wrong after a
+	// redirect and for HTTPS on a private address. Keep only the link's query.
+	listURL := repo.Scheme() + "://" + repo.RegistryStr() + "/v2/" + repo.RepositoryStr() + "/tags/list?"
+	puller, err := f.newPullerWith(roundTripperFunc(func(req *http.Request) (*http.Response, error) {
+		resp, err := f.transport.RoundTrip(req)
+		if err == nil {
+			resp.Header.Set("Link", linkTarget().ReplaceAllLiteralString(resp.Header.Get("Link"), "<"+listURL))
+		}
+		return resp, err
+	}))
+	if err != nil {
+		return nil, false, err
+	}
+	lister, err := puller.Lister(ctx, repo)
+	if err != nil {
+		return nil, false, err
+	}
+	for left := maxTags; left > 0 && lister.HasNext(); {
+		page, err := lister.Next(ctx)
+		if err != nil {
+			return nil, false, err
+		}
+		tags = append(tags, page.Tags...)
+		left -= max(len(page.Tags), minPageCost)
+	}
+	return tags, lister.HasNext(), nil
+}
+
+// sortVersions returns the tags that are semantic versions, newest first.
 func sortVersions(tags []string) []string {
 	type one struct {
 		text string
@@ -68,7 +81,7 @@ func sortVersions(tags []string) []string {
 	}
 	var all []one
 	for _, tag := range tags {
-		text := strings.ReplaceAll(tag, "_", "+") // as tagOf wrote it
+		text := strings.ReplaceAll(tag, "_", "+") // the inverse of tagOf
 		if v, err := semver.StrictNewVersion(strings.TrimPrefix(text, "v")); err == nil && checkVersion(text) == nil {
 			all = append(all, one{text, v})
 		}
@@ -81,8 +94,8 @@ func sortVersions(tags []string) []string {
 	return slices.Compact(out)
 }
 
-// Newer are those of some versions, sorted as Versions sorts them, that are newer than one. Previews of a version, such as
-// 2.0.0-rc.1, are among them only where that one is a preview too. Of something that is no version all are newer.
+// Newer returns the versions greater than than, or all of them if than is not a semantic version. Prereleases are
+// included only if than is one too.
 func Newer(versions []string, than string) []string {
 	was, err := semver.StrictNewVersion(strings.TrimPrefix(than, "v"))
 	var out []string
