@@ -6,20 +6,16 @@ import (
 )
 
 const (
-	// maxChartValue is how long a value of the chart may be, as JSON, to be told: what is longer nobody reads in a line.
+	// maxChartValue limits the JSON size of one default shown in a plan.
 	maxChartValue = 512
-	// maxChartValues is how long all of a plan may be together: a status has room for some.
+	// maxChartValues limits their total size, since the plan is stored in the status.
 	maxChartValues = 32 << 10
 )
 
-// chartValue is what the chart's own values have at a path, whatever is given, as JSON text. It is empty for nothing, for
-// null, and for what is too long or does not fit into the room that there is, off which it takes its length.
+// chartValue returns the chart's default at path as JSON and subtracts its length from room. It returns "" if the
+// default is missing, null or too long.
 func chartValue(defaults map[string]any, path []string, room *int) string {
-	var at any = defaults
-	for _, key := range path {
-		m, _ := at.(map[string]any)
-		at = m[key]
-	}
+	at := valueAt(defaults, path)
 	limit := min(maxChartValue, *room)
 	if left := limit; at == nil || !mayFit(at, &left) {
 		return ""
@@ -38,7 +34,7 @@ func chartValue(defaults map[string]any, path []string, room *int) string {
 	return string(value)
 }
 
-// mayFit tells whether a value is not surely longer than what is left, without a look at all of one that is.
+// mayFit cheaply rules out values that are too long to be worth encoding.
 func mayFit(v any, left *int) bool {
 	*left--
 	switch v := v.(type) {
@@ -58,4 +54,13 @@ func mayFit(v any, left *int) bool {
 		}
 	}
 	return *left >= 0
+}
+
+// valueAt follows object keys and returns nil if the path does not exist.
+func valueAt(v any, path []string) any {
+	for _, key := range path {
+		m, _ := v.(map[string]any)
+		v = m[key]
+	}
+	return v
 }

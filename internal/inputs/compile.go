@@ -15,11 +15,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// document is the address of the schema in the compiler. Nothing is ever read from it.
+// document is the schema's URL within the compiler. It is never loaded.
 const document = "zae:///values.schema.json"
-
-// refuse is a loader that loads nothing.
-func refuse(string) (io.ReadCloser, error) { return nil, errors.New("nothing is fetched for a schema") }
 
 // compiled is a schema ready to validate.
 type compiled struct {
@@ -27,9 +24,8 @@ type compiled struct {
 	index  index
 }
 
-// compile prepares validation. The compiler sees the schema in a form of its own: every schema at a place
-// that draft-07 knows, every reference resolved to one of them, no $id, no $schema and no keyword of another
-// draft. So there is no other dialect and no address that it could be led to.
+// compile builds the validator from a rewritten schema, with references resolved and without $id, $schema or keywords
+// of other drafts. That way a chart can neither switch the dialect nor make the compiler load a URL.
 func compile(g *graph, m *meter) (*compiled, error) {
 	e := newEmitter(g, m)
 	definitions := make(map[string]any, len(e.tops))
@@ -46,13 +42,13 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	}
 	c := jsonschema.NewCompiler()
 	c.Draft = jsonschema.Draft7
-	c.LoadURL = refuse
+	c.LoadURL = func(string) (io.ReadCloser, error) { return nil, errors.New("external references are not supported") }
 	c.AssertFormat = true
 	c.Formats = make(map[string]func(any) bool, len(e.visits))
 	for name, v := range e.visits {
 		c.Formats[name] = v.enter
 	}
-	c.RegisterExtension("zae", nil, leaving(e.visits))
+	c.RegisterExtension("zae", nil, exitHook(e.visits))
 	if err := c.AddResource(document, bytes.NewReader(text)); err != nil {
 		return nil, invalid("", "cannot be compiled").Because(err)
 	}
@@ -65,15 +61,14 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	return out, nil
 }
 
-// emitter writes the form of a schema that the compiler sees: one definition for each schema that holds
-// others or that is referred to, the small ones in place. So no location in it is long, however deep and
-// however often the schema nests: the validator writes locations out for each problem.
+// emitter rewrites a schema as a flat list of definitions, inlining only unreferenced leaves. This keeps locations
+// short, which matters because the validator builds one for every error.
 type emitter struct {
 	meter   *meter
 	tops    []*subschema
 	number  map[*subschema]int // position in tops
-	visits  map[string]*visit  // by the format that stands for it
-	refused []string           // what the compiler must not see, with place
+	visits  map[string]*visit  // by synthetic format name
+	refused []string           // errors for patterns that are unsafe to compile
 }
 
 func newEmitter(g *graph, m *meter) *emitter {
@@ -84,11 +79,11 @@ func newEmitter(g *graph, m *meter) *emitter {
 			top[s.target] = true
 			continue
 		}
-		if len(s.kids) > 0 || s.idle {
+		if len(s.children) > 0 || s.ignored {
 			top[s] = true
 		}
-		for _, k := range s.kids["propertyNames"] {
-			top[k.sub.target] = true // a problem with a name is then known by the reference around it
+		for _, k := range s.children["propertyNames"] {
+			top[k.sub.target] = true // the $ref identifies errors about property names
 		}
 	}
 	for _, s := range g.all {
@@ -102,12 +97,11 @@ func newEmitter(g *graph, m *meter) *emitter {
 
 func topName(i int) string { return "s" + strconv.Itoa(i) }
 
-// ref is absolute: the compiler rewrites others.
+// ref returns an absolute reference, because the compiler rewrites relative ones.
 func (e *emitter) ref(s *subschema) string {
 	return document + "#/definitions/" + topName(e.number[s])
 }
 
-// emit writes s for the compiler.
 func (e *emitter) emit(s *subschema) any {
 	if s.src.kind != kindObject || len(s.src.keys) == 0 {
 		return s.src.raw()
@@ -121,14 +115,14 @@ func (e *emitter) emit(s *subschema) any {
 		switch key {
 		case "contentEncoding", "contentMediaType":
 			if field.kind == kindString {
-				continue // Helm asserts neither, this validator both
+				continue // this validator enforces them, but Helm's does not
 			}
 		case "pattern":
 			if field.kind == kindString {
 				e.checkPattern(s, "/pattern", field.text)
 			}
 		case "patternProperties":
-			for _, k := range s.kids[key] {
+			for _, k := range s.children[key] {
 				e.checkPattern(s, "/patternProperties/"+escape(k.key), k.key)
 			}
 		}
@@ -138,8 +132,8 @@ func (e *emitter) emit(s *subschema) any {
 	return out
 }
 
-// draft07Keywords are what is shown to the compiler: all that draft-07 knows but $id, $schema and $ref. The
-// validator knows keywords of its own and of later drafts that it heeds whatever the draft is.
+// draft07Keywords are passed to the compiler. Others are dropped, because it applies later drafts' keywords regardless
+// of the dialect.
 var draft07Keywords = func() map[string]bool {
 	known := map[string]bool{}
 	for key := range keywords {
@@ -153,24 +147,24 @@ var draft07Keywords = func() map[string]bool {
 	return known
 }()
 
-// checkPattern keeps patterns from the compiler that it would panic at or not come back from.
+// checkPattern rejects patterns that would make the compiler panic or hang.
 func (e *emitter) checkPattern(s *subschema, tail, pattern string) {
 	if err := e.meter.accept(pattern); err != nil {
-		e.refused = append(e.refused, show(s.place()+tail)+": does not have the format the schema asks for (format)")
+		e.refused = append(e.refused, displayPath(s.pointer()+tail)+": does not match the required format (format)")
 	}
 }
 
 func (e *emitter) emitField(s *subschema, key string) any {
 	field := s.src.fields[key]
-	kids := s.kids[key]
-	if len(kids) == 0 {
+	children := s.children[key]
+	if len(children) == 0 {
 		if counts[key] {
 			return clamp(field)
 		}
 		return field.raw()
 	}
-	emitted := make(map[string]any, len(kids))
-	for _, k := range kids {
+	emitted := make(map[string]any, len(children))
+	for _, k := range children {
 		if _, top := e.number[k.sub.target]; top {
 			emitted[k.key] = map[string]any{"$ref": e.ref(k.sub.target)}
 		} else {
@@ -182,7 +176,7 @@ func (e *emitter) emitField(s *subschema, key string) any {
 		if keywords[key] != dict {
 			return emitted[""]
 		}
-		for _, name := range field.keys { // a dependency on property names, or something that is no schema
+		for _, name := range field.keys { // a list of property names, or an invalid schema
 			if _, ok := emitted[name]; !ok {
 				emitted[name] = field.fields[name].raw()
 			}
@@ -206,7 +200,7 @@ func (e *emitter) emitField(s *subschema, key string) any {
 // counts are the keywords whose value the validator keeps as an int.
 var counts = map[string]bool{"minItems": true, "maxItems": true, "minLength": true, "maxLength": true, "minProperties": true, "maxProperties": true}
 
-// clamp keeps a count inside an int: nothing has as many items or characters.
+// clamp prevents a count from overflowing an int.
 func clamp(n *node) any {
 	const most = 1 << 62
 	if n.kind == kindNumber {
@@ -217,25 +211,24 @@ func clamp(n *node) any {
 	return n.raw()
 }
 
-// emitVisit makes the validator report each visit of s to the meter. A format is the one thing that it calls
-// back for before it goes deeper, so every schema has one of ours, which does what the schema's own asks for
-// besides. That also means that no format of the validator's table is ever consulted.
+// emitVisit hooks the meter into s through a synthetic format, the only callback that the validator makes before it
+// descends. The hook also checks the schema's real format.
 func (e *emitter) emitVisit(s *subschema, out map[string]any) {
-	own, there := out["format"]
-	text, isText := own.(string)
-	if there && !isText {
-		return // the meta-schema refuses it
+	own, exists := out["format"]
+	text, isString := own.(string)
+	if exists && !isString {
+		return // the meta-schema rejects it
 	}
 	name := "zae-" + strconv.Itoa(len(e.visits))
 	e.visits[name] = e.meter.visit(s, text)
 	out["format"] = name
 }
 
-// leaving is the extension through which the validator reports that it is done with a schema.
-type leaving map[string]*visit
+// exitHook is a validator extension that notifies the meter when a schema has been evaluated.
+type exitHook map[string]*visit
 
-// Compile is the validator's question whether a schema has the extension.
-func (l leaving) Compile(_ jsonschema.CompilerContext, schema map[string]any) (jsonschema.ExtSchema, error) {
+// Compile implements jsonschema.ExtCompiler.
+func (l exitHook) Compile(_ jsonschema.CompilerContext, schema map[string]any) (jsonschema.ExtSchema, error) {
 	name, _ := schema["format"].(string)
 	if v := l[name]; v != nil {
 		return v, nil
@@ -243,7 +236,7 @@ func (l leaving) Compile(_ jsonschema.CompilerContext, schema map[string]any) (j
 	return nil, nil
 }
 
-// explain says where in the file the schema is not one, in our own words.
+// explain converts a compiler error to one with a location in the original file.
 func (e *emitter) explain(doc map[string]any, err error) *fault.Fault {
 	var verr *jsonschema.ValidationError
 	if !errors.As(err, &verr) {
@@ -252,12 +245,12 @@ func (e *emitter) explain(doc map[string]any, err error) *fault.Fault {
 	return notDraft07(doc, verr, e.placeOf)
 }
 
-// metaSchema is draft-07's own. It is built into the validator: nothing is fetched.
+// metaSchema is the draft-07 meta-schema, which is built into the validator.
 var metaSchema = sync.OnceValues(func() (*jsonschema.Schema, error) {
 	return jsonschema.NewCompiler().Compile(jsonschema.Draft7.URL())
 })
 
-// notDraft07 says where a document is no schema; placeOf writes a location in it.
+// notDraft07 reports the first violation of the meta-schema. placeOf formats its location.
 func notDraft07(doc any, verr *jsonschema.ValidationError, placeOf func([]string) string) *fault.Fault {
 	meta, err := metaSchema()
 	if err != nil {
@@ -275,18 +268,18 @@ func notDraft07(doc any, verr *jsonschema.ValidationError, placeOf func([]string
 	return invalid(list[0], "not a draft-07 schema")
 }
 
-// placeOf turns a location in the compiled form into a place in the file.
+// placeOf maps a location in the rewritten schema to a JSON pointer into the original.
 func (e *emitter) placeOf(location []string) string {
 	if len(location) < 2 {
 		return "#"
 	}
 	for i, s := range e.tops {
 		if topName(i) == location[1] {
-			place := s.place()
+			place := s.pointer()
 			for _, token := range location[2:] {
 				place += "/" + escape(token)
 			}
-			return show(place)
+			return displayPath(place)
 		}
 	}
 	return "#"

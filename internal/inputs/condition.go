@@ -1,32 +1,30 @@
 package inputs
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 )
 
-// condition is what makes an input required, when it is simple enough to say: values of one other property, or
-// that it is given at all.
+// condition is a simple test on another property that makes an input required.
 type condition struct {
 	path   []string
-	values []any // any of them; none: that it is given
-	not    bool  // anything else instead
-	absent bool  // or nothing there
+	values []any // matches any of these; if empty, matches when the property is set
+	not    bool  // negates values
+	absent bool  // also matches when the property is not set
 }
 
-// Bounds of what is said about an input.
+// Limits on reported conditions.
 const (
-	maxConditions = 3
-	maxOptions    = 5
-	maxHints      = 20_000 // schemas looked at for conditions in a whole schema; with more the rest is not said
+	maxConditions     = 3
+	maxOptions        = 5
+	maxConditionSteps = 20_000 // per schema; later conditions are not reported
 )
 
-// say writes conditions for people. Those that are too many to read are left out altogether.
-func say(conditions []condition) string {
+// formatConditions describes conditions for display, or returns "" if there are too many.
+func formatConditions(conditions []condition) string {
 	var out []string
 	for _, c := range conditions {
-		if text := c.say(); !slices.Contains(out, text) {
+		if text := c.String(); !slices.Contains(out, text) {
 			out = append(out, text)
 		}
 	}
@@ -36,14 +34,14 @@ func say(conditions []condition) string {
 	return "when " + strings.Join(out, " or when ")
 }
 
-func (c condition) say() string {
-	path := show(strings.Join(c.path, "."))
+func (c condition) String() string {
+	path := displayPath(strings.Join(c.path, "."))
 	if len(c.values) == 0 {
-		return path + " is given"
+		return path + " is set"
 	}
 	options := make([]string, len(c.values))
 	for i, v := range c.values {
-		options[i] = option(v)
+		options[i] = formatOption(v)
 	}
 	text := path + " is "
 	if c.not {
@@ -51,51 +49,47 @@ func (c condition) say() string {
 	}
 	text += strings.Join(options, " or ")
 	if c.absent {
-		text += " or not given"
+		text += " or not set"
 	}
 	return text
 }
 
-func option(v any) string {
+func formatOption(v any) string {
 	if s, ok := v.(string); ok && s != "" {
-		return showKey(s)
+		return displayKey(s)
 	}
-	text, err := json.Marshal(v)
-	if err != nil {
-		return "?"
-	}
-	return showKey(string(text))
+	return displayKey(canonicalJSON(v))
 }
 
-// holds tells whether the condition is met by values of which get says what is at a path.
+// holds evaluates the condition against the values that get reads.
 func (c condition) holds(get func(path []string) (any, bool)) bool {
-	v, there := get(c.path)
+	v, exists := get(c.path)
 	if len(c.values) == 0 {
-		return there
+		return exists
 	}
-	if !there {
+	if !exists {
 		return c.absent
 	}
-	return c.not != slices.ContainsFunc(c.values, func(other any) bool { return same(v, other) })
+	return c.not != slices.ContainsFunc(c.values, func(other any) bool { return equalJSON(v, other) })
 }
 
-func ruleKey(path []string) string { return strings.Join(path, "\x00") }
+func pathKey(path []string) string { return strings.Join(path, "\x00") }
 
-// conditions notes what the schemas of an object at a path require on a condition that can be said.
+// conditions records the properties that an object requires through if/then/else and dependencies.
 func (d *describer) conditions(v view, at []string) {
 	for _, s := range v {
-		if d.look(0); d.hints > maxHints {
+		if d.spend(0); d.conditionSteps > maxConditionSteps {
 			return
 		}
-		for _, k := range s.kids["if"] {
-			c, ok := d.simple(k.sub, at)
+		for _, k := range s.children["if"] {
+			c, ok := d.parseCondition(k.sub, at)
 			if !ok {
 				continue
 			}
-			for _, then := range s.kids["then"] {
+			for _, then := range s.children["then"] {
 				d.require(d.view(then.sub), at, c)
 			}
-			for _, otherwise := range s.kids["else"] {
+			for _, otherwise := range s.children["else"] {
 				c := c
 				c.not, c.absent = !c.not, !c.absent
 				if len(c.values) > 0 {
@@ -108,7 +102,7 @@ func (d *describer) conditions(v view, at []string) {
 			continue
 		}
 		for _, name := range list.keys {
-			if !d.hint(0) {
+			if !d.spendOnConditions(0) {
 				return
 			}
 			given := condition{path: append(slices.Clone(at), name)}
@@ -118,33 +112,33 @@ func (d *describer) conditions(v view, at []string) {
 				}
 			}
 		}
-		for _, k := range s.kids["dependencies"] {
+		for _, k := range s.children["dependencies"] {
 			d.require(d.view(k.sub), at, condition{path: append(slices.Clone(at), k.key)})
 		}
 	}
 }
 
-// hint counts the work of looking for conditions, and tells whether to go on.
-func (d *describer) hint(n int) bool {
-	d.hints += 1 + n
-	return d.hints <= maxHints
+// spendOnConditions counts work and reports whether budget remains.
+func (d *describer) spendOnConditions(n int) bool {
+	d.conditionSteps += 1 + n
+	return d.conditionSteps <= maxConditionSteps
 }
 
 func (d *describer) rule(path []string, c condition) {
-	if !d.hint(0) {
+	if !d.spendOnConditions(0) {
 		return
 	}
 	if d.rules == nil {
 		d.rules = map[string][]condition{}
 	}
-	if key := ruleKey(path); len(d.rules[key]) <= maxConditions {
+	if key := pathKey(path); len(d.rules[key]) <= maxConditions {
 		d.rules[key] = append(d.rules[key], c)
 	}
 }
 
-// require notes what the schemas require of an object at a path, and of the objects inside it.
+// require records c for every property that v requires, recursively.
 func (d *describer) require(v view, at []string, c condition) {
-	if len(at) > maxGroupDepth || !d.hint(len(v)) {
+	if len(at) > maxGroupDepth || !d.spendOnConditions(len(v)) {
 		return
 	}
 	for _, s := range v {
@@ -155,8 +149,8 @@ func (d *describer) require(v view, at []string, c condition) {
 				}
 			}
 		}
-		for _, k := range s.kids["properties"] {
-			if !d.hint(0) {
+		for _, k := range s.children["properties"] {
+			if !d.spendOnConditions(0) {
 				return
 			}
 			d.require(d.view(k.sub), append(slices.Clone(at), k.key), c)
@@ -164,11 +158,10 @@ func (d *describer) require(v view, at []string, c condition) {
 	}
 }
 
-// simple reads the schema of an "if" on an object at a path: that one property is there, or that it has one of
-// a few plain values.
-func (d *describer) simple(s *subschema, at []string) (condition, bool) {
+// parseCondition recognizes an "if" schema that tests one property for presence or for a few scalar values.
+func (d *describer) parseCondition(s *subschema, at []string) (condition, bool) {
 	s = s.target
-	if len(at) > maxGroupDepth || !d.hint(len(s.src.keys)) || s.src.kind != kindObject {
+	if len(at) > maxGroupDepth || !d.spendOnConditions(len(s.src.keys)) || s.src.kind != kindObject {
 		return condition{}, false
 	}
 	for _, key := range s.src.keys {
@@ -191,7 +184,7 @@ func (d *describer) simple(s *subschema, at []string) (condition, bool) {
 			names = append(names, item.text)
 		}
 	}
-	properties := s.kids["properties"]
+	properties := s.children["properties"]
 	switch {
 	case len(properties) == 0 && len(names) == 1:
 		return condition{path: append(slices.Clone(at), names[0])}, true
@@ -200,17 +193,17 @@ func (d *describer) simple(s *subschema, at []string) (condition, bool) {
 	}
 	path := append(slices.Clone(at), properties[0].key)
 	inside := properties[0].sub.target
-	// Without "required" the schema is met as well when there is nothing to look at.
+	// Without "required", the schema also matches when the property is missing.
 	absent := len(names) == 0
 	if c, ok := d.values(inside, path); ok {
 		c.absent = absent
 		return c, true
 	}
-	c, ok := d.simple(inside, path)
+	c, ok := d.parseCondition(inside, path)
 	return c, ok && c.absent == absent
 }
 
-// values reads a schema that lists a few plain values.
+// values recognizes a const or a short enum of scalars.
 func (d *describer) values(s *subschema, path []string) (condition, bool) {
 	c := condition{path: path}
 	for _, key := range s.src.keys {

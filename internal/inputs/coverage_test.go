@@ -66,10 +66,10 @@ func knows(doc map[string]any, path []string) []map[string]any {
 		var next []map[string]any
 		for _, s := range at {
 			properties, _ := s["properties"].(map[string]any)
-			sub, there := properties[key]
+			sub, exists := properties[key]
 			if object, ok := sub.(map[string]any); ok {
 				next = append(next, around(doc, object)...)
-			} else if there {
+			} else if exists {
 				next = append(next, map[string]any{})
 			}
 		}

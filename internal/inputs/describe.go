@@ -8,53 +8,53 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
+// A group that exceeds one of the first four limits becomes a single JSON input.
 const (
-	maxGroupDepth = 16        // groups inside groups; what is deeper is one JSON input
-	maxGroupPath  = 500       // bytes of a group's path, which all its inputs repeat; with more it is one JSON input
-	maxInputs     = 1000      // inputs after which groups are no longer opened
-	maxText       = 1 << 20   // bytes of all inputs together, after which groups are no longer opened and texts are left out
-	maxLooks      = 2_000_000 // schemas looked at, altogether; with more the schema is refused
+	maxGroupDepth    = 16  // nesting of groups
+	maxGroupPath     = 500 // bytes in a group's path
+	maxInputs        = 1000
+	maxText          = 1 << 20   // total bytes; titles and descriptions beyond it are dropped too
+	maxDescribeSteps = 2_000_000 // subschema visits before the schema is rejected
 )
 
-// describer lists inputs. It never leaves one out: what it cannot open is one JSON input.
+// describer derives inputs and groups from a schema.
 type describer struct {
-	inputs  []Input
-	details []detail
-	groups  []Group
-	rules   map[string][]condition // by path, of what is required on a condition
-	loose   map[string]bool        // by path, the objects that may have more than is declared
-	needed  map[string]bool        // by path, of each group whether the object around requires it
-	views   map[*subschema]view    // of one schema
-	looks   int
-	hints   int
-	text    int
-	secrets []view // what applies to secret inputs, and to those that hold secrets
+	inputs         []Input
+	details        []detail
+	groups         []Group
+	rules          map[string][]condition // by path: when a property is required
+	allowsExtra    map[string]bool        // by path: the object explicitly allows undeclared keys
+	requiredGroups map[string]bool        // by path: the group is required by its parent
+	views          map[*subschema]view    // cache
+	steps          int
+	conditionSteps int
+	text           int
+	secrets        []view // schemas of the inputs that are or contain secrets
 }
 
 func newDescriber() *describer {
-	return &describer{views: map[*subschema]view{}, loose: map[string]bool{}, needed: map[string]bool{}}
+	return &describer{views: map[*subschema]view{}, allowsExtra: map[string]bool{}, requiredGroups: map[string]bool{}}
 }
 
-// detail is what a schema keeps of an input besides.
+// detail is the unexported part of an Input.
 type detail struct {
 	path []string
 	when []condition
 }
 
-// look counts the work of reading a view.
-func (d *describer) look(n int) {
-	if d.looks += 1 + n; d.looks > maxLooks {
-		panic(tooInvolved{})
+func (d *describer) spend(n int) {
+	if d.steps += 1 + n; d.steps > maxDescribeSteps {
+		panic(tooComplex{})
 	}
 }
 
-// tooInvolved is what look panics with; describe recovers it.
-type tooInvolved struct{}
+// tooComplex is the panic value for an exhausted budget. describe recovers it.
+type tooComplex struct{}
 
-// view is all schemas that apply to one value: a schema, where its $ref leads, and what its allOf holds.
+// view is the set of schemas that apply to one value, following $ref and allOf.
 type view []*subschema
 
-// view is never empty and holds each schema once, in document order.
+// view expands schemas into a view, in document order and without duplicates.
 func (d *describer) view(list ...*subschema) view {
 	if len(list) != 1 {
 		return d.gather(list)
@@ -64,7 +64,7 @@ func (d *describer) view(list ...*subschema) view {
 		v = d.gather(list)
 		d.views[list[0].target] = v
 	}
-	d.look(len(v))
+	d.spend(len(v))
 	return v
 }
 
@@ -78,8 +78,8 @@ func (d *describer) gather(list []*subschema) view {
 		}
 		seen[s] = true
 		out = append(out, s)
-		d.look(len(s.kids["allOf"]))
-		for _, k := range s.kids["allOf"] {
+		d.spend(len(s.children["allOf"]))
+		for _, k := range s.children["allOf"] {
 			visit(k.sub)
 		}
 	}
@@ -89,16 +89,16 @@ func (d *describer) gather(list []*subschema) view {
 	return out
 }
 
-// alternatives are the schemas that may apply to the same value besides v.
+// alternatives returns the schemas that apply to the same value as v only conditionally.
 func (d *describer) alternatives(v view) view {
 	var list []*subschema
 	seen := map[*subschema]bool{}
 	var visit func(v view)
 	visit = func(v view) {
 		for _, s := range v {
-			d.look(0)
+			d.spend(0)
 			for _, keyword := range []string{"anyOf", "oneOf", "then", "else", "dependencies", "if"} {
-				for _, k := range s.kids[keyword] {
+				for _, k := range s.children[keyword] {
 					if sub := k.sub.target; !seen[sub] {
 						seen[sub] = true
 						list = append(list, sub)
@@ -115,21 +115,21 @@ func (d *describer) alternatives(v view) view {
 	return d.view(list...)
 }
 
-// property is one name inside an object and all schemas that may apply to its value.
+// property is an object key with its schemas.
 type property struct {
 	name        string
-	declared    []*subschema // outside of alternatives
-	alternative []*subschema // only there
+	declared    []*subschema // unconditional
+	alternative []*subschema // conditional
 }
 
-// properties are the names that the object's schemas know: declared ones first, in document order.
+// properties returns an object's properties in document order, unconditional ones first.
 func (d *describer) properties(v, alternatives view) []property {
 	var out []property
 	index := map[string]int{}
 	gather := func(v view, put func(p *property, s *subschema)) {
 		for _, s := range v {
-			d.look(len(s.kids["properties"]))
-			for _, k := range s.kids["properties"] {
+			d.spend(len(s.children["properties"]))
+			for _, k := range s.children["properties"] {
 				i, ok := index[k.key]
 				if !ok {
 					i = len(out)
@@ -145,21 +145,21 @@ func (d *describer) properties(v, alternatives view) []property {
 	return out
 }
 
-// place is where in the values the describer is.
-type place struct {
+// position is the describer's current location in the values.
+type position struct {
 	path          []string
-	required      bool // everything around requires it
-	inGroup       bool // the object around requires it
+	required      bool // required at every level
+	inGroup       bool // required by its parent
 	conditional   bool
-	secret        bool // something around is writeOnly
+	secret        bool // writeOnly, directly or through a parent
 	unaddressable bool
-	around        []view
-	when          []condition // under which something around is required
+	ancestors     []view
+	when          []condition // conditions that make it required
 	schemas       []*subschema
 }
 
-// keys are the keys along the path when the dotted path does not tell them.
-func (at place) keys() []string {
+// keys returns the path only if its dotted form is ambiguous.
+func (at position) keys() []string {
 	if !at.unaddressable {
 		return nil
 	}
@@ -170,28 +170,28 @@ func (d *describer) describe(root view) (err error) {
 	defer func() {
 		switch r := recover().(type) {
 		case nil:
-		case tooInvolved:
-			err = invalid("", "takes too long to read")
+		case tooComplex:
+			err = invalid("", "the schema is too complex")
 		default:
 			panic(r)
 		}
 	}()
-	return d.object(root, d.properties(root, d.alternatives(root)), place{required: true})
+	return d.object(root, d.properties(root, d.alternatives(root)), position{required: true})
 }
 
-func (d *describer) object(v view, properties []property, at place) error {
+func (d *describer) object(v view, properties []property, at position) error {
 	d.conditions(v, at.path)
-	if v.loose() {
-		d.loose[ruleKey(at.path)] = true
+	if v.allowsExtra() {
+		d.allowsExtra[pathKey(at.path)] = true
 	}
 	required := d.required(v)
 	for _, p := range properties {
 		if len(at.path) == 0 && p.name == v1alpha1.PlatformKey {
-			continue // the operator's, nobody gives it
+			continue // set by the operator
 		}
 		inside := at
 		inside.path = append(slices.Clone(at.path), p.name)
-		inside.around = append(slices.Clone(at.around), v)
+		inside.ancestors = append(slices.Clone(at.ancestors), v)
 		inside.inGroup = required[p.name]
 		inside.unaddressable = at.unaddressable || p.name == "" || strings.Contains(p.name, ".")
 		list := p.declared
@@ -200,7 +200,7 @@ func (d *describer) object(v view, properties []property, at place) error {
 			inside.conditional = true
 		}
 		inside.required = at.required && inside.inGroup && !inside.conditional
-		inside.when = d.rules[ruleKey(inside.path)]
+		inside.when = d.rules[pathKey(inside.path)]
 		if inside.inGroup && !inside.conditional {
 			inside.when = append(slices.Clone(inside.when), at.when...)
 		}
@@ -212,12 +212,12 @@ func (d *describer) object(v view, properties []property, at place) error {
 	return nil
 }
 
-// value lists the input or inputs that one property is. more are schemas that may apply to it besides v.
-func (d *describer) value(v, more view, at place) error {
-	d.look(fieldsPerView * (len(v) + len(more)))
+// value describes a property as an input or a group. more holds its conditional schemas.
+func (d *describer) value(v, more view, at position) error {
+	d.spend(fieldsPerView * (len(v) + len(more)))
 	for _, s := range v {
 		if list := s.src.field("enum"); list != nil {
-			d.look(fieldsPerView * len(list.items))
+			d.spend(fieldsPerView * len(list.items))
 		}
 	}
 	if v.forbidden() {
@@ -229,10 +229,10 @@ func (d *describer) value(v, more view, at place) error {
 		return err
 	}
 	path := strings.Join(at.path, ".")
-	// All that may apply besides, alternatives inside alternatives included.
+	// Include nested alternatives.
 	more = d.view(slices.Concat(d.alternatives(v), more, d.alternatives(more))...)
 	kind := d.kind(v, at, (at.secret || generate != "") && !v.composed() && !more.composed())
-	if kind == "object" && len(at.path) <= maxGroupDepth && len(path) <= maxGroupPath && len(d.inputs) < maxInputs && d.text < maxText && !d.repeats(v, at.around) {
+	if kind == "object" && len(at.path) <= maxGroupDepth && len(path) <= maxGroupPath && len(d.inputs) < maxInputs && d.text < maxText && !d.isRecursive(v, at.ancestors) {
 		properties := d.properties(v, more)
 		declared := slices.ContainsFunc(properties, func(p property) bool { return len(p.declared) > 0 })
 		if declared {
@@ -240,8 +240,8 @@ func (d *describer) value(v, more view, at place) error {
 			d.groups = append(d.groups, Group{
 				Path:        path,
 				Keys:        at.keys(),
-				Title:       d.told(v.text("title")),
-				Description: d.told(v.text("description")),
+				Title:       d.limitText(v.text("title")),
+				Description: d.limitText(v.text("description")),
 				Required:    at.required,
 				Open:        v.open(),
 			})
@@ -249,7 +249,7 @@ func (d *describer) value(v, more view, at place) error {
 				return err
 			}
 			if len(d.inputs) > before {
-				d.needed[ruleKey(at.path)] = at.inGroup
+				d.requiredGroups[pathKey(at.path)] = at.inGroup
 				return nil
 			}
 			d.groups = d.groups[:len(d.groups)-1] // every property is forbidden
@@ -260,33 +260,32 @@ func (d *describer) value(v, more view, at place) error {
 	return nil
 }
 
-// fieldsPerView is about how often each schema of a view is asked for something when an input is described.
+// fieldsPerView approximates the lookups per schema that describing an input takes.
 const fieldsPerView = 4
 
-// told is a text of the schema as long as there is room for it: texts that references repeat without end are
-// left out.
-func (d *describer) told(text string) string {
+// limitText returns text, or "" once maxText is used up. References can repeat a text any number of times.
+func (d *describer) limitText(text string) string {
 	if d.text += len(text); d.text > maxText {
 		return ""
 	}
 	return text
 }
 
-// room tells whether a value of the schema may be repeated in an input.
-func (d *describer) room(n *node) bool {
+// fits charges a value against maxText and reports whether it fits.
+func (d *describer) fits(n *node) bool {
 	values, bytes := n.bulk()
 	d.text += 8*values + bytes
 	return d.text <= maxText
 }
 
-func (d *describer) input(v, more view, at place, path, kind, generate string) Input {
+func (d *describer) input(v, more view, at position, path, kind, generate string) Input {
 	d.text += len(path)
 	in := Input{
 		Path:             path,
 		Group:            strings.Join(at.path[:len(at.path)-1], "."),
 		Type:             kind,
-		Title:            d.told(v.text("title")),
-		Description:      d.told(v.text("description")),
+		Title:            d.limitText(v.text("title")),
+		Description:      d.limitText(v.text("description")),
 		Required:         at.required,
 		RequiredInGroup:  at.inGroup,
 		Conditional:      at.conditional,
@@ -294,8 +293,8 @@ func (d *describer) input(v, more view, at place, path, kind, generate string) I
 		Generate:         generate,
 		Unaddressable:    at.unaddressable,
 		Keys:             at.keys(),
-		Format:           d.told(v.text("format")),
-		Pattern:          d.told(v.text("pattern")),
+		Format:           d.limitText(v.text("format")),
+		Pattern:          d.limitText(v.text("pattern")),
 		MinLength:        v.number("minLength"),
 		MaxLength:        v.number("maxLength"),
 		Minimum:          v.number("minimum"),
@@ -305,9 +304,9 @@ func (d *describer) input(v, more view, at place, path, kind, generate string) I
 		MultipleOf:       v.number("multipleOf"),
 	}
 	if !in.Required {
-		in.RequiredWhen = d.told(say(at.when))
+		in.RequiredWhen = d.limitText(formatConditions(at.when))
 	}
-	if d.roomForEnum(v) {
+	if d.enumFits(v) {
 		in.Enum = v.enum()
 	}
 	switch kind {
@@ -322,17 +321,16 @@ func (d *describer) input(v, more view, at place, path, kind, generate string) I
 	if in.Secret || in.HoldsSecrets {
 		d.secrets = append(d.secrets, v, more)
 	}
-	if n := v.first("default"); n != nil && !in.Secret && !in.HoldsSecrets && d.room(n) {
+	if n := v.first("default"); n != nil && !in.Secret && !in.HoldsSecrets && d.fits(n) {
 		in.Default = n.value()
 	}
 	return in
 }
 
-// roomForEnum tells whether the allowed values may be repeated in an input.
-func (d *describer) roomForEnum(v view) bool {
+func (d *describer) enumFits(v view) bool {
 	for _, s := range v {
 		for _, keyword := range []string{"const", "enum"} {
-			if n := s.src.field(keyword); n != nil && !d.room(n) {
+			if n := s.src.field(keyword); n != nil && !d.fits(n) {
 				return false
 			}
 		}
@@ -340,7 +338,7 @@ func (d *describer) roomForEnum(v view) bool {
 	return true
 }
 
-// first is the first value of a keyword, as the document has it.
+// first returns the first occurrence of a keyword.
 func (v view) first(keyword string) *node {
 	for _, s := range v {
 		if n := s.src.field(keyword); n != nil {
@@ -370,12 +368,12 @@ func (v view) isTrue(keyword string) bool {
 	return slices.ContainsFunc(v, func(s *subschema) bool { return s.src.isTrue(keyword) })
 }
 
-// forbidden tells that no value at all is allowed.
+// forbidden reports whether the view contains the schema false.
 func (v view) forbidden() bool {
 	return slices.ContainsFunc(v, func(s *subschema) bool { return s.src.kind == kindBool && !s.src.truth })
 }
 
-// required are the names that the object's schemas require.
+// required returns the names of an object's required properties.
 func (d *describer) required(v view) map[string]bool {
 	out := map[string]bool{}
 	for _, s := range v {
@@ -383,7 +381,7 @@ func (d *describer) required(v view) map[string]bool {
 		if list == nil {
 			continue
 		}
-		d.look(len(list.items))
+		d.spend(len(list.items))
 		for _, item := range list.items {
 			if item.kind == kindString {
 				out[item.text] = true
@@ -402,10 +400,10 @@ func (v view) requires(name string) bool {
 	})
 }
 
-// declares tells whether the object's schemas name a property, as one they describe or one they require.
+// declares reports whether name appears in properties or required.
 func (v view) declares(name string) bool {
 	for _, s := range v {
-		for _, k := range s.kids["properties"] {
+		for _, k := range s.children["properties"] {
 			if k.key == name {
 				return true
 			}
@@ -414,22 +412,22 @@ func (v view) declares(name string) bool {
 	return v.requires(name)
 }
 
-// open tells whether keys beyond the properties are described.
+// open reports whether the object has a schema for additional keys.
 func (v view) open() bool {
 	return slices.ContainsFunc(v, func(s *subschema) bool {
 		extra := s.src.field("additionalProperties")
-		return (extra != nil && extra.kind == kindObject) || len(s.kids["patternProperties"]) > 0
+		return (extra != nil && extra.kind == kindObject) || len(s.children["patternProperties"]) > 0
 	})
 }
 
-// repeats tells whether a schema with properties is one of those around: a schema that contains itself.
-func (d *describer) repeats(v view, around []view) bool {
+// isRecursive reports whether an object schema is also one of its own ancestors.
+func (d *describer) isRecursive(v view, around []view) bool {
 	for _, s := range v {
-		if len(s.kids["properties"]) == 0 {
+		if len(s.children["properties"]) == 0 {
 			continue
 		}
 		for _, outer := range around {
-			d.look(len(outer) / 8)
+			d.spend(len(outer) / 8)
 			if slices.Contains(outer, s) {
 				return true
 			}
@@ -438,33 +436,32 @@ func (d *describer) repeats(v view, around []view) bool {
 	return false
 }
 
-// keyOfSecret tells whether a value can be kept under the path in a Secret (contract §1).
-func keyOfSecret(path string) bool {
+// isSecretKey reports whether path is valid as a key in a Secret.
+func isSecretKey(path string) bool {
 	return len(path) <= maxSecretPath && !strings.ContainsFunc(path, func(r rune) bool {
 		return (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z') && r != '-' && r != '_' && r != '.'
 	})
 }
 
-// generate is the generator of an input. One that nobody knows is a fault, since the value it promises
-// would be missing.
-func (v view) generate(at place) (string, error) {
+// generate returns an input's generator. An unusable one is an error, because the value would silently be missing.
+func (v view) generate(at position) (string, error) {
 	for _, s := range v {
 		n := s.src.field(GenerateKeyword)
 		if n == nil {
 			continue
 		}
-		where := s.place() + "/" + GenerateKeyword
+		where := s.pointer() + "/" + GenerateKeyword
 		switch {
 		case n.kind != kindString || (n.text != GenerateBase64 && n.text != GenerateHex):
-			return "", badGenerator(where, "names no generator that is known")
+			return "", badGenerator(where, "unknown generator")
 		case at.unaddressable:
-			return "", badGenerator(where, "needs a property that a dotted path leads to")
+			return "", badGenerator(where, "requires a property that can be addressed by a dotted path")
 		case v.kind(true) != TypeString:
-			return "", badGenerator(where, "makes a string, which the property does not take")
-		case !keyOfSecret(strings.Join(at.path, ".")):
-			// Without the hint too it must say what to do: a plan carries the message alone.
-			return "", invalid(show(where), "the generated value is kept in a Secret, and %s is no key of one: keep property names to letters, digits, _ and -, and the path to %d characters",
-				show(strings.Join(at.path, ".")), maxSecretPath)
+			return "", badGenerator(where, "requires a property of type string")
+		case !isSecretKey(strings.Join(at.path, ".")):
+			// The fix is part of the message because a plan does not include hints.
+			return "", invalid(displayPath(where), "generated values are stored in a Secret, and %s is not a valid Secret key: use only letters, digits, _ and - in property names, and at most %d characters in the path",
+				displayPath(strings.Join(at.path, ".")), maxSecretPath)
 		}
 		return n.text, nil
 	}

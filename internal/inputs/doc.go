@@ -1,7 +1,5 @@
-// Package inputs reads a chart's values.schema.json: which inputs the chart asks for, and whether values
-// satisfy it.
+// Package inputs reads a chart's values.schema.json, lists the inputs it declares and validates values against it.
 //
-// The schema is always read as JSON Schema draft-07 and comes from a stranger. Nothing is ever fetched for
-// it, its size, depth, numbers, patterns and the work of one validation are bounded, and no message holds
-// text from values: messages are made from the keyword that failed and from where it failed.
+// The schema is untrusted and always read as draft-07. External references are never loaded, and its size and
+// validation cost are limited. Messages are built from the keyword and path, so they never contain a value.
 package inputs

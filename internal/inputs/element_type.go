@@ -1,15 +1,37 @@
 package inputs
 
-// listOf is the one type that all items of a list have; empty when the value is no list or there is no such type.
+// TypeAt returns the JSON Schema type at a path of keys (string) and list indexes (int), including inside JSON inputs.
+// It returns TypeJSON if the schema allows several types there, and "" if it does not describe the path.
+func (s *Schema) TypeAt(path []any) string {
+	if s == nil || s.root == nil {
+		return ""
+	}
+	w, v := newSecretFinder(), newDescriber().view(s.root)
+	for _, step := range path {
+		switch step := step.(type) {
+		case string:
+			v = newDescriber().view(w.property(v, step)...)
+		case int:
+			v = newDescriber().view(w.item(v, step)...)
+		}
+	}
+	kind := v.kind(false)
+	if kind == TypeJSON && v.first("type") == nil && v.first("anyOf") == nil && v.first("oneOf") == nil && v.first("enum") == nil {
+		return ""
+	}
+	return kind
+}
+
+// listOf returns the scalar type shared by all items of a list, or "".
 func (d *describer) listOf(v view, kind string) string {
 	if kind != "array" {
 		return ""
 	}
 	var items []*subschema
 	for _, s := range v {
-		for _, k := range s.kids["items"] {
+		for _, k := range s.children["items"] {
 			if s.src.field("items").kind == kindArray {
-				return "" // each place in the list has a schema of its own
+				return "" // a tuple
 			}
 			items = append(items, k.sub)
 		}
@@ -17,25 +39,25 @@ func (d *describer) listOf(v view, kind string) string {
 	if len(items) == 0 {
 		return ""
 	}
-	return d.entry(items)
+	return d.scalarType(items)
 }
 
-// mapOf is the one type that all values of a map have; empty when the value is no map or there is no such type.
+// mapOf returns the scalar type shared by all values of a map, or "".
 func (d *describer) mapOf(v view, kind string) string {
 	if kind != "object" {
 		return ""
 	}
 	of := ""
 	for _, s := range v {
-		if len(s.kids["properties"]) > 0 {
+		if len(s.children["properties"]) > 0 {
 			return ""
 		}
 		for _, keyword := range []string{"additionalProperties", "patternProperties"} {
-			for _, k := range s.kids[keyword] {
+			for _, k := range s.children[keyword] {
 				if k.sub.src.kind != kindObject {
-					continue // it says whether there may be others, and nothing of them
+					continue // a boolean schema has no type
 				}
-				switch one := d.entry([]*subschema{k.sub}); {
+				switch one := d.scalarType([]*subschema{k.sub}); {
 				case one == "" || of != "" && of != one:
 					return ""
 				default:
@@ -47,11 +69,11 @@ func (d *describer) mapOf(v view, kind string) string {
 	return of
 }
 
-// entry is the type that a single field can hold and that all the schemas ask for.
-func (d *describer) entry(list []*subschema) string {
-	d.look(len(list))
+// scalarType returns the one scalar type that the schemas allow, or "".
+func (d *describer) scalarType(list []*subschema) string {
+	d.spend(len(list))
 	v := d.view(list...)
-	d.look(fieldsPerView * len(v))
+	d.spend(fieldsPerView * len(v))
 	switch kind := v.kind(false); kind {
 	case TypeString, TypeInteger, TypeNumber, TypeBoolean:
 		if len(d.alternatives(v)) == 0 {

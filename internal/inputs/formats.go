@@ -11,51 +11,48 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// format is the judge of a format, nil for one that nobody knows: that one asks for nothing.
+// format returns the check for a format, or nil if the format is unknown.
 //
-// Helm validates values with the next major version of the validator used here. A chart must not install by
-// hand and be refused by the operator, or the other way round, and the two versions judge formats
-// differently: addresses such as "a@-b.example", durations such as "P1Y1D", a template whose brace is
-// percent-encoded; one knows semver, the other ip-address. So what is judged differently is judged here, as
-// Helm does. The validator's own table is read for the rest, and never changed: it belongs to the process.
+// Helm uses the validator's next major version, which disagrees on values such as "a@-b.example" and "P1Y1D". Those
+// formats are reimplemented here to match Helm. The library's table is global, so it must not be modified.
 func (m *meter) format(name string) func(any) bool {
-	var judge func(string) bool
+	var valid func(string) bool
 	switch name {
 	case "date", "time", "date-time", "uuid", "json-pointer", "relative-json-pointer":
 		return jsonschema.Formats[name]
 	case "regex":
-		judge = func(s string) bool { return m.accept(s) == nil }
+		valid = func(s string) bool { return m.accept(s) == nil }
 	case "duration":
-		judge = isDuration
+		valid = isDuration
 	case "period":
-		judge = isPeriod
+		valid = isPeriod
 	case "ipv4":
-		judge = isIPv4
+		valid = isIPv4
 	case "ipv6":
-		judge = isIPv6
+		valid = isIPv6
 	case "hostname":
-		judge = isHostname
+		valid = isHostname
 	case "email":
-		judge = isEmail
+		valid = isEmail
 	case "uri", "iri":
-		judge = func(s string) bool { u, ok := parseURL(s); return ok && u.IsAbs() }
+		valid = func(s string) bool { u, ok := parseURL(s); return ok && u.IsAbs() }
 	case "uri-reference", "iri-reference":
-		judge = func(s string) bool { _, ok := parseURL(s); return ok && !strings.Contains(s, `\`) }
+		valid = func(s string) bool { _, ok := parseURL(s); return ok && !strings.Contains(s, `\`) }
 	case "uri-template":
-		judge = isURITemplate
+		valid = isURITemplate
 	case "semver":
-		judge = semver().MatchString
+		valid = semver().MatchString
 	default:
 		return nil
 	}
 	return func(v any) bool {
-		s, isText := v.(string)
-		return !isText || judge(s)
+		s, isString := v.(string)
+		return !isString || valid(s)
 	}
 }
 
 var (
-	// duration and weeks are those of RFC 3339, appendix A, but for a unit that may be left out in the middle.
+	// RFC 3339 appendix A, except that units in the middle may be omitted.
 	duration = lazy.Regexp(`^P(\d+Y)?(\d+M)?(\d+D)?(T(\d+H)?(\d+M)?(\d+S)?)?$`)
 	weeks    = lazy.Regexp(`^P\d+W$`)
 
@@ -92,7 +89,7 @@ func isIPv4(s string) bool {
 		return false
 	}
 	for _, group := range groups {
-		n, err := strconv.Atoi(group) // a sign is fine with Helm
+		n, err := strconv.Atoi(group) // Helm accepts a sign
 		if err != nil || n < 0 || n > 255 || (len(group) > 1 && group[0] == '0') {
 			return false
 		}
@@ -141,7 +138,7 @@ func isEmail(s string) bool {
 	return isIPv4(address)
 }
 
-// parseURL is Go's, which looks at no IPv6 address.
+// parseURL is url.Parse with validation of IPv6 hosts.
 func parseURL(s string) (*url.URL, bool) {
 	u, err := url.Parse(s)
 	if err != nil {

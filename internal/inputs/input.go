@@ -2,17 +2,16 @@ package inputs
 
 import "encoding/json"
 
-// GenerateKeyword is the schema keyword that makes an input a generated one (contract §1).
+// GenerateKeyword is the schema keyword that marks a generated input.
 const GenerateKeyword = "x-zaentrum-generate"
 
-// The kinds of generated input.
+// Values of GenerateKeyword.
 const (
 	GenerateBase64 = "random-base64-32"
 	GenerateHex    = "random-hex-32"
 )
 
-// Types of an input. TypeJSON stands for everything a single field cannot hold: arrays, maps, values of
-// several types and of any type. Such an input is given as JSON.
+// Input types. TypeJSON covers arrays, maps, and values that can have several types.
 const (
 	TypeString  = "string"
 	TypeInteger = "integer"
@@ -21,7 +20,7 @@ const (
 	TypeJSON    = "json"
 )
 
-// Input is one thing that an installation may or must give.
+// Input is a value that the user can or must set.
 type Input struct {
 	// Path is the dotted path in the values.
 	Path string `json:"path"`
@@ -32,42 +31,37 @@ type Input struct {
 	Title       string `json:"title,omitempty"`
 	Description string `json:"description,omitempty"`
 
-	// Required tells that no installation goes without the input: its own object requires it, and so it is
-	// with every object around it.
+	// Required means that the input and all its parents are required.
 	Required bool `json:"required"`
-	// RequiredInGroup tells that the object the input is in requires it: it must be given as soon as that
-	// object is. The same as Required for an input at the root.
+	// RequiredInGroup means that the input is required whenever its parent is set.
 	RequiredInGroup bool `json:"requiredInGroup"`
-	// RequiredWhen says in words when the input is required besides, such as "when tls.enabled is true". Empty when
-	// it never is, and when the schema's condition (if, dependencies) is not a simple one: Validate tells then.
+	// RequiredWhen describes a simple condition that makes the input required, such as "when tls.enabled is true".
+	// Complex conditions are reported only by Validate.
 	RequiredWhen string `json:"requiredWhen,omitempty"`
-	// Conditional tells that only some alternative of the schema (anyOf, oneOf, if, dependencies) has the
-	// input. It is never Required; validating says when it is needed.
+	// Conditional means that the input appears only under anyOf, oneOf, if or dependencies. It is never Required.
 	Conditional bool `json:"conditional,omitempty"`
 
-	// Default is what the schema suggests. Nothing applies it but the form; a secret has none.
+	// Default is the schema's default, which only the form applies. It is omitted for secrets.
 	Default any `json:"default,omitempty"`
-	// Enum are all allowed values, when the schema lists them. Integers are int64.
+	// Enum lists the allowed values. Integers are int64.
 	Enum []any `json:"enum,omitempty"`
 
-	// Secret tells that the value is never shown: writeOnly, on the input or on an object around it.
+	// Secret means that the input or one of its parents is writeOnly.
 	Secret bool `json:"secret"`
-	// ListOf tells that a TypeJSON input is a list, and of what: one of the other types. Empty when its items are
-	// lists or objects themselves, of several types, or of any.
+	// ListOf is the item type of a TypeJSON input that is a list of one scalar type.
 	ListOf string `json:"listOf,omitempty"`
-	// MapOf is the same of a map from any names to values of one type.
+	// MapOf is the value type of a TypeJSON input that is a map of one scalar type.
 	MapOf string `json:"mapOf,omitempty"`
-	// HoldsSecrets tells that parts of a TypeJSON input are writeOnly.
+	// HoldsSecrets means that part of a TypeJSON input is writeOnly.
 	HoldsSecrets bool `json:"holdsSecrets,omitempty"`
-	// Generate is how the operator makes the value when none is given; empty, GenerateBase64 or GenerateHex.
+	// Generate names the generator that the operator uses when no value is set.
 	Generate string `json:"generate,omitempty"`
-	// Unaddressable tells that a key along the path is empty or has a dot in it, so that no dotted path
-	// leads there: the input can only be given in a values document.
+	// Unaddressable means that a key in the path is empty or contains a dot, so Path is ambiguous.
 	Unaddressable bool `json:"unaddressable,omitempty"`
-	// Keys are the keys along the path of such an input, for those who make a values document.
+	// Keys is the exact path of an unaddressable input.
 	Keys []string `json:"keys,omitempty"`
 
-	// Limits, for help and for judging an answer at once; Validate is what counts.
+	// Constraints, for help text and early feedback. Validate is authoritative.
 	Format           string      `json:"format,omitempty"`
 	Pattern          string      `json:"pattern,omitempty"`
 	MinLength        json.Number `json:"minLength,omitempty"`
@@ -79,16 +73,16 @@ type Input struct {
 	MultipleOf       json.Number `json:"multipleOf,omitempty"`
 }
 
-// Group is an object that inputs are in.
+// Group is an object that contains inputs.
 type Group struct {
 	// Path is the dotted path in the values; Path is never empty.
 	Path string `json:"path"`
-	// Keys are the keys along the path, when one of them is empty or has a dot in it.
+	// Keys is the exact path, set only if a key is empty or contains a dot.
 	Keys        []string `json:"keys,omitempty"`
 	Title       string   `json:"title,omitempty"`
 	Description string   `json:"description,omitempty"`
-	// Required tells that the group is required in every object around it.
+	// Required means that the group and all its parents are required.
 	Required bool `json:"required"`
-	// Open tells that the schema describes further keys, as a map, that are no inputs of their own.
+	// Open means that the group also has a schema for arbitrary keys.
 	Open bool `json:"open,omitempty"`
 }

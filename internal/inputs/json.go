@@ -11,13 +11,13 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// MaxSchemaBytes is the largest values.schema.json, in bytes (decisions §3).
+// MaxSchemaBytes is the size limit for values.schema.json.
 const MaxSchemaBytes = 256 << 10
 
 const (
 	maxDepth    = 200 // levels of nesting, in the schema and in values
 	maxDigits   = 200 // characters of a number in the schema
-	maxExponent = 400 // of a number in the schema: float64 ends at 308, and exact arithmetic on more takes memory without end
+	maxExponent = 400 // exact arithmetic on larger exponents could exhaust memory
 )
 
 type kind int
@@ -31,7 +31,7 @@ const (
 	kindObject
 )
 
-// node is JSON with the order of its keys.
+// node is a JSON value that preserves key order.
 type node struct {
 	kind   kind
 	truth  bool             // of a bool
@@ -60,8 +60,13 @@ func (n *node) isTrue(key string) bool {
 	return f != nil && f.kind == kindBool && f.truth
 }
 
-// value is the node as plain JSON: integers that fit are int64, other numbers float64.
-func (n *node) value() any {
+// value converts the node to Go values, with numbers as int64 or float64.
+func (n *node) value() any { return n.convert(number) }
+
+// raw is like value, but keeps numbers as json.Number for exact comparison.
+func (n *node) raw() any { return n.convert(func(n json.Number) any { return n }) }
+
+func (n *node) convert(number func(json.Number) any) any {
 	switch n.kind {
 	case kindBool:
 		return n.truth
@@ -72,39 +77,17 @@ func (n *node) value() any {
 	case kindArray:
 		out := make([]any, len(n.items))
 		for i, item := range n.items {
-			out[i] = item.value()
+			out[i] = item.convert(number)
 		}
 		return out
 	case kindObject:
 		out := make(map[string]any, len(n.keys))
 		for _, key := range n.keys {
-			out[key] = n.fields[key].value()
+			out[key] = n.fields[key].convert(number)
 		}
 		return out
 	default:
 		return nil
-	}
-}
-
-// raw is the node as plain JSON with numbers as written, for exact comparison.
-func (n *node) raw() any {
-	switch n.kind {
-	case kindNumber:
-		return json.Number(n.text)
-	case kindArray:
-		out := make([]any, len(n.items))
-		for i, item := range n.items {
-			out[i] = item.raw()
-		}
-		return out
-	case kindObject:
-		out := make(map[string]any, len(n.keys))
-		for _, key := range n.keys {
-			out[key] = n.fields[key].raw()
-		}
-		return out
-	default:
-		return n.value()
 	}
 }
 
@@ -120,7 +103,7 @@ func number(n json.Number) any {
 	return f
 }
 
-// read turns the text of a schema into nodes. Depth and numbers are bounded before anything recurses.
+// read parses a schema, limiting its depth and the size of its numbers.
 func read(text []byte) (*node, error) {
 	var whole json.RawMessage
 	if err := json.Unmarshal(text, &whole); err != nil {
@@ -147,8 +130,8 @@ func readValue(dec *json.Decoder, text []byte, depth int) (*node, error) {
 	case string:
 		return &node{kind: kindString, text: token}, nil
 	case json.Number:
-		if !reasonable(string(token)) {
-			return nil, invalid(line(text, dec.InputOffset()), "a number with too many digits")
+		if !numberInRange(string(token)) {
+			return nil, invalid(line(text, dec.InputOffset()), "number has too many digits")
 		}
 		return &node{kind: kindNumber, text: string(token)}, nil
 	case json.Delim:
@@ -181,8 +164,8 @@ func readObject(dec *json.Decoder, text []byte, depth int) (*node, error) {
 			return nil, notJSON(text, err)
 		}
 		key, _ := token.(string)
-		if _, again := n.fields[key]; again { // which one counts is each reader's choice
-			return nil, invalid(line(text, dec.InputOffset()), "%s is there twice", showKey(key))
+		if _, again := n.fields[key]; again { // parsers disagree on which one wins
+			return nil, invalid(line(text, dec.InputOffset()), "duplicate key %s", displayKey(key))
 		}
 		value, err := readValue(dec, text, depth+1)
 		if err != nil {
@@ -195,8 +178,8 @@ func readObject(dec *json.Decoder, text []byte, depth int) (*node, error) {
 	return n, err
 }
 
-// reasonable tells whether exact arithmetic on the number stays small.
-func reasonable(number string) bool {
+// numberInRange reports whether exact arithmetic on the number is cheap.
+func numberInRange(number string) bool {
 	if len(number) > maxDigits {
 		return false
 	}
@@ -208,7 +191,7 @@ func reasonable(number string) bool {
 	return err == nil && exponent <= maxExponent && exponent >= -maxExponent
 }
 
-// magnitude is how long the number is when written out.
+// magnitude returns the length of the number without exponent notation.
 func magnitude(number string) int {
 	n := len(number)
 	if i := strings.IndexAny(number, "eE"); i >= 0 {
@@ -218,7 +201,7 @@ func magnitude(number string) int {
 	return n
 }
 
-// bulk is how many values there are in the node, and how many bytes of text.
+// bulk counts the values and string bytes in the node.
 func (n *node) bulk() (values, bytes int) {
 	if n == nil {
 		return 0, 0
@@ -251,13 +234,13 @@ func notJSON(text []byte, err error) error {
 	return invalid(place, "not valid JSON")
 }
 
-// line is where an offset is, for people.
+// line formats an offset as "line N".
 func line(text []byte, offset int64) string {
 	offset = min(max(offset, 0), int64(len(text)))
 	return "line " + strconv.Itoa(1+bytes.Count(text[:offset], []byte("\n")))
 }
 
-// invalid is a fault of the schema at a place, which may be empty.
+// invalid returns a schema error with an optional location.
 func invalid(place, format string, args ...any) *fault.Fault {
 	if place != "" {
 		place = " " + place

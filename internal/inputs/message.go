@@ -12,25 +12,25 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v5"
 )
 
-// explainValues turns what the validator found into messages.
+// explainValues converts a validation error to messages.
 func (s *Schema) explainValues(r *reader, at string, values map[string]any, err error) []string {
 	var verr *jsonschema.ValidationError
 	if !errors.As(err, &verr) {
-		return []string{whole(at) + ": cannot be validated against the schema"}
+		return []string{rootLabel(at) + ": cannot be validated against the schema"}
 	}
-	m := &messages{pathOf: func(location []string) string { return dotted(at, values, location) }, asked: s.asked}
+	m := &messages{pathOf: func(location []string) string { return dotted(at, values, location) }, requiredInputs: s.requiredInputs}
 	m.collect(r.read(verr))
 	if len(m.list) == 0 {
-		m.list = append(m.list, whole(at)+": does not match the schema")
+		m.list = append(m.list, rootLabel(at)+": does not match the schema")
 	}
 	return m.sorted()
 }
 
-// messages collects one line per problem, made from keyword and place alone.
+// messages collects one line per problem.
 type messages struct {
-	pathOf func(location []string) string
-	asked  func(location []string) [][]string
-	list   []string
+	pathOf         func(location []string) string
+	requiredInputs func(location []string) [][]string
+	list           []string
 }
 
 func (m *messages) sorted() []string {
@@ -42,10 +42,10 @@ func (m *messages) add(location []string, what string) {
 	m.list = append(m.list, m.pathOf(location)+": "+what)
 }
 
-// missing is add for what is not there. Of a group it is the inputs that the group asks for: whoever gives one of them
-// gives the group.
+// missing reports a missing value. For a group it reports the required inputs instead, since those are what the user
+// sets.
 func (m *messages) missing(location []string, what string) {
-	inside := m.asked(location)
+	inside := m.requiredInputs(location)
 	if len(inside) == 0 {
 		inside = [][]string{location}
 	}
@@ -54,10 +54,9 @@ func (m *messages) missing(location []string, what string) {
 	}
 }
 
-// asked are the inputs without which a group at a path cannot be given; none where there is no group, or it asks for
-// nothing.
-func (s *Schema) asked(group []string) [][]string {
-	if _, is := s.needed[ruleKey(group)]; !is {
+// requiredInputs returns the paths of the inputs that are required once the group is set.
+func (s *Schema) requiredInputs(group []string) [][]string {
+	if _, is := s.requiredGroups[pathKey(group)]; !is {
 		return nil
 	}
 	var out [][]string
@@ -66,8 +65,8 @@ func (s *Schema) asked(group []string) [][]string {
 		if !in.RequiredInGroup || len(path) <= len(group) || !slices.Equal(path[:len(group)], group) {
 			continue
 		}
-		around := len(group) + 1 // the groups in between
-		for around < len(path) && s.needed[ruleKey(path[:around])] {
+		around := len(group) + 1 // every group in between must be required too
+		for around < len(path) && s.requiredGroups[pathKey(path[:around])] {
 			around++
 		}
 		if around == len(path) {
@@ -77,60 +76,45 @@ func (s *Schema) asked(group []string) [][]string {
 	return out
 }
 
-// below is the location of a key inside a location.
-func below(location []string, key string) []string {
+func childPath(location []string, key string) []string {
 	return append(slices.Clone(location), key)
 }
 
-// collect walks down to the problems themselves.
+// collect adds a message for each leaf problem.
 func (m *messages) collect(p *problem) {
 	switch {
 	case p.wraps():
 		for _, cause := range p.causes {
 			m.collect(cause)
 		}
-		return
-	case p.keyword == "anyOf":
+	case p.keyword == "oneOf" && len(p.causes) == 0:
+		m.add(p.at, "matches more than one of the allowed schemas (oneOf)")
+	case p.keyword == "anyOf", p.keyword == "oneOf":
 		m.alternatives(p)
-		return
-	case p.keyword == "oneOf":
-		if len(p.causes) == 0 {
-			m.add(p.at, "matches more than one of the forms the schema allows (oneOf)")
-			return
-		}
-		m.alternatives(p)
-		return
-	}
-	switch p.keyword {
-	case "required":
+	case p.keyword == "required":
 		for _, name := range p.names {
-			m.missing(below(p.at, name), "is required")
+			m.missing(childPath(p.at, name), "is required")
 		}
-	case "dependencies":
+	case p.keyword == "dependencies":
 		for _, name := range p.names {
-			m.missing(below(p.at, name), "is required because "+showKey(p.because)+" is given")
+			m.missing(childPath(p.at, name), "is required because "+displayKey(p.because)+" is set")
 		}
-	case "additionalProperties":
+	case p.keyword == "additionalProperties":
 		for _, name := range p.names {
-			m.add(below(p.at, name), "is not known to the schema (additionalProperties)")
+			m.add(childPath(p.at, name), "is not in the schema (additionalProperties)")
 		}
 	default:
-		m.add(p.at, p.simple())
+		m.add(p.at, p.message())
 	}
 }
 
-// wraps tells that a problem is nothing but its causes.
+// wraps reports whether the problem only groups its causes.
 func (p *problem) wraps() bool {
-	switch p.keyword {
-	case several, "$ref", "allOf", "then", "else":
-		return true
-	default:
-		return false
-	}
+	return slices.Contains([]string{several, "$ref", "allOf", "then", "else"}, p.keyword)
 }
 
-// alternatives explains why none of several forms fits. When all but one are ruled out by type or by a
-// fixed value, the person meant that one, and its problems are the answer.
+// alternatives explains a failed anyOf or oneOf. If a type or discriminator rules out all branches but one, the user
+// probably meant that branch, so its problems are reported.
 func (m *messages) alternatives(e *problem) {
 	var meant []*problem
 	var types, missing []string
@@ -165,24 +149,18 @@ func (m *messages) alternatives(e *problem) {
 	case len(meant) == 1:
 		m.collect(meant[0])
 	case onlyMissing && len(missing) > 0:
-		m.add(e.at, "one of "+strings.Join(sortedUnique(missing, showKey), ", ")+" is required ("+e.keyword+")")
+		m.add(e.at, "one of "+strings.Join(sortedUnique(missing, displayKey), ", ")+" is required ("+e.keyword+")")
 	default:
-		m.add(e.at, "matches none of the forms the schema allows ("+e.keyword+")")
+		m.add(e.at, "matches none of the allowed schemas ("+e.keyword+")")
 	}
 }
 
-// discriminates tells whether p is about a fixed value, here or directly below, by which forms are told
-// apart.
+// discriminates reports whether p is a mismatched constant on the value or one of its direct children.
 func discriminates(p *problem, here []string) bool {
-	switch p.keyword {
-	case "const", "enum", forbidden:
-		return len(p.at) <= len(here)+1
-	default:
-		return false
-	}
+	return slices.Contains([]string{"const", "enum", forbidden}, p.keyword) && len(p.at) <= len(here)+1
 }
 
-// flatten lists the problems under p, alternatives as one.
+// flatten returns the leaf problems under p, counting an anyOf or oneOf as a leaf.
 func flatten(p *problem) []*problem {
 	if !p.wraps() {
 		return []*problem{p}
@@ -194,20 +172,20 @@ func flatten(p *problem) []*problem {
 	return out
 }
 
-// simple is the message of a problem that has nothing inside it. Limits are the schema's.
-func (p *problem) simple() string {
+// message describes a leaf problem. It may quote the schema's limits, but never the value.
+func (p *problem) message() string {
 	s := p.schema
 	switch p.keyword {
 	case "type":
 		return "must be " + orList(s.Types, article) + ", not " + article(p.got)
 	case "enum":
-		return "is none of the values the schema lists (enum)"
+		return "must be one of the allowed values (enum)"
 	case "const":
-		return "is not the value the schema fixes (const)"
+		return "must equal the value in the schema (const)"
 	case "format":
-		return "does not have the format the schema asks for (format)"
+		return "does not match the required format (format)"
 	case "pattern":
-		return "does not match the pattern the schema asks for (pattern)"
+		return "does not match the required pattern (pattern)"
 	case "minimum":
 		return "must be at least " + limit(s.Minimum)
 	case "maximum":
@@ -238,11 +216,11 @@ func (p *problem) simple() string {
 	case "propertyNames":
 		return "has a name that the schema does not allow (propertyNames)"
 	case "uniqueItems":
-		return "has an item twice (uniqueItems)"
+		return "must not contain duplicates (uniqueItems)"
 	case "minContains":
-		return "lacks an item that the schema asks for (contains)"
+		return "is missing a required item (contains)"
 	case "not":
-		return "is what the schema rules out (not)"
+		return "matches a forbidden schema (not)"
 	case forbidden:
 		return "is not allowed"
 	default:
@@ -257,7 +235,7 @@ func count(n int, what string) string {
 	return strconv.Itoa(n) + " " + what + "s"
 }
 
-// limit writes a number from the schema.
+// limit formats a number from the schema.
 func limit(r *big.Rat) string {
 	if r.IsInt() {
 		if text := r.Num().String(); len(text) <= 24 {
@@ -292,10 +270,10 @@ func sortedUnique(items []string, each func(string) string) []string {
 	return slices.Compact(out)
 }
 
-// dotted writes a location inside values as a dotted path, with indices as [0]; the values stand at before.
+// dotted formats a location as a.b[0], prefixed with the path before.
 func dotted(before string, values map[string]any, location []string) string {
 	if len(location) == 0 {
-		return whole(before)
+		return rootLabel(before)
 	}
 	var b strings.Builder
 	if before != "" {
@@ -308,7 +286,7 @@ func dotted(before string, values map[string]any, location []string) string {
 			if n, err := strconv.Atoi(token); err == nil && n >= 0 && n < len(list) {
 				at = list[n]
 			}
-			b.WriteString("[" + showKey(token) + "]")
+			b.WriteString("[" + displayKey(token) + "]")
 			continue
 		}
 		m, _ := at.(map[string]any)
@@ -316,9 +294,9 @@ func dotted(before string, values map[string]any, location []string) string {
 		if i > 0 {
 			b.WriteByte('.')
 		}
-		b.WriteString(showKey(token))
+		b.WriteString(displayKey(token))
 	}
-	return show(b.String())
+	return displayPath(b.String())
 }
 
 const (
@@ -326,14 +304,14 @@ const (
 	maxShownPlace = 400
 )
 
-// showKey makes a key fit for a line of text: no control characters, no endless keys.
-func showKey(key string) string { return clip(key, maxShownKey) }
+// displayKey strips control characters from a key and truncates it.
+func displayKey(key string) string { return clip(key, maxShownKey) }
 
-// show does the same for a whole path.
-func show(place string) string { return clip(place, maxShownPlace) }
+// displayPath is displayKey for a whole path.
+func displayPath(place string) string { return clip(place, maxShownPlace) }
 
 func clip(text string, limit int) string {
-	text = text[:min(len(text), 64*limit)] // far more than is shown
+	text = text[:min(len(text), 64*limit)] // limit the work on huge input
 	text = strings.ToValidUTF8(text, "�")
 	text = strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) || unicode.Is(unicode.Cf, r) || r == '\u2028' || r == '\u2029' {

@@ -10,33 +10,33 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v5"
 )
 
-// meter bounds the work of one validation.
+// meter limits the cost of one validation.
 type meter struct {
 	budget   int // units each validation may spend
 	left     int
-	programs int // size of all patterns together
+	programs int // total size of all patterns
 
-	// How long the locations are that the validator writes for a problem.
-	parts   int // of the keyword location where it is
-	length  int // of the same, in bytes, at most
-	longest int // of any location in the values, in bytes
+	// The cost of reporting an error depends on the length of its locations.
+	parts   int // segments in the current keyword location
+	length  int // upper bound of its length in bytes
+	longest int // bytes in the longest instance location
 }
 
 const (
-	maxWork     = 1_000_000 // schemas tried on values
+	maxWork     = 1_000_000 // units; one unit is one schema evaluated on one value
 	maxPattern  = 20_000    // instructions of one pattern
 	maxPatterns = 400_000   // instructions of all patterns of a schema together
 
-	// What counts as one schema tried.
+	// Amounts of work that cost one unit.
 	perProgram = 256  // steps of a pattern
-	perItem    = 8    // items or keys that the validator takes note of
-	perByte    = 64   // bytes that are looked at or quoted
+	perItem    = 8    // items or keys tracked
+	perByte    = 64   // bytes scanned or quoted
 	perKept    = 256  // bytes of a location
 	perCopied  = 2048 // bytes that are only copied
 	perPart    = 16   // parts of a location
 )
 
-// exhausted is what spend panics with; Validate recovers it.
+// exhausted is the panic value for a spent budget. Validate recovers it.
 type exhausted struct{}
 
 func (m *meter) spend(units int) {
@@ -50,48 +50,48 @@ func (m *meter) start(longest int) {
 	m.left, m.programs, m.parts, m.length, m.longest = m.budget, 0, 0, 0, longest
 }
 
-// problem is what reporting a problem here costs beyond the visit: the validator puts the keyword location
-// together part by part and copies it each time.
+// problem returns the cost of reporting an error here. It is quadratic, because the validator copies the keyword
+// location for each segment that it appends.
 func (m *meter) problem() int {
 	return m.parts/perPart + m.parts*m.length/2/perCopied + (m.length+m.longest)/perKept
 }
 
-// visit is what a schema costs each time it is tried on a value. All that it leads to is paid for on
-// entering: the validator has no other hook than its formats, none of which it asks when the type is wrong.
+// visit is the cost of evaluating a schema. It includes the cost of entering the children, because the validator skips
+// their format hook when the type is wrong.
 type visit struct {
 	meter *meter
-	own   func(any) bool // the schema's own format; nil: any
+	own   func(any) bool // the schema's real format, or nil
 
-	fixed    int  // for what is compared and for the messages about it
-	keywords int  // of which each may be a problem
-	inPlace  int  // schemas tried on the value itself
-	each     int  // schemas tried on each item or key
-	names    int  // size of the patterns tried on each key
-	pattern  int  // size of the pattern tried on a text
-	unique   bool // compares all items
-	onwards  int  // the longest part of a keyword location from here to a schema inside
+	fixed      int  // cost of comparisons and their messages
+	keywords   int  // each can produce an error
+	inPlace    int  // schemas tried on the value itself
+	each       int  // schemas tried on each item or key
+	names      int  // size of the patterns tried on each key
+	pattern    int  // size of the pattern tried on a string
+	unique     bool // compares all items
+	maxSegment int  // longest keyword location segment that leads to a child
 }
 
-// visit weighs a schema.
+// visit estimates the cost of a schema.
 func (m *meter) visit(s *subschema, format string) *visit {
 	v := &visit{
 		meter:    m,
 		own:      m.format(format),
 		keywords: len(s.src.keys),
-		each:     len(s.kids["patternProperties"]) + len(s.kids["contains"]) + len(s.kids["propertyNames"]),
+		each:     len(s.children["patternProperties"]) + len(s.children["contains"]) + len(s.children["propertyNames"]),
 		unique:   s.src.isTrue("uniqueItems"),
 	}
 	for _, keyword := range inPlace {
-		v.inPlace += len(s.kids[keyword])
+		v.inPlace += len(s.children[keyword])
 	}
-	if len(s.kids["properties"])+len(s.kids["additionalProperties"])+len(s.kids["items"])+len(s.kids["additionalItems"]) > 0 {
+	if len(s.children["properties"])+len(s.children["additionalProperties"])+len(s.children["items"])+len(s.children["additionalItems"]) > 0 {
 		v.each++
 	}
 	for _, keyword := range []string{"const", "enum", "required", "dependencies", "pattern"} {
 		nodes, bytes := s.src.field(keyword).bulk()
 		v.fixed += nodes + bytes/perByte
 	}
-	v.fixed += len(s.kids["properties"]) / perItem
+	v.fixed += len(s.children["properties"]) / perItem
 	for _, keyword := range []string{"multipleOf", "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum"} {
 		if n := s.src.field(keyword); n != nil {
 			v.fixed += magnitude(n.text) / 10
@@ -100,22 +100,22 @@ func (m *meter) visit(s *subschema, format string) *visit {
 	if text, ok := s.src.str("pattern"); ok {
 		v.pattern = measure(text)
 	}
-	for _, k := range s.kids["patternProperties"] {
+	for _, k := range s.children["patternProperties"] {
 		v.names += measure(k.key)
 	}
-	for keyword, kids := range s.kids {
-		for _, k := range kids {
-			v.onwards = max(v.onwards, len("//$ref/")+len(keyword)+len(token(k.key)))
+	for keyword, children := range s.children {
+		for _, k := range children {
+			v.maxSegment = max(v.maxSegment, len("//$ref/")+len(keyword)+len(token(k.key)))
 		}
 	}
 	return v
 }
 
-// enter is the format that stands for the schema.
+// enter is the format hook, called when evaluation of the schema starts.
 func (v *visit) enter(value any) bool {
 	m := v.meter
 	m.parts += 2
-	m.length += v.onwards
+	m.length += v.maxSegment
 	units, problems := v.fixed, v.keywords+v.inPlace
 	switch value := value.(type) {
 	case string:
@@ -148,10 +148,10 @@ func (v *visit) enter(value any) bool {
 	return v.own == nil || v.own(value)
 }
 
-// Validate is called when the validator is done with the schema.
+// Validate implements jsonschema.ExtSchema. It is called when evaluation of the schema ends.
 func (v *visit) Validate(jsonschema.ValidationContext, any) error {
 	v.meter.parts -= 2
-	v.meter.length -= v.onwards
+	v.meter.length -= v.maxSegment
 	return nil
 }
 
@@ -166,7 +166,7 @@ func size(v any) int {
 	}
 }
 
-// bulk is how much there is to compare in a value.
+// bulk estimates the cost of comparing a value.
 func bulk(v any) int {
 	n := 1
 	switch v := v.(type) {
@@ -184,7 +184,7 @@ func bulk(v any) int {
 	return n
 }
 
-// longest is the length of the longest location in a value, and whether a key in it is empty.
+// longest returns the length of the longest location in v, and whether v contains an empty key.
 func longest(v any) (length int, empty bool) {
 	inside := func(tokenLength int, item any) {
 		l, e := longest(item)
@@ -205,12 +205,12 @@ func longest(v any) (length int, empty bool) {
 	return length, empty
 }
 
-// token is a key as the validator writes it in a location.
+// token escapes a key as the validator does in locations.
 func token(key string) string { return url.PathEscape(escape(key)) }
 
 var errPatternSize = errors.New("the pattern is too large")
 
-// accept tells whether a pattern is one, in the dialect that Helm has: Go's, and not too large.
+// accept checks that a pattern is a valid Go regexp, as Helm requires, and within the size limits.
 func (m *meter) accept(pattern string) error {
 	tree, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
@@ -224,8 +224,7 @@ func (m *meter) accept(pattern string) error {
 	return err
 }
 
-// measure is the size of a pattern that was accepted. Matching takes time in proportion to it and to the
-// length of the text.
+// measure returns a pattern's size, or 0 if it is invalid. Matching time is proportional to size times input length.
 func measure(pattern string) int {
 	tree, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
@@ -234,7 +233,7 @@ func measure(pattern string) int {
 	return programSize(tree)
 }
 
-// programSize estimates how many instructions a pattern compiles to, repetitions multiplied out.
+// programSize estimates the number of instructions in a compiled pattern.
 func programSize(re *syntax.Regexp) int {
 	n := 1 + len(re.Rune)
 	for _, sub := range re.Sub {

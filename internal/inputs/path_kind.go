@@ -6,16 +6,15 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// Standing is what a schema says of a path in the values.
+// Standing classifies a values path relative to a schema.
 type Standing int
 
 const (
-	// Undeclared says that the schema has inputs, and nothing of it leads there.
+	// Undeclared is a path that the schema does not mention.
 	Undeclared Standing = iota
-	// Allowed says that nothing is declared there, and the schema says that there may be more than it declares
-	// (additionalProperties, patternProperties), or it declares no input at all.
+	// Allowed is an undeclared path under additionalProperties or patternProperties, or in a schema without inputs.
 	Allowed
-	// OfGroup is an object that inputs are in.
+	// OfGroup is an object that contains inputs.
 	OfGroup
 	// OfInput is an input.
 	OfInput
@@ -23,8 +22,7 @@ const (
 	InsideInput
 )
 
-// Standing tells what the schema says of the path. Whether a value is valid there, Validate tells: most schemas let
-// pass what they do not declare.
+// Standing classifies a path. An Undeclared path may still be valid, since most schemas allow unknown keys.
 func (s *Schema) Standing(path []string) Standing {
 	if s == nil || len(s.inputs) == 0 {
 		return Allowed
@@ -32,7 +30,7 @@ func (s *Schema) Standing(path []string) Standing {
 	if len(path) > 0 && path[0] == v1alpha1.PlatformKey {
 		return Undeclared
 	}
-	deepest := 0 // how far along the path groups lead
+	deepest := 0 // depth of the innermost group on the path
 	for i := range s.inputs {
 		switch at := s.details[i].path; {
 		case slices.Equal(at, path):
@@ -52,15 +50,15 @@ func (s *Schema) Standing(path []string) Standing {
 			deepest = max(deepest, common)
 		}
 	}
-	if s.loose[ruleKey(path[:deepest])] {
+	if s.allowsExtra[pathKey(path[:deepest])] {
 		return Allowed
 	}
 	return Undeclared
 }
 
-// loose tells whether the object's schemas say that there may be other properties than those they name. One that
-// says nothing about it says no: its author had these in mind.
-func (v view) loose() bool {
+// allowsExtra reports whether the object explicitly allows undeclared keys. Omitting additionalProperties does not
+// count.
+func (v view) allowsExtra() bool {
 	out := false
 	for _, s := range v {
 		switch extra := s.src.field("additionalProperties"); {
@@ -70,7 +68,7 @@ func (v view) loose() bool {
 		default:
 			out = true
 		}
-		out = out || len(s.kids["patternProperties"]) > 0
+		out = out || len(s.children["patternProperties"]) > 0
 	}
 	return out
 }

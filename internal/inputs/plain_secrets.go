@@ -11,123 +11,116 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// maxPlain is how many secrets in lists and maps are named; more would say no more.
+// maxPlain limits the number of secrets reported inside lists and maps.
 const maxPlain = 100
 
-// PlainSecrets are the paths of everything in the values, such as spec.values, that the schema makes secret, sorted:
-// secret inputs, and whatever else a writeOnly applies to, in lists and maps too, as users[0].password. Of
-// alternatives each counts that the values do not plainly refuse, by type, const, enum or required. A null is
-// nothing.
-//
-// The work is bounded: of values and a schema that take more than that, what was found by then is told. The values
-// are not changed, and no path holds one.
+// PlainSecrets returns the sorted paths of all non-null values that the schema marks writeOnly, including nested ones
+// such as users[0].password. A conditional schema counts unless type, const, enum or required rules it out. If the work
+// limit is reached, the result is partial.
 func (s *Schema) PlainSecrets(values map[string]any) []string {
 	return slices.Sorted(maps.Keys(s.PlainSecretValues(values)))
 }
 
-// PlainSecretValues are what PlainSecrets names, by path.
+// PlainSecretValues is like PlainSecrets, but maps each path to its value.
 func (s *Schema) PlainSecretValues(values map[string]any) map[string]any {
-	found := map[string]any{}
-	if s == nil || s.root == nil {
-		return found
+	w, reported := newSecretFinder(), &pathTrie{}
+	if s == nil || s.root == nil || !s.root.secrets {
+		return w.found
 	}
-	w := &plainWalk{found: found, left: maxWork, patterns: map[string]namePattern{}, known: map[*subschema]map[string]*subschema{}}
-	told := &told{}
 	for i, in := range s.inputs {
 		if !in.Secret || in.Unaddressable {
 			continue
 		}
-		var at any = values
-		for _, key := range s.details[i].path {
-			m, _ := at.(map[string]any)
-			at = m[key]
-		}
-		if at != nil {
-			found[in.Path] = at
-			told.add(s.details[i].path)
+		if v := valueAt(values, s.details[i].path); v != nil {
+			w.found[in.Path] = v
+			reported.add(s.details[i].path)
 		}
 	}
-	w.value(values, []*subschema{s.root}, spot{told: told})
-	return found
+	w.value(values, []*subschema{s.root}, cursor{reported: reported})
+	return w.found
 }
 
-// told are the inputs that were found, by their keys: what is in one of them is not told again.
-type told struct {
-	whole bool
-	keys  map[string]*told
+// pathTrie holds the inputs already reported, so that their contents are not reported again.
+type pathTrie struct {
+	leaf bool
+	keys map[string]*pathTrie
 }
 
-func (t *told) add(path []string) {
+func (t *pathTrie) add(path []string) {
 	for _, key := range path {
 		next := t.keys[key]
 		if next == nil {
-			if next = new(told); t.keys == nil {
-				t.keys = map[string]*told{}
+			if next = new(pathTrie); t.keys == nil {
+				t.keys = map[string]*pathTrie{}
 			}
 			t.keys[key] = next
 		}
 		t = next
 	}
-	t.whole = true
+	t.leaf = true
 }
 
-func (t *told) key(key string) *told {
+func (t *pathTrie) key(key string) *pathTrie {
 	if t == nil {
 		return nil
 	}
 	return t.keys[key]
 }
 
-// spot is where in the values a walk is.
-type spot struct {
-	outer  *spot // nil at the root
-	step   string
-	depth  int
-	told   *told
-	secret bool // something around is writeOnly
+// cursor is a location in the values.
+type cursor struct {
+	parent   *cursor // nil at the root
+	step     string
+	depth    int
+	reported *pathTrie
+	secret   bool // writeOnly, directly or through a parent
 }
 
-// String is the path, cut where it is too long to be shown.
-func (at *spot) String() string {
+// String returns the path for display.
+func (at *cursor) String() string {
 	var steps []string
-	for ; at.outer != nil; at = at.outer {
+	for ; at.parent != nil; at = at.parent {
 		steps = append(steps, at.step)
 	}
 	slices.Reverse(steps)
-	return show(strings.TrimPrefix(strings.Join(steps, ""), "."))
+	return displayPath(strings.TrimPrefix(strings.Join(steps, ""), "."))
 }
 
-func (at *spot) key(key string) spot {
-	return spot{outer: at, step: "." + key, depth: at.depth + 1, told: at.told.key(key), secret: at.secret}
+func (at *cursor) key(key string) cursor {
+	return cursor{parent: at, step: "." + key, depth: at.depth + 1, reported: at.reported.key(key), secret: at.secret}
 }
 
-func (at *spot) item(i int) spot {
-	return spot{outer: at, step: "[" + strconv.Itoa(i) + "]", depth: at.depth + 1, secret: at.secret}
+func (at *cursor) item(i int) cursor {
+	return cursor{parent: at, step: "[" + strconv.Itoa(i) + "]", depth: at.depth + 1, secret: at.secret}
 }
 
-// plainWalk goes through values and schema together. It looks at each value once, with all schemas that apply.
-type plainWalk struct {
+// secretFinder walks values and schema together, visiting each value once.
+type secretFinder struct {
 	found    map[string]any
-	more     int // those found that are no inputs
+	nested   int // secrets found that are not inputs themselves
 	left     int
 	patterns map[string]namePattern
 	known    map[*subschema]map[string]*subschema // properties by name
 }
 
-// namePattern is a pattern of property names; without re it is none, or too large.
+func newSecretFinder() *secretFinder {
+	return &secretFinder{found: map[string]any{}, left: maxWork, patterns: map[string]namePattern{}, known: map[*subschema]map[string]*subschema{}}
+}
+
+// namePattern is a patternProperties key. re is nil if the pattern is invalid or too large.
 type namePattern struct {
 	re   *regexp.Regexp
 	size int
 }
 
-// spend counts work, and tells whether there is some left.
-func (w *plainWalk) spend(n int) bool {
+// spend counts work and reports whether budget remains.
+func (w *secretFinder) spend(n int) bool {
 	w.left -= n
-	return w.left >= 0 && w.more < maxPlain
+	return w.left >= 0 && w.nested < maxPlain
 }
 
-func (w *plainWalk) value(v any, schemas []*subschema, at spot) {
-	if v == nil || at.depth > maxDepth || !w.spend(1) || at.told != nil && at.told.whole {
+func (w *secretFinder) value(v any, schemas []*subschema, at cursor) {
+	if v == nil || at.depth > maxDepth || !w.spend(1) || at.reported != nil && at.reported.leaf {
 		return
 	}
 	all := w.apply(v, schemas)
@@ -149,14 +142,13 @@ func (w *plainWalk) value(v any, schemas []*subschema, at spot) {
 	default:
 		if at.secret {
 			w.found[at.String()] = v
-			w.more++
+			w.nested++
 		}
 	}
 }
 
-// apply is every schema with a secret in it that applies to the value or may: those given, where their $ref leads,
-// and what they hold for the same value.
-func (w *plainWalk) apply(v any, schemas []*subschema) view {
+// apply expands schemas to all those that may apply to v and contain a secret.
+func (w *secretFinder) apply(v any, schemas []*subschema) view {
 	var out view
 	seen := map[*subschema]bool{}
 	var visit func(s *subschema)
@@ -166,24 +158,24 @@ func (w *plainWalk) apply(v any, schemas []*subschema) view {
 		}
 		seen[s] = true
 		out = append(out, s)
-		for _, k := range s.kids["allOf"] {
+		for _, k := range s.children["allOf"] {
 			visit(k.sub)
 		}
 		for _, keyword := range []string{"anyOf", "oneOf", "if", "else"} {
-			for _, k := range s.kids[keyword] {
-				if !w.refuses(k.sub, v, 0) {
+			for _, k := range s.children[keyword] {
+				if !w.rejects(k.sub, v, 0) {
 					visit(k.sub)
 				}
 			}
 		}
-		for _, k := range s.kids["then"] {
-			if condition := s.kids["if"]; len(condition) == 0 || !w.refuses(condition[0].sub, v, 0) {
+		for _, k := range s.children["then"] {
+			if condition := s.children["if"]; len(condition) == 0 || !w.rejects(condition[0].sub, v, 0) {
 				visit(k.sub)
 			}
 		}
 		object, _ := v.(map[string]any)
-		for _, k := range s.kids["dependencies"] {
-			if _, there := object[k.key]; there {
+		for _, k := range s.children["dependencies"] {
+			if _, exists := object[k.key]; exists {
 				visit(k.sub)
 			}
 		}
@@ -194,8 +186,8 @@ func (w *plainWalk) apply(v any, schemas []*subschema) view {
 	return out
 }
 
-// property are the schemas of what is under a key.
-func (w *plainWalk) property(all view, key string) []*subschema {
+// property returns the schemas for an object's key.
+func (w *secretFinder) property(all view, key string) []*subschema {
 	var out []*subschema
 	for _, s := range all {
 		named := w.named(s)[key]
@@ -203,14 +195,14 @@ func (w *plainWalk) property(all view, key string) []*subschema {
 			out = append(out, named)
 		}
 		matched := named != nil
-		for _, k := range s.kids["patternProperties"] {
+		for _, k := range s.children["patternProperties"] {
 			if w.matches(k.key, key) {
 				matched = true
 				out = append(out, k.sub)
 			}
 		}
 		if !matched {
-			for _, k := range s.kids["additionalProperties"] {
+			for _, k := range s.children["additionalProperties"] {
 				out = append(out, k.sub)
 			}
 		}
@@ -218,11 +210,11 @@ func (w *plainWalk) property(all view, key string) []*subschema {
 	return out
 }
 
-// item are the schemas of an item of a list.
-func (w *plainWalk) item(all view, i int) []*subschema {
+// item returns the schemas for a list's item.
+func (w *secretFinder) item(all view, i int) []*subschema {
 	var out []*subschema
 	for _, s := range all {
-		items := s.kids["items"]
+		items := s.children["items"]
 		switch list := s.src.field("items"); {
 		case list == nil:
 		case list.kind != kindArray:
@@ -232,7 +224,7 @@ func (w *plainWalk) item(all view, i int) []*subschema {
 		case i < len(items):
 			out = append(out, items[i].sub)
 		default:
-			for _, k := range s.kids["additionalItems"] {
+			for _, k := range s.children["additionalItems"] {
 				out = append(out, k.sub)
 			}
 		}
@@ -240,11 +232,11 @@ func (w *plainWalk) item(all view, i int) []*subschema {
 	return out
 }
 
-func (w *plainWalk) named(s *subschema) map[string]*subschema {
+func (w *secretFinder) named(s *subschema) map[string]*subschema {
 	named, known := w.known[s]
 	if !known {
-		named = make(map[string]*subschema, len(s.kids["properties"]))
-		for _, k := range s.kids["properties"] {
+		named = make(map[string]*subschema, len(s.children["properties"]))
+		for _, k := range s.children["properties"] {
 			named[k.key] = k.sub
 		}
 		w.known[s] = named
@@ -252,20 +244,20 @@ func (w *plainWalk) named(s *subschema) map[string]*subschema {
 	return named
 }
 
-// matches tells whether a name may match a pattern. One that is none, or too large, matches: Validate refuses it.
-func (w *plainWalk) matches(pattern, name string) bool {
+// matches reports whether name may match pattern. An unusable pattern counts as a match, to err on the side of secrecy.
+func (w *secretFinder) matches(pattern, name string) bool {
 	p, known := w.patterns[pattern]
 	if !known {
 		if p.size = measure(pattern); p.size > 0 && p.size <= maxPattern && w.spend(p.size) {
-			p.re, _ = regexp.Compile(pattern) // nil when it is none
+			p.re, _ = regexp.Compile(pattern) // nil if invalid
 		}
 		w.patterns[pattern] = p
 	}
 	return p.re == nil || !w.spend(1+p.size*len(name)/perProgram) || p.re.MatchString(name)
 }
 
-// refuses tells whether a schema plainly refuses a value. False says nothing.
-func (w *plainWalk) refuses(s *subschema, v any, depth int) bool {
+// rejects reports whether a schema certainly rejects v. False does not mean that v is valid.
+func (w *secretFinder) rejects(s *subschema, v any, depth int) bool {
 	s = s.target
 	if depth > maxGroupDepth || !w.spend(1) {
 		return false
@@ -273,7 +265,7 @@ func (w *plainWalk) refuses(s *subschema, v any, depth int) bool {
 	if s.src.kind == kindBool {
 		return !s.src.truth
 	}
-	if !mayBe(s.src.field("type"), v) {
+	if !matchesType(s.src.field("type"), v) {
 		return true
 	}
 	if n := s.src.field("const"); n != nil && differs(n, v) {
@@ -283,54 +275,40 @@ func (w *plainWalk) refuses(s *subschema, v any, depth int) bool {
 		!slices.ContainsFunc(n.items, func(n *node) bool { return !differs(n, v) }) {
 		return true
 	}
-	if object, ok := v.(map[string]any); ok && w.refusesObject(s, object, depth) {
+	if object, ok := v.(map[string]any); ok && w.rejectsObject(s, object, depth) {
 		return true
 	}
-	return slices.ContainsFunc(s.kids["allOf"], func(k kid) bool { return w.refuses(k.sub, v, depth+1) })
+	return slices.ContainsFunc(s.children["allOf"], func(k child) bool { return w.rejects(k.sub, v, depth+1) })
 }
 
-func (w *plainWalk) refusesObject(s *subschema, object map[string]any, depth int) bool {
+func (w *secretFinder) rejectsObject(s *subschema, object map[string]any, depth int) bool {
 	if n := s.src.field("required"); n != nil && w.spend(len(n.items)) {
 		for _, name := range n.items {
-			if _, there := object[name.text]; !there && name.kind == kindString {
+			if _, exists := object[name.text]; !exists && name.kind == kindString {
 				return true
 			}
 		}
 	}
-	return slices.ContainsFunc(s.kids["properties"], func(k kid) bool {
-		v, there := object[k.key]
-		return there && w.refuses(k.sub, v, depth+1)
+	return slices.ContainsFunc(s.children["properties"], func(k child) bool {
+		v, exists := object[k.key]
+		return exists && w.rejects(k.sub, v, depth+1)
 	})
 }
 
-// mayBe tells whether a value may be of a type, or of one of several.
-func mayBe(n *node, v any) bool {
+// matchesType reports whether v may satisfy the type keyword n.
+func matchesType(n *node, v any) bool {
 	switch {
 	case n == nil:
 		return true
 	case n.kind == kindArray:
-		return slices.ContainsFunc(n.items, func(n *node) bool { return mayBe(n, v) })
-	case n.kind != kindString: // the schema is none
+		return slices.ContainsFunc(n.items, func(n *node) bool { return matchesType(n, v) })
+	case n.kind != kindString: // invalid schema
 		return true
 	}
-	switch v.(type) {
-	case nil:
-		return n.text == "null"
-	case bool:
-		return n.text == "boolean"
-	case string:
-		return n.text == "string"
-	case map[string]any:
-		return n.text == "object"
-	case []any:
-		return n.text == "array"
-	default:
-		return n.text == "number" || n.text == "integer"
-	}
+	return n.text == typeOf(v) || n.text == "integer" && typeOf(v) == "number"
 }
 
-// differs tells whether a value is plainly another one than that of the schema. Numbers, lists and objects may
-// always be the same.
+// differs reports whether v certainly differs from n. Numbers, lists and objects are compared only by type.
 func differs(n *node, v any) bool {
 	switch v := v.(type) {
 	case nil:

@@ -11,22 +11,21 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v5"
 )
 
-// problem is something that the validator found: which keyword failed and where. The validator's own
-// messages quote values and are never looked at; what they would say beyond that is found out again, from
-// the schema and the values.
+// problem is a validation failure. The validator's messages quote values, so they are ignored, and the details are
+// recomputed from the schema and the values.
 type problem struct {
-	keyword string             // one of draft-07's; several or forbidden
-	schema  *jsonschema.Schema // that has the keyword
-	at      []string           // in the values
-	names   []string           // properties that are missing or too many
+	keyword string             // a draft-07 keyword, several or forbidden
+	schema  *jsonschema.Schema // contains the keyword
+	at      []string           // location in the values
+	names   []string           // missing or unexpected properties
 	because string             // the property that another depends on
-	got     string             // a type
+	got     string             // the actual type
 	causes  []*problem
 }
 
 const (
-	several   = ""      // nothing but what its causes say
-	forbidden = "false" // a schema that allows nothing
+	several   = ""      // a group of causes
+	forbidden = "false" // the schema false
 )
 
 // index finds schemas by their location.
@@ -34,10 +33,10 @@ type index map[string]indexed
 
 type indexed struct {
 	schema *jsonschema.Schema
-	names  bool // judges the names of properties
+	names  bool // the schema is under propertyNames
 }
 
-// add enters a schema and all that it leads to.
+// add indexes a schema recursively.
 func (x index) add(s *jsonschema.Schema, names bool) {
 	if s == nil {
 		return
@@ -71,11 +70,11 @@ func (x index) add(s *jsonschema.Schema, names bool) {
 	x.add(s.PropertyNames, true)
 	if s.Not != nil {
 		x.add(s.Not, false)
-		delete(x, s.Not.Location) // where "not" itself fails; what fails inside it is no problem
+		delete(x, s.Not.Location) // a failure at this location belongs to the parent's "not" keyword
 	}
 }
 
-// find takes a keyword's absolute location apart: a schema's, and the keyword in it.
+// find splits an absolute keyword location into its schema and keyword.
 func (x index) find(location string) (at indexed, keyword []string, ok bool) {
 	end := len(location)
 	for range 4 { // dependencies/NAME/0 is the longest
@@ -89,7 +88,7 @@ func (x index) find(location string) (at indexed, keyword []string, ok bool) {
 	return indexed{}, nil, false
 }
 
-// tokens takes a location apart.
+// tokens splits and unescapes a JSON pointer.
 func tokens(location string) []string {
 	if location == "" {
 		return nil
@@ -104,11 +103,11 @@ func tokens(location string) []string {
 	return out
 }
 
-// reader makes problems of what the validator returns.
+// reader converts validation errors to problems.
 type reader struct {
 	index    index
-	instance any  // what was validated
-	empty    bool // a key in it is empty
+	instance any  // the validated value
+	empty    bool // instance contains an empty key
 }
 
 func (r *reader) read(e *jsonschema.ValidationError) *problem {
@@ -137,7 +136,7 @@ func (r *reader) read(e *jsonschema.ValidationError) *problem {
 		p.got = typeOf(r.value(p.at))
 	case "required":
 		object, _ := r.value(p.at).(map[string]any)
-		p.names = lacking(object, found.schema.Required)
+		p.names = missingKeys(object, found.schema.Required)
 	case "additionalProperties":
 		object, _ := r.value(p.at).(map[string]any)
 		p.names = unknown(object, found.schema)
@@ -163,7 +162,6 @@ func (p *problem) dependency(keyword []string) {
 	}
 }
 
-// value is what is at a location.
 func (r *reader) value(at []string) any {
 	v := r.instance
 	for _, t := range at {
@@ -184,10 +182,10 @@ func inside(v any, token string) any {
 	return nil
 }
 
-func lacking(object map[string]any, required []string) []string {
+func missingKeys(object map[string]any, required []string) []string {
 	return slices.DeleteFunc(slices.Clone(required), func(name string) bool {
-		_, there := object[name]
-		return there
+		_, exists := object[name]
+		return exists
 	})
 }
 
@@ -224,25 +222,24 @@ func typeOf(v any) string {
 	}
 }
 
-// align puts the empty keys back into a location in the values, which the validator leaves out. The keyword
-// location tells how many steps there were; its last parts, as many as failing says, are the keyword that
-// failed.
+// align restores the empty keys that the validator drops from an instance location. It derives the real depth from the
+// keyword location, ignoring the last failing segments, which name the keyword itself.
 func (r *reader) align(keywords []string, failing int, at []string) []string {
 	steps := stepsOf(keywords[:max(0, len(keywords)-failing)])
 	if len(steps) == len(at) {
 		return at
 	}
-	tries := 1000 // several ways to put them back are rare, and which is taken decides about a place only
+	tries := 1000 // ambiguity is rare, and only affects the reported path
 	if out, ok := fit(steps, at, r.instance, &tries); ok {
 		return out
 	}
 	return at
 }
 
-// step is one step down into the values.
+// step is one level of descent into the values.
 type step struct {
 	name  string
-	known bool // the name
+	known bool // name is set
 }
 
 func stepsOf(keywords []string) []step {
@@ -272,7 +269,7 @@ func stepsOf(keywords []string) []step {
 	return out
 }
 
-// fit finds a way from v that has as many steps as there are and leaves out nothing but empty keys.
+// fit searches v for a path that matches steps and equals at once its empty keys are removed.
 func fit(steps []step, at []string, v any, tries *int) ([]string, bool) {
 	if len(steps) == 0 {
 		return nil, len(at) == 0
@@ -282,7 +279,7 @@ func fit(steps []step, at []string, v any, tries *int) ([]string, bool) {
 	}
 	try := func(token string, rest []string) ([]string, bool) {
 		object, isObject := v.(map[string]any)
-		if _, there := object[token]; isObject && !there {
+		if _, exists := object[token]; isObject && !exists {
 			return nil, false
 		}
 		if steps[0].known && steps[0].name != token {

@@ -3,11 +3,10 @@ package inputs
 import (
 	"bytes"
 	"encoding/json"
-	"strconv"
 )
 
-// WithoutSecretDefaults is a values.schema.json without the defaults of secret inputs, and of what holds secrets. It is
-// the same text where there are none, and where the schema cannot be read.
+// WithoutSecretDefaults removes the defaults of inputs that are or contain secrets. It returns the schema unchanged if
+// there are none or it is invalid.
 func WithoutSecretDefaults(schema []byte) []byte {
 	if len(schema) > MaxSchemaBytes || !bytes.Contains(schema, []byte("writeOnly")) && !bytes.Contains(schema, []byte(`\u`)) {
 		return schema
@@ -38,8 +37,8 @@ func WithoutSecretDefaults(schema []byte) []byte {
 		}
 		seen[s] = true
 		drop[s.doc], drop[s.src] = true, true
-		for _, kids := range s.kids {
-			for _, k := range kids {
+		for _, children := range s.children {
+			for _, k := range children {
 				below(k.sub)
 			}
 		}
@@ -50,7 +49,7 @@ func WithoutSecretDefaults(schema []byte) []byte {
 			below(s)
 		}
 	}
-	w := &publisher{drop: drop}
+	w := &schemaWriter{drop: drop}
 	w.write(doc)
 	if !w.dropped {
 		return schema
@@ -62,23 +61,17 @@ func WithoutSecretDefaults(schema []byte) []byte {
 	return append(out.Bytes(), '\n')
 }
 
-// publisher writes a document in its own order, without the defaults of some objects.
-type publisher struct {
+// schemaWriter encodes a schema in its original key order, omitting the default of each node in drop.
+type schemaWriter struct {
 	drop    map[*node]bool
 	dropped bool
 	out     bytes.Buffer
 }
 
-func (p *publisher) write(n *node) {
+func (p *schemaWriter) write(n *node) {
 	switch n.kind {
-	case kindNull:
-		p.out.WriteString("null")
-	case kindBool:
-		p.out.WriteString(strconv.FormatBool(n.truth))
-	case kindNumber:
-		p.out.WriteString(n.text)
-	case kindString:
-		p.text(n.text)
+	case kindNull, kindBool, kindNumber, kindString:
+		p.scalar(n.raw())
 	case kindArray:
 		p.out.WriteByte('[')
 		for i, item := range n.items {
@@ -100,7 +93,7 @@ func (p *publisher) write(n *node) {
 				p.out.WriteByte(',')
 			}
 			first = false
-			p.text(key)
+			p.scalar(key)
 			p.out.WriteByte(':')
 			p.write(n.fields[key])
 		}
@@ -108,8 +101,8 @@ func (p *publisher) write(n *node) {
 	}
 }
 
-func (p *publisher) text(text string) {
+func (p *schemaWriter) scalar(v any) {
 	e := json.NewEncoder(&p.out)
 	e.SetEscapeHTML(false)
-	_ = e.Encode(text) // a text always can be; the line end behind it is none that matters
+	_ = e.Encode(v) // cannot fail, and json.Indent removes the newline
 }

@@ -1,22 +1,17 @@
 package inputs
 
-import (
-	"zaentrum.io/zae/api/v1alpha1"
-)
+import "zaentrum.io/zae/api/v1alpha1"
 
-// States says for each input, in document order, where its value comes from, and what the chart has for it. defaults
-// is the chart's values.yaml; given looks up what spec.values and spec.valuesFrom together have at a path, a null as
-// nil and true. Neither is changed.
+// States reports where each input's value comes from, in document order. defaults is the chart's values.yaml, and user
+// reads the merged spec.values and spec.valuesFrom, including nulls.
 //
-// A null takes the chart's default away and gives nothing. An empty string is a value, but for a generated
-// input, where it gives way to the generated one (decisions §3). What is given in place of an object around a
-// generated input stands in its way: nothing is generated then. Missing is an input that is required where it
-// stands, or by a condition that RequiredWhen says, as far as the values here tell; Validate is what counts.
-func (s *Schema) States(defaults map[string]any, given func(path []string) (any, bool)) []v1alpha1.PlanInput {
+// A null removes the chart's default. An empty string counts as set, except for a generated input. The missing state
+// covers only simple conditions; Validate is authoritative.
+func (s *Schema) States(defaults map[string]any, user func(path []string) (any, bool)) []v1alpha1.PlanInput {
 	if s == nil {
 		return nil
 	}
-	l := lookup{defaults, given}
+	l := lookup{defaults, user}
 	out := make([]v1alpha1.PlanInput, len(s.inputs))
 	room := maxChartValues
 	for i, in := range s.inputs {
@@ -28,15 +23,15 @@ func (s *Schema) States(defaults map[string]any, given func(path []string) (any,
 	return out
 }
 
-// Told is what a plan says of each input, in document order: nothing of those that it does not know. Of inputs with one
-// path, which only their keys tell apart, it has one after the other.
+// Told returns a plan's entries in the order of Inputs, with a zero entry for any input that the plan lacks. Inputs
+// with the same dotted path are matched in order.
 func (s *Schema) Told(plan []v1alpha1.PlanInput) []v1alpha1.PlanInput {
 	if s == nil {
 		return nil
 	}
 	byPath := make(map[string][]v1alpha1.PlanInput, len(plan))
-	for _, told := range plan {
-		byPath[told.Path] = append(byPath[told.Path], told)
+	for _, state := range plan {
+		byPath[state.Path] = append(byPath[state.Path], state)
 	}
 	out := make([]v1alpha1.PlanInput, len(s.inputs))
 	for i, in := range s.inputs {
@@ -49,25 +44,25 @@ func (s *Schema) Told(plan []v1alpha1.PlanInput) []v1alpha1.PlanInput {
 
 type lookup struct {
 	defaults map[string]any
-	given    func(path []string) (any, bool)
+	user     func(path []string) (any, bool)
 }
 
 func (l lookup) state(in Input, d detail) v1alpha1.InputState {
-	v, gives := l.given(d.path)
-	if gives && v != nil && (in.Generate == "" || v != "") {
+	v, isSet := l.user(d.path)
+	if isSet && v != nil && (in.Generate == "" || v != "") {
 		return v1alpha1.InputSet
 	}
 	if in.Generate != "" && !l.blocked(d.path) {
 		return v1alpha1.InputGenerated
 	}
-	chart, there := l.chart(d.path)
+	chart, exists := l.chart(d.path)
 	required := in.Required || (in.RequiredInGroup && !in.Conditional && l.present(d.path[:len(d.path)-1]))
 	for _, c := range d.when {
 		required = required || c.holds(l.value)
 	}
 	empty := chart == "" && in.MinLength != "" && in.MinLength != "0"
 	switch {
-	case there && (!required || !empty):
+	case exists && (!required || !empty):
 		return v1alpha1.InputFromChart
 	case required:
 		return v1alpha1.InputMissing
@@ -78,12 +73,12 @@ func (l lookup) state(in Input, d detail) v1alpha1.InputState {
 	}
 }
 
-// blocked tells whether something given that is no object stands in the way to a path, so that a generated value
-// cannot be put there; values.Layers judges the same.
+// blocked reports whether the user replaced a parent of path with a non-object, which prevents generating a value. It
+// must agree with values.Layers.
 func (l lookup) blocked(path []string) bool {
 	for i := 1; i < len(path); i++ {
-		v, gives := l.given(path[:i])
-		if !gives || v == nil || v == "" {
+		v, isSet := l.user(path[:i])
+		if !isSet || v == nil || v == "" {
 			return false
 		}
 		if _, isObject := v.(map[string]any); !isObject {
@@ -93,8 +88,7 @@ func (l lookup) blocked(path []string) bool {
 	return false
 }
 
-// chart is what the chart's own values have at a path, unless what is given takes it away: by a null, or by
-// something else in place of an object around it.
+// chart returns the chart's default, unless the user removed it with null or replaced one of its parents.
 func (l lookup) chart(path []string) (any, bool) {
 	var at any = l.defaults
 	for i, key := range path {
@@ -105,7 +99,7 @@ func (l lookup) chart(path []string) (any, bool) {
 		if at, ok = m[key]; !ok {
 			return nil, false
 		}
-		if over, gives := l.given(path[:i+1]); gives {
+		if over, isSet := l.user(path[:i+1]); isSet {
 			if _, isObject := over.(map[string]any); !isObject && (i+1 < len(path) || over == nil) {
 				return nil, false
 			}
@@ -114,20 +108,20 @@ func (l lookup) chart(path []string) (any, bool) {
 	return at, at != nil
 }
 
-// value is what the values have at a path, generated ones aside.
+// value returns the effective value, ignoring generated values.
 func (l lookup) value(path []string) (any, bool) {
-	if v, gives := l.given(path); gives {
+	if v, isSet := l.user(path); isSet {
 		return v, v != nil
 	}
 	return l.chart(path)
 }
 
-// present tells whether there is an object at a path; the root always is.
+// present reports whether an object exists at path.
 func (l lookup) present(path []string) bool {
 	if len(path) == 0 {
 		return true
 	}
-	v, there := l.value(path)
+	v, exists := l.value(path)
 	_, isObject := v.(map[string]any)
-	return there && isObject
+	return exists && isObject
 }

@@ -7,46 +7,46 @@ import (
 	"strings"
 )
 
-// maxSubschemas bounds the work of compiling a schema, which is quadratic in places.
+// maxSubschemas limits compilation, parts of which take quadratic time.
 const maxSubschemas = 5_000
 
-// maxInPlace bounds how many schemas may apply to one value one inside the other, through $ref, allOf and
-// their like. With maxDepth it bounds the stack of a validation.
+// maxInPlace limits the nesting of schemas that apply to the same value, as through $ref and allOf. Together with
+// maxDepth it limits the validator's stack.
 const maxInPlace = 100
 
 // subschema is one schema inside the document: an object or a boolean.
 type subschema struct {
-	doc    *node      // as written
-	src    *node      // what of it counts; the same unless something counts beside a $ref
-	outer  *subschema // what place starts with: the schema around, or the base of the reference that found it
-	tail   string     // what place ends with
-	base   *subschema // what # in a $ref means here: the nearest schema around with an $id of its own
-	target *subschema // what applies here: itself, or where a $ref leads in the end
-	kids   map[string][]kid
-	named  map[string]*subschema // of a base: its schemas with an $id like #name
+	doc      *node      // as written
+	src      *node      // the effective schema; differs from doc only as described in besideRef
+	parent   *subschema // the enclosing schema, or the base of the $ref that found it
+	tail     string     // JSON pointer relative to parent
+	base     *subschema // the nearest schema with an $id, which # refers to
+	target   *subschema // the end of its $ref chain, or itself
+	children map[string][]child
+	named    map[string]*subschema // anchors ("$id": "#name"); set only on a base
 
-	idle    bool // stands beside a $ref and counts for nothing, but must be a schema all the same
-	secrets bool // writeOnly is somewhere in it or below
+	ignored bool // a sibling of $ref: has no effect, but must be valid
+	secrets bool // contains writeOnly at any depth
 }
 
-// place is where in the document s is, as #/properties/…. It is not kept: many schemas below long names would
-// take more memory than the document by far.
-func (s *subschema) place() string {
+// pointer returns the schema's JSON pointer. It is computed on demand, because storing long pointers could take far
+// more memory than the document.
+func (s *subschema) pointer() string {
 	var tails []string
-	for ; s != nil; s = s.outer {
+	for ; s != nil; s = s.parent {
 		tails = append(tails, s.tail)
 	}
 	slices.Reverse(tails)
 	return strings.Join(tails, "")
 }
 
-// kid is a schema directly inside another, under a keyword; key is the property or index, or empty.
-type kid struct {
+// child is a direct subschema. key is its property name or index, if any.
+type child struct {
 	key string
 	sub *subschema
 }
 
-// shape says how the schemas under a keyword are arranged.
+// shape is how a keyword holds its subschemas.
 type shape int
 
 const (
@@ -79,15 +79,14 @@ var keywords = map[string]shape{
 // inPlace are the keywords whose schemas apply to the same value as the schema they are in.
 var inPlace = []string{"allOf", "anyOf", "oneOf", "not", "if", "then", "else", "dependencies"}
 
-// graph is every schema of the document that applies to something, with references resolved.
+// graph holds a document's schemas with their references resolved.
 type graph struct {
 	root  *subschema
 	all   []*subschema
 	bySrc map[*node]*subschema
 }
 
-// resolve finds the schemas of a document and where its references lead. A reference to another document is
-// a fault; it is never followed.
+// resolve builds the graph for a document. External references are an error.
 func resolve(doc *node) (*graph, error) {
 	g := &graph{bySrc: map[*node]*subschema{}}
 	root, err := g.add(doc, nil, nil, "#")
@@ -101,7 +100,7 @@ func resolve(doc *node) (*graph, error) {
 		}
 	}
 	for _, s := range g.all {
-		if err := s.settle(); err != nil {
+		if err := s.collapseRefs(); err != nil {
 			return nil, err
 		}
 	}
@@ -112,28 +111,28 @@ func resolve(doc *node) (*graph, error) {
 	return g, nil
 }
 
-// add makes the subschema of a node and of all schemas inside it.
-func (g *graph) add(n *node, base, outer *subschema, tail string) (*subschema, error) {
+// add adds a schema and its children.
+func (g *graph) add(n *node, base, parent *subschema, tail string) (*subschema, error) {
 	if s, ok := g.bySrc[n]; ok {
 		return s, nil
 	}
 	if len(g.all) >= maxSubschemas {
 		return nil, tooMany()
 	}
-	s := &subschema{doc: n, src: n, outer: outer, tail: tail, base: base, kids: map[string][]kid{}}
+	s := &subschema{doc: n, src: n, parent: parent, tail: tail, base: base, children: map[string][]child{}}
 	g.all = append(g.all, s)
 	g.bySrc[n] = s
 	if n.field("$ref") != nil {
 		if base == nil {
 			s.base = s
 		}
-		if err := g.addIdle(s); err != nil {
+		if err := g.addRefSiblings(s); err != nil {
 			return nil, err
 		}
 		if s.src = besideRef(n); s.src == n {
 			return s, nil
 		}
-		return s, g.addAllKids(s)
+		return s, g.addAllChildren(s)
 	}
 	id, _ := n.str("$id")
 	name, isName := strings.CutPrefix(id, "#")
@@ -143,12 +142,12 @@ func (g *graph) add(n *node, base, outer *subschema, tail string) (*subschema, e
 	if isName {
 		s.base.named[name] = s
 	}
-	return s, g.addAllKids(s)
+	return s, g.addAllChildren(s)
 }
 
-// addIdle adds what stands beside a $ref: as Helm's validator does, the compiler looks at it. References in it
-// lead nowhere and are not followed.
-func (g *graph) addIdle(s *subschema) error {
+// addRefSiblings adds the keywords next to a $ref, so that they are checked against the meta-schema as in Helm.
+// References inside them are not followed.
+func (g *graph) addRefSiblings(s *subschema) error {
 	rest := &node{kind: kindObject, fields: map[string]*node{}}
 	for _, key := range s.doc.keys {
 		if key != "$ref" {
@@ -159,40 +158,39 @@ func (g *graph) addIdle(s *subschema) error {
 	if len(rest.keys) == 0 {
 		return nil
 	}
-	_, err := g.addIdleNode(rest, s, "")
+	_, err := g.addIgnored(rest, s, "")
 	return err
 }
 
-func (g *graph) addIdleNode(n *node, outer *subschema, tail string) (*subschema, error) {
+func (g *graph) addIgnored(n *node, parent *subschema, tail string) (*subschema, error) {
 	if len(g.all) >= maxSubschemas {
 		return nil, tooMany()
 	}
 	if ref := n.field("$ref"); ref != nil && ref.kind == kindString {
 		n = &node{kind: kindBool, truth: true}
 	}
-	s := &subschema{doc: n, src: n, outer: outer, tail: tail, base: outer.base, kids: map[string][]kid{}, idle: true}
+	s := &subschema{doc: n, src: n, parent: parent, tail: tail, base: parent.base, children: map[string][]child{}, ignored: true}
 	g.all = append(g.all, s)
-	return s, g.addAllKids(s)
+	return s, g.addAllChildren(s)
 }
 
-func tooMany() error { return invalid("", "more than %d schemas in it", maxSubschemas) }
+func tooMany() error { return invalid("", "more than %d subschemas", maxSubschemas) }
 
-func (g *graph) addAllKids(s *subschema) error {
+func (g *graph) addAllChildren(s *subschema) error {
 	for _, key := range s.src.keys {
 		shape, ok := keywords[key]
 		if !ok {
 			continue
 		}
-		if err := g.addKids(s, key, shape, s.src.fields[key]); err != nil {
+		if err := g.addChildren(s, key, shape, s.src.fields[key]); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// besideRef is what of a schema with a $ref counts. Draft-07 says that it is the $ref alone. Helm's validator
-// heeds a const all the same, and a chart must not be judged otherwise here: so the $ref is one schema of all
-// then.
+// besideRef returns the effective form of a schema with a $ref. Draft-07 ignores all siblings, but Helm's validator
+// applies const, so that case is rewritten as const plus allOf.
 func besideRef(n *node) *node {
 	fixed := n.field("const")
 	if fixed == nil {
@@ -203,20 +201,20 @@ func besideRef(n *node) *node {
 	return &node{kind: kindObject, keys: []string{"const", "allOf"}, fields: map[string]*node{"const": fixed, "allOf": all}}
 }
 
-func (g *graph) addKids(s *subschema, keyword string, shape shape, n *node) error {
+func (g *graph) addChildren(s *subschema, keyword string, shape shape, n *node) error {
 	put := func(key string, n *node, tail string) error {
 		if n.kind != kindObject && n.kind != kindBool {
-			return nil // the meta-schema refuses it later
+			return nil // the meta-schema rejects it later
 		}
 		add := func(tail string) (*subschema, error) { return g.add(n, s.base, s, tail) }
-		if s.idle {
-			add = func(tail string) (*subschema, error) { return g.addIdleNode(n, s, tail) }
+		if s.ignored {
+			add = func(tail string) (*subschema, error) { return g.addIgnored(n, s, tail) }
 		}
 		sub, err := add("/" + keyword + tail)
 		if err != nil {
 			return err
 		}
-		s.kids[keyword] = append(s.kids[keyword], kid{key, sub})
+		s.children[keyword] = append(s.children[keyword], child{key, sub})
 		return nil
 	}
 	switch {
@@ -246,16 +244,16 @@ func (g *graph) follow(s *subschema) error {
 		return nil
 	}
 	if field.kind != kindString {
-		return invalid(show(s.place()), "$ref is not a string")
+		return invalid(displayPath(s.pointer()), "$ref is not a string")
 	}
 	fragment, local := strings.CutPrefix(field.text, "#")
 	if !local {
-		return invalid(show(s.place()), "$ref leads to another document, which is never fetched").
+		return invalid(displayPath(s.pointer()), "$ref to an external document is not supported").
 			WithHint("move the schema into this file and refer to it as #/definitions/NAME")
 	}
 	fragment, err := url.PathUnescape(fragment)
 	if err != nil {
-		return invalid(show(s.place()), "$ref is no reference")
+		return invalid(displayPath(s.pointer()), "$ref is not a valid reference")
 	}
 	to, ok := s.base.doc, true
 	switch {
@@ -270,10 +268,10 @@ func (g *graph) follow(s *subschema) error {
 		ok = found
 	}
 	if !ok {
-		return invalid(show(s.place()), "$ref leads nowhere in this file")
+		return invalid(displayPath(s.pointer()), "$ref target not found")
 	}
 	if to.kind != kindObject && to.kind != kindBool {
-		return invalid(show(s.place()), "$ref leads to something that is no schema")
+		return invalid(displayPath(s.pointer()), "$ref target is not a schema")
 	}
 	target, known := g.bySrc[to]
 	if !known {
@@ -282,7 +280,7 @@ func (g *graph) follow(s *subschema) error {
 		}
 	}
 	if target == s {
-		return invalid(show(s.place()), "$ref leads back to itself")
+		return invalid(displayPath(s.pointer()), "circular $ref")
 	}
 	s.target = target
 	return nil
@@ -312,14 +310,14 @@ func walk(n *node, pointer string) (*node, bool) {
 	return n, true
 }
 
-// settle follows a chain of references to its end.
-func (s *subschema) settle() error {
+// collapseRefs points every schema in a $ref chain at its final target.
+func (s *subschema) collapseRefs() error {
 	var chain []*subschema
 	seen := map[*subschema]bool{}
 	at := s
 	for at.target != at {
 		if seen[at] {
-			return invalid(show(s.place()), "$ref leads back to itself")
+			return invalid(displayPath(s.pointer()), "circular $ref")
 		}
 		seen[at] = true
 		chain = append(chain, at)
@@ -331,7 +329,7 @@ func (s *subschema) settle() error {
 	return nil
 }
 
-// checkInPlace refuses schemas that apply to one value without end, and those that do so too deep.
+// checkInPlace rejects cycles and excessive nesting among schemas that apply to the same value.
 func (g *graph) checkInPlace() error {
 	const open = -1
 	height := map[*subschema]int{}
@@ -339,14 +337,14 @@ func (g *graph) checkInPlace() error {
 	visit = func(s *subschema) (int, error) {
 		switch h := height[s]; {
 		case h == open:
-			return 0, invalid(show(s.place()), "the schema contains itself for the same value, without end")
+			return 0, invalid(displayPath(s.pointer()), "the schema applies itself to the same value in an infinite loop")
 		case h > 0:
 			return h, nil
 		}
 		height[s] = open
 		top := 0
 		for _, keyword := range inPlace {
-			for _, k := range s.kids[keyword] {
+			for _, k := range s.children[keyword] {
 				h, err := visit(k.sub.target)
 				if err != nil {
 					return 0, err
@@ -355,7 +353,7 @@ func (g *graph) checkInPlace() error {
 			}
 		}
 		if top++; top > maxInPlace {
-			return 0, invalid(show(s.place()), "more than %d schemas apply to one value, one inside the other", maxInPlace)
+			return 0, invalid(displayPath(s.pointer()), "more than %d nested schemas apply to one value", maxInPlace)
 		}
 		height[s] = top
 		return top, nil
@@ -368,22 +366,22 @@ func (g *graph) checkInPlace() error {
 	return nil
 }
 
-// markSecrets finds the schemas that hold a writeOnly anywhere.
+// markSecrets flags every schema that contains writeOnly.
 func (g *graph) markSecrets() {
-	around := map[*subschema][]*subschema{}
+	parents := map[*subschema][]*subschema{}
 	var queue []*subschema
 	for _, s := range g.all {
 		if s.target != s {
-			around[s.target] = append(around[s.target], s)
+			parents[s.target] = append(parents[s.target], s)
 		} else if s.src.isTrue("writeOnly") {
 			queue = append(queue, s)
 		}
-		for keyword, kids := range s.kids {
+		for keyword, children := range s.children {
 			if keyword == "definitions" {
 				continue
 			}
-			for _, k := range kids {
-				around[k.sub] = append(around[k.sub], s)
+			for _, k := range children {
+				parents[k.sub] = append(parents[k.sub], s)
 			}
 		}
 	}
@@ -392,12 +390,12 @@ func (g *graph) markSecrets() {
 		queue = queue[1:]
 		if !s.secrets {
 			s.secrets = true
-			queue = append(queue, around[s]...)
+			queue = append(queue, parents[s]...)
 		}
 	}
 }
 
-// escape writes a key as a token of a JSON pointer.
+// escape escapes a key for a JSON pointer.
 func escape(key string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(key, "~", "~0"), "/", "~1")
 }

@@ -5,9 +5,8 @@ import (
 	"slices"
 )
 
-// kind is the type of an input. Of schemas in several alternatives any may be the one that applies: then it is
-// the type that they agree on.
-func (d *describer) kind(v view, at place, text bool) string {
+// kind returns an input's type. A conditional input is TypeJSON unless all its alternatives agree.
+func (d *describer) kind(v view, at position, text bool) string {
 	if !at.conditional {
 		return v.kind(text)
 	}
@@ -23,8 +22,7 @@ func (d *describer) kind(v view, at place, text bool) string {
 	return kind
 }
 
-// kind is the one type that every schema of the view allows, null aside: a type of draft-07, or TypeJSON
-// when there is none or more than one. text tells that a schema without any type means a string.
+// kind returns the only non-null type that the view allows, or TypeJSON. If text is set, an untyped schema is a string.
 func (v view) kind(text bool) string {
 	var allowed []string
 	typed := false
@@ -50,17 +48,17 @@ func (v view) kind(text bool) string {
 	return TypeJSON
 }
 
-// composed tells whether something is said about keys or items, so that no text is meant.
+// composed reports whether the view describes keys or items.
 func (v view) composed() bool {
 	return slices.ContainsFunc(v, func(s *subschema) bool {
-		return len(s.kids["properties"])+len(s.kids["patternProperties"])+len(s.kids["additionalProperties"])+len(s.kids["items"]) > 0 ||
+		return len(s.children["properties"])+len(s.children["patternProperties"])+len(s.children["additionalProperties"])+len(s.children["items"]) > 0 ||
 			s.src.field("required") != nil
 	})
 }
 
 func (v view) untyped(text bool) string {
 	for _, s := range v {
-		if len(s.kids["properties"]) > 0 {
+		if len(s.children["properties"]) > 0 {
 			return "object"
 		}
 	}
@@ -94,7 +92,7 @@ func kindOf(v any) string {
 	}
 }
 
-// types are the types a schema names, null left out; nil when it names none.
+// types returns the declared types without null, or nil if there is no type keyword.
 func (s *subschema) types() []string {
 	n := s.src.field("type")
 	if n == nil {
@@ -112,7 +110,7 @@ func (s *subschema) types() []string {
 	return out
 }
 
-// common are the types in both lists.
+// common intersects two lists of types.
 func common(a, b []string) []string {
 	out := []string{}
 	for _, t := range a {
@@ -126,7 +124,7 @@ func common(a, b []string) []string {
 	return out
 }
 
-// enum are the values that every schema which lists values lists; nil when none does.
+// enum intersects the view's enum and const keywords. It returns nil if there are none.
 func (v view) enum() []any {
 	var out []any
 	listed := false
@@ -137,9 +135,9 @@ func (v view) enum() []any {
 		}
 		known := make(map[string]bool, len(values))
 		for _, value := range values {
-			known[nameOf(value)] = true
+			known[canonicalJSON(value)] = true
 		}
-		out = slices.DeleteFunc(out, func(have any) bool { return !known[nameOf(have)] })
+		out = slices.DeleteFunc(out, func(have any) bool { return !known[canonicalJSON(have)] })
 	}
 	for _, s := range v {
 		if n := s.src.field("const"); n != nil {
@@ -152,8 +150,8 @@ func (v view) enum() []any {
 	return out
 }
 
-// nameOf is a text that equal values share.
-func nameOf(v any) string {
+// canonicalJSON returns the same string for equal values.
+func canonicalJSON(v any) string {
 	text, err := json.Marshal(v)
 	if err != nil {
 		return "?"
@@ -161,4 +159,4 @@ func nameOf(v any) string {
 	return string(text)
 }
 
-func same(a, b any) bool { return nameOf(a) == nameOf(b) }
+func equalJSON(a, b any) bool { return canonicalJSON(a) == canonicalJSON(b) }
