@@ -2,6 +2,7 @@ package inputs
 
 import (
 	"bytes"
+	"encoding/json"
 	"sync"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -21,6 +22,7 @@ type Schema struct {
 	requiredGroups   map[string]bool // see describer
 	warnings         []Warning
 	declaresPlatform bool
+	outline          map[string]any
 
 	mu    sync.Mutex // guards meter during a validation
 	meter *meter
@@ -82,6 +84,24 @@ func load(schema []byte, validate bool) (s *Schema, err error) {
 		declaresPlatform: root.declares(v1alpha1.PlatformKey),
 		meter:            m,
 	}, nil
+}
+
+// DescribeWithOutline is Describe plus the outline of the chart's values.yaml, as produced by values.Outline. Either
+// argument may be empty.
+func DescribeWithOutline(schema []byte, outline string) (*Schema, error) {
+	s, err := Describe(schema)
+	if err == nil && json.Unmarshal([]byte(outline), &s.outline) != nil {
+		s.outline = nil
+	}
+	return s, err
+}
+
+// Outline returns the keys and types of the chart's values.yaml, or nil if they are unknown. Do not modify it.
+func (s *Schema) Outline() map[string]any {
+	if s == nil {
+		return nil
+	}
+	return s.outline
 }
 
 // DeclaresPlatform reports whether the schema declares the zaentrum key, in which case the platform values are
