@@ -70,8 +70,8 @@ type Cluster struct {
 	beside    settled
 }
 
-// serves tells whether the cluster deals with objects of this kind.
-func (c *Cluster) serves(gvk schema.GroupVersionKind) bool {
+// manages tells whether the cluster deals with objects of this kind.
+func (c *Cluster) manages(gvk schema.GroupVersionKind) bool {
 	for _, k := range c.Kinds {
 		if k == gvk {
 			return true

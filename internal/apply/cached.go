@@ -57,7 +57,7 @@ func (c *Cluster) list(ctx context.Context, o Owner, gvk schema.GroupVersionKind
 	case meta.IsNoMatchError(err):
 		return nil, nil
 	case err != nil:
-		return nil, failed(err, "list %s objects", gvk.Kind)
+		return nil, clusterError(err, "list %s objects", gvk.Kind)
 	}
 	return list.Items, nil
 }
@@ -74,9 +74,9 @@ func withKind(tree map[string]any, gvk schema.GroupVersionKind) map[string]any {
 
 // Print is a record of an owner's objects, by which a later look tells whether an apply would find them as they
 // were. It holds hashes and versions, no object.
-type Print map[manifest.ID]mark
+type Print map[manifest.ID]objectHash
 
-type mark struct {
+type objectHash struct {
 	version string // uid/resourceVersion
 	sum     [sha256.Size]byte
 }
@@ -86,7 +86,7 @@ func (c *Cluster) NewPrint(owned manifest.Set) Print {
 	p := make(Print, len(owned))
 	for _, o := range owned {
 		u := o.Unstructured()
-		p[o.ID()] = mark{versionOf(u), c.sum(u)}
+		p[o.ID()] = objectHash{versionOf(u), c.hash(u)}
 	}
 	return p
 }
@@ -107,10 +107,10 @@ func (p Print) Holds(c *Cluster, owned manifest.Set, exact bool) bool {
 		if was.version == version {
 			continue
 		}
-		if exact || c.sum(u) != was.sum {
+		if exact || c.hash(u) != was.sum {
 			return false
 		}
-		p[id] = mark{version, was.sum} // the next look is as cheap as this one was not
+		p[id] = objectHash{version, was.sum} // the next look is as cheap as this one was not
 	}
 	return true
 }
@@ -119,10 +119,10 @@ func versionOf(u *unstructured.Unstructured) string {
 	return string(u.GetUID()) + "/" + u.GetResourceVersion()
 }
 
-// sum is a hash of all that decides what an apply does to a live object: who it is and whom it belongs to, what
+// hash is a hash of all that decides what an apply does to a live object: who it is and whom it belongs to, what
 // was applied last, the fields that are still held, and a Secret's data (see same).
-func (c *Cluster) sum(u *unstructured.Unstructured) [sha256.Size]byte {
-	said := struct {
+func (c *Cluster) hash(u *unstructured.Unstructured) [sha256.Size]byte {
+	state := struct {
 		UID, Label, Mark string
 		Prune            []string
 		Leaving          bool
@@ -135,17 +135,17 @@ func (c *Cluster) sum(u *unstructured.Unstructured) [sha256.Size]byte {
 	}
 	labels := u.GetLabels()
 	for _, key := range slices.Sorted(maps.Keys(c.PruneLabels)) {
-		said.Prune = append(said.Prune, labels[key])
+		state.Prune = append(state.Prune, labels[key])
 	}
-	for _, e := range entries(u) {
+	for _, e := range managedEntries(u) {
 		if e.manager == c.FieldManager {
-			said.Held = append(said.Held, []string{e.operation, e.apiVersion, e.subresource, e.fields})
+			state.Held = append(state.Held, []string{e.operation, e.apiVersion, e.subresource, e.fields})
 		}
 	}
 	if isSecret(u.Object) {
-		said.Data = digests(u.Object)
+		state.Data = digests(u.Object)
 	}
-	text, err := json.Marshal(said) // maps are written in key order
+	text, err := json.Marshal(state) // maps are written in key order
 	if err != nil {
 		return sha256.Sum256([]byte(versionOf(u)))
 	}

@@ -40,7 +40,7 @@ func Compact(keep string) func(any) (any, error) {
 			if asMap(entry["fieldsV1"]) == nil {
 				continue
 			}
-			if text, ok := fieldsText(entry); ok {
+			if text, ok := fieldsJSON(entry); ok {
 				entry["fieldsV1"] = text
 			}
 		}
@@ -48,8 +48,8 @@ func Compact(keep string) func(any) (any, error) {
 	}
 }
 
-// digestMark starts a digest. No data starts so: it is base64.
-const digestMark = "sha256:"
+// digestPrefix starts a digest. No data starts so: it is base64.
+const digestPrefix = "sha256:"
 
 // digests are a Secret's data with each value as a digest, from its data or from such digests. What is no data is as it
 // is. They are nil for none.
@@ -61,10 +61,10 @@ func digests(secret map[string]any) any {
 	out := make(map[string]any, len(data))
 	for key, value := range data {
 		out[key] = value
-		if text, ok := value.(string); ok && !strings.HasPrefix(text, digestMark) {
+		if text, ok := value.(string); ok && !strings.HasPrefix(text, digestPrefix) {
 			if plain, err := base64.StdEncoding.DecodeString(text); err == nil {
 				sum := sha256.Sum256(plain)
-				out[key] = digestMark + base64.StdEncoding.EncodeToString(sum[:])
+				out[key] = digestPrefix + base64.StdEncoding.EncodeToString(sum[:])
 			}
 		}
 	}
@@ -74,15 +74,15 @@ func digests(secret map[string]any) any {
 // digested tells whether there is nothing left to make a digest of.
 func digested(secret map[string]any) bool {
 	for _, value := range asMap(secret["data"]) {
-		if text, ok := value.(string); ok && !strings.HasPrefix(text, digestMark) {
+		if text, ok := value.(string); ok && !strings.HasPrefix(text, digestPrefix) {
 			return false
 		}
 	}
 	return true
 }
 
-// entry is what one manager holds of an object by one kind of write.
-type entry struct {
+// managedEntry is what one manager holds of an object by one kind of write.
+type managedEntry struct {
 	manager, operation, apiVersion, subresource string
 
 	time   string // RFC 3339 in UTC; may be empty
@@ -90,34 +90,34 @@ type entry struct {
 }
 
 // appliedBy tells whether the entry is of a manager's applies.
-func (e entry) appliedBy(manager string) bool {
+func (e managedEntry) appliedBy(manager string) bool {
 	return e.manager == manager && e.operation == string(metav1.ManagedFieldsOperationApply) && e.subresource == ""
 }
 
 // set is what the entry holds; false when that cannot be told.
-func (e entry) set() (*fieldpath.Set, bool) {
+func (e managedEntry) set() (*fieldpath.Set, bool) {
 	set := &fieldpath.Set{}
 	return set, e.fields != "" && set.FromJSON(strings.NewReader(e.fields)) == nil
 }
 
-// entries are what the managers hold of an object, compacted or not.
-func entries(u *unstructured.Unstructured) []entry {
+// managedEntries are what the managers hold of an object, compacted or not.
+func managedEntries(u *unstructured.Unstructured) []managedEntry {
 	list, _ := asMap(u.Object["metadata"])["managedFields"].([]any)
-	out := make([]entry, 0, len(list))
+	out := make([]managedEntry, 0, len(list))
 	for _, e := range list {
 		m := asMap(e)
 		text := func(key string) string {
 			s, _ := m[key].(string)
 			return s
 		}
-		fields, _ := fieldsText(m)
-		out = append(out, entry{text("manager"), text("operation"), text("apiVersion"), text("subresource"), text("time"), fields})
+		fields, _ := fieldsJSON(m)
+		out = append(out, managedEntry{text("manager"), text("operation"), text("apiVersion"), text("subresource"), text("time"), fields})
 	}
 	return out
 }
 
-// fieldsText is an entry's fields as JSON, always the same for the same fields.
-func fieldsText(entry map[string]any) (string, bool) {
+// fieldsJSON is an entry's fields as JSON, always the same for the same fields.
+func fieldsJSON(entry map[string]any) (string, bool) {
 	switch fields := entry["fieldsV1"].(type) {
 	case string:
 		return fields, true

@@ -63,16 +63,16 @@ func TestCompactLosesNothingThatIsRead(t *testing.T) {
 				t.Errorf("Secret %s: has other data", u.GetName())
 			}
 		}
-		if diff := cmp.Diff(entries(u), entries(small), cmp.AllowUnexported(entry{})); diff != "" {
+		if diff := cmp.Diff(managedEntries(u), managedEntries(small), cmp.AllowUnexported(managedEntry{})); diff != "" {
 			t.Errorf("%s %s: %s", u.GetKind(), u.GetName(), diff)
 		}
-		for _, e := range entries(u) {
+		for _, e := range managedEntries(u) {
 			managers++
 			if set, ok := e.set(); !ok || set.Empty() {
 				t.Errorf("%s %s: %s holds nothing", u.GetKind(), u.GetName(), e.manager)
 			}
 		}
-		if c.sum(u) != c.sum(small) {
+		if c.hash(u) != c.hash(small) {
 			t.Errorf("%s %s: another sum", u.GetKind(), u.GetName())
 		}
 		if changed := changedFields(small.Object, u.Object); len(changed) > 0 {
@@ -97,7 +97,7 @@ func TestCompactLosesNothingThatIsRead(t *testing.T) {
 			t.Errorf("%v: %v", odd, err)
 		}
 		if u, ok := odd.(*unstructured.Unstructured); ok {
-			for _, e := range entries(u) {
+			for _, e := range managedEntries(u) {
 				if _, ok := e.set(); ok {
 					t.Errorf("%v: has a set", e)
 				}
@@ -138,7 +138,7 @@ func TestDigestsTellWhatDiffers(t *testing.T) {
 		}
 	}
 	for _, value := range asMap(live.Object["data"]) {
-		if text, ok := value.(string); !ok || !strings.HasPrefix(text, digestMark) {
+		if text, ok := value.(string); !ok || !strings.HasPrefix(text, digestPrefix) {
 			t.Errorf("%v: is kept", value)
 		}
 	}

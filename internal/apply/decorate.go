@@ -52,9 +52,9 @@ func Decorate(set manifest.Set, m Marks) manifest.Set {
 	return out
 }
 
-// setByServer are the fields of metadata that only the API server sets. Some of them are preconditions in an
+// serverSetMetadata are the fields of metadata that only the API server sets. Some of them are preconditions in an
 // apply, and those are ours to set.
-var setByServer = []string{
+var serverSetMetadata = []string{
 	"uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "selfLink", "managedFields",
 }
 
@@ -65,7 +65,7 @@ func decorate(o manifest.Object, m Marks) {
 	group := id.GVK().Group
 
 	meta := child(tree, "metadata")
-	for _, field := range setByServer {
+	for _, field := range serverSetMetadata {
 		delete(meta, field)
 	}
 	meta["namespace"] = m.Owner.Namespace
@@ -104,7 +104,7 @@ func decorate(o manifest.Object, m Marks) {
 		delete(spec, "ttlSecondsAfterFinished")
 		m.dropReserved(child(child(child(spec, "template"), "metadata"), "labels"))
 		decorateTemplate(child(spec, "template"), m)
-		annotations[v1alpha1.AnnotationRun] = runOf(o, m.Owner)
+		annotations[v1alpha1.AnnotationRun] = runID(o, m.Owner)
 	}
 
 	delete(annotations, v1alpha1.AnnotationApplied)

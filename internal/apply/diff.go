@@ -48,14 +48,14 @@ func (d *differ) metadata(live, next map[string]any) {
 	for _, key := range []string{"labels", "annotations", "ownerReferences", "finalizers"} {
 		a, b := live[key], next[key]
 		if key == "annotations" {
-			a, b = withoutMarks(a), withoutMarks(b)
+			a, b = userAnnotations(a), userAnnotations(b)
 		}
 		d.compare("metadata."+key, key, a, b)
 	}
 }
 
-// free are the maps whose keys are anybody's, so that each entry is a field of its own.
-var free = []string{"data", "binaryData", "labels", "annotations", "matchLabels", "nodeSelector", "limits", "requests"}
+// freeFormMaps are the maps whose keys are anybody's, so that each entry is a field of its own.
+var freeFormMaps = []string{"data", "binaryData", "labels", "annotations", "matchLabels", "nodeSelector", "limits", "requests"}
 
 // compare notes where a and b differ. name is the last step of the path.
 func (d *differ) compare(path, name string, a, b any) {
@@ -64,7 +64,7 @@ func (d *differ) compare(path, name string, a, b any) {
 	}
 	am, aIsMap := a.(map[string]any)
 	bm, bIsMap := b.(map[string]any)
-	if aIsMap && bIsMap || slices.Contains(free, name) && (a == nil && bIsMap || b == nil && aIsMap) {
+	if aIsMap && bIsMap || slices.Contains(freeFormMaps, name) && (a == nil && bIsMap || b == nil && aIsMap) {
 		for _, key := range keys(am, bm) {
 			d.compare(fieldAt(path, key), key, am[key], bm[key])
 		}
@@ -79,7 +79,7 @@ func (d *differ) compare(path, name string, a, b any) {
 			d.compare(fmt.Sprintf("%s[%d]", path, i), "", al[i], bl[i])
 		}
 	default:
-		d.note(path)
+		d.add(path)
 	}
 }
 
@@ -98,13 +98,13 @@ func (d *differ) keyed(path, list string, a, b []any) bool {
 		d.compare(item(path, key), "", before[key], after[key])
 	}
 	if len(d.paths) == n { // only the order differs
-		d.note(path)
+		d.add(path)
 	}
 	return true
 }
 
-func (d *differ) note(path string) {
-	d.paths = append(d.paths, shortened(path))
+func (d *differ) add(path string) {
+	d.paths = append(d.paths, truncatePath(path))
 }
 
 // mergeKeys are the lists that the API server merges by key, and their keys; ports are a case of their own.
@@ -192,8 +192,8 @@ func asMap(v any) map[string]any {
 	return m
 }
 
-// withoutMarks are an object's annotations without our own digests and kubectl's copy; nil for none.
-func withoutMarks(annotations any) any {
+// userAnnotations are an object's annotations without our own digests and kubectl's copy; nil for none.
+func userAnnotations(annotations any) any {
 	out := maps.Clone(asMap(annotations))
 	for _, mark := range []string{v1alpha1.AnnotationApplied, v1alpha1.AnnotationRun, lastApplied} {
 		delete(out, mark)
@@ -211,8 +211,8 @@ func areMaps(list []any) bool {
 // jobLabels are what the API server puts on a Job's pods when the Job is created.
 var jobLabels = []string{"controller-uid", "job-name", "batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name"}
 
-// asCreated is a copy of a Job without what differs each time it is created.
-func asCreated(job map[string]any) map[string]any {
+// withoutGeneratedFields is a copy of a Job without what differs each time it is created.
+func withoutGeneratedFields(job map[string]any) map[string]any {
 	out := maps.Clone(job)
 	meta := maps.Clone(asMap(job["metadata"]))
 	spec := maps.Clone(asMap(job["spec"]))

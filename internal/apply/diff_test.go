@@ -88,11 +88,11 @@ spec:
     metadata: {labels: {l: a, controller-uid: y, batch.kubernetes.io/job-name: a-y}}
     spec: {containers: [{name: a, image: b}]}
 `)
-	if d := cmp.Diff([]string{"spec.template.spec.containers[a].image"}, changedFields(asCreated(live), asCreated(next))); d != "" {
+	if d := cmp.Diff([]string{"spec.template.spec.containers[a].image"}, changedFields(withoutGeneratedFields(live), withoutGeneratedFields(next))); d != "" {
 		t.Error(d)
 	}
 	if live["spec"].(map[string]any)["selector"] == nil {
 		t.Error("the live object was changed")
 	}
-	asCreated(map[string]any{}) // whatever is missing
+	withoutGeneratedFields(map[string]any{}) // whatever is missing
 }

@@ -16,11 +16,11 @@ import (
 type Drift struct {
 	ID manifest.ID
 	// Fields are what had been changed, sorted by path, each once and never with a value.
-	Fields []Strayed
+	Fields []DriftedField
 }
 
-// Strayed is a field that was not ours any more.
-type Strayed struct {
+// DriftedField is a field that was not ours any more.
+type DriftedField struct {
 	Path string
 	// Manager is the field manager that has it now; empty when the field, or who holds it, was removed.
 	Manager string
@@ -33,73 +33,73 @@ type Strayed struct {
 // gone. So the fields that we would have are held against those that we have. Without our mark on the object, or
 // with another one, the fields of other managers are all that can be told from what is wanted anew.
 func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *Drift {
-	wanted, err := c.fields(want)
+	desired, err := c.fieldSet(want)
 	if err != nil {
 		return nil
 	}
 	mark := want.Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied]
-	unmoved := mark != "" && mark == live.GetAnnotations()[v1alpha1.AnnotationApplied]
+	sameDigest := mark != "" && mark == live.GetAnnotations()[v1alpha1.AnnotationApplied]
 	mine, ok := ownedFields(live, c.FieldManager, want.ID().APIVersion)
 	if !ok {
-		if unmoved && !slices.ContainsFunc(entries(live), c.ours) {
-			return &Drift{ID: want.ID(), Fields: []Strayed{{Path: "metadata.managedFields"}}}
+		if sameDigest && !slices.ContainsFunc(managedEntries(live), c.ours) {
+			return &Drift{ID: want.ID(), Fields: []DriftedField{{Path: "metadata.managedFields"}}}
 		}
 		return nil // applied in another version of the API
 	}
-	lost := wanted.Difference(mine)
+	lost := desired.Difference(mine)
 	annotation := fieldpath.MakePathOrDie("metadata", "annotations", v1alpha1.AnnotationApplied)
-	if !unmoved && !lost.Has(annotation) {
+	if !sameDigest && !lost.Has(annotation) {
 		return nil
 	}
-	others := c.others(live)
+	others := c.otherManagers(live)
 	found := map[string]string{}
 	lost.Iterate(func(p fieldpath.Path) {
-		who := holder(others, p)
-		if within(lost, p) || p.Equals(annotation) && lost.Size() > 1 || who == "" && !unmoved {
+		manager := managerOf(others, p)
+		if hasAncestor(lost, p) || p.Equals(annotation) && lost.Size() > 1 || manager == "" && !sameDigest {
 			return
 		}
 		if path := pathOf(p); found[path] == "" {
-			found[path] = who
+			found[path] = manager
 		}
 	})
 	if len(found) == 0 {
 		return nil
 	}
 	d := &Drift{ID: want.ID()}
-	for path, who := range found {
-		d.Fields = append(d.Fields, Strayed{Path: path, Manager: who})
+	for path, manager := range found {
+		d.Fields = append(d.Fields, DriftedField{Path: path, Manager: manager})
 	}
-	slices.SortFunc(d.Fields, func(a, b Strayed) int { return strings.Compare(a.Path, b.Path) })
+	slices.SortFunc(d.Fields, func(a, b DriftedField) int { return strings.Compare(a.Path, b.Path) })
 	return d
 }
 
 // ours tells whether an entry holds what our applies hold.
-func (c *Cluster) ours(e entry) bool { return e.appliedBy(c.FieldManager) }
+func (c *Cluster) ours(e managedEntry) bool { return e.appliedBy(c.FieldManager) }
 
-// held are the fields of one manager.
-type held struct {
+// managerFields are the fields of one manager.
+type managerFields struct {
 	manager string
 	at      string
 	fields  *fieldpath.Set
 }
 
-// others are the fields that other managers hold, those that wrote last first.
-func (c *Cluster) others(live *unstructured.Unstructured) []held {
-	var out []held
-	for _, e := range entries(live) {
+// otherManagers are the fields that other managers hold, those that wrote last first.
+func (c *Cluster) otherManagers(live *unstructured.Unstructured) []managerFields {
+	var out []managerFields
+	for _, e := range managedEntries(live) {
 		if c.ours(e) {
 			continue
 		}
 		if set, ok := e.set(); ok {
-			out = append(out, held{e.manager, e.time, set})
+			out = append(out, managerFields{e.manager, e.time, set})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b held) int { return strings.Compare(b.at, a.at) })
+	slices.SortStableFunc(out, func(a, b managerFields) int { return strings.Compare(b.at, a.at) })
 	return out
 }
 
-// holder is who has a field.
-func holder(others []held, p fieldpath.Path) string {
+// managerOf is who has a field.
+func managerOf(others []managerFields, p fieldpath.Path) string {
 	for _, o := range others {
 		if o.fields.Has(p) {
 			return o.manager
@@ -108,8 +108,8 @@ func holder(others []held, p fieldpath.Path) string {
 	return ""
 }
 
-// within tells whether a path is inside of another one in the set, such as an item of a list.
-func within(s *fieldpath.Set, p fieldpath.Path) bool {
+// hasAncestor tells whether a path is inside of another one in the set, such as an item of a list.
+func hasAncestor(s *fieldpath.Set, p fieldpath.Path) bool {
 	for n := 1; n < len(p); n++ {
 		if s.Has(p[:n]) {
 			return true
@@ -142,14 +142,14 @@ func pathOf(p fieldpath.Path) string {
 		case e.Index != nil:
 			path, list = fmt.Sprintf("%s[%d]", path, *e.Index), ""
 		default:
-			return shortened(path)
+			return truncatePath(path)
 		}
 	}
-	return shortened(path)
+	return truncatePath(path)
 }
 
-// shortened keeps a path within bounds.
-func shortened(path string) string {
+// truncatePath keeps a path within bounds.
+func truncatePath(path string) string {
 	if len(path) > maxPath {
 		return strings.ToValidUTF8(path[:maxPath], "") + "…"
 	}

@@ -124,12 +124,12 @@ func TestADriftThatIsOvertakenIsTold(t *testing.T) {
 	b.mustApply(example)
 	b.patch(b.get("v1", "ConfigMap", "config"), `{"data":{"a":"theirs"}}`)
 	b.patch(b.get("apps/v1", "Deployment", "example"), `{"spec":{"replicas":5}}`)
-	wanted := b.decorate(example)
-	obs := b.observe(wanted)
+	desired := b.decorate(example)
+	obs := b.observe(desired)
 	if err := b.other.Delete(b.ctx, b.get("apps/v1", "Deployment", "example")); err != nil {
 		t.Fatal(err)
 	}
-	rehearsal, err := b.cluster.Rehearse(b.ctx, b.owner, wanted, obs, false)
+	rehearsal, err := b.cluster.DryRun(b.ctx, b.owner, desired, obs, false)
 	if err == nil {
 		_, err = b.cluster.Apply(b.ctx, b.owner, rehearsal)
 	}

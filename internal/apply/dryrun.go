@@ -17,18 +17,18 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Rehearsal is what the cluster says, in dry runs, about making it hold a set. Every list is in the set's
+// Changeset is what the cluster says, in dry runs, about making it hold a set. Every list is in the set's
 // order. It is good for one Apply.
-type Rehearsal struct {
+type Changeset struct {
 	// Changes are the wanted objects that exist and that an apply would change, or would have to wait for.
 	Changes []Change
 	// Refused are objects that the cluster does not accept.
 	Refused []Refusal
-	// Taken are objects that exist and that the owner does not control. When there are any, and when an object
+	// Foreign are objects that exist and that the owner does not control. When there are any, and when an object
 	// is not for the owner to have, nothing is rehearsed.
-	Taken []manifest.ID
+	Foreign []manifest.ID
 
-	wanted    manifest.Set
+	desired   manifest.Set
 	live      map[manifest.ID]*unstructured.Unstructured
 	steps     []step
 	unchanged []manifest.ID
@@ -36,7 +36,7 @@ type Rehearsal struct {
 }
 
 // Accepted tells whether nothing is known that stands in the way of an apply.
-func (r *Rehearsal) Accepted() bool { return len(r.Refused) == 0 && len(r.Taken) == 0 }
+func (r *Changeset) Accepted() bool { return len(r.Refused) == 0 && len(r.Foreign) == 0 }
 
 // Change is an object that exists and that an apply would change.
 type Change struct {
@@ -45,8 +45,8 @@ type Change struct {
 	Fields []string
 	// Rerun tells that the object is a Job that is deleted and created anew, and so runs again.
 	Rerun bool
-	// Leaving tells that the object is being deleted already, and is created anew once it is gone.
-	Leaving bool
+	// Terminating tells that the object is being deleted already, and is created anew once it is gone.
+	Terminating bool
 	// Unknown tells that the cluster could not say beforehand what would change.
 	Unknown bool
 	// Refused tells that the cluster does not accept the change, which therefore is not known.
@@ -70,37 +70,37 @@ type told struct {
 	unknown bool
 }
 
-// Rehearse asks the cluster in dry runs whether it accepts each object of the decorated set that differs from
+// DryRun asks the cluster in dry runs whether it accepts each object of the decorated set that differs from
 // what was observed, and what it would change. It makes no request for an object that is as wanted. With
 // recall, it makes none either for one that the cluster accepted when it was rehearsed last, if the wanted and
 // the live object are still the same; a refusal is never recalled.
 //
 // An error means that the cluster failed or that an object moved meanwhile (fault.Conflict).
-func (c *Cluster) Rehearse(ctx context.Context, o Owner, wanted manifest.Set, obs *Observation, recall bool) (*Rehearsal, error) {
-	r := &Rehearsal{wanted: wanted, live: map[manifest.ID]*unstructured.Unstructured{}}
-	for _, want := range wanted {
-		if reason := c.unfit(o, want); reason != "" {
+func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs *Observation, useCache bool) (*Changeset, error) {
+	r := &Changeset{desired: desired, live: map[manifest.ID]*unstructured.Unstructured{}}
+	for _, want := range desired {
+		if reason := c.validate(o, want); reason != "" {
 			r.Refused = append(r.Refused, Refusal{ID: want.ID(), Reason: reason})
 		}
-		if slices.Contains(obs.Taken, want.ID()) {
-			r.Taken = append(r.Taken, want.ID())
+		if slices.Contains(obs.Foreign, want.ID()) {
+			r.Foreign = append(r.Foreign, want.ID())
 		}
 	}
 	if !r.Accepted() {
 		return r, nil
 	}
 	pods := c.pods(o)
-	for _, want := range wanted {
+	for _, want := range desired {
 		id := want.ID()
 		u, exists := obs.live(id)
 		switch {
 		case exists && u.GetDeletionTimestamp() != nil:
 			r.waiting = append(r.waiting, id)
-			r.Changes = append(r.Changes, Change{ID: id, Leaving: true, Rerun: isJob(want)})
+			r.Changes = append(r.Changes, Change{ID: id, Terminating: true, Rerun: isJob(want)})
 		case !exists && isJob(want) && slices.ContainsFunc(podsOfJob(pods, id.Name), atWork):
 			// The Job of before is gone, and what it started is still at work: never two at once.
 			r.waiting = append(r.waiting, id)
-		case exists && c.same(want, u):
+		case exists && c.upToDate(want, u):
 			r.live[id] = u
 			r.unchanged = append(r.unchanged, id)
 		default:
@@ -110,7 +110,7 @@ func (c *Cluster) Rehearse(ctx context.Context, o Owner, wanted manifest.Set, ob
 			r.steps = append(r.steps, step{want: want, live: u})
 		}
 	}
-	if err := c.rehearseAll(ctx, o, r.steps, recall); err != nil {
+	if err := c.dryRunSteps(ctx, o, r.steps, useCache); err != nil {
 		return nil, err
 	}
 	changes := map[manifest.ID]Change{}
@@ -127,7 +127,7 @@ func (c *Cluster) Rehearse(ctx context.Context, o Owner, wanted manifest.Set, ob
 		}
 	}
 	r.Changes = nil
-	for _, want := range wanted {
+	for _, want := range desired {
 		if change, ok := changes[want.ID()]; ok {
 			r.Changes = append(r.Changes, change)
 		}
@@ -136,23 +136,23 @@ func (c *Cluster) Rehearse(ctx context.Context, o Owner, wanted manifest.Set, ob
 	return r, nil
 }
 
-// atOnce is how many dry runs of one rehearsal are under way at a time: a chart of hundreds of objects is
+// dryRunConcurrency is how many dry runs of one rehearsal are under way at a time: a chart of hundreds of objects is
 // planned in a moment, and the API server's own fairness has the last word.
-const atOnce = 4
+const dryRunConcurrency = 4
 
-// rehearseAll finds out about all steps. After an error it starts no other, and answers with the first in
+// dryRunSteps finds out about all steps. After an error it starts no other, and answers with the first in
 // order.
-func (c *Cluster) rehearseAll(ctx context.Context, o Owner, steps []step, recall bool) error {
+func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, useCache bool) error {
 	var failed atomic.Bool
 	errs := make([]error, len(steps))
 	group := new(errgroup.Group)
-	group.SetLimit(atOnce)
+	group.SetLimit(dryRunConcurrency)
 	for i := range steps {
 		if failed.Load() {
 			break
 		}
 		group.Go(func() error {
-			if errs[i] = c.rehearse(ctx, o, &steps[i], recall); errs[i] != nil {
+			if errs[i] = c.dryRunStep(ctx, o, &steps[i], useCache); errs[i] != nil {
 				failed.Store(true)
 			}
 			return nil
@@ -174,9 +174,9 @@ func (s step) change() Change {
 // visible tells whether anything changes besides who holds which field.
 func (ch Change) visible() bool { return len(ch.Fields) > 0 || ch.Rerun || ch.Unknown || ch.Refused }
 
-// rehearse finds out about one step.
-func (c *Cluster) rehearse(ctx context.Context, o Owner, s *step, recall bool) error {
-	if known, ok := c.rehearsed.get(o.UID, s); ok && recall {
+// dryRunStep finds out about one step.
+func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, useCache bool) error {
+	if known, ok := c.rehearsed.get(o.UID, s); ok && useCache {
 		s.told = known
 		return nil
 	}
@@ -185,30 +185,30 @@ func (c *Cluster) rehearse(ctx context.Context, o Owner, s *step, recall bool) e
 	case err == nil && s.live != nil:
 		s.fields = changedFields(s.live.Object, answer.Object)
 		return nil
-	case noDryRun(err):
+	case isDryRunUnsupported(err):
 		s.unknown = true
 		return nil
 	case s.changesJob() && apierrors.IsInvalid(err) && classify(err) == refused:
 		// A finished Job cannot become another one. If the wanted one is fine by itself, it replaces it.
 		var anew *unstructured.Unstructured
-		anew, err = c.rehearseJob(ctx, o, s.want)
+		anew, err = c.dryRunJobCreate(ctx, o, s.want)
 		switch {
 		case err == nil:
-			s.rerun, s.fields = true, changedFields(asCreated(s.live.Object), asCreated(anew.Object))
+			s.rerun, s.fields = true, changedFields(withoutGeneratedFields(s.live.Object), withoutGeneratedFields(anew.Object))
 			return nil
-		case noDryRun(err), overQuota(err): // the one that goes makes room for one
+		case isDryRunUnsupported(err), isQuotaExceeded(err): // the one that goes makes room for one
 			s.rerun = true
 			return nil
 		}
 	}
-	s.refusal, err = c.judge(err, *s, "dry-run")
+	s.refusal, err = c.interpret(err, *s, "dry-run")
 	return err
 }
 
 func (s step) changesJob() bool { return s.live != nil && isJob(s.want) }
 
-// rehearseJob asks whether the Job could be created, under another name since its own is taken.
-func (c *Cluster) rehearseJob(ctx context.Context, o Owner, want manifest.Object) (*unstructured.Unstructured, error) {
+// dryRunJobCreate asks whether the Job could be created, under another name since its own is taken.
+func (c *Cluster) dryRunJobCreate(ctx context.Context, o Owner, want manifest.Object) (*unstructured.Unstructured, error) {
 	u := want.Clone().Unstructured()
 	u.SetGenerateName(u.GetName() + "-")
 	u.SetName("")

@@ -15,14 +15,14 @@ import (
 )
 
 // noValue fails the test when a rehearsal shows the canary.
-func noValue(t *testing.T, r *apply.Rehearsal) {
+func noValue(t *testing.T, r *apply.Changeset) {
 	t.Helper()
 	if text := fmt.Sprintf("%+v %v", r.Changes, r.Refused); strings.Contains(strings.ToLower(text), "c4n4ry") {
 		t.Errorf("a value shows: %s", text)
 	}
 }
 
-func refusals(r *apply.Rehearsal) []string {
+func refusals(r *apply.Changeset) []string {
 	var out []string
 	for _, x := range r.Refused {
 		out = append(out, x.String())
@@ -207,8 +207,8 @@ func TestNothingIsRehearsedWhenNothingDiffers(t *testing.T) {
 	b := newBench(t)
 	b.mustApply(example)
 	b.requests.reset()
-	for _, recall := range []bool{true, false} {
-		if r := b.rehearse(example, recall); len(r.Changes) > 0 || !r.Accepted() {
+	for _, useCache := range []bool{true, false} {
+		if r := b.rehearse(example, useCache); len(r.Changes) > 0 || !r.Accepted() {
 			t.Errorf("%+v", r)
 		}
 	}
@@ -237,10 +237,10 @@ func TestWhatWasAcceptedIsNotRehearsedAgain(t *testing.T) {
 	text := strings.NewReplacer("example/example:1", "example/example:2", "setup:1", "setup:2", "postgres://c4n4ry", "postgres://other").Replace(example) +
 		"\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: new}}\n"
 	first := b.rehearse(text, true)
-	again := func(text string, recall bool, want int, why string) *apply.Rehearsal {
+	again := func(text string, useCache bool, want int, why string) *apply.Changeset {
 		t.Helper()
 		b.requests.reset()
-		r := b.rehearse(text, recall)
+		r := b.rehearse(text, useCache)
 		if got := b.requests.dryRuns(); len(got) != want {
 			t.Errorf("%s: %d dry runs, want %d: %q", why, len(got), want, got)
 		}
@@ -280,7 +280,7 @@ func TestAnObjectThatIsLeavingIsTold(t *testing.T) {
 	b.apply(text)
 	b.requests.reset()
 	r := b.rehearse(text, true)
-	if d := cmp.Diff([]apply.Change{{ID: id("batch/v1", "Job", "setup"), Leaving: true, Rerun: true}}, r.Changes); d != "" || len(b.requests.dryRuns()) > 0 {
+	if d := cmp.Diff([]apply.Change{{ID: id("batch/v1", "Job", "setup"), Terminating: true, Rerun: true}}, r.Changes); d != "" || len(b.requests.dryRuns()) > 0 {
 		t.Error(d, b.requests.dryRuns())
 	}
 	b.patch(b.get("batch/v1", "Job", "setup"), `{"metadata":{"finalizers":null}}`)

@@ -19,13 +19,13 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// othersPerPage is how many objects of others one request reads.
-const othersPerPage = 250
+// pageSize is how many objects of others one request reads.
+const pageSize = 250
 
-// Others reads the objects of these kinds in the owner's namespace that the owner does not control and that are
+// ForeignObjects reads the objects of these kinds in the owner's namespace that the owner does not control and that are
 // not on their way out. Those of other owners, which may be many, come from the cache and must not be changed; the API
 // server is asked, each time, for those without the OwnerLabel.
-func (c *Cluster) Others(ctx context.Context, o Owner, kinds ...schema.GroupVersionKind) (manifest.Set, error) {
+func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, kinds ...schema.GroupVersionKind) (manifest.Set, error) {
 	var out manifest.Set
 	take := func(gvk schema.GroupVersionKind, items []unstructured.Unstructured) {
 		for i := range items {
@@ -41,8 +41,8 @@ func (c *Cluster) Others(ctx context.Context, o Owner, kinds ...schema.GroupVers
 	}
 	for _, gvk := range kinds {
 		listed := gvk.GroupVersion().WithKind(gvk.Kind + "List")
-		asked := []client.ListOption{client.InNamespace(o.Namespace), client.Limit(othersPerPage)}
-		if c.serves(gvk) {
+		asked := []client.ListOption{client.InNamespace(o.Namespace), client.Limit(pageSize)}
+		if c.manages(gvk) {
 			labelled, err := labels.NewRequirement(c.OwnerLabel, selection.Exists, nil)
 			if err != nil {
 				return nil, err
@@ -52,7 +52,7 @@ func (c *Cluster) Others(ctx context.Context, o Owner, kinds ...schema.GroupVers
 			err = c.Cache.List(ctx, list, client.InNamespace(o.Namespace), client.UnsafeDisableDeepCopy,
 				client.MatchingLabelsSelector{Selector: labels.NewSelector().Add(*labelled)})
 			if err != nil {
-				return nil, failed(err, "list %s objects", gvk.Kind)
+				return nil, clusterError(err, "list %s objects", gvk.Kind)
 			}
 			take(gvk, list.Items)
 			asked = append(asked, c.unowned())
@@ -65,7 +65,7 @@ func (c *Cluster) Others(ctx context.Context, o Owner, kinds ...schema.GroupVers
 				break
 			}
 			if err != nil {
-				return nil, failed(err, "list %s objects", gvk.Kind)
+				return nil, clusterError(err, "list %s objects", gvk.Kind)
 			}
 			take(gvk, list.Items)
 			if next = list.GetContinue(); next == "" {
@@ -94,17 +94,17 @@ type Pod struct {
 	Owner manifest.ID
 }
 
-// Pods reads the metadata of the pods in the owner's namespace that have not ended and are not on their way out, but for
+// ForeignPods reads the metadata of the pods in the owner's namespace that have not ended and are not on their way out, but for
 // those with the OwnerLabel, whose Deployments and Jobs stand for them; in the order of their names. It asks the API
 // server, each time.
-func (c *Cluster) Pods(ctx context.Context, o Owner) ([]Pod, error) {
+func (c *Cluster) ForeignPods(ctx context.Context, o Owner) ([]Pod, error) {
 	var out []Pod
 	for next := ""; ; {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(schema.GroupVersionKind{Version: "v1", Kind: "PodList"})
-		err := c.Live.List(ctx, list, client.InNamespace(o.Namespace), c.unowned(), unended, client.Limit(othersPerPage), client.Continue(next))
+		err := c.Live.List(ctx, list, client.InNamespace(o.Namespace), c.unowned(), notFinished, client.Limit(pageSize), client.Continue(next))
 		if err != nil {
-			return nil, failed(err, "list pods")
+			return nil, clusterError(err, "list pods")
 		}
 		for i := range list.Items {
 			if pod := &list.Items[i]; pod.DeletionTimestamp == nil {
@@ -117,8 +117,8 @@ func (c *Cluster) Pods(ctx context.Context, o Owner) ([]Pod, error) {
 	}
 }
 
-// unended leaves out what keeps no labels busy any more.
-var unended = client.MatchingFieldsSelector{Selector: fields.AndSelectors(
+// notFinished leaves out what keeps no labels busy any more.
+var notFinished = client.MatchingFieldsSelector{Selector: fields.AndSelectors(
 	fields.OneTermNotEqualSelector("status.phase", "Succeeded"), fields.OneTermNotEqualSelector("status.phase", "Failed"),
 )}
 
@@ -145,8 +145,8 @@ type settled struct {
 	kept map[types.UID][sha256.Size]byte
 }
 
-// Settle remembers that this is fine beside the objects of others, in place of what was before.
-func (c *Cluster) Settle(owner types.UID, what []byte) {
+// MarkChecked remembers that this is fine beside the objects of others, in place of what was before.
+func (c *Cluster) MarkChecked(owner types.UID, what []byte) {
 	c.beside.mu.Lock()
 	defer c.beside.mu.Unlock()
 	if c.beside.kept == nil {
@@ -155,8 +155,8 @@ func (c *Cluster) Settle(owner types.UID, what []byte) {
 	c.beside.kept[owner] = sha256.Sum256(what)
 }
 
-// Settled tells whether this was settled last.
-func (c *Cluster) Settled(owner types.UID, what []byte) bool {
+// Checked tells whether this was settled last.
+func (c *Cluster) Checked(owner types.UID, what []byte) bool {
 	c.beside.mu.Lock()
 	defer c.beside.mu.Unlock()
 	sum, ok := c.beside.kept[owner]

@@ -25,7 +25,7 @@ func TestOthersAreThoseThatTheOwnerDoesNotControl(t *testing.T) {
 	// Those with the label come from the cache.
 	c := b.cluster.Cache
 	b.cluster.Cache = seen{c, &cached}
-	others, err := b.cluster.Others(b.ctx, b.owner,
+	others, err := b.cluster.ForeignObjects(b.ctx, b.owner,
 		schema.GroupVersionKind{Version: "v1", Kind: "Service"},
 		schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "Deployment"},
 		schema.GroupVersionKind{Group: "example.org", Version: "v1", Kind: "NotServed"})
@@ -80,7 +80,7 @@ func TestPodsAreToldWithTheirOwners(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.requests.reset()
-	pods, err := b.cluster.Pods(b.ctx, b.owner)
+	pods, err := b.cluster.ForeignPods(b.ctx, b.owner)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,19 +102,19 @@ func TestPodsAreToldWithTheirOwners(t *testing.T) {
 func TestWhatWasSettledIsRememberedUntilForgotten(t *testing.T) {
 	b := newBench(t)
 	uid := b.owner.UID
-	if b.cluster.Settled(uid, []byte("a")) {
+	if b.cluster.Checked(uid, []byte("a")) {
 		t.Error("settled from the beginning")
 	}
-	b.cluster.Settle(uid, []byte("a"))
-	if !b.cluster.Settled(uid, []byte("a")) || b.cluster.Settled(uid, []byte("b")) || b.cluster.Settled("other", []byte("a")) {
+	b.cluster.MarkChecked(uid, []byte("a"))
+	if !b.cluster.Checked(uid, []byte("a")) || b.cluster.Checked(uid, []byte("b")) || b.cluster.Checked("other", []byte("a")) {
 		t.Error("not what was settled")
 	}
-	b.cluster.Settle(uid, []byte("b"))
-	if b.cluster.Settled(uid, []byte("a")) {
+	b.cluster.MarkChecked(uid, []byte("b"))
+	if b.cluster.Checked(uid, []byte("a")) {
 		t.Error("what was settled before counts")
 	}
 	b.cluster.Forget(uid)
-	if b.cluster.Settled(uid, []byte("b")) {
+	if b.cluster.Checked(uid, []byte("b")) {
 		t.Error("not forgotten")
 	}
 }

@@ -63,7 +63,7 @@ func Assess(live manifest.Set, pods []*corev1.Pod, remembered []v1alpha1.JobRun)
 		}
 		id := o.ID()
 		r := rolloutOf(o.Unstructured())
-		state, reason := r.state(worst(podsOf(pods, id.Name, r.set), live))
+		state, reason := r.state(worstProblem(podsOf(pods, id.Name, r.replicaSet), live))
 		h.Components = append(h.Components, v1alpha1.Component{
 			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: reason,
 		})
@@ -109,10 +109,10 @@ type rollout struct {
 	desired, total, updated, ready, available int64
 
 	observed    bool // the controller has seen this generation
-	progressing cond
-	failing     cond // ReplicaFailure
+	progressing statusCondition
+	failing     statusCondition // ReplicaFailure
 
-	set string // the name of the ReplicaSet that is rolled out; empty when the Deployment does not tell
+	replicaSet string // the name of the ReplicaSet that is rolled out; empty when the Deployment does not tell
 }
 
 func rolloutOf(u *unstructured.Unstructured) rollout {
@@ -137,7 +137,7 @@ func rolloutOf(u *unstructured.Unstructured) rollout {
 	if _, after, ok := strings.Cut(r.progressing.message, `"`); ok {
 		name, _, _ := strings.Cut(after, `"`)
 		if strings.HasPrefix(name, u.GetName()+"-") {
-			r.set = name
+			r.replicaSet = name
 		}
 	}
 	return r
@@ -145,18 +145,18 @@ func rolloutOf(u *unstructured.Unstructured) rollout {
 
 // state is the Deployment's state and what keeps it from Ready. pods is what is wrong with the pods that are rolled
 // out.
-func (r rollout) state(pods trouble) (State, string) {
+func (r rollout) state(pods problem) (State, string) {
 	if !r.observed {
 		return Installing, "the rollout has not started"
 	}
-	missing := r.missing()
+	missing := r.progress()
 	switch {
 	case missing == "":
 		return Ready, ""
 	case r.progressing.reason == "DeploymentPaused":
 		return Degraded, "DeploymentPaused: somebody paused the rollout, " + missing
 	case r.failing.status == "True":
-		return Degraded, uncreated(r.failing.reason, r.failing.message).text
+		return Degraded, diagnoseCreate(r.failing.reason, r.failing.message).text
 	case pods.stalls():
 		return Degraded, pods.text
 	case r.progressing.status == "False":
@@ -171,16 +171,16 @@ func (r rollout) state(pods trouble) (State, string) {
 	return Installing, missing
 }
 
-func explained(missing string, pods trouble) string {
+func explained(missing string, pods problem) string {
 	if pods.text == "" {
 		return missing
 	}
 	return missing + ", " + pods.text
 }
 
-// missing says in what the rollout is not complete: all pods are of the new template, all are available, and
+// progress says in what the rollout is not complete: all pods are of the new template, all are available, and
 // no pod of an older one is left.
-func (r rollout) missing() string {
+func (r rollout) progress() string {
 	switch {
 	case r.updated < r.desired:
 		return fmt.Sprintf("%d of %d pods updated", r.updated, r.desired)
@@ -194,23 +194,23 @@ func (r rollout) missing() string {
 	return ""
 }
 
-// cond is a condition as far as it is used. The message is recognised, and never repeated.
-type cond struct {
+// statusCondition is a condition as far as it is used. The message is recognised, and never repeated.
+type statusCondition struct {
 	status, reason, message string
 	since                   *metav1.Time
 }
 
 // condition reads a condition, empty for none; a reason that is no single word is dropped.
-func condition(u *unstructured.Unstructured, kind string) cond {
+func condition(u *unstructured.Unstructured, kind string) statusCondition {
 	list, _, err := unstructured.NestedSlice(u.Object, "status", "conditions")
 	if err != nil {
-		return cond{}
+		return statusCondition{}
 	}
 	for _, m := range mapItems(list) {
 		if m["type"] != kind {
 			continue
 		}
-		var c cond
+		var c statusCondition
 		c.status, _ = m["status"].(string)
 		reason, _ := m["reason"].(string)
 		c.reason = word(reason)
@@ -219,5 +219,5 @@ func condition(u *unstructured.Unstructured, kind string) cond {
 		c.since = timeOf(since)
 		return c
 	}
-	return cond{}
+	return statusCondition{}
 }

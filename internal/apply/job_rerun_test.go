@@ -133,8 +133,8 @@ func TestAJobIsNotDeletedWhenAnotherObjectIsRefused(t *testing.T) {
 func TestARerunIsGuardedAgainstRaces(t *testing.T) {
 	b := newBench(t)
 	b.mustApply(jobText)
-	wanted := b.decorate(strings.Replace(jobText, "setup:1", "setup:2", 1))
-	obs := b.observe(wanted)
+	desired := b.decorate(strings.Replace(jobText, "setup:1", "setup:2", 1))
+	obs := b.observe(desired)
 	done := false
 	b.requests.before = func(req *http.Request) {
 		if req.Method == http.MethodDelete && !done {
@@ -145,7 +145,7 @@ func TestARerunIsGuardedAgainstRaces(t *testing.T) {
 			b.create(jobText)
 		}
 	}
-	if _, err := b.applied(b.ctx, wanted, obs); fault.CodeOf(err) != fault.Conflict {
+	if _, err := b.applied(b.ctx, desired, obs); fault.CodeOf(err) != fault.Conflict {
 		t.Errorf("got %v, want a conflict", err)
 	}
 	b.get("batch/v1", "Job", "setup")

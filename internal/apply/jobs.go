@@ -18,8 +18,8 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// mutable are the fields of a Job's spec that can change while it exists, so that it does not run again.
-var mutable = []string{
+// mutableJobFields are the fields of a Job's spec that can change while it exists, so that it does not run again.
+var mutableJobFields = []string{
 	"activeDeadlineSeconds", "backoffLimit", "maxFailedIndexes", "parallelism", "podReplacementPolicy", "suspend", "ttlSecondsAfterFinished",
 }
 
@@ -31,9 +31,9 @@ func Run(job manifest.Object, m Marks) string {
 	return o.Unstructured().GetAnnotations()[v1alpha1.AnnotationRun]
 }
 
-func runOf(job manifest.Object, owner Owner) string {
+func runID(job manifest.Object, owner Owner) string {
 	spec := maps.Clone(asMap(job.Tree["spec"]))
-	for _, field := range mutable {
+	for _, field := range mutableJobFields {
 		delete(spec, field)
 	}
 	text, err := json.Marshal([]any{owner.UID, job.ID().Name, spec}) // maps are written in key order
@@ -97,7 +97,7 @@ func jobs(live manifest.Set, pods []*corev1.Pod, remembered []v1alpha1.JobRun) [
 	var out []job
 	for _, o := range live {
 		if isJob(o) {
-			out = append(out, jobOf(o, pods, live).recalled(remembered))
+			out = append(out, jobOf(o, pods, live).withRecordedReason(remembered))
 		}
 	}
 	for _, r := range remembered {
@@ -115,9 +115,9 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set) job {
 	u := o.Unstructured()
 	j := job{JobRun: v1alpha1.JobRun{
 		Name: u.GetName(), State: v1alpha1.JobRunning, Run: u.GetAnnotations()[v1alpha1.AnnotationRun],
-		StartTime: moment(u.GetCreationTimestamp()),
+		StartTime: timeOrNil(u.GetCreationTimestamp()),
 	}}
-	trouble := worst(slices.DeleteFunc(podsOfJob(pods, j.Name), func(p *corev1.Pod) bool {
+	trouble := worstProblem(slices.DeleteFunc(podsOfJob(pods, j.Name), func(p *corev1.Pod) bool {
 		return metav1.GetControllerOfNoCopy(p).UID != u.GetUID()
 	}), live)
 	complete := condition(u, "Complete")
@@ -128,21 +128,21 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set) job {
 		j.State, j.FinishTime = v1alpha1.JobComplete, completion(u, complete)
 	case failed.status == "True":
 		j.State, j.FinishTime, j.Reason = v1alpha1.JobFailed, failed.since, failed.reason
-		if trouble.grade == fails {
+		if trouble.severity == jobPodFailed {
 			j.Reason = cmp.Or(j.Reason, "Failed") + ": " + trouble.text
 		}
 	case suspended:
 		j.State = v1alpha1.JobSuspended
-	case trouble.grade > mild:
+	case trouble.severity > starting:
 		j.Reason = trouble.text
 		// One whose pods fail or crash tries again until it gives up by itself.
-		j.stuck = trouble.stalls() && trouble.grade != crashes
+		j.stuck = trouble.stalls() && trouble.severity != crashLooping
 	}
 	return j
 }
 
-// recalled is the run with what was known of how it failed, when the pods that told are gone.
-func (j job) recalled(remembered []v1alpha1.JobRun) job {
+// withRecordedReason is the run with what was known of how it failed, when the pods that told are gone.
+func (j job) withRecordedReason(remembered []v1alpha1.JobRun) job {
 	for _, r := range remembered {
 		if r.Run == j.Run && r.State == j.State && strings.HasPrefix(r.Reason, j.Reason) {
 			j.Reason = r.Reason
@@ -172,7 +172,7 @@ func (j job) health() (State, string) {
 
 // completion is when a Job was complete: what its status has for it, which may be of another second than the condition,
 // as the Job controller looks at the clock for each. A condition alone is enough for one that somebody else sets.
-func completion(u *unstructured.Unstructured, complete cond) *metav1.Time {
+func completion(u *unstructured.Unstructured, complete statusCondition) *metav1.Time {
 	at, _, _ := unstructured.NestedString(u.Object, "status", "completionTime")
 	return cmp.Or(timeOf(at), complete.since)
 }
@@ -183,10 +183,10 @@ func timeOf(s string) *metav1.Time {
 	if err != nil {
 		return nil
 	}
-	return moment(metav1.NewTime(at))
+	return timeOrNil(metav1.NewTime(at))
 }
 
-func moment(t metav1.Time) *metav1.Time {
+func timeOrNil(t metav1.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
 	}

@@ -211,9 +211,9 @@ func (b *bench) decorate(text string) manifest.Set {
 	return apply.Decorate(parse(b.t, text), marksOf(b.owner))
 }
 
-func (b *bench) observe(wanted manifest.Set) *apply.Observation {
+func (b *bench) observe(desired manifest.Set) *apply.Observation {
 	b.t.Helper()
-	obs, err := b.cluster.Observe(b.ctx, b.owner, wanted.IDs())
+	obs, err := b.cluster.Observe(b.ctx, b.owner, desired.IDs())
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -223,8 +223,8 @@ func (b *bench) observe(wanted manifest.Set) *apply.Observation {
 // apply observes and applies, and fails the test on an error.
 func (b *bench) apply(text string) apply.Report {
 	b.t.Helper()
-	wanted := b.decorate(text)
-	r, err := b.applied(b.ctx, wanted, b.observe(wanted))
+	desired := b.decorate(text)
+	r, err := b.applied(b.ctx, desired, b.observe(desired))
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -232,8 +232,8 @@ func (b *bench) apply(text string) apply.Report {
 }
 
 // applied rehearses and applies what was observed before.
-func (b *bench) applied(ctx context.Context, wanted manifest.Set, obs *apply.Observation) (apply.Report, error) {
-	rehearsal, err := b.cluster.Rehearse(ctx, b.owner, wanted, obs, false)
+func (b *bench) applied(ctx context.Context, desired manifest.Set, obs *apply.Observation) (apply.Report, error) {
+	rehearsal, err := b.cluster.DryRun(ctx, b.owner, desired, obs, false)
 	if err != nil {
 		return apply.Report{}, err
 	}
@@ -241,10 +241,10 @@ func (b *bench) applied(ctx context.Context, wanted manifest.Set, obs *apply.Obs
 }
 
 // rehearse observes and rehearses.
-func (b *bench) rehearse(text string, recall bool) *apply.Rehearsal {
+func (b *bench) rehearse(text string, useCache bool) *apply.Changeset {
 	b.t.Helper()
-	wanted := b.decorate(text)
-	r, err := b.cluster.Rehearse(b.ctx, b.owner, wanted, b.observe(wanted), recall)
+	desired := b.decorate(text)
+	r, err := b.cluster.DryRun(b.ctx, b.owner, desired, b.observe(desired), useCache)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -263,8 +263,8 @@ func (b *bench) mustApply(text string) apply.Report {
 
 func (b *bench) prune(text string) []string {
 	b.t.Helper()
-	wanted := b.decorate(text)
-	ids, err := b.cluster.Prune(b.ctx, b.owner, wanted.IDs(), b.observe(wanted))
+	desired := b.decorate(text)
+	ids, err := b.cluster.Prune(b.ctx, b.owner, desired.IDs(), b.observe(desired))
 	if err != nil {
 		b.t.Fatal(err)
 	}

@@ -13,13 +13,13 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// same tells whether applying want would change nothing that live says about it: it is what was applied last
+// upToDate tells whether applying want would change nothing that live says about it: it is what was applied last
 // (by digest), every field of it is still ours and no other one is (a field that somebody else changed or
 // removed is no longer ours), nobody is left who wrote one of them before, and a Secret's data, which the digest leaves
 // out, is equal.
 //
 // It is never wrongly true; that it is wrongly false costs one write that changes nothing.
-func (c *Cluster) same(want manifest.Object, live *unstructured.Unstructured) bool {
+func (c *Cluster) upToDate(want manifest.Object, live *unstructured.Unstructured) bool {
 	mark := want.Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied]
 	if mark == "" || mark != live.GetAnnotations()[v1alpha1.AnnotationApplied] {
 		return false
@@ -31,7 +31,7 @@ func (c *Cluster) same(want manifest.Object, live *unstructured.Unstructured) bo
 	if !ok {
 		return false
 	}
-	fields, err := c.fields(want)
+	fields, err := c.fieldSet(want)
 	return err == nil && fields.Equals(mine) && !shared(live, mine)
 }
 
@@ -40,7 +40,7 @@ func sameData(want, live map[string]any) bool {
 	have := asMap(digests(live))
 	for key, value := range asMap(digests(want)) {
 		text, _ := value.(string)
-		if !strings.HasPrefix(text, digestMark) || have[key] != value {
+		if !strings.HasPrefix(text, digestPrefix) || have[key] != value {
 			return false
 		}
 	}
@@ -51,7 +51,7 @@ func sameData(want, live map[string]any) bool {
 // in. A set in another version does not count: applying anew moves it.
 func ownedFields(live *unstructured.Unstructured, manager, apiVersion string) (*fieldpath.Set, bool) {
 	var set *fieldpath.Set
-	for _, e := range entries(live) {
+	for _, e := range managedEntries(live) {
 		if !e.appliedBy(manager) {
 			continue
 		}
@@ -66,8 +66,8 @@ func ownedFields(live *unstructured.Unstructured, manager, apiVersion string) (*
 	return set, set != nil
 }
 
-// fields is the set of fields that applying the object would own.
-func (c *Cluster) fields(o manifest.Object) (*fieldpath.Set, error) {
+// fieldSet is the set of fields that applying the object would own.
+func (c *Cluster) fieldSet(o manifest.Object) (*fieldpath.Set, error) {
 	typed, err := c.types().ObjectToTyped(o.Unstructured())
 	if err != nil {
 		return nil, err

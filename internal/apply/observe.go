@@ -22,13 +22,13 @@ import (
 type Observation struct {
 	// Owned are the live objects that the owner controls, with its label or wanted, in apply order.
 	Owned manifest.Set
-	// Taken are wanted objects that exist and that the owner does not control.
-	Taken []manifest.ID
-	// Holders are the names of the owners of our kind that control objects of Taken.
-	Holders map[manifest.ID]string
-	// Leaving are those of Taken that are on their way out: being deleted, or controlled by an owner of the
+	// Foreign are wanted objects that exist and that the owner does not control.
+	Foreign []manifest.ID
+	// ForeignOwners are the names of the owners of our kind that control objects of Taken.
+	ForeignOwners map[manifest.ID]string
+	// ForeignTerminating are those of Taken that are on their way out: being deleted, or controlled by an owner of the
 	// same name that is no more, and so about to be collected.
-	Leaving []manifest.ID
+	ForeignTerminating []manifest.ID
 	// Terminating are those of Owned that are being deleted.
 	Terminating []manifest.ID
 	// Asked tells that the cache did not hold everything that is wanted, and the cluster was asked.
@@ -48,7 +48,7 @@ func (o *Observation) live(id manifest.ID) (*unstructured.Unstructured, bool) {
 // not there. Of an object that the owner does not control it reads the metadata only. Wanted objects of other
 // kinds than Kinds, of kinds that the cluster does not serve, and with names that no object can have, do not
 // exist.
-func (c *Cluster) Observe(ctx context.Context, o Owner, wanted []manifest.ID) (*Observation, error) {
+func (c *Cluster) Observe(ctx context.Context, o Owner, desired []manifest.ID) (*Observation, error) {
 	obs := &Observation{}
 	seen, listed := map[manifest.ID]bool{}, map[manifest.ID]bool{}
 	for _, gvk := range c.Kinds {
@@ -66,21 +66,21 @@ func (c *Cluster) Observe(ctx context.Context, o Owner, wanted []manifest.ID) (*
 			}
 			if controlledBy(u, o.UID) {
 				seen[id] = true
-				obs.own(u)
-			} else if slices.Contains(wanted, id) {
+				obs.addOwned(u)
+			} else if slices.Contains(desired, id) {
 				seen[id] = true
-				obs.take(id, u, o)
+				obs.addForeign(id, u, o)
 			}
 		}
 	}
 	c.recent.settle(o.UID, listed)
-	for _, id := range wanted {
+	for _, id := range desired {
 		if seen[id] {
 			continue
 		}
 		seen[id] = true
 		obs.Asked = true
-		if err := c.ask(ctx, o, id, obs); err != nil {
+		if err := c.getLive(ctx, o, id, obs); err != nil {
 			return nil, err
 		}
 	}
@@ -113,11 +113,11 @@ func (c *Cluster) reserved(name string) bool {
 	return c.ReservedPrefix != "" && strings.HasPrefix(name, c.ReservedPrefix)
 }
 
-// ask looks for a wanted object that the cache does not have: it does not exist, it belongs to somebody else,
+// getLive looks for a wanted object that the cache does not have: it does not exist, it belongs to somebody else,
 // its label was taken off, or the cache has not seen it yet.
-func (c *Cluster) ask(ctx context.Context, o Owner, id manifest.ID, obs *Observation) error {
+func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Observation) error {
 	gvk := id.GVK()
-	if !c.serves(gvk) || id.Name == "" || len(content.IsPathSegmentName(id.Name)) > 0 {
+	if !c.manages(gvk) || id.Name == "" || len(content.IsPathSegmentName(id.Name)) > 0 {
 		return nil
 	}
 	key := client.ObjectKey{Namespace: o.Namespace, Name: id.Name}
@@ -129,14 +129,14 @@ func (c *Cluster) ask(ctx context.Context, o Owner, id manifest.ID, obs *Observa
 		return nil
 	}
 	if err != nil {
-		return failed(err, "look for %s", id)
+		return clusterError(err, "look for %s", id)
 	}
 	if !controlledBy(head, o.UID) {
-		obs.take(id, head, o)
+		obs.addForeign(id, head, o)
 		return nil
 	}
 	if w, ok := c.recent.get(o.UID, id); ok && w.object != nil && w.object.GetResourceVersion() == head.ResourceVersion {
-		obs.own(w.object.DeepCopy())
+		obs.addOwned(w.object.DeepCopy())
 		return nil
 	}
 	u := &unstructured.Unstructured{}
@@ -146,17 +146,17 @@ func (c *Cluster) ask(ctx context.Context, o Owner, id manifest.ID, obs *Observa
 		return nil
 	}
 	if err != nil {
-		return failed(err, "read %s", id)
+		return clusterError(err, "read %s", id)
 	}
 	if controlledBy(u, o.UID) {
-		obs.own(u)
+		obs.addOwned(u)
 	} else {
-		obs.take(id, u, o)
+		obs.addForeign(id, u, o)
 	}
 	return nil
 }
 
-func (o *Observation) own(u *unstructured.Unstructured) {
+func (o *Observation) addOwned(u *unstructured.Unstructured) {
 	obj := manifest.Object{Tree: u.Object}
 	o.Owned = append(o.Owned, obj)
 	if u.GetDeletionTimestamp() != nil {
@@ -164,25 +164,25 @@ func (o *Observation) own(u *unstructured.Unstructured) {
 	}
 }
 
-func (o *Observation) take(id manifest.ID, m metav1.Object, owner Owner) {
-	o.Taken = append(o.Taken, id)
+func (o *Observation) addForeign(id manifest.ID, m metav1.Object, owner Owner) {
+	o.Foreign = append(o.Foreign, id)
 	ref := metav1.GetControllerOf(m)
 	like := ref != nil && ref.APIVersion == owner.APIVersion && ref.Kind == owner.Kind
 	former := like && ref.Name == owner.Name
 	if m.GetDeletionTimestamp() != nil || former {
-		o.Leaving = append(o.Leaving, id)
+		o.ForeignTerminating = append(o.ForeignTerminating, id)
 	}
 	if like && !former && len(content.IsDNS1123Subdomain(ref.Name)) == 0 { // the API server takes any text for a name here
-		if o.Holders == nil {
-			o.Holders = map[manifest.ID]string{}
+		if o.ForeignOwners == nil {
+			o.ForeignOwners = map[manifest.ID]string{}
 		}
-		o.Holders[id] = ref.Name
+		o.ForeignOwners[id] = ref.Name
 	}
 }
 
 func (o *Observation) sort() {
 	o.Owned = o.Owned.InApplyOrder()
-	for _, ids := range [][]manifest.ID{o.Taken, o.Leaving, o.Terminating} {
+	for _, ids := range [][]manifest.ID{o.Foreign, o.ForeignTerminating, o.Terminating} {
 		slices.SortFunc(ids, manifest.CompareIDs)
 	}
 }

@@ -20,8 +20,8 @@ func TestObserve(t *testing.T) {
 
 	t.Run("names what is owned, in apply order, without values Secrets and foreign objects", func(t *testing.T) {
 		obs := b.observe(nil)
-		if d := cmp.Diff(everything, names(obs.Owned.IDs())); d != "" || len(obs.Taken) > 0 {
-			t.Error(d, obs.Taken)
+		if d := cmp.Diff(everything, names(obs.Owned.IDs())); d != "" || len(obs.Foreign) > 0 {
+			t.Error(d, obs.Foreign)
 		}
 	})
 	t.Run("ignores what cannot exist or is no business of ours", func(t *testing.T) {
@@ -34,7 +34,7 @@ func TestObserve(t *testing.T) {
 			{APIVersion: "a/b/c", Kind: "Secret", Name: "x"},
 			{},
 		})
-		if err != nil || len(obs.Taken) > 0 {
+		if err != nil || len(obs.Foreign) > 0 {
 			t.Error(err, obs)
 		}
 		for _, line := range b.requests.all() {
@@ -50,8 +50,8 @@ func TestObserve(t *testing.T) {
 		if err != nil || len(obs.Owned) != len(everything) {
 			t.Fatal(err)
 		}
-		wanted := b.decorate(`{apiVersion: example.org/v1, kind: Widget, metadata: {name: w}}`)
-		r, err := c.Rehearse(b.ctx, b.owner, wanted, obs, true)
+		desired := b.decorate(`{apiVersion: example.org/v1, kind: Widget, metadata: {name: w}}`)
+		r, err := c.DryRun(b.ctx, b.owner, desired, obs, true)
 		if err != nil || len(r.Refused) != 1 || r.Refused[0].String() != "Widget/w: not accepted by the cluster (NotServed)" {
 			t.Errorf("got %v and %+v", err, r.Refused)
 		}
@@ -59,8 +59,8 @@ func TestObserve(t *testing.T) {
 	t.Run("finds what lost its label", func(t *testing.T) {
 		b.patch(b.get("v1", "ConfigMap", "config"), `{"metadata":{"labels":{"zaentrum.io/addon":null}}}`)
 		obs := b.observe(b.decorate(example))
-		if d := cmp.Diff(everything, names(obs.Owned.IDs())); d != "" || len(obs.Taken) > 0 {
-			t.Error(d, obs.Taken)
+		if d := cmp.Diff(everything, names(obs.Owned.IDs())); d != "" || len(obs.Foreign) > 0 {
+			t.Error(d, obs.Foreign)
 		}
 	})
 	t.Run("reads only the metadata of what it does not own", func(t *testing.T) {
@@ -73,7 +73,7 @@ func TestObserve(t *testing.T) {
 		defer func() { b.requests.before = nil }()
 		b.create(`{apiVersion: v1, kind: Secret, metadata: {name: foreign2}}`)
 		obs, err := b.cluster.Observe(b.ctx, b.owner, []manifest.ID{{APIVersion: "v1", Kind: "Secret", Name: "foreign2"}})
-		if err != nil || len(obs.Taken) != 1 {
+		if err != nil || len(obs.Foreign) != 1 {
 			t.Fatal(err, obs)
 		}
 		if len(accepts) != 1 || !strings.Contains(accepts[0], "PartialObjectMetadata") {
@@ -103,27 +103,27 @@ func TestTakenObjectsAreLeftAlone(t *testing.T) {
 			}
 			before := b.get("v1", "ConfigMap", "config")
 			b.requests.reset()
-			wanted := b.decorate(example)
-			obs := b.observe(wanted)
-			if d := cmp.Diff([]string{"ConfigMap/config"}, names(obs.Taken)); d != "" {
+			desired := b.decorate(example)
+			obs := b.observe(desired)
+			if d := cmp.Diff([]string{"ConfigMap/config"}, names(obs.Foreign)); d != "" {
 				t.Error(d)
 			}
 			leaving := strings.HasPrefix(name, "of an earlier") || strings.HasPrefix(name, "on its way")
-			if (len(obs.Leaving) == 1) != leaving {
-				t.Errorf("leaving: %v", obs.Leaving)
+			if (len(obs.ForeignTerminating) == 1) != leaving {
+				t.Errorf("leaving: %v", obs.ForeignTerminating)
 			}
 			holders := map[manifest.ID]string(nil)
 			if name == "controlled by another" {
 				holders = map[manifest.ID]string{{APIVersion: "v1", Kind: "ConfigMap", Name: "config"}: "another"}
 			}
-			if d := cmp.Diff(holders, obs.Holders); d != "" {
+			if d := cmp.Diff(holders, obs.ForeignOwners); d != "" {
 				t.Errorf("holders: %s", d)
 			}
-			r, err := b.applied(b.ctx, wanted, obs)
+			r, err := b.applied(b.ctx, desired, obs)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if d := cmp.Diff([]string{"ConfigMap/config"}, names(r.Taken)); d != "" || r.Complete() {
+			if d := cmp.Diff([]string{"ConfigMap/config"}, names(r.Foreign)); d != "" || r.Complete() {
 				t.Errorf("complete %v %s", r.Complete(), d)
 			}
 			if got := b.prune("{}"); len(got) > 0 {
@@ -151,12 +151,12 @@ func TestAnObjectThatIsBeingDeletedIsWaitedFor(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.requests.reset()
-	wanted := b.decorate(text)
-	obs := b.observe(wanted)
+	desired := b.decorate(text)
+	obs := b.observe(desired)
 	if d := cmp.Diff([]string{"ConfigMap/config"}, names(obs.Terminating)); d != "" {
 		t.Error(d)
 	}
-	r, err := b.applied(b.ctx, wanted, obs)
+	r, err := b.applied(b.ctx, desired, obs)
 	if err != nil || r.Complete() || !slices.Equal(names(r.Waiting), []string{"ConfigMap/config"}) {
 		t.Errorf("%v %+v", err, r)
 	}

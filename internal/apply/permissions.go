@@ -37,7 +37,7 @@ func (r Right) String() string {
 
 // What the API server says, in words of its own, when a right is missing. An answer is matched from its beginning, so
 // that no admission plugin that quotes what it was given can be taken for one.
-var noRight = lazy.Regexp(`^[a-z0-9.-]+(?: "[^"]*")? is forbidden: User "(?:[^"\\]|\\.)*" ` +
+var rbacDenial = lazy.Regexp(`^[a-z0-9.-]+(?: "[^"]*")? is forbidden: User "(?:[^"\\]|\\.)*" ` +
 	`cannot ([a-z]+) resource "([a-z0-9.-]+(?:/[a-z]+)?)" in API group "([a-z0-9.-]*)"` +
 	`(?: in the namespace "([a-z0-9-]+)"| at the cluster scope)`)
 
@@ -58,12 +58,12 @@ func Denied(err error) (Right, bool) {
 		return Right{}, false
 	}
 	s := status.Status()
-	if m := noRight().FindStringSubmatch(s.Message); m != nil {
-		right := Right{Verb: m[1], Resource: ResourceName(m[3], m[2]), Namespace: m[4]}
-		if right.Namespace == "" {
-			right.Namespace = AllNamespaces
+	if m := rbacDenial().FindStringSubmatch(s.Message); m != nil {
+		permission := Right{Verb: m[1], Resource: ResourceName(m[3], m[2]), Namespace: m[4]}
+		if permission.Namespace == "" {
+			permission.Namespace = AllNamespaces
 		}
-		return right, true
+		return permission, true
 	}
 	switch {
 	case strings.Contains(s.Message, noDelete) && s.Details != nil:

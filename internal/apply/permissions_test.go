@@ -28,14 +28,14 @@ func TestAMissingRightIsNamed(t *testing.T) {
 		"update the owner's finalizers": apierrors.NewForbidden(deployments, "x",
 			errors.New(noFinalizers+": , <nil>")),
 	} {
-		right, ok := Denied(err)
-		if !ok || right.String() != want {
-			t.Errorf("%v: got %q, %t, want %q", err, right, ok, want)
+		permission, ok := Denied(err)
+		if !ok || permission.String() != want {
+			t.Errorf("%v: got %q, %t, want %q", err, permission, ok, want)
 		}
-		if classify(err) != broken {
+		if classify(err) != requestFailed {
 			t.Errorf("%v: is taken for a refusal of the object", err)
 		}
-		if f := fault.From(failed(err, "apply Deployment/x")); f.Code != fault.Cluster || !strings.Contains(f.Message, "no right to "+want) || f.Hint == "" {
+		if f := fault.From(clusterError(err, "apply Deployment/x")); f.Code != fault.Cluster || !strings.Contains(f.Message, "no right to "+want) || f.Hint == "" {
 			t.Errorf("%v: got %s %q, hint %q", err, f.Code, f.Message, f.Hint)
 		}
 	}
@@ -54,8 +54,8 @@ func TestARefusalDeniesNoRight(t *testing.T) {
 		apierrors.NewBadRequest("pods is forbidden: " + words),
 		apierrors.NewForbidden(pods, "x", errors.New(`User "x" cannot get path "/healthz"`)),
 	} {
-		if right, ok := Denied(err); ok {
-			t.Errorf("%v: denies %s", err, right)
+		if permission, ok := Denied(err); ok {
+			t.Errorf("%v: denies %s", err, permission)
 		}
 	}
 }

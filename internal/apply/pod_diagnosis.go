@@ -12,135 +12,135 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// trouble is what keeps a pod from running, in words of our own. The texts of the kubelet, the scheduler and the
+// problem is what keeps a pod from running, in words of our own. The texts of the kubelet, the scheduler and the
 // container runtime are recognised and never repeated: they quote what a chart, a registry or a container wrote. What
 // is named are objects, keys, containers and images, as the pod itself names them.
-type trouble struct {
-	grade grade
-	text  string
+type problem struct {
+	severity severity
+	text     string
 }
 
-// grade is how bad it is. Of several troubles the worst is told.
-type grade int
+// severity is how bad it is. Of several troubles the worst is told.
+type severity int
 
 const (
-	fine     grade = iota
-	mild           // it may pass by itself, and explains why something takes long
-	fails          // a Job's pod ended without success: the Job makes another one, until it gives up
-	noNode         // from here on nobody but a person helps: no node can take it
-	crashes        // it ends again and again
-	noImage        // its image cannot be pulled
-	unfit          // it cannot be started as it is configured
-	rejected       // it cannot even be created
+	healthy       severity = iota
+	starting               // it may pass by itself, and explains why something takes long
+	jobPodFailed           // a Job's pod ended without success: the Job makes another one, until it gives up
+	unschedulable          // from here on nobody but a person helps: no node can take it
+	crashLooping           // it ends again and again
+	pullFailed             // its image cannot be pulled
+	startFailed            // it cannot be started as it is configured
+	createFailed           // it cannot even be created
 )
 
 // stalls tells whether waiting does not help.
-func (t trouble) stalls() bool { return t.grade >= noNode }
+func (t problem) stalls() bool { return t.severity >= unschedulable }
 
-// worst is the worst trouble of pods, the same one whatever their order. Live are the objects beside them.
-func worst(pods []*corev1.Pod, live manifest.Set) trouble {
-	var w trouble
+// worstProblem is the worst trouble of pods, the same one whatever their order. Live are the objects beside them.
+func worstProblem(pods []*corev1.Pod, live manifest.Set) problem {
+	var w problem
 	for _, p := range pods {
-		if t := troubleOf(p, live); cmp.Or(cmp.Compare(t.grade, w.grade), cmp.Compare(w.text, t.text)) > 0 {
+		if t := diagnose(p, live); cmp.Or(cmp.Compare(t.severity, w.severity), cmp.Compare(w.text, t.text)) > 0 {
 			w = t
 		}
 	}
 	return w
 }
 
-// troubleOf is what is wrong with a pod. One that is being deleted has no trouble any more.
-func troubleOf(p *corev1.Pod, live manifest.Set) trouble {
+// diagnose is what is wrong with a pod. One that is being deleted has no trouble any more.
+func diagnose(p *corev1.Pod, live manifest.Set) problem {
 	switch {
 	case p.DeletionTimestamp != nil, p.Status.Phase == corev1.PodSucceeded:
-		return trouble{}
+		return problem{}
 	case p.Status.Phase == corev1.PodFailed:
-		return failure(p)
+		return diagnoseFailed(p)
 	}
 	for _, c := range p.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			return unscheduled(c.Reason, c.Message, live)
+			return diagnoseScheduling(c.Reason, c.Message, live)
 		}
 	}
-	var w trouble
+	var w problem
 	for _, list := range [][]corev1.ContainerStatus{p.Status.InitContainerStatuses, p.Status.ContainerStatuses} {
 		for i := range list {
-			if t := containerTrouble(&list[i]); t.grade > w.grade {
+			if t := diagnoseContainer(&list[i]); t.severity > w.severity {
 				w = t
 			}
 		}
-		if w.grade > mild {
+		if w.severity > starting {
 			return w
 		}
 	}
 	return w
 }
 
-// failure is why a pod ended without success.
-func failure(p *corev1.Pod) trouble {
-	of := mild
+// diagnoseFailed is why a pod ended without success.
+func diagnoseFailed(p *corev1.Pod) problem {
+	of := starting
 	if kind, _ := controller(p); kind == "Job" {
-		of = fails
+		of = jobPodFailed
 	}
 	for _, list := range [][]corev1.ContainerStatus{p.Status.InitContainerStatuses, p.Status.ContainerStatuses} {
 		for i := range list {
 			if t := list[i].State.Terminated; t != nil && t.ExitCode != 0 {
-				return trouble{of, "container " + list[i].Name + " " + exit(t)}
+				return problem{of, "container " + list[i].Name + " " + describeExit(t)}
 			}
 		}
 	}
 	if reason := word(p.Status.Reason); reason != "" {
-		return trouble{of, "its pod failed (" + reason + ")"}
+		return problem{of, "its pod failed (" + reason + ")"}
 	}
-	return trouble{of, "its pod failed"}
+	return problem{of, "its pod failed"}
 }
 
-// containerTrouble is what is wrong with one container of a pod that has a node.
-func containerTrouble(c *corev1.ContainerStatus) trouble {
-	who := "container " + c.Name
+// diagnoseContainer is what is wrong with one container of a pod that has a node.
+func diagnoseContainer(c *corev1.ContainerStatus) problem {
+	container := "container " + c.Name
 	last := c.LastTerminationState.Terminated
 	switch s := c.State; {
 	case s.Waiting != nil:
-		return waiting(c, s.Waiting)
+		return diagnoseWaiting(c, s.Waiting)
 	case s.Terminated != nil && s.Terminated.ExitCode != 0:
-		return crash(c, s.Terminated)
+		return diagnoseCrash(c, s.Terminated)
 	// What was started again has yet to show that it stays up: else each restart would look like a recovery.
-	case s.Running != nil && !c.Ready && c.RestartCount >= loops && last != nil:
-		return crash(c, last)
+	case s.Running != nil && !c.Ready && c.RestartCount >= crashLoopRestarts && last != nil:
+		return diagnoseCrash(c, last)
 	case s.Running != nil && !c.Ready:
-		return trouble{mild, who + " runs and is not ready"}
+		return problem{starting, container + " runs and is not ready"}
 	}
-	return trouble{}
+	return problem{}
 }
 
-// waiting is why the kubelet does not start a container.
-func waiting(c *corev1.ContainerStatus, w *corev1.ContainerStateWaiting) trouble {
-	who := "container " + c.Name
+// diagnoseWaiting is why the kubelet does not start a container.
+func diagnoseWaiting(c *corev1.ContainerStatus, w *corev1.ContainerStateWaiting) problem {
+	container := "container " + c.Name
 	switch w.Reason {
 	case "", "ContainerCreating", "PodInitializing":
-		return trouble{mild, who + " is being created"}
+		return problem{starting, container + " is being created"}
 	case "CrashLoopBackOff":
 		if last := c.LastTerminationState.Terminated; last != nil {
-			return crash(c, last)
+			return diagnoseCrash(c, last)
 		}
-		return trouble{mild, who + " is started again"}
+		return problem{starting, container + " is started again"}
 	case "InvalidImageName":
-		return trouble{noImage, "InvalidImageName: " + c.Image + " is no name of an image"}
+		return problem{pullFailed, "InvalidImageName: " + c.Image + " is no name of an image"}
 	case "ErrImageNeverPull":
-		return trouble{noImage, "ErrImageNeverPull: image " + c.Image + " is not on the node, and may not be pulled"}
+		return problem{pullFailed, "ErrImageNeverPull: image " + c.Image + " is not on the node, and may not be pulled"}
 	case "ErrImagePull", "ImagePullBackOff", "RegistryUnavailable", "ImageInspectError", "SignatureValidationFailed":
 		// The kubelet goes back and forth between the first two: that is one trouble.
-		return trouble{noImage, "ImagePullBackOff: " + unpulled(c.Image, w.Message)}
+		return problem{pullFailed, "ImagePullBackOff: " + diagnosePull(c.Image, w.Message)}
 	case "CreateContainerConfigError":
-		return trouble{unfit, w.Reason + ": " + who + ": " + misconfigured(w.Message)}
+		return problem{startFailed, w.Reason + ": " + container + ": " + describeConfigError(w.Message)}
 	case "RunContainerError", "StartError":
-		return trouble{unfit, unstarted(who, w.Message)}
+		return problem{startFailed, describeStartError(container, w.Message)}
 	case "CreateContainerError", "PreCreateHookError", "PreStartHookError", "PostStartHookError":
-		return trouble{unfit, w.Reason + ": " + who + " cannot be started: see the events of its pod"}
+		return problem{startFailed, w.Reason + ": " + container + " cannot be started: see the events of its pod"}
 	}
 	if reason := word(w.Reason); reason != "" {
-		return trouble{mild, who + " waits (" + reason + ")"}
+		return problem{starting, container + " waits (" + reason + ")"}
 	}
-	return trouble{mild, who + " waits"}
+	return problem{starting, container + " waits"}
 }
 
 // neverStarted tells whether the reason of an end says that the container's own program did not run.
@@ -148,24 +148,24 @@ func neverStarted(reason string) bool {
 	return reason == "StartError" || reason == "ContainerCannotRun"
 }
 
-// loops is how often a container must have been started again to be one that crashes again and again: many end once
+// crashLoopRestarts is how often a container must have been started again to be one that crashes again and again: many end once
 // or twice while what they need is not there yet.
-const loops = 2
+const crashLoopRestarts = 2
 
-// crash is a container that ended when it was to go on.
-func crash(c *corev1.ContainerStatus, last *corev1.ContainerStateTerminated) trouble {
-	who := "container " + c.Name
+// diagnoseCrash is a container that ended when it was to go on.
+func diagnoseCrash(c *corev1.ContainerStatus, last *corev1.ContainerStateTerminated) problem {
+	container := "container " + c.Name
 	switch {
 	case neverStarted(last.Reason):
-		return trouble{unfit, unstarted(who, last.Message)}
-	case c.RestartCount < loops:
-		return trouble{mild, who + " " + exit(last)}
+		return problem{startFailed, describeStartError(container, last.Message)}
+	case c.RestartCount < crashLoopRestarts:
+		return problem{starting, container + " " + describeExit(last)}
 	}
-	return trouble{crashes, "CrashLoopBackOff: " + who + " " + exit(last) + " again and again: see its log"}
+	return problem{crashLooping, "CrashLoopBackOff: " + container + " " + describeExit(last) + " again and again: see its log"}
 }
 
-// exit says how a container ended.
-func exit(t *corev1.ContainerStateTerminated) string {
+// describeExit says how a container ended.
+func describeExit(t *corev1.ContainerStateTerminated) string {
 	switch {
 	case t.Reason == "OOMKilled":
 		return "runs out of its memory limit (OOMKilled)"
@@ -176,23 +176,23 @@ func exit(t *corev1.ContainerStateTerminated) string {
 	}
 }
 
-// phrase recognises a text by any of some words in lower case.
-type phrase struct {
-	words []string
-	says  string
+// pattern recognises a text by any of some words in lower case.
+type pattern struct {
+	words   []string
+	summary string
 }
 
-func recognise(list []phrase, text string) string {
+func summarize(list []pattern, text string) string {
 	text = strings.ToLower(text)
 	for _, p := range list {
 		if slices.ContainsFunc(p.words, func(w string) bool { return strings.Contains(text, w) }) {
-			return p.says
+			return p.summary
 		}
 	}
 	return ""
 }
 
-var pullPhrases = []phrase{
+var pullErrors = []pattern{
 	{[]string{"unauthorized", "authentication required", "access denied", "authorization failed", "forbidden", "denied:"}, "may not be pulled without a pull secret of the platform (spec.imagePullSecrets)"},
 	{[]string{"no match for platform", "no matching manifest"}, "is not built for the node's architecture"},
 	{[]string{"manifest unknown", "name unknown", "not found"}, "not found: check its name and tag"},
@@ -203,9 +203,9 @@ var pullPhrases = []phrase{
 	{[]string{"signature"}, "cannot be pulled: the node refuses its signature"},
 }
 
-func unpulled(image, text string) string {
-	says := recognise(pullPhrases, strings.ReplaceAll(text, image, ""))
-	return "image " + image + " " + cmp.Or(says, "cannot be pulled")
+func diagnosePull(image, text string) string {
+	summary := summarize(pullErrors, strings.ReplaceAll(text, image, ""))
+	return "image " + image + " " + cmp.Or(summary, "cannot be pulled")
 }
 
 // The names are those of objects, which have no other letters, and of keys.
@@ -214,8 +214,8 @@ var (
 	missingObject = lazy.Regexp(`(secret|configmap)s? "([-.a-z0-9]{1,253})" not found`)
 )
 
-// misconfigured says what in its configuration keeps a container from being created.
-func misconfigured(text string) string {
+// describeConfigError says what in its configuration keeps a container from being created.
+func describeConfigError(text string) string {
 	switch {
 	case strings.Contains(text, "image will run as root"):
 		return "its image runs as root, which is refused: build it with a USER that is not root, or set runAsUser"
@@ -237,15 +237,15 @@ func misconfigured(text string) string {
 	return "it is not configured as it needs to be: see the events of its pod"
 }
 
-var startPhrases = []phrase{
+var startErrors = []pattern{
 	{[]string{"executable file not found", "no such file or directory"}, "its command is not in the image"},
 	{[]string{"permission denied"}, "its user may not run its command"},
 	{[]string{"exec format error"}, "its image is not built for the node's architecture"},
 	{[]string{"mount"}, "a volume cannot be mounted where it is to be"},
 }
 
-func unstarted(who, text string) string {
-	return "RunContainerError: " + who + " cannot be started: " + cmp.Or(recognise(startPhrases, text), "see the events of its pod")
+func describeStartError(container, text string) string {
+	return "RunContainerError: " + container + " cannot be started: " + cmp.Or(summarize(startErrors, text), "see the events of its pod")
 }
 
 var (
@@ -253,7 +253,7 @@ var (
 	missingClaim = lazy.Regexp(`persistentvolumeclaim "([-.a-z0-9]{1,253})" not found`)
 )
 
-var nodePhrases = []phrase{
+var schedulingErrors = []pattern{
 	{[]string{"no nodes available"}, "the cluster has no nodes"},
 	{[]string{"too many pods"}, "the nodes are full of pods"},
 	{[]string{"node affinity/selector", "node(s) didn't match node selector"}, "its node selector or affinity fits no node"},
@@ -267,17 +267,17 @@ var nodePhrases = []phrase{
 	{[]string{"were unschedulable"}, "nodes are cordoned"},
 }
 
-// unscheduled is why a pod gets no node.
-func unscheduled(reason, text string, live manifest.Set) trouble {
+// diagnoseScheduling is why a pod gets no node.
+func diagnoseScheduling(reason, text string, live manifest.Set) problem {
 	if reason != corev1.PodReasonUnschedulable {
-		return trouble{mild, "its pod waits for a node"}
+		return problem{starting, "its pod waits for a node"}
 	}
 	// What preemption could do is said of the same nodes once more.
 	text, _, _ = strings.Cut(text, "preemption:")
 	var why, short []string
 	if m := missingClaim().FindStringSubmatch(text); m != nil {
 		if _, there := live.Find(manifest.ID{APIVersion: "v1", Kind: "PersistentVolumeClaim", Name: m[1]}); there { // and the scheduler has yet to see it
-			return trouble{mild, "its claim is not bound to a volume yet"}
+			return problem{starting, "its claim is not bound to a volume yet"}
 		}
 		why = append(why, "there is no claim "+m[1])
 	}
@@ -288,18 +288,18 @@ func unscheduled(reason, text string, live manifest.Set) trouble {
 		slices.Sort(short)
 		why = append(why, "not enough "+strings.Join(slices.Compact(short), ", "))
 	}
-	for _, p := range nodePhrases {
-		if says := recognise([]phrase{p}, text); says != "" {
-			why = append(why, says)
+	for _, p := range schedulingErrors {
+		if summary := summarize([]pattern{p}, text); summary != "" {
+			why = append(why, summary)
 		}
 	}
 	switch {
 	case len(why) > 0:
-		return trouble{noNode, "Unschedulable: no node can take its pod: " + strings.Join(why, "; ")}
+		return problem{unschedulable, "Unschedulable: no node can take its pod: " + strings.Join(why, "; ")}
 	case strings.Contains(text, "unbound immediate PersistentVolumeClaims"): // for a moment, that is so with every new claim
-		return trouble{mild, "its claim is not bound to a volume yet"}
+		return problem{starting, "its claim is not bound to a volume yet"}
 	}
-	return trouble{noNode, "Unschedulable: no node can take its pod"}
+	return problem{unschedulable, "Unschedulable: no node can take its pod"}
 }
 
 var (
@@ -308,24 +308,24 @@ var (
 	noAccount   = lazy.Regexp(`serviceaccount "([-.a-z0-9]{1,253})" not found`)
 )
 
-var createPhrases = []phrase{
+var createErrors = []pattern{
 	{[]string{"violates podsecurity"}, "the namespace's pod security standard refuses them: it asks for more than the addon's guardrails"},
 	{[]string{"denied the request", "failed calling webhook"}, "an admission webhook refuses them"},
 	{[]string{"usage per", "cpu max limit", "memory max limit"}, "a LimitRange of the namespace refuses them"},
 	{[]string{"is being terminated"}, "the namespace is being deleted"},
 }
 
-// uncreated is why the cluster does not let a workload's pods be created.
-func uncreated(reason, text string) trouble {
-	says := recognise(createPhrases, text)
+// diagnoseCreate is why the cluster does not let a workload's pods be created.
+func diagnoseCreate(reason, text string) problem {
+	summary := summarize(createErrors, text)
 	if m := exceeded().FindStringSubmatch(text); m != nil {
-		says = "quota " + m[1] + " has no room (" + strings.Join(resources(m[2]), ", ") + "): raise it, or lower what is asked for"
+		summary = "quota " + m[1] + " has no room (" + strings.Join(resources(m[2]), ", ") + "): raise it, or lower what is asked for"
 	} else if m := unspecified().FindStringSubmatch(text); m != nil {
-		says = "quota " + m[1] + " wants requests and limits on every container"
+		summary = "quota " + m[1] + " wants requests and limits on every container"
 	} else if m := noAccount().FindStringSubmatch(text); m != nil {
-		says = "there is no ServiceAccount " + m[1]
+		summary = "there is no ServiceAccount " + m[1]
 	}
-	return trouble{rejected, cmp.Or(reason, "FailedCreate") + ": its pods cannot be created: " + cmp.Or(says, "see the events of its ReplicaSet")}
+	return problem{createFailed, cmp.Or(reason, "FailedCreate") + ": its pods cannot be created: " + cmp.Or(summary, "see the events of its ReplicaSet")}
 }
 
 // resources are the names in a list such as requests.cpu=1,pods=1.

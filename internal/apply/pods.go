@@ -45,7 +45,7 @@ func SlimPod(p *corev1.Pod) *corev1.Pod {
 	for _, c := range p.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
 			slim.Status.Conditions = append(slim.Status.Conditions, corev1.PodCondition{
-				Type: c.Type, Status: c.Status, Reason: c.Reason, Message: start(c.Message),
+				Type: c.Type, Status: c.Status, Reason: c.Reason, Message: truncate(c.Message),
 			})
 		}
 	}
@@ -69,11 +69,11 @@ func slimStatuses(list []corev1.ContainerStatus) []corev1.ContainerStatus {
 func slimState(s corev1.ContainerState) corev1.ContainerState {
 	switch {
 	case s.Waiting != nil:
-		return corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: s.Waiting.Reason, Message: start(s.Waiting.Message)}}
+		return corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: s.Waiting.Reason, Message: truncate(s.Waiting.Message)}}
 	case s.Terminated != nil:
 		t := &corev1.ContainerStateTerminated{ExitCode: s.Terminated.ExitCode, Reason: s.Terminated.Reason}
 		if neverStarted(t.Reason) { // otherwise it is what the container itself wrote
-			t.Message = start(s.Terminated.Message)
+			t.Message = truncate(s.Terminated.Message)
 		}
 		return corev1.ContainerState{Terminated: t}
 	case s.Running != nil:
@@ -82,8 +82,8 @@ func slimState(s corev1.ContainerState) corev1.ContainerState {
 	return corev1.ContainerState{}
 }
 
-// start is the beginning of a text, in memory of its own.
-func start(s string) string {
+// truncate is the beginning of a text, in memory of its own.
+func truncate(s string) string {
 	return strings.Clone(s[:min(len(s), maxPodText)])
 }
 
@@ -130,18 +130,18 @@ func podsOfJob(pods []*corev1.Pod, job string) []*corev1.Pod {
 // then they alone tell that the next one need not wait any more. before is nil for a pod that is new, and after for one that
 // is gone.
 func PodChanged(before, after *corev1.Pod) bool {
-	return serious(before) != serious(after) || atWork(before) && !atWork(after)
+	return reportable(before) != reportable(after) || atWork(before) && !atWork(after)
 }
 
-// serious is what is wrong with a pod, if that will not pass by itself or ended it.
-func serious(p *corev1.Pod) trouble {
+// reportable is what is wrong with a pod, if that will not pass by itself or ended it.
+func reportable(p *corev1.Pod) problem {
 	if p == nil {
-		return trouble{}
+		return problem{}
 	}
-	if t := troubleOf(p, nil); t.grade > mild {
+	if t := diagnose(p, nil); t.severity > starting {
 		return t
 	}
-	return trouble{}
+	return problem{}
 }
 
 // atWork tells whether a pod is a Job's and may still do something: the next Job waits for it.

@@ -16,11 +16,11 @@ import (
 // Prune deletes what the owner has and does not want any more, in reverse apply order, and returns what it
 // deleted. It deletes only objects of Kinds that carry the OwnerLabel and the PruneLabels and that this very
 // owner controls, as they were when that was checked. Call it after an Apply that is Complete.
-func (c *Cluster) Prune(ctx context.Context, o Owner, wanted []manifest.ID, obs *Observation) ([]manifest.ID, error) {
+func (c *Cluster) Prune(ctx context.Context, o Owner, desired []manifest.ID, obs *Observation) ([]manifest.ID, error) {
 	var pruned []manifest.ID
 	for _, obj := range slices.Backward(obs.Owned) {
 		id := obj.ID()
-		if slices.Contains(wanted, id) {
+		if slices.Contains(desired, id) {
 			continue
 		}
 		deleted, err := c.pruneOne(ctx, o, id, obj.Unstructured())
@@ -57,7 +57,7 @@ func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u *unst
 			return true, nil
 		}
 		if err != nil {
-			return false, failed(err, "look for %s", id)
+			return false, clusterError(err, "look for %s", id)
 		}
 		next := &unstructured.Unstructured{}
 		next.SetGroupVersionKind(id.GVK())
@@ -81,7 +81,7 @@ func (c *Cluster) prunable(o Owner, id manifest.ID, u *unstructured.Unstructured
 	}
 	return labels[c.OwnerLabel] == o.Name &&
 		controlledBy(u, o.UID) &&
-		c.serves(id.GVK()) &&
+		c.manages(id.GVK()) &&
 		!c.reserved(id.Name) &&
 		u.GetDeletionTimestamp() == nil
 }

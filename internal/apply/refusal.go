@@ -60,10 +60,10 @@ func (r Refusal) reason() string {
 type outcome int
 
 const (
-	accepted outcome = iota
-	refused          // the object is not acceptable as it is; trying again does not help
-	conflict         // it is not the object that was observed
-	broken           // the request failed; nothing is known about the object
+	accepted      outcome = iota
+	refused               // the object is not acceptable as it is; trying again does not help
+	conflict              // it is not the object that was observed
+	requestFailed         // the request failed; nothing is known about the object
 )
 
 func classify(err error) outcome {
@@ -74,31 +74,31 @@ func classify(err error) outcome {
 	case meta.IsNoMatchError(err):
 		return refused
 	case !errors.As(err, &status), denied(err):
-		return broken
+		return requestFailed
 	case apierrors.IsConflict(err), apierrors.IsAlreadyExists(err), hasCause(status.Status(), "metadata.uid"):
 		return conflict
 	case apierrors.IsInvalid(err), apierrors.IsForbidden(err), apierrors.IsBadRequest(err),
 		apierrors.IsNotFound(err), apierrors.IsMethodNotSupported(err), apierrors.IsRequestEntityTooLargeError(err),
-		untypable(err):
+		isSchemaError(err):
 		return refused
 	default:
-		return broken
+		return requestFailed
 	}
 }
 
-// untypable recognises how the API server answers to an apply that does not fit the kind's schema. It is an
+// isSchemaError recognises how the API server answers to an apply that does not fit the kind's schema. It is an
 // internal error to it, but the object's fault.
-func untypable(err error) bool {
+func isSchemaError(err error) bool {
 	return apierrors.IsInternalError(err) && strings.Contains(err.Error(), "failed to create typed patch object")
 }
 
-// noDryRun recognises a cluster whose admission cannot tell what it would do.
-func noDryRun(err error) bool {
+// isDryRunUnsupported recognises a cluster whose admission cannot tell what it would do.
+func isDryRunUnsupported(err error) bool {
 	return apierrors.IsBadRequest(err) && strings.Contains(err.Error(), "does not support dry run")
 }
 
-// overQuota recognises that an object is refused because there are too many already.
-func overQuota(err error) bool {
+// isQuotaExceeded recognises that an object is refused because there are too many already.
+func isQuotaExceeded(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "exceeded quota")
 }
 
@@ -113,9 +113,9 @@ func (c *Cluster) refusal(want manifest.Object, update bool, err error) Refusal 
 	switch {
 	case meta.IsNoMatchError(err):
 		r.Reason = "NotServed"
-	case untypable(err):
+	case isSchemaError(err):
 		r.Reason = "Malformed"
-		r.Paths = c.misfits(want)
+		r.Paths = c.schemaErrors(want)
 	case errors.As(err, &status):
 		s := status.Status()
 		r.Reason = word(string(s.Reason))
@@ -140,8 +140,8 @@ func (c *Cluster) refusal(want manifest.Object, update bool, err error) Refusal 
 	return r
 }
 
-// misfits are the fields that do not fit the kind's schema, as far as we know it.
-func (c *Cluster) misfits(want manifest.Object) []string {
+// schemaErrors are the fields that do not fit the kind's schema, as far as we know it.
+func (c *Cluster) schemaErrors(want manifest.Object) []string {
 	_, err := c.types().ObjectToTyped(want.Unstructured())
 	var errs typed.ValidationErrors
 	if !errors.As(err, &errs) {
@@ -186,11 +186,11 @@ func fieldPath(raw string) string {
 	return p
 }
 
-// failed is a request that failed, without the API server's text.
-func failed(err error, format string, args ...any) error {
+// clusterError is a request that failed, without the API server's text.
+func clusterError(err error, format string, args ...any) error {
 	what := fmt.Sprintf(format, args...)
-	if right, ok := Denied(err); ok {
-		return rightless(right, what, err)
+	if permission, ok := Denied(err); ok {
+		return rightless(permission, what, err)
 	}
 	if reason := word(string(apierrors.ReasonForError(err))); reason != "" {
 		what += ": " + reason
@@ -208,7 +208,7 @@ func statusCode(err error) int32 {
 	return 0
 }
 
-// moved says that an object is not the one that was observed.
-func moved(id manifest.ID) error {
+// conflictError says that an object is not the one that was observed.
+func conflictError(id manifest.ID) error {
 	return fault.New(fault.Conflict, "%s was changed, created or deleted by somebody else meanwhile", id)
 }

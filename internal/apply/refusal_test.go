@@ -67,14 +67,14 @@ func TestAnswersOfTheCluster(t *testing.T) {
 		"does not fit the schema":    {apierrors.NewInternalError(errors.New("failed to create typed patch object (c4n4ry)")), refused},
 		"another version":            {apierrors.NewConflict(gr, "x", errors.New("c4n4ry")), conflict},
 		"another object":             {uid, conflict},
-		"a webhook that is down":     {apierrors.NewInternalError(errors.New("failed calling webhook c4n4ry")), broken},
-		"too many requests":          {apierrors.NewTooManyRequests("c4n4ry", 1), broken},
-		"a timeout":                  {apierrors.NewTimeoutError("c4n4ry", 1), broken},
-		"no right to ask":            {apierrors.NewUnauthorized("c4n4ry"), broken},
-		"an answer of another kind":  {apierrors.NewGenericServerResponse(http.StatusBadGateway, "patch", gr, "x", "c4n4ry", 0, true), broken},
-		"no answer":                  {context.DeadlineExceeded, broken},
+		"a webhook that is down":     {apierrors.NewInternalError(errors.New("failed calling webhook c4n4ry")), requestFailed},
+		"too many requests":          {apierrors.NewTooManyRequests("c4n4ry", 1), requestFailed},
+		"a timeout":                  {apierrors.NewTimeoutError("c4n4ry", 1), requestFailed},
+		"no right to ask":            {apierrors.NewUnauthorized("c4n4ry"), requestFailed},
+		"an answer of another kind":  {apierrors.NewGenericServerResponse(http.StatusBadGateway, "patch", gr, "x", "c4n4ry", 0, true), requestFailed},
+		"no answer":                  {context.DeadlineExceeded, requestFailed},
 		"the namespace is going":     {terminating(), refused},
-		"an unknown reason, by code": {&apierrors.StatusError{ErrStatus: metav1.Status{Code: 507, Message: "c4n4ry"}}, broken},
+		"an unknown reason, by code": {&apierrors.StatusError{ErrStatus: metav1.Status{Code: 507, Message: "c4n4ry"}}, requestFailed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := classify(tc.err); got != tc.want {
@@ -101,7 +101,7 @@ func TestFailuresCarryNoTextOfTheCluster(t *testing.T) {
 		"the cluster failed to apply x: status 507":    &apierrors.StatusError{ErrStatus: metav1.Status{Code: 507, Message: "c4n4ry"}},
 		"the cluster failed to apply x":                errors.New("c4n4ry"),
 	} {
-		got := failed(err, "apply %s", "x")
+		got := clusterError(err, "apply %s", "x")
 		if got.Error() != want || fault.CodeOf(got) != fault.Cluster || !errors.Is(got, err) {
 			t.Errorf("got %q, want %q", got, want)
 		}

@@ -14,18 +14,18 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// leftover tells whether an entry is of updates: of whoever created the object, or changed it otherwise than by an
+// isUpdate tells whether an entry is of updates: of whoever created the object, or changed it otherwise than by an
 // apply. Such a manager holds what it wrote for ever, and has no way to let go of it. One that applies says itself
 // what it holds.
-func (e entry) leftover() bool {
+func (e managedEntry) isUpdate() bool {
 	return e.operation == string(metav1.ManagedFieldsOperationUpdate) && e.subresource == ""
 }
 
 // shared tells whether fields of ours are held by leftovers too.
 func shared(live *unstructured.Unstructured, mine *fieldpath.Set) bool {
-	return slices.ContainsFunc(entries(live), func(e entry) bool {
+	return slices.ContainsFunc(managedEntries(live), func(e managedEntry) bool {
 		set, ok := e.set()
-		return ok && e.leftover() && !set.Intersection(mine).Empty()
+		return ok && e.isUpdate() && !set.Intersection(mine).Empty()
 	})
 }
 
@@ -39,9 +39,9 @@ func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) er
 	}
 	list, _ := asMap(u.Object["metadata"])["managedFields"].([]any)
 	var rest []any
-	for i, e := range entries(u) {
+	for i, e := range managedEntries(u) {
 		set, ok := e.set()
-		if !ok || !e.leftover() {
+		if !ok || !e.isUpdate() {
 			rest = append(rest, list[i])
 			continue
 		}
@@ -70,9 +70,9 @@ func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) er
 	case accepted:
 		return nil
 	case conflict:
-		return moved(id)
+		return conflictError(id)
 	default:
-		return failed(err, "take over %s", id)
+		return clusterError(err, "take over %s", id)
 	}
 }
 

@@ -35,7 +35,7 @@ func TestWhatOthersCreatedIsTakenOver(t *testing.T) {
 	}
 
 	less := strings.NewReplacer(", labels: {l: x}", "", ", b: z", "", ", {name: B, value: b}", "").Replace(chart)
-	rehearsed := b.rehearse(less, false)
+	changes := b.rehearse(less, false)
 	b.mustApply(less)
 	if d := cmp.Diff(map[string]any{"a": "x", "theirs": "1"}, at(t, b.get("v1", "ConfigMap", "config"), "data")); d != "" {
 		t.Error(d)
@@ -54,8 +54,8 @@ func TestWhatOthersCreatedIsTakenOver(t *testing.T) {
 	if got := at(t, web, "spec", "minReadySeconds"); got != int64(5) {
 		t.Errorf("what they alone set is %v", got)
 	}
-	if n := len(rehearsed.Changes); n != 3 {
-		t.Errorf("%d changes were foretold: %+v", n, rehearsed.Changes)
+	if n := len(changes.Changes); n != 3 {
+		t.Errorf("%d changes were foretold: %+v", n, changes.Changes)
 	}
 }
 

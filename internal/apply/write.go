@@ -28,8 +28,8 @@ type Report struct {
 	// Waiting are objects on their way out, Rerun included, that are created once they are gone. The watch on
 	// them tells when.
 	Waiting []manifest.ID
-	// Taken are objects that exist and that the owner does not control. When there are any, nothing was written.
-	Taken []manifest.ID
+	// Foreign are objects that exist and that the owner does not control. When there are any, nothing was written.
+	Foreign []manifest.ID
 	// Refused are objects that the cluster does not accept. When there are any and Applied and Rerun are empty,
 	// nothing was written; otherwise the cluster refused to write what it had accepted in a dry run.
 	Refused []Refusal
@@ -39,7 +39,7 @@ type Report struct {
 
 // Complete tells whether the cluster holds everything that is wanted, so that the rest may be pruned.
 func (r Report) Complete() bool {
-	return len(r.Waiting) == 0 && len(r.Taken) == 0 && len(r.Refused) == 0
+	return len(r.Waiting) == 0 && len(r.Foreign) == 0 && len(r.Refused) == 0
 }
 
 // Apply makes the cluster hold the rehearsed set, in the set's order, and makes no request for an object that is
@@ -48,19 +48,19 @@ func (r Report) Complete() bool {
 //
 // An error means that the cluster failed or that an object moved meanwhile (fault.Conflict); the report then
 // says how far it came. Taken and refused objects are no errors.
-func (c *Cluster) Apply(ctx context.Context, o Owner, rehearsed *Rehearsal) (Report, error) {
+func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Report, error) {
 	r := Report{
-		Taken: rehearsed.Taken, Refused: slices.Clone(rehearsed.Refused),
-		Unchanged: rehearsed.unchanged, Waiting: slices.Clone(rehearsed.waiting),
+		Foreign: changes.Foreign, Refused: slices.Clone(changes.Refused),
+		Unchanged: changes.unchanged, Waiting: slices.Clone(changes.waiting),
 	}
-	live := maps.Clone(rehearsed.live)
+	live := maps.Clone(changes.live)
 	var err error
-	if rehearsed.Accepted() {
+	if changes.Accepted() {
 		c.rehearsed.drop(o.UID) // what is written now is not what was compared with
-		err = c.perform(ctx, o, rehearsed.steps, &r, live)
+		err = c.applySteps(ctx, o, changes.steps, &r, live)
 	}
 	slices.SortFunc(r.Waiting, manifest.CompareIDs)
-	for _, want := range rehearsed.wanted {
+	for _, want := range changes.desired {
 		if u := live[want.ID()]; u != nil {
 			r.Live = append(r.Live, manifest.Object{Source: want.Source, Tree: u.Object})
 		}
@@ -68,10 +68,10 @@ func (c *Cluster) Apply(ctx context.Context, o Owner, rehearsed *Rehearsal) (Rep
 	return r, err
 }
 
-// unfit is why an object must never be written for the owner, whatever the guardrails said.
-func (c *Cluster) unfit(o Owner, want manifest.Object) string {
+// validate is why an object must never be written for the owner, whatever the guardrails said.
+func (c *Cluster) validate(o Owner, want manifest.Object) string {
 	switch id := want.ID(); {
-	case !c.serves(id.GVK()):
+	case !c.manages(id.GVK()):
 		return "KindNotAllowed"
 	case c.reserved(id.Name):
 		return "NameReserved"
@@ -81,8 +81,8 @@ func (c *Cluster) unfit(o Owner, want manifest.Object) string {
 	return ""
 }
 
-// perform does the steps in order and stops at the first that fails.
-func (c *Cluster) perform(ctx context.Context, o Owner, steps []step, r *Report, live map[manifest.ID]*unstructured.Unstructured) error {
+// applySteps does the steps in order and stops at the first that fails.
+func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Report, live map[manifest.ID]*unstructured.Unstructured) error {
 	for _, s := range steps {
 		id := s.want.ID()
 		var drifted *Drift
@@ -90,7 +90,7 @@ func (c *Cluster) perform(ctx context.Context, o Owner, steps []step, r *Report,
 			drifted = c.drift(s.want, s.live)
 		}
 		if s.live == nil {
-			if err := c.mustLive(ctx, o, s.want); err != nil {
+			if err := c.checkOwnerExists(ctx, o, s.want); err != nil {
 				return err
 			}
 		}
@@ -110,7 +110,7 @@ func (c *Cluster) perform(ctx context.Context, o Owner, steps []step, r *Report,
 			r.Waiting = append(r.Waiting, id)
 			continue
 		}
-		refusal, err := c.judge(err, s, "apply")
+		refusal, err := c.interpret(err, s, "apply")
 		if err != nil {
 			return err
 		}
@@ -130,9 +130,9 @@ func (c *Cluster) perform(ctx context.Context, o Owner, steps []step, r *Report,
 	return nil
 }
 
-// mustLive is a conflict about an object whose owner is gone or going: by the cache, and for a Job, which would run again, by
+// checkOwnerExists is a conflict about an object whose owner is gone or going: by the cache, and for a Job, which would run again, by
 // the API server too.
-func (c *Cluster) mustLive(ctx context.Context, o Owner, want manifest.Object) error {
+func (c *Cluster) checkOwnerExists(ctx context.Context, o Owner, want manifest.Object) error {
 	asks := []func(context.Context, Owner) (bool, error){c.Known}
 	if isJob(want) {
 		asks = append(asks, c.Alive)
@@ -144,9 +144,9 @@ func (c *Cluster) mustLive(ctx context.Context, o Owner, want manifest.Object) e
 		there, err := ask(ctx, o)
 		switch {
 		case err != nil:
-			return failed(err, "look for the owner of %s", want.ID())
+			return clusterError(err, "look for the owner of %s", want.ID())
 		case !there:
-			return moved(want.ID())
+			return conflictError(want.ID())
 		}
 	}
 	return nil
@@ -182,8 +182,8 @@ func (c *Cluster) write(ctx context.Context, o Owner, s step, opts ...client.App
 	return u, err
 }
 
-// judge tells a refusal from what is an error. verb is what was tried.
-func (c *Cluster) judge(err error, s step, verb string) (*Refusal, error) {
+// interpret tells a refusal from what is an error. verb is what was tried.
+func (c *Cluster) interpret(err error, s step, verb string) (*Refusal, error) {
 	switch classify(err) {
 	case accepted:
 		return nil, nil
@@ -191,9 +191,9 @@ func (c *Cluster) judge(err error, s step, verb string) (*Refusal, error) {
 		r := c.refusal(s.want, s.live != nil, err)
 		return &r, nil
 	case conflict:
-		return nil, moved(s.want.ID())
+		return nil, conflictError(s.want.ID())
 	default:
-		return nil, failed(err, "%s %s", verb, s.want.ID())
+		return nil, clusterError(err, "%s %s", verb, s.want.ID())
 	}
 }
 
@@ -212,8 +212,8 @@ func (c *Cluster) remove(ctx context.Context, o Owner, id manifest.ID, u *unstru
 		c.recent.put(o.UID, id, write{gone: uid})
 		return nil
 	case apierrors.IsConflict(err):
-		return moved(id)
+		return conflictError(id)
 	default:
-		return failed(err, "delete %s", id)
+		return clusterError(err, "delete %s", id)
 	}
 }

@@ -271,15 +271,15 @@ func TestTheWriteIsGuardedAgainstRaces(t *testing.T) {
 			if tc.existed {
 				b.mustApply(wantedText)
 			}
-			wanted := b.decorate(strings.Replace(tc.text, "ours", "newer", 1))
-			obs := b.observe(wanted)
+			desired := b.decorate(strings.Replace(tc.text, "ours", "newer", 1))
+			obs := b.observe(desired)
 			if tc.existed {
 				if err := b.other.Delete(b.ctx, b.get("v1", "ConfigMap", "config")); err != nil {
 					t.Fatal(err)
 				}
 			}
 			b.create(foreign)
-			r, err := b.applied(b.ctx, wanted, obs)
+			r, err := b.applied(b.ctx, desired, obs)
 			if fault.CodeOf(err) != fault.Conflict {
 				t.Errorf("got %v and %+v, want a conflict", err, r)
 			}
@@ -292,12 +292,12 @@ func TestTheWriteIsGuardedAgainstRaces(t *testing.T) {
 	t.Run("one is gone", func(t *testing.T) {
 		b := newBench(t)
 		b.mustApply(wantedText)
-		wanted := b.decorate(strings.Replace(wantedText, "ours", "newer", 1))
-		obs := b.observe(wanted)
+		desired := b.decorate(strings.Replace(wantedText, "ours", "newer", 1))
+		obs := b.observe(desired)
 		if err := b.other.Delete(b.ctx, b.get("v1", "ConfigMap", "config")); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := b.applied(b.ctx, wanted, obs); fault.CodeOf(err) != fault.Conflict {
+		if _, err := b.applied(b.ctx, desired, obs); fault.CodeOf(err) != fault.Conflict {
 			t.Errorf("got %v, want a conflict", err)
 		}
 		b.mustApply(wantedText)
@@ -305,8 +305,8 @@ func TestTheWriteIsGuardedAgainstRaces(t *testing.T) {
 
 	t.Run("one appears after the dry run", func(t *testing.T) {
 		b := newBench(t)
-		wanted := b.decorate(two)
-		obs := b.observe(wanted)
+		desired := b.decorate(two)
+		obs := b.observe(desired)
 		done := false
 		b.requests.before = func(req *http.Request) {
 			if !done && req.Method == http.MethodPatch && !req.URL.Query().Has("dryRun") {
@@ -314,7 +314,7 @@ func TestTheWriteIsGuardedAgainstRaces(t *testing.T) {
 				b.create(foreign)
 			}
 		}
-		r, err := b.applied(b.ctx, wanted, obs)
+		r, err := b.applied(b.ctx, desired, obs)
 		if fault.CodeOf(err) != fault.Conflict || !slices.Equal(names(r.Applied), []string{"Secret/first"}) {
 			t.Errorf("got %v and %+v", err, r)
 		}
@@ -441,17 +441,17 @@ func TestWhatIsNotForTheOwnerIsNeverWritten(t *testing.T) {
 // No text of the API server's reaches an error.
 func TestAClusterThatFailsIsAnErrorWithoutItsText(t *testing.T) {
 	b := newBench(t)
-	wanted := b.decorate(example)
-	obs := b.observe(wanted)
+	desired := b.decorate(example)
+	obs := b.observe(desired)
 	c := *b
 	c.cluster = b.restarted(failing{b.cluster.Client, apierrors.NewInternalError(io.ErrUnexpectedEOF)})
-	_, err := c.applied(b.ctx, wanted, obs)
+	_, err := c.applied(b.ctx, desired, obs)
 	if fault.CodeOf(err) != fault.Cluster || err.Error() != "the cluster failed to dry-run ServiceAccount/example: InternalError" {
 		t.Errorf("got %v", err)
 	}
 	ctx, cancel := context.WithCancel(b.ctx)
 	cancel()
-	if _, err := b.applied(ctx, wanted, obs); fault.CodeOf(err) != fault.Cluster {
+	if _, err := b.applied(ctx, desired, obs); fault.CodeOf(err) != fault.Cluster {
 		t.Errorf("got %v", err)
 	}
 	if _, err := b.cluster.Observe(ctx, b.owner, nil); fault.CodeOf(err) != fault.Cluster {
@@ -468,8 +468,8 @@ func TestNothingIsCreatedForAnOwnerThatIsGone(t *testing.T) {
 		asked++
 		return o.UID == b.owner.UID && asked == 1, nil // it goes after the first object
 	}
-	wanted := b.decorate(text)
-	r, err := b.applied(b.ctx, wanted, b.observe(wanted))
+	desired := b.decorate(text)
+	r, err := b.applied(b.ctx, desired, b.observe(desired))
 	if fault.From(err).Code != fault.Conflict {
 		t.Errorf("got %v, want a conflict", err)
 	}

@@ -18,35 +18,35 @@ type Pending struct {
 	f    *os.File // nil: it is over
 }
 
-// mark is in the names of files that are not in place yet, between the name and a number.
-const mark = ".tmp-"
+// tempInfix is in the names of files that are not in place yet, between the name and a number.
+const tempInfix = ".tmp-"
 
-// stale is how old such a file is when whoever made it is gone: ended by a second signal, or with the machine.
-const stale = time.Minute
+// staleAfter is how old such a file is when whoever made it is gone: ended by a second signal, or with the machine.
+const staleAfter = time.Minute
 
 // Begin makes a file beside path, which only its owner can read, and removes what earlier ones that were ended left there.
 func Begin(path string) (*Pending, error) {
-	sweep(path)
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+mark+"*")
+	removeStale(path)
+	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+tempInfix+"*")
 	if err != nil {
 		return nil, err
 	}
 	return &Pending{path, f}, nil
 }
 
-// sweep removes files of Begin's that nobody puts in place any more.
-func sweep(path string) {
+// removeStale removes files of Begin's that nobody puts in place any more.
+func removeStale(path string) {
 	list, err := os.ReadDir(filepath.Dir(path))
 	if err != nil {
 		return
 	}
-	for _, one := range list {
-		number, ours := strings.CutPrefix(one.Name(), filepath.Base(path)+mark)
-		if !ours || number == "" || strings.Trim(number, "0123456789") != "" || !one.Type().IsRegular() {
+	for _, entry := range list {
+		number, ours := strings.CutPrefix(entry.Name(), filepath.Base(path)+tempInfix)
+		if !ours || number == "" || strings.Trim(number, "0123456789") != "" || !entry.Type().IsRegular() {
 			continue
 		}
-		if info, err := one.Info(); err == nil && time.Since(info.ModTime()) > stale {
-			_ = os.Remove(filepath.Join(filepath.Dir(path), one.Name()))
+		if info, err := entry.Info(); err == nil && time.Since(info.ModTime()) > staleAfter {
+			_ = os.Remove(filepath.Join(filepath.Dir(path), entry.Name()))
 		}
 	}
 }

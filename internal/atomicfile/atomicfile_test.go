@@ -16,8 +16,8 @@ func names(t *testing.T, dir string) []string {
 		t.Fatal(err)
 	}
 	var out []string
-	for _, one := range list {
-		out = append(out, one.Name())
+	for _, entry := range list {
+		out = append(out, entry.Name())
 	}
 	return out
 }

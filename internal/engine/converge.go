@@ -33,7 +33,7 @@ func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*C
 			return nil, err
 		}
 	}
-	out.Health = e.Cluster.Health(owner, out.Live, out.remembered(r, owner))
+	out.Health = e.Cluster.Health(owner, out.Live, out.currentRuns(r, owner))
 	out.Health.Wait(out.Report.Waiting)
 	return out, nil
 }
@@ -41,7 +41,7 @@ func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*C
 func (e *Engine) converge(ctx context.Context, r Request, owner apply.Owner, out *Converged) error {
 	var err error
 	end := e.step(ctx, StepApply)
-	out.Report, err = e.Cluster.Apply(ctx, owner, out.Rehearsal)
+	out.Report, err = e.Cluster.Apply(ctx, owner, out.Changeset)
 	end(err)
 	if r.Did != nil {
 		r.Did(out.Report)

@@ -96,10 +96,10 @@ type Checked struct {
 
 // Blocked tells whether something forbids applying.
 func (c *Checked) Blocked() bool {
-	return len(c.ValuesErrors) > 0 || slices.ContainsFunc(c.Findings, refusal)
+	return len(c.ValuesErrors) > 0 || slices.ContainsFunc(c.Findings, isRefusal)
 }
 
-func refusal(f guard.Finding) bool { return f.Level == guard.Refuse }
+func isRefusal(f guard.Finding) bool { return f.Level == guard.Refuse }
 
 // Waiting is an error that says that the work cannot go on yet: nothing is wrong, and something will wake the
 // caller, at the latest after the time given.
@@ -111,8 +111,8 @@ type Waiting struct {
 // Error is what is waited for.
 func (w *Waiting) Error() string { return w.What }
 
-// afterLeaving is how soon to look again for an object that is on its way out, and that no watch may tell of.
-const afterLeaving = time.Second
+// deletionPollInterval is how soon to look again for an object that is on its way out, and that no watch may tell of.
+const deletionPollInterval = time.Second
 
 // Worker reads and renders charts. *worker.Pool is one, where no chart can hurt its caller.
 type Worker interface {
@@ -136,16 +136,16 @@ type Step string
 
 // The steps.
 const (
-	StepInspect  Step = "inspect"  // load the chart and read its schema, in a worker
-	StepRender   Step = "render"   // merge and validate values, and render, in a worker
-	StepObserve  Step = "observe"  // read what the cluster has
-	StepRehearse Step = "rehearse" // ask in dry runs
-	StepApply    Step = "apply"
-	StepPrune    Step = "prune"
+	StepInspect Step = "inspect"  // load the chart and read its schema, in a worker
+	StepRender  Step = "render"   // merge and validate values, and render, in a worker
+	StepObserve Step = "observe"  // read what the cluster has
+	StepDryRun  Step = "rehearse" // ask in dry runs
+	StepApply   Step = "apply"
+	StepPrune   Step = "prune"
 )
 
 // Steps are all steps, in order.
-var Steps = []Step{StepInspect, StepRender, StepObserve, StepRehearse, StepApply, StepPrune}
+var Steps = []Step{StepInspect, StepRender, StepObserve, StepDryRun, StepApply, StepPrune}
 
 func (e *Engine) step(ctx context.Context, s Step) (end func(error)) {
 	if e.Watch == nil {
@@ -170,10 +170,10 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	c, err := e.Worker.Inspect(ctx, archive)
 	end(err)
 	if err != nil {
-		return nil, unreadable(r.Chart, err)
+		return nil, inspectError(r.Chart, err)
 	}
 	out := &Checked{
-		Chart: c, Stale: archive.Stale, ValuesErrors: slices.Clone(r.FromErrors), PartOf: text(platform, "partOf"),
+		Chart: c, Stale: archive.Stale, ValuesErrors: slices.Clone(r.FromErrors), PartOf: stringAt(platform, "partOf"),
 	}
 	generated, err := e.generated(ctx, r, c.Inputs)
 	if err != nil {
@@ -207,13 +207,13 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	}
 	slices.Sort(out.ValuesErrors)
 	out.ValuesErrors = slices.Compact(out.ValuesErrors)
-	judge := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
-	out.Findings, out.Notices = guard.Check(judge), guard.Notices(judge)
+	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
+	out.Findings, out.Notices = guard.Check(facts), guard.Notices(facts)
 	return out, nil
 }
 
-// unreadable is the fault of a chart that needs too much to be read.
-func unreadable(src v1alpha1.ChartSource, err error) error {
+// inspectError is the fault of a chart that needs too much to be read.
+func inspectError(src v1alpha1.ChartSource, err error) error {
 	var over *worker.Overrun
 	if !errors.As(err, &over) {
 		return err
@@ -250,8 +250,8 @@ func Facts(addon, namespace string, c *worker.Chart, objects manifest.Set, platf
 		},
 		Objects: objects, NotRendered: !rendered,
 	}
-	f.MediaClaim = text(platform, "media", "claimName")
-	f.EventsTLSSecret = text(platform, "events", "tlsSecret")
+	f.MediaClaim = stringAt(platform, "media", "claimName")
+	f.EventsTLSSecret = stringAt(platform, "events", "tlsSecret")
 	if list, ok := values.Get(platform, []string{"imagePullSecrets"}); ok {
 		names, _ := list.([]any)
 		for _, n := range names {
@@ -263,7 +263,7 @@ func Facts(addon, namespace string, c *worker.Chart, objects manifest.Set, platf
 	return f
 }
 
-func text(tree map[string]any, path ...string) string {
+func stringAt(tree map[string]any, path ...string) string {
 	v, _ := values.Get(tree, path)
 	s, _ := v.(string)
 	return s

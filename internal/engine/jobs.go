@@ -16,8 +16,8 @@ func without(set manifest.Set, ids []manifest.ID) manifest.Set {
 	return slices.DeleteFunc(slices.Clone(set), func(o manifest.Object) bool { return slices.Contains(ids, o.ID()) })
 }
 
-// notResting are the objects of a plan but for Jobs that rest: they are not there, and do not come.
-func notResting(refs []v1alpha1.ObjectRef, resting []manifest.ID) []v1alpha1.ObjectRef {
+// withoutRefs are the objects of a plan but for Jobs that rest: they are not there, and do not come.
+func withoutRefs(refs []v1alpha1.ObjectRef, resting []manifest.ID) []v1alpha1.ObjectRef {
 	if len(resting) == 0 {
 		return refs
 	}
@@ -26,8 +26,8 @@ func notResting(refs []v1alpha1.ObjectRef, resting []manifest.ID) []v1alpha1.Obj
 	})
 }
 
-// runsAgain adds to a plan's effects the Jobs that come back changed, after they had run and somebody deleted them.
-func runsAgain(p *v1alpha1.Plan, before []v1alpha1.JobRun) {
+// addRerunEffects adds to a plan's effects the Jobs that come back changed, after they had run and somebody deleted them.
+func addRerunEffects(p *v1alpha1.Plan, before []v1alpha1.JobRun) {
 	for _, r := range p.Changes.Added {
 		if r.Kind == "Job" && slices.ContainsFunc(before, func(j v1alpha1.JobRun) bool { return j.Deleted && j.Name == r.Name }) {
 			p.Effects = append(p.Effects, r.String()+" runs again: it changes, and the one that ran was deleted")
@@ -35,9 +35,9 @@ func runsAgain(p *v1alpha1.Plan, before []v1alpha1.JobRun) {
 	}
 }
 
-// remembered are the runs that are over and still count. Once the chart's objects are applied, those are the
+// currentRuns are the runs that are over and still count. Once the chart's objects are applied, those are the
 // runs of what it renders now: a Job that it renders no more, or in another way, starts anew when it is back.
-func (c *Converged) remembered(r Request, owner apply.Owner) []v1alpha1.JobRun {
+func (c *Converged) currentRuns(r Request, owner apply.Owner) []v1alpha1.JobRun {
 	if c.Blocked() || len(c.Report.Refused) > 0 || len(r.Jobs) == 0 {
 		return apply.Remembered(r.Jobs, nil)
 	}

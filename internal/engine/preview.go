@@ -19,13 +19,13 @@ type Previewed struct {
 	Wanted manifest.Set
 	// Observed is what the cluster holds of this addon.
 	Observed *apply.Observation
-	// Rehearsal is what the cluster says about applying Wanted. It is nil when the plan is blocked before the
+	// Changeset is what the cluster says about applying Wanted. It is nil when the plan is blocked before the
 	// cluster is asked.
-	Rehearsal *apply.Rehearsal
+	Changeset *apply.Changeset
 	Plan      *v1alpha1.Plan
-	// Resting are Jobs that have run, are no longer there because somebody deleted them, and have not changed since:
+	// SkippedJobs are Jobs that have run, are no longer there because somebody deleted them, and have not changed since:
 	// they are not wanted.
-	Resting []manifest.ID
+	SkippedJobs []manifest.ID
 	// Health is how what the cluster holds of the addon does.
 	Health apply.Health
 }
@@ -34,7 +34,7 @@ type Previewed struct {
 func (p *Previewed) Blocked() bool { return p.Checked.Blocked() || p.Refused() }
 
 // Refused tells whether the cluster does not accept an object.
-func (p *Previewed) Refused() bool { return p.Rehearsal != nil && len(p.Rehearsal.Refused) > 0 }
+func (p *Previewed) Refused() bool { return p.Changeset != nil && len(p.Changeset.Refused) > 0 }
 
 // Marks says how to mark what is applied as belonging to an addon (contract §3).
 func Marks(owner apply.Owner, partOf, checksum string) apply.Marks {
@@ -66,7 +66,7 @@ func (e *Engine) Preview(ctx context.Context, r Request, owner apply.Owner) (*Pr
 }
 
 // preview asks the cluster anew without recall.
-func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, recall bool) (*Previewed, error) {
+func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useCache bool) (*Previewed, error) {
 	checked, err := e.Check(ctx, r)
 	if err != nil {
 		return nil, err
@@ -84,39 +84,39 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, reca
 	if err != nil {
 		return nil, err
 	}
-	out.Resting = apply.Resting(checked.Objects, marks, r.Jobs, out.Observed.Owned)
-	if taken := len(out.Observed.Taken); taken > 0 && taken == len(out.Observed.Leaving) && !checked.Blocked() {
+	out.SkippedJobs = apply.Resting(checked.Objects, marks, r.Jobs, out.Observed.Owned)
+	if taken := len(out.Observed.Foreign); taken > 0 && taken == len(out.Observed.ForeignTerminating) && !checked.Blocked() {
 		// What stands in the way is what an addon of this name left, and will be gone in a moment.
-		return nil, &Waiting{What: fmt.Sprintf("waiting for the former %s to be gone", out.Observed.Leaving[0]), After: afterLeaving}
+		return nil, &Waiting{What: fmt.Sprintf("waiting for the former %s to be gone", out.Observed.ForeignTerminating[0]), After: deletionPollInterval}
 	}
-	checked.Findings = append(checked.Findings, guard.CheckOwnership(out.Observed.Taken, out.Observed.Holders)...)
+	checked.Findings = append(checked.Findings, guard.CheckOwnership(out.Observed.Foreign, out.Observed.ForeignOwners)...)
 	out.Plan = checked.Plan(out.Observed.Owned)
-	out.Plan.Changes.Added = notResting(out.Plan.Changes.Added, out.Resting)
+	out.Plan.Changes.Added = withoutRefs(out.Plan.Changes.Added, out.SkippedJobs)
 	if checked.Blocked() {
 		return out, nil
 	}
-	out.Wanted = apply.Decorate(without(checked.Objects, out.Resting), marks)
-	astray, err := e.traffic(ctx, owner, out.Wanted, out.Observed.Owned, recall)
+	out.Wanted = apply.Decorate(without(checked.Objects, out.SkippedJobs), marks)
+	conflicts, err := e.checkTraffic(ctx, owner, out.Wanted, out.Observed.Owned, useCache)
 	if err != nil {
 		return nil, err
 	}
-	if len(astray) > 0 {
-		checked.Findings = append(checked.Findings, astray...)
-		judged(out.Plan, checked)
+	if len(conflicts) > 0 {
+		checked.Findings = append(checked.Findings, conflicts...)
+		setFindings(out.Plan, checked)
 		out.Wanted = nil
 		return out, nil
 	}
-	end = e.step(ctx, StepRehearse)
-	out.Rehearsal, err = e.Cluster.Rehearse(ctx, owner, out.Wanted, out.Observed, recall)
+	end = e.step(ctx, StepDryRun)
+	out.Changeset, err = e.Cluster.DryRun(ctx, owner, out.Wanted, out.Observed, useCache)
 	end(err)
 	if err != nil {
 		return nil, err
 	}
-	for _, refusal := range out.Rehearsal.Refused {
+	for _, refusal := range out.Changeset.Refused {
 		out.Plan.Violations = append(out.Plan.Violations, refusal.String())
 	}
-	plan.Detail(out.Plan, changes(out.Rehearsal))
-	runsAgain(out.Plan, r.Jobs)
+	plan.AddChanges(out.Plan, changes(out.Changeset))
+	addRerunEffects(out.Plan, r.Jobs)
 	return out, nil
 }
 
@@ -124,19 +124,19 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, reca
 // one that is new.
 func (c *Checked) Plan(owned manifest.Set) *v1alpha1.Plan {
 	p := plan.Compute(plan.Input{
-		Chart: c.Chart.Facts, Schema: string(inputs.WithoutSecretDefaults(c.Chart.Schema)), ValuesErrors: c.ValuesErrors, Wanted: c.Objects, Owned: owned,
+		Chart: c.Chart.Facts, Schema: string(inputs.WithoutSecretDefaults(c.Chart.Schema)), ValuesErrors: c.ValuesErrors, Desired: c.Objects, Owned: owned,
 	})
 	p.Inputs = c.Inputs
-	judged(p, c)
+	setFindings(p, c)
 	return p
 }
 
-func changes(r *apply.Rehearsal) []plan.Change {
+func changes(r *apply.Changeset) []plan.Change {
 	var out []plan.Change
 	for _, ch := range r.Changes {
 		out = append(out, plan.Change{
 			Ref:    v1alpha1.ObjectRef{Kind: ch.ID.Kind, Name: ch.ID.Name},
-			Fields: ch.Fields, Rerun: ch.Rerun, Leaving: ch.Leaving, Unknown: ch.Unknown, Refused: ch.Refused,
+			Fields: ch.Fields, Rerun: ch.Rerun, Terminating: ch.Terminating, Unknown: ch.Unknown, Refused: ch.Refused,
 		})
 	}
 	return out

@@ -12,19 +12,19 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// neighbourhood are the kinds between which traffic goes and that the operator may read. What others run besides is
+// trafficKinds are the kinds between which traffic goes and that the operator may read. What others run besides is
 // seen by its pods.
-var neighbourhood = []schema.GroupVersionKind{
+var trafficKinds = []schema.GroupVersionKind{
 	{Version: "v1", Kind: "Service"},
 	{Group: "apps", Version: "v1", Kind: "Deployment"},
 	{Group: "batch", Version: "v1", Kind: "Job"},
 }
 
-// traffic holds what is new about an addon and can concern others against what they have in the namespace. Without
+// checkTraffic holds what is new about an addon and can concern others against what they have in the namespace. Without
 // anything new it asks nothing; with recall, neither about what was fine when it was asked last.
-func (e *Engine) traffic(ctx context.Context, owner apply.Owner, wanted, live manifest.Set, recall bool) ([]guard.Finding, error) {
-	fresh := guard.NewTraffic(wanted, live)
-	if len(fresh) == 0 {
+func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired, live manifest.Set, useCache bool) ([]guard.Finding, error) {
+	changed := guard.NewTraffic(desired, live)
+	if len(changed) == 0 {
 		return nil, nil
 	}
 	type said struct {
@@ -33,23 +33,23 @@ func (e *Engine) traffic(ctx context.Context, owner apply.Owner, wanted, live ma
 		Apart  []any
 	}
 	var all []said
-	for _, o := range fresh {
+	for _, o := range changed {
 		all = append(all, said{o.ID(), guard.Selector(o), guard.Apart(o)})
 	}
 	text, err := json.Marshal(all)
 	if err != nil {
 		return nil, err
 	}
-	if recall && e.Cluster.Settled(owner.UID, text) {
+	if useCache && e.Cluster.Checked(owner.UID, text) {
 		return nil, nil
 	}
 	near, err := e.neighbours(ctx, owner, live)
 	if err != nil {
 		return nil, err
 	}
-	found := guard.CheckNeighbours(fresh, near)
+	found := guard.CheckNeighbours(changed, near)
 	if len(found) == 0 {
-		e.Cluster.Settle(owner.UID, text)
+		e.Cluster.MarkChecked(owner.UID, text)
 	}
 	return found, nil
 }
@@ -58,11 +58,11 @@ func (e *Engine) traffic(ctx context.Context, owner apply.Owner, wanted, live ma
 // else while it has some.
 func (e *Engine) neighbours(ctx context.Context, owner apply.Owner, live manifest.Set) (guard.Neighbours, error) {
 	var near guard.Neighbours
-	pods, err := e.Cluster.Pods(ctx, owner)
+	pods, err := e.Cluster.ForeignPods(ctx, owner)
 	if err != nil {
 		return near, err
 	}
-	others, err := e.Cluster.Others(ctx, owner, neighbourhood...)
+	others, err := e.Cluster.ForeignObjects(ctx, owner, trafficKinds...)
 	if err != nil {
 		return near, err
 	}
@@ -74,9 +74,9 @@ func (e *Engine) neighbours(ctx context.Context, owner apply.Owner, live manifes
 			near.Workloads = append(near.Workloads, n)
 		}
 	}
-	own, theirs := known(live), known(others)
+	own, theirs := idSet(live), idSet(others)
 	for _, p := range pods {
-		if own[p.Owner] || !theirs[p.Owner] && leftBehind(p) {
+		if own[p.Owner] || !theirs[p.Owner] && awaitsCollection(p) {
 			continue
 		}
 		n := guard.Neighbour{Kind: p.Owner.Kind, Name: p.Owner.Name, Labels: p.Labels}
@@ -88,7 +88,7 @@ func (e *Engine) neighbours(ctx context.Context, owner apply.Owner, live manifes
 	return near, nil
 }
 
-func known(set manifest.Set) map[manifest.ID]bool {
+func idSet(set manifest.Set) map[manifest.ID]bool {
 	out := map[manifest.ID]bool{}
 	for _, id := range set.IDs() {
 		out[id] = true
@@ -96,9 +96,9 @@ func known(set manifest.Set) map[manifest.ID]bool {
 	return out
 }
 
-// leftBehind tells whether a pod whose owner is not there any more was an addon's Deployment's, or a Job's: then it
+// awaitsCollection tells whether a pod whose owner is not there any more was an addon's Deployment's, or a Job's: then it
 // will be gone in a moment, too.
-func leftBehind(p apply.Pod) bool {
+func awaitsCollection(p apply.Pod) bool {
 	switch p.Owner.Kind {
 	case "Deployment":
 		return p.Labels[v1alpha1.LabelComponent] == p.Owner.Name
@@ -108,15 +108,15 @@ func leftBehind(p apply.Pod) bool {
 	return false
 }
 
-// judged puts what the guardrails found into the plan.
-func judged(p *v1alpha1.Plan, c *Checked) {
+// setFindings puts what the guardrails found into the plan.
+func setFindings(p *v1alpha1.Plan, c *Checked) {
 	p.Violations, p.Findings = nil, nil
 	p.Warnings = append([]string(nil), c.Warnings...)
 	for _, list := range [][]guard.Finding{c.Findings, c.Notices} {
 		for _, f := range list {
 			rule, _ := guard.RuleByID(f.Rule)
 			level := v1alpha1.FindingWarns
-			if refusal(f) {
+			if isRefusal(f) {
 				level = v1alpha1.FindingRefuses
 				p.Violations = append(p.Violations, f.String())
 			} else {

@@ -72,7 +72,7 @@ func (a *asked) since() []string {
 	return seen
 }
 
-var neighbourhood = []string{"list deployments", "list jobs", "list pods metadata", "list services"}
+var trafficKinds = []string{"list deployments", "list jobs", "list pods metadata", "list services"}
 
 func newStreet(t *testing.T) *street {
 	t.Helper()
@@ -194,13 +194,13 @@ func TestTheNeighboursOfASuspendedAddonAreAskedAboutOnce(t *testing.T) {
 	if got := s.preview(request); got.Blocked() {
 		t.Fatalf("blocked: %v", got.Plan.Violations)
 	}
-	s.wants("the first plan", neighbourhood)
+	s.wants("the first plan", trafficKinds)
 	s.preview(request)
 	s.wants("the same plan again", nil)
 	if got := s.converge(request); !got.Applied {
 		t.Fatalf("not applied: %v", got.Plan.Violations)
 	}
-	s.wants("the install", neighbourhood)
+	s.wants("the install", trafficKinds)
 	s.preview(request)
 	s.converge(request)
 	s.wants("an addon that runs", nil)
@@ -208,13 +208,13 @@ func TestTheNeighboursOfASuspendedAddonAreAskedAboutOnce(t *testing.T) {
 	more := s.request(app("{own: app}", "{own: app, tier: web}"))
 	s.asked.since()
 	s.preview(more)
-	s.wants("a plan with another label", neighbourhood)
+	s.wants("a plan with another label", trafficKinds)
 	s.preview(more)
 	s.wants("that plan again", nil)
 
 	s.engine.Cluster.Forget(s.owner.UID)
 	s.preview(more)
-	s.wants("after a restart", neighbourhood)
+	s.wants("after a restart", trafficKinds)
 }
 
 // What meets the traffic of others is asked about each time: it may have gone.
@@ -225,7 +225,7 @@ func TestAnAddonInTheWayIsAskedAboutAgain(t *testing.T) {
 	for range 2 {
 		s.asked.since()
 		got := s.preview(request)
-		s.wants("a plan that is refused", neighbourhood)
+		s.wants("a plan that is refused", trafficKinds)
 		want := []string{"Deployment/app: its pods would get traffic of Service/portal (spec.template.metadata.labels)"}
 		if d := cmp.Diff(want, got.Plan.Violations); d != "" || !got.Blocked() || len(got.Wanted) > 0 {
 			t.Errorf("violations: %s", d)

@@ -15,8 +15,8 @@ type Change struct {
 	Fields []string
 	// Rerun tells that the object is a Job that runs again.
 	Rerun bool
-	// Leaving tells that the object is being deleted, and is created anew once it is gone.
-	Leaving bool
+	// Terminating tells that the object is being deleted, and is created anew once it is gone.
+	Terminating bool
 	// Unknown tells that what would change cannot be known beforehand.
 	Unknown bool
 	// Refused tells that the cluster does not accept the change.
@@ -29,12 +29,12 @@ const MaxFields = 40
 // maxEffectFields is the most fields that one effect names.
 const maxEffectFields = 5
 
-// Detail adds to a plan what the changes would write, and what installing would set off: first for each changed
+// AddChanges adds to a plan what the changes would write, and what installing would set off: first for each changed
 // object in the changes' order, then for claims that go.
-func Detail(p *v1alpha1.Plan, changes []Change) {
+func AddChanges(p *v1alpha1.Plan, changes []Change) {
 	for _, ch := range changes {
 		p.Changes.Modified = append(p.Changes.Modified, v1alpha1.ModifiedObject{
-			Kind: ch.Ref.Kind, Name: ch.Ref.Name, Fields: Cut(ch.Fields, MaxFields),
+			Kind: ch.Ref.Kind, Name: ch.Ref.Name, Fields: truncate(ch.Fields, MaxFields),
 		})
 		if effect := effectOf(ch); effect != "" {
 			p.Effects = append(p.Effects, ch.Ref.String()+" "+effect)
@@ -52,13 +52,13 @@ func Generates(path string) string { return "generates " + path }
 
 // effectOf is what a change sets off beyond itself; empty for nothing.
 func effectOf(ch Change) string {
-	template, others := split(ch.Fields)
+	template, others := splitTemplateFields(ch.Fields)
 	switch {
 	case ch.Refused:
 		return ""
-	case ch.Leaving && ch.Rerun:
+	case ch.Terminating && ch.Rerun:
 		return "runs again: the one there is being deleted"
-	case ch.Leaving:
+	case ch.Terminating:
 		return "is being deleted, and is created anew once it is gone"
 	case ch.Rerun && len(template) > 0:
 		return "runs again: its pod template changes (" + list(template) + ")"
@@ -76,12 +76,12 @@ func effectOf(ch Change) string {
 	return ""
 }
 
-// split tells the fields of a pod template, which it shortens, from the others.
-func split(fields []string) (template, others []string) {
+// splitTemplateFields tells the fields of a pod template, which it shortens, from the others.
+func splitTemplateFields(fields []string) (template, others []string) {
 	for _, f := range fields {
 		switch below, ok := strings.CutPrefix(f, "spec.template."); {
 		case ok:
-			template = append(template, short(below))
+			template = append(template, shortPath(below))
 		case f == "spec.template":
 			template = append(template, f)
 		default:
@@ -91,8 +91,8 @@ func split(fields []string) (template, others []string) {
 	return template, others
 }
 
-// short is a path below a pod template without what goes without saying.
-func short(path string) string {
+// shortPath is a path below a pod template without what goes without saying.
+func shortPath(path string) string {
 	if path == "metadata.annotations["+v1alpha1.AnnotationValuesChecksum+"]" {
 		return "values checksum"
 	}
@@ -100,11 +100,11 @@ func short(path string) string {
 }
 
 func list(paths []string) string {
-	return strings.Join(Cut(paths, maxEffectFields), ", ")
+	return strings.Join(truncate(paths, maxEffectFields), ", ")
 }
 
-// Cut is the list with at most limit entries, the last of which then says how many are left out.
-func Cut(list []string, limit int) []string {
+// truncate is the list with at most limit entries, the last of which then says how many are left out.
+func truncate(list []string, limit int) []string {
 	if len(list) <= limit {
 		return list
 	}

@@ -30,7 +30,7 @@ func TestEffects(t *testing.T) {
 			[]string{"Job/migrate runs again: what cannot be changed on a Job changes (spec.completions)"},
 		},
 		"a Job that runs again, why is not known": {plan.Change{Ref: ref("Job", "migrate"), Rerun: true}, []string{"Job/migrate runs again"}},
-		"a Job that is on its way out":            {plan.Change{Ref: ref("Job", "migrate"), Rerun: true, Leaving: true}, []string{"Job/migrate runs again: the one there is being deleted"}},
+		"a Job that is on its way out":            {plan.Change{Ref: ref("Job", "migrate"), Rerun: true, Terminating: true}, []string{"Job/migrate runs again: the one there is being deleted"}},
 		"a Job of which only a label changes":     {plan.Change{Ref: ref("Job", "migrate"), Fields: []string{"metadata.labels.l"}}, nil},
 		"a Deployment that rolls": {
 			plan.Change{Ref: ref("Deployment", "worker"), Fields: []string{"metadata.labels.l", "spec.replicas", "spec.template.metadata.labels.l", "spec.template.spec.containers[worker].env[A].value"}},
@@ -43,13 +43,13 @@ func TestEffects(t *testing.T) {
 		"a Deployment that is scaled only": {plan.Change{Ref: ref("Deployment", "worker"), Fields: []string{"spec.replicas"}}, nil},
 		"a Deployment nobody can tell of":  {plan.Change{Ref: ref("Deployment", "worker"), Unknown: true}, []string{"Deployment/worker may roll its pods: the cluster does not tell beforehand"}},
 		"a Job nobody can tell of":         {plan.Change{Ref: ref("Job", "migrate"), Unknown: true}, []string{"Job/migrate may run again: the cluster does not tell beforehand"}},
-		"a Deployment on its way out":      {plan.Change{Ref: ref("Deployment", "worker"), Leaving: true}, []string{"Deployment/worker is being deleted, and is created anew once it is gone"}},
+		"a Deployment on its way out":      {plan.Change{Ref: ref("Deployment", "worker"), Terminating: true}, []string{"Deployment/worker is being deleted, and is created anew once it is gone"}},
 		"what is refused":                  {plan.Change{Ref: ref("Deployment", "worker"), Refused: true}, nil},
 		"a ConfigMap":                      {plan.Change{Ref: ref("ConfigMap", "c"), Fields: []string{"data.a"}}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := &v1alpha1.Plan{}
-			plan.Detail(p, []plan.Change{tc.change})
+			plan.AddChanges(p, []plan.Change{tc.change})
 			if d := cmp.Diff(tc.want, p.Effects); d != "" {
 				t.Error(d)
 			}
@@ -63,7 +63,7 @@ func TestEffects(t *testing.T) {
 
 func TestAClaimThatGoesTakesItsData(t *testing.T) {
 	p := &v1alpha1.Plan{Changes: v1alpha1.Changes{Removed: []v1alpha1.ObjectRef{{Kind: "ConfigMap", Name: "old"}, {Kind: "PersistentVolumeClaim", Name: "data"}}}}
-	plan.Detail(p, []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: "Job", Name: "a"}, Rerun: true}})
+	plan.AddChanges(p, []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: "Job", Name: "a"}, Rerun: true}})
 	want := []string{"Job/a runs again", "PersistentVolumeClaim/data is deleted, and with it, depending on the storage class, its data"}
 	if d := cmp.Diff(want, p.Effects); d != "" {
 		t.Error(d)
@@ -76,7 +76,7 @@ func TestFieldsAreCutAndCounted(t *testing.T) {
 		fields[i] = fmt.Sprintf("data.k%03d", i)
 	}
 	p := &v1alpha1.Plan{}
-	plan.Detail(p, []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: "ConfigMap", Name: "c"}, Fields: fields}})
+	plan.AddChanges(p, []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: "ConfigMap", Name: "c"}, Fields: fields}})
 	got := p.Changes.Modified[0].Fields
 	if len(got) != plan.MaxFields || got[len(got)-1] != "… and 61 more" || got[len(got)-2] != "data.k038" {
 		t.Errorf("%d: %q", len(got), got[len(got)-2:])

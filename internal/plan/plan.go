@@ -21,9 +21,9 @@ type Input struct {
 	Schema       string   // the chart's values.schema.json, or empty
 	ValuesErrors []string // in report order
 	Violations   []string // in report order
-	// Wanted is what the chart renders, in any order. Nil when nothing was rendered, which is not the same as
+	// Desired is what the chart renders, in any order. Nil when nothing was rendered, which is not the same as
 	// a chart that renders no object.
-	Wanted manifest.Set
+	Desired manifest.Set
 	// Owned is what runs: the live objects that are controlled by this addon.
 	Owned manifest.Set
 }
@@ -37,17 +37,17 @@ func Compute(in Input) *v1alpha1.Plan {
 		ValuesErrors: in.ValuesErrors,
 		Violations:   in.Violations,
 	}
-	if len(in.ValuesErrors) > 0 || in.Wanted == nil {
+	if len(in.ValuesErrors) > 0 || in.Desired == nil {
 		return p
 	}
-	wanted := in.Wanted.InApplyOrder()
-	for _, o := range wanted {
+	desired := in.Desired.InApplyOrder()
+	for _, o := range desired {
 		p.Objects = append(p.Objects, ref(o))
 		if isWorkload(o) {
 			p.Workloads = append(p.Workloads, workload(o))
 		}
 	}
-	p.Changes = changes(wanted, owned(in.Owned))
+	p.Changes = changes(desired, owned(in.Owned))
 	return p
 }
 
@@ -84,11 +84,11 @@ func index(set manifest.Set) map[key]manifest.Object {
 	return out
 }
 
-func changes(wanted, owned manifest.Set) v1alpha1.Changes {
+func changes(desired, owned manifest.Set) v1alpha1.Changes {
 	var c v1alpha1.Changes
-	before, after := index(owned), index(wanted)
+	before, after := index(owned), index(desired)
 	seen := map[key]bool{}
-	for _, o := range wanted {
+	for _, o := range desired {
 		k := keyOf(o)
 		if seen[k] { // rendered twice: a violation, and one change
 			continue
@@ -111,8 +111,8 @@ func changes(wanted, owned manifest.Set) v1alpha1.Changes {
 
 // imageChanges are the containers that both have, by name, and whose image differs. A container that comes
 // or goes is no image change: the workloads show it.
-func imageChanges(live, wanted manifest.Object) []v1alpha1.ImageChange {
-	if !isWorkload(wanted) {
+func imageChanges(live, desired manifest.Object) []v1alpha1.ImageChange {
+	if !isWorkload(desired) {
 		return nil
 	}
 	from := map[string]string{}
@@ -120,9 +120,9 @@ func imageChanges(live, wanted manifest.Object) []v1alpha1.ImageChange {
 		from[c.name] = c.image
 	}
 	var out []v1alpha1.ImageChange
-	for _, c := range containers(wanted) {
+	for _, c := range containers(desired) {
 		if old, ok := from[c.name]; ok && old != c.image {
-			r := ref(wanted)
+			r := ref(desired)
 			out = append(out, v1alpha1.ImageChange{Kind: r.Kind, Name: r.Name, Container: c.name, From: old, To: c.image})
 		}
 	}

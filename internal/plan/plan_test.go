@@ -208,9 +208,9 @@ spec: {template: []}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			in := plan.Input{ValuesErrors: tc.errors, Violations: tc.violations, Wanted: set(t, tc.wanted), Owned: set(t, tc.owned)}
+			in := plan.Input{ValuesErrors: tc.errors, Violations: tc.violations, Desired: set(t, tc.wanted), Owned: set(t, tc.owned)}
 			if tc.unrendered {
-				in.Wanted = nil
+				in.Desired = nil
 			}
 			if d := cmp.Diff(&tc.want, plan.Compute(in)); d != "" {
 				t.Error(d)
@@ -228,10 +228,10 @@ func TestComputeCarriesTheChart(t *testing.T) {
 }
 
 func TestComputeDoesNotReorderItsInput(t *testing.T) {
-	wanted := set(t, "{apiVersion: v1, kind: Service, metadata: {name: b}}\n---\n{apiVersion: v1, kind: Secret, metadata: {name: a}}")
-	before := wanted.Clone()
-	plan.Compute(plan.Input{Wanted: wanted, Owned: wanted})
-	if d := cmp.Diff(before, wanted); d != "" {
+	desired := set(t, "{apiVersion: v1, kind: Service, metadata: {name: b}}\n---\n{apiVersion: v1, kind: Secret, metadata: {name: a}}")
+	before := desired.Clone()
+	plan.Compute(plan.Input{Desired: desired, Owned: desired})
+	if d := cmp.Diff(before, desired); d != "" {
 		t.Error(d)
 	}
 }
