@@ -14,14 +14,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Glance is what the owner has as the cache holds it, in apply order: a look that costs next to nothing and asks
-// the cluster nothing. The objects are shared with the cache and must not be changed. It is not current, and ok is
-// false, while the cache has not seen all that was written for the owner.
+// Glance returns the owner's objects from the cache, in apply order, without copying: callers must not modify them. ok
+// is false until the cache has seen all our writes.
 func (c *Cluster) Glance(ctx context.Context, o Owner) (owned manifest.Set, ok bool, err error) {
-	if c.recent.pending(o.UID) {
+	if len(c.state(o.UID).writes.Pending(nil)) > 0 {
 		return nil, false, nil
 	}
 	for _, gvk := range c.Kinds {
@@ -30,11 +30,7 @@ func (c *Cluster) Glance(ctx context.Context, o Owner) (owned manifest.Set, ok b
 			return nil, false, err
 		}
 		for i := range items {
-			u := &items[i]
-			if u.GetKind() == "" { // which is not for us to set in what is shared
-				u = &unstructured.Unstructured{Object: withKind(u.Object, gvk)}
-			}
-			if !c.reserved(u.GetName()) && controlledBy(u, o.UID) {
+			if u := &items[i]; !c.reserved(u.GetName()) && controlledBy(u, o.UID) {
 				owned = append(owned, manifest.Object{Tree: u.Object})
 			}
 		}
@@ -42,38 +38,35 @@ func (c *Cluster) Glance(ctx context.Context, o Owner) (owned manifest.Set, ok b
 	return owned.InApplyOrder(), true, nil
 }
 
-// list are the objects of a kind that carry the owner's label; none where the cluster does not serve the kind.
+// list returns the cached objects of one kind that have the owner's label.
 func (c *Cluster) list(ctx context.Context, o Owner, gvk schema.GroupVersionKind, opts ...client.ListOption) ([]unstructured.Unstructured, error) {
-	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
 	opts = append(opts, client.InNamespace(o.Namespace))
 	if c.OwnerIndex != "" {
 		opts = append(opts, client.MatchingFields{c.OwnerIndex: o.Name})
 	} else {
 		opts = append(opts, client.MatchingLabels{c.OwnerLabel: o.Name})
 	}
-	err := c.Cache.List(ctx, list, opts...)
-	switch {
-	case meta.IsNoMatchError(err):
-		return nil, nil
-	case err != nil:
-		return nil, clusterError(err, "list %s objects", gvk.Kind)
-	}
-	return list.Items, nil
+	items, _, err := listKind(ctx, c.Cache, gvk, opts...)
+	return items, err
 }
 
-// withKind is the top of a tree with its kind, over the same parts.
-func withKind(tree map[string]any, gvk schema.GroupVersionKind) map[string]any {
-	out := make(map[string]any, len(tree)+2)
-	for k, v := range tree {
-		out[k] = v
+// listKind returns one page of objects and the continue token. A kind that is not served has no objects.
+func listKind(ctx context.Context, r client.Reader, gvk schema.GroupVersionKind, opts ...client.ListOption) ([]unstructured.Unstructured, string, error) {
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
+	if err := r.List(ctx, list, opts...); err != nil && !meta.IsNoMatchError(err) {
+		return nil, "", clusterError(err, "list %s objects", gvk.Kind)
 	}
-	out["apiVersion"], out["kind"] = gvk.ToAPIVersionAndKind()
-	return out
+	for i := range list.Items {
+		if u := &list.Items[i]; u.GetKind() == "" {
+			u.Object = maps.Clone(u.Object) // may be shared with the cache
+			u.SetGroupVersionKind(gvk)
+		}
+	}
+	return list.Items, list.GetContinue(), nil
 }
 
-// Print is a record of an owner's objects, by which a later look tells whether an apply would find them as they
-// were. It holds hashes and versions, no object.
+// Print holds hashes of an owner's objects, to detect cheaply whether they need to be applied again.
 type Print map[manifest.ID]objectHash
 
 type objectHash struct {
@@ -81,7 +74,7 @@ type objectHash struct {
 	sum     [sha256.Size]byte
 }
 
-// NewPrint records objects.
+// NewPrint hashes the objects.
 func (c *Cluster) NewPrint(owned manifest.Set) Print {
 	p := make(Print, len(owned))
 	for _, o := range owned {
@@ -91,8 +84,8 @@ func (c *Cluster) NewPrint(owned manifest.Set) Print {
 	return p
 }
 
-// Holds tells whether the objects are those recorded, and an apply would find in each what it found then: another
-// status, and fields that others added, change nothing. With exact, nothing at all may have changed.
+// Holds reports whether the objects are unchanged as far as Apply is concerned. Status and foreign fields are ignored
+// unless exact is set.
 func (p Print) Holds(c *Cluster, owned manifest.Set, exact bool) bool {
 	if len(owned) != len(p) {
 		return false
@@ -110,7 +103,7 @@ func (p Print) Holds(c *Cluster, owned manifest.Set, exact bool) bool {
 		if exact || c.hash(u) != was.sum {
 			return false
 		}
-		p[id] = objectHash{version, was.sum} // the next look is as cheap as this one was not
+		p[id] = objectHash{version, was.sum} // avoids hashing this version again
 	}
 	return true
 }
@@ -119,19 +112,18 @@ func versionOf(u *unstructured.Unstructured) string {
 	return string(u.GetUID()) + "/" + u.GetResourceVersion()
 }
 
-// hash is a hash of all that decides what an apply does to a live object: who it is and whom it belongs to, what
-// was applied last, the fields that are still held, and a Secret's data (see same).
+// hash covers everything that upToDate and prunable read from a live object.
 func (c *Cluster) hash(u *unstructured.Unstructured) [sha256.Size]byte {
 	state := struct {
 		UID, Label, Mark string
 		Prune            []string
-		Leaving          bool
+		Terminating      bool
 		Owners           []metav1.OwnerReference
 		Held             [][]string
 		Data             any
 	}{
 		UID: string(u.GetUID()), Label: u.GetLabels()[c.OwnerLabel], Mark: u.GetAnnotations()[v1alpha1.AnnotationApplied],
-		Leaving: u.GetDeletionTimestamp() != nil, Owners: u.GetOwnerReferences(),
+		Terminating: u.GetDeletionTimestamp() != nil, Owners: u.GetOwnerReferences(),
 	}
 	labels := u.GetLabels()
 	for _, key := range slices.Sorted(maps.Keys(c.PruneLabels)) {
@@ -142,10 +134,10 @@ func (c *Cluster) hash(u *unstructured.Unstructured) [sha256.Size]byte {
 			state.Held = append(state.Held, []string{e.operation, e.apiVersion, e.subresource, e.fields})
 		}
 	}
-	if isSecret(u.Object) {
+	if object.IsSecret(u.Object) {
 		state.Data = digests(u.Object)
 	}
-	text, err := json.Marshal(state) // maps are written in key order
+	text, err := json.Marshal(state)
 	if err != nil {
 		return sha256.Sum256([]byte(versionOf(u)))
 	}

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply/object"
 )
 
 // liveObjects are the objects of the example addon as a cluster had them once everything ran.
@@ -53,7 +54,7 @@ func TestCompactLosesNothingThatIsRead(t *testing.T) {
 	for _, u := range liveObjects(t) {
 		u.SetAnnotations(map[string]string{lastApplied: "c4n4ry", v1alpha1.AnnotationApplied: "digest"})
 		small := compacted(t, u.DeepCopy())
-		if isSecret(u.Object) {
+		if object.IsSecret(u.Object) {
 			secrets++
 			reserved := strings.HasPrefix(u.GetName(), v1alpha1.ReservedPrefix)
 			if whole := cmp.Equal(u.Object["data"], small.Object["data"]); whole != reserved {
@@ -137,7 +138,7 @@ func TestDigestsTellWhatDiffers(t *testing.T) {
 			t.Errorf("%v: the same: %t", tc.want, got)
 		}
 	}
-	for _, value := range asMap(live.Object["data"]) {
+	for _, value := range object.Map(live.Object["data"]) {
 		if text, ok := value.(string); !ok || !strings.HasPrefix(text, digestPrefix) {
 			t.Errorf("%v: is kept", value)
 		}

@@ -7,29 +7,32 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// maxPath is the longest path of a field in bytes. The names in it are the chart's.
+// maxPath limits the length of a field path in bytes, since the names in it are untrusted.
 const maxPath = 512
 
-// changedFields are the paths at which two answers of the API server about one object differ, sorted and each
-// once, never with a value. What only the API server sets, the status and our own digests do not count.
+// changedFields returns the sorted paths at which two server responses for one object differ, ignoring status,
+// server-set metadata and our own annotations.
 //
-// A list that Kubernetes merges by key shows the item by its key, as in spec.template.spec.containers[worker].image;
-// another one shows it by index while both are equally long, else the list. What comes or goes as a whole is one path,
-// but for the entries of free maps (data, labels, annotations), which show each.
+// Items of keyed lists appear by key, as in spec.template.spec.containers[worker].image; others by index if the length
+// is unchanged. An added or removed subtree is a single path, except in freeFormMaps.
 func changedFields(live, next map[string]any) []string {
 	var d differ
 	for _, key := range keys(live, next) {
 		switch key {
 		case "apiVersion", "kind", "status":
 		case "metadata":
-			d.metadata(asMap(live[key]), asMap(next[key]))
+			d.metadata(object.Map(live[key]), object.Map(next[key]))
 		case "data":
 			a, b := live[key], next[key]
-			if isSecret(live) && isSecret(next) {
+			if object.IsSecret(live) && object.IsSecret(next) {
 				a, b = digests(live), digests(next)
 			}
 			d.compare(key, key, a, b)
@@ -43,7 +46,6 @@ func changedFields(live, next map[string]any) []string {
 
 type differ struct{ paths []string }
 
-// metadata compares what of an object's metadata somebody else than the API server sets.
 func (d *differ) metadata(live, next map[string]any) {
 	for _, key := range []string{"labels", "annotations", "ownerReferences", "finalizers"} {
 		a, b := live[key], next[key]
@@ -54,10 +56,10 @@ func (d *differ) metadata(live, next map[string]any) {
 	}
 }
 
-// freeFormMaps are the maps whose keys are anybody's, so that each entry is a field of its own.
+// freeFormMaps have user-defined keys, so each entry is treated as a separate field.
 var freeFormMaps = []string{"data", "binaryData", "labels", "annotations", "matchLabels", "nodeSelector", "limits", "requests"}
 
-// compare notes where a and b differ. name is the last step of the path.
+// compare records where a and b differ. name is the last element of path.
 func (d *differ) compare(path, name string, a, b any) {
 	if reflect.DeepEqual(a, b) {
 		return
@@ -83,7 +85,7 @@ func (d *differ) compare(path, name string, a, b any) {
 	}
 }
 
-// keyed compares two lists item by item, if they are ones that are merged by key.
+// keyed compares two lists by merge key. It returns false if they have none.
 func (d *differ) keyed(path, list string, a, b []any) bool {
 	before, ok := byKey(list, a)
 	if !ok {
@@ -107,7 +109,7 @@ func (d *differ) add(path string) {
 	d.paths = append(d.paths, truncatePath(path))
 }
 
-// mergeKeys are the lists that the API server merges by key, and their keys; ports are a case of their own.
+// mergeKeys maps keyed lists to their key fields. For ports, see portKey.
 var mergeKeys = map[string][]string{
 	"containers":                {"name"},
 	"initContainers":            {"name"},
@@ -125,12 +127,11 @@ var mergeKeys = map[string][]string{
 	"topologySpreadConstraints": {"topologyKey", "whenUnsatisfiable"},
 }
 
-// byKey are the items of a list that is merged by key. It is false when the list is none, or holds what has no
-// key or one that another item has.
+// byKey indexes a keyed list. It returns false if the list is not keyed, or if a key is missing or repeated.
 func byKey(list string, items []any) (map[string]any, bool) {
 	out := make(map[string]any, len(items))
 	for _, i := range items {
-		key, ok := mergeKey(list, asMap(i))
+		key, ok := mergeKey(list, object.Map(i))
 		if _, twice := out[key]; !ok || twice {
 			return nil, false
 		}
@@ -154,7 +155,7 @@ func mergeKey(list string, item map[string]any) (string, bool) {
 	return strings.Join(parts, "/"), len(parts) > 0
 }
 
-// portKey is the number of a container's or a Service's port, with its protocol when that is not the usual one.
+// portKey returns the number of a container or Service port, with the protocol unless it is TCP.
 func portKey(port map[string]any) (string, bool) {
 	n, ok := port["containerPort"].(int64)
 	if !ok {
@@ -171,7 +172,7 @@ func portKey(port map[string]any) (string, bool) {
 
 var plainName = lazy.Regexp(`^[A-Za-z0-9_-]+$`)
 
-// fieldAt is the path of a field below another one. A name that a dot could be mistaken in stands in brackets.
+// fieldAt appends name to path, in brackets if it contains dots or other special characters.
 func fieldAt(path, name string) string {
 	if !plainName().MatchString(name) {
 		return item(path, name)
@@ -187,14 +188,9 @@ func keys(a, b map[string]any) []string {
 	return slices.Compact(all)
 }
 
-func asMap(v any) map[string]any {
-	m, _ := v.(map[string]any)
-	return m
-}
-
-// userAnnotations are an object's annotations without our own digests and kubectl's copy; nil for none.
+// userAnnotations returns annotations without ours and kubectl's, or nil if none remain.
 func userAnnotations(annotations any) any {
-	out := maps.Clone(asMap(annotations))
+	out := maps.Clone(object.Map(annotations))
 	for _, mark := range []string{v1alpha1.AnnotationApplied, v1alpha1.AnnotationRun, lastApplied} {
 		delete(out, mark)
 	}
@@ -208,31 +204,17 @@ func areMaps(list []any) bool {
 	return !slices.ContainsFunc(list, func(v any) bool { _, ok := v.(map[string]any); return !ok })
 }
 
-// jobLabels are what the API server puts on a Job's pods when the Job is created.
+// jobLabels are added to a Job by the API server.
 var jobLabels = []string{"controller-uid", "job-name", "batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name"}
 
-// withoutGeneratedFields is a copy of a Job without what differs each time it is created.
+// withoutGeneratedFields returns a copy of a Job without the fields that differ each time it is created.
 func withoutGeneratedFields(job map[string]any) map[string]any {
-	out := maps.Clone(job)
-	meta := maps.Clone(asMap(job["metadata"]))
-	spec := maps.Clone(asMap(job["spec"]))
-	delete(meta, "finalizers")
-	delete(spec, "selector")
-	template := maps.Clone(asMap(spec["template"]))
-	podMeta := maps.Clone(asMap(template["metadata"]))
-	for _, m := range []map[string]any{meta, podMeta} {
-		labels := maps.Clone(asMap(m["labels"]))
-		for _, l := range jobLabels {
-			delete(labels, l)
-		}
-		if m != nil {
-			m["labels"] = labels
-		}
+	out := runtime.DeepCopyJSON(job)
+	unstructured.RemoveNestedField(out, "metadata", "finalizers")
+	unstructured.RemoveNestedField(out, "spec", "selector")
+	for _, label := range jobLabels {
+		unstructured.RemoveNestedField(out, "metadata", "labels", label)
+		unstructured.RemoveNestedField(out, "spec", "template", "metadata", "labels", label)
 	}
-	if template != nil {
-		template["metadata"] = podMeta
-		spec["template"] = template
-	}
-	out["metadata"], out["spec"] = meta, spec
 	return out
 }

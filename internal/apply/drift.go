@@ -12,50 +12,46 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Drift is an object that somebody had changed, and that was put back: it is wanted as it was applied last.
+// Drift describes an external change to an object that Apply reverted.
 type Drift struct {
 	ID manifest.ID
-	// Fields are what had been changed, sorted by path, each once and never with a value.
+	// Fields are sorted by path and contain no values.
 	Fields []DriftedField
 }
 
-// DriftedField is a field that was not ours any more.
+// DriftedField is a field that another manager changed or removed.
 type DriftedField struct {
 	Path string
-	// Manager is the field manager that has it now; empty when the field, or who holds it, was removed.
+	// Manager is the field manager that changed it; empty if the field was removed.
 	Manager string
 }
 
-// drift is what others did to a live object since it was applied; nil when it differs because something else is
-// wanted now.
-//
-// A field that somebody changes or removes is not ours any more: who changed it has it, and nobody has what is
-// gone. So the fields that we would have are held against those that we have. Without our mark on the object, or
-// with another one, the fields of other managers are all that can be told from what is wanted anew.
+// drift returns the external changes to live since the last apply, or nil if there are none or the desired object has
+// changed. It looks for desired fields that we no longer own. If our digest was edited too, only fields with a new
+// owner can be distinguished from newly desired ones.
 func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *Drift {
 	desired, err := c.fieldSet(want)
 	if err != nil {
 		return nil
 	}
-	mark := want.Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied]
-	sameDigest := mark != "" && mark == live.GetAnnotations()[v1alpha1.AnnotationApplied]
+	unchanged := sameDigest(want, live)
 	mine, ok := ownedFields(live, c.FieldManager, want.ID().APIVersion)
 	if !ok {
-		if sameDigest && !slices.ContainsFunc(managedEntries(live), c.ours) {
+		if unchanged && !slices.ContainsFunc(managedEntries(live), c.ours) {
 			return &Drift{ID: want.ID(), Fields: []DriftedField{{Path: "metadata.managedFields"}}}
 		}
-		return nil // applied in another version of the API
+		return nil // applied under another API version
 	}
 	lost := desired.Difference(mine)
 	annotation := fieldpath.MakePathOrDie("metadata", "annotations", v1alpha1.AnnotationApplied)
-	if !sameDigest && !lost.Has(annotation) {
+	if !unchanged && !lost.Has(annotation) {
 		return nil
 	}
 	others := c.otherManagers(live)
 	found := map[string]string{}
 	lost.Iterate(func(p fieldpath.Path) {
 		manager := managerOf(others, p)
-		if hasAncestor(lost, p) || p.Equals(annotation) && lost.Size() > 1 || manager == "" && !sameDigest {
+		if hasAncestor(lost, p) || p.Equals(annotation) && lost.Size() > 1 || manager == "" && !unchanged {
 			return
 		}
 		if path := pathOf(p); found[path] == "" {
@@ -73,17 +69,15 @@ func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *
 	return d
 }
 
-// ours tells whether an entry holds what our applies hold.
 func (c *Cluster) ours(e managedEntry) bool { return e.appliedBy(c.FieldManager) }
 
-// managerFields are the fields of one manager.
 type managerFields struct {
 	manager string
 	at      string
 	fields  *fieldpath.Set
 }
 
-// otherManagers are the fields that other managers hold, those that wrote last first.
+// otherManagers returns the fields of all other managers, most recent writer first.
 func (c *Cluster) otherManagers(live *unstructured.Unstructured) []managerFields {
 	var out []managerFields
 	for _, e := range managedEntries(live) {
@@ -98,7 +92,6 @@ func (c *Cluster) otherManagers(live *unstructured.Unstructured) []managerFields
 	return out
 }
 
-// managerOf is who has a field.
 func managerOf(others []managerFields, p fieldpath.Path) string {
 	for _, o := range others {
 		if o.fields.Has(p) {
@@ -108,7 +101,6 @@ func managerOf(others []managerFields, p fieldpath.Path) string {
 	return ""
 }
 
-// hasAncestor tells whether a path is inside of another one in the set, such as an item of a list.
 func hasAncestor(s *fieldpath.Set, p fieldpath.Path) bool {
 	for n := 1; n < len(p); n++ {
 		if s.Has(p[:n]) {
@@ -118,7 +110,7 @@ func hasAncestor(s *fieldpath.Set, p fieldpath.Path) bool {
 	return false
 }
 
-// pathOf is a path of a field as a plan shows it. An item of a set is shown as the set: the item is a value.
+// pathOf formats a field path for a plan. It stops before a set element, which is a value.
 func pathOf(p fieldpath.Path) string {
 	path, list := "", ""
 	for _, e := range p {
@@ -148,7 +140,6 @@ func pathOf(p fieldpath.Path) string {
 	return truncatePath(path)
 }
 
-// truncatePath keeps a path within bounds.
 func truncatePath(path string) string {
 	if len(path) > maxPath {
 		return strings.ToValidUTF8(path[:maxPath], "") + "…"

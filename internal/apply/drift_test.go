@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/applytest"
 )
 
 // strayed is a drift as text: object, and path by manager.
@@ -80,7 +81,7 @@ func TestTheOneThatHasAFieldNowIsNamed(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	forced := client.ApplyConfigurationFromUnstructured(parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, namespace: `+b.owner.Namespace+`}, data: {a: theirs}}`)[0].Unstructured())
+	forced := client.ApplyConfigurationFromUnstructured(applytest.Parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, namespace: `+b.owner.Namespace+`}, data: {a: theirs}}`)[0].Unstructured())
 	if err := b.other.Apply(b.ctx, forced, client.FieldOwner("another-controller"), client.ForceOwnership); err != nil {
 		t.Fatal(err)
 	}

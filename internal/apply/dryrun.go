@@ -1,31 +1,30 @@
 package apply
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
 	"slices"
-	"sync"
 	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Changeset is what the cluster says, in dry runs, about making it hold a set. Every list is in the set's
-// order. It is good for one Apply.
+// Changeset is the result of DryRun and the input to one Apply. Lists are in the order of the desired set.
 type Changeset struct {
-	// Changes are the wanted objects that exist and that an apply would change, or would have to wait for.
+	// Changes are the existing objects that Apply would change or wait for.
 	Changes []Change
-	// Refused are objects that the cluster does not accept.
+	// Refused are the objects that the cluster rejects.
 	Refused []Refusal
-	// Foreign are objects that exist and that the owner does not control. When there are any, and when an object
-	// is not for the owner to have, nothing is rehearsed.
+	// Foreign are objects that exist but are not controlled by the owner. If there are any, no dry run was sent.
 	Foreign []manifest.ID
 
 	desired   manifest.Set
@@ -35,47 +34,38 @@ type Changeset struct {
 	waiting   []manifest.ID
 }
 
-// Accepted tells whether nothing is known that stands in the way of an apply.
+// Accepted reports whether the whole set can be applied.
 func (r *Changeset) Accepted() bool { return len(r.Refused) == 0 && len(r.Foreign) == 0 }
 
-// Change is an object that exists and that an apply would change.
+// Change describes how Apply would change an existing object.
 type Change struct {
-	ID manifest.ID
-	// Fields are the paths of what would change, sorted, without values.
-	Fields []string
-	// Rerun tells that the object is a Job that is deleted and created anew, and so runs again.
-	Rerun bool
-	// Terminating tells that the object is being deleted already, and is created anew once it is gone.
-	Terminating bool
-	// Unknown tells that the cluster could not say beforehand what would change.
-	Unknown bool
-	// Refused tells that the cluster does not accept the change, which therefore is not known.
-	Refused bool
+	ID          manifest.ID
+	Fields      []string // sorted paths, without values
+	Rerun       bool     // a Job that is deleted and recreated
+	Terminating bool     // already being deleted, and recreated afterwards
+	Unknown     bool     // the cluster does not support a dry run
+	Refused     bool     // the cluster rejects the change, so Fields is unknown
 }
 
-// step is one object that differs from what is wanted.
+// step is an object that has to be written.
 type step struct {
 	want manifest.Object
 	live *unstructured.Unstructured // nil: to be created
-	told
-	refusal *Refusal // what the cluster has against it
+	dryRunResult
+	refusal *Refusal
 }
 
-// told is what a dry run told about a step that the cluster accepts.
-type told struct {
-	fields []string
-	// rerun: the Job cannot become what is wanted, and is deleted.
-	rerun bool
-	// unknown: the cluster has no dry run for it.
-	unknown bool
+// dryRunResult is the cacheable part of an accepted dry run. It holds no values.
+type dryRunResult struct {
+	fields         []string
+	rerun, unknown bool // as in Change
 }
 
-// DryRun asks the cluster in dry runs whether it accepts each object of the decorated set that differs from
-// what was observed, and what it would change. It makes no request for an object that is as wanted. With
-// recall, it makes none either for one that the cluster accepted when it was rehearsed last, if the wanted and
-// the live object are still the same; a refusal is never recalled.
+// DryRun finds out whether the cluster accepts each object that is not up to date, and what would change. The objects
+// must have passed through object.Prepare and object.Stamp. With useCache, an accepted result is reused while the
+// desired and live objects stay the same.
 //
-// An error means that the cluster failed or that an object moved meanwhile (fault.Conflict).
+// An error means that a request failed or that an object changed concurrently (fault.Conflict).
 func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs *Observation, useCache bool) (*Changeset, error) {
 	r := &Changeset{desired: desired, live: map[manifest.ID]*unstructured.Unstructured{}}
 	for _, want := range desired {
@@ -89,36 +79,30 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 	if !r.Accepted() {
 		return r, nil
 	}
-	pods := c.pods(o)
+	pods := c.Pods(o)
+	changes := map[manifest.ID]Change{}
 	for _, want := range desired {
 		id := want.ID()
 		u, exists := obs.live(id)
 		switch {
 		case exists && u.GetDeletionTimestamp() != nil:
 			r.waiting = append(r.waiting, id)
-			r.Changes = append(r.Changes, Change{ID: id, Terminating: true, Rerun: isJob(want)})
-		case !exists && isJob(want) && slices.ContainsFunc(podsOfJob(pods, id.Name), atWork):
-			// The Job of before is gone, and what it started is still at work: never two at once.
+			changes[id] = Change{ID: id, Terminating: true, Rerun: object.IsJob(want)}
+		case !exists && object.IsJob(want) && slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return object.ActiveJob(p) == id.Name }):
+			// The previous Job is deleted but its pods still run. Two runs must not overlap.
 			r.waiting = append(r.waiting, id)
 		case exists && c.upToDate(want, u):
 			r.live[id] = u
 			r.unchanged = append(r.unchanged, id)
 		default:
-			if exists {
-				r.live[id] = u
-			}
+			r.live[id] = u
 			r.steps = append(r.steps, step{want: want, live: u})
 		}
 	}
 	if err := c.dryRunSteps(ctx, o, r.steps, useCache); err != nil {
 		return nil, err
 	}
-	changes := map[manifest.ID]Change{}
-	for _, leaving := range r.Changes {
-		changes[leaving.ID] = leaving
-	}
-	for i := range r.steps {
-		s := &r.steps[i]
+	for _, s := range r.steps {
 		if s.refusal != nil {
 			r.Refused = append(r.Refused, *s.refusal)
 		}
@@ -126,22 +110,19 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 			changes[change.ID] = change
 		}
 	}
-	r.Changes = nil
 	for _, want := range desired {
 		if change, ok := changes[want.ID()]; ok {
 			r.Changes = append(r.Changes, change)
 		}
 	}
-	c.rehearsed.keep(o.UID, r.steps)
+	c.state(o.UID).dryRuns = cacheable(r.steps)
 	return r, nil
 }
 
-// dryRunConcurrency is how many dry runs of one rehearsal are under way at a time: a chart of hundreds of objects is
-// planned in a moment, and the API server's own fairness has the last word.
+// dryRunConcurrency speeds up large sets; API Priority and Fairness still applies.
 const dryRunConcurrency = 4
 
-// dryRunSteps finds out about all steps. After an error it starts no other, and answers with the first in
-// order.
+// dryRunSteps starts no new request after an error, and returns the first error in step order.
 func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, useCache bool) error {
 	var failed atomic.Bool
 	errs := make([]error, len(steps))
@@ -158,45 +139,40 @@ func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, useCac
 			return nil
 		})
 	}
-	_ = group.Wait() // the errors are in their places
-	for _, err := range errs {
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	_ = group.Wait() // errors are in errs
+	return cmp.Or(errs...)
 }
 
 func (s step) change() Change {
 	return Change{ID: s.want.ID(), Fields: s.fields, Rerun: s.rerun, Unknown: s.unknown, Refused: s.refusal != nil}
 }
 
-// visible tells whether anything changes besides who holds which field.
+// visible reports whether anything besides field ownership changes.
 func (ch Change) visible() bool { return len(ch.Fields) > 0 || ch.Rerun || ch.Unknown || ch.Refused }
 
-// dryRunStep finds out about one step.
 func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, useCache bool) error {
-	if known, ok := c.rehearsed.get(o.UID, s); ok && useCache {
-		s.told = known
-		return nil
+	if useCache {
+		if result, ok := c.state(o.UID).dryRuns[s.key()]; ok {
+			s.dryRunResult = result
+			return nil
+		}
 	}
-	answer, err := c.write(ctx, o, *s, client.DryRunAll)
+	result, err := c.write(ctx, o, *s, client.DryRunAll)
 	switch {
 	case err == nil && s.live != nil:
-		s.fields = changedFields(s.live.Object, answer.Object)
+		s.fields = changedFields(s.live.Object, result.Object)
 		return nil
 	case isDryRunUnsupported(err):
 		s.unknown = true
 		return nil
 	case s.changesJob() && apierrors.IsInvalid(err) && classify(err) == refused:
-		// A finished Job cannot become another one. If the wanted one is fine by itself, it replaces it.
-		var anew *unstructured.Unstructured
-		anew, err = c.dryRunJobCreate(ctx, o, s.want)
+		// Most of a Job is immutable, so replace it if the desired one is valid.
+		result, err = c.dryRunJobCreate(ctx, o, s.want)
 		switch {
 		case err == nil:
-			s.rerun, s.fields = true, changedFields(withoutGeneratedFields(s.live.Object), withoutGeneratedFields(anew.Object))
+			s.rerun, s.fields = true, changedFields(withoutGeneratedFields(s.live.Object), withoutGeneratedFields(result.Object))
 			return nil
-		case isDryRunUnsupported(err), isQuotaExceeded(err): // the one that goes makes room for one
+		case isDryRunUnsupported(err), isQuotaExceeded(err): // deleting the old Job frees the quota
 			s.rerun = true
 			return nil
 		}
@@ -205,9 +181,9 @@ func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, useCache boo
 	return err
 }
 
-func (s step) changesJob() bool { return s.live != nil && isJob(s.want) }
+func (s step) changesJob() bool { return s.live != nil && object.IsJob(s.want) }
 
-// dryRunJobCreate asks whether the Job could be created, under another name since its own is taken.
+// dryRunJobCreate validates a Job under a generated name, since its own is in use.
 func (c *Cluster) dryRunJobCreate(ctx context.Context, o Owner, want manifest.Object) (*unstructured.Unstructured, error) {
 	u := want.Clone().Unstructured()
 	u.SetGenerateName(u.GetName() + "-")
@@ -216,78 +192,28 @@ func (c *Cluster) dryRunJobCreate(ctx context.Context, o Owner, want manifest.Ob
 	return u, c.Client.Create(ctx, u, client.DryRunAll, client.FieldOwner(c.FieldManager))
 }
 
-// rehearsals remember what the cluster accepted, so that a plan that does not change is not rehearsed again
-// and again. They hold no object and no value: a hash of what was wanted, and the names of fields. An owner
-// has as many as its last rehearsal had steps, and at most maxRehearsed. The zero value is empty.
-type rehearsals struct {
-	mu   sync.Mutex
-	kept map[types.UID]map[rehearsalKey]told // by owner
-}
-
-// rehearsalKey is a wanted object, and the live one it was compared with.
-type rehearsalKey struct {
+type dryRunKey struct {
 	want [sha256.Size]byte
-	live string // uid/resourceVersion; empty for none
+	live string // uid/resourceVersion; empty for a create
 }
 
-const (
-	maxRehearsed       = 2048
-	maxRehearsedFields = 256 // of one object; one with more is rehearsed again
-)
-
-func (r *rehearsals) get(owner types.UID, s *step) (told, bool) {
-	r.mu.Lock()
-	kept := r.kept[owner]
-	r.mu.Unlock()
-	if len(kept) == 0 {
-		return told{}, false
-	}
-	key, ok := s.key()
-	if !ok {
-		return told{}, false
-	}
-	known, ok := kept[key] // a map that is never written to again
-	return known, ok
-}
-
-// keep replaces what is remembered about an owner.
-func (r *rehearsals) keep(owner types.UID, steps []step) {
-	kept := map[rehearsalKey]told{}
-	for i := range steps {
-		s := &steps[i]
-		if s.refusal != nil || len(s.fields) > maxRehearsedFields || len(kept) == maxRehearsed {
-			continue
-		}
-		if key, ok := s.key(); ok {
-			kept[key] = s.told
-		}
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if len(kept) == 0 {
-		delete(r.kept, owner)
-		return
-	}
-	if r.kept == nil {
-		r.kept = map[types.UID]map[rehearsalKey]told{}
-	}
-	r.kept[owner] = kept
-}
-
-func (r *rehearsals) drop(owner types.UID) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	delete(r.kept, owner)
-}
-
-func (s *step) key() (rehearsalKey, bool) {
-	text, err := json.Marshal(s.want.Tree) // maps are written in key order
-	if err != nil {
-		return rehearsalKey{}, false
-	}
-	key := rehearsalKey{want: sha256.Sum256(text)}
+func (s step) key() dryRunKey {
+	text, _ := json.Marshal(s.want.Tree) // an object that cannot be encoded is never accepted, so never cached
+	key := dryRunKey{want: sha256.Sum256(text)}
 	if s.live != nil {
-		key.live = string(s.live.GetUID()) + "/" + s.live.GetResourceVersion()
+		key.live = versionOf(s.live)
 	}
-	return key, true
+	return key
+}
+
+// cacheable returns the results to reuse for an unchanged plan, within limits that bound the memory per owner.
+func cacheable(steps []step) map[dryRunKey]dryRunResult {
+	const maxObjects, maxFields = 2048, 256
+	results := map[dryRunKey]dryRunResult{}
+	for _, s := range steps {
+		if s.refusal == nil && len(s.fields) <= maxFields && len(results) < maxObjects {
+			results[s.key()] = s.dryRunResult
+		}
+	}
+	return results
 }

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/applytest"
 )
 
 // noValue fails the test when a rehearsal shows the canary.
@@ -167,9 +168,9 @@ func TestARehearsalTellsWhatTheClusterRefuses(t *testing.T) {
 // The Job that goes makes room for the one that comes.
 func TestAFullQuotaDoesNotKeepAJobFromRunningAgain(t *testing.T) {
 	b := newBench(t)
-	b.mustApply(jobText)
+	b.mustApply(applytest.Job)
 	b.full("jobs.batch")
-	text := strings.Replace(jobText, "setup:1", "setup:2", 1)
+	text := strings.Replace(applytest.Job, "setup:1", "setup:2", 1)
 	if r := b.rehearse(text, true); len(r.Changes) != 1 || !r.Changes[0].Rerun || !r.Accepted() {
 		t.Errorf("%+v, refused %q", r.Changes, refusals(r))
 	}
@@ -190,7 +191,7 @@ func (b *bench) full(resource string) {
 	}
 	// The API server's own cache of quotas may be behind.
 	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
-		probe := parse(b.t, fmt.Sprintf("{apiVersion: %s, metadata: {name: probe}}", map[string]string{
+		probe := applytest.Parse(b.t, fmt.Sprintf("{apiVersion: %s, metadata: {name: probe}}", map[string]string{
 			"configmaps": "v1, kind: ConfigMap",
 			"jobs.batch": "batch/v1, kind: Job, spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: c}]}}}",
 		}[resource]))[0].Unstructured()
@@ -274,9 +275,9 @@ func TestWhatWasAcceptedIsNotRehearsedAgain(t *testing.T) {
 // A Job that is on its way out is no secret.
 func TestAnObjectThatIsLeavingIsTold(t *testing.T) {
 	b := newBench(t)
-	b.mustApply(jobText)
+	b.mustApply(applytest.Job)
 	b.patch(b.get("batch/v1", "Job", "setup"), `{"metadata":{"finalizers":["example.org/x"]}}`)
-	text := strings.Replace(jobText, "setup:1", "setup:2", 1)
+	text := strings.Replace(applytest.Job, "setup:1", "setup:2", 1)
 	b.apply(text)
 	b.requests.reset()
 	r := b.rehearse(text, true)

@@ -10,24 +10,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/internal/apply/applytest"
 	"zaentrum.io/zae/internal/fault"
 )
-
-const jobText = `
-apiVersion: batch/v1
-kind: Job
-metadata: {name: setup, labels: {l: a}}
-spec:
-  parallelism: 1
-  template:
-    spec:
-      restartPolicy: Never
-      containers:
-      - {name: setup, image: "example/setup:1", resources: {requests: {cpu: 1000m}}, env: [{name: A, value: a}, {name: B, value: b}]}
-`
 
 func TestAJobWhosePodTemplateChangesRunsAgain(t *testing.T) {
 	for name, change := range map[string][]string{
@@ -37,11 +26,11 @@ func TestAJobWhosePodTemplateChangesRunsAgain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBench(t)
-			b.mustApply(jobText)
+			b.mustApply(applytest.Job)
 			first := b.get("batch/v1", "Job", "setup").GetUID()
 
 			b.requests.reset()
-			text := strings.NewReplacer(change...).Replace(jobText)
+			text := strings.NewReplacer(change...).Replace(applytest.Job)
 			r := b.apply(text)
 			if !slices.Equal(names(r.Rerun), []string{"Job/setup"}) || !slices.Equal(names(r.Waiting), []string{"Job/setup"}) || r.Complete() || len(r.Live) > 0 {
 				t.Errorf("got %+v", r)
@@ -77,7 +66,7 @@ func TestAJobThatStaysTheSameStays(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBench(t)
-			b.mustApply(jobText)
+			b.mustApply(applytest.Job)
 			job := b.get("batch/v1", "Job", "setup")
 			first := job.GetUID()
 			job.Object["status"] = map[string]any{
@@ -94,7 +83,7 @@ func TestAJobThatStaysTheSameStays(t *testing.T) {
 			if change[0] == "" {
 				b.requests.reset()
 			}
-			r := b.mustApply(strings.NewReplacer(change...).Replace(jobText))
+			r := b.mustApply(strings.NewReplacer(change...).Replace(applytest.Job))
 			if second := b.get("batch/v1", "Job", "setup").GetUID(); second != first || len(r.Rerun) > 0 {
 				t.Errorf("it runs again: %+v", r)
 			}
@@ -104,9 +93,9 @@ func TestAJobThatStaysTheSameStays(t *testing.T) {
 
 func TestAJobThatCannotBeCreatedAnewIsNotDeleted(t *testing.T) {
 	b := newBench(t)
-	b.mustApply(jobText)
+	b.mustApply(applytest.Job)
 	b.requests.reset()
-	r := b.apply(strings.Replace(jobText, "restartPolicy: Never", "restartPolicy: Always", 1))
+	r := b.apply(strings.Replace(applytest.Job, "restartPolicy: Never", "restartPolicy: Always", 1))
 	if len(r.Refused) != 1 || r.Refused[0].String() != "Job/setup: spec.template.spec.restartPolicy not accepted by the cluster (Invalid)" {
 		t.Errorf("got %q", r.Refused)
 	}
@@ -132,8 +121,8 @@ func TestAJobIsNotDeletedWhenAnotherObjectIsRefused(t *testing.T) {
 // The Job that is deleted is the one observed, never one that took its place.
 func TestARerunIsGuardedAgainstRaces(t *testing.T) {
 	b := newBench(t)
-	b.mustApply(jobText)
-	desired := b.decorate(strings.Replace(jobText, "setup:1", "setup:2", 1))
+	b.mustApply(applytest.Job)
+	desired := b.decorate(strings.Replace(applytest.Job, "setup:1", "setup:2", 1))
 	obs := b.observe(desired)
 	done := false
 	b.requests.before = func(req *http.Request) {
@@ -142,7 +131,7 @@ func TestARerunIsGuardedAgainstRaces(t *testing.T) {
 			if err := b.other.Delete(b.ctx, b.get("batch/v1", "Job", "setup"), client.PropagationPolicy("Background")); err != nil {
 				t.Error(err)
 			}
-			b.create(jobText)
+			b.create(applytest.Job)
 		}
 	}
 	if _, err := b.applied(b.ctx, desired, obs); fault.CodeOf(err) != fault.Conflict {
@@ -153,9 +142,9 @@ func TestARerunIsGuardedAgainstRaces(t *testing.T) {
 
 func TestAJobThatIsNotGoneYetIsWaitedFor(t *testing.T) {
 	b := newBench(t)
-	b.mustApply(jobText)
+	b.mustApply(applytest.Job)
 	b.patch(b.get("batch/v1", "Job", "setup"), `{"metadata":{"finalizers":["example.org/x"]}}`)
-	text := strings.Replace(jobText, "setup:1", "setup:2", 1)
+	text := strings.Replace(applytest.Job, "setup:1", "setup:2", 1)
 	if r := b.apply(text); len(r.Rerun) != 1 {
 		t.Fatalf("got %+v", r)
 	}
@@ -214,15 +203,18 @@ func (u undecided) Create(ctx context.Context, o client.Object, opts ...client.C
 // A Job that is deleted is gone before its pods are.
 func TestTheNextJobWaitsForThePodsOfTheOneBefore(t *testing.T) {
 	b := newBench(t)
-	b.mustApply(jobText)
-	pods := []*corev1.Pod{podOf(t, "Job", "setup", "phase: Running"), podOf(t, "Job", "other", "phase: Running"), podOf(t, "ReplicaSet", "setup", "phase: Running")}
+	b.mustApply(applytest.Job)
+	pod := func(kind, name string) *corev1.Pod {
+		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{OwnerReferences: []metav1.OwnerReference{{Kind: kind, Name: name, Controller: new(true)}}}}
+	}
+	pods := []*corev1.Pod{pod("Job", "setup"), pod("Job", "other"), pod("ReplicaSet", "setup")}
 	b.cluster.OwnPods = func(namespace, owner string) []*corev1.Pod {
 		if namespace != b.owner.Namespace || owner != b.owner.Name {
 			t.Errorf("asked for pods of %s/%s", namespace, owner)
 		}
 		return pods
 	}
-	text := strings.Replace(jobText, "setup:1", "setup:2", 1)
+	text := strings.Replace(applytest.Job, "setup:1", "setup:2", 1)
 	if r := b.apply(text); len(r.Rerun) != 1 {
 		t.Fatalf("got %+v", r)
 	}

@@ -2,8 +2,6 @@ package apply_test
 
 import (
 	"context"
-	"flag"
-	"fmt"
 	"net/http"
 	"os"
 	"slices"
@@ -19,50 +17,16 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/applytest"
+	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/testutil/clustertest"
 )
 
-// The API server that all tests share; each has a namespace of its own.
-var server struct {
-	sync.Once
-	env    *envtest.Environment
-	config *rest.Config
-	err    error
-}
-
-func TestMain(m *testing.M) {
-	flag.Parse()
-	code := m.Run()
-	if server.config != nil {
-		if err := server.env.Stop(); err != nil {
-			fmt.Fprintln(os.Stderr, "stop the API server:", err)
-			code = max(code, 1)
-		}
-	}
-	os.Exit(code)
-}
-
-func apiServer(t testing.TB) *rest.Config {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("needs an API server: left out with -short")
-	}
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Fatal("needs an API server: run through make test, or set KUBEBUILDER_ASSETS to a directory with etcd and kube-apiserver")
-	}
-	server.Do(func() {
-		server.env, server.config, server.err = clustertest.Start(nil)
-	})
-	if server.err != nil {
-		t.Fatal(server.err)
-	}
-	return server.config
-}
+func TestMain(m *testing.M) { os.Exit(clustertest.Run(m)) }
 
 // requests counts what is sent to the API server.
 type requests struct {
@@ -150,7 +114,7 @@ type bench struct {
 
 func newBench(t *testing.T) *bench {
 	t.Helper()
-	config := apiServer(t)
+	config := clustertest.Config(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	t.Cleanup(cancel)
 
@@ -163,7 +127,7 @@ func newBench(t *testing.T) *bench {
 		t.Fatal(err)
 	}
 	b := &bench{t: t, ctx: ctx, other: other, requests: &requests{}}
-	b.owner = exampleOwner
+	b.owner = applytest.Owner
 	b.owner.Namespace = ns.Name
 	b.owner.UID = types.UID("uid-of-" + ns.Name)
 
@@ -208,7 +172,7 @@ func (c compacting) List(ctx context.Context, list client.ObjectList, opts ...cl
 
 func (b *bench) decorate(text string) manifest.Set {
 	b.t.Helper()
-	return apply.Decorate(parse(b.t, text), marksOf(b.owner))
+	return decorate.Objects(applytest.Parse(b.t, text), applytest.Options(b.owner))
 }
 
 func (b *bench) observe(desired manifest.Set) *apply.Observation {
@@ -291,7 +255,7 @@ func (b *bench) find(apiVersion, kind, name string) (*unstructured.Unstructured,
 // create creates an object as somebody else would.
 func (b *bench) create(text string) *unstructured.Unstructured {
 	b.t.Helper()
-	u := parse(b.t, text)[0].Unstructured()
+	u := applytest.Parse(b.t, text)[0].Unstructured()
 	u.SetNamespace(b.owner.Namespace)
 	if err := b.other.Create(b.ctx, u); err != nil {
 		b.t.Fatal(err)

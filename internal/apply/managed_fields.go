@@ -1,8 +1,10 @@
 package apply
 
 import (
+	"encoding/json"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/client-go/applyconfigurations"
@@ -10,21 +12,55 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// upToDate tells whether applying want would change nothing that live says about it: it is what was applied last
-// (by digest), every field of it is still ours and no other one is (a field that somebody else changed or
-// removed is no longer ours), nobody is left who wrote one of them before, and a Secret's data, which the digest leaves
-// out, is equal.
-//
-// It is never wrongly true; that it is wrongly false costs one write that changes nothing.
-func (c *Cluster) upToDate(want manifest.Object, live *unstructured.Unstructured) bool {
-	mark := want.Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied]
-	if mark == "" || mark != live.GetAnnotations()[v1alpha1.AnnotationApplied] {
-		return false
+// managedEntry is an entry of metadata.managedFields.
+type managedEntry struct {
+	manager, operation, apiVersion, subresource string
+
+	time   string // RFC 3339 in UTC; may be empty
+	fields string // JSON; may be empty
+}
+
+// managedEntries reads the managed fields of an object, compacted or not.
+func managedEntries(u *unstructured.Unstructured) []managedEntry {
+	var out []managedEntry
+	for _, m := range object.Items(object.Map(u.Object["metadata"])["managedFields"]) {
+		get := func(key string) string {
+			s, _ := m[key].(string)
+			return s
+		}
+		fields, _ := fieldsJSON(m)
+		out = append(out, managedEntry{get("manager"), get("operation"), get("apiVersion"), get("subresource"), get("time"), fields})
 	}
-	if isSecret(want.Tree) && !sameData(want.Tree, live.Object) {
+	return out
+}
+
+func fieldsJSON(entry map[string]any) (string, bool) {
+	if fields := object.Map(entry["fieldsV1"]); fields != nil {
+		text, err := json.Marshal(fields)
+		return string(text), err == nil
+	}
+	text, ok := entry["fieldsV1"].(string)
+	return text, ok
+}
+
+func (e managedEntry) appliedBy(manager string) bool {
+	return e.manager == manager && e.operation == string(metav1.ManagedFieldsOperationApply) && e.subresource == ""
+}
+
+func (e managedEntry) set() (*fieldpath.Set, bool) {
+	set := &fieldpath.Set{}
+	return set, e.fields != "" && set.FromJSON(strings.NewReader(e.fields)) == nil
+}
+
+// upToDate reports whether applying want would be a no-op: the digest and any Secret data match, and we own exactly
+// the desired fields. An edit by another manager always costs us ownership of the field, so there are no false
+// positives. A false negative costs one redundant write.
+func (c *Cluster) upToDate(want manifest.Object, live *unstructured.Unstructured) bool {
+	if !sameDigest(want, live) || object.IsSecret(want.Tree) && !sameData(want.Tree, live.Object) {
 		return false
 	}
 	mine, ok := ownedFields(live, c.FieldManager, want.ID().APIVersion)
@@ -32,13 +68,19 @@ func (c *Cluster) upToDate(want manifest.Object, live *unstructured.Unstructured
 		return false
 	}
 	fields, err := c.fieldSet(want)
-	return err == nil && fields.Equals(mine) && !shared(live, mine)
+	return err == nil && fields.Equals(mine) && !c.needsTakeover(live, mine)
 }
 
-// sameData compares the bytes behind the keys of want, or their digests; keys that others added are theirs.
+// sameDigest reports whether want was the last object applied, apart from a Secret's values.
+func sameDigest(want manifest.Object, live *unstructured.Unstructured) bool {
+	digest := want.Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied]
+	return digest != "" && digest == live.GetAnnotations()[v1alpha1.AnnotationApplied]
+}
+
+// sameData compares a Secret's values for the keys in want, ignoring keys that others added.
 func sameData(want, live map[string]any) bool {
-	have := asMap(digests(live))
-	for key, value := range asMap(digests(want)) {
+	have := object.Map(digests(live))
+	for key, value := range object.Map(digests(want)) {
 		text, _ := value.(string)
 		if !strings.HasPrefix(text, digestPrefix) || have[key] != value {
 			return false
@@ -47,8 +89,8 @@ func sameData(want, live map[string]any) bool {
 	return true
 }
 
-// ownedFields is the set of fields that a manager's applies hold, in the version of the API it applied them
-// in. A set in another version does not count: applying anew moves it.
+// ownedFields returns the fields that manager has applied. It returns false if they are recorded under another API
+// version; the next apply migrates them.
 func ownedFields(live *unstructured.Unstructured, manager, apiVersion string) (*fieldpath.Set, bool) {
 	var set *fieldpath.Set
 	for _, e := range managedEntries(live) {
@@ -66,7 +108,7 @@ func ownedFields(live *unstructured.Unstructured, manager, apiVersion string) (*
 	return set, set != nil
 }
 
-// fieldSet is the set of fields that applying the object would own.
+// fieldSet returns the fields that applying o would own.
 func (c *Cluster) fieldSet(o manifest.Object) (*fieldpath.Set, error) {
 	typed, err := c.types().ObjectToTyped(o.Unstructured())
 	if err != nil {
@@ -86,7 +128,7 @@ func (c *Cluster) types() managedfields.TypeConverter {
 	return applyconfigurations.NewTypeConverter(scheme.Scheme)
 }
 
-// neverOwned are the fields that the API server leaves out of every field set.
+// neverOwned returns the fields that the API server omits from managedFields.
 func neverOwned() *fieldpath.Set {
 	return fieldpath.NewSet(
 		fieldpath.MakePathOrDie("apiVersion"),

@@ -11,31 +11,28 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Observation is what an owner has, and what stands in the way of what it wants. It is a snapshot: the writes
-// made from it carry preconditions.
+// Observation is a snapshot of an owner's objects. Writes based on it carry preconditions.
 type Observation struct {
-	// Owned are the live objects that the owner controls, with its label or wanted, in apply order.
+	// Owned are the live objects that the owner controls, in apply order.
 	Owned manifest.Set
-	// Foreign are wanted objects that exist and that the owner does not control.
+	// Foreign are desired objects that exist but are not controlled by the owner.
 	Foreign []manifest.ID
-	// ForeignOwners are the names of the owners of our kind that control objects of Taken.
+	// ForeignOwners names the controller of each Foreign object, if it has the owner's kind.
 	ForeignOwners map[manifest.ID]string
-	// ForeignTerminating are those of Taken that are on their way out: being deleted, or controlled by an owner of the
-	// same name that is no more, and so about to be collected.
+	// ForeignTerminating are the Foreign objects that are being deleted, or that await garbage collection because they
+	// belonged to a deleted owner of the same name.
 	ForeignTerminating []manifest.ID
-	// Terminating are those of Owned that are being deleted.
+	// Terminating are the Owned objects that are being deleted.
 	Terminating []manifest.ID
-	// Asked tells that the cache did not hold everything that is wanted, and the cluster was asked.
+	// Asked is set if a desired object was not cached and had to be looked up on the API server.
 	Asked bool
 }
 
-// live is the owned object with this identity.
 func (o *Observation) live(id manifest.ID) (*unstructured.Unstructured, bool) {
 	obj, ok := o.Owned.Find(id)
 	if !ok {
@@ -44,10 +41,9 @@ func (o *Observation) live(id manifest.ID) (*unstructured.Unstructured, bool) {
 	return obj.Unstructured(), true
 }
 
-// Observe reads what the owner has from the cache, and asks the API server only about wanted objects that are
-// not there. Of an object that the owner does not control it reads the metadata only. Wanted objects of other
-// kinds than Kinds, of kinds that the cluster does not serve, and with names that no object can have, do not
-// exist.
+// Observe reads the owner's objects from the cache, and from the API server only for desired objects that are not
+// cached. For foreign objects it fetches only metadata. IDs with an unmanaged or unserved kind or an invalid name are
+// treated as absent.
 func (c *Cluster) Observe(ctx context.Context, o Owner, desired []manifest.ID) (*Observation, error) {
 	obs := &Observation{}
 	seen, listed := map[manifest.ID]bool{}, map[manifest.ID]bool{}
@@ -57,7 +53,6 @@ func (c *Cluster) Observe(ctx context.Context, o Owner, desired []manifest.ID) (
 			return nil, err
 		}
 		for i := range items {
-			items[i].SetGroupVersionKind(gvk) // lists may leave it out of their items
 			id := manifest.Object{Tree: items[i].Object}.ID()
 			listed[id] = true
 			u := c.newest(o, id, &items[i])
@@ -73,7 +68,7 @@ func (c *Cluster) Observe(ctx context.Context, o Owner, desired []manifest.ID) (
 			}
 		}
 	}
-	c.recent.settle(o.UID, listed)
+	c.state(o.UID).writes.Pending(func(id manifest.ID, w write) bool { return w.Deleted && !listed[id] })
 	for _, id := range desired {
 		if seen[id] {
 			continue
@@ -88,33 +83,21 @@ func (c *Cluster) Observe(ctx context.Context, o Owner, desired []manifest.ID) (
 	return obs, nil
 }
 
-// newest is the object from the cache, or as we wrote it when the cache has not seen that yet; nil when we
-// deleted it.
+// newest returns cached, or our last write if the cache has not seen it yet: nil if that was a deletion.
 func (c *Cluster) newest(o Owner, id manifest.ID, cached *unstructured.Unstructured) *unstructured.Unstructured {
-	w, ok := c.recent.get(o.UID, id)
-	switch {
-	case !ok:
-		return cached
-	case w.object == nil && w.gone == cached.GetUID() && cached.GetDeletionTimestamp() == nil:
-		return nil // the cache has not seen it go; one that something holds on to is seen going
-	case w.object != nil && older(cached, w.object):
+	writes := &c.state(o.UID).writes
+	if w := writes.Last(id); w.AheadOf(cached) {
 		return w.object.DeepCopy()
 	}
-	c.recent.forget(o.UID, id)
+	writes.Forget(id)
 	return cached
-}
-
-func older(a, b metav1.Object) bool {
-	n, err := resourceversion.CompareResourceVersion(a.GetResourceVersion(), b.GetResourceVersion())
-	return err == nil && n < 0
 }
 
 func (c *Cluster) reserved(name string) bool {
 	return c.ReservedPrefix != "" && strings.HasPrefix(name, c.ReservedPrefix)
 }
 
-// getLive looks for a wanted object that the cache does not have: it does not exist, it belongs to somebody else,
-// its label was taken off, or the cache has not seen it yet.
+// getLive looks up an uncached object. It may be absent, foreign, too new for the cache, or missing its label.
 func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Observation) error {
 	gvk := id.GVK()
 	if !c.manages(gvk) || id.Name == "" || len(content.IsPathSegmentName(id.Name)) > 0 {
@@ -125,17 +108,17 @@ func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Obs
 	head.SetGroupVersionKind(gvk)
 	err := c.Live.Get(ctx, key, head)
 	if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
-		c.recent.forget(o.UID, id)
+		c.state(o.UID).writes.Forget(id)
 		return nil
 	}
 	if err != nil {
-		return clusterError(err, "look for %s", id)
+		return clusterError(err, "get %s", id)
 	}
 	if !controlledBy(head, o.UID) {
 		obs.addForeign(id, head, o)
 		return nil
 	}
-	if w, ok := c.recent.get(o.UID, id); ok && w.object != nil && w.object.GetResourceVersion() == head.ResourceVersion {
+	if w := c.state(o.UID).writes.Last(id); w.object != nil && w.ResourceVersion == head.ResourceVersion {
 		obs.addOwned(w.object.DeepCopy())
 		return nil
 	}
@@ -167,12 +150,12 @@ func (o *Observation) addOwned(u *unstructured.Unstructured) {
 func (o *Observation) addForeign(id manifest.ID, m metav1.Object, owner Owner) {
 	o.Foreign = append(o.Foreign, id)
 	ref := metav1.GetControllerOf(m)
-	like := ref != nil && ref.APIVersion == owner.APIVersion && ref.Kind == owner.Kind
-	former := like && ref.Name == owner.Name
+	sameKind := ref != nil && ref.APIVersion == owner.APIVersion && ref.Kind == owner.Kind
+	former := sameKind && ref.Name == owner.Name
 	if m.GetDeletionTimestamp() != nil || former {
 		o.ForeignTerminating = append(o.ForeignTerminating, id)
 	}
-	if like && !former && len(content.IsDNS1123Subdomain(ref.Name)) == 0 { // the API server takes any text for a name here
+	if sameKind && !former && len(content.IsDNS1123Subdomain(ref.Name)) == 0 { // the API server does not validate this name
 		if o.ForeignOwners == nil {
 			o.ForeignOwners = map[manifest.ID]string{}
 		}

@@ -1,29 +1,29 @@
 package apply
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// Right is one thing that somebody may do in a cluster, or may not.
+// Right is an RBAC permission.
 type Right struct {
 	Verb string
-	// Resource is as kubectl takes it, such as deployments.apps or zaentrumaddons.zaentrum.io/status.
+	// Resource is in kubectl's form, such as deployments.apps or zaentrumaddons.zaentrum.io/status.
 	Resource string
-	// Namespace is AllNamespaces for all of the cluster, and empty where that is not known.
+	// Namespace is AllNamespaces for cluster scope, and empty if unknown.
 	Namespace string
 }
 
-// AllNamespaces is the namespace of a right that is for the whole cluster.
+// AllNamespaces is the namespace of a cluster-wide permission.
 const AllNamespaces = "*"
 
-// String is such as "patch deployments.apps in namespace zaentrum".
+// String returns, for example, "patch deployments.apps in namespace zaentrum".
 func (r Right) String() string {
 	switch r.Namespace {
 	case "":
@@ -35,23 +35,23 @@ func (r Right) String() string {
 	}
 }
 
-// What the API server says, in words of its own, when a right is missing. An answer is matched from its beginning, so
-// that no admission plugin that quotes what it was given can be taken for one.
+// rbacDenial matches the API server's authorization error. It is anchored so that an admission plugin quoting its input
+// cannot match.
 var rbacDenial = lazy.Regexp(`^[a-z0-9.-]+(?: "[^"]*")? is forbidden: User "(?:[^"\\]|\\.)*" ` +
 	`cannot ([a-z]+) resource "([a-z0-9.-]+(?:/[a-z]+)?)" in API group "([a-z0-9.-]*)"` +
 	`(?: in the namespace "([a-z0-9-]+)"| at the cluster scope)`)
 
-// OwnerReferencesPermissionEnforcement, an admission plugin, asks for more rights than the request itself needs.
+// Errors of the OwnerReferencesPermissionEnforcement admission plugin, which requires extra permissions.
 const (
 	noDelete     = "cannot set an ownerRef on a resource you can't delete"
 	noFinalizers = "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on"
 )
 
-// OwnerFinalizers stands, as the resource of a Right, for the finalizers of the owner of what was written.
+// OwnerFinalizers is a placeholder resource for the finalizers subresource of the written object's owner.
 const OwnerFinalizers = "the owner's finalizers"
 
-// Denied tells which right an error says is missing; false when that is not what it says. An admission
-// plugin or a quota that refuses an object does not deny a right.
+// Denied returns the permission whose absence caused err. It returns false for other errors, including admission and
+// quota rejections.
 func Denied(err error) (Right, bool) {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) || !apierrors.IsForbidden(err) {
@@ -59,11 +59,7 @@ func Denied(err error) (Right, bool) {
 	}
 	s := status.Status()
 	if m := rbacDenial().FindStringSubmatch(s.Message); m != nil {
-		permission := Right{Verb: m[1], Resource: ResourceName(m[3], m[2]), Namespace: m[4]}
-		if permission.Namespace == "" {
-			permission.Namespace = AllNamespaces
-		}
-		return permission, true
+		return Right{Verb: m[1], Resource: ResourceName(m[3], m[2]), Namespace: cmp.Or(m[4], AllNamespaces)}, true
 	}
 	switch {
 	case strings.Contains(s.Message, noDelete) && s.Details != nil:
@@ -79,7 +75,7 @@ func denied(err error) bool {
 	return ok
 }
 
-// ResourceName writes a resource, with its subresource if any, and its group as kubectl does.
+// ResourceName formats a group and resource[/subresource] as kubectl does.
 func ResourceName(group, name string) string {
 	if group == "" {
 		return name
@@ -90,10 +86,4 @@ func ResourceName(group, name string) string {
 		name += "/" + sub
 	}
 	return name
-}
-
-// rightless is the fault of a right that is missing.
-func rightless(r Right, what string, err error) error {
-	return fault.New(fault.Cluster, "the cluster failed to %s: no right to %s", what, r).
-		WithHint("whoever runs this needs that right").Because(err)
 }

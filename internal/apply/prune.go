@@ -6,16 +6,14 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Prune deletes what the owner has and does not want any more, in reverse apply order, and returns what it
-// deleted. It deletes only objects of Kinds that carry the OwnerLabel and the PruneLabels and that this very
-// owner controls, as they were when that was checked. Call it after an Apply that is Complete.
+// Prune deletes owned objects that are no longer desired, in reverse apply order, and returns them. It deletes only
+// objects that the owner controls and that have the OwnerLabel and PruneLabels. Call it after a complete Apply.
 func (c *Cluster) Prune(ctx context.Context, o Owner, desired []manifest.ID, obs *Observation) ([]manifest.ID, error) {
 	var pruned []manifest.ID
 	for _, obj := range slices.Backward(obs.Owned) {
@@ -34,10 +32,10 @@ func (c *Cluster) Prune(ctx context.Context, o Owner, desired []manifest.ID, obs
 	return pruned, nil
 }
 
-// pruneTries bounds how often an object that keeps changing is looked at anew.
+// pruneTries limits the attempts to delete an object that keeps changing.
 const pruneTries = 5
 
-func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u *unstructured.Unstructured) (bool, error) {
+func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u client.Object) (bool, error) {
 	for try := 1; ; try++ {
 		if !c.prunable(o, id, u) {
 			return false, nil
@@ -49,7 +47,7 @@ func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u *unst
 		if fault.CodeOf(err) != fault.Conflict || try == pruneTries {
 			return false, err
 		}
-		// Its status moved, or its marks did: look again.
+		// The object changed, so check its labels and owner again.
 		head := &metav1.PartialObjectMetadata{}
 		head.SetGroupVersionKind(id.GVK())
 		err = c.Live.Get(ctx, client.ObjectKeyFromObject(u), head)
@@ -57,22 +55,13 @@ func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u *unst
 			return true, nil
 		}
 		if err != nil {
-			return false, clusterError(err, "look for %s", id)
+			return false, clusterError(err, "get %s", id)
 		}
-		next := &unstructured.Unstructured{}
-		next.SetGroupVersionKind(id.GVK())
-		next.SetNamespace(head.Namespace)
-		next.SetName(head.Name)
-		next.SetUID(head.UID)
-		next.SetResourceVersion(head.ResourceVersion)
-		next.SetLabels(head.Labels)
-		next.SetOwnerReferences(head.OwnerReferences)
-		next.SetDeletionTimestamp(head.DeletionTimestamp)
-		u = next
+		u = head
 	}
 }
 
-func (c *Cluster) prunable(o Owner, id manifest.ID, u *unstructured.Unstructured) bool {
+func (c *Cluster) prunable(o Owner, id manifest.ID, u client.Object) bool {
 	labels := u.GetLabels()
 	for k, v := range c.PruneLabels {
 		if labels[k] != v {

@@ -11,27 +11,26 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Refusal is one object that the cluster does not accept. It holds what can be said without the API server's
-// own text, which quotes values.
+// Refusal describes an object that the cluster rejects. It omits the API server's message, which can quote values.
 type Refusal struct {
 	ID manifest.ID
 	// Reason is one CamelCase word, such as Invalid or Forbidden; it may be empty.
 	Reason string
-	// Paths are the fields the cluster objects to, in its order; none when it names none.
+	// Paths are the rejected fields, if the API server names any.
 	Paths []string
-	// Immutable tells that the object exists and these fields of it cannot be changed.
+	// Immutable is set if Paths cannot be changed on the existing object.
 	Immutable bool
 }
 
 const maxPaths = 5
 
-// String is the refusal for people, such as
-// "Deployment/worker: spec.selector cannot be changed on the existing object".
+// String returns, for example, "Deployment/worker: spec.selector cannot be changed on the existing object".
 func (r Refusal) String() string {
 	paths := strings.Join(r.Paths[:min(len(r.Paths), maxPaths)], ", ")
 	if more := len(r.Paths) - maxPaths; more > 0 {
@@ -56,14 +55,14 @@ func (r Refusal) reason() string {
 	return " (" + r.Reason + ")"
 }
 
-// outcome is what the API server's answer to a write means.
+// outcome classifies the API server's response to a write.
 type outcome int
 
 const (
 	accepted      outcome = iota
-	refused               // the object is not acceptable as it is; trying again does not help
-	conflict              // it is not the object that was observed
-	requestFailed         // the request failed; nothing is known about the object
+	refused               // the object is unacceptable; retrying does not help
+	conflict              // the object changed since it was observed
+	requestFailed         // nothing is known about the object
 )
 
 func classify(err error) outcome {
@@ -86,18 +85,15 @@ func classify(err error) outcome {
 	}
 }
 
-// isSchemaError recognises how the API server answers to an apply that does not fit the kind's schema. It is an
-// internal error to it, but the object's fault.
+// isSchemaError detects an object that does not match its schema, which the API server reports as an internal error.
 func isSchemaError(err error) bool {
 	return apierrors.IsInternalError(err) && strings.Contains(err.Error(), "failed to create typed patch object")
 }
 
-// isDryRunUnsupported recognises a cluster whose admission cannot tell what it would do.
 func isDryRunUnsupported(err error) bool {
 	return apierrors.IsBadRequest(err) && strings.Contains(err.Error(), "does not support dry run")
 }
 
-// isQuotaExceeded recognises that an object is refused because there are too many already.
 func isQuotaExceeded(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "exceeded quota")
 }
@@ -106,7 +102,7 @@ func hasCause(s metav1.Status, field string) bool {
 	return s.Details != nil && slices.ContainsFunc(s.Details.Causes, func(c metav1.StatusCause) bool { return c.Field == field })
 }
 
-// refusal says what of an answer can be said. update tells whether the object exists.
+// refusal extracts the parts of err that are safe to show.
 func (c *Cluster) refusal(want manifest.Object, update bool, err error) Refusal {
 	r := Refusal{ID: want.ID()}
 	var status apierrors.APIStatus
@@ -118,7 +114,7 @@ func (c *Cluster) refusal(want manifest.Object, update bool, err error) Refusal 
 		r.Paths = c.schemaErrors(want)
 	case errors.As(err, &status):
 		s := status.Status()
-		r.Reason = word(string(s.Reason))
+		r.Reason = object.SafeReason(string(s.Reason))
 		if s.Details == nil {
 			break
 		}
@@ -130,7 +126,7 @@ func (c *Cluster) refusal(want manifest.Object, update bool, err error) Refusal 
 			if p := fieldPath(cause.Field); p != "" && !slices.Contains(r.Paths, p) {
 				r.Paths = append(r.Paths, p)
 			}
-			// A value in the text can contain the word as well: it then only words our sentence.
+			// A quoted value could match too, but that affects only the wording.
 			if strings.Contains(cause.Message, "immutable") {
 				immutable++
 			}
@@ -140,7 +136,7 @@ func (c *Cluster) refusal(want manifest.Object, update bool, err error) Refusal 
 	return r
 }
 
-// schemaErrors are the fields that do not fit the kind's schema, as far as we know it.
+// schemaErrors returns the fields that do not match our copy of the schema.
 func (c *Cluster) schemaErrors(want manifest.Object) []string {
 	_, err := c.types().ObjectToTyped(want.Unstructured())
 	var errs typed.ValidationErrors
@@ -157,22 +153,13 @@ func (c *Cluster) schemaErrors(want manifest.Object) []string {
 }
 
 var (
-	camelCase = lazy.Regexp(`^[A-Za-z]{1,64}$`)
 	index     = lazy.Regexp(`\[[^\[\]]*\]`)
 	number    = lazy.Regexp(`^\[\d+\]$`)
 	plainPath = lazy.Regexp(`^[A-Za-z0-9_.\-/\[\]*]{1,256}$`)
 )
 
-// word is s when it is one word, which no value hides in; else empty.
-func word(s string) string {
-	if camelCase().MatchString(s) {
-		return s
-	}
-	return ""
-}
-
-// fieldPath is a path without the keys it selects items by, which are values: what stands in brackets and is
-// no number becomes a star. It is empty when something odd is left.
+// fieldPath sanitizes a path from the API server: list and map keys, which can be values, become [*]. It returns "" if
+// unexpected characters remain.
 func fieldPath(raw string) string {
 	p := index().ReplaceAllStringFunc(strings.TrimPrefix(raw, "."), func(key string) string {
 		if number().MatchString(key) {
@@ -186,29 +173,22 @@ func fieldPath(raw string) string {
 	return p
 }
 
-// clusterError is a request that failed, without the API server's text.
+// clusterError reports a failed request without the API server's message.
 func clusterError(err error, format string, args ...any) error {
 	what := fmt.Sprintf(format, args...)
 	if permission, ok := Denied(err); ok {
-		return rightless(permission, what, err)
+		return fault.New(fault.Cluster, "failed to %s: missing permission to %s", what, permission).
+			WithHint("grant this permission to the operator's ServiceAccount").Because(err)
 	}
-	if reason := word(string(apierrors.ReasonForError(err))); reason != "" {
-		what += ": " + reason
-	} else if code := statusCode(err); code != 0 {
-		what += fmt.Sprintf(": status %d", code)
-	}
-	return fault.New(fault.Cluster, "the cluster failed to %s", what).Because(err)
-}
-
-func statusCode(err error) int32 {
 	var status apierrors.APIStatus
-	if errors.As(err, &status) {
-		return status.Status().Code
+	if reason := object.SafeReason(string(apierrors.ReasonForError(err))); reason != "" {
+		what += ": " + reason
+	} else if errors.As(err, &status) && status.Status().Code != 0 {
+		what += fmt.Sprintf(": status %d", status.Status().Code)
 	}
-	return 0
+	return fault.New(fault.Cluster, "failed to %s", what).Because(err)
 }
 
-// conflictError says that an object is not the one that was observed.
 func conflictError(id manifest.ID) error {
-	return fault.New(fault.Conflict, "%s was changed, created or deleted by somebody else meanwhile", id)
+	return fault.New(fault.Conflict, "%s was modified concurrently", id)
 }

@@ -97,9 +97,9 @@ func terminating() error {
 
 func TestFailuresCarryNoTextOfTheCluster(t *testing.T) {
 	for want, err := range map[string]error{
-		"the cluster failed to apply x: InternalError": apierrors.NewInternalError(errors.New("c4n4ry")),
-		"the cluster failed to apply x: status 507":    &apierrors.StatusError{ErrStatus: metav1.Status{Code: 507, Message: "c4n4ry"}},
-		"the cluster failed to apply x":                errors.New("c4n4ry"),
+		"failed to apply x: InternalError": apierrors.NewInternalError(errors.New("c4n4ry")),
+		"failed to apply x: status 507":    &apierrors.StatusError{ErrStatus: metav1.Status{Code: 507, Message: "c4n4ry"}},
+		"failed to apply x":                errors.New("c4n4ry"),
 	} {
 		got := clusterError(err, "apply %s", "x")
 		if got.Error() != want || fault.CodeOf(got) != fault.Cluster || !errors.Is(got, err) {

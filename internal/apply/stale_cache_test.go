@@ -18,6 +18,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/testutil/clustertest"
 )
 
 // labelled is a real cache of the labelled objects in the bench's namespace, as the operator has it.
@@ -61,7 +62,7 @@ func labelled(t *testing.T, b *bench, config *rest.Config) cache.Cache {
 
 func TestAnIdleRoundSendsNoRequest(t *testing.T) {
 	b := newBench(t)
-	b.cluster.Cache = labelled(t, b, apiServer(t))
+	b.cluster.Cache = labelled(t, b, clustertest.Config(t))
 	b.mustApply(example)
 	// The first rounds may ask about objects that the cache has not seen yet; they must not write.
 	b.requests.reset()

@@ -14,51 +14,43 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// isUpdate tells whether an entry is of updates: of whoever created the object, or changed it otherwise than by an
-// apply. Such a manager holds what it wrote for ever, and has no way to let go of it. One that applies says itself
-// what it holds.
 func (e managedEntry) isUpdate() bool {
 	return e.operation == string(metav1.ManagedFieldsOperationUpdate) && e.subresource == ""
 }
 
-// shared tells whether fields of ours are held by leftovers too.
-func shared(live *unstructured.Unstructured, mine *fieldpath.Set) bool {
+func (c *Cluster) needsTakeover(live *unstructured.Unstructured, mine *fieldpath.Set) bool {
 	return slices.ContainsFunc(managedEntries(live), func(e managedEntry) bool {
 		set, ok := e.set()
-		return ok && e.isUpdate() && !set.Intersection(mine).Empty()
+		return ok && e.isUpdate() && (e.manager == c.FieldManager || !set.Intersection(mine).Empty())
 	})
 }
 
-// takeOver takes the fields that our applies hold off the leftovers of other managers: what the chart renders no
-// longer would stay where somebody who created the object by hand, or restored it, holds it as well. Fields that are
-// theirs alone stay theirs. It makes no request when there are none to take.
+// takeOver removes our fields from Update entries in managedFields. Unlike an applier, a manager that created or
+// restored the object never releases its fields, so they would outlive their removal from the desired object. Our own
+// Update entry, left by a conflict patch, is dropped entirely.
 func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) error {
 	mine, ok := ownedFields(u, c.FieldManager, u.GetAPIVersion())
-	if !ok || !shared(u, mine) {
+	if !ok || !c.needsTakeover(u, mine) {
 		return nil
 	}
-	list, _ := asMap(u.Object["metadata"])["managedFields"].([]any)
-	var rest []any
+	list := u.GetManagedFields()
+	var rest []metav1.ManagedFieldsEntry
 	for i, e := range managedEntries(u) {
-		set, ok := e.set()
-		if !ok || !e.isUpdate() {
-			rest = append(rest, list[i])
-			continue
+		if set, ok := e.set(); ok && e.isUpdate() {
+			if set = set.Difference(mine); set.Empty() || e.manager == c.FieldManager {
+				continue
+			}
+			fields, err := set.ToJSON()
+			if err != nil {
+				return err
+			}
+			list[i].FieldsV1 = metav1.NewFieldsV1(string(fields))
 		}
-		if set = set.Difference(mine); set.Empty() {
-			continue
-		}
-		text, err := set.ToJSON()
-		if err != nil {
-			rest = append(rest, list[i])
-			continue
-		}
-		entry := withFields(asMap(list[i]), text)
-		rest = append(rest, entry)
+		rest = append(rest, list[i])
 	}
 	patch, err := json.Marshal([]map[string]any{
 		{"op": "replace", "path": "/metadata/managedFields", "value": rest},
-		// Which refuses it when the object is not the one that was read.
+		// Makes the patch fail with a conflict if the object has changed.
 		{"op": "replace", "path": "/metadata/resourceVersion", "value": u.GetResourceVersion()},
 	})
 	if err != nil {
@@ -74,14 +66,4 @@ func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) er
 	default:
 		return clusterError(err, "take over %s", id)
 	}
-}
-
-// withFields is an entry with other fields.
-func withFields(entry map[string]any, fields []byte) map[string]any {
-	out := make(map[string]any, len(entry))
-	for k, v := range entry {
-		out[k] = v
-	}
-	out["fieldsV1"] = json.RawMessage(fields)
-	return out
 }

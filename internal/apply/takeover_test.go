@@ -6,6 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/apply/applytest"
 )
 
 // What somebody made by hand and handed to the owner is the owner's from then on: what the chart renders no longer goes,
@@ -78,7 +80,7 @@ func TestWhatOthersApplyIsLeftToThem(t *testing.T) {
 // applyAs applies as another manager would.
 func (b *bench) applyAs(manager, text string) {
 	b.t.Helper()
-	u := parse(b.t, text)[0].Unstructured()
+	u := applytest.Parse(b.t, text)[0].Unstructured()
 	u.SetNamespace(b.owner.Namespace)
 	if err := b.other.Apply(b.ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(manager)); err != nil {
 		b.t.Fatal(err)

@@ -10,44 +10,33 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/lastwrite"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Report is what an apply did. Every list is in apply order.
+// Report describes what Apply did. Lists are in apply order.
 type Report struct {
-	// Applied were created or changed.
-	Applied []manifest.ID
-	// Created are those of Applied that there were none of.
-	Created []manifest.ID
-	// Drifted are those of Applied that somebody had changed.
-	Drifted []Drift
-	// Unchanged were as wanted: no request was made for them.
-	Unchanged []manifest.ID
-	// Rerun are Jobs that were deleted because they changed; they are created once they are gone.
-	Rerun []manifest.ID
-	// Waiting are objects on their way out, Rerun included, that are created once they are gone. The watch on
-	// them tells when.
-	Waiting []manifest.ID
-	// Foreign are objects that exist and that the owner does not control. When there are any, nothing was written.
-	Foreign []manifest.ID
-	// Refused are objects that the cluster does not accept. When there are any and Applied and Rerun are empty,
-	// nothing was written; otherwise the cluster refused to write what it had accepted in a dry run.
-	Refused []Refusal
-	// Live are the wanted objects as the cluster has them now; what Waiting names is missing.
-	Live manifest.Set
+	Applied   []manifest.ID // created or changed
+	Created   []manifest.ID // subset of Applied
+	Drifted   []Drift       // subset of Applied
+	Unchanged []manifest.ID // up to date; no request was sent
+	Rerun     []manifest.ID // Jobs deleted because they changed
+	Waiting   []manifest.ID // to be created once their predecessor is gone; includes Rerun
+	Foreign   []manifest.ID // not controlled by the owner; if any, nothing was written
+	Refused   []Refusal     // rejected in the dry run or in the write
+	Live      manifest.Set  // current state of the desired objects, except Waiting
 }
 
-// Complete tells whether the cluster holds everything that is wanted, so that the rest may be pruned.
+// Complete reports whether every desired object is applied, so that it is safe to prune.
 func (r Report) Complete() bool {
 	return len(r.Waiting) == 0 && len(r.Foreign) == 0 && len(r.Refused) == 0
 }
 
-// Apply makes the cluster hold the rehearsed set, in the set's order, and makes no request for an object that is
-// as wanted. When the rehearsal found an object taken or refused, nothing is written. No write touches an object
-// that is not the one observed.
+// Apply writes a changeset in order. If the changeset is not Accepted, it writes nothing.
 //
-// An error means that the cluster failed or that an object moved meanwhile (fault.Conflict); the report then
-// says how far it came. Taken and refused objects are no errors.
+// An error means that a request failed or that an object changed concurrently (fault.Conflict); the report then covers
+// the writes so far. Foreign and refused objects are not errors.
 func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Report, error) {
 	r := Report{
 		Foreign: changes.Foreign, Refused: slices.Clone(changes.Refused),
@@ -56,7 +45,7 @@ func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Repor
 	live := maps.Clone(changes.live)
 	var err error
 	if changes.Accepted() {
-		c.rehearsed.drop(o.UID) // what is written now is not what was compared with
+		c.state(o.UID).dryRuns = nil // the writes invalidate them
 		err = c.applySteps(ctx, o, changes.steps, &r, live)
 	}
 	slices.SortFunc(r.Waiting, manifest.CompareIDs)
@@ -68,7 +57,7 @@ func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Repor
 	return r, err
 }
 
-// validate is why an object must never be written for the owner, whatever the guardrails said.
+// validate returns the reason why want must never be written for the owner, regardless of the caller's own checks.
 func (c *Cluster) validate(o Owner, want manifest.Object) string {
 	switch id := want.ID(); {
 	case !c.manages(id.GVK()):
@@ -81,24 +70,21 @@ func (c *Cluster) validate(o Owner, want manifest.Object) string {
 	return ""
 }
 
-// applySteps does the steps in order and stops at the first that fails.
+// applySteps stops at the first failure.
 func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Report, live map[manifest.ID]*unstructured.Unstructured) error {
 	for _, s := range steps {
 		id := s.want.ID()
 		var drifted *Drift
 		if s.live != nil {
 			drifted = c.drift(s.want, s.live)
-		}
-		if s.live == nil {
-			if err := c.checkOwnerExists(ctx, o, s.want); err != nil {
-				return err
-			}
+		} else if err := c.checkOwnerExists(ctx, o, s.want); err != nil {
+			return err
 		}
 		var written *unstructured.Unstructured
 		var err error
 		if !s.rerun {
 			written, err = c.write(ctx, o, s)
-			// Where dry runs are not to be had, the write itself tells that the Job has to run again.
+			// Without dry-run support, only the write reveals that the Job must be replaced.
 			s.rerun = s.changesJob() && classify(err) == refused && c.refusal(s.want, true, err).Immutable
 		}
 		if s.rerun {
@@ -123,36 +109,35 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 				return err
 			}
 		}
-		c.recent.put(o.UID, id, write{object: written})
+		c.state(o.UID).writes.Record(id, write{lastwrite.Of(written), written})
 		live[id] = written.DeepCopy()
-		r.wrote(id, drifted, s.live == nil)
+		r.addApplied(id, drifted, s.live == nil)
 	}
 	return nil
 }
 
-// checkOwnerExists is a conflict about an object whose owner is gone or going: by the cache, and for a Job, which would run again, by
-// the API server too.
+// checkOwnerExists returns a conflict if the owner is deleted or terminating.
 func (c *Cluster) checkOwnerExists(ctx context.Context, o Owner, want manifest.Object) error {
-	asks := []func(context.Context, Owner) (bool, error){c.Known}
-	if isJob(want) {
-		asks = append(asks, c.Alive)
+	checks := []func(context.Context, Owner) (bool, error){c.Known}
+	if object.IsJob(want) {
+		checks = append(checks, c.Alive)
 	}
-	for _, ask := range asks {
-		if ask == nil {
+	for _, check := range checks {
+		if check == nil {
 			continue
 		}
-		there, err := ask(ctx, o)
+		exists, err := check(ctx, o)
 		switch {
 		case err != nil:
-			return clusterError(err, "look for the owner of %s", want.ID())
-		case !there:
+			return clusterError(err, "get the owner of %s", want.ID())
+		case !exists:
 			return conflictError(want.ID())
 		}
 	}
 	return nil
 }
 
-func (r *Report) wrote(id manifest.ID, drifted *Drift, created bool) {
+func (r *Report) addApplied(id manifest.ID, drifted *Drift, created bool) {
 	r.Applied = append(r.Applied, id)
 	if created {
 		r.Created = append(r.Created, id)
@@ -162,13 +147,11 @@ func (r *Report) wrote(id manifest.ID, drifted *Drift, created bool) {
 	}
 }
 
-// absentVersion is a resource version that no object has: the stores that API servers use count from 1 and
-// have counted further before the first object is there. Server-side apply checks it against an object that
-// exists, and ignores it when it creates one, so that it turns an apply into a create.
+// absentVersion is a resource version that no object has. Server-side apply checks it on update and ignores it on
+// create, which makes the apply create-only.
 const absentVersion = "1"
 
-// write applies one object with force. It creates the object only if there is none, and changes it only if it
-// is the one observed; otherwise the answer is a conflict.
+// write force-applies one object. It fails with a conflict if the object was created or replaced since it was observed.
 func (c *Cluster) write(ctx context.Context, o Owner, s step, opts ...client.ApplyOption) (*unstructured.Unstructured, error) {
 	u := s.want.Clone().Unstructured()
 	u.SetNamespace(o.Namespace)
@@ -182,7 +165,7 @@ func (c *Cluster) write(ctx context.Context, o Owner, s step, opts ...client.App
 	return u, err
 }
 
-// interpret tells a refusal from what is an error. verb is what was tried.
+// interpret turns the result of a write into a refusal or an error.
 func (c *Cluster) interpret(err error, s step, verb string) (*Refusal, error) {
 	switch classify(err) {
 	case accepted:
@@ -197,19 +180,19 @@ func (c *Cluster) interpret(err error, s step, verb string) (*Refusal, error) {
 	}
 }
 
-// remove deletes exactly this object in the background, and, with version, only in this version. An object
-// that is gone already is fine.
-func (c *Cluster) remove(ctx context.Context, o Owner, id manifest.ID, u *unstructured.Unstructured, version bool) error {
+// remove deletes u in the background, with preconditions on its UID and optionally its version. NotFound is not an
+// error.
+func (c *Cluster) remove(ctx context.Context, o Owner, id manifest.ID, u client.Object, version bool) error {
 	uid := u.GetUID()
 	only := client.Preconditions{UID: &uid}
 	if version {
 		rv := u.GetResourceVersion()
 		only.ResourceVersion = &rv
 	}
-	err := c.Client.Delete(ctx, u.DeepCopy(), only, client.PropagationPolicy(metav1.DeletePropagationBackground))
+	err := c.Client.Delete(ctx, u.DeepCopyObject().(client.Object), only, client.PropagationPolicy(metav1.DeletePropagationBackground))
 	switch {
 	case err == nil, apierrors.IsNotFound(err):
-		c.recent.put(o.UID, id, write{gone: uid})
+		c.state(o.UID).writes.Record(id, write{Write: lastwrite.Deletion(u)})
 		return nil
 	case apierrors.IsConflict(err):
 		return conflictError(id)

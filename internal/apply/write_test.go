@@ -15,6 +15,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/applytest"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -104,7 +105,7 @@ func TestFirstApplyCreatesEverythingOwned(t *testing.T) {
 		if len(refs) != 1 || refs[0].UID != b.owner.UID || !*refs[0].Controller || !*refs[0].BlockOwnerDeletion {
 			t.Errorf("%s: owner references %v", o.ID(), refs)
 		}
-		for k, v := range marksOf(b.owner).Labels {
+		for k, v := range applytest.Options(b.owner).Labels {
 			if u.GetLabels()[k] != v {
 				t.Errorf("%s: label %s is %q", o.ID(), k, u.GetLabels()[k])
 			}
@@ -420,7 +421,7 @@ func TestWhatIsNotForTheOwnerIsNeverWritten(t *testing.T) {
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: fine}}
 `)
-	set = append(set, parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: bare}}`)...)
+	set = append(set, applytest.Parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: bare}}`)...)
 	r, err := b.applied(b.ctx, set, b.observe(set))
 	if err != nil {
 		t.Fatal(err)
@@ -446,7 +447,7 @@ func TestAClusterThatFailsIsAnErrorWithoutItsText(t *testing.T) {
 	c := *b
 	c.cluster = b.restarted(failing{b.cluster.Client, apierrors.NewInternalError(io.ErrUnexpectedEOF)})
 	_, err := c.applied(b.ctx, desired, obs)
-	if fault.CodeOf(err) != fault.Cluster || err.Error() != "the cluster failed to dry-run ServiceAccount/example: InternalError" {
+	if fault.CodeOf(err) != fault.Cluster || err.Error() != "failed to dry-run ServiceAccount/example: InternalError" {
 		t.Errorf("got %v", err)
 	}
 	ctx, cancel := context.WithCancel(b.ctx)

@@ -1,5 +1,5 @@
-// Package atomicfile replaces files as a whole, so that no reader meets half of one and no crash leaves half: what is new is written
-// beside the file, and put in its place at the end.
+// Package atomicfile replaces files by renaming a temporary file, so that readers and crashes never see a partial
+// write.
 package atomicfile
 
 import (
@@ -12,19 +12,18 @@ import (
 	"time"
 )
 
-// Pending is a file that is to take the place of another. Drop what is not committed.
+// Pending is a temporary file that replaces its target on Commit. Always defer Drop.
 type Pending struct {
 	path string
-	f    *os.File // nil: it is over
+	f    *os.File // nil once committed or dropped
 }
 
-// tempInfix is in the names of files that are not in place yet, between the name and a number.
 const tempInfix = ".tmp-"
 
-// staleAfter is how old such a file is when whoever made it is gone: ended by a second signal, or with the machine.
+// staleAfter is the age at which a temporary file is assumed to be left over from a killed process.
 const staleAfter = time.Minute
 
-// Begin makes a file beside path, which only its owner can read, and removes what earlier ones that were ended left there.
+// Begin creates a temporary file next to path with mode 0600, and removes stale ones.
 func Begin(path string) (*Pending, error) {
 	removeStale(path)
 	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+tempInfix+"*")
@@ -34,7 +33,6 @@ func Begin(path string) (*Pending, error) {
 	return &Pending{path, f}, nil
 }
 
-// removeStale removes files of Begin's that nobody puts in place any more.
 func removeStale(path string) {
 	list, err := os.ReadDir(filepath.Dir(path))
 	if err != nil {
@@ -51,16 +49,16 @@ func removeStale(path string) {
 	}
 }
 
-// Fill takes room on the disk that what is committed can have then.
+// Fill reserves size bytes of disk space for Commit.
 func (p *Pending) Fill(size int64) error {
 	_, err := p.f.Write(bytes.Repeat([]byte{' '}, int(size)))
 	return errors.Join(err, p.f.Sync())
 }
 
-// Commit writes the file and puts it in place, with these permissions.
+// Commit writes data and renames the file to its target.
 func (p *Pending) Commit(data []byte, mode fs.FileMode) error {
 	err := p.commit(data, mode)
-	if errors.Is(err, fs.ErrNotExist) { // it was slept over for so long that another one swept it
+	if errors.Is(err, fs.ErrNotExist) { // another process removed the file as stale
 		again, berr := Begin(p.path)
 		if berr != nil {
 			return berr
@@ -83,7 +81,7 @@ func (p *Pending) commit(data []byte, mode fs.FileMode) error {
 	return nil
 }
 
-// Drop removes what was not put in place. Of nil there is nothing.
+// Drop removes the temporary file unless it was committed. p may be nil.
 func (p *Pending) Drop() {
 	if p == nil || p.f == nil {
 		return
@@ -93,7 +91,7 @@ func (p *Pending) Drop() {
 	p.f = nil
 }
 
-// Write replaces a file.
+// Write replaces a file atomically.
 func Write(path string, data []byte, mode fs.FileMode) error {
 	p, err := Begin(path)
 	if err != nil {
@@ -103,12 +101,11 @@ func Write(path string, data []byte, mode fs.FileMode) error {
 	return p.Commit(data, mode)
 }
 
-// maxLinks is how many links one path may lead through.
 const maxLinks = 40
 
-var errLinks = errors.New("too many links lead there")
+var errLinks = errors.New("too many levels of symbolic links")
 
-// End is where a path leads through links, also where nothing is there yet: what is replaced is the file, and not the link.
+// End follows symlinks to their target, which need not exist, so that a write replaces the file and not the link.
 func End(path string) (string, error) {
 	for range maxLinks {
 		info, err := os.Lstat(path)
@@ -126,7 +123,7 @@ func End(path string) (string, error) {
 			return "", err
 		}
 		if !filepath.IsAbs(to) {
-			dir, err := filepath.EvalSymlinks(filepath.Dir(path)) // .. is of where the link really is
+			dir, err := filepath.EvalSymlinks(filepath.Dir(path)) // ".." is relative to the link's real directory
 			if err != nil {
 				return "", err
 			}

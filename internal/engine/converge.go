@@ -3,25 +3,26 @@ package engine
 import (
 	"context"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Converged is the outcome of Converge.
+// Converged is the result of Converge.
 type Converged struct {
 	*Previewed
-	// Applied tells whether the whole set is applied and the rest pruned. It is false when the plan is
-	// blocked, when the cluster refused to write what it had accepted, and while an object waits for its
-	// predecessor to go.
+	// Applied is set if every object was applied and the rest pruned. It is false if the plan is blocked, a write was
+	// rejected, or an object waits for its predecessor to be deleted.
 	Applied bool
 	Report  apply.Report
-	// Pruned is what the chart no longer renders and was deleted.
+	// Pruned were deleted because the chart no longer renders them.
 	Pruned []manifest.ID
-	// Live is what the cluster holds of the addon now; Health is how that does.
+	// Live are the addon's objects after the apply.
 	Live manifest.Set
 }
 
-// Converge makes the cluster hold what the chart says, unless the plan is blocked.
+// Converge applies the chart unless the plan is blocked.
 func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*Converged, error) {
 	previewed, err := e.preview(ctx, r, owner, false)
 	if err != nil {
@@ -33,9 +34,14 @@ func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*C
 			return nil, err
 		}
 	}
-	out.Health = e.Cluster.Health(owner, out.Live, out.currentRuns(r, owner))
-	out.Health.Wait(out.Report.Waiting)
+	out.Health = e.Health(owner, out.Live, out.currentRuns(r, owner))
+	out.Health.MarkWaiting(out.Report.Waiting)
 	return out, nil
+}
+
+// Health assesses an addon's live objects and cached pods. runs are the Job runs recorded in its status.
+func (e *Engine) Health(owner apply.Owner, live manifest.Set, runs []v1alpha1.JobRun) health.Status {
+	return health.Assess(live, e.Cluster.Pods(owner), health.FinishedRuns(runs))
 }
 
 func (e *Engine) converge(ctx context.Context, r Request, owner apply.Owner, out *Converged) error {
@@ -59,9 +65,6 @@ func (e *Engine) converge(ctx context.Context, r Request, owner apply.Owner, out
 	end = e.step(ctx, StepPrune)
 	out.Pruned, err = e.Cluster.Prune(ctx, owner, out.Wanted.IDs(), out.Observed)
 	end(err)
-	if err != nil {
-		return err
-	}
-	out.Applied = true
-	return nil
+	out.Applied = err == nil
+	return err
 }

@@ -1,12 +1,10 @@
-// Package engine is the order of work, written once: what the operator, the command line and, through
-// the resource's status, the API say about an addon comes from here, in the same words.
+// Package engine is the addon pipeline that the operator and the CLI share:
 //
-//   - Check: fetch, layer values, validate, render, guard. Needs no cluster.
-//   - Preview: Check, then observe the cluster, rehearse what would change, and compute the plan. Writes nothing.
-//   - Converge: Preview, then apply, prune, read health. Writes.
+//   - Check: fetch, merge and validate values, render, run the guardrails. Needs no cluster.
+//   - Preview: Check, then observe the cluster, dry-run and compute the plan. Writes nothing.
+//   - Converge: Preview, then apply, prune and assess health.
 //
-// Each is the one before plus a step outward. A refusal is a value in the outcome; an error means that
-// there is no outcome. The engine never waits for the cluster: watches wake its caller.
+// A refused plan is a result, not an error. The engine never waits for the cluster; watches wake its caller.
 package engine
 
 import (
@@ -27,119 +25,111 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// Fetcher gets chart archives. *chart.Fetcher is one.
+// Fetcher fetches chart archives. *chart.Fetcher implements it.
 type Fetcher interface {
 	Fetch(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error)
 }
 
-// Generator answers with a value for every generated input it is asked for, by dotted path: the one that
-// is kept, or a new one that it keeps before it answers.
+// Generator returns a value for each generated input, by dotted path. It must store new values before it returns.
 type Generator func(ctx context.Context, wanted []inputs.Input) (map[string]string, error)
 
-// Request is what to work on.
+// Request describes the addon to process.
 type Request struct {
-	Name      string // the addon's, which is the release's
+	Name      string // also the release name
 	Namespace string
 	Chart     v1alpha1.ChartSource
 	Platform  *v1alpha1.Zaentrum
 
 	Spec map[string]any // spec.values
 	From []values.From  // spec.valuesFrom, resolved, in order
-	// FromErrors are the values errors met while resolving spec.valuesFrom.
+	// FromErrors are the errors from resolving spec.valuesFrom.
 	FromErrors []string
-	// Generated is asked for generated inputs that nobody gave a value for.
+	// Generated is called for generated inputs that have no value.
 	Generated Generator
-	// Verbatim has template errors end with the chart's own words, which may quote any value. The operator never
-	// asks for it.
+	// Verbatim includes the chart's own message in template errors. It can quote secrets, so the operator never sets
+	// it.
 	Verbatim bool
-	// Jobs are the runs of the addon's Jobs as its status remembers them.
+	// Jobs are the runs recorded in the addon's status.
 	Jobs []v1alpha1.JobRun
-	// Steady answers with the objects to work on in place of those that were just rendered, for charts that render otherwise
-	// each time. May be nil.
+	// Steady, if set, replaces the rendered objects, to keep the output of a nondeterministic chart stable.
 	Steady func(*Checked) manifest.Set
-	// Depends is told what of the objects depends on secrets, before anything else is told of them; nil where nothing
-	// can. May be nil.
+	// Depends, if set, receives Checked.Dependence right after rendering, so that all later output can be redacted.
 	Depends func(*worker.Dependence)
-	// Did is told what was applied, also when an error ended it half way. May be nil.
+	// Did, if set, receives the apply report, even after a partial failure.
 	Did func(apply.Report)
 }
 
-// Checked is the outcome of Check.
+// Checked is the result of Check.
 type Checked struct {
 	Chart *worker.Chart
-	// Stale, when not empty, says that the registry did not answer and the archive at hand was used.
+	// Stale, if not empty, explains why a cached archive was used instead of the registry's.
 	Stale string
-	// Checksum is of the merged values.
+	// Checksum is the hash of the merged values.
 	Checksum string
-	// Inputs tell where the value of each of the chart's inputs comes from.
+	// Inputs records the source of each input's value.
 	Inputs []v1alpha1.PlanInput
-	// ValuesErrors are sorted; none of them carries a value.
+	// ValuesErrors are sorted and contain no values.
 	ValuesErrors []string
-	// Warnings forbid nothing.
-	Warnings []string
-	// Dependence is what of the objects depends on secrets; nil where nothing does.
+	Warnings     []string
+	// Dependence describes the parts of the objects that derive from secrets, if any.
 	Dependence *worker.Dependence
-	// Varies tells that the chart does not render the same each time.
+	// Varies is set if the chart renders differently each time.
 	Varies bool
-	// Again tells that rendering was stopped for something that may not be the chart's doing, such as a machine that is busy:
-	// another try may go better.
+	// Again is set if rendering was aborted for a reason that may be temporary, such as a busy machine.
 	Again bool
 	// PartOf is the value of the label app.kubernetes.io/part-of.
 	PartOf string
-	// Objects are the rendered objects as the chart wrote them; none when there are values errors.
+	// Objects are the rendered, undecorated objects; nil if there are values errors.
 	Objects manifest.Set
-	// Findings are what the guardrails found, and Notices what an admin should know besides; none of these forbids
-	// anything.
+	// Findings come from the guardrails. Notices are informational and never block.
 	Findings []guard.Finding
 	Notices  []guard.Finding
 }
 
-// Blocked tells whether something forbids applying.
+// Blocked reports whether a values error or a guardrail prevents applying.
 func (c *Checked) Blocked() bool {
 	return len(c.ValuesErrors) > 0 || slices.ContainsFunc(c.Findings, isRefusal)
 }
 
 func isRefusal(f guard.Finding) bool { return f.Level == guard.Refuse }
 
-// Waiting is an error that says that the work cannot go on yet: nothing is wrong, and something will wake the
-// caller, at the latest after the time given.
+// Waiting is returned when work cannot continue yet. It is not a failure; the caller should retry within After.
 type Waiting struct {
 	What  string
 	After time.Duration
 }
 
-// Error is what is waited for.
+// Error describes what is being waited for.
 func (w *Waiting) Error() string { return w.What }
 
-// deletionPollInterval is how soon to look again for an object that is on its way out, and that no watch may tell of.
+// deletionPollInterval applies to terminating foreign objects, which may not be watched.
 const deletionPollInterval = time.Second
 
-// Worker reads and renders charts. *worker.Pool is one, where no chart can hurt its caller.
+// Worker loads and renders charts. *worker.Pool implements it with isolated processes.
 type Worker interface {
 	Inspect(ctx context.Context, a *chart.Archive) (*worker.Chart, error)
 	Render(ctx context.Context, a *chart.Archive, j worker.Job) (*worker.Result, error)
 }
 
-// Engine does the work, for several addons at the same time if need be. Cluster may be nil when only Check is
-// called.
+// Engine runs the pipeline, concurrently for different addons. Check does not need Cluster.
 type Engine struct {
 	Fetch   Fetcher
 	Worker  Worker
 	Cluster *apply.Cluster
-	// Watch is told of each step when it begins; what it answers is called when the step ends. May be nil.
+	// Watch, if set, is called when a step starts; the function it returns is called when the step ends.
 	Watch func(context.Context, Step) (end func(error))
 }
 
-// Step is a part of the work, by the name under which its time is measured. Fetching is not among them: it may be
-// shared, and go on when the engine does not wait for it any more, so that a Fetcher measures it.
+// Step names a pipeline step in metrics and traces. The Fetcher measures fetches itself, because they are shared and
+// can outlive a call.
 type Step string
 
 // The steps.
 const (
 	StepInspect Step = "inspect"  // load the chart and read its schema, in a worker
 	StepRender  Step = "render"   // merge and validate values, and render, in a worker
-	StepObserve Step = "observe"  // read what the cluster has
-	StepDryRun  Step = "rehearse" // ask in dry runs
+	StepObserve Step = "observe"  // read the live objects
+	StepDryRun  Step = "rehearse" // a released metric label
 	StepApply   Step = "apply"
 	StepPrune   Step = "prune"
 )
@@ -154,9 +144,8 @@ func (e *Engine) step(ctx context.Context, s Step) (end func(error)) {
 	return e.Watch(ctx, s)
 }
 
-// Check fetches the chart and finds everything that is wrong with it and with its values. It needs no
-// cluster. The error is a fault: the chart cannot be fetched or loaded, or the platform's values cannot
-// be derived.
+// Check fetches, renders and validates the chart without a cluster. It returns an error if the chart cannot be fetched
+// or loaded, or the platform's values cannot be derived.
 func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	platform, err := values.Platform(r.Platform)
 	if err != nil {
@@ -182,7 +171,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	end = e.step(ctx, StepRender)
 	result, err := e.Worker.Render(ctx, archive, worker.Job{
 		Name: r.Name, Namespace: r.Namespace, Spec: r.Spec, From: r.From, Generated: generated, Platform: platform,
-		ValidateOnly: len(r.FromErrors) > 0, // what is missing then would be told twice
+		ValidateOnly: len(r.FromErrors) > 0, // rendering would report the missing values again
 		Verbatim:     r.Verbatim,
 		Dependence:   true,
 	})
@@ -195,7 +184,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	case err != nil:
 		return nil, err
 	}
-	out.Checksum, out.Inputs, out.Warnings = result.Checksum, result.Inputs, result.Warnings
+	out.Checksum, out.Inputs = result.Checksum, result.Inputs
 	if out.Dependence = result.Dependence; r.Depends != nil {
 		r.Depends(out.Dependence)
 	}
@@ -212,16 +201,16 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	return out, nil
 }
 
-// inspectError is the fault of a chart that needs too much to be read.
+// inspectError converts a worker's exceeded limit into a fault.
 func inspectError(src v1alpha1.ChartSource, err error) error {
 	var over *worker.Overrun
 	if !errors.As(err, &over) {
 		return err
 	}
-	return fault.New(fault.Overrun, "chart %s: reading it was stopped: %s", src.Ref, over.What).Because(err)
+	return fault.New(fault.Overrun, "chart %s: loading was aborted: %s", src.Ref, over.What).Because(err)
 }
 
-// generated are the values of the generated inputs that nobody gave.
+// generated returns values for the generated inputs that the user did not set.
 func (e *Engine) generated(ctx context.Context, r Request, in []inputs.Input) (map[string]string, error) {
 	layers := values.Layers{Spec: r.Spec, From: r.From}
 	var wanted []inputs.Input
@@ -240,8 +229,7 @@ func (e *Engine) generated(ctx context.Context, r Request, in []inputs.Input) (m
 	return generated, nil
 }
 
-// Facts are what the guardrails look at: an addon's chart, what was rendered of it, and what the platform hands
-// out. When nothing could be rendered, only the chart is judged.
+// Facts builds the input for the guardrails. If rendered is false, only the chart's metadata is checked.
 func Facts(addon, namespace string, c *worker.Chart, objects manifest.Set, platform map[string]any, rendered bool) guard.Facts {
 	f := guard.Facts{
 		Addon: addon, Namespace: namespace,
@@ -252,12 +240,10 @@ func Facts(addon, namespace string, c *worker.Chart, objects manifest.Set, platf
 	}
 	f.MediaClaim = stringAt(platform, "media", "claimName")
 	f.EventsTLSSecret = stringAt(platform, "events", "tlsSecret")
-	if list, ok := values.Get(platform, []string{"imagePullSecrets"}); ok {
-		names, _ := list.([]any)
-		for _, n := range names {
-			if s, ok := n.(string); ok {
-				f.ImagePullSecrets = append(f.ImagePullSecrets, s)
-			}
+	list, _ := platform["imagePullSecrets"].([]any)
+	for _, item := range list {
+		if name, ok := item.(string); ok {
+			f.ImagePullSecrets = append(f.ImagePullSecrets, name)
 		}
 	}
 	return f

@@ -6,39 +6,37 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/plan"
 )
 
-// Previewed is the outcome of Preview.
+// Previewed is the result of Preview.
 type Previewed struct {
 	*Checked
-	// Wanted are the objects as they would be applied, in apply order; none when the plan is blocked.
-	Wanted manifest.Set
-	// Observed is what the cluster holds of this addon.
+	// Wanted are the decorated objects in apply order; nil if the plan is blocked before the dry run.
+	Wanted   manifest.Set
 	Observed *apply.Observation
-	// Changeset is what the cluster says about applying Wanted. It is nil when the plan is blocked before the
-	// cluster is asked.
+	// Changeset is the result of the dry run, if there was one.
 	Changeset *apply.Changeset
 	Plan      *v1alpha1.Plan
-	// SkippedJobs are Jobs that have run, are no longer there because somebody deleted them, and have not changed since:
-	// they are not wanted.
+	// SkippedJobs finished, were deleted and have not changed, so they are not recreated.
 	SkippedJobs []manifest.ID
-	// Health is how what the cluster holds of the addon does.
-	Health apply.Health
+	Health      health.Status
 }
 
-// Blocked tells whether something forbids applying: the chart, the values, a guardrail or the cluster.
+// Blocked reports whether a values error, a guardrail or the cluster prevents applying.
 func (p *Previewed) Blocked() bool { return p.Checked.Blocked() || p.Refused() }
 
-// Refused tells whether the cluster does not accept an object.
+// Refused reports whether the cluster rejected an object in the dry run.
 func (p *Previewed) Refused() bool { return p.Changeset != nil && len(p.Changeset.Refused) > 0 }
 
-// Marks says how to mark what is applied as belonging to an addon (contract §3).
-func Marks(owner apply.Owner, partOf, checksum string) apply.Marks {
-	return apply.Marks{
+// Marks returns the labels and annotations that mark an addon's objects (contract §3).
+func Marks(owner apply.Owner, partOf, checksum string) decorate.Options {
+	return decorate.Options{
 		Owner: owner,
 		Labels: map[string]string{
 			v1alpha1.LabelAddon:     owner.Name,
@@ -54,18 +52,16 @@ func Marks(owner apply.Owner, partOf, checksum string) apply.Marks {
 	}
 }
 
-// Preview checks, looks at the cluster and computes the plan. It writes nothing: what would change, and whether
-// the cluster accepts it, is found out in dry runs, which are not repeated while nothing changes.
+// Preview computes the plan with dry runs, which are cached while nothing changes. It writes nothing.
 func (e *Engine) Preview(ctx context.Context, r Request, owner apply.Owner) (*Previewed, error) {
 	out, err := e.preview(ctx, r, owner, true)
 	if err != nil {
 		return nil, err
 	}
-	out.Health = e.Cluster.Health(owner, out.Observed.Owned, apply.Remembered(r.Jobs, nil))
+	out.Health = e.Health(owner, out.Observed.Owned, r.Jobs)
 	return out, nil
 }
 
-// preview asks the cluster anew without recall.
 func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useCache bool) (*Previewed, error) {
 	checked, err := e.Check(ctx, r)
 	if err != nil {
@@ -76,18 +72,18 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useC
 	}
 	out := &Previewed{Checked: checked}
 	marks := Marks(owner, checked.PartOf, checked.Checksum)
-	// Jobs that have run are not looked for: they are in the cache, or gone and not missed.
-	ids := without(checked.Objects, apply.Resting(checked.Objects, marks, r.Jobs, nil)).IDs()
+	// Finished Jobs need no live lookup: they are either cached, or deleted and not to be recreated.
+	ids := without(checked.Objects, skippedJobs(checked.Objects, marks, r.Jobs, nil)).IDs()
 	end := e.step(ctx, StepObserve)
 	out.Observed, err = e.Cluster.Observe(ctx, owner, ids)
 	end(err)
 	if err != nil {
 		return nil, err
 	}
-	out.SkippedJobs = apply.Resting(checked.Objects, marks, r.Jobs, out.Observed.Owned)
-	if taken := len(out.Observed.Foreign); taken > 0 && taken == len(out.Observed.ForeignTerminating) && !checked.Blocked() {
-		// What stands in the way is what an addon of this name left, and will be gone in a moment.
-		return nil, &Waiting{What: fmt.Sprintf("waiting for the former %s to be gone", out.Observed.ForeignTerminating[0]), After: deletionPollInterval}
+	out.SkippedJobs = skippedJobs(checked.Objects, marks, r.Jobs, out.Observed.Owned)
+	if n := len(out.Observed.Foreign); n > 0 && n == len(out.Observed.ForeignTerminating) && !checked.Blocked() {
+		// The only conflicts are objects that are about to be deleted.
+		return nil, &Waiting{What: fmt.Sprintf("waiting for the previous %s to be deleted", out.Observed.ForeignTerminating[0]), After: deletionPollInterval}
 	}
 	checked.Findings = append(checked.Findings, guard.CheckOwnership(out.Observed.Foreign, out.Observed.ForeignOwners)...)
 	out.Plan = checked.Plan(out.Observed.Owned)
@@ -95,7 +91,7 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useC
 	if checked.Blocked() {
 		return out, nil
 	}
-	out.Wanted = apply.Decorate(without(checked.Objects, out.SkippedJobs), marks)
+	out.Wanted = decorate.Objects(without(checked.Objects, out.SkippedJobs), marks)
 	conflicts, err := e.checkTraffic(ctx, owner, out.Wanted, out.Observed.Owned, useCache)
 	if err != nil {
 		return nil, err
@@ -120,8 +116,7 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useC
 	return out, nil
 }
 
-// Plan is the plan as far as it can be made without asking a cluster: owned is what runs of the addon, nothing for
-// one that is new.
+// Plan computes the part of the plan that needs no cluster. owned are the deployed objects, if any.
 func (c *Checked) Plan(owned manifest.Set) *v1alpha1.Plan {
 	p := plan.Compute(plan.Input{
 		Chart: c.Chart.Facts, Schema: string(inputs.WithoutSecretDefaults(c.Chart.Schema)), ValuesErrors: c.ValuesErrors, Desired: c.Objects, Owned: owned,
@@ -140,4 +135,25 @@ func changes(r *apply.Changeset) []plan.Change {
 		})
 	}
 	return out
+}
+
+// setFindings writes the guardrail results to the plan.
+func setFindings(p *v1alpha1.Plan, c *Checked) {
+	p.Violations, p.Findings = nil, nil
+	p.Warnings = append([]string(nil), c.Warnings...)
+	for _, list := range [][]guard.Finding{c.Findings, c.Notices} {
+		for _, f := range list {
+			rule, _ := guard.RuleByID(f.Rule)
+			level := v1alpha1.FindingWarns
+			if isRefusal(f) {
+				level = v1alpha1.FindingRefuses
+				p.Violations = append(p.Violations, f.String())
+			} else {
+				p.Warnings = append(p.Warnings, f.String())
+			}
+			p.Findings = append(p.Findings, v1alpha1.Finding{
+				ID: f.Rule, Level: level, Object: v1alpha1.ObjectRef{Kind: f.Kind, Name: f.Name}, Path: f.Path, Title: rule.Title,
+			})
+		}
+	}
 }

@@ -12,29 +12,23 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// trafficKinds are the kinds between which traffic goes and that the operator may read. What others run besides is
-// seen by its pods.
+// trafficKinds are the Services and workloads that the operator may read. Other workloads are found by their pods.
 var trafficKinds = []schema.GroupVersionKind{
 	{Version: "v1", Kind: "Service"},
 	{Group: "apps", Version: "v1", Kind: "Deployment"},
 	{Group: "batch", Version: "v1", Kind: "Job"},
 }
 
-// checkTraffic holds what is new about an addon and can concern others against what they have in the namespace. Without
-// anything new it asks nothing; with recall, neither about what was fine when it was asked last.
+// checkTraffic checks new selectors, labels and names against foreign objects in the namespace. It sends no request if
+// there are none or, with useCache, if the same ones passed last time.
 func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired, live manifest.Set, useCache bool) ([]guard.Finding, error) {
 	changed := guard.NewTraffic(desired, live)
 	if len(changed) == 0 {
 		return nil, nil
 	}
-	type said struct {
-		ID     manifest.ID
-		Labels map[string]string
-		Apart  []any
-	}
-	var all []said
+	var all []any
 	for _, o := range changed {
-		all = append(all, said{o.ID(), guard.Selector(o), guard.Apart(o)})
+		all = append(all, o.ID(), guard.Selector(o), guard.Apart(o))
 	}
 	text, err := json.Marshal(all)
 	if err != nil {
@@ -54,8 +48,8 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired, l
 	return found, nil
 }
 
-// neighbours are what others have in the namespace. Deployments and Jobs are seen also while they have no pods, all
-// else while it has some.
+// neighbours lists the foreign Services and workloads. Workloads other than Deployments and Jobs are visible only while
+// they have pods.
 func (e *Engine) neighbours(ctx context.Context, owner apply.Owner, live manifest.Set) (guard.Neighbours, error) {
 	var near guard.Neighbours
 	pods, err := e.Cluster.ForeignPods(ctx, owner)
@@ -96,8 +90,8 @@ func idSet(set manifest.Set) map[manifest.ID]bool {
 	return out
 }
 
-// awaitsCollection tells whether a pod whose owner is not there any more was an addon's Deployment's, or a Job's: then it
-// will be gone in a moment, too.
+// awaitsCollection reports whether a pod whose owner is deleted belonged to a Job or an addon's Deployment, and so is
+// about to be garbage collected.
 func awaitsCollection(p apply.Pod) bool {
 	switch p.Owner.Kind {
 	case "Deployment":
@@ -106,25 +100,4 @@ func awaitsCollection(p apply.Pod) bool {
 		return true
 	}
 	return false
-}
-
-// setFindings puts what the guardrails found into the plan.
-func setFindings(p *v1alpha1.Plan, c *Checked) {
-	p.Violations, p.Findings = nil, nil
-	p.Warnings = append([]string(nil), c.Warnings...)
-	for _, list := range [][]guard.Finding{c.Findings, c.Notices} {
-		for _, f := range list {
-			rule, _ := guard.RuleByID(f.Rule)
-			level := v1alpha1.FindingWarns
-			if isRefusal(f) {
-				level = v1alpha1.FindingRefuses
-				p.Violations = append(p.Violations, f.String())
-			} else {
-				p.Warnings = append(p.Warnings, f.String())
-			}
-			p.Findings = append(p.Findings, v1alpha1.Finding{
-				ID: f.Rule, Level: level, Object: v1alpha1.ObjectRef{Kind: f.Kind, Name: f.Name}, Path: f.Path, Title: rule.Title,
-			})
-		}
-	}
 }

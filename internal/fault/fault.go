@@ -1,78 +1,78 @@
-// Package fault holds the one error type that people and scripts meet, and the one table that says
-// what each kind of fault means at every door: exit status, HTTP status and whether trying again helps.
+// Package fault defines the user-facing error type and maps each error code to an exit status, an HTTP status and
+// whether a retry can help.
 //
-// A fault is made once, where the remedy is known. It never carries a value of an input or of a Secret.
+// Create a fault where the fix is known. It must never contain an input value or Secret data.
 package fault
 
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 )
 
-// Code is a stable, machine-readable kind of fault. Codes are part of the API and never change meaning.
+// Code is a machine-readable error code. Codes are part of the API and never change meaning.
 type Code string
 
-// The kinds of fault.
+// The error codes.
 const (
-	Internal     Code = "internal"            // our own fault
-	Usage        Code = "usage"               // the command line is wrong
-	Malformed    Code = "malformed"           // the request or document cannot be understood
-	Invalid      Code = "invalid"             // understood, and not acceptable
+	Internal     Code = "internal"            // a bug in zae
+	Usage        Code = "usage"               // invalid command line
+	Malformed    Code = "malformed"           // the request or document cannot be parsed
+	Invalid      Code = "invalid"             // well-formed but not acceptable
 	TooLarge     Code = "too-large"           // over a stated limit
 	NotJSON      Code = "not-json"            // the body is not declared as JSON
 	NoBearer     Code = "no-bearer"           // no valid bearer token
-	Forbidden    Code = "forbidden"           // a valid bearer without the right
+	Forbidden    Code = "forbidden"           // a valid token without the permission
 	NotFound     Code = "not-found"           // no such addon
-	Conflict     Code = "conflict"            // changed meanwhile
-	NameTaken    Code = "name-taken"          // the name belongs to something else
+	Conflict     Code = "conflict"            // modified concurrently
+	NameTaken    Code = "name-taken"          // the name is in use
 	NoPlan       Code = "no-current-plan"     // no plan for the current generation
 	PlanBlocked  Code = "plan-blocked"        // the plan has violations or values errors
-	Deleting     Code = "being-deleted"       // the resource is on its way out
+	Deleting     Code = "being-deleted"       // the resource is terminating
 	Refused      Code = "refused-by-cluster"  // the cluster refused the object
-	Cluster      Code = "cluster-failed"      // the cluster misbehaved or cannot be reached
+	Cluster      Code = "cluster-failed"      // the API server failed or is unreachable
 	Unavailable  Code = "unavailable"         // this instance cannot manage chart addons
 	NotReady     Code = "not-ready"           // not Ready in time
-	Declined     Code = "declined"            // the person said no
-	Database     Code = "database-failed"     // the registry's database cannot be reached, or cannot work
-	SignIn       Code = "sign-in-unavailable" // the issuer cannot be reached, so nobody can be recognized
-	Unreachable  Code = "unreachable"         // the instance cannot be reached or speaks another language
+	Declined     Code = "declined"            // the user declined a prompt
+	Database     Code = "database-failed"     // the portal database failed or is unreachable
+	SignIn       Code = "sign-in-unavailable" // the issuer is unreachable, so tokens cannot be verified
+	Unreachable  Code = "unreachable"         // the server is unreachable or is not a zae server
 	Chart        Code = "chart"               // the chart cannot be used
 	Manifest     Code = "manifest"            // the addon's manifest cannot be used
-	Overrun      Code = "chart-overrun"       // the chart needs more time or memory than it may have
+	Overrun      Code = "chart-overrun"       // the chart exceeded its time or memory limit
 	ChartMissing Code = "chart-not-found"     // there is no such chart or version
 	Registry     Code = "registry"            // the chart's registry failed
-	Digest       Code = "digest-mismatch"     // the archive is not the one asked for
-	AddonDown    Code = "addon-unreachable"   // the addon's server cannot be reached, or takes no more
+	Digest       Code = "digest-mismatch"     // the archive does not have the requested digest
+	AddonDown    Code = "addon-unreachable"   // the addon's server is unreachable or overloaded
 	AddonFailed  Code = "addon-failed"        // the addon's server misbehaved
-	KeyReused    Code = "key-reused"          // an idempotency key that stands for another request
-	InFlight     Code = "in-flight"           // the same request is being worked on
+	KeyReused    Code = "key-reused"          // the idempotency key was used for a different request
+	InFlight     Code = "in-flight"           // the same request is still in progress
 	RateLimited  Code = "rate-limited"        // too many requests
-	Busy         Code = "busy"                // the instance has as much to do as it takes
+	Busy         Code = "busy"                // the server is at capacity
 	Interrupted  Code = "interrupted"         // SIGINT
 	Terminated   Code = "terminated"          // SIGTERM
 )
 
-// Meaning is what a code means at the doors.
+// Meaning says how a code is reported.
 type Meaning struct {
 	Exit  int    // exit status of zae (decisions §7)
 	HTTP  int    // HTTP status of portal-api (decisions §6)
-	Title string // short summary of the kind, the same for every occurrence (RFC 9457 title)
-	Retry bool   // whether the same call may succeed later with nothing else changed
+	Title string // RFC 9457 title
+	Retry bool   // whether the same call may succeed later
 }
 
-// table is the table: every code has one row.
 var table = map[Code]Meaning{
 	Internal:     {1, 500, "internal error", false},
-	Usage:        {2, 400, "wrong usage", false},
+	Usage:        {2, 400, "invalid usage", false},
 	Malformed:    {1, 400, "malformed request", false},
 	Invalid:      {1, 400, "invalid request", false},
 	TooLarge:     {1, 413, "too large", false},
 	NotJSON:      {1, 415, "not JSON", false},
-	NoBearer:     {5, 401, "no valid bearer", false},
+	NoBearer:     {5, 401, "missing or invalid token", false},
 	Forbidden:    {5, 403, "not allowed", false},
 	NotFound:     {3, 404, "no such addon", false},
-	Conflict:     {1, 409, "changed meanwhile", true},
+	Conflict:     {1, 409, "modified concurrently", true},
 	NameTaken:    {1, 409, "name taken", false},
 	NoPlan:       {1, 409, "no current plan", true},
 	PlanBlocked:  {1, 409, "plan blocked", false},
@@ -87,13 +87,13 @@ var table = map[Code]Meaning{
 	Unreachable:  {4, 502, "unreachable", true},
 	Chart:        {1, 422, "chart unusable", false},
 	Manifest:     {1, 422, "manifest unusable", false},
-	Overrun:      {1, 422, "chart needs too much", true},
+	Overrun:      {1, 422, "chart exceeds resource limits", true},
 	ChartMissing: {1, 422, "chart not found", true},
 	Registry:     {1, 502, "chart registry failed", true},
 	Digest:       {1, 422, "digest mismatch", false},
 	AddonDown:    {1, 503, "addon unreachable", true},
 	AddonFailed:  {1, 502, "addon failed", true},
-	KeyReused:    {1, 422, "key stands for another request", false},
+	KeyReused:    {1, 422, "idempotency key reused", false},
 	InFlight:     {1, 409, "request in flight", true},
 	RateLimited:  {1, 429, "too many requests", true},
 	Busy:         {4, 503, "busy", true},
@@ -101,17 +101,10 @@ var table = map[Code]Meaning{
 	Terminated:   {143, 500, "terminated", true},
 }
 
-// Codes are all codes, sorted.
-func Codes() []Code {
-	codes := make([]Code, 0, len(table))
-	for c := range table {
-		codes = append(codes, c)
-	}
-	slices.Sort(codes)
-	return codes
-}
+// Codes returns all codes, sorted.
+func Codes() []Code { return slices.Sorted(maps.Keys(table)) }
 
-// Means is the table's row for c; a code that is in no row means Internal.
+// Means returns how c is reported. Unknown codes are treated as Internal.
 func (c Code) Means() Meaning {
 	if m, ok := table[c]; ok {
 		return m
@@ -119,56 +112,55 @@ func (c Code) Means() Meaning {
 	return table[Internal]
 }
 
-// Fault says what went wrong, about which thing, and what to do.
+// Fault is an error with a code and a suggested fix.
 type Fault struct {
 	Code    Code
-	Message string // lower case, without a final stop
-	Hint    string // the way out; may be empty
-	Trace   string // the id under which a server's log has it; may be empty
+	Message string // lower case, no trailing period
+	Hint    string // suggested fix; optional
+	Trace   string // trace ID in the server's log; optional
 	cause   error  // for errors.Is and errors.As only; its text is never shown
 }
 
-// New makes a fault. The message must not carry a value of an input or a Secret.
+// New returns a fault. The message must not contain an input value or Secret data.
 func New(code Code, format string, args ...any) *Fault {
 	return &Fault{Code: code, Message: fmt.Sprintf(format, args...)}
 }
 
-// WithHint returns f with the way out.
+// WithHint returns a copy of f with a suggested fix.
 func (f *Fault) WithHint(format string, args ...any) *Fault {
 	g := *f
 	g.Hint = fmt.Sprintf(format, args...)
 	return &g
 }
 
-// WithTrace returns f with the id under which a server's log has it.
+// WithTrace returns a copy of f with a trace ID.
 func (f *Fault) WithTrace(id string) *Fault {
 	g := *f
 	g.Trace = id
 	return &g
 }
 
-// Because returns f with a cause that errors.Is and errors.As see. The cause's text is not shown.
+// Because returns a copy of f that wraps err, whose text is not shown.
 func (f *Fault) Because(err error) *Fault {
 	g := *f
 	g.cause = err
 	return &g
 }
 
-// Error is the message, without the hint.
+// Error returns the message without the hint.
 func (f *Fault) Error() string { return f.Message }
 
-// Unwrap is the cause.
+// Unwrap returns the cause.
 func (f *Fault) Unwrap() error { return f.cause }
 
-// From finds the fault in err's chain. An error that is none becomes an Internal one with err's text.
-// It is nil for a nil error.
+// From returns the fault in err's chain, or an Internal fault with err's text. It returns nil for nil.
 func From(err error) *Fault {
 	if err == nil {
 		return nil
 	}
 	var f *Fault
 	if errors.As(err, &f) {
-		if text := err.Error(); text != f.Message { // wrapped by the noun being worked on
+		if text := err.Error(); text != f.Message { // keep the context added by wrapping
 			g := *f
 			g.Message = text
 			return &g
@@ -178,7 +170,7 @@ func From(err error) *Fault {
 	return &Fault{Code: Internal, Message: err.Error(), cause: err}
 }
 
-// CodeOf is the code of err; Internal when it carries none, empty for nil.
+// CodeOf returns the code of From(err), or "" for nil.
 func CodeOf(err error) Code {
 	if err == nil {
 		return ""

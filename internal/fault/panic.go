@@ -5,19 +5,19 @@ import (
 	"runtime/debug"
 )
 
-// Panic is a panic that was recovered: where it was, and not what it said, which may quote anything.
+// Panic describes a recovered panic. It omits the panic value, which could contain a secret.
 type Panic struct {
 	Type  string // of the value
-	Stack string // names of functions and lines; arguments only as addresses
+	Stack string // arguments appear only as addresses
 }
 
 // Error names the type.
 func (p *Panic) Error() string { return "panic with a " + p.Type }
 
-// Recovered makes an Internal fault of what recover answered, with a Panic as its cause. It must be called by the deferred
-// function itself, or the stack is of elsewhere.
+// Recovered converts the result of recover into an Internal fault that wraps a Panic. Call it from the deferred
+// function, so that it captures the panicking stack.
 func Recovered(value any, format string, args ...any) *Fault {
 	return New(Internal, format, args...).
-		WithHint("this is a fault of zae itself; its log says where").
+		WithHint("this is a bug in zae; see the log for the stack trace").
 		Because(&Panic{Type: fmt.Sprintf("%T", value), Stack: string(debug.Stack())})
 }

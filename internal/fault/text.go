@@ -5,10 +5,9 @@ import (
 	"strings"
 )
 
-// maxListed is how many texts of a list are named in one line.
 const maxListed = 8
 
-// Some are the first texts of a list, for a message, and how many more there are.
+// Some joins the first few items for a message and counts the rest.
 func Some(list []string) string {
 	if len(list) <= maxListed {
 		return strings.Join(list, ", ")

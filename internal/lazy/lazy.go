@@ -1,5 +1,4 @@
-// Package lazy puts off work of a package's variables until somebody needs it, so that a start for something else, such as
-// zae --help, does not pay for it.
+// Package lazy defers the initialization of package variables until first use, to keep startup fast.
 package lazy
 
 import (
@@ -7,8 +6,7 @@ import (
 	"sync"
 )
 
-// Regexp compiles a regular expression when it is asked for the first time. One that does not compile panics then; the
-// house's tests compile all that there are.
+// Regexp compiles an expression on first use and panics if it is invalid. A test in archtest compiles them all.
 func Regexp(expression string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expression) })
 }

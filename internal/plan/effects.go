@@ -8,29 +8,22 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// Change is an object that exists and that installing would change.
+// Change describes how installing would change an existing object.
 type Change struct {
-	Ref v1alpha1.ObjectRef
-	// Fields are the paths of what would change, sorted.
-	Fields []string
-	// Rerun tells that the object is a Job that runs again.
-	Rerun bool
-	// Terminating tells that the object is being deleted, and is created anew once it is gone.
-	Terminating bool
-	// Unknown tells that what would change cannot be known beforehand.
-	Unknown bool
-	// Refused tells that the cluster does not accept the change.
-	Refused bool
+	Ref         v1alpha1.ObjectRef
+	Fields      []string // sorted paths
+	Rerun       bool     // a Job that is deleted and recreated
+	Terminating bool     // already being deleted, and recreated afterwards
+	Unknown     bool     // the cluster does not support a dry run
+	Refused     bool     // the cluster rejects the change
 }
 
-// MaxFields is the most fields of one object that a plan names; of the others it says how many there are.
+// MaxFields limits the fields that a plan lists per object.
 const MaxFields = 40
 
-// maxEffectFields is the most fields that one effect names.
 const maxEffectFields = 5
 
-// AddChanges adds to a plan what the changes would write, and what installing would set off: first for each changed
-// object in the changes' order, then for claims that go.
+// AddChanges adds dry-run results to a plan, with their side effects and those of deleted PVCs.
 func AddChanges(p *v1alpha1.Plan, changes []Change) {
 	for _, ch := range changes {
 		p.Changes.Modified = append(p.Changes.Modified, v1alpha1.ModifiedObject{
@@ -42,41 +35,41 @@ func AddChanges(p *v1alpha1.Plan, changes []Change) {
 	}
 	for _, r := range p.Changes.Removed {
 		if r.Kind == "PersistentVolumeClaim" {
-			p.Effects = append(p.Effects, r.String()+" is deleted, and with it, depending on the storage class, its data")
+			p.Effects = append(p.Effects, r.String()+" is deleted; its data may be lost, depending on the storage class")
 		}
 	}
 }
 
-// Generates is the effect of a generated input that got its value for this plan.
+// Generates returns the effect for a newly generated input. The operator reads this text back from stored plans.
 func Generates(path string) string { return "generates " + path }
 
-// effectOf is what a change sets off beyond itself; empty for nothing.
+// effectOf returns the side effect of a change, if any. The CLI and the settings page match on "runs again".
 func effectOf(ch Change) string {
 	template, others := splitTemplateFields(ch.Fields)
 	switch {
 	case ch.Refused:
 		return ""
 	case ch.Terminating && ch.Rerun:
-		return "runs again: the one there is being deleted"
+		return "runs again: the current Job is being deleted"
 	case ch.Terminating:
-		return "is being deleted, and is created anew once it is gone"
+		return "is being deleted and will be recreated"
 	case ch.Rerun && len(template) > 0:
 		return "runs again: its pod template changes (" + list(template) + ")"
 	case ch.Rerun && len(others) > 0:
-		return "runs again: what cannot be changed on a Job changes (" + list(others) + ")"
+		return "runs again: immutable fields change (" + list(others) + ")"
 	case ch.Rerun:
 		return "runs again"
 	case ch.Unknown && ch.Ref.Kind == "Job":
-		return "may run again: the cluster does not tell beforehand"
+		return "may run again: the cluster does not support dry runs"
 	case ch.Unknown && ch.Ref.Kind == "Deployment":
-		return "may roll its pods: the cluster does not tell beforehand"
+		return "may roll its pods: the cluster does not support dry runs"
 	case ch.Ref.Kind == "Deployment" && len(template) > 0:
 		return "rolls its pods: " + list(template)
 	}
 	return ""
 }
 
-// splitTemplateFields tells the fields of a pod template, which it shortens, from the others.
+// splitTemplateFields separates pod template fields, in short form, from the rest.
 func splitTemplateFields(fields []string) (template, others []string) {
 	for _, f := range fields {
 		switch below, ok := strings.CutPrefix(f, "spec.template."); {
@@ -91,7 +84,6 @@ func splitTemplateFields(fields []string) (template, others []string) {
 	return template, others
 }
 
-// shortPath is a path below a pod template without what goes without saying.
 func shortPath(path string) string {
 	if path == "metadata.annotations["+v1alpha1.AnnotationValuesChecksum+"]" {
 		return "values checksum"
@@ -103,7 +95,7 @@ func list(paths []string) string {
 	return strings.Join(truncate(paths, maxEffectFields), ", ")
 }
 
-// truncate is the list with at most limit entries, the last of which then says how many are left out.
+// truncate shortens list to limit entries, the last of which counts the omitted ones.
 func truncate(list []string, limit int) []string {
 	if len(list) <= limit {
 		return list

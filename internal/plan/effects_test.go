@@ -27,10 +27,10 @@ func TestEffects(t *testing.T) {
 		},
 		"a Job that runs again for something else": {
 			plan.Change{Ref: ref("Job", "migrate"), Rerun: true, Fields: []string{"spec.completions"}},
-			[]string{"Job/migrate runs again: what cannot be changed on a Job changes (spec.completions)"},
+			[]string{"Job/migrate runs again: immutable fields change (spec.completions)"},
 		},
 		"a Job that runs again, why is not known": {plan.Change{Ref: ref("Job", "migrate"), Rerun: true}, []string{"Job/migrate runs again"}},
-		"a Job that is on its way out":            {plan.Change{Ref: ref("Job", "migrate"), Rerun: true, Terminating: true}, []string{"Job/migrate runs again: the one there is being deleted"}},
+		"a Job that is on its way out":            {plan.Change{Ref: ref("Job", "migrate"), Rerun: true, Terminating: true}, []string{"Job/migrate runs again: the current Job is being deleted"}},
 		"a Job of which only a label changes":     {plan.Change{Ref: ref("Job", "migrate"), Fields: []string{"metadata.labels.l"}}, nil},
 		"a Deployment that rolls": {
 			plan.Change{Ref: ref("Deployment", "worker"), Fields: []string{"metadata.labels.l", "spec.replicas", "spec.template.metadata.labels.l", "spec.template.spec.containers[worker].env[A].value"}},
@@ -41,9 +41,9 @@ func TestEffects(t *testing.T) {
 			[]string{"Deployment/worker rolls its pods: containers[c0].image, containers[c1].image, containers[c2].image, containers[c3].image, … and 4 more"},
 		},
 		"a Deployment that is scaled only": {plan.Change{Ref: ref("Deployment", "worker"), Fields: []string{"spec.replicas"}}, nil},
-		"a Deployment nobody can tell of":  {plan.Change{Ref: ref("Deployment", "worker"), Unknown: true}, []string{"Deployment/worker may roll its pods: the cluster does not tell beforehand"}},
-		"a Job nobody can tell of":         {plan.Change{Ref: ref("Job", "migrate"), Unknown: true}, []string{"Job/migrate may run again: the cluster does not tell beforehand"}},
-		"a Deployment on its way out":      {plan.Change{Ref: ref("Deployment", "worker"), Terminating: true}, []string{"Deployment/worker is being deleted, and is created anew once it is gone"}},
+		"a Deployment nobody can tell of":  {plan.Change{Ref: ref("Deployment", "worker"), Unknown: true}, []string{"Deployment/worker may roll its pods: the cluster does not support dry runs"}},
+		"a Job nobody can tell of":         {plan.Change{Ref: ref("Job", "migrate"), Unknown: true}, []string{"Job/migrate may run again: the cluster does not support dry runs"}},
+		"a Deployment on its way out":      {plan.Change{Ref: ref("Deployment", "worker"), Terminating: true}, []string{"Deployment/worker is being deleted and will be recreated"}},
 		"what is refused":                  {plan.Change{Ref: ref("Deployment", "worker"), Refused: true}, nil},
 		"a ConfigMap":                      {plan.Change{Ref: ref("ConfigMap", "c"), Fields: []string{"data.a"}}, nil},
 	} {
@@ -64,7 +64,7 @@ func TestEffects(t *testing.T) {
 func TestAClaimThatGoesTakesItsData(t *testing.T) {
 	p := &v1alpha1.Plan{Changes: v1alpha1.Changes{Removed: []v1alpha1.ObjectRef{{Kind: "ConfigMap", Name: "old"}, {Kind: "PersistentVolumeClaim", Name: "data"}}}}
 	plan.AddChanges(p, []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: "Job", Name: "a"}, Rerun: true}})
-	want := []string{"Job/a runs again", "PersistentVolumeClaim/data is deleted, and with it, depending on the storage class, its data"}
+	want := []string{"Job/a runs again", "PersistentVolumeClaim/data is deleted; its data may be lost, depending on the storage class"}
 	if d := cmp.Diff(want, p.Effects); d != "" {
 		t.Error(d)
 	}

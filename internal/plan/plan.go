@@ -1,12 +1,10 @@
-// Package plan says what installing an addon as asked for would do: the objects, the workloads, and the
-// changes against what runs.
+// Package plan describes what installing an addon would do, by comparing desired and deployed objects.
 //
-// It is pure: it compares two sets it is given and never asks a cluster. A plan holds names, images and
-// ports, never a value of an input or of a Secret. It is not cut to a size here: that is the business of
-// whoever stores it.
+// It does no I/O. A plan holds names, images and ports, never input values or Secret data. The caller limits its size.
 package plan
 
 import (
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -15,21 +13,19 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Input is what a plan is made of.
+// Input is the input to Compute.
 type Input struct {
 	Chart        v1alpha1.PlanChart
 	Schema       string   // the chart's values.schema.json, or empty
 	ValuesErrors []string // in report order
 	Violations   []string // in report order
-	// Desired is what the chart renders, in any order. Nil when nothing was rendered, which is not the same as
-	// a chart that renders no object.
+	// Desired are the rendered objects in any order. Nil means that rendering failed; empty, that there are none.
 	Desired manifest.Set
-	// Owned is what runs: the live objects that are controlled by this addon.
+	// Owned are the live objects that the addon controls.
 	Owned manifest.Set
 }
 
-// Compute makes the plan. With values errors, or without a rendered set, it names no objects, workloads and
-// changes: what would be applied is not known.
+// Compute builds the plan. If there are values errors or nothing was rendered, it lists no objects or changes.
 func Compute(in Input) *v1alpha1.Plan {
 	p := &v1alpha1.Plan{
 		Chart:        in.Chart,
@@ -51,19 +47,14 @@ func Compute(in Input) *v1alpha1.Plan {
 	return p
 }
 
-// owned are the live objects that a chart can have applied: values objects are the addon's too, but no
-// chart renders them.
+// owned excludes the addon's values objects, which no chart renders.
 func owned(live manifest.Set) manifest.Set {
-	out := manifest.Set{}
-	for _, o := range live.InApplyOrder() {
-		if !strings.HasPrefix(o.ID().Name, v1alpha1.ReservedPrefix) {
-			out = append(out, o)
-		}
-	}
-	return out
+	return slices.DeleteFunc(slices.Clone(live), func(o manifest.Object) bool {
+		return strings.HasPrefix(o.ID().Name, v1alpha1.ReservedPrefix)
+	}).InApplyOrder()
 }
 
-// key is what makes two objects the same one: the version of an API does not.
+// key identifies an object regardless of its API version.
 type key struct {
 	kind schema.GroupKind
 	name string
@@ -90,7 +81,7 @@ func changes(desired, owned manifest.Set) v1alpha1.Changes {
 	seen := map[key]bool{}
 	for _, o := range desired {
 		k := keyOf(o)
-		if seen[k] { // rendered twice: a violation, and one change
+		if seen[k] { // a duplicate, which the guardrails report
 			continue
 		}
 		seen[k] = true
@@ -109,8 +100,7 @@ func changes(desired, owned manifest.Set) v1alpha1.Changes {
 	return c
 }
 
-// imageChanges are the containers that both have, by name, and whose image differs. A container that comes
-// or goes is no image change: the workloads show it.
+// imageChanges compares containers by name. Added and removed containers appear only in the plan's workloads.
 func imageChanges(live, desired manifest.Object) []v1alpha1.ImageChange {
 	if !isWorkload(desired) {
 		return nil

@@ -8,8 +8,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// isWorkload tells whether the object is a Deployment or a Job. The kind decides, not the API version: a
-// plan shows a workload in a version that the guardrails refuse, too.
+// isWorkload ignores the API version, so that a plan also shows workloads in versions that the guardrails refuse.
 func isWorkload(o manifest.Object) bool {
 	kind := o.ID().Kind
 	return kind == "Deployment" || kind == "Job"
@@ -36,8 +35,7 @@ type container struct {
 	ports       []int32
 }
 
-// containers are the init containers, then the containers. What has the wrong type is left out: saying so is
-// the guardrails' business.
+// containers returns init containers, then containers. It skips malformed fields, which the guardrails report.
 func containers(o manifest.Object) []container {
 	spec := field(field(field(o.Tree, "spec"), "template"), "spec")
 	var out []container

@@ -1,4 +1,4 @@
-package apply_test
+package health_test
 
 import (
 	"fmt"
@@ -12,7 +12,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/applytest"
+	"zaentrum.io/zae/internal/apply/health"
 )
 
 // pod is a pod of Deployment d, of the ReplicaSet that is rolled out, with a status.
@@ -54,25 +55,25 @@ func unplaced(message string) string {
 
 func TestWhatKeepsPodsFromRunning(t *testing.T) {
 	const (
-		stuck   = apply.Degraded
-		moves   = apply.Installing
+		stuck   = health.Degraded
+		moves   = health.Installing
 		waits   = "0 of 1 pods available"
 		ended   = "lastState: {terminated: {exitCode: 3, reason: Error, message: c4n4ry}}"
 		never   = "lastState: {terminated: {exitCode: 128, reason: StartError, message: 'exec: \"c4n4ry\": executable file not found in $PATH'}}"
-		crash   = "CrashLoopBackOff: container w ends with exit code 3 again and again: see its log"
-		noStart = "RunContainerError: container w cannot be started: its command is not in the image"
+		crash   = "CrashLoopBackOff: container w exited with code 3 repeatedly: see its logs"
+		noStart = "RunContainerError: container w cannot be started: command not found in the image"
 		pull    = "ImagePullBackOff: image example/w:1 "
 	)
 	for name, tc := range map[string]struct {
 		status string
-		state  apply.State
+		state  health.State
 		reason string
 	}{
 		"an image that is not there": {wait("ErrImagePull", `rpc error: code = NotFound desc = failed to pull "c4n4ry": example/w:1: not found`), stuck, pull + "not found: check its name and tag"},
 		"the same, told another way": {wait("ImagePullBackOff", `Back-off pulling image "example/w:1": ErrImagePull: manifest unknown`), stuck, pull + "not found: check its name and tag"},
-		"an image that is private":   {wait("ErrImagePull", "pull access denied, repository does not exist or may require authorization"), stuck, pull + "may not be pulled without a pull secret of the platform (spec.imagePullSecrets)"},
-		"a registry out of reach":    {wait("ErrImagePull", "dial tcp: lookup c4n4ry: no such host"), stuck, pull + "cannot be pulled: the node does not reach the registry"},
-		"a registry that limits":     {wait("ErrImagePull", "429 Too Many Requests"), stuck, pull + "cannot be pulled: the registry allows no more pulls for now"},
+		"an image that is private":   {wait("ErrImagePull", "pull access denied, repository does not exist or may require authorization"), stuck, pull + "requires a pull secret: set the platform's spec.imagePullSecrets"},
+		"a registry out of reach":    {wait("ErrImagePull", "dial tcp: lookup c4n4ry: no such host"), stuck, pull + "cannot be pulled: the node cannot reach the registry"},
+		"a registry that limits":     {wait("ErrImagePull", "429 Too Many Requests"), stuck, pull + "cannot be pulled: rate limit exceeded"},
 		"an unknown certificate":     {wait("ErrImagePull", "x509: certificate signed by unknown authority"), stuck, pull + "cannot be pulled: the node does not trust the registry's certificate"},
 		"another architecture":       {wait("ErrImagePull", "no match for platform in manifest: not found"), stuck, pull + "is not built for the node's architecture"},
 		"an image, why is not said":  {wait("ImagePullBackOff", "c4n4ry"), stuck, pull + "cannot be pulled"},
@@ -80,31 +81,31 @@ func TestWhatKeepsPodsFromRunning(t *testing.T) {
 			`containerStatuses: [{name: w, image: 'example/unauthorized:1', state: {waiting: {reason: ErrImagePull, message: 'example/unauthorized:1: not found'}}}]`, stuck,
 			"ImagePullBackOff: image example/unauthorized:1 not found: check its name and tag",
 		},
-		"no name of an image":           {wait("InvalidImageName", "c4n4ry"), stuck, "InvalidImageName: example/w:1 is no name of an image"},
-		"an image that may not be had":  {wait("ErrImageNeverPull", "c4n4ry"), stuck, "ErrImageNeverPull: image example/w:1 is not on the node, and may not be pulled"},
-		"an image that runs as root":    {wait("CreateContainerConfigError", `container has runAsNonRoot and image will run as root (pod: "d-1-x_ns(uid)", container: w)`), stuck, "CreateContainerConfigError: container w: its image runs as root, which is refused: build it with a USER that is not root, or set runAsUser"},
-		"an image with a user's name":   {wait("CreateContainerConfigError", `container has runAsNonRoot and image has non-numeric user (c4n4ry), cannot verify user is non-root (pod: "x", container: w)`), stuck, "CreateContainerConfigError: container w: its image names its user, so that nobody can tell whether that is root: build it with a numeric USER, or set runAsUser"},
-		"a user that is root":           {wait("CreateContainerConfigError", `container's runAsUser breaks non-root policy (pod: "x", container: w)`), stuck, "CreateContainerConfigError: container w: it asks to run as root, which is refused"},
+		"no name of an image":           {wait("InvalidImageName", "c4n4ry"), stuck, "InvalidImageName: example/w:1 is not a valid image name"},
+		"an image that may not be had":  {wait("ErrImageNeverPull", "c4n4ry"), stuck, "ErrImageNeverPull: image example/w:1 is not on the node and imagePullPolicy is Never"},
+		"an image that runs as root":    {wait("CreateContainerConfigError", `container has runAsNonRoot and image will run as root (pod: "d-1-x_ns(uid)", container: w)`), stuck, "CreateContainerConfigError: container w: the image runs as root: build it with a non-root USER, or set runAsUser"},
+		"an image with a user's name":   {wait("CreateContainerConfigError", `container has runAsNonRoot and image has non-numeric user (c4n4ry), cannot verify user is non-root (pod: "x", container: w)`), stuck, "CreateContainerConfigError: container w: cannot verify that the image's user is non-root: build it with a numeric USER, or set runAsUser"},
+		"a user that is root":           {wait("CreateContainerConfigError", `container's runAsUser breaks non-root policy (pod: "x", container: w)`), stuck, "CreateContainerConfigError: container w: runAsUser 0 is not allowed"},
 		"a key that is missing":         {wait("CreateContainerConfigError", "couldn't find key database-url in Secret ns/example-env"), stuck, "CreateContainerConfigError: container w: Secret example-env has no key database-url"},
 		"a key of a ConfigMap":          {wait("CreateContainerConfigError", "couldn't find key a.yaml in ConfigMap ns/example"), stuck, "CreateContainerConfigError: container w: ConfigMap example has no key a.yaml"},
-		"a Secret that is missing":      {wait("CreateContainerConfigError", `secret "example-env" not found`), stuck, "CreateContainerConfigError: container w: there is no Secret example-env"},
-		"a ConfigMap that is missing":   {wait("CreateContainerConfigError", `configmap "example" not found`), stuck, "CreateContainerConfigError: container w: there is no ConfigMap example"},
-		"names that are no names":       {wait("CreateContainerConfigError", `couldn't find key c4n4ry/+? in Secret "c4n4ry"`), stuck, "CreateContainerConfigError: container w: it is not configured as it needs to be: see the events of its pod"},
-		"a runtime that fails":          {wait("CreateContainerError", "c4n4ry"), stuck, "CreateContainerError: container w cannot be started: see the events of its pod"},
+		"a Secret that is missing":      {wait("CreateContainerConfigError", `secret "example-env" not found`), stuck, "CreateContainerConfigError: container w: Secret example-env not found"},
+		"a ConfigMap that is missing":   {wait("CreateContainerConfigError", `configmap "example" not found`), stuck, "CreateContainerConfigError: container w: ConfigMap example not found"},
+		"names that are no names":       {wait("CreateContainerConfigError", `couldn't find key c4n4ry/+? in Secret "c4n4ry"`), stuck, "CreateContainerConfigError: container w: invalid configuration: see the pod's events"},
+		"a runtime that fails":          {wait("CreateContainerError", "c4n4ry"), stuck, "CreateContainerError: container w cannot be started: see the pod's events"},
 		"a command that is missing":     {wait("RunContainerError", `exec: "c4n4ry": executable file not found in $PATH`), stuck, noStart},
 		"the same, between two starts":  {"containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}}, " + never + "}]", stuck, noStart},
 		"a crash loop":                  {"containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff, message: c4n4ry}}, " + ended + "}]", stuck, crash},
 		"a crash loop, just crashed":    {"containerStatuses: [{name: w, restartCount: 4, state: {terminated: {exitCode: 3}}}]", stuck, crash},
 		"a crash loop, just restarted":  {"containerStatuses: [{name: w, restartCount: 2, state: {running: {}}, " + ended + "}]", stuck, crash},
-		"out of memory":                 {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]", stuck, "CrashLoopBackOff: container w runs out of its memory limit (OOMKilled) again and again: see its log"},
-		"killed":                        {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: Error}}}]", stuck, "CrashLoopBackOff: container w ends with exit code 137 (signal 9) again and again: see its log"},
-		"an init container comes first": {"initContainerStatuses: [{name: init, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}]\ncontainerStatuses: [{name: w, state: {waiting: {reason: PodInitializing}}}]", stuck, "CrashLoopBackOff: container init ends with exit code 3 again and again: see its log"},
+		"out of memory":                 {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]", stuck, "CrashLoopBackOff: container w exceeded its memory limit (OOMKilled) repeatedly: see its logs"},
+		"killed":                        {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: Error}}}]", stuck, "CrashLoopBackOff: container w exited with code 137 (signal 9) repeatedly: see its logs"},
+		"an init container comes first": {"initContainerStatuses: [{name: init, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}]\ncontainerStatuses: [{name: w, state: {waiting: {reason: PodInitializing}}}]", stuck, "CrashLoopBackOff: container init exited with code 3 repeatedly: see its logs"},
 		"the worst container speaks":    {"containerStatuses: [{name: a, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}, {name: w, image: 'example/w:1', state: {waiting: {reason: ErrImagePull}}}]", stuck, pull + "cannot be pulled"},
 
-		"no room on any node":                  {unplaced("0/3 nodes are available: 2 Insufficient memory, 3 Insufficient cpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod."), stuck, "Unschedulable: no node can take its pod: not enough cpu, memory"},
-		"no node that it wants":                {unplaced("0/3 nodes are available: 1 node(s) had untolerated taint {c4n4ry: }, 2 node(s) didn't match Pod's node affinity/selector."), stuck, "Unschedulable: no node can take its pod: its node selector or affinity fits no node; the nodes have taints that it does not tolerate"},
-		"a claim that is missing":              {unplaced(`persistentvolumeclaim "media" not found`), stuck, "Unschedulable: no node can take its pod: there is no claim media"},
-		"no node, why is not said":             {unplaced("c4n4ry"), stuck, "Unschedulable: no node can take its pod"},
+		"no room on any node":                  {unplaced("0/3 nodes are available: 2 Insufficient memory, 3 Insufficient cpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod."), stuck, "Unschedulable: no node is available: not enough cpu, memory"},
+		"no node that it wants":                {unplaced("0/3 nodes are available: 1 node(s) had untolerated taint {c4n4ry: }, 2 node(s) didn't match Pod's node affinity/selector."), stuck, "Unschedulable: no node is available: no node matches its node selector or affinity; nodes have untolerated taints"},
+		"a claim that is missing":              {unplaced(`persistentvolumeclaim "media" not found`), stuck, "Unschedulable: no node is available: PersistentVolumeClaim media not found"},
+		"no node, why is not said":             {unplaced("c4n4ry"), stuck, "Unschedulable: no node is available"},
 		"a claim that is not bound yet passes": {unplaced("0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims."), moves, waits},
 		"a gate passes":                        {"conditions: [{type: PodScheduled, status: 'False', reason: SchedulingGated, message: c4n4ry}]", moves, waits},
 
@@ -119,10 +120,10 @@ func TestWhatKeepsPodsFromRunning(t *testing.T) {
 		"no status passes":                  {"{}", moves, waits},
 	} {
 		t.Run(name, func(t *testing.T) {
-			live := parse(t, deployment("d", "replicas: 1", rolling))
+			live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))
 			p := pod(t, tc.status)
-			for which, p := range map[string]*corev1.Pod{"as it is": p, "slim": apply.SlimPod(p), "slim twice": apply.SlimPod(apply.SlimPod(p))} {
-				h := apply.Assess(live, []*corev1.Pod{p}, nil)
+			for which, p := range map[string]*corev1.Pod{"as it is": p, "slim": health.SlimPod(p), "slim twice": health.SlimPod(health.SlimPod(p))} {
+				h := health.Assess(live, []*corev1.Pod{p}, nil)
 				if h.State != tc.state || h.Reason != "Deployment/d: "+tc.reason || h.Components[0].Reason != tc.reason {
 					t.Errorf("%s: %v, %s, want %v, %s", which, h.State, h.Reason, tc.state, tc.reason)
 				}
@@ -131,7 +132,7 @@ func TestWhatKeepsPodsFromRunning(t *testing.T) {
 				}
 			}
 			p.DeletionTimestamp = &metav1.Time{}
-			if h := apply.Assess(live, []*corev1.Pod{p}, nil); h.State != moves || h.Reason != "Deployment/d: "+waits {
+			if h := health.Assess(live, []*corev1.Pod{p}, nil); h.State != moves || h.Reason != "Deployment/d: "+waits {
 				t.Errorf("being deleted: %v, %s", h.State, h.Reason)
 			}
 		})
@@ -141,8 +142,8 @@ func TestWhatKeepsPodsFromRunning(t *testing.T) {
 // What stands in the way may pass by itself; once the Deployment says that it did not, it is the explanation.
 func TestPastItsDeadlineARolloutIsExplained(t *testing.T) {
 	past := strings.NewReplacer(`"True"`, `"False"`, "ReplicaSetUpdated", "ProgressDeadlineExceeded").Replace(rolling)
-	h := apply.Assess(parse(t, deployment("d", "replicas: 1", past)), []*corev1.Pod{pod(t, "containerStatuses: [{name: w, state: {running: {}}}]")}, nil)
-	if want := "Deployment/d: ProgressDeadlineExceeded: 0 of 1 pods available, container w runs and is not ready"; h.Reason != want || h.State != apply.Degraded {
+	h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", past)), []*corev1.Pod{pod(t, "containerStatuses: [{name: w, state: {running: {}}}]")}, nil)
+	if want := "Deployment/d: ProgressDeadlineExceeded: 0 of 1 pods available, container w is running but not ready"; h.Reason != want || h.State != health.Degraded {
 		t.Errorf("%v, %s", h.State, h.Reason)
 	}
 }
@@ -155,17 +156,17 @@ func TestOnlyPodsThatAreRolledOutCount(t *testing.T) {
 		"a Job's":                 podOf(t, "Job", "d-1", broken),
 		"one that nobody manages": {Status: pod(t, broken).Status},
 	} {
-		h := apply.Assess(parse(t, deployment("d", "replicas: 1", rolling)), []*corev1.Pod{p}, nil)
-		if h.State != apply.Installing {
+		h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", rolling)), []*corev1.Pod{p}, nil)
+		if h.State != health.Installing {
 			t.Errorf("%s: %v, %s", name, h.State, h.Reason)
 		}
 	}
 	unnamed := strings.Replace(rolling, `"d-1"`, "it", 1)
-	if h := apply.Assess(parse(t, deployment("d", "replicas: 1", unnamed)), []*corev1.Pod{podOf(t, "ReplicaSet", "d-0", broken)}, nil); h.State != apply.Degraded {
+	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", unnamed)), []*corev1.Pod{podOf(t, "ReplicaSet", "d-0", broken)}, nil); h.State != health.Degraded {
 		t.Errorf("a Deployment that does not name its ReplicaSet: %v, %s", h.State, h.Reason)
 	}
 	ready := "observedGeneration: 2, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1"
-	if h := apply.Assess(parse(t, deployment("d", "replicas: 1", ready)), []*corev1.Pod{pod(t, broken)}, nil); h.State != apply.Ready {
+	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", ready)), []*corev1.Pod{pod(t, broken)}, nil); h.State != health.Ready {
 		t.Errorf("all available, and one pod too many: %v, %s", h.State, h.Reason)
 	}
 }
@@ -175,13 +176,13 @@ func TestTheReasonDoesNotDependOnTheOrderOfPods(t *testing.T) {
 		pod(t, wait("CreateContainerConfigError", `secret "b" not found`)), pod(t, wait("CreateContainerConfigError", `secret "a" not found`)),
 		pod(t, wait("ErrImagePull", "")), pod(t, "containerStatuses: [{name: w, state: {running: {}}}]"), pod(t, "{}"),
 	}
-	live := parse(t, deployment("d", "replicas: 1", rolling))
-	want := apply.Assess(live, pods, nil)
-	if want.Reason != "Deployment/d: CreateContainerConfigError: container w: there is no Secret a" {
+	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))
+	want := health.Assess(live, pods, nil)
+	if want.Reason != "Deployment/d: CreateContainerConfigError: container w: Secret a not found" {
 		t.Errorf("the worst is not told: %s", want.Reason)
 	}
 	slices.Reverse(pods)
-	if d := cmp.Diff(want, apply.Assess(live, pods, nil)); d != "" {
+	if d := cmp.Diff(want, health.Assess(live, pods, nil)); d != "" {
 		t.Error(d)
 	}
 }
@@ -189,7 +190,7 @@ func TestTheReasonDoesNotDependOnTheOrderOfPods(t *testing.T) {
 func TestASlimPodHoldsNoMoreThanItMust(t *testing.T) {
 	long := strings.Repeat("x", 5000)
 	p := pod(t, "podIP: 192.0.2.1\nmessage: c4n4ry\nphase: Running\nconditions: [{type: PodScheduled, status: 'True', message: c4n4ry}]\ncontainerStatuses: [{name: w, imageID: c4n4ry, containerID: c4n4ry, state: {waiting: {reason: ErrImagePull, message: "+long+"}}, lastState: {terminated: {exitCode: 1, message: c4n4ry}}}]")
-	slim := apply.SlimPod(p)
+	slim := health.SlimPod(p)
 	text, err := yaml.Marshal(slim)
 	if err != nil {
 		t.Fatal(err)
@@ -232,7 +233,7 @@ func TestWhichEventsOfPodsCount(t *testing.T) {
 		"a pod of a Job that is told to go":      {works, deleted(works), false},
 		"a pod of a Job that ends as it is told": {deleted(works), deleted(did), true},
 	} {
-		if got := apply.PodChanged(tc.before, tc.after); got != tc.counts {
+		if got := health.PodChanged(tc.before, tc.after); got != tc.counts {
 			t.Errorf("%s: %t", name, got)
 		}
 	}
@@ -241,9 +242,9 @@ func TestWhichEventsOfPodsCount(t *testing.T) {
 // A scheduler may see a pod before the claim that was created just before it.
 func TestAClaimThatIsThereIsWaitedFor(t *testing.T) {
 	t.Parallel()
-	live := parse(t, deployment("d", "replicas: 1", rolling)+"\n---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: own}\n")
-	for claim, want := range map[string]apply.State{"own": apply.Installing, "media": apply.Degraded} {
-		h := apply.Assess(live, []*corev1.Pod{pod(t, unplaced(`persistentvolumeclaim "`+claim+`" not found`))}, nil)
+	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling)+"\n---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: own}\n")
+	for claim, want := range map[string]health.State{"own": health.Installing, "media": health.Degraded} {
+		h := health.Assess(live, []*corev1.Pod{pod(t, unplaced(`persistentvolumeclaim "`+claim+`" not found`))}, nil)
 		if h.State != want {
 			t.Errorf("%s: %v, %s", claim, h.State, h.Reason)
 		}

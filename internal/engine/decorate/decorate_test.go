@@ -1,4 +1,4 @@
-package apply_test
+package decorate_test
 
 import (
 	"bytes"
@@ -14,59 +14,21 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/applytest"
+	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/manifest"
 )
 
 var update = flag.Bool("update", false, "write golden files")
-
-// parse decodes YAML documents into a set.
-func parse(t testing.TB, text string) manifest.Set {
-	t.Helper()
-	docs, err := manifest.Decode([]byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	out := manifest.Set{}
-	for _, d := range docs {
-		tree, ok := d.(map[string]any)
-		if !ok {
-			t.Fatalf("not an object: %v", d)
-		}
-		out = append(out, manifest.Object{Tree: tree})
-	}
-	return out
-}
-
-func marksOf(o apply.Owner) apply.Marks {
-	return apply.Marks{
-		Owner: o,
-		Labels: map[string]string{
-			v1alpha1.LabelAddon:     o.Name,
-			v1alpha1.LabelManagedBy: v1alpha1.ManagedBy,
-			v1alpha1.LabelInstance:  o.Name,
-			v1alpha1.LabelPartOf:    "zaentrum-addons",
-		},
-		ComponentLabel:     v1alpha1.LabelComponent,
-		LabelPrefix:        "zaentrum.io/",
-		PodLabel:           v1alpha1.LabelAddon,
-		ChecksumAnnotation: v1alpha1.AnnotationValuesChecksum,
-		Checksum:           "c0ffee",
-	}
-}
-
-var exampleOwner = apply.Owner{
-	APIVersion: "zaentrum.io/v1alpha1", Kind: "ZaentrumAddon", Namespace: "zaentrum", Name: "example", UID: "11111111-2222-3333-4444-555555555555",
-}
 
 func TestDecorateGolden(t *testing.T) {
 	text, err := os.ReadFile(filepath.Join("testdata", "decorate.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	in := parse(t, string(text))
+	in := applytest.Parse(t, string(text))
 	before := in.Clone()
-	out := apply.Decorate(in, marksOf(exampleOwner))
+	out := decorate.Objects(in, applytest.Options(applytest.Owner))
 	if d := cmp.Diff(before, in); d != "" {
 		t.Errorf("Decorate changed its input: %s", d)
 	}
@@ -99,8 +61,8 @@ func TestDecorateTwiceIsDecorateOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	once := apply.Decorate(parse(t, string(text)), marksOf(exampleOwner))
-	twice := apply.Decorate(once, marksOf(exampleOwner))
+	once := decorate.Objects(applytest.Parse(t, string(text)), applytest.Options(applytest.Owner))
+	twice := decorate.Objects(once, applytest.Options(applytest.Owner))
 	if d := cmp.Diff(once, twice); d != "" {
 		t.Error(d)
 	}
@@ -108,7 +70,7 @@ func TestDecorateTwiceIsDecorateOnce(t *testing.T) {
 
 func TestDigest(t *testing.T) {
 	digest := func(text string) string {
-		return apply.Decorate(parse(t, text), marksOf(exampleOwner))[0].Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied]
+		return decorate.Objects(applytest.Parse(t, text), applytest.Options(applytest.Owner))[0].Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied]
 	}
 	secret := digest(`{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {k: YQ==}}`)
 	for name, tc := range map[string]struct {
@@ -143,7 +105,7 @@ func TestDecorateTakesOddTrees(t *testing.T) {
 		`{apiVersion: v1, kind: Secret, metadata: {}, stringData: {a: b}, data: [4]}`,
 		`{apiVersion: 3, kind: [x]}`,
 	} {
-		apply.Decorate(parse(t, text), marksOf(exampleOwner))
+		decorate.Objects(applytest.Parse(t, text), applytest.Options(applytest.Owner))
 	}
 }
 
@@ -166,8 +128,8 @@ func FuzzDecorate(f *testing.F) {
 				set = append(set, manifest.Object{Tree: tree})
 			}
 		}
-		once := apply.Decorate(set, marksOf(exampleOwner))
-		if d := cmp.Diff(once, apply.Decorate(once, marksOf(exampleOwner))); d != "" {
+		once := decorate.Objects(set, applytest.Options(applytest.Owner))
+		if d := cmp.Diff(once, decorate.Objects(once, applytest.Options(applytest.Owner))); d != "" {
 			t.Error(d)
 		}
 	})
@@ -176,7 +138,7 @@ func FuzzDecorate(f *testing.F) {
 // TestDecorateDropsReservedLabels: what only the operator says is not a chart's to say, on an object or on pods.
 func TestDecorateDropsReservedLabels(t *testing.T) {
 	t.Parallel()
-	set := parse(t, `
+	set := applytest.Parse(t, `
 apiVersion: batch/v1
 kind: Job
 metadata: {name: j, labels: {zaentrum.io/keep: "true", app: j}}
@@ -207,7 +169,7 @@ metadata: {name: s, labels: {zaentrum.io/keep: "true"}}
 		"Secret/s":          everywhere,
 	}
 	got := map[string]map[string]any{}
-	for _, o := range apply.Decorate(set, marksOf(exampleOwner)) {
+	for _, o := range decorate.Objects(set, applytest.Options(applytest.Owner)) {
 		got[o.ID().String()], _, _ = unstructured.NestedMap(o.Tree, "metadata", "labels")
 		if pods, found, _ := unstructured.NestedMap(o.Tree, "spec", "template", "metadata", "labels"); found {
 			got[o.ID().String()+" pods"] = pods
@@ -215,5 +177,50 @@ metadata: {name: s, labels: {zaentrum.io/keep: "true"}}
 	}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Error(d)
+	}
+}
+
+func TestWhatMakesAJobAnotherRun(t *testing.T) {
+	run := func(text string, change func(*decorate.Options)) string {
+		m := applytest.Options(applytest.Owner)
+		if change != nil {
+			change(&m)
+		}
+		o := applytest.Parse(t, text)[0]
+		got := decorate.RunID(o, m)
+		if applied := decorate.Objects(manifest.Set{o}, m)[0]; decorate.RunID(applied, m) != got || applied.Unstructured().GetAnnotations()[v1alpha1.AnnotationRun] != got || got == "" {
+			t.Errorf("rendered and applied are two runs: %s", got)
+		}
+		return got
+	}
+	was := run(applytest.Job, nil)
+	for name, tc := range map[string]struct {
+		old, new string
+		marks    func(*decorate.Options)
+		same     bool
+	}{
+		"nothing":                     {"", "", nil, true},
+		"a label":                     {"l: a", "l: b", nil, true},
+		"a field that can change":     {"parallelism: 1", "parallelism: 2, backoffLimit: 3, activeDeadlineSeconds: 60", nil, true},
+		"a lifetime that is not used": {"parallelism: 1", "parallelism: 1\n  ttlSecondsAfterFinished: 60", nil, true},
+		"a null field":                {"parallelism: 1", "completions: null", nil, true},
+		"who else is part of it":      {"", "", func(m *decorate.Options) { m.Labels[v1alpha1.LabelPartOf] = "x" }, true},
+		"an image":                    {"setup:1", "setup:2", nil, false},
+		"a variable":                  {"value: a", "value: c", nil, false},
+		"how often it has to succeed": {"parallelism: 1", "completions: 2", nil, false},
+		"its name":                    {"name: setup,", "name: other,", nil, false},
+		"a value":                     {"", "", func(m *decorate.Options) { m.Checksum = "c0ffee2" }, false},
+		"the owner":                   {"", "", func(m *decorate.Options) { m.Owner.UID = "another" }, false},
+	} {
+		text := applytest.Job
+		if tc.old != "" {
+			text = strings.Replace(text, tc.old, tc.new, 1)
+			if strings.Contains(tc.new, ", backoffLimit") {
+				text = strings.ReplaceAll(text, ", backoffLimit: 3, activeDeadlineSeconds: 60", "\n  backoffLimit: 3\n  activeDeadlineSeconds: 60")
+			}
+		}
+		if got := run(text, tc.marks); (got == was) != tc.same {
+			t.Errorf("%s: %s, and %s", name, was, got)
+		}
 	}
 }

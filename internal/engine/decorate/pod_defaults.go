@@ -1,24 +1,26 @@
-package apply
+package decorate
 
 import (
 	"reflect"
+	"slices"
+
+	"zaentrum.io/zae/internal/apply/object"
 )
 
-// podDefaults sets what the contract (§3) promises for pods that leave it unset, and nothing else. Where
-// Kubernetes has a setting on the pod and on the container, the default goes on the pod, so that either
-// level of the chart's own wins.
+// podDefaults fills in the contract's security defaults and removes duplicate list items, which server-side apply
+// rejects. Defaults go on the pod where possible, so that the chart can override them at either level.
 func podDefaults(spec map[string]any) {
 	setDefault(spec, "automountServiceAccountToken", false)
-	security := child(spec, "securityContext")
+	security := object.Child(spec, "securityContext")
 	setDefault(security, "runAsNonRoot", true)
 	setDefault(security, "seccompProfile", map[string]any{"type": "RuntimeDefault"})
 
 	for _, list := range []string{"initContainers", "containers"} {
-		for _, c := range mapItems(spec[list]) {
-			security := child(c, "securityContext")
+		for _, c := range object.Items(spec[list]) {
+			security := object.Child(c, "securityContext")
 			setDefault(security, "allowPrivilegeEscalation", false)
-			capabilities := child(security, "capabilities")
-			// An empty list drops nothing: it is not a setting.
+			capabilities := object.Child(security, "capabilities")
+			// An empty list counts as unset.
 			if drop, ok := capabilities["drop"].([]any); ok && len(drop) == 0 {
 				delete(capabilities, "drop")
 			}
@@ -37,7 +39,7 @@ func setDefault(tree map[string]any, key string, value any) {
 	}
 }
 
-// lastOfEach keeps the last of the list's items with the same key, where it stands.
+// lastOfEach keeps only the last item for each key, which is the one that takes effect in Kubernetes.
 func lastOfEach(tree map[string]any, list, key string) {
 	items, ok := tree[list].([]any)
 	if !ok {
@@ -64,34 +66,17 @@ func keyOf(item any, key string) (string, bool) {
 	return name, ok
 }
 
-// withoutRepeats drops items that say the same as an earlier one. Server-side apply refuses them; items with
-// the same key that say different things are for it to refuse.
+// withoutRepeats drops exact duplicates. Different items with the same key are left for the API server to reject.
 func withoutRepeats(tree map[string]any, list string) {
 	items, ok := tree[list].([]any)
 	if !ok {
 		return
 	}
 	kept := make([]any, 0, len(items))
-next:
 	for _, item := range items {
-		for _, k := range kept {
-			if reflect.DeepEqual(item, k) {
-				continue next
-			}
+		if !slices.ContainsFunc(kept, func(k any) bool { return reflect.DeepEqual(item, k) }) {
+			kept = append(kept, item)
 		}
-		kept = append(kept, item)
 	}
 	tree[list] = kept
-}
-
-// mapItems are the items of a list that are maps.
-func mapItems(list any) []map[string]any {
-	items, _ := list.([]any)
-	out := make([]map[string]any, 0, len(items))
-	for _, i := range items {
-		if m, ok := i.(map[string]any); ok {
-			out = append(out, m)
-		}
-	}
-	return out
 }

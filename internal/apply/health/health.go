@@ -1,0 +1,111 @@
+// Package health derives the health of Deployments and Jobs from their status and their pods. It sends no requests.
+package health
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// State summarizes health.
+type State int
+
+// The states, from best to worst.
+const (
+	Ready      State = iota // all Deployments are available
+	Installing              // a rollout or scale-up is in progress
+	Degraded                // pods became unavailable, a rollout is stuck, or a Job failed
+)
+
+// Status is the health of a set of objects.
+type Status struct {
+	State State
+	// Reason explains in one line why State is not Ready.
+	Reason string
+	// Components are the live Deployments, in apply order.
+	Components []v1alpha1.Component
+	// Jobs holds the last run of each Job, sorted by name.
+	Jobs []v1alpha1.JobRun
+}
+
+// Assess computes the health of the live Deployments and Jobs. The first of the worst objects gives the reason; a Job
+// counts only if it failed or cannot run. pods is optional. recorded are finished runs, whose Jobs may be deleted.
+func Assess(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun) Status {
+	var h Status
+	for _, o := range live.InApplyOrder() {
+		if !object.IsDeployment(o) {
+			continue
+		}
+		id := o.ID()
+		r := rolloutOf(o.Unstructured())
+		state, reason := r.state(worstProblem(filter(pods, r.owns), live))
+		h.Components = append(h.Components, v1alpha1.Component{
+			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: reason,
+		})
+		h.worsen(state, id.String()+": "+reason)
+	}
+	for _, j := range jobs(live, pods, recorded) {
+		h.Jobs = append(h.Jobs, j.JobRun)
+		h.worsen(j.health())
+	}
+	return h
+}
+
+// MarkWaiting marks the Jobs among ids as waiting for their predecessor to terminate.
+func (h *Status) MarkWaiting(ids []manifest.ID) {
+	for _, id := range ids {
+		if id.Kind != "Job" || id.GVK().Group != "batch" {
+			continue
+		}
+		h.Jobs = slices.DeleteFunc(h.Jobs, func(j v1alpha1.JobRun) bool { return j.Name == id.Name })
+		h.Jobs = append(h.Jobs, v1alpha1.JobRun{Name: id.Name, State: v1alpha1.JobWaiting, Reason: "waiting for the previous Job and its pods to terminate"})
+	}
+	slices.SortStableFunc(h.Jobs, func(a, b v1alpha1.JobRun) int { return cmp.Compare(a.Name, b.Name) })
+}
+
+func (h *Status) worsen(state State, reason string) {
+	if state > h.State {
+		h.State, h.Reason = state, reason
+	}
+}
+
+// statusCondition is a status condition. Its message must not be shown.
+type statusCondition struct {
+	status, reason, message string
+	since                   *metav1.Time
+}
+
+// condition returns the condition of the given type, or the zero value.
+func condition(u *unstructured.Unstructured, kind string) statusCondition {
+	for _, m := range object.Items(object.Map(u.Object["status"])["conditions"]) {
+		if m["type"] != kind {
+			continue
+		}
+		var c statusCondition
+		c.status, _ = m["status"].(string)
+		reason, _ := m["reason"].(string)
+		c.reason = object.SafeReason(reason)
+		c.message, _ = m["message"].(string)
+		c.since = timeOf(m["lastTransitionTime"])
+		return c
+	}
+	return statusCondition{}
+}
+
+// timeOf parses a timestamp field, or returns nil.
+func timeOf(field any) *metav1.Time {
+	s, _ := field.(string)
+	at, err := time.Parse(time.RFC3339, s)
+	if err != nil || at.IsZero() {
+		return nil
+	}
+	return &metav1.Time{Time: at}
+}

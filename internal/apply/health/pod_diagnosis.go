@@ -1,0 +1,329 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// problem says why a pod is not running. Kubelet, scheduler and runtime messages are matched but never repeated,
+// because they can quote charts, registries and containers. Only object, key, container and image names are shown.
+type problem struct {
+	severity severity
+	text     string
+}
+
+// severity orders problems; the worst one is reported.
+type severity int
+
+const (
+	healthy      severity = iota
+	starting              // normal during startup; shown only once a rollout has stalled
+	jobPodFailed          // the Job retries up to its backoff limit
+	unschedulable
+	crashLooping
+	pullFailed
+	startFailed
+	createFailed
+)
+
+func (t problem) stalls() bool { return t.severity >= unschedulable }
+
+// worstProblem returns the most severe problem, regardless of the order of pods.
+func worstProblem(pods []*corev1.Pod, live manifest.Set) problem {
+	var w problem
+	for _, p := range pods {
+		if t := diagnose(p, live); cmp.Or(cmp.Compare(t.severity, w.severity), cmp.Compare(w.text, t.text)) > 0 {
+			w = t
+		}
+	}
+	return w
+}
+
+// diagnose returns a pod's problem. Terminating pods have none.
+func diagnose(p *corev1.Pod, live manifest.Set) problem {
+	switch {
+	case p.DeletionTimestamp != nil, p.Status.Phase == corev1.PodSucceeded:
+		return problem{}
+	case p.Status.Phase == corev1.PodFailed:
+		return diagnoseFailed(p)
+	}
+	for _, c := range p.Status.Conditions {
+		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
+			return diagnoseScheduling(c.Reason, c.Message, live)
+		}
+	}
+	var w problem
+	for _, list := range [][]corev1.ContainerStatus{p.Status.InitContainerStatuses, p.Status.ContainerStatuses} {
+		for i := range list {
+			if t := diagnoseContainer(&list[i]); t.severity > w.severity {
+				w = t
+			}
+		}
+		if w.severity > starting {
+			return w
+		}
+	}
+	return w
+}
+
+func diagnoseFailed(p *corev1.Pod) problem {
+	severity := starting
+	if controller(p).Kind == "Job" {
+		severity = jobPodFailed
+	}
+	for _, c := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
+		if t := c.State.Terminated; t != nil && t.ExitCode != 0 {
+			return problem{severity, "container " + c.Name + " " + describeExit(t)}
+		}
+	}
+	if reason := object.SafeReason(p.Status.Reason); reason != "" {
+		return problem{severity, "pod failed (" + reason + ")"}
+	}
+	return problem{severity, "pod failed"}
+}
+
+func diagnoseContainer(c *corev1.ContainerStatus) problem {
+	container := "container " + c.Name
+	last := c.LastTerminationState.Terminated
+	switch s := c.State; {
+	case s.Waiting != nil:
+		return diagnoseWaiting(c, s.Waiting)
+	case s.Terminated != nil && s.Terminated.ExitCode != 0:
+		return diagnoseCrash(c, s.Terminated)
+	// A restarted container counts as crashing until it is ready, or every restart would look like a recovery.
+	case s.Running != nil && !c.Ready && c.RestartCount >= crashLoopRestarts && last != nil:
+		return diagnoseCrash(c, last)
+	case s.Running != nil && !c.Ready:
+		return problem{starting, container + " is running but not ready"}
+	}
+	return problem{}
+}
+
+func diagnoseWaiting(c *corev1.ContainerStatus, w *corev1.ContainerStateWaiting) problem {
+	container := "container " + c.Name
+	switch w.Reason {
+	case "", "ContainerCreating", "PodInitializing":
+		return problem{starting, container + " is being created"}
+	case "CrashLoopBackOff":
+		if last := c.LastTerminationState.Terminated; last != nil {
+			return diagnoseCrash(c, last)
+		}
+		return problem{starting, container + " is restarting"}
+	case "InvalidImageName":
+		return problem{pullFailed, "InvalidImageName: " + c.Image + " is not a valid image name"}
+	case "ErrImageNeverPull":
+		return problem{pullFailed, "ErrImageNeverPull: image " + c.Image + " is not on the node and imagePullPolicy is Never"}
+	case "ErrImagePull", "ImagePullBackOff", "RegistryUnavailable", "ImageInspectError", "SignatureValidationFailed":
+		// The kubelet alternates between the first two reasons; report them as one.
+		return problem{pullFailed, "ImagePullBackOff: " + diagnosePull(c.Image, w.Message)}
+	case "CreateContainerConfigError":
+		return problem{startFailed, w.Reason + ": " + container + ": " + describeConfigError(w.Message)}
+	case "RunContainerError", "StartError":
+		return problem{startFailed, describeStartError(container, w.Message)}
+	case "CreateContainerError", "PreCreateHookError", "PreStartHookError", "PostStartHookError":
+		return problem{startFailed, w.Reason + ": " + container + " cannot be started: see the pod's events"}
+	}
+	if reason := object.SafeReason(w.Reason); reason != "" {
+		return problem{starting, container + " is waiting (" + reason + ")"}
+	}
+	return problem{starting, container + " is waiting"}
+}
+
+// neverStarted reports whether a termination reason means that the container's command did not run.
+func neverStarted(reason string) bool {
+	return reason == "StartError" || reason == "ContainerCannotRun"
+}
+
+// crashLoopRestarts allows for containers that exit once or twice while their dependencies start.
+const crashLoopRestarts = 2
+
+func diagnoseCrash(c *corev1.ContainerStatus, last *corev1.ContainerStateTerminated) problem {
+	container := "container " + c.Name
+	switch {
+	case neverStarted(last.Reason):
+		return problem{startFailed, describeStartError(container, last.Message)}
+	case c.RestartCount < crashLoopRestarts:
+		return problem{starting, container + " " + describeExit(last)}
+	}
+	return problem{crashLooping, "CrashLoopBackOff: " + container + " " + describeExit(last) + " repeatedly: see its logs"}
+}
+
+func describeExit(t *corev1.ContainerStateTerminated) string {
+	switch {
+	case t.Reason == "OOMKilled":
+		return "exceeded its memory limit (OOMKilled)"
+	case t.ExitCode > 128 && t.ExitCode < 160:
+		return fmt.Sprintf("exited with code %d (signal %d)", t.ExitCode, t.ExitCode-128)
+	default:
+		return fmt.Sprintf("exited with code %d", t.ExitCode)
+	}
+}
+
+// pattern matches messages that contain any of its lower-case words.
+type pattern struct {
+	words   []string
+	summary string
+}
+
+func summarize(list []pattern, text string) string {
+	text = strings.ToLower(text)
+	for _, p := range list {
+		if slices.ContainsFunc(p.words, func(w string) bool { return strings.Contains(text, w) }) {
+			return p.summary
+		}
+	}
+	return ""
+}
+
+var pullErrors = []pattern{
+	{[]string{"unauthorized", "authentication required", "access denied", "authorization failed", "forbidden", "denied:"}, "requires a pull secret: set the platform's spec.imagePullSecrets"},
+	{[]string{"no match for platform", "no matching manifest"}, "is not built for the node's architecture"},
+	{[]string{"manifest unknown", "name unknown", "not found"}, "not found: check its name and tag"},
+	{[]string{"too many requests", "toomanyrequests"}, "cannot be pulled: rate limit exceeded"},
+	{[]string{"x509", "certificate"}, "cannot be pulled: the node does not trust the registry's certificate"},
+	{[]string{"no such host", "connection refused", "timeout", "deadline exceeded", "unreachable", "no route to host"}, "cannot be pulled: the node cannot reach the registry"},
+	{[]string{"no space left"}, "cannot be pulled: the node's disk is full"},
+	{[]string{"signature"}, "cannot be pulled: signature verification failed"},
+}
+
+func diagnosePull(image, text string) string {
+	summary := summarize(pullErrors, strings.ReplaceAll(text, image, ""))
+	return "image " + image + " " + cmp.Or(summary, "cannot be pulled")
+}
+
+// These capture only valid object names and keys.
+var (
+	missingKey    = lazy.Regexp(`couldn't find key ([-._a-zA-Z0-9]{1,253}) in (Secret|ConfigMap) (?:[-a-z0-9]{1,63}/)?([-.a-z0-9]{1,253})`)
+	missingObject = lazy.Regexp(`(secret|configmap)s? "([-.a-z0-9]{1,253})" not found`)
+)
+
+func describeConfigError(text string) string {
+	switch {
+	case strings.Contains(text, "image will run as root"):
+		return "the image runs as root: build it with a non-root USER, or set runAsUser"
+	case strings.Contains(text, "non-numeric user"):
+		return "cannot verify that the image's user is non-root: build it with a numeric USER, or set runAsUser"
+	case strings.Contains(text, "breaks non-root policy"):
+		return "runAsUser 0 is not allowed"
+	}
+	if m := missingKey().FindStringSubmatch(text); m != nil {
+		return m[2] + " " + m[3] + " has no key " + m[1]
+	}
+	if m := missingObject().FindStringSubmatch(text); m != nil {
+		kind := "Secret"
+		if m[1] == "configmap" {
+			kind = "ConfigMap"
+		}
+		return kind + " " + m[2] + " not found"
+	}
+	return "invalid configuration: see the pod's events"
+}
+
+var startErrors = []pattern{
+	{[]string{"executable file not found", "no such file or directory"}, "command not found in the image"},
+	{[]string{"permission denied"}, "permission denied for its command"},
+	{[]string{"exec format error"}, "its image is not built for the node's architecture"},
+	{[]string{"mount"}, "a volume cannot be mounted"},
+}
+
+func describeStartError(container, text string) string {
+	return "RunContainerError: " + container + " cannot be started: " + cmp.Or(summarize(startErrors, text), "see the pod's events")
+}
+
+var (
+	insufficient = lazy.Regexp(`Insufficient ([-./a-zA-Z0-9]{0,252}[a-zA-Z0-9])`)
+	missingClaim = lazy.Regexp(`persistentvolumeclaim "([-.a-z0-9]{1,253})" not found`)
+)
+
+var schedulingErrors = []pattern{
+	{[]string{"no nodes available"}, "the cluster has no nodes"},
+	{[]string{"too many pods"}, "nodes have reached their pod limit"},
+	{[]string{"node affinity/selector", "node(s) didn't match node selector"}, "no node matches its node selector or affinity"},
+	{[]string{"untolerated taint", "that the pod didn't tolerate"}, "nodes have untolerated taints"},
+	{[]string{"volume node affinity conflict", "available volume zone"}, "no node matches its volume's node affinity or zone"},
+	{[]string{"enough free storage"}, "not enough free storage"},
+	{[]string{"max volume count"}, "nodes have reached their volume limit"},
+	{[]string{"topology spread"}, "topology spread constraints cannot be met"},
+	{[]string{"pod affinity", "pod anti-affinity"}, "pod affinity rules cannot be met"},
+	{[]string{"free ports"}, "its ports are in use"},
+	{[]string{"were unschedulable"}, "nodes are cordoned"},
+}
+
+func diagnoseScheduling(reason, text string, live manifest.Set) problem {
+	if reason != corev1.PodReasonUnschedulable {
+		return problem{starting, "waiting to be scheduled"}
+	}
+	// The preemption part describes the same nodes again.
+	text, _, _ = strings.Cut(text, "preemption:")
+	var why, short []string
+	if m := missingClaim().FindStringSubmatch(text); m != nil {
+		if _, exists := live.Find(manifest.ID{APIVersion: "v1", Kind: "PersistentVolumeClaim", Name: m[1]}); exists { // the scheduler has not seen it yet
+			return problem{starting, "waiting for a PersistentVolumeClaim to be bound"}
+		}
+		why = append(why, "PersistentVolumeClaim "+m[1]+" not found")
+	}
+	for _, m := range insufficient().FindAllStringSubmatch(text, -1) {
+		short = append(short, m[1])
+	}
+	if len(short) > 0 {
+		slices.Sort(short)
+		why = append(why, "not enough "+strings.Join(slices.Compact(short), ", "))
+	}
+	for _, p := range schedulingErrors {
+		if summary := summarize([]pattern{p}, text); summary != "" {
+			why = append(why, summary)
+		}
+	}
+	switch {
+	case len(why) > 0:
+		return problem{unschedulable, "Unschedulable: no node is available: " + strings.Join(why, "; ")}
+	case strings.Contains(text, "unbound immediate PersistentVolumeClaims"): // briefly true for every new PVC
+		return problem{starting, "waiting for a PersistentVolumeClaim to be bound"}
+	}
+	return problem{unschedulable, "Unschedulable: no node is available"}
+}
+
+var (
+	exceeded    = lazy.Regexp(`exceeded quota: ([-.a-z0-9]{1,253}), requested: ([-./=,a-zA-Z0-9]+), used`)
+	unspecified = lazy.Regexp(`failed quota: ([-.a-z0-9]{1,253}): must specify`)
+	noAccount   = lazy.Regexp(`serviceaccount "([-.a-z0-9]{1,253})" not found`)
+)
+
+var createErrors = []pattern{
+	{[]string{"violates podsecurity"}, "rejected by the namespace's Pod Security level, which is stricter than the guardrails"},
+	{[]string{"denied the request", "failed calling webhook"}, "rejected by an admission webhook"},
+	{[]string{"usage per", "cpu max limit", "memory max limit"}, "rejected by a LimitRange"},
+	{[]string{"is being terminated"}, "the namespace is being deleted"},
+}
+
+// diagnoseCreate explains a ReplicaFailure condition.
+func diagnoseCreate(reason, text string) problem {
+	summary := summarize(createErrors, text)
+	if m := exceeded().FindStringSubmatch(text); m != nil {
+		summary = "quota " + m[1] + " exceeded (" + strings.Join(resources(m[2]), ", ") + "): raise the quota or lower the requests"
+	} else if m := unspecified().FindStringSubmatch(text); m != nil {
+		summary = "quota " + m[1] + " requires requests and limits on every container"
+	} else if m := noAccount().FindStringSubmatch(text); m != nil {
+		summary = "ServiceAccount " + m[1] + " not found"
+	}
+	return problem{createFailed, cmp.Or(reason, "FailedCreate") + ": cannot create pods: " + cmp.Or(summary, "see the ReplicaSet's events")}
+}
+
+// resources returns the names in a list such as requests.cpu=1,pods=1.
+func resources(list string) []string {
+	var out []string
+	for item := range strings.SplitSeq(list, ",") {
+		name, _, _ := strings.Cut(item, "=")
+		out = append(out, name)
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}

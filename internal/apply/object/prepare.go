@@ -1,0 +1,111 @@
+package object
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// Owner is the resource that controls a set of objects. Deleting it deletes them.
+type Owner struct {
+	APIVersion string
+	Kind       string
+	Namespace  string // of the owner and its objects
+	Name       string
+	UID        types.UID
+}
+
+// serverSetMetadata must not come from a template: some of these fields act as preconditions.
+var serverSetMetadata = []string{
+	"uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "selfLink", "managedFields",
+}
+
+// Prepare sets o's namespace and sole owner reference, and removes fields that server-side apply mishandles.
+func Prepare(o manifest.Object, owner Owner) {
+	dropNulls(o.Tree)
+	delete(o.Tree, "status")
+	if IsSecret(o.Tree) {
+		foldStringData(o.Tree)
+	}
+	metadata := Child(o.Tree, "metadata")
+	for _, field := range serverSetMetadata {
+		delete(metadata, field)
+	}
+	metadata["namespace"] = owner.Namespace
+	metadata["ownerReferences"] = []any{map[string]any{
+		"apiVersion":         owner.APIVersion,
+		"kind":               owner.Kind,
+		"name":               owner.Name,
+		"uid":                string(owner.UID),
+		"controller":         true,
+		"blockOwnerDeletion": true,
+	}}
+}
+
+// Stamp annotates o with its own digest, by which the applier recognizes an unchanged object. Call it last. Secret
+// values are left out, or anyone who can read metadata could test guesses against the digest.
+func Stamp(o manifest.Object) {
+	annotations := Child(o.Tree, "metadata", "annotations")
+	delete(annotations, v1alpha1.AnnotationApplied)
+	tree := maps.Clone(o.Tree)
+	if IsSecret(tree) {
+		for _, field := range []string{"data", "stringData"} {
+			delete(tree, field)
+			if data := Map(o.Tree[field]); data != nil {
+				tree[field] = slices.Sorted(maps.Keys(data))
+			}
+		}
+	}
+	annotations[v1alpha1.AnnotationApplied] = Hash(tree)
+}
+
+// Hash returns the hex SHA-256 of v's JSON encoding, or "" if it has none.
+func Hash(v any) string {
+	text, err := json.Marshal(v)
+	if err != nil {
+		return ""
+	}
+	return fmt.Sprintf("%x", sha256.Sum256(text))
+}
+
+// dropNulls removes null fields, which we would own but the API server would not store.
+func dropNulls(node any) {
+	switch n := node.(type) {
+	case map[string]any:
+		for k, v := range n {
+			if v == nil {
+				delete(n, k)
+			}
+			dropNulls(v)
+		}
+	case []any:
+		for _, v := range n {
+			dropNulls(v)
+		}
+	}
+}
+
+// foldStringData merges stringData into data. Otherwise a key removed from stringData would stay in data forever.
+func foldStringData(secret map[string]any) {
+	plain := Map(secret["stringData"])
+	if plain == nil {
+		return
+	}
+	for _, v := range plain {
+		if _, ok := v.(string); !ok {
+			return
+		}
+	}
+	delete(secret, "stringData")
+	for k, v := range plain {
+		Child(secret, "data")[k] = base64.StdEncoding.EncodeToString([]byte(v.(string)))
+	}
+}
