@@ -1,6 +1,8 @@
 package apply
 
 import (
+	"time"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/engine/decorate"
@@ -35,5 +37,5 @@ func Remembered(runs []v1alpha1.JobRun, _ func(string) bool) []v1alpha1.JobRun {
 
 // Health is replaced by Engine.Health.
 func (c *Cluster) Health(o Owner, live manifest.Set, runs []v1alpha1.JobRun) Health {
-	return health.Assess(live, c.Pods(o), runs)
+	return health.Assess(live, c.Pods(o), runs, time.Now())
 }

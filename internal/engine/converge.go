@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
@@ -41,7 +42,11 @@ func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*C
 
 // Health assesses an addon's live objects and cached pods. runs are the Job runs recorded in its status.
 func (e *Engine) Health(owner apply.Owner, live manifest.Set, runs []v1alpha1.JobRun) health.Status {
-	return health.Assess(live, e.Cluster.Pods(owner), health.FinishedRuns(runs))
+	now := time.Now
+	if e.Now != nil {
+		now = e.Now
+	}
+	return health.Assess(live, e.Cluster.Pods(owner), health.FinishedRuns(runs), now())
 }
 
 func (e *Engine) converge(ctx context.Context, r Request, owner apply.Owner, out *Converged) error {

@@ -116,6 +116,10 @@ type Engine struct {
 	Fetch   Fetcher
 	Worker  Worker
 	Cluster *apply.Cluster
+	// AllowRules are the guardrails that warn instead of refusing.
+	AllowRules guard.AllowList
+	// Now defaults to time.Now.
+	Now func() time.Time
 	// Watch, if set, is called when a step starts; the function it returns is called when the step ends.
 	Watch func(context.Context, Step) (end func(error))
 }
@@ -189,7 +193,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		r.Depends(out.Dependence)
 	}
 	out.Varies = len(result.Warnings) > 0
-	out.Warnings = append(slices.Clone(result.Warnings), result.Leaks...)
+	out.Warnings = slices.Concat(result.Warnings, result.Leaks, result.Notes)
 	out.ValuesErrors = append(out.ValuesErrors, result.ValuesErrors...)
 	if len(out.ValuesErrors) == 0 {
 		out.Objects = result.Objects
@@ -197,7 +201,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	slices.Sort(out.ValuesErrors)
 	out.ValuesErrors = slices.Compact(out.ValuesErrors)
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
-	out.Findings, out.Notices = guard.Check(facts), guard.Notices(facts)
+	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)
 	return out, nil
 }
 

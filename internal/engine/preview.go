@@ -96,9 +96,9 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useC
 	if err != nil {
 		return nil, err
 	}
-	if len(conflicts) > 0 {
-		checked.Findings = append(checked.Findings, conflicts...)
-		setFindings(out.Plan, checked)
+	checked.Findings = append(checked.Findings, conflicts...)
+	setFindings(out.Plan, checked)
+	if checked.Blocked() {
 		out.Wanted = nil
 		return out, nil
 	}

@@ -45,7 +45,7 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired, l
 	if len(found) == 0 {
 		e.Cluster.MarkChecked(owner.UID, text)
 	}
-	return found, nil
+	return e.AllowRules.Apply(found), nil
 }
 
 // neighbours lists the foreign Services and workloads. Workloads other than Deployments and Jobs are visible only while

@@ -21,7 +21,7 @@ type State int
 // The states, from best to worst.
 const (
 	Ready      State = iota // all Deployments are available
-	Installing              // a rollout or scale-up is in progress
+	Installing              // a rollout or scale-up is in progress and can still succeed
 	Degraded                // pods became unavailable, a rollout is stuck, or a Job failed
 )
 
@@ -34,29 +34,44 @@ type Status struct {
 	Components []v1alpha1.Component
 	// Jobs holds the last run of each Job, sorted by name.
 	Jobs []v1alpha1.JobRun
+	// RecheckAt, unless zero, is when a grace period ends. No watch event marks that moment.
+	RecheckAt time.Time
 }
 
 // Assess computes the health of the live Deployments and Jobs. The first of the worst objects gives the reason; a Job
 // counts only if it failed or cannot run. pods is optional. recorded are finished runs, whose Jobs may be deleted.
-func Assess(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun) Status {
+func Assess(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun, now time.Time) Status {
 	var h Status
+	grace := &gracePeriods{now: now}
 	for _, o := range live.InApplyOrder() {
 		if !object.IsDeployment(o) {
 			continue
 		}
 		id := o.ID()
 		r := rolloutOf(o.Unstructured())
-		state, reason := r.state(worstProblem(filter(pods, r.owns), live))
+		state, reason := r.state(pods, live, grace)
 		h.Components = append(h.Components, v1alpha1.Component{
 			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: reason,
 		})
 		h.worsen(state, id.String()+": "+reason)
 	}
-	for _, j := range jobs(live, pods, recorded) {
+	for _, j := range jobs(live, pods, recorded, grace) {
 		h.Jobs = append(h.Jobs, j.JobRun)
 		h.worsen(j.health())
 	}
+	h.RecheckAt = grace.next
 	return h
+}
+
+// gracePeriods evaluates deadlines and tracks the next one to expire.
+type gracePeriods struct{ now, next time.Time }
+
+func (g *gracePeriods) expired(start time.Time, period time.Duration) bool {
+	end := start.Add(period)
+	if end.After(g.now) && (g.next.IsZero() || end.Before(g.next)) {
+		g.next = end
+	}
+	return !end.After(g.now)
 }
 
 // MarkWaiting marks the Jobs among ids as waiting for their predecessor to terminate.
@@ -80,7 +95,7 @@ func (h *Status) worsen(state State, reason string) {
 // statusCondition is a status condition. Its message must not be shown.
 type statusCondition struct {
 	status, reason, message string
-	since                   *metav1.Time
+	since, updated          *metav1.Time
 }
 
 // condition returns the condition of the given type, or the zero value.
@@ -94,7 +109,7 @@ func condition(u *unstructured.Unstructured, kind string) statusCondition {
 		reason, _ := m["reason"].(string)
 		c.reason = object.SafeReason(reason)
 		c.message, _ = m["message"].(string)
-		c.since = timeOf(m["lastTransitionTime"])
+		c.since, c.updated = timeOf(m["lastTransitionTime"]), timeOf(m["lastUpdateTime"])
 		return c
 	}
 	return statusCondition{}
@@ -108,4 +123,11 @@ func timeOf(field any) *metav1.Time {
 		return nil
 	}
 	return &metav1.Time{Time: at}
+}
+
+func intAt(u *unstructured.Unstructured, fallback int64, path ...string) int64 {
+	if n, ok, _ := unstructured.NestedInt64(u.Object, path...); ok {
+		return n
+	}
+	return fallback
 }

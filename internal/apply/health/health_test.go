@@ -48,9 +48,9 @@ func TestHealth(t *testing.T) {
 			deployment("d", "replicas: 0", "observedGeneration: 2"), health.Ready, "",
 			[]v1alpha1.Component{{Name: "d", Kind: "Deployment"}},
 		},
-		"zero replicas are not ready while pods are left": {
-			deployment("d", "replicas: 0", "observedGeneration: 2, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1"), health.Installing, "Deployment/d: pods too many: 1",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 1, Reason: "pods too many: 1"}},
+		"surplus pods of a scale-down are ready": {
+			deployment("d", "replicas: 0", "observedGeneration: 2, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1"), health.Ready, "",
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 1}},
 		},
 		"just created": {
 			deployment("d", two, ""), health.Installing, "Deployment/d: the rollout has not started",
@@ -123,7 +123,7 @@ func TestHealth(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			live := applytest.Parse(t, tc.live)
 			want := health.Status{State: tc.state, Reason: tc.reason, Components: tc.comps}
-			if d := cmp.Diff(want, health.Assess(live, nil, nil)); d != "" {
+			if d := cmp.Diff(want, health.Assess(live, nil, nil, now)); d != "" {
 				t.Error(d)
 			}
 		})

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -11,6 +12,11 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
+)
+
+const (
+	podCreationGrace = 30 * time.Second // covers a controller's first few retries
+	jobStartGrace    = 10 * time.Minute // the default progress deadline of a Deployment; Jobs have none
 )
 
 // FinishedRuns returns the runs that completed or failed. These stay on record after their Job is deleted.
@@ -21,7 +27,7 @@ func FinishedRuns(runs []v1alpha1.JobRun) []v1alpha1.JobRun {
 }
 
 // RunOf returns the run of a live Job, without regard to its pods.
-func RunOf(o manifest.Object) v1alpha1.JobRun { return jobOf(o, nil, nil).JobRun }
+func RunOf(o manifest.Object) v1alpha1.JobRun { return jobOf(o, nil, nil, &gracePeriods{}).JobRun }
 
 type job struct {
 	v1alpha1.JobRun
@@ -29,11 +35,11 @@ type job struct {
 }
 
 // jobs returns the runs of live Jobs and the recorded runs of deleted ones, sorted by name.
-func jobs(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun) []job {
+func jobs(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun, grace *gracePeriods) []job {
 	var out []job
 	for _, o := range live {
 		if object.IsJob(o) {
-			out = append(out, jobOf(o, pods, live).withRecordedReason(recorded))
+			out = append(out, jobOf(o, pods, live, grace).withRecordedReason(recorded))
 		}
 	}
 	for _, r := range recorded {
@@ -46,7 +52,7 @@ func jobs(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun) []j
 	return out
 }
 
-func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set) job {
+func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *gracePeriods) job {
 	u := o.Unstructured()
 	j := job{JobRun: v1alpha1.JobRun{
 		Name: u.GetName(), State: v1alpha1.JobRunning, Run: u.GetAnnotations()[v1alpha1.AnnotationRun],
@@ -61,6 +67,8 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set) job {
 	complete := condition(u, "Complete")
 	failed := condition(u, "Failed")
 	suspended, _, _ := unstructured.NestedBool(u.Object, "spec", "suspend")
+	started := timeOf(status["startTime"]) // reset when a suspended Job resumes
+	noPods := len(pods) == 0 && intAt(u, 0, "status", "active")+intAt(u, 0, "status", "succeeded")+intAt(u, 0, "status", "failed") == 0
 	switch {
 	case complete.status == "True":
 		// The two timestamps can differ by a second, and an external controller may set only the condition.
@@ -75,7 +83,11 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set) job {
 	case worst.severity > starting:
 		j.Reason = worst.text
 		// A Job with failing or crashing pods ends by itself at its backoff limit.
-		j.stuck = worst.stalls() && worst.severity != crashLooping
+		endsByItself := worst.severity == jobPodFailed || worst.severity == crashLooping
+		j.stuck = worst.permanent || !endsByItself && started != nil && grace.expired(started.Time, jobStartGrace)
+	case noPods && started != nil && intAt(u, 1, "spec", "parallelism") > 0 && grace.expired(started.Time, podCreationGrace):
+		// Jobs have no ReplicaFailure condition; the cause is only in an event.
+		j.stuck, j.Reason = true, "FailedCreate: no pod has been created: see kubectl describe job "+j.Name
 	}
 	return j
 }

@@ -105,7 +105,7 @@ func TestJobs(t *testing.T) {
 				live = applytest.Parse(t, tc.live)
 			}
 			want := health.Status{State: tc.state, Reason: tc.reason, Jobs: tc.jobs}
-			if d := cmp.Diff(want, health.Assess(live, tc.pods, tc.remembered)); d != "" {
+			if d := cmp.Diff(want, health.Assess(live, tc.pods, tc.remembered, now)); d != "" {
 				t.Error(d)
 			}
 		})

@@ -16,17 +16,19 @@ import (
 // problem says why a pod is not running. Kubelet, scheduler and runtime messages are matched but never repeated,
 // because they can quote charts, registries and containers. Only object, key, container and image names are shown.
 type problem struct {
-	severity severity
-	text     string
+	severity  severity
+	text      string
+	permanent bool // retries by Kubernetes will not fix it
 }
 
 // severity orders problems; the worst one is reported.
 type severity int
 
 const (
-	healthy      severity = iota
-	starting              // normal during startup; shown only once a rollout has stalled
-	jobPodFailed          // the Job retries up to its backoff limit
+	healthy  severity = iota
+	starting          // normal during startup; shown only once a rollout has stalled
+	unboundVolume
+	jobPodFailed // the Job retries up to its backoff limit
 	unschedulable
 	crashLooping
 	pullFailed
@@ -34,15 +36,22 @@ const (
 	createFailed
 )
 
-func (t problem) stalls() bool { return t.severity >= unschedulable }
+func transient(s severity, text string) problem { return problem{s, text, false} }
+func permanent(s severity, text string) problem { return problem{s, text, true} }
+
+// worse prefers permanent problems, so that a transient one never hides them. Text breaks ties.
+func worse(a, b problem) problem {
+	if b.permanent && !a.permanent || a.permanent == b.permanent && cmp.Or(cmp.Compare(b.severity, a.severity), cmp.Compare(a.text, b.text)) > 0 {
+		return b
+	}
+	return a
+}
 
 // worstProblem returns the most severe problem, regardless of the order of pods.
 func worstProblem(pods []*corev1.Pod, live manifest.Set) problem {
 	var w problem
 	for _, p := range pods {
-		if t := diagnose(p, live); cmp.Or(cmp.Compare(t.severity, w.severity), cmp.Compare(w.text, t.text)) > 0 {
-			w = t
-		}
+		w = worse(w, diagnose(p, live))
 	}
 	return w
 }
@@ -61,14 +70,9 @@ func diagnose(p *corev1.Pod, live manifest.Set) problem {
 		}
 	}
 	var w problem
-	for _, list := range [][]corev1.ContainerStatus{p.Status.InitContainerStatuses, p.Status.ContainerStatuses} {
-		for i := range list {
-			if t := diagnoseContainer(&list[i]); t.severity > w.severity {
-				w = t
-			}
-		}
-		if w.severity > starting {
-			return w
+	for _, c := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
+		if next := diagnoseContainer(&c); next.severity > starting || w.severity == healthy {
+			w = worse(w, next)
 		}
 	}
 	return w
@@ -81,13 +85,13 @@ func diagnoseFailed(p *corev1.Pod) problem {
 	}
 	for _, c := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
 		if t := c.State.Terminated; t != nil && t.ExitCode != 0 {
-			return problem{severity, "container " + c.Name + " " + describeExit(t)}
+			return transient(severity, "container "+c.Name+" "+describeExit(t))
 		}
 	}
 	if reason := object.SafeReason(p.Status.Reason); reason != "" {
-		return problem{severity, "pod failed (" + reason + ")"}
+		return transient(severity, "pod failed ("+reason+")")
 	}
-	return problem{severity, "pod failed"}
+	return transient(severity, "pod failed")
 }
 
 func diagnoseContainer(c *corev1.ContainerStatus) problem {
@@ -102,7 +106,7 @@ func diagnoseContainer(c *corev1.ContainerStatus) problem {
 	case s.Running != nil && !c.Ready && c.RestartCount >= crashLoopRestarts && last != nil:
 		return diagnoseCrash(c, last)
 	case s.Running != nil && !c.Ready:
-		return problem{starting, container + " is running but not ready"}
+		return transient(starting, container+" is running but not ready")
 	}
 	return problem{}
 }
@@ -111,30 +115,31 @@ func diagnoseWaiting(c *corev1.ContainerStatus, w *corev1.ContainerStateWaiting)
 	container := "container " + c.Name
 	switch w.Reason {
 	case "", "ContainerCreating", "PodInitializing":
-		return problem{starting, container + " is being created"}
+		return transient(starting, container+" is being created")
 	case "CrashLoopBackOff":
 		if last := c.LastTerminationState.Terminated; last != nil {
 			return diagnoseCrash(c, last)
 		}
-		return problem{starting, container + " is restarting"}
+		return transient(starting, container+" is restarting")
 	case "InvalidImageName":
-		return problem{pullFailed, "InvalidImageName: " + c.Image + " is not a valid image name"}
+		return permanent(pullFailed, "InvalidImageName: "+c.Image+" is not a valid image name")
 	case "ErrImageNeverPull":
-		return problem{pullFailed, "ErrImageNeverPull: image " + c.Image + " is not on the node and imagePullPolicy is Never"}
+		return permanent(pullFailed, "ErrImageNeverPull: image "+c.Image+" is not on the node and imagePullPolicy is Never")
 	case "ErrImagePull", "ImagePullBackOff", "RegistryUnavailable", "ImageInspectError", "SignatureValidationFailed":
 		// The kubelet alternates between the first two reasons; report them as one.
-		return problem{pullFailed, "ImagePullBackOff: " + diagnosePull(c.Image, w.Message)}
+		return diagnosePull(c.Image, w.Message)
 	case "CreateContainerConfigError":
-		return problem{startFailed, w.Reason + ": " + container + ": " + describeConfigError(w.Message)}
+		cause := describeConfigError(w.Message) // an unknown cause may be a kubelet cache timeout
+		return problem{startFailed, w.Reason + ": " + container + ": " + cmp.Or(cause, "invalid configuration: see the pod's events"), cause != ""}
 	case "RunContainerError", "StartError":
-		return problem{startFailed, describeStartError(container, w.Message)}
+		return permanent(startFailed, describeStartError(container, w.Message))
 	case "CreateContainerError", "PreCreateHookError", "PreStartHookError", "PostStartHookError":
-		return problem{startFailed, w.Reason + ": " + container + " cannot be started: see the pod's events"}
+		return transient(startFailed, w.Reason+": "+container+" cannot be started: see the pod's events")
 	}
 	if reason := object.SafeReason(w.Reason); reason != "" {
-		return problem{starting, container + " is waiting (" + reason + ")"}
+		return transient(starting, container+" is waiting ("+reason+")")
 	}
-	return problem{starting, container + " is waiting"}
+	return transient(starting, container+" is waiting")
 }
 
 // neverStarted reports whether a termination reason means that the container's command did not run.
@@ -149,11 +154,11 @@ func diagnoseCrash(c *corev1.ContainerStatus, last *corev1.ContainerStateTermina
 	container := "container " + c.Name
 	switch {
 	case neverStarted(last.Reason):
-		return problem{startFailed, describeStartError(container, last.Message)}
+		return permanent(startFailed, describeStartError(container, last.Message))
 	case c.RestartCount < crashLoopRestarts:
-		return problem{starting, container + " " + describeExit(last)}
+		return transient(starting, container+" "+describeExit(last))
 	}
-	return problem{crashLooping, "CrashLoopBackOff: " + container + " " + describeExit(last) + " repeatedly: see its logs"}
+	return transient(crashLooping, "CrashLoopBackOff: "+container+" "+describeExit(last)+" repeatedly: see its logs")
 }
 
 func describeExit(t *corev1.ContainerStateTerminated) string {
@@ -183,20 +188,30 @@ func summarize(list []pattern, text string) string {
 	return ""
 }
 
-var pullErrors = []pattern{
+var permanentPullErrors = []pattern{
 	{[]string{"unauthorized", "authentication required", "access denied", "authorization failed", "forbidden", "denied:"}, "requires a pull secret: set the platform's spec.imagePullSecrets"},
 	{[]string{"no match for platform", "no matching manifest"}, "is not built for the node's architecture"},
 	{[]string{"manifest unknown", "name unknown", "not found"}, "not found: check its name and tag"},
-	{[]string{"too many requests", "toomanyrequests"}, "cannot be pulled: rate limit exceeded"},
 	{[]string{"x509", "certificate"}, "cannot be pulled: the node does not trust the registry's certificate"},
-	{[]string{"no such host", "connection refused", "timeout", "deadline exceeded", "unreachable", "no route to host"}, "cannot be pulled: the node cannot reach the registry"},
-	{[]string{"no space left"}, "cannot be pulled: the node's disk is full"},
 	{[]string{"signature"}, "cannot be pulled: signature verification failed"},
 }
 
-func diagnosePull(image, text string) string {
-	summary := summarize(pullErrors, strings.ReplaceAll(text, image, ""))
-	return "image " + image + " " + cmp.Or(summary, "cannot be pulled")
+var transientPullErrors = []pattern{
+	{[]string{"too many requests", "toomanyrequests", "qps exceeded"}, "cannot be pulled: rate limit exceeded"},
+	{[]string{"no such host", "connection refused", "timeout", "deadline exceeded", "unreachable", "no route to host"}, "cannot be pulled: the node cannot reach the registry"},
+	{[]string{"no space left"}, "cannot be pulled: the node's disk is full"},
+}
+
+// diagnosePull assumes that the kubelet's retries can succeed unless it recognizes a permanent cause.
+func diagnosePull(image, text string) problem {
+	text = strings.ReplaceAll(text, image, "")
+	prefix := "ImagePullBackOff: image " + image + " "
+	// Transient causes come first: a timeout can quote a URL with a word such as "Signature".
+	if cause := summarize(transientPullErrors, text); cause != "" {
+		return transient(pullFailed, prefix+cause)
+	}
+	cause := summarize(permanentPullErrors, text)
+	return problem{pullFailed, prefix + cmp.Or(cause, "cannot be pulled"), cause != ""}
 }
 
 // These capture only valid object names and keys.
@@ -224,7 +239,7 @@ func describeConfigError(text string) string {
 		}
 		return kind + " " + m[2] + " not found"
 	}
-	return "invalid configuration: see the pod's events"
+	return ""
 }
 
 var startErrors = []pattern{
@@ -248,7 +263,9 @@ var schedulingErrors = []pattern{
 	{[]string{"too many pods"}, "nodes have reached their pod limit"},
 	{[]string{"node affinity/selector", "node(s) didn't match node selector"}, "no node matches its node selector or affinity"},
 	{[]string{"untolerated taint", "that the pod didn't tolerate"}, "nodes have untolerated taints"},
-	{[]string{"volume node affinity conflict", "available volume zone"}, "no node matches its volume's node affinity or zone"},
+	{[]string{"available persistent volumes to bind"}, "no PersistentVolume is available for its PVC"},
+	{[]string{"non-existent pv"}, "its PVC is bound to a missing PersistentVolume"},
+	{[]string{"volume node affinity conflict", "persistentvolume's node affinity", "available volume zone"}, "no node matches its volume's node affinity or zone"},
 	{[]string{"enough free storage"}, "not enough free storage"},
 	{[]string{"max volume count"}, "nodes have reached their volume limit"},
 	{[]string{"topology spread"}, "topology spread constraints cannot be met"},
@@ -259,16 +276,16 @@ var schedulingErrors = []pattern{
 
 func diagnoseScheduling(reason, text string, live manifest.Set) problem {
 	if reason != corev1.PodReasonUnschedulable {
-		return problem{starting, "waiting to be scheduled"}
+		return transient(starting, "waiting to be scheduled")
 	}
 	// The preemption part describes the same nodes again.
 	text, _, _ = strings.Cut(text, "preemption:")
 	var why, short []string
 	if m := missingClaim().FindStringSubmatch(text); m != nil {
 		if _, exists := live.Find(manifest.ID{APIVersion: "v1", Kind: "PersistentVolumeClaim", Name: m[1]}); exists { // the scheduler has not seen it yet
-			return problem{starting, "waiting for a PersistentVolumeClaim to be bound"}
+			return transient(unboundVolume, "waiting for a PersistentVolumeClaim to be bound")
 		}
-		why = append(why, "PersistentVolumeClaim "+m[1]+" not found")
+		return permanent(unschedulable, "Unschedulable: no node is available: PersistentVolumeClaim "+m[1]+" not found")
 	}
 	for _, m := range insufficient().FindAllStringSubmatch(text, -1) {
 		short = append(short, m[1])
@@ -283,12 +300,12 @@ func diagnoseScheduling(reason, text string, live manifest.Set) problem {
 		}
 	}
 	switch {
-	case len(why) > 0:
-		return problem{unschedulable, "Unschedulable: no node is available: " + strings.Join(why, "; ")}
+	case len(why) > 0: // an autoscaler may add a node
+		return transient(unschedulable, "Unschedulable: no node is available: "+strings.Join(why, "; "))
 	case strings.Contains(text, "unbound immediate PersistentVolumeClaims"): // briefly true for every new PVC
-		return problem{starting, "waiting for a PersistentVolumeClaim to be bound"}
+		return transient(unboundVolume, "waiting for a PersistentVolumeClaim to be bound")
 	}
-	return problem{unschedulable, "Unschedulable: no node is available"}
+	return transient(unschedulable, "Unschedulable: no node is available")
 }
 
 var (
@@ -299,13 +316,15 @@ var (
 
 var createErrors = []pattern{
 	{[]string{"violates podsecurity"}, "rejected by the namespace's Pod Security level, which is stricter than the guardrails"},
-	{[]string{"denied the request", "failed calling webhook"}, "rejected by an admission webhook"},
+	{[]string{"security context constraint"}, "rejected by OpenShift's security context constraints: check runAsUser and fsGroup"},
+	{[]string{"failed calling webhook"}, "an admission webhook is unavailable"},
+	{[]string{"denied the request"}, "rejected by an admission webhook"},
 	{[]string{"usage per", "cpu max limit", "memory max limit"}, "rejected by a LimitRange"},
 	{[]string{"is being terminated"}, "the namespace is being deleted"},
 }
 
-// diagnoseCreate explains a ReplicaFailure condition.
-func diagnoseCreate(reason, text string) problem {
+// diagnoseCreate explains a ReplicaFailure condition. Pods that are terminating will free quota.
+func diagnoseCreate(reason, text string, terminating bool) problem {
 	summary := summarize(createErrors, text)
 	if m := exceeded().FindStringSubmatch(text); m != nil {
 		summary = "quota " + m[1] + " exceeded (" + strings.Join(resources(m[2]), ", ") + "): raise the quota or lower the requests"
@@ -314,7 +333,8 @@ func diagnoseCreate(reason, text string) problem {
 	} else if m := noAccount().FindStringSubmatch(text); m != nil {
 		summary = "ServiceAccount " + m[1] + " not found"
 	}
-	return problem{createFailed, cmp.Or(reason, "FailedCreate") + ": cannot create pods: " + cmp.Or(summary, "see the ReplicaSet's events")}
+	recovers := strings.Contains(text, "failed calling webhook") || terminating && exceeded().MatchString(text)
+	return problem{createFailed, cmp.Or(reason, "FailedCreate") + ": cannot create pods: " + cmp.Or(summary, "see the ReplicaSet's events"), !recovers}
 }
 
 // resources returns the names in a list such as requests.cpu=1,pods=1.

@@ -72,11 +72,11 @@ func TestWhatKeepsPodsFromRunning(t *testing.T) {
 		"an image that is not there": {wait("ErrImagePull", `rpc error: code = NotFound desc = failed to pull "c4n4ry": example/w:1: not found`), stuck, pull + "not found: check its name and tag"},
 		"the same, told another way": {wait("ImagePullBackOff", `Back-off pulling image "example/w:1": ErrImagePull: manifest unknown`), stuck, pull + "not found: check its name and tag"},
 		"an image that is private":   {wait("ErrImagePull", "pull access denied, repository does not exist or may require authorization"), stuck, pull + "requires a pull secret: set the platform's spec.imagePullSecrets"},
-		"a registry out of reach":    {wait("ErrImagePull", "dial tcp: lookup c4n4ry: no such host"), stuck, pull + "cannot be pulled: the node cannot reach the registry"},
-		"a registry that limits":     {wait("ErrImagePull", "429 Too Many Requests"), stuck, pull + "cannot be pulled: rate limit exceeded"},
+		"a registry out of reach":    {wait("ErrImagePull", "dial tcp: lookup c4n4ry: no such host"), moves, pull + "cannot be pulled: the node cannot reach the registry"},
+		"a registry that limits":     {wait("ErrImagePull", "429 Too Many Requests"), moves, pull + "cannot be pulled: rate limit exceeded"},
 		"an unknown certificate":     {wait("ErrImagePull", "x509: certificate signed by unknown authority"), stuck, pull + "cannot be pulled: the node does not trust the registry's certificate"},
 		"another architecture":       {wait("ErrImagePull", "no match for platform in manifest: not found"), stuck, pull + "is not built for the node's architecture"},
-		"an image, why is not said":  {wait("ImagePullBackOff", "c4n4ry"), stuck, pull + "cannot be pulled"},
+		"an image, why is not said":  {wait("ImagePullBackOff", "c4n4ry"), moves, pull + "cannot be pulled"},
 		"an image with a telling name": {
 			`containerStatuses: [{name: w, image: 'example/unauthorized:1', state: {waiting: {reason: ErrImagePull, message: 'example/unauthorized:1: not found'}}}]`, stuck,
 			"ImagePullBackOff: image example/unauthorized:1 not found: check its name and tag",
@@ -90,23 +90,28 @@ func TestWhatKeepsPodsFromRunning(t *testing.T) {
 		"a key of a ConfigMap":          {wait("CreateContainerConfigError", "couldn't find key a.yaml in ConfigMap ns/example"), stuck, "CreateContainerConfigError: container w: ConfigMap example has no key a.yaml"},
 		"a Secret that is missing":      {wait("CreateContainerConfigError", `secret "example-env" not found`), stuck, "CreateContainerConfigError: container w: Secret example-env not found"},
 		"a ConfigMap that is missing":   {wait("CreateContainerConfigError", `configmap "example" not found`), stuck, "CreateContainerConfigError: container w: ConfigMap example not found"},
-		"names that are no names":       {wait("CreateContainerConfigError", `couldn't find key c4n4ry/+? in Secret "c4n4ry"`), stuck, "CreateContainerConfigError: container w: invalid configuration: see the pod's events"},
-		"a runtime that fails":          {wait("CreateContainerError", "c4n4ry"), stuck, "CreateContainerError: container w cannot be started: see the pod's events"},
+		"names that are no names":       {wait("CreateContainerConfigError", `couldn't find key c4n4ry/+? in Secret "c4n4ry"`), moves, "CreateContainerConfigError: container w: invalid configuration: see the pod's events"},
+		"a runtime that fails":          {wait("CreateContainerError", "c4n4ry"), moves, "CreateContainerError: container w cannot be started: see the pod's events"},
 		"a command that is missing":     {wait("RunContainerError", `exec: "c4n4ry": executable file not found in $PATH`), stuck, noStart},
 		"the same, between two starts":  {"containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}}, " + never + "}]", stuck, noStart},
-		"a crash loop":                  {"containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff, message: c4n4ry}}, " + ended + "}]", stuck, crash},
-		"a crash loop, just crashed":    {"containerStatuses: [{name: w, restartCount: 4, state: {terminated: {exitCode: 3}}}]", stuck, crash},
-		"a crash loop, just restarted":  {"containerStatuses: [{name: w, restartCount: 2, state: {running: {}}, " + ended + "}]", stuck, crash},
-		"out of memory":                 {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]", stuck, "CrashLoopBackOff: container w exceeded its memory limit (OOMKilled) repeatedly: see its logs"},
-		"killed":                        {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: Error}}}]", stuck, "CrashLoopBackOff: container w exited with code 137 (signal 9) repeatedly: see its logs"},
-		"an init container comes first": {"initContainerStatuses: [{name: init, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}]\ncontainerStatuses: [{name: w, state: {waiting: {reason: PodInitializing}}}]", stuck, "CrashLoopBackOff: container init exited with code 3 repeatedly: see its logs"},
-		"the worst container speaks":    {"containerStatuses: [{name: a, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}, {name: w, image: 'example/w:1', state: {waiting: {reason: ErrImagePull}}}]", stuck, pull + "cannot be pulled"},
+		"a crash loop":                  {"containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff, message: c4n4ry}}, " + ended + "}]", moves, crash},
+		"a crash loop, just crashed":    {"containerStatuses: [{name: w, restartCount: 4, state: {terminated: {exitCode: 3}}}]", moves, crash},
+		"a crash loop, just restarted":  {"containerStatuses: [{name: w, restartCount: 2, state: {running: {}}, " + ended + "}]", moves, crash},
+		"out of memory":                 {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]", moves, "CrashLoopBackOff: container w exceeded its memory limit (OOMKilled) repeatedly: see its logs"},
+		"killed":                        {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: Error}}}]", moves, "CrashLoopBackOff: container w exited with code 137 (signal 9) repeatedly: see its logs"},
+		"an init container comes first": {"initContainerStatuses: [{name: init, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}]\ncontainerStatuses: [{name: w, state: {waiting: {reason: PodInitializing}}}]", moves, "CrashLoopBackOff: container init exited with code 3 repeatedly: see its logs"},
+		"the worst container speaks":    {"containerStatuses: [{name: a, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}, {name: w, image: 'example/w:1', state: {waiting: {reason: ErrImagePull}}}]", moves, pull + "cannot be pulled"},
 
-		"no room on any node":                  {unplaced("0/3 nodes are available: 2 Insufficient memory, 3 Insufficient cpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod."), stuck, "Unschedulable: no node is available: not enough cpu, memory"},
-		"no node that it wants":                {unplaced("0/3 nodes are available: 1 node(s) had untolerated taint {c4n4ry: }, 2 node(s) didn't match Pod's node affinity/selector."), stuck, "Unschedulable: no node is available: no node matches its node selector or affinity; nodes have untolerated taints"},
+		"no room on any node":                  {unplaced("0/3 nodes are available: 2 Insufficient memory, 3 Insufficient cpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod."), moves, "Unschedulable: no node is available: not enough cpu, memory"},
+		"no node that it wants":                {unplaced("0/3 nodes are available: 1 node(s) had untolerated taint {c4n4ry: }, 2 node(s) didn't match Pod's node affinity/selector."), moves, "Unschedulable: no node is available: no node matches its node selector or affinity; nodes have untolerated taints"},
 		"a claim that is missing":              {unplaced(`persistentvolumeclaim "media" not found`), stuck, "Unschedulable: no node is available: PersistentVolumeClaim media not found"},
-		"no node, why is not said":             {unplaced("c4n4ry"), stuck, "Unschedulable: no node is available"},
-		"a claim that is not bound yet passes": {unplaced("0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims."), moves, waits},
+		"no node, why is not said":             {unplaced("c4n4ry"), moves, "Unschedulable: no node is available"},
+		"a claim that is not bound yet passes": {unplaced("0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims."), moves, "waiting for a PersistentVolumeClaim to be bound"},
+		"no volume to bind":                    {unplaced("0/1 nodes are available: 1 node(s) didn't find available persistent volumes to bind."), moves, "Unschedulable: no node is available: no PersistentVolume is available for its PVC"},
+		"volume on another node":               {unplaced("0/1 nodes are available: 1 node(s) didn't match PersistentVolume's node affinity."), moves, "Unschedulable: no node is available: no node matches its volume's node affinity or zone"},
+		"kubelet pull limit":                   {wait("ErrImagePull", "pull QPS exceeded"), moves, pull + "cannot be pulled: rate limit exceeded"},
+		"timeout on a signed URL":              {wait("ErrImagePull", "Get /blob?Signature=c4n4ry: i/o timeout"), moves, pull + "cannot be pulled: the node cannot reach the registry"},
+		"permanent problem wins":               {"containerStatuses: [{name: a, state: {waiting: {reason: CreateContainerError}}}, {name: w, image: 'example/w:1', state: {waiting: {reason: ErrImagePull, message: not found}}}]", stuck, pull + "not found: check its name and tag"},
 		"a gate passes":                        {"conditions: [{type: PodScheduled, status: 'False', reason: SchedulingGated, message: c4n4ry}]", moves, waits},
 
 		"being created passes":              {wait("ContainerCreating", ""), moves, waits},
@@ -123,7 +128,7 @@ func TestWhatKeepsPodsFromRunning(t *testing.T) {
 			live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))
 			p := pod(t, tc.status)
 			for which, p := range map[string]*corev1.Pod{"as it is": p, "slim": health.SlimPod(p), "slim twice": health.SlimPod(health.SlimPod(p))} {
-				h := health.Assess(live, []*corev1.Pod{p}, nil)
+				h := health.Assess(live, []*corev1.Pod{p}, nil, now)
 				if h.State != tc.state || h.Reason != "Deployment/d: "+tc.reason || h.Components[0].Reason != tc.reason {
 					t.Errorf("%s: %v, %s, want %v, %s", which, h.State, h.Reason, tc.state, tc.reason)
 				}
@@ -132,7 +137,7 @@ func TestWhatKeepsPodsFromRunning(t *testing.T) {
 				}
 			}
 			p.DeletionTimestamp = &metav1.Time{}
-			if h := health.Assess(live, []*corev1.Pod{p}, nil); h.State != moves || h.Reason != "Deployment/d: "+waits {
+			if h := health.Assess(live, []*corev1.Pod{p}, nil, now); h.State != moves || h.Reason != "Deployment/d: "+waits {
 				t.Errorf("being deleted: %v, %s", h.State, h.Reason)
 			}
 		})
@@ -142,31 +147,31 @@ func TestWhatKeepsPodsFromRunning(t *testing.T) {
 // What stands in the way may pass by itself; once the Deployment says that it did not, it is the explanation.
 func TestPastItsDeadlineARolloutIsExplained(t *testing.T) {
 	past := strings.NewReplacer(`"True"`, `"False"`, "ReplicaSetUpdated", "ProgressDeadlineExceeded").Replace(rolling)
-	h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", past)), []*corev1.Pod{pod(t, "containerStatuses: [{name: w, state: {running: {}}}]")}, nil)
+	h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", past)), []*corev1.Pod{pod(t, "containerStatuses: [{name: w, state: {running: {}}}]")}, nil, now)
 	if want := "Deployment/d: ProgressDeadlineExceeded: 0 of 1 pods available, container w is running but not ready"; h.Reason != want || h.State != health.Degraded {
 		t.Errorf("%v, %s", h.State, h.Reason)
 	}
 }
 
 func TestOnlyPodsThatAreRolledOutCount(t *testing.T) {
-	broken := wait("ImagePullBackOff", "")
+	broken := wait("ImagePullBackOff", "not found")
 	for name, p := range map[string]*corev1.Pod{
 		"an older ReplicaSet's":   podOf(t, "ReplicaSet", "d-0", broken),
 		"another Deployment's":    podOf(t, "ReplicaSet", "e-1", broken),
 		"a Job's":                 podOf(t, "Job", "d-1", broken),
 		"one that nobody manages": {Status: pod(t, broken).Status},
 	} {
-		h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", rolling)), []*corev1.Pod{p}, nil)
+		h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", rolling)), []*corev1.Pod{p}, nil, now)
 		if h.State != health.Installing {
 			t.Errorf("%s: %v, %s", name, h.State, h.Reason)
 		}
 	}
 	unnamed := strings.Replace(rolling, `"d-1"`, "it", 1)
-	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", unnamed)), []*corev1.Pod{podOf(t, "ReplicaSet", "d-0", broken)}, nil); h.State != health.Degraded {
+	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", unnamed)), []*corev1.Pod{podOf(t, "ReplicaSet", "d-0", broken)}, nil, now); h.State != health.Degraded {
 		t.Errorf("a Deployment that does not name its ReplicaSet: %v, %s", h.State, h.Reason)
 	}
 	ready := "observedGeneration: 2, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1"
-	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", ready)), []*corev1.Pod{pod(t, broken)}, nil); h.State != health.Ready {
+	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", ready)), []*corev1.Pod{pod(t, broken)}, nil, now); h.State != health.Ready {
 		t.Errorf("all available, and one pod too many: %v, %s", h.State, h.Reason)
 	}
 }
@@ -177,12 +182,12 @@ func TestTheReasonDoesNotDependOnTheOrderOfPods(t *testing.T) {
 		pod(t, wait("ErrImagePull", "")), pod(t, "containerStatuses: [{name: w, state: {running: {}}}]"), pod(t, "{}"),
 	}
 	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))
-	want := health.Assess(live, pods, nil)
+	want := health.Assess(live, pods, nil, now)
 	if want.Reason != "Deployment/d: CreateContainerConfigError: container w: Secret a not found" {
 		t.Errorf("the worst is not told: %s", want.Reason)
 	}
 	slices.Reverse(pods)
-	if d := cmp.Diff(want, health.Assess(live, pods, nil)); d != "" {
+	if d := cmp.Diff(want, health.Assess(live, pods, nil, now)); d != "" {
 		t.Error(d)
 	}
 }
@@ -216,6 +221,7 @@ func TestWhichEventsOfPodsCount(t *testing.T) {
 		before, after *corev1.Pod
 		counts        bool
 	}{
+		"unbound PVC":                            {nil, pod(t, unplaced("pod has unbound immediate PersistentVolumeClaims")), true},
 		"a new pod":                              {nil, creating, false},
 		"a pod that runs":                        {creating, running, false},
 		"a pod that goes":                        {running, nil, false},
@@ -244,7 +250,7 @@ func TestAClaimThatIsThereIsWaitedFor(t *testing.T) {
 	t.Parallel()
 	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling)+"\n---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: own}\n")
 	for claim, want := range map[string]health.State{"own": health.Installing, "media": health.Degraded} {
-		h := health.Assess(live, []*corev1.Pod{pod(t, unplaced(`persistentvolumeclaim "`+claim+`" not found`))}, nil)
+		h := health.Assess(live, []*corev1.Pod{pod(t, unplaced(`persistentvolumeclaim "`+claim+`" not found`))}, nil, now)
 		if h.State != want {
 			t.Errorf("%s: %v, %s", claim, h.State, h.Reason)
 		}
