@@ -36,28 +36,28 @@ func (r reviewer) Create(_ context.Context, review *authorizationv1.SelfSubjectA
 func TestADenialIsBelievedForAWhile(t *testing.T) {
 	var log bytes.Buffer
 	now := time.Unix(1e9, 0)
-	x := newAccess("zaentrum", "zaentrum", false, slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })
-	x.denied(apply.Right{Verb: "list", Resource: "nodes", Namespace: apply.AllNamespaces})
-	x.denied(apply.Right{Verb: "update", Resource: apply.OwnerFinalizers})
-	x.denied(apply.Right{Verb: "create", Resource: "events.events.k8s.io", Namespace: "zaentrum"})
-	x.denied(apply.Right{Verb: "patch", Resource: "events.events.k8s.io", Namespace: "zaentrum"}) // nobody needs it
+	x := newRBAC("zaentrum", "zaentrum", false, slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })
+	x.recordDenial(apply.Right{Verb: "list", Resource: "nodes", Namespace: apply.AllNamespaces})
+	x.recordDenial(apply.Right{Verb: "update", Resource: apply.OwnerFinalizers})
+	x.recordDenial(apply.Right{Verb: "create", Resource: "events.events.k8s.io", Namespace: "zaentrum"})
+	x.recordDenial(apply.Right{Verb: "patch", Resource: "events.events.k8s.io", Namespace: "zaentrum"}) // nobody needs it
 	want := "no right to list nodes in all namespaces\nno right to update zaentrumaddons.zaentrum.io/finalizers in namespace zaentrum"
-	if got := strings.Join(x.problems(), "\n"); got != want {
+	if got := strings.Join(x.Problems(), "\n"); got != want {
 		t.Fatalf("got %q", got)
 	}
-	now = now.Add(believed)
-	x.ask(t.Context(), reviewer{err: errors.New("no answer")}, x.lacks())
-	if got := strings.Join(x.problems(), "\n"); got != want {
+	now = now.Add(denialTTL)
+	x.review(t.Context(), reviewer{err: errors.New("no answer")}, x.missingPermissions())
+	if got := strings.Join(x.Problems(), "\n"); got != want {
 		t.Errorf("forgets what it cannot ask about: %q", got)
 	}
-	x.ask(t.Context(), reviewer{}, x.lacks())
+	x.review(t.Context(), reviewer{}, x.missingPermissions())
 	now = now.Add(time.Second)
-	x.ask(t.Context(), reviewer{err: errors.New("no answer")}, x.lacks())
-	if got := x.problems(); len(got) != 1 || !strings.Contains(got[0], "finalizers") {
+	x.review(t.Context(), reviewer{err: errors.New("no answer")}, x.missingPermissions())
+	if got := x.Problems(); len(got) != 1 || !strings.Contains(got[0], "finalizers") {
 		t.Errorf("after a while: %q", got)
 	}
-	x.ask(t.Context(), reviewer{allowed: true}, x.lacks())
-	if got := x.problems(); len(got) != 0 || len(x.lacks()) != 0 {
+	x.review(t.Context(), reviewer{allowed: true}, x.missingPermissions())
+	if got := x.Problems(); len(got) != 0 || len(x.missingPermissions()) != 0 {
 		t.Errorf("with all rights: %q", got)
 	}
 	for text, n := range map[string]int{"level=ERROR": 2, "level=WARN": 2, "level=INFO": 2} {
@@ -96,11 +96,11 @@ func TestAnswersReachWhoAsked(t *testing.T) {
 		"protobuf":       {http.StatusForbidden, encoded(runtime.ContentTypeProtobuf), true},
 		"another status": {http.StatusNotFound, encoded(runtime.ContentTypeJSON), false},
 		"a proxy's":      {http.StatusForbidden, "<html>no", false},
-		"long":           {http.StatusForbidden, strings.Repeat("no ", maxDenial), false},
+		"long":           {http.StatusForbidden, strings.Repeat("no ", maxDenialBytes), false},
 		"empty":          {http.StatusForbidden, "", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			x := newAccess("zaentrum", "zaentrum", false, slog.New(slog.DiscardHandler), time.Now)
+			x := newRBAC("zaentrum", "zaentrum", false, slog.New(slog.DiscardHandler), time.Now)
 			req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "https://x.example/", nil)
 			if err != nil {
 				t.Fatal(err)
@@ -116,7 +116,7 @@ func TestAnswersReachWhoAsked(t *testing.T) {
 			if err := resp.Body.Close(); err != nil {
 				t.Error(err)
 			}
-			if got := len(x.problems()) == 1; got != tc.denied {
+			if got := len(x.Problems()) == 1; got != tc.denied {
 				t.Errorf("denied: %t", got)
 			}
 		})

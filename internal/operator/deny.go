@@ -27,9 +27,9 @@ type APIServerGuard struct {
 	hosts  []string
 	log    *slog.Logger
 
-	byHost map[string][]netip.Addr // what each host meant when it was looked up last
-	behind []netip.Addr            // the endpoints when they were read last
-	said   string                  // why they could not be read, as it was logged last
+	byHost        map[string][]netip.Addr // what each host meant when it was looked up last
+	endpointAddrs []netip.Addr            // the endpoints when they were read last
+	lastError     string                  // why they could not be read, as it was logged last
 
 	denied atomic.Pointer[map[netip.Addr]bool]
 }
@@ -45,7 +45,7 @@ func NewAPIServerGuard(ctx context.Context, config *rest.Config, serviceHost str
 			g.hosts = append(g.hosts, host)
 		}
 	}
-	g.look(ctx, true)
+	g.refresh(ctx, true)
 	return g
 }
 
@@ -65,8 +65,8 @@ func (g *APIServerGuard) Deny(addr netip.Addr) (string, bool) {
 	return "the cluster's API server", (*g.denied.Load())[addr.Unmap()]
 }
 
-// maxPause is how many ticks an operator that may not know the endpoints lets pass before it asks again.
-const maxPause = 12
+// maxBackoffTicks is how many ticks an operator that may not know the endpoints lets pass before it asks again.
+const maxBackoffTicks = 12
 
 // Run keeps the addresses up to date until the context ends: it looks hosts up as often as it is told to, and watches the
 // endpoints, which costs no request while they stay the same. Where they cannot be watched they are read as often, and where
@@ -76,34 +76,34 @@ func (g *APIServerGuard) Run(ctx context.Context, every time.Duration) {
 	defer ticker.Stop()
 	var events <-chan watch.Event // nil: nothing is watched
 	var stop func()
-	told := false // this watch has told something
+	received := false // this watch has told something
 	pause, left := 0, 0
-	again := func() { events, stop = g.watch(ctx); told = false }
-	again()
+	restart := func() { events, stop = g.watch(ctx); received = false }
+	restart()
 	defer func() { stop() }()
 	for {
 		select {
 		case e, open := <-events:
 			if slice, ok := e.Object.(*discoveryv1.EndpointSlice); ok && open && e.Type != watch.Deleted {
-				g.behind, g.said, told = addressesOf(slice), "", true
-				g.put()
+				g.endpointAddrs, g.lastError, received = addressesOf(slice), "", true
+				g.publish()
 				continue
 			}
 			stop()
 			events, stop = nil, func() {}
-			if !open && told { // the ordinary end; whatever else it was, a later tick tries again
-				again()
+			if !open && received { // the ordinary end; whatever else it was, a later tick tries again
+				restart()
 			}
 		case <-ticker.C:
 			if left--; events == nil && left < 0 {
-				again()
+				restart()
 			}
-			known := g.look(ctx, events == nil && left < 0)
+			known := g.refresh(ctx, events == nil && left < 0)
 			switch {
 			case events != nil || known:
 				pause, left = 0, 0
 			case left < 0:
-				pause = min(max(1, 2*pause), maxPause)
+				pause = min(max(1, 2*pause), maxBackoffTicks)
 				left = pause
 			}
 		case <-ctx.Done():
@@ -128,9 +128,9 @@ func (g *APIServerGuard) watch(ctx context.Context) (<-chan watch.Event, func())
 
 const apiServerEndpoints = "kubernetes" // the EndpointSlice's name, in the namespace default
 
-// look brings the addresses up to date, those of the endpoints when told to, and tells whether it could read these. What
+// refresh brings the addresses up to date, those of the endpoints when told to, and tells whether it could read these. What
 // cannot be looked up stays as it was.
-func (g *APIServerGuard) look(ctx context.Context, endpoints bool) (known bool) {
+func (g *APIServerGuard) refresh(ctx context.Context, endpoints bool) (known bool) {
 	ctx, cancel := context.WithTimeout(ctx, guardTimeout)
 	defer cancel()
 	for _, host := range g.hosts {
@@ -139,25 +139,25 @@ func (g *APIServerGuard) look(ctx context.Context, endpoints bool) (known bool) 
 		}
 	}
 	if endpoints {
-		if behind, err := g.endpoints(ctx); err == nil {
-			g.behind, g.said, known = behind, "", true
+		if addrs, err := g.endpoints(ctx); err == nil {
+			g.endpointAddrs, g.lastError, known = addrs, "", true
 		} else if ctx.Err() == nil {
-			g.say(err)
+			g.logOnce(err)
 		}
 	}
-	g.put()
+	g.publish()
 	return known
 }
 
-// put has what was found count.
-func (g *APIServerGuard) put() {
+// publish has what was found count.
+func (g *APIServerGuard) publish() {
 	denied := map[netip.Addr]bool{}
 	for _, addrs := range g.byHost {
 		for _, addr := range addrs {
 			denied[addr.Unmap()] = true
 		}
 	}
-	for _, addr := range g.behind {
+	for _, addr := range g.endpointAddrs {
 		denied[addr] = true
 	}
 	// The fetcher refuses loopback by itself, with exceptions of its own.
@@ -190,16 +190,16 @@ func addressesOf(slice *discoveryv1.EndpointSlice) []netip.Addr {
 	return addrs
 }
 
-// say logs why the endpoints are not known, once for each reason.
-func (g *APIServerGuard) say(err error) {
-	why := string(apierrors.ReasonForError(err))
-	if why == "" {
-		why = "no answer"
+// logOnce logs why the endpoints are not known, once for each reason.
+func (g *APIServerGuard) logOnce(err error) {
+	reason := string(apierrors.ReasonForError(err))
+	if reason == "" {
+		reason = "no answer"
 	}
-	if why == g.said {
+	if reason == g.lastError {
 		return
 	}
-	g.said = why
+	g.lastError = reason
 	g.log.Warn("the API server's endpoints are not known: chart references are refused its Service and its configured address only",
-		"endpointslice", metav1.NamespaceDefault+"/kubernetes", "reason", why)
+		"endpointslice", metav1.NamespaceDefault+"/kubernetes", "reason", reason)
 }

@@ -41,17 +41,17 @@ func (d *dependents) note(addon types.NamespacedName, found *worker.Dependence) 
 }
 
 // tell adds what is remembered to what must not show.
-func (d *dependents) tell(addon types.NamespacedName, known *secrets) {
+func (d *dependents) tell(addon types.NamespacedName, known *secretSet) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	known.made, known.numbers = nil, nil
+	known.derived, known.numbers = nil, nil
 	is := d.kept[addon]
 	if is == nil {
 		return
 	}
 	for _, found := range []*worker.Dependence{is.now, is.before} {
 		if found != nil {
-			known.made = append(known.made, found.Texts...)
+			known.derived = append(known.derived, found.Texts...)
 			known.numbers = append(known.numbers, found.Numbers...)
 		}
 	}

@@ -17,20 +17,20 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// ending sees when the namespace that an operator works in is deleted. The cluster waits five seconds, and deletes
+// namespaceWatch sees when the namespace that an operator works in is deleted. The cluster waits five seconds, and deletes
 // what is in it then, in no order: with the addons go the operator's rights and, where it runs in there, the operator.
 // A finalizer that is not off by then would hold up the namespace for ever.
 //
 // The nil ending is for an operator of all namespaces, whose rights are its own.
-type ending struct {
+type namespaceWatch struct {
 	namespace  string
 	namespaces corev1client.CoreV1Interface
 	addons     client.Reader
-	begun      atomic.Bool
+	deleted    atomic.Bool
 	wake       chan event.GenericEvent
 }
 
-func newEnding(mgr ctrl.Manager, namespace string) (*ending, error) {
+func newNamespaceWatch(mgr ctrl.Manager, namespace string) (*namespaceWatch, error) {
 	if namespace == "" {
 		return nil, nil
 	}
@@ -38,24 +38,24 @@ func newEnding(mgr ctrl.Manager, namespace string) (*ending, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &ending{namespace: namespace, namespaces: c, addons: mgr.GetClient(), wake: make(chan event.GenericEvent)}
-	return e, mgr.Add(e)
+	w := &namespaceWatch{namespace: namespace, namespaces: c, addons: mgr.GetClient(), wake: make(chan event.GenericEvent)}
+	return w, mgr.Add(w)
 }
 
-// has tells whether the namespace is being deleted.
-func (e *ending) has() bool { return e != nil && e.begun.Load() }
+// terminating tells whether the namespace is being deleted.
+func (w *namespaceWatch) terminating() bool { return w != nil && w.deleted.Load() }
 
 // source wakes the addons, for the finalizer to be taken off or set.
-func (e *ending) source() source.Source {
-	return source.Channel(e.wake, &handler.EnqueueRequestForObject{})
+func (w *namespaceWatch) source() source.Source {
+	return source.Channel(w.wake, &handler.EnqueueRequestForObject{})
 }
 
 // Start watches until the context ends.
-func (e *ending) Start(ctx context.Context) error {
+func (w *namespaceWatch) Start(ctx context.Context) error {
 	for ctx.Err() == nil {
-		pause := askAgain
-		if err := e.follow(ctx); apierrors.IsForbidden(err) { // which is told where all denials are
-			pause = askAgainMost
+		pause := minRBACRetry
+		if err := w.watch(ctx); apierrors.IsForbidden(err) { // which is told where all denials are
+			pause = RBACRetry
 		}
 		select {
 		case <-ctx.Done():
@@ -65,11 +65,11 @@ func (e *ending) Start(ctx context.Context) error {
 	return nil
 }
 
-// follow watches until the API server ends the watch.
-func (e *ending) follow(ctx context.Context) error {
+// watch watches until the API server ends the watch.
+func (w *namespaceWatch) watch(ctx context.Context) error {
 	// Not a watch of namespaces with a selector, which takes a right to all of them. This one takes a right that a Role
 	// in the namespace can give.
-	watch, err := e.namespaces.RESTClient().Get().AbsPath("/api/v1/watch/namespaces", e.namespace).Watch(ctx)
+	watch, err := w.namespaces.RESTClient().Get().AbsPath("/api/v1/watch/namespaces", w.namespace).Watch(ctx)
 	if err != nil {
 		return err
 	}
@@ -80,9 +80,9 @@ func (e *ending) follow(ctx context.Context) error {
 			continue
 		}
 		// After the one that is deleted there may be another one of its name, in which values are kept again.
-		if leaves := ns.DeletionTimestamp != nil; e.begun.Swap(leaves) != leaves {
-			if err := e.tell(ctx); err != nil {
-				e.begun.Store(!leaves) // the next event, or watch, tells them
+		if deleted := ns.DeletionTimestamp != nil; w.deleted.Swap(deleted) != deleted {
+			if err := w.enqueueAddons(ctx); err != nil {
+				w.deleted.Store(!deleted) // the next event, or watch, tells them
 				return err
 			}
 		}
@@ -90,14 +90,14 @@ func (e *ending) follow(ctx context.Context) error {
 	return nil
 }
 
-func (e *ending) tell(ctx context.Context) error {
+func (w *namespaceWatch) enqueueAddons(ctx context.Context) error {
 	var list v1alpha1.ZaentrumAddonList
-	if err := e.addons.List(ctx, &list, client.InNamespace(e.namespace)); err != nil {
+	if err := w.addons.List(ctx, &list, client.InNamespace(w.namespace)); err != nil {
 		return err
 	}
 	for i := range list.Items {
 		select {
-		case e.wake <- event.GenericEvent{Object: &list.Items[i]}:
+		case w.wake <- event.GenericEvent{Object: &list.Items[i]}:
 		case <-ctx.Done():
 			return ctx.Err()
 		}

@@ -31,9 +31,9 @@ const (
 type fence struct {
 	now func() time.Time
 
-	mu      sync.Mutex
-	renewed time.Time // zero: not leading
-	gave    bool      // the lease away, while it surely led
+	mu       sync.Mutex
+	renewed  time.Time // zero: not leading
+	released bool      // the lease away, while it surely led
 }
 
 var errNotLeading = errors.New("this operator does not lead any more, and writes nothing")
@@ -57,36 +57,36 @@ func (f *fence) leads() bool {
 func (f *fence) renew(sent time.Time) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.renewed, f.gave = sent, false
+	f.renewed, f.released = sent, false
 }
 
-// giveAway closes the fence, before the lease is given away.
-func (f *fence) giveAway() {
+// release closes the fence, before the lease is given away.
+func (f *fence) release() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.gave = f.gave || f.leads()
+	f.released = f.released || f.leads()
 	f.renewed = time.Time{}
 }
 
-// over tells whether this operator led until it gave the lease away.
-func (f *fence) over() bool {
+// wasReleased tells whether this operator led until it gave the lease away.
+func (f *fence) wasReleased() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.gave
+	return f.released
 }
 
 // wrap is for the transport of everything but the election itself.
-func (f *fence) wrap(next http.RoundTripper) http.RoundTripper { return f.hold(next, f.open) }
+func (f *fence) wrap(next http.RoundTripper) http.RoundTripper { return f.guard(next, f.open) }
 
-// wrapLast is for the transport of events: the last ones, which tell what was done while it led, are sent after it gave the
+// wrapEvents is for the transport of events: the last ones, which tell what was done while it led, are sent after it gave the
 // lease away. One that lost its lease tells nothing any more, as others may have gone on long ago.
-func (f *fence) wrapLast(next http.RoundTripper) http.RoundTripper {
-	return f.hold(next, func() bool { return f.open() || f.over() })
+func (f *fence) wrapEvents(next http.RoundTripper) http.RoundTripper {
+	return f.guard(next, func() bool { return f.open() || f.wasReleased() })
 }
 
-func (f *fence) hold(next http.RoundTripper, may func() bool) http.RoundTripper {
+func (f *fence) guard(next http.RoundTripper, allowed func() bool) http.RoundTripper {
 	return roundTripper(func(r *http.Request) (*http.Response, error) {
-		if r.Method != http.MethodGet && r.Method != http.MethodHead && !may() {
+		if r.Method != http.MethodGet && r.Method != http.MethodHead && !allowed() {
 			if r.Body != nil {
 				_ = r.Body.Close() // a round tripper closes it, also when it fails
 			}
@@ -107,8 +107,8 @@ type fencedLock struct {
 	fence *fence
 }
 
-// lead is an operator's part in the election of a namespace.
-type lead struct {
+// election is an operator's part in the election of a namespace.
+type election struct {
 	fence *fence
 	lock  resourcelock.Interface
 	// Who leads is told in events, by a client that the fence does not hold up.
@@ -116,36 +116,36 @@ type lead struct {
 	sink   record.EventSink
 }
 
-func newLead(cluster *rest.Config, namespace string) (*lead, error) {
+func newElection(cluster *rest.Config, namespace string) (*election, error) {
 	cluster = rest.CopyConfig(cluster)
 	c, err := corev1client.NewForConfig(cluster)
 	if err != nil {
 		return nil, err
 	}
-	l := &lead{
+	l := &election{
 		fence: &fence{now: time.Now}, events: record.NewBroadcaster(), sink: &corev1client.EventSinkImpl{Interface: c.Events("")},
 	}
-	lock, err := leaderelection.NewResourceLock(cluster, teller{events: l.events}, leaderelection.Options{
+	lock, err := leaderelection.NewResourceLock(cluster, recorderProvider{events: l.events}, leaderelection.Options{
 		LeaderElection: true, LeaderElectionID: LeaderElectionID, LeaderElectionNamespace: namespace, RenewDeadline: renewDeadline,
 	})
 	l.lock = &fencedLock{lock, l.fence}
 	return l, err
 }
 
-// tell writes events until what it answers with is called.
-func (l *lead) tell() (stop func()) {
+// recordEvents writes events until what it answers with is called.
+func (l *election) recordEvents() (stop func()) {
 	l.events.StartRecordingToSink(l.sink)
 	return l.events.Shutdown
 }
 
-// teller gives the lock its recorder.
-type teller struct {
+// recorderProvider gives the lock its recorder.
+type recorderProvider struct {
 	recorder.Provider
 	events record.EventBroadcaster
 }
 
 // GetEventRecorderFor is the only one that the lock asks for.
-func (t teller) GetEventRecorderFor(name string) record.EventRecorder {
+func (t recorderProvider) GetEventRecorderFor(name string) record.EventRecorder {
 	return t.events.NewRecorder(Scheme(), corev1.EventSource{Component: name})
 }
 
@@ -163,7 +163,7 @@ func (l *fencedLock) write(ctx context.Context, r resourcelock.LeaderElectionRec
 	mine := r.HolderIdentity == l.Identity()
 	sent := l.fence.now()
 	if !mine { // before it is given away
-		l.fence.giveAway()
+		l.fence.release()
 	}
 	err := do(ctx, r)
 	if err == nil && mine {

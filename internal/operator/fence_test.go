@@ -43,7 +43,7 @@ func TestOnlyALeaderWrites(t *testing.T) {
 		sent++
 		return nil, errors.New("sent")
 	})
-	transport, events := f.wrap(next), f.wrapLast(next)
+	transport, events := f.wrap(next), f.wrapEvents(next)
 	tells := func(want bool, when string) {
 		t.Helper()
 		before := sent

@@ -21,21 +21,21 @@ func keepsValues(a *v1alpha1.ZaentrumAddon) bool {
 	return a.Annotations[v1alpha1.AnnotationKeepValues] == "true"
 }
 
-// holdFinalizer has the finalizer on the resource exactly while there are values to keep: without it, a
+// syncFinalizer has the finalizer on the resource exactly while there are values to keep: without it, a
 // stopped operator would hold up the deletion of every addon. It tells whether it wrote.
-func (r *reconciler) holdFinalizer(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
-	keeps := keepsValues(a) && !r.ending.has()
+func (r *reconciler) syncFinalizer(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
+	keeps := keepsValues(a) && !r.namespace.terminating()
 	if keeps == controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerValues) {
 		return false, nil
 	}
 	if keeps {
 		// A namespace on its way out gets no finalizer: who starts to work there may not have been told yet.
-		if leaving, err := r.leaving(ctx, a.Namespace); err != nil || leaving {
+		if terminating, err := r.namespaceTerminating(ctx, a.Namespace); err != nil || terminating {
 			return false, err
 		}
 		// First, so that who sees the finalizer may delete the resource in any way: a deletion in the foreground
 		// takes what the addon owns at once.
-		if err := r.release(ctx, a, false); err != nil {
+		if err := r.orphanValuesSecrets(ctx, a, false); err != nil {
 			return false, err
 		}
 	}
@@ -61,28 +61,28 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 	keep := keepsValues(a)
 	if keep {
 		var err error
-		if keep, err = r.worthKeeping(ctx, a.Namespace); err != nil {
+		if keep, err = r.canKeepValues(ctx, a.Namespace); err != nil {
 			return err
 		}
 	}
 	if keep {
-		if err := r.release(ctx, a, true); err != nil {
+		if err := r.orphanValuesSecrets(ctx, a, true); err != nil {
 			return err
 		}
-		r.say(ctx, a, slog.LevelInfo, "values kept")
+		r.logAddon(ctx, a, slog.LevelInfo, "values kept")
 	}
 	before := client.MergeFromWithOptions(a.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	controllerutil.RemoveFinalizer(a, v1alpha1.FinalizerValues)
-	if err := r.client.Patch(ctx, a, before); err != nil && !gone(err) {
+	if err := r.client.Patch(ctx, a, before); err != nil && !isStale(err) {
 		return fmt.Errorf("finalizer: %w", err)
 	}
 	return nil
 }
 
-// worthKeeping is false when the namespace is terminating or no platform is left: then nobody could use
+// canKeepValues is false when the namespace is terminating or no platform is left: then nobody could use
 // the values again, and holding on would only hold up the deletion.
-func (r *reconciler) worthKeeping(ctx context.Context, namespace string) (bool, error) {
-	if leaving, err := r.leaving(ctx, namespace); err != nil || leaving {
+func (r *reconciler) canKeepValues(ctx context.Context, namespace string) (bool, error) {
+	if terminating, err := r.namespaceTerminating(ctx, namespace); err != nil || terminating {
 		return false, err
 	}
 	var platforms v1alpha1.ZaentrumList
@@ -92,8 +92,8 @@ func (r *reconciler) worthKeeping(ctx context.Context, namespace string) (bool, 
 	return slices.ContainsFunc(platforms.Items, func(z v1alpha1.Zaentrum) bool { return z.DeletionTimestamp == nil }), nil
 }
 
-// leaving tells whether a namespace is being deleted, or gone.
-func (r *reconciler) leaving(ctx context.Context, namespace string) (bool, error) {
+// namespaceTerminating tells whether a namespace is being deleted, or gone.
+func (r *reconciler) namespaceTerminating(ctx context.Context, namespace string) (bool, error) {
 	var ns corev1.Namespace
 	if err := r.live.Get(ctx, client.ObjectKey{Name: namespace}, &ns); err != nil {
 		return apierrors.IsNotFound(err), client.IgnoreNotFound(err)
@@ -101,10 +101,10 @@ func (r *reconciler) leaving(ctx context.Context, namespace string) (bool, error
 	return ns.DeletionTimestamp != nil, nil
 }
 
-// release takes the addon off the owners of the values Secrets to keep, the generated one included, and labels them
+// orphanValuesSecrets takes the addon off the owners of the values Secrets to keep, the generated one included, and labels them
 // as kept when the addon goes. It asks the cluster, not the cache: this is the last chance. Those that nothing refers to
 // are left of changes that were not installed, and go.
-func (r *reconciler) release(ctx context.Context, a *v1alpha1.ZaentrumAddon, keep bool) error {
+func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon, keep bool) error {
 	if len(a.Name) > content.LabelValueMaxLength {
 		return nil // no label can name it, so that it has none, and the cluster would not list them
 	}
@@ -116,12 +116,12 @@ func (r *reconciler) release(ctx context.Context, a *v1alpha1.ZaentrumAddon, kee
 	}
 	for i := range secrets.Items {
 		s := &secrets.Items[i]
-		if !isValuesSecret(s, a.Name) || !ownedBy(s, a) && (kept(s) || !keep) || !references(a, s.Name) {
+		if !isValuesSecret(s, a.Name) || !ownedBy(s, a) && (isKept(s) || !keep) || !references(a, s.Name) {
 			continue
 		}
 		s.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 		before := client.MergeFromWithOptions(s.DeepCopy(), client.MergeFromWithOptimisticLock{})
-		s.OwnerReferences = without(s.OwnerReferences, a)
+		s.OwnerReferences = withoutOwner(s.OwnerReferences, a)
 		if keep {
 			if s.Labels == nil {
 				s.Labels = map[string]string{}

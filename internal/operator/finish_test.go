@@ -15,7 +15,7 @@ func TestAWriteThatWasSentIsFinished(t *testing.T) {
 	t.Parallel()
 	// slow answers after a time, unless the request ends before.
 	slow := func(answers time.Duration) http.RoundTripper {
-		return finish(finishWithin)(roundTripper(func(r *http.Request) (*http.Response, error) {
+		return drainWrites(drainTimeout)(roundTripper(func(r *http.Request) (*http.Response, error) {
 			select {
 			case <-time.After(answers):
 				return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(&bound{r.Context(), strings.NewReader("done")})}, nil
@@ -42,7 +42,7 @@ func TestAWriteThatWasSentIsFinished(t *testing.T) {
 		err         error
 	}{
 		"a write":                    {http.MethodPatch, "/", ended, 3 * time.Second, 3 * time.Second, nil},
-		"one that nobody answers":    {http.MethodPost, "/", ended, time.Hour, time.Second + finishWithin, context.Canceled},
+		"one that nobody answers":    {http.MethodPost, "/", ended, time.Hour, time.Second + drainTimeout, context.Canceled},
 		"a read":                     {http.MethodGet, "/", ended, 3 * time.Second, time.Second, context.Canceled},
 		"one that only tries":        {http.MethodPatch, "/?dryRun=All", ended, 3 * time.Second, time.Second, context.Canceled},
 		"one that has a deadline":    {http.MethodDelete, "/", deadline, 3 * time.Second, time.Second, context.DeadlineExceeded},

@@ -18,16 +18,16 @@ const maxStatusBytes = 480 << 10
 const (
 	// maxAnnotations is the most annotations of a chart that a plan carries.
 	maxAnnotations = 64
-	// mostEntries is the most entries that any list of a plan has that is too long, and fewEntries how short the
+	// maxListEntries is the most entries that any list of a plan has that is too long, and fewEntries how short the
 	// lists become before the schema is left out.
-	mostEntries = 4096
-	fewEntries  = 64
+	maxListEntries       = 4096
+	minEntriesWithSchema = 64
 )
 
-// fit cuts a status until it can be written: first what the chart says of itself beyond the contract, then all
+// limitStatus cuts a status until it can be written: first what the chart says of itself beyond the contract, then all
 // lists alike, then its schema, then the lists again. What is cut is counted, and said: in the list where it
 // holds text, else in the message. It tells whether anything was cut for length.
-func fit(s *v1alpha1.ZaentrumAddonStatus) bool {
+func limitStatus(s *v1alpha1.ZaentrumAddonStatus) bool {
 	if p := s.Plan; p != nil && len(p.Chart.Annotations) > maxAnnotations {
 		p.Chart.Annotations = contractAnnotations(p.Chart.Annotations)
 	}
@@ -41,14 +41,14 @@ func fit(s *v1alpha1.ZaentrumAddonStatus) bool {
 		}
 	}
 	for i := range s.History {
-		leaveValuesOut(&s.History[i])
+		omitValues(&s.History[i])
 	}
 	if size(s) <= maxStatusBytes {
 		return false
 	}
-	whole := *s // each try cuts the whole anew, so that the counts are right
-	for limit := mostEntries; limit > 0; limit /= 2 {
-		if cutStatus(s, whole, limit, limit < fewEntries); size(s) <= maxStatusBytes {
+	full := *s // each try cuts the whole anew, so that the counts are right
+	for limit := maxListEntries; limit > 0; limit /= 2 {
+		if truncateStatus(s, full, limit, limit < minEntriesWithSchema); size(s) <= maxStatusBytes {
 			return true
 		}
 	}
@@ -69,85 +69,85 @@ func contractAnnotations(all map[string]string) map[string]string {
 	return kept
 }
 
-// cutStatus makes s the whole, which stays as it is, with no list longer than limit, and without the schema if
+// truncateStatus makes s the whole, which stays as it is, with no list longer than limit, and without the schema if
 // that is to go.
-func cutStatus(s *v1alpha1.ZaentrumAddonStatus, whole v1alpha1.ZaentrumAddonStatus, limit int, noSchema bool) {
-	*s = whole
-	left := 0
+func truncateStatus(s *v1alpha1.ZaentrumAddonStatus, full v1alpha1.ZaentrumAddonStatus, limit int, noSchema bool) {
+	*s = full
+	omitted := 0
 	var without []string
-	s.Components = cutList(s.Components, limit, &left)
-	s.Jobs = cutJobs(s.Jobs, limit)
-	if whole.Plan != nil {
-		p := *whole.Plan
+	s.Components = truncateList(s.Components, limit, &omitted)
+	s.Jobs = truncateJobs(s.Jobs, limit)
+	if full.Plan != nil {
+		p := *full.Plan
 		s.Plan = &p
-		cutPlan(&p, limit, &left)
+		truncatePlan(&p, limit, &omitted)
 		if noSchema && p.ValuesSchema != "" {
 			p.ValuesSchema = ""
 			without = append(without, "the schema")
 		}
 	}
-	if left > 0 {
-		without = append(without, fmt.Sprintf("%d entries of lists", left))
+	if omitted > 0 {
+		without = append(without, fmt.Sprintf("%d entries of lists", omitted))
 	}
 	if len(without) > 0 {
 		note := " (the plan is too long to show whole; left out: " + strings.Join(without, ", ") + ")"
-		s.Message = cut(s.Message, maxMessage-len(note)) + note
+		s.Message = truncate(s.Message, maxMessage-len(note)) + note
 	}
 }
 
-// cutJobs are all the Jobs, since one that is forgotten would run again. There are no more than objects in a chart,
+// truncateJobs are all the Jobs, since one that is forgotten would run again. There are no more than objects in a chart,
 // so that what is left of them always fits.
-func cutJobs(jobs []v1alpha1.JobRun, limit int) []v1alpha1.JobRun {
+func truncateJobs(jobs []v1alpha1.JobRun, limit int) []v1alpha1.JobRun {
 	jobs = slices.Clone(jobs)
 	for i := range jobs {
-		jobs[i].Reason = cut(jobs[i].Reason, max(limit, 16))
+		jobs[i].Reason = truncate(jobs[i].Reason, max(limit, 16))
 	}
 	return jobs
 }
 
-func cutPlan(p *v1alpha1.Plan, limit int, left *int) {
-	p.Violations = cutText(p.Violations, limit)
-	p.ValuesErrors = cutText(p.ValuesErrors, limit)
-	p.Warnings = cutText(p.Warnings, limit)
-	p.Effects = cutText(p.Effects, limit)
-	p.Inputs = cutList(p.Inputs, limit, left)
-	p.Findings = cutList(p.Findings, limit, left)
-	p.Objects = cutList(p.Objects, limit, left)
-	p.Workloads = cutList(p.Workloads, limit, left)
+func truncatePlan(p *v1alpha1.Plan, limit int, omitted *int) {
+	p.Violations = truncateMessages(p.Violations, limit)
+	p.ValuesErrors = truncateMessages(p.ValuesErrors, limit)
+	p.Warnings = truncateMessages(p.Warnings, limit)
+	p.Effects = truncateMessages(p.Effects, limit)
+	p.Inputs = truncateList(p.Inputs, limit, omitted)
+	p.Findings = truncateList(p.Findings, limit, omitted)
+	p.Objects = truncateList(p.Objects, limit, omitted)
+	p.Workloads = truncateList(p.Workloads, limit, omitted)
 	for i := range p.Workloads {
-		p.Workloads[i].Images = cutList(p.Workloads[i].Images, limit, left)
-		p.Workloads[i].Ports = cutList(p.Workloads[i].Ports, limit, left)
+		p.Workloads[i].Images = truncateList(p.Workloads[i].Images, limit, omitted)
+		p.Workloads[i].Ports = truncateList(p.Workloads[i].Ports, limit, omitted)
 	}
-	p.Changes.Added = cutList(p.Changes.Added, limit, left)
-	p.Changes.Removed = cutList(p.Changes.Removed, limit, left)
-	p.Changes.Images = cutList(p.Changes.Images, limit, left)
-	p.Changes.Modified = cutList(p.Changes.Modified, limit, left)
+	p.Changes.Added = truncateList(p.Changes.Added, limit, omitted)
+	p.Changes.Removed = truncateList(p.Changes.Removed, limit, omitted)
+	p.Changes.Images = truncateList(p.Changes.Images, limit, omitted)
+	p.Changes.Modified = truncateList(p.Changes.Modified, limit, omitted)
 	for i := range p.Changes.Modified {
-		p.Changes.Modified[i].Fields = cutText(p.Changes.Modified[i].Fields, limit)
+		p.Changes.Modified[i].Fields = truncateMessages(p.Changes.Modified[i].Fields, limit)
 	}
 }
 
 var moreEntry = lazy.Regexp(`^… and (\d+) more$`)
 
-// cutText is the list with at most limit entries, of which the last says how many are left out, also when some
+// truncateMessages is the list with at most limit entries, of which the last says how many are left out, also when some
 // were left out before.
-func cutText(list []string, limit int) []string {
+func truncateMessages(list []string, limit int) []string {
 	if len(list) <= limit {
 		return list
 	}
-	left := len(list) - limit + 1
+	omitted := len(list) - limit + 1
 	if m := moreEntry().FindStringSubmatch(list[len(list)-1]); m != nil {
 		if n, err := strconv.Atoi(m[1]); err == nil {
-			left += n - 1
+			omitted += n - 1
 		}
 	}
-	return append(slices.Clone(list[:limit-1]), fmt.Sprintf("… and %d more", left))
+	return append(slices.Clone(list[:limit-1]), fmt.Sprintf("… and %d more", omitted))
 }
 
-// cutList is a copy of the list with at most limit entries.
-func cutList[T any](list []T, limit int, left *int) []T {
+// truncateList is a copy of the list with at most limit entries.
+func truncateList[T any](list []T, limit int, omitted *int) []T {
 	if len(list) > limit {
-		*left += len(list) - limit
+		*omitted += len(list) - limit
 		list = list[:limit]
 	}
 	return slices.Clone(list)

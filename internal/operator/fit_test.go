@@ -20,7 +20,7 @@ func TestAStatusFitsAndSaysWhatWasLeftOut(t *testing.T) {
 		s.Plan.Changes.Added = append(s.Plan.Changes.Added, ref)
 		s.Plan.Violations = append(s.Plan.Violations, ref.String()+": not allowed")
 	}
-	fit(s)
+	limitStatus(s)
 	if n := size(s); n > maxStatusBytes {
 		t.Fatalf("%d bytes", n)
 	}
@@ -46,8 +46,8 @@ func TestAChartsOwnTextsDoNotHideThePlan(t *testing.T) {
 		Violations: []string{"a", "b", "c"},
 		Objects:    []v1alpha1.ObjectRef{{Kind: "Service", Name: "example"}, {Kind: "Job", Name: "x"}},
 	}}
-	(&secrets{}).clean(s)
-	fit(s)
+	(&secretSet{}).redactStatus(s)
+	limitStatus(s)
 	if len(s.Plan.Violations) != 3 || len(s.Plan.Objects) != 2 || s.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary] != "example" {
 		t.Errorf("%d violations, %d objects, annotations %d", len(s.Plan.Violations), len(s.Plan.Objects), len(s.Plan.Chart.Annotations))
 	}
@@ -64,14 +64,14 @@ func TestWhatTheChartHasGivesWayToThePlan(t *testing.T) {
 	for i := range 500 {
 		s.Plan.Inputs = append(s.Plan.Inputs, v1alpha1.PlanInput{Path: fmt.Sprint(i), State: v1alpha1.InputFromChart, ChartValue: strings.Repeat("1", 500)})
 	}
-	if cut := fit(s); cut || len(s.Plan.Inputs) != 500 || s.Plan.Inputs[0].ChartValue != "" || s.Plan.Inputs[499].State != v1alpha1.InputFromChart {
+	if cut := limitStatus(s); cut || len(s.Plan.Inputs) != 500 || s.Plan.Inputs[0].ChartValue != "" || s.Plan.Inputs[499].State != v1alpha1.InputFromChart {
 		t.Errorf("cut: %v, %d inputs, the first %+v", cut, len(s.Plan.Inputs), s.Plan.Inputs[0])
 	}
 }
 
 func TestSecretsAreFoundInEveryForm(t *testing.T) {
 	const secret = "P4ss/word+\"x\nsecond line"
-	known := &secrets{}
+	known := &secretSet{}
 	known.add(secret)
 	known.addTree(map[string]any{"a": []any{"hidden-in-a-list"}})
 	for _, text := range []string{
@@ -79,7 +79,7 @@ func TestSecretsAreFoundInEveryForm(t *testing.T) {
 		"P4ss%2Fword%2B%22x%0Asecond+line", `P4ss/word+\"x\nsecond line`, "hidden-in-a-list", "P4ss/word+\"x second line",
 	} {
 		s := &v1alpha1.ZaentrumAddonStatus{Message: text, Conditions: []metav1.Condition{{Message: text}}}
-		known.clean(s)
+		known.redactStatus(s)
 		for _, part := range []string{"word", "second", "UDRz", "hidden"} {
 			if strings.Contains(s.Message+s.Conditions[0].Message, part) {
 				t.Errorf("%q became %q", text, s.Message)
@@ -87,7 +87,7 @@ func TestSecretsAreFoundInEveryForm(t *testing.T) {
 		}
 	}
 	s := &v1alpha1.ZaentrumAddonStatus{Message: "nothing to hide"}
-	known.clean(s)
+	known.redactStatus(s)
 	if s.Message != "nothing to hide" {
 		t.Errorf("%q", s.Message)
 	}
@@ -181,9 +181,9 @@ func TestEveryStatusFits(t *testing.T) {
 			counts = []int{20000}
 		}
 		s := huge(rand.New(rand.NewPCG(seed, 1)), counts...)
-		(&secrets{}).clean(s)
+		(&secretSet{}).redactStatus(s)
 		before := s.DeepCopy()
-		fit(s)
+		limitStatus(s)
 		if n := size(s); n > maxStatusBytes || n >= 512<<10 {
 			t.Fatalf("seed %d: %d bytes", seed, n)
 		}
@@ -208,7 +208,7 @@ func TestEveryStatusFits(t *testing.T) {
 			t.Errorf("seed %d: the primary is gone", seed)
 		}
 		again := s.DeepCopy()
-		fit(again)
+		limitStatus(again)
 		if !reflect.DeepEqual(again, s) {
 			t.Errorf("seed %d: a status that fits is cut", seed)
 		}

@@ -31,7 +31,7 @@ import (
 //
 // It tells known which paths have a value that nothing runs with yet: those that it makes, and those that it
 // made since the addon was suspended.
-func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *secrets) engine.Generator {
+func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *secretSet) engine.Generator {
 	return func(ctx context.Context, wanted []inputs.Input) (map[string]string, error) {
 		secret, err := r.generatedSecret(ctx, a)
 		if err != nil {
@@ -41,10 +41,10 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *secrets) engine
 		missing := map[string][]byte{}
 		for _, in := range wanted {
 			if secret != nil {
-				if v, ok := data(secret, in.Path); ok && v != "" {
+				if v, ok := dataValue(secret, in.Path); ok && v != "" {
 					known.add(v)
 					out[in.Path] = v
-					if r.fresh.has(a.UID, in.Path) || announced(a, in.Path) {
+					if r.fresh.has(a.UID, in.Path) || inPlanEffects(a, in.Path) {
 						known.generated = append(known.generated, in.Path)
 					}
 					continue
@@ -74,9 +74,9 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *secrets) engine
 	}
 }
 
-// announced tells whether the plan that the resource has says that the value is generated for it. It keeps
+// inPlanEffects tells whether the plan that the resource has says that the value is generated for it. It keeps
 // that in the plan when the operator was restarted meanwhile.
-func announced(a *v1alpha1.ZaentrumAddon, path string) bool {
+func inPlanEffects(a *v1alpha1.ZaentrumAddon, path string) bool {
 	return a.Spec.Suspend && a.Status.Plan != nil && slices.Contains(a.Status.Plan.Effects, plan.Generates(path))
 }
 
@@ -153,7 +153,7 @@ func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAd
 		return nil, fault.New(fault.NameTaken, "Secret %s exists and is not labelled %s=%s", key.Name, v1alpha1.LabelAddon, a.Name).
 			WithHint("label it, or delete it")
 	}
-	if s.GetDeletionTimestamp() == nil && (kept(s) || ownedBy(s, a) || len(s.GetOwnerReferences()) == 0) {
+	if s.GetDeletionTimestamp() == nil && (isKept(s) || ownedBy(s, a) || len(s.GetOwnerReferences()) == 0) {
 		return s, nil
 	}
 	// It belonged to an addon of this name that was removed, and is on its way out. A new value now could
@@ -176,7 +176,7 @@ func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAd
 	// The Secret may be missing because it was collected with the addon, which the cache has not seen go.
 	switch there, err := r.engine.Cluster.Alive(ctx, owner(a)); {
 	case err != nil:
-		return notKept(s.Name, err)
+		return storeError(s.Name, err)
 	case !there:
 		return &engine.Waiting{What: "waiting for the addon to be gone", After: 100 * time.Millisecond}
 	}
@@ -184,12 +184,12 @@ func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if apierrors.IsAlreadyExists(err) { // somebody was faster, and theirs counts
 		return &engine.Waiting{What: "reading the generated values again", After: 100 * time.Millisecond}
 	}
-	return notKept(s.Name, err)
+	return storeError(s.Name, err)
 }
 
-// notKept is the fault of generated values that the cluster does not take: without its text, and told in the
+// storeError is the fault of generated values that the cluster does not take: without its text, and told in the
 // status, since nothing can be planned with values that would be others the next time.
-func notKept(name string, err error) error {
+func storeError(name string, err error) error {
 	if err == nil {
 		return nil
 	}
@@ -213,8 +213,8 @@ func (r *reconciler) extendGenerated(ctx context.Context, s *unstructured.Unstru
 		}
 	}
 	err := r.client.Patch(ctx, s, before)
-	if err != nil && gone(err) {
+	if err != nil && isStale(err) {
 		return &engine.Waiting{What: "reading the generated values again", After: 100 * time.Millisecond}
 	}
-	return notKept(s.GetName(), err)
+	return storeError(s.GetName(), err)
 }

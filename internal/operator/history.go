@@ -14,32 +14,32 @@ import (
 )
 
 const (
-	// maxKeptValues is the longest document of plain values that is remembered: a status has room for some.
-	maxKeptValues = 16 << 10
-	// minKeptSecret is the shortest secret value that plain values are searched for. Shorter ones stand in them by
+	// maxHistoryValuesBytes is the longest document of plain values that is remembered: a status has room for some.
+	maxHistoryValuesBytes = 16 << 10
+	// minHistorySecretLength is the shortest secret value that plain values are searched for. Shorter ones stand in them by
 	// accident, and they are those of the resource's spec, which shows them anyway.
-	minKeptSecret = 8
+	minHistorySecretLength = 8
 )
 
-// remember is the history after an apply. It changes only with what is installed, so that no status is written for it
+// updateHistory is the history after an apply. It changes only with what is installed, so that no status is written for it
 // alone: the write that tells of a new chart or new values carries it.
-func remember(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) []v1alpha1.Installation {
+func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) []v1alpha1.Installation {
 	if len(history) > 0 && history[0].Generation == a.Generation && history[0].Chart == *o.applied {
 		return history
 	}
-	one := v1alpha1.Installation{
+	revision := v1alpha1.Installation{
 		Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation,
 	}
 	if a.Spec.Values != nil && len(a.Spec.Values.Raw) > 0 {
-		one.Values = &runtime.RawExtension{Raw: compacted(a.Spec.Values.Raw)}
+		revision.Values = &runtime.RawExtension{Raw: compacted(a.Spec.Values.Raw)}
 	}
-	if one.Values != nil && (len(one.Values.Raw) > maxKeptValues || secretAmong(a, o.plan)) {
-		leaveValuesOut(&one)
+	if revision.Values != nil && (len(revision.Values.Raw) > maxHistoryValuesBytes || hasPlainSecret(a, o.plan)) {
+		omitValues(&revision)
 	}
-	if len(history) > 0 && sameInstallation(history[0], one) {
+	if len(history) > 0 && sameInstallation(history[0], revision) {
 		return history
 	}
-	history = append([]v1alpha1.Installation{one}, history...)
+	history = append([]v1alpha1.Installation{revision}, history...)
 	if len(history) <= v1alpha1.MaxHistory {
 		return history
 	}
@@ -74,14 +74,14 @@ func compacted(raw []byte) []byte {
 	return out.Bytes()
 }
 
-func leaveValuesOut(one *v1alpha1.Installation) {
-	if one.Values != nil {
-		one.Values, one.ValuesLeftOut = nil, true
+func omitValues(revision *v1alpha1.Installation) {
+	if revision.Values != nil {
+		revision.Values, revision.ValuesLeftOut = nil, true
 	}
 }
 
-// secretAmong tells whether a secret input is among the plain values.
-func secretAmong(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) bool {
+// hasPlainSecret tells whether a secret input is among the plain values.
+func hasPlainSecret(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) bool {
 	if p == nil {
 		return true
 	}
@@ -90,8 +90,8 @@ func secretAmong(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) bool {
 	return err != nil || problem != "" || len(schema.PlainSecrets(tree)) > 0
 }
 
-// amongValues tells whether a secret value stands in plain values.
-func (s *secrets) amongValues(v *runtime.RawExtension) bool {
+// foundInValues tells whether a secret value stands in plain values.
+func (s *secretSet) foundInValues(v *runtime.RawExtension) bool {
 	if v == nil {
 		return false
 	}
@@ -99,20 +99,20 @@ func (s *secrets) amongValues(v *runtime.RawExtension) bool {
 	if json.Unmarshal(v.Raw, &tree) != nil {
 		return true
 	}
-	return s.within(tree)
+	return s.foundIn(tree)
 }
 
-func (s *secrets) within(v any) bool {
+func (s *secretSet) foundIn(v any) bool {
 	switch v := v.(type) {
 	case string:
 		return slices.ContainsFunc(s.values, func(secret string) bool {
-			return len(secret) >= minKeptSecret && strings.Contains(v, secret)
+			return len(secret) >= minHistorySecretLength && strings.Contains(v, secret)
 		})
 	case []any:
-		return slices.ContainsFunc(v, s.within)
+		return slices.ContainsFunc(v, s.foundIn)
 	case map[string]any:
 		for _, item := range v {
-			if s.within(item) {
+			if s.foundIn(item) {
 				return true
 			}
 		}

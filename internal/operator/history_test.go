@@ -92,14 +92,14 @@ func TestNoSecretIsRemembered(t *testing.T) {
 	if got := remembers(a); got != "1-! 1-!" { // what is not remembered is not the same
 		t.Errorf("another one: %s", got)
 	}
-	install(a, "2", `{"x":"`+strings.Repeat("x", maxKeptValues)+`"}`, v1alpha1.PhaseReady, schema)
+	install(a, "2", `{"x":"`+strings.Repeat("x", maxHistoryValuesBytes)+`"}`, v1alpha1.PhaseReady, schema)
 	if got := remembers(a); !strings.HasPrefix(got, "2-! ") {
 		t.Errorf("long values: %.60s", got)
 	}
 	install(a, "3", `{"a":["url with c4n4ry-secret in it"]}`, v1alpha1.PhaseReady, schema)
-	known := &secrets{}
+	known := &secretSet{}
 	known.add("c4n4ry-secret")
-	known.clean(&a.Status)
+	known.redactStatus(&a.Status)
 	if got := remembers(a); !strings.HasPrefix(got, "3-! ") {
 		t.Errorf("a value that is a secret elsewhere: %s", got)
 	}
@@ -113,10 +113,10 @@ func TestTheHistoryMakesRoom(t *testing.T) {
 	t.Parallel()
 	a := &v1alpha1.ZaentrumAddon{}
 	for i := range v1alpha1.MaxHistory {
-		install(a, fmt.Sprint(i), fmt.Sprintf(`{"x%d":%q}`, i, strings.Repeat("x", maxKeptValues-100)), v1alpha1.PhaseReady, "")
+		install(a, fmt.Sprint(i), fmt.Sprintf(`{"x%d":%q}`, i, strings.Repeat("x", maxHistoryValuesBytes-100)), v1alpha1.PhaseReady, "")
 	}
 	a.Status.Plan.ValuesSchema = strings.Repeat("s", maxStatusBytes-40<<10)
-	if fit(&a.Status) {
+	if limitStatus(&a.Status) {
 		t.Error("more than the history was cut")
 	}
 	if got := remembers(a); got != "4-! 3-! 2-! 1-! 0-!" {

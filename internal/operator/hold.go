@@ -74,13 +74,13 @@ const publishedAgain = "the chart was published again"
 
 // text says it for the status and for an event. The reference, which may be long, comes last.
 func (m *moved) text(a *v1alpha1.ZaentrumAddon) string {
-	return fmt.Sprintf("%s, %s in place of %s: %s (%s)", publishedAgain, m.is, m.was, m.so, shown(a.Spec.Chart))
+	return fmt.Sprintf("%s, %s in place of %s: %s (%s)", publishedAgain, m.is, m.was, m.so, displayRef(a.Spec.Chart))
 }
 
 // lost is the fault of content that was planned and can be had nowhere any more: not from the cache, and not from
 // the registry, which has other content in its place.
 func (m *moved) lost(a *v1alpha1.ZaentrumAddon, cause error) error {
-	return fault.New(fault.Digest, "%s, %s in place of %s, which was planned and is not at hand any more (%s)", publishedAgain, m.is, m.was, shown(a.Spec.Chart)).
+	return fault.New(fault.Digest, "%s, %s in place of %s, which was planned and is not at hand any more (%s)", publishedAgain, m.is, m.was, displayRef(a.Spec.Chart)).
 		WithHint("to plan the new content: %s; what runs stays until then", planAgain(a)).Because(cause)
 }
 
@@ -93,8 +93,8 @@ func planAgain(a *v1alpha1.ZaentrumAddon) string {
 	return "zae addon upgrade " + a.Name + " " + flag + ", or suspend: true in the resource"
 }
 
-// shown is a chart source for people. The query of a link may be a credential.
-func shown(src v1alpha1.ChartSource) string {
+// displayRef is a chart source for people. The query of a link may be a credential.
+func displayRef(src v1alpha1.ChartSource) string {
 	ref, err := chart.ParseReference(src.Ref)
 	if err != nil {
 		return "the chart"
@@ -135,16 +135,16 @@ func (o *outcome) note(text string) {
 	if text == "" {
 		return
 	}
-	text = cut(text, maxMessage)
+	text = truncate(text, maxMessage)
 	o.plan.Warnings = append(o.plan.Warnings, text)
 	o.say(text)
 }
 
 // say adds a text to the message and the condition.
 func (o *outcome) say(text string) {
-	text = "; " + cut(text, maxMessage/2)
-	o.message = cut(o.message, maxMessage-len(text)) + text
-	o.planned.message = cut(o.planned.message, maxMessage-len(text)) + text
+	text = "; " + truncate(text, maxMessage/2)
+	o.message = truncate(o.message, maxMessage-len(text)) + text
+	o.planned.message = truncate(o.planned.message, maxMessage-len(text)) + text
 }
 
 // held is what hold found out.
@@ -212,9 +212,9 @@ func (r *reconciler) tellMoved(ctx context.Context, a *v1alpha1.ZaentrumAddon, b
 	if movedWarning(before.Plan, m.is) != "" {
 		return // it was told before a restart
 	}
-	text := cut(m.text(a), maxNote)
+	text := truncate(m.text(a), maxNote)
 	r.events.Eventf(a, nil, corev1.EventTypeWarning, reasonContentChanged, "Reconcile", "%s", text)
-	r.say(ctx, a, slog.LevelWarn, "content changed", slog.String("reason", text))
+	r.logAddon(ctx, a, slog.LevelWarn, "content changed", slog.String("reason", text))
 }
 
 // told remembers of which content an event told last. The zero value remembers nothing yet.

@@ -25,24 +25,24 @@ import (
 // How long a values Secret may stay that nothing references (contract §2): a client creates a Secret
 // before it points the addon at it, and must not lose that race.
 const (
-	unreferencedFor = 10 * time.Minute
-	ownerlessFor    = time.Hour // its addon does not exist
+	unreferencedTTL = 10 * time.Minute
+	orphanTTL       = time.Hour // its addon does not exist
 
-	// notedAfter is how long the moment is only remembered. A client creates a Secret just before it points the
+	// annotateAfter is how long the moment is only remembered. A client creates a Secret just before it points the
 	// addon at it: a note on the Secret would be two writes for nothing, at each change of a secret input.
-	notedAfter = 5 * time.Second
+	annotateAfter = 5 * time.Second
 
 	// clockSkew is how far the clocks of two operators may be apart. A moment that is later still is none: it is
 	// counted anew from now, so that a clock that was set right deletes nothing early and keeps nothing for years.
 	clockSkew = time.Minute
 )
 
-// janitor deletes the values Secrets of one addon that nothing references any more, and sees that those to keep belong to
+// secretCollector deletes the values Secrets of one addon that nothing references any more, and sees that those to keep belong to
 // nobody. The moment from which nothing did is kept on the Secret, so that a restart does not forget it.
-type janitor struct {
+type secretCollector struct {
 	client client.Client
 	live   client.Reader
-	sight  *sight
+	cache  *Cache
 	now    func() time.Time
 	log    *slog.Logger
 
@@ -52,27 +52,27 @@ type janitor struct {
 }
 
 // Reconcile looks at the values Secrets of an addon, if the operator may.
-func (j *janitor) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	if clear, _ := j.sight.clear(); !clear {
-		return ctrl.Result{RequeueAfter: afterEmptyCache}, nil
+func (c *secretCollector) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	if clear, _ := c.cache.Usable(); !clear {
+		return ctrl.Result{RequeueAfter: CacheRetry}, nil
 	}
-	result, err := j.reconcile(ctx, req)
+	result, err := c.reconcile(ctx, req)
 	if _, denied := apply.Denied(err); denied { // which access has told
-		return ctrl.Result{RequeueAfter: askAgainMost}, nil
+		return ctrl.Result{RequeueAfter: RBACRetry}, nil
 	}
 	return result, err
 }
 
 // reconcile looks at all values Secrets of the addon that req names, whether the addon exists or not.
-func (j *janitor) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	list, err := valuesSecrets(ctx, j.client, req.NamespacedName)
+func (c *secretCollector) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	list, err := valuesSecrets(ctx, c.client, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	j.forget(req.NamespacedName, list)
+	c.forget(req.NamespacedName, list)
 	var a *v1alpha1.ZaentrumAddon
 	found := &v1alpha1.ZaentrumAddon{}
-	switch err := j.client.Get(ctx, req.NamespacedName, found); {
+	switch err := c.client.Get(ctx, req.NamespacedName, found); {
 	case err == nil:
 		a = found
 	case !apierrors.IsNotFound(err):
@@ -84,13 +84,13 @@ func (j *janitor) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result,
 		if s.GetDeletionTimestamp() != nil {
 			continue
 		}
-		if kept(s) {
-			if err := j.release(ctx, req, s); err != nil {
+		if isKept(s) {
+			if err := c.orphan(ctx, req, s); err != nil {
 				return ctrl.Result{}, fmt.Errorf("values Secret %s: %w", s.GetName(), err)
 			}
 			continue
 		}
-		after, err := j.look(ctx, a, req, s)
+		after, err := c.collect(ctx, a, req, s)
 		if err != nil {
 			return ctrl.Result{}, fmt.Errorf("values Secret %s: %w", s.GetName(), err)
 		}
@@ -101,9 +101,9 @@ func (j *janitor) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result,
 	return ctrl.Result{RequeueAfter: next}, nil
 }
 
-// release takes the addon off the owners of a Secret that somebody labelled as kept after the addon had taken it: else it
+// orphan takes the addon off the owners of a Secret that somebody labelled as kept after the addon had taken it: else it
 // would go with the addon. One that no addon owns is not touched.
-func (j *janitor) release(ctx context.Context, req ctrl.Request, s *unstructured.Unstructured) error {
+func (c *secretCollector) orphan(ctx context.Context, req ctrl.Request, s *unstructured.Unstructured) error {
 	others := slices.DeleteFunc(s.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
 		return ref.APIVersion == v1alpha1.GroupVersion.String() && ref.Kind == v1alpha1.KindZaentrumAddon && ref.Name == req.Name
 	})
@@ -113,99 +113,99 @@ func (j *janitor) release(ctx context.Context, req ctrl.Request, s *unstructured
 	meta := metadataOf(s)
 	before := client.MergeFromWithOptions(meta.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	meta.SetOwnerReferences(others)
-	if err := j.client.Patch(ctx, meta, before); err != nil && !gone(err) {
+	if err := c.client.Patch(ctx, meta, before); err != nil && !isStale(err) {
 		return err
 	}
 	return nil
 }
 
-// look decides on one Secret, and answers when to look again.
-func (j *janitor) look(ctx context.Context, a *v1alpha1.ZaentrumAddon, req ctrl.Request, s *unstructured.Unstructured) (time.Duration, error) {
+// collect decides on one Secret, and answers when to look again.
+func (c *secretCollector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req ctrl.Request, s *unstructured.Unstructured) (time.Duration, error) {
 	stamp := s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince]
 	if a != nil && references(a, s.GetName()) {
-		j.settled(req.NamespacedName, s.GetUID())
+		c.settled(req.NamespacedName, s.GetUID())
 		if stamp == "" {
 			return 0, nil
 		}
-		return 0, j.stamp(ctx, s, nil)
+		return 0, c.stamp(ctx, s, nil)
 	}
-	limit := unreferencedFor
+	limit := unreferencedTTL
 	if a == nil {
-		limit = ownerlessFor
+		limit = orphanTTL
 	}
 	since, err := time.Parse(time.RFC3339, stamp)
 	if err != nil { // none, or not ours to understand
-		since := j.noticed(req.NamespacedName, s.GetUID())
-		if left := since.Add(notedAfter).Sub(j.now()); left > 0 {
+		since := c.noticed(req.NamespacedName, s.GetUID())
+		if left := since.Add(annotateAfter).Sub(c.now()); left > 0 {
 			return left, nil
 		}
-		return limit, j.stamp(ctx, s, ptr.To(since.UTC().Format(time.RFC3339)))
+		return limit, c.stamp(ctx, s, ptr.To(since.UTC().Format(time.RFC3339)))
 	}
-	if now := j.now(); since.After(now.Add(clockSkew)) { // a clock was wrong then, or is now
-		return limit, j.stamp(ctx, s, ptr.To(now.UTC().Format(time.RFC3339)))
+	if now := c.now(); since.After(now.Add(clockSkew)) { // a clock was wrong then, or is now
+		return limit, c.stamp(ctx, s, ptr.To(now.UTC().Format(time.RFC3339)))
 	}
-	if left := since.Add(limit).Sub(j.now()); left > 0 {
+	if left := since.Add(limit).Sub(c.now()); left > 0 {
 		return left, nil
 	}
 	// Before anything is lost, ask the cluster itself.
 	live := &v1alpha1.ZaentrumAddon{}
-	switch err := j.live.Get(ctx, req.NamespacedName, live); {
+	switch err := c.live.Get(ctx, req.NamespacedName, live); {
 	case err == nil && references(live, s.GetName()):
 		return time.Minute, nil
 	case err == nil && a == nil:
-		return unreferencedFor, nil // the addon exists again
+		return unreferencedTTL, nil // the addon exists again
 	case err != nil && !apierrors.IsNotFound(err):
 		return 0, err
 	}
-	err = j.client.Delete(ctx, metadataOf(s), client.Preconditions{UID: ptr.To(s.GetUID()), ResourceVersion: ptr.To(s.GetResourceVersion())})
-	if err != nil && !gone(err) {
+	err = c.client.Delete(ctx, metadataOf(s), client.Preconditions{UID: ptr.To(s.GetUID()), ResourceVersion: ptr.To(s.GetResourceVersion())})
+	if err != nil && !isStale(err) {
 		return 0, err
 	}
-	j.log.Info("values Secret deleted", telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "secret", s.GetName(), "since", stamp)
+	c.log.Info("values Secret deleted", telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "secret", s.GetName(), "since", stamp)
 	return 0, nil
 }
 
 // noticed is when the Secret was first seen without a reference.
-func (j *janitor) noticed(addon types.NamespacedName, secret types.UID) time.Time {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	now := j.now()
-	if since, ok := j.since[addon][secret]; ok && !since.After(now) {
+func (c *secretCollector) noticed(addon types.NamespacedName, secret types.UID) time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	now := c.now()
+	if since, ok := c.since[addon][secret]; ok && !since.After(now) {
 		return since
 	}
-	if j.since == nil {
-		j.since = map[types.NamespacedName]map[types.UID]time.Time{}
+	if c.since == nil {
+		c.since = map[types.NamespacedName]map[types.UID]time.Time{}
 	}
-	if j.since[addon] == nil {
-		j.since[addon] = map[types.UID]time.Time{}
+	if c.since[addon] == nil {
+		c.since[addon] = map[types.UID]time.Time{}
 	}
-	j.since[addon][secret] = now
+	c.since[addon][secret] = now
 	return now
 }
 
 // settled forgets that a Secret was seen without a reference.
-func (j *janitor) settled(addon types.NamespacedName, secret types.UID) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	delete(j.since[addon], secret)
+func (c *secretCollector) settled(addon types.NamespacedName, secret types.UID) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.since[addon], secret)
 }
 
 // forget drops what is remembered of Secrets that are no more, or on which it is noted.
-func (j *janitor) forget(addon types.NamespacedName, secrets []unstructured.Unstructured) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	maps.DeleteFunc(j.since[addon], func(uid types.UID, _ time.Time) bool {
+func (c *secretCollector) forget(addon types.NamespacedName, secrets []unstructured.Unstructured) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	maps.DeleteFunc(c.since[addon], func(uid types.UID, _ time.Time) bool {
 		return !slices.ContainsFunc(secrets, func(s unstructured.Unstructured) bool {
 			return s.GetUID() == uid && s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince] == ""
 		})
 	})
-	if len(j.since[addon]) == 0 {
-		delete(j.since, addon)
+	if len(c.since[addon]) == 0 {
+		delete(c.since, addon)
 	}
 }
 
 // stamp sets or, with nil, removes the moment from which nothing referenced the Secret.
-func (j *janitor) stamp(ctx context.Context, s *unstructured.Unstructured, moment *string) error {
+func (c *secretCollector) stamp(ctx context.Context, s *unstructured.Unstructured, moment *string) error {
 	meta := metadataOf(s)
 	before := client.MergeFromWithOptions(meta.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	annotations := meta.GetAnnotations()
@@ -218,7 +218,7 @@ func (j *janitor) stamp(ctx context.Context, s *unstructured.Unstructured, momen
 		annotations[v1alpha1.AnnotationUnreferencedSince] = *moment
 	}
 	meta.SetAnnotations(annotations)
-	if err := j.client.Patch(ctx, meta, before); err != nil && !gone(err) {
+	if err := c.client.Patch(ctx, meta, before); err != nil && !isStale(err) {
 		return err
 	}
 	return nil

@@ -247,11 +247,11 @@ func (h *house) operator(cacheDir string) (stop func()) {
 	go func() {
 		done <- operator.Run(ctx, operator.Options{
 			Config: config, Namespaces: []string{h.namespace}, Fetcher: counted, Worker: counted,
-			MetricsAddr: "0", ProbeAddr: "0", Now: h.clock.now, Patience: h.patience,
+			MetricsAddr: "0", ProbeAddr: "0", Now: h.clock.now, FetchWait: h.patience,
 			Log: logger, Telemetry: told,
 			LeaderElection: h.elect, Resync: h.resync,
 			// Two operators in one process would register the same controller names.
-			AnyName: true,
+			SkipNameValidation: true,
 		})
 	}()
 	var once sync.Once

@@ -91,13 +91,13 @@ type Options struct {
 	// Resync is how long an addon may go without a reconcile, at most; five minutes by default.
 	Resync  time.Duration
 	Workers int // addons worked on at the same time in each of Namespaces; 8 by default
-	// Patience is how long a reconcile waits for a registry before it makes room for other addons; half a second by
+	// FetchWait is how long a reconcile waits for a registry before it makes room for other addons; half a second by
 	// default.
-	Patience time.Duration
+	FetchWait time.Duration
 
-	// AnyName allows a second operator in this process, as tests have; the metrics of controllers are told apart by
+	// SkipNameValidation allows a second operator in this process, as tests have; the metrics of controllers are told apart by
 	// nothing.
-	AnyName bool
+	SkipNameValidation bool
 
 	// Telemetry is told what happens; by default it is there, and nobody sees it.
 	Telemetry *telemetry.Operator
@@ -115,8 +115,8 @@ func (o *Options) defaults() (err error) {
 	if o.Workers == 0 {
 		o.Workers = 8
 	}
-	if o.Patience == 0 {
-		o.Patience = patience
+	if o.FetchWait == 0 {
+		o.FetchWait = defaultFetchWait
 	}
 	if o.Now == nil {
 		o.Now = time.Now
@@ -180,7 +180,7 @@ func cacheOptions(namespace string) cache.Options {
 	belongs, err := labels.NewRequirement(v1alpha1.LabelAddon, "exists", nil)
 	utilruntime.Must(err)
 	selector := labels.NewSelector().Add(*belongs)
-	o := cache.Options{ByObject: map[client.Object]cache.ByObject{}, DefaultTransform: lean}
+	o := cache.Options{ByObject: map[client.Object]cache.ByObject{}, DefaultTransform: stripMetadata}
 	for _, gvk := range Kinds {
 		o.ByObject[object(gvk)] = cache.ByObject{Label: selector, Transform: apply.Compact(v1alpha1.ReservedPrefix)}
 	}
@@ -191,9 +191,9 @@ func cacheOptions(namespace string) cache.Options {
 	return o
 }
 
-// lean leaves out of a resource what nobody reads: who holds which field, and kubectl's copy of it. What is in a
+// stripMetadata leaves out of a resource what nobody reads: who holds which field, and kubectl's copy of it. What is in a
 // cache already comes by again, and must not be written to.
-func lean(o any) (any, error) {
+func stripMetadata(o any) (any, error) {
 	m, err := meta.Accessor(o)
 	if err != nil {
 		return o, nil //nolint:nilerr // no object, such as the note of one that is gone
@@ -226,11 +226,11 @@ func object(gvk schema.GroupVersionKind) *unstructured.Unstructured {
 // setup has the manager work in a namespace, or in all, from what its caches hold, with the rights that there are. It
 // answers with what waits for all that runs beside the manager.
 func setup(ctx context.Context, mgr ctrl.Manager, told events.EventRecorder, o Options, namespace string) (wait func(), err error) {
-	sight, ok := mgr.GetCache().(*sight)
+	sight, ok := mgr.GetCache().(*Cache)
 	if !ok {
 		return nil, errors.New("the manager has other caches")
 	}
-	pods, err := newPodWatch(mgr.GetConfig(), mgr.GetHTTPClient(), sight.access)
+	pods, err := newPodWatch(mgr.GetConfig(), mgr.GetHTTPClient(), sight.rbac)
 	if err != nil {
 		return nil, err
 	}
@@ -247,7 +247,7 @@ func setup(ctx context.Context, mgr ctrl.Manager, told events.EventRecorder, o O
 		Known:        stillThere(mgr.GetCache(), wholeAddon),
 		// Values objects carry the label too; this package looks after them.
 		ReservedPrefix: v1alpha1.ReservedPrefix,
-		OwnPods:        pods.of,
+		OwnPods:        pods.list,
 	}
 	for _, gvk := range Kinds {
 		if err := mgr.GetFieldIndexer().IndexField(ctx, object(gvk), indexAddon, labelledAddon); err != nil {
@@ -257,7 +257,7 @@ func setup(ctx context.Context, mgr ctrl.Manager, told events.EventRecorder, o O
 	if err := sight.follow(ctx); err != nil {
 		return nil, err
 	}
-	fetcher := newPatientFetcher(ctx, o.Fetcher, o.Patience, o.Now, o.Telemetry.Fetch)
+	fetcher := newAsyncFetcher(ctx, o.Fetcher, o.FetchWait, o.Now, o.Telemetry.Fetch)
 	r := &reconciler{
 		sight:  sight,
 		client: mgr.GetClient(),
@@ -273,7 +273,7 @@ func setup(ctx context.Context, mgr ctrl.Manager, told events.EventRecorder, o O
 
 		telemetry: o.Telemetry, log: o.Log,
 	}
-	if r.ending, err = newEnding(mgr, namespace); err != nil {
+	if r.namespace, err = newNamespaceWatch(mgr, namespace); err != nil {
 		return nil, err
 	}
 	addons := ctrl.NewControllerManagedBy(mgr).
@@ -288,14 +288,14 @@ func setup(ctx context.Context, mgr ctrl.Manager, told events.EventRecorder, o O
 	for _, gvk := range Kinds {
 		addons = addons.Watches(object(gvk), handler.EnqueueRequestsFromMapFunc(addonByLabel))
 	}
-	if r.ending != nil {
-		addons = addons.WatchesRawSource(r.ending.source())
+	if r.namespace != nil {
+		addons = addons.WatchesRawSource(r.namespace.source())
 	}
 	if err := addons.Complete(r); err != nil {
 		return nil, err
 	}
 
-	j := &janitor{client: mgr.GetClient(), live: mgr.GetAPIReader(), sight: sight, now: o.Now, log: o.Log}
+	j := &secretCollector{client: mgr.GetClient(), live: mgr.GetAPIReader(), cache: sight, now: o.Now, log: o.Log}
 	err = ctrl.NewControllerManagedBy(mgr).
 		Named("values-secrets").
 		WithOptions(controller.Options{LogConstructor: logged(mgr.GetLogger(), "values-secrets"), RateLimiter: afterErrors(o.Resync)}).
@@ -306,23 +306,23 @@ func setup(ctx context.Context, mgr ctrl.Manager, told events.EventRecorder, o O
 		return nil, err
 	}
 
-	if err := mgr.Add(&standby{addons: mgr.GetCache(), sight: sight, charts: o.Fetcher, elected: mgr.Elected(), every: o.Resync}); err != nil {
+	if err := mgr.Add(&prefetcher{addons: mgr.GetCache(), cache: sight, charts: o.Fetcher, elected: mgr.Elected(), every: o.Resync}); err != nil {
 		return nil, err
 	}
 	return func() {
-		fetcher.rest()
+		fetcher.drain()
 		pods.wait()
 	}, nil
 }
 
 // observe has the metrics of a namespace's addons read from the caches. An operator that does not lead has none to read.
-func observe(mgr ctrl.Manager, namespace string, access *access, t *telemetry.Operator) {
+func observe(mgr ctrl.Manager, namespace string, access *RBAC, t *telemetry.Operator) {
 	for _, gvk := range Kinds {
 		t.Kinds(gvk.Kind)
 	}
 	t.Watch(telemetry.Addons{
 		Namespace: namespace,
-		Lacking:   func() int { return len(access.problems()) },
+		Lacking:   func() int { return len(access.Problems()) },
 		Leading: func() bool {
 			select {
 			case <-mgr.Elected():

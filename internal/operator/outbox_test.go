@@ -52,17 +52,17 @@ func TestAnEndWaitsForEventsOnTheirWay(t *testing.T) {
 		"one is on its way":      {told: []string{"Ready"}, takes: 300 * time.Millisecond, took: 300 * time.Millisecond, got: 1},
 		"several":                {told: []string{"Ready", "Degraded", "Failed"}, takes: 300 * time.Millisecond, took: 300 * time.Millisecond, got: 3},
 		"one was sent":           {told: []string{"Ready"}, takes: 300 * time.Millisecond, ends: time.Minute, got: 1},
-		"nobody answers":         {told: []string{"Ready"}, takes: time.Hour, took: finishWithin},
-		"one is only counted":    {told: []string{"Ready", "Ready", "Ready"}, took: beginWithin, got: 2},
+		"nobody answers":         {told: []string{"Ready"}, takes: time.Hour, took: drainTimeout},
+		"one is only counted":    {told: []string{"Ready", "Ready", "Ready"}, took: dispatchTimeout, got: 2},
 		"one was counted before": {told: []string{"Ready", "Ready", "Ready"}, ends: time.Minute, got: 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) { // which fails when something goes on
 				s := sink{takes: c.takes, got: make(chan string, 10)}
-				o := &outbox{sink: s}
+				o := &eventRecorder{sink: s}
 				o.broadcaster = events.NewBroadcaster(o)
 				o.EventRecorder = o.broadcaster.NewRecorder(Scheme(), "test")
-				stop, err := o.open(slog.New(slog.DiscardHandler))
+				stop, err := o.start(slog.New(slog.DiscardHandler))
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -14,28 +14,28 @@ import (
 // How long a reconcile waits for a registry before it makes room for other addons, by default, and how soon it looks
 // again.
 const (
-	patience      = 500 * time.Millisecond
-	afterPatience = time.Second
+	defaultFetchWait  = 500 * time.Millisecond
+	fetchPollInterval = time.Second
 )
 
-// patientFetcher lets a slow registry hold up nobody but its own addons: a fetch that takes long goes on by
+// asyncFetcher lets a slow registry hold up nobody but its own addons: a fetch that takes long goes on by
 // itself, and the reconcile that asked for it ends as waiting and asks again.
-type patientFetcher struct {
-	fetcher  Fetcher
-	base     context.Context //nolint:containedctx // of the operator: a fetch outlives the reconcile that started it
-	patience time.Duration
-	now      func() time.Time
-	watch    func(context.Context) (end func(error)) // of each fetch
-	running  sync.WaitGroup
+type asyncFetcher struct {
+	fetcher Fetcher
+	base    context.Context //nolint:containedctx // of the operator: a fetch outlives the reconcile that started it
+	maxWait time.Duration
+	now     func() time.Time
+	observe func(context.Context) (end func(error)) // of each fetch
+	running sync.WaitGroup
 
 	mu      sync.Mutex
-	pending map[wanted]*pendingFetch
+	pending map[fetchKey]*pendingFetch
 }
 
-// wanted is a chart, or only which one it is.
-type wanted struct {
-	src  v1alpha1.ChartSource
-	look bool
+// fetchKey is a chart, or only which one it is.
+type fetchKey struct {
+	src        v1alpha1.ChartSource
+	digestOnly bool
 }
 
 type pendingFetch struct {
@@ -46,21 +46,21 @@ type pendingFetch struct {
 	at      time.Time // when it was done
 }
 
-func newPatientFetcher(base context.Context, fetcher Fetcher, patience time.Duration, now func() time.Time, watch func(context.Context) func(error)) *patientFetcher {
-	return &patientFetcher{fetcher: fetcher, base: base, patience: patience, now: now, watch: watch, pending: map[wanted]*pendingFetch{}}
+func newAsyncFetcher(base context.Context, fetcher Fetcher, maxWait time.Duration, now func() time.Time, observe func(context.Context) func(error)) *asyncFetcher {
+	return &asyncFetcher{fetcher: fetcher, base: base, maxWait: maxWait, now: now, observe: observe, pending: map[fetchKey]*pendingFetch{}}
 }
 
 // Fetch answers with the archive, the fault, or an engine.Waiting.
-func (f *patientFetcher) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
-	return f.wait(ctx, wanted{src: src})
+func (f *asyncFetcher) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
+	return f.wait(ctx, fetchKey{src: src})
 }
 
 // Look answers as Fetch does; the archive may be without its bytes.
-func (f *patientFetcher) Look(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
-	return f.wait(ctx, wanted{src: src, look: true})
+func (f *asyncFetcher) Look(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
+	return f.wait(ctx, fetchKey{src: src, digestOnly: true})
 }
 
-func (f *patientFetcher) wait(ctx context.Context, w wanted) (*chart.Archive, error) {
+func (f *asyncFetcher) wait(ctx context.Context, w fetchKey) (*chart.Archive, error) {
 	p := f.join(ctx, w)
 	select {
 	case <-p.done:
@@ -78,15 +78,15 @@ func (f *patientFetcher) wait(ctx context.Context, w wanted) (*chart.Archive, er
 		f.mu.Unlock()
 		return p.archive, p.err
 	default:
-		return nil, &engine.Waiting{What: "waiting for the registry of " + shown(w.src), After: afterPatience}
+		return nil, &engine.Waiting{What: "waiting for the registry of " + displayRef(w.src), After: fetchPollInterval}
 	}
 }
 
-func (f *patientFetcher) join(ctx context.Context, w wanted) *pendingFetch {
+func (f *asyncFetcher) join(ctx context.Context, w fetchKey) *pendingFetch {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for other, p := range f.pending {
-		if p.old(f.now()) { // or what nobody comes for would be kept for ever
+		if p.abandoned(f.now()) { // or what nobody comes for would be kept for ever
 			delete(f.pending, other)
 		}
 	}
@@ -97,18 +97,18 @@ func (f *patientFetcher) join(ctx context.Context, w wanted) *pendingFetch {
 	f.pending[w] = p
 	// Whoever asks for it again does not wait once more: many addons of a registry that is silent would take all workers by
 	// turns.
-	timer := time.AfterFunc(f.patience, func() { close(p.late) })
+	timer := time.AfterFunc(f.maxWait, func() { close(p.late) })
 	f.running.Go(func() {
 		defer close(p.done)
 		defer timer.Stop()
 		defer func() {
 			if v := recover(); v != nil {
-				p.archive, p.err, p.at = nil, fault.Recovered(v, "the chart of %s: fetching it failed inside zae", shown(w.src)), f.now()
+				p.archive, p.err, p.at = nil, fault.Recovered(v, "the chart of %s: fetching it failed inside zae", displayRef(w.src)), f.now()
 			}
 		}()
-		end := f.watch(ctx) // which is only asked whose fetch it is
+		end := f.observe(ctx) // which is only asked whose fetch it is
 		get := f.fetcher.Fetch
-		if w.look {
+		if w.digestOnly {
 			get = f.fetcher.Look
 		}
 		p.archive, p.err = get(f.base, w.src)
@@ -118,8 +118,8 @@ func (f *patientFetcher) join(ctx context.Context, w wanted) *pendingFetch {
 	return p
 }
 
-// old tells that a fetch was done long ago, and nobody came for it.
-func (p *pendingFetch) old(now time.Time) bool {
+// abandoned tells that a fetch was done long ago, and nobody came for it.
+func (p *pendingFetch) abandoned(now time.Time) bool {
 	select {
 	case <-p.done:
 		return now.Sub(p.at) > time.Minute
@@ -128,5 +128,5 @@ func (p *pendingFetch) old(now time.Time) bool {
 	}
 }
 
-// rest returns when no fetch is under way any more; the base context must have ended.
-func (f *patientFetcher) rest() { f.running.Wait() }
+// drain returns when no fetch is under way any more; the base context must have ended.
+func (f *asyncFetcher) drain() { f.running.Wait() }

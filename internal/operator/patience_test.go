@@ -45,12 +45,12 @@ func TestAFetchThatIsNotWaitedForIsDroppedInTheEnd(t *testing.T) {
 		var mu sync.Mutex
 		at := time.Unix(0, 0)
 		ctx, cancel := context.WithCancel(t.Context())
-		f := newPatientFetcher(ctx, g, patience, func() time.Time {
+		f := newAsyncFetcher(ctx, g, defaultFetchWait, func() time.Time {
 			mu.Lock()
 			defer mu.Unlock()
 			return at
 		}, unwatched)
-		defer f.rest()
+		defer f.drain()
 		defer cancel()
 		src := v1alpha1.ChartSource{Ref: "oci://registry.example.org/example", Version: "1"}
 		_, err := f.Fetch(t.Context(), src)
@@ -73,12 +73,12 @@ func TestAFetchThatIsNotWaitedForIsDroppedInTheEnd(t *testing.T) {
 			t.Errorf("%d are kept that were come for", len(f.pending))
 		}
 		// What nobody comes for is dropped after a while.
-		<-f.join(t.Context(), wanted{src: src}).done
+		<-f.join(t.Context(), fetchKey{src: src}).done
 		mu.Lock()
 		at = at.Add(2 * time.Minute)
 		mu.Unlock()
-		<-f.join(t.Context(), wanted{src: v1alpha1.ChartSource{Ref: "oci://registry.example.org/other", Version: "1"}}).done
-		if _, kept := f.pending[wanted{src: src}]; kept || len(f.pending) != 1 {
+		<-f.join(t.Context(), fetchKey{src: v1alpha1.ChartSource{Ref: "oci://registry.example.org/other", Version: "1"}}).done
+		if _, kept := f.pending[fetchKey{src: src}]; kept || len(f.pending) != 1 {
 			t.Errorf("%d are kept", len(f.pending))
 		}
 	})
@@ -97,8 +97,8 @@ func (b brokenFetcher) Look(ctx context.Context, src v1alpha1.ChartSource) (*cha
 
 func TestAPanicInAFetchIsAFaultOfThatFetch(t *testing.T) {
 	t.Parallel()
-	f := newPatientFetcher(t.Context(), brokenFetcher{}, time.Minute, time.Now, unwatched)
-	defer f.rest()
+	f := newAsyncFetcher(t.Context(), brokenFetcher{}, time.Minute, time.Now, unwatched)
+	defer f.drain()
 	src := v1alpha1.ChartSource{Ref: "oci://registry.example.org/example", Version: "1"}
 	_, err := f.Fetch(t.Context(), src)
 	p, ok := errors.AsType[*fault.Panic](err)

@@ -29,18 +29,18 @@ import (
 // watch pods there are none, and what runs is judged by Deployments and Jobs alone.
 type podWatch struct {
 	client corev1client.PodsGetter
-	access *access
+	access *RBAC
 
-	seen    atomic.Pointer[toolscache.SharedIndexInformer] // nil: no pods can be seen
-	decided chan struct{}                                  // closed once it is known whether any can be
-	decide  sync.Once
-	running sync.WaitGroup
+	informer atomic.Pointer[toolscache.SharedIndexInformer] // nil: no pods can be seen
+	synced   chan struct{}                                  // closed once it is known whether any can be
+	syncOnce sync.Once
+	running  sync.WaitGroup
 }
 
-// afterNoRight is how soon to see whether a right that was missing is there.
-const afterNoRight = 5 * time.Second
+// podWatchRetry is how soon to see whether a right that was missing is there.
+const podWatchRetry = 5 * time.Second
 
-func newPodWatch(config *rest.Config, client *http.Client, access *access) (*podWatch, error) {
+func newPodWatch(config *rest.Config, client *http.Client, access *RBAC) (*podWatch, error) {
 	config = rest.CopyConfig(config)
 	config.ContentType = runtime.ContentTypeProtobuf
 	config.AcceptContentTypes = runtime.ContentTypeProtobuf + "," + runtime.ContentTypeJSON
@@ -48,12 +48,12 @@ func newPodWatch(config *rest.Config, client *http.Client, access *access) (*pod
 	if err != nil {
 		return nil, err
 	}
-	return &podWatch{client: c, access: access, decided: make(chan struct{})}, nil
+	return &podWatch{client: c, access: access, synced: make(chan struct{})}, nil
 }
 
-// of are an addon's pods as they were seen last. They must not be changed.
-func (w *podWatch) of(namespace, addon string) []*corev1.Pod {
-	informer := w.seen.Load()
+// list are an addon's pods as they were seen last. They must not be changed.
+func (w *podWatch) list(namespace, addon string) []*corev1.Pod {
+	informer := w.informer.Load()
 	if informer == nil {
 		return nil
 	}
@@ -94,7 +94,7 @@ func (w *podWatch) Start(ctx context.Context, q queue) error {
 // WaitForSync waits until it is known which pods there are, or that they cannot be seen.
 func (w *podWatch) WaitForSync(ctx context.Context) error {
 	select {
-	case <-w.decided:
+	case <-w.synced:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
@@ -105,18 +105,18 @@ func (w *podWatch) WaitForSync(ctx context.Context) error {
 func (w *podWatch) wait() { w.running.Wait() }
 
 func (w *podWatch) run(ctx context.Context, q queue) {
-	ticker := time.NewTicker(afterNoRight)
+	ticker := time.NewTicker(podWatchRetry)
 	defer ticker.Stop()
 	for {
 		w.watch(ctx, q)
 		if ctx.Err() == nil {
-			w.blind(q)
+			w.disable(q)
 		}
 		// Whether the right is still missing is asked by what knows of all rights, not here.
 		for again := false; !again; {
 			select {
 			case <-ticker.C:
-				again = !w.access.misses("pods")
+				again = !w.access.Denies("pods")
 			case <-ctx.Done():
 				return
 			}
@@ -145,19 +145,19 @@ func (w *podWatch) watch(ctx context.Context, q queue) {
 	var running sync.WaitGroup
 	running.Go(func() { informer.RunWithContext(ctx) })
 	if toolscache.WaitForCacheSync(ctx.Done(), informer.HasSynced) {
-		w.seen.Store(&informer)
-		wakeAll(q, informer) // what was told before was told of pods that were not to be had yet
-		w.decide.Do(func() { close(w.decided) })
+		w.informer.Store(&informer)
+		enqueueAll(q, informer) // what was told before was told of pods that were not to be had yet
+		w.syncOnce.Do(func() { close(w.synced) })
 	}
 	running.Wait()
 }
 
-// blind is when pods cannot be seen, any more or at all.
-func (w *podWatch) blind(q queue) {
-	if before := w.seen.Swap(nil); before != nil {
-		wakeAll(q, *before)
+// disable is when pods cannot be seen, any more or at all.
+func (w *podWatch) disable(q queue) {
+	if before := w.informer.Swap(nil); before != nil {
+		enqueueAll(q, *before)
 	}
-	w.decide.Do(func() { close(w.decided) })
+	w.syncOnce.Do(func() { close(w.synced) })
 }
 
 func (w *podWatch) listWatch() toolscache.ListerWatcher {
@@ -193,32 +193,32 @@ func podEvents(q queue) toolscache.ResourceEventHandler {
 		p, _ := item.(*corev1.Pod)
 		return p
 	}
-	tell := func(before, after *corev1.Pod) {
+	changed := func(before, after *corev1.Pod) {
 		if !apply.PodChanged(before, after) {
 			return
 		}
 		if after != nil {
-			wake(q, after)
+			enqueue(q, after)
 		} else {
-			wake(q, before)
+			enqueue(q, before)
 		}
 	}
 	return toolscache.ResourceEventHandlerFuncs{
-		AddFunc:    func(item any) { tell(nil, pod(item)) },
-		UpdateFunc: func(before, after any) { tell(pod(before), pod(after)) },
-		DeleteFunc: func(item any) { tell(pod(item), nil) },
+		AddFunc:    func(item any) { changed(nil, pod(item)) },
+		UpdateFunc: func(before, after any) { changed(pod(before), pod(after)) },
+		DeleteFunc: func(item any) { changed(pod(item), nil) },
 	}
 }
 
-// wakeAll wakes the addons whose pods say anything.
-func wakeAll(q queue, informer toolscache.SharedIndexInformer) {
+// enqueueAll wakes the addons whose pods say anything.
+func enqueueAll(q queue, informer toolscache.SharedIndexInformer) {
 	for _, item := range informer.GetStore().List() {
 		if p, ok := item.(*corev1.Pod); ok && apply.PodChanged(p, nil) {
-			wake(q, p)
+			enqueue(q, p)
 		}
 	}
 }
 
-func wake(q queue, p *corev1.Pod) {
+func enqueue(q queue, p *corev1.Pod) {
 	q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: p.Namespace, Name: p.Labels[v1alpha1.LabelAddon]}})
 }

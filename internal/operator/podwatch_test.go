@@ -204,7 +204,7 @@ func TestWithoutTheRightToPodsAnOperatorGoesOn(t *testing.T) {
 	h := newHouse(t)
 	h.stop()
 	rules := inFile[rbacv1.Role](t, "operator.yaml", "Role")[0].Rules
-	h.grant(without(rules, granted{"watch", "pods"}))
+	h.grant(withoutOwner(rules, granted{"watch", "pods"}))
 	h.bind(h.namespace)
 	h.as = "system:serviceaccount:" + h.namespace + ":zae-operator"
 	h.start()

@@ -21,13 +21,13 @@ func serveProbes(ctx context.Context, addr string, shards []*shard) error {
 		return fmt.Errorf("probes: %w", err)
 	}
 	mux := http.NewServeMux()
-	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { answer(w, nil) })
+	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { writeProbe(w, nil) })
 	mux.HandleFunc("/readyz", func(w http.ResponseWriter, _ *http.Request) {
 		var problems []string
 		for _, s := range shards {
 			problems = append(problems, s.problems()...)
 		}
-		answer(w, problems)
+		writeProbe(w, problems)
 	})
 	srv := &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute, MaxHeaderBytes: 16 << 10}
 	stopped := context.AfterFunc(ctx, func() { _ = srv.Close() })
@@ -38,7 +38,7 @@ func serveProbes(ctx context.Context, addr string, shards []*shard) error {
 	return nil
 }
 
-func answer(w http.ResponseWriter, problems []string) {
+func writeProbe(w http.ResponseWriter, problems []string) {
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	if len(problems) == 0 {
 		_, _ = w.Write([]byte("ok\n"))

@@ -33,7 +33,7 @@ import (
 type reconciler struct {
 	client  client.Client // reads from the caches
 	live    client.Reader // reads from the cluster
-	sight   *sight
+	sight   *Cache
 	charts  Fetcher // also the engine's
 	engine  *engine.Engine
 	events  events.EventRecorder
@@ -48,7 +48,7 @@ type reconciler struct {
 	// dependents is what of the objects depends on secrets.
 	dependents dependents
 	fresh      fresh // generated values that nothing runs with yet
-	ending     *ending
+	namespace  *namespaceWatch
 	// over tells that the operator was told to end: what fails from then on may fail because of that.
 	over func() bool
 
@@ -103,7 +103,7 @@ func (r *reconciler) bring(ctx context.Context, a *v1alpha1.ZaentrumAddon) (ctrl
 	if a.DeletionTimestamp != nil {
 		return ctrl.Result{}, r.finalize(ctx, a)
 	}
-	if wrote, err := r.holdFinalizer(ctx, a); err != nil || wrote {
+	if wrote, err := r.syncFinalizer(ctx, a); err != nil || wrote {
 		return requeueOnConflict(ctrl.Result{RequeueAfter: afterStaleCache}, err)
 	}
 	made, seen, err := r.look(ctx, a)
@@ -190,7 +190,7 @@ func (r *reconciler) work(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*outc
 }
 
 // workWith adds to the secret values that are known those that it comes across.
-func (r *reconciler) workWith(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secrets) (*outcome, time.Duration, error) {
+func (r *reconciler) workWith(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) (*outcome, time.Duration, error) {
 	if err := chart.CheckName(a.Name); err != nil {
 		return failed(reasonName, err.Error()), 0, nil
 	}
@@ -242,12 +242,12 @@ func (r *reconciler) platform(ctx context.Context, namespace string) (*v1alpha1.
 }
 
 // request collects what the engine works on, and takes ownership of the values Secrets that are read.
-func (r *reconciler) request(ctx context.Context, a *v1alpha1.ZaentrumAddon, platform *v1alpha1.Zaentrum, known *secrets) (*engine.Request, error) {
-	from, err := r.resolve(ctx, a, known)
+func (r *reconciler) request(ctx context.Context, a *v1alpha1.ZaentrumAddon, platform *v1alpha1.Zaentrum, known *secretSet) (*engine.Request, error) {
+	from, err := r.resolveValuesFrom(ctx, a, known)
 	if err != nil {
 		return nil, err
 	}
-	if err := r.own(ctx, a, from.secrets); err != nil {
+	if err := r.syncSecretOwners(ctx, a, from.secrets); err != nil {
 		return nil, err
 	}
 	request := &engine.Request{
@@ -296,7 +296,7 @@ func failed(reason, message string) *outcome {
 
 // troubled is for a plan that could not be made or applied.
 func (r *reconciler) troubled(ctx context.Context, a *v1alpha1.ZaentrumAddon, phase v1alpha1.Phase, err error) (*outcome, time.Duration, error) {
-	r.sayPanic(ctx, a, err)
+	r.logPanic(ctx, a, err)
 	if r.over() {
 		// A fetch that is cut off looks like a registry that is down. The next operator finds out; it would tell anew of
 		// what is told already, had the plan been replaced by a fault.
@@ -309,7 +309,7 @@ func (r *reconciler) troubled(ctx context.Context, a *v1alpha1.ZaentrumAddon, ph
 	if right, ok := apply.Denied(err); ok {
 		o := r.lacking(right)
 		o.phase = phase
-		return o, askAgainMost, nil
+		return o, RBACRetry, nil
 	}
 	f := new(fault.Fault)
 	if !errors.As(err, &f) || f.Code == fault.Conflict { // an object moved meanwhile: look again, and say nothing
@@ -464,7 +464,7 @@ func leavingNote(c *engine.Converged) string {
 	if len(leaving) == 0 {
 		return ""
 	}
-	return cut("; no longer rendered, and still being deleted: "+strings.Join(leaving, ", "), maxMessage/2)
+	return truncate("; no longer rendered, and still being deleted: "+strings.Join(leaving, ", "), maxMessage/2)
 }
 
 // readiness is the condition Ready for a health.

@@ -18,13 +18,13 @@ const (
 	maxChartText = 2048
 )
 
-// clean takes secret values, control characters and excess length out of everything in a status that comes
+// redactStatus takes secret values, control characters and excess length out of everything in a status that comes
 // from rendering or from the cluster, and the latter two out of what the chart says of itself: that stands in
 // the archive for everybody to read, so that it holds nobody's secret, and a word taken out of it would tell
 // which word is one. Values of the chart that read like a secret one are left out whole.
-func (s *secrets) clean(status *v1alpha1.ZaentrumAddonStatus) {
+func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	r := s.redactor()
-	text := func(t *string) { *t = cut(r.clean(*t), maxMessage) }
+	text := func(t *string) { *t = truncate(r.redact(*t), maxMessage) }
 	kind := func(t *string) {
 		if !slices.ContainsFunc(Kinds, func(known schema.GroupVersionKind) bool { return known.Kind == *t }) {
 			text(t)
@@ -54,8 +54,8 @@ func (s *secrets) clean(status *v1alpha1.ZaentrumAddonStatus) {
 		texts(status.ValuesSecrets[i].Keys)
 	}
 	for i := range status.History {
-		if s.amongValues(status.History[i].Values) {
-			leaveValuesOut(&status.History[i])
+		if s.foundInValues(status.History[i].Values) {
+			omitValues(&status.History[i])
 		}
 	}
 	p := status.Plan
@@ -99,17 +99,17 @@ func (s *secrets) clean(status *v1alpha1.ZaentrumAddonStatus) {
 		kind(&c.Kind)
 	}
 	for _, t := range []*string{&p.Chart.Name, &p.Chart.Version, &p.Chart.AppVersion, &p.Chart.Description} {
-		*t = cut(printable(*t), maxChartText)
+		*t = truncate(printable(*t), maxChartText)
 	}
 	annotations := make(map[string]string, len(p.Chart.Annotations))
 	for k, v := range p.Chart.Annotations {
-		annotations[cut(printable(k), maxChartText)] = cut(printable(v), maxChartText)
+		annotations[truncate(printable(k), maxChartText)] = truncate(printable(v), maxChartText)
 	}
 	p.Chart.Annotations = annotations
 	for i := range p.Inputs {
 		in := &p.Inputs[i]
-		in.Path = cut(printable(in.Path), maxChartText)
-		if r.clean(in.ChartValue) != printable(in.ChartValue) {
+		in.Path = truncate(printable(in.Path), maxChartText)
+		if r.redact(in.ChartValue) != printable(in.ChartValue) {
 			in.ChartValue = "" // a part of it would be another value
 		}
 	}
@@ -128,8 +128,8 @@ func printable(s string) string {
 	}, s)
 }
 
-// cut shortens a text to at most limit bytes, visibly.
-func cut(s string, limit int) string {
+// truncate shortens a text to at most limit bytes, visibly.
+func truncate(s string, limit int) string {
 	if len(s) <= limit {
 		return s
 	}

@@ -56,11 +56,11 @@ var leftOut = map[string]bool{"Plan.Inputs.ChartValue": true}
 // A text that is added to the status is redacted, or an exception with a reason.
 func TestNoTextOfAStatusHoldsASecret(t *testing.T) {
 	const secret = "c4n4ry-value"
-	known := &secrets{}
+	known := &secretSet{}
 	known.add(secret)
 	s := &v1alpha1.ZaentrumAddonStatus{}
 	fill(reflect.ValueOf(s).Elem(), "see c4n4ry-\x01value and "+secret)
-	known.clean(s)
+	known.redactStatus(s)
 	seen := map[string]bool{}
 	walk(reflect.ValueOf(s).Elem(), "", func(path, text string) {
 		seen[path] = true
@@ -89,14 +89,14 @@ func TestNoTextOfAStatusHoldsASecret(t *testing.T) {
 }
 
 func TestWhatTheChartHasIsToldAsItIs(t *testing.T) {
-	known := &secrets{}
+	known := &secretSet{}
 	known.add("c4n4ry-value", "info\nline")
 	s := &v1alpha1.ZaentrumAddonStatus{Plan: &v1alpha1.Plan{}}
 	want := []string{`1`, `"a \u0001 b\n\u200b"`, `{"a":"…"}`, "\"\u00a0 \u202e\"", ``, ``}
 	for _, text := range append(want[:4:4], `["see c4n4ry-value"]`, `"info\nline"`) {
 		s.Plan.Inputs = append(s.Plan.Inputs, v1alpha1.PlanInput{Path: "a", ChartValue: text})
 	}
-	known.clean(s)
+	known.redactStatus(s)
 	for i, in := range s.Plan.Inputs {
 		if in.ChartValue != want[i] {
 			t.Errorf("%q, want %q", in.ChartValue, want[i])
@@ -160,7 +160,7 @@ func walk(v reflect.Value, path string, visit func(path, text string)) {
 // A value is found in the shapes that a chart can put it into at no cost, and where a text was cut inside it.
 func TestSecretsAreFoundInEveryShape(t *testing.T) {
 	const value = "s3cret-And/Quite=long"
-	known := &secrets{plain: "example"}
+	known := &secretSet{addonName: "example"}
 	known.add(value, "example", "Service")
 	known.addTree(map[string]any{"pin": int64(8675309), "port": int64(5432), "list": []any{"in-a-list"}})
 	r := known.redactor()
@@ -172,18 +172,18 @@ func TestSecretsAreFoundInEveryShape(t *testing.T) {
 		"s3cret-And/\x07Quite=long",
 		"env[PPP" + value[:12] + "…]", strings.ToUpper(value[:9]) + "…", "a… " + value[:7] + "… and more…",
 	} {
-		got := r.clean(text)
+		got := r.redact(text)
 		if !strings.Contains(got, redacted) || strings.Contains(strings.ToLower(got), "s3cret") || strings.Contains(got, "8675309") {
 			t.Errorf("%q becomes %q", text, got)
 		}
 	}
 	for _, text := range []string{"example", "Deployment/example is waiting…", "port 5432", "s3c…", "nothing…", "…"} {
-		if got := r.clean(text); got != text {
+		if got := r.redact(text); got != text {
 			t.Errorf("%q becomes %q", text, got)
 		}
 	}
 	s := &v1alpha1.ZaentrumAddonStatus{Plan: &v1alpha1.Plan{Objects: []v1alpha1.ObjectRef{{Kind: "Service", Name: "Service"}}}}
-	known.clean(s)
+	known.redactStatus(s)
 	if got := s.Plan.Objects[0]; got.Kind != "Service" || got.Name != redacted {
 		t.Errorf("a kind is no secret, a name may be: %+v", got)
 	}
@@ -195,7 +195,7 @@ func TestLookingForLargeSecretsIsBounded(t *testing.T) {
 		"one long line":    strings.Repeat("x", 1<<20),
 		"many short lines": strings.Repeat("line\n", 200_000),
 	} {
-		known := &secrets{}
+		known := &secretSet{}
 		for range 64 {
 			known.add(value)
 		}
@@ -208,7 +208,7 @@ func TestLookingForLargeSecretsIsBounded(t *testing.T) {
 		if size > 1<<20 || allocated > 20_000 {
 			t.Errorf("%s: %d bytes of %d forms, %.0f allocations", name, size, len(r.forms), allocated)
 		}
-		if got := r.clean("at " + value[:3000]); !strings.Contains(got, redacted) && name == "many short lines" {
+		if got := r.redact("at " + value[:3000]); !strings.Contains(got, redacted) && name == "many short lines" {
 			t.Errorf("%s: not found", name)
 		}
 	}

@@ -13,10 +13,10 @@ import (
 
 // Reconcile takes one addon through its steps as far as the operator has the rights, and says where it has not.
 func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	if clear, lacking := r.sight.clear(); lacking != nil {
+	if clear, lacking := r.sight.Usable(); lacking != nil {
 		return r.rightless(ctx, req, *lacking)
 	} else if !clear {
-		return ctrl.Result{RequeueAfter: afterEmptyCache}, nil
+		return ctrl.Result{RequeueAfter: CacheRetry}, nil
 	}
 	result, err := r.reconcile(ctx, req)
 	if right, denied := apply.Denied(err); denied {
@@ -28,7 +28,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // rightless tells an addon's reader which right the operator lacks for it: in the status, or in an event where it
 // is the status that may not be written.
 func (r *reconciler) rightless(ctx context.Context, req ctrl.Request, right apply.Right) (ctrl.Result, error) {
-	again := ctrl.Result{RequeueAfter: askAgainMost}
+	again := ctrl.Result{RequeueAfter: RBACRetry}
 	if !r.sight.addons.HasSynced() {
 		return again, nil
 	}
@@ -43,11 +43,11 @@ func (r *reconciler) rightless(ctx context.Context, req ctrl.Request, right appl
 	if a.Spec.Suspend {
 		o.phase = v1alpha1.PhasePlanFailed
 	}
-	o.known = &secrets{plain: a.Name} // nothing was rendered
+	o.known = &secretSet{addonName: a.Name} // nothing was rendered
 	_, err := r.writeStatus(ctx, a, o)
 	if denied, ok := apply.Denied(err); ok {
-		if right, _ = r.sight.access.named(denied); r.toldOf.first(a, right.String()) {
-			r.events.Eventf(a, nil, corev1.EventTypeWarning, reasonRights, "Reconcile", "%s", cannot(right))
+		if right, _ = r.sight.rbac.lookup(denied); r.toldOf.first(a, right.String()) {
+			r.events.Eventf(a, nil, corev1.EventTypeWarning, reasonRBAC, "Reconcile", "%s", cannot(right))
 		}
 		return again, nil
 	}
@@ -56,6 +56,6 @@ func (r *reconciler) rightless(ctx context.Context, req ctrl.Request, right appl
 
 // lacking is the outcome where the operator lacks a right.
 func (r *reconciler) lacking(right apply.Right) *outcome {
-	right, _ = r.sight.access.named(right)
-	return failed(reasonRights, cannot(right))
+	right, _ = r.sight.rbac.lookup(right)
+	return failed(reasonRBAC, cannot(right))
 }

@@ -7,26 +7,26 @@ import (
 	"zaentrum.io/zae/internal/apply"
 )
 
-// need is a right that the operator needs. The roles in deploy/ grant exactly these, and docs/operating.md
+// Permission is a right that the operator needs. The roles in deploy/ grant exactly these, and docs/operating.md
 // explains them.
-type need struct {
-	group, resource string // with its subresource
-	verb            string
-	// name limits the right to one object.
-	name string
-	// home: in the namespace of the lease, wherever the operator watches.
-	home bool
-	// fills: the caches are filled with it.
-	fills bool
-	// spare: addons are kept without it.
-	spare bool
-	// inside: by an operator whose rights are the watched namespace's own, and go with it.
-	inside bool
+type Permission struct {
+	Group, Resource string // with its subresource
+	Verb            string
+	// Name limits the right to one object.
+	Name string
+	// LeaseNamespace: in the namespace of the lease, wherever the operator watches.
+	LeaseNamespace bool
+	// Cache: the caches are filled with it.
+	Cache bool
+	// Optional: addons are kept without it.
+	Optional bool
+	// NamespacedOnly: by an operator whose rights are the watched namespace's own, and go with it.
+	NamespacedOnly bool
 
-	what, without string // for people
+	Purpose, Impact string // for people
 }
 
-func (n need) String() string { return n.verb + " " + apply.ResourceName(n.group, n.resource) }
+func (n Permission) String() string { return n.Verb + " " + apply.ResourceName(n.Group, n.Resource) }
 
 const (
 	noList  = "nothing, where the API server streams lists into watches (by default since Kubernetes 1.34); else as without watch"
@@ -35,24 +35,24 @@ const (
 )
 
 // needs are all rights that the operator needs, those to lead only when it has to.
-func needs(leads bool) []need {
+func needs(leads bool) []Permission {
 	group := v1alpha1.GroupVersion.Group
-	all := []need{
-		{group: group, resource: "zaentrumaddons", verb: "list", fills: true, what: "which addons there are", without: noList},
-		{group: group, resource: "zaentrumaddons", verb: "watch", fills: true, what: "what is asked for, at once",
-			without: "no addon is worked on, and no new one is seen"},
-		{group: group, resource: "zaentrumaddons", verb: "get", what: "a last look before a value is generated, a Job created, or a values Secret deleted that nothing references",
-			without: "addons with a new Job or generated input fail, and such Secrets stay"},
-		{group: group, resource: "zaentrumaddons", verb: "patch", what: "the finalizer, while values are to be kept",
-			without: "an addon with `keep-values` is not worked on"},
-		{group: group, resource: "zaentrumaddons/status", verb: "patch", what: "phase, plan and progress",
-			without: "addons are kept as rendered, but no status is written: an event on the addon says so"},
-		{group: group, resource: "zaentrumaddons/finalizers", verb: "update",
-			what:    "owner references that block the owner's deletion, where the admission plugin `OwnerReferencesPermissionEnforcement` asks for it",
-			without: "there, no object of a chart can be written"},
-		{group: group, resource: "zaentrums", verb: "list", fills: true, what: "the platform; whether one is left, before values are kept",
-			without: noList + "; and addons that are removed with `keep-values` stay"},
-		{group: group, resource: "zaentrums", verb: "watch", fills: true, what: "the platform's facts", without: noWatch},
+	all := []Permission{
+		{Group: group, Resource: "zaentrumaddons", Verb: "list", Cache: true, Purpose: "which addons there are", Impact: noList},
+		{Group: group, Resource: "zaentrumaddons", Verb: "watch", Cache: true, Purpose: "what is asked for, at once",
+			Impact: "no addon is worked on, and no new one is seen"},
+		{Group: group, Resource: "zaentrumaddons", Verb: "get", Purpose: "a last look before a value is generated, a Job created, or a values Secret deleted that nothing references",
+			Impact: "addons with a new Job or generated input fail, and such Secrets stay"},
+		{Group: group, Resource: "zaentrumaddons", Verb: "patch", Purpose: "the finalizer, while values are to be kept",
+			Impact: "an addon with `keep-values` is not worked on"},
+		{Group: group, Resource: "zaentrumaddons/status", Verb: "patch", Purpose: "phase, plan and progress",
+			Impact: "addons are kept as rendered, but no status is written: an event on the addon says so"},
+		{Group: group, Resource: "zaentrumaddons/finalizers", Verb: "update",
+			Purpose: "owner references that block the owner's deletion, where the admission plugin `OwnerReferencesPermissionEnforcement` asks for it",
+			Impact:  "there, no object of a chart can be written"},
+		{Group: group, Resource: "zaentrums", Verb: "list", Cache: true, Purpose: "the platform; whether one is left, before values are kept",
+			Impact: noList + "; and addons that are removed with `keep-values` stay"},
+		{Group: group, Resource: "zaentrums", Verb: "watch", Cache: true, Purpose: "the platform's facts", Impact: noWatch},
 	}
 	const meet = "; those of others, for selectors that meet"
 	for _, k := range []struct{ group, resource, list, get, create, patch, delete string }{
@@ -70,41 +70,41 @@ func needs(leads bool) []need {
 			list += "; and what needs that look fails"
 		}
 		all = append(all,
-			need{group: k.group, resource: k.resource, verb: "list", fills: true, what: "what addons have, by label" + k.list, without: list},
-			need{group: k.group, resource: k.resource, verb: "watch", fills: true, what: "what addons have, by label, at once", without: noWatch},
-			need{group: k.group, resource: k.resource, verb: "get", what: "whether a name that a chart wants is taken" + k.get, without: "addons with a new one fail"},
-			need{group: k.group, resource: k.resource, verb: "create", what: "what charts render" + k.create, without: "addons with a new one fail"},
-			need{group: k.group, resource: k.resource, verb: "patch", what: "what charts render" + k.patch, without: "addons with a new or changed one fail"},
-			need{group: k.group, resource: k.resource, verb: "delete", what: "what charts render no more" + k.delete, without: "addons that drop one fail, and it stays"},
+			Permission{Group: k.group, Resource: k.resource, Verb: "list", Cache: true, Purpose: "what addons have, by label" + k.list, Impact: list},
+			Permission{Group: k.group, Resource: k.resource, Verb: "watch", Cache: true, Purpose: "what addons have, by label, at once", Impact: noWatch},
+			Permission{Group: k.group, Resource: k.resource, Verb: "get", Purpose: "whether a name that a chart wants is taken" + k.get, Impact: "addons with a new one fail"},
+			Permission{Group: k.group, Resource: k.resource, Verb: "create", Purpose: "what charts render" + k.create, Impact: "addons with a new one fail"},
+			Permission{Group: k.group, Resource: k.resource, Verb: "patch", Purpose: "what charts render" + k.patch, Impact: "addons with a new or changed one fail"},
+			Permission{Group: k.group, Resource: k.resource, Verb: "delete", Purpose: "what charts render no more" + k.delete, Impact: "addons that drop one fail, and it stays"},
 		)
 	}
 	all = append(all,
-		need{resource: "pods", verb: "list", what: "the labels of what others run, for selectors that meet; why an addon's pods do not run, by label",
-			without: "addons with a new selector, or new labels of pods, fail"},
-		need{resource: "pods", verb: "watch", spare: true, what: "why an addon's pods do not run, at once; when those of a former Job are gone",
-			without: "what keeps an addon from running is told by its Deployments and Jobs alone, and a Job that changes does not wait for the pods of the one before"},
-		need{resource: "namespaces", verb: "get", what: "whether the namespace is on its way out, before values are kept",
-			without: "addons that are removed with `keep-values` stay"},
-		need{resource: "namespaces", verb: "watch", inside: true, spare: true, what: "that the namespace is being deleted, before its Roles are; in the Role only",
-			without: "an addon with `keep-values` may hold up the deletion of its namespace for ever"},
-		need{group: "events.k8s.io", resource: "events", verb: "create", spare: true, what: "what happened to an addon", without: "no events"},
+		Permission{Resource: "pods", Verb: "list", Purpose: "the labels of what others run, for selectors that meet; why an addon's pods do not run, by label",
+			Impact: "addons with a new selector, or new labels of pods, fail"},
+		Permission{Resource: "pods", Verb: "watch", Optional: true, Purpose: "why an addon's pods do not run, at once; when those of a former Job are gone",
+			Impact: "what keeps an addon from running is told by its Deployments and Jobs alone, and a Job that changes does not wait for the pods of the one before"},
+		Permission{Resource: "namespaces", Verb: "get", Purpose: "whether the namespace is on its way out, before values are kept",
+			Impact: "addons that are removed with `keep-values` stay"},
+		Permission{Resource: "namespaces", Verb: "watch", NamespacedOnly: true, Optional: true, Purpose: "that the namespace is being deleted, before its Roles are; in the Role only",
+			Impact: "an addon with `keep-values` may hold up the deletion of its namespace for ever"},
+		Permission{Group: "events.k8s.io", Resource: "events", Verb: "create", Optional: true, Purpose: "what happened to an addon", Impact: "no events"},
 	)
 	if !leads {
 		return all
 	}
 	return append(all,
-		need{resource: "events", verb: "create", home: true, spare: true, what: "who leads", without: "no such event"},
-		need{group: "coordination.k8s.io", resource: "leases", verb: "create", home: true, what: "the first lead", without: noLead},
-		need{group: "coordination.k8s.io", resource: "leases", verb: "get", home: true, name: LeaderElectionID, what: "who leads", without: noLead},
-		need{group: "coordination.k8s.io", resource: "leases", verb: "update", home: true, name: LeaderElectionID, what: "taking and keeping the lead", without: noLead},
+		Permission{Resource: "events", Verb: "create", LeaseNamespace: true, Optional: true, Purpose: "who leads", Impact: "no such event"},
+		Permission{Group: "coordination.k8s.io", Resource: "leases", Verb: "create", LeaseNamespace: true, Purpose: "the first lead", Impact: noLead},
+		Permission{Group: "coordination.k8s.io", Resource: "leases", Verb: "get", LeaseNamespace: true, Name: LeaderElectionID, Purpose: "who leads", Impact: noLead},
+		Permission{Group: "coordination.k8s.io", Resource: "leases", Verb: "update", LeaseNamespace: true, Name: LeaderElectionID, Purpose: "taking and keeping the lead", Impact: noLead},
 	)
 }
 
 // where is the namespace that the right is needed in, for an operator that watches one namespace or, when
 // that is empty, all.
-func (n need) where(watched, home string) string {
+func (n Permission) where(watched, home string) string {
 	switch {
-	case n.home:
+	case n.LeaseNamespace:
 		return home
 	case watched == "":
 		return apply.AllNamespaces
@@ -113,8 +113,8 @@ func (n need) where(watched, home string) string {
 	}
 }
 
-func (n need) right(watched, home string) apply.Right {
-	return apply.Right{Verb: n.verb, Resource: apply.ResourceName(n.group, n.resource), Namespace: n.where(watched, home)}
+func (n Permission) right(watched, home string) apply.Right {
+	return apply.Right{Verb: n.Verb, Resource: apply.ResourceName(n.Group, n.Resource), Namespace: n.where(watched, home)}
 }
 
 // cannot says to people what the operator cannot do.

@@ -26,11 +26,11 @@ func TestDocumentedRights(t *testing.T) {
 	var order []row
 	resources := map[row][]string{}
 	for _, n := range needs(true) {
-		r := row{n.verb, n.what, n.without}
+		r := row{n.Verb, n.Purpose, n.Impact}
 		if resources[r] == nil {
 			order = append(order, r)
 		}
-		resources[r] = append(resources[r], "`"+apply.ResourceName(n.group, n.resource)+"`")
+		resources[r] = append(resources[r], "`"+apply.ResourceName(n.Group, n.Resource)+"`")
 	}
 	var b strings.Builder
 	b.WriteString("| resource | verb | what for | without it |\n|---|---|---|---|\n")
@@ -107,12 +107,12 @@ func rules(list []rbacv1.PolicyRule) map[string]bool {
 func TestTheShippedRolesHoldWhatIsNeeded(t *testing.T) {
 	home, inside, all := map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for _, n := range needs(true) {
-		text := strings.TrimSpace(n.String() + " " + n.name)
+		text := strings.TrimSpace(n.String() + " " + n.Name)
 		all[text] = true
-		if n.home {
+		if n.LeaseNamespace {
 			home[text] = true
 		}
-		if n.inside {
+		if n.NamespacedOnly {
 			inside[text] = true
 		}
 	}

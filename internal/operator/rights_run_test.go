@@ -96,8 +96,8 @@ func rightsOf(rules []rbacv1.PolicyRule) []granted {
 	return out
 }
 
-// without are the rules less one right.
-func without(rules []rbacv1.PolicyRule, less granted) []rbacv1.PolicyRule {
+// withoutOwner are the rules less one right.
+func withoutOwner(rules []rbacv1.PolicyRule, less granted) []rbacv1.PolicyRule {
 	var out []rbacv1.PolicyRule
 	for _, rule := range rules {
 		for _, group := range rule.APIGroups {
@@ -270,7 +270,7 @@ func (c *crew) operate(h *house, config *rest.Config, lists bool, o operator.Opt
 	})
 	probes := l.probesSomewhere()
 	o.Config, o.Fetcher, o.Worker = config, c.fetcher, c.pool
-	o.MetricsAddr, o.AnyName, o.Now, o.Patience = "0", true, h.clock.now, time.Minute
+	o.MetricsAddr, o.SkipNameValidation, o.Now, o.FetchWait = "0", true, h.clock.now, time.Minute
 	o.Log = slog.New(slog.NewJSONHandler(h.log, nil))
 	h.metrics = prometheus.NewRegistry()
 	var err error

@@ -42,7 +42,7 @@ func TestARightThatComesBackHeals(t *testing.T) {
 			h := c.house(t)
 			config := c.serviceAccount(h)
 			h.bind(h.namespace)
-			h.grant(without(role.Rules, right))
+			h.grant(withoutOwner(role.Rules, right))
 			l := c.operate(h, config, false, operator.Options{Namespaces: []string{h.namespace}})
 			h.must(h.Create(t.Context(), h.example()))
 			h.eventually(func() string {
@@ -75,7 +75,7 @@ func TestListsAreNotMissedWhereTheyAreStreamed(t *testing.T) {
 	config := c.serviceAccount(h)
 	h.bind(h.namespace)
 	right := granted{"list", "configmaps"}
-	h.grant(without(inFile[rbacv1.Role](t, "operator.yaml", "Role")[0].Rules, right))
+	h.grant(withoutOwner(inFile[rbacv1.Role](t, "operator.yaml", "Role")[0].Rules, right))
 	l := c.operate(h, config, false, operator.Options{Namespaces: []string{h.namespace}})
 	h.installs()
 	h.eventually(func() string { // rights are asked about beside the work, which does without this one
@@ -141,7 +141,7 @@ func TestSeveralNamespacesAreEachOnTheirOwn(t *testing.T) {
 		h.grant(rules)
 	}
 	right := granted{"watch", "secrets"}
-	third.grant(without(rules, right))
+	third.grant(withoutOwner(rules, right))
 	l := c.operate(first, config, false, operator.Options{
 		Namespaces: []string{first.namespace, second.namespace, third.namespace}, LeaderElection: true,
 	})
@@ -216,7 +216,7 @@ func TestOneOperatorForAllNamespaces(t *testing.T) {
 
 	// A right that is lacking is lacking everywhere.
 	right := granted{"patch", "deployments.apps"}
-	clusterRole.Rules = without(clusterRole.Rules, right)
+	clusterRole.Rules = withoutOwner(clusterRole.Rules, right)
 	own.must(own.Update(t.Context(), &clusterRole))
 	own.allows(false, []authorizationv1.ResourceAttributes{{Verb: "patch", Group: "apps", Resource: "deployments"}})
 	second.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = nil })

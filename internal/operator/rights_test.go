@@ -41,7 +41,7 @@ func TestEachRightIsNeededAndMissed(t *testing.T) {
 			t.Parallel()
 			h := c.house(t)
 			config := c.serviceAccount(h)
-			h.grant(without(role.Rules, right))
+			h.grant(withoutOwner(role.Rules, right))
 			h.bind(h.namespace)
 			l := c.operate(h, config, right.verb == "list", operator.Options{Namespaces: []string{h.namespace}, LeaderElection: true})
 			if !l.live(right) {

@@ -25,8 +25,8 @@ const (
 	minSecret = 4
 	// minNumber is the shortest number that is: ports and sizes are no secrets.
 	minNumber = 6
-	// minPart is the shortest beginning of a value that is looked for where a text was cut.
-	minPart = 6
+	// minPrefix is the shortest beginning of a value that is looked for where a text was cut.
+	minPrefix = 6
 	// maxForm is how much of a value is looked for. Texts of a status are shorter, so that one that holds more
 	// of it was cut.
 	maxForm = 4096
@@ -38,28 +38,28 @@ const (
 	redacted = "[redacted]"
 )
 
-// secrets are the secret values that a reconcile has come across. A chart may put them where they do not
+// secretSet are the secret values that a reconcile has come across. A chart may put them where they do not
 // belong, into the name of an object or of an image: none of them may leave the operator in a status or an
 // event.
-type secrets struct {
+type secretSet struct {
 	values []string
 	seen   map[string]bool
 	// generated are the paths of the inputs for which the generated value is used, and that nothing runs with
 	// yet. The values are among the others.
 	generated []string
-	// made are texts of the rendered objects that depend on secrets, however short, and numbers that do.
-	made    []string
+	// derived are texts of the rendered objects that depend on secrets, however short, and numbers that do.
+	derived []string
 	numbers []int64
-	// plain is what may show although it is a value: the addon's name, which every object carries.
-	plain string
+	// addonName is what may show although it is a value: the addon's name, which every object carries.
+	addonName string
 }
 
-func (s *secrets) add(values ...string) {
+func (s *secretSet) add(values ...string) {
 	if s.seen == nil {
 		s.seen = map[string]bool{}
 	}
 	for _, v := range values {
-		if len(v) >= minSecret && v != s.plain && !s.seen[v] {
+		if len(v) >= minSecret && v != s.addonName && !s.seen[v] {
 			s.seen[v] = true
 			s.values = append(s.values, v)
 		}
@@ -67,7 +67,7 @@ func (s *secrets) add(values ...string) {
 }
 
 // addTree adds all texts and all long numbers of a values document.
-func (s *secrets) addTree(v any) {
+func (s *secretSet) addTree(v any) {
 	switch v := v.(type) {
 	case string:
 		s.add(v)
@@ -87,12 +87,12 @@ func (s *secrets) addTree(v any) {
 }
 
 // tooMany tells that there are more values than can be looked for.
-func (s *secrets) tooMany() bool { return len(s.values) > maxSecrets }
+func (s *secretSet) tooMany() bool { return len(s.values) > maxSecrets }
 
 // secretsOf are the values in all the addon's values Secrets, those of before included: what runs may have
 // been rendered with them.
-func (r *reconciler) secretsOf(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*secrets, error) {
-	known := &secrets{plain: a.Name}
+func (r *reconciler) secretsOf(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*secretSet, error) {
+	known := &secretSet{addonName: a.Name}
 	r.dependents.tell(client.ObjectKeyFromObject(a), known)
 	list, err := valuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a))
 	if err != nil {
@@ -103,7 +103,7 @@ func (r *reconciler) secretsOf(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 		u.SetKind(string(v1alpha1.ValuesFromSecret)) // lists may leave it out of their items
 		keys, _, _ := unstructured.NestedMap(u.Object, "data")
 		for key := range keys {
-			text, ok := data(u, key)
+			text, ok := dataValue(u, key)
 			if !ok {
 				continue
 			}
@@ -127,7 +127,7 @@ type redactor struct {
 }
 
 // redactor finds each value as it is, in upper and lower case, line by line, escaped, in hex and in base64.
-func (s *secrets) redactor() *redactor {
+func (s *secretSet) redactor() *redactor {
 	var forms []string
 	for _, v := range s.values {
 		v = v[:min(len(v), maxForm)]
@@ -148,17 +148,17 @@ func (s *secrets) redactor() *redactor {
 		forms = append(forms, strings.ToLower(f), strings.ToUpper(f), strings.TrimSpace(f))
 	}
 	var words []string
-	for _, text := range s.made {
+	for _, text := range s.derived {
 		text = text[:min(len(text), maxForm)]
 		switch {
-		case text == s.plain:
+		case text == s.addonName:
 		case len(text) < minSecret:
 			words = append(words, text)
 		default:
 			forms = append(forms, text, printable(text))
 		}
 	}
-	forms = slices.DeleteFunc(forms, func(f string) bool { return len(f) < minSecret || f == s.plain })
+	forms = slices.DeleteFunc(forms, func(f string) bool { return len(f) < minSecret || f == s.addonName })
 	// The longest first, so that no part of one is left beside what was cut out of it.
 	slices.SortFunc(forms, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) })
 	forms = slices.Compact(forms)
@@ -171,10 +171,10 @@ func (s *secrets) redactor() *redactor {
 
 const ellipsis = "…"
 
-// clean is the text without secret values and control characters.
-func (r *redactor) clean(text string) string {
+// redact is the text without secret values and control characters.
+func (r *redactor) redact(text string) string {
 	for _, word := range r.words {
-		text = withoutWord(text, word)
+		text = redactWord(text, word)
 	}
 	if len(r.forms) == 0 {
 		return printable(text)
@@ -182,7 +182,7 @@ func (r *redactor) clean(text string) string {
 	// Once more, since a value can be hidden by the characters that are dropped.
 	text = r.replace.Replace(printable(r.replace.Replace(text)))
 	for at := strings.Index(text, ellipsis); at >= 0; {
-		before := r.uncut(text[:at])
+		before := r.redactTruncated(text[:at])
 		rest := text[at:]
 		next := strings.Index(rest[len(ellipsis):], ellipsis)
 		text = before + rest
@@ -193,9 +193,9 @@ func (r *redactor) clean(text string) string {
 	return text
 }
 
-// withoutWord takes a text out where no letter or digit goes on before or after it.
-func withoutWord(text, word string) string {
-	goesOn := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+// redactWord takes a text out where no letter or digit goes on before or after it.
+func redactWord(text, word string) string {
+	isWordRune := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	var out strings.Builder
 	for at := 0; ; {
 		i := strings.Index(text[at:], word)
@@ -206,7 +206,7 @@ func withoutWord(text, word string) string {
 		last, _ := utf8.DecodeLastRuneInString(text[:from])
 		first, _ := utf8.DecodeRuneInString(text[to:])
 		out.WriteString(text[at:from])
-		if goesOn(last) || goesOn(first) {
+		if isWordRune(last) || isWordRune(first) {
 			out.WriteString(word)
 		} else {
 			out.WriteString(redacted)
@@ -215,15 +215,15 @@ func withoutWord(text, word string) string {
 	}
 }
 
-// uncut takes the beginning of a value off the end of a text that was cut there.
-func (r *redactor) uncut(text string) string {
+// redactTruncated takes the beginning of a value off the end of a text that was cut there.
+func (r *redactor) redactTruncated(text string) string {
 	for _, f := range r.forms {
-		if len(f) < minPart {
+		if len(f) < minPrefix {
 			break // the rest is shorter still
 		}
 		window := text[max(0, len(text)-len(f)):]
-		for from := 0; from <= len(window)-minPart; {
-			i := strings.Index(window[from:], f[:minPart])
+		for from := 0; from <= len(window)-minPrefix; {
+			i := strings.Index(window[from:], f[:minPrefix])
 			if i < 0 {
 				break
 			}

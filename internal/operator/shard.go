@@ -23,10 +23,10 @@ type shard struct {
 	namespace string // empty for all
 	options   Options
 	manager   ctrl.Manager
-	access    *access
-	reviews   reviews
-	outbox    *outbox
-	lead      *lead // nil without an election
+	access    *RBAC
+	reviews   accessReviewer
+	outbox    *eventRecorder
+	lead      *election // nil without an election
 }
 
 func newShard(o Options, namespace string) (*shard, error) {
@@ -38,7 +38,7 @@ func newShard(o Options, namespace string) (*shard, error) {
 	if len(o.Namespaces) > 1 {
 		log = log.With("shard", namespace)
 	}
-	s := &shard{namespace: namespace, options: o, access: newAccess(namespace, home, o.LeaderElection, log, o.Now)}
+	s := &shard{namespace: namespace, options: o, access: newRBAC(namespace, home, o.LeaderElection, log, o.Now)}
 	cluster := rest.CopyConfig(o.Config)
 	cluster.WarningHandler = rest.NoWarnings{} // a warning may quote what a chart rendered
 	cluster.QPS = -1                           // the API server's own fairness decides, not a limit here that delays plans
@@ -49,24 +49,24 @@ func newShard(o Options, namespace string) (*shard, error) {
 	s.reviews = asking.SelfSubjectAccessReviews()
 	cluster.Wrap(s.access.wrap)
 	telling := rest.CopyConfig(cluster)
-	anyName := o.AnyName || len(o.Namespaces) > 1
+	anyName := o.SkipNameValidation || len(o.Namespaces) > 1
 	var lock resourcelock.Interface
 	if o.LeaderElection {
-		if s.lead, err = newLead(cluster, home); err != nil {
+		if s.lead, err = newElection(cluster, home); err != nil {
 			return nil, err
 		}
 		lock = s.lead.lock
 		cluster.Wrap(s.lead.fence.wrap)
-		telling.Wrap(s.lead.fence.wrapLast)
+		telling.Wrap(s.lead.fence.wrapEvents)
 	}
-	if s.outbox, err = newOutbox(telling); err != nil {
+	if s.outbox, err = newEventRecorder(telling); err != nil {
 		return nil, err
 	}
-	cluster.Wrap(finish(finishWithin))
+	cluster.Wrap(drainWrites(drainTimeout))
 	s.manager, err = ctrl.NewManager(cluster, ctrl.Options{
 		Scheme:                        Scheme(),
 		Logger:                        logr.FromSlogHandler(log.Handler()),
-		NewCache:                      newSight(s.access),
+		NewCache:                      newCache(s.access),
 		Cache:                         cacheOptions(namespace),
 		Client:                        client.Options{Cache: &client.CacheOptions{Unstructured: true}},
 		LeaderElection:                o.LeaderElection,
@@ -93,14 +93,14 @@ func (s *shard) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	sent, err := s.outbox.open(s.options.Log)
+	sent, err := s.outbox.start(s.options.Log)
 	if err != nil {
 		return err
 	}
 	defer sent()
 	observe(s.manager, s.namespace, s.access, s.options.Telemetry)
 	if s.lead != nil {
-		defer s.lead.tell()()
+		defer s.lead.recordEvents()()
 	}
 	var asking sync.WaitGroup
 	asking.Go(func() { s.access.run(ctx, s.reviews) })
@@ -114,8 +114,8 @@ func (s *shard) run(ctx context.Context) error {
 
 // problems are why the shard does not do its work, in order; none when it does, or would if it led.
 func (s *shard) problems() []string {
-	problems := s.access.problems()
-	if c, ok := s.manager.GetCache().(*sight); ok && !c.filled() {
+	problems := s.access.Problems()
+	if c, ok := s.manager.GetCache().(*Cache); ok && !c.synced() {
 		problems = append(problems, "caches are not filled yet")
 	}
 	if len(s.options.Namespaces) > 1 {

@@ -34,7 +34,7 @@ const (
 	reasonDegraded    = "Degraded"            // Ready: a component is not ready, or its rollout stalled
 	reasonNotApplied  = "NotApplied"          // Ready: nothing was applied
 	reasonNotPlanned  = "NotPlanned"          // Ready: planning failed, nothing was applied
-	reasonRights      = "RightsLacking"       // Planned: the operator may not do what it takes
+	reasonRBAC        = "RightsLacking"       // Planned: the operator may not do what it takes
 )
 
 // outcome is what a reconcile found, from which the status is made.
@@ -60,7 +60,7 @@ type outcome struct {
 	// again is when to look again at what nothing tells of; 0 for at the next resync.
 	again time.Duration
 	// known are the secret values that must not show.
-	known *secrets
+	known *secretSet
 	// idle, when not nil, is what was found to be as it should be; cutShort tells that the status does not say all.
 	idle     *atRest
 	cutShort bool
@@ -121,7 +121,7 @@ func (o *outcome) status(a *v1alpha1.ZaentrumAddon, now metav1.Time) v1alpha1.Za
 	}
 	if o.applied != nil {
 		s.LastAppliedChart = o.applied
-		s.History = remember(s.History, a, o, now)
+		s.History = updateHistory(s.History, a, o, now)
 	}
 	if s.Phase == v1alpha1.PhaseReady && len(s.History) > 0 {
 		s.History[0].Ready = true // what is applied is the newest of them
@@ -147,18 +147,18 @@ func sortConditions(c []metav1.Condition) {
 // as it was written. Where later is not 0, it is to be written then: it only counts how far a rollout is.
 func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome) (later time.Duration, err error) {
 	want := o.status(a, metav1.NewTime(r.now()))
-	if clear, _ := r.sight.clear(); clear && o.waiting == "" { // the caches may not be filled, and must not be waited for
+	if clear, _ := r.sight.Usable(); clear && o.waiting == "" { // the caches may not be filled, and must not be waited for
 		if list, err := valuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy); err == nil {
-			want.ValuesSecrets = tellSecrets(list, a.Name)
+			want.ValuesSecrets = summarizeSecrets(list, a.Name)
 		} // else those known stay
 	}
-	o.known.clean(&want)
-	o.cutShort = fit(&want)
+	o.known.redactStatus(&want)
+	o.cutShort = limitStatus(&want)
 	if equality.Semantic.DeepEqual(a.Status, want) {
 		return 0, nil
 	}
-	if countsOnly(&a.Status, &want) {
-		if later := countsAfter - r.writes.since(a, r.now()); later > 0 {
+	if onlyProgressChanged(&a.Status, &want) {
+		if later := progressInterval - r.writes.since(a, r.now()); later > 0 {
 			return later, nil
 		}
 	}
@@ -181,13 +181,13 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 }
 
 const (
-	// maxToldSecrets is the most values Secrets that a status lists, and maxToldKeys the most keys of all of them.
-	maxToldSecrets = 32
-	maxToldKeys    = 256
+	// maxListedSecrets is the most values Secrets that a status lists, and maxToldKeys the most keys of all of them.
+	maxListedSecrets = 32
+	maxListedKeys    = 256
 )
 
-// tellSecrets are values Secrets as a status lists them: by name, without data. Of too many the newest are listed.
-func tellSecrets(list []unstructured.Unstructured, addon string) []v1alpha1.ValuesSecret {
+// summarizeSecrets are values Secrets as a status lists them: by name, without data. Of too many the newest are listed.
+func summarizeSecrets(list []unstructured.Unstructured, addon string) []v1alpha1.ValuesSecret {
 	var all []v1alpha1.ValuesSecret
 	for i := range list {
 		s := &list[i]
@@ -198,14 +198,14 @@ func tellSecrets(list []unstructured.Unstructured, addon string) []v1alpha1.Valu
 		keys, _ := data.(map[string]any)
 		all = append(all, v1alpha1.ValuesSecret{
 			Name: s.GetName(), Keys: slices.Sorted(maps.Keys(keys)), CreatedAt: s.GetCreationTimestamp(),
-			Kept: kept(s), Generated: s.GetName() == v1alpha1.GeneratedSecretName(addon),
+			Kept: isKept(s), Generated: s.GetName() == v1alpha1.GeneratedSecretName(addon),
 		})
 	}
 	slices.SortFunc(all, func(a, b v1alpha1.ValuesSecret) int {
 		return cmp.Or(b.CreatedAt.Compare(a.CreatedAt.Time), cmp.Compare(a.Name, b.Name))
 	})
-	all = all[:min(len(all), maxToldSecrets)]
-	room := maxToldKeys
+	all = all[:min(len(all), maxListedSecrets)]
+	room := maxListedKeys
 	for i := range all {
 		all[i].Keys = all[i].Keys[:min(len(all[i].Keys), room)]
 		room -= len(all[i].Keys)
@@ -214,12 +214,12 @@ func tellSecrets(list []unstructured.Unstructured, addon string) []v1alpha1.Valu
 	return all
 }
 
-// countsAfter is how long a rollout goes on before its status is written anew, unless it ends: each pod changes it
+// progressInterval is how long a rollout goes on before its status is written anew, unless it ends: each pod changes it
 // several times.
-const countsAfter = 2 * time.Second
+const progressInterval = 2 * time.Second
 
-// countsOnly tells whether a status differs from the one before only in how far a rollout is.
-func countsOnly(before, want *v1alpha1.ZaentrumAddonStatus) bool {
+// onlyProgressChanged tells whether a status differs from the one before only in how far a rollout is.
+func onlyProgressChanged(before, want *v1alpha1.ZaentrumAddonStatus) bool {
 	if before.Phase != v1alpha1.PhaseInstalling || want.Phase != before.Phase {
 		return false
 	}

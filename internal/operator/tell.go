@@ -28,8 +28,8 @@ import (
 // maxNote is the longest text of an event (events.k8s.io/v1).
 const maxNote = 1024
 
-// say writes a log line about an addon, within its trace.
-func (r *reconciler) say(ctx context.Context, a *v1alpha1.ZaentrumAddon, level slog.Level, message string, attrs ...slog.Attr) {
+// logAddon writes a log line about an addon, within its trace.
+func (r *reconciler) logAddon(ctx context.Context, a *v1alpha1.ZaentrumAddon, level slog.Level, message string, attrs ...slog.Attr) {
 	about := []slog.Attr{
 		slog.String(telemetry.KeyNamespace, a.Namespace), slog.String(telemetry.KeyAddon, a.Name),
 		slog.Int64(telemetry.KeyGeneration, a.Generation),
@@ -45,16 +45,16 @@ func (r *reconciler) safely(ctx context.Context, a *v1alpha1.ZaentrumAddon) (res
 	defer func() {
 		if p := recover(); p != nil {
 			result, err = ctrl.Result{}, fault.Recovered(p, "the operator failed at this addon; the line before this one says where")
-			r.sayPanic(ctx, a, err)
+			r.logPanic(ctx, a, err)
 		}
 	}()
 	return r.bring(ctx, a)
 }
 
-// sayPanic tells where a panic was that err comes from, if it does.
-func (r *reconciler) sayPanic(ctx context.Context, a *v1alpha1.ZaentrumAddon, err error) {
+// logPanic tells where a panic was that err comes from, if it does.
+func (r *reconciler) logPanic(ctx context.Context, a *v1alpha1.ZaentrumAddon, err error) {
 	if p, ok := errors.AsType[*fault.Panic](err); ok {
-		r.say(ctx, a, slog.LevelError, "panic", slog.String("type", p.Type), slog.String("stack", p.Stack))
+		r.logAddon(ctx, a, slog.LevelError, "panic", slog.String("type", p.Type), slog.String("stack", p.Stack))
 	}
 }
 
@@ -73,18 +73,18 @@ func (r *reconciler) transition(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if wrong(a.Status.Phase) {
 		kind, level = corev1.EventTypeWarning, slog.LevelWarn
 	}
-	r.say(ctx, a, level, "phase changed", slog.String("from", string(before.Phase)), slog.String("phase", string(a.Status.Phase)),
+	r.logAddon(ctx, a, level, "phase changed", slog.String("from", string(before.Phase)), slog.String("phase", string(a.Status.Phase)),
 		slog.String("reason", a.Status.Message))
-	r.events.Eventf(a, nil, kind, string(a.Status.Phase), "Reconcile", "%s", cut(a.Status.Message, maxNote))
+	r.events.Eventf(a, nil, kind, string(a.Status.Phase), "Reconcile", "%s", truncate(a.Status.Message, maxNote))
 }
 
 // did tells what an apply did: as metrics, and, of what others had changed, as an event and a log line.
-func (r *reconciler) did(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secrets, report apply.Report) {
+func (r *reconciler) did(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet, report apply.Report) {
 	r.telemetry.Applied(ctx, report)
 	deleted := deletedByOthers(a, report.Created)
 	r.telemetry.Recreated(deleted)
 	if len(report.Applied)+len(report.Rerun) > 0 {
-		r.say(ctx, a, slog.LevelInfo, "applied", slog.Int("objects", len(report.Applied)), slog.Int("unchanged", len(report.Unchanged)),
+		r.logAddon(ctx, a, slog.LevelInfo, "applied", slog.Int("objects", len(report.Applied)), slog.Int("unchanged", len(report.Unchanged)),
 			slog.Int("rerun", len(report.Rerun)))
 	}
 	drifts := report.Drifted
@@ -96,12 +96,12 @@ func (r *reconciler) did(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *
 		return
 	}
 	redactor := known.redactor()
-	text := cut(redactor.clean(putBack(tell)), maxNote)
+	text := truncate(redactor.redact(putBack(tell)), maxNote)
 	var related runtime.Object // an interface that is nil, where there is not one object to point at
-	if len(tell) == 1 && redactor.clean(tell[0].ID.Name) == tell[0].ID.Name {
-		related = pointer(a, tell[0].ID)
+	if len(tell) == 1 && redactor.redact(tell[0].ID.Name) == tell[0].ID.Name {
+		related = objectReference(a, tell[0].ID)
 	}
-	r.say(ctx, a, slog.LevelWarn, "drift corrected", slog.Int("objects", len(tell)), slog.String("reason", text))
+	r.logAddon(ctx, a, slog.LevelWarn, "drift corrected", slog.Int("objects", len(tell)), slog.String("reason", text))
 	r.events.Eventf(a, related, corev1.EventTypeWarning, reasonDrift, "Reconcile", "%s", text)
 }
 
@@ -120,8 +120,8 @@ func deletedByOthers(a *v1alpha1.ZaentrumAddon, created []manifest.ID) []manifes
 	})
 }
 
-// pointer refers to an object of an addon.
-func pointer(a *v1alpha1.ZaentrumAddon, id manifest.ID) runtime.Object {
+// objectReference refers to an object of an addon.
+func objectReference(a *v1alpha1.ZaentrumAddon, id manifest.ID) runtime.Object {
 	o := &metav1.PartialObjectMetadata{}
 	o.SetGroupVersionKind(id.GVK())
 	o.SetNamespace(a.Namespace)

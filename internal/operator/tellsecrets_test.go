@@ -22,7 +22,7 @@ func TestAStatusTellsOfAsManySecretsAsItMay(t *testing.T) {
 		u.SetCreationTimestamp(metav1.NewTime(time.Unix(int64(i), 0)))
 		list = append(list, u)
 	}
-	got := tellSecrets(list, "example")
+	got := summarizeSecrets(list, "example")
 	keys := 0
 	for _, s := range got {
 		keys += len(s.Keys)

@@ -27,13 +27,13 @@ type resolved struct {
 	// secrets are the values Secrets that were read.
 	secrets []*unstructured.Unstructured
 	// known gets the values that came from them.
-	known *secrets
+	known *secretSet
 }
 
-// resolve reads the values objects of an addon. An object that does not belong to the addon is refused
+// resolveValuesFrom reads the values objects of an addon. An object that does not belong to the addon is refused
 // unread, optional or not: by its name before any request, by its label before any data is loaded. The
 // error is the cluster's.
-func (r *reconciler) resolve(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secrets) (*resolved, error) {
+func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) (*resolved, error) {
 	out := &resolved{known: known}
 	read := map[string]*unstructured.Unstructured{}
 	for i, src := range a.Spec.ValuesFrom {
@@ -80,7 +80,7 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 		}
 		return
 	}
-	text, found := data(u, src.Key())
+	text, found := dataValue(u, src.Key())
 	if !found {
 		if !src.Optional {
 			o.refuse("%s has no key %s", where, src.Key())
@@ -109,8 +109,8 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 	o.from = append(o.from, values.From{Document: document})
 }
 
-// data is one key's text of a Secret or ConfigMap.
-func data(u *unstructured.Unstructured, key string) (string, bool) {
+// dataValue is one key's text of a Secret or ConfigMap.
+func dataValue(u *unstructured.Unstructured, key string) (string, bool) {
 	if s, ok, _ := unstructured.NestedString(u.Object, "data", key); ok {
 		if u.GetKind() != string(v1alpha1.ValuesFromSecret) {
 			return s, true
@@ -162,10 +162,10 @@ func (r *reconciler) valuesObject(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	return u, "", nil
 }
 
-// own makes the addon an owner of its values Secrets, so that they go with it, and of none of them while its
+// syncSecretOwners makes the addon an owner of its values Secrets, so that they go with it, and of none of them while its
 // values are to be kept: a deletion in the foreground takes what the addon owns at once, before anybody could
 // let go of it. A Secret that is kept already is not touched.
-func (r *reconciler) own(ctx context.Context, a *v1alpha1.ZaentrumAddon, secrets []*unstructured.Unstructured) error {
+func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumAddon, secrets []*unstructured.Unstructured) error {
 	generated := object(corev1.SchemeGroupVersion.WithKind("Secret"))
 	switch err := r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: v1alpha1.GeneratedSecretName(a.Name)}, generated); {
 	case err == nil && isValuesSecret(generated, a.Name) && (ownedBy(generated, a) || len(generated.GetOwnerReferences()) == 0):
@@ -174,19 +174,19 @@ func (r *reconciler) own(ctx context.Context, a *v1alpha1.ZaentrumAddon, secrets
 		return err
 	}
 	for _, s := range secrets {
-		if kept(s) || ownedBy(s, a) == !keepsValues(a) || s.GetDeletionTimestamp() != nil {
+		if isKept(s) || ownedBy(s, a) == !keepsValues(a) || s.GetDeletionTimestamp() != nil {
 			continue
 		}
 		meta := metadataOf(s)
 		before := client.MergeFromWithOptions(meta.DeepCopy(), client.MergeFromWithOptimisticLock{})
 		if keepsValues(a) {
-			meta.SetOwnerReferences(without(meta.GetOwnerReferences(), a))
+			meta.SetOwnerReferences(withoutOwner(meta.GetOwnerReferences(), a))
 		} else {
 			meta.SetOwnerReferences(append(meta.GetOwnerReferences(), ownerReference(a)))
 		}
 		err := r.client.Patch(ctx, meta, before)
 		switch {
-		case err == nil || gone(err):
+		case err == nil || isStale(err):
 		case apierrors.ReasonForError(err) == metav1.StatusReasonUnknown: // no answer: the next try may have one
 			return fmt.Errorf("owner of Secret %s: %w", s.GetName(), err)
 		default:
@@ -196,15 +196,15 @@ func (r *reconciler) own(ctx context.Context, a *v1alpha1.ZaentrumAddon, secrets
 	return nil
 }
 
-// without are the owner references but for the addon's.
-func without(refs []metav1.OwnerReference, a *v1alpha1.ZaentrumAddon) []metav1.OwnerReference {
+// withoutOwner are the owner references but for the addon's.
+func withoutOwner(refs []metav1.OwnerReference, a *v1alpha1.ZaentrumAddon) []metav1.OwnerReference {
 	return slices.DeleteFunc(slices.Clone(refs), func(ref metav1.OwnerReference) bool { return ref.UID == a.UID })
 }
 
-// gone tells that an object is not there as it was read: the watch brings the next look.
-func gone(err error) bool { return apierrors.IsNotFound(err) || apierrors.IsConflict(err) }
+// isStale tells that an object is not there as it was read: the watch brings the next look.
+func isStale(err error) bool { return apierrors.IsNotFound(err) || apierrors.IsConflict(err) }
 
-func kept(o client.Object) bool { return o.GetLabels()[v1alpha1.LabelKeep] == "true" }
+func isKept(o client.Object) bool { return o.GetLabels()[v1alpha1.LabelKeep] == "true" }
 
 func ownedBy(o client.Object, a *v1alpha1.ZaentrumAddon) bool {
 	return slices.ContainsFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == a.UID })
