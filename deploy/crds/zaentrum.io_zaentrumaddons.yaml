@@ -35,8 +35,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: ZaentrumAddon asks for one addon chart in the platform's namespace.
-          Its name is the addon's name.
+        description: ZaentrumAddon installs a Helm chart as an addon in the platform's
+          namespace.
         properties:
           apiVersion:
             description: |-
@@ -56,10 +56,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: ZaentrumAddonSpec is what an admin asks for.
+            description: ZaentrumAddonSpec is the desired state of an addon.
             properties:
               chart:
-                description: Chart says which chart to install.
+                description: Chart is the chart to install.
                 properties:
                   digest:
                     description: Digest is sha256:… and, when set, must match the
@@ -86,13 +86,13 @@ spec:
                 - message: version is required for an oci:// chart
                   rule: '!self.ref.startsWith(''oci://'') || (has(self.version) &&
                     self.version != "")'
-                - message: 'ref takes no digest: use digest'
+                - message: ref must not include a digest; set digest instead
                   rule: '!self.ref.startsWith(''oci://'') || !self.ref.substring(6).contains(''@'')'
-                - message: 'ref takes no tag: use version'
+                - message: ref must not include a tag; set version instead
                   rule: '!self.ref.startsWith(''oci://'') || !self.ref.substring(self.ref.lastIndexOf(''/'')).contains('':'')'
               suspend:
-                description: 'Suspend true plans only: fetch, render, validate and
-                  report the plan; apply and prune nothing.'
+                description: Suspend makes the operator compute and report the plan
+                  without applying or pruning anything.
                 type: boolean
               values:
                 description: 'Values are the non-secret values: a JSON object.'
@@ -103,8 +103,8 @@ spec:
                   addon, applied in order.
                 items:
                   description: |-
-                    ValuesSource reads values from one key of a Secret or ConfigMap that belongs to the addon: named
-                    zaentrum-addon-<addon>-… and labelled zaentrum.io/addon: <addon>. Anything else is refused unread.
+                    ValuesSource reads values from one key of a Secret or ConfigMap. The object must be named zaentrum-addon-<addon>-…
+                    and labeled zaentrum.io/addon=<addon>; any other is refused without being read.
                   properties:
                     kind:
                       description: ValuesSourceKind is the kind of object a ValuesSource
@@ -142,7 +142,7 @@ spec:
             - chart
             type: object
           status:
-            description: ZaentrumAddonStatus is the plan and the progress.
+            description: ZaentrumAddonStatus is the observed state of an addon.
             properties:
               components:
                 description: Components are the applied Deployments.
@@ -160,8 +160,7 @@ spec:
                       format: int32
                       type: integer
                     reason:
-                      description: Reason says why the component is not ready; empty
-                        when it is.
+                      description: Reason explains why the component is not ready.
                       type: string
                   required:
                   - desired
@@ -231,14 +230,13 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               history:
-                description: |-
-                  History are the last installations that differ in chart, values or values sources, the newest first: what a rollback
-                  goes back to. At most 5, of which one was Ready if any ever was.
+                description: History lists up to 5 distinct revisions for rollback,
+                  newest first. It always includes the last Ready one.
                 items:
-                  description: Installation is what an addon was installed from.
+                  description: Installation is one deployed revision of an addon.
                   properties:
                     chart:
-                      description: Chart is what was applied.
+                      description: Chart is the chart that was applied.
                       properties:
                         digest:
                           type: string
@@ -250,27 +248,28 @@ spec:
                       - ref
                       type: object
                     generation:
-                      description: Generation is that of the resource at that time.
+                      description: Generation is metadata.generation at that time.
                       format: int64
                       type: integer
                     installedAt:
-                      description: InstalledAt is when it was applied first.
+                      description: InstalledAt is when the revision was first applied.
                       format: date-time
                       type: string
                     ready:
-                      description: Ready tells that the addon was Ready with it.
+                      description: Ready is true if the addon became Ready with this
+                        revision.
                       type: boolean
                     values:
                       description: Values are spec.values at that time.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     valuesFrom:
-                      description: 'ValuesFrom are spec.valuesFrom at that time: where
-                        secret inputs were read from, never what was read.'
+                      description: ValuesFrom is spec.valuesFrom at that time. It
+                        holds references only, never secret data.
                       items:
                         description: |-
-                          ValuesSource reads values from one key of a Secret or ConfigMap that belongs to the addon: named
-                          zaentrum-addon-<addon>-… and labelled zaentrum.io/addon: <addon>. Anything else is refused unread.
+                          ValuesSource reads values from one key of a Secret or ConfigMap. The object must be named zaentrum-addon-<addon>-…
+                          and labeled zaentrum.io/addon=<addon>; any other is refused without being read.
                         properties:
                           kind:
                             description: ValuesSourceKind is the kind of object a
@@ -304,8 +303,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     valuesLeftOut:
-                      description: 'ValuesLeftOut tells that Values are not remembered:
-                        they were too long, or had a secret among them.'
+                      description: ValuesLeftOut is true if the values were omitted
+                        because they were too large or contained a secret.
                       type: boolean
                   required:
                   - chart
@@ -316,35 +315,34 @@ spec:
                 x-kubernetes-list-type: atomic
               jobs:
                 description: |-
-                  Jobs are the last runs of the applied Jobs, by name. A Job that has run and that somebody deletes stays
-                  among them, and is not run again until it changes.
+                  Jobs lists the last run of each Job, sorted by name. A finished Job stays listed after it is deleted, and does
+                  not run again until it changes.
                 items:
                   description: JobRun is the last run of one applied Job.
                   properties:
                     deleted:
-                      description: Deleted tells that somebody deleted the Job after
-                        it had finished.
+                      description: Deleted is true if the Job was deleted after it
+                        finished.
                       type: boolean
                     finishTime:
-                      description: FinishTime is when it was complete or had failed.
+                      description: FinishTime is when the Job completed or failed.
                       format: date-time
                       type: string
                     name:
                       type: string
                     reason:
-                      description: Reason says why the Job failed, or what keeps it
-                        from running; empty when there is nothing to say.
+                      description: Reason explains why the Job failed or cannot run.
                       type: string
                     run:
-                      description: Run is a digest of what the Job ran with. It runs
-                        again when that changes.
+                      description: Run is a digest of the Job's inputs. The Job runs
+                        again when it changes.
                       type: string
                     startTime:
                       description: StartTime is when the Job was created.
                       format: date-time
                       type: string
                     state:
-                      description: JobState is how far a Job is.
+                      description: JobState is the state of a Job.
                       enum:
                       - Waiting
                       - Running
@@ -359,7 +357,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               lastAppliedChart:
-                description: LastAppliedChart is what actually runs.
+                description: LastAppliedChart is the deployed chart.
                 properties:
                   digest:
                     type: string
@@ -371,7 +369,7 @@ spec:
                 - ref
                 type: object
               message:
-                description: Message is one human line.
+                description: Message is a one-line, human-readable summary.
                 type: string
               observedGeneration:
                 description: |-
@@ -380,15 +378,15 @@ spec:
                 format: int64
                 type: integer
               phase:
-                description: Phase is where an addon is in its life (contract §2).
-                  It is empty before the first reconcile.
+                description: Phase is the lifecycle phase of an addon. It is empty
+                  before the first reconcile.
                 type: string
               plan:
-                description: Plan says what installing the addon as asked for would
-                  do, and what stands in the way.
+                description: Plan describes what applying the spec would change, and
+                  any errors that block it.
                 properties:
                   changes:
-                    description: Changes are against what was last applied.
+                    description: Changes are the differences from the deployed objects.
                     properties:
                       added:
                         items:
@@ -430,11 +428,11 @@ spec:
                         x-kubernetes-list-type: atomic
                       modified:
                         description: |-
-                          Modified are the objects that exist and would be written to. A Deployment among them rolls when its pods
-                          change, and a Job runs again.
+                          Modified lists the existing objects that would be updated. If its pod template changes, a Deployment rolls out
+                          and a Job runs again.
                         items:
-                          description: ModifiedObject is an object that exists and
-                            would be written to.
+                          description: ModifiedObject is an existing object that would
+                            be updated.
                           properties:
                             fields:
                               description: |-
@@ -487,8 +485,8 @@ spec:
                         type: string
                       requested:
                         description: |-
-                          Requested is what the resource asked for when the plan was made. What is applied later is what was
-                          planned then, also when the tag has moved since.
+                          Requested is spec.chart at the time of the plan. It lets the operator apply the planned content even if the tag
+                          has moved since.
                         properties:
                           digest:
                             type: string
@@ -504,32 +502,31 @@ spec:
                     type: object
                   effects:
                     description: |-
-                      Effects say in words what installing would set off beyond the changes themselves: Jobs that run again and
-                      why, Deployments whose pods roll, claims that go with their data, values that are generated.
+                      Effects describe the side effects of applying the plan: Jobs that run again, pods that restart, PVCs that are
+                      deleted with their data, and values that are generated.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   findings:
                     description: |-
-                      Findings are what the guardrails found, refusals and warnings, in the order of Violations and Warnings, with
-                      the id of their rule. What the cluster does not accept is not among them: no guardrail judged it.
+                      Findings are the guardrail violations and warnings with their rule IDs, in the order of Violations and Warnings.
+                      Rejections by the API server are not included.
                     items:
-                      description: Finding is one place where a guardrail is broken.
+                      description: Finding is one guardrail violation or warning.
                       properties:
                         id:
-                          description: ID is the rule's. It never changes.
+                          description: ID is the stable identifier of the rule.
                           type: string
                         level:
-                          description: FindingLevel is what a finding means for the
-                            plan.
+                          description: FindingLevel is the severity of a finding.
                           enum:
                           - refuse
                           - warn
                           type: string
                         object:
-                          description: Object is where the rule is broken; the chart
-                            itself is of kind Chart and has no name.
+                          description: Object is the offending object. The chart itself
+                            has kind Chart and no name.
                           properties:
                             kind:
                               type: string
@@ -544,7 +541,7 @@ spec:
                             empty for the object as a whole.
                           type: string
                         title:
-                          description: Title is what must hold, in a few words.
+                          description: Title is a short description of the rule.
                           type: string
                       required:
                       - id
@@ -555,17 +552,16 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   inputs:
-                    description: Inputs tell where the value of each input of ValuesSchema
-                      comes from, in document order.
+                    description: Inputs lists the source of each input's value, in
+                      schema order.
                     items:
-                      description: PlanInput is where the value of an input comes
-                        from, and what the chart has for it.
+                      description: PlanInput describes the source and the chart default
+                        of an input.
                       properties:
                         chartValue:
                           description: |-
-                            ChartValue is what the chart's own values have for the input, as JSON text, such as "true", "1" or "\"info\"": what
-                            counts where nothing is given. It is absent where they have nothing or something long, where a secret value stands
-                            in it, and always of secret and generated inputs. What the schema suggests as default is no value of the chart.
+                            ChartValue is the input's default in values.yaml (not in the schema), encoded as JSON. It is omitted if it is
+                            large or contains a secret, and for secret and generated inputs.
                           type: string
                         path:
                           description: Path is the dotted path of the input.
@@ -621,9 +617,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   warnings:
-                    description: |-
-                      Warnings are what an admin should know and what forbids nothing, such as a field that differs each time
-                      the chart is rendered.
+                    description: Warnings are problems that do not block the plan,
+                      such as a field that changes on every render.
                     items:
                       type: string
                     type: array
@@ -631,8 +626,8 @@ spec:
                   workloads:
                     description: Workloads are the rendered Deployments and Jobs.
                     items:
-                      description: Workload is a Deployment or Job with its images
-                        and container ports, each in template order and once.
+                      description: Workload is a Deployment or Job with its distinct
+                        images and container ports, in template order.
                       properties:
                         images:
                           items:
@@ -658,9 +653,8 @@ spec:
                 type: object
               reviewed:
                 description: |-
-                  Reviewed is the content that was planned last while the resource was suspended: where it is set, somebody
-                  reads plans before they are applied, and content that is published in its place under the same version
-                  waits for a plan of its own. It stays when a later plan cannot be made.
+                  Reviewed is the chart last planned while the addon was suspended. When set, content republished under the same
+                  version is not applied until it has been planned too. It is retained when a later plan fails.
                 properties:
                   digest:
                     type: string
@@ -673,25 +667,26 @@ spec:
                 type: object
               valuesSecrets:
                 description: |-
-                  ValuesSecrets are the addon's values Secrets, by name: those it reads, those that nothing reads any more and that are
-                  still there, those kept from an addon of the same name before it, and the generated one. Never what is in them.
+                  ValuesSecrets lists the addon's values Secrets without their data, sorted by name. It includes unreferenced
+                  Secrets, those kept from a previous addon of the same name, and the generated one.
                 items:
                   description: ValuesSecret is a values Secret of an addon, without
                     its data.
                   properties:
                     createdAt:
-                      description: CreatedAt is when it was made.
+                      description: CreatedAt is the Secret's creation time.
                       format: date-time
                       type: string
                     generated:
-                      description: Generated tells that it holds the generated values.
+                      description: Generated is true if the Secret holds the generated
+                        values.
                       type: boolean
                     kept:
-                      description: Kept tells that it outlives the addon.
+                      description: Kept is true if the Secret outlives the addon.
                       type: boolean
                     keys:
-                      description: Keys are the keys it has, sorted; each is the dotted
-                        path of an input, or a document's name.
+                      description: Keys are the Secret's keys, sorted. Each is an
+                        input path or the name of a values document.
                       items:
                         type: string
                       type: array

@@ -17,9 +17,8 @@ spec:
   - name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          Zaentrum is the platform. Another controller owns it; zae reads the fields declared here and keeps
-          every other one.
+        description: Zaentrum is the platform. Another controller owns it; zae only
+          reads the fields declared here.
         properties:
           apiVersion:
             description: |-
@@ -39,8 +38,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: ZaentrumSpec is the part of the platform's specification
-              that addons learn about.
+            description: ZaentrumSpec is the part of the platform's spec that is exposed
+              to addons.
             properties:
               eventStreaming:
                 description: ZaentrumEventStreaming is the platform's event broker.
@@ -56,8 +55,8 @@ spec:
                     description: Mode is bundled, the default, or external.
                     type: string
                   topicPrefix:
-                    description: TopicPrefix is the tenant prefix of every topic;
-                      stube. when empty.
+                    description: TopicPrefix is the tenant prefix of every topic.
+                      Defaults to "stube.".
                     type: string
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
@@ -66,7 +65,7 @@ spec:
                   when empty.
                 type: string
               identity:
-                description: ZaentrumIdentity says who issues the platform's tokens.
+                description: ZaentrumIdentity configures the platform's token issuer.
                 properties:
                   issuer:
                     type: string
