@@ -351,7 +351,7 @@ func TestAPanicTellsWhereAndNotWhat(t *testing.T) {
 	h.must(h.Create(t.Context(), h.addon(bad, "tiny", "0.1.0")))
 	h.eventually(func() string {
 		for _, line := range h.lines("panic") {
-			if line["level"] == "ERROR" && line["addon"] == bad && line["type"] == "string" && strings.Contains(fmt.Sprint(line["stack"]), "settled_test.go") {
+			if line["level"] == "ERROR" && line["addon"] == bad && line["type"] == "string" && strings.Contains(fmt.Sprint(line["stack"]), "steady_state_test.go") {
 				return ""
 			}
 		}
