@@ -292,6 +292,12 @@ type Plan struct {
 	// +optional
 	ValuesSchema string `json:"valuesSchema,omitempty"`
 
+	// ValuesOutline lists the keys and types of the chart's default values as JSON, without the values.
+	// It is omitted if the status is too large.
+	//
+	// +optional
+	ValuesOutline string `json:"valuesOutline,omitempty"`
+
 	// ValuesErrors are schema and render errors, such as a missing required input.
 	//
 	// +optional

@@ -605,6 +605,11 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  valuesOutline:
+                    description: |-
+                      ValuesOutline lists the keys and types of the chart's default values as JSON, without the values.
+                      It is omitted if the status is too large.
+                    type: string
                   valuesSchema:
                     description: ValuesSchema is the chart's values.schema.json as
                       a string; empty when it has none.
