@@ -6,35 +6,35 @@ import (
 
 // Rules for Chart.yaml and the primary Service.
 
-// one returns a hit without a path if broken is true.
-func one(broken bool, what string) []hit {
+// failIf returns a hit without a path if broken is true.
+func failIf(broken bool, message string) []hit {
 	if !broken {
 		return nil
 	}
-	return []hit{{what: what}}
+	return []hit{{message: message}}
 }
 
 func chartAPIVersion(s *scope) []hit {
-	return one(s.Chart.APIVersion != "v2", "apiVersion must be v2")
+	return failIf(s.Chart.APIVersion != "v2", "apiVersion must be v2")
 }
 
 func chartType(s *scope) []hit {
-	return one(s.Chart.Type != "" && s.Chart.Type != "application", "type must be application or unset")
+	return failIf(s.Chart.Type != "" && s.Chart.Type != "application", "type must be application or unset")
 }
 
 func chartAddon(s *scope) []hit {
-	return one(s.Chart.Annotations[v1alpha1.ChartAnnotationAddon] != "true",
+	return failIf(s.Chart.Annotations[v1alpha1.ChartAnnotationAddon] != "true",
 		`annotation `+v1alpha1.ChartAnnotationAddon+` must be "true"`)
 }
 
 func chartPrimary(s *scope) []hit {
-	return one(s.primary() == "", "annotation "+v1alpha1.ChartAnnotationPrimary+" is missing")
+	return failIf(s.primary() == "", "annotation "+v1alpha1.ChartAnnotationPrimary+" is missing")
 }
 
 func chartCRDs(s *scope) []hit {
 	var hits []hit
 	for _, path := range s.Chart.CRDs {
-		hits = append(hits, hit{path: clean(path, maxName), what: "crds directory not allowed"})
+		hits = append(hits, hit{path: sanitize(path, maxName), message: "crds directory not allowed"})
 	}
 	return hits
 }
@@ -44,8 +44,8 @@ func primaryService(s *scope) []hit {
 	if s.NotRendered {
 		return nil
 	}
-	return one(name != "" && !s.services[name],
-		"no Service named "+clean(name, maxName)+", as required by annotation "+v1alpha1.ChartAnnotationPrimary)
+	return failIf(name != "" && !s.services[name],
+		"no Service named "+sanitize(name, maxName)+", as required by annotation "+v1alpha1.ChartAnnotationPrimary)
 }
 
 // primaryPort requires TCP port 80, because the platform calls http://<primary>.

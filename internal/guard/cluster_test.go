@@ -18,33 +18,34 @@ import (
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-var thorough = flag.Bool("thorough", false, "change everything into every awkward value, rather than into some of them")
+var thorough = flag.Bool("thorough", false, "try every edge-case value instead of a sample")
 
 func TestMain(m *testing.M) {
 	flag.Parse()
 	os.Exit(clustertest.Run(m))
 }
 
-// judge asks the API server what it accepts, in a namespace of its own.
-type judge struct {
+// dryRunner dry-runs objects in its own namespace.
+type dryRunner struct {
 	t         *testing.T
 	client    client.Client
 	namespace string
 }
 
-func newJudge(t *testing.T) *judge {
+func newDryRunner(t *testing.T) *dryRunner {
 	t.Helper()
 	c, err := client.New(clustertest.Config(t), client.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &judge{t, c, clustertest.Namespace(t, c)}
+	return &dryRunner{t, c, clustertest.Namespace(t, c)}
 }
 
-// refuses tells why the cluster does not accept an object as the operator would apply it; empty when it does.
-func (j *judge) refuses(ctx context.Context, o manifest.Object) (string, error) {
+// dryRun returns the API server's reason for rejecting the decorated object, or "".
+func (j *dryRunner) dryRun(ctx context.Context, o manifest.Object) (string, error) {
 	marks := apply.Marks{
 		Owner:          apply.Owner{APIVersion: "zaentrum.io/v1alpha1", Kind: "ZaentrumAddon", Namespace: j.namespace, Name: "app", UID: "u"},
 		Labels:         map[string]string{v1alpha1.LabelAddon: "app"},
@@ -56,22 +57,22 @@ func (j *judge) refuses(ctx context.Context, o manifest.Object) (string, error) 
 	case err == nil:
 		return "", nil
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err), apierrors.IsForbidden(err), apierrors.IsRequestEntityTooLargeError(err),
-		apierrors.IsInternalError(err): // which is what it says of what it cannot even read
+		apierrors.IsInternalError(err): // returned for objects that it cannot decode
 		return err.Error(), nil
 	}
 	return "", err
 }
 
-// verdict is what was said of one object.
+// verdict holds both results for one object.
 type verdict struct {
 	name    string
 	object  manifest.Object
-	cluster string    // why the cluster refuses it
-	guards  []Finding // what of these rules refuses it
+	cluster string    // the API server's error
+	guards  []Finding // the guardrails' refusals
 }
 
-// hear asks the cluster about every object.
-func (j *judge) hear(verdicts []verdict) {
+// runAll fills in the API server's result for every object.
+func (j *dryRunner) runAll(verdicts []verdict) {
 	j.t.Helper()
 	group, ctx := errgroup.WithContext(j.t.Context())
 	group.SetLimit(8)
@@ -79,9 +80,9 @@ func (j *judge) hear(verdicts []verdict) {
 		group.Go(func() error {
 			v := &verdicts[i]
 			var err error
-			v.cluster, err = j.refuses(ctx, v.object)
+			v.cluster, err = j.dryRun(ctx, v.object)
 			switch {
-			case err != nil && len(v.guards) > 0: // API servers have been seen to fall over an object
+			case err != nil && len(v.guards) > 0: // some invalid objects cause other server errors
 				v.cluster = err.Error()
 			case err != nil:
 				return fmt.Errorf("%s: %w", v.name, err)
@@ -94,9 +95,8 @@ func (j *judge) hear(verdicts []verdict) {
 	}
 }
 
-// Each fixture about valid objects is judged by the cluster, too: object by object they agree.
-func TestTheClusterAgreesWithTheFixtures(t *testing.T) {
-	j := newJudge(t)
+func TestValidObject_FixturesMatchAPIServer(t *testing.T) {
+	j := newDryRunner(t)
 	var verdicts []verdict
 	for _, i := range fixtures(t) {
 		if i.rule != validity {
@@ -115,7 +115,7 @@ func TestTheClusterAgreesWithTheFixtures(t *testing.T) {
 			verdicts = append(verdicts, v)
 		}
 	}
-	j.hear(verdicts)
+	j.runAll(verdicts)
 	refused := 0
 	for _, v := range verdicts {
 		if v.cluster != "" {
@@ -123,15 +123,15 @@ func TestTheClusterAgreesWithTheFixtures(t *testing.T) {
 		}
 		switch {
 		case v.cluster != "" && len(v.guards) == 0:
-			t.Errorf("%s: is accepted, and the cluster refuses it: %s", v.name, v.cluster)
+			t.Errorf("%s: accepted, but the API server rejects it: %s", v.name, v.cluster)
 		case v.cluster == "" && len(v.guards) > 0:
-			t.Errorf("%s: is refused, and the cluster accepts it: %v", v.name, v.guards)
+			t.Errorf("%s: refused, but the API server accepts it: %v", v.name, v.guards)
 		}
 	}
 	t.Logf("%d objects, of which the cluster refuses %d", len(verdicts), refused)
 }
 
-// fullFacts are an addon with every kind and most fields.
+// fullFacts returns an addon with every kind and most fields.
 func fullFacts(t testing.TB) Facts {
 	t.Helper()
 	f := goodFacts()
@@ -143,23 +143,23 @@ func fullFacts(t testing.TB) Facts {
 	return f
 }
 
-// TestTheClusterAgreesOnWhatIsChanged changes one thing at a time about an addon with most of the fields there are:
-// whatever the cluster then refuses is refused here, and nothing is refused as invalid that it accepts.
-func TestTheClusterAgreesOnWhatIsChanged(t *testing.T) {
-	j := newJudge(t)
+// Mutates one field at a time. The guardrails must refuse whatever the API server rejects, and valid-object must not
+// refuse anything that it accepts.
+func TestValidObject_MutationsMatchAPIServer(t *testing.T) {
+	j := newDryRunner(t)
 	j.agreesOnChanges(fullFacts(t))
 	if *thorough {
 		j.agreesOnChanges(exampleFacts(t))
 	}
 }
 
-func (j *judge) agreesOnChanges(full Facts) {
+func (j *dryRunner) agreesOnChanges(full Facts) {
 	t := j.t
 	t.Helper()
 	if found := Check(full); len(found) > 0 {
 		t.Fatalf("findings: %v", found)
 	}
-	// The others are there by name only, so that looking at one does not mean looking at all.
+	// The other objects are stubs, which keeps each check cheap.
 	var names manifest.Set
 	for _, o := range full.Objects {
 		names = append(names, manifest.Object{Tree: map[string]any{
@@ -169,7 +169,10 @@ func (j *judge) agreesOnChanges(full Facts) {
 	var verdicts []verdict
 	for n, o := range full.Objects {
 		verdicts = append(verdicts, verdict{name: o.ID().String(), object: o})
-		for _, change := range changes(o.Tree) {
+		for i, change := range changes(o.Tree) {
+			if i%tier.Pick(10, 1) != 0 && !*thorough {
+				continue
+			}
 			changed := o.Clone()
 			change.do(changed.Tree)
 			f := full
@@ -184,7 +187,7 @@ func (j *judge) agreesOnChanges(full Facts) {
 			verdicts = append(verdicts, v)
 		}
 	}
-	j.hear(verdicts)
+	j.runAll(verdicts)
 	refused, missed, wrong := 0, 0, 0
 	for _, v := range verdicts {
 		if v.cluster != "" {
@@ -194,23 +197,23 @@ func (j *judge) agreesOnChanges(full Facts) {
 		switch {
 		case v.cluster != "" && len(v.guards) == 0:
 			missed++
-			t.Errorf("accepted, and the cluster refuses it: %s: %s", v.name, v.cluster)
+			t.Errorf("accepted, but the API server rejects it: %s: %s", v.name, v.cluster)
 		case v.cluster == "" && ours:
 			wrong++
-			t.Errorf("refused, and the cluster accepts it: %s: %v", v.name, v.guards)
+			t.Errorf("refused, but the API server accepts it: %s: %v", v.name, v.guards)
 		}
 	}
-	t.Logf("%d objects: the cluster refuses %d, missed %d, refused without ground %d", len(verdicts), refused, missed, wrong)
+	t.Logf("%d objects: %d rejected by the API server, %d missed, %d wrongly refused", len(verdicts), refused, missed, wrong)
 }
 
-// change is one thing done to a tree.
+// change is one mutation of an object.
 type change struct {
 	name string
 	do   func(tree map[string]any)
 }
 
-// changes are single changes: a field left out, a value replaced by an awkward one of its type, a list emptied or with
-// its first entry twice. Each value is replaced by the first two awkward ones and by two of the others in turn.
+// changes returns mutations that omit a field, replace a scalar, empty a collection or repeat a list entry. Each scalar
+// gets the first two edge-case values and a rotating sample of the rest.
 func changes(tree map[string]any) []change {
 	var out []change
 	turn := 0
@@ -225,8 +228,8 @@ func changes(tree map[string]any) []change {
 		return which
 	}
 	var visit func(path string, at func(root any) (get any, set func(any)), v any)
-	add := func(path, what string, at func(any) (any, func(any)), to func(old any) any) {
-		out = append(out, change{path + " " + what, func(tree map[string]any) {
+	add := func(path, message string, at func(any) (any, func(any)), to func(old any) any) {
+		out = append(out, change{path + " " + message, func(tree map[string]any) {
 			old, set := at(tree)
 			set(to(old))
 		}})
@@ -237,7 +240,7 @@ func changes(tree map[string]any) []change {
 			for _, k := range slices.Sorted(maps.Keys(v)) {
 				field := path + "." + k
 				if slices.Contains([]string{".apiVersion", ".kind", ".metadata.name"}, field) {
-					continue // what the object is called by in a request
+					continue // these identify the object in the request
 				}
 				in := func(root any) (any, func(any)) {
 					m, _ := at(root)
@@ -266,21 +269,21 @@ func changes(tree map[string]any) []change {
 			add(path, "emptied", at, func(any) any { return []any{} })
 			add(path, "with its first entry twice", at, func(old any) any { return append(slices.Clone(old.([]any)), old.([]any)[0]) })
 		case string:
-			awkward := []string{"", "A b", "ä=", "a/b", "-", "..", "/x", "Never", "OnFailure", "Exists", "Localhost", "1", "300%", "-1Gi", strings.Repeat("a", 300), "\t"}
-			for _, i := range some(len(awkward)) {
-				if to := awkward[i]; to != v {
+			edgeCases := []string{"", "A b", "ä=", "a/b", "-", "..", "/x", "Never", "OnFailure", "Exists", "Localhost", "1", "300%", "-1Gi", strings.Repeat("a", 300), "\t"}
+			for _, i := range some(len(edgeCases)) {
+				if to := edgeCases[i]; to != v {
 					add(path, fmt.Sprintf("= %.8q", to), at, func(any) any { return to })
 				}
 			}
 		case int64:
-			awkward := []int64{0, -1, 1, 61, 70000, 1<<31 - 1}
-			for _, i := range some(len(awkward)) {
-				if to := awkward[i]; to != v {
+			edgeCases := []int64{0, -1, 1, 61, 70000, 1<<31 - 1}
+			for _, i := range some(len(edgeCases)) {
+				if to := edgeCases[i]; to != v {
 					add(path, fmt.Sprintf("= %d", to), at, func(any) any { return to })
 				}
 			}
 		case bool:
-			add(path, "the other way", at, func(any) any { return !v })
+			add(path, "negated", at, func(any) any { return !v })
 		}
 	}
 	visit("", func(root any) (any, func(any)) { return root, nil }, tree)

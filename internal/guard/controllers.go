@@ -7,8 +7,8 @@ import (
 
 // Rules for actions of other controllers, which happen after the guardrails have run.
 
-// instructions lists the annotation and label prefixes that trigger well-known controllers. Nil kinds means all.
-var instructions = []struct {
+// controllerTriggers lists the annotation and label prefixes that trigger well-known controllers. Nil kinds means all.
+var controllerTriggers = []struct {
 	what     string
 	kinds    []string
 	prefixes string
@@ -44,30 +44,30 @@ var claimMarks = []string{
 	"volume.beta.kubernetes.io/storage-class", // which only chooses a class
 }
 
-// noInstructions refuses annotations and labels that trigger other controllers, unless they opt out.
-func noInstructions(_ *scope, o *object) []hit {
+// noControllerTriggers refuses annotations and labels that trigger other controllers, unless they opt out.
+func noControllerTriggers(_ *scope, o *object) []hit {
 	var hits []hit
-	for _, marks := range o.marks() {
-		for _, k := range marks.keys() {
-			v := marks.at(k)
-			what := instruction(o.id.Kind, k)
+	for _, metadata := range o.metadataMaps() {
+		for _, k := range metadata.keys() {
+			v := metadata.at(k)
+			message := triggeredAction(o.id.Kind, k)
 			// "false" is a valid name for a network, device or volume.
-			off := (v.is("false") || v.is("disabled")) && what != attachesNetworks && what != configuresRuntime && what != clonesVolume
-			if what != "" && !off {
-				hits = append(hits, v.hit("%s, bypassing the guardrails", what))
+			off := (v.is("false") || v.is("disabled")) && message != attachesNetworks && message != configuresRuntime && message != clonesVolume
+			if message != "" && !off {
+				hits = append(hits, v.hit("%s, bypassing the guardrails", message))
 			}
 		}
 	}
 	return append(hits, noOtherJobController(o)...)
 }
 
-// instruction describes what a key triggers on this kind, or returns "" if nothing is known.
-func instruction(kind, key string) string {
+// triggeredAction describes what a key triggers on this kind, or returns "" if nothing is known.
+func triggeredAction(kind, key string) string {
 	begins := func(with string) bool { return strings.HasPrefix(key, with) }
 	if kind == kindClaim && strings.Contains(key, "/") && !slices.ContainsFunc(claimMarks, begins) {
 		return clonesVolume
 	}
-	for _, i := range instructions {
+	for _, i := range controllerTriggers {
 		if i.kinds != nil && !slices.Contains(i.kinds, kind) {
 			continue
 		}
@@ -91,7 +91,7 @@ func noOtherJobController(o *object) []hit {
 // maxGrace is the longest allowed termination period, in seconds.
 const maxGrace = 86_400
 
-func noEndlessEnd(_ *scope, o *object) []hit {
+func limitGracePeriod(_ *scope, o *object) []hit {
 	var hits []hit
 	long := func(v value) {
 		if n, ok := v.raw.(int64); ok && n > maxGrace {

@@ -15,11 +15,12 @@ import (
 
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-var update = flag.Bool("update", false, "write the tables of docs/guardrails.md anew")
+var update = flag.Bool("update", false, "regenerate the tables in docs/guardrails.md")
 
-// documented holds a part of docs/guardrails.md, between two marks, against what it should be.
+// documented compares a generated section of docs/guardrails.md with want.
 func documented(t *testing.T, part, want string) {
 	t.Helper()
 	const file = "../../docs/guardrails.md"
@@ -31,7 +32,7 @@ func documented(t *testing.T, part, want string) {
 	head, rest, ok := strings.Cut(string(text), begin)
 	is, tail, ok2 := strings.Cut(rest, end)
 	if !ok || !ok2 {
-		t.Fatalf("no marks of %s", part)
+		t.Fatalf("markers for %s not found", part)
 	}
 	switch {
 	case is == want:
@@ -40,7 +41,7 @@ func documented(t *testing.T, part, want string) {
 			t.Fatal(err)
 		}
 	default:
-		t.Errorf("%s is not the table of %s: go test ./internal/guard -run Documented -update", file, part)
+		t.Errorf("%s: section %s is out of date; run go test ./internal/guard -run Documented -update", file, part)
 	}
 }
 
@@ -50,11 +51,12 @@ func TestDocumentedRules(t *testing.T) {
 		title string
 		has   func(Rule) bool
 	}{
-		{"Of the contract", func(r Rule) bool { return r.Level == Refuse && !r.Ours }},
-		{"Ours", func(r Rule) bool { return r.Level == Refuse && r.Ours }},
+		{"Contract rules", func(r Rule) bool { return r.Level == Refuse && !r.Ours }},
+		{"Additional rules that cannot be allowed", func(r Rule) bool { return r.Level == Refuse && r.Ours && !r.Allowable }},
+		{"Additional rules that can be allowed", func(r Rule) bool { return r.Allowable }},
 		{"Warnings", func(r Rule) bool { return r.Level == Warn }},
 	} {
-		fmt.Fprintf(&b, "### %s\n\n| Rule | What must hold | Looks at | Why |\n|---|---|---|---|\n", section.title)
+		fmt.Fprintf(&b, "### %s\n\n| Rule | Requirement | Applies to | Reason |\n|---|---|---|---|\n", section.title)
 		for _, r := range Rules() {
 			if section.has(r) {
 				fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", r.ID, r.Title, cmp.Or(strings.Join(r.Kinds, ", "), "every object"), r.Why)
@@ -65,8 +67,7 @@ func TestDocumentedRules(t *testing.T) {
 	documented(t, "rules", b.String())
 }
 
-// TestDocumentedRestrictions finds out what the profile restricted would still refuse of what these rules accept,
-// as the operator applies it.
+// The docs list the checks of the restricted profile that an accepted, decorated pod can still fail.
 func TestDocumentedRestrictions(t *testing.T) {
 	p := newProfiles(t)
 	fixtures := podFixtures(t)
@@ -74,7 +75,7 @@ func TestDocumentedRestrictions(t *testing.T) {
 	counts := map[string]int{}
 	accepted, restricted := 0, 0
 	judge := func(pod map[string]any) {
-		if len(ourRefusals(pod)) > 0 {
+		if len(ourRefusals(pod, func(r Rule) bool { return r.ID == validity })) > 0 {
 			return
 		}
 		accepted++
@@ -82,7 +83,7 @@ func TestDocumentedRestrictions(t *testing.T) {
 		job, _ := set.Find(manifest.ID{APIVersion: "batch/v1", Kind: kindJob, Name: "app"})
 		typed, ok := typedPod(t, value{raw: job.Tree}.at("spec", "template").raw.(map[string]any))
 		if !ok {
-			t.Fatal("no pod")
+			t.Fatal("cannot decode the pod")
 		}
 		why := p.refuses(api.LevelRestricted, typed.ObjectMeta, typed.Spec)
 		if len(why) > 0 {
@@ -100,7 +101,7 @@ func TestDocumentedRestrictions(t *testing.T) {
 	}
 	passing := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !strings.Contains(name, "/pass/") })
 	r, all := rand.New(rand.NewPCG(37, 3)), mutations()
-	for range 2000 {
+	for range tier.Pick(300, 2000) {
 		pod := manifest.Object{Tree: fixtures[passing[r.IntN(len(passing))]]}.Clone().Tree
 		for range 1 + r.IntN(2) {
 			all[r.IntN(len(all))](r, pod)

@@ -31,10 +31,10 @@ type Rule struct {
 	Fix    string `json:"fix"`
 
 	// Exactly one of these is set.
-	chart      func(*scope) []hit
-	object     func(*scope, *object) []hit
-	observed   bool
-	neighbours func(Neighbours, *object) []hit
+	chart     func(*scope) []hit
+	object    func(*scope, *object) []hit
+	observed  bool
+	neighbors func(Neighbours, *object) []hit
 }
 
 func (r Rule) covers(kind string) bool {
@@ -44,8 +44,8 @@ func (r Rule) covers(kind string) bool {
 func (r Rule) finding(kind, name, source string, h hit) Finding {
 	return Finding{
 		Rule: r.ID, Level: r.Level,
-		Kind: clean(kind, maxKind), Name: clean(name, maxName),
-		Path: h.path, What: h.what, Source: clean(source, maxName),
+		Kind: sanitize(kind, maxKind), Name: sanitize(name, maxName),
+		Path: h.path, What: h.message, Source: sanitize(source, maxName),
 	}
 }
 

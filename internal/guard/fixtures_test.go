@@ -14,15 +14,14 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// A fixture file testdata/rules/ID.yaml holds what a rule passes and what it fails, as differences to an
-// addon that breaks no rule:
+// fixture is one case from testdata/rules/ID.yaml. A case lists its differences from a valid addon:
 //
-//	chart, facts   replace what they name
-//	objects        are added; with bare there is nothing else
-//	pod            is merged into a pod spec, template into a pod template's metadata, container into a
-//	               container: each once in a Deployment and once in a Job, a container also as an init container
-//	want           are all findings of the rule, also those of other rules; @ is the place merged into
-type instance struct {
+//	chart, facts   override the named fields
+//	objects        are added, or replace all objects if bare is set
+//	pod, template  are merged into the pod spec or metadata of a Deployment and of a Job
+//	container      is tested as a regular and an init container in both
+//	want, also     are the findings of this rule and of other rules; @ is the merge path
+type fixture struct {
 	rule, name string
 	failing    bool
 	facts      Facts
@@ -32,18 +31,17 @@ type instance struct {
 	want       map[string][]string // rule id → findings
 }
 
-// got are the findings. Of the notices, and of the rule about valid objects, only those of the rule that the fixture
-// is about: most fixtures leave out what has nothing to do with it.
-func (i instance) got(rules []Rule) map[string][]string {
+// got returns the findings by rule. Most fixtures are incomplete objects, so notices and valid-object run only for
+// their own fixtures.
+func (i fixture) got(rules []Rule) map[string][]string {
 	rules = slices.DeleteFunc(slices.Clone(rules), func(r Rule) bool { return (r.Notice || r.ID == validity) && r.ID != i.rule })
 	got := map[string][]string{}
-	for _, f := range slices.Concat(check(rules, i.facts), checkOwnership(rules, i.taken, i.holders), checkNeighbours(rules, i.facts.Objects, i.near)) {
+	for _, f := range slices.Concat(check(rules, i.facts), checkOwnership(rules, i.taken, i.holders), checkNeighbors(rules, i.facts.Objects, i.near)) {
 		got[f.Rule] = append(got[f.Rule], f.String())
 	}
 	return got
 }
 
-// validity is the id of the rule that asks for what the API server asks for.
 const validity = "valid-object"
 
 func TestFixtures(t *testing.T) {
@@ -58,7 +56,7 @@ func TestFixtures(t *testing.T) {
 	}
 }
 
-func TestEveryRuleHasPassingAndFailingFixtures(t *testing.T) {
+func TestFixtures_CoverEveryRule(t *testing.T) {
 	t.Parallel()
 	pass, fail := map[string]int{}, map[string]int{}
 	for _, i := range fixtures(t) {
@@ -76,16 +74,15 @@ func TestEveryRuleHasPassingAndFailingFixtures(t *testing.T) {
 		delete(fail, r.ID)
 	}
 	for id := range fail {
-		t.Errorf("fixtures of %s, which is no rule", id)
+		t.Errorf("fixtures for unknown rule %s", id)
 	}
 }
 
-// TestFixturesFailWithoutTheirRule takes one rule at a time out of the table, and sees its failing fixtures judged
-// otherwise. A rule without any is none.
-func TestFixturesFailWithoutTheirRule(t *testing.T) {
+// Removing any rule must change the result of its failing fixtures.
+func TestFixtures_FailWithoutTheirRule(t *testing.T) {
 	t.Parallel()
 	all := fixtures(t)
-	byRule := map[string][]instance{}
+	byRule := map[string][]fixture{}
 	failing := 0
 	for _, i := range all {
 		if i.failing {
@@ -101,20 +98,20 @@ func TestFixturesFailWithoutTheirRule(t *testing.T) {
 		without := slices.Concat(rules[:n], rules[n+1:])
 		for _, i := range byRule[r.ID] {
 			if cmp.Equal(i.want, i.got(without)) {
-				t.Errorf("%s is met without the rule", i.name)
+				t.Errorf("%s passes without the rule", i.name)
 			}
 		}
 	}
 	t.Logf("%d rules taken out, one at a time; %d fixtures, of which %d fail", len(rules), len(all), failing)
 }
 
-func fixtures(t *testing.T) []instance {
+func fixtures(t *testing.T) []fixture {
 	t.Helper()
 	files, err := filepath.Glob("testdata/rules/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var all []instance
+	var all []fixture
 	for _, file := range files {
 		rule := strings.TrimSuffix(filepath.Base(file), ".yaml")
 		docs := decodeFile(t, file)
@@ -130,8 +127,8 @@ func fixtures(t *testing.T) []instance {
 	return all
 }
 
-// expand turns one case of a fixture file into the instances it stands for.
-func expand(t *testing.T, rule string, failing bool, c value) []instance {
+// expand returns a case's variants for each workload kind and container list.
+func expand(t *testing.T, rule string, failing bool, c value) []fixture {
 	t.Helper()
 	for _, k := range c.keys() {
 		if !slices.Contains([]string{"case", "chart", "facts", "objects", "bare", "pod", "template", "container", "taken", "neighbours", "want", "also"}, k) {
@@ -140,7 +137,7 @@ func expand(t *testing.T, rule string, failing bool, c value) []instance {
 	}
 	name := rule + "/" + c.at("case").text()
 	if failing == (len(c.at("want").items()) == 0) {
-		t.Fatalf("%s: a failing case wants findings, a passing one none", name)
+		t.Fatalf("%s: want must be set for failing cases only", name)
 	}
 	facts := goodFacts()
 	overrideFacts(t, &facts, c)
@@ -150,7 +147,7 @@ func expand(t *testing.T, rule string, failing bool, c value) []instance {
 	for _, o := range c.at("objects").items() {
 		facts.Objects = append(facts.Objects, manifest.Object{Source: "templates/x.yaml", Tree: o.raw.(map[string]any)})
 	}
-	base := instance{rule: rule, name: name, failing: failing, facts: facts, holders: map[manifest.ID]string{}}
+	base := fixture{rule: rule, name: name, failing: failing, facts: facts, holders: map[manifest.ID]string{}}
 	for _, one := range c.at("taken").items() {
 		id := manifest.ID{APIVersion: one.at("apiVersion").text(), Kind: one.at("kind").text(), Name: one.at("name").text()}
 		base.taken = append(base.taken, id)
@@ -162,7 +159,7 @@ func expand(t *testing.T, rule string, failing bool, c value) []instance {
 	base.near.Services = neighbours(c.at("neighbours", "services"))
 	base.near.Workloads = neighbours(c.at("neighbours", "workloads"))
 
-	var out []instance
+	var out []fixture
 	add := func(variant, kind, place string, workload map[string]any) {
 		i := base
 		if variant != "" {
@@ -252,7 +249,7 @@ func overrideFacts(t *testing.T, f *Facts, c value) {
 	}
 }
 
-// goodFacts are an addon that breaks no rule. The workload is its second object.
+// goodFacts returns a valid addon whose second object is the workload.
 func goodFacts() Facts {
 	return Facts{
 		Addon: "app", Namespace: "zaentrum",
@@ -289,7 +286,7 @@ func goodWorkload(kind string) map[string]any {
 func neighbours(list value) []Neighbour {
 	var out []Neighbour
 	for _, e := range list.items() {
-		n := Neighbour{Kind: e.at("kind").text(), Name: e.at("name").text(), Labels: texted(e.at("labels"))}
+		n := Neighbour{Kind: e.at("kind").text(), Name: e.at("name").text(), Labels: stringMap(e.at("labels"))}
 		for _, r := range e.at("refers").items() {
 			n.Refers = append(n.Refers, [2]string(texts(r)))
 		}

@@ -84,11 +84,11 @@ func checkOwnership(rules []Rule, taken []manifest.ID, holders map[manifest.ID]s
 			continue
 		}
 		for _, id := range taken {
-			what := "exists and is not controlled by this addon"
+			message := "exists and is not controlled by this addon"
 			if other := holders[id]; other != "" {
-				what += ", but by the addon " + other
+				message += ", but by the addon " + other
 			}
-			found = append(found, r.finding(id.Kind, id.Name, "", hit{what: what}))
+			found = append(found, r.finding(id.Kind, id.Name, "", hit{message: message}))
 		}
 	}
 	return found
@@ -121,13 +121,13 @@ func newScope(f Facts) *scope {
 		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree}}
 		if o.id.Name != "" {
 			key := [2]string{o.id.Kind, o.id.Name}
-			o.again = seen[key]
+			o.duplicate = seen[key]
 			seen[key] = true
 			if names := rendered[manifest.ID{APIVersion: o.id.APIVersion, Kind: o.id.Kind}]; names != nil {
 				names[o.id.Name] = true
 			}
 		}
-		o.faults = faults(o.id, o.root, f.MadeUp)
+		o.schemaErrors = validateSchema(o.id, o.root, f.MadeUp)
 		s.objects = append(s.objects, o)
 	}
 	return s
@@ -135,11 +135,11 @@ func newScope(f Facts) *scope {
 
 // object is a rendered object being checked.
 type object struct {
-	source string
-	id     manifest.ID
-	root   value
-	again  bool    // an earlier object has the same kind and name
-	faults []fault // schema violations
+	source       string
+	id           manifest.ID
+	root         value
+	duplicate    bool          // an earlier object has the same kind and name
+	schemaErrors []schemaError // schema violations
 }
 
 // The allowed kinds. ChartKind identifies findings about the chart itself.
@@ -175,8 +175,8 @@ func (o *object) template() value {
 	return o.root.at("spec", "template")
 }
 
-// marks returns the annotation and label maps of the object and its pod template.
-func (o *object) marks() []value {
+// metadataMaps returns the annotation and label maps of the object and its pod template.
+func (o *object) metadataMaps() []value {
 	metadata, pods := o.root.at("metadata"), o.template().at("metadata")
 	return []value{metadata.at("annotations"), metadata.at("labels"), pods.at("annotations"), pods.at("labels")}
 }

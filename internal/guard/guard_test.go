@@ -16,13 +16,13 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-func TestTheTableIsComplete(t *testing.T) {
+func TestRules_AreWellFormed(t *testing.T) {
 	t.Parallel()
 	kebab := regexp.MustCompile(`^[a-z]+(-[a-z]+)+$|^ownership$`)
 	seen := map[string]bool{}
 	for _, r := range Rules() {
 		if !kebab.MatchString(r.ID) || seen[r.ID] {
-			t.Errorf("id %q is not kebab-case, or there twice", r.ID)
+			t.Errorf("id %q is duplicated or not kebab-case", r.ID)
 		}
 		seen[r.ID] = true
 		if r.Title == "" || r.Why == "" || r.Fix == "" {
@@ -32,28 +32,27 @@ func TestTheTableIsComplete(t *testing.T) {
 			t.Errorf("%s has no level", r.ID)
 		}
 		ways := 0
-		for _, way := range []bool{r.chart != nil, r.object != nil, r.observed, r.neighbours != nil} {
+		for _, way := range []bool{r.chart != nil, r.object != nil, r.observed, r.neighbors != nil} {
 			if way {
 				ways++
 			}
 		}
 		if ways != 1 {
-			t.Errorf("%s is decided in %d ways, want 1", r.ID, ways)
+			t.Errorf("%s has %d checks, want 1", r.ID, ways)
 		}
 		if (r.chart != nil) != slices.Equal(r.Kinds, []string{ChartKind}) {
-			t.Errorf("%s: rules about the chart, and only they, have the kind %s", r.ID, ChartKind)
+			t.Errorf("%s: exactly the chart rules must have kind %s", r.ID, ChartKind)
 		}
 		if found, ok := RuleByID(r.ID); !ok || found.Title != r.Title {
 			t.Errorf("%s is not found by its id", r.ID)
 		}
 	}
 	if _, ok := RuleByID("no-such-rule"); ok {
-		t.Error("a rule is found by an id that is none")
+		t.Error("found a rule for an unknown id")
 	}
 }
 
-// The rows of the contract's table (§3), as the ids that stand for them. None of them may go.
-func TestEveryRowOfTheContractHasItsRules(t *testing.T) {
+func TestRules_CoverContract(t *testing.T) {
 	t.Parallel()
 	for row, ids := range map[string]string{
 		"Chart":                  "chart-api-version chart-type chart-addon chart-primary no-crds",
@@ -70,14 +69,14 @@ func TestEveryRowOfTheContractHasItsRules(t *testing.T) {
 		"Ownership":              "ownership",
 	} {
 		for id := range strings.FieldsSeq(ids) {
-			if r, ok := RuleByID(id); !ok || r.Level != Refuse {
-				t.Errorf("%s: no rule %s that refuses", row, id)
+			if r, ok := RuleByID(id); !ok || r.Level != Refuse || r.Allowable {
+				t.Errorf("%s: rule %s must always refuse", row, id)
 			}
 		}
 	}
 }
 
-func TestARealisticAddonIsAccepted(t *testing.T) {
+func TestCheck_AcceptsExample(t *testing.T) {
 	t.Parallel()
 	f := exampleFacts(t)
 	if found := Check(f); len(found) > 0 {
@@ -85,13 +84,12 @@ func TestARealisticAddonIsAccepted(t *testing.T) {
 	}
 }
 
-// The notices on it are those that it deserves, each once.
-func TestARealisticAddonHasItsNotices(t *testing.T) {
+func TestNotices_Example(t *testing.T) {
 	t.Parallel()
 	seen := map[string]bool{}
 	for _, f := range Notices(exampleFacts(t)) {
 		if f.Level != Warn {
-			t.Errorf("%s forbids something", f.Rule)
+			t.Errorf("%s is not a warning", f.Rule)
 		}
 		seen[f.Rule] = true
 	}
@@ -102,30 +100,30 @@ func TestARealisticAddonHasItsNotices(t *testing.T) {
 		delete(seen, id)
 	}
 	if len(seen) > 0 {
-		t.Errorf("also %v", seen)
+		t.Errorf("unexpected notices: %v", seen)
 	}
 }
 
-func TestOnlyWhatIsNewIsHeldAgainstNeighbours(t *testing.T) {
+func TestNeighborCheck_SkipsUnchangedObjects(t *testing.T) {
 	t.Parallel()
 	f := goodFacts()
 	if got := NewTraffic(f.Objects, nil); len(got) != 2 {
-		t.Errorf("of a new addon: %v", got.IDs())
+		t.Errorf("new addon: %v", got.IDs())
 	}
 	if got := NewTraffic(f.Objects, f.Objects.Clone()); len(got) != 0 {
-		t.Errorf("of what runs: %v", got.IDs())
+		t.Errorf("unchanged addon: %v", got.IDs())
 	}
 	changed := f.Objects.Clone()
 	changed[0].Tree["spec"].(map[string]any)["selector"] = map[string]any{"app": "app", "x": "y"}
 	if got := NewTraffic(changed, f.Objects); len(got) != 1 || got[0].ID().Kind != kindService {
-		t.Errorf("of another selector: %v", got.IDs())
+		t.Errorf("changed selector: %v", got.IDs())
 	}
 	plain := manifest.Set{{Tree: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "a"}}}}
 	if got := NewTraffic(plain, nil); len(got) != 1 {
-		t.Errorf("of a ConfigMap that somebody may wait for: %v", got.IDs())
+		t.Errorf("new ConfigMap: %v", got.IDs())
 	}
 	if got := NewTraffic(plain, plain.Clone()); len(got) != 0 {
-		t.Errorf("of a ConfigMap that is there: %v", got.IDs())
+		t.Errorf("existing ConfigMap: %v", got.IDs())
 	}
 	apart := f.Objects.Clone()
 	pod := value{raw: apart[1].Tree}.at("spec", "template", "spec").raw.(map[string]any)
@@ -133,14 +131,14 @@ func TestOnlyWhatIsNewIsHeldAgainstNeighbours(t *testing.T) {
 		map[string]any{"topologyKey": "zone", "labelSelector": map[string]any{"matchLabels": map[string]any{"app": "app"}}},
 	}}}
 	if got := NewTraffic(apart, f.Objects); len(got) != 1 || got[0].ID().Kind != kindDeployment {
-		t.Errorf("of a new anti-affinity: %v", got.IDs())
+		t.Errorf("new anti-affinity: %v", got.IDs())
 	}
 	if got := NewTraffic(apart, apart.Clone()); len(got) != 0 {
-		t.Errorf("of an anti-affinity that is there: %v", got.IDs())
+		t.Errorf("unchanged anti-affinity: %v", got.IDs())
 	}
 }
 
-func TestCheckChangesNothing(t *testing.T) {
+func TestCheck_DoesNotModifyObjects(t *testing.T) {
 	t.Parallel()
 	f := exampleFacts(t)
 	before := f.Objects.Clone()
@@ -150,8 +148,7 @@ func TestCheckChangesNothing(t *testing.T) {
 	}
 }
 
-// Everything is reported, the chart first, then the objects as they were given, each in the table's order.
-func TestFindingsAreCompleteAndInOrder(t *testing.T) {
+func TestCheck_ReportsAllFindingsInOrder(t *testing.T) {
 	t.Parallel()
 	f := Facts{Addon: "app", Namespace: "zaentrum", Chart: ChartFacts{CRDs: []string{"crds/a.yaml"}}}
 	for _, o := range decodeText(t, `
@@ -190,7 +187,7 @@ type: x
 	}
 }
 
-func TestFindingText(t *testing.T) {
+func TestFinding_String(t *testing.T) {
 	t.Parallel()
 	for want, f := range map[string]Finding{
 		"Deployment/example-worker: hostPath volume not allowed (spec.template.spec.volumes[1])": {
@@ -207,7 +204,7 @@ func TestFindingText(t *testing.T) {
 	}
 }
 
-func TestFindingsCarryTheirSource(t *testing.T) {
+func TestCheck_SetsSource(t *testing.T) {
 	t.Parallel()
 	f := goodFacts()
 	f.Objects[1].Tree["kind"] = "DaemonSet"
@@ -218,7 +215,7 @@ func TestFindingsCarryTheirSource(t *testing.T) {
 	}
 }
 
-func TestRefusedLeavesWarningsOut(t *testing.T) {
+func TestRefused_OmitsWarnings(t *testing.T) {
 	t.Parallel()
 	found := []Finding{{Rule: "a", Level: Warn}, {Rule: "b", Level: Refuse}, {Rule: "c", Level: Warn}, {Rule: "d", Level: Refuse}}
 	got := Refused(found)
@@ -227,8 +224,8 @@ func TestRefusedLeavesWarningsOut(t *testing.T) {
 	}
 }
 
-// A chart can put what it likes into names, kinds and keys: terminal escapes, text without end.
-func TestTextFromChartsIsMadeFitToBeShown(t *testing.T) {
+// Names, kinds and keys can contain terminal escapes and be arbitrarily long.
+func TestCheck_SanitizesChartText(t *testing.T) {
 	t.Parallel()
 	hostile := "x\x1b[2J\u202e\r\n\x00\u200b" + strings.Repeat("é", 1000)
 	f := goodFacts()
@@ -254,12 +251,11 @@ func TestTextFromChartsIsMadeFitToBeShown(t *testing.T) {
 		t.Errorf("only %d findings", len(found))
 	}
 	for _, f := range found {
-		checkShown(t, f)
+		assertPrintable(t, f)
 	}
 }
 
-// No finding quotes a value: only kinds, names of objects and paths.
-func TestFindingsQuoteNoValue(t *testing.T) {
+func TestCheck_NeverQuotesValues(t *testing.T) {
 	t.Parallel()
 	const canary = "c4n4ry"
 	for _, i := range fixtures(t) {
@@ -280,7 +276,7 @@ func TestFindingsQuoteNoValue(t *testing.T) {
 	}
 }
 
-// plant replaces all strings but those that name objects.
+// plant replaces every string except object names with canary.
 func plant(v any, canary string) any {
 	switch v := v.(type) {
 	case string:
@@ -301,8 +297,7 @@ func plant(v any, canary string) any {
 	return v
 }
 
-// Anything in an addon turned into something of another type is refused, wherever it stands.
-func TestValuesOfOtherTypesPassNowhere(t *testing.T) {
+func TestCheck_RefusesWrongTypeInEveryField(t *testing.T) {
 	t.Parallel()
 	f := exampleFacts(t)
 	for n := range f.Objects {
@@ -320,7 +315,7 @@ func TestValuesOfOtherTypesPassNowhere(t *testing.T) {
 		})
 	}
 	if found := Check(f); len(found) > 0 {
-		t.Errorf("the addon was not put back: %v", found)
+		t.Errorf("the addon was not restored: %v", found)
 	}
 }
 
@@ -371,12 +366,12 @@ func FuzzCheck(f *testing.F) {
 			t.Error("two runs differ")
 		}
 		for _, f := range found {
-			checkShown(t, f)
+			assertPrintable(t, f)
 		}
 	})
 }
 
-func checkShown(t *testing.T, f Finding) {
+func assertPrintable(t *testing.T, f Finding) {
 	t.Helper()
 	for _, s := range []string{f.Kind, f.Name, f.Path, f.What, f.Source, f.String()} {
 		if i := strings.IndexFunc(s, func(r rune) bool { return !unicode.IsPrint(r) }); i >= 0 {

@@ -27,18 +27,18 @@ type Neighbour struct {
 // CheckNeighbours reports interference with other workloads: misrouted traffic, anti-affinity and name collisions. Pass
 // the decorated objects that NewTraffic returns; unchanged objects were checked before they were deployed.
 func CheckNeighbours(objects manifest.Set, n Neighbours) []Finding {
-	return checkNeighbours(Rules(), objects, n)
+	return checkNeighbors(Rules(), objects, n)
 }
 
-func checkNeighbours(rules []Rule, objects manifest.Set, n Neighbours) []Finding {
+func checkNeighbors(rules []Rule, objects manifest.Set, n Neighbours) []Finding {
 	var found []Finding
 	for _, m := range objects {
 		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree}}
 		for _, r := range rules {
-			if r.neighbours == nil || !r.covers(o.id.Kind) {
+			if r.neighbors == nil || !r.covers(o.id.Kind) {
 				continue
 			}
-			for _, h := range r.neighbours(n, o) {
+			for _, h := range r.neighbors(n, o) {
 				found = append(found, r.finding(o.id.Kind, o.id.Name, o.source, h))
 			}
 		}
@@ -51,18 +51,18 @@ func Selector(o manifest.Object) map[string]string {
 	at := value{raw: o.Tree}
 	switch o.ID().Kind {
 	case kindService:
-		return texted(at.at("spec", "selector"))
+		return stringMap(at.at("spec", "selector"))
 	case kindDeployment, kindJob:
-		return texted(at.at("spec", "template", "metadata", "labels"))
+		return stringMap(at.at("spec", "template", "metadata", "labels"))
 	}
 	return nil
 }
 
 // Apart returns the object's required pod anti-affinity terms.
 func Apart(o manifest.Object) []any {
-	of := &object{id: o.ID(), root: value{raw: o.Tree}}
+	obj := &object{id: o.ID(), root: value{raw: o.Tree}}
 	var out []any
-	for _, t := range of.repelled() {
+	for _, t := range obj.antiAffinityTerms() {
 		out = append(out, t.raw)
 	}
 	return out
@@ -70,7 +70,7 @@ func Apart(o manifest.Object) []any {
 
 // References returns the sorted, unique kinds and names of the objects that a workload's pods reference.
 func References(o manifest.Object) [][2]string {
-	of := &object{id: o.ID(), root: value{raw: o.Tree}}
+	obj := &object{id: o.ID(), root: value{raw: o.Tree}}
 	var out [][2]string
 	add := func(kind string, names ...value) {
 		for _, name := range names {
@@ -79,10 +79,10 @@ func References(o manifest.Object) [][2]string {
 			}
 		}
 	}
-	add(kindServiceAccount, of.pod().at("serviceAccountName"))
-	add(kindSecret, slices.Concat(mountedSecrets(of), pullSecrets(of))...)
-	add(kindConfigMap, references(of, "configMap", "name", "configMapKeyRef", "configMapRef")...)
-	for _, v := range of.pod().at("volumes").items() {
+	add(kindServiceAccount, obj.pod().at("serviceAccountName"))
+	add(kindSecret, slices.Concat(mountedSecrets(obj), pullSecrets(obj))...)
+	add(kindConfigMap, references(obj, "configMap", "name", "configMapKeyRef", "configMapRef")...)
+	for _, v := range obj.pod().at("volumes").items() {
 		add(kindClaim, v.at("persistentVolumeClaim", "claimName"))
 	}
 	slices.SortFunc(out, func(a, b [2]string) int { return slices.Compare(a[:], b[:]) })
@@ -91,23 +91,23 @@ func References(o manifest.Object) [][2]string {
 
 // NewTraffic returns the desired objects that could newly affect other workloads: those with a changed selector, pod
 // label or anti-affinity, and new objects that pods can reference.
-func NewTraffic(wanted, live manifest.Set) manifest.Set {
-	runs := map[manifest.ID]manifest.Object{}
+func NewTraffic(desired, live manifest.Set) manifest.Set {
+	liveByID := map[manifest.ID]manifest.Object{}
 	for _, o := range live {
-		runs[o.ID()] = o
+		liveByID[o.ID()] = o
 	}
-	return slices.DeleteFunc(slices.Clone(wanted), func(o manifest.Object) bool {
-		is := Selector(o)
-		was, ok := runs[o.ID()]
+	return slices.DeleteFunc(slices.Clone(desired), func(o manifest.Object) bool {
+		current := Selector(o)
+		old, ok := liveByID[o.ID()]
 		switch kind := o.ID().Kind; {
 		case kind == kindServiceAccount, kind == kindSecret, kind == kindConfigMap, kind == kindClaim:
 			return ok
-		case len(is)+len(Apart(o)) == 0:
+		case len(current)+len(Apart(o)) == 0:
 			return true
 		case kind == kindService: // removing a key widens the selector
-			return ok && maps.Equal(is, Selector(was))
+			return ok && maps.Equal(current, Selector(old))
 		default: // other controllers may have added pod labels
-			return ok && (len(is) == 0 || fits(is, Selector(was))) && reflect.DeepEqual(Apart(o), Apart(was))
+			return ok && (len(current) == 0 || selectorMatches(current, Selector(old))) && reflect.DeepEqual(Apart(o), Apart(old))
 		}
 	})
 }
@@ -116,8 +116,8 @@ func noForeignTraffic(n Neighbours, o *object) []hit {
 	pods := o.template().at("metadata", "labels")
 	var hits []hit
 	for _, s := range n.Services {
-		if fits(s.Labels, texted(pods)) {
-			hits = append(hits, pods.hit("its pods would receive traffic for %s/%s", clean(s.Kind, maxKind), clean(s.Name, maxName)))
+		if selectorMatches(s.Labels, stringMap(pods)) {
+			hits = append(hits, pods.hit("its pods would receive traffic for %s/%s", sanitize(s.Kind, maxKind), sanitize(s.Name, maxName)))
 		}
 	}
 	return hits
@@ -126,55 +126,55 @@ func noForeignTraffic(n Neighbours, o *object) []hit {
 func noForeignPods(n Neighbours, o *object) []hit {
 	selector := o.root.at("spec", "selector")
 	var hits []hit
-	told := map[[2]string]bool{}
+	seen := map[[2]string]bool{}
 	for _, w := range n.Workloads {
-		if id := [2]string{w.Kind, w.Name}; fits(texted(selector), w.Labels) && !told[id] {
-			told[id] = true
-			hits = append(hits, selector.hit("selects pods of %s/%s", clean(w.Kind, maxKind), clean(w.Name, maxName)))
+		if id := [2]string{w.Kind, w.Name}; selectorMatches(stringMap(selector), w.Labels) && !seen[id] {
+			seen[id] = true
+			hits = append(hits, selector.hit("selects pods of %s/%s", sanitize(w.Kind, maxKind), sanitize(w.Name, maxName)))
 		}
 	}
 	return hits
 }
 
-func noForeignRepelled(n Neighbours, o *object) []hit {
+func noForeignAntiAffinity(n Neighbours, o *object) []hit {
 	var hits []hit
-	for _, t := range o.repelled() {
+	for _, t := range o.antiAffinityTerms() {
 		selector := t.at("labelSelector")
 		want, err := selector.selector()
 		if selector.raw == nil || err != nil {
 			continue
 		}
-		told := map[[2]string]bool{}
+		seen := map[[2]string]bool{}
 		for _, w := range n.Workloads {
-			if id := [2]string{w.Kind, w.Name}; !told[id] && want.Matches(labels.Set(w.Labels)) {
-				told[id] = true
-				hits = append(hits, selector.hit("blocks scheduling of the pods of %s/%s", clean(w.Kind, maxKind), clean(w.Name, maxName)))
+			if id := [2]string{w.Kind, w.Name}; !seen[id] && want.Matches(labels.Set(w.Labels)) {
+				seen[id] = true
+				hits = append(hits, selector.hit("blocks scheduling of the pods of %s/%s", sanitize(w.Kind, maxKind), sanitize(w.Name, maxName)))
 			}
 		}
 	}
 	return hits
 }
 
-func noAwaitedName(n Neighbours, o *object) []hit {
+func noReferencedName(n Neighbours, o *object) []hit {
 	for _, w := range n.Workloads {
 		if slices.Contains(w.Refers, [2]string{o.id.Kind, o.id.Name}) {
-			return []hit{o.root.at("metadata", "name").hit("%s/%s already references this name and would use this object", clean(w.Kind, maxKind), clean(w.Name, maxName))}
+			return []hit{o.root.at("metadata", "name").hit("%s/%s already references this name and would use this object", sanitize(w.Kind, maxKind), sanitize(w.Name, maxName))}
 		}
 	}
 	return nil
 }
 
-// fits reports whether a non-empty selector matches labels.
-func fits(selector, labels map[string]string) bool {
+// selectorMatches reports whether a non-empty selector matches labels.
+func selectorMatches(selector, labels map[string]string) bool {
 	for k, v := range selector {
-		if is, ok := labels[k]; !ok || is != v {
+		if current, ok := labels[k]; !ok || current != v {
 			return false
 		}
 	}
 	return len(selector) > 0
 }
 
-func texted(v value) map[string]string {
+func stringMap(v value) map[string]string {
 	out := map[string]string{}
 	for _, k := range v.keys() {
 		out[k] = v.at(k).text()

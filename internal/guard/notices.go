@@ -40,14 +40,14 @@ func serviceAccountToken(_ *scope, o *object) []hit {
 	hits := unlessBool(v, false, "mounts a service account token")
 	for _, v := range o.pod().at("volumes").items() {
 		for _, p := range v.at("projected", "sources").items() {
-			hits = append(hits, filled("mounts a service account token", p.at("serviceAccountToken"))...)
+			hits = append(hits, forbidSet("mounts a service account token", p.at("serviceAccountToken"))...)
 		}
 	}
 	return hits
 }
 
 func hostAliases(_ *scope, o *object) []hit {
-	return filled("overrides DNS with host aliases", o.pod().at("hostAliases"))
+	return forbidSet("overrides DNS with host aliases", o.pod().at("hostAliases"))
 }
 
 // mediaWritable checks mounts, because an unmounted volume cannot be written.
@@ -84,11 +84,11 @@ func platformSecret(s *scope, o *object) []hit {
 
 func workloadIdentity(_ *scope, o *object) []hit {
 	var hits []hit
-	for _, marks := range o.marks() {
-		for _, k := range marks.keys() {
+	for _, metadata := range o.metadataMaps() {
+		for _, k := range metadata.keys() {
 			for _, cloud := range []string{"eks.amazonaws.com/", "iam.amazonaws.com/", "iam.gke.io/", "azure.workload.identity/", "aadpodidbinding", "pod-identity.alibabacloud.com/"} {
 				if strings.HasPrefix(k, cloud) {
-					hits = append(hits, marks.at(k).hit("requests a cloud identity"))
+					hits = append(hits, metadata.at(k).hit("requests a cloud identity"))
 				}
 			}
 		}
@@ -97,7 +97,7 @@ func workloadIdentity(_ *scope, o *object) []hit {
 }
 
 func runtimeClass(_ *scope, o *object) []hit {
-	return filled("uses a custom runtime class", o.pod().at("runtimeClassName"))
+	return forbidSet("uses a custom runtime class", o.pod().at("runtimeClassName"))
 }
 
 func schedulerName(_ *scope, o *object) []hit {
@@ -119,15 +119,15 @@ func rootGroup(_ *scope, o *object) []hit {
 
 // resourceRequests also accepts limits, because requests default to them.
 func resourceRequests(_ *scope, o *object) []hit {
-	said := func(resources value) bool {
+	isSet := func(resources value) bool {
 		return !resources.at("requests").blank() || !resources.at("limits").blank()
 	}
-	if said(o.pod().at("resources")) {
+	if isSet(o.pod().at("resources")) {
 		return nil
 	}
 	var hits []hit
 	for _, c := range o.containers() {
-		if r := c.at("resources"); c.raw != nil && !said(r) {
+		if r := c.at("resources"); c.raw != nil && !isSet(r) {
 			hits = append(hits, r.hit("no resource requests"))
 		}
 	}

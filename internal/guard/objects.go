@@ -19,7 +19,7 @@ func allowedKind(_ *scope, o *object) []hit {
 	case o.id.Kind == "":
 		return []hit{o.root.at("kind").hit("no kind")}
 	case version == "":
-		return []hit{{what: "kind not allowed"}}
+		return []hit{{message: "kind not allowed"}}
 	case o.id.APIVersion != version:
 		return []hit{o.root.at("apiVersion").hit("only allowed in apiVersion %s", version)}
 	}
@@ -61,7 +61,7 @@ func ownNamespace(s *scope, o *object) []hit {
 }
 
 func uniqueObject(_ *scope, o *object) []hit {
-	return one(o.again, "rendered twice")
+	return failIf(o.duplicate, "rendered twice")
 }
 
 func reservedName(_ *scope, o *object) []hit {
@@ -71,10 +71,10 @@ func reservedName(_ *scope, o *object) []hit {
 	return []hit{o.root.at("metadata", "name").hit("names starting with %s are reserved", v1alpha1.ReservedPrefix)}
 }
 
-// othersName refuses names and labels that Kubernetes, Helm or the platform look up.
-func othersName(s *scope, o *object) []hit {
-	theirs := func(whose string) []hit {
-		return []hit{o.root.at("metadata", "name").hit("name is reserved for %s", whose)}
+// noWellKnownName refuses names and labels that Kubernetes, Helm or the platform look up.
+func noWellKnownName(s *scope, o *object) []hit {
+	reservedFor := func(owner string) []hit {
+		return []hit{o.root.at("metadata", "name").hit("name is reserved for %s", owner)}
 	}
 	switch name := o.id.Name; {
 	case name == "":
@@ -82,17 +82,17 @@ func othersName(s *scope, o *object) []hit {
 	case o.id.Kind == kindServiceAccount && name == "default",
 		o.id.Kind == kindConfigMap && (name == "kube-root-ca.crt" || name == "openshift-service-ca.crt"),
 		o.id.Kind == kindService && name == "kubernetes":
-		return theirs("Kubernetes")
+		return reservedFor("Kubernetes")
 	case o.id.Kind == kindService && name == "localhost":
-		return theirs("the loopback address")
+		return reservedFor("the loopback address")
 	case o.id.Kind == kindClaim && name == s.MediaClaim:
-		return theirs("the platform's media PVC")
+		return reservedFor("the platform's media PVC")
 	case o.id.Kind == kindSecret && (name == s.EventsTLSSecret || slices.Contains(s.ImagePullSecrets, name)):
-		return theirs("a platform Secret")
+		return reservedFor("a platform Secret")
 	case o.id.Kind != kindSecret && o.id.Kind != kindConfigMap:
 		return nil
 	case strings.HasPrefix(name, "sh.helm.release."):
-		return theirs("Helm release records")
+		return reservedFor("Helm release records")
 	}
 	var hits []hit
 	labels := o.root.at("metadata", "labels")
@@ -105,13 +105,13 @@ func othersName(s *scope, o *object) []hit {
 }
 
 func noOwnerReferences(_ *scope, o *object) []hit {
-	return filled("ownerReferences not allowed",
+	return forbidSet("ownerReferences not allowed",
 		o.root.at("metadata", "ownerReferences"), o.template().at("metadata", "ownerReferences"))
 }
 
 // noFinalizers also checks pod templates, whose finalizers are copied to the pods.
 func noFinalizers(_ *scope, o *object) []hit {
-	return filled("finalizers not allowed",
+	return forbidSet("finalizers not allowed",
 		o.root.at("metadata", "finalizers"), o.template().at("metadata", "finalizers"))
 }
 
@@ -132,20 +132,20 @@ func noServerMetadata(_ *scope, o *object) []hit {
 
 func serverSetField(_ *scope, o *object) []hit {
 	meta := o.root.at("metadata")
-	return filled("is set by the cluster, not by a chart",
+	return forbidSet("is set by the cluster, not by a chart",
 		meta.at("generation"), meta.at("creationTimestamp"), meta.at("selfLink"), o.root.at("status"),
 		o.template().at("metadata", "name"), o.template().at("metadata", "generateName"))
 }
 
-// markPrefix starts the operator's labels. The operator drops a chart's labels with this prefix.
-const markPrefix = "zaentrum.io/"
+// operatorLabelPrefix starts the operator's labels. The operator drops a chart's labels with this prefix.
+const operatorLabelPrefix = "zaentrum.io/"
 
 func reservedLabel(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, meta := range []value{o.root.at("metadata"), o.template().at("metadata")} {
 		labels := meta.at("labels")
 		for _, k := range labels.keys() {
-			if strings.HasPrefix(k, markPrefix) {
+			if strings.HasPrefix(k, operatorLabelPrefix) {
 				hits = append(hits, labels.at(k).hit("zaentrum.io/ labels are set by the operator"))
 			}
 		}
@@ -159,12 +159,12 @@ func reservedLabel(_ *scope, o *object) []hit {
 	return hits
 }
 
-func wrongType(_ *scope, o *object) []hit    { return o.faultHits(mistyped) }
-func unknownField(_ *scope, o *object) []hit { return o.faultHits(unknown) }
+func wrongType(_ *scope, o *object) []hit    { return o.schemaHits(mistyped) }
+func unknownField(_ *scope, o *object) []hit { return o.schemaHits(unknown) }
 
 // validObject reports constraint violations and registry credentials that are not JSON.
 func validObject(s *scope, o *object) []hit {
-	hits := o.faultHits(invalid)
+	hits := o.schemaHits(invalid)
 	if o.id.Kind != kindSecret || !o.root.at("type").is("kubernetes.io/dockerconfigjson") {
 		return hits
 	}
@@ -182,10 +182,10 @@ func validObject(s *scope, o *object) []hit {
 	return hits
 }
 
-func (o *object) faultHits(of faultKind) []hit {
+func (o *object) schemaHits(of schemaErrorKind) []hit {
 	var hits []hit
-	for _, f := range o.faults {
-		if f.of == of {
+	for _, f := range o.schemaErrors {
+		if f.kind == of {
 			hits = append(hits, f.hit)
 		}
 	}
@@ -249,12 +249,12 @@ func entryID(e value, keys []string) (string, bool) {
 	return strings.Join(parts, "\x00"), true
 }
 
-// filled returns a hit for each value that is not blank.
-func filled(what string, places ...value) []hit {
+// forbidSet returns a hit for each value that is not blank.
+func forbidSet(message string, places ...value) []hit {
 	var hits []hit
 	for _, v := range places {
 		if !v.blank() {
-			hits = append(hits, v.hit("%s", what))
+			hits = append(hits, v.hit("%s", message))
 		}
 	}
 	return hits

@@ -15,15 +15,15 @@ import (
 func noNodeName(_ *scope, o *object) []hit {
 	const what = "selecting a node by name not allowed"
 	pod := o.pod()
-	hits := filled("nodeName not allowed", pod.at("nodeName"))
+	hits := forbidSet("nodeName not allowed", pod.at("nodeName"))
 	selector := pod.at("nodeSelector")
 	for _, k := range selector.keys() {
 		if namesNode(k) {
-			hits = append(hits, filled(what, selector.at(k))...)
+			hits = append(hits, forbidSet(what, selector.at(k))...)
 		}
 	}
 	for _, e := range nodeRequirements(pod) {
-		if namesNode(e.at("key").text()) && !leadsAway(e) && !e.at("operator").is("Exists") {
+		if namesNode(e.at("key").text()) && !excludesNodes(e) && !e.at("operator").is("Exists") {
 			hits = append(hits, e.hit(what))
 		}
 	}
@@ -60,14 +60,14 @@ func nodeRequirements(pod value) []value {
 	return all
 }
 
-// leadsAway reports whether a requirement excludes nodes.
-func leadsAway(requirement value) bool {
+// excludesNodes reports whether a requirement excludes nodes.
+func excludesNodes(requirement value) bool {
 	operator := requirement.at("operator")
 	return operator.is("NotIn") || operator.is("DoesNotExist")
 }
 
-// controlPlane reports whether a label or taint marks control-plane nodes in Kubernetes or a common distribution.
-func controlPlane(key string) bool {
+// isControlPlaneKey reports whether a label or taint marks control-plane nodes in Kubernetes or a common distribution.
+func isControlPlaneKey(key string) bool {
 	switch key {
 	case "node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master",
 		"node-role.kubernetes.io/controlplane", "node-role.kubernetes.io/etcd", "node-role.kubernetes.io/api-server",
@@ -78,7 +78,7 @@ func controlPlane(key string) bool {
 	return false
 }
 
-func worker(key string) bool {
+func isWorkerLabel(key string) bool {
 	switch key {
 	case "node-role.kubernetes.io/worker", "node-role.kubernetes.io/agent", "node-role.kubernetes.io/node", "node-role.kubernetes.io/compute":
 		return true
@@ -93,31 +93,31 @@ func noControlPlane(_ *scope, o *object) []hit {
 	var hits []hit
 	selector := pod.at("nodeSelector")
 	for _, k := range selector.keys() {
-		if v := selector.at(k); controlPlane(k) || controlPlaneRole(k, v) {
+		if v := selector.at(k); isControlPlaneKey(k) || controlPlaneRole(k, v) {
 			hits = append(hits, v.hit(what))
 		}
 	}
 	for _, e := range nodeRequirements(pod) {
-		if towardsControlPlane(e) {
+		if targetsControlPlane(e) {
 			hits = append(hits, e.hit(what))
 		}
 	}
 	for _, t := range pod.at("tolerations").items() {
-		if key := t.at("key").text(); controlPlane(key) || controlPlaneRole(key, t.at("value")) || roleLabel(key) && t.at("operator").is("Exists") {
+		if key := t.at("key").text(); isControlPlaneKey(key) || controlPlaneRole(key, t.at("value")) || roleLabel(key) && t.at("operator").is("Exists") {
 			hits = append(hits, t.hit("toleration for control-plane nodes not allowed"))
 		}
 	}
 	return hits
 }
 
-// towardsControlPlane reports whether a requirement selects control-plane nodes, directly or by excluding workers.
-func towardsControlPlane(requirement value) bool {
+// targetsControlPlane reports whether a requirement selects control-plane nodes, directly or by excluding workers.
+func targetsControlPlane(requirement value) bool {
 	key := requirement.at("key").text()
 	role := slices.ContainsFunc(requirement.at("values").items(), func(v value) bool { return controlPlaneRole(key, v) })
-	if leadsAway(requirement) {
-		return worker(key) || roleLabel(key) && !role
+	if excludesNodes(requirement) {
+		return isWorkerLabel(key) || roleLabel(key) && !role
 	}
-	return role || controlPlane(key)
+	return role || isControlPlaneKey(key)
 }
 
 // controlPlaneRole handles clusters that store the node role in a label's value.
@@ -163,15 +163,15 @@ func ownNamespaceAffinity(s *scope, o *object) []hit {
 	return hits
 }
 
-// repelled returns the required pod anti-affinity terms.
-func (o *object) repelled() []value {
+// antiAffinityTerms returns the required pod anti-affinity terms.
+func (o *object) antiAffinityTerms() []value {
 	return o.pod().at("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution").items()
 }
 
 // ownAntiAffinity is the offline half of the anti-affinity check; noForeignRepelled compares with live pods.
 func ownAntiAffinity(s *scope, o *object) []hit {
 	var hits []hit
-	for _, t := range o.repelled() {
+	for _, t := range o.antiAffinityTerms() {
 		selector := t.at("labelSelector")
 		if selector.raw != nil && !s.ownPods(selector) { // a nil selector matches nothing
 			hits = append(hits, selector.hit("must require a label that only the addon's own pods have"))
@@ -213,7 +213,7 @@ func (s *scope) ownLabel(key, text string) bool {
 		return text == s.Addon
 	}
 	return slices.ContainsFunc(s.objects, func(w *object) bool {
-		if strings.HasPrefix(key, markPrefix) {
+		if strings.HasPrefix(key, operatorLabelPrefix) {
 			return key == v1alpha1.LabelComponent && w.id.Kind == kindDeployment && w.id.Name == text
 		}
 		return w.template().at("metadata", "labels", key).is(text)
@@ -221,11 +221,11 @@ func (s *scope) ownLabel(key, text string) bool {
 }
 
 func noSubdomain(_ *scope, o *object) []hit {
-	return filled("subdomain not allowed", o.pod().at("subdomain"))
+	return forbidSet("subdomain not allowed", o.pod().at("subdomain"))
 }
 
 func noJobSelector(_ *scope, o *object) []hit {
 	spec := o.root.at("spec")
-	return append(filled("selector not allowed", spec.at("selector")),
+	return append(forbidSet("selector not allowed", spec.at("selector")),
 		unlessBool(spec.at("manualSelector"), false, "manualSelector must not be true")...)
 }

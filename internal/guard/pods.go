@@ -23,7 +23,7 @@ func noHostPort(_ *scope, o *object) []hit {
 			if v := p.at("hostPort"); !v.blank() && !v.zero() {
 				hits = append(hits, v.hit("hostPort not allowed"))
 			}
-			hits = append(hits, filled("hostIP not allowed", p.at("hostIP"))...)
+			hits = append(hits, forbidSet("hostIP not allowed", p.at("hostIP"))...)
 		}
 	}
 	return hits
@@ -43,7 +43,7 @@ func noPrivilegeEscalation(_ *scope, o *object) []hit {
 
 func noAddedCapabilities(_ *scope, o *object) []hit {
 	return contextHits(o, func(sc value) []hit {
-		return filled("added capabilities not allowed", sc.at("capabilities", "add"))
+		return forbidSet("added capabilities not allowed", sc.at("capabilities", "add"))
 	})
 }
 
@@ -72,14 +72,14 @@ func noSELinuxOptions(_ *scope, o *object) []hit {
 		options := sc.at("seLinuxOptions")
 		var hits []hit
 		for _, k := range []string{"type", "user", "role"} {
-			hits = append(hits, filled("seLinuxOptions."+k+" not allowed", options.at(k))...)
+			hits = append(hits, forbidSet("seLinuxOptions."+k+" not allowed", options.at(k))...)
 		}
 		return hits
 	})
 }
 
 func noSysctls(_ *scope, o *object) []hit {
-	return filled("sysctls not allowed", o.pod().at("securityContext", "sysctls"))
+	return forbidSet("sysctls not allowed", o.pod().at("securityContext", "sysctls"))
 }
 
 func noUnconfinedAppArmor(_ *scope, o *object) []hit {
@@ -111,20 +111,20 @@ func noUnconfinedSeccomp(_ *scope, o *object) []hit {
 }
 
 // unconfined also refuses a profile without a type, which is invalid and would suppress the operator's default.
-func unconfined(profile value, what string) []hit {
+func unconfined(profile value, message string) []hit {
 	t := profile.at("type")
-	return t.hitIf(profile.raw != nil && !t.is("RuntimeDefault") && !t.is("Localhost"), what)
+	return t.hitIf(profile.raw != nil && !t.is("RuntimeDefault") && !t.is("Localhost"), message)
 }
 
 // annotated checks profiles set through the legacy pod annotations.
-func annotated(o *object, what string, about func(key string) bool, allowed ...string) []hit {
+func annotated(o *object, message string, about func(key string) bool, allowed ...string) []hit {
 	var hits []hit
 	annotations := o.template().at("metadata", "annotations")
 	for _, k := range annotations.keys() {
 		v := annotations.at(k)
 		local, isLocal := strings.CutPrefix(v.text(), "localhost/")
 		if about(k) && !v.anyOf(allowed...) && (!isLocal || namedUnconfined(local)) {
-			hits = append(hits, v.hit("%s", what))
+			hits = append(hits, v.hit("%s", message))
 		}
 	}
 	return hits
@@ -142,7 +142,7 @@ func noHostProcess(_ *scope, o *object) []hit {
 }
 
 func noPriorityClass(_ *scope, o *object) []hit {
-	hits := filled("priorityClassName not allowed", o.pod().at("priorityClassName"))
+	hits := forbidSet("priorityClassName not allowed", o.pod().at("priorityClassName"))
 	if v := o.pod().at("priority"); v.raw != nil && !v.zero() {
 		hits = append(hits, v.hit("priority not allowed"))
 	}
@@ -150,19 +150,19 @@ func noPriorityClass(_ *scope, o *object) []hit {
 }
 
 func noEphemeralContainers(_ *scope, o *object) []hit {
-	return filled("ephemeralContainers not allowed", o.pod().at("ephemeralContainers"))
+	return forbidSet("ephemeralContainers not allowed", o.pod().at("ephemeralContainers"))
 }
 
 func noDeviceClaims(_ *scope, o *object) []hit {
-	hits := filled("resourceClaims not allowed", o.pod().at("resourceClaims"))
+	hits := forbidSet("resourceClaims not allowed", o.pod().at("resourceClaims"))
 	if o.id.Kind == kindJob {
-		hits = append(hits, filled("resourceClaims not allowed", o.root.at("spec", "scheduling", "resourceClaims"))...)
+		hits = append(hits, forbidSet("resourceClaims not allowed", o.root.at("spec", "scheduling", "resourceClaims"))...)
 	}
 	return hits
 }
 
 func noSchedulingGroup(_ *scope, o *object) []hit {
-	return filled("schedulingGroup not allowed", o.pod().at("schedulingGroup"))
+	return forbidSet("schedulingGroup not allowed", o.pod().at("schedulingGroup"))
 }
 
 // linuxPods checks os.name, node selection and windowsOptions. noHostProcess covers hostProcess.
@@ -175,13 +175,13 @@ func linuxPods(_ *scope, o *object) []hit {
 	}
 	selector := pod.at("nodeSelector")
 	for _, k := range selector.keys() {
-		if v := selector.at(k); systemLabel(k) && !v.is("linux") || k == windowsBuild {
+		if v := selector.at(k); isOSLabel(k) && !v.is("linux") || k == windowsBuild {
 			hits = append(hits, v.hit(what))
 		}
 	}
 	for _, e := range nodeRequirements(pod) {
 		key := e.at("key").text()
-		if systemLabel(key) && e.at("operator").is("In") && !slices.ContainsFunc(e.at("values").items(), isLinux) || key == windowsBuild && !leadsAway(e) {
+		if isOSLabel(key) && e.at("operator").is("In") && !slices.ContainsFunc(e.at("values").items(), isLinux) || key == windowsBuild && !excludesNodes(e) {
 			hits = append(hits, e.hit(what))
 		}
 	}
@@ -198,7 +198,7 @@ func linuxPods(_ *scope, o *object) []hit {
 
 const windowsBuild = "node.kubernetes.io/windows-build"
 
-func systemLabel(key string) bool { return key == "kubernetes.io/os" || key == "beta.kubernetes.io/os" }
+func isOSLabel(key string) bool { return key == "kubernetes.io/os" || key == "beta.kubernetes.io/os" }
 
 func isLinux(v value) bool { return v.is("linux") }
 
@@ -210,7 +210,7 @@ func noProbeHost(_ *scope, o *object) []hit {
 			c.at("livenessProbe"), c.at("readinessProbe"), c.at("startupProbe"),
 			c.at("lifecycle", "postStart"), c.at("lifecycle", "preStop"),
 		} {
-			hits = append(hits, filled("host not allowed", handler.at("httpGet", "host"), handler.at("tcpSocket", "host"))...)
+			hits = append(hits, forbidSet("host not allowed", handler.at("httpGet", "host"), handler.at("tcpSocket", "host"))...)
 		}
 	}
 	return hits
@@ -226,6 +226,6 @@ func contextHits(o *object, check func(sc value) []hit) []hit {
 }
 
 // unlessBool reports a value that is set to anything but safe.
-func unlessBool(v value, safe bool, what string) []hit {
-	return v.hitIf(v.raw != nil && v.raw != safe, what)
+func unlessBool(v value, safe bool, message string) []hit {
+	return v.hitIf(v.raw != nil && v.raw != safe, message)
 }

@@ -18,12 +18,13 @@ import (
 	"k8s.io/pod-security-admission/policy"
 
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 // newestPolicy is the newest version of the Pod Security profiles that this module is built with.
 const newestPolicy = "v1.37"
 
-// profiles judges by Kubernetes' own checks.
+// profiles evaluates pods with the Pod Security admission checks.
 type profiles struct {
 	t         *testing.T
 	evaluator policy.Evaluator
@@ -38,7 +39,7 @@ func newProfiles(t *testing.T) *profiles {
 	return &profiles{t, e}
 }
 
-// refuses are the reasons why a profile refuses a pod, sorted; none when it accepts it.
+// refuses returns the sorted reasons why a profile rejects a pod.
 func (p *profiles) refuses(level api.Level, meta metav1.ObjectMeta, spec corev1.PodSpec) []string {
 	p.t.Helper()
 	latest := api.LevelVersion{Level: level, Version: api.LatestVersion()}
@@ -47,7 +48,7 @@ func (p *profiles) refuses(level api.Level, meta metav1.ObjectMeta, spec corev1.
 	return reasons
 }
 
-// podFixtures are the pods that Kubernetes tries its profiles on, by file.
+// podFixtures returns Kubernetes' own Pod Security test pods by file name.
 func podFixtures(t *testing.T) map[string]map[string]any {
 	t.Helper()
 	dir, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Dir}}", "k8s.io/pod-security-admission").Output()
@@ -68,7 +69,7 @@ func podFixtures(t *testing.T) map[string]map[string]any {
 		_, _ = fmt.Sscanf(filepath.Base(v), "v1.%d", &minor)
 		_, _ = fmt.Sscanf(newestPolicy, "v1.%d", &newest)
 		if minor > newest {
-			t.Errorf("%s is newer than %s: look at what it adds", filepath.Base(v), newestPolicy)
+			t.Errorf("%s is newer than %s: review its new checks", filepath.Base(v), newestPolicy)
 		}
 	}
 	out := map[string]map[string]any{}
@@ -86,7 +87,7 @@ func podFixtures(t *testing.T) map[string]map[string]any {
 	return out
 }
 
-// asTemplate is an addon whose one workload has this pod.
+// asTemplate returns an addon whose workload runs pod.
 func asTemplate(kind string, pod map[string]any) Facts {
 	f := goodFacts()
 	w := goodWorkload(kind)
@@ -95,10 +96,13 @@ func asTemplate(kind string, pod map[string]any) Facts {
 	return f
 }
 
-// ourRefusals are the ids of the rules that refuse a pod, other than for not being a whole workload.
-func ourRefusals(pod map[string]any) []string {
+// allowable selects the rules to skip, so that the baseline tests hold with any --allow-rule.
+func allowable(r Rule) bool { return r.Allowable }
+
+// ourRefusals returns the IDs of the rules that refuse a pod.
+func ourRefusals(pod map[string]any, skip func(Rule) bool) []string {
 	ids := map[string]bool{}
-	rules := slices.DeleteFunc(Rules(), func(r Rule) bool { return r.ID == validity })
+	rules := slices.DeleteFunc(Rules(), skip)
 	for _, kind := range []string{kindDeployment, kindJob} {
 		for _, f := range Refused(check(rules, asTemplate(kind, pod))) {
 			ids[f.Rule] = true
@@ -107,7 +111,7 @@ func ourRefusals(pod map[string]any) []string {
 	return slices.Sorted(maps.Keys(ids))
 }
 
-// typedPod is the pod as the API server reads it; ok is false when it does not.
+// typedPod decodes pod as the API server would.
 func typedPod(t *testing.T, pod map[string]any) (corev1.Pod, bool) {
 	t.Helper()
 	text, err := json.Marshal(pod)
@@ -118,7 +122,7 @@ func typedPod(t *testing.T, pod map[string]any) (corev1.Pod, bool) {
 	return typed, json.Unmarshal(text, &typed) == nil
 }
 
-func TestWhateverBaselineRefusesIsRefused(t *testing.T) {
+func TestPodSecurityBaseline_Fixtures(t *testing.T) {
 	t.Parallel()
 	p := newProfiles(t)
 	fixtures := podFixtures(t)
@@ -127,9 +131,9 @@ func TestWhateverBaselineRefusesIsRefused(t *testing.T) {
 	for _, name := range slices.Sorted(maps.Keys(fixtures)) {
 		pod, ok := typedPod(t, fixtures[name])
 		if !ok {
-			t.Fatalf("%s is no pod", name)
+			t.Fatalf("%s is not a pod", name)
 		}
-		found := ourRefusals(fixtures[name])
+		found := ourRefusals(fixtures[name], allowable)
 		if len(found) > 0 {
 			ours++
 		}
@@ -149,7 +153,7 @@ func TestWhateverBaselineRefusesIsRefused(t *testing.T) {
 	t.Logf("%d fixtures: baseline refuses %d, these rules %d; for %d reasons: %v", len(fixtures), refused, ours, len(reasons), slices.Sorted(maps.Keys(reasons)))
 }
 
-// mutations change one thing that the profiles look at, or that they might.
+// mutations each change one security-relevant field.
 func mutations() []func(r *rand.Rand, pod map[string]any) {
 	pick := func(r *rand.Rand, of ...any) any { return of[r.IntN(len(of))] }
 	spec := func(pod map[string]any) map[string]any { return pod["spec"].(map[string]any) }
@@ -240,14 +244,14 @@ func mutations() []func(r *rand.Rand, pod map[string]any) {
 	}
 }
 
-// TestGeneratedPodsThatBaselineRefusesAreRefused changes one to six things about the fixtures that are accepted.
-func TestGeneratedPodsThatBaselineRefusesAreRefused(t *testing.T) {
+// Applies one to six mutations to each passing fixture.
+func TestPodSecurityBaseline_GeneratedPods(t *testing.T) {
 	t.Parallel()
 	p := newProfiles(t)
 	fixtures := podFixtures(t)
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(fixtures)), func(name string) bool { return !strings.Contains(name, "/pass/") })
 	r := rand.New(rand.NewPCG(37, 2))
-	const pods = 4000
+	pods := tier.Pick(500, 4000)
 	all := mutations()
 	baseline, ours, both, missed := 0, 0, 0, 0
 	for n := range pods {
@@ -257,9 +261,9 @@ func TestGeneratedPodsThatBaselineRefusesAreRefused(t *testing.T) {
 		}
 		typed, ok := typedPod(t, pod)
 		if !ok {
-			t.Fatalf("pod %d is none: %v", n, pod)
+			t.Fatalf("cannot decode pod %d: %v", n, pod)
 		}
-		why, found := p.refuses(api.LevelBaseline, typed.ObjectMeta, typed.Spec), ourRefusals(pod)
+		why, found := p.refuses(api.LevelBaseline, typed.ObjectMeta, typed.Spec), ourRefusals(pod, allowable)
 		if len(why) > 0 {
 			baseline++
 		}
@@ -277,7 +281,7 @@ func TestGeneratedPodsThatBaselineRefusesAreRefused(t *testing.T) {
 		}
 	}
 	if baseline < pods/3 || ours == pods {
-		t.Errorf("of %d pods baseline refuses %d and these rules %d: the mutations are no test", pods, baseline, ours)
+		t.Errorf("unbalanced corpus: of %d pods, baseline refuses %d and the guardrails %d", pods, baseline, ours)
 	}
 	t.Logf("%d generated pods: baseline refuses %d, these rules %d, both %d, missed %d", pods, baseline, ours, both, missed)
 }

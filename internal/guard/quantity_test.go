@@ -13,32 +13,32 @@ var quantities = []string{
 	"", "1K", "1mi", "1 Gi", " 1", "1 ", "1e", "1E+", "1e1.5", "1Gib", "--1", "+-1", "0x10", "1_000", "1,5", "ten", "1m2", "١", "Infinity", "NaN", "1KiB",
 }
 
-func TestQuantitiesAreReadAsTheAPIReadsThem(t *testing.T) {
+func TestQuantity_MatchesKubernetes(t *testing.T) {
 	t.Parallel()
 	for _, s := range quantities {
 		_, err := resource.ParseQuantity(s)
-		if got, want := quantity(s), err == nil; got != want {
-			t.Errorf("%q: got %v, the API says %v", s, got, err)
+		if got, want := isQuantity(s), err == nil; got != want {
+			t.Errorf("%q: got %v, ParseQuantity returned %v", s, got, err)
 		}
 	}
 }
 
-// The API takes these for zero. Nobody means that.
-func TestQuantitiesHaveDigits(t *testing.T) {
+// ParseQuantity reads these as zero, which is never intended.
+func TestQuantity_RequiresDigits(t *testing.T) {
 	t.Parallel()
 	for _, s := range []string{"-", "+", ".", "m", "e1", "-Gi"} {
-		if quantity(s) {
-			t.Errorf("%q is taken for a quantity", s)
+		if isQuantity(s) {
+			t.Errorf("%q was accepted", s)
 		}
 	}
 }
 
-// The parser of the API does not come back from these.
-func TestQuantitiesThatTakeForEverAreNone(t *testing.T) {
+// ParseQuantity can hang on huge exponents and digit strings.
+func TestQuantity_RejectsHugeInput(t *testing.T) {
 	t.Parallel()
 	for _, s := range []string{"1e-2147483647", "1E-999999", "1e100", strings.Repeat("9", 1_000_000), "0." + strings.Repeat("9", 1_000_000), "1e" + strings.Repeat("0", 100) + "1"} {
-		if quantity(s) {
-			t.Errorf("%.20q is taken for a quantity", s)
+		if isQuantity(s) {
+			t.Errorf("%.20q was accepted", s)
 		}
 	}
 }
@@ -48,11 +48,11 @@ func FuzzQuantity(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		if !quantity(s) {
+		if !isQuantity(s) {
 			return
 		}
 		if _, err := resource.ParseQuantity(s); err != nil {
-			t.Errorf("%q is taken for a quantity: %v", s, err)
+			t.Errorf("%q was accepted, but ParseQuantity fails: %v", s, err)
 		}
 	})
 }

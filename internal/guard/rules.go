@@ -68,7 +68,7 @@ func Rules() []Rule {
 			Fix: "Use a different prefix.",
 		},
 		{
-			ID: "others-name", Title: "no well-known names", Level: Refuse, Ours: true, Allowable: true, object: othersName,
+			ID: "others-name", Title: "no well-known names", Level: Refuse, Ours: true, Allowable: true, object: noWellKnownName,
 			Kinds: []string{kindServiceAccount, kindSecret, kindConfigMap, kindClaim, kindService},
 			Why:   "Kubernetes, Helm and the platform look up certain names and labels and trust the objects they find.",
 			Fix:   "Name the object after the addon, and remove labels that identify a Helm release record.",
@@ -84,7 +84,7 @@ func Rules() []Rule {
 			Fix: "Remove metadata.finalizers from objects and pod templates. A PVC may keep kubernetes.io/pvc-protection.",
 		},
 		{
-			ID: "no-other-controllers", Title: "no triggers for other controllers", Level: Refuse, Ours: true, Allowable: true, object: noInstructions,
+			ID: "no-other-controllers", Title: "no triggers for other controllers", Level: Refuse, Ours: true, Allowable: true, object: noControllerTriggers,
 			Why: "Sidecar injectors, replicators and storage drivers act on annotations and labels after the guardrails have run, with permissions the addon does not have.",
 			Fix: "Remove the annotation or label. Opting out of injection with \"false\" or \"disabled\" is allowed.",
 		},
@@ -229,7 +229,7 @@ func Rules() []Rule {
 			Fix: "Remove selector and manualSelector; Kubernetes generates the selector.",
 		},
 		{
-			ID: "ends-in-time", Title: "pods terminate within 24 hours", Level: Refuse, Ours: true, Allowable: true, Kinds: pods, object: noEndlessEnd,
+			ID: "ends-in-time", Title: "pods terminate within 24 hours", Level: Refuse, Ours: true, Allowable: true, Kinds: pods, object: limitGracePeriod,
 			Why: "During its grace period a pod blocks node drains and keeps running, even after the addon is removed.",
 			Fix: "Set terminationGracePeriodSeconds and lifecycle sleeps to at most 86400.",
 		},
@@ -432,22 +432,22 @@ func Rules() []Rule {
 
 		// Rules that need the cluster's state.
 		{
-			ID: "no-foreign-traffic", Title: "pods do not match other Services", Level: Refuse, Ours: true, Allowable: true, Kinds: pods, neighbours: noForeignTraffic,
+			ID: "no-foreign-traffic", Title: "pods do not match other Services", Level: Refuse, Ours: true, Allowable: true, Kinds: pods, neighbors: noForeignTraffic,
 			Why: "Pods that match the selector of an unrelated Service receive part of its traffic.",
 			Fix: "Use pod labels unique to the addon, such as app: <addon>.",
 		},
 		{
-			ID: "no-foreign-pods", Title: "Services do not select other workloads", Level: Refuse, Ours: true, Allowable: true, Kinds: services, neighbours: noForeignPods,
+			ID: "no-foreign-pods", Title: "Services do not select other workloads", Level: Refuse, Ours: true, Allowable: true, Kinds: services, neighbors: noForeignPods,
 			Why: "Traffic sent to the addon would reach another workload's pods.",
 			Fix: "Add a label unique to the addon's pods to the selector.",
 		},
 		{
-			ID: "no-foreign-repelled", Title: "anti-affinity does not match other workloads", Level: Refuse, Ours: true, Allowable: true, Kinds: pods, neighbours: noForeignRepelled,
+			ID: "no-foreign-repelled", Title: "anti-affinity does not match other workloads", Level: Refuse, Ours: true, Allowable: true, Kinds: pods, neighbors: noForeignAntiAffinity,
 			Why: "Required anti-affinity is symmetric: matching pods cannot be scheduled on nodes or in zones where the addon runs.",
 			Fix: "Select a label unique to the addon, such as app: <addon>, or use preferred anti-affinity.",
 		},
 		{
-			ID: "no-awaited-name", Title: "no names that other workloads reference", Level: Refuse, Ours: true, Allowable: true, neighbours: noAwaitedName,
+			ID: "no-awaited-name", Title: "no names that other workloads reference", Level: Refuse, Ours: true, Allowable: true, neighbors: noReferencedName,
 			Kinds: []string{kindServiceAccount, kindSecret, kindConfigMap, kindClaim},
 			Why:   "Another Deployment or Job references a missing object with this name and would start using the chart's.",
 			Fix:   "Rename the object in the chart.",

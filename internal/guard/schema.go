@@ -21,35 +21,35 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// fault is a place where an object does not match the schema of its kind.
-type fault struct {
+// schemaError is a place where an object does not match the schema of its kind.
+type schemaError struct {
 	hit
-	of faultKind
+	kind schemaErrorKind
 }
 
-type faultKind int
+type schemaErrorKind int
 
 const (
-	mistyped faultKind = iota // wrong type
-	unknown                   // unknown field
-	invalid                   // violated constraint
+	mistyped schemaErrorKind = iota // wrong type
+	unknown                         // unknown field
+	invalid                         // violated constraint
 )
 
-// shape is a schema node. Exactly one of fields, values, items and scalar is set.
-type shape struct {
-	fields map[string]*shape          // struct fields
-	limits map[string]limit           // per-field constraints
-	whole  form                       // optional cross-field validation
-	values *shape                     // map values
-	items  *shape                     // list items
-	scalar func(v any) (fault string) // returns the expected type, or "" if v matches
+// schema is a schema node. Exactly one of fields, values, items and scalar is set.
+type schema struct {
+	fields      map[string]*schema         // struct fields
+	constraints map[string]constraint      // per-field constraints
+	validate    validator                  // optional cross-field validation
+	values      *schema                    // map values
+	items       *schema                    // list items
+	scalar      func(v any) (fault string) // returns the expected type, or "" if v matches
 }
 
-// shapes holds the schemas of the allowed kinds, derived from the Kubernetes Go types. Unreviewed fields are omitted so
+// schemas holds the schemas of the allowed kinds, derived from the Kubernetes Go types. Unreviewed fields are omitted so
 // that they are refused.
-var shapes = sync.OnceValue(func() map[manifest.ID]*shape {
-	b := shapeBuilder{done: map[reflect.Type]*shape{}, reviewed: reviewed(), limits: limits(), wholes: wholes()}
-	out := map[manifest.ID]*shape{}
+var schemas = sync.OnceValue(func() map[manifest.ID]*schema {
+	b := schemaBuilder{done: map[reflect.Type]*schema{}, reviewed: reviewedFields(), constraints: fieldConstraints(), validators: structValidators()}
+	out := map[manifest.ID]*schema{}
 	for kind, of := range map[string]any{
 		kindServiceAccount: corev1.ServiceAccount{},
 		kindSecret:         corev1.Secret{},
@@ -64,27 +64,27 @@ var shapes = sync.OnceValue(func() map[manifest.ID]*shape {
 	return out
 })
 
-// faults validates an object against its schema. Kinds without a schema are refused by allowedKind instead.
-func faults(id manifest.ID, root value, madeUp func(string) bool) []fault {
-	s := shapes()[manifest.ID{APIVersion: id.APIVersion, Kind: id.Kind}]
+// validateSchema validates an object against its schema. Kinds without a schema are refused by allowedKind instead.
+func validateSchema(id manifest.ID, root value, isPlaceholder func(string) bool) []schemaError {
+	s := schemas()[manifest.ID{APIVersion: id.APIVersion, Kind: id.Kind}]
 	if s == nil {
 		return nil
 	}
-	c := comparison{madeUp: madeUp}
-	c.compare(s, root)
+	c := schemaChecker{isPlaceholder: isPlaceholder}
+	c.check(s, root)
 	return c.found
 }
 
-type comparison struct {
-	madeUp func(string) bool
-	found  []fault
+type schemaChecker struct {
+	isPlaceholder func(string) bool
+	found         []schemaError
 }
 
-// compare records the schema violations in v. As in the API server, a null field is unset; a null list item or map
+// check records the schema violations in v. As in the API server, a null field is unset; a null list item or map
 // value is an error.
-func (c *comparison) compare(s *shape, v value) {
-	wrong := func(what string) {
-		c.found = append(c.found, fault{hit: v.hit("wrong type, must be %s", what)})
+func (c *schemaChecker) check(s *schema, v value) {
+	wrong := func(message string) {
+		c.found = append(c.found, schemaError{hit: v.hit("wrong type, must be %s", message)})
 	}
 	switch {
 	case s.fields != nil:
@@ -98,15 +98,15 @@ func (c *comparison) compare(s *shape, v value) {
 			switch {
 			case !known:
 				hint := ""
-				if len(c.found) < maxMeant {
-					hint = s.meant(k)
+				if len(c.found) < maxSuggestions {
+					hint = s.suggestField(k)
 				}
-				c.found = append(c.found, fault{hit: at.hit("unknown field%s", hint), of: unknown})
+				c.found = append(c.found, schemaError{hit: at.hit("unknown field%s", hint), kind: unknown})
 			case at.raw != nil:
-				c.compare(field, at)
+				c.check(field, at)
 			}
 		}
-		c.limit(s, v)
+		c.checkConstraints(s, v)
 	case s.values != nil:
 		if _, ok := v.raw.(map[string]any); !ok {
 			wrong("an object")
@@ -116,10 +116,10 @@ func (c *comparison) compare(s *shape, v value) {
 			at := v.at(k)
 			if at.raw == nil {
 				// Templates render null for a missing value. The API server rejects it or drops the key.
-				c.found = append(c.found, fault{hit: at.hit("must not be null: set a value or omit the key")})
+				c.found = append(c.found, schemaError{hit: at.hit("must not be null: set a value or omit the key")})
 				continue
 			}
-			c.compare(s.values, at)
+			c.check(s.values, at)
 		}
 	case s.items != nil:
 		if _, ok := v.raw.([]any); !ok {
@@ -127,40 +127,40 @@ func (c *comparison) compare(s *shape, v value) {
 			return
 		}
 		for _, e := range v.items() {
-			c.compare(s.items, e)
+			c.check(s.items, e)
 		}
 	default:
-		if what := s.scalar(v.raw); what != "" {
-			wrong(what)
+		if message := s.scalar(v.raw); message != "" {
+			wrong(message)
 		}
 	}
 }
 
-// limit checks the per-field and cross-field constraints.
-func (c *comparison) limit(s *shape, v value) {
-	for _, k := range slices.Sorted(maps.Keys(s.limits)) {
-		for _, h := range s.limits[k].judge(v.at(k), c.madeUp) {
-			c.found = append(c.found, fault{hit: h, of: invalid})
+// checkConstraints checks the per-field and cross-field constraints.
+func (c *schemaChecker) checkConstraints(s *schema, v value) {
+	for _, k := range slices.Sorted(maps.Keys(s.constraints)) {
+		for _, h := range s.constraints[k].validate(v.at(k), c.isPlaceholder) {
+			c.found = append(c.found, schemaError{hit: h, kind: invalid})
 		}
 	}
-	if s.whole != nil {
-		for _, h := range s.whole(v) {
-			c.found = append(c.found, fault{hit: h, of: invalid})
+	if s.validate != nil {
+		for _, h := range s.validate(v) {
+			c.found = append(c.found, schemaError{hit: h, kind: invalid})
 		}
 	}
 }
 
-// maxMeant limits the suggestions computed for one object.
-const maxMeant = 50
+// maxSuggestions limits the suggestions computed for one object.
+const maxSuggestions = 50
 
-// meant suggests the field closest to key. It returns "" if none is close or there is a tie.
-func (s *shape) meant(key string) string {
+// suggestField suggests the field closest to key. It returns "" if none is close or there is a tie.
+func (s *schema) suggestField(key string) string {
 	if len(key) > maxKind {
 		return ""
 	}
 	best, nearest := "", 1+max(1, min(3, len(key)/3))
 	for _, name := range slices.Sorted(maps.Keys(s.fields)) {
-		switch d := distance(strings.ToLower(key), strings.ToLower(name)); {
+		switch d := editDistance(strings.ToLower(key), strings.ToLower(name)); {
 		case d < nearest:
 			best, nearest = name, d
 		case d == nearest:
@@ -173,8 +173,8 @@ func (s *shape) meant(key string) string {
 	return ": did you mean " + best + "?"
 }
 
-// distance returns the edit distance, counting a swap of adjacent letters as one edit.
-func distance(a, b string) int {
+// editDistance returns the edit distance, counting a swap of adjacent letters as one edit.
+func editDistance(a, b string) int {
 	rows := make([][]int, len(a)+1)
 	for i := range rows {
 		rows[i] = make([]int, len(b)+1)
@@ -198,30 +198,30 @@ func distance(a, b string) int {
 	return rows[len(a)][len(b)]
 }
 
-// shapeBuilder derives schemas from the JSON tags of Go types.
-type shapeBuilder struct {
-	done     map[reflect.Type]*shape // also terminates recursive types
-	reviewed map[reflect.Type]map[string]string
-	limits   map[reflect.Type]map[string]limit
-	wholes   map[reflect.Type]form
+// schemaBuilder derives schemas from the JSON tags of Go types.
+type schemaBuilder struct {
+	done        map[reflect.Type]*schema // also terminates recursive types
+	reviewed    map[reflect.Type]map[string]string
+	constraints map[reflect.Type]map[string]constraint
+	validators  map[reflect.Type]validator
 }
 
-func (b *shapeBuilder) build(t reflect.Type) *shape {
+func (b *schemaBuilder) build(t reflect.Type) *schema {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
 	if s, ok := b.done[t]; ok {
 		return s
 	}
-	s := &shape{}
+	s := &schema{}
 	b.done[t] = s
 	switch {
-	case special(t) != nil:
-		s.scalar = special(t)
+	case customTypeCheck(t) != nil:
+		s.scalar = customTypeCheck(t)
 	case reflect.PointerTo(t).Implements(reflect.TypeFor[json.Unmarshaler]()):
 		s.scalar = unsupported // its custom JSON format is unknown
 	case t.Kind() == reflect.Struct:
-		s.fields, s.limits, s.whole = map[string]*shape{}, b.limits[t], b.wholes[t]
+		s.fields, s.constraints, s.validate = map[string]*schema{}, b.constraints[t], b.validators[t]
 		b.addFields(s.fields, t, b.reviewed[t])
 	case t.Kind() == reflect.Map:
 		s.values = b.build(t.Elem())
@@ -230,23 +230,23 @@ func (b *shapeBuilder) build(t reflect.Type) *shape {
 	case t.Kind() == reflect.Slice:
 		s.items = b.build(t.Elem())
 	default:
-		s.scalar = primitive(t)
+		s.scalar = primitiveTypeCheck(t)
 	}
 	return s
 }
 
 // addFields adds a struct's fields, or only the reviewed ones if the type has a review.
-func (b *shapeBuilder) addFields(fields map[string]*shape, t reflect.Type, review map[string]string) {
+func (b *schemaBuilder) addFields(fields map[string]*schema, t reflect.Type, review map[string]string) {
 	for _, f := range jsonFields(t) {
 		if _, ok := review[f.name]; ok || review == nil {
-			fields[f.name] = b.build(f.of)
+			fields[f.name] = b.build(f.typ)
 		}
 	}
 }
 
 type jsonField struct {
 	name string
-	of   reflect.Type
+	typ  reflect.Type
 }
 
 // jsonFields returns a struct's JSON fields, including those of embedded structs.
@@ -264,8 +264,8 @@ func jsonFields(t reflect.Type) []jsonField {
 	return fields
 }
 
-// special returns the type check for a type with a custom JSON format, or nil.
-func special(t reflect.Type) func(any) string {
+// customTypeCheck returns the type check for a type with a custom JSON format, or nil.
+func customTypeCheck(t reflect.Type) func(any) string {
 	switch t {
 	case reflect.TypeFor[resource.Quantity]():
 		return func(v any) string {
@@ -273,14 +273,14 @@ func special(t reflect.Type) func(any) string {
 			case int64, float64:
 				return ""
 			case string:
-				if quantity(q) {
+				if isQuantity(q) {
 					return ""
 				}
 			}
 			return "a quantity"
 		}
 	case reflect.TypeFor[intstr.IntOrString]():
-		whole := primitive(reflect.TypeFor[int32]())
+		whole := primitiveTypeCheck(reflect.TypeFor[int32]())
 		return func(v any) string {
 			if _, ok := v.(string); ok || whole(v) == "" {
 				return ""
@@ -295,7 +295,7 @@ func special(t reflect.Type) func(any) string {
 	return nil
 }
 
-func primitive(t reflect.Type) func(any) string {
+func primitiveTypeCheck(t reflect.Type) func(any) string {
 	switch t.Kind() {
 	case reflect.String:
 		return expect[string]("a string", nil)

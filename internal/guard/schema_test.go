@@ -19,52 +19,50 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// A field that a newer Kubernetes API adds to these types must be looked at before it is let through.
-func TestEveryFieldOfTheAPIIsReviewed(t *testing.T) {
+func TestSchema_EveryFieldIsReviewed(t *testing.T) {
 	t.Parallel()
 	known := map[string]bool{plain: true}
 	for _, r := range Rules() {
 		known[r.ID] = true
 	}
-	for of, fields := range reviewed() {
+	for of, fields := range reviewedFields() {
 		var have []string
 		for _, f := range jsonFields(of) {
 			have = append(have, f.name)
 		}
 		for _, name := range have {
 			if _, ok := fields[name]; !ok {
-				t.Errorf("%s.%s is new: decide which rule looks at it, or that it needs none, and say so in reviewed.go", of, name)
+				t.Errorf("%s.%s is new: assign it a rule, or plain, in reviewed_fields.go", of, name)
 			}
 		}
 		for name, verdict := range fields {
 			if !slices.Contains(have, name) {
-				t.Errorf("%s.%s was reviewed and is no field of the API", of, name)
+				t.Errorf("%s.%s is listed but does not exist", of, name)
 			}
 			if !known[verdict] {
-				t.Errorf("%s.%s: %s is no rule", of, name, verdict)
+				t.Errorf("%s.%s: unknown rule %s", of, name, verdict)
 			}
 		}
 	}
 }
 
-func TestFieldsThatWereNotReviewedAreUnknown(t *testing.T) {
+func TestSchema_RefusesUnreviewedFields(t *testing.T) {
 	t.Parallel()
-	review := reviewed()
+	review := reviewedFields()
 	delete(review[reflect.TypeFor[corev1.PodSpec]()], "hostUsers")
-	b := shapeBuilder{done: map[reflect.Type]*shape{}, reviewed: review}
-	var c comparison
-	c.compare(b.build(reflect.TypeFor[corev1.PodSpec]()), value{raw: map[string]any{"hostUsers": false, "hostPID": false}})
-	if len(c.found) != 1 || c.found[0].of != unknown || c.found[0].path != "hostUsers" {
+	b := schemaBuilder{done: map[reflect.Type]*schema{}, reviewed: review}
+	var c schemaChecker
+	c.check(b.build(reflect.TypeFor[corev1.PodSpec]()), value{raw: map[string]any{"hostUsers": false, "hostPID": false}})
+	if len(c.found) != 1 || c.found[0].kind != unknown || c.found[0].path != "hostUsers" {
 		t.Errorf("got %+v", c.found)
 	}
 }
 
-// No part of the shapes is of a type that is not described, such as one that reads JSON in a way of its own.
-func TestEveryTypeOfTheAPIIsSupported(t *testing.T) {
+func TestSchema_SupportsEveryType(t *testing.T) {
 	t.Parallel()
-	seen := map[*shape]bool{}
-	var visit func(path string, s *shape)
-	visit = func(path string, s *shape) {
+	seen := map[*schema]bool{}
+	var visit func(path string, s *schema)
+	visit = func(path string, s *schema) {
 		if seen[s] {
 			return
 		}
@@ -79,14 +77,14 @@ func TestEveryTypeOfTheAPIIsSupported(t *testing.T) {
 		case s.items != nil:
 			visit(path+"[]", s.items)
 		case s.scalar == nil:
-			t.Errorf("%s: nothing may stand there", path)
+			t.Errorf("%s: empty schema", path)
 		default:
 			if s.scalar(nil) == unsupported(nil) {
 				t.Errorf("%s: unsupported", path)
 			}
 		}
 	}
-	for id, s := range shapes() {
+	for id, s := range schemas() {
 		visit(id.Kind, s)
 	}
 	if len(seen) < 250 {
@@ -94,8 +92,7 @@ func TestEveryTypeOfTheAPIIsSupported(t *testing.T) {
 	}
 }
 
-// Whatever the API's own types write is accepted: every field of every kind, filled.
-func TestShapesAcceptWhatTheAPIWrites(t *testing.T) {
+func TestSchema_AcceptsFullyPopulatedObjects(t *testing.T) {
 	t.Parallel()
 	for _, object := range []any{
 		&corev1.ServiceAccount{}, &corev1.Secret{}, &corev1.ConfigMap{}, &corev1.PersistentVolumeClaim{},
@@ -112,9 +109,9 @@ func TestShapesAcceptWhatTheAPIWrites(t *testing.T) {
 			}
 			docs := decodeText(t, string(text))
 			id := manifest.ID{APIVersion: allowedVersion(kind), Kind: kind}
-			for _, f := range faults(id, value{raw: docs[0]}, nil) {
-				if f.of != invalid { // one text for everything is no valid value for much
-					t.Errorf("%s (%s)", f.what, f.path)
+			for _, f := range validateSchema(id, value{raw: docs[0]}, nil) {
+				if f.kind != invalid { // the filler values violate many constraints
+					t.Errorf("%s (%s)", f.message, f.path)
 				}
 			}
 			if n := strings.Count(string(text), ":"); n < 20 {
@@ -124,7 +121,7 @@ func TestShapesAcceptWhatTheAPIWrites(t *testing.T) {
 	}
 }
 
-// fill sets every field to something.
+// fill sets every field to a non-zero value.
 func fill(v reflect.Value, depth int) {
 	if depth > 30 {
 		return

@@ -48,7 +48,7 @@ func noExistingVolume(_ *scope, o *object) []hit {
 }
 
 func claimSelector(_ *scope, o *object) []hit {
-	return filled("selects an existing volume by its labels", o.root.at("spec", "selector"))
+	return forbidSet("selects an existing volume by its labels", o.root.at("spec", "selector"))
 }
 
 // manyObjects limits the quadratic comparison of Services with workloads.
@@ -73,7 +73,7 @@ func selects(selector value, w *object) bool {
 	for _, k := range selector.keys() {
 		want := selector.at(k)
 		fits := want.text() == labels.at(k).text() && labels.at(k).raw != nil
-		if strings.HasPrefix(k, markPrefix) {
+		if strings.HasPrefix(k, operatorLabelPrefix) {
 			fits = k == v1alpha1.LabelComponent && w.id.Kind == kindDeployment && want.is(w.id.Name)
 		}
 		if !fits {

@@ -14,14 +14,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// limits returns the API server's constraints on single fields. An entry is the field name, ! if it is required, + if
+// fieldConstraints returns the API server's constraints on single fields. An entry is the field name, ! if it is required, + if
 // it must not be "", and then an enum (a|b), a range (from..to) or a named format. For a list, the constraint applies
 // to each item.
 //
 // The table holds only long-stable constraints and is never stricter than the newest Kubernetes. The dry run catches
 // the rest.
-func limits() map[reflect.Type]map[string]limit {
-	out := map[reflect.Type]map[string]limit{}
+func fieldConstraints() map[reflect.Type]map[string]constraint {
+	out := map[reflect.Type]map[string]constraint{}
 	for _, l := range []struct {
 		of     any
 		fields string
@@ -110,26 +110,26 @@ func limits() map[reflect.Type]map[string]limit {
 		{corev1.ServiceAccountTokenProjection{}, "path! file-path; expirationSeconds 600..4294967296"},
 		{corev1.ClusterTrustBundleProjection{}, "path! file-path; name bundle"},
 	} {
-		fields := map[string]limit{}
+		fields := map[string]constraint{}
 		for field := range strings.SplitSeq(l.fields, ";") {
 			name, want, _ := strings.Cut(strings.TrimSpace(field), " ")
 			name, filled := strings.CutSuffix(name, "+")
 			name, required := strings.CutSuffix(name, "!")
-			fields[name] = limit{required: required, filled: filled, form: formOf(want)}
+			fields[name] = constraint{required: required, nonEmpty: filled, format: parseValidator(want)}
 		}
 		out[reflect.TypeOf(l.of)] = fields
 	}
 	return out
 }
 
-// limit is one entry of the field table.
-type limit struct {
+// constraint is one entry of the field table.
+type constraint struct {
 	required bool
-	filled   bool // rejects ""
-	form     form // optional
+	nonEmpty bool      // rejects ""
+	format   validator // optional
 }
 
-func (l limit) judge(field value, madeUp func(string) bool) []hit {
+func (l constraint) validate(field value, isPlaceholder func(string) bool) []hit {
 	switch {
 	case l.required && field.absent():
 		return []hit{field.hit("missing")}
@@ -143,10 +143,10 @@ func (l limit) judge(field value, madeUp func(string) bool) []hit {
 	var hits []hit
 	for _, v := range places {
 		switch {
-		case l.filled && v.is(""):
+		case l.nonEmpty && v.is(""):
 			hits = append(hits, v.hit("must not be empty: set a value or omit the field"))
-		case l.form != nil && (madeUp == nil || !madeUp(v.text())):
-			hits = append(hits, l.form(v)...)
+		case l.format != nil && (isPlaceholder == nil || !isPlaceholder(v.text())):
+			hits = append(hits, l.format(v)...)
 		}
 	}
 	return hits
@@ -158,15 +158,15 @@ func (v value) absent() bool {
 	return v.blank() && !isMap
 }
 
-// form validates a value. It ignores values of the wrong type, which the schema check reports.
-type form func(v value) []hit
+// validator validates a value. It ignores values of the wrong type, which the schema check reports.
+type validator func(v value) []hit
 
-// formOf parses a constraint of the field table.
-func formOf(want string) form {
+// parseValidator parses a constraint of the field table.
+func parseValidator(want string) validator {
 	if want == "" {
 		return nil
 	}
-	if known, ok := forms[want]; ok {
+	if known, ok := formats[want]; ok {
 		return known
 	}
 	if from, to, ok := strings.Cut(want, ".."); ok {
@@ -175,33 +175,33 @@ func formOf(want string) form {
 	return oneOf(strings.Split(want, "|"))
 }
 
-func number(text string, otherwise int64) int64 {
+func number(text string, fallback int64) int64 {
 	if n, err := strconv.ParseInt(text, 10, 64); err == nil {
 		return n
 	}
-	return otherwise
+	return fallback
 }
 
-func between(least, most int64) form {
-	what := fmt.Sprintf("must be %d to %d", least, most)
+func between(least, most int64) validator {
+	message := fmt.Sprintf("must be %d to %d", least, most)
 	switch {
 	case most == math.MaxInt64 && least == 0:
-		what = "must not be negative"
+		message = "must not be negative"
 	case most == math.MaxInt64:
-		what = fmt.Sprintf("must be at least %d", least)
+		message = fmt.Sprintf("must be at least %d", least)
 	}
 	return func(v value) []hit {
 		n, ok := v.raw.(int64)
-		return v.hitIf(ok && (n < least || n > most), what)
+		return v.hitIf(ok && (n < least || n > most), message)
 	}
 }
 
-func oneOf(words []string) form {
-	what := "must be " + words[0]
+func oneOf(words []string) validator {
+	message := "must be " + words[0]
 	if last := len(words) - 1; last > 0 {
-		what = "must be " + strings.Join(words[:last], ", ") + " or " + words[last]
+		message = "must be " + strings.Join(words[:last], ", ") + " or " + words[last]
 	}
 	return func(v value) []hit {
-		return v.hitIf(v.text() != "" && !slices.Contains(words, v.text()), what)
+		return v.hitIf(v.text() != "" && !slices.Contains(words, v.text()), message)
 	}
 }

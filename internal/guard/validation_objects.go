@@ -12,12 +12,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// wholes returns the API server's cross-field validations by type.
-func wholes() map[reflect.Type]form {
-	out := map[reflect.Type]form{}
+// structValidators returns the API server's cross-field validations by type.
+func structValidators() map[reflect.Type]validator {
+	out := map[reflect.Type]validator{}
 	for _, w := range []struct {
 		of  any
-		ask form
+		ask validator
 	}{
 		{metav1.LabelSelectorRequirement{}, valuesFitOperator},
 		{corev1.Secret{}, secretKeys},
@@ -25,7 +25,7 @@ func wholes() map[reflect.Type]form {
 		{corev1.PersistentVolumeClaimSpec{}, claimSize},
 		{corev1.ServiceSpec{}, servicePorts},
 		{appsv1.DeploymentSpec{}, deploymentSpec},
-		{appsv1.DeploymentStrategy{}, rollout},
+		{appsv1.DeploymentStrategy{}, validateStrategy},
 		{batchv1.JobSpec{}, jobSpec},
 		{batchv1.PodFailurePolicyRule{}, exactlyOne("onExitCodes", "onPodConditions")},
 		{batchv1.PodFailurePolicyOnExitCodesRequirement{}, exitCodes},
@@ -38,7 +38,7 @@ func wholes() map[reflect.Type]form {
 		{corev1.ResourceFieldSelector{}, resourceField},
 		{corev1.Probe{}, exactlyOne("exec", "httpGet", "tcpSocket", "grpc")},
 		{corev1.LifecycleHandler{}, exactlyOne("exec", "httpGet", "tcpSocket", "sleep")},
-		{corev1.VolumeMount{}, mount},
+		{corev1.VolumeMount{}, validateMount},
 		{corev1.ProjectedVolumeSource{}, projectedPaths},
 		{corev1.ClusterTrustBundleProjection{}, exactlyOne("name", "signerName")},
 		{corev1.ResourceRequirements{}, resources},
@@ -46,15 +46,15 @@ func wholes() map[reflect.Type]form {
 		{corev1.AppArmorProfile{}, localhostProfile},
 		{corev1.NodeSelectorRequirement{}, valuesFitOperator},
 		{corev1.Toleration{}, toleration},
-		{corev1.TopologySpreadConstraint{}, spread},
+		{corev1.TopologySpreadConstraint{}, validateSpread},
 	} {
 		out[reflect.TypeOf(w.of)] = w.ask
 	}
 	return out
 }
 
-func exactlyOne(fields ...string) form {
-	what := "must have one of " + strings.Join(fields[:len(fields)-1], ", ") + " and " + fields[len(fields)-1]
+func exactlyOne(fields ...string) validator {
+	message := "must have one of " + strings.Join(fields[:len(fields)-1], ", ") + " and " + fields[len(fields)-1]
 	return func(v value) []hit {
 		n := 0
 		for _, k := range fields {
@@ -62,7 +62,7 @@ func exactlyOne(fields ...string) form {
 				n++
 			}
 		}
-		return v.hitIf(n != 1, what)
+		return v.hitIf(n != 1, message)
 	}
 }
 
@@ -110,20 +110,20 @@ func secretKeys(v value) []hit {
 	size := 0
 	for _, k := range data.keys() {
 		if text.at(k).raw == nil {
-			size += decoded(data.at(k))
+			size += decodedLen(data.at(k))
 		}
 	}
 	for _, k := range text.keys() {
 		size += len(text.at(k).text())
 	}
-	return append(hits, tooMuch(data, size)...)
+	return append(hits, validateDataSize(data, size)...)
 }
 
-func decoded(v value) int {
+func decodedLen(v value) int {
 	return base64.StdEncoding.DecodedLen(len(v.text())) - strings.Count(v.text(), "=")
 }
 
-func tooMuch(at value, size int) []hit {
+func validateDataSize(at value, size int) []hit {
 	return at.hitIf(size > maxData, "exceeds 1 MiB")
 }
 
@@ -138,9 +138,9 @@ func configMapKeys(v value) []hit {
 		}
 	}
 	for _, k := range binary.keys() {
-		size += decoded(binary.at(k))
+		size += decodedLen(binary.at(k))
 	}
-	return append(hits, tooMuch(data, size)...)
+	return append(hits, validateDataSize(data, size)...)
 }
 
 func claimSize(v value) []hit {

@@ -13,46 +13,47 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-// limited are the kinds of which more than the types is asked.
-var limited = map[string]any{
+// constrainedKinds lists the kinds that have field constraints.
+var constrainedKinds = map[string]any{
 	kindSecret: corev1.Secret{}, kindConfigMap: corev1.ConfigMap{}, kindClaim: corev1.PersistentVolumeClaim{},
 	kindService: corev1.Service{}, kindDeployment: appsv1.Deployment{}, kindJob: batchv1.Job{},
 }
 
-func limitedBy(limits map[reflect.Type]map[string]limit, wholes map[reflect.Type]form) *shapeBuilder {
-	b := &shapeBuilder{done: map[reflect.Type]*shape{}, reviewed: reviewed(), limits: limits, wholes: wholes}
-	for _, of := range limited {
+func buildSchemas(limits map[reflect.Type]map[string]constraint, wholes map[reflect.Type]validator) *schemaBuilder {
+	b := &schemaBuilder{done: map[reflect.Type]*schema{}, reviewed: reviewedFields(), constraints: limits, validators: wholes}
+	for _, of := range constrainedKinds {
 		b.build(reflect.TypeOf(of))
 	}
 	return b
 }
 
-// invalids are the places where a tree has a value that is none.
-func (b *shapeBuilder) invalids(tree map[string]any) []hit {
-	of := limited[manifest.Object{Tree: tree}.ID().Kind]
+// invalids returns an object's constraint violations.
+func (b *schemaBuilder) invalids(tree map[string]any) []hit {
+	of := constrainedKinds[manifest.Object{Tree: tree}.ID().Kind]
 	if of == nil {
 		return nil
 	}
-	var c comparison
-	c.compare(b.done[reflect.TypeOf(of)], value{raw: tree})
+	var c schemaChecker
+	c.check(b.done[reflect.TypeOf(of)], value{raw: tree})
 	var hits []hit
 	for _, f := range c.found {
-		if f.of == invalid {
+		if f.kind == invalid {
 			hits = append(hits, f.hit)
 		}
 	}
 	return hits
 }
 
-// What is asked of a field that does not exist, or of a type that is part of no kind, is never asked.
-func TestLimitsAreOfFieldsThatExist(t *testing.T) {
+// A constraint on a misspelled field or unreachable type would never run.
+func TestConstraints_NameExistingFields(t *testing.T) {
 	t.Parallel()
-	b := limitedBy(limits(), wholes())
-	for of, fields := range limits() {
+	b := buildSchemas(fieldConstraints(), structValidators())
+	for of, fields := range fieldConstraints() {
 		if b.done[of] == nil {
-			t.Errorf("%s is part of no kind", of)
+			t.Errorf("%s is not reachable from any kind", of)
 		}
 		have := map[string]bool{}
 		for _, f := range jsonFields(of) {
@@ -64,18 +65,18 @@ func TestLimitsAreOfFieldsThatExist(t *testing.T) {
 			}
 		}
 	}
-	for of := range wholes() {
+	for of := range structValidators() {
 		if b.done[of] == nil {
-			t.Errorf("%s is part of no kind", of)
+			t.Errorf("%s is not reachable from any kind", of)
 		}
 	}
 }
 
 var fieldName = regexp.MustCompile(`[A-Za-z]+`)
 
-// TestNoLimitGoesUnnoticed takes one entry at a time out of the tables of what the API server asks, and sees a
-// fixture or a changed object judged otherwise. Those are what the API server is held against.
-func TestNoLimitGoesUnnoticed(t *testing.T) {
+// Removing any constraint must change the result for some object in the corpus that is compared with the API server.
+func TestConstraints_AreAllExercised(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	var trees []map[string]any
 	for _, i := range fixtures(t) {
@@ -92,10 +93,10 @@ func TestNoLimitGoesUnnoticed(t *testing.T) {
 			trees = append(trees, changed.Tree)
 		}
 	}
-	all := limitedBy(limits(), wholes())
+	all := buildSchemas(fieldConstraints(), structValidators())
 	before := make([][]hit, len(trees))
-	about := map[string][]int{} // name of a field → trees with a hit at or below it
-	var hit []int               // trees with any
+	about := map[string][]int{} // field name to the trees with a hit under it
+	var hit []int               // trees with any hit
 	for n, tree := range trees {
 		if before[n] = all.invalids(tree); len(before[n]) > 0 {
 			hit = append(hit, n)
@@ -109,38 +110,38 @@ func TestNoLimitGoesUnnoticed(t *testing.T) {
 		}
 	}
 	checked := 0
-	noticed := func(b *shapeBuilder, among []int) bool {
+	noticed := func(b *schemaBuilder, among []int) bool {
 		checked++
 		return slices.ContainsFunc(among, func(n int) bool { return !slices.Equal(before[n], b.invalids(trees[n])) })
 	}
-	for of, fields := range limits() {
+	for of, fields := range fieldConstraints() {
 		for name, l := range fields {
-			for what, less := range map[string]limit{
-				"!": {filled: l.filled, form: l.form}, "+": {required: l.required, form: l.form}, "form": {required: l.required, filled: l.filled},
+			for message, less := range map[string]constraint{
+				"!": {nonEmpty: l.nonEmpty, format: l.format}, "+": {required: l.required, format: l.format}, "form": {required: l.required, nonEmpty: l.nonEmpty},
 			} {
-				if what == "!" && !l.required || what == "+" && !l.filled || what == "form" && l.form == nil {
+				if message == "!" && !l.required || message == "+" && !l.nonEmpty || message == "form" && l.format == nil {
 					continue
 				}
-				without := limits()
+				without := fieldConstraints()
 				without[of][name] = less
-				if !noticed(limitedBy(without, wholes()), about[name]) {
-					t.Errorf("%s.%s %s: nothing fails without it", of, name, what)
+				if !noticed(buildSchemas(without, structValidators()), about[name]) {
+					t.Errorf("%s.%s %s: nothing fails without it", of, name, message)
 				}
 			}
 		}
 	}
-	for of := range wholes() {
-		without := maps.Clone(wholes())
+	for of := range structValidators() {
+		without := maps.Clone(structValidators())
 		delete(without, of)
-		if !noticed(limitedBy(limits(), without), hit) {
+		if !noticed(buildSchemas(fieldConstraints(), without), hit) {
 			t.Errorf("%s as a whole: nothing fails without it", of)
 		}
 	}
 	t.Logf("%d parts of the tables taken out, over %d objects", checked, len(trees))
 }
 
-// A text that stands for what an admin would give has no form to be judged. That it is there is judged all the same.
-func TestMadeUpTextsHaveNoForm(t *testing.T) {
+// Placeholders skip format checks, but required keys are still enforced.
+func TestConstraints_SkipPlaceholders(t *testing.T) {
 	t.Parallel()
 	f := goodFacts()
 	f.MadeUp = func(text string) bool { return strings.Contains(text, "Zs0Qx") }
@@ -170,6 +171,6 @@ stringData: {tls.crt: Zs0Qx}
 	}
 	f.MadeUp = nil
 	if found := Refused(Check(f)); len(found) != 3 {
-		t.Errorf("of what an admin gave: %v", found)
+		t.Errorf("without placeholders: %v", found)
 	}
 }

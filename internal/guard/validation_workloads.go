@@ -18,7 +18,7 @@ import (
 func deploymentSpec(v value) []hit {
 	var hits []hit
 	template := v.at("template")
-	hits = append(hits, fitsTemplate(v.at("selector"), template.at("metadata", "labels"))...)
+	hits = append(hits, validateSelector(v.at("selector"), template.at("metadata", "labels"))...)
 	if policy := template.at("spec", "restartPolicy"); !policy.anyOf("Always") {
 		hits = append(hits, policy.hit("must be Always in a Deployment"))
 	}
@@ -26,15 +26,15 @@ func deploymentSpec(v value) []hit {
 		hits = append(hits, deadline.hit("not valid in a Deployment"))
 	}
 	deadline := v.at("progressDeadlineSeconds")
-	if deadline.whole(600) <= v.at("minReadySeconds").whole(0) {
+	if deadline.intOr(600) <= v.at("minReadySeconds").intOr(0) {
 		hits = append(hits, deadline.hit("must be greater than minReadySeconds"))
 	}
 	return hits
 }
 
-// fitsTemplate checks that a Deployment's selector matches its pod labels. Labels that the operator adds are assumed to
+// validateSelector checks that a Deployment's selector matches its pod labels. Labels that the operator adds are assumed to
 // match.
-func fitsTemplate(selector, template value) []hit {
+func validateSelector(selector, template value) []hit {
 	if selector.raw == nil {
 		return nil // reported as missing
 	}
@@ -45,8 +45,8 @@ func fitsTemplate(selector, template value) []hit {
 	if err != nil {
 		return nil // reported by the field constraints
 	}
-	of := texted(template)
-	maps.DeleteFunc(of, func(k, _ string) bool { return strings.HasPrefix(k, markPrefix) }) // the operator drops them
+	of := stringMap(template)
+	maps.DeleteFunc(of, func(k, _ string) bool { return strings.HasPrefix(k, operatorLabelPrefix) }) // the operator drops them
 	for _, k := range []string{v1alpha1.LabelComponent, v1alpha1.LabelAddon} {
 		if mark := selector.at("matchLabels", k).text(); mark != "" {
 			of[k] = mark
@@ -56,7 +56,7 @@ func fitsTemplate(selector, template value) []hit {
 }
 
 func (v value) selector() (labels.Selector, error) {
-	s := &metav1.LabelSelector{MatchLabels: texted(v.at("matchLabels"))}
+	s := &metav1.LabelSelector{MatchLabels: stringMap(v.at("matchLabels"))}
 	for _, e := range v.at("matchExpressions").items() {
 		r := metav1.LabelSelectorRequirement{Key: e.at("key").text(), Operator: metav1.LabelSelectorOperator(e.at("operator").text())}
 		for _, one := range e.at("values").items() {
@@ -67,15 +67,15 @@ func (v value) selector() (labels.Selector, error) {
 	return metav1.LabelSelectorAsSelector(s)
 }
 
-// whole returns the integer, or the default if the value is not one.
-func (v value) whole(otherwise int64) int64 {
+// intOr returns the integer, or the default if the value is not one.
+func (v value) intOr(fallback int64) int64 {
 	if n, ok := v.raw.(int64); ok {
 		return n
 	}
-	return otherwise
+	return fallback
 }
 
-func rollout(v value) []hit {
+func validateStrategy(v value) []hit {
 	rolling := v.at("rollingUpdate")
 	switch {
 	case rolling.raw == nil:
@@ -129,13 +129,13 @@ func indexedJob(v value) []hit {
 	if completions.raw == nil && parallelism.raw != nil {
 		return []hit{completions.hit("required when an indexed Job sets parallelism")}
 	}
-	total := completions.whole(1)
+	total := completions.intOr(1)
 	var hits []hit
-	if parallelism.whole(1) > maxIndexed {
+	if parallelism.intOr(1) > maxIndexed {
 		hits = append(hits, parallelism.hit("must be at most %d in an indexed Job", maxIndexed))
 	}
 	failed, perIndex := v.at("maxFailedIndexes"), v.at("backoffLimitPerIndex")
-	if failed.whole(0) > min(total, maxIndexed) {
+	if failed.intOr(0) > min(total, maxIndexed) {
 		hits = append(hits, failed.hit("must be at most completions"))
 	}
 	if failed.raw != nil && perIndex.raw == nil {
@@ -144,7 +144,7 @@ func indexedJob(v value) []hit {
 	for _, r := range v.at("successPolicy", "rules").items() {
 		count := r.at("succeededCount")
 		switch {
-		case count.whole(0) > total:
+		case count.intOr(0) > total:
 			hits = append(hits, count.hit("must be at most completions"))
 		case count.raw == nil && r.at("succeededIndexes").raw == nil:
 			hits = append(hits, r.hit("must have succeededCount or succeededIndexes"))
@@ -172,7 +172,7 @@ func exitCodes(v value) []hit {
 	var hits []hit
 	last := int64(-1 << 32)
 	for _, code := range v.at("values").items() {
-		n := code.whole(last + 1)
+		n := code.intOr(last + 1)
 		if n == 0 && v.at("operator").is("In") {
 			hits = append(hits, code.hit("must not be 0 with operator In"))
 		}
@@ -193,16 +193,16 @@ func podSpec(v value) []hit {
 	names := map[string]bool{}
 	for _, c := range v.at("containers").items() {
 		names[c.at("name").text()] = true
-		hits = append(hits, mounts(volumes, c)...)
-		hits = append(hits, sleeps(v, c)...)
+		hits = append(hits, validateMounts(volumes, c)...)
+		hits = append(hits, validateLifecycle(v, c)...)
 	}
 	for _, c := range v.at("initContainers").items() {
 		if name := c.at("name"); name.text() != "" && names[name.text()] {
 			hits = append(hits, name.hit("duplicate container name"))
 		}
-		hits = append(hits, mounts(volumes, c)...)
+		hits = append(hits, validateMounts(volumes, c)...)
 		if c.at("restartPolicy").is("Always") {
-			hits = append(hits, sleeps(v, c)...)
+			hits = append(hits, validateLifecycle(v, c)...)
 			continue
 		}
 		for _, k := range []string{"lifecycle", "livenessProbe", "readinessProbe", "startupProbe"} {
@@ -217,7 +217,7 @@ func podSpec(v value) []hit {
 	return hits
 }
 
-func mounts(volumes map[string]value, c value) []hit {
+func validateMounts(volumes map[string]value, c value) []hit {
 	var hits []hit
 	for _, list := range []string{"volumeMounts", "volumeDevices"} {
 		for _, m := range c.at(list).items() {
@@ -234,12 +234,12 @@ func mounts(volumes map[string]value, c value) []hit {
 	return hits
 }
 
-// sleeps checks lifecycle hooks against the pod's grace period and OS.
-func sleeps(pod, c value) []hit {
+// validateLifecycle checks lifecycle hooks against the pod's grace period and OS.
+func validateLifecycle(pod, c value) []hit {
 	var hits []hit
 	for _, when := range []string{"postStart", "preStop"} {
 		seconds := c.at("lifecycle", when, "sleep", "seconds")
-		if seconds.raw != nil && seconds.whole(0) > pod.at("terminationGracePeriodSeconds").whole(30) {
+		if seconds.raw != nil && seconds.intOr(0) > pod.at("terminationGracePeriodSeconds").intOr(30) {
 			hits = append(hits, seconds.hit("must be at most terminationGracePeriodSeconds, which is 30 by default"))
 		}
 	}
@@ -261,7 +261,7 @@ func containerSpec(v value) []hit {
 		names[name.text()] = id
 	}
 	for _, probe := range []string{"livenessProbe", "startupProbe"} {
-		if n := v.at(probe, "successThreshold"); n.whole(0) > 1 {
+		if n := v.at(probe, "successThreshold"); n.intOr(0) > 1 {
 			hits = append(hits, n.hit("must be 1 in liveness and startup probes"))
 		}
 	}
@@ -324,7 +324,7 @@ func valueOrFrom(v value) []hit {
 	return from.hitIf(from.raw != nil && v.at("value").text() != "", "cannot be combined with value")
 }
 
-func mount(v value) []hit {
+func validateMount(v value) []hit {
 	if expr := v.at("subPathExpr"); expr.text() != "" && v.at("subPath").text() != "" {
 		return []hit{expr.hit("cannot be combined with subPath")}
 	}
@@ -375,7 +375,7 @@ func toleration(v value) []hit {
 	return hits
 }
 
-func spread(v value) []hit {
+func validateSpread(v value) []hit {
 	n := v.at("minDomains")
 	return n.hitIf(n.raw != nil && !v.at("whenUnsatisfiable").is("DoNotSchedule"), "requires whenUnsatisfiable: DoNotSchedule")
 }
@@ -393,7 +393,7 @@ func resources(v value) []hit {
 			if !standardResource(k) && !strings.Contains(k, "/") {
 				hits = append(hits, at.hit("unknown resource: use cpu, memory, ephemeral-storage or a name such as example.org/device"))
 			}
-			hits = append(hits, amountForm(at)...)
+			hits = append(hits, validateNonNegative(at)...)
 		}
 	}
 	for _, k := range requests.keys() {
@@ -422,7 +422,7 @@ func (v value) quantity() (resource.Quantity, bool) {
 	case float64:
 		text = strconv.FormatFloat(n, 'f', -1, 64)
 	}
-	if !quantity(text) {
+	if !isQuantity(text) {
 		return resource.Quantity{}, false
 	}
 	q, err := resource.ParseQuantity(text)

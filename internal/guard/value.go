@@ -72,24 +72,24 @@ func (v value) zero() bool { return v.raw == int64(0) || v.raw == float64(0) }
 func (v value) forbid(fields ...string) []hit {
 	var hits []hit
 	for _, k := range fields {
-		hits = append(hits, filled(k+" not allowed", v.at(k))...)
+		hits = append(hits, forbidSet(k+" not allowed", v.at(k))...)
 	}
 	return hits
 }
 
-func (v value) hitIf(broken bool, what string) []hit {
+func (v value) hitIf(broken bool, message string) []hit {
 	if !broken {
 		return nil
 	}
-	return []hit{{v.path, what}}
+	return []hit{{v.path, message}}
 }
 
 func (v value) hit(format string, args ...any) hit {
-	return hit{path: v.path, what: fmt.Sprintf(format, args...)}
+	return hit{path: v.path, message: fmt.Sprintf(format, args...)}
 }
 
 // hit is the path and message of a violation.
-type hit struct{ path, what string }
+type hit struct{ path, message string }
 
 // join appends a key to a path: a.b for alphanumeric keys, a[x/y] for others.
 func join(path, key string) string {
@@ -98,7 +98,7 @@ func join(path, key string) string {
 	}) < 0
 	switch {
 	case !plain || len(key) > maxName:
-		return path + "[" + clean(key, maxName) + "]"
+		return path + "[" + sanitize(key, maxName) + "]"
 	case path == "":
 		return key
 	}
@@ -110,8 +110,8 @@ const (
 	maxKind = 63
 )
 
-// clean removes unprintable characters and truncates s to limit characters.
-func clean(s string, limit int) string {
+// sanitize removes unprintable characters and truncates s to limit characters.
+func sanitize(s string, limit int) string {
 	var b strings.Builder
 	n := 0
 	for _, r := range s {

@@ -26,7 +26,7 @@ func allowedVolume(_ *scope, o *object) []hit {
 			case "configMap", "secret", "emptyDir", "projected", "downwardAPI", "persistentVolumeClaim":
 			case "hostPath": // reported by noHostPath
 			default:
-				hits = append(hits, v.hit("%s volume not allowed", clean(k, maxKind)))
+				hits = append(hits, v.hit("%s volume not allowed", sanitize(k, maxKind)))
 			}
 		}
 		for _, p := range v.at("projected", "sources").items() {
@@ -34,7 +34,7 @@ func allowedVolume(_ *scope, o *object) []hit {
 				switch k {
 				case "configMap", "secret", "downwardAPI", "serviceAccountToken", "clusterTrustBundle":
 				default:
-					hits = append(hits, p.hit("projected %s not allowed", clean(k, maxKind)))
+					hits = append(hits, p.hit("projected %s not allowed", sanitize(k, maxKind)))
 				}
 			}
 		}
@@ -172,5 +172,5 @@ func (v value) foreign(kind string) hit {
 	if v.text() == "" {
 		return v.hit("%s name is missing", kind)
 	}
-	return v.hit("%s %s is not rendered by the chart", kind, clean(v.text(), maxName))
+	return v.hit("%s %s is not rendered by the chart", kind, sanitize(v.text(), maxName))
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestDecodeKeepsTypes(t *testing.T) {
+func TestDecode_KeepsTypes(t *testing.T) {
 	docs, err := Decode([]byte("a: 10737418240\nb: 1.5\nc: on\nd: \"on\"\non: x\ne: ~\nf: [1, no, '2']\ng: 2026-10-02\nh: 0o17\n---\n---\nk: &a {x: 1}\nl: {<<: *a, y: 2}\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -27,7 +27,7 @@ func TestDecodeKeepsTypes(t *testing.T) {
 	}
 }
 
-func TestDecodeRefuses(t *testing.T) {
+func TestDecode_RejectsInvalidInput(t *testing.T) {
 	const canary = "c4n4ry"
 	bomb := "a: &a [x,x,x,x,x,x,x,x,x,x]\n"
 	for i := 'b'; i < 'j'; i++ {
@@ -38,19 +38,19 @@ func TestDecodeRefuses(t *testing.T) {
 		text string
 		line int
 	}{
-		"duplicate keys":              {"a: 1\nb:\n  " + canary + ": 1\n  " + canary + ": 2\n", 4},
-		"two merges":                  {"a: &a {x: " + canary + "}\nb:\n  <<: *a\n  <<: *a\n", 4},
-		"a key that is a mapping":     {"? {a: " + canary + "}\n: 1\n", 1},
-		"bad syntax":                  {"a: b\n\tc: " + canary + "\n", 2},
-		"aliases without bound":       {bomb, 0},
-		"a number beyond JSON":        {"a: .inf\n", 1},
-		"too deep":                    {strings.Repeat("[", 200) + strings.Repeat("]", 200), 1},
-		"a recursive alias":           {"a: &a [*a]\n", 0},
-		"merge of a scalar":           {"a: &a " + canary + "\nb: {<<: *a}\n", 2},
-		"a binary value":              {"a: !!binary " + canary + "\n", 1},
-		"a boolean that is none":      {"a: !!bool " + canary + "\n", 1},
-		"an undefined alias":          {"a: *" + canary + "\n", 0},
-		"an integer that is no value": {"a: !!int " + canary + "\n", 1},
+		"duplicate keys":          {"a: 1\nb:\n  " + canary + ": 1\n  " + canary + ": 2\n", 4},
+		"two merges":              {"a: &a {x: " + canary + "}\nb:\n  <<: *a\n  <<: *a\n", 4},
+		"a key that is a mapping": {"? {a: " + canary + "}\n: 1\n", 1},
+		"bad syntax":              {"a: b\n\tc: " + canary + "\n", 2},
+		"aliases without bound":   {bomb, 0},
+		"a number beyond JSON":    {"a: .inf\n", 1},
+		"too deep":                {strings.Repeat("[", 200) + strings.Repeat("]", 200), 1},
+		"a recursive alias":       {"a: &a [*a]\n", 0},
+		"merge of a scalar":       {"a: &a " + canary + "\nb: {<<: *a}\n", 2},
+		"a binary value":          {"a: !!binary " + canary + "\n", 1},
+		"invalid boolean":         {"a: !!bool " + canary + "\n", 1},
+		"an undefined alias":      {"a: *" + canary + "\n", 0},
+		"invalid integer":         {"a: !!int " + canary + "\n", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := Decode([]byte(tc.text))
@@ -68,8 +68,8 @@ func TestDecodeRefuses(t *testing.T) {
 	}
 }
 
-// TestBooleansAreThoseOfYAML11: unquoted as values, and never as keys.
-func TestBooleansAreThoseOfYAML11(t *testing.T) {
+// Only unquoted values are booleans; keys never are.
+func TestDecode_YAML11Booleans(t *testing.T) {
 	for want, words := range map[bool]string{true: "y Y yes Yes YES on On ON true True TRUE", false: "n N no No NO off Off OFF false False FALSE"} {
 		for word := range strings.FieldsSeq(words) {
 			got, err := Decode([]byte(word + ": [" + word + ", '" + word + "', \"" + word + "\"]"))
@@ -98,20 +98,20 @@ func FuzzDecode(f *testing.F) {
 		for _, doc := range docs {
 			encoded, err := json.Marshal(doc)
 			if err != nil {
-				t.Fatalf("what was accepted cannot be encoded: %v", err)
+				t.Fatalf("cannot encode a decoded document: %v", err)
 			}
 			again, err := Decode(ascii(encoded))
 			if err != nil {
-				t.Fatalf("%s: what was encoded is not accepted: %v", encoded, err)
+				t.Fatalf("%s: cannot decode again: %v", encoded, err)
 			}
 			if len(again) != 1 || !cmp.Equal(numbers(doc), numbers(again[0])) {
-				t.Errorf("%s: another document: %s", encoded, cmp.Diff(numbers(doc), numbers(again[0])))
+				t.Errorf("%s: round trip differs: %s", encoded, cmp.Diff(numbers(doc), numbers(again[0])))
 			}
 		}
 	})
 }
 
-// ascii writes what YAML does not take as it stands in JSON with escapes that both have.
+// ascii escapes the characters that JSON allows unescaped but YAML does not.
 func ascii(text []byte) []byte {
 	var out strings.Builder
 	for _, r := range string(text) {
@@ -124,7 +124,7 @@ func ascii(text []byte) []byte {
 	return []byte(out.String())
 }
 
-// numbers writes whole numbers alike: JSON does not tell 1 from 1.0.
+// numbers converts integers to float64, because JSON does not distinguish 1 from 1.0.
 func numbers(v any) any {
 	switch v := v.(type) {
 	case int64:

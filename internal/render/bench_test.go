@@ -12,7 +12,6 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// BenchmarkRender is a small chart from values to objects.
 func BenchmarkRender(b *testing.B) {
 	in := input(b, "simple", nil)
 	b.ReportAllocs()
@@ -23,20 +22,20 @@ func BenchmarkRender(b *testing.B) {
 	}
 }
 
-// BenchmarkBareHelm is the same with nothing but Helm's own functions: no checks, no strict decoding.
+// BenchmarkBareHelm is the baseline: Helm's engine without checks or strict decoding.
 func BenchmarkBareHelm(b *testing.B) {
 	h, err := loader.LoadDir(filepath.Join("testdata", "simple"))
 	if err != nil {
 		b.Fatal(err)
 	}
-	given := map[string]any{"zaentrum": platform}
+	overrides := map[string]any{"zaentrum": platform}
 	caps := capabilities()
 	b.ReportAllocs()
 	for b.Loop() {
-		if err := chartutil.ProcessDependenciesWithMerge(h, given); err != nil {
+		if err := chartutil.ProcessDependenciesWithMerge(h, overrides); err != nil {
 			b.Fatal(err)
 		}
-		vals, err := chartutil.ToRenderValuesWithSchemaValidation(h, given, chartutil.ReleaseOptions{Name: "example", Namespace: "zaentrum", Revision: 1, IsInstall: true}, caps, true)
+		vals, err := chartutil.ToRenderValuesWithSchemaValidation(h, overrides, chartutil.ReleaseOptions{Name: "example", Namespace: "zaentrum", Revision: 1, IsInstall: true}, caps, true)
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -19,10 +19,10 @@ var clockFunctions = []string{"ago", "now"}
 // TimeDependent returns sorted "file:line: …" warnings for clock calls, including those in string literals for tpl. It
 // skips templates that do not parse, which Render reports.
 func TimeDependent(c *chart.Chart) []string {
-	var found []reading
+	var found []clockCall
 	h := c.Helm()
-	clockReadings(h, h.Name()+"/", &found)
-	slices.SortFunc(found, func(a, b reading) int {
+	findClockCalls(h, h.Name()+"/", &found)
+	slices.SortFunc(found, func(a, b clockCall) int {
 		return cmp.Or(cmp.Compare(a.file, b.file), cmp.Compare(a.line, b.line), cmp.Compare(a.function, b.function))
 	})
 	var out []string
@@ -35,32 +35,32 @@ func TimeDependent(c *chart.Chart) []string {
 	return out
 }
 
-type reading struct {
+type clockCall struct {
 	file     string
 	line     int
 	function string
 }
 
-func clockReadings(h *helmchart.Chart, prefix string, found *[]reading) {
+func findClockCalls(h *helmchart.Chart, prefix string, found *[]clockCall) {
 	for _, t := range h.Templates {
 		name := strings.TrimPrefix(path.Join(h.ChartFullPath(), t.Name), prefix)
 		if strings.HasSuffix(name, notesSuffix) {
 			continue
 		}
 		scan(string(t.Data), 0, func(function string, line int) {
-			*found = append(*found, reading{name, line, function})
+			*found = append(*found, clockCall{name, line, function})
 		})
 	}
 	for _, sub := range h.Dependencies() {
-		clockReadings(sub, prefix, found)
+		findClockCalls(sub, prefix, found)
 	}
 }
 
-// maxInside limits the nesting of templates in string literals.
-const maxInside = 3
+// maxTplDepth limits the nesting of templates in string literals.
+const maxTplDepth = 3
 
 // scan reports each clock call in a template.
-func scan(text string, inside int, report func(function string, line int)) {
+func scan(text string, depth int, report func(function string, line int)) {
 	set := map[string]*parse.Tree{}
 	tree := parse.New("template")
 	tree.Mode = parse.SkipFuncCheck
@@ -82,8 +82,8 @@ func scan(text string, inside int, report func(function string, line int)) {
 					report(n.Ident, line(n))
 				}
 			case *parse.StringNode:
-				if inside < maxInside && strings.Contains(n.Text, "{{") {
-					scan(n.Text, inside+1, func(function string, _ int) { report(function, line(n)) })
+				if depth < maxTplDepth && strings.Contains(n.Text, "{{") {
+					scan(n.Text, depth+1, func(function string, _ int) { report(function, line(n)) })
 				}
 			}
 		})

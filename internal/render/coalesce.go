@@ -16,17 +16,17 @@ import (
 // globalKey holds the values that every subchart sees.
 const globalKey = "global"
 
-// mismatch reports subchart values that are not a map.
-type mismatch struct{ path string }
+// subchartTypeError reports subchart values that are not a map.
+type subchartTypeError struct{ path string }
 
-func (m *mismatch) Error() string {
+func (m *subchartTypeError) Error() string {
 	return fmt.Sprintf("values: %s must be an object: it holds subchart values", m.path)
 }
 
 // coalesce fills values in place with the defaults of the chart and its subcharts. A null deletes the default unless
 // keep is set, which preserves it for a later pass. at is the path prefix for errors.
 func coalesce(h *helmchart.Chart, values map[string]any, keep bool, at string) error {
-	underlay(h, values, keep)
+	applyDefaults(h, values, keep)
 	for _, sub := range h.Dependencies() {
 		key := sub.Name()
 		if _, ok := values[key]; !ok {
@@ -34,9 +34,9 @@ func coalesce(h *helmchart.Chart, values map[string]any, keep bool, at string) e
 		}
 		lower, ok := values[key].(map[string]any)
 		if !ok {
-			return &mismatch{at + key}
+			return &subchartTypeError{at + key}
 		}
-		passGlobals(values, lower)
+		mergeGlobals(values, lower)
 		if err := coalesce(sub, lower, keep, at+key+"."); err != nil {
 			return err
 		}
@@ -44,34 +44,34 @@ func coalesce(h *helmchart.Chart, values map[string]any, keep bool, at string) e
 	return nil
 }
 
-// underlay fills values with one chart's defaults.
-func underlay(h *helmchart.Chart, values map[string]any, keep bool) {
+// applyDefaults fills values with one chart's defaults.
+func applyDefaults(h *helmchart.Chart, values map[string]any, keep bool) {
 	for key, def := range layers.CloneTree(h.Values) {
-		given, there := values[key]
+		overrides, exists := values[key]
 		switch {
-		case !there:
+		case !exists:
 			values[key] = def
-		case given == nil:
+		case overrides == nil:
 			if !keep {
 				delete(values, key)
 			}
 		default:
-			over, ok1 := given.(map[string]any)
+			over, ok1 := overrides.(map[string]any)
 			under, ok2 := def.(map[string]any)
 			if ok1 && ok2 {
 				// Keep nulls so that they can delete the subchart's own defaults.
-				underlayTable(over, under, keep || bundles(h, key))
+				mergeTables(over, under, keep || hasSubchart(h, key))
 			}
 		}
 	}
 }
 
-func bundles(h *helmchart.Chart, name string) bool {
+func hasSubchart(h *helmchart.Chart, name string) bool {
 	return slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return sub.Name() == name })
 }
 
-// underlayTable merges under into over, and over wins. As in Helm, nulls in over are also written to under.
-func underlayTable(over, under map[string]any, keep bool) {
+// mergeTables merges under into over, and over wins. As in Helm, nulls in over are also written to under.
+func mergeTables(over, under map[string]any, keep bool) {
 	for key, v := range over {
 		if v != nil {
 			continue
@@ -84,21 +84,21 @@ func underlayTable(over, under map[string]any, keep bool) {
 		}
 	}
 	for key, def := range under {
-		given, there := over[key]
-		if !there {
+		overrides, exists := over[key]
+		if !exists {
 			over[key] = def
 			continue
 		}
-		o, ok1 := given.(map[string]any)
+		o, ok1 := overrides.(map[string]any)
 		u, ok2 := def.(map[string]any)
 		if ok1 && ok2 {
-			underlayTable(o, u, keep)
+			mergeTables(o, u, keep)
 		}
 	}
 }
 
-// passGlobals merges a parent's globals over a subchart's.
-func passGlobals(upper, lower map[string]any) {
+// mergeGlobals merges a parent's globals over a subchart's.
+func mergeGlobals(upper, lower map[string]any) {
 	from, ok := table(upper, globalKey)
 	if !ok {
 		return
@@ -109,15 +109,15 @@ func passGlobals(upper, lower map[string]any) {
 	}
 	for key, v := range from {
 		inherited, isTable := v.(map[string]any)
-		own, there := to[key]
+		own, exists := to[key]
 		ownTable, ownIsTable := own.(map[string]any)
 		switch {
-		case isTable && !there:
+		case isTable && !exists:
 			to[key] = maps.Clone(inherited)
 		case isTable && ownIsTable:
 			// Helm copies only the first level, so the subchart's deeper keys are visible to the parent.
 			merged := maps.Clone(inherited)
-			underlayTable(merged, ownTable, true)
+			mergeTables(merged, ownTable, true)
 			to[key] = merged
 		case isTable || ownIsTable:
 			// On a type conflict the subchart keeps its value.
@@ -130,21 +130,21 @@ func passGlobals(upper, lower map[string]any) {
 
 // table returns the map at key, an empty map if the key is missing, or false for another type.
 func table(m map[string]any, key string) (map[string]any, bool) {
-	v, there := m[key]
-	if !there {
+	v, exists := m[key]
+	if !exists {
 		return map[string]any{}, true
 	}
 	t, ok := v.(map[string]any)
 	return t, ok
 }
 
-// nullDeleted prepares already merged values for coalescing. It sets deleted defaults to null so that they are not
+// markDeleted prepares already merged values for coalescing. It sets deleted defaults to null so that they are not
 // restored, and removes top-level nulls that came from the defaults so that they are not deleted.
-func nullDeleted(values, defaults map[string]any, top bool) {
+func markDeleted(values, defaults map[string]any, top bool) {
 	for key, def := range defaults {
-		v, there := values[key]
+		v, exists := values[key]
 		switch {
-		case !there:
+		case !exists:
 			values[key] = nil
 		case v == nil && def == nil && top:
 			delete(values, key)
@@ -152,7 +152,7 @@ func nullDeleted(values, defaults map[string]any, top bool) {
 			over, ok1 := v.(map[string]any)
 			under, ok2 := def.(map[string]any)
 			if ok1 && ok2 {
-				nullDeleted(over, under, false)
+				markDeleted(over, under, false)
 			}
 		}
 	}

@@ -14,16 +14,16 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// dice makes random charts and values of few names, so that they collide.
-type dice struct{ *rand.Rand }
+// chartGen generates charts and values from a few keys, so that they often collide.
+type chartGen struct{ *rand.Rand }
 
-func (d dice) one(in int) bool { return d.IntN(in) == 0 }
+func (d chartGen) one(in int) bool { return d.IntN(in) == 0 }
 
-var diceKeys = []string{"a", "b", "c", "s", "t", "u", "global", "tags", "exports", "enabled"}
+var genKeys = []string{"a", "b", "c", "s", "t", "u", "global", "tags", "exports", "enabled"}
 
-func (d dice) key() string { return diceKeys[d.IntN(len(diceKeys))] }
+func (d chartGen) key() string { return genKeys[d.IntN(len(genKeys))] }
 
-func (d dice) value(depth int) any {
+func (d chartGen) value(depth int) any {
 	switch n := d.IntN(10); {
 	case n < 5 && depth > 0:
 		return d.tree(depth - 1)
@@ -38,20 +38,20 @@ func (d dice) value(depth int) any {
 	}
 }
 
-func (d dice) tree(depth int) map[string]any {
+func (d chartGen) tree(depth int) map[string]any {
 	out := map[string]any{}
 	for range d.IntN(5) {
 		key := d.key()
 		v := d.value(depth)
 		if _, isTable := v.(map[string]any); !isTable && depth == 3 && (key == "s" || key == "t" || key == "u") {
-			continue // mostly an error, which would hide everything else
+			continue // usually an error, which would mask other differences
 		}
 		out[key] = v
 	}
 	return out
 }
 
-func (d dice) path() string {
+func (d chartGen) path() string {
 	p := d.key()
 	for d.one(2) {
 		p += "." + d.key()
@@ -59,7 +59,7 @@ func (d dice) path() string {
 	return p
 }
 
-func (d dice) chart(name string, depth int) *helmchart.Chart {
+func (d chartGen) chart(name string, depth int) *helmchart.Chart {
 	h := &helmchart.Chart{
 		Metadata: &helmchart.Metadata{APIVersion: "v2", Name: name, Version: "1.2.0"},
 		Values:   d.tree(3),
@@ -96,8 +96,7 @@ func (d dice) chart(name string, depth int) *helmchart.Chart {
 	return h
 }
 
-// shape is what resolving left of the tree of charts. Helm's own paths are not used: it forgets to tell the
-// children of a renamed chart.
+// shape lists the resolved charts. It avoids ChartFullPath, which Helm does not update below an alias.
 func shape(h *helmchart.Chart) []string {
 	out := []string{h.Name()}
 	for _, sub := range h.Dependencies() {
@@ -108,26 +107,25 @@ func shape(h *helmchart.Chart) []string {
 	return out
 }
 
-// TestValuesAreThoseOfHelm holds conditions, tags, aliases, import-values, globals and nulls against Helm's
-// own functions, for random charts and values.
-func TestValuesAreThoseOfHelm(t *testing.T) {
+// Compares conditions, tags, aliases, import-values, globals and nulls on random charts.
+func TestCoalesce_MatchesHelm(t *testing.T) {
 	silenceHelm(t)
 	var failed, compared int
 	for seed := range uint64(1000) {
-		d := dice{rand.New(rand.NewPCG(seed, 1))}
+		d := chartGen{rand.New(rand.NewPCG(seed, 1))}
 		h := d.chart("root", 2)
-		given := d.tree(3)
+		overrides := d.tree(3)
 		if aliasesShareChildren(h) {
 			continue
 		}
 
-		want, wantErr := helmValues(cloneChart(h), values.CloneTree(given))
+		want, wantErr := helmValues(cloneChart(h), values.CloneTree(overrides))
 
-		// The same through the layers, as the operator does it.
-		merged := values.Layers{Defaults: h.Values, Spec: given, Subcharts: subchartKeys(h)}.Merged()
+		// Merge the layers first, as the operator does.
+		merged := values.Layers{Defaults: h.Values, Spec: overrides, Subcharts: subchartKeys(h)}.Merged()
 		ours := cloneChart(h)
-		nullDeleted(merged, ours.Values, true)
-		err := resolve(ours, merged)
+		markDeleted(merged, ours.Values, true)
+		err := resolveDependencies(ours, merged)
 		if err == nil {
 			err = coalesce(ours, merged, false, "")
 		}
@@ -139,8 +137,8 @@ func TestValuesAreThoseOfHelm(t *testing.T) {
 			continue
 		}
 		compared++
-		if _, ok := given["zaentrum"]; ok {
-			t.Fatal("the dice know the reserved key")
+		if _, ok := overrides["zaentrum"]; ok {
+			t.Fatal("generated the reserved key")
 		}
 		if d := cmp.Diff(map[string]any(want.values), merged); d != "" {
 			t.Fatalf("seed %d: values (- Helm, + ours):\n%s", seed, d)
@@ -151,7 +149,7 @@ func TestValuesAreThoseOfHelm(t *testing.T) {
 	}
 	t.Logf("%d compared, %d refused by both", compared, failed)
 	if compared < 300 || failed < 3 {
-		t.Errorf("%d compared, %d refused by both: the dice are loaded", compared, failed)
+		t.Errorf("unbalanced corpus: %d compared, %d refused by both", compared, failed)
 	}
 }
 
@@ -160,11 +158,11 @@ type helmResult struct {
 	shape  []string
 }
 
-func helmValues(h *helmchart.Chart, given map[string]any) (helmResult, error) {
-	if err := chartutil.ProcessDependenciesWithMerge(h, given); err != nil {
+func helmValues(h *helmchart.Chart, overrides map[string]any) (helmResult, error) {
+	if err := chartutil.ProcessDependenciesWithMerge(h, overrides); err != nil {
 		return helmResult{}, err
 	}
-	v, err := chartutil.CoalesceValues(h, given)
+	v, err := chartutil.CoalesceValues(h, overrides)
 	return helmResult{v, shape(h)}, err
 }
 
@@ -181,8 +179,8 @@ func subchartKeys(h *helmchart.Chart) []string {
 	return keys
 }
 
-// aliasesShareChildren tells whether Helm would make two charts of one that itself bundles charts: its two
-// copies then share those, and settle their conditions together. Ours are apart.
+// aliasesShareChildren detects a known difference: in Helm, two aliases of a chart share its subcharts and their
+// conditions. Here they are independent.
 func aliasesShareChildren(h *helmchart.Chart) bool {
 	count := map[string]int{}
 	for _, d := range h.Metadata.Dependencies {
@@ -196,7 +194,7 @@ func aliasesShareChildren(h *helmchart.Chart) bool {
 	return false
 }
 
-// silenceHelm keeps Helm's own warnings, which are the reason for our own rules, out of the test's output.
+// silenceHelm discards Helm's coalescing warnings.
 func silenceHelm(t testing.TB) {
 	out := log.Writer()
 	log.SetOutput(io.Discard)

@@ -11,17 +11,17 @@ import (
 	layers "zaentrum.io/zae/internal/values"
 )
 
-// resolve applies conditions, tags, aliases and import-values to h.
-func resolve(h *helmchart.Chart, values map[string]any) error {
-	if err := enable(h, values, ""); err != nil {
+// resolveDependencies applies conditions, tags, aliases and import-values to h.
+func resolveDependencies(h *helmchart.Chart, values map[string]any) error {
+	if err := pruneDisabled(h, values, ""); err != nil {
 		return err
 	}
-	return imports(h)
+	return importValues(h)
 }
 
-// enable applies aliases and removes disabled subcharts. path is the chart's values prefix, ending in a dot. As in
+// pruneDisabled applies aliases and removes disabled subcharts. path is the chart's values prefix, ending in a dot. As in
 // Helm, conditions see the chart's defaults merged with the root values, and undeclared subcharts stay enabled.
-func enable(h *helmchart.Chart, values map[string]any, path string) error {
+func pruneDisabled(h *helmchart.Chart, values map[string]any, path string) error {
 	deps := h.Metadata.Dependencies
 	if deps == nil {
 		return nil
@@ -44,7 +44,7 @@ func enable(h *helmchart.Chart, values map[string]any, path string) error {
 	on := slices.DeleteFunc(slices.Clone(h.Dependencies()), func(sub *helmchart.Chart) bool { return off[sub.Name()] })
 	h.SetDependencies(on...)
 	for _, sub := range on {
-		if err := enable(sub, seen, path+sub.Name()+"."); err != nil {
+		if err := pruneDisabled(sub, seen, path+sub.Name()+"."); err != nil {
 			return err
 		}
 	}
@@ -54,11 +54,11 @@ func enable(h *helmchart.Chart, values map[string]any, path string) error {
 // instantiate replaces the declared subcharts with one copy per dependency entry, named by its alias.
 func instantiate(h *helmchart.Chart, deps []*helmchart.Dependency) {
 	declared := func(sub *helmchart.Chart) bool {
-		return slices.ContainsFunc(deps, func(d *helmchart.Dependency) bool { return means(d, sub) })
+		return slices.ContainsFunc(deps, func(d *helmchart.Dependency) bool { return matchesDependency(d, sub) })
 	}
 	list := slices.DeleteFunc(slices.Clone(h.Dependencies()), declared)
 	for _, d := range deps {
-		i := slices.IndexFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return means(d, sub) })
+		i := slices.IndexFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return matchesDependency(d, sub) })
 		if i < 0 {
 			continue
 		}
@@ -76,7 +76,7 @@ func instantiate(h *helmchart.Chart, deps []*helmchart.Dependency) {
 	h.SetDependencies(list...)
 }
 
-func means(d *helmchart.Dependency, sub *helmchart.Chart) bool {
+func matchesDependency(d *helmchart.Dependency, sub *helmchart.Chart) bool {
 	return d.Name == sub.Name() && chartutil.IsCompatibleRange(d.Version, sub.Metadata.Version)
 }
 
@@ -106,11 +106,11 @@ func lookup(values map[string]any, path string) any {
 	return v
 }
 
-// imports merges import-values into each parent's defaults, innermost first. The parent's value wins, then the first
+// importValues merges import-values into each parent's defaults, innermost first. The parent's value wins, then the first
 // import.
-func imports(h *helmchart.Chart) error {
+func importValues(h *helmchart.Chart) error {
 	for _, sub := range h.Dependencies() {
-		if err := imports(sub); err != nil {
+		if err := importValues(sub); err != nil {
 			return err
 		}
 	}
@@ -138,12 +138,12 @@ func imports(h *helmchart.Chart) error {
 				if len(t) == 0 {
 					t = map[string]any{} // Helm shares only non-empty maps with the subchart
 				}
-				underlayTable(imported, wrap(to, t), true)
+				mergeTables(imported, wrap(to, t), true)
 			}
 		}
 	}
 	h.Values = layers.CloneTree(all)
-	underlayTable(h.Values, imported, true)
+	mergeTables(h.Values, imported, true)
 	return nil
 }
 

@@ -6,19 +6,18 @@ import (
 	"testing"
 )
 
-// costly are what a template can spend time and memory with, which is bounded outside of this process.
+// costly lists functions that can exhaust time or memory, which only a worker limits.
 var costly = []string{
 	"repeat", "until", "seq", "indent", "gen", "crypt", "tpl", "nospace", "wrap", "%", "derive", "htpasswd", "range", "template", "include", "rand", "block",
 }
 
-// FuzzSanitiser looks for a way to get a value into an error: by the text of an error, by a template, and by a
-// template's file name. Whatever they are, nothing comes out but places, and no place is one that they made up.
+// FuzzSanitiser checks that no error text, template or file name can leak a value or forge a location.
 func FuzzSanitiser(f *testing.F) {
 	places := []string{"", "example/templates/worker.yaml", "example/templates/worker.yaml:1:2", "example/templates/worker.yaml:x", "gotpl:1:1", "example/templates/worker.yaml:99999999:1"}
-	for _, prefix := range append([]string{"", "x"}, prefixes...) {
-		for _, place := range places {
-			f.Add(prefix+place+"): "+canary, "a: b", "worker.yaml")
-			f.Add(prefix+place+": executing "+canary, "{{ fail .Values.secret }}", "a.yaml")
+	for _, prefix := range append([]string{"", "x"}, errorPrefixes...) {
+		for _, location := range places {
+			f.Add(prefix+location+"): "+canary, "a: b", "worker.yaml")
+			f.Add(prefix+location+": executing "+canary, "{{ fail .Values.secret }}", "a.yaml")
 		}
 	}
 	for _, text := range []string{
@@ -50,26 +49,26 @@ func FuzzSanitiser(f *testing.F) {
 			return
 		}
 		h := c.Helm()
-		checkPlace(t, where(errors.New(failure), h), templates(h))
-		given := map[string]any{"secret": canary, "list": []any{canary, map[string]any{"x": canary}}, "map": map[string]any{"a": canary, "b": map[string]any{canary: canary}}}
-		_, errs := Render(t.Context(), inputOf(c, given))
+		assertLocation(t, errorLocation(errors.New(failure), h), templateNames(h))
+		overrides := map[string]any{"secret": canary, "list": []any{canary, map[string]any{"x": canary}}, "map": map[string]any{"a": canary, "b": map[string]any{canary: canary}}}
+		_, errs := Render(t.Context(), inputOf(c, overrides))
 		for _, e := range errs {
 			if strings.Contains(e, canary) {
 				t.Errorf("%q in %q: %q", text, name, e)
 			}
 			if strings.HasPrefix(e, "template error") {
-				checkPlace(t, e, templates(h))
+				assertLocation(t, e, templateNames(h))
 			}
 		}
 	})
 }
 
-// checkPlace: the error is "template error" alone, or with the name of a template that there is and a few digits.
-func checkPlace(t *testing.T, e string, names []string) {
+// assertLocation requires "template error", optionally followed by an existing template and a position.
+func assertLocation(t *testing.T, e string, names []string) {
 	t.Helper()
 	rest, ok := strings.CutPrefix(e, "template error")
 	if !ok {
-		t.Errorf("%q is no template error", e)
+		t.Errorf("%q is not a template error", e)
 	}
 	if rest == "" {
 		return
@@ -81,5 +80,5 @@ func checkPlace(t *testing.T, e string, names []string) {
 			return
 		}
 	}
-	t.Errorf("%q is no place among %q", e, names)
+	t.Errorf("%q is not a location in %q", e, names)
 }

@@ -1,9 +1,9 @@
 package render
 
 import (
-	"bufio"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"maps"
@@ -19,9 +19,9 @@ import (
 	"helm.sh/helm/v3/pkg/chart/loader"
 	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/engine"
+	"helm.sh/helm/v3/pkg/releaseutil"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
-	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
@@ -29,10 +29,9 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// helmObjects renders as helm install does, with Helm's own functions alone, and lists the objects as JSON but
-// for test hooks, sorted.
-func helmObjects(h *helmchart.Chart, given map[string]any) ([]string, error) {
-	trees, err := helmTrees(h, given, false)
+// helmObjects returns the objects that Helm would install, as sorted JSON without test hooks.
+func helmObjects(h *helmchart.Chart, overrides map[string]any) ([]string, error) {
+	trees, err := helmTrees(h, overrides, false)
 	if err != nil {
 		return nil, err
 	}
@@ -48,12 +47,12 @@ func helmObjects(h *helmchart.Chart, given map[string]any) ([]string, error) {
 	return out, nil
 }
 
-// helmTrees are the documents that Helm's own functions render, as helm install does, in the order of their files.
-func helmTrees(h *helmchart.Chart, given map[string]any, skipSchema bool) ([]map[string]any, error) {
-	if err := chartutil.ProcessDependenciesWithMerge(h, given); err != nil {
+// helmTrees returns the documents that Helm renders, in file order.
+func helmTrees(h *helmchart.Chart, overrides map[string]any, skipSchema bool) ([]map[string]any, error) {
+	if err := chartutil.ProcessDependenciesWithMerge(h, overrides); err != nil {
 		return nil, err
 	}
-	vals, err := chartutil.ToRenderValuesWithSchemaValidation(h, given, chartutil.ReleaseOptions{
+	vals, err := chartutil.ToRenderValuesWithSchemaValidation(h, overrides, chartutil.ReleaseOptions{
 		Name: "example", Namespace: "zaentrum", Revision: 1, IsInstall: true,
 	}, capabilities(), skipSchema)
 	if err != nil {
@@ -68,33 +67,44 @@ func helmTrees(h *helmchart.Chart, given map[string]any, skipSchema bool) ([]map
 		if strings.HasSuffix(name, "NOTES.txt") {
 			continue
 		}
-		docs := utilyaml.NewYAMLReader(bufio.NewReader(strings.NewReader(files[name])))
-		for {
-			doc, err := docs.Read()
-			if errors.Is(err, io.EOF) {
-				break
-			}
-			if err != nil {
-				return nil, err
-			}
-			var tree map[string]any
-			if err := yaml.Unmarshal(doc, &tree); err != nil {
-				return nil, err
-			}
-			out = append(out, tree)
+		trees, err := helmDocuments(files[name])
+		if err != nil {
+			return nil, err
 		}
+		out = append(out, trees...)
 	}
 	return out, nil
 }
 
-// listed is an object as JSON, or those in a list.
+// helmDocuments splits a file as Helm does, and parses the resulting manifest as its Kubernetes client does.
+func helmDocuments(text string) ([]map[string]any, error) {
+	parts := releaseutil.SplitManifests(text)
+	var release strings.Builder
+	for i := range len(parts) {
+		fmt.Fprintf(&release, "---\n# Source: file\n%s\n", parts[fmt.Sprint("manifest-", i)])
+	}
+	var out []map[string]any
+	for dec := utilyaml.NewYAMLToJSONDecoder(strings.NewReader(release.String())); ; {
+		var tree map[string]any
+		switch err := dec.Decode(&tree); {
+		case errors.Is(err, io.EOF):
+			return out, nil
+		case err != nil:
+			return nil, err
+		case tree != nil:
+			out = append(out, tree)
+		}
+	}
+}
+
+// listed returns an object, or the items of a List, as JSON.
 func listed(tree map[string]any) ([]string, error) {
-	if tree == nil || (tree["kind"] != "List" && isTest(tree)) {
+	if tree == nil || (tree["kind"] != "List" && isTestHook(tree)) {
 		return nil, nil
 	}
 	if tree["kind"] != "List" {
 		text, err := json.Marshal(tree)
-		return []string{drawn.ReplaceAllString(string(text), `"$1":"drawn"`)}, err
+		return []string{randomPasswords.ReplaceAllString(string(text), `"$1":"drawn"`)}, err
 	}
 	var out []string
 	items, _ := tree["items"].([]any)
@@ -109,14 +119,14 @@ func listed(tree map[string]any) ([]string, error) {
 	return out, nil
 }
 
-// ourObjects are the same by our own way from a chart to objects.
-func ourObjects(t *testing.T, c *chart.Chart, given, platform map[string]any) ([]string, error) {
+// ourObjects is the counterpart of helmObjects for Validate and Render.
+func ourObjects(t *testing.T, c *chart.Chart, overrides, platform map[string]any) ([]string, error) {
 	t.Helper()
 	schema, err := inputs.Parse(c.Schema)
 	if err != nil {
 		return nil, err
 	}
-	in := inputOf(c, given)
+	in := inputOf(c, overrides)
 	in.Values["zaentrum"] = platform
 	if found := Validate(in, schema); len(found) > 0 {
 		return nil, errors.New(strings.Join(found, "\n"))
@@ -131,13 +141,13 @@ func ourObjects(t *testing.T, c *chart.Chart, given, platform map[string]any) ([
 		if err != nil {
 			t.Fatal(err)
 		}
-		out = append(out, drawn.ReplaceAllString(string(text), `"$1":"drawn"`))
+		out = append(out, randomPasswords.ReplaceAllString(string(text), `"$1":"drawn"`))
 	}
 	slices.Sort(out)
 	return out, nil
 }
 
-// chartsIn are all charts in a directory: its directories with a Chart.yaml, and archives.
+// chartsIn returns the chart directories and archives under dir.
 func chartsIn(t *testing.T, dir string) []string {
 	t.Helper()
 	var out []string
@@ -171,9 +181,8 @@ func ourChart(path string) (*chart.Chart, error) {
 	return chart.Load(&chart.Archive{Bytes: text})
 }
 
-// TestObjectsAreThoseOfHelmForAllItsOwnCharts renders every chart of Helm's own test data and of this
-// repository's examples both ways.
-func TestObjectsAreThoseOfHelmForAllItsOwnCharts(t *testing.T) {
+// Covers every chart in Helm's test data and in examples/.
+func TestRender_MatchesHelmOnItsTestCharts(t *testing.T) {
 	silenceHelm(t)
 	platform, err := values.Platform(&v1alpha1.Zaentrum{ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum"}})
 	if err != nil {
@@ -184,10 +193,10 @@ func TestObjectsAreThoseOfHelmForAllItsOwnCharts(t *testing.T) {
 	for prefix, dir := range map[string]string{"": moduleDir(t, "helm.sh/helm/v3"), "examples": "../../examples"} {
 		for _, path := range chartsIn(t, dir) {
 			if strings.HasPrefix(path, filepath.Join("../../examples", "hostile")) {
-				continue // made to take all time and memory there is: for processes of their own
+				continue // safe to render only in a worker
 			}
 			if path == filepath.Join("../../examples", "lint", "random") {
-				continue // never the same twice
+				continue // nondeterministic
 			}
 			name := filepath.ToSlash(filepath.Join(prefix, strings.TrimPrefix(path, dir)))
 			name = strings.TrimPrefix(name, "/")
@@ -196,22 +205,22 @@ func TestObjectsAreThoseOfHelmForAllItsOwnCharts(t *testing.T) {
 				notLoaded++
 				continue
 			}
-			given := map[string]any{}
+			overrides := map[string]any{}
 			if strings.HasPrefix(name, "examples/") {
-				given = exampleValues()
+				overrides = exampleValues()
 			}
-			reason := otherObjects[name]
+			reason := knownDifferences[name]
 			seen[name] = reason != ""
-			want, wantErr := helmObjects(h, with(given, "zaentrum", platform))
+			want, wantErr := helmObjects(h, with(overrides, "zaentrum", platform))
 			c, err := ourChart(path)
 			var got []string
 			if err == nil {
-				got, err = ourObjects(t, c, given, platform)
+				got, err = ourObjects(t, c, overrides, platform)
 			}
 			alike := (err == nil) == (wantErr == nil) && cmp.Equal(want, got)
 			switch {
 			case alike && reason != "":
-				t.Errorf("%s is rendered alike: take it out of the table", name)
+				t.Errorf("%s now matches Helm: remove its exception", name)
 			case !alike && reason == "":
 				t.Errorf("%s: Helm's error %v, ours %v\n%s", name, wantErr, err, cmp.Diff(want, got))
 			case reason != "":
@@ -223,12 +232,12 @@ func TestObjectsAreThoseOfHelmForAllItsOwnCharts(t *testing.T) {
 			}
 		}
 	}
-	for name := range otherObjects {
+	for name := range knownDifferences {
 		if !seen[name] {
-			t.Errorf("%s is in the table and is no chart", name)
+			t.Errorf("exception for missing chart %s", name)
 		}
 	}
-	t.Logf("%d charts with %d objects compared, %d refused by both, %d that Helm does not load, %d otherwise for a reason", compared, objects, refusedByBoth, notLoaded, len(otherObjects))
+	t.Logf("%d charts with %d objects compared, %d refused by both, %d that Helm does not load, %d known differences", compared, objects, refusedByBoth, notLoaded, len(knownDifferences))
 	if compared < 100 || objects < 100 {
 		t.Error("too little was compared")
 	}
@@ -240,21 +249,21 @@ func with(tree map[string]any, key string, v any) map[string]any {
 	return out
 }
 
-// exampleValues are what the repository's examples ask for.
+// exampleValues returns the inputs that the example charts require.
 func exampleValues() map[string]any {
 	return map[string]any{"database": map[string]any{"url": "postgres://x"}, "config": map[string]any{"key": "k"}}
 }
 
-// otherObjects are the charts that are not rendered as Helm does, and why.
-var otherObjects = map[string]string{
-	"cmd/helm/testdata/testcharts/chart-missing-deps": notBundled,
-	"cmd/helm/testdata/testcharts/issue-7233":         notBundled,
-	"pkg/action/testdata/charts/chart-missing-deps":   notBundled,
-	"examples/lint/odd-names":                         "a key of values.yaml is a word that YAML 1.1 takes for a boolean: it stays as written here",
-	"pkg/lint/rules/testdata/withsubchart":            "a bundled chart has another version than the one declared: refused here, and by Helm's engine rendered with the declaration unheeded",
+// knownDifferences maps each chart that renders differently from Helm to the reason.
+var knownDifferences = map[string]string{
+	"cmd/helm/testdata/testcharts/chart-missing-deps": missingSubchart,
+	"cmd/helm/testdata/testcharts/issue-7233":         missingSubchart,
+	"pkg/action/testdata/charts/chart-missing-deps":   missingSubchart,
+	"examples/lint/odd-names":                         "YAML 1.1 reads a key in values.yaml as a boolean; zae keeps it as written",
+	"pkg/lint/rules/testdata/withsubchart":            "a subchart's version differs from its declaration; zae refuses it and Helm ignores the declaration",
 }
 
-const notBundled = "a declared chart is not bundled: refused here and by helm install, and left out by Helm's engine"
+const missingSubchart = "a declared subchart is missing; zae and helm install refuse it, but Helm's engine skips it"
 
-// drawn are values that charts of the test data draw anew each time they are rendered, by either.
-var drawn = regexp.MustCompile(`"(mariadb(?:-replication|-root)?-password)":"[^"]+"`)
+// randomPasswords matches the random passwords in Helm's test charts.
+var randomPasswords = regexp.MustCompile(`"(mariadb(?:-replication|-root)?-password)":"[^"]+"`)

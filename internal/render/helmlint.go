@@ -67,8 +67,8 @@ func HelmLint(root string, values map[string]any, namespace string) (found []Hel
 	return found
 }
 
-// helmWords maps a prefix of Helm's message, or a substring if it starts with …, to a message without values.
-var helmWords = []struct{ theirs, ours string }{
+// helmMessages maps a prefix of Helm's message, or a substring if it starts with …, to a message without values.
+var helmMessages = []struct{ theirs, ours string }{
 	{"name is required", "the chart has no name"},
 	{"chart name ", "the chart's name is invalid"},
 	{"apiVersion is required", "apiVersion is missing"},
@@ -122,7 +122,7 @@ func helmFinding(root string, m support.Message) (HelmFinding, bool) {
 		f.File = "Chart.yaml"
 	}
 	f.File = printable(strings.TrimSuffix(f.File, "/"))
-	for _, w := range helmWords {
+	for _, w := range helmMessages {
 		part, inside := strings.CutPrefix(w.theirs, "…")
 		if strings.HasPrefix(text, part) || inside && strings.Contains(text, part) {
 			f.What = w.ours

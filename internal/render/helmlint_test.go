@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-func TestHelmsLintIsToldInOurWords(t *testing.T) {
+func TestHelmLint_RewritesMessages(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("TMPDIR", dir)
 	log.SetOutput(io.Discard) // as a worker does
@@ -46,14 +46,14 @@ func TestHelmsLintIsToldInOurWords(t *testing.T) {
 		t.Errorf("got\n%s", strings.Join(got, "\n"))
 	}
 	if strings.Contains(strings.Join(got, "\n"), canary) {
-		t.Errorf("what the chart says is told: %s", got)
+		t.Errorf("findings quote the chart: %s", got)
 	}
 	if left, err := filepath.Glob(filepath.Join(dir, "*")); err != nil || len(left) > 0 {
 		t.Errorf("left behind: %v, %v", left, err)
 	}
 }
 
-func TestSourcesOfBundledChartsKnowTheirValues(t *testing.T) {
+func TestSources_SubchartValuePaths(t *testing.T) {
 	meta := func(name, more string) []byte {
 		return []byte("apiVersion: v2\nname: " + name + "\nversion: 1.0.0\n" + more)
 	}

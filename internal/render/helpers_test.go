@@ -10,7 +10,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 )
 
-// chartOf loads a chart of files by their names.
+// chartOf loads a chart from a map of file names to contents.
 func chartOf(t testing.TB, files map[string]string) *chart.Chart {
 	t.Helper()
 	c := tryChart(t, files)
@@ -20,7 +20,7 @@ func chartOf(t testing.TB, files map[string]string) *chart.Chart {
 	return c
 }
 
-// tryChart is chartOf for files that may be no chart; nil then.
+// tryChart is like chartOf but returns nil for an invalid chart.
 func tryChart(t testing.TB, files map[string]string) *chart.Chart {
 	t.Helper()
 	var out bytes.Buffer
@@ -28,7 +28,7 @@ func tryChart(t testing.TB, files map[string]string) *chart.Chart {
 	w := tar.NewWriter(zip)
 	for name, text := range files {
 		if err := w.WriteHeader(&tar.Header{Name: "chart/" + name, Typeflag: tar.TypeReg, Mode: 0o644, Size: int64(len(text))}); err != nil {
-			return nil // a name that no archive holds
+			return nil // invalid in a tar archive
 		}
 		if _, err := w.Write([]byte(text)); err != nil {
 			t.Fatal(err)
@@ -47,5 +47,5 @@ func tryChart(t testing.TB, files map[string]string) *chart.Chart {
 	return c
 }
 
-// unexportedOfHelm lets cmp look into Helm's charts: they know their parents and children privately.
+// unexportedOfHelm lets cmp read a chart's unexported parent and dependencies.
 func unexportedOfHelm(t reflect.Type) bool { return t.PkgPath() == "helm.sh/helm/v3/pkg/chart" }

@@ -10,10 +10,9 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// TestKeysAreWhatIsWritten: a key that YAML 1.1 reads as a boolean, a number or null is the text that stands there,
-// in values.yaml, in a values document (--values, valuesFrom) and in JSON (the API) alike, so that each can lay a
-// value over the other's.
-func TestKeysAreWhatIsWritten(t *testing.T) {
+// Keys that YAML 1.1 reads as booleans, numbers or null stay strings in values.yaml, values files and JSON, so that
+// each source can override the others.
+func TestRender_KeepsKeysAsWritten(t *testing.T) {
 	keys := []string{"on", "off", "y", "n", "yes", "no", "Yes", "NO", "true", "False", "null", "~", "1", "0x10", "1.5", "1e3", "2001-01-01", ".inf"}
 	var yaml strings.Builder
 	tree := map[string]any{}
@@ -34,29 +33,29 @@ func TestKeysAreWhatIsWritten(t *testing.T) {
 		t.Errorf("a values document: %s", d)
 	}
 	// As the API stores them.
-	given := map[string]any{}
+	overrides := map[string]any{}
 	for _, key := range keys {
-		given[key] = "given"
+		overrides[key] = "given"
 	}
-	text, err := json.Marshal(given)
+	text, err := json.Marshal(overrides)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if document, err = values.Decode(text); err != nil {
 		t.Fatal(err)
 	}
-	if d := cmp.Diff(given, document); d != "" {
+	if d := cmp.Diff(overrides, document); d != "" {
 		t.Errorf("JSON: %s", d)
 	}
 	objects := mustRender(t, inputOf(c, document))
-	if d := cmp.Diff(given, objects[0].Tree["data"]); d != "" {
+	if d := cmp.Diff(overrides, objects[0].Tree["data"]); d != "" {
 		t.Errorf("rendered: %s", d)
 	}
-	// Null deletes each of them, whoever says so.
+	// Null deletes each key.
 	for _, key := range keys {
-		given[key] = nil
+		overrides[key] = nil
 	}
-	if objects = mustRender(t, inputOf(c, given)); objects[0].Tree["data"] != nil {
+	if objects = mustRender(t, inputOf(c, overrides)); objects[0].Tree["data"] != nil {
 		t.Errorf("deleted: %v", objects[0].Tree["data"])
 	}
 }

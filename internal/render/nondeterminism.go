@@ -35,22 +35,22 @@ func Differences(a, b manifest.Set) []string {
 	}
 	d.unmatched(onlyA, onlyB)
 	d.unmatched(onlyB, onlyA)
-	return d.told
+	return d.messages
 }
 
 // differences collects unique messages.
 type differences struct {
-	told []string
+	messages []string
 }
 
-func (d *differences) tell(format string, args ...any) {
-	sentence := fmt.Sprintf(format, args...)
+func (d *differences) add(format string, args ...any) {
+	message := fmt.Sprintf(format, args...)
 	switch {
-	case slices.Contains(d.told, sentence):
-	case len(d.told) < maxDifferences:
-		d.told = append(d.told, sentence)
-	case len(d.told) == maxDifferences:
-		d.told = append(d.told, "more output differs each time it is rendered")
+	case slices.Contains(d.messages, message):
+	case len(d.messages) < maxDifferences:
+		d.messages = append(d.messages, message)
+	case len(d.messages) == maxDifferences:
+		d.messages = append(d.messages, "more output differs each time it is rendered")
 	}
 }
 
@@ -58,10 +58,10 @@ func (d *differences) object(a, b manifest.Object) {
 	fields := &fields{}
 	fields.compare("", a.Tree, b.Tree)
 	for _, path := range fields.paths {
-		d.tell("%s %s differs each time it is rendered (%s)", short(printable(a.ID().String())), path, short(printable(a.Source)))
+		d.add("%s %s differs each time it is rendered (%s)", truncate(printable(a.ID().String())), path, truncate(printable(a.Source)))
 	}
 	if fields.more {
-		d.tell("%s: more fields differ each time it is rendered (%s)", short(printable(a.ID().String())), short(printable(a.Source)))
+		d.add("%s: more fields differ each time it is rendered (%s)", truncate(printable(a.ID().String())), truncate(printable(a.Source)))
 	}
 }
 
@@ -70,9 +70,9 @@ func (d *differences) object(a, b manifest.Object) {
 func (d *differences) unmatched(only, others manifest.Set) {
 	for _, o := range only {
 		if slices.ContainsFunc(others, func(p manifest.Object) bool { return p.Source == o.Source && p.ID().Kind == o.ID().Kind }) {
-			d.tell("%s: the name of an object differs each time it is rendered (%s)", short(printable(o.ID().Kind)), short(printable(o.Source)))
+			d.add("%s: the name of an object differs each time it is rendered (%s)", truncate(printable(o.ID().Kind)), truncate(printable(o.Source)))
 		} else {
-			d.tell("%s is rendered only sometimes (%s)", short(printable(o.ID().String())), short(printable(o.Source)))
+			d.add("%s is rendered only sometimes (%s)", truncate(printable(o.ID().String())), truncate(printable(o.Source)))
 		}
 	}
 }
@@ -115,7 +115,7 @@ func (f *fields) compare(path string, a, b any) {
 			return
 		}
 	}
-	f.add(short(path))
+	f.add(truncate(path))
 }
 
 func (f *fields) compareMaps(path string, a, b map[string]any) {
@@ -131,10 +131,10 @@ func (f *fields) compareMaps(path string, a, b map[string]any) {
 		}
 	}
 	if len(onlyA) > 0 && len(onlyB) > 0 { // a random key
-		f.add(short(strings.TrimPrefix(path+".", ".") + "*"))
+		f.add(truncate(strings.TrimPrefix(path+".", ".") + "*"))
 	} else {
 		for _, key := range append(onlyA, onlyB...) {
-			f.add(short(fieldPath(path, key)))
+			f.add(truncate(fieldPath(path, key)))
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(a)) {
@@ -159,7 +159,7 @@ func fieldPath(path, key string) string {
 	}
 }
 
-func short(text string) string {
+func truncate(text string) string {
 	if utf8.RuneCountInString(text) <= maxShown {
 		return text
 	}

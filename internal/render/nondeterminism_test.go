@@ -10,14 +10,13 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// rendersTwice renders a chart twice and says where the renders differ.
 func rendersTwice(t *testing.T, files map[string]string) []string {
 	t.Helper()
 	in := inputOf(chartOf(t, files), map[string]any{"secret": canary})
 	return Differences(mustRender(t, in), mustRender(t, in))
 }
 
-func TestDifferencesNameObjectFieldAndTemplate(t *testing.T) {
+func TestDifferences_NameObjectFieldAndTemplate(t *testing.T) {
 	const secret = "apiVersion: v1\nkind: Secret\nmetadata:\n  name: env\n"
 	const config = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c\n"
 	for rule, tc := range map[string]struct {
@@ -42,7 +41,7 @@ func TestDifferencesNameObjectFieldAndTemplate(t *testing.T) {
 				t.Error(d)
 			}
 			if again := rendersTwice(t, exampleChart("templates/a.yaml", tc.text)); !cmp.Equal(got, again) {
-				t.Errorf("the next time it is %q", again)
+				t.Errorf("the second run returned %q", again)
 			}
 			if strings.Contains(strings.Join(got, ""), canary) {
 				t.Errorf("quotes a value: %q", got)
@@ -51,7 +50,7 @@ func TestDifferencesNameObjectFieldAndTemplate(t *testing.T) {
 	}
 }
 
-func TestDifferencesOfSets(t *testing.T) {
+func TestDifferences_Sets(t *testing.T) {
 	object := func(source, name string, more ...any) manifest.Object {
 		tree := map[string]any{"apiVersion": "v1", "kind": "Job", "metadata": map[string]any{"name": name}}
 		for i := 0; i+1 < len(more); i += 2 {
@@ -88,14 +87,14 @@ func TestDifferencesOfSets(t *testing.T) {
 	}
 	got := Differences(manifest.Set{object("t.yaml", "x", "m", many(500, "a"))}, manifest.Set{object("t.yaml", "x", "m", many(500, "b"))})
 	if len(got) != maxFields+1 || got[maxFields] != "Job/x: more fields differ each time it is rendered (t.yaml)" {
-		t.Errorf("%d sentences, the last %q", len(got), got[len(got)-1])
+		t.Errorf("%d messages, the last %q", len(got), got[len(got)-1])
 	}
 	var a manifest.Set
 	for i := range 500 {
 		a = append(a, object("t.yaml", fmt.Sprint("x", i)))
 	}
 	if got := Differences(a, nil); len(got) != maxDifferences+1 {
-		t.Errorf("%d sentences", len(got))
+		t.Errorf("%d messages", len(got))
 	}
 }
 
@@ -128,6 +127,6 @@ func TestTimeDependent(t *testing.T) {
 		t.Error(d)
 	}
 	if got := TimeDependent(chartOf(t, exampleChart("templates/a.yaml", strings.Repeat("{{ now }}\n", 300)))); len(got) != maxDifferences+1 {
-		t.Errorf("%d sentences", len(got))
+		t.Errorf("%d messages", len(got))
 	}
 }

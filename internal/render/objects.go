@@ -16,13 +16,13 @@ const (
 	notesSuffix    = "NOTES.txt"
 )
 
-// objects decodes the engine's output, keyed by template name.
-func objects(ctx context.Context, chartName string, files map[string]string) (manifest.Set, []string) {
+// decodeObjects decodes the engine's output, keyed by template name.
+func decodeObjects(ctx context.Context, chartName string, files map[string]string) (manifest.Set, []string) {
 	set := manifest.Set{}
 	var errs []string
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if ctx.Err() != nil {
-			return nil, []string{givenUp(ctx)}
+			return nil, []string{contextError(ctx)}
 		}
 		if strings.HasSuffix(name, notesSuffix) || strings.TrimSpace(files[name]) == "" {
 			continue
@@ -93,7 +93,7 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	if !ok {
 		return set, notAnObject("a document that is not an object")
 	}
-	if isTest(tree) {
+	if isTestHook(tree) {
 		return set, nil
 	}
 	if tree["kind"] != "List" {
@@ -115,7 +115,7 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	return set, nil
 }
 
-func isTest(tree map[string]any) bool {
+func isTestHook(tree map[string]any) bool {
 	metadata, _ := tree["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)
 	hooks, _ := annotations[hookAnnotation].(string)

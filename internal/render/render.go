@@ -49,12 +49,12 @@ type Input struct {
 // skipped. If ctx is canceled, Render returns while the templates finish in the background.
 func Render(ctx context.Context, in Input) (manifest.Set, []string) {
 	values := layers.CloneTree(in.Values) // the goroutine may outlive this call
-	return within(ctx, func() (manifest.Set, []string) {
-		h, files, errs := texts(in, values)
+	return runDetached(ctx, func() (manifest.Set, []string) {
+		h, files, errs := renderFiles(in, values)
 		if len(errs) > 0 {
 			return nil, errs
 		}
-		return objects(ctx, h.Name(), files)
+		return decodeObjects(ctx, h.Name(), files)
 	})
 }
 
@@ -64,8 +64,8 @@ type Text struct{ File, Text string }
 // Texts is like Render but returns the raw output, which need not be YAML. It may contain secrets: never print it.
 func Texts(ctx context.Context, in Input) ([]Text, []string) {
 	values := layers.CloneTree(in.Values)
-	return within(ctx, func() ([]Text, []string) {
-		h, files, errs := texts(in, values)
+	return runDetached(ctx, func() ([]Text, []string) {
+		h, files, errs := renderFiles(in, values)
 		var out []Text
 		for _, name := range slices.Sorted(maps.Keys(files)) {
 			out = append(out, Text{strings.TrimPrefix(name, h.Name()+"/"), files[name]})
@@ -74,11 +74,11 @@ func Texts(ctx context.Context, in Input) ([]Text, []string) {
 	})
 }
 
-// within runs an uninterruptible job and stops waiting for it when ctx is canceled.
-func within[T any](ctx context.Context, job func() (T, []string)) (T, []string) {
+// runDetached runs an uninterruptible job and stops waiting for it when ctx is canceled.
+func runDetached[T any](ctx context.Context, job func() (T, []string)) (T, []string) {
 	var none T
 	if ctx.Err() != nil {
-		return none, []string{givenUp(ctx)}
+		return none, []string{contextError(ctx)}
 	}
 	type result struct {
 		value T
@@ -99,26 +99,26 @@ func within[T any](ctx context.Context, job func() (T, []string)) (T, []string) 
 	case r := <-done:
 		return r.value, r.errs
 	case <-ctx.Done():
-		return none, []string{givenUp(ctx)}
+		return none, []string{contextError(ctx)}
 	}
 }
 
-func givenUp(ctx context.Context) string {
+func contextError(ctx context.Context) string {
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return "rendering timed out"
 	}
 	return "rendering was canceled"
 }
 
-// texts renders all templates and enforces the output limit.
-func texts(in Input, values map[string]any) (*helmchart.Chart, map[string]string, []string) {
+// renderFiles renders all templates and enforces the output limit.
+func renderFiles(in Input, values map[string]any) (*helmchart.Chart, map[string]string, []string) {
 	h := cloneChart(in.Chart.Helm())
 	files, err := execute(h, in.Name, in.Namespace, values)
 	switch {
 	case err != nil && in.Verbatim:
-		return h, nil, []string{verbatim(err, h)}
+		return h, nil, []string{verbatimError(err, h)}
 	case err != nil:
-		return h, nil, []string{where(err, h)}
+		return h, nil, []string{errorLocation(err, h)}
 	}
 	size := 0
 	for _, text := range files {
@@ -127,7 +127,7 @@ func texts(in Input, values map[string]any) (*helmchart.Chart, map[string]string
 	if size > maxOutput {
 		return h, nil, []string{fmt.Sprintf("the templates render %d bytes, the limit is %d", size, maxOutput)}
 	}
-	if errs := swallowed(files, h, values); len(errs) > 0 {
+	if errs := findRenderedErrors(files, h, values); len(errs) > 0 {
 		return h, nil, errs
 	}
 	return h, files, nil
@@ -135,7 +135,7 @@ func texts(in Input, values map[string]any) (*helmchart.Chart, map[string]string
 
 // execute runs Helm's engine. It modifies h and values.
 func execute(h *helmchart.Chart, name, namespace string, values map[string]any) (map[string]string, error) {
-	if err := settle(h, values); err != nil {
+	if err := prepareValues(h, values); err != nil {
 		return nil, err
 	}
 	return engine.Engine{}.Render(h, chartutil.Values{
@@ -153,12 +153,12 @@ func execute(h *helmchart.Chart, name, namespace string, values map[string]any) 
 	})
 }
 
-// settle resolves dependencies and adds the enabled subcharts' defaults to values. It modifies h and values.
-func settle(h *helmchart.Chart, values map[string]any) error {
+// prepareValues resolves dependencies and adds the enabled subcharts' defaults to values. It modifies h and values.
+func prepareValues(h *helmchart.Chart, values map[string]any) error {
 	platform, hasPlatform := values[v1alpha1.PlatformKey]
 	platform = layers.Clone(platform)
-	nullDeleted(values, h.Values, true)
-	if err := resolve(h, values); err != nil {
+	markDeleted(values, h.Values, true)
+	if err := resolveDependencies(h, values); err != nil {
 		return err
 	}
 	if err := coalesce(h, values, false, ""); err != nil {
@@ -210,14 +210,14 @@ func withoutNotes(templates []*helmchart.File) []*helmchart.File {
 	return slices.DeleteFunc(slices.Clone(templates), func(f *helmchart.File) bool { return path.Base(f.Name) == notesSuffix })
 }
 
-// templates returns the template names of a chart and its subcharts as they appear in Helm's errors.
-func templates(h *helmchart.Chart) []string {
+// templateNames returns the template names of a chart and its subcharts as they appear in Helm's errors.
+func templateNames(h *helmchart.Chart) []string {
 	var names []string
 	for _, t := range h.Templates {
 		names = append(names, path.Join(h.ChartFullPath(), t.Name))
 	}
 	for _, sub := range h.Dependencies() {
-		names = append(names, templates(sub)...)
+		names = append(names, templateNames(sub)...)
 	}
 	return names
 }

@@ -1,11 +1,9 @@
 package render
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -22,20 +20,20 @@ var platform = map[string]any{
 	"namespace": "zaentrum", "issuer": "https://media.example.org/auth", "imagePullSecrets": []any{"pull"},
 }
 
-// input loads a chart of testdata, with values given for it.
-func input(t testing.TB, name string, given map[string]any) Input {
+// input loads a chart from testdata and merges overrides into its defaults.
+func input(t testing.TB, name string, overrides map[string]any) Input {
 	t.Helper()
 	c, err := chart.LoadDir(filepath.Join("testdata", name))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return inputOf(c, given)
+	return inputOf(c, overrides)
 }
 
-func inputOf(c *chart.Chart, given map[string]any) Input {
+func inputOf(c *chart.Chart, overrides map[string]any) Input {
 	return Input{
 		Chart: c, Name: "example", Namespace: "zaentrum",
-		Values: values.Layers{Defaults: c.Defaults, Spec: given, Platform: platform, Subcharts: c.Subcharts}.Merged(),
+		Values: values.Layers{Defaults: c.Defaults, Spec: overrides, Platform: platform, Subcharts: c.Subcharts}.Merged(),
 	}
 }
 
@@ -48,17 +46,16 @@ func mustRender(t testing.TB, in Input) manifest.Set {
 	return set
 }
 
-// bareHelm renders with nothing but Helm's own functions, as helm install does, and lists the objects as
-// JSON, apart from test hooks.
-func bareHelm(t testing.TB, dir string, given map[string]any) []string {
+// bareHelm returns the objects that Helm would install, as JSON without test hooks.
+func bareHelm(t testing.TB, dir string, overrides map[string]any) []string {
 	t.Helper()
 	h, err := loader.LoadDir(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	given = values.CloneTree(given)
-	given["zaentrum"] = platform
-	trees, err := helmTrees(h, given, true)
+	overrides = values.CloneTree(overrides)
+	overrides["zaentrum"] = platform
+	trees, err := helmTrees(h, overrides, true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,7 +90,7 @@ func flatten(t testing.TB, tree map[string]any) []string {
 	return out
 }
 
-func TestObjectsAreThoseOfHelm(t *testing.T) {
+func TestRender_MatchesHelm(t *testing.T) {
 	for _, tc := range []struct {
 		name, chart string
 		given       map[string]any
@@ -105,12 +102,12 @@ func TestObjectsAreThoseOfHelm(t *testing.T) {
 		{"hooks and a condition", "hooks", map[string]any{"migrate": false}},
 		{"lists", "lists", nil},
 		{"lists of nothing", "lists", map[string]any{"names": []any{}}},
-		{"bundled charts", "subcharts", nil},
-		{"bundled charts by condition", "subcharts", map[string]any{"queue": map[string]any{"enabled": true}, "db": map[string]any{"enabled": false}}},
-		{"bundled charts by tag", "subcharts", map[string]any{"tags": map[string]any{"fast": true}}},
-		{"a bundled chart's bundled chart by condition", "subcharts", map[string]any{"tags": map[string]any{"fast": true}, "cache": map[string]any{"deep": map[string]any{"enabled": false}, "bottom": map[string]any{"x": int64(2)}}}},
-		{"values and globals for bundled charts", "subcharts", map[string]any{"global": map[string]any{"own": "y", "tier": map[string]any{"level": int64(4)}}, "replica": map[string]any{"note": "mine"}}},
-		{"a bundled chart's default deleted", "subcharts", map[string]any{"db": map[string]any{"note": nil, "exports": map[string]any{"connection": nil}}}},
+		{"subcharts", "subcharts", nil},
+		{"subcharts by condition", "subcharts", map[string]any{"queue": map[string]any{"enabled": true}, "db": map[string]any{"enabled": false}}},
+		{"subcharts by tag", "subcharts", map[string]any{"tags": map[string]any{"fast": true}}},
+		{"a subchart's subchart by condition", "subcharts", map[string]any{"tags": map[string]any{"fast": true}, "cache": map[string]any{"deep": map[string]any{"enabled": false}, "bottom": map[string]any{"x": int64(2)}}}},
+		{"values and globals for subcharts", "subcharts", map[string]any{"global": map[string]any{"own": "y", "tier": map[string]any{"level": int64(4)}}, "replica": map[string]any{"note": "mine"}}},
+		{"a subchart's default deleted", "subcharts", map[string]any{"db": map[string]any{"note": nil, "exports": map[string]any{"connection": nil}}}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			silenceHelm(t)
@@ -133,7 +130,7 @@ func TestObjectsAreThoseOfHelm(t *testing.T) {
 	}
 }
 
-func TestIntegersSurvive(t *testing.T) {
+func TestRender_KeepsLargeIntegersExact(t *testing.T) {
 	set := mustRender(t, input(t, "numbers", map[string]any{"given": int64(10737418241)}))
 	if len(set) != 2 {
 		t.Fatal(set.IDs())
@@ -162,7 +159,7 @@ func TestIntegersSurvive(t *testing.T) {
 	}
 }
 
-func TestWhatTemplatesSee(t *testing.T) {
+func TestRender_BuiltInObjects(t *testing.T) {
 	set := mustRender(t, input(t, "simple", nil))
 	config, ok := set.Find(manifest.ID{APIVersion: "v1", Kind: "ConfigMap", Name: "example-config"})
 	if !ok {
@@ -182,7 +179,7 @@ func TestWhatTemplatesSee(t *testing.T) {
 	}
 }
 
-func TestObjectsKnowTheirFiles(t *testing.T) {
+func TestRender_SetsSource(t *testing.T) {
 	var got []string
 	for _, o := range mustRender(t, input(t, "subcharts", map[string]any{"tags": map[string]any{"fast": true}})) {
 		got = append(got, o.Source+" "+o.ID().Name)
@@ -199,7 +196,7 @@ func TestObjectsKnowTheirFiles(t *testing.T) {
 	}
 }
 
-func TestThePlatformBlockIsNotMixedWithAnything(t *testing.T) {
+func TestRender_ReplacesPlatformValues(t *testing.T) {
 	c := chartOf(t, map[string]string{
 		"Chart.yaml":           "apiVersion: v2\nname: example\nversion: 1.0.0\ndependencies:\n- name: s\n  version: 1.x\n  import-values: [{child: data, parent: zaentrum}]\n",
 		"values.yaml":          "zaentrum: {a: 1, nested: {b: 2}}\n",
@@ -213,7 +210,7 @@ func TestThePlatformBlockIsNotMixedWithAnything(t *testing.T) {
 	}
 }
 
-func TestRenderingChangesNeitherChartNorValues(t *testing.T) {
+func TestRender_DoesNotModifyInput(t *testing.T) {
 	for _, name := range []string{"simple", "hooks", "lists", "numbers", "subcharts"} {
 		in := input(t, name, map[string]any{"tags": map[string]any{"fast": true}, "db": map[string]any{"note": nil}})
 		before, err := json.Marshal(in.Values)
@@ -242,29 +239,31 @@ func TestRenderingChangesNeitherChartNorValues(t *testing.T) {
 	}
 }
 
-func TestRenderStopsWaiting(t *testing.T) {
+func TestRender_HonorsContext(t *testing.T) {
 	c := chartOf(t, map[string]string{
 		"Chart.yaml":       "apiVersion: v2\nname: example\nversion: 1.0.0\n",
 		"templates/a.yaml": "{{ range until 3000 }}{{ range until 3000 }}{{ end }}{{ end }}a: b\n",
 	})
-	ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
+	ctx, cancel := context.WithDeadline(t.Context(), time.Time{})
 	defer cancel()
 	set, errs := Render(ctx, inputOf(c, nil))
 	if d := cmp.Diff([]string{"rendering timed out"}, errs); d != "" || set != nil {
 		t.Error(d, set)
 	}
-	// The templates are still at it, so they were not waited for. The time that it took would tell of the machine.
-	stacks := make([]byte, 1<<20)
-	if stacks = stacks[:runtime.Stack(stacks, true)]; !bytes.Contains(stacks, []byte("render.within[")) {
-		t.Error("the templates were waited for")
-	}
-	cancel()
-	if _, errs := Render(ctx, inputOf(c, nil)); len(errs) != 1 {
-		t.Error(errs)
+	// The job blocks until the test ends, so within can return only by not waiting for it.
+	ctx, cancel = context.WithCancel(t.Context())
+	defer cancel()
+	_, errs = runDetached(ctx, func() (int, []string) {
+		cancel()
+		<-t.Context().Done()
+		return 0, nil
+	})
+	if d := cmp.Diff([]string{"rendering was canceled"}, errs); d != "" {
+		t.Error(d)
 	}
 }
 
-func TestOutputIsBounded(t *testing.T) {
+func TestRender_LimitsOutput(t *testing.T) {
 	c := chartOf(t, map[string]string{
 		"Chart.yaml":       "apiVersion: v2\nname: example\nversion: 1.0.0\n",
 		"templates/a.yaml": "a: {{ repeat 9000000 \"x\" }}\n",

@@ -8,9 +8,9 @@ import (
 	helmchart "helm.sh/helm/v3/pkg/chart"
 )
 
-// swallowedErrors identifies Helm functions that return their error message instead of failing. The message then ends
+// renderedErrors identifies Helm functions that return their error message instead of failing. The message then ends
 // up in an object and may quote the input.
-var swallowedErrors = []struct{ words, functions string }{
+var renderedErrors = []struct{ words, functions string }{
 	{"illegal base64 data at input byte", "b64dec"},
 	{"illegal base32 data at input byte", "b32dec"},
 	{"error converting YAML to JSON", "fromYaml or fromYamlArray"},
@@ -20,21 +20,21 @@ var swallowedErrors = []struct{ words, functions string }{
 	{"looking for beginning of", "fromJson or fromJsonArray"},
 }
 
-// swallowed reports the files whose output contains such a message, unless the chart or a value contains it too.
-func swallowed(files map[string]string, h *helmchart.Chart, values map[string]any) []string {
+// findRenderedErrors reports the files whose output contains such a message, unless the chart or a value contains it too.
+func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[string]any) []string {
 	var out []string
-	told := map[string]bool{}
-	for _, e := range swallowedErrors {
-		said, forms := false, encoded(e.words)
+	reported := map[string]bool{}
+	for _, e := range renderedErrors {
+		checked, forms := false, withBase64(e.words)
 		for name, text := range files {
-			says := func(form string) bool { return strings.Contains(text, form) }
-			if told[name] || !slices.ContainsFunc(forms, says) || strings.HasSuffix(name, notesSuffix) {
+			contains := func(form string) bool { return strings.Contains(text, form) }
+			if reported[name] || !slices.ContainsFunc(forms, contains) || strings.HasSuffix(name, notesSuffix) {
 				continue
 			}
-			if !said && (chartSays(h, e.words) || treeSays(values, e.words)) {
+			if !checked && (chartContains(h, e.words) || valuesContain(values, e.words)) {
 				break
 			}
-			said, told[name] = true, true
+			checked, reported[name] = true, true
 			out = append(out, printable(strings.TrimPrefix(name, h.Name()+"/"))+": an error of "+e.functions+
 				" was rendered in place of a value: check the format of its input")
 		}
@@ -43,36 +43,36 @@ func swallowed(files map[string]string, h *helmchart.Chart, values map[string]an
 	return out
 }
 
-// encoded returns words and the substrings that identify it in base64 data, at each of the three alignments.
-func encoded(words string) []string {
-	forms := []string{words}
+// withBase64 returns words and the substrings that identify it in base64 data, at each of the three alignments.
+func withBase64(message string) []string {
+	forms := []string{message}
 	for pad := range 3 {
-		text := base64.StdEncoding.EncodeToString([]byte(strings.Repeat("x", pad) + words))
+		text := base64.StdEncoding.EncodeToString([]byte(strings.Repeat("x", pad) + message))
 		forms = append(forms, text[4:len(text)-4])
 	}
 	return forms
 }
 
-func chartSays(h *helmchart.Chart, words string) bool {
+func chartContains(h *helmchart.Chart, message string) bool {
 	for _, list := range [][]*helmchart.File{h.Templates, h.Files} {
 		for _, f := range list {
-			if strings.Contains(string(f.Data), words) {
+			if strings.Contains(string(f.Data), message) {
 				return true
 			}
 		}
 	}
-	return slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return chartSays(sub, words) })
+	return slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return chartContains(sub, message) })
 }
 
-func treeSays(v any, words string) bool {
+func valuesContain(v any, message string) bool {
 	switch v := v.(type) {
 	case string:
-		return strings.Contains(v, words)
+		return strings.Contains(v, message)
 	case []any:
-		return slices.ContainsFunc(v, func(item any) bool { return treeSays(item, words) })
+		return slices.ContainsFunc(v, func(item any) bool { return valuesContain(item, message) })
 	case map[string]any:
 		for k, item := range v {
-			if strings.Contains(k, words) || treeSays(item, words) {
+			if strings.Contains(k, message) || valuesContain(item, message) {
 				return true
 			}
 		}

@@ -7,8 +7,7 @@ import (
 
 const plainMap = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata:\n  a: "
 
-// What Helm's functions say instead of failing is an error here, and is not repeated.
-func TestErrorsThatAreRenderedAreErrors(t *testing.T) {
+func TestRender_DetectsRenderedErrors(t *testing.T) {
 	const canary = "hunter2!*c4n4ry"
 	for name, tc := range map[string]struct{ template, want string }{
 		"b64dec":        {plainMap + "{{ .Values.s | b64dec | quote }}\n", "b64dec"},
@@ -32,20 +31,19 @@ func TestErrorsThatAreRenderedAreErrors(t *testing.T) {
 	}
 }
 
-// A chart may have those words itself, and so may a value.
-func TestWordsOfErrorsMayBeRendered(t *testing.T) {
+func TestRender_AllowsLiteralErrorText(t *testing.T) {
 	const words = "illegal base64 data at input byte"
 	own := chartOf(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: chart\nversion: 1.0.0\n", "templates/x.yaml": plainMap + "\"" + words + "\"\n"})
 	if _, errs := Render(t.Context(), inputOf(own, nil)); len(errs) > 0 {
 		t.Error(errs)
 	}
-	given := chartOf(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: chart\nversion: 1.0.0\n", "templates/x.yaml": plainMap + "{{ .Values.s | quote }}\n"})
-	if _, errs := Render(t.Context(), inputOf(given, map[string]any{"s": "it says " + words + " 7"})); len(errs) > 0 {
+	overrides := chartOf(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: chart\nversion: 1.0.0\n", "templates/x.yaml": plainMap + "{{ .Values.s | quote }}\n"})
+	if _, errs := Render(t.Context(), inputOf(overrides, map[string]any{"s": "it says " + words + " 7"})); len(errs) > 0 {
 		t.Error(errs)
 	}
 }
 
-func TestNotesAreNotRendered(t *testing.T) {
+func TestRender_SkipsNotes(t *testing.T) {
 	c := chartOf(t, map[string]string{
 		"Chart.yaml": "apiVersion: v2\nname: chart\nversion: 1.0.0\n", "templates/x.yaml": plainMap + "b\n",
 		"templates/NOTES.txt": "{{ .Values.nope.deep }} {{ fail \"x\" }}",

@@ -17,20 +17,20 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
-// moduleDir is where a module of go.mod is unpacked.
+// moduleDir returns a dependency's directory in the module cache.
 func moduleDir(t *testing.T, module string) string {
 	t.Helper()
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Dir}}", module).Output()
 	dir := strings.TrimSpace(string(out))
 	if err != nil || dir == "" {
-		t.Fatalf("the module %s is not at hand: %v", module, err)
+		t.Fatalf("module %s is not downloaded: %v", module, err)
 	}
 	return dir
 }
 
 const dialect = "http://json-schema.org/draft-07/schema#"
 
-// verdicts are what Helm and what we say of values against a schema: whether both accept them.
+// verdicts reports whether Helm and zae each accept values.
 func verdicts(t *testing.T, schema any, values map[string]any) (helm, ours bool, why string) {
 	t.Helper()
 	text, err := json.Marshal(schema)
@@ -46,8 +46,7 @@ func verdicts(t *testing.T, schema any, values map[string]any) (helm, ours bool,
 	return helmErr == nil, len(found) == 0, fmt.Sprintf("Helm: %v\nours: %q", helmErr, found)
 }
 
-// asValues makes values of an instance, and of its schema one for them: an instance that is no object stands
-// under a key.
+// asValues adapts a schema and instance to chart values, nesting a non-object instance under a key.
 func asValues(schema, instance any) (any, map[string]any) {
 	if values, ok := instance.(map[string]any); ok {
 		if m, ok := schema.(map[string]any); ok {
@@ -58,7 +57,7 @@ func asValues(schema, instance any) (any, map[string]any) {
 	if m, ok := schema.(map[string]any); ok {
 		delete(m, "$schema")
 	}
-	if !holds(schema, "$id") {
+	if !hasKey(schema, "$id") {
 		rebase(schema)
 	}
 	return map[string]any{
@@ -68,7 +67,7 @@ func asValues(schema, instance any) (any, map[string]any) {
 	}, map[string]any{"v": instance}
 }
 
-// rebase makes references of a document fit its place under #/definitions/s.
+// rebase rewrites local references for a schema moved to #/definitions/s.
 func rebase(v any) {
 	switch v := v.(type) {
 	case map[string]any:
@@ -85,20 +84,20 @@ func rebase(v any) {
 	}
 }
 
-func holds(v any, key string) bool {
+func hasKey(v any, key string) bool {
 	switch v := v.(type) {
 	case map[string]any:
-		if _, there := v[key]; there {
+		if _, exists := v[key]; exists {
 			return true
 		}
 		for _, item := range v {
-			if holds(item, key) {
+			if hasKey(item, key) {
 				return true
 			}
 		}
 	case []any:
 		for _, item := range v {
-			if holds(item, key) {
+			if hasKey(item, key) {
 				return true
 			}
 		}
@@ -106,21 +105,21 @@ func holds(v any, key string) bool {
 	return false
 }
 
-// leadsOut tells whether a schema refers to another document, which Helm would fetch.
-func leadsOut(v any) bool {
+// hasExternalRef reports whether a schema has an external reference, which Helm would fetch.
+func hasExternalRef(v any) bool {
 	switch v := v.(type) {
 	case map[string]any:
 		for key, item := range v {
 			if ref, ok := item.(string); ok && key == "$ref" && !strings.HasPrefix(ref, "#") {
 				return true
 			}
-			if leadsOut(item) {
+			if hasExternalRef(item) {
 				return true
 			}
 		}
 	case []any:
 		for _, item := range v {
-			if leadsOut(item) {
+			if hasExternalRef(item) {
 				return true
 			}
 		}
@@ -148,7 +147,7 @@ func unmarshal(t *testing.T, text []byte) any {
 	return v
 }
 
-// suite is a file of the JSON Schema test material: schemas with instances.
+// suite is a file of the JSON Schema test suite.
 type suite []struct {
 	Description string `json:"description"`
 	Schema      any    `json:"schema"`
@@ -159,9 +158,8 @@ type suite []struct {
 	} `json:"tests"`
 }
 
-// TestVerdictsAreThoseOfHelmOnTheTestMaterial goes through all JSON Schema test material that comes with the
-// validators, whatever draft it was written for, as draft-07.
-func TestVerdictsAreThoseOfHelmOnTheTestMaterial(t *testing.T) {
+// Runs the validators' test suites for every draft as draft-07.
+func TestSchema_MatchesHelmOnTestSuite(t *testing.T) {
 	var files, compared, out int
 	texts := map[string]bool{}
 	for _, version := range []string{"v5", "v6"} {
@@ -182,7 +180,7 @@ func TestVerdictsAreThoseOfHelmOnTheTestMaterial(t *testing.T) {
 			}
 			files++
 			for _, g := range groups {
-				if leadsOut(g.Schema) {
+				if hasExternalRef(g.Schema) {
 					out++
 					continue
 				}
@@ -194,11 +192,11 @@ func TestVerdictsAreThoseOfHelmOnTheTestMaterial(t *testing.T) {
 						texts[text] = true
 					}
 					name := fmt.Sprintf("%s: %s: %s", strings.TrimPrefix(path, dir), g.Description, test.Description)
-					switch reason := otherVerdicts[name]; {
+					switch reason := knownSchemaDifferences[name]; {
 					case helm != ours && reason == "":
 						t.Errorf("%s: Helm %v, ours %v\n%s", name, helm, ours, why)
 					case helm == ours && reason != "":
-						t.Errorf("%s is judged alike: take it out of the table", name)
+						t.Errorf("%s now matches Helm: remove its exception", name)
 					}
 				}
 			}
@@ -208,7 +206,7 @@ func TestVerdictsAreThoseOfHelmOnTheTestMaterial(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	// Every text of the material against every format.
+	// Check every string in the suite against every format.
 	judged := 0
 	for _, format := range formats {
 		for text := range texts {
@@ -220,27 +218,25 @@ func TestVerdictsAreThoseOfHelmOnTheTestMaterial(t *testing.T) {
 			}
 		}
 	}
-	t.Logf("%d files, %d instances compared, %d texts against formats, %d schemas left out that refer to other documents, %d judged otherwise for a reason",
-		files, compared, judged, out, len(otherVerdicts))
+	t.Logf("%d files, %d instances, %d format checks, %d schemas with external references skipped, %d known differences",
+		files, compared, judged, out, len(knownSchemaDifferences))
 	if files < 20 || compared < 100 || judged < 1000 {
 		t.Error("too little was compared")
 	}
 }
 
-// otherVerdicts are the instances of the material that are judged otherwise than Helm does, and why. Besides,
-// a schema that refers to another document is refused here and fetched by Helm.
-var otherVerdicts = map[string]string{
-	"/Extra-Test-Suite/tests/draft4/mixed-dialects.json: draft2012: invalid": "a schema inside that names another dialect: all is read as draft-07 here, so that no schema means two things",
+// knownSchemaDifferences maps each case whose result differs from Helm's to the reason.
+var knownSchemaDifferences = map[string]string{
+	"/Extra-Test-Suite/tests/draft4/mixed-dialects.json: draft2012: invalid": "a nested schema declares another dialect; zae always uses draft-07",
 }
 
-// formats are those that either validator knows, and one that neither does.
+// formats lists every format that either validator supports, and an unknown one.
 var formats = []string{
 	"date-time", "date", "time", "duration", "period", "hostname", "email", "ipv4", "ip-address", "ipv6", "uri", "iri", "uri-reference", "uriref", "iri-reference",
-	"uri-template", "json-pointer", "relative-json-pointer", "uuid", "regex", "semver", "idn-email", "idn-hostname", "nobody-knows",
+	"uri-template", "json-pointer", "relative-json-pointer", "uuid", "regex", "semver", "idn-email", "idn-hostname", "unknown",
 }
 
-// TestSchemasThatAreNoneAreRefusedAsByHelm goes through what the validators know as schemas that are none.
-func TestSchemasThatAreNoneAreRefusedAsByHelm(t *testing.T) {
+func TestSchema_MatchesHelmOnInvalidSchemas(t *testing.T) {
 	compared, out := 0, 0
 	for _, version := range []string{"v5", "v6"} {
 		text, err := os.ReadFile(filepath.Join(moduleDir(t, "github.com/santhosh-tekuri/jsonschema/"+version), "testdata", "invalid_schemas.json"))
@@ -257,7 +253,7 @@ func TestSchemasThatAreNoneAreRefusedAsByHelm(t *testing.T) {
 				t.Fatal("not an object")
 			}
 			schema, ok := test["schema"].(map[string]any)
-			if !ok || leadsOut(schema) || holds(test, "remotes") {
+			if !ok || hasExternalRef(schema) || hasKey(test, "remotes") {
 				out++
 				continue
 			}
@@ -269,39 +265,33 @@ func TestSchemasThatAreNoneAreRefusedAsByHelm(t *testing.T) {
 			helmErr := chartutil.ValidateAgainstSingleSchema(map[string]any{}, text)
 			_, err = inputs.Parse(text)
 			compared++
-			switch reason := otherSchemas[fmt.Sprint(test["description"])]; {
-			case (helmErr == nil) != (err == nil) && reason == "":
+			if (helmErr == nil) != (err == nil) {
 				t.Errorf("%s %v: %s\nHelm: %v\nours: %v", version, test["description"], text, helmErr, err)
-			case (helmErr == nil) == (err == nil) && reason != "":
-				t.Errorf("%v is judged alike: take it out of the table", test["description"])
 			}
 		}
 	}
-	t.Logf("%d compared, %d left out that refer to other documents, %d judged otherwise for a reason", compared, out, len(otherSchemas))
+	t.Logf("%d compared, %d with external references skipped", compared, out)
 	if compared < 20 {
 		t.Error("too little was compared")
 	}
 }
 
-// otherSchemas are the schemas that are judged otherwise, and why.
-var otherSchemas = map[string]string{}
-
-// schemaDice makes random schemas and values of few names and values, so that they fit now and then.
-type schemaDice struct {
+// schemaGen generates schemas and values from a small vocabulary, so that they often match.
+type schemaGen struct {
 	*rand.Rand
 	refs  bool
-	wrong int // one keyword in so many has any value at all; 0: none
+	wrong int // one in this many keywords gets a random value; 0 for none
 }
 
-func (d schemaDice) pick(options ...any) any { return options[d.IntN(len(options))] }
+func (d schemaGen) pick(options ...any) any { return options[d.IntN(len(options))] }
 
-func (d schemaDice) name() string { return d.pick("a", "b", "c", "d").(string) }
+func (d schemaGen) name() string { return d.pick("a", "b", "c", "d").(string) }
 
-func (d schemaDice) scalar() any {
+func (d schemaGen) scalar() any {
 	return d.pick("", "a", "abc", "a@b.example", "2020-01-01", "10.0.0.1", "P1D", "1.2.3", "https://example.org", "ä", int64(0), int64(1), int64(3), 1.5, -2.0, int64(1)<<53+1, true, false, nil)
 }
 
-func (d schemaDice) instance(depth int) any {
+func (d schemaGen) instance(depth int) any {
 	switch n := d.IntN(6); {
 	case depth > 0 && n < 3:
 		out := map[string]any{}
@@ -320,7 +310,7 @@ func (d schemaDice) instance(depth int) any {
 	}
 }
 
-func (d schemaDice) schema(depth int) any {
+func (d schemaGen) schema(depth int) any {
 	if depth == 0 || d.IntN(12) == 0 {
 		return d.pick(true, true, false, map[string]any{"type": d.kind()}, map[string]any{})
 	}
@@ -331,11 +321,11 @@ func (d schemaDice) schema(depth int) any {
 	return out
 }
 
-func (d schemaDice) kind() any {
+func (d schemaGen) kind() any {
 	return d.pick("string", "integer", "number", "boolean", "object", "array", "null", []any{"string", "null"}, []any{"integer", "object"})
 }
 
-func (d schemaDice) schemas(depth int) []any {
+func (d schemaGen) schemas(depth int) []any {
 	var out []any
 	for range 1 + d.IntN(3) {
 		out = append(out, d.schema(depth))
@@ -343,7 +333,7 @@ func (d schemaDice) schemas(depth int) []any {
 	return out
 }
 
-func (d schemaDice) keyword(out map[string]any, depth int) {
+func (d schemaGen) keyword(out map[string]any, depth int) {
 	name := d.pick("type", "enum", "const", "required", "properties", "properties", "properties", "additionalProperties", "patternProperties", "propertyNames",
 		"dependencies", "items", "additionalItems", "contains", "uniqueItems", "minItems", "maxItems", "minLength", "maxLength", "pattern", "format",
 		"minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "minProperties", "maxProperties", "allOf", "anyOf", "oneOf", "not",
@@ -388,7 +378,7 @@ func (d schemaDice) keyword(out map[string]any, depth int) {
 	case "pattern":
 		out[name] = d.pick("^a", "b", "^$", `\d`, `^\p{L}+$`)
 	case "format":
-		out[name] = d.pick("email", "date", "ipv4", "uri", "duration", "hostname", "regex", "semver", "nobody-knows")
+		out[name] = d.pick("email", "date", "ipv4", "uri", "duration", "hostname", "regex", "semver", "unknown")
 	case "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum":
 		out[name] = d.pick(0, 1, 1.5, 3, int64(1)<<53)
 	case "multipleOf":
@@ -405,16 +395,15 @@ func (d schemaDice) keyword(out map[string]any, depth int) {
 		out[name] = "base64"
 	case "unknown":
 		out["x-"+d.name()] = d.instance(1)
-	default: // those that hold one schema
+	default: // keywords that take one schema
 		out[name] = d.schema(depth)
 	}
 }
 
-// TestVerdictsAreThoseOfHelm holds random schemas and values against Helm's own validation.
-func TestVerdictsAreThoseOfHelm(t *testing.T) {
+func TestSchema_MatchesHelmOnRandomSchemas(t *testing.T) {
 	var accepted, refused, endless int
 	for seed := range uint64(800) {
-		d := schemaDice{Rand: rand.New(rand.NewPCG(seed, 7)), refs: seed%2 == 0}
+		d := schemaGen{Rand: rand.New(rand.NewPCG(seed, 7)), refs: seed%2 == 0}
 		if seed%3 == 0 {
 			d.wrong = 20
 		}
@@ -424,7 +413,7 @@ func TestVerdictsAreThoseOfHelm(t *testing.T) {
 		}
 		definitions := map[string]any{}
 		for _, name := range []string{"a", "b", "c", "d"} {
-			definitions[name] = schemaDice{d.Rand, d.refs && d.IntN(4) == 0, d.wrong}.schema(2)
+			definitions[name] = schemaGen{d.Rand, d.refs && d.IntN(4) == 0, d.wrong}.schema(2)
 		}
 		schema["definitions"], schema["$schema"] = definitions, dialect
 		text, err := json.Marshal(schema)
@@ -442,8 +431,8 @@ func TestVerdictsAreThoseOfHelm(t *testing.T) {
 			}
 			helm, ours, why := verdicts(t, schema, values)
 			if helm != ours {
-				given, _ := json.Marshal(values)
-				t.Fatalf("seed %d: Helm %v, ours %v\n%s\n%s\n%s", seed, helm, ours, text, given, why)
+				overrides, _ := json.Marshal(values)
+				t.Fatalf("seed %d: Helm %v, ours %v\n%s\n%s\n%s", seed, helm, ours, text, overrides, why)
 			}
 			if helm {
 				accepted++
@@ -452,8 +441,8 @@ func TestVerdictsAreThoseOfHelm(t *testing.T) {
 			}
 		}
 	}
-	t.Logf("%d accepted and %d refused by both, %d schemas left out that apply to one value without end", accepted, refused, endless)
+	t.Logf("%d accepted and %d refused by both, %d cyclic schemas skipped", accepted, refused, endless)
 	if accepted < 800 || refused < 800 {
-		t.Error("the dice are loaded")
+		t.Error("unbalanced corpus")
 	}
 }

@@ -116,7 +116,7 @@ func Defaults(c *chart.Chart) map[string]any {
 	h := cloneChart(c.Helm())
 	instantiateAll(h)
 	values := map[string]any{}
-	if imports(h) != nil || coalesce(h, values, false, "") != nil {
+	if importValues(h) != nil || coalesce(h, values, false, "") != nil {
 		return layers.CloneTree(c.Defaults) // Render reports the error
 	}
 	return values

@@ -6,8 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestDefaultsAreWhatTemplatesSee: with nothing given, and whatever takes part.
-func TestDefaultsAreWhatTemplatesSee(t *testing.T) {
+func TestDefaults_IncludeDisabledSubcharts(t *testing.T) {
 	c := chartOf(t, map[string]string{
 		"Chart.yaml": "apiVersion: v2\nname: outer\nversion: 1.0.0\ndependencies:\n- {name: inner, version: 1.0.0, alias: first, condition: \"first.on, x.y\", tags: [front]}\n" +
 			"- {name: inner, version: 1.0.0, condition: inner.on, import-values: [data]}\n",

@@ -15,16 +15,16 @@ import (
 func Validate(in Input, schema *inputs.Schema) []string {
 	h := cloneChart(in.Chart.Helm())
 	values := layers.CloneTree(in.Values)
-	if err := settle(h, values); err != nil {
-		return []string{where(err, h)}
+	if err := prepareValues(h, values); err != nil {
+		return []string{errorLocation(err, h)}
 	}
-	found := append(schema.Validate(values), bundledSchemas(h, values, h.Name()+"/", "")...)
+	found := append(schema.Validate(values), validateSubcharts(h, values, h.Name()+"/", "")...)
 	slices.Sort(found)
 	return slices.Compact(found)
 }
 
-// bundledSchemas validates the subcharts of h. at is the path of h's values, ending in a dot.
-func bundledSchemas(h *helmchart.Chart, values map[string]any, prefix, at string) []string {
+// validateSubcharts validates the subcharts of h. at is the path of h's values, ending in a dot.
+func validateSubcharts(h *helmchart.Chart, values map[string]any, prefix, at string) []string {
 	var found []string
 	for _, sub := range h.Dependencies() {
 		tree, ok := values[sub.Name()].(map[string]any)
@@ -36,7 +36,7 @@ func bundledSchemas(h *helmchart.Chart, values map[string]any, prefix, at string
 			found = append(found, printable(strings.TrimPrefix(sub.ChartFullPath(), prefix))+"/"+err.Error())
 		}
 		found = append(found, schema.ValidateAt(at+sub.Name(), tree)...)
-		found = append(found, bundledSchemas(sub, tree, prefix, at+sub.Name()+".")...)
+		found = append(found, validateSubcharts(sub, tree, prefix, at+sub.Name()+".")...)
 	}
 	return found
 }

@@ -8,41 +8,41 @@ import (
 
 // Cache limits.
 const (
-	maxLoaded     = 48 << 20 // unpacked bytes of the charts in one worker
-	maxKnown      = 1024     // entries per cache
-	maxKnownBytes = 16 << 20 // bytes per cache in the pool
+	maxLoaded       = 48 << 20 // unpacked bytes of the charts in one worker
+	maxCacheEntries = 1024     // entries per cache
+	maxCacheBytes   = 16 << 20 // bytes per cache in the pool
 )
 
-// memo is a size-limited cache. The zero value is empty.
-type memo[T any] struct {
-	mu    sync.Mutex
-	held  map[string]T
-	bytes int
+// cache is a size-limited cache. The zero value is empty.
+type cache[T any] struct {
+	mu      sync.Mutex
+	entries map[string]T
+	bytes   int
 }
 
-func (m *memo[T]) get(key string) (T, bool) {
+func (m *cache[T]) get(key string) (T, bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	v, ok := m.held[key]
+	v, ok := m.entries[key]
 	return v, ok
 }
 
 // put stores v. A full cache is cleared, because entries are cheap to recompute.
-func (m *memo[T]) put(key string, v T, bytes, limit int) {
+func (m *cache[T]) put(key string, v T, bytes, limit int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.held == nil || len(m.held) >= maxKnown || m.bytes+bytes > limit {
-		m.held, m.bytes = make(map[string]T), 0
+	if m.entries == nil || len(m.entries) >= maxCacheEntries || m.bytes+bytes > limit {
+		m.entries, m.bytes = make(map[string]T), 0
 	}
-	m.held[key] = v
+	m.entries[key] = v
 	m.bytes += bytes
 }
 
-// charts caches loaded charts by archive digest.
-type charts struct{ memo[*loaded] }
+// chartCache caches loaded charts by archive digest.
+type chartCache struct{ cache[*loaded] }
 
 // load returns the cached chart or loads it. Failures are not cached.
-func (c *charts) load(a *chart.Archive) (*loaded, error) {
+func (c *chartCache) load(a *chart.Archive) (*loaded, error) {
 	if l, ok := c.get(a.Digest); ok {
 		return l, nil
 	}

@@ -9,8 +9,8 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// forms match the structural parts of a secret, which a decoy keeps: URL schemes and PEM markers.
-var forms = []func() *regexp.Regexp{
+// structuralPatterns match the structural parts of a secret, which a decoy keeps: URL schemes and PEM markers.
+var structuralPatterns = []func() *regexp.Regexp{
 	lazy.Regexp(`^[A-Za-z][A-Za-z0-9+.-]*://`),
 	lazy.Regexp(`-----(BEGIN|END) [A-Z0-9 ]+-----`),
 }
@@ -21,18 +21,18 @@ var fieldNames = lazy.Regexp(`"(?:[^"\\]|\\.)*"\s*:|\\u[0-9a-fA-F]{4}|\\.|\b(?:t
 // lineNames matches the keys of line-based configuration files.
 var lineNames = lazy.Regexp(`(?m)^[ \t-]*[A-Za-z_][A-Za-z0-9_.-]*[ \t]*(?::(?:[ \t]|$)|=)`)
 
-// likeness is a stand-in for a secret in the same format. Each non-structural letter or digit can be replaced with
+// decoy is a stand-in for a secret in the same format. Each non-structural letter or digit can be replaced with
 // another of its class.
-type likeness struct {
-	secret []rune
-	form   []bool // structural positions
-	other  []bool // replaced positions
+type decoy struct {
+	secret     []rune
+	structural []bool // structural positions
+	replaced   []bool // replaced positions
 }
 
-func likenessOf(secret string) *likeness {
-	l := &likeness{secret: []rune(secret)}
-	l.form, l.other = make([]bool, len(l.secret)), make([]bool, len(l.secret))
-	patterns := forms
+func newDecoy(secret string) *decoy {
+	l := &decoy{secret: []rune(secret)}
+	l.structural, l.replaced = make([]bool, len(l.secret)), make([]bool, len(l.secret))
+	patterns := structuralPatterns
 	switch trimmed := strings.TrimSpace(secret); {
 	case (strings.HasPrefix(trimmed, "{") || strings.HasPrefix(trimmed, "[")) && json.Valid([]byte(secret)):
 		patterns = append(patterns[:len(patterns):len(patterns)], fieldNames)
@@ -49,7 +49,7 @@ func likenessOf(secret string) *likeness {
 	for _, p := range patterns {
 		for _, found := range p().FindAllStringIndex(secret, -1) {
 			for i := index[found[0]]; i < index[found[1]]; i++ {
-				l.form[i] = true
+				l.structural[i] = true
 			}
 		}
 	}
@@ -57,27 +57,27 @@ func likenessOf(secret string) *likeness {
 }
 
 // changeable returns the positions that can be replaced.
-func (l *likeness) changeable() []int {
+func (l *decoy) changeable() []int {
 	var out []int
 	for i, r := range l.secret {
-		if !l.form[i] && next(r) != r {
+		if !l.structural[i] && next(r) != r {
 			out = append(out, i)
 		}
 	}
 	return out
 }
 
-func (l *likeness) change(places []int, to bool) {
-	for _, i := range places {
-		l.other[i] = to
+func (l *decoy) change(positions []int, to bool) {
+	for _, i := range positions {
+		l.replaced[i] = to
 	}
 }
 
 // text returns the secret with the current replacements.
-func (l *likeness) text() string {
+func (l *decoy) text() string {
 	out := make([]rune, len(l.secret))
 	for i, r := range l.secret {
-		if out[i] = r; l.other[i] {
+		if out[i] = r; l.replaced[i] {
 			out[i] = next(r)
 		}
 	}
@@ -88,11 +88,11 @@ func (l *likeness) text() string {
 const minKept = 4
 
 // kept returns the fragments that are neither replaced nor structural.
-func (l *likeness) kept() []string {
+func (l *decoy) kept() []string {
 	var out []string
 	from := 0
 	for i := range len(l.secret) + 1 {
-		if i < len(l.secret) && !l.form[i] && !l.other[i] {
+		if i < len(l.secret) && !l.structural[i] && !l.replaced[i] {
 			continue
 		}
 		if i-from >= minKept {
@@ -103,17 +103,17 @@ func (l *likeness) kept() []string {
 	return out
 }
 
-// circles are the character classes. Hex digits have their own so that a hex string stays valid.
-var circles = []string{"abcdef", "ghijklmnopqrstuvwxyz", "ABCDEF", "GHIJKLMNOPQRSTUVWXYZ", "123456789"}
+// charClasses are the character classes. Hex digits have their own so that a hex string stays valid.
+var charClasses = []string{"abcdef", "ghijklmnopqrstuvwxyz", "ABCDEF", "GHIJKLMNOPQRSTUVWXYZ", "123456789"}
 
 // next returns the next character in r's class, or r if it is not a letter or digit.
 func next(r rune) rune {
 	if r == '0' {
 		return '1'
 	}
-	for _, circle := range circles {
-		if at := strings.IndexRune(circle, r); at >= 0 {
-			return rune(circle[(at+1)%len(circle)])
+	for _, class := range charClasses {
+		if at := strings.IndexRune(class, r); at >= 0 {
+			return rune(class[(at+1)%len(class)])
 		}
 	}
 	switch {

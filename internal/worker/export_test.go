@@ -1,6 +1,6 @@
 package worker
 
-// Processes are the process ids of a pool's workers.
+// Processes returns the PIDs of a pool's workers.
 func Processes(p *Pool) []int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -11,7 +11,7 @@ func Processes(p *Pool) []int {
 	return pids
 }
 
-// Slow is how much slower everything is in this build.
+// Slow returns the slowdown factor of this build.
 func Slow() int {
 	if raceDetector {
 		return 5
@@ -19,5 +19,5 @@ func Slow() int {
 	return 1
 }
 
-// Peak is the most memory that this process has used so far.
-func Peak() int64 { return peak() }
+// Peak returns this process's peak memory.
+func Peak() int64 { return peakMemory() }

@@ -12,9 +12,8 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// TestNothingIsFetchedForAChart lets schemas and templates name a listener in every way that something could be
-// fetched by, and counts who connects to it.
-func TestNothingIsFetchedForAChart(t *testing.T) {
+// Points every kind of reference in schemas and templates at a local listener and counts the connections.
+func TestPool_NeverFetchesReferences(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -33,10 +32,10 @@ func TestNothingIsFetchedForAChart(t *testing.T) {
 		}
 	}()
 	host := listener.Addr().String()
-	if c, err := net.Dial("tcp", host); err != nil { //nolint:noctx // it counts, which is to be seen once
+	if c, err := net.Dial("tcp", host); err != nil { //nolint:noctx // verifies that the listener counts
 		t.Fatal(err)
 	} else if _, err := c.Read(make([]byte, 1)); err == nil {
-		t.Fatal("the listener talks")
+		t.Fatal("the listener sent data")
 	}
 	if hits.Swap(0) != 1 {
 		t.Fatal("the listener does not count")
@@ -89,13 +88,13 @@ func TestNothingIsFetchedForAChart(t *testing.T) {
 			write(prefix+"values.yaml", "a: text\n")
 			write(prefix+"values.schema.json", schema)
 			write("templates/config.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata:\n  host: {{ getHostByName \""+host+"\" | quote }}\n  found: {{ lookup \"v1\" \"Secret\" \"\" \"\" | toJson | quote }}\n")
-			said, got := tryAll(t, pool, archive(t, dir))
+			errText, got := tryAll(t, pool, archive(t, dir))
 			refers := strings.Contains(schema, `"$ref"`) && name != "media type"
-			if refers && said == "" {
+			if refers && errText == "" {
 				t.Errorf("%s, bundled %t: accepted, %+v", name, bundled, got)
 			}
-			if strings.Contains(said, host) {
-				t.Errorf("%s, bundled %t: %s", name, bundled, said)
+			if strings.Contains(errText, host) {
+				t.Errorf("%s, bundled %t: %s", name, bundled, errText)
 			}
 		}
 	}

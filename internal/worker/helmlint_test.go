@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// helmLint unpacks a chart and has the pool run Helm's lint on it.
+// helmLint unpacks a chart and lints it in the pool.
 func helmLint(t *testing.T, pool *worker.Pool, dir string) ([]render.HelmFinding, error) {
 	t.Helper()
 	temp := t.TempDir()
@@ -37,9 +37,9 @@ func helmLint(t *testing.T, pool *worker.Pool, dir string) ([]render.HelmFinding
 	return found, err
 }
 
-func TestHelmsLintRunsInAWorker(t *testing.T) {
+func TestHelmLint_RunsInWorker(t *testing.T) {
 	pool := newPool(t, worker.Options{Max: 1})
-	for dir, want := range map[string]string{"example/1.2.0": "", "lint/helm-says": "templates/settings.yaml"} {
+	for dir, want := range map[string]string{"example/1.2.0": "", "lint/helm-wantErr": "templates/settings.yaml"} {
 		found, err := helmLint(t, pool, dir)
 		if err != nil {
 			t.Fatal(err)
@@ -54,9 +54,8 @@ func TestHelmsLintRunsInAWorker(t *testing.T) {
 	}
 }
 
-// TestHelmsLintEndsAlone: what a chart uses up there is the worker's.
-func TestHelmsLintEndsAlone(t *testing.T) {
-	pool := newPool(t, worker.Options{Max: 1, Limits: worker.Limits{CPU: 2 * time.Second * time.Duration(worker.Slow())}})
+func TestHelmLint_EnforcesLimits(t *testing.T) {
+	pool := newPool(t, worker.Options{Max: 1, Limits: worker.Limits{CPU: time.Second * time.Duration(worker.Slow())}})
 	for _, dir := range []string{"hostile/memory", "hostile/time"} {
 		_, err := helmLint(t, pool, dir)
 		var over *worker.Overrun
@@ -69,10 +68,9 @@ func TestHelmsLintEndsAlone(t *testing.T) {
 	}
 }
 
-// TestThePeakOfMemoryIsKnown: what a job used and let go of again is known when it is done.
-func TestThePeakOfMemoryIsKnown(t *testing.T) {
+func TestPeakMemory(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("needs Linux: other systems do not tell the peak of memory")
+		t.Skip("peak memory is available only on Linux")
 	}
 	const much = 64 << 20
 	held := bytes.Repeat([]byte("x"), much)

@@ -85,7 +85,7 @@ type Overrun struct {
 	// Again means that a retry may succeed, because the machine may have been the cause.
 	Again bool
 
-	stray bool // something other than this job may have killed the process
+	retryFresh bool // something other than this job may have killed the process
 }
 
 // Bounds lists the causes of an Overrun, for use as metric labels.
@@ -129,7 +129,7 @@ func load(a *chart.Archive) (*loaded, error) {
 
 func (l *loaded) describe() *Chart {
 	c := l.chart
-	out := &Chart{Facts: shortened(c.Facts()), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs}
+	out := &Chart{Facts: truncateMetadata(c.Facts()), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs}
 	out.CRDs = out.CRDs[:min(len(out.CRDs), maxListed)]
 	if len(c.Schema) <= inputs.MaxSchemaBytes {
 		out.Schema = c.Schema
@@ -149,21 +149,21 @@ const (
 	maxListed = 256
 )
 
-func shortened(f v1alpha1.PlanChart) v1alpha1.PlanChart {
+func truncateMetadata(f v1alpha1.PlanChart) v1alpha1.PlanChart {
 	for _, t := range []*string{&f.Name, &f.Version, &f.AppVersion, &f.Description} {
-		*t = short(*t)
+		*t = truncate(*t)
 	}
 	kept := make(map[string]string, min(len(f.Annotations), maxListed))
 	for _, key := range slices.Sorted(maps.Keys(f.Annotations)) {
 		if ours := strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"); ours || len(kept) < maxListed && len(key) <= maxText {
-			kept[key] = short(f.Annotations[key])
+			kept[key] = truncate(f.Annotations[key])
 		}
 	}
 	f.Annotations = kept
 	return f
 }
 
-func short(text string) string {
+func truncate(text string) string {
 	if len(text) <= maxText {
 		return text
 	}
@@ -194,7 +194,7 @@ func (l *loaded) helmLint(root string, j Job) []render.HelmFinding {
 // render merges, validates and renders. If twice is set, it also checks for nondeterminism and secret-derived data;
 // spend is the job's CPU time after which no more decoys are tried.
 func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Duration) *Result {
-	until := processorTime() + spend
+	until := cpuTime() + spend
 	layers := l.layers(j)
 	merged := layers.Merged()
 	out := &Result{Checksum: values.Checksum(merged)}
@@ -203,7 +203,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 		out.ValuesErrors = append(out.ValuesErrors, l.schemaErr.Error())
 	} else {
 		out.Inputs = l.schema.States(l.defaults(), layers.Lookup())
-		out.ValuesErrors = append(l.inPlain(j.Spec), render.Validate(in, l.schema)...)
+		out.ValuesErrors = append(l.plainSecretErrors(j.Spec), render.Validate(in, l.schema)...)
 	}
 	switch {
 	case len(out.ValuesErrors) > 0 || j.ValidateOnly:
@@ -212,7 +212,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 	default:
 		l.objects(ctx, in, out, twice)
 		if twice && j.Dependence && len(out.ValuesErrors) == 0 {
-			out.Dependence = l.depends(ctx, in, out.Objects, l.secretsIn(j, merged), until)
+			out.Dependence = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), until)
 		}
 	}
 	slices.Sort(out.ValuesErrors)
@@ -223,7 +223,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 // objects renders the chart and fills in the objects and warnings.
 func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twice bool) {
 	out.Objects, out.ValuesErrors = render.Render(ctx, in)
-	if problem := tooMuch(out.Objects); problem != "" {
+	if problem := checkSize(out.Objects); problem != "" {
 		out.Objects, out.ValuesErrors = nil, []string{problem}
 	}
 	out.Leaks = leaks(out.Objects, l.schema.Inputs(), in.Values)
@@ -239,8 +239,8 @@ func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twic
 	out.Warnings = append(out.Warnings, render.TimeDependent(l.chart)...)
 }
 
-// tooMuch returns an error message if set exceeds a limit.
-func tooMuch(set manifest.Set) string {
+// checkSize returns an error message if set exceeds a limit.
+func checkSize(set manifest.Set) string {
 	if n := len(set); n > MaxObjects {
 		return fmt.Sprintf("the templates render %d objects, the limit is %d", n, MaxObjects)
 	}
@@ -269,8 +269,8 @@ func nodes(v any) int {
 	return n
 }
 
-// inPlain reports secret inputs that are set in spec.values.
-func (l *loaded) inPlain(spec map[string]any) []string {
+// plainSecretErrors reports secret inputs that are set in spec.values.
+func (l *loaded) plainSecretErrors(spec map[string]any) []string {
 	var out []string
 	for _, path := range l.schema.PlainSecrets(spec) {
 		out = append(out, path+": is a secret; remove it from values and pass it with --set-secret or valuesFrom")
@@ -279,7 +279,7 @@ func (l *loaded) inPlain(spec map[string]any) []string {
 }
 
 // Direct renders in the current process, without isolation. Tests and benchmarks compare it with Pool.
-type Direct struct{ charts charts }
+type Direct struct{ charts chartCache }
 
 // Inspect loads a chart and reads its schema.
 func (d *Direct) Inspect(_ context.Context, a *chart.Archive) (*Chart, error) {

@@ -27,7 +27,7 @@ func leaks(set manifest.Set, in []inputs.Input, merged map[string]any) []string 
 			continue
 		}
 		for _, o := range set {
-			if field, found := holds(o.Tree, "", secret, o.ID().Kind == "Secret"); found {
+			if field, found := findSecret(o.Tree, "", secret, o.ID().Kind == "Secret"); found {
 				out = append(out, fmt.Sprintf("%s: secret input %s is exposed outside a Secret's data (%s)", o.ID(), input.Path, field))
 			}
 		}
@@ -35,14 +35,14 @@ func leaks(set manifest.Set, in []inputs.Input, merged map[string]any) []string 
 	return out
 }
 
-// holds returns the first path whose key or value contains secret.
-func holds(v any, at, secret string, isSecret bool) (string, bool) {
+// findSecret returns the first path whose key or value contains secret.
+func findSecret(v any, at, secret string, isSecret bool) (string, bool) {
 	switch v := v.(type) {
 	case string:
 		return at, strings.Contains(v, secret)
 	case []any:
 		for i, item := range v {
-			if field, found := holds(item, fmt.Sprintf("%s[%d]", at, i), secret, false); found {
+			if field, found := findSecret(item, fmt.Sprintf("%s[%d]", at, i), secret, false); found {
 				return field, true
 			}
 		}
@@ -55,7 +55,7 @@ func holds(v any, at, secret string, isSecret bool) (string, bool) {
 				return at, true
 			}
 			path := strings.TrimPrefix(at+"."+key, ".")
-			if field, found := holds(v[key], path, secret, false); found {
+			if field, found := findSecret(v[key], path, secret, false); found {
 				return field, true
 			}
 		}

@@ -15,9 +15,9 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// confine disables core dumps and file writes and limits open files and memory. The kernel's memory limit catches
+// setRlimits disables core dumps and file writes and limits open files and memory. The kernel's memory limit catches
 // allocations that are too fast for the watchdog.
-func confine(memory int64) {
+func setRlimits(memory int64) {
 	set := func(resource int, n uint64) {
 		_ = unix.Setrlimit(resource, &unix.Rlimit{Cur: n, Max: n}) // best effort: the watchdog still applies
 	}
@@ -30,10 +30,10 @@ func confine(memory int64) {
 	}
 }
 
-// apart starts the worker in its own process group so that Ctrl-C reaches only the parent.
-func apart(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }
+// setProcessGroup starts the worker in its own process group so that Ctrl-C reaches only the parent.
+func setProcessGroup(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }
 
-func processorTime() time.Duration {
+func cpuTime() time.Duration {
 	var u unix.Rusage
 	if unix.Getrusage(unix.RUSAGE_SELF, &u) != nil {
 		return 0
@@ -43,9 +43,9 @@ func processorTime() time.Duration {
 
 var peakLine = lazy.Regexp(`(?m)^VmHWM:\s*([0-9]+) kB$`)
 
-// peak returns the peak resident memory, or 0 if unknown. getrusage is unsuitable because it inherits the parent's
+// peakMemory returns the peak resident memory, or 0 if unknown. getrusage is unsuitable because it inherits the parent's
 // peak.
-func peak() int64 {
+func peakMemory() int64 {
 	text, err := os.ReadFile("/proc/self/status")
 	if err != nil {
 		return 0

@@ -16,8 +16,8 @@ import (
 
 func TestMain(m *testing.M) { workertest.Main(m) }
 
-// newPool is a pool in which memory decides, unless a test says otherwise: a busy machine is slow, the race detector makes
-// all of it slower, and no chart is to blame. What depends on a secret is looked for only as long as there is processor time.
+// newPool defaults to generous time limits, so that load and the race detector neither fail a job nor cut the decoy
+// search short.
 func newPool(tb testing.TB, o worker.Options) *worker.Pool {
 	tb.Helper()
 	patient := workertest.Patient()

@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-func TestASecretAmongPlainValuesIsRefusedWhereverItStands(t *testing.T) {
+func TestRender_RefusesSecretsInPlainValues(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "plain")
 	for file, text := range map[string]string{
 		"Chart.yaml": "apiVersion: v2\nname: plain\nversion: 1.0.0\n",
@@ -42,11 +42,11 @@ func TestASecretAmongPlainValuesIsRefusedWhereverItStands(t *testing.T) {
 		t.Error(d)
 	}
 	if len(got.Objects) > 0 || strings.Contains(strings.Join(got.ValuesErrors, ""), canary) {
-		t.Error("rendered, or a value is told")
+		t.Error("the chart rendered, or an error contains the secret")
 	}
 }
 
-func TestSecretsOutsideOfSecretsAreTold(t *testing.T) {
+func TestRender_ReportsExposedSecrets(t *testing.T) {
 	pool := newPool(t, worker.Options{})
 	for dir, want := range map[string][]string{
 		"hostile/secret-in-names": {

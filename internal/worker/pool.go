@@ -35,10 +35,10 @@ const (
 	defaultMax  = 2
 	defaultIdle = time.Minute
 
-	// overrunAge is how long an overrun is cached, so that a hostile chart costs little but is eventually retried.
-	overrunAge = 10 * time.Minute
-	// slowAge is how long a timeout is cached. Load may have caused it, but immediate retries would add to the load.
-	slowAge = time.Minute
+	// overrunTTL is how long an overrun is cached, so that a hostile chart costs little but is eventually retried.
+	overrunTTL = 10 * time.Minute
+	// timeoutTTL is how long a timeout is cached. Load may have caused it, but immediate retries would add to the load.
+	timeoutTTL = time.Minute
 )
 
 // Pool runs jobs in worker processes. It is safe for concurrent use.
@@ -53,18 +53,18 @@ type Pool struct {
 	counts Stats
 	all    sync.WaitGroup
 
-	inspected memo[*Chart]
-	checked   memo[told]
-	overruns  memo[overrun]
+	inspected cache[*Chart]
+	analyses  cache[analysis]
+	overruns  cache[overrun]
 }
 
-// told holds the results that are computed only on a job's first render.
-type told struct {
+// analysis holds the results that are computed only on a job's first render.
+type analysis struct {
 	warnings   []string
 	dependence *Dependence
 }
 
-func (t told) size() int {
+func (t analysis) size() int {
 	n := textSize(t.warnings)
 	if d := t.dependence; d != nil {
 		n += textSize(d.Texts) + textSize(d.Blind) + 8*len(d.Numbers)
@@ -84,7 +84,7 @@ type overrun struct {
 func NewPool(o Options) (*Pool, error) {
 	if o.Program == "" {
 		var err error
-		if o.Program, err = thisProgram(); err != nil {
+		if o.Program, err = executable(); err != nil {
 			return nil, fault.New(fault.Internal, "render worker: cannot find the current executable").Because(err)
 		}
 	}
@@ -101,8 +101,8 @@ func NewPool(o Options) (*Pool, error) {
 	return &Pool{o: o, slots: make(chan struct{}, o.Max), live: map[*process]bool{}, counts: Stats{Overruns: map[string]int64{}}}, nil
 }
 
-// thisProgram returns the running executable; on Linux, even if the file has been replaced.
-func thisProgram() (string, error) {
+// executable returns the running executable; on Linux, even if the file has been replaced.
+func executable() (string, error) {
 	if runtime.GOOS == "linux" {
 		return "/proc/self/exe", nil
 	}
@@ -114,10 +114,10 @@ func (p *Pool) Close() error {
 	p.mu.Lock()
 	p.closed = true
 	for w := range p.live {
-		w.end()
+		w.kill()
 	}
 	for _, w := range p.idle {
-		w.retire.Stop()
+		w.idleTimer.Stop()
 	}
 	p.idle = nil
 	p.mu.Unlock()
@@ -130,14 +130,14 @@ func (p *Pool) Inspect(ctx context.Context, a *chart.Archive) (*Chart, error) {
 	if c, ok := p.inspected.get(a.Digest); ok && a.Digest != "" {
 		return c, nil
 	}
-	r, err := p.ask(ctx, a, &request{Digest: a.Digest}, a.Digest)
+	r, err := p.submit(ctx, a, &request{Digest: a.Digest}, a.Digest)
 	if err != nil {
 		return nil, err
 	}
 	if r.Chart == nil {
-		return nil, errBroken
+		return nil, errInvalidResponse
 	}
-	p.inspected.put(a.Digest, r.Chart, r.Chart.weight(), maxKnownBytes)
+	p.inspected.put(a.Digest, r.Chart, r.Chart.weight(), maxCacheBytes)
 	return r.Chart, nil
 }
 
@@ -151,20 +151,20 @@ func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, er
 	q := &request{Digest: a.Digest, Job: text}
 	sum := sha256.Sum256(append([]byte(a.Digest+"\x00"), text...))
 	key := string(sum[:])
-	before, known := p.checked.get(key)
+	before, known := p.analyses.get(key)
 	q.Twice = !known
-	r, err := p.ask(ctx, a, q, key)
+	r, err := p.submit(ctx, a, q, key)
 	if err != nil {
 		return nil, err
 	}
 	if r.Result == nil {
-		return nil, errBroken
+		return nil, errInvalidResponse
 	}
 	if known {
 		r.Result.Warnings, r.Result.Dependence = slices.Clone(before.warnings), before.dependence
 	} else {
-		first := told{slices.Clone(r.Result.Warnings), r.Result.Dependence}
-		p.checked.put(key, first, first.size(), maxKnownBytes)
+		first := analysis{slices.Clone(r.Result.Warnings), r.Result.Dependence}
+		p.analyses.put(key, first, first.size(), maxCacheBytes)
 	}
 	return r.Result, nil
 }
@@ -176,39 +176,39 @@ func (p *Pool) HelmLint(ctx context.Context, a *chart.Archive, j Job, root strin
 	if err != nil {
 		return nil, fault.New(fault.Invalid, "cannot encode the values for the renderer").Because(err)
 	}
-	r, err := p.ask(ctx, a, &request{Digest: a.Digest, Job: text, Lint: root}, "")
+	r, err := p.submit(ctx, a, &request{Digest: a.Digest, Job: text, Lint: root}, "")
 	if err != nil {
 		return nil, err
 	}
 	if r.Lint == nil {
-		return nil, errBroken
+		return nil, errInvalidResponse
 	}
 	return r.Lint.Findings, nil
 }
 
 var (
-	errBroken = fault.New(fault.Internal, "render worker: invalid response")
-	errClosed = fault.New(fault.Internal, "render worker: shutting down")
+	errInvalidResponse = fault.New(fault.Internal, "render worker: invalid response")
+	errClosed          = fault.New(fault.Internal, "render worker: shutting down")
 )
 
-// ask waits for a free slot and runs a request. Overruns are cached under key.
-func (p *Pool) ask(ctx context.Context, a *chart.Archive, q *request, key string) (*response, error) {
+// submit waits for a free slot and runs a request. Overruns are cached under key.
+func (p *Pool) submit(ctx context.Context, a *chart.Archive, q *request, key string) (*response, error) {
 	if o, ok := p.overruns.get(key); ok && p.o.Now().Before(o.until) {
 		return nil, o.err
 	}
-	p.counted(func(s *Stats) { s.Waiting++ })
+	p.updateStats(func(s *Stats) { s.Waiting++ })
 	select {
 	case p.slots <- struct{}{}:
-		p.counted(func(s *Stats) { s.Waiting--; s.Working++ })
+		p.updateStats(func(s *Stats) { s.Waiting--; s.Working++ })
 	case <-ctx.Done():
-		p.counted(func(s *Stats) { s.Waiting-- })
+		p.updateStats(func(s *Stats) { s.Waiting-- })
 		return nil, ctx.Err()
 	}
 	defer func() { <-p.slots }()
-	r, err := p.work(ctx, a, q)
+	r, err := p.run(ctx, a, q)
 	var over *Overrun
 	errors.As(err, &over)
-	p.counted(func(s *Stats) {
+	p.updateStats(func(s *Stats) {
 		s.Working--
 		s.Jobs++
 		if over != nil {
@@ -218,9 +218,9 @@ func (p *Pool) ask(ctx context.Context, a *chart.Archive, q *request, key string
 	if over != nil && key != "" {
 		switch {
 		case !over.Again:
-			p.overruns.put(key, overrun{over, p.o.Now().Add(overrunAge)}, 256, maxKnownBytes)
+			p.overruns.put(key, overrun{over, p.o.Now().Add(overrunTTL)}, 256, maxCacheBytes)
 		case over.Bound == boundTime:
-			p.overruns.put(key, overrun{over, p.o.Now().Add(slowAge)}, 256, maxKnownBytes)
+			p.overruns.put(key, overrun{over, p.o.Now().Add(timeoutTTL)}, 256, maxCacheBytes)
 		}
 	}
 	if err == nil && r.Fault != nil {
@@ -229,34 +229,34 @@ func (p *Pool) ask(ctx context.Context, a *chart.Archive, q *request, key string
 	return r, err
 }
 
-// work runs a request. If a reused process fails for a reason that earlier jobs may have caused, it retries in a new
+// run runs a request. If a reused process fails for a reason that earlier jobs may have caused, it retries in a new
 // one.
-func (p *Pool) work(ctx context.Context, a *chart.Archive, q *request) (*response, error) {
+func (p *Pool) run(ctx context.Context, a *chart.Archive, q *request) (*response, error) {
 	for again := false; ; again = true {
-		w, fresh, err := p.take(again)
+		w, fresh, err := p.acquire(again)
 		if err != nil {
 			return nil, err
 		}
-		r, err := w.answer(ctx, a, q, p.o.Limits.Wall)
+		r, err := w.call(ctx, a, q, p.o.Limits.Wall)
 		if err == nil {
-			p.put(w, r.Spent)
+			p.release(w, r.Retire)
 			return r, nil
 		}
-		dead := w.bury()
+		dead := w.reap()
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
-		case !fresh && (dead == nil || dead.stray):
+		case !fresh && (dead == nil || dead.retryFresh):
 			continue
 		case dead == nil:
-			return nil, errBroken
+			return nil, errInvalidResponse
 		}
 		return nil, dead
 	}
 }
 
-// take returns an idle process or starts one.
-func (p *Pool) take(mustBeNew bool) (w *process, fresh bool, err error) {
+// acquire returns an idle process or starts one.
+func (p *Pool) acquire(mustBeNew bool) (w *process, fresh bool, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed {
@@ -264,7 +264,7 @@ func (p *Pool) take(mustBeNew bool) (w *process, fresh bool, err error) {
 	}
 	if n := len(p.idle); n > 0 && !mustBeNew {
 		w, p.idle = p.idle[n-1], p.idle[:n-1]
-		w.retire.Stop()
+		w.idleTimer.Stop()
 		return w, false, nil
 	}
 	w, err = start(exec.Command(p.o.Program, p.o.Limits.args()...)) //nolint:gosec,noctx // our own binary; Close kills it
@@ -274,7 +274,7 @@ func (p *Pool) take(mustBeNew bool) (w *process, fresh bool, err error) {
 	p.live[w] = true
 	p.counts.Started++
 	p.all.Go(func() {
-		<-w.ended
+		<-w.exited
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		delete(p.live, w)
@@ -282,25 +282,25 @@ func (p *Pool) take(mustBeNew bool) (w *process, fresh bool, err error) {
 	return w, true, nil
 }
 
-// put returns a process to the pool, or kills it if it holds too much memory.
-func (p *Pool) put(w *process, spent bool) {
+// release returns a process to the pool, or kills it if it holds too much memory.
+func (p *Pool) release(w *process, spent bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed || spent {
-		w.end()
+		w.kill()
 		return
 	}
-	w.retire = time.AfterFunc(p.o.Idle, func() { p.dismiss(w) })
+	w.idleTimer = time.AfterFunc(p.o.Idle, func() { p.stopIdle(w) })
 	p.idle = append(p.idle, w)
 }
 
-// dismiss kills a process if it is still idle.
-func (p *Pool) dismiss(w *process) {
+// stopIdle kills a process if it is still idle.
+func (p *Pool) stopIdle(w *process) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if i := slices.Index(p.idle, w); i >= 0 {
 		p.idle = slices.Delete(p.idle, i, i+1)
-		w.end()
+		w.kill()
 	}
 }
 
@@ -327,7 +327,7 @@ func (p *Pool) Stats() Stats {
 	return s
 }
 
-func (p *Pool) counted(change func(*Stats)) {
+func (p *Pool) updateStats(change func(*Stats)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	change(&p.counts)

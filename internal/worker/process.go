@@ -18,25 +18,25 @@ import (
 
 // process is the pool's handle on a worker.
 type process struct {
-	cmd    *exec.Cmd
-	in     io.WriteCloser
-	out    *bufio.Reader
-	stderr *head
-	has    map[string]bool // digests of the charts sent to it
-	retire *time.Timer     // idle timer; nil during the first job
+	cmd       *exec.Cmd
+	in        io.WriteCloser
+	out       *bufio.Reader
+	stderr    *prefixBuffer
+	digests   map[string]bool // digests of the charts sent to it
+	idleTimer *time.Timer     // idle timer; nil during the first job
 
-	got    bool                    // the current request was fully sent
+	sent   bool                    // the current request was fully sent
 	killed atomic.Pointer[Overrun] // why the pool killed it, if it did
-	ended  chan struct{}
+	exited chan struct{}
 }
 
 // start starts a worker. The ended channel is closed once it has exited.
 func start(cmd *exec.Cmd) (*process, error) {
-	w := &process{cmd: cmd, stderr: &head{}, has: map[string]bool{}, ended: make(chan struct{})}
+	w := &process{cmd: cmd, stderr: &prefixBuffer{}, digests: map[string]bool{}, exited: make(chan struct{})}
 	cmd.Env = []string{"GOMAXPROCS=2", "GOTRACEBACK=none"} // inherit no tokens or cluster settings
 	cmd.Dir = string(filepath.Separator)
 	cmd.Stderr = w.stderr
-	apart(cmd)
+	setProcessGroup(cmd)
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		return nil, err
@@ -51,37 +51,37 @@ func start(cmd *exec.Cmd) (*process, error) {
 	}
 	go func() {
 		_ = cmd.Wait() // the caller reads ProcessState
-		close(w.ended)
+		close(w.exited)
 	}()
 	return w, nil
 }
 
-func (w *process) end() {
+func (w *process) kill() {
 	_ = w.cmd.Process.Kill() // fails only if it has already exited
 }
 
-// answer runs one request. After an error the process cannot be reused.
-func (w *process) answer(ctx context.Context, a *chart.Archive, q *request, wall time.Duration) (*response, error) {
+// call runs one request. After an error the process cannot be reused.
+func (w *process) call(ctx context.Context, a *chart.Archive, q *request, wall time.Duration) (*response, error) {
 	late := time.AfterFunc(wall, func() {
 		w.killed.Store(&Overrun{What: "timed out after " + wall.String(), Bound: boundTime, Again: true})
-		w.end()
+		w.kill()
 	})
 	defer late.Stop()
-	stop := context.AfterFunc(ctx, w.end)
+	stop := context.AfterFunc(ctx, w.kill)
 	defer stop()
-	if !w.has[q.Digest] {
+	if !w.digests[q.Digest] {
 		q.Archive = a.Bytes
 	}
-	w.got = false
+	w.sent = false
 	r, err := w.exchange(q)
-	if err == nil && r.Need {
+	if err == nil && r.NeedArchive {
 		q.Archive = a.Bytes
 		r, err = w.exchange(q)
 	}
 	if err != nil {
 		return nil, err
 	}
-	w.has[q.Digest] = true
+	w.digests[q.Digest] = true
 	q.Archive = nil
 	return r, nil
 }
@@ -94,7 +94,7 @@ func (w *process) exchange(q *request) (*response, error) {
 	if _, err := w.in.Write(frame); err != nil {
 		return nil, err
 	}
-	w.got = true
+	w.sent = true
 	r := &response{}
 	if err := receive(w.out, r); err != nil {
 		return nil, err
@@ -102,21 +102,21 @@ func (w *process) exchange(q *request) (*response, error) {
 	return r, nil
 }
 
-// bury stops a failed process and returns the limit that it exceeded, or nil if the job was not the cause.
-func (w *process) bury() *Overrun {
+// reap stops a failed process and returns the limit that it exceeded, or nil if the job was not the cause.
+func (w *process) reap() *Overrun {
 	// Let a crashing process exit on its own, because its exit code explains the failure.
 	ours := false // we sent the SIGKILL
 	select {
-	case <-w.ended:
+	case <-w.exited:
 	case <-time.After(time.Second):
 		ours = true
-		w.end()
-		<-w.ended
+		w.kill()
+		<-w.exited
 	}
 	if o := w.killed.Load(); o != nil {
 		return o
 	}
-	if !w.got {
+	if !w.sent {
 		return nil
 	}
 	state := w.cmd.ProcessState
@@ -127,24 +127,24 @@ func (w *process) bury() *Overrun {
 		return tooMuchMemory()
 	case exitGo:
 		text := w.stderr.String()
-		says := func(what string) bool { return strings.Contains(text, what) }
+		contains := func(what string) bool { return strings.Contains(text, what) }
 		switch {
-		case slices.ContainsFunc(stackWords, says):
+		case slices.ContainsFunc(stackErrors, contains):
 			return &Overrun{What: "recursion limit exceeded", Bound: boundRecursion}
-		case slices.ContainsFunc(memoryWords, says):
+		case slices.ContainsFunc(memoryErrors, contains):
 			return tooMuchMemory()
 		}
 		return &Overrun{What: "the renderer crashed", Bound: boundCrash, Again: true}
 	}
 	if status, ok := state.Sys().(syscall.WaitStatus); ok && status.Signaled() && status.Signal() == syscall.SIGKILL && !ours {
-		return &Overrun{What: "the renderer was killed, probably for lack of memory", Bound: boundKilled, Again: true, stray: true}
+		return &Overrun{What: "the renderer was killed, probably for lack of memory", Bound: boundKilled, Again: true, retryFresh: true}
 	}
 	return nil
 }
 
 // tooMuchMemory returns an overrun that is retried in a new process, because earlier jobs may hold some of the memory.
 func tooMuchMemory() *Overrun {
-	return &Overrun{What: "memory limit exceeded", Bound: boundMemory, stray: true}
+	return &Overrun{What: "memory limit exceeded", Bound: boundMemory, retryFresh: true}
 }
 
 // exitGo is the exit status of a Go program that crashed.
@@ -152,26 +152,26 @@ const exitGo = 2
 
 // Fatal errors of the Go runtime. Failing to start a thread also indicates a lack of memory.
 var (
-	stackWords  = []string{"stack exceeds", "stack overflow"}
-	memoryWords = []string{"out of memory", "cannot allocate memory", "pthread_create failed", "newosproc", "failed to create new OS thread"}
+	stackErrors  = []string{"stack exceeds", "stack overflow"}
+	memoryErrors = []string{"out of memory", "cannot allocate memory", "pthread_create failed", "newosproc", "failed to create new OS thread"}
 )
 
-// head keeps the start of a worker's stderr. It may contain chart output, so it is searched but never printed.
-type head struct {
+// prefixBuffer keeps the start of a worker's stderr. It may contain chart output, so it is searched but never printed.
+type prefixBuffer struct {
 	mu   sync.Mutex
 	text []byte
 }
 
 const maxHead = 4 << 10
 
-func (h *head) Write(p []byte) (int, error) {
+func (h *prefixBuffer) Write(p []byte) (int, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.text = append(h.text, p[:min(len(p), maxHead-len(h.text))]...)
 	return len(p), nil
 }
 
-func (h *head) String() string {
+func (h *prefixBuffer) String() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return string(h.text)

@@ -24,17 +24,17 @@ type request struct {
 }
 
 type response struct {
-	// Need requests the archive after a cache miss.
-	Need bool
-	// Spent means that the process holds too much memory to be reused.
-	Spent  bool
+	// NeedArchive requests the archive after a cache miss.
+	NeedArchive bool
+	// Retire means that the process holds too much memory to be reused.
+	Retire bool
 	Fault  *wireFault
 	Chart  *Chart
 	Result *Result
-	Lint   *linted
+	Lint   *lintResult
 }
 
-type linted struct{ Findings []render.HelmFinding }
+type lintResult struct{ Findings []render.HelmFinding }
 
 // maxFrame limits a message. It fits the largest archive and the largest render.
 const maxFrame = 64 << 20

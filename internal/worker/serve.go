@@ -32,7 +32,7 @@ func Serve(args []string, in io.Reader, out io.Writer) int {
 	debug.SetMaxStack(maxStack)
 	debug.SetGCPercent(400) // the heap is small and short-lived; rely on the memory limit
 	debug.SetMemoryLimit(limits.Memory / 4 * 3)
-	confine(limits.Memory)
+	setRlimits(limits.Memory)
 	s := &server{limits: limits, out: out}
 	// Read concurrently so that closing the input aborts a running job.
 	requests := make(chan *request)
@@ -49,7 +49,7 @@ func Serve(args []string, in io.Reader, out io.Writer) int {
 		}
 	}()
 	for q := range requests {
-		if !s.answer(q) {
+		if !s.handle(q) {
 			return exitWire
 		}
 	}
@@ -72,19 +72,19 @@ func limitsOf(args []string) (Limits, bool) {
 type server struct {
 	limits Limits
 	out    io.Writer
-	charts charts
+	charts chartCache
 }
 
-// answer handles one request and reports whether the response was sent.
-func (s *server) answer(q *request) bool {
+// handle handles one request and reports whether the response was sent.
+func (s *server) handle(q *request) bool {
 	done := make(chan struct{})
-	go s.watch(processorTime()+s.limits.CPU, done)
+	go s.watchdog(cpuTime()+s.limits.CPU, done)
 	before := allocated()
 	r := s.do(q)
-	if allocated()-before > uint64(s.limits.Memory)/2 && peak() > s.limits.Memory && !raceDetector {
+	if allocated()-before > uint64(s.limits.Memory)/2 && peakMemory() > s.limits.Memory && !raceDetector {
 		os.Exit(exitMemory) // on a busy machine the job can finish before the watchdog runs
 	}
-	r.Spent = inUse() > s.limits.Memory/3
+	r.Retire = inUse() > s.limits.Memory/3
 	frame, err := encode(r)
 	if err != nil {
 		frame, err = encode(&response{Result: &Result{ValuesErrors: []string{"the rendered output is too large"}}})
@@ -100,7 +100,7 @@ func (s *server) answer(q *request) bool {
 func (s *server) do(q *request) *response {
 	l, ok := s.charts.get(q.Digest)
 	if !ok && q.Archive == nil {
-		return &response{Need: true}
+		return &response{NeedArchive: true}
 	}
 	if !ok {
 		var err error
@@ -116,25 +116,25 @@ func (s *server) do(q *request) *response {
 		return &response{}
 	}
 	if q.Lint != "" {
-		return &response{Lint: &linted{l.helmLint(q.Lint, j)}}
+		return &response{Lint: &lintResult{l.helmLint(q.Lint, j)}}
 	}
 	return &response{Result: l.render(context.Background(), j, q.Twice, s.limits.CPU/2)}
 }
 
-// pulse is the watchdog's polling interval.
-const pulse = 10 * time.Millisecond
+// watchdogInterval is the watchdog's polling interval.
+const watchdogInterval = 10 * time.Millisecond
 
-// watch exits the process if the current job passes the CPU time until or the memory limit. Templates cannot be
+// watchdog exits the process if the current job passes the CPU time until or the memory limit. Templates cannot be
 // interrupted any other way.
-func (s *server) watch(until time.Duration, done <-chan struct{}) {
-	ticker := time.NewTicker(pulse)
+func (s *server) watchdog(until time.Duration, done <-chan struct{}) {
+	ticker := time.NewTicker(watchdogInterval)
 	for {
 		select {
 		case <-done:
 			return
 		case <-ticker.C:
 		}
-		if processorTime() > until {
+		if cpuTime() > until {
 			os.Exit(exitCPU)
 		}
 		if inUse() > s.limits.Memory {

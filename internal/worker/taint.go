@@ -37,9 +37,9 @@ type Dependence struct {
 const (
 	// maxTries limits the renders with decoys.
 	maxTries = 24
-	// maxDependent and maxDependentText limit the count and byte length of Dependence.Texts.
-	maxDependent     = 4096
-	maxDependentText = 4096
+	// maxTainted and maxDependentText limit the count and byte length of Dependence.Texts.
+	maxTainted    = 4096
+	maxTaintedLen = 4096
 )
 
 // secretsIn returns the non-empty secret inputs by path.
@@ -69,32 +69,32 @@ func (l *loaded) secretsIn(j Job, merged map[string]any) map[string]string {
 	return out
 }
 
-// depends finds the data in set that derives from secrets. It stops trying decoys at the CPU time until.
-func (l *loaded) depends(ctx context.Context, in render.Input, set manifest.Set, secrets map[string]string, until time.Duration) *Dependence {
+// findTaint finds the data in set that derives from secrets. It stops trying decoys at the CPU time until.
+func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Set, secrets map[string]string, until time.Duration) *Dependence {
 	if len(secrets) == 0 {
 		return nil
 	}
-	t := &twins{loaded: l, in: in, likes: map[string]*likeness{}, until: until}
+	t := &decoySearch{loaded: l, in: in, decoys: map[string]*decoy{}, until: until}
 	for path, text := range secrets {
-		t.likes[path] = likenessOf(text)
+		t.decoys[path] = newDecoy(text)
 	}
 	other := t.find(ctx)
 	out := &Dependence{Others: map[string]string{}}
-	c := &contrast{made: map[string]bool{}, plain: map[string]bool{}, numbers: map[int64]bool{}, sources: l.words()}
+	c := &taintDiff{tainted: map[string]bool{}, clean: map[string]bool{}, numbers: map[int64]bool{}, sources: l.sourceText()}
 	for _, path := range slices.Sorted(maps.Keys(secrets)) {
-		text := t.likes[path].text()
+		text := t.decoys[path].text()
 		if text == secrets[path] {
 			out.Blind = append(out.Blind, path)
 			continue
 		}
 		out.Others[path] = text
-		for _, part := range t.likes[path].kept() {
+		for _, part := range t.decoys[path].kept() {
 			if !strings.Contains(c.sources, part) { // a string in the chart's source is not secret
 				c.kept = append(c.kept, strings.ToLower(part))
 			}
 		}
 	}
-	c.ours, c.theirs = replacer(secrets), replacer(out.Others)
+	c.maskSecrets, c.maskDecoys = replacer(secrets), replacer(out.Others)
 	if len(out.Blind) > 0 {
 		for _, o := range set {
 			c.object(o, nil)
@@ -102,7 +102,7 @@ func (l *loaded) depends(ctx context.Context, in render.Input, set manifest.Set,
 	} else {
 		c.sets(set, other)
 	}
-	out.Texts, out.Numbers = c.found()
+	out.Texts, out.Numbers = c.result()
 	return out
 }
 
@@ -122,8 +122,8 @@ func replacer(secrets map[string]string) *strings.Replacer {
 	return strings.NewReplacer(pairs...)
 }
 
-// words returns the chart's templates, schema and default values as one string.
-func (l *loaded) words() string {
+// sourceText returns the chart's templates, schema and default values as one string.
+func (l *loaded) sourceText() string {
 	var out strings.Builder
 	for _, s := range render.Sources(l.chart) {
 		out.WriteString(s.Text + "\n")
@@ -133,59 +133,59 @@ func (l *loaded) words() string {
 	return out.String()
 }
 
-// twins searches for decoy secrets that the chart accepts.
-type twins struct {
+// decoySearch searches for decoy secrets that the chart accepts.
+type decoySearch struct {
 	*loaded
-	in    render.Input
-	likes map[string]*likeness
-	until time.Duration
-	tries int
-	set   manifest.Set // from the last successful render
+	in     render.Input
+	decoys map[string]*decoy
+	until  time.Duration
+	tries  int
+	set    manifest.Set // from the last successful render
 }
 
 // find changes as much of each secret as the chart accepts and returns the resulting objects. A chart may check a
 // prefix or pattern, so rejected changes are bisected.
-func (t *twins) find(ctx context.Context) manifest.Set {
-	paths := slices.Sorted(maps.Keys(t.likes))
+func (t *decoySearch) find(ctx context.Context) manifest.Set {
+	paths := slices.Sorted(maps.Keys(t.decoys))
 	for _, path := range paths {
-		t.likes[path].change(t.likes[path].changeable(), true)
+		t.decoys[path].change(t.decoys[path].changeable(), true)
 	}
 	if t.renders(ctx) {
 		return t.set
 	}
 	for _, path := range paths {
-		t.likes[path].change(t.likes[path].changeable(), false)
+		t.decoys[path].change(t.decoys[path].changeable(), false)
 	}
 	for _, path := range paths {
-		t.halve(ctx, t.likes[path], t.likes[path].changeable())
+		t.bisect(ctx, t.decoys[path], t.decoys[path].changeable())
 	}
 	return t.set
 }
 
-func (t *twins) halve(ctx context.Context, l *likeness, places []int) {
-	if len(places) == 0 {
+func (t *decoySearch) bisect(ctx context.Context, l *decoy, positions []int) {
+	if len(positions) == 0 {
 		return
 	}
-	l.change(places, true)
+	l.change(positions, true)
 	if t.renders(ctx) {
 		return
 	}
-	l.change(places, false)
-	if len(places) < minKept {
+	l.change(positions, false)
+	if len(positions) < minKept {
 		return
 	}
 	// Try the second half first: charts usually check prefixes, and attempts are limited.
-	t.halve(ctx, l, places[len(places)/2:])
-	t.halve(ctx, l, places[:len(places)/2])
+	t.bisect(ctx, l, positions[len(positions)/2:])
+	t.bisect(ctx, l, positions[:len(positions)/2])
 }
 
-func (t *twins) renders(ctx context.Context) bool {
-	if t.tries++; t.tries > maxTries || processorTime() > t.until {
+func (t *decoySearch) renders(ctx context.Context) bool {
+	if t.tries++; t.tries > maxTries || cpuTime() > t.until {
 		return false
 	}
 	in := t.in
 	in.Values = values.CloneTree(t.in.Values)
-	for path, l := range t.likes {
+	for path, l := range t.decoys {
 		keys, _ := values.ParsePath(path)
 		values.Set(in.Values, keys, l.text())
 	}
@@ -193,30 +193,30 @@ func (t *twins) renders(ctx context.Context) bool {
 		return false
 	}
 	set, errs := render.Render(ctx, in)
-	if len(errs) > 0 || tooMuch(set) != "" {
+	if len(errs) > 0 || checkSize(set) != "" {
 		return false
 	}
 	t.set = set
 	return true
 }
 
-// contrast compares the real render with the decoy render.
-type contrast struct {
+// taintDiff compares the real render with the decoy render.
+type taintDiff struct {
 	sources string   // the chart's source
 	kept    []string // lowercased secret fragments that the decoys retain
 
-	ours, theirs *strings.Replacer // mask the real secrets and the decoys
+	maskSecrets, maskDecoys *strings.Replacer // mask the real secrets and the decoys
 
-	made, plain map[string]bool
-	numbers     map[int64]bool
+	tainted, clean map[string]bool
+	numbers        map[int64]bool
 }
 
-func (c *contrast) sets(set, other manifest.Set) {
+func (c *taintDiff) sets(set, other manifest.Set) {
 	pairs := map[int]manifest.Object{}
 	taken := map[int]bool{}
 	for _, same := range []func(i, j int) bool{
 		func(i, j int) bool {
-			return c.ours.Replace(set[i].ID().String()) == c.theirs.Replace(other[j].ID().String()) && set[i].Source == other[j].Source
+			return c.maskSecrets.Replace(set[i].ID().String()) == c.maskDecoys.Replace(other[j].ID().String()) && set[i].Source == other[j].Source
 		},
 		func(i, j int) bool { return set[i].ID().Kind == other[j].ID().Kind && set[i].Source == other[j].Source },
 		func(i, j int) bool { return set[i].Source == other[j].Source },
@@ -245,7 +245,7 @@ func (c *contrast) sets(set, other manifest.Set) {
 }
 
 // object compares two objects. If other is nil, all of o counts as derived.
-func (c *contrast) object(o manifest.Object, other map[string]any) {
+func (c *taintDiff) object(o manifest.Object, other map[string]any) {
 	tree := o.Tree
 	if strings.EqualFold(o.ID().Kind, "Secret") {
 		tree = maps.Clone(tree)
@@ -260,7 +260,7 @@ func (c *contrast) object(o manifest.Object, other map[string]any) {
 		}
 	}
 	if other == nil {
-		c.all(tree)
+		c.taintAll(tree)
 		return
 	}
 	c.compare(tree, other)
@@ -275,41 +275,41 @@ func keysOf(tree map[string]any) map[string]any {
 	return out
 }
 
-func (c *contrast) compare(v, other any) {
+func (c *taintDiff) compare(v, other any) {
 	switch v := v.(type) {
 	case map[string]any:
 		theirs, ok := other.(map[string]any)
 		if !ok {
-			c.all(v)
+			c.taintAll(v)
 			return
 		}
 		byKey := make(map[string]any, len(theirs))
 		for k, item := range theirs {
-			byKey[c.theirs.Replace(k)] = item
+			byKey[c.maskDecoys.Replace(k)] = item
 		}
 		for k, item := range v {
-			if o, found := byKey[c.ours.Replace(k)]; found {
-				c.same(k)
+			if o, found := byKey[c.maskSecrets.Replace(k)]; found {
+				c.recordShared(k)
 				c.compare(item, o)
 			} else {
-				c.text(k)
-				c.all(item)
+				c.taintString(k)
+				c.taintAll(item)
 			}
 		}
 	case []any:
 		theirs, ok := other.([]any)
 		if !ok || len(theirs) != len(v) {
-			c.all(v)
+			c.taintAll(v)
 			return
 		}
 		for i := range v {
 			c.compare(v[i], theirs[i])
 		}
 	case string:
-		if text, ok := other.(string); ok && c.ours.Replace(v) == c.theirs.Replace(text) {
-			c.same(v)
+		if text, ok := other.(string); ok && c.maskSecrets.Replace(v) == c.maskDecoys.Replace(text) {
+			c.recordShared(v)
 		} else {
-			c.made[v] = true
+			c.tainted[v] = true
 		}
 	case int64:
 		if other != any(v) {
@@ -318,46 +318,46 @@ func (c *contrast) compare(v, other any) {
 	}
 }
 
-// same records a string that both renders share. It is still derived if it contains a retained secret fragment.
-func (c *contrast) same(text string) {
-	lower := strings.ToLower(c.ours.Replace(text))
+// recordShared records a string that both renders share. It is still derived if it contains a retained secret fragment.
+func (c *taintDiff) recordShared(text string) {
+	lower := strings.ToLower(c.maskSecrets.Replace(text))
 	if slices.ContainsFunc(c.kept, func(part string) bool { return strings.Contains(lower, part) }) {
-		c.made[text] = true
+		c.tainted[text] = true
 		return
 	}
-	c.plain[text] = true
+	c.clean[text] = true
 }
 
-// all records a value that has no counterpart in the decoy render.
-func (c *contrast) all(v any) {
+// taintAll records a value that has no counterpart in the decoy render.
+func (c *taintDiff) taintAll(v any) {
 	switch v := v.(type) {
 	case map[string]any:
 		for k, item := range v {
-			c.text(k)
-			c.all(item)
+			c.taintString(k)
+			c.taintAll(item)
 		}
 	case []any:
 		for _, item := range v {
-			c.all(item)
+			c.taintAll(item)
 		}
 	case string:
-		c.text(v)
+		c.taintString(v)
 	case int64:
-		if !c.said(strconv.FormatInt(v, 10)) {
+		if !c.inSource(strconv.FormatInt(v, 10)) {
 			c.numbers[v] = true
 		}
 	}
 }
 
-// text marks a string as derived unless it is in the chart's source.
-func (c *contrast) text(text string) {
-	if !c.said(text) {
-		c.made[text] = true
+// taintString marks a string as derived unless it is in the chart's source.
+func (c *taintDiff) taintString(text string) {
+	if !c.inSource(text) {
+		c.tainted[text] = true
 	}
 }
 
-// said reports whether text is a whole word in the chart's source.
-func (c *contrast) said(text string) bool {
+// inSource reports whether text is a whole word in the chart's source.
+func (c *taintDiff) inSource(text string) bool {
 	letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	for rest := c.sources; text != ""; {
 		before, after, found := strings.Cut(rest, text)
@@ -374,22 +374,22 @@ func (c *contrast) said(text string) bool {
 	return true
 }
 
-// found returns the derived data, except strings that also occur independently of the secrets.
-func (c *contrast) found() (texts []string, numbers []int64) {
-	for text := range c.made {
-		if text != "" && !c.plain[text] && !slices.Contains(kinds, text) {
-			texts = append(texts, bounded(text))
-			if shown := shown(text); shown != text && shown != "" { // findings strip unprintable characters
-				texts = append(texts, bounded(shown))
+// result returns the derived data, except strings that also occur independently of the secrets.
+func (c *taintDiff) result() (texts []string, numbers []int64) {
+	for text := range c.tainted {
+		if text != "" && !c.clean[text] && !slices.Contains(kinds, text) {
+			texts = append(texts, truncateTainted(text))
+			if shown := stripUnprintable(text); shown != text && shown != "" { // findings strip unprintable characters
+				texts = append(texts, truncateTainted(shown))
 			}
 		}
 	}
 	slices.Sort(texts)
 	texts = slices.Compact(texts)
-	return texts[:min(len(texts), maxDependent)], slices.Sorted(maps.Keys(c.numbers))
+	return texts[:min(len(texts), maxTainted)], slices.Sorted(maps.Keys(c.numbers))
 }
 
-func shown(text string) string {
+func stripUnprintable(text string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) {
 			return -1
@@ -398,11 +398,11 @@ func shown(text string) string {
 	}, text)
 }
 
-func bounded(text string) string {
-	if len(text) <= maxDependentText {
+func truncateTainted(text string) string {
+	if len(text) <= maxTaintedLen {
 		return text
 	}
-	return strings.ToValidUTF8(text[:maxDependentText], "")
+	return strings.ToValidUTF8(text[:maxTaintedLen], "")
 }
 
 // kinds appear in every plan and are never redacted.

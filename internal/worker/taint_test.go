@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
 
-// secretChart is a chart with one secret input, s, and these templates in one file.
+// secretChart returns a chart whose input s has the schema input.
 func secretChart(t *testing.T, input, templates string) *chart.Archive {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "made")
@@ -47,9 +48,9 @@ func dependence(t *testing.T, pool *worker.Pool, a *chart.Archive, secret string
 
 const anyString = `{"type":"string","writeOnly":true}`
 
-// Whatever a template makes of a secret is found: parts, encodings, digests, in values, names, keys and kinds. What it
-// does not make of it is not, nor is the data of Secrets.
-func TestWhatDependsOnASecretIsFound(t *testing.T) {
+// Substrings, encodings and hashes are found in values, names, keys and kinds. Unrelated strings and Secret data are
+// not.
+func TestTaint_FindsDerivedData(t *testing.T) {
 	pool := newPool(t, worker.Options{})
 	const url = "postgres://admin:Tr0ub4dor-Xy77@db.example.net:5432/app"
 	for name, c := range map[string]struct {
@@ -57,23 +58,23 @@ func TestWhatDependsOnASecretIsFound(t *testing.T) {
 		want                     []string
 		numbers                  []int64
 	}{
-		"a part in a name": {anyString, url, `
+		"substring in a name": {anyString, url, `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: "db-{{ (urlParse .Values.s).userinfo | splitList ":" | last }}"}`, []string{"db-Tr0ub4dor-Xy77"}, nil},
-		"a part, of one that is checked": {anyString, url, `
+		"substring of a validated secret": {anyString, url, `
 {{- if not (hasPrefix "postgres://" .Values.s) }}{{ fail "no" }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: c}
 data: {scheme: {{ (urlParse .Values.s).scheme }}, pass: {{ (urlParse .Values.s).userinfo | splitList ":" | last }}}`, []string{"Tr0ub4dor-Xy77"}, nil},
-		"of one that is checked for how it begins and ends, and for its length": {anyString, "tok-abcdefgh12345678-end", `
+		"validated prefix, suffix and length": {anyString, "tok-abcdefgh12345678-end", `
 {{- if not (and (hasPrefix "tok-" .Values.s) (hasSuffix "-end" .Values.s) (eq (len .Values.s) 24)) }}{{ fail "no" }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: c}
 data: {a: {{ .Values.s | trunc 14 | quote }}}`, []string{"tok-abcdefgh12"}, nil},
-		"of one of a pattern": {`{"type":"string","writeOnly":true,"pattern":"^key_[a-f0-9]{12}$"}`, "key_00c0ffee1234", `
+		"schema pattern": {`{"type":"string","writeOnly":true,"pattern":"^key_[a-f0-9]{12}$"}`, "key_00c0ffee1234", `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: c, labels: {k: "x{{ .Values.s | trimPrefix "key_" }}"}}`, []string{"x00c0ffee1234"}, nil},
@@ -97,12 +98,12 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: {{ .Values.s | replace " " "" | quote }}}
 image: x/{{ .Values.s }}:1`, []string{"pw", "x/p w:1"}, nil},
-		"one of JSON": {anyString, `{"user":"ada","password":"t0p-s3cret"}`, `
+		"JSON secret": {anyString, `{"user":"ada","password":"t0p-s3cret"}`, `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: c}
 data: {user: {{ get (fromJson .Values.s) "user" }}, p: {{ required "no" (get (fromJson .Values.s) "password") }}}`, []string{"ada", "t0p-s3cret"}, nil},
-		"which branch, and how many": {anyString, "s3cret-word", `
+		"branches and loops": {anyString, "s3cret-word", `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: c}
@@ -111,7 +112,7 @@ data:
   branch: "chosen {{ .Values.s | upper }}"
   {{- end }}
 list: [{{ range $i, $_ := splitList "e" .Values.s }}"{{ $i }}-{{ trunc 2 $_ }}",{{ end }}]`, []string{"0-s3", "1-t-", "chosen S3CRET-WORD"}, nil},
-		"as it is, which everybody finds": {anyString, "s3cret-word", `
+		"verbatim use needs no tracking": {anyString, "s3cret-word", `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: "a-{{ .Values.s }}"}`, nil, nil},
@@ -119,9 +120,9 @@ metadata: {name: "a-{{ .Values.s }}"}`, nil, nil},
 		t.Run(name, func(t *testing.T) {
 			got := dependence(t, pool, secretChart(t, c.input, c.templates), c.secret)
 			if got == nil {
-				t.Fatal("nothing")
+				t.Fatal("got nil")
 			}
-			// The key of the Secret that is a digest is one more, each time.
+			// Ignore the seven-character hash key that secretChart always renders.
 			texts := slices.DeleteFunc(slices.Clone(got.Texts), func(s string) bool { return len(s) == 7 && !slices.Contains(c.want, s) })
 			if name == "a key and a number" {
 				if !slices.Contains(texts, "30201") || len(texts) != 2 {
@@ -142,22 +143,10 @@ metadata: {name: "a-{{ .Values.s }}"}`, nil, nil},
 	}
 }
 
-// cmpEmpty takes no list for an empty one.
-var cmpEmpty = cmp.FilterValues(func(a, b any) bool {
-	empty := func(v any) bool {
-		switch v := v.(type) {
-		case []string:
-			return len(v) == 0
-		case []int64:
-			return len(v) == 0
-		}
-		return false
-	}
-	return empty(a) && empty(b)
-}, cmp.Ignore())
+var cmpEmpty = cmpopts.EquateEmpty()
 
-// Where the chart renders with no other secret, nothing can be shown to be independent but what the chart says itself.
-func TestASecretThatCannotBeAnotherHidesAll(t *testing.T) {
+// If no decoy renders, only strings from the chart's source are known to be safe.
+func TestTaint_MarksEverythingWithoutDecoy(t *testing.T) {
 	pool := newPool(t, worker.Options{})
 	a := secretChart(t, anyString, `
 {{- if ne (sha256sum .Values.s) "142828d5ac785c828b4499fbbe0f6846f33ca3184893fe91a981ac5801b2d667" }}{{ fail "no" }}{{ end }}
@@ -176,24 +165,23 @@ data: {part: {{ .Values.s | trunc 6 }}, image: "{{ .Values.image }}", made: "{{ 
 	}
 }
 
-// It is found out once for a chart and its values, and told each time; without secrets, or unasked, there is nothing.
-func TestDependenceIsFoundOnce(t *testing.T) {
+func TestTaint_IsCachedAndOptional(t *testing.T) {
 	pool := newPool(t, worker.Options{})
 	a := secretChart(t, anyString, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: \"x{{ .Values.s | sha256sum | trunc 10 }}\"}\n")
 	first := dependence(t, pool, a, "s3cret-word")
 	if again := dependence(t, pool, a, "s3cret-word"); again != first {
-		t.Error("found out again, or not told")
+		t.Error("the result was not cached")
 	}
 	if other := dependence(t, pool, a, "an0ther-word"); cmp.Equal(other.Texts, first.Texts) {
-		t.Error("told of other values")
+		t.Error("got the cached result for different values")
 	}
 	none, err := pool.Render(t.Context(), a, worker.Job{Name: "made", From: []values.From{{TargetPath: "s", Text: "s3cret-word"}}})
 	if err != nil || none.Dependence != nil {
-		t.Error("not asked for, and told", err)
+		t.Error("got a result that was not requested", err)
 	}
 	without := secretChart(t, `{"type":"string"}`, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\n")
 	plain, err := pool.Render(t.Context(), without, worker.Job{Name: "made", Spec: map[string]any{"s": "plain-word"}, Dependence: true})
 	if err != nil || plain.Dependence != nil {
-		t.Error("no secret, and told", err)
+		t.Error("got a result without secrets", err)
 	}
 }

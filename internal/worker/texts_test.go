@@ -9,8 +9,7 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// TestTextsAreWhatTemplatesRender: also where it is no YAML, and in the place of objects.
-func TestTextsAreWhatTemplatesRender(t *testing.T) {
+func TestRender_ReturnsRawOutput(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t, worker.Options{Max: 1})
 	j := job(t, "unquoted")
@@ -26,7 +25,7 @@ func TestTextsAreWhatTemplatesRender(t *testing.T) {
 	for _, text := range got.Texts {
 		names = append(names, text.File)
 		if text.File == "templates/secret.yaml" && !strings.Contains(text.Text, `a": b`) {
-			t.Error("the text is not the one that is rendered")
+			t.Error("the raw output lacks the value")
 		}
 	}
 	if !slices.Equal(names, []string{"templates/primary.yaml", "templates/secret.yaml"}) {

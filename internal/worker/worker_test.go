@@ -16,12 +16,13 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/testutil/tier"
 	"zaentrum.io/zae/internal/worker"
 )
 
 const examples = "../../examples/"
 
-func TestAWorkerSaysWhatThisProcessWouldSay(t *testing.T) {
+func TestPool_MatchesDirect(t *testing.T) {
 	pool, direct := newPool(t, worker.Options{}), &worker.Direct{}
 	for _, dir := range []string{"example/1.2.0", "example/1.3.0", "tiny", "refused/violation", "hostile/fail-secret", "hostile/functions"} {
 		a, j := archive(t, examples+dir), job(t, "example")
@@ -35,7 +36,7 @@ func TestAWorkerSaysWhatThisProcessWouldSay(t *testing.T) {
 				t.Fatal(err)
 			}
 			if d := cmp.Diff(want, c); d != "" {
-				t.Errorf("%s: what is known of the chart differs: %s", dir, d)
+				t.Errorf("%s: Inspect differs: %s", dir, d)
 			}
 			got, err := pool.Render(t.Context(), a, j)
 			if err != nil {
@@ -46,16 +47,16 @@ func TestAWorkerSaysWhatThisProcessWouldSay(t *testing.T) {
 				t.Fatal(err)
 			}
 			if d := cmp.Diff(rendered, got); d != "" {
-				t.Errorf("%s: what is rendered differs: %s", dir, d)
+				t.Errorf("%s: Render differs: %s", dir, d)
 			}
 		}
 	}
 }
 
-// TestEveryHostileChartEndsAlone renders each chart that means harm, and after it a good one in the same pool.
-func TestEveryHostileChartEndsAlone(t *testing.T) {
+// After each hostile chart, the same pool must render a valid one.
+func TestPool_IsolatesHostileCharts(t *testing.T) {
 	for dir, want := range map[string]struct {
-		inspect, render string // what must be said
+		inspect, render string // expected error substrings
 		objects         int
 		warnings        []string
 	}{
@@ -82,20 +83,23 @@ func TestEveryHostileChartEndsAlone(t *testing.T) {
 		"values-aliases":     {inspect: "too many alias expansions"},
 	} {
 		t.Run(dir, func(t *testing.T) {
+			if dir == "objects" || dir == "items" || dir == "memory-slowly" {
+				tier.Slow(t)
+			}
 			cpu := time.Minute
-			if dir == "time" || dir == "recursion-tpl" { // elsewhere another bound must be what ends it
-				cpu = 2 * time.Second * time.Duration(worker.Slow())
+			if dir == "time" || dir == "recursion-tpl" { // the others must hit a different limit
+				cpu = time.Second * time.Duration(worker.Slow())
 			}
 			pool := newPool(t, worker.Options{Max: 1, Limits: worker.Limits{CPU: cpu, Wall: 5 * time.Minute}})
 			start := time.Now()
-			said, got := tryAll(t, pool, archive(t, examples+"hostile/"+dir))
+			errText, got := tryAll(t, pool, archive(t, examples+"hostile/"+dir))
 			took := time.Since(start)
-			t.Logf("%s after %s", said, took.Round(time.Millisecond))
-			if strings.Contains(strings.ToLower(said), canary) {
-				t.Errorf("a secret shows: %s", said)
+			t.Logf("%s after %s", errText, took.Round(time.Millisecond))
+			if strings.Contains(strings.ToLower(errText), canary) {
+				t.Errorf("the error contains the secret: %s", errText)
 			}
-			if !strings.Contains(said, want.inspect+want.render) || (said == "") != (want.inspect+want.render == "") {
-				t.Errorf("got %q, want %q", said, want.inspect+want.render)
+			if !strings.Contains(errText, want.inspect+want.render) || (errText == "") != (want.inspect+want.render == "") {
+				t.Errorf("got %q, want %q", errText, want.inspect+want.render)
 			}
 			if got != nil {
 				if len(got.Objects) != want.objects {
@@ -108,8 +112,8 @@ func TestEveryHostileChartEndsAlone(t *testing.T) {
 					}
 				}
 			}
-			if said, _ := tryAll(t, pool, archive(t, examples+"example/1.2.0")); said != "" {
-				t.Errorf("the next chart cannot be rendered: %s", said)
+			if errText, _ := tryAll(t, pool, archive(t, examples+"example/1.2.0")); errText != "" {
+				t.Errorf("the next chart cannot be rendered: %s", errText)
 			}
 		})
 	}
@@ -119,7 +123,7 @@ func TestEveryHostileChartEndsAlone(t *testing.T) {
 	}
 }
 
-// tryAll inspects and renders, and answers with what was said against it.
+// tryAll inspects and renders a chart and returns the error text, if any.
 func tryAll(t *testing.T, pool *worker.Pool, a *chart.Archive) (string, *worker.Result) {
 	t.Helper()
 	if _, err := pool.Inspect(t.Context(), a); err != nil {
@@ -136,42 +140,41 @@ func tryAll(t *testing.T, pool *worker.Pool, a *chart.Archive) (string, *worker.
 	return strings.Join(r.ValuesErrors, "\n"), r
 }
 
-// TestAWorkerThatHoldsMuchDoesNoOtherJob renders what comes close to the bound, and then something else.
-func TestAWorkerThatHoldsMuchDoesNoOtherJob(t *testing.T) {
+func TestPool_RetiresWorkerWithLargeHeap(t *testing.T) {
 	pool := newPool(t, worker.Options{Max: 1, Limits: worker.Limits{CPU: time.Minute, Wall: time.Minute}})
 	good := archive(t, examples+"example/1.2.0")
-	if said, _ := tryAll(t, pool, good); said != "" {
-		t.Fatal(said)
+	if errText, _ := tryAll(t, pool, good); errText != "" {
+		t.Fatal(errText)
 	}
 	before := worker.Processes(pool)
-	if said, _ := tryAll(t, pool, archive(t, examples+"hostile/items")); said == "" {
+	if errText, _ := tryAll(t, pool, archive(t, examples+"hostile/items")); errText == "" {
 		t.Fatal("it was accepted")
 	}
-	if said, _ := tryAll(t, pool, good); said != "" {
-		t.Fatal(said)
+	if errText, _ := tryAll(t, pool, good); errText != "" {
+		t.Fatal(errText)
 	}
 	if after := worker.Processes(pool); slices.Equal(before, after) {
-		t.Errorf("the process lives on: %v", after)
+		t.Errorf("the process was reused: %v", after)
 	}
 }
 
-func TestWhatWaitsIsEndedByTheClock(t *testing.T) {
-	pool := newPool(t, worker.Options{Limits: worker.Limits{CPU: time.Hour, Wall: 2 * time.Second}})
-	if said, _ := tryAll(t, pool, archive(t, examples+"hostile/time")); said != "timed out after 2s" {
-		t.Error(said)
+func TestPool_EnforcesTimeout(t *testing.T) {
+	pool := newPool(t, worker.Options{Limits: worker.Limits{CPU: time.Hour, Wall: 200 * time.Millisecond}})
+	if _, err := pool.Render(t.Context(), archive(t, examples+"hostile/time"), job(t, "time")); err == nil || err.Error() != "timed out after 200ms" {
+		t.Errorf("got %v, want a timeout", err)
 	}
 }
 
-func TestAnOverrunIsNotTriedAgainAtOnce(t *testing.T) {
+func TestPool_CachesOverruns(t *testing.T) {
 	for name, tc := range map[string]struct {
-		limits worker.Limits
-		says   string
-		bound  string
-		soon   time.Duration // it is remembered still
-		later  time.Duration
+		limits  worker.Limits
+		wantErr string
+		bound   string
+		soon    time.Duration // still cached after this long
+		later   time.Duration
 	}{
-		"the chart needs too much":    {worker.Limits{CPU: time.Second}, "CPU time", "processor", 9 * time.Minute, 2 * time.Minute},
-		"the machine may be too busy": {worker.Limits{CPU: time.Hour, Wall: 2 * time.Second}, "timed out", "time", 50 * time.Second, 11 * time.Second},
+		"CPU limit": {worker.Limits{CPU: 200 * time.Millisecond}, "CPU time", "processor", 9 * time.Minute, 2 * time.Minute},
+		"timeout":   {worker.Limits{CPU: time.Hour, Wall: 200 * time.Millisecond}, "timed out", "time", 50 * time.Second, 11 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			now := time.Unix(1e9, 0)
@@ -187,8 +190,8 @@ func TestAnOverrunIsNotTriedAgainAtOnce(t *testing.T) {
 				mu.Lock()
 				now = now.Add(after)
 				mu.Unlock()
-				if said, _ := tryAll(t, pool, a); !strings.Contains(said, tc.says) {
-					t.Fatal(said)
+				if _, err := pool.Render(t.Context(), a, job(t, "time")); err == nil || !strings.Contains(err.Error(), tc.wantErr) {
+					t.Fatalf("got %v, want %q", err, tc.wantErr)
 				}
 				if s := pool.Stats(); s.Overruns[tc.bound] != want || s.Working != 0 || s.Waiting != 0 {
 					t.Errorf("after %d tries: %+v", want, s)
@@ -201,7 +204,7 @@ func TestAnOverrunIsNotTriedAgainAtOnce(t *testing.T) {
 	}
 }
 
-func TestAnotherChartIsRenderedMeanwhile(t *testing.T) {
+func TestPool_SlowChartDoesNotBlockOthers(t *testing.T) {
 	pool := newPool(t, worker.Options{Max: 2, Limits: worker.Limits{CPU: time.Hour, Wall: time.Hour}})
 	bad, good := archive(t, examples+"hostile/time"), archive(t, examples+"example/1.2.0")
 	ctx, cancel := context.WithCancel(t.Context())
@@ -211,8 +214,8 @@ func TestAnotherChartIsRenderedMeanwhile(t *testing.T) {
 		done <- err
 	}()
 	for range 20 {
-		if said, _ := tryAll(t, pool, good); said != "" {
-			t.Fatal(said)
+		if errText, _ := tryAll(t, pool, good); errText != "" {
+			t.Fatal(errText)
 		}
 	}
 	select {
@@ -226,15 +229,15 @@ func TestAnotherChartIsRenderedMeanwhile(t *testing.T) {
 	}
 }
 
-func TestAKilledWorkerIsReplaced(t *testing.T) {
+func TestPool_ReplacesKilledWorker(t *testing.T) {
 	pool := newPool(t, worker.Options{Max: 1})
 	a := archive(t, examples+"example/1.2.0")
 	for i := range 3 {
-		if said, _ := tryAll(t, pool, a); said != "" {
-			t.Fatalf("after %d kills: %s", i, said)
+		if errText, _ := tryAll(t, pool, a); errText != "" {
+			t.Fatalf("after %d kills: %s", i, errText)
 		}
 		for _, pid := range worker.Processes(pool) {
-			if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
+			if err := syscall.Kill(pid, syscall.SIGKILL); err != nil && !errors.Is(err, syscall.ESRCH) {
 				t.Fatal(err)
 			}
 		}
@@ -244,10 +247,10 @@ func TestAKilledWorkerIsReplaced(t *testing.T) {
 	}
 }
 
-func TestAnIdleWorkerEnds(t *testing.T) {
+func TestPool_StopsIdleWorker(t *testing.T) {
 	pool := newPool(t, worker.Options{Idle: 50 * time.Millisecond})
-	if said, _ := tryAll(t, pool, archive(t, examples+"example/1.2.0")); said != "" {
-		t.Fatal(said)
+	if errText, _ := tryAll(t, pool, archive(t, examples+"example/1.2.0")); errText != "" {
+		t.Fatal(errText)
 	}
 	for deadline := time.Now().Add(time.Minute); len(worker.Processes(pool)) > 0; time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(deadline) {
@@ -256,11 +259,11 @@ func TestAnIdleWorkerEnds(t *testing.T) {
 	}
 }
 
-func TestAWorkerKnowsNothingOfItsCaller(t *testing.T) {
+func TestPool_ClearsEnvironment(t *testing.T) {
 	t.Setenv("ZAE_TOKEN", canary)
 	pool := newPool(t, worker.Options{Max: 1})
-	if said, _ := tryAll(t, pool, archive(t, examples+"example/1.2.0")); said != "" {
-		t.Fatal(said)
+	if errText, _ := tryAll(t, pool, archive(t, examples+"example/1.2.0")); errText != "" {
+		t.Fatal(errText)
 	}
 	for _, pid := range worker.Processes(pool) {
 		env, err := os.ReadFile(fmt.Sprintf("/proc/%d/environ", pid))
@@ -273,7 +276,7 @@ func TestAWorkerKnowsNothingOfItsCaller(t *testing.T) {
 	}
 }
 
-func TestAProgramThatIsNoWorker(t *testing.T) {
+func TestPool_RejectsInvalidProgram(t *testing.T) {
 	for program, want := range map[string]string{"/bin/false": "invalid response", "/bin/echo": "invalid response", "/nowhere": "failed to start"} {
 		pool := newPool(t, worker.Options{Program: program})
 		_, err := pool.Inspect(t.Context(), archive(t, examples+"tiny"))
@@ -283,7 +286,7 @@ func TestAProgramThatIsNoWorker(t *testing.T) {
 	}
 }
 
-func TestAClosedPool(t *testing.T) {
+func TestPool_FailsAfterClose(t *testing.T) {
 	pool := newPool(t, worker.Options{})
 	if err := pool.Close(); err != nil {
 		t.Fatal(err)
