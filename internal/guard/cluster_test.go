@@ -16,6 +16,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/testutil/clustertest"
 	"zaentrum.io/zae/internal/testutil/tier"
@@ -46,12 +47,12 @@ func newDryRunner(t *testing.T) *dryRunner {
 
 // dryRun returns the API server's reason for rejecting the decorated object, or "".
 func (j *dryRunner) dryRun(ctx context.Context, o manifest.Object) (string, error) {
-	marks := apply.Marks{
+	marks := decorate.Options{
 		Owner:          apply.Owner{APIVersion: "zaentrum.io/v1alpha1", Kind: "ZaentrumAddon", Namespace: j.namespace, Name: "app", UID: "u"},
 		Labels:         map[string]string{v1alpha1.LabelAddon: "app"},
 		ComponentLabel: v1alpha1.LabelComponent, PodLabel: v1alpha1.LabelAddon,
 	}
-	u := apply.Decorate(manifest.Set{o}, marks)[0].Unstructured()
+	u := decorate.Objects(manifest.Set{o}, marks)[0].Unstructured()
 	err := j.client.Patch(ctx, u, client.Apply, client.DryRunAll, client.FieldOwner("guard"), client.ForceOwnership) //nolint:staticcheck // the objects are trees
 	switch {
 	case err == nil:

@@ -25,6 +25,12 @@ var controllerTriggers = []struct {
 	{"registers the Secret as an Argo CD credential", []string{kindSecret}, "argocd.argoproj.io/secret-type"},
 	{"imports Secrets from an external store", nil, "operator.1password.io/"},
 	{"updates images outside the plan", nil, "keel.sh/"},
+	{clonesVolume, []string{kindClaim}, "k8s.io/Clone pv.kubernetes.io/ volume.kubernetes.io/ volume.beta.kubernetes.io/storage-provisioner " +
+		"snapshot.alpha.kubernetes.io/ snapshot.storage.kubernetes.io/ cdi.kubevirt.io/ nfs.io/ " +
+		"trident.netapp.io/clone trident.netapp.io/import trident.netapp.io/share trident.netapp.io/mirror trident.netapp.io/notManaged " +
+		"csi.hpe.com/clone csi.hpe.com/import hpe.com/clone hpe.com/import stork.libopenstorage.org/snapshot- stork/snapshot- " +
+		"px/snapshot- px/secret- cas.openebs.io/config harvesterhci.io/imageId csi.vsphere.volume/fast-provisioning " +
+		"velero.io/volume-snapshot-name velero.io/csi-volumesnapshot-handle"},
 	{"publishes the Service", []string{kindService}, "external-dns.alpha.kubernetes.io/ tailscale.com/ getambassador.io/ " +
 		"service.cilium.io/ io.cilium/ mirror.linkerd.io/ cloud.google.com/"},
 	{"exposes the addon to other clusters", nil, "skupper.io/"},
@@ -36,13 +42,6 @@ const (
 	configuresRuntime = "configures the container runtime"
 	clonesVolume      = "may clone or bind an existing volume"
 )
-
-// claimMarks are what annotations and labels of a claim may begin with, besides keys without a domain. Drivers of volumes
-// are told by annotations what to make a volume of, each by its own.
-var claimMarks = []string{
-	"app.kubernetes.io/", "helm.sh/", "zaentrum.io/", "prometheus.io/", "backup.velero.io/", "k8up.io/",
-	"volume.beta.kubernetes.io/storage-class", // which only chooses a class
-}
 
 // noControllerTriggers refuses annotations and labels that trigger other controllers, unless they opt out.
 func noControllerTriggers(_ *scope, o *object) []hit {
@@ -63,10 +62,6 @@ func noControllerTriggers(_ *scope, o *object) []hit {
 
 // triggeredAction describes what a key triggers on this kind, or returns "" if nothing is known.
 func triggeredAction(kind, key string) string {
-	begins := func(with string) bool { return strings.HasPrefix(key, with) }
-	if kind == kindClaim && strings.Contains(key, "/") && !slices.ContainsFunc(claimMarks, begins) {
-		return clonesVolume
-	}
 	for _, i := range controllerTriggers {
 		if i.kinds != nil && !slices.Contains(i.kinds, kind) {
 			continue

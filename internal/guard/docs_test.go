@@ -14,6 +14,7 @@ import (
 	"k8s.io/pod-security-admission/api"
 
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/testutil/tier"
 )
@@ -79,7 +80,7 @@ func TestDocumentedRestrictions(t *testing.T) {
 			return
 		}
 		accepted++
-		set := apply.Decorate(asTemplate(kindJob, pod).Objects, apply.Marks{Owner: apply.Owner{Namespace: "zaentrum", Name: "app"}})
+		set := decorate.Objects(asTemplate(kindJob, pod).Objects, decorate.Options{Owner: apply.Owner{Namespace: "zaentrum", Name: "app"}})
 		job, _ := set.Find(manifest.ID{APIVersion: "batch/v1", Kind: kindJob, Name: "app"})
 		typed, ok := typedPod(t, value{raw: job.Tree}.at("spec", "template").raw.(map[string]any))
 		if !ok {

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/lazy"
 )
 
 // Rules for objects of every kind.
@@ -71,6 +72,10 @@ func reservedName(_ *scope, o *object) []hit {
 	return []hit{o.root.at("metadata", "name").hit("names starting with %s are reserved", v1alpha1.ReservedPrefix)}
 }
 
+// shadowsAPIServer matches Services whose NAME_PORT variable is also set for the "kubernetes" Service, such as
+// KUBERNETES_SERVICE_PORT. The kubelet injects these variables into every pod in the namespace.
+var shadowsAPIServer = lazy.Regexp(`^kubernetes-(service|port-[0-9]+-tcp)$`)
+
 // noWellKnownName refuses names and labels that Kubernetes, Helm or the platform look up.
 func noWellKnownName(s *scope, o *object) []hit {
 	reservedFor := func(owner string) []hit {
@@ -83,6 +88,8 @@ func noWellKnownName(s *scope, o *object) []hit {
 		o.id.Kind == kindConfigMap && (name == "kube-root-ca.crt" || name == "openshift-service-ca.crt"),
 		o.id.Kind == kindService && name == "kubernetes":
 		return reservedFor("Kubernetes")
+	case o.id.Kind == kindService && shadowsAPIServer().MatchString(name):
+		return reservedFor("Kubernetes: its service links would overwrite KUBERNETES_* variables")
 	case o.id.Kind == kindService && name == "localhost":
 		return reservedFor("the loopback address")
 	case o.id.Kind == kindClaim && name == s.MediaClaim:
@@ -111,8 +118,11 @@ func noOwnerReferences(_ *scope, o *object) []hit {
 
 // noFinalizers also checks pod templates, whose finalizers are copied to the pods.
 func noFinalizers(_ *scope, o *object) []hit {
-	return forbidSet("finalizers not allowed",
-		o.root.at("metadata", "finalizers"), o.template().at("metadata", "finalizers"))
+	finalizers := o.root.at("metadata", "finalizers")
+	if list := finalizers.items(); o.id.Kind == kindClaim && len(list) == 1 && list[0].is("kubernetes.io/pvc-protection") {
+		return nil // Kubernetes adds and removes this one itself
+	}
+	return forbidSet("finalizers not allowed", finalizers, o.template().at("metadata", "finalizers"))
 }
 
 func noServiceAccountAnnotation(_ *scope, o *object) []hit {

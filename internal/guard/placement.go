@@ -9,13 +9,14 @@ import (
 
 // Rules for scheduling and pod selection.
 
-// noNodeName refuses every way to choose a node by its name: the field that passes the scheduler by, the label that
-// every node has, those that drivers of volumes give it, and the name itself. What leads away from a node is fine, and
-// so is Exists, which is any.
-func noNodeName(_ *scope, o *object) []hit {
+func noNodeName(_ *scope, o *object) []hit { return o.pod().forbid("nodeName") }
+
+// noHostnameSelector refuses selectors and affinity that pin a pod to named nodes. Excluding a node is allowed, and
+// so is Exists, which matches every node.
+func noHostnameSelector(_ *scope, o *object) []hit {
 	const what = "selecting a node by name not allowed"
 	pod := o.pod()
-	hits := forbidSet("nodeName not allowed", pod.at("nodeName"))
+	var hits []hit
 	selector := pod.at("nodeSelector")
 	for _, k := range selector.keys() {
 		if namesNode(k) {

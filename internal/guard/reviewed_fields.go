@@ -76,7 +76,7 @@ func reviewedFields() map[reflect.Type]map[string]string {
 			"allowed-volume":          "volumes",
 			"no-privileged":           "initContainers containers", // and every other rule about containers
 			"no-ephemeral-containers": "ephemeralContainers",
-			"no-control-plane":        "nodeSelector affinity tolerations", // and no-node-name and linux-pods
+			"no-control-plane":        "nodeSelector affinity tolerations", // and no-hostname-selector and linux-pods
 			"own-service-account":     "serviceAccountName serviceAccount",
 			"no-node-name":            "nodeName",
 			"no-host-network":         "hostNetwork",

@@ -129,6 +129,16 @@ func Rules() []Rule {
 			Why: "The operator overwrites zaentrum.io/ labels and its own annotations.",
 			Fix: "Remove them from the templates.",
 		},
+		{
+			ID: "delete-hook", Title: "no delete or rollback hooks", Level: Warn, Ours: true, object: deleteHook,
+			Why: "Hooks are applied as ordinary objects, so a cleanup Job runs at install instead of at removal.",
+			Fix: "Remove the hook, or disable it in the chart's values.",
+		},
+		{
+			ID: "resource-policy-keep", Title: "no reliance on helm.sh/resource-policy", Level: Warn, Ours: true, object: resourcePolicyKeep,
+			Why: "The annotation is ignored: the object is deleted when the addon is removed or the chart stops rendering it.",
+			Fix: "Remove the annotation. To keep a volume's data, use a StorageClass with reclaimPolicy: Retain.",
+		},
 
 		// Secrets, Services, PVCs and ServiceAccounts.
 		{
@@ -202,6 +212,11 @@ func Rules() []Rule {
 			ID: "no-node-name", Title: "no nodeName", Level: Refuse, Kinds: pods, object: noNodeName,
 			Why: "nodeName bypasses the scheduler and taints, so the pod can run on any node.",
 			Fix: "Remove nodeName and select nodes by purpose, with a label such as example.org/gpu.",
+		},
+		{
+			ID: "no-hostname-selector", Title: "no node selection by host name", Level: Refuse, Ours: true, Allowable: true, Kinds: pods, object: noHostnameSelector,
+			Why: "A pod that selects a node by name can place itself next to the control plane or a database.",
+			Fix: "Select nodes by purpose, with a label such as example.org/gpu, instead of kubernetes.io/hostname or metadata.name.",
 		},
 		{
 			ID: "no-control-plane", Title: "no control-plane nodes", Level: Refuse, Kinds: pods, object: noControlPlane,

@@ -1,4 +1,4 @@
-# What the worker of the contract's §1 renders to, with the rest that a whole addon has.
+# The rendered objects of a complete example addon.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

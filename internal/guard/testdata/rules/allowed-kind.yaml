@@ -9,7 +9,7 @@ pass:
   - {apiVersion: apps/v1, kind: Deployment, metadata: {name: a}}
   - {apiVersion: batch/v1, kind: Job, metadata: {name: a}}
 fail:
-- case: rights
+- case: RBAC
   objects:
   - {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: a}}
   - {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: a}}
@@ -23,7 +23,7 @@ fail:
   - {apiVersion: v1, kind: PersistentVolume, metadata: {name: a}}
   - {apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: a}}
   want: ["CustomResourceDefinition/a: kind not allowed", "Namespace/a: kind not allowed", "PersistentVolume/a: kind not allowed", "MutatingWebhookConfiguration/a: kind not allowed"]
-- case: ways in
+- case: ingress kinds
   objects:
   - {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: a}}
   - {apiVersion: route.openshift.io/v1, kind: Route, metadata: {name: a}}

@@ -1,5 +1,5 @@
 pass:
-- case: the annotation says true
+- case: the annotation is true
 fail:
 - case: no annotation
   chart: {annotations: {zaentrum.io/primary: app}}

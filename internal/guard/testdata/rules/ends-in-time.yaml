@@ -1,5 +1,5 @@
 pass:
-- case: a long while
+- case: a long grace period
   pod: {terminationGracePeriodSeconds: 86400}
 fail:
 - case: for years

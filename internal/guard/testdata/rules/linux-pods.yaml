@@ -1,7 +1,7 @@
 pass:
-- case: said, or not
+- case: set or unset
   pod: {os: {name: linux}, nodeSelector: {kubernetes.io/os: linux}}
-- case: away from the others
+- case: excluding other systems
   pod:
     affinity:
       nodeAffinity:
@@ -32,7 +32,7 @@ fail:
   - "only Linux pods are allowed (@.nodeSelector[node.kubernetes.io/windows-build])"
   - "only Linux pods are allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0])"
   - "only Linux pods are allowed (@.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[1])"
-- case: what counts on another system only
+- case: Windows options
   pod: {securityContext: {windowsOptions: {runAsUserName: ContainerAdministrator}}}
   want: ["windowsOptions not allowed (@.securityContext.windowsOptions)"]
 - case: in a container

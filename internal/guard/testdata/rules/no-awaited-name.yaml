@@ -1,12 +1,12 @@
 pass:
-- case: names that nobody waits for
+- case: unreferenced names
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: app-env}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: portal-extra}}
   neighbours:
     workloads: [{kind: Deployment, name: portal, refers: [[Secret, portal-extra], [ConfigMap, app-env]]}]
 fail:
-- case: objects that somebody else's pods would read
+- case: objects referenced by foreign pods
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: portal-extra}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: overrides}}

@@ -3,7 +3,7 @@ pass:
   pod:
     nodeSelector: {disk: ssd, kubernetes.io/role: worker, node-role.kubernetes.io/worker: ""}
     tolerations: [{key: dedicated, operator: Exists}, {key: gpu, value: "true"}]
-- case: away from control-plane nodes
+- case: excluding control-plane nodes
   pod:
     affinity:
       nodeAffinity:
@@ -29,7 +29,7 @@ fail:
   - "placement on control-plane nodes not allowed (@.nodeSelector[kops.k8s.io/kops-controller-pki])"
   - "placement on control-plane nodes not allowed (@.nodeSelector[minikube.k8s.io/primary])"
   - "placement on control-plane nodes not allowed (@.nodeSelector[node.kubernetes.io/exclude-from-external-load-balancers])"
-- case: away from all others
+- case: excluding workers
   pod:
     affinity:
       nodeAffinity:

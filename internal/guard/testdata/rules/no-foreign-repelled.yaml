@@ -1,5 +1,5 @@
 pass:
-- case: nobody else has such pods
+- case: no matching foreign pods
   pod:
     affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, labelSelector: {matchLabels: {app: app}}}]}}
   neighbours:

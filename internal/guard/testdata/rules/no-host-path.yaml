@@ -1,5 +1,5 @@
 pass:
-- case: null says nothing
+- case: null is unset
   pod: {volumes: [{name: a, hostPath: null}]}
 fail:
 - case: a directory

@@ -1,5 +1,5 @@
 pass:
-- case: other marks
+- case: other labels and annotations
   objects:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {example.org/note: x, pv.kubernetes.io/note: x}}}
 - case: a restart when its content changes, metrics, dashboards
@@ -11,7 +11,7 @@ pass:
 - case: the cluster's own
   objects:
   - {apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {managedBy: kubernetes.io/job-controller, template: {spec: {restartPolicy: Never, containers: [{name: c, image: x}]}}}}
-- case: a claim with marks that make no volume
+- case: ordinary PVC metadata
   objects:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -21,7 +21,7 @@ pass:
       annotations: {note: x, helm.sh/resource-policy: keep, volume.beta.kubernetes.io/storage-class: fast}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 fail:
-- case: a volume of a driver's, whichever it is
+- case: storage driver annotations
   objects:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -32,7 +32,6 @@ fail:
   - "PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.annotations[nfs.io/storage-path])"
   - "PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.annotations[snapshot.alpha.kubernetes.io/snapshot])"
   - "PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.annotations[trident.netapp.io/cloneFromPVC])"
-  - "PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.labels[example.org/from])"
 - case: a network by the name of false
   template: {annotations: {k8s.v1.cni.cncf.io/networks: "false", networking.gke.io/interfaces: "[]", seccomp-profile.kubernetes.cri-o.io: unconfined}}
   want:
@@ -46,22 +45,22 @@ fail:
   - "imports Secrets from an external store, bypassing the guardrails (@.annotations[operator.1password.io/item-path])"
   - "exposes the addon to other clusters, bypassing the guardrails (@.annotations[skupper.io/proxy])"
   - "injects containers, volumes or variables into pods, bypassing the guardrails (@.labels[istio.io/rev])"
-- case: a Job for somebody else
+- case: a Job managed by another controller
   objects:
   - {apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {managedBy: kueue.x-k8s.io/multikueue, template: {spec: {restartPolicy: Never, containers: [{name: c, image: x}]}}}}
   want: ["Job/a: hands the Job to another controller, bypassing the guardrails (spec.managedBy)"]
-- case: a copy of somebody's Secret
+- case: replication
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: a, annotations: {reflector.v1.k8s.emberstack.com/reflects: kube-system/admin}}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {replicator.v1.mittwald.de/replicate-from: x/y}}}
   want:
   - "Secret/a: copies data between namespaces, bypassing the guardrails (metadata.annotations[reflector.v1.k8s.emberstack.com/reflects])"
   - "ConfigMap/a: copies data between namespaces, bypassing the guardrails (metadata.annotations[replicator.v1.mittwald.de/replicate-from])"
-- case: a clone of somebody's volume
+- case: a clone request
   objects:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a, annotations: {k8s.io/CloneRequest: x/y}}}
   want: ["PersistentVolumeClaim/a: may clone or bind an existing volume, bypassing the guardrails (metadata.annotations[k8s.io/CloneRequest])"]
-- case: a name for the world
+- case: external DNS
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: a, annotations: {external-dns.alpha.kubernetes.io/hostname: example.org}}, spec: {ports: [{port: 80}]}}
   want: ["Service/a: publishes the Service, bypassing the guardrails (metadata.annotations[external-dns.alpha.kubernetes.io/hostname])"]
@@ -82,7 +81,7 @@ fail:
   - "Service/a: publishes the Service, bypassing the guardrails (metadata.annotations[service.cilium.io/global])"
   - "Service/a: publishes the Service, bypassing the guardrails (metadata.annotations[tailscale.com/expose])"
   - "Service/a: publishes the Service, bypassing the guardrails (metadata.labels[mirror.linkerd.io/exported])"
-- case: an account to sign in with
+- case: an OAuth client
   objects:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: a, annotations: {serviceaccounts.openshift.io/oauth-redirecturi.x: "https://example.org"}}}
   want: ["ServiceAccount/a: makes the ServiceAccount an OAuth client, bypassing the guardrails (metadata.annotations[serviceaccounts.openshift.io/oauth-redirecturi.x])"]

@@ -8,7 +8,7 @@ fail:
   objects:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: x, uid: z}]}}
   want: ["ConfigMap/a: ownerReferences not allowed (metadata.ownerReferences)"]
-- case: one that is no list
+- case: one that is not a list
   objects:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, ownerReferences: {uid: x}}}
   want: ["ConfigMap/a: ownerReferences not allowed (metadata.ownerReferences)"]

@@ -1,5 +1,5 @@
 pass:
-- case: nothing said
+- case: unset
   objects:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, uid: "", resourceVersion: null, managedFields: []}}
 fail:

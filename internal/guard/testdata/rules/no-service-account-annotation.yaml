@@ -3,7 +3,7 @@ pass:
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: a, annotations: {kubernetes.io/description: x}}}
 fail:
-- case: an account's token is asked for
+- case: token annotations
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: a, annotations: {kubernetes.io/service-account.name: default, kubernetes.io/service-account.uid: x}}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {kubernetes.io/service-account.name: ""}}}
@@ -11,7 +11,7 @@ fail:
   - "Secret/a: annotation not allowed (metadata.annotations[kubernetes.io/service-account.name])"
   - "Secret/a: annotation not allowed (metadata.annotations[kubernetes.io/service-account.uid])"
   - "ConfigMap/a: annotation not allowed (metadata.annotations[kubernetes.io/service-account.name])"
-- case: beside an annotation that is no string
+- case: beside an annotation that is not a string
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: a, annotations: {x: 1, kubernetes.io/service-account.name: default}}}
   want: ["Secret/a: annotation not allowed (metadata.annotations[kubernetes.io/service-account.name])"]

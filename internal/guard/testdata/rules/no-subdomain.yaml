@@ -2,7 +2,7 @@ pass:
 - case: none, and a host name alone
   pod: {subdomain: "", hostname: h, setHostnameAsFQDN: true, hostnameOverride: a.example}
 fail:
-- case: one that makes a name that others mean
+- case: a name that shadows another
   pod: {hostname: zaentrum, subdomain: localhost}
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {clusterIP: None, selector: {app: app}, ports: [{port: 80}]}}

@@ -17,7 +17,7 @@ fail:
   want:
   - "AppArmor profile must be runtime/default or localhost/… (@.annotations[container.apparmor.security.beta.kubernetes.io/app])"
   - "AppArmor profile must be runtime/default or localhost/… (@.annotations[container.apparmor.security.beta.kubernetes.io/b])"
-- case: a profile of the node that is none
+- case: a local profile named unconfined
   container: {securityContext: {appArmorProfile: {type: Localhost, localhostProfile: unconfined}}}
   want: ["AppArmor profile must not be unconfined (@.securityContext.appArmorProfile.localhostProfile)"]
 - case: the same in a namespace of profiles, and by annotation

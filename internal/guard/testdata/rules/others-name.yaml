@@ -8,6 +8,14 @@ pass:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: pull}}
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: kubernetes}}
 fail:
+- case: service links that shadow the API server
+  objects:
+  - {apiVersion: v1, kind: Service, metadata: {name: kubernetes-service}}
+  - {apiVersion: v1, kind: Service, metadata: {name: kubernetes-port-443-tcp}}
+  - {apiVersion: v1, kind: Service, metadata: {name: kubernetes-dashboard}}
+  want:
+  - "Service/kubernetes-service: name is reserved for Kubernetes: its service links would overwrite KUBERNETES_* variables (metadata.name)"
+  - "Service/kubernetes-port-443-tcp: name is reserved for Kubernetes: its service links would overwrite KUBERNETES_* variables (metadata.name)"
 - case: records of a release
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: sh.helm.release.v1.zaentrum.v99}}
@@ -19,7 +27,7 @@ fail:
   - "ConfigMap/sh.helm.release.v1.zaentrum.v99: name is reserved for Helm release records (metadata.name)"
   - "Secret/a: label is reserved for Helm release records (metadata.labels.owner)"
   - "ConfigMap/b: label is reserved for Helm release records (metadata.labels.OWNER)"
-- case: what the cluster has in each namespace
+- case: built-in objects
   objects:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: default}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: kube-root-ca.crt}}
@@ -32,7 +40,7 @@ fail:
   - "ConfigMap/openshift-service-ca.crt: name is reserved for Kubernetes (metadata.name)"
   - "Service/kubernetes: name is reserved for Kubernetes (metadata.name)"
   - "Service/localhost: name is reserved for the loopback address (metadata.name)"
-- case: what the platform hands to addons
+- case: platform objects
   facts: {mediaClaim: media, eventsTLSSecret: kafka-client, imagePullSecrets: [pull]}
   objects:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: media}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}

@@ -20,7 +20,7 @@ pass:
     kind: Deployment
     metadata: {name: web}
     spec: {selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: x}]}}}
-- case: preferred, which keeps nobody away
+- case: preferred anti-affinity
   pod:
     affinity:
       podAntiAffinity:
@@ -54,7 +54,7 @@ fail:
   - "must require a label that only the addon's own pods have (@.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[1].labelSelector)"
   - "must require a label that only the addon's own pods have (@.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[2].labelSelector)"
   - "must require a label that only the addon's own pods have (@.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[3].labelSelector)"
-- case: by what all of the platform's have
+- case: by a shared label
   objects:
   - apiVersion: apps/v1
     kind: Deployment

@@ -5,7 +5,7 @@ pass:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}}
   pod: {volumes: [{name: a, persistentVolumeClaim: {claimName: data}}, {name: b, persistentVolumeClaim: {claimName: media, readOnly: true}}]}
 fail:
-- case: somebody else's
+- case: a foreign object
   facts: {mediaClaim: media}
   pod: {volumes: [{name: a, persistentVolumeClaim: {claimName: postgres-data}}, {name: b, persistentVolumeClaim: {}}]}
   want:

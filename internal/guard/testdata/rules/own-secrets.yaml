@@ -3,7 +3,7 @@ pass:
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: own}}
   container: {env: [{name: A, valueFrom: {secretKeyRef: {name: own, key: a}}}], envFrom: [{secretRef: {name: own}}]}
-- case: handed over
+- case: provided by the platform
   facts: {eventsTLSSecret: events, imagePullSecrets: [regcred, other]}
   pod:
     imagePullSecrets: [{name: regcred}, {name: other}]

@@ -8,7 +8,7 @@ pass:
 - case: none
   pod: {serviceAccountName: "", serviceAccount: null}
 fail:
-- case: somebody else's
+- case: a foreign object
   pod: {serviceAccountName: zaentrum-operator}
   want: ["ServiceAccount zaentrum-operator is not rendered by the chart (@.serviceAccountName)"]
 - case: by the older name

@@ -7,7 +7,7 @@ fail:
 - case: by tag
   container: {image: "registry.example.org:5000/app:1.2", resources: {requests: {cpu: 1m}}}
   want: ["the image has no digest (@.image)"]
-- case: a digest that is none
+- case: an invalid digest
   container: {image: "app:1.2@sha256:zz", resources: {requests: {cpu: 1m}}}
   want: ["the image digest is invalid (@.image)"]
 - case: latest

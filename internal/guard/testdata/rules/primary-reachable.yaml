@@ -2,7 +2,7 @@ pass:
 - case: another Service
   objects: [{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {clusterIP: None, ports: [{port: 80}]}}]
 fail:
-- case: headless, and of nothing
+- case: headless, without a selector
   bare: true
   objects: [{apiVersion: v1, kind: Service, metadata: {name: app}, spec: {clusterIP: None, ports: [{port: 80}]}}]
   want:

@@ -1,5 +1,5 @@
 pass:
-- case: requests, or limits, which stand for them
+- case: requests or limits
   container: {image: "x@sha256:0000000000000000000000000000000000000000000000000000000000000000", resources: {requests: {cpu: 1m}}}
 - case: limits
   container: {image: "x@sha256:0000000000000000000000000000000000000000000000000000000000000000", resources: {limits: {memory: 1Mi}}}

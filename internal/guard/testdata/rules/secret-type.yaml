@@ -22,7 +22,7 @@ fail:
   - "Secret/c: Secret type not allowed (type)"
   - "Secret/d: Secret type not allowed (type)"
   - "Secret/e: Secret type not allowed (type)"
-- case: one that is no string
+- case: one that is not a string
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: a}, type: [kubernetes.io/service-account-token]}
   want: ["Secret/a: Secret type not allowed (type)"]

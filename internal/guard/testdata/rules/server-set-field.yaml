@@ -1,5 +1,5 @@
 pass:
-- case: nothing said
+- case: unset
   objects:
   - {apiVersion: apps/v1, kind: Deployment, metadata: {name: a, creationTimestamp: null}, status: {}}
 fail:

@@ -1,11 +1,11 @@
 pass:
-- case: rendered, or handed over
+- case: rendered, or provided by the platform
   facts: {imagePullSecrets: [regcred], eventsTLSSecret: events}
   objects:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: a}, secrets: [{name: own}, {name: events}], imagePullSecrets: [{name: own}, {name: regcred}]}
   - {apiVersion: v1, kind: Secret, metadata: {name: own}}
 fail:
-- case: somebody else's
+- case: a foreign object
   objects:
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: a}, secrets: [{name: portal-db}, {}], imagePullSecrets: [{name: regcred}]}
   want:

@@ -5,7 +5,7 @@ pass:
   - {apiVersion: v1, kind: Service, metadata: {name: b}, spec: {selector: {zaentrum.io/component: app}}}
   - {apiVersion: v1, kind: Service, metadata: {name: d}}
 fail:
-- case: labels of nobody here
+- case: unmatched labels
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {selector: {app: portal-api}}}
   - {apiVersion: v1, kind: Service, metadata: {name: b}, spec: {selector: {app: app, tier: web}}}

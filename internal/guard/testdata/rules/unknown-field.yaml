@@ -5,7 +5,7 @@ fail:
 - case: a misspelt one
   pod: {hostnetwork: true, HostNetwork: true}
   want: ["unknown field: did you mean hostNetwork? (@.HostNetwork)", "unknown field: did you mean hostNetwork? (@.hostnetwork)"]
-- case: letters that changed places
+- case: swapped letters
   objects:
   - {apiVersion: apps/v1, kind: Deployment, metadata: {name: a}, spec: {replcias: 1, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {securityContext: {runAsNonRoot: true}, contianers: [{}], containers: [{name: a, image: x}]}}}}
   want:

@@ -1,4 +1,4 @@
-# Each object here is judged by an API server, too.
+# Each object here is also sent to an API server.
 pass:
 - case: Secrets with the keys of their type
   objects:
@@ -19,7 +19,7 @@ pass:
 - case: claims
   objects:
   - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 0.5Gi}}}}
-- case: workloads of few words
+- case: minimal workloads
   objects:
   - {apiVersion: apps/v1, kind: Deployment, metadata: {name: a}, spec: {selector: {matchLabels: {app: a}}, template: {metadata: {labels: {app: a, x: z}}, spec: {containers: [{name: c, image: x}]}}}}
   - {apiVersion: apps/v1, kind: Deployment, metadata: {name: b}, spec: {selector: {matchLabels: {zaentrum.io/component: b, zaentrum.io/addon: app}}, template: {spec: {containers: [{name: c, image: x}]}}}}
@@ -50,7 +50,7 @@ fail:
   - "Deployment/a: missing (spec)"
   - "Job/a: missing (spec.template)"
   - "Job/a: must be Never or OnFailure in a Job (spec.template.spec.restartPolicy)"
-- case: marks that are none
+- case: invalid labels and annotations
   objects:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {"a b": x, app: "x y", example.org/: x}, annotations: {"a b": x}}}
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: b, labels: {app: this-value-is-longer-than-the-sixty-three-characters-which-a-label-takes}}}
@@ -299,7 +299,7 @@ fail:
   - "must be a relative path that does not start with .. or contain a .. segment (@.volumes[4].projected.sources[1].serviceAccountToken.path)"
   - "duplicate file path (@.volumes[4].projected.sources[3].configMap.items[0].path)"
   also: {own-config-maps: ["ConfigMap x is not rendered by the chart (@.volumes[1].configMap.name)", "ConfigMap x is not rendered by the chart (@.volumes[4].projected.sources[3].configMap.name)"], own-secrets: ["Secret x is not rendered by the chart (@.volumes[4].projected.sources[2].secret.name)"]}
-- case: what else a pod says
+- case: other pod fields
   pod:
     dnsPolicy: None
     hostname: A

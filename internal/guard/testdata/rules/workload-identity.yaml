@@ -1,5 +1,5 @@
 pass:
-- case: other marks
+- case: other labels and annotations
   objects: [{apiVersion: v1, kind: ServiceAccount, metadata: {name: a, annotations: {example.org/role-arn: x}, labels: {iam.gke.io: x}}}]
 fail:
 - case: on an account

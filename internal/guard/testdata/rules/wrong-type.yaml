@@ -10,7 +10,7 @@ pass:
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: a}, data: {key: c2VjcmV0}}
 fail:
-- case: labels and annotations that are no strings
+- case: labels and annotations that are not strings
   objects:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {a: 1, b: true, c: null, d: {}, e: fine}, annotations: {on: off, x/y: 1.0}}}
   want:
@@ -46,7 +46,7 @@ fail:
   - "wrong type, must be an object (@.tolerations[0])"
   - "wrong type, must be an object (@.tolerations[1])"
   - "wrong type, must be an object (@.volumes[0])"
-- case: values that are no string, quantity, port, text in base64 or time
+- case: invalid strings, quantities, ports, base64 and times
   objects:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: a, creationTimestamp: yesterday}, data: {port: 8080, empty: null}, binaryData: {x: "?"}}
   - {apiVersion: v1, kind: Secret, metadata: {name: a}, data: {key: "not base64"}, stringData: {n: 5}}
@@ -62,6 +62,6 @@ fail:
   - "PersistentVolumeClaim/a: wrong type, must be a quantity (spec.resources.requests.storage)"
   - "Service/a: wrong type, must be an integer or a string (spec.ports[0].targetPort)"
   also: {server-set-field: ["ConfigMap/a: is set by the cluster, not by a chart (metadata.creationTimestamp)"]}
-- case: environment that is no string
+- case: environment that is not a string
   container: {env: [{name: A, value: 1}, {name: B, value: true}]}
   want: ["wrong type, must be a string (@.env[0].value)", "wrong type, must be a string (@.env[1].value)"]
