@@ -6,6 +6,7 @@ import (
 	"io"
 	"math"
 	"math/big"
+	"reflect"
 	"strconv"
 	"strings"
 
@@ -16,6 +17,7 @@ import (
 type DecodeError struct {
 	Line int // 1-based line in the decoded text; 0 when unknown
 	What string
+	Key  string // the duplicate key, if any; it may derive from a secret
 }
 
 // Error implements error.
@@ -69,10 +71,10 @@ func syntaxError(err error) *DecodeError {
 
 func convert(n *yaml.Node, depth int, budget *int) (any, error) {
 	if depth > maxDepth {
-		return nil, &DecodeError{n.Line, fmt.Sprintf("nested deeper than %d levels", maxDepth)}
+		return nil, &DecodeError{Line: n.Line, What: fmt.Sprintf("nested deeper than %d levels", maxDepth)}
 	}
 	if *budget--; *budget < 0 {
-		return nil, &DecodeError{n.Line, "too many alias expansions"}
+		return nil, &DecodeError{Line: n.Line, What: "too many alias expansions"}
 	}
 	switch n.Kind {
 	case yaml.DocumentNode:
@@ -114,25 +116,25 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 			key = key.Alias
 		}
 		if key.Kind != yaml.ScalarNode {
-			return nil, &DecodeError{key.Line, "map key is not a string"}
+			return nil, &DecodeError{Line: key.Line, What: "map key is not a string"}
 		}
 		if key.Tag == "!!merge" {
 			if first, dup := lines[mergeKey]; dup {
-				return nil, &DecodeError{key.Line, fmt.Sprintf("duplicate key, first set on line %d", first)}
+				return nil, &DecodeError{Line: key.Line, What: fmt.Sprintf("duplicate key, first set on line %d", first)}
 			}
 			lines[mergeKey] = key.Line
 			merges = append(merges, value)
 			continue
 		}
-		if first, dup := lines[key.Value]; dup {
-			return nil, &DecodeError{key.Line, fmt.Sprintf("duplicate key, first set on line %d", first)}
-		}
-		lines[key.Value] = key.Line
 		v, err := convert(value, depth+1, budget)
 		if err != nil {
 			return nil, err
 		}
-		out[key.Value] = v
+		if first, dup := lines[key.Value]; !dup {
+			lines[key.Value], out[key.Value] = key.Line, v
+		} else if !reflect.DeepEqual(out[key.Value], v) {
+			return nil, &DecodeError{Line: key.Line, What: fmt.Sprintf("duplicate key, first set on line %d", first), Key: key.Value}
+		}
 	}
 	for _, m := range merges {
 		if err := merge(out, m, depth, budget); err != nil {
@@ -155,7 +157,7 @@ func merge(out map[string]any, n *yaml.Node, depth int, budget *int) error {
 	for _, item := range list {
 		m, ok := item.(map[string]any)
 		if !ok {
-			return &DecodeError{n.Line, "merge value is not a map"}
+			return &DecodeError{Line: n.Line, What: "merge value is not a map"}
 		}
 		for k, v := range m {
 			if _, set := out[k]; !set {
@@ -182,7 +184,7 @@ func convertScalar(n *yaml.Node) (any, error) {
 	case "!!bool":
 		var b bool
 		if err := n.Decode(&b); err != nil {
-			return nil, &DecodeError{n.Line, "not a boolean"}
+			return nil, &DecodeError{Line: n.Line, What: "not a boolean"}
 		}
 		return b, nil
 	case "!!int":
@@ -190,14 +192,14 @@ func convertScalar(n *yaml.Node) (any, error) {
 	case "!!float":
 		var f float64
 		if err := n.Decode(&f); err != nil {
-			return nil, &DecodeError{n.Line, "not a number"}
+			return nil, &DecodeError{Line: n.Line, What: "not a number"}
 		}
 		if math.IsInf(f, 0) || math.IsNaN(f) {
-			return nil, &DecodeError{n.Line, "number cannot be represented in JSON"}
+			return nil, &DecodeError{Line: n.Line, What: "number cannot be represented in JSON"}
 		}
 		return f, nil
 	case "!!binary":
-		return nil, &DecodeError{n.Line, "binary values are not supported: write base64 text"}
+		return nil, &DecodeError{Line: n.Line, What: "binary values are not supported: write base64 text"}
 	default: // strings, timestamps and custom tags
 		return n.Value, nil
 	}
@@ -218,5 +220,5 @@ func convertInt(n *yaml.Node) (any, error) {
 			return f, nil
 		}
 	}
-	return nil, &DecodeError{n.Line, "number cannot be represented in JSON"}
+	return nil, &DecodeError{Line: n.Line, What: "number cannot be represented in JSON"}
 }

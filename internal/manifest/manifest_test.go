@@ -160,3 +160,16 @@ func TestApplyOrder(t *testing.T) {
 		t.Error(d)
 	}
 }
+
+// Splitting must never reject a stream that is valid YAML.
+func FuzzDecodeRendered(f *testing.F) {
+	for _, s := range []string{"a: b\n---c: d", "---\n---\n", "  a: b\n  c: d\n", "a: |\n  b", "\n\n--- # c\na: [", "%YAML 1.1\n---\na: b"} {
+		f.Add(s)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		_, err := DecodeRendered(text)
+		if _, plain := Decode([]byte(text)); plain == nil && err != nil {
+			t.Errorf("valid YAML was rejected: %v", err)
+		}
+	})
+}

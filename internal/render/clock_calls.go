@@ -10,17 +10,20 @@ import (
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
-	"zaentrum.io/zae/internal/chart"
+	layers "zaentrum.io/zae/internal/values"
 )
 
 // clockFunctions read the clock. Comparing two consecutive renders can miss them.
 var clockFunctions = []string{"ago", "now"}
 
 // TimeDependent returns sorted "file:line: …" warnings for clock calls, including those in string literals for tpl. It
-// skips templates that do not parse, which Render reports.
-func TimeDependent(c *chart.Chart) []string {
+// skips disabled subcharts and templates that do not parse.
+func TimeDependent(in Input) []string {
 	var found []clockCall
-	h := c.Helm()
+	h := cloneChart(in.Chart.Helm())
+	if prepareValues(h, layers.CloneTree(in.Values)) != nil {
+		return nil // Render reports the error
+	}
 	findClockCalls(h, h.Name()+"/", &found)
 	slices.SortFunc(found, func(a, b clockCall) int {
 		return cmp.Or(cmp.Compare(a.file, b.file), cmp.Compare(a.line, b.line), cmp.Compare(a.function, b.function))

@@ -123,10 +123,18 @@ func TestTimeDependent(t *testing.T) {
 		"templates/tpl.yaml:2: the template calls ago, " + what,
 		"templates/tpl.yaml:2: the template calls now, " + what,
 	}
-	if d := cmp.Diff(want, TimeDependent(c)); d != "" {
+	if d := cmp.Diff(want, TimeDependent(inputOf(c, nil))); d != "" {
 		t.Error(d)
 	}
-	if got := TimeDependent(chartOf(t, exampleChart("templates/a.yaml", strings.Repeat("{{ now }}\n", 300)))); len(got) != maxDifferences+1 {
+	if got := TimeDependent(inputOf(chartOf(t, exampleChart("templates/a.yaml", strings.Repeat("{{ now }}\n", 300))), nil)); len(got) != maxDifferences+1 {
 		t.Errorf("%d messages", len(got))
+	}
+}
+
+func TestTimeDependent_SkipsDisabledSubcharts(t *testing.T) {
+	c := chartOf(t, withSubcharts("charts/db/templates/a.yaml", "a: {{ now }}"))
+	got := TimeDependent(inputOf(c, map[string]any{"replica": map[string]any{"enabled": false}}))
+	if len(got) != 1 || !strings.HasPrefix(got[0], "charts/db/") {
+		t.Errorf("got %q, want one warning for db", got)
 	}
 }

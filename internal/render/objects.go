@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,7 +18,7 @@ const (
 )
 
 // decodeObjects decodes the engine's output, keyed by template name.
-func decodeObjects(ctx context.Context, chartName string, files map[string]string) (manifest.Set, []string) {
+func decodeObjects(ctx context.Context, in Input, files map[string]string) (manifest.Set, []string) {
 	set := manifest.Set{}
 	var errs []string
 	for _, name := range slices.Sorted(maps.Keys(files)) {
@@ -27,10 +28,10 @@ func decodeObjects(ctx context.Context, chartName string, files map[string]strin
 		if strings.HasSuffix(name, notesSuffix) || strings.TrimSpace(files[name]) == "" {
 			continue
 		}
-		source := strings.TrimPrefix(name, chartName+"/")
-		docs, err := manifest.Decode([]byte(files[name]))
+		source := strings.TrimPrefix(name, in.Chart.Helm().Name()+"/")
+		docs, err := manifest.DecodeRendered(files[name])
 		if err != nil {
-			errs = append(errs, printable(source)+": "+inOutput(err))
+			errs = append(errs, printable(source)+": "+describeYAMLError(err, in))
 			continue
 		}
 		for _, doc := range docs {
@@ -47,51 +48,40 @@ func decodeObjects(ctx context.Context, chartName string, files map[string]strin
 	return set, nil
 }
 
-// inOutput makes clear that the line number refers to the output, not the template.
-func inOutput(err error) string {
+// describeYAMLError makes clear that the line number refers to the output, not the template. It names a duplicate key
+// only if the key is written in the templates or values, because a computed key may derive from a secret.
+func describeYAMLError(err error, in Input) string {
 	var d *manifest.DecodeError
-	if errors.As(err, &d) && d.Line > 0 {
-		return fmt.Sprintf("line %d of its output: %s", d.Line, d.What)
+	if !errors.As(err, &d) || d.Line == 0 {
+		return err.Error()
 	}
-	return err.Error()
+	message := d.What
+	if d.Key != "" && (in.Verbatim || isTemplateKey(in, d.Key) || hasKey(in.Values, d.Key)) {
+		message = strings.Replace(message, "key", fmt.Sprintf("key %q", truncate(d.Key)), 1)
+	}
+	return fmt.Sprintf("line %d of its output: %s", d.Line, message)
 }
 
-// notAnObject is a rendered document that cannot be one.
-type notAnObject string
+func isTemplateKey(in Input, key string) bool {
+	pattern, err := regexp.Compile(`(^|[\s{,"'])` + regexp.QuoteMeta(key) + `["']?:`)
+	return err == nil && slices.ContainsFunc(Sources(in.Chart), func(s Source) bool { return pattern.MatchString(s.Text) })
+}
 
-func (e notAnObject) Error() string { return string(e) }
-
-// onlyItems refuses a List that says anything else, which would be lost. What a cluster writes, without meaning, is fine.
-func onlyItems(tree map[string]any) error {
-	if v := tree["apiVersion"]; v != nil && v != "v1" {
-		return notAnObject("a List (apiVersion) that is not of v1")
-	}
-	for _, k := range slices.Sorted(maps.Keys(tree)) {
-		switch v := tree[k].(type) {
-		case nil:
-		case map[string]any:
-			if k != "metadata" {
-				return notAnObject("a List with a field besides items, which counts for nothing")
-			}
-			for _, item := range v {
-				if item != nil && item != "" {
-					return notAnObject("a List with metadata of its own, which counts for nothing (metadata)")
-				}
-			}
-		default:
-			if k != "apiVersion" && k != "kind" && k != "items" {
-				return notAnObject("a List with a field besides items, which counts for nothing")
-			}
+// hasKey reports whether any map in v has the key.
+func hasKey(v any, key string) bool {
+	for k, item := range asMap(v) {
+		if k == key || hasKey(item, key) {
+			return true
 		}
 	}
-	return nil
+	return slices.ContainsFunc(asList(v), func(item any) bool { return hasKey(item, key) })
 }
 
 // appendObjects appends doc, or its items if it is a List. It skips test hooks.
 func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, error) {
 	tree, ok := doc.(map[string]any)
 	if !ok {
-		return set, notAnObject("a document that is not an object")
+		return set, errors.New("a document that is not an object")
 	}
 	if isTestHook(tree) {
 		return set, nil
@@ -99,26 +89,29 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 	if tree["kind"] != "List" {
 		return append(set, manifest.Object{Source: source, Tree: tree}), nil
 	}
-	if err := onlyItems(tree); err != nil {
-		return set, err
+	if v := tree["apiVersion"]; v != nil && v != "v1" {
+		return set, errors.New("a List must have apiVersion v1")
+	}
+	for key, v := range tree {
+		if v != nil && !slices.Contains([]string{"apiVersion", "kind", "metadata", "items"}, key) {
+			return set, errors.New("a List has an unknown field")
+		}
 	}
 	items, ok := tree["items"].([]any)
 	if !ok && tree["items"] != nil {
-		return set, notAnObject("List items must be a list")
+		return set, errors.New("the items of a List must be a list")
 	}
 	for _, item := range items {
 		var err error
 		if set, err = appendObjects(set, source, item); err != nil {
-			return set, notAnObject("a List item is not an object")
+			return set, errors.New("a List item is not an object")
 		}
 	}
 	return set, nil
 }
 
 func isTestHook(tree map[string]any) bool {
-	metadata, _ := tree["metadata"].(map[string]any)
-	annotations, _ := metadata["annotations"].(map[string]any)
-	hooks, _ := annotations[hookAnnotation].(string)
+	hooks, _ := asMap(lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
 	for _, hook := range strings.Split(hooks, ",") {
 		switch strings.ToLower(strings.TrimSpace(hook)) {
 		case "test", "test-success":

@@ -41,21 +41,33 @@ type Input struct {
 	// Verbatim appends the original message to template errors. It can quote any value, so set it only when the values
 	// hold no secrets.
 	Verbatim bool
+	// Warn, if set, receives the warnings of a successful Render before it returns.
+	Warn func([]string)
 }
 
 // Render returns a chart's objects, or sorted errors that contain no template output unless in.Verbatim is set.
 //
-// Objects are ordered by file name and then by document. Lists are expanded; notes, partials and test hooks are
-// skipped. If ctx is canceled, Render returns while the templates finish in the background.
+// Objects are ordered by file name and then by document. Lists are expanded and objects normalized; notes, partials
+// and test hooks are skipped. If ctx is canceled, Render returns while the templates finish in the background.
 func Render(ctx context.Context, in Input) (manifest.Set, []string) {
-	values := layers.CloneTree(in.Values) // the goroutine may outlive this call
-	return runDetached(ctx, func() (manifest.Set, []string) {
-		h, files, errs := renderFiles(in, values)
+	in.Values = layers.CloneTree(in.Values) // the goroutine may outlive this call
+	var warnings []string
+	set, errs := runDetached(ctx, func() (manifest.Set, []string) {
+		out, errs := renderFiles(in)
 		if len(errs) > 0 {
 			return nil, errs
 		}
-		return decodeObjects(ctx, h.Name(), files)
+		set, errs := decodeObjects(ctx, in, out.files)
+		warnings = out.warnings
+		for _, o := range set {
+			warnings = append(warnings, normalize(o)...)
+		}
+		return set, errs
 	})
+	if len(errs) == 0 && in.Warn != nil {
+		in.Warn(warnings)
+	}
+	return set, errs
 }
 
 // Text is the raw output of one template.
@@ -63,14 +75,14 @@ type Text struct{ File, Text string }
 
 // Texts is like Render but returns the raw output, which need not be YAML. It may contain secrets: never print it.
 func Texts(ctx context.Context, in Input) ([]Text, []string) {
-	values := layers.CloneTree(in.Values)
+	in.Values = layers.CloneTree(in.Values)
 	return runDetached(ctx, func() ([]Text, []string) {
-		h, files, errs := renderFiles(in, values)
-		var out []Text
-		for _, name := range slices.Sorted(maps.Keys(files)) {
-			out = append(out, Text{strings.TrimPrefix(name, h.Name()+"/"), files[name]})
+		out, errs := renderFiles(in)
+		var texts []Text
+		for _, name := range slices.Sorted(maps.Keys(out.files)) {
+			texts = append(texts, Text{strings.TrimPrefix(name, out.chart.Name()+"/"), out.files[name]})
 		}
-		return out, errs
+		return texts, errs
 	})
 }
 
@@ -111,33 +123,29 @@ func contextError(ctx context.Context) string {
 }
 
 // renderFiles renders all templates and enforces the output limit.
-func renderFiles(in Input, values map[string]any) (*helmchart.Chart, map[string]string, []string) {
-	h := cloneChart(in.Chart.Helm())
-	files, err := execute(h, in.Name, in.Namespace, values)
+func renderFiles(in Input) (output, []string) {
+	out := executeWithNumbers(in)
 	switch {
-	case err != nil && in.Verbatim:
-		return h, nil, []string{verbatimError(err, h)}
-	case err != nil:
-		return h, nil, []string{errorLocation(err, h)}
+	case out.err != nil && in.Verbatim:
+		return output{}, []string{verbatimError(out.err, out.chart)}
+	case out.err != nil:
+		return output{}, []string{errorLocation(out.err, out.chart)}
 	}
 	size := 0
-	for _, text := range files {
+	for _, text := range out.files {
 		size += len(text)
 	}
 	if size > maxOutput {
-		return h, nil, []string{fmt.Sprintf("the templates render %d bytes, the limit is %d", size, maxOutput)}
+		return output{}, []string{fmt.Sprintf("the templates render %d bytes, the limit is %d", size, maxOutput)}
 	}
-	if errs := findRenderedErrors(files, h, values); len(errs) > 0 {
-		return h, nil, errs
+	if errs := findRenderedErrors(out.files, out.chart, out.values); len(errs) > 0 {
+		return output{}, errs
 	}
-	return h, files, nil
+	return out, nil
 }
 
-// execute runs Helm's engine. It modifies h and values.
+// execute runs Helm's engine. Templates can modify values.
 func execute(h *helmchart.Chart, name, namespace string, values map[string]any) (map[string]string, error) {
-	if err := prepareValues(h, values); err != nil {
-		return nil, err
-	}
 	return engine.Engine{}.Render(h, chartutil.Values{
 		"Chart":        h.Metadata,
 		"Capabilities": capabilities(),

@@ -10,7 +10,7 @@ import (
 
 // renderedErrors identifies Helm functions that return their error message instead of failing. The message then ends
 // up in an object and may quote the input.
-var renderedErrors = []struct{ words, functions string }{
+var renderedErrors = []struct{ message, functions string }{
 	{"illegal base64 data at input byte", "b64dec"},
 	{"illegal base32 data at input byte", "b32dec"},
 	{"error converting YAML to JSON", "fromYaml or fromYamlArray"},
@@ -25,13 +25,13 @@ func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[
 	var out []string
 	reported := map[string]bool{}
 	for _, e := range renderedErrors {
-		checked, forms := false, withBase64(e.words)
+		checked, forms := false, withBase64(e.message)
 		for name, text := range files {
 			contains := func(form string) bool { return strings.Contains(text, form) }
 			if reported[name] || !slices.ContainsFunc(forms, contains) || strings.HasSuffix(name, notesSuffix) {
 				continue
 			}
-			if !checked && (chartContains(h, e.words) || valuesContain(values, e.words)) {
+			if !checked && (chartContains(h, e.message) || valuesContain(values, e.message)) {
 				break
 			}
 			checked, reported[name] = true, true
@@ -43,12 +43,12 @@ func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[
 	return out
 }
 
-// withBase64 returns words and the substrings that identify it in base64 data, at each of the three alignments.
+// withBase64 returns message and the substrings that identify it in base64 data, at each of the three alignments.
 func withBase64(message string) []string {
 	forms := []string{message}
 	for pad := range 3 {
 		text := base64.StdEncoding.EncodeToString([]byte(strings.Repeat("x", pad) + message))
-		forms = append(forms, text[4:len(text)-4])
+		forms = append(forms, text[(pad*8+5)/6:(pad+len(message))*8/6]) // drop characters shared with adjacent bytes
 	}
 	return forms
 }

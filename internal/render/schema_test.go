@@ -84,27 +84,6 @@ func rebase(v any) {
 	}
 }
 
-func hasKey(v any, key string) bool {
-	switch v := v.(type) {
-	case map[string]any:
-		if _, exists := v[key]; exists {
-			return true
-		}
-		for _, item := range v {
-			if hasKey(item, key) {
-				return true
-			}
-		}
-	case []any:
-		for _, item := range v {
-			if hasKey(item, key) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
 // hasExternalRef reports whether a schema has an external reference, which Helm would fetch.
 func hasExternalRef(v any) bool {
 	switch v := v.(type) {

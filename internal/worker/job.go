@@ -32,6 +32,8 @@ type Chart struct {
 	SchemaError string
 	// Inputs are the schema's inputs, in document order.
 	Inputs []inputs.Input
+	// ValuesOutline holds the keys and types of the default values; see values.Outline.
+	ValuesOutline string
 	// SchemaWarnings are for the chart's author.
 	SchemaWarnings []inputs.Warning
 }
@@ -130,6 +132,7 @@ func load(a *chart.Archive) (*loaded, error) {
 func (l *loaded) describe() *Chart {
 	c := l.chart
 	out := &Chart{Facts: truncateMetadata(c.Facts()), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs}
+	out.ValuesOutline = values.Outline(l.defaults())
 	out.CRDs = out.CRDs[:min(len(out.CRDs), maxListed)]
 	if len(c.Schema) <= inputs.MaxSchemaBytes {
 		out.Schema = c.Schema
@@ -172,7 +175,7 @@ func truncate(text string) string {
 
 // weight estimates the size in bytes.
 func (c *Chart) weight() int {
-	n := 1024 + len(c.Schema)
+	n := 1024 + len(c.Schema) + len(c.ValuesOutline)
 	for k, v := range c.Facts.Annotations {
 		n += len(k) + len(v)
 	}
@@ -222,7 +225,9 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 
 // objects renders the chart and fills in the objects and warnings.
 func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twice bool) {
-	out.Objects, out.ValuesErrors = render.Render(ctx, in)
+	first := in
+	first.Warn = func(warnings []string) { out.Notes = warnings[:min(len(warnings), maxListed)] }
+	out.Objects, out.ValuesErrors = render.Render(ctx, first)
 	if problem := checkSize(out.Objects); problem != "" {
 		out.Objects, out.ValuesErrors = nil, []string{problem}
 	}
@@ -236,7 +241,7 @@ func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twic
 	} else {
 		out.Warnings = append(out.Warnings, render.Differences(out.Objects, again)...)
 	}
-	out.Warnings = append(out.Warnings, render.TimeDependent(l.chart)...)
+	out.Warnings = append(out.Warnings, render.TimeDependent(in)...)
 }
 
 // checkSize returns an error message if set exceeds a limit.

@@ -64,3 +64,14 @@ func TestRender_ReportsExposedSecrets(t *testing.T) {
 		}
 	}
 }
+
+func TestRender_ReturnsNotesOnEveryRun(t *testing.T) {
+	pool := newPool(t, worker.Options{})
+	a := secretChart(t, `{"type":"string"}`, "many: {{ gt .Values.n 1 }}")
+	for range 2 {
+		got, err := pool.Render(t.Context(), a, worker.Job{Spec: map[string]any{"s": "x", "n": int64(2)}})
+		if err != nil || len(got.Notes) != 1 || len(got.Warnings) > 0 {
+			t.Errorf("got %+v, %v; want one note and no nondeterminism warning", got, err)
+		}
+	}
+}

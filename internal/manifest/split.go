@@ -1,0 +1,32 @@
+package manifest
+
+import (
+	"cmp"
+	"strings"
+	"unicode"
+)
+
+// DecodeRendered decodes a template's output as Helm does: every line that starts with --- separates documents, even
+// if text follows it, and each document is trimmed and ends with one newline. Error lines refer to text.
+func DecodeRendered(text string) ([]any, error) {
+	var docs []any
+	rest := strings.TrimPrefix(strings.TrimLeftFunc(text, unicode.IsSpace), "---")
+	for rest != "" {
+		rest = strings.TrimLeftFunc(rest, unicode.IsSpace)
+		part, after, _ := strings.Cut(rest, "\n---")
+		part = strings.TrimSpace(part) + "\n"
+		decoded, err := Decode([]byte(part))
+		if err != nil {
+			// Trimming breaks a uniformly indented document. Helm rejects it, but installed addons may rely on it.
+			if whole, wholeErr := Decode([]byte(text)); wholeErr == nil {
+				return whole, nil
+			}
+			// Decode again with padding so that the line numbers are those of text.
+			padding := strings.Repeat("\n", strings.Count(text[:len(text)-len(rest)], "\n"))
+			_, padded := Decode([]byte(padding + part))
+			return nil, cmp.Or(padded, err)
+		}
+		docs, rest = append(docs, decoded...), after
+	}
+	return docs, nil
+}

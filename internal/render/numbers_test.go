@@ -1,0 +1,48 @@
+package render
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestRender_NumberTypes(t *testing.T) {
+	const defaults = "two: 2\nbelow: 999999\nmillion: 1000000\nlist: [{port: 9000}]\n"
+	for _, tc := range []struct {
+		expression, want string
+		warns            bool
+	}{
+		{`gt .Values.two 1.0`, "true", false},
+		{`kindOf (first .Values.list).port`, "float64", false},
+		{`kindOf .Values.db.port`, "float64", false},
+		{`printf "--port=%.0f" .Values.override`, "--port=80", false},
+		{`printf "%T %v" .Values.below .Values.million`, "float64 1000000", false},
+		{`printf "%d %T" (int .Values.two) .Values.two`, "2 float64", false},
+		{`print "%!d(float64=1) " (kindOf .Values.two)`, "%!d(float64=1) float64", false},
+		{`printf "%.0f" .Values.million`, "1000000", false},
+		{`gt .Values.million 1.0`, "true", false},
+		{`gt .Values.two 1`, "true", true},
+		{`printf "%03d" .Values.two`, "002", true},
+		{`printf "%d" .Values.two | b64enc`, "Mg==", true},
+		{`printf "a%d" .Values.two | b64enc`, "YTI=", true},
+		{`printf "ab%d" .Values.two | b64enc`, "YWIy", true},
+	} {
+		t.Run(tc.expression, func(t *testing.T) {
+			c := chartOf(t, withSubcharts("values.yaml", defaults, "templates/a.yaml", "got: {{ "+tc.expression+" | quote }}"))
+			in, warned := inputOf(c, map[string]any{"override": int64(80)}), false
+			in.Warn = func(warnings []string) { warned = slices.Contains(warnings, integerWarning) }
+			if got := mustRender(t, in)[0].Tree["got"]; got != tc.want || warned != tc.warns {
+				t.Errorf("got %q, warning %t; want %q, %t", got, warned, tc.want, tc.warns)
+			}
+		})
+	}
+}
+
+func TestRender_NumberFallbackReportsRealError(t *testing.T) {
+	for _, one := range []string{"1", "1.0"} {
+		c := chartOf(t, exampleChart("values.yaml", "two: 2", "templates/a.yaml", "a: {{ gt .Values.two "+one+" }}\n{{ fail `x` }}"))
+		if _, errs := Render(t.Context(), inputOf(c, nil)); len(errs) != 1 || !strings.HasSuffix(errs[0], "a.yaml:2:3") {
+			t.Errorf("comparing with %s: got %q, want the error on line 2", one, errs)
+		}
+	}
+}
