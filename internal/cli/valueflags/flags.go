@@ -13,11 +13,14 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// SecretSources are how a secret input can be given.
+// SecretSources lists the suffixes of --set-secret PATH, for help and hints.
 const SecretSources = "=@FILE, =env:NAME or =- for stdin"
 
-// Flags are the flags that set inputs, as typed.
+// Flags holds the raw arguments of the value flags.
 type Flags struct {
+	// Offline ignores a zaentrum block in values files, so that files written for helm template can be used.
+	Offline bool
+
 	values        []string
 	set           []setting
 	unset         []string
@@ -26,39 +29,41 @@ type Flags struct {
 	clear         []string
 }
 
-// RegisterInputs adds the flags that every command with inputs has.
+// RegisterInputs adds the flags shared by all commands that accept values.
 func (g *Flags) RegisterInputs(flags *pflag.FlagSet) {
-	flags.StringArrayVarP(&g.values, "values", "f", nil, "values from `FILE`, YAML or JSON, - for stdin; may be repeated, later files win")
+	flags.StringArrayVarP(&g.values, "values", "f", nil, "read values from a YAML or JSON `FILE`, or - for stdin (repeatable; later files win)")
 	registerSettings(flags, &g.set)
-	flags.StringArrayVar(&g.secrets, "set-secret", nil, "set the secret input `PATH`: asked for unseen, or PATH"+SecretSources)
-	flags.StringArrayVar(&g.secretFiles, "secret-values", nil, "secret inputs from `FILE`, YAML or JSON, by their paths, - for stdin; may be repeated")
+	flags.StringArrayVar(&g.secrets, "set-secret", nil, "set the secret at `PATH`: prompt with hidden input, or use PATH"+SecretSources)
+	flags.StringArrayVar(&g.secretFiles, "secret-values", nil, "read secrets from a YAML or JSON `FILE`, or - for stdin (repeatable)")
 }
 
+// RegisterUnset adds --unset. from names the values that it applies to.
 func (g *Flags) RegisterUnset(flags *pflag.FlagSet, from string) {
-	flags.StringArrayVar(&g.unset, "unset", nil, "take `PATH` out of "+from+"; --set comes after it")
+	flags.StringArrayVar(&g.unset, "unset", nil, "remove `PATH` from "+from+" (applied before --set)")
 }
 
-// Register adds the flags of commands that give inputs to an instance, and of those that change what it has.
+// Register adds the flags for commands that contact the server. With change, it includes those that remove values.
 func (g *Flags) Register(flags *pflag.FlagSet, change bool) {
 	g.RegisterInputs(flags)
-	flags.StringArrayVar(&g.refs, "secret-ref", nil, "read a secret input from a kept values Secret: `PATH=SECRET[/KEY]`")
+	flags.StringArrayVar(&g.refs, "secret-ref", nil, "read a secret from a kept values Secret: `PATH=SECRET[/KEY]`")
 	if change {
-		g.RegisterUnset(flags, "the values the addon has")
-		flags.StringArrayVar(&g.clear, "clear-secret", nil, "clear the secret input `PATH`")
+		g.RegisterUnset(flags, "the addon's values")
+		flags.StringArrayVar(&g.clear, "clear-secret", nil, "clear the secret at `PATH`")
 	}
 }
 
-// source says where a secret comes from.
+// source is a parsed --set-secret.
 type source struct {
 	path string
-	kind string // ask, file, env, stdin
-	name string // of the file or variable
+	kind string // prompt, file or env
+	name string // the file (- for stdin) or variable
 }
 
-// Parsed is what the flags ask for, understood but not yet read.
+// Parsed holds validated flags whose files have not been read yet.
 type Parsed struct {
 	files   []string
-	Set     []assignment
+	Set     []setting
+	offline bool
 	unset   [][]string
 	secrets []source
 	refs    map[string]apitype.SecretRef
@@ -66,134 +71,132 @@ type Parsed struct {
 	Stdin   bool
 
 	secretFiles []string
-	owner       map[string]string // which flag gives a secret input
+	owner       map[string]string // secret path to the flag that sets it
 }
 
-// Empty tells whether no input is given at all.
+// Empty reports whether no value flag was passed.
 func (a *Parsed) Empty() bool {
 	return len(a.files)+len(a.Set)+len(a.unset)+len(a.secrets)+len(a.secretFiles)+len(a.refs)+len(a.clear) == 0
 }
 
-// Parse checks everything that can be checked without reading anything.
+// Parse checks the flags for syntax errors and conflicts, without doing I/O.
 func (g *Flags) Parse() (*Parsed, error) {
-	out := &Parsed{files: g.values, refs: map[string]apitype.SecretRef{}, clear: g.clear}
-	stdin := 0
-	for _, f := range slices.Concat(g.values, g.secretFiles) {
-		if f == "-" {
-			stdin++
-		}
+	out := &Parsed{
+		files: g.values, Set: g.set, clear: g.clear, secretFiles: g.secretFiles, offline: g.Offline,
+		refs: map[string]apitype.SecretRef{}, owner: map[string]string{},
 	}
-	for _, one := range g.set {
-		a, err := one.parse()
-		if err != nil {
-			return nil, err
-		}
-		if a.file == "-" {
-			stdin++
-		}
-		out.Set = append(out.Set, a)
+	assigned, err := parseSettings(g.set, nil)
+	if err != nil {
+		return nil, err
 	}
 	for _, text := range g.unset {
-		path, err := inputPath("--unset", text)
+		// Brackets are not indexes here: list items cannot be unset, but a stored key may contain brackets.
+		steps, err := parsePath("--unset", strings.NewReplacer("[", `\[`, ",", `\,`, `\[`, `\[`, `\,`, `\,`).Replace(text))
 		if err != nil {
 			return nil, err
 		}
-		if at := slices.IndexFunc(out.Set, func(a assignment) bool { return slices.Equal(a.path, path) }); at >= 0 {
-			return nil, fault.New(fault.Usage, "%s is given by --unset and by %s", text, out.Set[at].flag).WithHint("give it once")
+		if i := slices.IndexFunc(assigned, func(a assignment) bool { return slices.Equal(a.path, steps) }); i >= 0 {
+			return nil, conflict(text, "--unset", assigned[i].flag)
 		}
-		out.unset = append(out.unset, path)
+		out.unset = append(out.unset, steps.keys())
 	}
-	owner := map[string]string{} // a path may be given by one of the secret flags, once
-	claim := func(flag, path string) error {
-		if _, err := inputPath(flag, path); err != nil {
-			return err
-		}
-		if other, taken := owner[path]; taken {
-			return fault.New(fault.Usage, "%s is given by %s and by %s", path, other, flag).WithHint("give it once")
-		}
-		owner[path] = flag
-		return nil
+	if err := g.parseSecrets(out); err != nil {
+		return nil, err
 	}
+	files := slices.Concat(g.values, g.secretFiles)
+	for _, a := range assigned {
+		if flag, taken := out.owner[a.path.String()]; taken {
+			return nil, conflict(a.path.String(), flag, a.flag)
+		}
+		files = append(files, a.file)
+	}
+	for _, s := range out.secrets {
+		files = append(files, s.name)
+	}
+	stdin := len(slices.DeleteFunc(files, func(name string) bool { return name != "-" }))
+	if stdin > 1 {
+		return nil, fault.New(fault.Usage, "only one flag can read from stdin")
+	}
+	out.Stdin = stdin == 1
+	return out, nil
+}
+
+// parseSecrets parses the secret flags, of which only one may name each path.
+func (g *Flags) parseSecrets(out *Parsed) error {
+	var claims []setting
 	for _, text := range g.secrets {
 		s, err := parseSecret(text)
 		if err != nil {
-			return nil, err
-		}
-		if err := claim("--set-secret", s.path); err != nil {
-			return nil, err
-		}
-		if s.kind == "stdin" {
-			stdin++
+			return err
 		}
 		out.secrets = append(out.secrets, s)
+		claims = append(claims, setting{"--set-secret", s.path})
 	}
 	for _, text := range g.refs {
 		path, ref, err := parseRef(text)
 		if err != nil {
-			return nil, err
-		}
-		if err := claim("--secret-ref", path); err != nil {
-			return nil, err
+			return err
 		}
 		out.refs[path] = ref
+		claims = append(claims, setting{"--secret-ref", path})
 	}
 	for _, path := range g.clear {
-		if err := claim("--clear-secret", path); err != nil {
-			return nil, err
+		claims = append(claims, setting{"--clear-secret", path})
+	}
+	for _, c := range claims {
+		if err := checkDotted(c.flag, c.text); err != nil {
+			return err
 		}
-	}
-	for _, a := range out.Set {
-		if flag, taken := owner[values.JoinPath(a.path)]; taken {
-			return nil, fault.New(fault.Usage, "%s is given by %s and by %s", values.JoinPath(a.path), flag, a.flag).
-				WithHint("give a secret input by %s alone", flag)
+		if other, taken := out.owner[c.text]; taken {
+			return conflict(c.text, other, c.flag)
 		}
+		out.owner[c.text] = c.flag
 	}
-	if stdin > 1 {
-		return nil, fault.New(fault.Usage, "standard input can be read for one input only")
-	}
-	out.Stdin = stdin == 1
-	out.secretFiles, out.owner = g.secretFiles, owner
-	return out, nil
+	return nil
 }
 
-// inputPath checks a dotted path of an input.
-func inputPath(flag, dotted string) ([]string, error) {
+func conflict(path, flag, other string) error {
+	return fault.New(fault.Usage, "%s is set by both %s and %s", path, flag, other).WithHint("use only one of them")
+}
+
+// checkDotted validates a path that has no indexes or escapes.
+func checkDotted(flag, dotted string) error {
 	path, err := values.ParsePath(dotted)
 	if err != nil {
-		return nil, fault.New(fault.Usage, "%s: %s", flag, fault.From(err).Message)
+		return fault.New(fault.Usage, "%s: %s", flag, err)
 	}
 	if path[0] == v1alpha1.PlatformKey {
-		return nil, reserved(flag)
+		return reserved(flag)
 	}
-	return path, nil
+	return nil
 }
 
 func reserved(where string) error {
-	return fault.New(fault.Usage, "%s: the key %s is the platform's own and cannot be set", where, v1alpha1.PlatformKey)
+	return fault.New(fault.Usage, "%s: the key %s is reserved for platform values", where, v1alpha1.PlatformKey)
 }
 
-// secretPathRunes are what the path of a secret input is made of: it is the key in a Secret, too.
+// secretPathRunes are the characters allowed in a secret's path, which is also its key in a Secret.
 const secretPathRunes = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-."
 
-// parseSecret reads --set-secret. A secret on the command line itself is refused, and not repeated, also where it stands in
-// place of the path: it would stay in the shell's history and be seen in the list of processes.
+// parseSecret parses --set-secret. It rejects a literal secret, which would show in shell history and process lists. An
+// invalid path is not quoted, since it may be the secret itself.
 func parseSecret(text string) (source, error) {
-	path, from, given := strings.Cut(text, "=")
+	path, from, hasSource := strings.Cut(text, "=")
 	switch {
 	case strings.ContainsFunc(path, func(r rune) bool { return !strings.ContainsRune(secretPathRunes, r) }):
-		return source{}, fault.New(fault.Usage, "--set-secret needs the path of a secret input first, and what is given is none; %s", NothingSent).
-			WithHint("give --set-secret PATH to be asked for it, or PATH%s", SecretSources)
-	case !given:
-		return source{path: path, kind: "ask"}, nil
+		return source{}, fault.New(fault.Usage, "--set-secret: the argument must start with a valid path; %s", NothingSent).
+			WithHint("use --set-secret PATH to be prompted, or PATH%s", SecretSources)
+	case !hasSource:
+		return source{path: path, kind: "prompt"}, nil
 	case from == "-":
-		return source{path: path, kind: "stdin"}, nil
+		return source{path: path, kind: "file", name: "-"}, nil
 	case strings.HasPrefix(from, "@") && len(from) > 1:
 		return source{path: path, kind: "file", name: from[1:]}, nil
 	case strings.HasPrefix(from, "env:") && len(from) > len("env:"):
 		return source{path: path, kind: "env", name: from[len("env:"):]}, nil
 	default:
-		return source{}, fault.New(fault.Usage, "--set-secret %s: a secret on the command line would be seen by others; nothing was sent", path).
-			WithHint("give --set-secret %s to be asked for it, or %s%s", path, path, SecretSources)
+		return source{}, fault.New(fault.Usage, "--set-secret %s: secrets on the command line are visible to other users; nothing was sent", path).
+			WithHint("use --set-secret %s to be prompted, or %s%s", path, path, SecretSources)
 	}
 }
 

@@ -15,10 +15,10 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// flagDice makes random trees of few keys, with texts that look like something else.
-type flagDice struct{ *rand.Rand }
+// treeGenerator builds small random trees, with strings that look like other types or like --set syntax.
+type treeGenerator struct{ *rand.Rand }
 
-func (d flagDice) tree(depth int) map[string]any {
+func (d treeGenerator) tree(depth int) map[string]any {
 	out := map[string]any{}
 	for range d.IntN(4) {
 		out[string(rune('a'+d.IntN(3)))] = d.value(depth)
@@ -26,8 +26,8 @@ func (d flagDice) tree(depth int) map[string]any {
 	return out
 }
 
-func (d flagDice) value(depth int) any {
-	texts := []string{"", "1", "null", "true", " a", "it's", "a=b", "\"q\"", "ä\n\u202e", "[1", "x", "<&>"}
+func (d treeGenerator) value(depth int) any {
+	texts := []string{"", "1", "null", "true", " a", "it's", "a=b", "\"q\"", "ä\n\u202e", "[1", "x", "<&>", "True", "{a,b}", "a,b=c", `a\,b`, `\\`}
 	switch n := d.IntN(8); {
 	case n < 3 && depth > 0:
 		if below := d.tree(depth - 1); len(below) > 0 {
@@ -45,11 +45,10 @@ func (d flagDice) value(depth int) any {
 	}
 }
 
-// What --set and --unset are told to undo a change with, undoes it.
-func TestTheFlagsThatLeadBackDo(t *testing.T) {
+func TestDiff_RoundTrips(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(3000) {
-		d := flagDice{rand.New(rand.NewPCG(seed, 7))}
+		d := treeGenerator{rand.New(rand.NewPCG(seed, 7))}
 		from, to := d.tree(2), d.tree(2)
 		flags, ok := Diff(from, to, nil)
 		if !ok {
@@ -66,18 +65,18 @@ func TestTheFlagsThatLeadBackDo(t *testing.T) {
 				t.Fatal(flags[i])
 			}
 		}
-		asked, err := typed.Parse()
+		parsed, err := typed.Parse()
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		g := &Values{Unset: asked.unset}
-		g.Layer(asked.Set)
+		g := &Values{Unset: parsed.unset}
+		g.Layer(parsed.Set)
 		was, err := g.ApplyUnset(from, "it")
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
 		if d := cmp.Diff(to, Overlay(was, g.Merged)); d != "" {
-			t.Fatalf("seed %d: %v leads from %v elsewhere: %s", seed, flags, from, d)
+			t.Fatalf("seed %d: applying %v to %v: %s", seed, flags, from, d)
 		}
 	}
 	for _, key := range []string{"a.b", ""} {
@@ -87,7 +86,7 @@ func TestTheFlagsThatLeadBackDo(t *testing.T) {
 	}
 }
 
-func TestAPathIsNearWhenASlipOrItsLastKeyLeadsThere(t *testing.T) {
+func TestNearPath(t *testing.T) {
 	t.Parallel()
 	known := []string{"database.url", "worker.replicas", "cache.replicas", "a.size", "mode"}
 	for path, want := range map[string]string{
@@ -100,7 +99,7 @@ func TestAPathIsNearWhenASlipOrItsLastKeyLeadsThere(t *testing.T) {
 	}
 }
 
-func TestValuesAreWrittenAsSetReadsThem(t *testing.T) {
+func TestFormatValue(t *testing.T) {
 	t.Parallel()
 	for want, v := range map[string]any{
 		"info": "info", `"1"`: "1", `""`: "", "2": int64(2), "null": nil, "a b": "a b", `"a\nb"`: "a\nb", `{"k":[1]}`: map[string]any{"k": []any{1}},
@@ -119,7 +118,7 @@ func TestValuesAreWrittenAsSetReadsThem(t *testing.T) {
 	}
 }
 
-func TestOverlayKeepsNullsAndChangesNothingItWasGiven(t *testing.T) {
+func TestOverlay_KeepsNullsAndCopies(t *testing.T) {
 	t.Parallel()
 	under := map[string]any{"a": map[string]any{"x": 1, "y": 2}, "l": []any{1}, "s": "t"}
 	over := map[string]any{"a": map[string]any{"y": nil, "z": 3}, "l": []any{2}, "s": map[string]any{"k": 1}}
@@ -133,15 +132,15 @@ func TestOverlayKeepsNullsAndChangesNothingItWasGiven(t *testing.T) {
 	}
 }
 
-// FuzzGivenFlags proves that no flag makes the program panic, and that no fault repeats a value.
-func FuzzGivenFlags(f *testing.F) {
+// FuzzFlags checks that flag errors are usage errors and never quote a secret.
+func FuzzFlags(f *testing.F) {
 	f.Add("a.b=1", "a.b=c4n4ryc4n4ry", "a=b/c")
 	f.Add("=", "=@", "=")
 	f.Add("a={\"b\":1e999}", "a=env:", "a=")
 	f.Fuzz(func(t *testing.T, set, secret, ref string) {
 		g := Flags{set: []setting{{flagSet, set}, {flagSetJSON, set}}, secrets: []string{secret}, refs: []string{ref}}
 		if _, err := g.Parse(); err != nil && fault.CodeOf(err) != fault.Usage {
-			t.Fatalf("%v is no usage fault", err)
+			t.Fatalf("%v is not a usage error", err)
 		}
 		path, value, given := strings.Cut(secret, "=")
 		if _, err := parseSecret(secret); err != nil && given && len(value) > 8 {

@@ -8,18 +8,17 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
 )
 
-// PlainSecrets are the secret inputs among an addon's plain values.
+// PlainSecrets returns the paths of secrets that are stored in an addon's plain values.
 func PlainSecrets(doc *apitype.AddonChart) []string {
 	return SchemaOf(doc).PlainSecrets(doc.Values)
 }
 
-// SchemaOf is the schema of the chart that is planned; nil without a plan, or where it has none that can be read.
+// SchemaOf returns the schema in an addon's plan, or nil if there is no plan or the schema is invalid.
 func SchemaOf(doc *apitype.AddonChart) *inputs.Schema {
 	if doc.Plan == nil {
 		return nil
@@ -28,25 +27,24 @@ func SchemaOf(doc *apitype.AddonChart) *inputs.Schema {
 	return schema
 }
 
-// AnyUnknown tells whether one of these flags, each with its value behind it, gives what is no input of the addon's chart: a file
-// may have brought it, or a chart that was before, and no flag may.
+// AnyUnknown reports whether any of the flag and argument pairs would be rejected as an unknown path. Such values can
+// come from a values file or an earlier chart.
 func AnyUnknown(doc *apitype.AddonChart, flags []string) bool {
 	schema := SchemaOf(doc)
 	for i := 0; i+1 < len(flags); i += 2 {
 		dotted, _, _ := strings.Cut(flags[i+1], "=")
 		path, err := values.ParsePath(dotted)
 		if err != nil {
-			continue // not a path: of the chart
+			continue // not a value flag
 		}
-		if flags[i] == "--set" && strayPlain(schema, path) || flags[i] == "--secret-ref" && straySecret(schema, path) {
+		if (flags[i] == flagSet || flags[i] == flagSetJSON) && unknownValue(schema, path) || flags[i] == "--secret-ref" && unknownSecret(schema, path) {
 			return true
 		}
 	}
 	return false
 }
 
-// Diff are the --set and --unset that lead from one tree of values to another. It is false where a key has a
-// dot or an equals sign in it or is empty, so that no flag leads there.
+// Diff returns the flags that turn one values tree into another. It returns false if a key would need escaping.
 func Diff(from, to map[string]any, at []string) ([]string, bool) {
 	var args []string
 	keys := slices.Collect(maps.Keys(from))
@@ -60,7 +58,7 @@ func Diff(from, to map[string]any, at []string) ([]string, bool) {
 		}
 		path := append(slices.Clone(at), key)
 		dotted := values.JoinPath(path)
-		if back, err := values.ParsePath(dotted); err != nil || !slices.Equal(back, path) || strings.Contains(key, "=") {
+		if back, err := values.ParsePath(dotted); err != nil || !slices.Equal(back, path) || strings.ContainsAny(key, `=,[\`) {
 			return nil, false
 		}
 		below, isObject := is.(map[string]any)
@@ -74,28 +72,34 @@ func Diff(from, to map[string]any, at []string) ([]string, bool) {
 				return nil, false
 			}
 			args = append(args, more...)
+		case is != nil && reflect.TypeOf(is) != reflect.TypeFor[string]() && staysString(FormatValue(is)): // such as 1e+21
+			args = append(args, flagSetJSON, dotted+"="+FormatValue(is))
 		default:
-			args = append(args, "--set", dotted+"="+FormatValue(is))
+			args = append(args, flagSet, dotted+"="+FormatValue(is))
 		}
 	}
 	return args, true
 }
 
-// FormatValue is a value as --set takes it: text as it is where it is not read as JSON, everything else as JSON.
+// FormatValue formats a value for --set: an unambiguous string as is, and anything else as JSON.
 func FormatValue(v any) string {
 	raw, err := json.Marshal(v)
 	if err != nil {
-		return "null" // values that came as JSON are JSON
+		return "null" // unreachable for decoded values
 	}
-	if text, ok := v.(string); ok {
-		if again, err := prompt.ParseValue(text); err == nil && again == any(text) && ui.Printable(text) == text {
-			return text
-		}
+	if text, ok := v.(string); ok && !json.Valid([]byte(text)) && staysString(text) && ui.Printable(text) == text {
+		return text
 	}
 	return ui.EscapeControls(string(raw))
 }
 
-// FormatRef is a secret reference as --secret-ref takes it.
+// staysString reports whether --set reads text unambiguously as that same string.
+func staysString(text string) bool {
+	got, err := parseSettings([]setting{{flagSet, "key=" + text}}, nil)
+	return err == nil && got[0].value == text && got[0].note == ""
+}
+
+// FormatRef formats a secret reference for --secret-ref.
 func FormatRef(path string, ref apitype.SecretRef) string {
 	text := path + "=" + ref.Name
 	if ref.Key != "" && ref.Key != path {

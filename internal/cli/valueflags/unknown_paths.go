@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
@@ -13,32 +14,30 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// UnknownPath is a path that a flag gives and the chart does not ask for. A values file may have more than a chart declares,
-// as Helm's users are used to, and is only told of.
+// UnknownPath is a path set by a flag that the chart does not have. In a values file, such a path only causes a note.
 type UnknownPath struct {
 	flag, path string
-	near       string // the input that may be meant; empty for none
-	secret     bool   // given as a secret input
+	near       string // the closest input, if any
+	secret     bool
 }
 
-// UnknownPaths are the paths given by --set, --set-secret and --secret-ref that are no inputs of the schema, and are not
-// allowed by it in so many words.
+// UnknownPaths returns the paths set by flags that neither the schema nor values.yaml provides for.
 func (g *Values) UnknownPaths(schema *inputs.Schema) []UnknownPath {
 	if g == nil {
 		return nil
 	}
 	var out []UnknownPath
-	known := InputPaths(schema, false)
+	known := knownPaths(schema)
 	for _, path := range LeafPaths(g.FromFlags, nil) {
-		if strayPlain(schema, path) {
-			dotted := values.JoinPath(path)
+		if unknownValue(schema, path) {
+			dotted := formatKeys(path)
 			out = append(out, UnknownPath{g.flagOf(dotted), dotted, NearPath(dotted, known), false})
 		}
 	}
 	known = InputPaths(schema, true)
 	for _, flag := range []string{"--set-secret", "--secret-ref"} {
 		for _, path := range g.secretPaths(flag) {
-			if straySecret(schema, strings.Split(path, ".")) {
+			if unknownSecret(schema, strings.Split(path, ".")) {
 				out = append(out, UnknownPath{flag, path, NearPath(path, known), true})
 			}
 		}
@@ -46,28 +45,48 @@ func (g *Values) UnknownPaths(schema *inputs.Schema) []UnknownPath {
 	return out
 }
 
-// strayPlain tells whether no flag may set a plain value there.
-func strayPlain(schema *inputs.Schema, path []string) bool {
-	return schema.Standing(path) == inputs.Undeclared
+func unknownValue(schema *inputs.Schema, path []string) bool {
+	return schema.Standing(path) == inputs.Undeclared && !inDefaults(schema, path)
 }
 
-// straySecret tells whether no flag may give a secret input there.
-func straySecret(schema *inputs.Schema, path []string) bool {
-	standing := schema.Standing(path)
-	return standing == inputs.Undeclared || standing == inputs.OfGroup
+func unknownSecret(schema *inputs.Schema, path []string) bool {
+	return unknownValue(schema, path) || schema.Standing(path) == inputs.OfGroup
 }
 
-// secretPaths are the paths that a flag gives, sorted.
+// inDefaults reports whether values.yaml has the path, or leaves room for it with an empty placeholder such as
+// "podAnnotations: {}". A placeholder does not count if the schema lists its keys.
+func inDefaults(schema *inputs.Schema, path []string) bool {
+	for n := len(path); n > 0; n-- {
+		if v, exists := values.Get(schema.Outline(), path[:n]); exists {
+			object, isObject := v.(map[string]any)
+			return n == len(path) || (v == nil || isObject && len(object) == 0) && schema.Standing(path[:n]) != inputs.OfGroup
+		}
+	}
+	return false
+}
+
+// knownPaths returns the candidates for correcting a mistyped path.
+func knownPaths(schema *inputs.Schema) []string {
+	known := InputPaths(schema, false)
+	for _, path := range LeafPaths(schema.Outline(), nil) {
+		if schema.Standing(path) == inputs.Undeclared && path[0] != v1alpha1.PlatformKey {
+			known = append(known, formatKeys(path))
+		}
+	}
+	return known
+}
+
+// secretPaths returns the sorted paths set by --set-secret or --secret-ref.
 func (g *Values) secretPaths(flag string) []string {
 	if flag == "--secret-ref" {
 		return slices.Sorted(maps.Keys(g.Refs))
 	}
-	paths := append(slices.Collect(maps.Keys(g.Secrets)), g.unasked...)
+	paths := append(slices.Collect(maps.Keys(g.Secrets)), g.toPrompt...)
 	slices.Sort(paths)
 	return paths
 }
 
-// InputPaths are the paths of a schema's inputs that a flag can name; of the secret ones alone, if it is for secrets.
+// InputPaths returns the dotted paths of the schema's inputs, optionally only the secret ones.
 func InputPaths(schema *inputs.Schema, secret bool) []string {
 	var out []string
 	for _, in := range schema.Inputs() {
@@ -78,27 +97,28 @@ func InputPaths(schema *inputs.Schema, secret bool) []string {
 	return out
 }
 
-// CheckPaths refuses what is given and no input. after says what became of it, such as "nothing was sent".
-func (g *Values) CheckPaths(schema *inputs.Schema, after string) error {
-	wrong := g.UnknownPaths(schema)
-	if len(wrong) == 0 {
+// CheckPaths interprets the flags for the chart and rejects unknown paths. outcome ends the message.
+func (g *Values) CheckPaths(schema *inputs.Schema, outcome string) error {
+	g.Retype(schema)
+	unknown := g.UnknownPaths(schema)
+	if len(unknown) == 0 {
 		return nil
 	}
-	if len(wrong) == 1 {
-		return fault.New(fault.Usage, "%s %s: the chart has no such input; %s", wrong[0].flag, wrong[0].path, after).
-			WithHint("%s", wrong[0].way(schema))
+	if len(unknown) == 1 {
+		return fault.New(fault.Usage, "%s %s: not in the chart's schema; %s", unknown[0].flag, unknown[0].path, outcome).
+			WithHint("%s", unknown[0].hint(schema))
 	}
-	lines := make([]ui.Detail, len(wrong))
-	for i, s := range wrong {
-		lines[i] = ui.Detail{Message: s.flag + " " + s.path, Fix: s.way(schema)}
+	lines := make([]ui.Detail, len(unknown))
+	for i, s := range unknown {
+		lines[i] = ui.Detail{Message: s.flag + " " + s.path, Fix: s.hint(schema)}
 	}
-	return &ui.DetailedError{Fault: fault.New(fault.Usage, "%d paths are no inputs of the chart; %s", len(wrong), after), Details: lines}
+	return &ui.DetailedError{Fault: fault.New(fault.Usage, "%d keys are not in the chart's schema; %s", len(unknown), outcome), Details: lines}
 }
 
-// NothingSent ends a refusal that comes before the first write.
+// NothingSent ends the message of an error that occurs before the first write.
 const NothingSent = "nothing was sent"
 
-// PlannedSchema is the schema that the current plan of an addon carries; nil where that is not known.
+// PlannedSchema is like SchemaOf, but returns nil if the plan is outdated.
 func PlannedSchema(doc *apitype.AddonChart) *inputs.Schema {
 	if !doc.PlanCurrent() {
 		return nil
@@ -106,36 +126,28 @@ func PlannedSchema(doc *apitype.AddonChart) *inputs.Schema {
 	return SchemaOf(doc)
 }
 
-// way is what to do about it.
-func (s UnknownPath) way(schema *inputs.Schema) string {
-	secret := s.secret
-	if in, _ := schema.Input(s.near); in.Secret && !secret {
-		return "did you mean the secret input " + s.near + "? give --set-secret " + s.near
-	}
-	if s.near != "" {
+func (s UnknownPath) hint(schema *inputs.Schema) string {
+	known := InputPaths(schema, s.secret)
+	switch in, _ := schema.Input(s.near); {
+	case in.Secret && !s.secret:
+		return "did you mean the secret " + s.near + "? use --set-secret " + s.near
+	case s.near != "":
 		return "did you mean " + s.near + "?"
-	}
-	known := InputPaths(schema, secret)
-	kind := "its inputs"
-	if secret {
-		kind = "its secret inputs"
-	}
-	switch {
-	case len(known) == 0 && secret:
-		return "it has no secret inputs"
-	case secret:
-		return kind + ": " + fault.Some(known)
+	case len(known) == 0 && s.secret:
+		return "the chart has no secret inputs"
+	case s.secret:
+		return "secret inputs: " + fault.Some(known)
 	case len(known) == 0:
-		return "give --values FILE for what a chart does not declare"
+		return "use --values FILE to set undeclared keys"
 	default:
-		return kind + ": " + fault.Some(known) + "; --values FILE takes what it does not declare"
+		return "inputs: " + fault.Some(known) + "; use --values FILE to set undeclared keys"
 	}
 }
 
-// Corrections are the flags of an upgrade that take back what is no input, and give the input that is meant.
-func (g *Values) Corrections(wrong []UnknownPath, schema *inputs.Schema) []string {
+// Corrections returns the upgrade flags that remove the unknown paths and set the closest inputs instead.
+func (g *Values) Corrections(unknown []UnknownPath, schema *inputs.Schema) []string {
 	var args []string
-	for _, s := range wrong {
+	for _, s := range unknown {
 		in, _ := schema.Input(s.near)
 		switch {
 		case !s.secret:
@@ -165,26 +177,32 @@ func (g *Values) Corrections(wrong []UnknownPath, schema *inputs.Schema) []strin
 	return args
 }
 
-// Notes tell of what is given beside what the chart declares, and allowed.
+// Notes explains how ambiguous --set arguments were read, and lists accepted paths that the chart may not use.
 func (g *Values) Notes(schema *inputs.Schema) []string {
 	if g == nil || schema == nil {
 		return nil
 	}
 	var out, more []string
-	known := InputPaths(schema, false)
+	for _, a := range g.assigned {
+		if a.note != "" {
+			out = append(out, a.flag+" "+a.path.String()+": "+a.note)
+		}
+	}
+	known := knownPaths(schema)
 	for _, path := range LeafPaths(g.FromFiles, nil) {
-		dotted := values.JoinPath(path)
 		standing := schema.Standing(path)
-		near := NearPath(dotted, known)
-		switch {
-		case standing == inputs.Undeclared && near != "":
-			out = append(out, dotted+" is no input of the chart; did you mean "+near+"?")
-		case standing == inputs.Undeclared, standing == inputs.Allowed:
+		if standing != inputs.Undeclared && standing != inputs.Allowed || inDefaults(schema, path) {
+			continue
+		}
+		dotted := values.JoinPath(path)
+		if near := NearPath(dotted, known); standing == inputs.Undeclared && near != "" {
+			out = append(out, dotted+" is not in the chart's schema; did you mean "+near+"?")
+		} else {
 			more = append(more, dotted)
 		}
 	}
 	for _, path := range LeafPaths(g.FromFlags, nil) {
-		if schema.Standing(path) == inputs.Allowed {
+		if schema.Standing(path) == inputs.Allowed && !inDefaults(schema, path) {
 			more = append(more, values.JoinPath(path))
 		}
 	}
@@ -192,10 +210,12 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 		for _, path := range g.secretPaths(flag) {
 			switch schema.Standing(strings.Split(path, ".")) {
 			case inputs.Allowed:
-				more = append(more, path)
+				if !inDefaults(schema, strings.Split(path, ".")) {
+					more = append(more, path)
+				}
 			case inputs.OfInput:
 				if in, _ := schema.Input(path); !in.Secret && !in.HoldsSecrets {
-					out = append(out, path+" is no secret input; it is kept in a Secret all the same, as text")
+					out = append(out, path+" is not a secret input, but will be stored in a Secret as a string")
 				}
 			}
 		}
@@ -204,27 +224,26 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 	switch more = slices.Compact(more); {
 	case len(more) == 0:
 	case len(schema.Inputs()) == 0:
-		out = append(out, "the chart declares no inputs, and may not read "+fault.Some(more))
+		out = append(out, "the chart declares no inputs and may ignore "+fault.Some(more))
 	default:
-		out = append(out, "the chart does not declare "+fault.Some(more)+", and does not forbid it")
+		out = append(out, "not in the chart's schema, but allowed: "+fault.Some(more))
 	}
 	return out
 }
 
-// NearPath is the path that a typing slip leads away from a dotted path, or the only one that ends with its last key, or
-// nearly; empty for none.
+// NearPath returns the known path closest to a mistyped one, or else the only one with a similar last key, or "".
 func NearPath(path string, known []string) string {
 	if near := ui.Nearest(path, known); near != "" {
 		return near
 	}
 	last := func(p string) string { return p[strings.LastIndexByte(p, '.')+1:] }
-	slips := 0 // in short keys they make another word
+	maxTypos := 0 // in a short key, a typo makes a different word
 	if len(last(path)) >= 5 {
-		slips = 2
+		maxTypos = 2
 	}
 	found := ""
 	for _, k := range known {
-		if ui.Distance(strings.ToLower(last(path)), strings.ToLower(last(k))) > slips {
+		if ui.Distance(strings.ToLower(last(path)), strings.ToLower(last(k))) > maxTypos {
 			continue
 		}
 		if found != "" {
@@ -235,7 +254,7 @@ func NearPath(path string, known []string) string {
 	return found
 }
 
-// LeafPaths are the paths of everything in a tree that is no object, or an empty one, sorted as they are written.
+// LeafPaths returns the sorted paths of all values that are not objects, and of empty objects.
 func LeafPaths(tree map[string]any, at []string) [][]string {
 	var out [][]string
 	for _, key := range slices.Sorted(maps.Keys(tree)) {

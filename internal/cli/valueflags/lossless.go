@@ -1,0 +1,91 @@
+package valueflags
+
+import (
+	"encoding/json"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"zaentrum.io/zae/internal/cli/configfile"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/values"
+)
+
+// decodeJSON decodes valid JSON. loss describes any data that decoding drops: a duplicate key or a rounded integer.
+func decodeJSON(text string) (v any, loss string) {
+	dec := json.NewDecoder(strings.NewReader(text))
+	dec.UseNumber()
+	var next func() any
+	next = func() any {
+		token, _ := dec.Token()
+		switch token {
+		case json.Delim('['):
+			list := []any{}
+			for dec.More() {
+				list = append(list, next())
+			}
+			_, _ = dec.Token()
+			return list
+		case json.Delim('{'):
+			object := map[string]any{}
+			for dec.More() {
+				key, _ := next().(string)
+				if _, exists := object[key]; exists {
+					loss = "duplicate key " + ui.Printable(key)
+				}
+				object[key] = next()
+			}
+			_, _ = dec.Token()
+			return object
+		}
+		if n, ok := token.(json.Number); ok && overflows(n.String()) {
+			loss = "integer is too large to store exactly"
+		}
+		return token
+	}
+	v, err := values.Normalize(next())
+	if err != nil {
+		loss = "JSON is nested too deeply or has a number out of range"
+	}
+	return v, loss
+}
+
+// CheckLossless rejects JSON in --set that would lose data. outcome ends the message, as in "nothing was sent".
+func (g *Values) CheckLossless(outcome string) error {
+	for _, a := range g.assigned {
+		if a.loss != "" {
+			return fault.New(fault.Usage, "%s %s: %s; %s", a.flag, a.path, a.loss, outcome).WithHint("to pass it as a string, use %s", flagSetLiteral)
+		}
+	}
+	return nil
+}
+
+// RoundedLine returns the line of the first integer in YAML or JSON that overflows int64, or 0.
+func RoundedLine(text []byte) int {
+	text, _ = values.ToYAML(text)
+	docs, err := configfile.Documents(text)
+	if err != nil {
+		return 0 // reported when the file is decoded
+	}
+	line := 0
+	for _, doc := range docs {
+		configfile.WalkNodes(doc, func(n *yaml.Node) {
+			plain := n.Kind == yaml.ScalarNode && n.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle|yaml.LiteralStyle|yaml.FoldedStyle|yaml.TaggedStyle) == 0
+			if plain && line == 0 && wholeNumber().MatchString(n.Value) && overflows(strings.TrimPrefix(strings.ReplaceAll(n.Value, "_", ""), "+")) {
+				line = n.Line
+			}
+		})
+	}
+	return line
+}
+
+var wholeNumber = lazy.Regexp(`^[-+]?[0-9][0-9_]*$`)
+
+// overflows reports whether number is an integer outside the range of int64.
+func overflows(number string) bool {
+	_, err := strconv.ParseInt(number, 10, 64)
+	return err != nil && !strings.ContainsAny(number, ".eE")
+}

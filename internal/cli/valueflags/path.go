@@ -1,0 +1,118 @@
+package valueflags
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
+)
+
+// maxIndex is Helm's limit for a list index.
+const maxIndex = 65536
+
+// setPath is a sequence of object keys (string) and list indexes (int). It starts with a key.
+type setPath []any
+
+var (
+	pathStep   = lazy.Regexp(`^(?:\.((?:[^\\.,\[]|\\.)+)|\[(\d+)\])`)
+	keyEscape  = lazy.Regexp(`\\(.)`)
+	keySpecial = lazy.Regexp(`[\\.,=\[]`)
+)
+
+// parsePath parses Helm's path syntax, such as env[0].name or annotations.example\.com/key.
+func parsePath(flag, text string) (setPath, error) {
+	if err := checkDotted(flag, strings.ReplaceAll(text, `\.`, `\_`)); err != nil {
+		return nil, err
+	}
+	var path setPath
+	for rest := "." + text; rest != ""; {
+		step := pathStep().FindStringSubmatch(rest)
+		if step == nil {
+			return nil, fault.New(fault.Usage, "%s: invalid path %q", flag, text).
+				WithHint(`use a.b for a key and a[0] for a list item; escape . , = and [ in a key with \`)
+		}
+		switch index, _ := strconv.Atoi(step[2]); {
+		case step[1] != "":
+			path = append(path, keyEscape().ReplaceAllString(step[1], "$1"))
+		case index > maxIndex:
+			return nil, fault.New(fault.Usage, "%s %s: index is over the limit of %d", flag, text, maxIndex)
+		default:
+			path = append(path, index)
+		}
+		rest = rest[len(step[0]):]
+	}
+	if path[0] == v1alpha1.PlatformKey {
+		return nil, reserved(flag)
+	}
+	return path, nil
+}
+
+// String is the inverse of parsePath.
+func (p setPath) String() string {
+	var b strings.Builder
+	for _, step := range p {
+		if key, ok := step.(string); ok {
+			b.WriteString("." + keySpecial().ReplaceAllString(key, `\$0`))
+		} else {
+			fmt.Fprintf(&b, "[%d]", step)
+		}
+	}
+	return strings.TrimPrefix(b.String(), ".")
+}
+
+func formatKeys(keys []string) string {
+	path := make(setPath, len(keys))
+	for i, key := range keys {
+		path[i] = key
+	}
+	return path.String()
+}
+
+// keys returns the keys before the first index.
+func (p setPath) keys() (keys []string) {
+	for _, step := range p {
+		key, ok := step.(string)
+		if !ok {
+			break
+		}
+		keys = append(keys, key)
+	}
+	return keys
+}
+
+// set stores v inside parent and returns the updated parent. As in Helm, lists are padded with nulls.
+func (p setPath) set(parent, v any) any {
+	if len(p) == 0 {
+		return v
+	}
+	if i, ok := p[0].(int); ok {
+		list, _ := parent.([]any)
+		list = append(list, make([]any, max(0, i+1-len(list)))...)
+		list[i] = p[1:].set(list[i], v)
+		return list
+	}
+	object, _ := parent.(map[string]any)
+	if object == nil {
+		object = map[string]any{}
+	}
+	key, _ := p[0].(string)
+	object[key] = p[1:].set(object[key], v)
+	return object
+}
+
+// inOutline returns the placeholder at the path in a values.Outline, where the first item represents a whole list.
+func (p setPath) inOutline(v any) any {
+	for _, step := range p {
+		object, _ := v.(map[string]any)
+		list, _ := v.([]any)
+		if key, ok := step.(string); ok || len(list) == 0 {
+			v = object[key]
+		} else {
+			v = list[0]
+		}
+	}
+	return v
+}
