@@ -19,25 +19,24 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// APIServerGuard knows the addresses of the cluster's own API server, which no chart reference may reach
-// (contract §3): those of the host that the operator itself talks to, of the Service, and of the endpoints
-// behind it. It is safe for use by several goroutines.
+// APIServerGuard tracks the API server's addresses, from which charts must not be fetched (contract §3): the configured
+// host, the Service IP and its endpoints. It is safe for concurrent use.
 type APIServerGuard struct {
 	config *rest.Config
 	hosts  []string
 	log    *slog.Logger
 
-	byHost        map[string][]netip.Addr // what each host meant when it was looked up last
-	endpointAddrs []netip.Addr            // the endpoints when they were read last
-	lastError     string                  // why they could not be read, as it was logged last
+	byHost        map[string][]netip.Addr // last successful DNS results
+	endpointAddrs []netip.Addr
+	lastError     string // last logged reason for failing to read the endpoints
 
 	denied atomic.Pointer[map[netip.Addr]bool]
 }
 
-const guardTimeout = 10 * time.Second // of one look
+const guardTimeout = 10 * time.Second // per refresh
 
-// NewAPIServerGuard makes a guard and has it look once; serviceHost is the Service's address, as the environment
-// gives it inside a cluster, or empty. It never fails: what cannot be looked up is logged.
+// NewAPIServerGuard returns a guard with the current addresses. serviceHost is KUBERNETES_SERVICE_HOST, or empty
+// outside a cluster. Lookup failures are not fatal.
 func NewAPIServerGuard(ctx context.Context, config *rest.Config, serviceHost string, log *slog.Logger) *APIServerGuard {
 	g := &APIServerGuard{config: config, log: log, byHost: map[string][]netip.Addr{}}
 	for _, host := range []string{serviceHost, hostOf(config.Host)} {
@@ -49,7 +48,7 @@ func NewAPIServerGuard(ctx context.Context, config *rest.Config, serviceHost str
 	return g
 }
 
-// hostOf is the host of an address as a rest.Config has it: a URL, or a host with or without a port.
+// hostOf extracts the hostname from rest.Config.Host, which is a URL or host[:port].
 func hostOf(address string) string {
 	if u, err := url.Parse(address); err == nil && u.Hostname() != "" {
 		return u.Hostname()
@@ -60,23 +59,22 @@ func hostOf(address string) string {
 	return strings.Trim(address, "[]")
 }
 
-// Deny says what an address is, and whether it is one of the API server's.
+// Deny reports whether addr belongs to the API server, with a description for error messages.
 func (g *APIServerGuard) Deny(addr netip.Addr) (string, bool) {
 	return "the cluster's API server", (*g.denied.Load())[addr.Unmap()]
 }
 
-// maxBackoffTicks is how many ticks an operator that may not know the endpoints lets pass before it asks again.
+// maxBackoffTicks caps the backoff after failing to read the endpoints.
 const maxBackoffTicks = 12
 
-// Run keeps the addresses up to date until the context ends: it looks hosts up as often as it is told to, and watches the
-// endpoints, which costs no request while they stay the same. Where they cannot be watched they are read as often, and where
-// they cannot be read either it asks for them ever more rarely, up to maxPause. Only one Run may be under way.
+// Run keeps the addresses current until ctx is canceled. It resolves the hosts on every tick and watches the endpoints,
+// falling back to polling with backoff. It must not be called concurrently.
 func (g *APIServerGuard) Run(ctx context.Context, every time.Duration) {
 	ticker := time.NewTicker(every)
 	defer ticker.Stop()
-	var events <-chan watch.Event // nil: nothing is watched
+	var events <-chan watch.Event // nil while there is no watch
 	var stop func()
-	received := false // this watch has told something
+	received := false // the current watch has delivered an event
 	pause, left := 0, 0
 	restart := func() { events, stop = g.watch(ctx); received = false }
 	restart()
@@ -91,7 +89,7 @@ func (g *APIServerGuard) Run(ctx context.Context, every time.Duration) {
 			}
 			stop()
 			events, stop = nil, func() {}
-			if !open && received { // the ordinary end; whatever else it was, a later tick tries again
+			if !open && received { // normal watch timeout; failures are retried on a later tick
 				restart()
 			}
 		case <-ticker.C:
@@ -112,7 +110,7 @@ func (g *APIServerGuard) Run(ctx context.Context, every time.Duration) {
 	}
 }
 
-// watch watches the endpoints; it answers with nil where they cannot be watched.
+// watch returns a nil channel if the endpoints cannot be watched.
 func (g *APIServerGuard) watch(ctx context.Context) (<-chan watch.Event, func()) {
 	nothing := func() {}
 	client, err := discovery.NewForConfig(g.config)
@@ -126,10 +124,10 @@ func (g *APIServerGuard) watch(ctx context.Context) (<-chan watch.Event, func())
 	return watching.ResultChan(), watching.Stop
 }
 
-const apiServerEndpoints = "kubernetes" // the EndpointSlice's name, in the namespace default
+const apiServerEndpoints = "kubernetes" // the EndpointSlice in the default namespace
 
-// refresh brings the addresses up to date, those of the endpoints when told to, and tells whether it could read these. What
-// cannot be looked up stays as it was.
+// refresh resolves the hosts, optionally reads the endpoints, and reports whether it read them. A failed lookup keeps
+// the previous addresses.
 func (g *APIServerGuard) refresh(ctx context.Context, endpoints bool) (known bool) {
 	ctx, cancel := context.WithTimeout(ctx, guardTimeout)
 	defer cancel()
@@ -149,7 +147,7 @@ func (g *APIServerGuard) refresh(ctx context.Context, endpoints bool) (known boo
 	return known
 }
 
-// publish has what was found count.
+// publish makes the current addresses visible to Deny.
 func (g *APIServerGuard) publish() {
 	denied := map[netip.Addr]bool{}
 	for _, addrs := range g.byHost {
@@ -160,12 +158,11 @@ func (g *APIServerGuard) publish() {
 	for _, addr := range g.endpointAddrs {
 		denied[addr] = true
 	}
-	// The fetcher refuses loopback by itself, with exceptions of its own.
+	// The fetcher has its own policy for loopback addresses.
 	maps.DeleteFunc(denied, func(addr netip.Addr, _ bool) bool { return addr.IsLoopback() })
 	g.denied.Store(&denied)
 }
 
-// endpoints are the addresses behind the API server's Service.
 func (g *APIServerGuard) endpoints(ctx context.Context) ([]netip.Addr, error) {
 	client, err := discovery.NewForConfig(g.config)
 	if err != nil {
@@ -182,7 +179,7 @@ func addressesOf(slice *discoveryv1.EndpointSlice) []netip.Addr {
 	var addrs []netip.Addr
 	for _, endpoint := range slice.Endpoints {
 		for _, text := range endpoint.Addresses {
-			if addr, err := netip.ParseAddr(text); err == nil { // the API server registers addresses only
+			if addr, err := netip.ParseAddr(text); err == nil { // the API server only registers IP addresses
 				addrs = append(addrs, addr.Unmap())
 			}
 		}
@@ -190,16 +187,16 @@ func addressesOf(slice *discoveryv1.EndpointSlice) []netip.Addr {
 	return addrs
 }
 
-// logOnce logs why the endpoints are not known, once for each reason.
+// logOnce logs a failure to read the endpoints, unless the reason is unchanged.
 func (g *APIServerGuard) logOnce(err error) {
 	reason := string(apierrors.ReasonForError(err))
 	if reason == "" {
-		reason = "no answer"
+		reason = "no response"
 	}
 	if reason == g.lastError {
 		return
 	}
 	g.lastError = reason
-	g.log.Warn("the API server's endpoints are not known: chart references are refused its Service and its configured address only",
+	g.log.Warn("cannot read the API server's endpoints; only its Service IP and configured address are blocked for chart fetches",
 		"endpointslice", metav1.NamespaceDefault+"/kubernetes", "reason", reason)
 }

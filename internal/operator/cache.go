@@ -2,82 +2,59 @@ package operator
 
 import (
 	"context"
+	"slices"
 	"sync/atomic"
 	"time"
 
-	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 )
 
-// Cache are the caches. Those that may not be filled hold up neither the start nor a worker for ever, which is
-// what caches do by themselves: a reconcile looks first whether it may look.
+// Cache is a manager cache that does not block startup when RBAC keeps an informer from syncing, so that reconcilers
+// can report the missing permission. Reads would still block: check [Cache.Usable] first.
 type Cache struct {
 	cache.Cache
-	rbac *RBAC
-
-	ready    atomic.Bool // the informers are known
-	required []cache.Informer
-	addons   cache.Informer // one of those needed
+	rbac     *RBAC
+	required atomic.Pointer[[]cache.Informer] // nil until Require is called
 }
 
-// CacheRetry is how soon to look whether the caches are filled.
+// CacheRetry is how soon to check again whether the cache has synced.
 const CacheRetry = 100 * time.Millisecond
 
-// newCache is for a manager to make its caches with.
-func newCache(access *RBAC) cache.NewCacheFunc {
-	return func(config *rest.Config, o cache.Options) (cache.Cache, error) {
-		c, err := cache.New(config, o)
-		return &Cache{Cache: c, rbac: access}, err
-	}
-}
-
-// follow makes the informers of everything that is needed to decide anything.
-func (s *Cache) follow(ctx context.Context) error {
-	objects := []client.Object{&v1alpha1.ZaentrumAddon{}, &v1alpha1.Zaentrum{}}
-	for _, gvk := range Kinds {
-		objects = append(objects, object(gvk))
-	}
+// Require declares the types that must be synced before the cache is usable and the shard ready. Call it once, from
+// [Controller.Setup].
+func (s *Cache) Require(ctx context.Context, objects ...client.Object) error {
+	var informers []cache.Informer
 	for _, o := range objects {
-		informer, err := s.Cache.GetInformer(ctx, o, cache.BlockUntilSynced(false))
+		informer, err := s.GetInformer(ctx, o)
 		if err != nil {
 			return err
 		}
-		s.required = append(s.required, informer)
+		informers = append(informers, informer)
 	}
-	s.addons = s.required[0]
-	s.ready.Store(true)
+	s.required.Store(&informers)
 	return nil
 }
 
-// synced tells whether everything that is needed is there.
 func (s *Cache) synced() bool {
-	if !s.ready.Load() {
-		return false
-	}
-	for _, informer := range s.required {
-		if !informer.HasSynced() {
-			return false
-		}
-	}
-	return true
+	required := s.required.Load()
+	return required != nil && !slices.ContainsFunc(*required, func(i cache.Informer) bool { return !i.HasSynced() })
 }
 
-// Usable tells whether what the caches hold is what the cluster has, but for a moment. If not, and that is for
-// lack of a right, it tells which.
+// Usable reports whether the cache is synced and receiving updates. If RBAC prevents that, it also returns the missing
+// permission.
 func (s *Cache) Usable() (bool, *apply.Right) {
-	filled := s.synced()
-	if right, blind := s.rbac.missingForCache(filled); blind {
-		return false, &right
+	synced := s.synced()
+	if permission, missing := s.rbac.missingForCache(synced); missing {
+		return false, &permission
 	}
-	return filled, nil
+	return synced, nil
 }
 
-// WaitForCacheSync waits for the caches, or until it turned out that some may not be filled.
+// WaitForCacheSync waits until the cache has synced or a permission that it needs is denied.
 func (s *Cache) WaitForCacheSync(ctx context.Context) bool {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -91,8 +68,8 @@ func (s *Cache) WaitForCacheSync(ctx context.Context) bool {
 	}
 }
 
-// GetInformer answers at once. Its handlers count as told of everything once it turned out that some caches may
-// not be filled: then there is something to say about each addon.
+// GetInformer does not wait for the informer to sync. After a denial its handlers report as synced, so that the
+// controllers start.
 func (s *Cache) GetInformer(ctx context.Context, o client.Object, opts ...cache.InformerGetOption) (cache.Informer, error) {
 	informer, err := s.Cache.GetInformer(ctx, o, append(opts, cache.BlockUntilSynced(false))...)
 	if err != nil {
@@ -120,10 +97,5 @@ type nonBlockingRegistration struct {
 }
 
 func (r *nonBlockingRegistration) HasSynced() bool {
-	select {
-	case <-r.rbac.cacheDenied:
-		return true
-	default:
-		return r.ResourceEventHandlerRegistration.HasSynced()
-	}
+	return isClosed(r.rbac.cacheDenied) || r.ResourceEventHandlerRegistration.HasSynced()
 }

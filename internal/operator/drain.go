@@ -8,13 +8,12 @@ import (
 	"time"
 )
 
-// drainTimeout is how long a write that is under way when the operator ends is waited for. It is well below the time that
-// Kubernetes gives a pod to end (terminationGracePeriodSeconds, 30 s by default).
+// drainTimeout is how long shutdown waits for in-flight writes. It is well below the default pod grace period.
 const drainTimeout = 5 * time.Second
 
-// drainWrites has a write that was sent be waited for when its sender is told to end: for at most the given time after that.
-// The API server may have done what it was asked by then, and only who has the answer can tell of it: in the log, in
-// events, in metrics and in traces. Nothing is sent anew, and a deadline is kept as it is.
+// drainWrites lets in-flight writes continue for a limited time after their context is canceled. The API server may
+// already have applied them, and only the response lets the operator log and record the change. Deadlines still apply,
+// and no new request is started.
 func drainWrites(within time.Duration) func(http.RoundTripper) http.RoundTripper {
 	return func(next http.RoundTripper) http.RoundTripper {
 		return roundTripper(func(r *http.Request) (*http.Response, error) {
@@ -42,7 +41,7 @@ func drainWrites(within time.Duration) func(http.RoundTripper) http.RoundTripper
 			if err != nil {
 				cancel()
 				if cause := parent.Err(); cause != nil {
-					err = cause // as the sender would have had it
+					err = cause // the error that the caller would otherwise have seen
 				}
 				return nil, err
 			}
@@ -52,13 +51,12 @@ func drainWrites(within time.Duration) func(http.RoundTripper) http.RoundTripper
 	}
 }
 
-// cancelOnClose is the body of an answer, which lasts until it is closed.
+// cancelOnClose keeps a request's context alive until its response body is closed.
 type cancelOnClose struct {
 	io.ReadCloser
 	done context.CancelFunc
 }
 
-// Close ends the request.
 func (f *cancelOnClose) Close() error {
 	defer f.done()
 	return f.ReadCloser.Close()

@@ -14,37 +14,35 @@ import (
 	"k8s.io/client-go/tools/events"
 )
 
-// dispatchTimeout is how long after an event was told it may be about to be sent. Some are never sent: those that only add to
-// the count of a series.
+// dispatchTimeout is how long to wait for a recorded event to reach the sink. Events that only increment a series never
+// do.
 const dispatchTimeout = time.Second
 
-// eventRecorder sends the events about addons, and knows which of them are on their way. They are sent in the background, and the
-// manager's own recorder drops at its end what is not sent yet: just the events that say how far this operator came, which
-// the next one has no reason to tell.
+// eventRecorder flushes pending events on shutdown. The manager's recorder drops them, and the next leader would not
+// record them again. It acts as its own events.EventSink to count the events in flight.
 type eventRecorder struct {
 	events.EventRecorder
 	sink        events.EventSink
 	broadcaster events.EventBroadcaster
 
 	mu           sync.Mutex
-	lastRecorded time.Time // when the last one was told
-	waiting      int       // told, and not sent yet, or never
+	lastRecorded time.Time
+	waiting      int // recorded, but not yet passed to the sink
 	sending      int
 }
 
-func newEventRecorder(cluster *rest.Config) (*eventRecorder, error) {
+func newEventRecorder(cluster *rest.Config, source string) (*eventRecorder, error) {
 	c, err := eventsclient.NewForConfig(cluster)
 	if err != nil {
 		return nil, err
 	}
 	o := &eventRecorder{sink: &events.EventSinkImpl{Interface: c}}
 	o.broadcaster = events.NewBroadcaster(o)
-	o.EventRecorder = o.broadcaster.NewRecorder(Scheme(), "zae-operator")
+	o.EventRecorder = o.broadcaster.NewRecorder(Scheme(), source)
 	return o, nil
 }
 
-// start sends events until what it answers with is called, which waits for those that are on their way. What cannot be sent
-// is logged.
+// start sends events in the background and logs failures. stop flushes the pending ones.
 func (o *eventRecorder) start(log *slog.Logger) (stop func(), err error) {
 	ctx, cancel := context.WithCancel(logr.NewContextWithSlogLogger(context.Background(), log))
 	if err := o.broadcaster.StartRecordingToSinkWithContext(ctx); err != nil {
@@ -58,7 +56,6 @@ func (o *eventRecorder) start(log *slog.Logger) (stop func(), err error) {
 	}, nil
 }
 
-// Eventf tells an event.
 func (o *eventRecorder) Eventf(regarding, related runtime.Object, kind, reason, action, note string, args ...any) {
 	o.mu.Lock()
 	o.lastRecorded = time.Now()
@@ -67,19 +64,16 @@ func (o *eventRecorder) Eventf(regarding, related runtime.Object, kind, reason, 
 	o.EventRecorder.Eventf(regarding, related, kind, reason, action, note, args...)
 }
 
-// Create sends an event.
 func (o *eventRecorder) Create(ctx context.Context, e *eventsv1.Event) (*eventsv1.Event, error) {
 	defer o.send()()
 	return o.sink.Create(ctx, e)
 }
 
-// Update is part of an events.EventSink, and nobody's.
 func (o *eventRecorder) Update(ctx context.Context, e *eventsv1.Event) (*eventsv1.Event, error) {
 	defer o.send()()
 	return o.sink.Update(ctx, e)
 }
 
-// Patch makes an event a series.
 func (o *eventRecorder) Patch(ctx context.Context, e *eventsv1.Event, patch []byte) (*eventsv1.Event, error) {
 	defer o.send()()
 	return o.sink.Patch(ctx, e, patch)
@@ -88,7 +82,7 @@ func (o *eventRecorder) Patch(ctx context.Context, e *eventsv1.Event, patch []by
 func (o *eventRecorder) send() (sent func()) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.waiting = max(o.waiting-1, 0) // one that is tried again does not wait
+	o.waiting = max(o.waiting-1, 0) // retries were never counted as waiting
 	o.sending++
 	return func() {
 		o.mu.Lock()
@@ -97,7 +91,7 @@ func (o *eventRecorder) send() (sent func()) {
 	}
 }
 
-// flush waits until what was told is sent, for no longer than finishWithin.
+// flush waits up to drainTimeout for pending events.
 func (o *eventRecorder) flush() {
 	tick := time.NewTicker(5 * time.Millisecond)
 	defer tick.Stop()

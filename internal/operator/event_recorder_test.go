@@ -13,7 +13,7 @@ import (
 	"k8s.io/client-go/tools/events"
 )
 
-// sink takes a time for each event.
+// sink is a slow events.EventSink.
 type sink struct {
 	events.EventSink
 	takes time.Duration
@@ -38,26 +38,26 @@ func (s sink) take(ctx context.Context, what string) error {
 	}
 }
 
-func TestAnEndWaitsForEventsOnTheirWay(t *testing.T) {
+func TestEventRecorder_FlushesOnShutdown(t *testing.T) {
 	t.Parallel()
 	about := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum", Name: "example"}}
 	for name, c := range map[string]struct {
-		told  []string // reasons
-		takes time.Duration
-		ends  time.Duration // how long after the events the end is
-		took  time.Duration
-		got   int
+		reported []string // reasons
+		takes    time.Duration
+		ends     time.Duration // delay before shutdown
+		took     time.Duration
+		got      int
 	}{
-		"nothing was told":       {},
-		"one is on its way":      {told: []string{"Ready"}, takes: 300 * time.Millisecond, took: 300 * time.Millisecond, got: 1},
-		"several":                {told: []string{"Ready", "Degraded", "Failed"}, takes: 300 * time.Millisecond, took: 300 * time.Millisecond, got: 3},
-		"one was sent":           {told: []string{"Ready"}, takes: 300 * time.Millisecond, ends: time.Minute, got: 1},
-		"nobody answers":         {told: []string{"Ready"}, takes: time.Hour, took: drainTimeout},
-		"one is only counted":    {told: []string{"Ready", "Ready", "Ready"}, took: dispatchTimeout, got: 2},
-		"one was counted before": {told: []string{"Ready", "Ready", "Ready"}, ends: time.Minute, got: 2},
+		"no events":              {},
+		"one in flight":          {reported: []string{"Ready"}, takes: 300 * time.Millisecond, took: 300 * time.Millisecond, got: 1},
+		"several":                {reported: []string{"Ready", "Degraded", "Failed"}, takes: 300 * time.Millisecond, took: 300 * time.Millisecond, got: 3},
+		"one was sent":           {reported: []string{"Ready"}, takes: 300 * time.Millisecond, ends: time.Minute, got: 1},
+		"server hangs":           {reported: []string{"Ready"}, takes: time.Hour, took: drainTimeout},
+		"one is only counted":    {reported: []string{"Ready", "Ready", "Ready"}, took: dispatchTimeout, got: 2},
+		"one was counted before": {reported: []string{"Ready", "Ready", "Ready"}, ends: time.Minute, got: 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) { // which fails when something goes on
+			synctest.Test(t, func(t *testing.T) { // fails on leaked goroutines
 				s := sink{takes: c.takes, got: make(chan string, 10)}
 				o := &eventRecorder{sink: s}
 				o.broadcaster = events.NewBroadcaster(o)
@@ -66,14 +66,14 @@ func TestAnEndWaitsForEventsOnTheirWay(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				for _, reason := range c.told {
+				for _, reason := range c.reported {
 					o.Eventf(about, nil, corev1.EventTypeNormal, reason, "Reconcile", "note")
 				}
 				time.Sleep(c.ends)
 				begun := time.Now()
 				stop()
 				if took := time.Since(begun); took < c.took || took > c.took+10*time.Millisecond {
-					t.Errorf("the end took %s, not %s", took, c.took)
+					t.Errorf("shutdown took %s, want %s", took, c.took)
 				}
 				if len(s.got) != c.got {
 					t.Errorf("%d were sent, not %d", len(s.got), c.got)

@@ -16,29 +16,27 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 )
 
-// How the lease is kept: others wait for leaseDuration after the last renewal that they saw, and one that could not
-// renew it for renewDeadline gives up.
+// Standby replicas take over leaseDuration after the last renewal. The leader steps down after renewDeadline.
 const (
 	leaseDuration = 15 * time.Second
 	renewDeadline = 10 * time.Second
 	renewPeriod   = 2 * time.Second
 )
 
-// fence lets no write through unless this operator renewed its lease a moment ago. The election alone does not see to
-// that: an operator that was frozen for longer than its lease goes on with what it was at, while another one leads, until
-// it has failed to renew for renewDeadline. It closes before the lease ends for others, whatever their clocks say, since
-// it counts from when the renewal was sent.
+// fence blocks writes unless the Lease was renewed recently. Leader election alone is not enough: a process that was
+// paused past its Lease would keep writing alongside the new leader for up to renewDeadline. The fence counts from when
+// the renewal was sent, so it closes before another replica can take over, regardless of clock skew.
 type fence struct {
 	now func() time.Time
 
 	mu       sync.Mutex
 	renewed  time.Time // zero: not leading
-	released bool      // the lease away, while it surely led
+	released bool      // the Lease was released while still held
 }
 
-var errNotLeading = errors.New("this operator does not lead any more, and writes nothing")
+var errNotLeading = errors.New("write blocked: this replica is no longer the leader")
 
-// open tells whether this operator surely leads.
+// open reports whether this replica is certain to be the leader.
 func (f *fence) open() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -50,7 +48,7 @@ func (f *fence) leads() bool {
 		return false
 	}
 	now := f.now()
-	// The monotonic clock stands still while a machine sleeps, the other one may be set back.
+	// Check both clocks: the monotonic one stops during suspend, and the wall clock can be set back.
 	return max(now.Sub(f.renewed), now.Round(0).Sub(f.renewed.Round(0))) < renewDeadline
 }
 
@@ -60,7 +58,7 @@ func (f *fence) renew(sent time.Time) {
 	f.renewed, f.released = sent, false
 }
 
-// release closes the fence, before the lease is given away.
+// release closes the fence. Call it before releasing the Lease.
 func (f *fence) release() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -68,18 +66,17 @@ func (f *fence) release() {
 	f.renewed = time.Time{}
 }
 
-// wasReleased tells whether this operator led until it gave the lease away.
 func (f *fence) wasReleased() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.released
 }
 
-// wrap is for the transport of everything but the election itself.
+// wrap fences a transport. The election's own client must not use it.
 func (f *fence) wrap(next http.RoundTripper) http.RoundTripper { return f.guard(next, f.open) }
 
-// wrapEvents is for the transport of events: the last ones, which tell what was done while it led, are sent after it gave the
-// lease away. One that lost its lease tells nothing any more, as others may have gone on long ago.
+// wrapEvents is like wrap, but lets pending events be flushed after the Lease is released. If the Lease was lost
+// instead they stay blocked, because they may be long out of date.
 func (f *fence) wrapEvents(next http.RoundTripper) http.RoundTripper {
 	return f.guard(next, func() bool { return f.open() || f.wasReleased() })
 }
@@ -88,7 +85,7 @@ func (f *fence) guard(next http.RoundTripper, allowed func() bool) http.RoundTri
 	return roundTripper(func(r *http.Request) (*http.Response, error) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead && !allowed() {
 			if r.Body != nil {
-				_ = r.Body.Close() // a round tripper closes it, also when it fails
+				_ = r.Body.Close() // required of a RoundTripper, even on error
 			}
 			return nil, errNotLeading
 		}
@@ -98,25 +95,24 @@ func (f *fence) guard(next http.RoundTripper, allowed func() bool) http.RoundTri
 
 type roundTripper func(*http.Request) (*http.Response, error)
 
-// RoundTrip is what makes it an http.RoundTripper.
 func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
-// fencedLock tells the fence of each renewal.
+// fencedLock reports each renewal to the fence.
 type fencedLock struct {
 	resourcelock.Interface
 	fence *fence
 }
 
-// election is an operator's part in the election of a namespace.
+// election is a shard's leader election.
 type election struct {
 	fence *fence
 	lock  resourcelock.Interface
-	// Who leads is told in events, by a client that the fence does not hold up.
+	// Leader election events bypass the fence.
 	events record.EventBroadcaster
 	sink   record.EventSink
 }
 
-func newElection(cluster *rest.Config, namespace string) (*election, error) {
+func newElection(cluster *rest.Config, namespace, name string) (*election, error) {
 	cluster = rest.CopyConfig(cluster)
 	c, err := corev1client.NewForConfig(cluster)
 	if err != nil {
@@ -126,35 +122,31 @@ func newElection(cluster *rest.Config, namespace string) (*election, error) {
 		fence: &fence{now: time.Now}, events: record.NewBroadcaster(), sink: &corev1client.EventSinkImpl{Interface: c.Events("")},
 	}
 	lock, err := leaderelection.NewResourceLock(cluster, recorderProvider{events: l.events}, leaderelection.Options{
-		LeaderElection: true, LeaderElectionID: LeaderElectionID, LeaderElectionNamespace: namespace, RenewDeadline: renewDeadline,
+		LeaderElection: true, LeaderElectionID: name, LeaderElectionNamespace: namespace, RenewDeadline: renewDeadline,
 	})
 	l.lock = &fencedLock{lock, l.fence}
 	return l, err
 }
 
-// recordEvents writes events until what it answers with is called.
 func (l *election) recordEvents() (stop func()) {
 	l.events.StartRecordingToSink(l.sink)
 	return l.events.Shutdown
 }
 
-// recorderProvider gives the lock its recorder.
+// recorderProvider implements the one method of recorder.Provider that the lock calls.
 type recorderProvider struct {
 	recorder.Provider
 	events record.EventBroadcaster
 }
 
-// GetEventRecorderFor is the only one that the lock asks for.
 func (t recorderProvider) GetEventRecorderFor(name string) record.EventRecorder {
 	return t.events.NewRecorder(Scheme(), corev1.EventSource{Component: name})
 }
 
-// Create takes the lease for the first time.
 func (l *fencedLock) Create(ctx context.Context, r resourcelock.LeaderElectionRecord) error {
 	return l.write(ctx, r, l.Interface.Create)
 }
 
-// Update takes, renews or releases the lease.
 func (l *fencedLock) Update(ctx context.Context, r resourcelock.LeaderElectionRecord) error {
 	return l.write(ctx, r, l.Interface.Update)
 }
@@ -162,7 +154,7 @@ func (l *fencedLock) Update(ctx context.Context, r resourcelock.LeaderElectionRe
 func (l *fencedLock) write(ctx context.Context, r resourcelock.LeaderElectionRecord, do func(context.Context, resourcelock.LeaderElectionRecord) error) error {
 	mine := r.HolderIdentity == l.Identity()
 	sent := l.fence.now()
-	if !mine { // before it is given away
+	if !mine {
 		l.fence.release()
 	}
 	err := do(ctx, r)

@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 )
 
-// lease is a lock whose answers a test decides on.
+// lease is a fake lock.
 type lease struct {
 	resourcelock.Interface
 	err    error
@@ -31,7 +31,7 @@ func (l *lease) Update(context.Context, resourcelock.LeaderElectionRecord) error
 	return l.err
 }
 
-func TestOnlyALeaderWrites(t *testing.T) {
+func TestFence_OnlyLeaderWrites(t *testing.T) {
 	t.Parallel()
 	at := time.Now()
 	f := &fence{now: func() time.Time { return at }}
@@ -44,7 +44,7 @@ func TestOnlyALeaderWrites(t *testing.T) {
 		return nil, errors.New("sent")
 	})
 	transport, events := f.wrap(next), f.wrapEvents(next)
-	tells := func(want bool, when string) {
+	expect := func(want bool, when string) {
 		t.Helper()
 		before := sent
 		r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, "https://example.org/", strings.NewReader("{}"))
@@ -89,11 +89,11 @@ func TestOnlyALeaderWrites(t *testing.T) {
 	writes(true, "just before the deadline")
 	at = at.Add(time.Millisecond)
 	writes(false, "frozen until the deadline")
-	tells(false, "frozen until the deadline")
+	expect(false, "frozen until the deadline")
 	_ = lock.Update(t.Context(), mine)
 	writes(true, "leading again")
 
-	// What counts is when the renewal was sent: others may have seen it then.
+	// The deadline counts from when the renewal was sent.
 	l.during = func() { at = at.Add(renewDeadline) }
 	_ = lock.Update(t.Context(), mine)
 	writes(false, "frozen while it renewed")
@@ -101,7 +101,7 @@ func TestOnlyALeaderWrites(t *testing.T) {
 	_ = lock.Update(t.Context(), mine)
 	writes(true, "leading again")
 
-	// A machine that slept: its monotonic clock has not moved, the other one has.
+	// During suspend, only the wall clock advances.
 	awake := at
 	at = awake.Round(0).Add(renewDeadline)
 	writes(false, "after a sleep")
@@ -110,17 +110,17 @@ func TestOnlyALeaderWrites(t *testing.T) {
 	at = awake.Add(-time.Hour)
 	writes(true, "with the clock set back")
 
-	l.during = func() { writes(false, "giving the lease away") }
+	l.during = func() { writes(false, "releasing the lease") }
 	_ = lock.Update(t.Context(), released)
-	writes(false, "given away")
-	tells(true, "given away")
+	writes(false, "released")
+	expect(true, "released")
 	_ = lock.Update(t.Context(), released)
-	tells(true, "given away once more")
+	expect(true, "released once more")
 
 	l.during = nil
 	_ = lock.Update(t.Context(), mine)
-	tells(true, "leading once more")
+	expect(true, "leading once more")
 	at = at.Add(renewDeadline)
 	_ = lock.Update(t.Context(), released)
-	tells(false, "given away after it was lost")
+	expect(false, "released after it was lost")
 }

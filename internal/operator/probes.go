@@ -10,9 +10,8 @@ import (
 	"time"
 )
 
-// serveProbes serves /healthz, which answers as long as the process does, and /readyz, which says line by line
-// what is missing, until the context ends. The address "0" serves none.
-func serveProbes(ctx context.Context, addr string, shards []*shard) error {
+// serveProbes serves /healthz and /readyz until ctx is canceled. /readyz lists one problem per line.
+func serveProbes(ctx context.Context, addr string, shards []*Shard) error {
 	if addr == "0" {
 		return nil
 	}

@@ -2,7 +2,9 @@ package operator
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
@@ -19,51 +21,56 @@ import (
 	"zaentrum.io/zae/internal/apply"
 )
 
-// RBAC knows which rights the operator lacks: it asks the cluster at the start, it sees every answer that says
-// so, and while one is missing it asks again. Without it, most requests would only be tried again and again,
-// without a word.
+// RBAC tracks the permissions that a shard is missing, so that they are reported instead of silently retried. It
+// reviews them all at startup, inspects every 403 response, and rechecks the missing ones until they are granted.
 type RBAC struct {
-	watched, leaseNamespace string // namespaces
+	watched, leaseNamespace string // watched is empty for all namespaces
 	required                []Permission
 	log                     *slog.Logger
 	now                     func() time.Time
 
 	mu          sync.Mutex
 	missing     map[apply.Right]denial
-	wake        chan struct{} // something is lacking that was not
-	cacheDenied chan struct{} // closed once a right that fills the caches was lacking
+	wake        chan struct{} // signals a new denial
+	cacheDenied chan struct{} // closed once a permission that the cache needs was denied
 }
 
-// denial is a right that is missing.
 type denial struct {
-	permission Permission // zero for a right that is not among the needs
-	seen       time.Time  // when it was found out last
+	permission Permission // has no verb if the controller did not declare it
+	seen       time.Time
 }
 
-// How soon it asks again while something is lacking, at first and at most, and how long it believes an answer
-// that it cannot ask about.
 const (
 	minRBACRetry = time.Second
-	RBACRetry    = 20 * time.Second
-	denialTTL    = 2 * time.Minute
+	// RBACRetry is the longest interval between checks of a missing permission.
+	RBACRetry = 20 * time.Second
+	// denialTTL is how long a denial is remembered when it cannot be rechecked.
+	denialTTL = 2 * time.Minute
 )
 
-// newRBAC is for an operator that watches one namespace or, when that is empty, all, and has its Lease, if any,
-// in its home.
-func newRBAC(watched, home string, leads bool, log *slog.Logger, now func() time.Time) *RBAC {
-	all := slices.DeleteFunc(needs(leads), func(n Permission) bool { return n.NamespacedOnly && watched == "" })
+func newRBAC(watched, leaseNamespace string, required []Permission, log *slog.Logger, now func() time.Time) *RBAC {
+	required = slices.DeleteFunc(required, func(n Permission) bool { return n.NamespacedOnly && watched == "" })
 	return &RBAC{
-		watched: watched, leaseNamespace: home, required: all, log: log, now: now,
+		watched: watched, leaseNamespace: leaseNamespace, required: required, log: log, now: now,
 		missing: map[apply.Right]denial{}, wake: make(chan struct{}, 1), cacheDenied: make(chan struct{}),
 	}
 }
 
-// accessReviewer is where to ask about rights. It changes nothing, so that one who does not lead may ask too.
+// scoped binds a permission to the namespace in which this shard needs it.
+func (x *RBAC) scoped(n Permission) apply.Right {
+	namespace := cmp.Or(x.watched, apply.AllNamespaces)
+	if n.LeaseNamespace {
+		namespace = x.leaseNamespace
+	}
+	return apply.Right{Verb: n.Verb, Resource: apply.ResourceName(n.Group, n.Resource), Namespace: namespace}
+}
+
+// accessReviewer creates SelfSubjectAccessReviews. They change nothing, so standby replicas may send them too.
 type accessReviewer interface {
 	Create(ctx context.Context, review *authorizationv1.SelfSubjectAccessReview, o metav1.CreateOptions) (*authorizationv1.SelfSubjectAccessReview, error)
 }
 
-// run asks the cluster about all rights, and then about those that are lacking, until the context ends.
+// run reviews all permissions, then rechecks the missing ones until ctx is canceled.
 func (x *RBAC) run(ctx context.Context, c accessReviewer) {
 	x.review(ctx, c, x.required)
 	for pause := minRBACRetry; ctx.Err() == nil; pause = min(2*pause, RBACRetry) {
@@ -84,8 +91,7 @@ func (x *RBAC) run(ctx context.Context, c accessReviewer) {
 	}
 }
 
-// review brings what is known about these rights up to date. An API server that does not tell is believed to have
-// meant what it answered before, for a while.
+// review rechecks permissions with the API server and expires old denials.
 func (x *RBAC) review(ctx context.Context, c accessReviewer, which []Permission) {
 	for _, n := range which {
 		if n.Verb == "" {
@@ -94,14 +100,14 @@ func (x *RBAC) review(ctx context.Context, c accessReviewer, which []Permission)
 		resource, sub, _ := strings.Cut(n.Resource, "/")
 		review := &authorizationv1.SelfSubjectAccessReview{}
 		review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
-			Namespace: strings.TrimSuffix(n.where(x.watched, x.leaseNamespace), apply.AllNamespaces),
+			Namespace: strings.TrimSuffix(x.scoped(n).Namespace, apply.AllNamespaces),
 			Verb:      n.Verb, Group: n.Group, Resource: resource, Subresource: sub, Name: n.Name,
 		}
 		decoded, err := c.Create(ctx, review, metav1.CreateOptions{})
 		if err != nil {
 			break
 		}
-		x.record(n.right(x.watched, x.leaseNamespace), n, !decoded.Status.Allowed)
+		x.record(x.scoped(n), n, !decoded.Status.Allowed)
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -112,7 +118,6 @@ func (x *RBAC) review(ctx context.Context, c accessReviewer, which []Permission)
 	}
 }
 
-// missingPermissions are the needs that are lacking, in their order; those it cannot ask about are zero.
 func (x *RBAC) missingPermissions() []Permission {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -124,7 +129,6 @@ func (x *RBAC) missingPermissions() []Permission {
 	return out
 }
 
-// recordDenial notes what the cluster answered to a request.
 func (x *RBAC) recordDenial(right apply.Right) {
 	right, n := x.lookup(right)
 	x.record(right, n, true)
@@ -134,10 +138,16 @@ func (x *RBAC) recordDenial(right apply.Right) {
 	}
 }
 
-// lookup finds the need for a right, which then has its name.
+// Explain returns a user-facing message for a denied permission.
+func (x *RBAC) Explain(right apply.Right) string {
+	right, _ = x.lookup(right)
+	return fmt.Sprintf("the operator is missing permission to %s; add it to the operator's Role", right)
+}
+
+// lookup matches a denial to a declared permission, and returns it with that permission's name and scope.
 func (x *RBAC) lookup(right apply.Right) (apply.Right, Permission) {
 	for _, n := range x.required {
-		r := n.right(x.watched, x.leaseNamespace)
+		r := x.scoped(n)
 		same := r.Verb == right.Verb && (r.Resource == right.Resource ||
 			right.Resource == apply.OwnerFinalizers && strings.HasSuffix(n.Resource, "/finalizers"))
 		if same && (right.Namespace == "" || r.Namespace == apply.AllNamespaces || r.Namespace == right.Namespace) {
@@ -148,7 +158,7 @@ func (x *RBAC) lookup(right apply.Right) (apply.Right, Permission) {
 	return right, Permission{Optional: group == "" || group == ".events.k8s.io"}
 }
 
-// record notes that a right is lacking, or that it is there, and tells when that is news.
+// record stores whether a permission is missing and logs any change.
 func (x *RBAC) record(right apply.Right, n Permission, missing bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -159,25 +169,21 @@ func (x *RBAC) record(right apply.Right, n Permission, missing bool) {
 	case was:
 		delete(x.missing, right)
 	}
-	if missing && n.Cache {
-		select {
-		case <-x.cacheDenied:
-		default:
-			close(x.cacheDenied)
-		}
+	if missing && n.Cache && !isClosed(x.cacheDenied) {
+		close(x.cacheDenied)
 	}
 	switch {
 	case missing && !was && n.Optional:
-		x.log.Warn("the operator lacks a right", "right", right.String(), "for", n.Purpose, "without", n.Impact)
+		x.log.Warn("missing RBAC permission", "right", right.String(), "for", n.Purpose, "without", n.Impact)
 	case missing && !was:
-		x.log.Error("the operator lacks a right", "right", right.String(), "for", n.Purpose, "without", n.Impact)
+		x.log.Error("missing RBAC permission", "right", right.String(), "for", n.Purpose, "without", n.Impact)
 	case was && !missing:
-		x.log.Info("the operator has a right that it lacked", "right", right.String())
+		x.log.Info("RBAC permission granted", "right", right.String())
 	}
 }
 
-// missingForCache is a right that is lacking and without which the caches cannot be relied on. Those that are filled do
-// without lists: where the API server can, it streams what there is into a watch.
+// missingForCache returns a missing permission that makes the cache unreliable. A synced cache only needs watch,
+// because the API server can stream the initial list.
 func (x *RBAC) missingForCache(filled bool) (apply.Right, bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -185,7 +191,7 @@ func (x *RBAC) missingForCache(filled bool) (apply.Right, bool) {
 		return apply.Right{}, false
 	}
 	for _, n := range x.required {
-		right := n.right(x.watched, x.leaseNamespace)
+		right := x.scoped(n)
 		if _, ok := x.missing[right]; ok && n.Cache && (n.Verb == "watch" || !filled) {
 			return right, true
 		}
@@ -193,7 +199,7 @@ func (x *RBAC) missingForCache(filled bool) (apply.Right, bool) {
 	return apply.Right{}, false
 }
 
-// Denies tells whether a right to a resource of the core group is lacking.
+// Denies reports whether any permission on a core resource is missing.
 func (x *RBAC) Denies(resource string) bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -205,24 +211,24 @@ func (x *RBAC) Denies(resource string) bool {
 	return false
 }
 
-// Problems says which rights are lacking that addons cannot be kept without, in order.
+// Problems lists the missing permissions that are not optional, sorted.
 func (x *RBAC) Problems() []string {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	var out []string
 	for right, l := range x.missing {
 		if !l.permission.Optional {
-			out = append(out, "no right to "+right.String())
+			out = append(out, "missing permission to "+right.String())
 		}
 	}
 	slices.Sort(out)
 	return out
 }
 
-// maxDenialBytes bounds what is read of an answer to find out about a right.
+// maxDenialBytes limits how much of a 403 response is inspected.
 const maxDenialBytes = 64 << 10
 
-// wrap is a transport that sees which requests are denied.
+// wrap returns a transport that records denied requests.
 func (x *RBAC) wrap(next http.RoundTripper) http.RoundTripper { return &denialTransport{next, x} }
 
 type denialTransport struct {
@@ -246,7 +252,7 @@ func (d *denialTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	resp.Body = &readCloser{io.MultiReader(bytes.NewReader(body), rest), resp.Body}
 	decoded, _, err := clientgoscheme.Codecs.UniversalDeserializer().Decode(body, nil, nil)
 	if err != nil {
-		return resp, nil //nolint:nilerr // an answer of somebody else; who asked reads it
+		return resp, nil //nolint:nilerr // not from the API server; the caller handles it
 	}
 	if status, ok := decoded.(*metav1.Status); ok {
 		if right, ok := apply.Denied(apierrors.FromObject(status)); ok {
@@ -256,7 +262,6 @@ func (d *denialTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// readCloser reads from one and closes the other.
 type readCloser struct {
 	io.Reader
 	io.Closer

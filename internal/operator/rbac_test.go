@@ -21,7 +21,7 @@ import (
 	"zaentrum.io/zae/internal/apply"
 )
 
-// reviewer answers which rights there are, or with an error.
+// reviewer is a fake accessReviewer.
 type reviewer struct {
 	allowed bool
 	err     error
@@ -32,33 +32,39 @@ func (r reviewer) Create(_ context.Context, review *authorizationv1.SelfSubjectA
 	return review, r.err
 }
 
-// TestADenialIsBelievedForAWhile notes a right that nobody needs, and one that the cluster does not answer about.
-func TestADenialIsBelievedForAWhile(t *testing.T) {
+// fakeController declares a single permission.
+type fakeController struct{ Controller }
+
+func (fakeController) Permissions() []Permission {
+	return []Permission{{Group: "zaentrum.io", Resource: "zaentrumaddons/finalizers", Verb: "update"}}
+}
+
+func TestRBAC_DenialsExpire(t *testing.T) {
 	var log bytes.Buffer
 	now := time.Unix(1e9, 0)
-	x := newRBAC("zaentrum", "zaentrum", false, slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })
+	x := newRBAC("zaentrum", "zaentrum", RequiredPermissions(fakeController{}, false), slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })
 	x.recordDenial(apply.Right{Verb: "list", Resource: "nodes", Namespace: apply.AllNamespaces})
 	x.recordDenial(apply.Right{Verb: "update", Resource: apply.OwnerFinalizers})
 	x.recordDenial(apply.Right{Verb: "create", Resource: "events.events.k8s.io", Namespace: "zaentrum"})
-	x.recordDenial(apply.Right{Verb: "patch", Resource: "events.events.k8s.io", Namespace: "zaentrum"}) // nobody needs it
-	want := "no right to list nodes in all namespaces\nno right to update zaentrumaddons.zaentrum.io/finalizers in namespace zaentrum"
+	x.recordDenial(apply.Right{Verb: "patch", Resource: "events.events.k8s.io", Namespace: "zaentrum"}) // not declared
+	want := "missing permission to list nodes in all namespaces\nmissing permission to update zaentrumaddons.zaentrum.io/finalizers in namespace zaentrum"
 	if got := strings.Join(x.Problems(), "\n"); got != want {
 		t.Fatalf("got %q", got)
 	}
 	now = now.Add(denialTTL)
 	x.review(t.Context(), reviewer{err: errors.New("no answer")}, x.missingPermissions())
 	if got := strings.Join(x.Problems(), "\n"); got != want {
-		t.Errorf("forgets what it cannot ask about: %q", got)
+		t.Errorf("dropped a denial before its TTL: %q", got)
 	}
 	x.review(t.Context(), reviewer{}, x.missingPermissions())
 	now = now.Add(time.Second)
 	x.review(t.Context(), reviewer{err: errors.New("no answer")}, x.missingPermissions())
 	if got := x.Problems(); len(got) != 1 || !strings.Contains(got[0], "finalizers") {
-		t.Errorf("after a while: %q", got)
+		t.Errorf("after the TTL: %q", got)
 	}
 	x.review(t.Context(), reviewer{allowed: true}, x.missingPermissions())
 	if got := x.Problems(); len(got) != 0 || len(x.missingPermissions()) != 0 {
-		t.Errorf("with all rights: %q", got)
+		t.Errorf("with all permissions: %q", got)
 	}
 	for text, n := range map[string]int{"level=ERROR": 2, "level=WARN": 2, "level=INFO": 2} {
 		if got := strings.Count(log.String(), text); got != n {
@@ -67,12 +73,11 @@ func TestADenialIsBelievedForAWhile(t *testing.T) {
 	}
 }
 
-type answers http.Response
+type reply http.Response
 
-func (a *answers) RoundTrip(*http.Request) (*http.Response, error) { return (*http.Response)(a), nil }
+func (a *reply) RoundTrip(*http.Request) (*http.Response, error) { return (*http.Response)(a), nil }
 
-// TestAnswersReachWhoAsked lets denials through as they are, in every encoding and of any length.
-func TestAnswersReachWhoAsked(t *testing.T) {
+func TestRBAC_TransportPreservesResponses(t *testing.T) {
 	denial := apierrors.NewForbidden(schema.GroupResource{Resource: "secrets"}, "",
 		errors.New(`User "x" cannot list resource "secrets" in API group "" in the namespace "zaentrum"`)).Status()
 	denial.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}
@@ -100,12 +105,12 @@ func TestAnswersReachWhoAsked(t *testing.T) {
 		"empty":          {http.StatusForbidden, "", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			x := newRBAC("zaentrum", "zaentrum", false, slog.New(slog.DiscardHandler), time.Now)
+			x := newRBAC("zaentrum", "zaentrum", RequiredPermissions(fakeController{}, false), slog.New(slog.DiscardHandler), time.Now)
 			req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "https://x.example/", nil)
 			if err != nil {
 				t.Fatal(err)
 			}
-			resp, err := x.wrap(&answers{StatusCode: tc.code, Body: io.NopCloser(strings.NewReader(tc.body))}).RoundTrip(req)
+			resp, err := x.wrap(&reply{StatusCode: tc.code, Body: io.NopCloser(strings.NewReader(tc.body))}).RoundTrip(req)
 			if err != nil {
 				t.Fatal(err)
 			}

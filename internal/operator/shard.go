@@ -1,126 +1,154 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
 
 	"github.com/go-logr/logr"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
 	authorization "k8s.io/client-go/kubernetes/typed/authorization/v1"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 )
 
-// shard is the operator of one namespace, or of all. It has its own caches, rights and Lease, so that what is
-// missing in one namespace is missing in no other, and so that of several processes each may lead some.
-type shard struct {
-	namespace string // empty for all
-	options   Options
-	manager   ctrl.Manager
-	access    *RBAC
-	reviews   accessReviewer
-	outbox    *eventRecorder
-	lead      *election // nil without an election
+// Shard runs a controller in one namespace, or cluster-wide. Each shard has its own cache, permissions and Lease, so
+// namespaces fail independently and can be led by different replicas.
+type Shard struct {
+	Namespace string // empty if cluster-wide
+	Manager   ctrl.Manager
+	Cache     *Cache
+	RBAC      *RBAC
+
+	options  Options
+	reviewer accessReviewer
+	recorder *eventRecorder
+	election *election // nil if leader election is disabled
 }
 
-func newShard(o Options, namespace string) (*shard, error) {
-	home := namespace
-	if namespace == metav1.NamespaceAll {
-		home = o.LeaderElectionNamespace
-	}
+func newShard(o Options, c Controller, namespace string) (*Shard, error) {
+	leaseNamespace := cmp.Or(namespace, o.LeaderElectionNamespace)
 	log := o.Log
 	if len(o.Namespaces) > 1 {
 		log = log.With("shard", namespace)
+		o.SkipNameValidation = true
 	}
-	s := &shard{namespace: namespace, options: o, access: newRBAC(namespace, home, o.LeaderElection, log, o.Now)}
+	rbac := newRBAC(namespace, leaseNamespace, RequiredPermissions(c, o.LeaderElection), log, o.Now)
+	s := &Shard{Namespace: namespace, RBAC: rbac, options: o}
+
 	cluster := rest.CopyConfig(o.Config)
-	cluster.WarningHandler = rest.NoWarnings{} // a warning may quote what a chart rendered
-	cluster.QPS = -1                           // the API server's own fairness decides, not a limit here that delays plans
-	asking, err := authorization.NewForConfig(cluster)
+	cluster.WarningHandler = rest.NoWarnings{} // warnings can quote rendered secrets
+	cluster.QPS = -1                           // rely on API Priority and Fairness; client throttling would delay plans
+	authz, err := authorization.NewForConfig(cluster)
 	if err != nil {
 		return nil, err
 	}
-	s.reviews = asking.SelfSubjectAccessReviews()
-	cluster.Wrap(s.access.wrap)
-	telling := rest.CopyConfig(cluster)
-	anyName := o.SkipNameValidation || len(o.Namespaces) > 1
+	s.reviewer = authz.SelfSubjectAccessReviews()
+	cluster.Wrap(rbac.wrap)
+	eventConfig := rest.CopyConfig(cluster)
 	var lock resourcelock.Interface
 	if o.LeaderElection {
-		if s.lead, err = newElection(cluster, home); err != nil {
+		if s.election, err = newElection(cluster, leaseNamespace, c.Name()); err != nil {
 			return nil, err
 		}
-		lock = s.lead.lock
-		cluster.Wrap(s.lead.fence.wrap)
-		telling.Wrap(s.lead.fence.wrapEvents)
+		lock = s.election.lock
+		cluster.Wrap(s.election.fence.wrap)
+		eventConfig.Wrap(s.election.fence.wrapEvents)
 	}
-	if s.outbox, err = newEventRecorder(telling); err != nil {
+	if s.recorder, err = newEventRecorder(eventConfig, c.Name()); err != nil {
 		return nil, err
 	}
 	cluster.Wrap(drainWrites(drainTimeout))
-	s.manager, err = ctrl.NewManager(cluster, ctrl.Options{
+
+	s.Manager, err = ctrl.NewManager(cluster, ctrl.Options{
 		Scheme:                        Scheme(),
 		Logger:                        logr.FromSlogHandler(log.Handler()),
-		NewCache:                      newCache(s.access),
-		Cache:                         cacheOptions(namespace),
+		NewCache:                      s.newCache,
+		Cache:                         c.CacheOptions(),
 		Client:                        client.Options{Cache: &client.CacheOptions{Unstructured: true}},
 		LeaderElection:                o.LeaderElection,
-		LeaderElectionID:              LeaderElectionID,
-		LeaderElectionNamespace:       home,
+		LeaderElectionID:              c.Name(),
+		LeaderElectionNamespace:       leaseNamespace,
 		LeaderElectionReleaseOnCancel: true, // Run's caller exits when Run returns
 		LeaseDuration:                 ptr.To(leaseDuration),
 		RenewDeadline:                 ptr.To(renewDeadline),
 		RetryPeriod:                   ptr.To(renewPeriod),
 		Metrics:                       server.Options{BindAddress: o.MetricsAddr},
 		HealthProbeBindAddress:        "0", // see serveProbes
-		Controller:                    config.Controller{SkipNameValidation: &anyName},
+		Controller:                    config.Controller{SkipNameValidation: &o.SkipNameValidation},
 
 		LeaderElectionResourceLockInterface: lock,
 	})
 	return s, err
 }
 
-// run works until the context ends.
-func (s *shard) run(ctx context.Context) error {
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	wait, err := setup(ctx, s.manager, s.outbox, s.options, s.namespace)
-	if err != nil {
-		return err
+func (s *Shard) newCache(cluster *rest.Config, o cache.Options) (cache.Cache, error) {
+	if s.Namespace != "" {
+		// controller-runtime turns this selector into namespace-scoped requests.
+		o.DefaultFieldSelector = fields.OneTermEqualSelector("metadata.namespace", s.Namespace)
 	}
-	sent, err := s.outbox.start(s.options.Log)
-	if err != nil {
-		return err
-	}
-	defer sent()
-	observe(s.manager, s.namespace, s.access, s.options.Telemetry)
-	if s.lead != nil {
-		defer s.lead.recordEvents()()
-	}
-	var asking sync.WaitGroup
-	asking.Go(func() { s.access.run(ctx, s.reviews) })
-	defer func() {
-		stop()
-		asking.Wait()
-		wait()
-	}()
-	return s.manager.Start(ctx)
+	c, err := cache.New(cluster, o)
+	s.Cache = &Cache{Cache: c, rbac: s.RBAC}
+	return s.Cache, err
 }
 
-// problems are why the shard does not do its work, in order; none when it does, or would if it led.
-func (s *shard) problems() []string {
-	problems := s.access.Problems()
-	if c, ok := s.manager.GetCache().(*Cache); ok && !c.synced() {
-		problems = append(problems, "caches are not filled yet")
+// Events returns a recorder that, unlike the manager's, is flushed on shutdown.
+func (s *Shard) Events() events.EventRecorder { return s.recorder }
+
+// IsLeader reports whether this replica has been elected.
+func (s *Shard) IsLeader() bool { return isClosed(s.Manager.Elected()) }
+
+func isClosed(c <-chan struct{}) bool {
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}
+
+func (s *Shard) run(ctx context.Context, c Controller) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	wait, err := c.Setup(ctx, s)
+	if err != nil {
+		return err
+	}
+	flush, err := s.recorder.start(s.options.Log)
+	if err != nil {
+		return err
+	}
+	defer flush()
+	if s.election != nil {
+		defer s.election.recordEvents()()
+	}
+	var reviews sync.WaitGroup
+	reviews.Go(func() { s.RBAC.run(ctx, s.reviewer) })
+	defer func() {
+		stop()
+		reviews.Wait()
+		wait()
+	}()
+	return s.Manager.Start(ctx)
+}
+
+// problems lists the reasons why the shard is not ready. A healthy standby replica is ready.
+func (s *Shard) problems() []string {
+	problems := s.RBAC.Problems()
+	if !s.Cache.synced() {
+		problems = append(problems, "caches have not synced yet")
 	}
 	if len(s.options.Namespaces) > 1 {
 		for i := range problems {
-			problems[i] = fmt.Sprintf("namespace %s: %s", s.namespace, problems[i])
+			problems[i] = fmt.Sprintf("namespace %s: %s", s.Namespace, problems[i])
 		}
 	}
 	return problems

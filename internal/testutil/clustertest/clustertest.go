@@ -1,5 +1,5 @@
-// Package clustertest gives the tests of a package one API server with its etcd. No controller runs beside it:
-// nothing rolls out, and nothing is collected. It is never part of the product.
+// Package clustertest runs one API server and etcd for the tests of a package. No controllers run, so there are no
+// rollouts and no garbage collection.
 package clustertest
 
 import (
@@ -22,22 +22,24 @@ import (
 
 var server struct {
 	sync.Once
-	env    *envtest.Environment
-	config *rest.Config
-	err    error
+	configure []func(*envtest.Environment)
+	env       *envtest.Environment
+	config    *rest.Config
+	err       error
 }
 
-// Start starts an API server with its etcd, which the caller stops. It is for tests that need one of their own, on a machine
-// that may be busy: envtest gives a server 5 s, and no more, to make its first namespace, so that it is started anew where that
-// was not enough. Configure may be nil.
-func Start(configure func(*envtest.Environment)) (*envtest.Environment, *rest.Config, error) {
+// Start starts a dedicated API server, which the caller must stop. It retries, because envtest waits only 5s for the
+// default namespace, which is too short on a busy machine. Nil configure functions are ignored.
+func Start(configure ...func(*envtest.Environment)) (*envtest.Environment, *rest.Config, error) {
 	for tries := 3; ; tries-- {
 		env := &envtest.Environment{
 			ControlPlaneStartTimeout: 2 * time.Minute, ControlPlaneStopTimeout: time.Minute,
 			CRDInstallOptions: envtest.CRDInstallOptions{MaxTime: 2 * time.Minute},
 		}
-		if configure != nil {
-			configure(env)
+		for _, f := range configure {
+			if f != nil {
+				f(env)
+			}
 		}
 		config, err := env.Start()
 		if err == nil {
@@ -49,7 +51,7 @@ func Start(configure func(*envtest.Environment)) (*envtest.Environment, *rest.Co
 	}
 }
 
-// Rights are the single rights of rules, in their order, as the API server is asked about them in all namespaces.
+// Rights expands RBAC rules into the attributes of cluster-wide access reviews.
 func Rights(rules []rbacv1.PolicyRule) []authorizationv1.ResourceAttributes {
 	var out []authorizationv1.ResourceAttributes
 	for _, rule := range rules {
@@ -73,18 +75,18 @@ func Rights(rules []rbacv1.PolicyRule) []authorizationv1.ResourceAttributes {
 	return out
 }
 
-// Config is how to reach the API server, which is started for the first test that asks, without a bound on the rate of
-// requests. A test that asks is skipped with -short.
+// Config returns an unthrottled client config for the shared API server, which it starts on first use. It skips the
+// test with -short.
 func Config(tb testing.TB) *rest.Config {
 	tb.Helper()
 	if testing.Short() {
-		tb.Skip("needs an API server: left out with -short")
+		tb.Skip("skipped with -short: needs an API server")
 	}
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
 		tb.Fatal("needs an API server: run through make test, or set KUBEBUILDER_ASSETS to a directory with etcd and kube-apiserver")
 	}
 	server.Do(func() {
-		server.env, server.config, server.err = Start(nil)
+		server.env, server.config, server.err = Start(server.configure...)
 	})
 	if server.err != nil {
 		tb.Fatal(server.err)
@@ -95,7 +97,7 @@ func Config(tb testing.TB) *rest.Config {
 	return config
 }
 
-// Namespace makes one for a test.
+// Namespace creates a namespace for a test.
 func Namespace(tb testing.TB, c client.Client) string {
 	tb.Helper()
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
@@ -105,8 +107,9 @@ func Namespace(tb testing.TB, c client.Client) string {
 	return ns.Name
 }
 
-// Run runs the tests, stops the API server if there is one, and answers with the exit status. It is for a TestMain.
-func Run(m *testing.M) int {
+// Run runs the tests from TestMain, stops the shared API server and returns the exit code.
+func Run(m *testing.M, configure ...func(*envtest.Environment)) int {
+	server.configure = configure
 	code := m.Run()
 	if server.config != nil {
 		if err := server.env.Stop(); err != nil {

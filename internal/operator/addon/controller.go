@@ -1,0 +1,238 @@
+// Package addon is the controller for ZaentrumAddon resources. It resolves an addon's inputs, has the engine plan and
+// apply the chart, and reports the result. Start reading at Reconcile.
+//
+// A reconcile never waits for the cluster, and never writes a secret value to a status, event or log.
+package addon
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"github.com/go-logr/logr"
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// kinds are the kinds that a chart may render, all of which are watched (contract §3).
+var kinds = []schema.GroupVersionKind{
+	corev1.SchemeGroupVersion.WithKind("ServiceAccount"),
+	secretKind,
+	corev1.SchemeGroupVersion.WithKind("ConfigMap"),
+	corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim"),
+	corev1.SchemeGroupVersion.WithKind("Service"),
+	appsv1.SchemeGroupVersion.WithKind("Deployment"),
+	batchv1.SchemeGroupVersion.WithKind("Job"),
+}
+
+var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")
+
+// LeaderElectionID is the name of the controller's Lease.
+const LeaderElectionID = "zae-operator"
+
+// Fetcher fetches chart archives. *chart.Fetcher implements it.
+type Fetcher interface {
+	engine.Fetcher
+	// Look is like Fetch, but may omit the archive's bytes.
+	Look(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error)
+}
+
+// Options configures the addon controller and its runtime.
+type Options struct {
+	operator.Options
+
+	Fetcher   Fetcher
+	Worker    engine.Worker
+	Telemetry *telemetry.Operator // optional
+	// AllowRules are the guardrails that only warn instead of blocking a plan.
+	AllowRules guard.AllowList
+
+	Workers       int           // concurrent reconciles per shard; default 8
+	Resync        time.Duration // longest time between reconciles of an addon; default 5m
+	FetchWait     time.Duration // how long a reconcile waits for a registry before requeuing; default 500ms
+	MaxRetryDelay time.Duration // longest delay before retrying a transient failure; default 20s
+}
+
+// Run runs the addon controller until ctx is canceled.
+func Run(ctx context.Context, o Options) (err error) {
+	o.SetDefaults()
+	o.Workers = cmp.Or(o.Workers, 8)
+	o.Resync = cmp.Or(o.Resync, 5*time.Minute)
+	o.FetchWait = cmp.Or(o.FetchWait, defaultFetchWait)
+	o.MaxRetryDelay = cmp.Or(o.MaxRetryDelay, slowRetry)
+	if o.Telemetry == nil {
+		if o.Telemetry, err = telemetry.NewOperator(telemetry.OperatorOptions{}); err != nil {
+			return err
+		}
+	}
+	return operator.Run(ctx, o.Options, addonController{o})
+}
+
+// addonController implements operator.Controller.
+type addonController struct{ Options }
+
+func (addonController) Name() string { return LeaderElectionID }
+
+// CacheOptions saves memory by caching only objects with the addon label, without unused fields.
+func (addonController) CacheOptions() cache.Options {
+	selector, err := labels.Parse(v1alpha1.LabelAddon)
+	utilruntime.Must(err)
+	o := cache.Options{ByObject: map[client.Object]cache.ByObject{}, DefaultTransform: stripMetadata}
+	for _, gvk := range kinds {
+		o.ByObject[object(gvk)] = cache.ByObject{Label: selector, Transform: apply.Compact(v1alpha1.ReservedPrefix)}
+	}
+	return o
+}
+
+// stripMetadata drops managed fields and kubectl's last-applied annotation. It checks before writing because it is
+// also called on objects that are already cached and shared.
+func stripMetadata(o any) (any, error) {
+	if m, ok := o.(metav1.Object); ok {
+		if m.GetManagedFields() != nil {
+			m.SetManagedFields(nil)
+		}
+		if m.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != "" {
+			delete(m.GetAnnotations(), corev1.LastAppliedConfigAnnotation)
+		}
+	}
+	return o, nil
+}
+
+// Setup registers the addon reconciler, the values Secret collector and the chart prefetcher.
+func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait func(), err error) {
+	if err := setupCache(ctx, s.Cache); err != nil {
+		return nil, err
+	}
+	mgr := s.Manager
+	pods, err := newPodWatch(s)
+	if err != nil {
+		return nil, err
+	}
+	fetcher := newAsyncFetcher(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
+	r := &reconciler{
+		shard: s, client: mgr.GetClient(), live: mgr.GetAPIReader(), charts: fetcher, telemetry: c.Telemetry, log: c.Log,
+		now: c.Now, resync: c.Resync, maxRetryDelay: c.MaxRetryDelay,
+		engine: &engine.Engine{
+			Fetch: fetcher, Worker: c.Worker, Cluster: newCluster(mgr, pods), Watch: c.Telemetry.Step,
+			Now: c.Now, AllowRules: c.AllowRules,
+		},
+		shuttingDown: func() bool { return ctx.Err() != nil },
+		states:       map[types.NamespacedName]*addonState{},
+	}
+	if r.addons, err = s.Cache.GetInformer(ctx, &v1alpha1.ZaentrumAddon{}); err != nil {
+		return nil, err
+	}
+	if r.namespace, err = newNamespaceWatch(mgr, s.Namespace); err != nil {
+		return nil, err
+	}
+	collector := &secretCollector{
+		client: r.client, live: r.live, cache: s.Cache, now: c.Now, log: c.Log, firstSeen: map[types.NamespacedName]unreferenced{},
+	}
+	registerMetrics(s, c.Telemetry)
+	wait = func() {
+		fetcher.drain()
+		pods.wait()
+	}
+	return wait, errors.Join(
+		r.register(c.newBuilder(mgr, "addon", c.Workers), pods),
+		collector.register(c.newBuilder(mgr, "values-secrets", 1)),
+		mgr.Add(&prefetcher{cache: s.Cache, charts: c.Fetcher, elected: mgr.Elected(), every: c.Resync}),
+	)
+}
+
+// indexAddon indexes cached objects by their addon label.
+const indexAddon = v1alpha1.LabelAddon
+
+func setupCache(ctx context.Context, c *operator.Cache) error {
+	addonName := func(o client.Object) []string { return []string{o.GetLabels()[v1alpha1.LabelAddon]} }
+	required := []client.Object{&v1alpha1.ZaentrumAddon{}, &v1alpha1.Zaentrum{}}
+	for _, gvk := range kinds {
+		if err := c.IndexField(ctx, object(gvk), indexAddon, addonName); err != nil {
+			return err
+		}
+		required = append(required, object(gvk))
+	}
+	return c.Require(ctx, required...)
+}
+
+func newCluster(mgr ctrl.Manager, pods *podWatch) *apply.Cluster {
+	return &apply.Cluster{
+		Cache:          mgr.GetCache(),
+		Live:           mgr.GetAPIReader(),
+		Client:         mgr.GetClient(),
+		FieldManager:   v1alpha1.FieldManager,
+		Kinds:          kinds,
+		OwnerLabel:     v1alpha1.LabelAddon,
+		OwnerIndex:     indexAddon,
+		PruneLabels:    map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
+		Alive:          addonExists(mgr.GetAPIReader(), metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))),
+		Known:          addonExists(mgr.GetCache(), &v1alpha1.ZaentrumAddon{}),
+		ReservedPrefix: v1alpha1.ReservedPrefix, // values objects have the addon label too, but are managed here
+		OwnPods:        pods.list,
+	}
+}
+
+// registerMetrics exports the shard's addons, which are read from the cache on each scrape.
+func registerMetrics(s *operator.Shard, t *telemetry.Operator) {
+	for _, gvk := range kinds {
+		t.Kinds(gvk.Kind)
+	}
+	t.Watch(telemetry.Addons{
+		Namespace: s.Namespace,
+		Lacking:   func() int { return len(s.RBAC.Problems()) },
+		Leading:   s.IsLeader,
+		List: func(ctx context.Context) ([]v1alpha1.ZaentrumAddon, error) {
+			var list v1alpha1.ZaentrumAddonList
+			err := s.Cache.List(ctx, &list, client.UnsafeDisableDeepCopy)
+			return list.Items, err
+		},
+	})
+}
+
+// newBuilder configures a controller that logs with zae's keys and retries errors at least once per resync.
+func (c addonController) newBuilder(mgr ctrl.Manager, name string, workers int) *builder.Builder {
+	log := mgr.GetLogger().WithValues("controller", name)
+	return ctrl.NewControllerManagedBy(mgr).Named(name).WithOptions(controller.Options{
+		MaxConcurrentReconciles: workers,
+		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](5*time.Millisecond, c.Resync),
+		LogConstructor: func(req *reconcile.Request) logr.Logger {
+			if req == nil {
+				return log
+			}
+			return log.WithValues(telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name)
+		},
+	})
+}
+
+// addonExists returns a check that an addon exists and is not being deleted. It reads into a copy of empty.
+func addonExists(r client.Reader, empty client.Object) func(context.Context, apply.Owner) (bool, error) {
+	return func(ctx context.Context, o apply.Owner) (bool, error) {
+		a := empty.DeepCopyObject().(client.Object)
+		if err := r.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Name}, a); err != nil {
+			return false, client.IgnoreNotFound(err)
+		}
+		return a.GetUID() == o.UID && a.GetDeletionTimestamp() == nil, nil
+	}
+}

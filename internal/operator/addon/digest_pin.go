@@ -1,0 +1,161 @@
+package addon
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// resolvedChart is what a chart reference currently points to.
+type resolvedChart struct {
+	digest string
+	stale  string // why a cached archive is used instead of the registry's, if it is
+}
+
+// resolveChart looks up the digest of the addon's chart without reading the archive.
+func (r *reconciler) resolveChart(ctx context.Context, a *v1alpha1.ZaentrumAddon) (resolvedChart, error) {
+	archive, err := r.charts.Look(ctx, a.Spec.Chart)
+	if err != nil {
+		return resolvedChart{}, err
+	}
+	return resolvedChart{archive.Digest, archive.Stale}, nil
+}
+
+// digestPin is the decision about which archive to apply.
+type digestPin struct {
+	digest      string        // empty to follow the tag
+	resolved    resolvedChart // zero if the tag was not looked up
+	republished *republished  // nil unless the tag has moved
+}
+
+// pinDigest handles a tag that may have moved since it was planned. An addon that was ever planned while suspended
+// stays on the reviewed archive until the new one is planned too. Any other addon follows the tag.
+func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (digestPin, error) {
+	planned := plannedDigest(a)
+	if a.Spec.Chart.Digest != "" || planned == "" {
+		return digestPin{digest: a.Spec.Chart.Digest}, nil
+	}
+	current, err := r.resolveChart(ctx, a)
+	if err != nil {
+		return digestPin{}, err
+	}
+	// Always pin, so that the engine applies this decision even if the tag moves again, and needs no second request.
+	pin := digestPin{digest: planned, resolved: current}
+	switch {
+	case current.digest == planned:
+	case a.Status.Reviewed != nil:
+		pin.republished = &republished{planned, current.digest, "keeping the reviewed content; " + replanHint(a)}
+	case current.stale != "":
+		// This replica's cached archive may be older than the one that another replica deployed.
+	default:
+		pin.digest = current.digest
+		pin.republished = &republished{planned, current.digest, "rolling out the new content"}
+	}
+	return pin, nil
+}
+
+// holdsBack reports whether newer content is available but not applied.
+func (p digestPin) holdsBack() bool { return p.republished != nil && p.digest != p.resolved.digest }
+
+// explain rewords the digest mismatch that occurs when the reviewed archive is in neither the registry nor the cache.
+func (p digestPin) explain(a *v1alpha1.ZaentrumAddon, err error) error {
+	if !p.holdsBack() || fault.CodeOf(err) != fault.Digest {
+		return err
+	}
+	lost := republished{p.digest, p.resolved.digest, "the reviewed content is no longer cached"}
+	return fault.New(fault.Digest, "%s", lost.message(a)).WithHint("the deployed objects are unchanged; %s", replanHint(a)).Because(err)
+}
+
+// addPin records the decision in the outcome of an apply.
+func (o *outcome) addPin(a *v1alpha1.ZaentrumAddon, pin digestPin) {
+	o.republished = pin.republished
+	if o.applied != nil && a.Spec.Chart.Digest != "" && matchesSpec(a, a.Status.Reviewed) {
+		// An explicit digest counts as a review, so removing it later does not roll back.
+		o.reviewed = o.applied.DeepCopy()
+	}
+	if o.unchanged != nil && pin.resolved.digest != "" {
+		o.unchanged.chart = pin.resolved
+	}
+	if pin.holdsBack() {
+		o.addWarning(pin.republished.message(a))
+	} else if pin.resolved.stale != "" {
+		o.appendMessage(strings.ReplaceAll(pin.resolved.stale, pin.resolved.digest, pin.digest))
+	}
+}
+
+// markReviewed records the archive that a suspended addon was planned from, and warns if the tag has moved. The
+// warning carries over to later plans of the same archive.
+func (o *outcome) markReviewed(a *v1alpha1.ZaentrumAddon) {
+	previous, digest := plannedDigest(a), o.plan.Chart.Digest
+	o.reviewed = chartAt(a, digest)
+	if previous != "" && previous != digest && a.Spec.Chart.Digest == "" {
+		o.republished = &republished{previous, digest, "this plan uses the new content"}
+		o.addWarning(o.republished.message(a))
+	} else if w := republishedWarning(a.Status.Plan, digest); w != "" && previous == digest && a.Status.Plan.Chart.Digest == digest {
+		o.addWarning(w)
+	}
+}
+
+// plannedDigest returns the digest last planned or applied for the spec's reference and version, or "".
+func plannedDigest(a *v1alpha1.ZaentrumAddon) string {
+	switch s := &a.Status; {
+	case matchesSpec(a, s.Reviewed):
+		return s.Reviewed.Digest
+	case s.Plan != nil && matchesSpec(a, s.Plan.Chart.Requested):
+		return s.Plan.Chart.Digest
+	case matchesSpec(a, s.LastAppliedChart):
+		return s.LastAppliedChart.Digest
+	}
+	return ""
+}
+
+func matchesSpec(a *v1alpha1.ZaentrumAddon, c *v1alpha1.AppliedChart) bool {
+	return c != nil && c.Ref == a.Spec.Chart.Ref && c.Version == a.Spec.Chart.Version
+}
+
+// republished describes a chart whose content changed under the same reference and version.
+type republished struct{ oldDigest, newDigest, consequence string }
+
+// republishedPrefix is matched against stored statuses, so it must not change.
+const republishedPrefix = "the chart was published again, "
+
+// message ends with the reference, which may be long enough to be truncated.
+func (m *republished) message(a *v1alpha1.ZaentrumAddon) string {
+	return fmt.Sprintf("%s%s replaces %s: %s (%s)", republishedPrefix, m.newDigest, m.oldDigest, m.consequence, displayRef(a.Spec.Chart))
+}
+
+// republishedWarning returns the plan's warning that the tag moved to digest, or "".
+func republishedWarning(p *v1alpha1.Plan, digest string) string {
+	if p != nil {
+		for _, w := range p.Warnings {
+			if strings.HasPrefix(w, republishedPrefix+digest) {
+				return w
+			}
+		}
+	}
+	return ""
+}
+
+func replanHint(a *v1alpha1.ZaentrumAddon) string {
+	flag := "--version " + a.Spec.Chart.Version
+	if ref, err := chart.ParseReference(a.Spec.Chart.Ref); err == nil && ref.Scheme == chart.SchemeHTTPS {
+		flag = "--chart with the same URL"
+	}
+	return "to plan the new content, run zae addon upgrade " + a.Name + " " + flag + ", or set spec.suspend"
+}
+
+// displayRef formats a chart source without its URL query, which may contain credentials.
+func displayRef(src v1alpha1.ChartSource) string {
+	ref, err := chart.ParseReference(src.Ref)
+	if err != nil {
+		return "the chart"
+	}
+	if ref.Scheme == chart.SchemeHTTPS {
+		return ref.String()
+	}
+	return ref.String() + " " + src.Version
+}

@@ -1,0 +1,135 @@
+package addon
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// preconditionError makes an addon Failed even if it is suspended.
+type preconditionError struct {
+	reason string
+	error
+}
+
+// outcomeOfError turns an error into an outcome for the status. It returns an error instead if the reconcile should
+// just be retried.
+func (r *reconciler) outcomeOfError(ctx context.Context, a *v1alpha1.ZaentrumAddon, err error) (*outcome, error) {
+	r.logPanic(ctx, a, err)
+	if r.shuttingDown() {
+		// A canceled fetch looks like a registry outage. Reporting it would drop the plan, and the next leader would
+		// then repeat events.
+		return nil, errShuttingDown
+	}
+	if wait, ok := errors.AsType[*engine.Waiting](err); ok {
+		return &outcome{waiting: wait.What, retryAfter: wait.After}, nil
+	}
+	var o *outcome
+	if e, ok := errors.AsType[*preconditionError](err); ok {
+		o = failedOutcome(a, e.reason, e.Error(), 0)
+		o.phase = v1alpha1.PhaseFailed
+	} else if permission, ok := apply.Denied(err); ok {
+		o = failedOutcome(a, reasonRBAC, r.shard.RBAC.Explain(permission), operator.RBACRetry)
+	} else if f, ok := errors.AsType[*fault.Fault](err); ok && f.Code != fault.Conflict {
+		o = faultOutcome(a, err.Error(), f)
+	} else {
+		return nil, err
+	}
+	// The deployed objects keep running, so keep reporting their health.
+	observed, err := r.engine.Cluster.Observe(ctx, owner(a), nil)
+	if err != nil {
+		return nil, err
+	}
+	o.health = new(r.engine.Health(owner(a), observed.Owned, a.Status.Jobs))
+	return o, nil
+}
+
+func faultOutcome(a *v1alpha1.ZaentrumAddon, message string, f *fault.Fault) *outcome {
+	if f.Hint != "" {
+		message += ": " + f.Hint
+	}
+	switch {
+	case f.Code == fault.Cluster:
+		return failedOutcome(a, reasonCluster, message, clusterRetry)
+	case f.Code == fault.Registry:
+		return failedOutcome(a, v1alpha1.ReasonRegistry, message, slowRetry)
+	case f.Code.Means().Retry:
+		return failedOutcome(a, reasonChart, message, slowRetry)
+	}
+	return failedOutcome(a, reasonChart, message, 0)
+}
+
+// finish is deferred by Reconcile. It ends the span and handles what can interrupt any step: a panic, a shutdown or a
+// missing permission.
+func (r *reconciler) finish(ctx context.Context, a *v1alpha1.ZaentrumAddon, span *telemetry.Pass, result *ctrl.Result, err *error) {
+	if p := recover(); p != nil { // controller-runtime would log the panic value, which may contain a secret
+		*result, *err = ctrl.Result{}, fault.Recovered(p, "reconcile panicked; see the previous log line for the stack")
+		r.logPanic(ctx, a, *err)
+	}
+	if errors.Is(*err, errShuttingDown) || ctx.Err() != nil && errors.Is(*err, ctx.Err()) {
+		*err = nil
+	}
+	*err = span.End(a.Status.Phase, *err)
+	if permission, denied := apply.Denied(*err); denied {
+		*result, *err = r.reportDenial(ctx, a, permission)
+	}
+}
+
+// reportDenial reports a missing permission in the status or, if patching the status is denied, in an event.
+func (r *reconciler) reportDenial(ctx context.Context, a *v1alpha1.ZaentrumAddon, permission apply.Right) (ctrl.Result, error) {
+	o := failedOutcome(a, reasonRBAC, r.shard.RBAC.Explain(permission), operator.RBACRetry)
+	patch, err := r.patchStatus(ctx, a, o, &secretSet{}) // the outcome contains nothing rendered
+	if permission, denied := apply.Denied(err); denied {
+		if s, message := r.state(a), r.shard.RBAC.Explain(permission); s.reportedDenial != message {
+			s.reportedDenial = message
+			r.recordEvent(a, nil, corev1.EventTypeWarning, reasonRBAC, message)
+		}
+		err = nil
+	}
+	return requeue(r.nextReconcile(o, patch), err)
+}
+
+// requeue builds a reconcile result. Conflicts are expected with cached reads, so they are retried without an error.
+func requeue(after time.Duration, err error) (ctrl.Result, error) {
+	if apierrors.IsConflict(err) || fault.CodeOf(err) == fault.Conflict {
+		return ctrl.Result{RequeueAfter: staleCacheRetry}, nil
+	}
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	return ctrl.Result{RequeueAfter: after}, nil
+}
+
+// ignoreStale ignores the error from writing an object that has changed since it was read. Its watch event triggers
+// another reconcile.
+func ignoreStale(err error) error {
+	if isStale(err) {
+		return nil
+	}
+	return err
+}
+
+func isStale(err error) bool { return apierrors.IsNotFound(err) || apierrors.IsConflict(err) }
+
+// errShuttingDown replaces an error that the shutdown itself may have caused.
+var errShuttingDown = errors.New("the operator is shutting down")
+
+// reasonOf returns an API error's reason. Its message could quote a secret.
+func reasonOf(err error) string {
+	if r := apierrors.ReasonForError(err); r != metav1.StatusReasonUnknown {
+		return string(r)
+	}
+	return "request failed"
+}

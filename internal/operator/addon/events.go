@@ -1,0 +1,106 @@
+package addon
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// Event reasons, in addition to the phase names and reasonRBAC.
+const (
+	reasonDrift          = "DriftCorrected"
+	reasonContentChanged = "ContentChanged"
+)
+
+// maxNote is the API's limit on an event's note.
+const maxNote = 1024
+
+func (r *reconciler) recordEvent(a *v1alpha1.ZaentrumAddon, related runtime.Object, eventType, reason, note string) {
+	r.shard.Events().Eventf(a, related, eventType, reason, "Reconcile", "%s", truncate(note, maxNote))
+}
+
+// logAddon logs a message with the addon's name, generation and trace ID.
+func (r *reconciler) logAddon(ctx context.Context, a *v1alpha1.ZaentrumAddon, level slog.Level, message string, attrs ...slog.Attr) {
+	about := []slog.Attr{
+		slog.String(telemetry.KeyNamespace, a.Namespace), slog.String(telemetry.KeyAddon, a.Name),
+		slog.Int64(telemetry.KeyGeneration, a.Generation),
+	}
+	if id := telemetry.TraceOf(ctx); id != "" {
+		about = append(about, slog.String(telemetry.KeyTrace, id))
+	}
+	r.log.LogAttrs(ctx, level, message, append(about, attrs...)...)
+}
+
+// logPanic logs the stack if err comes from a recovered panic.
+func (r *reconciler) logPanic(ctx context.Context, a *v1alpha1.ZaentrumAddon, err error) {
+	if p, ok := errors.AsType[*fault.Panic](err); ok {
+		r.logAddon(ctx, a, slog.LevelError, "panic", slog.String("type", p.Type), slog.String("stack", p.Stack))
+	}
+}
+
+// recordPhaseChange compares with the stored status, so a restart does not repeat events.
+func (r *reconciler) recordPhaseChange(ctx context.Context, a *v1alpha1.ZaentrumAddon, before *v1alpha1.ZaentrumAddonStatus) {
+	if a.Status.Phase == before.Phase {
+		return
+	}
+	kind, level := corev1.EventTypeNormal, slog.LevelInfo
+	switch a.Status.Phase {
+	case v1alpha1.PhasePlanFailed, v1alpha1.PhaseDegraded, v1alpha1.PhaseFailed:
+		kind, level = corev1.EventTypeWarning, slog.LevelWarn
+	}
+	r.logAddon(ctx, a, level, "phase changed", slog.String("from", string(before.Phase)), slog.String("phase", string(a.Status.Phase)),
+		slog.String("reason", a.Status.Message))
+	r.recordEvent(a, nil, kind, string(a.Status.Phase), a.Status.Message)
+}
+
+// recordRepublished reports a moved tag once per digest.
+func (r *reconciler) recordRepublished(ctx context.Context, a *v1alpha1.ZaentrumAddon, before *v1alpha1.ZaentrumAddonStatus, m *republished) {
+	s := r.state(a)
+	if m == nil || s.reportedDigest == m.newDigest {
+		return
+	}
+	s.reportedDigest = m.newDigest
+	if republishedWarning(before.Plan, m.newDigest) != "" {
+		return // reported before a restart
+	}
+	text := truncate(m.message(a), maxNote)
+	r.recordEvent(a, nil, corev1.EventTypeWarning, reasonContentChanged, text)
+	r.logAddon(ctx, a, slog.LevelWarn, "content changed", slog.String("reason", text))
+}
+
+// recordApply updates the metrics after an apply, and reports any drift that it corrected.
+func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet, report apply.Report) {
+	r.telemetry.Applied(ctx, report)
+	deleted := deletedByOthers(a, report.Created)
+	r.telemetry.Recreated(deleted)
+	if len(report.Applied)+len(report.Rerun) > 0 {
+		r.logAddon(ctx, a, slog.LevelInfo, "applied", slog.Int("objects", len(report.Applied)), slog.Int("unchanged", len(report.Unchanged)),
+			slog.Int("rerun", len(report.Rerun)))
+	}
+	drifts := report.Drifted
+	for _, id := range deleted {
+		drifts = append(drifts, apply.Drift{ID: id})
+	}
+	reports := r.state(a).drift.record(drifts, r.now())
+	if len(reports) == 0 {
+		return
+	}
+	redactor := known.redactor()
+	text := truncate(redactor.redact(driftMessage(reports)), maxNote)
+	var related runtime.Object
+	if id := reports[0].ID; len(reports) == 1 && redactor.redact(id.Name) == id.Name {
+		o := metadata(id.GVK())
+		o.Namespace, o.Name = a.Namespace, id.Name
+		related = o
+	}
+	r.logAddon(ctx, a, slog.LevelWarn, "drift corrected", slog.Int("objects", len(reports)), slog.String("reason", text))
+	r.recordEvent(a, related, corev1.EventTypeWarning, reasonDrift, text)
+}

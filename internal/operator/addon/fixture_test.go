@@ -1,0 +1,452 @@
+package addon_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	goruntime "runtime"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr"
+	"github.com/prometheus/client_golang/prometheus"
+	"go.uber.org/goleak"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/envtest"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon"
+	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/workertest"
+	"zaentrum.io/zae/internal/worker"
+)
+
+// renderPool is shared by all operators, because starting worker processes is expensive.
+var renderPool *worker.Pool
+
+func TestMain(m *testing.M) {
+	workertest.Serve()
+	// These tests mostly wait, so run more of them than there are cores. -parallel still overrides this.
+	utilruntime.Must(flag.Set("test.parallel", strconv.Itoa(max(6, goruntime.GOMAXPROCS(0)))))
+	flag.Parse()
+	ctrl.SetLogger(logr.Discard())
+	var err error
+	renderPool, err = worker.NewPool(worker.Options{Limits: workertest.Patient()})
+	utilruntime.Must(err)
+	code := clustertest.Run(m, configure)
+	if err := errors.Join(renderPool.Close(), goleak.Find()); err != nil && code == 0 {
+		fmt.Fprintln(os.Stderr, err)
+		code = 1
+	}
+	os.Exit(code)
+}
+
+func configure(env *envtest.Environment) {
+	env.CRDDirectoryPaths, env.ErrorIfCRDPathMissing = []string{"../../../deploy/crds"}, true
+	// This plugin requires extra permissions, and some distributions enable it.
+	env.ControlPlane.GetAPIServer().Configure().Append("enable-admission-plugins", "OwnerReferencesPermissionEnforcement")
+}
+
+// clock follows real time, with an offset that tests can change.
+type clock struct {
+	mu    sync.Mutex
+	ahead time.Duration
+	still time.Time // zero unless stopped
+}
+
+func (c *clock) now() time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.still.IsZero() {
+		return c.still.Add(c.ahead)
+	}
+	return time.Now().Add(c.ahead)
+}
+
+// stop freezes the clock, so that only step moves it.
+func (c *clock) stop() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.still = time.Now()
+}
+
+func (c *clock) step(d time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.ahead += d
+}
+
+// fixture is one test's namespace, registry and operator. No other controller runs, so tests simulate rollouts and
+// garbage collection.
+type house struct {
+	*testing.T
+	client.Client
+	namespace      string
+	registry       *charttest.Registry
+	slow           string // host:port of a registry that never responds
+	clock          *clock
+	cacheDir       string
+	log            *lockedBuffer
+	counting       *counting     // of the most recently started operator
+	as             string        // user to impersonate; empty for admin
+	patience       time.Duration // long by default, so that a slow machine does not affect the status
+	wire           *wire
+	metrics        *prometheus.Registry // of the most recently started operator
+	collector      string               // OTLP endpoint; empty disables tracing
+	elect          bool
+	resync         time.Duration
+	allowRules     guard.AllowList
+	registryConfig string
+	rules          []rbacv1.PolicyRule // currently granted to the service account
+	account        string              // namespace of the service account, once bound
+	stop           func()
+}
+
+type lockedBuffer struct {
+	mu sync.Mutex
+	b  bytes.Buffer
+}
+
+func (l *lockedBuffer) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.b.Write(p)
+}
+
+func (l *lockedBuffer) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.b.String()
+}
+
+// canary is the secret value in every test. It must never appear in any output.
+const canary = "c4n4ry-value"
+
+// newFixture creates a namespace with a platform, applies options and starts an operator.
+func newHouse(t *testing.T, options ...func(*house)) *house {
+	t.Helper()
+	config := clustertest.Config(t)
+	c, err := client.New(config, client.Options{Scheme: operator.Scheme()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	h := &house{
+		T: t, Client: c, registry: charttest.Serve(t), cacheDir: t.TempDir(), log: &lockedBuffer{},
+		clock: &clock{}, wire: &wire{}, patience: time.Minute,
+	}
+	blocked, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = blocked.Close() })
+	h.slow = blocked.Addr().String()
+	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "addons-"}}
+	h.must(c.Create(t.Context(), ns))
+	h.namespace = ns.Name
+	h.must(c.Create(t.Context(), h.platform("platform")))
+	for _, dir := range []string{"example/1.2.0", "example/1.3.0", "tiny", "refused/violation"} {
+		h.registry.Push(filepath.Join("..", "..", "..", "examples", dir))
+	}
+	for _, option := range options {
+		option(h)
+	}
+	h.start()
+	t.Cleanup(func() {
+		h.wire.hook(nil)
+		h.wire.lose(nil)
+		h.stop()
+		h.noCanary()
+		if t.Failed() {
+			t.Log(h.log.String())
+		}
+	})
+	return h
+}
+
+func withDefaultFetchWait(h *house) { h.patience = 0 }
+
+func (h *house) platform(name string) *v1alpha1.Zaentrum {
+	return &v1alpha1.Zaentrum{
+		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name},
+		Spec:       v1alpha1.ZaentrumSpec{Hostname: "media.example.org"},
+	}
+}
+
+func (h *house) start() {
+	h.Helper()
+	h.stop = h.operator(h.cacheDir)
+}
+
+// startOperator runs an operator until stop is called.
+func (h *house) operator(cacheDir string) (stop func()) {
+	h.Helper()
+	config := clustertest.Config(h.T)
+	config.Impersonate.UserName = h.as
+	config.Wrap(h.wire.wrap)
+	ctx, cancel := context.WithCancel(context.Background())
+	fetcher, err := chart.NewFetcher(chart.FetcherOptions{
+		CacheDir: cacheDir, AllowLoopback: []string{h.registry.Host, h.slow}, RegistryConfig: h.registryConfig,
+	})
+	h.must(err)
+	counted := &counting{Worker: renderPool, Fetcher: fetcher}
+	h.counting = counted
+	logger := telemetry.NewLog(h.log, false)
+	var tracing *telemetry.Tracing
+	if h.collector != "" {
+		tracing, err = telemetry.NewTracing(ctx, telemetry.TracingOptions{Endpoint: h.collector, Service: "zae-operator", Log: logger})
+		h.must(err)
+	}
+	h.metrics = prometheus.NewRegistry()
+	reported, err := telemetry.NewOperator(telemetry.OperatorOptions{Registerer: h.metrics, Tracing: tracing, Chart: fetcher.Stats, Worker: renderPool.Stats})
+	h.must(err)
+	done := make(chan error, 1)
+	go func() {
+		done <- addon.Run(ctx, addon.Options{
+			Options: operator.Options{
+				Config: config, Namespaces: []string{h.namespace}, LeaderElection: h.elect,
+				MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: logger, Now: h.clock.now,
+			},
+			Fetcher: counted, Worker: counted, Telemetry: reported, AllowRules: h.allowRules,
+			Resync: h.resync, FetchWait: h.patience, MaxRetryDelay: time.Second,
+		})
+	}()
+	var once sync.Once
+	return func() {
+		once.Do(func() {
+			cancel()
+			if err := <-done; err != nil {
+				h.Error(err)
+			}
+			tracing.Close()
+			if err := fetcher.Close(); err != nil {
+				h.Error(err)
+			}
+		})
+	}
+}
+
+func (h *house) must(err error) {
+	h.Helper()
+	if err != nil {
+		h.Fatal(err)
+	}
+}
+
+func (h *house) key(name string) client.ObjectKey {
+	return client.ObjectKey{Namespace: h.namespace, Name: name}
+}
+
+func (h *house) addon(name, chart, version string) *v1alpha1.ZaentrumAddon {
+	return &v1alpha1.ZaentrumAddon{
+		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name},
+		Spec: v1alpha1.ZaentrumAddonSpec{
+			Chart: v1alpha1.ChartSource{Ref: "oci://" + h.registry.Host + "/charts/" + chart, Version: version},
+		},
+	}
+}
+
+// example creates the example addon's values Secret and returns the addon, not yet created.
+func (h *house) example() *v1alpha1.ZaentrumAddon {
+	h.Helper()
+	h.secret("zaentrum-addon-example-values-a", "example", map[string]string{"database.url": canary})
+	a := h.addon("example", "example", "1.2.0")
+	a.Spec.Values = &runtime.RawExtension{Raw: []byte(`{"worker":{"replicas":2}}`)}
+	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from("zaentrum-addon-example-values-a")}
+	return a
+}
+
+func (h *house) from(secret string) v1alpha1.ValuesSource {
+	return v1alpha1.ValuesSource{Kind: v1alpha1.ValuesFromSecret, Name: secret, ValuesKey: "database.url", TargetPath: "database.url"}
+}
+
+func (h *house) secret(name, addon string, text map[string]string) *corev1.Secret {
+	h.Helper()
+	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name}, StringData: text}
+	if addon != "" {
+		s.Labels = map[string]string{v1alpha1.LabelAddon: addon}
+	}
+	h.must(h.Create(h.Context(), s))
+	return s
+}
+
+// create creates the addon and waits for phase.
+func (h *house) create(a *v1alpha1.ZaentrumAddon, phase v1alpha1.Phase) *v1alpha1.ZaentrumAddon {
+	h.Helper()
+	h.must(h.Create(h.Context(), a))
+	return h.phase(a.Name, phase)
+}
+
+// change patches the addon without optimistic locking.
+func (h *house) change(name string, change func(*v1alpha1.ZaentrumAddon)) {
+	h.Helper()
+	a := &v1alpha1.ZaentrumAddon{}
+	h.must(h.Get(h.Context(), h.key(name), a))
+	before := a.DeepCopy()
+	change(a)
+	h.must(h.Patch(h.Context(), a, client.MergeFrom(before)))
+}
+
+// waitPhase waits until the addon's current generation is in phase.
+func (h *house) phase(name string, phase v1alpha1.Phase) *v1alpha1.ZaentrumAddon {
+	h.Helper()
+	a := &v1alpha1.ZaentrumAddon{}
+	h.eventually(func() string {
+		h.must(h.Get(h.Context(), h.key(name), a))
+		if a.Status.Phase == phase && a.Status.ObservedGeneration == a.Generation {
+			return ""
+		}
+		return fmt.Sprintf("%s is %q at generation %d of %d, not %s: %s", name, a.Status.Phase, a.Status.ObservedGeneration, a.Generation, phase, a.Status.Message)
+	})
+	return a
+}
+
+// waitMessage waits until the addon is in phase with a message that contains text.
+func (h *house) wantMessage(name string, phase v1alpha1.Phase, text string) {
+	h.Helper()
+	h.eventually(func() string {
+		a := &v1alpha1.ZaentrumAddon{}
+		h.must(h.Get(h.Context(), h.key(name), a))
+		if a.Status.Phase == phase && strings.Contains(a.Status.Message, text) {
+			return ""
+		}
+		return fmt.Sprintf("%s is %s, not %s about %q: %s", name, a.Status.Phase, phase, text, a.Status.Message)
+	})
+}
+
+// eventually polls until check returns "", and fails with its last result on timeout.
+func (h *house) eventually(check func() string) {
+	h.Helper()
+	deadline := time.Now().Add(90 * time.Second) // shorter than the TTL of an RBAC denial
+	for pause := 20 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
+		problem := check()
+		if problem == "" {
+			return
+		}
+		if time.Now().After(deadline) {
+			h.Fatal(problem)
+		}
+		time.Sleep(pause)
+	}
+}
+
+// collect simulates the garbage collector for a deleted owner. It runs until the test ends, because an operator with a
+// stale cache may recreate an object.
+func (h *house) collect(former types.UID, objects ...client.Object) {
+	h.Helper()
+	ctx, stop := context.WithCancel(context.Background())
+	done := make(chan struct{})
+	h.Cleanup(func() { stop(); <-done })
+	go func() {
+		defer close(done)
+		for ctx.Err() == nil {
+			for _, o := range objects {
+				o = o.DeepCopyObject().(client.Object)
+				if err := h.Get(ctx, h.key(o.GetName()), o); err != nil {
+					continue
+				}
+				for _, owner := range o.GetOwnerReferences() {
+					if owner.UID == former {
+						_ = h.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())}, client.PropagationPolicy(metav1.DeletePropagationBackground)) // retried in the next round
+					}
+				}
+			}
+			select {
+			case <-ctx.Done():
+			case <-time.After(100 * time.Millisecond):
+			}
+		}
+	}()
+}
+
+// exists reports whether the object exists and is not terminating.
+func (h *house) exists(o client.Object, name string) bool {
+	h.Helper()
+	err := h.Get(h.Context(), h.key(name), o)
+	if apierrors.IsNotFound(err) {
+		return false
+	}
+	h.must(err)
+	return o.GetDeletionTimestamp() == nil
+}
+
+// noCanary searches logs, resources and events.
+func (h *house) noCanary() {
+	h.Helper()
+	texts := []string{h.log.String()}
+	var addons v1alpha1.ZaentrumAddonList
+	var events corev1.EventList
+	for _, list := range []client.ObjectList{&addons, &events} {
+		if err := h.List(context.Background(), list, client.InNamespace(h.namespace)); err != nil {
+			h.Error(err)
+		}
+	}
+	for i := range addons.Items {
+		texts = append(texts, fmt.Sprintf("%+v", addons.Items[i]))
+	}
+	for i := range events.Items {
+		texts = append(texts, fmt.Sprintf("%+v", events.Items[i]))
+	}
+	for _, text := range texts {
+		if at := strings.Index(text, canary); at >= 0 {
+			h.Errorf("secret leaked: …%s…", text[max(0, at-80):at+len(canary)])
+		}
+	}
+}
+
+func configMap(name string) string {
+	return "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: " + name + "\n"
+}
+
+// rollout sets the status of a completed rollout, as the Deployment controller would.
+func (h *house) rollout(name string, desired, ready int32) {
+	h.Helper()
+	d := &appsv1.Deployment{}
+	h.must(h.Get(h.Context(), h.key(name), d))
+	d.Status = appsv1.DeploymentStatus{
+		ObservedGeneration: d.Generation, Replicas: desired, UpdatedReplicas: desired,
+		ReadyReplicas: ready, AvailableReplicas: ready, UnavailableReplicas: desired - ready,
+		Conditions: []appsv1.DeploymentCondition{{Type: appsv1.DeploymentProgressing, Status: corev1.ConditionTrue, Reason: "NewReplicaSetAvailable"}},
+	}
+	h.must(h.Status().Update(h.Context(), d))
+}
+
+// waitReconciled waits for a full reconcile. It triggers two, because the start of the second proves that the first
+// has finished.
+func (h *house) waitReconciled(name string) {
+	h.Helper()
+	for _, counter := range []*atomic.Int64{&h.counting.renders, &h.counting.fetches} {
+		before := counter.Load()
+		h.check(name, 1)
+		h.eventually(func() string {
+			if counter.Load() == before {
+				return "not reconciled"
+			}
+			return ""
+		})
+	}
+}
+
+func rawValues(text string) *runtime.RawExtension { return &runtime.RawExtension{Raw: []byte(text)} }

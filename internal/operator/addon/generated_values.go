@@ -1,0 +1,158 @@
+package addon
+
+import (
+	"context"
+	cryptorand "crypto/rand"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/values"
+)
+
+// generator returns the addon's stored generated values, creating any that are missing. Writes use create or optimistic
+// locking, so concurrent operators never overwrite a value. The values, and the paths of those not yet deployed, are
+// added to known.
+func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *secretSet) engine.Generator {
+	return func(ctx context.Context, wanted []inputs.Input) (map[string]string, error) {
+		secret, err := r.generatedSecret(ctx, a)
+		if err != nil {
+			return nil, err
+		}
+		out := make(map[string]string, len(wanted))
+		missing := map[string][]byte{}
+		for _, in := range wanted {
+			if secret != nil {
+				if v, ok := dataValue(secret, in.Path); ok && v != "" {
+					known.add(v)
+					out[in.Path] = v
+					if r.state(a).unapplied[in.Path] || inPlanEffects(a, in.Path) {
+						known.generated = append(known.generated, in.Path)
+					}
+					continue
+				}
+			}
+			v, err := values.Generate(in.Generate, cryptorand.Reader)
+			if err != nil {
+				return nil, err
+			}
+			known.add(v)
+			out[in.Path] = v
+			missing[in.Path] = []byte(v)
+			known.generated = append(known.generated, in.Path)
+		}
+		if len(missing) == 0 {
+			return out, nil
+		}
+		if secret == nil {
+			err = r.createGenerated(ctx, a, missing)
+		} else {
+			err = r.extendGenerated(ctx, secret, missing)
+		}
+		if err == nil {
+			for path := range missing {
+				r.state(a).unapplied[path] = true
+			}
+		}
+		return out, err
+	}
+}
+
+// inPlanEffects reports whether the stored plan lists path as newly generated. This survives an operator restart.
+func inPlanEffects(a *v1alpha1.ZaentrumAddon, path string) bool {
+	return a.Spec.Suspend && a.Status.Plan != nil && slices.Contains(a.Status.Plan.Effects, plan.Generates(path))
+}
+
+// listGenerated adds newly generated values to the plan's effects until they are applied.
+func (r *reconciler) listGenerated(a *v1alpha1.ZaentrumAddon, o *outcome, paths []string) {
+	if o.applied != nil {
+		clear(r.state(a).unapplied)
+		return
+	}
+	for _, path := range paths {
+		o.plan.Effects = append(o.plan.Effects, plan.Generates(path))
+	}
+}
+
+// errGeneratedConflict means that another writer stored generated values first. Theirs win.
+var errGeneratedConflict = &engine.Waiting{What: "reloading the generated values", After: 100 * time.Millisecond}
+
+// generatedSecret returns the Secret with the generated values, or nil if it does not exist.
+func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*unstructured.Unstructured, error) {
+	name := v1alpha1.GeneratedSecretName(a.Name)
+	s, err := r.getValuesObject(ctx, a, v1alpha1.ValuesFromSecret, name)
+	if errors.Is(err, errNotLabeled) {
+		return nil, fault.New(fault.NameTaken, "Secret %s already exists without the label %s=%s", name, v1alpha1.LabelAddon, a.Name).
+			WithHint("add the label or delete the Secret")
+	}
+	if s == nil {
+		return nil, err
+	}
+	if s.GetDeletionTimestamp() == nil && (isKept(s) || ownedBy(s, a) || len(s.GetOwnerReferences()) == 0) {
+		return s, nil
+	}
+	// It belongs to a deleted addon of the same name. Wait for garbage collection, so that old and new values never
+	// mix.
+	return nil, &engine.Waiting{What: fmt.Sprintf("waiting for Secret %s of the removed addon to be deleted", name), After: time.Second}
+}
+
+func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAddon, data map[string][]byte) error {
+	s := &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: a.Namespace, Name: v1alpha1.GeneratedSecretName(a.Name),
+			Labels: map[string]string{v1alpha1.LabelAddon: a.Name},
+		},
+		Type: corev1.SecretTypeOpaque,
+		Data: data,
+	}
+	if !keepsValues(a) { // see syncSecretOwners
+		s.OwnerReferences = []metav1.OwnerReference{ownerReference(a)}
+	}
+	// The Secret may have been garbage collected after a deletion that the cache has not seen yet.
+	switch there, err := r.engine.Cluster.Alive(ctx, owner(a)); {
+	case err != nil:
+		return storeError(s.Name, err)
+	case !there:
+		return &engine.Waiting{What: "waiting for the addon to be deleted", After: 100 * time.Millisecond}
+	}
+	err := r.client.Create(ctx, s)
+	if apierrors.IsAlreadyExists(err) {
+		return errGeneratedConflict
+	}
+	return storeError(s.Name, err)
+}
+
+// storeError fails the plan, because values that were not stored would differ on the next reconcile.
+func storeError(name string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fault.New(fault.Cluster, "cannot write Secret %s: %s", name, reasonOf(err)).Because(err)
+}
+
+func (r *reconciler) extendGenerated(ctx context.Context, s *unstructured.Unstructured, data map[string][]byte) error {
+	before := optimisticPatch(s)
+	s = s.DeepCopy()
+	for k, v := range data {
+		if err := unstructured.SetNestedField(s.Object, base64.StdEncoding.EncodeToString(v), "data", k); err != nil {
+			return err
+		}
+	}
+	err := r.client.Patch(ctx, s, before)
+	if isStale(err) {
+		return errGeneratedConflict
+	}
+	return storeError(s.GetName(), err)
+}

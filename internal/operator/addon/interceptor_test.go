@@ -1,0 +1,105 @@
+package addon_test
+
+import (
+	"errors"
+	"io"
+	"net/http"
+	"strings"
+	"sync"
+)
+
+// interceptor records the operator's API requests and injects failures.
+type wire struct {
+	mu     sync.Mutex
+	seen   []request
+	before func(*http.Request) *http.Response
+	lost   func(*http.Request) bool
+}
+
+type request struct {
+	verb   string // GET, PATCH, …
+	path   string // relative to the namespace, such as secrets/x
+	dryRun bool
+	accept string
+}
+
+// hook calls before for each request. A non-nil response replaces the API server's.
+func (r *wire) hook(before func(*http.Request) *http.Response) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.before = before
+}
+
+// lose drops the response to each request for which lost returns true.
+func (r *wire) lose(lost func(*http.Request) bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.lost = lost
+}
+
+func (r *wire) wrap(next http.RoundTripper) http.RoundTripper {
+	return roundTripper(func(req *http.Request) (*http.Response, error) {
+		r.mu.Lock()
+		r.seen = append(r.seen, request{req.Method, below(req), req.URL.Query().Has("dryRun"), req.Header.Get("Accept")})
+		before := r.before
+		loses := r.lost != nil && r.lost(req)
+		r.mu.Unlock()
+		if before != nil {
+			if response := before(req); response != nil {
+				if req.Body != nil {
+					_ = req.Body.Close()
+				}
+				response.Request = req
+				return response, nil
+			}
+		}
+		response, err := next.RoundTrip(req)
+		if loses && err == nil {
+			_ = response.Body.Close()
+			return nil, errLost
+		}
+		return response, err
+	})
+}
+
+var errLost = errors.New("the connection was cut")
+
+type roundTripper func(*http.Request) (*http.Response, error)
+
+func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+// resourcePath returns the part of the path after the namespace.
+func below(r *http.Request) string {
+	_, rest, ok := strings.Cut(r.URL.Path, "/namespaces/")
+	if !ok {
+		return ""
+	}
+	_, rest, _ = strings.Cut(rest, "/")
+	return rest
+}
+
+func writes(r *http.Request) bool {
+	return r.Method != http.MethodGet && !r.URL.Query().Has("dryRun")
+}
+
+// of returns the requests so far for a path such as secrets/x.
+func (r *wire) of(path string) []request {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	var out []request
+	for _, s := range r.seen {
+		if s.path == path {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// status builds an API error response.
+func status(code int, reason string) *http.Response {
+	text := `{"kind":"Status","apiVersion":"v1","status":"Failure","reason":"` + reason + `"}`
+	return &http.Response{
+		StatusCode: code, Status: http.StatusText(code), Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1,
+		Header: http.Header{"Content-Type": {"application/json"}}, Body: io.NopCloser(strings.NewReader(text)),
+	}
+}

@@ -1,0 +1,88 @@
+package addon_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+const randomMap = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: random\ndata:\n  x: {{ randAlphaNum 12 }}\n"
+
+func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	h.chart("random", "1.0.0", randomMap)
+	a := h.create(h.addon("random", "random", "1.0.0"), v1alpha1.PhaseReady)
+	if w := strings.Join(a.Status.Plan.Warnings, "\n"); !strings.Contains(w, "ConfigMap/random data.x") {
+		t.Errorf("no warning: %s", w)
+	}
+	value := func() string {
+		var c corev1.ConfigMap
+		h.must(h.Get(h.Context(), h.key("random"), &c))
+		return c.Data["x"]
+	}
+	first := value()
+	h.check("random", 20)
+	h.waitReconciled("random")
+	if now := value(); now != first {
+		t.Error("it was applied again at once")
+	}
+	// A deleted object is restored immediately, with the same content.
+	h.must(h.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "random"}}))
+	h.eventually(func() string {
+		if !h.exists(&corev1.ConfigMap{}, "random") {
+			return "the deleted object was not restored"
+		}
+		return ""
+	})
+	if now := value(); now != first {
+		t.Error("the object was restored with different content")
+	}
+	// A resync or a spec change renders new content.
+	h.clock.step(5 * time.Minute)
+	h.check("random", 1)
+	h.eventually(func() string {
+		if value() == first {
+			return "it was not applied again after a resync"
+		}
+		return ""
+	})
+	second := value()
+	h.change("random", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(`{"other":1}`) })
+	h.eventually(func() string {
+		if value() == second {
+			return "it was not applied again with other values"
+		}
+		return ""
+	})
+}
+
+func TestNondeterministic_NotReappliedWhileJobWaits(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	h.chart("jobs", "1.0.0", randomMap+"---\n"+setupJob)
+	a := h.addon("jobs", "jobs", "1.0.0")
+	a.Spec.Values = rawValues(`{"job":true,"tag":1}`)
+	h.create(a, v1alpha1.PhaseReady)
+	first := h.uid()
+	h.jobFinalizers("example.org/wait")
+	h.change("jobs", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(`{"job":true,"tag":2}`) })
+	h.job(v1alpha1.JobWaiting, false)
+	version := func() string {
+		var c corev1.ConfigMap
+		h.must(h.Get(t.Context(), h.key("random"), &c))
+		return c.ResourceVersion
+	}
+	before := version()
+	h.waitReconciled("jobs")
+	if version() != before {
+		t.Error("the ConfigMap was reapplied while the Job waits")
+	}
+	h.jobFinalizers()
+	h.anotherJob(first)
+}

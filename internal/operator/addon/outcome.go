@@ -1,0 +1,227 @@
+package addon
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/engine"
+)
+
+// Condition reasons.
+const (
+	reasonClean       = "Clean"               // Planned: the plan can be applied
+	reasonViolations  = "Violations"          // Planned: a guardrail is violated
+	reasonValues      = "ValuesErrors"        // Planned: validation or rendering failed
+	reasonChart       = "ChartUnavailable"    // Planned: the chart cannot be fetched or loaded
+	reasonName        = "InvalidName"         // Planned: the addon's name is invalid
+	reasonPlatform    = "PlatformUnavailable" // Planned: the platform is missing, ambiguous or invalid
+	reasonRBAC        = "RightsLacking"       // Planned: the operator is missing a permission
+	reasonCluster     = "ClusterFailed"       // Planned: an API request failed
+	reasonRefused     = "Refused"             // Planned or Ready: the API server rejected an object
+	reasonReady       = "AllReady"            // Ready: every component is ready
+	reasonProgressing = "Progressing"         // Ready: a rollout is in progress
+	reasonDegraded    = "Degraded"            // Ready: a component is not ready, or its rollout stalled
+	reasonNotApplied  = "NotApplied"          // Ready: the addon was never installed
+	reasonNotPlanned  = "NotPlanned"          // Ready: planning failed
+)
+
+// outcome is the result of a reconcile, from which the status is computed. The functions in this file do no I/O.
+type outcome struct {
+	// waiting, if set, replaces the status message and leaves the rest of the status unchanged.
+	waiting string
+
+	phase          v1alpha1.Phase
+	message        string
+	planned, ready condition
+	plan           *v1alpha1.Plan
+
+	// For each of these, nil keeps the previous status.
+	health            *health.Status
+	applied, reviewed *v1alpha1.AppliedChart
+
+	republished *republished
+	unchanged   *unchanged    // set if repeating the reconcile would change nothing
+	retryAfter  time.Duration // 0 waits for a watch event or the next resync
+}
+
+type condition struct {
+	status          metav1.ConditionStatus
+	reason, message string
+}
+
+func failedOutcome(a *v1alpha1.ZaentrumAddon, reason, message string, retryAfter time.Duration) *outcome {
+	phase := v1alpha1.PhaseFailed
+	if a.Spec.Suspend {
+		phase = v1alpha1.PhasePlanFailed
+	}
+	return &outcome{
+		phase: phase, message: message, retryAfter: retryAfter,
+		planned: condition{metav1.ConditionFalse, reason, message},
+		ready:   condition{metav1.ConditionFalse, reasonNotPlanned, message},
+	}
+}
+
+// planOutcome is the part of the outcome that previewing and converging share.
+func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
+	o := &outcome{planned: condition{metav1.ConditionTrue, reasonClean, summarizePlan(p.Plan)}}
+	if p.Blocked() {
+		o = blockedOutcome(a, p)
+	}
+	o.plan, o.health = p.Plan, &p.Health
+	o.plan.Chart.Requested = chartAt(a, a.Spec.Chart.Digest)
+	return o
+}
+
+func blockedOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
+	var parts []string
+	reason := reasonViolations
+	if n := len(p.Plan.ValuesErrors); n > 0 {
+		reason = reasonValues
+		parts = append(parts, countAndFirst(n, "values error", p.Plan.ValuesErrors[0]))
+	}
+	if n := len(p.Plan.Violations); n > 0 {
+		parts = append(parts, countAndFirst(n, "violation", p.Plan.Violations[0]))
+	}
+	if p.Refused() {
+		reason = reasonRefused
+	}
+	o := failedOutcome(a, reason, "plan blocked by "+strings.Join(parts, "; "), 0)
+	if p.Refused() || p.Again {
+		o.retryAfter = slowRetry // no watch event reports a raised quota or a less busy node
+	}
+	return o
+}
+
+// previewOutcome is the outcome for a suspended addon.
+func previewOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
+	o := planOutcome(a, p)
+	o.setHealth(a, p.Health)
+	if p.Blocked() {
+		return o
+	}
+	o.phase = v1alpha1.PhasePlanned
+	o.message = fmt.Sprintf("%s %s is planned: %s", p.Plan.Chart.Name, p.Plan.Chart.Version, summarizePlan(p.Plan)) + staleNote(p.Stale)
+	o.planned.message = o.message
+	o.markUnchanged(p)
+	return o
+}
+
+// convergeOutcome is the outcome for an addon that is not suspended.
+func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
+	o := planOutcome(a, c.Previewed)
+	if c.Blocked() {
+		return o
+	}
+	if refused := c.Report.Refused; len(refused) > 0 {
+		o.phase, o.retryAfter = v1alpha1.PhaseFailed, slowRetry
+		o.message = "the API server rejected " + countAndFirst(len(refused), "object", refused[0].String())
+		o.ready = condition{metav1.ConditionFalse, reasonRefused, o.message}
+		return o
+	}
+	if c.Applied {
+		// Clearing the applied changes now saves the next reconcile a status write.
+		o.plan.Changes, o.plan.Effects = v1alpha1.Changes{}, nil
+		o.planned.message = summarizePlan(o.plan)
+		o.applied = chartAt(a, c.Chart.Facts.Digest)
+		if len(c.Report.Applied)+len(c.Pruned) == 0 {
+			o.markUnchanged(c.Previewed)
+		}
+	}
+	h := c.Health
+	if len(c.Report.Waiting) > 0 {
+		h.State, h.Reason = health.Installing, fmt.Sprintf("waiting for the previous %s to terminate", c.Report.Waiting[0])
+	}
+	o.setHealth(a, h)
+	o.message += staleNote(c.Stale) + terminatingNote(c)
+	return o
+}
+
+// setHealth sets the Ready condition and, unless the addon is suspended, the phase and message.
+func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
+	phase, ready := v1alpha1.PhaseDegraded, condition{metav1.ConditionFalse, reasonDegraded, h.Reason}
+	switch h.State {
+	case health.Ready:
+		phase = v1alpha1.PhaseReady
+		ready = condition{metav1.ConditionTrue, reasonReady, fmt.Sprintf("%d of %[1]d components are ready", len(h.Components))}
+	case health.Installing:
+		phase, ready.reason = v1alpha1.PhaseInstalling, reasonProgressing
+	}
+	if !a.Spec.Suspend {
+		o.phase, o.message = phase, ready.message
+	} else if a.Status.LastAppliedChart == nil {
+		ready = condition{metav1.ConditionFalse, reasonNotApplied, "not installed"}
+	}
+	o.health, o.ready = &h, ready
+}
+
+// markUnchanged enables the steady state, unless the plan depends on randomness or on uncached reads.
+func (o *outcome) markUnchanged(p *engine.Previewed) {
+	if !p.Varies && !p.Observed.Asked {
+		o.unchanged = &unchanged{resolvedChart{p.Chart.Facts.Digest, p.Stale}, p.Observed.Owned}
+	}
+}
+
+// addWarning adds text to the plan's warnings and to the message.
+func (o *outcome) addWarning(text string) {
+	o.plan.Warnings = append(o.plan.Warnings, truncate(text, maxMessage))
+	o.appendMessage(text)
+}
+
+// appendMessage adds text to the message and to the Planned condition.
+func (o *outcome) appendMessage(text string) {
+	text = "; " + truncate(text, maxMessage/2)
+	o.message = truncate(o.message, maxMessage-len(text)) + text
+	o.planned.message = truncate(o.planned.message, maxMessage-len(text)) + text
+}
+
+// chartAt returns the addon's chart reference and version with digest.
+func chartAt(a *v1alpha1.ZaentrumAddon, digest string) *v1alpha1.AppliedChart {
+	return &v1alpha1.AppliedChart{Ref: a.Spec.Chart.Ref, Version: a.Spec.Chart.Version, Digest: digest}
+}
+
+func countAndFirst(n int, noun, first string) string {
+	if n == 1 {
+		return fmt.Sprintf("1 %s: %s", noun, first)
+	}
+	return fmt.Sprintf("%d %ss, including: %s", n, noun, first)
+}
+
+// terminatingNote lists the pruned objects that still exist, with their finalizers.
+func terminatingNote(c *engine.Converged) string {
+	desired := c.Wanted.IDs()
+	var terminating []string
+	for _, id := range c.Observed.Terminating {
+		if slices.Contains(desired, id) {
+			continue
+		}
+		note := id.String()
+		if o, ok := c.Observed.Owned.Find(id); ok {
+			if finalizers := o.Unstructured().GetFinalizers(); len(finalizers) > 0 {
+				note += " (finalizers: " + strings.Join(finalizers, ", ") + ")"
+			}
+		}
+		terminating = append(terminating, note)
+	}
+	if len(terminating) == 0 {
+		return ""
+	}
+	return truncate("; pruned but still terminating: "+strings.Join(terminating, ", "), maxMessage/2)
+}
+
+func staleNote(stale string) string {
+	if stale == "" {
+		return ""
+	}
+	return " (" + stale + ")"
+}
+
+func summarizePlan(p *v1alpha1.Plan) string {
+	return fmt.Sprintf("%d objects, %d added, %d changed, %d removed, %d images replaced",
+		len(p.Objects), len(p.Changes.Added), len(p.Changes.Modified), len(p.Changes.Removed), len(p.Changes.Images))
+}

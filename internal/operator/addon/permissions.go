@@ -1,0 +1,68 @@
+package addon
+
+import (
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator"
+)
+
+// Permissions lists what the addon controller needs. The table in the docs is generated from it.
+func (addonController) Permissions() []operator.Permission {
+	const (
+		noList  = "none if the API server supports streaming lists (default since Kubernetes 1.34), otherwise as for watch"
+		noWatch = "no addon is reconciled; each reports the missing permission"
+		overlap = "; detect overlapping selectors"
+	)
+	group := v1alpha1.GroupVersion.Group
+	all := []operator.Permission{
+		{Group: group, Resource: "zaentrumaddons", Verb: "list", Cache: true, Purpose: "cache addons", Impact: noList},
+		{Group: group, Resource: "zaentrumaddons", Verb: "watch", Cache: true, Purpose: "react to addon changes", Impact: "no addon is reconciled"},
+		{Group: group, Resource: "zaentrumaddons", Verb: "get",
+			Purpose: "recheck the addon before generating a value, creating a Job or deleting a values Secret",
+			Impact:  "addons with a new Job or generated input fail, and unreferenced Secrets are not deleted"},
+		{Group: group, Resource: "zaentrumaddons", Verb: "patch", Purpose: "manage the `keep-values` finalizer",
+			Impact: "addons with `keep-values` are not reconciled"},
+		{Group: group, Resource: "zaentrumaddons/status", Verb: "patch", Purpose: "report phase, plan and progress",
+			Impact: "addons are reconciled but their status is not updated; an event reports this"},
+		{Group: group, Resource: "zaentrumaddons/finalizers", Verb: "update", Purpose: "set `blockOwnerDeletion` on owner references",
+			Impact: "nothing can be applied if `OwnerReferencesPermissionEnforcement` is enabled"},
+		{Group: group, Resource: "zaentrums", Verb: "list", Cache: true, Purpose: "cache the platform; check that it exists before keeping values",
+			Impact: noList + "; deleting an addon with `keep-values` blocks"},
+		{Group: group, Resource: "zaentrums", Verb: "watch", Cache: true, Purpose: "react to platform changes", Impact: noWatch},
+	}
+	for _, k := range []struct{ group, resource, list, get, create, patch, delete string }{
+		{resource: "serviceaccounts"},
+		{resource: "configmaps", get: "; read values"},
+		{resource: "persistentvolumeclaims"},
+		{resource: "services", list: overlap},
+		{group: "apps", resource: "deployments", list: overlap},
+		{group: "batch", resource: "jobs", list: overlap, delete: "; rerun changed Jobs"},
+		{resource: "secrets", list: "; find values Secrets to keep", get: "; read values", create: "; store generated values",
+			patch: "; set owners of values Secrets", delete: "; delete unreferenced values Secrets"},
+	} {
+		add := func(verb, purpose, impact string) {
+			all = append(all, operator.Permission{
+				Group: k.group, Resource: k.resource, Verb: verb, Cache: verb == "list" || verb == "watch", Purpose: purpose, Impact: impact,
+			})
+		}
+		listImpact := noList
+		if k.list != "" {
+			listImpact += "; the lookup fails"
+		}
+		add("list", "cache objects with the addon label"+k.list, listImpact)
+		add("watch", "detect drift and health changes", noWatch)
+		add("get", "detect name conflicts"+k.get, "addons that add one fail")
+		add("create", "apply rendered objects"+k.create, "addons that add one fail")
+		add("patch", "apply rendered objects"+k.patch, "addons that add or change one fail")
+		add("delete", "prune objects"+k.delete, "addons that remove one fail")
+	}
+	return append(all, []operator.Permission{
+		{Resource: "pods", Verb: "list", Purpose: "diagnose failing pods" + overlap, Impact: "addons with new selectors or pod labels fail"},
+		{Resource: "pods", Verb: "watch", Optional: true, Purpose: "diagnose failing pods; wait for a previous Job's pods",
+			Impact: "health comes from Deployments and Jobs only, and a changed Job does not wait for its old pods"},
+		{Resource: "namespaces", Verb: "get", Purpose: "check for namespace deletion before keeping values",
+			Impact: "deleting an addon with `keep-values` blocks"},
+		{Resource: "namespaces", Verb: "watch", NamespacedOnly: true, Optional: true,
+			Purpose: "notice namespace deletion before the Role is deleted (not in the ClusterRole)",
+			Impact:  "an addon with `keep-values` can block the deletion of its namespace"},
+	}...)
+}

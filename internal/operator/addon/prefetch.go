@@ -1,0 +1,61 @@
+package addon
+
+import (
+	"context"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator"
+)
+
+// prefetcher fills a standby replica's chart cache, so that it can take over during a registry outage.
+type prefetcher struct {
+	cache   *operator.Cache
+	charts  Fetcher
+	elected <-chan struct{}
+	every   time.Duration
+}
+
+func (s *prefetcher) NeedLeaderElection() bool { return false }
+
+// Start prefetches until this replica is elected or ctx is canceled.
+func (s *prefetcher) Start(ctx context.Context) error {
+	previous := map[v1alpha1.AppliedChart]bool{}
+	for pause := time.Second; ; {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-s.elected:
+			return nil
+		case <-time.After(pause):
+		}
+		if usable, _ := s.cache.Usable(); usable {
+			previous = s.fetch(ctx, previous)
+			pause = s.every
+		}
+	}
+}
+
+// fetch fetches the deployed charts that are not in previous, and returns all that are now cached.
+func (s *prefetcher) fetch(ctx context.Context, previous map[v1alpha1.AppliedChart]bool) map[v1alpha1.AppliedChart]bool {
+	cached := map[v1alpha1.AppliedChart]bool{}
+	var list v1alpha1.ZaentrumAddonList
+	if err := s.cache.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+		return previous
+	}
+	for i := range list.Items {
+		deployed := list.Items[i].Status.LastAppliedChart
+		if deployed == nil || cached[*deployed] {
+			continue
+		}
+		if !previous[*deployed] {
+			if _, err := s.charts.Fetch(ctx, v1alpha1.ChartSource{Ref: deployed.Ref, Version: deployed.Version, Digest: deployed.Digest}); err != nil {
+				continue // the leader reports fetch errors
+			}
+		}
+		cached[*deployed] = true
+	}
+	return cached
+}

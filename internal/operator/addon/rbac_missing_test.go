@@ -1,0 +1,144 @@
+package addon_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/tier"
+)
+
+// reportedIn lists the permissions whose absence is not reported in the addon's status, and where it is instead.
+var toldIn = map[granted]string{
+	{"list", "zaentrumaddons.zaentrum.io"}:         "readyz",
+	{"get", "zaentrumaddons.zaentrum.io"}:          "readyz",
+	{"patch", "zaentrumaddons.zaentrum.io/status"}: "event",
+	{"create", "events"}:                           "log",
+	{"watch", "pods"}:                              "log",
+	{"watch", "namespaces"}:                        "log",
+	{"create", "events.events.k8s.io"}:             "log",
+	{"get", "leases.coordination.k8s.io"}:          "readyz",
+	{"create", "leases.coordination.k8s.io"}:       "readyz",
+	{"update", "leases.coordination.k8s.io"}:       "readyz",
+}
+
+// Removes each permission from the shipped Role in turn and runs an addon's lifecycle. A request must be denied, which
+// proves that the permission is needed, and the operator must report it.
+func TestRBAC_EachPermissionIsNeededAndReported(t *testing.T) {
+	t.Parallel()
+	c := newCrew(t, clustertest.Config(t))
+	role := inFile[rbacv1.Role](t, "operator.yaml", "Role")[0]
+	sample := []granted{
+		{"list", "zaentrumaddons.zaentrum.io"}, {"patch", "zaentrumaddons.zaentrum.io/status"}, {"get", "namespaces"},
+		{"create", "events.events.k8s.io"}, {"create", "leases.coordination.k8s.io"},
+	}
+	for _, permission := range tier.Pick(sample, rightsOf(role.Rules)) {
+		t.Run(strings.ReplaceAll(permission.String(), "/", "."), func(t *testing.T) {
+			t.Parallel()
+			h := c.house(t)
+			config := c.serviceAccount(h)
+			h.grant(withoutOwner(role.Rules, permission))
+			h.bind(h.namespace)
+			l := c.operate(h, config, permission.verb == "list", operator.Options{Namespaces: []string{h.namespace}, LeaderElection: true})
+			if !l.live(permission) {
+				t.Errorf("the lifecycle succeeded without permission to %s; is it needed?", permission)
+			}
+			l.mustTell(permission)
+		})
+	}
+}
+
+// runLifecycle installs, changes and deletes an addon. It returns true as soon as permission is denied and reported.
+func (l *limited) live(permission granted) bool {
+	l.Helper()
+	text := permission.String() + " in namespace " + l.namespace
+	reported := func() bool {
+		if !l.requests.wasDenied(permission) {
+			return false
+		}
+		switch toldIn[permission] {
+		case "":
+			return strings.Contains(l.condition("example"), text)
+		case "event":
+			return strings.Contains(l.event(), text)
+		case "readyz":
+			output, _ := l.ready()
+			return strings.Contains(output, text)
+		default:
+			return l.logged(text)
+		}
+	}
+	phase := func(ref string) func() bool {
+		return func() bool {
+			a := &v1alpha1.ZaentrumAddon{}
+			l.must(l.Get(l.Context(), l.key("example"), a))
+			applied := a.Status.LastAppliedChart
+			return a.Status.Phase == v1alpha1.PhaseInstalling && applied != nil && strings.HasSuffix(applied.Ref, ref)
+		}
+	}
+	a := l.example()
+	a.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: "true"}
+	l.must(l.Create(l.Context(), a))
+	if l.waitOrTold("add", reported, phase("/example")) {
+		return true
+	}
+	l.change("example", func(a *v1alpha1.ZaentrumAddon) {
+		tiny := l.addon("example", "tiny", "0.1.0")
+		a.Spec.Chart, a.Spec.Values = tiny.Spec.Chart, nil
+	})
+	if l.waitOrTold("change", reported, phase("/tiny")) {
+		return true
+	}
+	old := l.secret("zaentrum-addon-example-values-old", "example", map[string]string{"x": "unreferenced"})
+	if l.waitOrTold("tidy up", reported, func() bool {
+		l.clock.step(6 * time.Minute)
+		if !l.exists(&corev1.Secret{}, old.Name) {
+			return true
+		}
+		l.poke(old)
+		return false
+	}) {
+		return true
+	}
+	l.must(l.Delete(l.Context(), l.addon("example", "tiny", "0.1.0")))
+	return l.waitOrTold("remove", reported, func() bool {
+		return apierrors.IsNotFound(l.Get(l.Context(), l.key("example"), &v1alpha1.ZaentrumAddon{}))
+	})
+}
+
+// poke triggers the Secret collector.
+func (h *house) poke(s *corev1.Secret) {
+	h.Helper()
+	before := s.DeepCopy()
+	metav1.SetMetaDataAnnotation(&s.ObjectMeta, "example.org/poke", time.Now().String())
+	h.must(client.IgnoreNotFound(h.Patch(h.Context(), s, client.MergeFrom(before))))
+}
+
+// assertReported expects a missing permission in the log and, unless it is optional, in /readyz.
+func (l *limited) mustTell(permission granted) {
+	l.Helper()
+	text := permission.String() + " in namespace " + l.namespace
+	if !l.logged(text) {
+		l.Errorf("the log does not name the permission to %s", text)
+	}
+	output, ready := l.ready()
+	if counted := l.metric("zae_operator_rights_lacking", "namespace="+l.namespace); counted > 0 == ready {
+		l.Errorf("%v permissions are missing, but readyz is %t: %s", counted, ready, output)
+	}
+	spares := []granted{{"watch", "pods"}, {"watch", "namespaces"}}
+	if spare := strings.HasPrefix(permission.resource, "events") || slices.Contains(spares, permission); spare != ready {
+		l.Errorf("readyz, without the permission to %s, says %t: %s", text, ready, output)
+	} else if !spare && !strings.Contains(output, text) {
+		l.Errorf("readyz does not name the permission to %s: %s", text, output)
+	}
+}

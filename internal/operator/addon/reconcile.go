@@ -1,0 +1,248 @@
+package addon
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/worker"
+)
+
+type reconciler struct {
+	shard     *operator.Shard
+	client    client.Client // reads from the cache
+	live      client.Reader // reads from the API server
+	addons    cache.Informer
+	namespace *namespaceWatch
+	charts    Fetcher
+	engine    *engine.Engine
+	telemetry *telemetry.Operator
+	log       *slog.Logger
+
+	now           func() time.Time
+	resync        time.Duration
+	maxRetryDelay time.Duration
+	shuttingDown  func() bool
+
+	mu     sync.Mutex
+	states map[types.NamespacedName]*addonState
+}
+
+// Requeue delays for conditions that can clear without a watch event.
+const (
+	slowRetry       = 20 * time.Second
+	clusterRetry    = 5 * time.Second
+	staleCacheRetry = 25 * time.Millisecond
+)
+
+// Reconcile moves one addon toward its spec and patches its status at most once.
+func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ctrl.Result, err error) {
+	a, result, err := r.getAddon(ctx, req.NamespacedName)
+	if a == nil {
+		return result, err
+	}
+	ctx, span := r.telemetry.Begin(ctx, a)
+	defer r.finish(ctx, a, span, &result, &err)
+
+	if a.DeletionTimestamp != nil {
+		return ctrl.Result{}, r.finalize(ctx, a)
+	}
+	if patched, err := r.syncFinalizer(ctx, a); patched || err != nil {
+		return requeue(staleCacheRetry, err)
+	}
+	versions, err := r.readVersions(ctx, a)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if after, err := r.refreshIfSteady(ctx, a, versions); after > 0 || err != nil {
+		return requeue(after, err)
+	}
+	if after := r.state(a).drift.backoff(r.now()); after > 0 && a.Status.ObservedGeneration == a.Generation {
+		return requeue(after, nil)
+	}
+
+	known, err := r.knownSecrets(ctx, a)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	o, err := r.planAndApply(ctx, a, known)
+	if err != nil {
+		if o, err = r.outcomeOfError(ctx, a, err); err != nil {
+			return requeue(0, err)
+		}
+	}
+	patch, err := r.patchStatus(ctx, a, o, known)
+	if err != nil {
+		return requeue(0, err)
+	}
+	r.saveSteadyState(a, o, versions, patch)
+	return requeue(r.nextReconcile(o, patch), nil)
+}
+
+// getAddon reads an addon from the cache. It returns nil, with the result of the reconcile, if the addon was deleted
+// or the cache cannot be relied on.
+func (r *reconciler) getAddon(ctx context.Context, key types.NamespacedName) (*v1alpha1.ZaentrumAddon, ctrl.Result, error) {
+	usable, missing := r.shard.Cache.Usable()
+	if !usable && missing == nil {
+		return nil, ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
+	}
+	if !r.addons.HasSynced() {
+		return nil, ctrl.Result{RequeueAfter: r.maxRetryDelay}, nil
+	}
+	a := &v1alpha1.ZaentrumAddon{}
+	switch err := r.client.Get(ctx, key, a); {
+	case apierrors.IsNotFound(err):
+		r.forget(key)
+		return nil, ctrl.Result{}, nil
+	case err != nil:
+		return nil, ctrl.Result{}, err
+	case r.state(a).lastWrite.AheadOf(a):
+		return nil, ctrl.Result{RequeueAfter: staleCacheRetry}, nil
+	case missing != nil:
+		result, err := r.reportDenial(ctx, a, *missing)
+		return nil, result, err
+	}
+	return a, ctrl.Result{}, nil
+}
+
+// planAndApply resolves the addon's inputs, plans it and, unless it is suspended, applies the plan. It adds the secret
+// values that it reads or generates to known.
+func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) (*outcome, error) {
+	if err := chart.CheckName(a.Name); err != nil {
+		return nil, &preconditionError{reasonName, err}
+	}
+	platform, err := r.getPlatform(ctx, a.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	request, err := r.buildRequest(ctx, a, platform, known)
+	if err != nil {
+		return nil, err
+	}
+	run := r.converge
+	if a.Spec.Suspend {
+		run = r.preview
+	}
+	o, err := run(ctx, a, request)
+	if err != nil {
+		return nil, err
+	}
+	r.listGenerated(a, o, known.generated)
+	return o, nil
+}
+
+// getPlatform returns the namespace's platform. There must be exactly one, with a valid spec.
+func (r *reconciler) getPlatform(ctx context.Context, namespace string) (*v1alpha1.Zaentrum, error) {
+	var list v1alpha1.ZaentrumList
+	err := r.client.List(ctx, &list, client.InNamespace(namespace))
+	if err != nil {
+		return nil, err
+	}
+	switch len(list.Items) {
+	case 0:
+		err = fmt.Errorf("no Zaentrum platform in namespace %s; create the addon in the platform's namespace", namespace)
+	case 1:
+		_, err = values.Platform(&list.Items[0])
+	default:
+		var names []string
+		for i := range list.Items {
+			names = append(names, list.Items[i].Name)
+		}
+		slices.Sort(names)
+		err = fmt.Errorf("found %d Zaentrum platforms (%s) in namespace %s; there must be exactly one", len(names), strings.Join(names, ", "), namespace)
+	}
+	if err != nil {
+		return nil, &preconditionError{reasonPlatform, err}
+	}
+	return &list.Items[0], nil
+}
+
+// buildRequest resolves the addon's values and takes ownership of the Secrets they come from.
+func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, platform *v1alpha1.Zaentrum, known *secretSet) (engine.Request, error) {
+	from, err := r.resolveValuesFrom(ctx, a, known)
+	if err != nil {
+		return engine.Request{}, err
+	}
+	if err := r.syncSecretOwners(ctx, a, from.secrets); err != nil {
+		return engine.Request{}, err
+	}
+	spec, err := plainValues(a)
+	if err != nil {
+		from.refuse("values: %v", err)
+	}
+	return engine.Request{
+		Name: a.Name, Namespace: a.Namespace, Chart: a.Spec.Chart, Platform: platform, Jobs: a.Status.Jobs,
+		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
+		Did: func(report apply.Report) { r.recordApply(ctx, a, known, report) },
+		Depends: func(found *worker.Dependence) {
+			derived := &r.state(a).derived
+			derived.update(found)
+			known.setDerived(*derived)
+		},
+	}, nil
+}
+
+// preview plans a suspended addon.
+func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request) (*outcome, error) {
+	previewed, err := r.engine.Preview(ctx, request, owner(a))
+	if err != nil {
+		return nil, err
+	}
+	o := previewOutcome(a, previewed)
+	o.markReviewed(a)
+	return o, nil
+}
+
+// converge plans and applies an addon.
+func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request) (*outcome, error) {
+	pin, err := r.pinDigest(ctx, a)
+	if err != nil {
+		return nil, err
+	}
+	request.Chart.Digest = pin.digest
+	request.Steady = func(c *engine.Checked) manifest.Set {
+		return r.state(a).render.stabilize(a.Generation, c, r.now(), r.resync)
+	}
+	converged, err := r.engine.Converge(ctx, request, owner(a))
+	if err != nil {
+		return nil, pin.explain(a, err)
+	}
+	r.telemetry.Pruned(ctx, converged.Pruned)
+	o := convergeOutcome(a, converged)
+	o.addPin(a, pin)
+	return o, nil
+}
+
+// nextReconcile returns the requeue delay. The resync is jittered so that addons do not all come due at once.
+func (r *reconciler) nextReconcile(o *outcome, patch patchResult) time.Duration {
+	after := r.resync - rand.N(r.resync/5+1)
+	if o.retryAfter > 0 {
+		after = min(o.retryAfter, r.maxRetryDelay)
+	}
+	if o.health != nil && !o.health.RecheckAt.IsZero() { // no watch event marks the end of a grace period
+		after = min(after, max(o.health.RecheckAt.Sub(r.now()), staleCacheRetry))
+	}
+	if patch.deferredFor > 0 {
+		after = min(after, patch.deferredFor)
+	}
+	return after
+}

@@ -1,0 +1,238 @@
+package addon
+
+import (
+	"encoding/base64"
+	"encoding/hex"
+	"reflect"
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// notRedacted lists the status fields that are exempt from redaction, with the reason.
+var notRedacted = map[string]string{
+	"Phase":                         "a constant",
+	"Conditions.Type":               "a constant",
+	"Conditions.Status":             "a constant",
+	"Conditions.Reason":             "a constant",
+	"Plan.Inputs.State":             "a constant",
+	"Jobs.State":                    "a constant",
+	"Jobs.Run":                      "a digest; compared with others",
+	"Plan.Findings.ID":              "a constant",
+	"Plan.Findings.Level":           "a constant",
+	"Plan.Findings.Title":           "a constant",
+	"Reviewed.Ref":                  "copied from the spec for comparison",
+	"Reviewed.Version":              "copied from the spec for comparison",
+	"Reviewed.Digest":               "a digest; compared with others",
+	"LastAppliedChart.Ref":          "copied from the spec for comparison",
+	"LastAppliedChart.Version":      "copied from the spec for comparison",
+	"LastAppliedChart.Digest":       "a digest; compared with others",
+	"History.Chart.Ref":             "copied from the spec for comparison",
+	"History.Chart.Version":         "copied from the spec for comparison",
+	"History.Chart.Digest":          "a digest; compared with others",
+	"History.ValuesFrom.Kind":       "copied from the spec for rollback",
+	"History.ValuesFrom.Name":       "copied from the spec for rollback",
+	"History.ValuesFrom.ValuesKey":  "copied from the spec for rollback",
+	"History.ValuesFrom.TargetPath": "copied from the spec for rollback",
+	"Plan.Chart.Requested.Ref":      "copied from the spec for comparison",
+	"Plan.Chart.Requested.Version":  "copied from the spec for comparison",
+	"Plan.Chart.Requested.Digest":   "a digest; compared with others",
+	"Plan.Chart.Digest":             "a digest; compared with others",
+	"Plan.Chart.Name":               "public chart content",
+	"Plan.Chart.Version":            "public chart content",
+	"Plan.Chart.AppVersion":         "public chart content",
+	"Plan.Chart.Description":        "public chart content",
+	"Plan.Chart.Annotations":        "public chart content; names the primary",
+	"Plan.ValuesSchema":             "public chart content; must remain valid JSON",
+	"Plan.Inputs.Path":              "public chart content",
+	"Plan.ValuesOutline":            "public chart content; must remain valid JSON",
+}
+
+// leftOut lists the fields that are cleared if they contain a secret.
+var leftOut = map[string]bool{"Plan.Inputs.ChartValue": true}
+
+// A new status field fails this test until it is redacted or exempted.
+func TestRedact_EveryStatusField(t *testing.T) {
+	const secret = "c4n4ry-value"
+	known := &secretSet{}
+	known.add(secret)
+	s := &v1alpha1.ZaentrumAddonStatus{}
+	fill(reflect.ValueOf(s).Elem(), "see c4n4ry-\x01value and "+secret)
+	known.redactStatus(s)
+	seen := map[string]bool{}
+	walk(reflect.ValueOf(s).Elem(), "", func(path, text string) {
+		seen[path] = true
+		leaks := strings.Contains(text, "c4n4ry")
+		switch _, exempt := notRedacted[path]; {
+		case leaks && !exempt:
+			t.Errorf("%s holds the secret: %q", path, text)
+		case !leaks && exempt:
+			t.Errorf("%s is redacted, and should not be: %s", path, notRedacted[path])
+		case leftOut[path]:
+			if text != "" {
+				t.Errorf("%s is %q, and should be left out", path, text)
+			}
+		case !exempt && !strings.Contains(text, redacted):
+			t.Errorf("%s was not filled: %q", path, text)
+		}
+	})
+	for path := range notRedacted {
+		if !seen[path] {
+			t.Errorf("%s is exempt, but is not a status field", path)
+		}
+	}
+	if len(seen) < 40 {
+		t.Errorf("only %d texts were found", len(seen))
+	}
+}
+
+func TestRedact_ChartDefaults(t *testing.T) {
+	known := &secretSet{}
+	known.add("c4n4ry-value", "info\nline")
+	s := &v1alpha1.ZaentrumAddonStatus{Plan: &v1alpha1.Plan{}}
+	want := []string{`1`, `"a \u0001 b\n\u200b"`, `{"a":"…"}`, "\"\u00a0 \u202e\"", ``, ``}
+	for _, text := range append(want[:4:4], `["see c4n4ry-value"]`, `"info\nline"`) {
+		s.Plan.Inputs = append(s.Plan.Inputs, v1alpha1.PlanInput{Path: "a", ChartValue: text})
+	}
+	known.redactStatus(s)
+	for i, in := range s.Plan.Inputs {
+		if in.ChartValue != want[i] {
+			t.Errorf("%q, want %q", in.ChartValue, want[i])
+		}
+	}
+}
+
+// fill populates every field of v, setting each string to text.
+func fill(v reflect.Value, text string) {
+	switch v.Kind() {
+	case reflect.String:
+		v.SetString(text)
+	case reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+		fill(v.Elem(), text)
+	case reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+		fill(v.Index(0), text)
+	case reflect.Map:
+		key, value := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
+		fill(key, text)
+		fill(value, text)
+		v.Set(reflect.MakeMap(v.Type()))
+		v.SetMapIndex(key, value)
+	case reflect.Struct:
+		if v.Type() == reflect.TypeFor[metav1.Time]() {
+			return
+		}
+		for i := range v.NumField() {
+			fill(v.Field(i), text)
+		}
+	}
+}
+
+// walk visits every string in v with its field path.
+func walk(v reflect.Value, path string, visit func(path, text string)) {
+	switch v.Kind() {
+	case reflect.String:
+		visit(path, v.String())
+	case reflect.Pointer:
+		walk(v.Elem(), path, visit)
+	case reflect.Slice:
+		for i := range v.Len() {
+			walk(v.Index(i), path, visit)
+		}
+	case reflect.Map:
+		for _, key := range v.MapKeys() {
+			walk(key, path, visit)
+			walk(v.MapIndex(key), path, visit)
+		}
+	case reflect.Struct:
+		if v.Type() == reflect.TypeFor[metav1.Time]() {
+			return
+		}
+		for i := range v.NumField() {
+			walk(v.Field(i), strings.TrimPrefix(path+"."+v.Type().Field(i).Name, "."), visit)
+		}
+	}
+}
+
+func TestRedact_Encodings(t *testing.T) {
+	const value = "s3cret-And/Quite=long"
+	known := &secretSet{addonName: "example"}
+	known.add(value, "example", "Service")
+	known.addTree(map[string]any{"pin": int64(8675309), "port": int64(5432), "list": []any{"in-a-list"}})
+	r := known.redactor()
+	for _, text := range []string{
+		value, strings.ToUpper(value), strings.ToLower(value), "x" + value + "y", "cm-8675309", "in-a-list", "see IN-A-LIST",
+		"s3cret-And%2FQuite%3Dlong", hex.EncodeToString([]byte(value)),
+		base64.StdEncoding.EncodeToString([]byte(value)), base64.RawURLEncoding.EncodeToString([]byte(value)),
+		base64.StdEncoding.EncodeToString([]byte("user:" + value + "@host")),
+		"s3cret-And/\x07Quite=long",
+		"env[PPP" + value[:12] + "…]", strings.ToUpper(value[:9]) + "…", "a… " + value[:7] + "… and more…",
+	} {
+		got := r.redact(text)
+		if !strings.Contains(got, redacted) || strings.Contains(strings.ToLower(got), "s3cret") || strings.Contains(got, "8675309") {
+			t.Errorf("%q becomes %q", text, got)
+		}
+	}
+	for _, text := range []string{"example", "Deployment/example is waiting…", "port 5432", "s3c…", "nothing…", "…"} {
+		if got := r.redact(text); got != text {
+			t.Errorf("%q becomes %q", text, got)
+		}
+	}
+	s := &v1alpha1.ZaentrumAddonStatus{Plan: &v1alpha1.Plan{Objects: []v1alpha1.ObjectRef{{Kind: "Service", Name: "Service"}}}}
+	known.redactStatus(s)
+	if got := s.Plan.Objects[0]; got.Kind != "Service" || got.Name != redacted {
+		t.Errorf("want the name redacted but not the kind: %+v", got)
+	}
+}
+
+func TestRedact_BoundedCost(t *testing.T) {
+	for name, value := range map[string]string{
+		"one long line":    strings.Repeat("x", 1<<20),
+		"many short lines": strings.Repeat("line\n", 200_000),
+	} {
+		known := &secretSet{}
+		for range 64 {
+			known.add(value)
+		}
+		var r *redactor
+		allocated := testing.AllocsPerRun(1, func() { r = known.redactor() })
+		size := 0
+		for _, f := range r.forms {
+			size += len(f)
+		}
+		if size > 1<<20 || allocated > 20_000 {
+			t.Errorf("%s: %d bytes of %d forms, %.0f allocations", name, size, len(r.forms), allocated)
+		}
+		if got := r.redact("at " + value[:3000]); !strings.Contains(got, redacted) && name == "many short lines" {
+			t.Errorf("%s: not found", name)
+		}
+	}
+}
+
+func TestRedact_MultilineSecret(t *testing.T) {
+	const secret = "P4ss/word+\"x\nsecond line"
+	known := &secretSet{}
+	known.add(secret)
+	known.addTree(map[string]any{"a": []any{"hidden-in-a-list"}})
+	for _, text := range []string{
+		secret, "see p4ss/word+\"x here", "second line", "UDRzcy93b3JkKyJ4CnNlY29uZCBsaW5l",
+		"P4ss%2Fword%2B%22x%0Asecond+line", `P4ss/word+\"x\nsecond line`, "hidden-in-a-list", "P4ss/word+\"x second line",
+	} {
+		s := &v1alpha1.ZaentrumAddonStatus{Message: text, Conditions: []metav1.Condition{{Message: text}}}
+		known.redactStatus(s)
+		for _, part := range []string{"word", "second", "UDRz", "hidden"} {
+			if strings.Contains(s.Message+s.Conditions[0].Message, part) {
+				t.Errorf("%q became %q", text, s.Message)
+			}
+		}
+	}
+	s := &v1alpha1.ZaentrumAddonStatus{Message: "nothing to hide"}
+	known.redactStatus(s)
+	if s.Message != "nothing to hide" {
+		t.Errorf("%q", s.Message)
+	}
+}

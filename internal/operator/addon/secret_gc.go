@@ -1,0 +1,205 @@
+package addon
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// Unreferenced values Secrets get a grace period, because clients create a Secret before they reference it (contract
+// §2).
+const (
+	unreferencedTTL = 10 * time.Minute
+	orphanTTL       = time.Hour // if the addon does not exist
+
+	// annotateAfter delays the annotation, saving two writes in the usual case that the reference follows at once.
+	annotateAfter = 5 * time.Second
+
+	// clockSkew is the tolerated difference between replicas' clocks. A timestamp further in the future is reset, so
+	// that a wrong clock cannot keep a Secret for years.
+	clockSkew = time.Minute
+)
+
+// secretCollector deletes unreferenced values Secrets and orphans those labeled to be kept. The grace period starts at
+// a time stored in an annotation, so it survives restarts.
+type secretCollector struct {
+	client client.Client
+	live   client.Reader
+	cache  *operator.Cache
+	now    func() time.Time
+	log    *slog.Logger
+
+	firstSeen map[types.NamespacedName]unreferenced // needs no lock: the collector has one worker
+}
+
+// unreferenced records when Secrets that are not annotated yet were first seen without a reference.
+type unreferenced map[types.UID]time.Time
+
+func (c *secretCollector) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	if usable, _ := c.cache.Usable(); !usable {
+		return ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
+	}
+	result, err := c.reconcile(ctx, req)
+	if _, denied := apply.Denied(err); denied { // the runtime reports the denial
+		return ctrl.Result{RequeueAfter: operator.RBACRetry}, nil
+	}
+	return result, err
+}
+
+// reconcile checks all values Secrets of an addon, which may no longer exist.
+func (c *secretCollector) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	list, err := valuesSecrets(ctx, c.client, req.NamespacedName)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	a := &v1alpha1.ZaentrumAddon{}
+	if err := c.client.Get(ctx, req.NamespacedName, a); apierrors.IsNotFound(err) {
+		a = nil
+	} else if err != nil {
+		return ctrl.Result{}, err
+	}
+	c.trackUnreferenced(req.NamespacedName, a, list)
+	var next time.Duration
+	for i := range list {
+		s := &list[i]
+		if s.GetDeletionTimestamp() != nil {
+			continue
+		}
+		after, err := c.collect(ctx, a, req, s)
+		if err != nil {
+			return ctrl.Result{}, fmt.Errorf("values Secret %s: %w", s.GetName(), err)
+		}
+		if after > 0 && (next == 0 || after < next) {
+			next = after
+		}
+	}
+	return ctrl.Result{RequeueAfter: next}, nil
+}
+
+// orphan removes the addon's owner reference from a Secret that was labeled to be kept after it was adopted.
+func (c *secretCollector) orphan(ctx context.Context, req ctrl.Request, s *unstructured.Unstructured) error {
+	others := slices.DeleteFunc(s.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
+		return ref.APIVersion == v1alpha1.GroupVersion.String() && ref.Kind == v1alpha1.KindZaentrumAddon && ref.Name == req.Name
+	})
+	if len(others) == len(s.GetOwnerReferences()) {
+		return nil
+	}
+	meta := metadataOf(s)
+	before := optimisticPatch(meta)
+	meta.SetOwnerReferences(others)
+	return ignoreStale(c.client.Patch(ctx, meta, before))
+}
+
+// collect handles one Secret and returns when to check it again. a is nil if the addon does not exist.
+func (c *secretCollector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req ctrl.Request, s *unstructured.Unstructured) (time.Duration, error) {
+	if isKept(s) {
+		return 0, c.orphan(ctx, req, s)
+	}
+	stamp := s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince]
+	if a != nil && references(a, s.GetName()) {
+		if stamp == "" {
+			return 0, nil
+		}
+		return 0, c.annotate(ctx, s, time.Time{})
+	}
+	limit := unreferencedTTL
+	if a == nil {
+		limit = orphanTTL
+	}
+	since, err := time.Parse(time.RFC3339, stamp)
+	if err != nil { // missing or malformed
+		since := c.firstSeen[req.NamespacedName][s.GetUID()]
+		if left := since.Add(annotateAfter).Sub(c.now()); left > 0 {
+			return left, nil
+		}
+		return limit, c.annotate(ctx, s, since)
+	}
+	if now := c.now(); since.After(now.Add(clockSkew)) {
+		return limit, c.annotate(ctx, s, now)
+	}
+	if left := since.Add(limit).Sub(c.now()); left > 0 {
+		return left, nil
+	}
+	// Deletion is irreversible, so do not rely on the cache.
+	live := &v1alpha1.ZaentrumAddon{}
+	switch err := c.live.Get(ctx, req.NamespacedName, live); {
+	case err == nil && references(live, s.GetName()):
+		return time.Minute, nil
+	case err == nil && a == nil:
+		return unreferencedTTL, nil // the addon exists again
+	case err != nil && !apierrors.IsNotFound(err):
+		return 0, err
+	}
+	err = c.client.Delete(ctx, metadataOf(s), client.Preconditions{UID: ptr.To(s.GetUID()), ResourceVersion: ptr.To(s.GetResourceVersion())})
+	if err != nil && !isStale(err) {
+		return 0, err
+	}
+	c.log.Info("values Secret deleted", telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "secret", s.GetName(), "since", stamp)
+	return 0, nil
+}
+
+// trackUnreferenced rebuilds an addon's entry in firstSeen.
+func (c *secretCollector) trackUnreferenced(key types.NamespacedName, a *v1alpha1.ZaentrumAddon, secrets []unstructured.Unstructured) {
+	now, current := c.now(), unreferenced{}
+	for _, s := range secrets {
+		_, err := time.Parse(time.RFC3339, s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince])
+		if err == nil || isKept(&s) || a != nil && references(a, s.GetName()) {
+			continue
+		}
+		since, ok := c.firstSeen[key][s.GetUID()]
+		if !ok || since.After(now) {
+			since = now
+		}
+		current[s.GetUID()] = since
+	}
+	c.firstSeen[key] = current
+	if len(current) == 0 {
+		delete(c.firstSeen, key)
+	}
+}
+
+// annotate sets the unreferenced-since annotation, or removes it if since is zero.
+func (c *secretCollector) annotate(ctx context.Context, s *unstructured.Unstructured, since time.Time) error {
+	m := metadataOf(s)
+	patch := optimisticPatch(m)
+	if since.IsZero() {
+		delete(m.Annotations, v1alpha1.AnnotationUnreferencedSince)
+	} else {
+		metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.AnnotationUnreferencedSince, since.UTC().Format(time.RFC3339))
+	}
+	return ignoreStale(c.client.Patch(ctx, m, patch))
+}
+
+// references reports whether the spec or the deployed revision uses a values Secret. The deployed revision counts
+// because a pending or failed change can still be reverted.
+func references(a *v1alpha1.ZaentrumAddon, name string) bool {
+	if name == v1alpha1.GeneratedSecretName(a.Name) {
+		return true
+	}
+	reads := func(src v1alpha1.ValuesSource) bool { return src.Kind == v1alpha1.ValuesFromSecret && src.Name == name }
+	if slices.ContainsFunc(a.Spec.ValuesFrom, reads) {
+		return true
+	}
+	if a.Status.LastAppliedChart == nil {
+		return false
+	}
+	if len(a.Status.History) == 0 {
+		return a.Spec.Suspend // deployed before history was recorded, so it may use any of them
+	}
+	return slices.ContainsFunc(a.Status.History[0].ValuesFrom, reads)
+}

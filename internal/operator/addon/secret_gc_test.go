@@ -1,0 +1,338 @@
+package addon_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+func TestSecretGC_GracePeriods(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	h.clock.stop()
+	h.create(h.example(), v1alpha1.PhaseInstalling)
+	old := &corev1.Secret{}
+	h.eventually(func() string {
+		h.must(h.Get(t.Context(), h.key("zaentrum-addon-example-values-a"), old))
+		if len(old.OwnerReferences) != 1 || old.OwnerReferences[0].Name != "example" {
+			return fmt.Sprintf("owners: %v", old.OwnerReferences)
+		}
+		return ""
+	})
+	h.secret("zaentrum-addon-example-values-b", "example", map[string]string{"database.url": canary})
+	h.must(h.Create(t.Context(), &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: h.namespace, Name: "zaentrum-addon-example-values-kept",
+			Labels: map[string]string{v1alpha1.LabelAddon: "example", v1alpha1.LabelKeep: "true"},
+		},
+		StringData: map[string]string{"database.url": canary},
+	}))
+	h.secret("zaentrum-addon-absent-values-a", "absent", map[string]string{"database.url": canary})
+	h.runsWith("zaentrum-addon-example-values-b")
+	h.hadALook("example")
+	h.hadALook("absent")
+
+	stamped := func(name string) string {
+		s := &corev1.Secret{}
+		h.must(h.Get(t.Context(), h.key(name), s))
+		return s.Annotations[v1alpha1.AnnotationUnreferencedSince]
+	}
+	if stamped("zaentrum-addon-example-values-a")+stamped("zaentrum-addon-absent-values-a") != "" {
+		t.Error("annotated immediately, which costs two writes for a Secret that is about to be used")
+	}
+	noticed := h.clock.now()
+	h.clock.step(10 * time.Second)
+	h.later(0, "example", "absent")
+	h.eventually(func() string {
+		if stamped("zaentrum-addon-example-values-a") == "" || stamped("zaentrum-addon-absent-values-a") == "" {
+			return "unreferenced Secrets are not annotated"
+		}
+		if stamped("zaentrum-addon-example-values-b") != "" || stamped("zaentrum-addon-example-values-kept") != "" {
+			return "a referenced or kept Secret is annotated"
+		}
+		return ""
+	})
+	if at, err := time.Parse(time.RFC3339, stamped("zaentrum-addon-example-values-a")); err != nil || at.After(noticed) {
+		t.Errorf("annotation is %s, want no later than %s", at, noticed)
+	}
+	// The grace period survives a restart.
+	h.stop()
+	h.clock.step(9 * time.Minute)
+	h.start()
+	h.later(0, "example")
+	if !h.exists(&corev1.Secret{}, "zaentrum-addon-example-values-a") {
+		t.Fatal("deleted before ten minutes")
+	}
+	h.later(2*time.Minute, "example")
+	h.eventually(func() string {
+		if h.exists(&corev1.Secret{}, "zaentrum-addon-example-values-a") {
+			return "not deleted after ten minutes"
+		}
+		return ""
+	})
+	h.later(45*time.Minute, "absent")
+	if !h.exists(&corev1.Secret{}, "zaentrum-addon-absent-values-a") {
+		t.Fatal("deleted before an hour")
+	}
+	h.later(10*time.Minute, "absent")
+	h.eventually(func() string {
+		if h.exists(&corev1.Secret{}, "zaentrum-addon-absent-values-a") {
+			return "not deleted after an hour"
+		}
+		return ""
+	})
+	for _, name := range []string{"zaentrum-addon-example-values-b", "zaentrum-addon-example-values-kept", "zaentrum-addon-example-generated"} {
+		if !h.exists(&corev1.Secret{}, name) {
+			t.Errorf("%s is gone", name)
+		}
+	}
+}
+
+func TestSecretGC_CountsFromLastReference(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	h.clock.stop()
+	a := h.create(h.example(), v1alpha1.PhaseInstalling)
+	const first, second = "zaentrum-addon-example-values-a", "zaentrum-addon-example-values-b"
+	h.secret(second, "example", map[string]string{"database.url": canary})
+	h.adopted(a, first)
+	h.later(time.Minute, "example")
+
+	// A slow client references the Secret long after creating it.
+	h.later(8*time.Minute+30*time.Second, "example")
+	h.wantSecret(true, second, "nine and a half minutes without a reference")
+	h.runsWith(second)
+	h.adopted(a, second)
+	h.eventually(func() string {
+		if since := h.secretNow(second).Annotations[v1alpha1.AnnotationUnreferencedSince]; since != "" {
+			return "it is referenced, and noted as unreferenced since " + since
+		}
+		return ""
+	})
+	h.later(time.Minute, "example")
+	h.wantSecret(true, second, "referenced after nine and a half minutes")
+	h.wantSecret(true, first, "two minutes after nothing references it, hours after it was created")
+
+	// A brief reference restarts the grace period.
+	h.later(8*time.Minute, "example")
+	h.wantSecret(true, first, "nine minutes")
+	h.runsWith(first)
+	h.later(0, "example")
+	h.runsWith(second)
+	h.later(0, "example")
+	h.later(9*time.Minute, "example")
+	h.wantSecret(true, first, "nine minutes after it was used again")
+	h.later(2*time.Minute, "example")
+	h.wantSecret(false, first, "eleven minutes after it was used again")
+	h.wantSecret(true, second, "used")
+}
+
+// A pending or failed change can be reverted, so the deployed revision's Secret must stay.
+func TestSecretGC_KeepsDeployedSecret(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	a := h.create(h.example(), v1alpha1.PhaseInstalling)
+	const runs, second, third = "zaentrum-addon-example-values-a", "zaentrum-addon-example-values-b", "zaentrum-addon-example-values-c"
+	h.adopted(a, runs)
+	h.secret(second, "example", map[string]string{"database.url": canary})
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
+		a.Spec.Suspend = true
+		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(second)}
+	})
+	h.phase("example", v1alpha1.PhasePlanned)
+	h.secret(third, "example", map[string]string{"database.url": canary})
+	h.pointAt(third)
+	h.phase("example", v1alpha1.PhasePlanned)
+	h.later(time.Minute, "example")
+	h.later(24*time.Hour, "example")
+	h.wantSecret(true, runs, "a change has waited for a day")
+	h.wantSecret(false, second, "superseded by a later change")
+	h.wantSecret(true, third, "used by the pending change")
+
+	// The reference is removed, and later restored.
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.ValuesFrom = nil })
+	h.phase("example", v1alpha1.PhasePlanFailed)
+	h.later(time.Minute, "example")
+	h.later(time.Hour, "example")
+	h.wantSecret(true, runs, "removed from the spec")
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
+		a.Spec.Suspend = false
+		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(runs)}
+	})
+	h.phase("example", v1alpha1.PhaseInstalling)
+
+	// Only a successful apply releases the Secret.
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.ValuesFrom = nil })
+	h.phase("example", v1alpha1.PhaseFailed)
+	h.later(time.Minute, "example")
+	h.later(time.Hour, "example")
+	h.wantSecret(true, runs, "a change failed")
+	const fourth = "zaentrum-addon-example-values-d"
+	h.secret(fourth, "example", map[string]string{"database.url": canary})
+	h.runsWith(fourth)
+	h.later(time.Minute, "example")
+	h.wantSecret(true, runs, "just replaced")
+	h.later(11*time.Minute, "example")
+	h.wantSecret(false, runs, "replaced")
+	h.wantSecret(true, fourth, "used")
+}
+
+func TestSecretGC_ToleratesClockJumps(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	h.clock.stop()
+	h.create(h.example(), v1alpha1.PhaseInstalling)
+	const other = "zaentrum-addon-example-values-b"
+	h.clock.step(24 * 365 * time.Hour)
+	h.secret(other, "example", map[string]string{"database.url": canary})
+	h.hadALook("example")
+	h.later(time.Minute, "example") // annotated with a time one year ahead
+	h.later(-24*365*time.Hour, "example")
+	h.wantSecret(true, other, "the clock went back a year")
+	h.later(9*time.Minute, "example")
+	h.wantSecret(true, other, "nine minutes after the clock went back")
+	h.later(2*time.Minute, "example")
+	h.wantSecret(false, other, "eleven minutes after the clock went back")
+
+	// Clock jumps do not stall the reconciler.
+	for i, d := range []time.Duration{-time.Hour, 2 * time.Hour, -24 * time.Hour} {
+		h.clock.step(d)
+		h.change("example", func(a *v1alpha1.ZaentrumAddon) {
+			a.Spec.Values = rawValues(fmt.Sprintf(`{"worker":{"replicas":%d}}`, i))
+		})
+		h.phase("example", v1alpha1.PhaseInstalling)
+	}
+}
+
+func TestSecretGC_RequiresPrefixAndLabel(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	const db, spare = "zaentrum-addon-example-db", "zaentrum-addon-example-x"
+	h.secret(db, "example", map[string]string{"database.url": canary})
+	h.secret(spare, "example", nil)
+	foreign := map[string]*corev1.Secret{}
+	for name, label := range map[string]string{
+		"example-by-hand":                  "example",          // label without prefix
+		"zaentrum-addon-example-bare":      "",                 // prefix without label
+		"zaentrum-addon-example-two-db":    "example-two",      // belongs to an addon with a longer name
+		"zaentrum-addon-examples-values-a": "example",          // similar prefix
+		"zaentrum-addon-example-theirs":    "other",            // another addon's label
+		"by-hand":                          "zaentrum-addon-x", // neither
+	} {
+		foreign[name] = h.secret(name, label, map[string]string{"database.url": canary})
+	}
+	a := h.addon("example", "example", "1.2.0")
+	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(db)}
+	a = h.create(a, v1alpha1.PhaseInstalling)
+	h.adopted(a, db)
+
+	h.later(time.Minute, "example")
+	h.later(11*time.Minute, "example")
+	h.wantSecret(false, spare, "eleven minutes without a reference")
+	h.wantSecret(true, db, "referenced")
+
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
+		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
+	})
+	h.finalizer("example", true)
+	h.must(h.Delete(t.Context(), a))
+	h.gone("example")
+	if s := h.secretNow(db); s.Labels[v1alpha1.LabelKeep] != "true" || len(s.OwnerReferences) > 0 {
+		t.Errorf("not kept: labels %v, owners %v", s.Labels, s.OwnerReferences)
+	}
+	h.later(2*time.Hour, "example")
+	for name, before := range foreign {
+		if name == "zaentrum-addon-example-two-db" {
+			continue // collected as an orphan of example-two
+		}
+		if now := h.secretNow(name); now.ResourceVersion != before.ResourceVersion {
+			t.Errorf("%s was written to: labels %v, annotations %v, owners %v", name, now.Labels, now.Annotations, now.OwnerReferences)
+		}
+	}
+}
+
+func TestSecretGC_IgnoresKeptSecret(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	const kept = "zaentrum-addon-example-values-kept"
+	h.must(h.Create(t.Context(), &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: h.namespace, Name: kept, Labels: map[string]string{v1alpha1.LabelAddon: "example", v1alpha1.LabelKeep: "true"},
+			Annotations: map[string]string{v1alpha1.AnnotationUnreferencedSince: "2001-01-01T00:00:00Z"},
+		},
+		StringData: map[string]string{"database.url": canary},
+	}))
+	before := h.secretNow(kept)
+	same := func(when string) {
+		t.Helper()
+		if now := h.secretNow(kept); now.ResourceVersion != before.ResourceVersion {
+			t.Errorf("%s: labels %v, annotations %v, owners %v", when, now.Labels, now.Annotations, now.OwnerReferences)
+		}
+	}
+	h.later(2*time.Hour, "example")
+	same("without an addon")
+
+	a := h.addon("example", "example", "1.2.0")
+	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(kept)}
+	a = h.create(a, v1alpha1.PhaseInstalling)
+	h.hadALook("example")
+	same("referenced")
+
+	h.secret("zaentrum-addon-example-values-b", "example", map[string]string{"database.url": canary})
+	h.pointAt("zaentrum-addon-example-values-b")
+	h.adopted(a, "zaentrum-addon-example-values-b")
+	h.later(2*time.Hour, "example")
+	same("no longer referenced")
+
+	for _, keep := range []string{"true", "false", "true"} {
+		h.change("example", func(a *v1alpha1.ZaentrumAddon) {
+			metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, keep)
+		})
+		h.finalizer("example", keep == "true")
+		same("keep-values=" + keep)
+	}
+	h.must(h.Delete(t.Context(), a))
+	h.gone("example")
+	h.later(2*time.Hour, "example")
+	same("the addon was removed with its values kept")
+}
+
+func TestSecretGC_OrphansNewlyKeptSecret(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	a := h.create(h.example(), v1alpha1.PhaseInstalling)
+	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
+	h.adopted(a, secrets...)
+	for _, name := range secrets {
+		h.must(h.Patch(t.Context(), h.secretNow(name), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"zaentrum.io/keep":"true"}}}`))))
+	}
+	free := func() string {
+		for _, name := range secrets {
+			if s := h.secretNow(name); len(s.OwnerReferences) > 0 {
+				return fmt.Sprintf("%s would go with the addon: %v", name, s.OwnerReferences)
+			}
+		}
+		return ""
+	}
+	h.eventually(free)
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = nil }) // a reconcile must not adopt them again
+	h.phase("example", v1alpha1.PhaseInstalling)
+	h.hadALook("example")
+	if problem := free(); problem != "" {
+		t.Error(problem)
+	}
+}
+
+func (h *house) wantSecret(there bool, name, when string) {
+	h.Helper()
+	if h.exists(&corev1.Secret{}, name) != there {
+		h.Errorf("%s: Secret %s is there: %t", when, name, !there)
+	}
+}

@@ -1,0 +1,67 @@
+package addon
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/lastwrite"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// addonState is everything that the reconciler remembers about one addon. It is safe to lose on restart. It needs no
+// lock, because the workqueue never reconciles the same addon concurrently.
+type addonState struct {
+	uid types.UID
+
+	// lastWrite is the last patch of the addon. A status compared with an older cached copy could wrongly appear
+	// unchanged, and no event would follow to correct it.
+	lastWrite   lastwrite.Write
+	lastWriteAt time.Time
+
+	steady  *steadyState
+	render  lastRender
+	drift   driftTracker
+	derived derivedValues
+	// unapplied holds the paths of generated values that are not deployed yet. Every plan lists them until they are.
+	unapplied map[string]bool
+
+	// These suppress duplicate events.
+	reportedDigest, reportedDenial string
+}
+
+// state returns the state of a, creating it if needed.
+func (r *reconciler) state(a *v1alpha1.ZaentrumAddon) *addonState {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	key := client.ObjectKeyFromObject(a)
+	previous := r.states[key]
+	if previous != nil && previous.uid == a.UID {
+		return previous
+	}
+	s := &addonState{uid: a.UID, drift: newDriftTracker(), unapplied: map[string]bool{}}
+	if previous != nil {
+		// The addon was recreated. Its old objects can still appear in messages, so keep redacting their names.
+		s.derived = previous.derived
+		r.engine.Cluster.Forget(previous.uid)
+	}
+	r.states[key] = s
+	return s
+}
+
+// forget drops the state of a deleted addon.
+func (r *reconciler) forget(key types.NamespacedName) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if s := r.states[key]; s != nil {
+		delete(r.states, key)
+		r.engine.Cluster.Forget(s.uid)
+		r.log.Info("addon deleted", telemetry.KeyNamespace, key.Namespace, telemetry.KeyAddon, key.Name)
+	}
+}
+
+func (s *addonState) recordWrite(a *v1alpha1.ZaentrumAddon, now time.Time) {
+	s.lastWrite, s.lastWriteAt = lastwrite.Of(a), now
+}

@@ -1,0 +1,140 @@
+package addon
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// computeStatus returns the addon's next status, before redaction and size limits. It is pure, and the result shares
+// no memory with its arguments.
+func computeStatus(a *v1alpha1.ZaentrumAddon, o *outcome, secrets []v1alpha1.ValuesSecret, now metav1.Time) v1alpha1.ZaentrumAddonStatus {
+	s := a.Status
+	if o.waiting != "" {
+		s.Message = o.waiting
+		return *s.DeepCopy()
+	}
+	s.Phase, s.Message, s.ObservedGeneration = o.phase, o.message, a.Generation
+	s.Plan, s.ValuesSecrets = o.plan, secrets
+	s.Reviewed = cmp.Or(o.reviewed, s.Reviewed)
+	if o.health != nil {
+		s.Components, s.Jobs = o.health.Components, o.health.Jobs
+	}
+	if o.applied != nil {
+		s.LastAppliedChart = o.applied
+		s.History = updateHistory(s.History, a, o, now)
+	}
+	s = *s.DeepCopy()
+	if s.Phase == v1alpha1.PhaseReady && len(s.History) > 0 {
+		s.History[0].Ready = true
+	}
+	set := func(conditionType string, c condition) {
+		meta.SetStatusCondition(&s.Conditions, metav1.Condition{
+			Type: conditionType, Status: c.status, Reason: c.reason, Message: c.message,
+			ObservedGeneration: a.Generation, LastTransitionTime: now,
+		})
+	}
+	set(v1alpha1.ConditionPlanned, o.planned)
+	set(v1alpha1.ConditionReady, o.ready)
+	return s
+}
+
+// patchResult describes how the stored status falls short of an outcome.
+type patchResult struct {
+	truncated   bool
+	deferredFor time.Duration // the patch was rate-limited and is due after this long
+}
+
+// patchStatus writes the outcome to the status if it has changed, updates a, and records events.
+func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *secretSet) (patchResult, error) {
+	secrets := a.Status.ValuesSecrets
+	if usable, _ := r.shard.Cache.Usable(); usable { // reading an unsynced cache would block
+		if list, err := valuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy); err == nil {
+			secrets = summarizeSecrets(list, a.Name)
+		}
+	}
+	status := computeStatus(a, o, secrets, metav1.NewTime(r.now()))
+	known.redactStatus(&status)
+	result := patchResult{truncated: limitStatus(&status)}
+	if equality.Semantic.DeepEqual(a.Status, status) {
+		return result, nil
+	}
+	state := r.state(a)
+	if age := r.now().Sub(state.lastWriteAt); age >= 0 && age < progressInterval && onlyProgressChanged(&a.Status, &status) {
+		result.deferredFor = progressInterval - age
+		return result, nil
+	}
+	patched := a.DeepCopy()
+	patched.Status = status
+	if err := r.client.Status().Patch(ctx, patched, optimisticPatch(a)); err != nil {
+		return result, client.IgnoreNotFound(fmt.Errorf("status: %w", err))
+	}
+	state.recordWrite(patched, r.now())
+	r.telemetry.StatusWritten(ctx)
+	r.recordPhaseChange(ctx, patched, &a.Status)
+	r.recordRepublished(ctx, patched, &a.Status, o.republished)
+	*a = *patched
+	return result, nil
+}
+
+const (
+	maxListedSecrets = 32
+	maxListedKeys    = 256 // across all Secrets
+)
+
+// summarizeSecrets lists the newest values Secrets without their data, sorted by name.
+func summarizeSecrets(list []unstructured.Unstructured, addon string) []v1alpha1.ValuesSecret {
+	var all []v1alpha1.ValuesSecret
+	for i := range list {
+		s := &list[i]
+		if s.GetDeletionTimestamp() != nil {
+			continue
+		}
+		data, _, _ := unstructured.NestedFieldNoCopy(s.Object, "data")
+		keys, _ := data.(map[string]any)
+		all = append(all, v1alpha1.ValuesSecret{
+			Name: s.GetName(), Keys: slices.Sorted(maps.Keys(keys)), CreatedAt: s.GetCreationTimestamp(),
+			Kept: isKept(s), Generated: s.GetName() == v1alpha1.GeneratedSecretName(addon),
+		})
+	}
+	slices.SortFunc(all, func(a, b v1alpha1.ValuesSecret) int {
+		return cmp.Or(b.CreatedAt.Compare(a.CreatedAt.Time), cmp.Compare(a.Name, b.Name))
+	})
+	all = all[:min(len(all), maxListedSecrets)]
+	room := maxListedKeys
+	for i := range all {
+		all[i].Keys = all[i].Keys[:min(len(all[i].Keys), room)]
+		room -= len(all[i].Keys)
+	}
+	slices.SortFunc(all, func(a, b v1alpha1.ValuesSecret) int { return cmp.Compare(a.Name, b.Name) })
+	return all
+}
+
+// progressInterval rate-limits status writes during a rollout, in which each pod changes the counts several times.
+const progressInterval = 2 * time.Second
+
+func onlyProgressChanged(before, want *v1alpha1.ZaentrumAddonStatus) bool {
+	if before.Phase != v1alpha1.PhaseInstalling || want.Phase != before.Phase {
+		return false
+	}
+	same := *want
+	same.Message, same.Components = before.Message, before.Components
+	same.Conditions = slices.Clone(want.Conditions)
+	for i := range same.Conditions {
+		if c := meta.FindStatusCondition(before.Conditions, same.Conditions[i].Type); c != nil {
+			same.Conditions[i].Message = c.Message
+		}
+	}
+	return equality.Semantic.DeepEqual(*before, same)
+}

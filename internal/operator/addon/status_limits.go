@@ -1,0 +1,165 @@
+package addon
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/lazy"
+)
+
+// maxStatusBytes keeps the resource well below etcd's size limit, above which it could no longer be updated.
+const maxStatusBytes = 480 << 10
+
+const (
+	maxAnnotations = 64
+	// Lists are truncated to maxListEntries and then halved. Below minEntriesWithSchema, the schema is dropped.
+	maxListEntries       = 4096
+	minEntriesWithSchema = 64
+)
+
+// limitStatus shrinks a status to maxStatusBytes. It drops optional detail first, then list entries, then the schema.
+// It reports whether entries or the schema were dropped, which the status also mentions.
+func limitStatus(s *v1alpha1.ZaentrumAddonStatus) bool {
+	if p := s.Plan; p != nil && len(p.Chart.Annotations) > maxAnnotations {
+		p.Chart.Annotations = contractAnnotations(p.Chart.Annotations)
+	}
+	if size(s) <= maxStatusBytes {
+		return false
+	}
+	if p := s.Plan; p != nil {
+		p.Chart.Annotations = contractAnnotations(p.Chart.Annotations)
+		p.ValuesOutline = ""
+		for i := range p.Inputs {
+			p.Inputs[i].ChartValue = ""
+		}
+	}
+	for i := range s.History {
+		omitValues(&s.History[i])
+	}
+	if size(s) <= maxStatusBytes {
+		return false
+	}
+	full := *s // each attempt starts from the full status, to keep the counts correct
+	for limit := maxListEntries; limit > 0; limit /= 2 {
+		if truncateStatus(s, full, limit, limit < minEntriesWithSchema); size(s) <= maxStatusBytes {
+			return true
+		}
+	}
+	return true
+}
+
+// contractAnnotations returns the annotations that zae interprets (contract §1).
+func contractAnnotations(all map[string]string) map[string]string {
+	kept := map[string]string{}
+	for _, name := range []string{
+		v1alpha1.ChartAnnotationAddon, v1alpha1.ChartAnnotationPrimary, v1alpha1.ChartAnnotationTitle,
+		v1alpha1.ChartAnnotationDescription, v1alpha1.ChartAnnotationIcon,
+	} {
+		if v, ok := all[name]; ok {
+			kept[name] = v
+		}
+	}
+	return kept
+}
+
+// truncateStatus sets s to a copy of full with at most limit entries per list.
+func truncateStatus(s *v1alpha1.ZaentrumAddonStatus, full v1alpha1.ZaentrumAddonStatus, limit int, noSchema bool) {
+	*s = full
+	omitted := 0
+	var without []string
+	s.Components = truncateList(s.Components, limit, &omitted)
+	s.Jobs = truncateJobs(s.Jobs, limit)
+	if full.Plan != nil {
+		p := *full.Plan
+		s.Plan = &p
+		truncatePlan(&p, limit, &omitted)
+		if noSchema && p.ValuesSchema != "" {
+			p.ValuesSchema = ""
+			without = append(without, "the schema")
+		}
+	}
+	if omitted > 0 {
+		without = append(without, fmt.Sprintf("%d list entries", omitted))
+	}
+	if len(without) > 0 {
+		note := " (plan truncated; omitted: " + strings.Join(without, ", ") + ")"
+		s.Message = truncate(s.Message, maxMessage-len(note)) + note
+	}
+}
+
+// truncateJobs only shortens the reasons, because a dropped Job would run again. The limit on objects per chart ensures
+// that the rest fits.
+func truncateJobs(jobs []v1alpha1.JobRun, limit int) []v1alpha1.JobRun {
+	jobs = slices.Clone(jobs)
+	for i := range jobs {
+		jobs[i].Reason = truncate(jobs[i].Reason, max(limit, 16))
+	}
+	return jobs
+}
+
+func truncatePlan(p *v1alpha1.Plan, limit int, omitted *int) {
+	p.Violations = truncateMessages(p.Violations, limit)
+	p.ValuesErrors = truncateMessages(p.ValuesErrors, limit)
+	p.Warnings = truncateMessages(p.Warnings, limit)
+	p.Effects = truncateMessages(p.Effects, limit)
+	p.Inputs = truncateList(p.Inputs, limit, omitted)
+	p.Findings = truncateList(p.Findings, limit, omitted)
+	p.Objects = truncateList(p.Objects, limit, omitted)
+	p.Workloads = truncateList(p.Workloads, limit, omitted)
+	for i := range p.Workloads {
+		p.Workloads[i].Images = truncateList(p.Workloads[i].Images, limit, omitted)
+		p.Workloads[i].Ports = truncateList(p.Workloads[i].Ports, limit, omitted)
+	}
+	p.Changes.Added = truncateList(p.Changes.Added, limit, omitted)
+	p.Changes.Removed = truncateList(p.Changes.Removed, limit, omitted)
+	p.Changes.Images = truncateList(p.Changes.Images, limit, omitted)
+	p.Changes.Modified = truncateList(p.Changes.Modified, limit, omitted)
+	for i := range p.Changes.Modified {
+		p.Changes.Modified[i].Fields = truncateMessages(p.Changes.Modified[i].Fields, limit)
+	}
+}
+
+var moreEntry = lazy.Regexp(`^… and (\d+) more$`)
+
+// truncateMessages ends a list that is too long with "… and N more", adding to any existing count.
+func truncateMessages(list []string, limit int) []string {
+	if len(list) <= limit {
+		return list
+	}
+	omitted := len(list) - limit + 1
+	if m := moreEntry().FindStringSubmatch(list[len(list)-1]); m != nil {
+		if n, err := strconv.Atoi(m[1]); err == nil {
+			omitted += n - 1
+		}
+	}
+	return append(slices.Clone(list[:limit-1]), fmt.Sprintf("… and %d more", omitted))
+}
+
+// truncateList returns a copy of at most limit entries, and counts the rest in omitted.
+func truncateList[T any](list []T, limit int, omitted *int) []T {
+	if len(list) > limit {
+		*omitted += len(list) - limit
+		list = list[:limit]
+	}
+	return slices.Clone(list)
+}
+
+func size(s *v1alpha1.ZaentrumAddonStatus) int {
+	b, err := json.Marshal(s)
+	if err != nil {
+		return 0
+	}
+	return len(b)
+}
+
+// truncate shortens s to at most limit bytes, ending with an ellipsis.
+func truncate(s string, limit int) string {
+	if len(s) <= limit {
+		return s
+	}
+	return strings.ToValidUTF8(s[:limit-len("…")], "") + "…"
+}

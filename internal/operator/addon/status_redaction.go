@@ -1,0 +1,126 @@
+package addon
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+const (
+	// maxMessage keeps messages readable. The API would allow 32 KiB.
+	maxMessage = 1024
+	// maxChartText limits each string of chart metadata in a plan.
+	maxChartText = 2048
+)
+
+// redactStatus removes secrets, control characters and excess length from every string that comes from rendering or the
+// cluster. Chart metadata is not searched for secrets: it is public, so a redacted word would reveal the secret.
+func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
+	r := s.redactor()
+	text := func(t *string) { *t = truncate(r.redact(*t), maxMessage) }
+	kind := func(t *string) {
+		if !slices.ContainsFunc(kinds, func(known schema.GroupVersionKind) bool { return known.Kind == *t }) {
+			text(t)
+		}
+	}
+	texts := func(list []string) {
+		for i := range list {
+			text(&list[i])
+		}
+	}
+	text(&status.Message)
+	for i := range status.Conditions {
+		text(&status.Conditions[i].Message)
+	}
+	for i := range status.Components {
+		c := &status.Components[i]
+		kind(&c.Kind)
+		text(&c.Name)
+		text(&c.Reason)
+	}
+	for i := range status.Jobs {
+		text(&status.Jobs[i].Name)
+		text(&status.Jobs[i].Reason)
+	}
+	for i := range status.ValuesSecrets {
+		text(&status.ValuesSecrets[i].Name)
+		texts(status.ValuesSecrets[i].Keys)
+	}
+	for i := range status.History {
+		if s.foundInValues(status.History[i].Values) {
+			omitValues(&status.History[i])
+		}
+	}
+	p := status.Plan
+	if p == nil {
+		return
+	}
+	texts(p.ValuesErrors)
+	texts(p.Violations)
+	texts(p.Effects)
+	texts(p.Warnings)
+	for _, list := range [][]v1alpha1.ObjectRef{p.Objects, p.Changes.Added, p.Changes.Removed} {
+		for i := range list {
+			kind(&list[i].Kind)
+			text(&list[i].Name)
+		}
+	}
+	for i := range p.Findings {
+		f := &p.Findings[i]
+		text(&f.Object.Kind)
+		text(&f.Object.Name)
+		text(&f.Path)
+	}
+	for i := range p.Workloads {
+		w := &p.Workloads[i]
+		kind(&w.Kind)
+		text(&w.Name)
+		texts(w.Images)
+		w.Ports = slices.DeleteFunc(w.Ports, func(p int32) bool { return slices.Contains(s.numbers, int64(p)) })
+	}
+	for i := range p.Changes.Modified {
+		m := &p.Changes.Modified[i]
+		kind(&m.Kind)
+		text(&m.Name)
+		texts(m.Fields)
+	}
+	for i := range p.Changes.Images {
+		c := &p.Changes.Images[i]
+		for _, t := range []*string{&c.Name, &c.Container, &c.From, &c.To} {
+			text(t)
+		}
+		kind(&c.Kind)
+	}
+	for _, t := range []*string{&p.Chart.Name, &p.Chart.Version, &p.Chart.AppVersion, &p.Chart.Description} {
+		*t = truncate(printable(*t), maxChartText)
+	}
+	annotations := make(map[string]string, len(p.Chart.Annotations))
+	for k, v := range p.Chart.Annotations {
+		annotations[truncate(printable(k), maxChartText)] = truncate(printable(v), maxChartText)
+	}
+	p.Chart.Annotations = annotations
+	for i := range p.Inputs {
+		in := &p.Inputs[i]
+		in.Path = truncate(printable(in.Path), maxChartText)
+		if r.redact(in.ChartValue) != printable(in.ChartValue) {
+			in.ChartValue = "" // a partly redacted default would look like a different value
+		}
+	}
+}
+
+// printable drops control characters, which could move a terminal's cursor or break a document.
+func printable(s string) string {
+	return strings.Map(func(r rune) rune {
+		if r == '\n' || r == '\t' {
+			return ' '
+		}
+		if !unicode.IsPrint(r) {
+			return -1
+		}
+		return r
+	}, s)
+}

@@ -1,0 +1,139 @@
+package addon
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// maxSteadyResyncs is how many resyncs may skip rendering. The periodic full reconcile catches anything missed.
+const maxSteadyResyncs = 12
+
+// steadyState records the inputs of a reconcile that had nothing to do. While they stay the same, later reconciles
+// skip rendering and only refresh health.
+type steadyState struct {
+	addonVersion string
+	versions     inputVersions
+	chart        resolvedChart
+	objects      apply.Print
+	since        time.Time
+
+	health        health.Status // as last written to the status
+	messageSuffix string        // the part of the message that is not about health
+}
+
+// unchanged is the chart and live objects for which a reconcile had nothing to do.
+type unchanged struct {
+	chart resolvedChart
+	owned manifest.Set
+}
+
+// inputVersions maps the platform and each values object to its version.
+type inputVersions map[types.UID]string
+
+// readVersions returns the versions of the addon's inputs, or nil if one of them is not cached.
+func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon) (inputVersions, error) {
+	versions := inputVersions{}
+	var platforms v1alpha1.ZaentrumList
+	if err := r.client.List(ctx, &platforms, client.InNamespace(a.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return nil, err
+	}
+	for i := range platforms.Items {
+		versions[platforms.Items[i].UID] = strconv.FormatInt(platforms.Items[i].Generation, 10)
+	}
+	secrets, err := valuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy)
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range secrets {
+		versions[s.GetUID()] = s.GetResourceVersion()
+	}
+	for _, src := range a.Spec.ValuesFrom {
+		u := object(corev1.SchemeGroupVersion.WithKind(string(src.Kind)))
+		if err := r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: src.Name}, u, client.UnsafeDisableDeepCopy); err != nil {
+			return nil, client.IgnoreNotFound(err)
+		}
+		versions[u.GetUID()] = u.GetResourceVersion()
+	}
+	return versions, nil
+}
+
+// refreshIfSteady updates the health of an addon whose inputs are unchanged, and returns the requeue delay. It returns
+// 0 if a full reconcile is needed.
+func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAddon, versions inputVersions) (time.Duration, error) {
+	last := r.state(a).steady
+	if last == nil || last.addonVersion != a.ResourceVersion || !maps.Equal(last.versions, versions) ||
+		r.now().Sub(last.since) > maxSteadyResyncs*r.resync {
+		return 0, nil
+	}
+	// A suspended addon's plan lists individual fields, so its objects must match exactly.
+	owned, ok, err := r.engine.Cluster.Glance(ctx, owner(a))
+	if err != nil || !ok || !last.objects.Holds(r.engine.Cluster, owned, a.Spec.Suspend) {
+		return 0, err
+	}
+	current, err := r.resolveChart(ctx, a)
+	wait, slow := errors.AsType[*engine.Waiting](err)
+	if !slow && current != last.chart {
+		return 0, nil // the full reconcile fetches again and reports any error
+	}
+	r.telemetry.Settled(len(last.objects))
+
+	o := last.outcome(a, r.engine.Health(owner(a), owned, a.Status.Jobs))
+	if slow {
+		o.retryAfter = wait.After
+	}
+	if equality.Semantic.DeepEqual(last.health, *o.health) {
+		return r.nextReconcile(o, patchResult{}), nil
+	}
+	known, err := r.knownSecrets(ctx, a)
+	if err != nil {
+		return 0, err
+	}
+	patch, err := r.patchStatus(ctx, a, o, known)
+	if err == nil && patch.deferredFor == 0 {
+		last.addonVersion, last.health = a.ResourceVersion, *o.health
+	}
+	return r.nextReconcile(o, patch), err
+}
+
+// outcome repeats the addon's current status with new health.
+func (s *steadyState) outcome(a *v1alpha1.ZaentrumAddon, h health.Status) *outcome {
+	o := &outcome{phase: a.Status.Phase, message: a.Status.Message, plan: a.Status.Plan}
+	if c := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionPlanned); c != nil {
+		o.planned = condition{c.Status, c.Reason, c.Message}
+	}
+	o.setHealth(a, h)
+	if !a.Spec.Suspend {
+		o.message += s.messageSuffix
+	}
+	return o
+}
+
+// saveSteadyState records a full reconcile if it had nothing to do and the status reflects it completely.
+func (r *reconciler) saveSteadyState(a *v1alpha1.ZaentrumAddon, o *outcome, versions inputVersions, patch patchResult) {
+	s := r.state(a)
+	suffix, intact := strings.CutPrefix(o.message, o.ready.message)
+	if o.unchanged == nil || versions == nil || patch.truncated || patch.deferredFor > 0 || !intact && !a.Spec.Suspend {
+		s.steady = nil
+		return
+	}
+	s.steady = &steadyState{
+		addonVersion: a.ResourceVersion, versions: versions, chart: o.unchanged.chart,
+		objects: r.engine.Cluster.NewPrint(o.unchanged.owned), since: r.now(), health: *o.health, messageSuffix: suffix,
+	}
+}

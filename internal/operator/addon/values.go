@@ -1,0 +1,217 @@
+package addon
+
+import (
+	"bytes"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
+)
+
+// plainValues decodes spec.values, preserving integers.
+func plainValues(a *v1alpha1.ZaentrumAddon) (map[string]any, error) {
+	if a.Spec.Values == nil || len(a.Spec.Values.Raw) == 0 {
+		return nil, nil
+	}
+	decoder := json.NewDecoder(bytes.NewReader(a.Spec.Values.Raw))
+	decoder.UseNumber()
+	var raw map[string]any
+	if decoder.Decode(&raw) != nil {
+		return nil, errors.New("not a JSON object")
+	}
+	normalized, err := values.Normalize(raw)
+	tree, _ := normalized.(map[string]any)
+	return tree, err
+}
+
+// resolved is the result of reading spec.valuesFrom.
+type resolved struct {
+	from     []values.From
+	problems []string                     // values errors for the plan
+	secrets  []*unstructured.Unstructured // the Secrets that were read
+	known    *secretSet                   // receives their values
+}
+
+// resolveValuesFrom reads spec.valuesFrom. An object without the addon's name prefix and label is refused without
+// reading its data, even if it is optional. Only failed API requests return an error.
+func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) (*resolved, error) {
+	out := &resolved{known: known}
+	read := map[string]*unstructured.Unstructured{}
+	for i, src := range a.Spec.ValuesFrom {
+		where := fmt.Sprintf("valuesFrom[%d]: %s/%s", i, src.Kind, src.Name)
+		if !strings.HasPrefix(src.Name, v1alpha1.ValuesObjectPrefix(a.Name)) {
+			out.refuse("%s refused: its name must start with %s", where, v1alpha1.ValuesObjectPrefix(a.Name))
+			continue
+		}
+		id := string(src.Kind) + "/" + src.Name
+		u, seen := read[id]
+		if !seen {
+			var err error
+			if u, err = r.getValuesObject(ctx, a, src.Kind, src.Name); errors.Is(err, errNotLabeled) {
+				out.refuse("%s refused: it must have the label %s=%s", where, v1alpha1.LabelAddon, a.Name)
+				continue
+			} else if err != nil {
+				return nil, err
+			}
+			read[id] = u
+			if u != nil && src.Kind == v1alpha1.ValuesFromSecret {
+				out.secrets = append(out.secrets, u)
+			}
+		}
+		out.add(where, src, u)
+	}
+	if known.tooMany() {
+		out.refuse("valuesFrom: the addon's values Secrets hold more than %d values", maxSecrets)
+	}
+	slices.Sort(out.problems)
+	return out, nil
+}
+
+func (o *resolved) refuse(format string, args ...any) {
+	o.problems = append(o.problems, fmt.Sprintf(format, args...))
+}
+
+// add reads one entry from u, which is nil if the object does not exist.
+func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.Unstructured) {
+	if u == nil {
+		if !src.Optional {
+			o.refuse("%s not found", where)
+		}
+		return
+	}
+	text, found := dataValue(u, src.Key())
+	if !found {
+		if !src.Optional {
+			o.refuse("%s has no key %s", where, src.Key())
+		}
+		return
+	}
+	if src.TargetPath != "" {
+		if _, err := values.ParsePath(src.TargetPath); err != nil {
+			o.refuse("valuesFrom targetPath %s: %v", src.TargetPath, err)
+			return
+		}
+		if src.Kind == v1alpha1.ValuesFromSecret {
+			o.known.add(text)
+		}
+		o.from = append(o.from, values.From{TargetPath: src.TargetPath, Text: text, Secret: src.Kind == v1alpha1.ValuesFromSecret})
+		return
+	}
+	document, err := values.Decode([]byte(text))
+	if err != nil {
+		o.refuse("%s key %s: %v", where, src.Key(), err)
+		return
+	}
+	if src.Kind == v1alpha1.ValuesFromSecret {
+		o.known.addTree(document)
+	}
+	o.from = append(o.from, values.From{Document: document})
+}
+
+// dataValue returns the decoded value of a key in a Secret or ConfigMap.
+func dataValue(u *unstructured.Unstructured, key string) (string, bool) {
+	if s, ok, _ := unstructured.NestedString(u.Object, "data", key); ok {
+		if u.GetKind() != string(v1alpha1.ValuesFromSecret) {
+			return s, true
+		}
+		plain, err := base64.StdEncoding.DecodeString(s)
+		return string(plain), err == nil
+	}
+	if s, ok, _ := unstructured.NestedString(u.Object, "binaryData", key); ok {
+		plain, err := base64.StdEncoding.DecodeString(s)
+		return string(plain), err == nil
+	}
+	return "", false
+}
+
+var errNotLabeled = errors.New("the object does not have the addon's label")
+
+// getValuesObject returns one of the addon's Secrets or ConfigMaps, or nil if it does not exist. The cache may be
+// behind, so a miss falls back to the API server, where the label is checked before any data is read.
+func (r *reconciler) getValuesObject(ctx context.Context, a *v1alpha1.ZaentrumAddon, kind v1alpha1.ValuesSourceKind, name string) (*unstructured.Unstructured, error) {
+	get := func(from client.Reader, o client.Object) error {
+		err := from.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, o)
+		if err == nil && o.GetLabels()[v1alpha1.LabelAddon] != a.Name {
+			return errNotLabeled
+		}
+		return err
+	}
+	gvk := corev1.SchemeGroupVersion.WithKind(string(kind))
+	u := object(gvk)
+	err := get(r.client, u)
+	if apierrors.IsNotFound(err) {
+		if err = get(r.live, metadata(gvk)); err == nil {
+			err = get(r.live, u)
+		}
+	}
+	if err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	return u, nil
+}
+
+// syncSecretOwners makes the addon own its values Secrets, so that they are deleted with it. With keep-values it
+// removes the ownership instead, because a foreground deletion does not wait for the finalizer. Kept Secrets are
+// skipped.
+func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumAddon, secrets []*unstructured.Unstructured) error {
+	generated := object(secretKind)
+	switch err := r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: v1alpha1.GeneratedSecretName(a.Name)}, generated); {
+	case err == nil && isValuesSecret(generated, a.Name) && (ownedBy(generated, a) || len(generated.GetOwnerReferences()) == 0):
+		secrets = append(slices.Clone(secrets), generated)
+	case client.IgnoreNotFound(err) != nil:
+		return err
+	}
+	for _, s := range secrets {
+		if isKept(s) || ownedBy(s, a) == !keepsValues(a) || s.GetDeletionTimestamp() != nil {
+			continue
+		}
+		meta := metadataOf(s)
+		before := optimisticPatch(meta)
+		if keepsValues(a) {
+			meta.SetOwnerReferences(withoutOwner(meta.GetOwnerReferences(), a))
+		} else {
+			meta.SetOwnerReferences(append(meta.GetOwnerReferences(), ownerReference(a)))
+		}
+		err := r.client.Patch(ctx, meta, before)
+		switch {
+		case err == nil || isStale(err):
+		case apierrors.ReasonForError(err) == metav1.StatusReasonUnknown: // no response: retry without failing the addon
+			return fmt.Errorf("owner of Secret %s: %w", s.GetName(), err)
+		default:
+			return fault.New(fault.Cluster, "cannot update the owners of values Secret %s: %s", s.GetName(), reasonOf(err)).Because(err)
+		}
+	}
+	return nil
+}
+
+func isKept(o client.Object) bool { return o.GetLabels()[v1alpha1.LabelKeep] == "true" }
+
+// valuesSecrets lists an addon's cached values Secrets, including generated and unreferenced ones.
+func valuesSecrets(ctx context.Context, c client.Reader, addon types.NamespacedName, opts ...client.ListOption) ([]unstructured.Unstructured, error) {
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("SecretList"))
+	opts = append(opts, client.InNamespace(addon.Namespace), client.MatchingFields{indexAddon: addon.Name})
+	if err := c.List(ctx, list, opts...); err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(list.Items, func(u unstructured.Unstructured) bool { return !isValuesSecret(&u, addon.Name) }), nil
+}
+
+// isValuesSecret distinguishes values Secrets from rendered ones, which cannot use the reserved prefix.
+func isValuesSecret(o client.Object, addon string) bool {
+	return o.GetLabels()[v1alpha1.LabelAddon] == addon && strings.HasPrefix(o.GetName(), v1alpha1.ValuesObjectPrefix(addon))
+}

@@ -1,0 +1,255 @@
+package addon_test
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// waitCollected waits for a full pass of the Secret collector at the current time. It has two expired Secrets deleted
+// in turn: the second deletion proves that the first pass has finished.
+func (h *house) hadALook(addon string) {
+	h.Helper()
+	for i := range 2 {
+		name := fmt.Sprintf("%s%s-witness-%d-%d", v1alpha1.ReservedPrefix, addon, h.clock.now().UnixNano(), i)
+		h.must(h.Create(h.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+			Namespace: h.namespace, Name: name, Labels: map[string]string{v1alpha1.LabelAddon: addon},
+			Annotations: map[string]string{v1alpha1.AnnotationUnreferencedSince: h.clock.now().Add(-2 * time.Hour).UTC().Format(time.RFC3339)},
+		}}))
+		h.eventually(func() string {
+			if h.exists(&corev1.Secret{}, name) {
+				return "the collector has not run for " + addon
+			}
+			return ""
+		})
+	}
+}
+
+// waitDriftCorrected edits a ConfigMap and waits until a reconcile reverts it.
+func (h *house) hadALookAt(name string) {
+	h.Helper()
+	edit := &corev1.ConfigMap{}
+	h.must(h.Get(h.Context(), h.key(name), edit))
+	edit.Labels[v1alpha1.LabelPartOf] = "edited"
+	h.must(h.Update(h.Context(), edit))
+	h.eventually(func() string {
+		now := &corev1.ConfigMap{}
+		h.must(h.Get(h.Context(), h.key(name), now))
+		if now.Labels[v1alpha1.LabelPartOf] == "edited" {
+			return name + " was not reconciled"
+		}
+		return ""
+	})
+}
+
+// advance steps the clock and waits for the Secret collector.
+func (h *house) later(d time.Duration, addons ...string) {
+	h.Helper()
+	h.clock.step(d)
+	for _, addon := range addons {
+		h.hadALook(addon)
+	}
+}
+
+func (h *house) secretNow(name string) *corev1.Secret {
+	h.Helper()
+	s := &corev1.Secret{}
+	h.must(h.Get(h.Context(), h.key(name), s))
+	return s
+}
+
+// pointAt makes the example addon read its secret input from secret.
+func (h *house) pointAt(secret string) {
+	h.Helper()
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(secret)} })
+}
+
+// deployWith is pointAt, and waits until the change is deployed, which releases the previous Secret.
+func (h *house) runsWith(secret string) {
+	h.Helper()
+	h.pointAt(secret)
+	h.eventually(func() string {
+		a := &v1alpha1.ZaentrumAddon{}
+		h.must(h.Get(h.Context(), h.key("example"), a))
+		if len(a.Status.History) == 0 || !slices.Equal(a.Status.History[0].ValuesFrom, a.Spec.ValuesFrom) {
+			return "it does not run with " + secret
+		}
+		return ""
+	})
+	// The collector shares the reconciler's cache. Once a later change is reconciled, the cache has this status.
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
+		if a.Spec.Values == nil {
+			a.Spec.Values = rawValues(`{"worker":{"replicas":2}}`)
+		} else {
+			a.Spec.Values = nil
+		}
+	})
+	h.phase("example", v1alpha1.PhaseInstalling)
+}
+
+func (h *house) adopted(a *v1alpha1.ZaentrumAddon, secrets ...string) {
+	h.Helper()
+	h.eventually(func() string {
+		for _, name := range secrets {
+			s := h.secretNow(name)
+			if len(s.OwnerReferences) != 1 || s.OwnerReferences[0].UID != a.UID {
+				return fmt.Sprintf("%s: owners %v", name, s.OwnerReferences)
+			}
+			if c := s.OwnerReferences[0].Controller; c != nil && *c {
+				return name + " is controlled: it would be pruned"
+			}
+		}
+		return ""
+	})
+}
+
+// Only metadata may be read, and only if the name has the addon's prefix.
+func TestValuesFrom_NeverReadsForeignSecrets(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	h.secret("platform-admin", "example", map[string]string{"database.url": canary}) // the label alone is not enough
+	h.secret("zaentrum-addon-example-bare", "", map[string]string{"database.url": canary})
+	h.secret("zaentrum-addon-example-theirs", "other", map[string]string{"database.url": canary})
+	a := h.addon("example", "example", "1.2.0")
+	for _, name := range []string{"platform-admin", "zaentrum-addon-example-bare", "zaentrum-addon-example-theirs"} {
+		for _, optional := range []bool{false, true} {
+			from := h.from(name)
+			from.Optional = optional
+			a.Spec.ValuesFrom = append(a.Spec.ValuesFrom, from)
+		}
+	}
+	a = h.create(a, v1alpha1.PhaseFailed)
+	if all := strings.Join(a.Status.Plan.ValuesErrors, "\n"); strings.Count(all, "refused: ") != 6 {
+		t.Errorf("values errors: %s", all)
+	}
+	if requested := h.wire.of("secrets/platform-admin"); len(requested) > 0 {
+		t.Errorf("requested a platform Secret: %v", requested)
+	}
+	for _, name := range []string{"zaentrum-addon-example-bare", "zaentrum-addon-example-theirs"} {
+		for _, r := range h.wire.of("secrets/" + name) {
+			if r.verb != http.MethodGet || !strings.Contains(r.accept, "PartialObjectMetadata") {
+				t.Errorf("%s: %+v", name, r)
+			}
+		}
+	}
+	if requested := h.wire.of("secrets/zaentrum-addon-example-bare"); len(requested) == 0 {
+		t.Error("this test sees no requests")
+	}
+}
+
+func TestValuesSecrets_ListedInStatus(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	type reported struct {
+		keys            string
+		kept, generated bool
+	}
+	expect := func(want map[string]reported) {
+		t.Helper()
+		h.eventually(func() string {
+			a := &v1alpha1.ZaentrumAddon{}
+			h.must(h.Get(t.Context(), h.key("example"), a))
+			got := map[string]reported{}
+			for _, s := range a.Status.ValuesSecrets {
+				if s.CreatedAt.IsZero() {
+					return s.Name + " has no time"
+				}
+				got[s.Name] = reported{strings.Join(s.Keys, " "), s.Kept, s.Generated}
+			}
+			if diff := cmp.Diff(want, got, cmp.AllowUnexported(reported{})); diff != "" {
+				return diff
+			}
+			return ""
+		})
+	}
+	const read, declined, generated = "zaentrum-addon-example-values-a", "zaentrum-addon-example-values-b", "zaentrum-addon-example-generated"
+	h.secret("example-env-of-other", "example", map[string]string{"no": canary}) // not a values Secret
+	h.create(h.example(), v1alpha1.PhaseInstalling)
+	expect(map[string]reported{read: {"database.url", false, false}, generated: {"config.key", false, true}})
+	h.secret(declined, "example", map[string]string{"z": canary, "a": canary})
+	expect(map[string]reported{
+		read: {"database.url", false, false}, declined: {"a z", false, false}, generated: {"config.key", false, true},
+	})
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
+		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
+		controllerutil.AddFinalizer(a, v1alpha1.FinalizerValues) // in one write, as the API does
+	})
+	h.must(h.Delete(t.Context(), h.phase("example", v1alpha1.PhaseInstalling)))
+	h.gone("example")
+	again := h.addon("example", "example", "1.2.0")
+	again.Spec.Suspend = true
+	h.must(h.Create(t.Context(), again))
+	h.eventually(func() string {
+		a := &v1alpha1.ZaentrumAddon{}
+		h.must(h.Get(t.Context(), h.key("example"), a))
+		for _, s := range a.Status.ValuesSecrets {
+			if s.Name == read && s.Kept && strings.Join(s.Keys, " ") == "database.url" {
+				return ""
+			}
+		}
+		return fmt.Sprintf("the kept Secret is not listed: %v", a.Status.ValuesSecrets)
+	})
+}
+
+func TestValuesFrom_RefusesForeignObjects(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	h.secret("platform-admin", "a0", map[string]string{"database.url": canary})
+	for i, tc := range []struct {
+		secret, label string
+		optional      bool
+		wantMessage   string
+	}{
+		{"platform-admin", "", false, "must start"},
+		{"platform-admin", "", true, "must start"},
+		{"zaentrum-addon-a2-other", "other", false, "must have the label"},
+		{"zaentrum-addon-a3-other", "other", true, "must have the label"},
+		{"zaentrum-addon-a4-bare", "", false, "must have the label"},
+		{"zaentrum-addon-a5-bare", "", true, "must have the label"},
+	} {
+		name := fmt.Sprintf("a%d", i)
+		if tc.secret != "platform-admin" {
+			h.secret(tc.secret, tc.label, map[string]string{"database.url": canary})
+		}
+		a := h.addon(name, "example", "1.2.0")
+		from := h.from(tc.secret)
+		from.Optional = tc.optional
+		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{from}
+		a.Spec.Suspend = true
+		a = h.create(a, v1alpha1.PhasePlanFailed)
+		if all := strings.Join(a.Status.Plan.ValuesErrors, "\n"); !strings.Contains(all, tc.secret) || !strings.Contains(all, tc.wantMessage) {
+			t.Errorf("%s optional=%t: %s", tc.secret, tc.optional, all)
+		}
+	}
+	// A missing one is tolerated when it is optional.
+	a := h.addon("tiny", "tiny", "0.1.0")
+	a.Spec.Suspend = true
+	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromConfigMap, Name: "zaentrum-addon-tiny-x", Optional: true}}
+	h.create(a, v1alpha1.PhasePlanned)
+}
+
+// An admission policy can deny the patch.
+func TestValuesSecrets_ReportsAdoptionFailure(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t)
+	h.wire.hook(func(r *http.Request) *http.Response {
+		if writes(r) && below(r) == "secrets/zaentrum-addon-example-values-a" {
+			return status(http.StatusForbidden, "Forbidden")
+		}
+		return nil
+	})
+	h.must(h.Create(t.Context(), h.example()))
+	h.wantMessage("example", v1alpha1.PhaseFailed, "cannot update the owners of values Secret zaentrum-addon-example-values-a: Forbidden")
+	h.wire.hook(nil)
+	h.wantMessage("example", v1alpha1.PhaseInstalling, "")
+}

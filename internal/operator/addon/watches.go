@@ -1,0 +1,83 @@
+package addon
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+func (r *reconciler) register(b *builder.Builder, pods *podWatch) error {
+	b = b.For(&v1alpha1.ZaentrumAddon{}, builder.WithPredicates(onUpdate(specOrMetadataChanged))).
+		Watches(&v1alpha1.Zaentrum{}, handler.EnqueueRequestsFromMapFunc(r.addonsOfPlatform),
+			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		WatchesRawSource(pods)
+	for _, gvk := range kinds {
+		b = b.Watches(object(gvk), handler.EnqueueRequestsFromMapFunc(addonByLabel))
+	}
+	if r.namespace != nil {
+		b = b.WatchesRawSource(r.namespace.source())
+	}
+	return b.Complete(r)
+}
+
+func (c *secretCollector) register(b *builder.Builder) error {
+	changed := predicate.Or(onUpdate(specOrMetadataChanged), onUpdate(deployedSourcesChanged))
+	return b.Watches(object(secretKind), handler.EnqueueRequestsFromMapFunc(addonByLabel)).
+		Watches(&v1alpha1.ZaentrumAddon{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(changed)).
+		Complete(c)
+}
+
+// onUpdate filters addon updates. Creations and deletions always pass.
+func onUpdate(changed func(before, after *v1alpha1.ZaentrumAddon) bool) predicate.Predicate {
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		return changed(e.ObjectOld.(*v1alpha1.ZaentrumAddon), e.ObjectNew.(*v1alpha1.ZaentrumAddon))
+	}}
+}
+
+// specOrMetadataChanged ignores the operator's own status writes. Finalizers count because kubectl replace drops
+// them, which would leave the values unprotected.
+func specOrMetadataChanged(before, after *v1alpha1.ZaentrumAddon) bool {
+	return before.Generation != after.Generation || before.UID != after.UID || after.DeletionTimestamp != nil ||
+		!maps.Equal(before.Annotations, after.Annotations) || !slices.Equal(before.Finalizers, after.Finalizers)
+}
+
+// deployedSourcesChanged detects a new revision that may leave a values Secret unreferenced.
+func deployedSourcesChanged(before, after *v1alpha1.ZaentrumAddon) bool {
+	sources := func(a *v1alpha1.ZaentrumAddon) []v1alpha1.ValuesSource {
+		if len(a.Status.History) == 0 {
+			return nil
+		}
+		return a.Status.History[0].ValuesFrom
+	}
+	return !slices.Equal(sources(before), sources(after))
+}
+
+func addonByLabel(_ context.Context, o client.Object) []reconcile.Request {
+	name := o.GetLabels()[v1alpha1.LabelAddon]
+	if name == "" {
+		return nil
+	}
+	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: o.GetNamespace(), Name: name}}}
+}
+
+func (r *reconciler) addonsOfPlatform(ctx context.Context, o client.Object) []reconcile.Request {
+	var list v1alpha1.ZaentrumAddonList
+	if err := r.client.List(ctx, &list, client.InNamespace(o.GetNamespace())); err != nil {
+		return nil // the next resync catches up
+	}
+	requests := make([]reconcile.Request, 0, len(list.Items))
+	for i := range list.Items {
+		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
+	}
+	return requests
+}
