@@ -15,8 +15,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// reportError tells of an error, once, and is the exit status it means. After an interruption that is the
-// interruption's, whatever else it led to.
+// reportError prints err and returns the exit code. After a signal, the signal determines the code.
 func reportError(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, err error) int {
 	f := fault.From(err)
 	exit := f.Code.Means().Exit
@@ -32,7 +31,7 @@ func reportError(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, err er
 }
 
 func printError(a *cmdutil.App, cmd *cobra.Command, f *fault.Fault, exit int, err error) {
-	if !a.Started && slices.Contains(a.Process.Args, "--events") { // the line was refused before it was read to its end
+	if !a.Started && slices.Contains(a.Process.Args, "--events") { // flag parsing failed before it reached --events
 		a.EnableEvents()
 	}
 	if e := a.Err.Events; e != nil {
@@ -46,8 +45,7 @@ func printError(a *cmdutil.App, cmd *cobra.Command, f *fault.Fault, exit int, er
 	a.PrintError(f, err, cmd)
 }
 
-// diagnoseURL is the fault of an address that is not where a platform is, such as that of its page, in place of what else
-// came of it. Only an address with a path is asked: the others are a host's.
+// diagnoseURL replaces err with a clearer error if the server URL has a wrong path, such as that of the settings page.
 func diagnoseURL(ctx context.Context, a *cmdutil.App, err error) error {
 	switch fault.CodeOf(err) {
 	case fault.NotFound, fault.NoBearer:
@@ -67,22 +65,20 @@ func diagnoseURL(ctx context.Context, a *cmdutil.App, err error) error {
 	return err
 }
 
-// failure is an error as scripts read it: with -o json the last line of standard error, and nothing else of an error. It is
-// the same for every command.
+// failure is the JSON form of an error. With -o json it is the last line of stderr.
 type failure struct {
 	Code    fault.Code `json:"code"`
 	Exit    int        `json:"exit"`
 	Message string     `json:"message"`
 	Hint    string     `json:"hint"`
-	// Findings are the single points of an error that has several.
+	// Findings are the individual problems, if there are several.
 	Findings []finding `json:"findings"`
-	// Trace is the id under which the instance's log has it.
+	// Trace identifies the request in the server log.
 	Trace string `json:"trace,omitempty"`
 }
 
-// finding is one point of a failure, and the way out of it.
 type finding struct {
-	// Rule is the id of the guardrail that is broken, as zae addon explain takes it; not there for other points.
+	// Rule is the ID of the violated guardrail, if any.
 	Rule    string `json:"rule,omitempty"`
 	Message string `json:"message"`
 	Hint    string `json:"hint"`
@@ -97,7 +93,7 @@ func newFailure(a *cmdutil.App, f *fault.Fault, exit int, err error) failure {
 	}
 	for _, l := range d.Details {
 		what := show(l.Message)
-		if way, more := strings.CutPrefix(what, "  "); more && len(out.Findings) > 0 { // it belongs to the one above
+		if way, more := strings.CutPrefix(what, "  "); more && len(out.Findings) > 0 { // an indented line is a hint for the previous finding
 			last := &out.Findings[len(out.Findings)-1]
 			last.Hint = strings.Join(ui.NonEmpty(last.Hint, strings.TrimSpace(way)), "; ")
 			continue
@@ -110,7 +106,7 @@ func newFailure(a *cmdutil.App, f *fault.Fault, exit int, err error) failure {
 	return out
 }
 
-// printJSONError writes an error as one line of JSON. It is false when it was not asked for.
+// printJSONError prints the error and returns true if -o json is set.
 func printJSONError(a *cmdutil.App, cmd *cobra.Command, out failure) bool {
 	if !wantsJSON(a, cmd) {
 		return false
@@ -123,7 +119,7 @@ func printJSONError(a *cmdutil.App, cmd *cobra.Command, out failure) bool {
 	return true
 }
 
-// wantsJSON tells whether the answer was asked for as JSON, also where the command line could not be read to its end.
+// wantsJSON reports whether -o json is set, even if flag parsing failed.
 func wantsJSON(a *cmdutil.App, cmd *cobra.Command) bool {
 	if cmd != nil {
 		switch f := cmd.Flags().Lookup("output"); {
@@ -136,7 +132,7 @@ func wantsJSON(a *cmdutil.App, cmd *cobra.Command) bool {
 	return !a.Started && formatFromArgs(a.Process.Args) == string(cmdutil.FormatJSON)
 }
 
-// formatFromArgs is the value of -o as typed, for a command line that cannot be read.
+// formatFromArgs extracts -o from a command line that failed to parse.
 func formatFromArgs(args []string) string {
 	out := ""
 	for i, arg := range args {
@@ -156,18 +152,18 @@ func formatFromArgs(args []string) string {
 	return out
 }
 
-// errorEvent is the last line of a command that failed.
+// errorEvent is the last event of a failed command.
 type errorEvent struct {
 	ui.EventHead
 	failure
 }
 
-// flagError says what is wrong with a flag. A value is not repeated: it may be a secret in the wrong place.
+// flagError explains a flag parsing error. It never echoes the value, which may be a misplaced secret.
 func flagError(cmd *cobra.Command, err error) error {
 	if errors.Is(err, pflag.ErrHelp) {
 		return err
 	}
-	if given := cmd.Flags().Args(); cmd.HasSubCommands() && len(given) > 0 { // the flag is of a command that is none
+	if given := cmd.Flags().Args(); cmd.HasSubCommands() && len(given) > 0 { // the real mistake is the command name
 		return cmdutil.UnknownCommand(cmd, given[0])
 	}
 	var unknown *pflag.NotExistError
@@ -187,13 +183,13 @@ func flagError(cmd *cobra.Command, err error) error {
 	}
 	var bad *pflag.InvalidValueError
 	if errors.As(err, &bad) {
-		return fault.New(fault.Usage, "--%s is not %s", bad.GetFlag().Name, expected(bad.GetFlag())).Because(err)
+		return fault.New(fault.Usage, "--%s must be %s", bad.GetFlag().Name, expected(bad.GetFlag())).Because(err)
 	}
 	var lone *pflag.ValueRequiredError
 	if errors.As(err, &lone) {
-		return fault.New(fault.Usage, "%s needs a value", flagName(lone.GetSpecifiedName())).Because(err)
+		return fault.New(fault.Usage, "%s requires a value", flagName(lone.GetSpecifiedName())).Because(err)
 	}
-	return fault.New(fault.Usage, "a flag that cannot be read").Because(err).WithHint("see: %s --help", cmd.CommandPath())
+	return fault.New(fault.Usage, "invalid flag syntax").Because(err).WithHint("see: %s --help", cmd.CommandPath())
 }
 
 func flagName(name string) string {
@@ -219,7 +215,7 @@ func expected(f *pflag.Flag) string {
 	}
 }
 
-// asUsage turns what cobra itself refuses into a usage fault.
+// asUsage turns cobra's own errors into usage errors.
 func asUsage(err error) error {
 	var f *fault.Fault
 	if errors.As(err, &f) {

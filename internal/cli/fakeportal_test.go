@@ -25,41 +25,41 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// fakePortal stands in for portal-api and the operator behind it, as far as the contract describes what a
-// client sees of them. It is a fake: it plans by looking a version up, and "rolls out" by playing statuses.
+// fakePortal fakes the API server and operator. It looks plans up by version and replays scripted statuses for a
+// rollout.
 type fakePortal struct {
 	srv *httptest.Server
 
 	mu     sync.Mutex
 	addons map[string]*fakeAddon
-	// sends are how often each write was sent, by its key.
+	// sends counts the attempts per idempotency key.
 	sends  map[string]int
-	cut    string              // the key of the write whose answers are lost
+	cut    string              // idempotency key of the write whose responses are dropped
 	plans  map[string]fakePlan // by version
 	frames []apitype.AddonChart
 	mode   string
 	log    []string // "METHOD PATH[ BODY]"
 	traces []trace.Context
 	freed  chan struct{}
-	// signalled holds a value once a signal was sent to the program that runs.
+	// signalled holds a value once zae has been sent a signal.
 	signalled chan struct{}
-	serves    map[string]string  // JSON that a GET of a path answers with
-	issuer    *issuertest.Issuer // nil: the instance names none
+	serves    map[string]string  // canned GET responses by path
+	issuer    *issuertest.Issuer // may be nil
 }
 
 type fakePlan struct {
 	Plan    v1alpha1.Plan  `json:"plan"`
 	Phase   v1alpha1.Phase `json:"phase"`
 	Message string         `json:"message"`
-	// Needs are the paths that must be given, or the plan has values errors.
+	// Needs lists required paths. Each missing one is a values error.
 	Needs []string `json:"needs"`
 }
 
 type fakeAddon struct {
 	apitype.AddonChart
-	seen     int  // looks since the last write
-	planned  int  // looks since the plan is current
-	moved    bool // the content behind the version is another, planned at the same generation
+	seen     int  // reads since the last write
+	planned  int  // reads since the plan became current
+	moved    bool // the tag moved and was replanned within the same generation
 	frame    int
 	deleting int
 }
@@ -80,7 +80,7 @@ func (p *fakePortal) close() {
 	}
 }
 
-// requests are the requests so far that contain the text.
+// requests returns the logged requests that contain text.
 func (p *fakePortal) requests(text string) []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -110,7 +110,7 @@ func (p *fakePortal) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	key := r.Header.Get(apitype.HeaderIdempotencyKey)
 	p.sends[key]++
-	again := key != "" && p.sends[key] > 1 // a write that was sent before
+	again := key != "" && p.sends[key] > 1 // a retry
 	if !again {
 		p.log = append(p.log, strings.TrimSpace(fmt.Sprintf("%s %s %s", r.Method, r.URL.RequestURI(), body)))
 	}
@@ -127,7 +127,7 @@ func (p *fakePortal) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 				p.mode = ""
 			case p.cut == "":
 				p.cut = key
-			case p.cut != key: // one write only, however often it is sent: net/http sends some again by itself
+			case p.cut != key: // affect one write and all its retries, including those by net/http
 				mode, p.mode = "", ""
 			}
 		}
@@ -150,24 +150,24 @@ func (p *fakePortal) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case "flood":
 		flood(w)
 		return
-	case "cut": // the write happens, its answer is lost
+	case "cut": // apply the write but drop the response
 		if !again {
 			p.mu.Lock()
 			p.route(httptest.NewRecorder(), r, body)
 			p.mu.Unlock()
 		}
 		panic(http.ErrAbortHandler)
-	case "slow": // the write takes longer than the signal that is sent when it has come
+	case "slow": // hold the write until zae has been signalled
 		select {
 		case yes := <-p.signalled:
 			p.signalled <- yes
-			time.Sleep(time.Second) // until the program has seen it, too: it is let finish for much longer
+			time.Sleep(time.Second) // let the signal arrive; the grace period is far longer
 		case <-p.freed:
 		}
 	case "unavailable":
 		problem(w, fault.Unavailable, "chart addons are not available: the cluster has no ZaentrumAddon resource")
 		return
-	case "unput": // whoever wrote is no admin any more when it is to be put back
+	case "unput": // the caller loses the admin role before it can revert
 		if r.Method == "PATCH" {
 			p.mu.Lock()
 			p.mode = "forbidden@PATCH"
@@ -223,7 +223,7 @@ func (p *fakePortal) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.route(w, r, body)
 }
 
-// chartAddon is an addon that has a chart; nil where there is none of that name.
+// chartAddon returns the named addon, or nil if it is missing or has no chart.
 func (p *fakePortal) chartAddon(name string) *fakeAddon {
 	one := p.addons[name]
 	if one != nil && strings.HasPrefix(one.Chart.Ref, "http://") {
@@ -232,7 +232,7 @@ func (p *fakePortal) chartAddon(name string) *fakeAddon {
 	return one
 }
 
-// stream sends an addon each time that it changes, as the instance's event stream does.
+// stream serves an addon's event stream.
 func (p *fakePortal) stream(w http.ResponseWriter, r *http.Request, name string) {
 	shown := ""
 	for id := 1; ; id++ {
@@ -275,7 +275,7 @@ func (p *fakePortal) stream(w http.ResponseWriter, r *http.Request, name string)
 	}
 }
 
-// listStream sends the list each time that it changes.
+// listStream serves the event stream of the addon list.
 func (p *fakePortal) listStream(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", apitype.EventStreamType)
 	w.WriteHeader(http.StatusOK)
@@ -355,7 +355,7 @@ func (p *fakePortal) route(w http.ResponseWriter, r *http.Request, body []byte) 
 	}
 }
 
-// register registers an addon from its address. Its manifest has the name of the host, without what ends with -2.
+// register registers an address. The addon is named after the host, without a -2 suffix.
 func (p *fakePortal) register(w http.ResponseWriter, body []byte) {
 	var req apitype.AddressRequest
 	if err := understand(body, &req); err != nil {
@@ -391,7 +391,7 @@ func (p *fakePortal) register(w http.ResponseWriter, body []byte) {
 	answer(w, http.StatusAccepted, out)
 }
 
-// understand reads a body without making other numbers of those in it.
+// understand decodes JSON without rounding numbers.
 func understand(body []byte, req any) error {
 	dec := json.NewDecoder(bytes.NewReader(body))
 	dec.UseNumber()
@@ -437,7 +437,7 @@ func (p *fakePortal) patch(w http.ResponseWriter, one *fakeAddon, body []byte) {
 	if !asRead(w, one, req.Generation) {
 		return
 	}
-	if p.mode == "usurped" { // what was sent did not happen; somebody else's upgrade did
+	if p.mode == "usurped" { // this write fails while another client's upgrade succeeds
 		p.mode = ""
 		one.Chart.Version, one.Chart.Digest, one.Suspended = "2.0.0", "", true
 		one.changed()
@@ -470,7 +470,7 @@ func (p *fakePortal) patch(w http.ResponseWriter, one *fakeAddon, body []byte) {
 	written(w, one)
 }
 
-// asRead refuses an addon that is another than the caller read.
+// asRead responds with a conflict if the caller's generation is stale.
 func asRead(w http.ResponseWriter, one *fakeAddon, generation *int64) bool {
 	is := int64(0)
 	if one != nil {
@@ -483,7 +483,7 @@ func asRead(w http.ResponseWriter, one *fakeAddon, generation *int64) bool {
 	return true
 }
 
-// asked is all that is asked for: what makes a generation.
+// asked serializes the fields whose change increments the generation.
 func (a *fakeAddon) asked() string {
 	text, _ := json.Marshal([]any{a.Chart, a.Values, a.Suspended, a.SecretRefs})
 	return string(text)
@@ -509,7 +509,7 @@ func (p *fakePortal) install(w http.ResponseWriter, r *http.Request, one *fakeAd
 
 func (a *fakeAddon) changed() { a.Generation++; a.seen, a.planned, a.frame = 0, 0, 0 }
 
-// tag names the plan, as portal-api does.
+// tag returns the plan's ETag.
 func (a *fakeAddon) tag() string {
 	text, _ := json.Marshal([]any{a.Generation, a.Plan})
 	return fmt.Sprintf("%q", fmt.Sprintf("%x", sha256.Sum256(text)))
@@ -526,7 +526,7 @@ func (a *fakeAddon) secrets(set map[string]string, refs map[string]apitype.Secre
 	a.SecretKeys = slices.Sorted(maps.Keys(a.SecretRefs))
 }
 
-// get lets the operator take its step: the first look after a write still finds the old status.
+// get advances the fake operator. The first read after a write still sees the old status.
 func (p *fakePortal) get(w http.ResponseWriter, one *fakeAddon) {
 	if !p.step(one, true) {
 		problem(w, fault.NotFound, "addon "+one.Name+" not found")
@@ -536,7 +536,7 @@ func (p *fakePortal) get(w http.ResponseWriter, one *fakeAddon) {
 		w.Header().Set("ETag", one.tag())
 	}
 	answer(w, http.StatusOK, one.AddonChart)
-	// Somebody else installs other values, right after the caller has read the addon, or its plan.
+	// Another client installs different values right after this read.
 	if p.mode == "meddle-early" || p.mode == "meddle-planned" && one.Suspended && one.PlanCurrent() {
 		p.mode = ""
 		one.Values, one.Suspended = map[string]any{"worker": map[string]any{"replicas": 9}}, false
@@ -544,8 +544,8 @@ func (p *fakePortal) get(w http.ResponseWriter, one *fakeAddon) {
 	}
 }
 
-// step is one look at an addon; it is false once the addon is gone. A look that counts is one that is told apart from
-// others: what moves between two looks moves between these.
+// step advances the fake operator and returns false once the addon is deleted. counts is true for GET requests, which
+// trigger the modes that change a plan between two reads.
 func (p *fakePortal) step(one *fakeAddon, counts bool) bool {
 	if one.deleting > 0 {
 		if one.deleting++; one.deleting > 3 && p.mode != "keeps" {

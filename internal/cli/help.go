@@ -11,10 +11,10 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// maxHelpWidth is what help texts are written to; they are broken anew only where there is less room.
+// maxHelpWidth is the width that help texts are written for. They are rewrapped on narrower terminals.
 const maxHelpWidth = 100
 
-// usageTemplate is what follows the text of a command in its help; WIDTH stands for the room that lines of flags have.
+// usageTemplate follows a command's description. WIDTH is replaced by the wrap width.
 const usageTemplate = `Usage:
   {{.UseLine}}
 {{- if .Aliases}}
@@ -62,11 +62,11 @@ Global flags:
 {{- end}}
 {{- if .HasAvailableSubCommands}}
 
-More about a command: {{.CommandPath}} COMMAND --help
+Use "{{.CommandPath}} COMMAND --help" for more information about a command.
 {{- end}}
 `
 
-// customizeHelp gives what cobra brings along the style of the rest.
+// customizeHelp restyles cobra's built-in help and completion commands.
 func customizeHelp(root *cobra.Command) {
 	root.SetUsageTemplate(usageText(maxHelpWidth))
 	root.InitDefaultHelpCmd()
@@ -75,12 +75,12 @@ func customizeHelp(root *cobra.Command) {
 		switch c.Name() {
 		case "help":
 			customizeHelpCommand(c)
-			c.Use, c.Short = "help [COMMAND | TOPIC]", "show the help of a command or topic"
-			c.Long = "Show the help of a command, as --help does, or of a topic."
+			c.Use, c.Short = "help [COMMAND | TOPIC]", "show help for a command or topic"
+			c.Long = "Show help for a command or topic."
 			c.Example = "  zae help addon add\n  zae help exit-codes"
 		case "completion":
-			c.Use, c.Short = "completion SHELL", "write a script that completes commands in a shell"
-			c.Long = "Write a script that completes commands, flags and arguments in a shell."
+			c.Use, c.Short = "completion SHELL", "generate a shell completion script"
+			c.Long = "Generate a script that completes zae commands, flags and arguments."
 			c.Example = "  zae completion bash > ~/.local/share/bash-completion/completions/zae"
 			cmdutil.Group(c)
 			c.RunE = unknownShell
@@ -92,13 +92,12 @@ func customizeHelp(root *cobra.Command) {
 	}
 }
 
-// usageText is the template for a width.
 func usageText(width int) string {
 	return strings.ReplaceAll(usageTemplate, "WIDTH", strconv.Itoa(width))
 }
 
-// showHelp writes a command's help in the room there is. Help of a command that there is not is none: the fault is kept for
-// the end of the run, since cobra lets help have none.
+// showHelp prints help wrapped to the terminal. Cobra's help function cannot return an error, so an unknown command is
+// recorded in HelpErr.
 func showHelp(a *cmdutil.App, cmd *cobra.Command) {
 	if given := cmd.Flags().Args(); cmd.HasSubCommands() && len(given) > 0 {
 		a.HelpErr = cmdutil.UnknownCommand(cmd, given[0])
@@ -120,13 +119,12 @@ func showHelp(a *cmdutil.App, cmd *cobra.Command) {
 	writeHelp(a, cmd, reflow(text, width)+"\n\n"+wrapHanging(usage, width))
 }
 
-// writeHelp writes to what the command writes to: a failure is told at the end of the run.
+// writeHelp ignores write errors, which are reported on exit.
 func writeHelp(a *cmdutil.App, cmd *cobra.Command, text string) {
 	_, _ = cmd.OutOrStdout().Write([]byte(text))
 }
 
-// helpWidth is the room for help: what COLUMNS says, as POSIX has it, else the terminal's width, and never more than texts
-// are written to.
+// helpWidth returns COLUMNS or the terminal width, capped at maxHelpWidth.
 func helpWidth(a *cmdutil.App) int {
 	width := a.Out.Width
 	if n, err := strconv.Atoi(a.Env("COLUMNS")); err == nil && n > 0 {
@@ -138,7 +136,7 @@ func helpWidth(a *cmdutil.App) int {
 	return max(width, 20)
 }
 
-// customizeHelpCommand makes zae help refuse what there is no help of, and offer topics.
+// customizeHelpCommand makes zae help reject unknown topics and complete known ones.
 func customizeHelpCommand(c *cobra.Command) {
 	c.Run = nil
 	c.RunE = func(c *cobra.Command, args []string) error {
@@ -167,10 +165,9 @@ func customizeHelpCommand(c *cobra.Command) {
 	}
 }
 
-// unknownTopic is the fault of a command or topic that there is not.
 func unknownTopic(cmd *cobra.Command, name string) error {
 	path := strings.TrimSpace("zae help" + strings.TrimPrefix(cmd.CommandPath(), cmd.Root().Name()))
-	f := fault.New(fault.Usage, "there is no command or topic %q to show the help of", strings.TrimPrefix(path+" "+name, "zae help "))
+	f := fault.New(fault.Usage, "unknown help topic %q", strings.TrimPrefix(path+" "+name, "zae help "))
 	if near := cmdutil.SuggestCommand(cmd, name); near != "" {
 		return f.WithHint("did you mean %s %s?", path, near)
 	}
@@ -180,41 +177,41 @@ func unknownTopic(cmd *cobra.Command, name string) error {
 	return f.WithHint("see: %s", path)
 }
 
-// unknownShell is the fault of no shell, or one that nothing is written for: help would end up in a script.
+// unknownShell fails instead of printing help, which would end up in the completion script.
 func unknownShell(cmd *cobra.Command, args []string) error {
 	var shells []string
 	for _, c := range cmd.Commands() {
 		shells = append(shells, c.Name())
 	}
 	if len(args) == 0 {
-		return fault.New(fault.Usage, "SHELL is missing").WithHint("give one of %s", strings.Join(shells, ", "))
+		return fault.New(fault.Usage, "SHELL is missing").WithHint("supported shells: %s", strings.Join(shells, ", "))
 	}
-	f := fault.New(fault.Usage, "there is no script for a shell %q", args[0])
+	f := fault.New(fault.Usage, "unsupported shell %q", args[0])
 	if near := ui.Nearest(args[0], shells); near != "" {
 		return f.WithHint("did you mean %s %s?", cmd.CommandPath(), near)
 	}
-	return f.WithHint("give one of %s", strings.Join(shells, ", "))
+	return f.WithHint("supported shells: %s", strings.Join(shells, ", "))
 }
 
-// describeShell says where a shell looks for its completions.
+// describeShell documents where a shell's completion script is installed.
 func describeShell(c *cobra.Command) {
 	file := map[string]string{
 		"bash": "~/.local/share/bash-completion/completions/zae", "zsh": "~/.zfunc/_zae",
 		"fish": "~/.config/fish/completions/zae.fish", "powershell": "zae.ps1",
 	}[c.Name()]
 	more := map[string]string{
-		"bash":       "It needs the package bash-completion. A new shell reads it.",
-		"zsh":        "It needs compinit, and the file's directory in fpath. A new shell reads it.",
-		"fish":       "A new shell reads it.",
-		"powershell": "Run the file in your profile.",
+		"bash":       "Requires the bash-completion package. Takes effect in a new shell.",
+		"zsh":        "Requires compinit, and the file's directory in fpath. Takes effect in a new shell.",
+		"fish":       "Takes effect in a new shell.",
+		"powershell": "Source the file from your profile.",
 	}[c.Name()]
 	if file == "" {
 		return
 	}
-	c.Short = "write the script for " + c.Name()
-	c.Long = "Write the script that completes commands in " + c.Name() + ".\n" + more
+	c.Short = "generate the completion script for " + c.Name()
+	c.Long = "Generate the completion script for " + c.Name() + ".\n" + more
 	c.Example = "  zae completion " + c.Name() + " > " + file
 	if f := c.Flags().Lookup("no-descriptions"); f != nil {
-		f.Usage = "complete without descriptions"
+		f.Usage = "disable completion descriptions"
 	}
 }

@@ -18,7 +18,6 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 )
 
-// allCommands are the program's commands.
 func allCommands(t *testing.T) []*cobra.Command {
 	t.Helper()
 	var out []*cobra.Command
@@ -37,7 +36,6 @@ func allCommands(t *testing.T) []*cobra.Command {
 	return out
 }
 
-// widestHelp is what a terminal beside another one has room for.
 const widestHelp = 102
 
 var placeholder = regexp.MustCompile(`^[A-Z][A-Z=:/\[\]]*$`)
@@ -47,14 +45,14 @@ func TestAllHelpIsInOneStyle(t *testing.T) {
 	for _, c := range allCommands(t) {
 		name := c.CommandPath()
 		if first, _ := utf8.DecodeRuneInString(c.Short); !unicode.IsLower(first) || strings.HasSuffix(c.Short, ".") {
-			t.Errorf("%s: the line in the list is no lower-case line without a full stop: %q", name, c.Short)
+			t.Errorf("%s: Short must be lower case without a period: %q", name, c.Short)
 		}
 		if first, _ := utf8.DecodeRuneInString(c.Long); c.HasParent() && !unicode.IsUpper(first) || !strings.HasSuffix(c.Long, ".") {
-			t.Errorf("%s: the text is no sentences: %q", name, c.Long)
+			t.Errorf("%s: Long must be full sentences: %q", name, c.Long)
 		}
 		for line := range strings.Lines(c.Example) {
 			if !strings.HasPrefix(line, "  zae ") && !strings.HasPrefix(line, "    -") {
-				t.Errorf("%s: no line of an example: %q", name, line)
+				t.Errorf("%s: invalid example line %q", name, line)
 			}
 		}
 		if c.Example == "" && !c.IsAdditionalHelpTopicCommand() {
@@ -83,7 +81,7 @@ func TestAllHelpIsInOneStyle(t *testing.T) {
 	}
 }
 
-// Commands that answer with no data: what they write is for a shell, or they go on until they are ended.
+// withoutFormats matches the commands that have no structured result.
 var withoutFormats = regexp.MustCompile(`^zae (completion .*|help|serve-api|serve-operator)$`)
 
 func TestTheDocumentationHasTheExitStatusesInTheSameWords(t *testing.T) {
@@ -109,14 +107,14 @@ func TestEveryCommandThatAnswersTakesAFormat(t *testing.T) {
 		switch {
 		case f == nil:
 			t.Errorf("%s has no -o", c.CommandPath())
-		case c.Name() == "render": // its answer is a file
+		case c.Name() == "render": // --output is a file
 		case !cmdutil.IsFormat(f) || !strings.Contains(f.Value.Type(), string(cmdutil.FormatYAML)):
 			t.Errorf("%s: -o takes %s", c.CommandPath(), f.Value.Type())
 		}
 	}
 }
 
-// examplesOf are the commands in a command's help, one line each.
+// examplesOf returns a command's examples with continuation lines joined.
 func examplesOf(c *cobra.Command) []string {
 	var out []string
 	for line := range strings.Lines(strings.ReplaceAll(c.Example, " \\\n", " ")) {
@@ -127,11 +125,11 @@ func examplesOf(c *cobra.Command) []string {
 	return out
 }
 
-// fetches are the commands that fetch or push charts by themselves.
+// fetches matches examples that contact a registry directly.
 var fetches = regexp.MustCompile(`^zae addon (inputs|lint|plan|push|render) .*oci://`)
 
-// exampleScript runs one example as it stands, but for what is not of this world: the instance, the registry and the
-// directories of the system.
+// exampleScript returns a script that runs an example with local substitutes for the server, registry and system
+// directories.
 func exampleScript(example string) string {
 	run := strings.NewReplacer("https://media.example.org", "$ZAE_URL", "/var/lib/zae", "$WORK", "/var/cache/zae", "$WORK").Replace(example)
 	if fetches.MatchString(run) {
@@ -142,21 +140,21 @@ func exampleScript(example string) string {
 	}
 	var dialogue strings.Builder
 	if regexp.MustCompile(`--set-secret [a-z.]+( |$)`).MatchString(run) {
-		dialogue.WriteString("expect (not shown):\ntype postgres://c4n4ry\n")
+		dialogue.WriteString("expect (hidden):\ntype postgres://c4n4ry\n")
 	}
 	if regexp.MustCompile(`^zae addon (add|upgrade|install|remove) |^zae addon rollback example$`).MatchString(run) && !strings.Contains(run, "--yes") {
 		dialogue.WriteString("expect [y/N]\ntype y\n")
 	}
 	how := "exec sh -c '" + run + "'"
 	switch {
-	case dialogue.Len() > 0, run == "zae addon values example": // whose editor changes nothing
+	case dialogue.Len() > 0, run == "zae addon values example": // the test editor changes nothing
 		how = "term 0 dialogue " + run
 	case strings.HasPrefix(run, "zae registry copy") && !strings.Contains(run, "postgres://"):
 		how = "database registry.db\n" + how
 	case strings.HasPrefix(run, "zae serve-"), strings.HasPrefix(run, "zae registry copy"): // no PostgreSQL runs here
-		how += " --help" // all of the line is read before the help is shown: a server would go on until it is stopped
+		how += " --help" // parses all flags without starting a server
 		how = strings.Replace(how, "' --help", " --help'", 1)
-	case strings.HasSuffix(run, " --watch"): // it would go on
+	case strings.HasSuffix(run, " --watch"): // would never exit
 		how = strings.Replace(how, " --watch'", " --watch --help'", 1)
 	case strings.HasPrefix(run, "zae login"):
 		how = "env ZAE_TOKEN=\nissuer\n" + how
@@ -226,7 +224,6 @@ database: {url: "postgres://c4n4ry"}
 "spec": {"chart": {"ref": "oci://ghcr.io/example/charts/example", "version": "1.2.0"}}}
 `
 
-// TestAllExamplesRun runs each example that help shows, and each must succeed.
 func TestAllExamplesRun(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -11,21 +11,19 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// topics are texts of help that are about no single command.
 func topics() []*cobra.Command {
 	return []*cobra.Command{
 		{
-			Use: "environment", Short: "the variables that zae reads",
+			Use: "environment", Short: "environment variables",
 			Long: environmentText,
 		},
 		{
-			Use: "exit-codes", Short: "what each exit status means, for scripts",
+			Use: "exit-codes", Short: "exit codes and error codes for scripts",
 			Long: exitCodesText(),
 		},
 	}
 }
 
-// addTopics adds the topics, which only help shows: zae help exit-codes.
 func addTopics(root *cobra.Command) {
 	for _, topic := range topics() {
 		topic.DisableFlagsInUseLine = true
@@ -33,20 +31,19 @@ func addTopics(root *cobra.Command) {
 	}
 }
 
-// exitCodes are the exit statuses in the words of decisions.
 var exitCodes = map[int]string{
-	0:   "done",
-	1:   "refused or failed by the instance, a blocked plan, declined, not Ready in time, a failed check",
-	2:   "wrong usage; nothing was sent, or what was sent was not installed",
-	3:   "not offered: no such addon, or this instance cannot manage chart addons",
-	4:   "undetermined: the instance could not be reached, or did not answer as one",
-	5:   "not allowed: no bearer, one that is refused, or an expired session",
+	0:   "success",
+	1:   "refused, failed, declined or timed out",
+	2:   "invalid usage; nothing was installed",
+	3:   "addon not found, or chart addons are unavailable on this server",
+	4:   "server unreachable, or not a zae server",
+	5:   "not signed in, invalid or expired token, or forbidden",
 	130: "interrupted with Ctrl-C (SIGINT)",
-	141: "nobody reads the answer any more, as after | head -1",
+	141: "stdout was closed, as by | head -1",
 	143: "terminated (SIGTERM), or the terminal was closed",
 }
 
-// exitCodesText is made from the table of faults, so that no code is left out.
+// exitCodesText is generated from the fault table, so that it lists every code.
 func exitCodesText() string {
 	codes := map[int][]string{}
 	for _, c := range fault.Codes() {
@@ -54,7 +51,7 @@ func exitCodesText() string {
 		codes[exit] = append(codes[exit], string(c))
 	}
 	var b strings.Builder
-	b.WriteString("Exit status, and the codes that errors have with -o json and --events:\n\n")
+	b.WriteString("Exit codes, with the error codes reported by -o json and --events:\n\n")
 	for _, exit := range slices.Sorted(maps.Keys(exitCodes)) {
 		fmt.Fprintf(&b, "  %-4d %s\n", exit, exitCodes[exit])
 		for _, line := range wrapped(codes[exit], 92) {
@@ -62,9 +59,9 @@ func exitCodesText() string {
 		}
 	}
 	b.WriteString(`
-With -o json an error is one line of JSON, the last of standard error:
+With -o json, an error is printed as one line of JSON at the end of stderr:
   {"code":"plan-blocked","exit":1,"message":"…","hint":"…","findings":[{"message":"…","hint":"…"}]}
-Codes never change their meaning; messages may.`)
+Codes are stable; messages may change.`)
 	return b.String()
 }
 

@@ -6,8 +6,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
-// reflow is a text of paragraphs and of entries, which are indented, in lines of so many cells. Where it is narrower than what
-// the text is written to, paragraphs are filled anew.
+// reflow rewraps paragraphs and indented entries if width is less than maxHelpWidth.
 func reflow(text string, width int) string {
 	if width >= maxHelpWidth {
 		return text
@@ -31,7 +30,7 @@ func reflow(text string, width int) string {
 	return strings.Join(out, "\n")
 }
 
-// wrapHanging breaks lines that are too long, and goes on below their text.
+// wrapHanging applies wrapLine to each line.
 func wrapHanging(text string, width int) string {
 	var out []string
 	for line := range strings.SplitSeq(text, "\n") {
@@ -40,8 +39,7 @@ func wrapHanging(text string, width int) string {
 	return strings.Join(out, "\n")
 }
 
-// wrapLine is one line, and what of it has to go on below its text: what stands after the last gap of two spaces in its first
-// half, or after its indent.
+// wrapLine wraps with a hanging indent, aligned to the last column that starts in the first half of the line.
 func wrapLine(line string, width int) []string {
 	if ui.Width(line) <= width {
 		return []string{line}
@@ -58,7 +56,7 @@ func wrapLine(line string, width int) []string {
 	return out
 }
 
-// wrapShell breaks lines of a shell that are too long as a shell lets them be broken, outside of quotes.
+// wrapShell wraps shell commands with backslash continuations, outside quotes.
 func wrapShell(text string, width int) string {
 	var out []string
 	for line := range strings.SplitSeq(text, "\n") {

@@ -19,13 +19,10 @@ import (
 // Process is the environment that Main runs in.
 type Process = cmdutil.Process
 
-// Main runs one command line and returns its exit status (decisions §7).
+// Main runs a command line and returns its exit code. It is also the entry point of render workers.
 //
-// SIGINT cancels the command's context with fault.Interrupted as cause, SIGTERM and SIGHUP with fault.Terminated; a
-// second signal ends the process at once. When nobody reads the answer any more, the status is that of a
-// program that SIGPIPE ended, without a word.
-//
-// As a render worker, which package worker starts, the process does nothing else.
+// SIGINT cancels the command with fault.Interrupted, and SIGTERM and SIGHUP with fault.Terminated. A second signal
+// exits immediately. A closed stdout exits silently, as SIGPIPE would.
 func Main(p Process) int {
 	if worker.Requested(p.Args) {
 		return worker.Serve(p.Args, p.Stdin, p.Stdout)
@@ -33,7 +30,7 @@ func Main(p Process) int {
 	return run(p, cmdutil.DefaultTiming)
 }
 
-// exitBrokenPipe is what a shell has for a program that SIGPIPE ended.
+// exitBrokenPipe is the shell's exit code for SIGPIPE.
 const exitBrokenPipe = 128 + 13
 
 func run(p Process, pace cmdutil.Timing) int {
@@ -49,13 +46,13 @@ func run(p Process, pace cmdutil.Timing) int {
 		err = a.HelpErr
 	}
 	if err != nil && !a.Started {
-		err = asUsage(err) // cobra refused the line before any command ran
+		err = asUsage(err) // cobra rejected the command line
 	}
 	if err == nil && errors.Is(a.Out.Err(), syscall.EPIPE) {
 		return exitBrokenPipe
 	}
 	if err == nil && a.Out.Err() != nil {
-		err = fault.New(fault.Internal, "the answer could not be written").Because(a.Out.Err())
+		err = fault.New(fault.Internal, "cannot write output").Because(a.Out.Err())
 	}
 	if err == nil {
 		a.Err.Flush()
@@ -64,15 +61,15 @@ func run(p Process, pace cmdutil.Timing) int {
 	return reportError(ctx, a, cmd, diagnoseURL(ctx, a, err))
 }
 
-// withSignals is a context that SIGINT, SIGTERM and SIGHUP cancel, what does the same as SIGINT, and the end of it.
+// withSignals returns a context that SIGINT, SIGTERM and SIGHUP cancel. interrupt simulates SIGINT.
 func withSignals(parent context.Context) (ctx context.Context, interrupt, stop func()) {
 	ctx, cancel := context.WithCancelCause(parent)
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
-	if !signal.Ignored(syscall.SIGHUP) { // as nohup has it
+	if !signal.Ignored(syscall.SIGHUP) { // respect nohup
 		signal.Notify(signals, syscall.SIGHUP)
 	}
-	// A reader that goes away, as head does, is an error of the write: what was begun is still put back.
+	// Catch SIGPIPE so that a closed pipe becomes a write error and a pending change is still reverted.
 	broken := make(chan os.Signal, 1)
 	signal.Notify(broken, syscall.SIGPIPE)
 	done := make(chan struct{})
@@ -81,7 +78,7 @@ func withSignals(parent context.Context) (ctx context.Context, interrupt, stop f
 		defer close(finished)
 		select {
 		case s := <-signals:
-			signal.Stop(signals) // the next one ends the process
+			signal.Stop(signals) // a second signal kills the process
 			if s == os.Interrupt {
 				cancel(fault.New(fault.Interrupted, "interrupted"))
 			} else {
@@ -93,7 +90,7 @@ func withSignals(parent context.Context) (ctx context.Context, interrupt, stop f
 	interrupt = func() {
 		select {
 		case signals <- os.Interrupt:
-		default: // one is on its way
+		default: // a signal is already pending
 		}
 	}
 	return ctx, interrupt, func() {

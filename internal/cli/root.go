@@ -13,8 +13,6 @@ import (
 	"zaentrum.io/zae/internal/cli/serve"
 )
 
-// commands are the constructors of the top-level commands, in no order: help sorts them. A command of
-// another file, such as serve-operator, is one more line here.
 func commands() []func(*cmdutil.App) *cobra.Command {
 	return []func(*cmdutil.App) *cobra.Command{
 		newAddon,
@@ -33,16 +31,15 @@ func commands() []func(*cmdutil.App) *cobra.Command {
 func newRoot(a *cmdutil.App) *cobra.Command {
 	root := cmdutil.Group(&cobra.Command{
 		Use:   "zae COMMAND",
-		Short: "install and look after addons of a zaentrum platform",
-		Long: `zae talks to a zaentrum platform: it adds, upgrades and removes addons from their charts, and shows
-the plan of every change before it is made.
+		Short: "install and manage addons on a zaentrum platform",
+		Long: `zae installs, upgrades and removes addons on a zaentrum platform. It shows a plan before every
+change.
 
-The instance is given with --url or ZAE_URL, else it is the current context (zae context); the bearer
-is ZAE_TOKEN, else the session that zae login stored.
+Select the server with --url, ZAE_URL or zae context. Authenticate with zae login or ZAE_TOKEN.
 
-Exit status: 0 done; 1 refused, failed, declined or not ready in time; 2 wrong usage; 3 not offered;
-4 the instance did not answer as one; 5 not signed in or not allowed; 130 and 143 interrupted. More:
-zae help exit-codes.`,
+Exit status: 0 success; 1 refused, failed, declined or timed out; 2 invalid usage; 3 not found or
+unavailable; 4 server unreachable, or not a zae server; 5 not signed in or forbidden; 130 and 143
+interrupted. See zae help exit-codes.`,
 		Example: `  zae login --url https://media.example.org
   zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 --set-secret database.url
   zae addon list`,
@@ -53,16 +50,16 @@ zae help exit-codes.`,
 		},
 	})
 	root.SetIn(a.Process.Stdin)
-	root.SetOut(a.Out) // what cobra writes, such as scripts of completion, fails as any answer does
+	root.SetOut(a.Out) // so that write errors in cobra's own output are reported too
 	root.SetHelpFunc(func(cmd *cobra.Command, _ []string) { showHelp(a, cmd) })
 	root.SetErr(a.Process.Stderr)
 	root.SetFlagErrorFunc(flagError)
 	flags := root.PersistentFlags()
-	flags.StringVar(&a.Flags.URL, "url", "", "`URL` of the instance, such as https://media.example.org (or ZAE_URL)")
-	flags.BoolVar(&a.Flags.Debug, "debug", false, "show each request's line, status, time and trace")
-	flags.BoolVar(&a.Flags.NoColor, "no-color", false, "no colours and no moving lines (or NO_COLOR)")
-	flags.BoolVar(&a.Flags.Events, "events", false, "standard error is JSON, one event a line, and nobody is asked")
-	shows := root.Flags().Bool("version", false, "show the version of this program")
+	flags.StringVar(&a.Flags.URL, "url", "", "server `URL`, such as https://media.example.org (or ZAE_URL)")
+	flags.BoolVar(&a.Flags.Debug, "debug", false, "log each request with its status, duration and trace ID")
+	flags.BoolVar(&a.Flags.NoColor, "no-color", false, "disable colors and live updates (or NO_COLOR)")
+	flags.BoolVar(&a.Flags.Events, "events", false, "write JSON events to stderr, one per line, and never prompt")
+	shows := root.Flags().Bool("version", false, "print the zae version")
 	help := root.RunE
 	root.RunE = func(cmd *cobra.Command, args []string) error {
 		if *shows && len(args) == 0 {
@@ -85,13 +82,12 @@ zae help exit-codes.`,
 func newAddon(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:   "addon COMMAND",
-		Short: "add, upgrade and remove addons, and write their charts",
-		Long: `Add, upgrade and remove the addons of an instance, and write, check and publish their charts, which
-needs no instance.`,
+		Short: "manage addons and develop their charts",
+		Long:  `Manage the addons on a server, or develop, check and publish addon charts locally.`,
 		Example: `  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 --set-secret database.url
   zae addon status example`,
 	})
-	cmd.AddGroup(&cobra.Group{ID: cmdutil.GroupAddons, Title: "Addons of an instance"}, &cobra.Group{ID: cmdutil.GroupCharts, Title: "Charts, without an instance"})
+	cmd.AddGroup(&cobra.Group{ID: cmdutil.GroupAddons, Title: "Manage addons"}, &cobra.Group{ID: cmdutil.GroupCharts, Title: "Develop charts (no server needed)"})
 	addToGroup(cmd, cmdutil.GroupAddons,
 		addon.NewAdd(a),
 		addon.NewEvents(a),
@@ -125,7 +121,7 @@ func addToGroup(cmd *cobra.Command, id string, commands ...*cobra.Command) {
 	cmd.AddCommand(commands...)
 }
 
-// Commands are all commands, for what is generated of them, such as man pages. They are not to be run.
+// Commands returns the command tree for generating documentation. It must not be executed.
 func Commands() *cobra.Command {
 	return newRoot(cmdutil.NewApp(cmdutil.Process{}, cmdutil.DefaultTiming))
 }

@@ -23,7 +23,7 @@ import (
 	"zaentrum.io/zae/internal/session/issuertest"
 )
 
-// signInEnv is what the program's sign-in looks at, and what the test's own program does beside.
+// signInEnv lists the variables that sign-in and the test doubles read.
 var signInEnv = []string{
 	"ZAE_CONTEXT", "ZAE_SESSIONS", "BROWSER", "DISPLAY", "WAYLAND_DISPLAY", "SSH_CONNECTION", "SSH_TTY", "DBUS_SESSION_BUS_ADDRESS",
 	"TEST_KEYRING", "TEST_KEYRING_WAIT", "TEST_BROWSER_WAIT", "TEST_ANSWER_WAIT", "TEST_COMPLETE_WAIT", "TEST_QUIET_WAIT", "TEST_GRACE_WAIT", "TEST_VISIT",
@@ -36,8 +36,8 @@ func testWait(name string, usual time.Duration) time.Duration {
 	return usual
 }
 
-// testKeyring is what TEST_KEYRING names: "system" for the real one, a directory for a fake, or none. Without it the
-// keyring of whoever runs the tests would be written to.
+// testKeyring selects a keyring by TEST_KEYRING: "system", a directory for a fake, or none. This keeps tests out of the
+// developer's keyring.
 func testKeyring() session.Keyring {
 	switch where := os.Getenv("TEST_KEYRING"); where {
 	case "":
@@ -49,7 +49,7 @@ func testKeyring() session.Keyring {
 	}
 }
 
-// fakeKeyring is a fake: files in a directory. It refuses while there is a file "locked", and leaves a mark of every call.
+// fakeKeyring stores items as files. It records each call in "asked" and fails while "locked" exists.
 type fakeKeyring struct{ dir string }
 
 func (k fakeKeyring) path(account string) (string, error) {
@@ -97,7 +97,7 @@ func (k fakeKeyring) Set(account, secret string) error {
 	if err := errors.Join(err, f.Close()); err != nil {
 		return err
 	}
-	return os.Rename(f.Name(), path) // whoever reads meanwhile gets the old item or the new one, as of a keyring
+	return os.Rename(f.Name(), path) // atomic, like a real keyring
 }
 
 func (k fakeKeyring) Delete(account string) error {
@@ -112,13 +112,12 @@ func (k fakeKeyring) Delete(account string) error {
 	return err
 }
 
-// testBrowser is the program "browser": it opens an address as a browser does, and writes what it is shown to the file that
-// TEST_VISIT names. With the address "fail" before it, it ends as one that cannot start.
+// testBrowser fetches a URL and writes the response to the file in TEST_VISIT. "browser fail" exits with an error.
 func testBrowser() {
 	if os.Args[1] == "fail" {
 		os.Exit(3)
 	}
-	if os.Args[1] == "idle" { // nobody signs in
+	if os.Args[1] == "idle" { // the user never signs in
 		os.Exit(0)
 	}
 	res, err := http.Get(os.Args[len(os.Args)-1]) //nolint:noctx,gosec // a browser opens what it is given
@@ -136,9 +135,8 @@ func testBrowser() {
 	}
 }
 
-// issuer [-lifetime D] [-code D] [-claims FILE] [-pending N] [-without ENDPOINT] [-answers flood|hang] [FAIL] gives the instance an
-// issuer. Its tokens live for 1 s, so that each command renews the session, unless a time is given. FAIL is the error code that
-// it answers.
+// issuer [-lifetime D] [-code D] [-claims FILE] [-pending N] [-without ENDPOINT] [-answers flood|hang] [ERROR] starts
+// an issuer. Tokens last 1s by default, so every command renews the session.
 func cmdIssuer(ts *testscript.TestScript, _ bool, args []string) {
 	i := issuertest.New()
 	i.Lifetime = time.Second
@@ -160,7 +158,7 @@ func cmdIssuer(ts *testscript.TestScript, _ bool, args []string) {
 			_, err = fmt.Sscan(value, &i.Pending)
 		case "-without":
 			without = append(without, value)
-		case "-answers": // in place of the token endpoint
+		case "-answers": // overrides the token endpoint
 			i.OnToken = odd(portalOf(ts), value)
 		default:
 			ts.Fatalf("unknown option %s", args[0])
@@ -188,13 +186,13 @@ func cmdIssuer(ts *testscript.TestScript, _ bool, args []string) {
 	p.issuer = i
 }
 
-// issuer-fails CODE makes the issuer answer this error from now on.
+// issuer-fails CODE makes the issuer return this error.
 func cmdIssuerFails(ts *testscript.TestScript, _ bool, args []string) {
 	portalOf(ts).issuer.Break(args[0])
 }
 
-// issuer-answers flood|hang|right|STATUS CODE, or issuer-answers block FILE, is what the token endpoint of the issuer does from
-// now on. With block it answers, and puts a directory in the place of the file.
+// issuer-answers flood|hang|right|STATUS CODE|block FILE sets the token endpoint's behavior. With block it responds
+// normally after replacing FILE with a directory.
 func cmdIssuerAnswers(ts *testscript.TestScript, _ bool, args []string) {
 	p := portalOf(ts)
 	switch status, err := strconv.Atoi(args[0]); {
@@ -214,7 +212,7 @@ func cmdIssuerAnswers(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// issuer-gives LIFETIME is how long the issuer's tokens live from now on.
+// issuer-gives LIFETIME sets the lifetime of new tokens.
 func cmdIssuerGives(ts *testscript.TestScript, _ bool, args []string) {
 	life, err := time.ParseDuration(args[0])
 	ts.Check(err)
@@ -223,8 +221,7 @@ func cmdIssuerGives(ts *testscript.TestScript, _ bool, args []string) {
 
 var expiry = regexp.MustCompile(`"expiry": ?"[^"]*"`)
 
-// token-ended makes the token of each stored session one that has ended, in the file and in the fake keyring. What renews it
-// can be counted exactly: the next one may live for long.
+// token-ended expires all stored tokens, so that a script can trigger exactly one renewal.
 func cmdTokenEnded(ts *testscript.TestScript, _ bool, _ []string) {
 	files := []string{ts.MkAbs("config/zae/sessions.json")}
 	if dir := ts.Getenv("TEST_KEYRING"); dir != "" {
@@ -243,17 +240,17 @@ func cmdTokenEnded(ts *testscript.TestScript, _ bool, _ []string) {
 	}
 }
 
-// issuerAsked is a call of a token endpoint that hangs, as the log of requests has it.
+// issuerAsked is the request log entry for a hanging token request.
 const issuerAsked = "POST issuer/token"
 
-// odd answers as no token endpoint does.
+// odd returns a token endpoint that floods or hangs.
 func odd(p *fakePortal, how string) func(http.ResponseWriter, *http.Request) bool {
 	return func(w http.ResponseWriter, r *http.Request) bool {
 		switch how {
 		case "flood":
 			flood(w)
 		case "hang":
-			_, _ = io.Copy(io.Discard, r.Body) // or the server does not see that the client is gone
+			_, _ = io.Copy(io.Discard, r.Body) // otherwise the server does not notice a disconnect
 			p.mu.Lock()
 			p.log = append(p.log, issuerAsked)
 			p.mu.Unlock()
@@ -263,7 +260,7 @@ func odd(p *fakePortal, how string) func(http.ResponseWriter, *http.Request) boo
 	}
 }
 
-// flood answers with 100 MiB of JSON, or as much as is taken of it.
+// flood responds with up to 100 MiB of JSON.
 func flood(w http.ResponseWriter) {
 	w.Header().Set("Content-Type", "application/json")
 	block := []byte(strings.Repeat(" ", 1<<20))
@@ -283,9 +280,9 @@ func cmdSpent(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// bus makes DBUS_SESSION_BUS_ADDRESS a socket that takes connections and never says anything.
+// bus points DBUS_SESSION_BUS_ADDRESS to a socket that accepts connections and never responds.
 func cmdBus(ts *testscript.TestScript, _ bool, _ []string) {
-	dir, err := os.MkdirTemp("", "bus") // a path of a socket is short
+	dir, err := os.MkdirTemp("", "bus") // socket paths have a length limit
 	ts.Check(err)
 	path := filepath.Join(dir, "s")
 	l, err := net.Listen("unix", path) //nolint:noctx // closed with the script
@@ -309,12 +306,12 @@ func cmdBus(ts *testscript.TestScript, _ bool, _ []string) {
 	ts.Setenv("DBUS_SESSION_BUS_ADDRESS", "unix:path="+path)
 }
 
-// secret-service [locked] starts a session bus of the script's own with gnome-keyring on it, the real thing. Its keyring is
-// unlocked, or locked with nobody to unlock it. An earlier one is stopped first; what is in it stays.
+// secret-service [locked] starts a real gnome-keyring on a private session bus. It replaces an earlier one and keeps
+// its data.
 func cmdSecretService(ts *testscript.TestScript, _ bool, args []string) {
 	stop, _ := ts.Value(keyringKey).(*func())
 	(*stop)()
-	dir, err := os.MkdirTemp("", "keyring") // paths of sockets are short
+	dir, err := os.MkdirTemp("", "keyring") // socket paths have a length limit
 	ts.Check(err)
 	env := append(environ(ts), "XDG_DATA_HOME="+ts.MkAbs("secrets"), "XDG_RUNTIME_DIR="+dir)
 	bus := exec.Command("dbus-daemon", "--session", "--nofork", "--print-address=1", "--address=unix:path="+filepath.Join(dir, "bus"))
@@ -343,7 +340,7 @@ func cmdSecretService(ts *testscript.TestScript, _ bool, args []string) {
 	waitForSecrets(ts, env, strings.TrimSpace(line))
 }
 
-// waitForSecrets waits until somebody on the bus keeps secrets. A call before that would have the bus start another daemon.
+// waitForSecrets waits until the Secret Service is on the bus. An earlier call would activate a second daemon.
 func waitForSecrets(ts *testscript.TestScript, env []string, address string) {
 	var said []byte
 	if !comesTrue(func() bool {
@@ -353,14 +350,14 @@ func waitForSecrets(ts *testscript.TestScript, env []string, address string) {
 		said, _ = ask.CombinedOutput()
 		return strings.Contains(string(said), "boolean true")
 	}) {
-		ts.Fatalf("nobody keeps secrets: %s", said)
+		ts.Fatalf("the Secret Service did not start: %s", said)
 	}
 }
 
-// keyringKey is the end of the script's secret service.
+// keyringKey stores the function that stops the Secret Service.
 const keyringKey = "keyring"
 
-// varying is what differs from run to run, and what stands for it in a file of expected output.
+// varying maps output that differs between runs to placeholders.
 var varying = []struct {
 	text *regexp.Regexp
 	mark string
@@ -371,9 +368,8 @@ var varying = []struct {
 	{regexp.MustCompile(`127\.0\.0\.1%3A\d+`), "127.0.0.1%3APORT"},
 }
 
-// shows stdout|stderr FILE compares what the last program wrote with a file, byte for byte but for what differs from run to
-// run: the addresses of the instance and the issuer are INSTANCE and ISSUER, the script's directory is WORK, and times, states
-// and challenges are TIME, STATE and CHALLENGE.
+// shows stdout|stderr FILE compares output with FILE, after replacing addresses, the work directory and the varying
+// patterns with placeholders.
 func cmdShows(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 2 {
 		ts.Fatalf("usage: shows stdout|stderr FILE")

@@ -17,11 +17,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// term [-pipe] [-width N] STATUS DIALOGUE zae … runs the program on a terminal and follows a dialogue: lines
-// "expect TEXT", "type TEXT" (with Enter), "paste TEXT" (\n being a line break), "key ctrl-c", "ahead KEYS" and "signal TERM".
-// What a dialogue begins with as "ahead" is typed before the program starts.
-// The terminal must never be asked anything, and be left as it was. What the terminal showed is stdout for what follows; with
-// -pipe the program's standard output is a pipe, shown as stdout, and the terminal is stderr.
+// term [-pipe] [-width N] STATUS DIALOGUE zae … runs zae on a pseudo-terminal. DIALOGUE has the steps "expect TEXT",
+// "type TEXT" (with Enter), "paste TEXT", "key ctrl-c", "ahead KEYS" and "signal TERM". A leading "ahead" is typed
+// before zae starts.
+//
+// zae must not query the terminal and must restore its mode. The screen becomes the script's stdout or, with -pipe, its
+// stderr.
 func cmdTerm(ts *testscript.TestScript, _ bool, args []string) {
 	pipe, width := false, 200
 	for strings.HasPrefix(args[0], "-") {
@@ -61,7 +62,7 @@ func cmdTerm(ts *testscript.TestScript, _ bool, args []string) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		_, _ = io.Copy(s, master) // ends with an error once the program has closed its side
+		_, _ = io.Copy(s, master) // fails once zae has closed the terminal
 	}()
 	problem := s.follow(master, cmd.Process, dialogue)
 	if problem != nil {
@@ -76,16 +77,15 @@ func cmdTerm(ts *testscript.TestScript, _ bool, args []string) {
 		ts.Fatalf("%v", problem)
 	}
 	if asked := asksTerminal.Find(s.text()); asked != nil {
-		ts.Fatalf("the terminal was asked %q", asked)
+		ts.Fatalf("zae queried the terminal with %q", asked)
 	}
 	if after, err := unix.IoctlGetTermios(int(master.Fd()), unix.TCGETS); err == nil && *after != *before {
-		ts.Fatalf("the terminal was left as %+v, and was %+v", *after, *before)
+		ts.Fatalf("terminal mode is %+v, want %+v", *after, *before)
 	}
 	checkExit(ts, err, want)
 }
 
-// asksTerminal matches what a terminal answers: reports of attributes, status, modes, keyboard, window and
-// size, everything in strings (colours, clipboard, capabilities), and ENQ.
+// asksTerminal matches the escape sequences that make a terminal reply.
 var asksTerminal = regexp.MustCompile(`\x1b\[[<=>?]?[0-9;:]*(\$p|[cnqtux])|\x1b\[>[^m]*[a-z]|\x1b[\]PX^_Z]|\x05|\x9b`)
 
 // screen collects what a terminal shows.
@@ -106,7 +106,7 @@ func (s *screen) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// text is what was shown, with the line ends of a file.
+// text returns the output with Unix line endings.
 func (s *screen) text() []byte {
 	s.mu.Lock()
 	defer s.mu.Unlock()

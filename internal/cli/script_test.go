@@ -29,19 +29,19 @@ import (
 	"zaentrum.io/zae/internal/trace"
 )
 
-var update = flag.Bool("update", false, "write the expected output of scripts anew")
+var update = flag.Bool("update", false, "update the expected output of scripts")
 
-// TestMain makes the test's own program the render worker too, as the product's is.
+// TestMain lets the test binary act as zae, a browser and a render worker.
 func TestMain(m *testing.M) {
 	workertest.Serve()
 	testscript.Main(leakChecked{m}, map[string]func(){"zae": testZae, "browser": testBrowser})
 }
 
-// leakChecked fails a test run that leaves goroutines.
+// leakChecked fails a test run that leaks goroutines.
 type leakChecked struct{ m *testing.M }
 
 func (l leakChecked) Run() int {
-	// Below nohup, programs that are started here would be deaf to a terminal that is closed, and zae heeds that.
+	// Under nohup, child processes would inherit an ignored SIGHUP, which zae respects.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
 	code := l.m.Run()
 	if code == 0 {
@@ -53,7 +53,7 @@ func (l leakChecked) Run() int {
 	return code
 }
 
-// testZae is the program with a quicker pace.
+// testZae runs zae with short intervals and long timeouts.
 func testZae() {
 	os.Exit(run(cmdutil.Process{
 		Args: os.Args[1:], Env: os.LookupEnv, Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr,
@@ -68,10 +68,10 @@ func testZae() {
 	}))
 }
 
-// patience is how long a script waits for what is sure to come: a slow machine is no failure.
+// patience is generous, so that a slow machine does not fail a test.
 const patience = 2 * time.Minute
 
-// comesTrue waits until something is so, and is false when it never is.
+// comesTrue polls a condition and returns false on timeout.
 func comesTrue(so func() bool) bool {
 	for deadline := time.Now().Add(patience); !so(); time.Sleep(5 * time.Millisecond) {
 		if time.Now().After(deadline) {
@@ -86,7 +86,7 @@ const (
 	shownKey  = "shown"
 )
 
-// shown is all that the program wrote in a script, to pipes.
+// shown accumulates the piped output of a script.
 type shown struct{ out, err bytes.Buffer }
 
 func TestScripts(t *testing.T) {
@@ -96,7 +96,6 @@ func TestScripts(t *testing.T) {
 	testscript.Run(t, p)
 }
 
-// scripts is what a script can use.
 func scripts() testscript.Params {
 	return testscript.Params{
 		RequireUniqueNames: true,
@@ -156,7 +155,7 @@ func scripts() testscript.Params {
 	}
 }
 
-// database FILE makes an empty SQLite database of the API.
+// database FILE creates an empty SQLite database.
 func cmdDatabase(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 1 {
 		ts.Fatalf("usage: database FILE")
@@ -168,7 +167,7 @@ func cmdDatabase(ts *testscript.TestScript, neg bool, args []string) {
 
 func portalOf(ts *testscript.TestScript) *fakePortal { return ts.Value(portalKey).(*fakePortal) }
 
-// portal MODE makes the fake portal behave in a way, from now on.
+// portal MODE sets the fake portal's failure mode.
 func cmdPortal(ts *testscript.TestScript, _ bool, args []string) {
 	p := portalOf(ts)
 	p.mu.Lock()
@@ -176,7 +175,7 @@ func cmdPortal(ts *testscript.TestScript, _ bool, args []string) {
 	p.mode = args[0]
 }
 
-// plan VERSION FILE is what the fake operator plans for a version.
+// plan VERSION FILE [SCHEMA] sets the plan for a chart version.
 func cmdPlan(ts *testscript.TestScript, _ bool, args []string) {
 	var fp fakePlan
 	ts.Check(json.Unmarshal([]byte(ts.ReadFile(args[1])), &fp))
@@ -189,7 +188,7 @@ func cmdPlan(ts *testscript.TestScript, _ bool, args []string) {
 	p.plans[args[0]] = fp
 }
 
-// addon FILE is an addon that is there already.
+// addon FILE creates an existing addon.
 func cmdAddon(ts *testscript.TestScript, _ bool, args []string) {
 	one := &fakeAddon{seen: 1}
 	dec := json.NewDecoder(strings.NewReader(ts.ReadFile(args[0])))
@@ -204,7 +203,7 @@ func cmdAddon(ts *testscript.TestScript, _ bool, args []string) {
 	p.addons[one.Name] = one
 }
 
-// serves PATH FILE is what the fake portal answers to a GET of a path, from now on.
+// serves PATH FILE sets the response to GET PATH.
 func cmdServes(ts *testscript.TestScript, _ bool, args []string) {
 	p := portalOf(ts)
 	p.mu.Lock()
@@ -212,16 +211,16 @@ func cmdServes(ts *testscript.TestScript, _ bool, args []string) {
 	p.serves[args[0]] = ts.ReadFile(args[1])
 }
 
-// frames FILE are the statuses that follow an install, one per look, the last one staying.
+// frames FILE sets the statuses that follow an install, one per read. The last one repeats.
 func cmdFrames(ts *testscript.TestScript, _ bool, args []string) {
 	p := portalOf(ts)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.frames = nil // what is there would be written over in part
+	p.frames = nil // Unmarshal would merge into the old elements
 	ts.Check(json.Unmarshal([]byte(ts.ReadFile(args[0])), &p.frames))
 }
 
-// writes FILE compares the requests that were no GET with a file; without one there must be none.
+// writes [FILE] compares all non-GET requests with FILE. Without FILE there must be none.
 func cmdWrites(ts *testscript.TestScript, _ bool, args []string) {
 	got, want := portalOf(ts).writes(), ""
 	if len(args) > 0 {
@@ -236,8 +235,7 @@ func cmdWrites(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// asked N REQUEST wants so many of the request, method and path, since the last time, and forgets them. A * at the end is for
-// whatever follows.
+// asked N 'METHOD PATH' checks the number of matching requests and clears them. A trailing * matches any suffix.
 func cmdAsked(ts *testscript.TestScript, _ bool, args []string) {
 	p := portalOf(ts)
 	p.mu.Lock()
@@ -258,21 +256,21 @@ func cmdAsked(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// comes REQUEST waits until a request that contains the text has come.
+// comes TEXT waits for a request that contains TEXT.
 func cmdComes(ts *testscript.TestScript, _ bool, args []string) {
 	if !comesTrue(func() bool { return len(portalOf(ts).requests(args[0])) > 0 }) {
-		ts.Fatalf("no %q came", args[0])
+		ts.Fatalf("timed out waiting for %q", args[0])
 	}
 }
 
-// appears FILE waits until there is a file.
+// appears FILE waits until FILE exists.
 func cmdAppears(ts *testscript.TestScript, _ bool, args []string) {
 	if !comesTrue(func() bool { _, err := os.Stat(ts.MkAbs(args[0])); return err == nil }) {
 		ts.Fatalf("there is no %s", args[0])
 	}
 }
 
-// traced checks that all requests since the last time were different parts of one trace.
+// traced checks that the requests since the last call are distinct spans of one trace.
 func cmdTraced(ts *testscript.TestScript, _ bool, _ []string) {
 	p := portalOf(ts)
 	p.mu.Lock()
@@ -280,12 +278,12 @@ func cmdTraced(ts *testscript.TestScript, _ bool, _ []string) {
 	seen := map[trace.Context]bool{}
 	for _, here := range p.traces {
 		if here.ID() != p.traces[0].ID() || !here.Valid() || !here.Sampled || seen[here] {
-			ts.Fatalf("%s is no part of its own in the trace of %s", here, p.traces[0])
+			ts.Fatalf("%s is not a distinct span in trace %s", here, p.traces[0])
 		}
 		seen[here] = true
 	}
 	if len(seen) == 0 {
-		ts.Fatalf("nothing was asked")
+		ts.Fatalf("no requests")
 	}
 	p.traces = nil
 }
@@ -299,7 +297,7 @@ func cmdMode(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// environ is the script's environment as far as the program looks at it.
+// environ returns the script's variables that zae reads.
 func environ(ts *testscript.TestScript) []string {
 	var env []string
 	for _, name := range slices.Concat([]string{
@@ -319,9 +317,9 @@ func command(ts *testscript.TestScript, args []string) *exec.Cmd {
 	return cmd
 }
 
-// exits [-in FILE|-] [-out FILE] [-unread stdout|stderr] [-signal INT|TERM|HUP@TEXT] STATUS zae … runs the program without a
-// terminal. The input - is a pipe that nobody writes to, and nobody closes. The signal is sent once a request that contains the
-// text has come, or, for >TEXT, once the program has written the text.
+// exits [-in FILE|-] [-out FILE] [-unread stdout|stderr] [-signal INT|TERM|HUP@TEXT] STATUS zae … runs zae without a
+// terminal. "-in -" is a pipe that stays open and empty. The signal is sent once a request contains TEXT or, for >TEXT,
+// once zae has printed it.
 func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 	var stdin io.Reader
 	all := ts.Value(shownKey).(*shown)
@@ -343,7 +341,7 @@ func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 			ts.Check(err)
 			defer func() { _ = f.Close() }()
 			stdout = f
-		case "-unread": // a pipe that nobody reads any more
+		case "-unread": // a pipe with a closed reader
 			r, w, err := os.Pipe()
 			ts.Check(err)
 			ts.Check(r.Close())
@@ -391,7 +389,7 @@ var signals = map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.S
 func signalOnce(ts *testscript.TestScript, p *os.Process, sig, at string, come func() bool) {
 	if !comesTrue(come) {
 		_ = p.Kill()
-		ts.Fatalf("no %q came", at)
+		ts.Fatalf("timed out waiting for %q", at)
 	}
 	ts.Check(p.Signal(signals[sig]))
 	portalOf(ts).signalled <- struct{}{}

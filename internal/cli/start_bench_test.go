@@ -10,8 +10,7 @@ import (
 	"zaentrum.io/zae/internal/testutil/charttest"
 )
 
-// BenchmarkStart is how long zae takes from its start to its end beside helm, where neither has anything to do: the medians
-// of runs one after the other, so that the machine's speed counts for both.
+// BenchmarkStart compares the median startup times of zae and helm. Runs alternate so that load affects both equally.
 func BenchmarkStart(b *testing.B) {
 	zae, helm := charttest.Programs(b, "../..")
 	for _, args := range [][]string{{"--help"}, {"version"}} {
@@ -28,7 +27,7 @@ func BenchmarkStart(b *testing.B) {
 	}
 }
 
-// BenchmarkComplete is how long a shell waits for the names of 500 addons, and for one that no instance answers.
+// BenchmarkComplete measures completion with 500 addons and with an unresponsive server.
 func BenchmarkComplete(b *testing.B) {
 	zae, _ := charttest.Programs(b, "../..")
 	p := newFakePortal()

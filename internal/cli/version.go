@@ -10,10 +10,10 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 )
 
-// Version is the version of the program where the linker is told one (-X); else the module's is used.
+// Version is set with -ldflags -X. It defaults to the module version.
 var Version string
 
-// Commit is what the program is made of where the linker is told it (-X); else what Go has noted is used.
+// Commit is set with -ldflags -X. It defaults to the VCS revision in the build info.
 var Commit string
 
 type buildInfo struct {
@@ -23,7 +23,6 @@ type buildInfo struct {
 	Platform string `json:"platform"`
 }
 
-// build is what the linker wrote into the program.
 func build() buildInfo {
 	b := buildInfo{Version: "devel", Commit: Commit, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
 	if Version != "" {
@@ -48,8 +47,8 @@ func newVersion(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "version",
-		Short: "show the version of this program",
-		Long:  `Show the version of this program: its commit, the Go it was built with, and its platform.`,
+		Short: "print the zae version",
+		Long:  `Print the version, commit, Go version and platform of this binary.`,
 		Example: `  zae version
   zae version -o json`,
 		Args: cmdutil.ExactArgs(),

@@ -19,7 +19,7 @@ func quick() *cmdutil.App {
 	return cmdutil.NewApp(cmdutil.Process{Stdout: new(bytes.Buffer), Stderr: new(bytes.Buffer), Now: time.Now, Env: func(string) (string, bool) { return "", false }}, cmdutil.Timing{Poll: time.Millisecond, Tick: time.Millisecond, WriteGrace: time.Second})
 }
 
-// unchanging is a client of an instance with one addon that never changes.
+// unchanging returns a client for a server with one addon that never changes.
 func unchanging(t *testing.T) *client.Client {
 	t.Helper()
 	p := newFakePortal()
@@ -45,7 +45,7 @@ func TestAWaitEndsWithItsLimitOrTheInterruption(t *testing.T) {
 	looks := 0
 	tenth := func(*answer) (bool, error) { looks++; return looks == 10, nil }
 	if err := watch.Addon(t.Context(), quick(), unchanging(t), "example", patience, tenth); err != nil {
-		t.Errorf("after %d looks: %v; nobody would see that a state lasts", looks, err)
+		t.Errorf("after %d calls: %v; want a call on every tick", looks, err)
 	}
 	ctx, cancel := context.WithCancelCause(t.Context())
 	interrupted := func(*answer) (bool, error) { cancel(fault.New(fault.Terminated, "terminated")); return false, nil }
@@ -68,12 +68,12 @@ func TestAWriteIsLetFinishForAMoment(t *testing.T) {
 	defer done()
 	cancel(fault.New(fault.Interrupted, "interrupted"))
 	if steady.Err() != nil {
-		t.Error("cut short at once")
+		t.Error("cancelled without a grace period")
 	}
 	select {
 	case <-steady.Done():
 	case <-time.After(patience):
-		t.Fatal("let run for ever")
+		t.Fatal("not cancelled after the grace period")
 	}
 	if fault.CodeOf(context.Cause(steady)) != fault.Interrupted {
 		t.Errorf("got %v", context.Cause(steady))

@@ -26,19 +26,19 @@ func NewAdd(a *cmdutil.App) *cobra.Command {
 	var o addOptions
 	cmd := &cobra.Command{
 		Use:   "add REF",
-		Short: "add an addon from a chart: plan, ask, install; or register one that runs already",
-		Long: `Add an addon from a chart: REF is oci://registry/path/chart or an https:// link to a chart archive.
-The instance plans it first; the plan is shown, and installed once you agree. A plan that is
-refused is never installed. Inputs that are missing are asked for.
+		Short: "install an addon from a chart, or register a running one",
+		Long: `Install an addon from a chart. REF is oci://registry/path/chart or the https:// URL of a chart
+archive. zae prompts for missing inputs, shows the plan and installs it when you confirm. A refused
+plan is never installed.
 
---plan-only ends with the plan: zae addon install finishes it, whoever gives it.
+With --plan-only, or if you decline, the addon is created but not installed. Any admin can apply it
+later with zae addon install, or discard it with zae addon remove.
 
-A plan that is not installed stays: zae addon install takes it up again, zae addon remove drops it.
-An addon that exists already is changed to the chart and the values given here, and put back to
-what it was when they are not installed.
+If the addon already exists, its chart and values are replaced. The change is reverted unless the
+plan is installed.
 
-An http:// address is that of an addon that somebody else runs, a Service inside the cluster. What
-registering it makes is shown, and registered once you agree; again, it reads the manifest again.`,
+If REF is the http:// address of a Service in the cluster, zae registers the addon that is already
+running there. Run the command again to reload its manifest.`,
 		Example: `  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 \
     --set worker.replicas=2 --set-secret database.url
   zae addon add oci://ghcr.io/example/charts/example:1.2.0 --plan-only --yes
@@ -53,9 +53,9 @@ registering it makes is shown, and registered once you agree; again, it reads th
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.version, "version", "", "`VERSION` of the chart; needed for oci:// without a tag")
-	flags.StringVar(&o.digest, "digest", "", "`DIGEST`, sha256:…, that the chart archive must have")
-	flags.StringVar(&o.name, "name", "", "`NAME` of the addon; by default the last part of REF")
+	flags.StringVar(&o.version, "version", "", "chart `VERSION`; required for an oci:// reference without a tag")
+	flags.StringVar(&o.digest, "digest", "", "expected `DIGEST` of the chart archive (sha256:…)")
+	flags.StringVar(&o.name, "name", "", "addon `NAME` (default: the last segment of REF)")
 	o.values.Register(flags, false)
 	o.register(flags, true)
 	o.registerPlanOnly(flags)
@@ -65,7 +65,7 @@ registering it makes is shown, and registered once you agree; again, it reads th
 
 func runAdd(ctx context.Context, a *cmdutil.App, ref string, o *addOptions) error {
 	if only := o.address.firstSet(); only != "" {
-		return fault.New(fault.Usage, "--%s is for the address of an addon, as in http://my-addon, and that is a chart", only)
+		return fault.New(fault.Usage, "--%s applies only to an address such as http://my-addon, not to a chart", only)
 	}
 	src, err := chart.Source(ref, o.version, o.digest)
 	if err != nil {
@@ -89,7 +89,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, ref string, o *addOptions) erro
 		return ch.noteCancelled(err)
 	}
 	if ch.before != nil {
-		a.Err.Printf("addon %s exists (%s): this changes it, and replaces its values\n", name,
+		a.Err.Printf("addon %s already exists (%s); its chart and values will be replaced\n", name,
 			strings.Join(ui.NonEmpty(ch.before.Chart.Version, string(ch.before.Phase)), ", "))
 	}
 	if err := ch.values.CheckPlainSecretsFor(ch.before, src.Ref); err != nil {

@@ -12,7 +12,7 @@ import (
 
 const defaultTimeout = 10 * time.Minute
 
-// changeFlags are the flags of commands that change an addon.
+// changeFlags are shared by the commands that change an addon.
 type changeFlags struct {
 	yes      bool
 	wait     bool
@@ -22,23 +22,22 @@ type changeFlags struct {
 }
 
 func (g *changeFlags) register(flags *pflag.FlagSet, wait bool) {
-	flags.BoolVarP(&g.yes, "yes", "y", false, "do not ask")
+	flags.BoolVarP(&g.yes, "yes", "y", false, "skip the confirmation prompt")
 	if wait {
 		flags.Lookup("yes").Usage += "; a refused plan is never installed"
-		flags.BoolVar(&g.wait, "wait", false, "wait until the addon is Ready and registered, and its Jobs are done")
+		flags.BoolVar(&g.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
 	}
-	flags.DurationVar(&g.timeout, "timeout", defaultTimeout, "`DURATION` that one wait may take, such as 90s")
+	flags.DurationVar(&g.timeout, "timeout", defaultTimeout, "maximum `DURATION` of each wait, such as 90s")
 	g.output.Register(flags)
 }
 
-// registerPlanOnly is for commands that plan a change before they install it.
 func (g *changeFlags) registerPlanOnly(flags *pflag.FlagSet) {
-	flags.BoolVar(&g.planOnly, "plan-only", false, "leave the change planned: zae addon install finishes it")
+	flags.BoolVar(&g.planOnly, "plan-only", false, "plan the change without installing it; apply it later with zae addon install")
 }
 
 func (g *changeFlags) check() error {
 	if g.planOnly && g.wait {
-		return fault.New(fault.Usage, "--plan-only and --wait exclude each other").WithHint("what is only planned never gets Ready")
+		return fault.New(fault.Usage, "--plan-only and --wait are mutually exclusive").WithHint("pass --wait to zae addon install instead")
 	}
 	return cmdutil.CheckTimeout(g.timeout)
 }

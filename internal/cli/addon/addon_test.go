@@ -19,14 +19,14 @@ func TestPutBackRestoresOnlyWhatDiffers(t *testing.T) {
 		now, before apitype.AddonChart
 		want        string
 	}{
-		"suspension":              {apitype.AddonChart{Chart: was, Suspended: true}, apitype.AddonChart{Chart: was}, `{"suspend":false}`},
-		"stays suspended":         {apitype.AddonChart{Chart: was, Values: tree, Suspended: true}, apitype.AddonChart{Chart: was, Values: tree, Suspended: true}, `{"suspend":true}`},
-		"values":                  {apitype.AddonChart{Chart: was, Values: map[string]any{}}, apitype.AddonChart{Chart: was, Values: tree}, `{"values":{"n":9007199254740993},"suspend":false}`},
-		"values that are no more": {apitype.AddonChart{Chart: was, Values: tree}, apitype.AddonChart{Chart: was}, `{"values":{},"suspend":false}`},
-		"a digest":                {apitype.AddonChart{Chart: apitype.Chart{Ref: was.Ref, Version: "1"}}, apitype.AddonChart{Chart: was}, `{"chart":"oci://x/y","version":"1","digest":"sha256:a","suspend":false}`},
-		"no digest":               {apitype.AddonChart{Chart: was}, apitype.AddonChart{Chart: apitype.Chart{Ref: was.Ref, Version: "0"}}, `{"chart":"oci://x/y","version":"0","digest":"","suspend":false}`},
-		"an archive":              {apitype.AddonChart{Chart: apitype.Chart{Ref: "https://b"}}, apitype.AddonChart{Chart: apitype.Chart{Ref: "https://a"}}, `{"chart":"https://a","digest":"","suspend":false}`},
-		"from oci to archive":     {apitype.AddonChart{Chart: was}, apitype.AddonChart{Chart: apitype.Chart{Ref: "https://a"}}, `{"chart":"https://a","version":"","digest":"","suspend":false}`},
+		"suspension":          {apitype.AddonChart{Chart: was, Suspended: true}, apitype.AddonChart{Chart: was}, `{"suspend":false}`},
+		"stays suspended":     {apitype.AddonChart{Chart: was, Values: tree, Suspended: true}, apitype.AddonChart{Chart: was, Values: tree, Suspended: true}, `{"suspend":true}`},
+		"values":              {apitype.AddonChart{Chart: was, Values: map[string]any{}}, apitype.AddonChart{Chart: was, Values: tree}, `{"values":{"n":9007199254740993},"suspend":false}`},
+		"added values":        {apitype.AddonChart{Chart: was, Values: tree}, apitype.AddonChart{Chart: was}, `{"values":{},"suspend":false}`},
+		"a digest":            {apitype.AddonChart{Chart: apitype.Chart{Ref: was.Ref, Version: "1"}}, apitype.AddonChart{Chart: was}, `{"chart":"oci://x/y","version":"1","digest":"sha256:a","suspend":false}`},
+		"no digest":           {apitype.AddonChart{Chart: was}, apitype.AddonChart{Chart: apitype.Chart{Ref: was.Ref, Version: "0"}}, `{"chart":"oci://x/y","version":"0","digest":"","suspend":false}`},
+		"an archive":          {apitype.AddonChart{Chart: apitype.Chart{Ref: "https://b"}}, apitype.AddonChart{Chart: apitype.Chart{Ref: "https://a"}}, `{"chart":"https://a","digest":"","suspend":false}`},
+		"from oci to archive": {apitype.AddonChart{Chart: was}, apitype.AddonChart{Chart: apitype.Chart{Ref: "https://a"}}, `{"chart":"https://a","version":"","digest":"","suspend":false}`},
 	} {
 		got, err := json.Marshal(restorePatch(&tc.now, &tc.before))
 		if err != nil || string(got) != tc.want {

@@ -15,21 +15,20 @@ import (
 	"zaentrum.io/zae/internal/store/capability"
 )
 
-// An addon that somebody else runs is registered from its address, a Service inside the cluster. It has no chart: there is nothing to
-// plan, and what runs there is never touched.
+// An external addon is deployed by other means and registered by its Service address. It has no chart or plan, and zae
+// never touches its workloads.
 
-// addressFlags are what adding an address takes besides.
+// addressFlags are the flags of zae addon add that apply only to an address.
 type addressFlags struct {
 	space   string
 	replace bool
 }
 
 func (f *addressFlags) register(flags *pflag.FlagSet) {
-	flags.StringVar(&f.space, "space", "", "of an address: the `KEY` of the launchpad's section that its tiles go into")
-	flags.BoolVar(&f.replace, "replace-address", false, "of an address: move an addon that is registered at another one")
+	flags.StringVar(&f.space, "space", "", "`KEY` of the launchpad section for the addon's tiles (addresses only)")
+	flags.BoolVar(&f.replace, "replace-address", false, "move an addon that is registered at another address")
 }
 
-// firstSet is the first of the flags that is given; empty for none.
 func (f *addressFlags) firstSet() string {
 	switch {
 	case f.space != "":
@@ -40,24 +39,24 @@ func (f *addressFlags) firstSet() string {
 	return ""
 }
 
-// addressFlagNames are the flags of zae addon add that an address takes.
+// addressFlagNames lists all flags of zae addon add that are valid with an address.
 var addressFlagNames = []string{"yes", "wait", "timeout", "space", "replace-address"}
 
-// isAddress tells the address of an addon from a chart: those come over oci:// and https://.
+// isAddress distinguishes an address from a chart reference, which uses oci:// or https://.
 func isAddress(ref string) bool {
 	return len(ref) >= len("http://") && strings.EqualFold(ref[:len("http://")], "http://")
 }
 
-// registerAddress shows what registering an address makes, asks, and registers it. only is a flag that is for charts, if one is given.
+// registerAddress previews, confirms and performs a registration. only names a chart-only flag that was set, if any.
 func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *addOptions, only string) error {
 	if only != "" {
-		return fault.New(fault.Usage, "--%s is for charts, and http:// is for the address of an addon that runs already", only).
-			WithHint("a chart is oci://registry/path/chart or an https:// link to its archive")
+		return fault.New(fault.Usage, "--%s applies only to charts, and http:// is the address of a running addon", only).
+			WithHint("a chart reference is oci://registry/path/chart or the https:// URL of an archive")
 	}
 	if _, err := capability.ParseAddress(address, ""); err != nil {
 		_, what, _ := strings.Cut(fault.From(err).Message, ": ")
-		return fault.New(fault.Usage, "http:// is for the address of an addon that runs already, and that one %s", what).
-			WithHint("name a Service, as in http://my-addon or http://my-addon:8080; a chart is oci://… or https://…")
+		return fault.New(fault.Usage, "invalid addon address: %s", what).
+			WithHint("use a Service address such as http://my-addon:8080, or a chart reference (oci:// or https://)")
 	}
 	if err := o.check(); err != nil {
 		return err
@@ -79,7 +78,7 @@ func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *add
 	if o.output != cmdutil.FormatTable {
 		to = a.Err
 	}
-	shown := o.output == cmdutil.FormatTable || !o.yes // who reads a document and is not asked has it there
+	shown := o.output == cmdutil.FormatTable || !o.yes // with -o and --yes, the result document is enough
 	if shown {
 		printRegistration(to, &would.Doc)
 	}
@@ -95,13 +94,13 @@ func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *add
 	cancel()
 	if err != nil {
 		if cmdutil.MayHaveApplied(err) {
-			a.Err.Printf("%s may be registered all the same; to see it: %s\n", would.Doc.Name, ui.CommandLine("zae addon status", would.Doc.Name))
+			a.Err.Printf("%s may have been registered; to check: %s\n", would.Doc.Name, ui.CommandLine("zae addon status", would.Doc.Name))
 		}
 		return withFlagHint(err)
 	}
 	would.Doc.DryRun = false
 	if shown && !reflect.DeepEqual(would.Doc, got.Doc) {
-		a.Err.Printf("it changed since it was shown; this is registered:\n")
+		a.Err.Printf("the manifest changed after the preview; registered:\n")
 		printRegistration(to, &got.Doc)
 	}
 	remove := ui.CommandLine("zae addon remove", got.Doc.Name)
@@ -114,19 +113,18 @@ func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *add
 	})
 }
 
-// withFlagHint is a refusal in the words of the command line.
+// withFlagHint rewrites a server hint that names an API field to name the flag.
 func withFlagHint(err error) error {
 	if f := fault.From(err); strings.Contains(f.Hint, "replaceAddress") {
-		return f.WithHint("to move it, give --replace-address")
+		return f.WithHint("pass --replace-address to move it")
 	}
 	return err
 }
 
-// printRegistration lists the rows that registering an addon from its address makes.
 func printRegistration(p *ui.Printer, doc *apitype.AddressAnswer) {
 	p.Printf("%s  %s\n", ui.Style(ui.Strong, "Registration of "+doc.Name), strings.Join(ui.NonEmpty(doc.Version, doc.Address), "   "))
 	if doc.Replaced {
-		p.Printf("  in place of what it is registered with now\n")
+		p.Printf("  replaces the current registration\n")
 	}
 	t := ui.Table{Indent: "  "}
 	t.Row("app", doc.App.Key, doc.App.Title)
@@ -155,16 +153,15 @@ func printExternal(a *cmdutil.App, doc *apitype.Addon) {
 	t.Row("address", doc.Address)
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
 	t.Print(a.Out)
-	a.Err.Printf("to read its manifest again: %s\n", ui.CommandLine("zae addon add", doc.Address))
+	a.Err.Printf("to reload its manifest: %s\n", ui.CommandLine("zae addon add", doc.Address))
 }
 
-// removeExternal removes the rows of an addon that was registered from its address.
 func removeExternal(ctx context.Context, a *cmdutil.App, c *client.Client, at *cmdutil.ExternalAddonError, o *removeOptions) error {
 	name := at.Doc.Name
 	if !o.yes {
-		a.Err.Printf("removing %s deletes its registry rows: app, tiles and slots; what runs at %s is left alone\n", name, at.Doc.Address)
+		a.Err.Printf("removing %s unregisters its app, tiles and slots; the service at %s keeps running\n", name, at.Doc.Address)
 		if err := a.Confirm(ctx, "Remove "+name+"?"); err != nil {
-			a.Err.Printf("%s stays as it is; nothing was removed\n", name)
+			a.Err.Printf("%s was not removed\n", name)
 			return err
 		}
 	}

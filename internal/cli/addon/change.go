@@ -18,37 +18,36 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// change is one change of an addon on its way: written, planned, shown, asked about, installed. What was
-// written and is then not installed is put back, or said to be left.
+// change takes a modification of an addon through write, plan, confirmation and install. A write that is not installed
+// is reverted, or reported as pending.
 type change struct {
 	a      *cmdutil.App
 	c      *client.Client
 	name   string
 	flags  changeFlags
 	values *valueflags.Values
-	// before is the addon as it was before the first write; nil when there was none.
+	// before is the addon before the first write, or nil if it is new.
 	before *apitype.AddonChart
 
-	generation  int64     // the generation our last write made; 0 when that is not known
+	generation  int64     // produced by our last write; 0 if unknown
 	sent        sentWrite // our last write
-	wrote       bool      // something was written, or may have been
+	wrote       bool      // a write succeeded or may have
 	installed   bool      // the install was accepted
-	installSent bool      // the install was sent
-	noop        bool      // nothing was to be changed, and nothing is
+	installSent bool
+	noop        bool // the change turned out to change nothing
 
-	planned  *apitype.AddonChart // as it was planned last; nil before that
-	deployed *apitype.Install    // what ran, where before is a plan; nil where that is not known
+	planned  *apitype.AddonChart // the latest plan; nil until there is one
+	deployed *apitype.Install    // the deployed revision if before was suspended; may be nil
 }
 
-// sentWrite is a write, and what it was laid over.
+// sentWrite is a write and the state it was based on.
 type sentWrite struct {
-	base  *apitype.AddonChart // nil: there was none
+	base  *apitype.AddonChart // nil for a new addon
 	patch apitype.PatchRequest
 }
 
-// latest is the addon as this command knows it: as it was planned last, or as it was before the first write. A write is
-// laid over that and nothing else: what somebody else made of the addon meanwhile, such as while this command asked for
-// something, makes it a conflict.
+// latest returns the last state that this command saw. Writes are conditional on it, so a concurrent change, for
+// example during a prompt, causes a conflict.
 func (ch *change) latest() *apitype.AddonChart {
 	if ch.planned != nil && ch.planned.Generation == ch.generation {
 		return ch.planned
@@ -56,7 +55,6 @@ func (ch *change) latest() *apitype.AddonChart {
 	return ch.before
 }
 
-// patch sends a patch of the addon as this command knows it.
 func (ch *change) patch(ctx context.Context, patch apitype.PatchRequest) error {
 	over := ch.latest()
 	generation := over.Generation
@@ -70,7 +68,7 @@ func (ch *change) patch(ctx context.Context, patch apitype.PatchRequest) error {
 		return ch.c.Patch(ctx, ch.name, patch)
 	})
 	if err != nil && !cmdutil.MayHaveApplied(err) {
-		ch.sent = was // it did not happen
+		ch.sent = was // the write was rejected
 	}
 	return ch.explainConflict(ctx, err, generation)
 }
@@ -95,7 +93,7 @@ func (ch *change) create(ctx context.Context, body apitype.CreateRequest) error 
 	return ch.explainConflict(ctx, err, generation)
 }
 
-// explainConflict says of a write that is a conflict what it is: somebody else's change of the addon.
+// explainConflict rewrites a conflict error if another client changed the addon.
 func (ch *change) explainConflict(ctx context.Context, err error, ours int64) error {
 	if fault.CodeOf(err) != fault.Conflict {
 		return err
@@ -105,13 +103,13 @@ func (ch *change) explainConflict(ctx context.Context, err error, ours int64) er
 		return err
 	}
 	if ours == 0 {
-		return fault.New(fault.Conflict, "addon %s was added by somebody else meanwhile, and is left as it is", ch.name).
+		return fault.New(fault.Conflict, "addon %s was just created by another client; leaving it unchanged", ch.name).
 			WithHint("see: zae addon status %s", ch.name)
 	}
 	return watch.ConflictError(ch.name, now.Doc.Generation, ours)
 }
 
-// write sends one write and keeps the generation it made.
+// write sends a request and records the resulting generation.
 func (ch *change) write(ctx context.Context, send func(context.Context) (*client.Answer[apitype.WriteAnswer], error)) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
@@ -132,7 +130,7 @@ func (ch *change) write(ctx context.Context, send func(context.Context) (*client
 	return nil
 }
 
-// run takes the change from its first write, which ended with err, to the end, and puts back what was not installed.
+// run completes a change whose first write returned err.
 func (ch *change) run(ctx context.Context, err error) error {
 	if err == nil {
 		err = ch.reviewPlan(ctx)
@@ -140,7 +138,7 @@ func (ch *change) run(ctx context.Context, err error) error {
 	return ch.finish(ctx, err)
 }
 
-// finish is what follows a change that was decided on, or that err ended.
+// finish reports the outcome, and reverts the change if err is not nil.
 func (ch *change) finish(ctx context.Context, err error) error {
 	switch {
 	case err == nil && ch.noop:
@@ -157,11 +155,11 @@ func (ch *change) finish(ctx context.Context, err error) error {
 	}
 }
 
-// maxReplans bounds how often a plan may be made anew that shows the same, before it is one that nobody agreed to.
+// maxReplans limits how often an identical new plan is installed without another confirmation.
 const maxReplans = 5
 
-// reviewPlan shows the plan and installs it, or says why not. A plan that is made anew meanwhile, because the content
-// behind a version or the cluster changed, is shown and asked about again; one that shows what was agreed to is not.
+// reviewPlan shows the plan and installs it. If the operator replans meanwhile, because the tag moved or the cluster
+// changed, a plan that differs must be confirmed again.
 func (ch *change) reviewPlan(ctx context.Context) error {
 	moved, told, agreedTo, alike := false, false, "", 0
 	for {
@@ -186,13 +184,13 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			moved, alike = false, alike+1
 		} else {
 			if moved && !told {
-				ch.a.Err.Printf("the plan changed since it was shown; this is the plan now:\n")
+				ch.a.Err.Printf("the plan has changed; the new plan is:\n")
 			}
 			told = moved
 			ch.printPlan(v)
 		}
-		if err := ch.a.Out.Err(); err != nil { // what nobody could read is not installed
-			return fault.New(fault.Internal, "the plan could not be shown, and was not installed").Because(err)
+		if err := ch.a.Out.Err(); err != nil { // never install a plan that the user could not see
+			return fault.New(fault.Internal, "cannot print the plan; nothing was installed").Because(err)
 		}
 		if err := ch.values.CheckPaths(v.Schema, "nothing was installed"); err != nil {
 			return ch.blockedIfCreated(err)
@@ -224,7 +222,8 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 	}
 }
 
-// blockedIfCreated is wrong usage that came out after a new addon was created: it is no fault of a line that changed nothing.
+// blockedIfCreated changes a usage error to PlanBlocked if a new addon now exists, since exit code 2 implies that
+// nothing changed.
 func (ch *change) blockedIfCreated(err error) error {
 	if ch.before != nil {
 		return err
@@ -238,8 +237,7 @@ func (ch *change) blockedIfCreated(err error) error {
 	return &blocked
 }
 
-// resendRetyped writes what --set gives as the planned chart has its inputs: of a chart that nobody here has seen before, the first
-// plan is what tells their types.
+// resendRetyped sends --set values again with the right types, which for a new chart are unknown until the first plan.
 func (ch *change) resendRetyped(ctx context.Context, doc *apitype.AddonChart, changed [][]string) error {
 	tree, err := valueflags.Normalize(doc.Values)
 	if err != nil {
@@ -252,20 +250,20 @@ func (ch *change) resendRetyped(ctx context.Context, doc *apitype.AddonChart, ch
 		}
 		dotted = append(dotted, values.JoinPath(path))
 	}
-	ch.a.Err.Printf("note: the chart has %s as text, as typed; it is planned again\n", fault.Some(dotted))
+	ch.a.Err.Printf("note: the chart expects a string for %s; planning again\n", fault.Some(dotted))
 	return ch.patch(ctx, apitype.PatchRequest{Values: &tree})
 }
 
-// planChangedError is a plan that changed under a command that asks nobody: it was agreed to before it was there.
+// planChangedError reports that the plan changed under --yes, which covers only the plan that was printed.
 func (ch *change) planChangedError() error {
-	f := fault.New(fault.Conflict, "the plan of addon %s changed since it was shown, and was not installed", ch.name)
+	f := fault.New(fault.Conflict, "the plan for addon %s changed after it was shown and was not installed", ch.name)
 	if ch.wrote && ch.before != nil {
-		return f.WithHint("read the plan there is now, and give the command again")
+		return f.WithHint("review the new plan and run the command again")
 	}
-	return f.WithHint("read the plan there is now, then: zae addon install %s", ch.name)
+	return f.WithHint("review the new plan, then run: zae addon install %s", ch.name)
 }
 
-// printPlan prints the plan: it is the answer, unless a document is.
+// printPlan prints to stdout. With -o it prints to stderr, and only in an interactive session.
 func (ch *change) printPlan(v *planview.View) {
 	if v.Empty() {
 		return
@@ -282,16 +280,16 @@ func (ch *change) printPlan(v *planview.View) {
 	}
 	v.Print(to)
 	if v.ChangesNothing() && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) {
-		ch.a.Err.Printf("note: no object of %s changes\n", ch.name)
+		ch.a.Err.Printf("note: no objects of %s will change\n", ch.name)
 	}
 	for _, note := range ch.values.Notes(v.Schema) {
 		ch.a.Err.Printf("note: %s\n", note)
 	}
 }
 
-// promptMissing asks for the inputs that are missing and has the plan made again.
+// promptMissing prompts for missing inputs and sends them, which triggers a new plan.
 func (ch *change) promptMissing(ctx context.Context, v *planview.View) error {
-	ch.a.Err.Printf("the chart asks for more; %s\n", ch.a.Prompter().KeyHelp())
+	ch.a.Err.Printf("Required values are missing (%s)\n", ch.a.Prompter().KeyHelp())
 	tree, err := valueflags.Normalize(v.Doc.Values)
 	if err != nil {
 		return err
@@ -301,7 +299,7 @@ func (ch *change) promptMissing(ctx context.Context, v *planview.View) error {
 	for _, in := range v.MissingInputs() {
 		q := prompt.NewQuestion(in)
 		if ref := v.Kept[in.Path]; ref != "" {
-			ch.a.Err.Printf("note: an earlier addon of this name left %s: to use it, end here and give it with %s\n",
+			ch.a.Err.Printf("note: %s was kept from a previous install; to reuse it, cancel and pass %s\n",
 				in.Path, ui.CommandLine("--secret-ref", ref))
 		}
 		if in.Secret {
@@ -327,8 +325,8 @@ func (ch *change) promptMissing(ctx context.Context, v *planview.View) error {
 	return ch.patch(ctx, patch)
 }
 
-// install asks, unless that was agreed to, and installs the plan that the tag names. It is true when there is another plan
-// of the same generation, and nothing was installed.
+// install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it
+// installs nothing and returns true.
 func (ch *change) install(ctx context.Context, tag string, agreed bool) (moved bool, _ error) {
 	if !ch.flags.yes && !agreed {
 		if err := ch.a.Confirm(ctx, "Install this plan?"); err != nil {
@@ -360,8 +358,8 @@ func (ch *change) install(ctx context.Context, tag string, agreed bool) (moved b
 	return false, nil
 }
 
-// planChanged tells whether there is another plan than the one that the tag names. Where the instance names none, it is
-// the generation alone that tells, and another one is somebody else's.
+// planChanged reports whether the plan's ETag differs from tag. A different generation is a conflict, which is the only
+// check possible on servers without ETags.
 func (ch *change) planChanged(ctx context.Context, tag string) (bool, error) {
 	now, err := ch.c.Get(ctx, ch.name)
 	if err != nil {
@@ -373,15 +371,15 @@ func (ch *change) planChanged(ctx context.Context, tag string) (bool, error) {
 	return tag != "" && now.ETag != "" && now.ETag != tag, nil
 }
 
-// withContinueHint adds to an interruption what it does not end.
+// withContinueHint adds a hint to an interrupt that the operator keeps working.
 func (ch *change) withContinueHint(ctx context.Context, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
 	}
-	return fault.From(err).WithHint("the operator goes on; look again: zae addon status %s", ch.name)
+	return fault.From(err).WithHint("the install continues in the background; to check: zae addon status %s", ch.name)
 }
 
-// afterInstall is what follows an accepted install.
+// afterInstall waits if --wait is set, and prints the result.
 func (ch *change) afterInstall(ctx context.Context) error {
 	how, undo := ui.EndUnchanged, ""
 	if !ch.noop {
@@ -390,7 +388,7 @@ func (ch *change) afterInstall(ctx context.Context) error {
 	defer func() { ch.emitEnd(how, undo) }()
 	if ch.flags.wait {
 		err := ch.waitReady(ctx)
-		if !ch.noop && ch.flags.output == cmdutil.FormatTable { // it was installed, whatever became of it
+		if !ch.noop && ch.flags.output == cmdutil.FormatTable { // the plan was installed even if the wait failed
 			ch.printUndo()
 		}
 		if err != nil {
@@ -412,14 +410,13 @@ func (ch *change) afterInstall(ctx context.Context) error {
 		ch.printStatusHint()
 	default:
 		ch.a.Out.Printf("%s is being installed\n", ch.name)
-		ch.a.Err.Printf("to see how far it is: zae addon status %s\n", ch.name)
+		ch.a.Err.Printf("to check progress: zae addon status %s\n", ch.name)
 		ch.printUndo()
 	}
 	return context.Cause(ctx)
 }
 
-// isNoopPlan tells whether the plan of an addon that runs leads to what runs: what is asked for is what was asked for before, and
-// no object changes. One that is to be left planned is planned whatever it is.
+// isNoopPlan reports whether neither the spec nor any object of a deployed addon changes. It is false with --plan-only.
 func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
 	was := ch.before
 	if was == nil || was.Suspended || was.LastAppliedChart == nil || ch.flags.planOnly || doc.Plan == nil {
@@ -429,7 +426,7 @@ func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
 		sameTree(doc.Values, was.Values) && maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(was.SecretRefs))
 }
 
-// isNoopPatch tells whether a patch that names no chart leaves an addon that is not suspended as it is.
+// isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.
 func (ch *change) isNoopPatch(patch apitype.PatchRequest) bool {
 	if ch.before.Suspended || ch.flags.planOnly || patch.Chart != nil || patch.Version != nil || patch.Digest != nil || len(patch.SecretValues) > 0 {
 		return false
@@ -438,7 +435,6 @@ func (ch *change) isNoopPatch(patch apitype.PatchRequest) bool {
 	return after.valuesMatch(ch.before) && after.secretsMatch(ch.before)
 }
 
-// finishNoop is the end of a change that changes nothing.
 func (ch *change) finishNoop(ctx context.Context) error {
 	if ch.generation == 0 {
 		ch.generation = ch.before.Generation
@@ -447,11 +443,11 @@ func (ch *change) finishNoop(ctx context.Context) error {
 	if ch.flags.output != "" {
 		to = ch.a.Err
 	}
-	to.Printf("nothing changes: %s is as it was asked for before, %s\n", ch.name, beforeText(ch.before))
+	to.Printf("%s is up to date (%s)\n", ch.name, beforeText(ch.before))
 	return ch.afterInstall(ctx)
 }
 
-// leavePlanned is the end of a change that is only planned: what it made stays, and is not installed.
+// leavePlanned finishes a --plan-only change.
 func (ch *change) leavePlanned(ctx context.Context) error {
 	defer ch.emitEnd(ui.EndPlanned, ch.undo())
 	if ch.flags.output != "" {
@@ -467,7 +463,7 @@ func (ch *change) leavePlanned(ctx context.Context) error {
 	return nil
 }
 
-// getIfExists reads an addon; nil when there is none of that name.
+// getIfExists returns nil if the addon is not found.
 func getIfExists(ctx context.Context, c *client.Client, name string) (*apitype.AddonChart, error) {
 	got, err := c.Get(ctx, name)
 	if fault.CodeOf(err) == fault.NotFound {
@@ -479,8 +475,7 @@ func getIfExists(ctx context.Context, c *client.Client, name string) (*apitype.A
 	return &got.Doc, nil
 }
 
-// newChange checks everything that can be wrong with a command line that changes an addon, then the bearer. It sends
-// nothing to the instance, and asks for no secret.
+// newChange validates the flags and credentials. It sends nothing to the server and does not prompt.
 func newChange(ctx context.Context, a *cmdutil.App, name string, flags *changeFlags, typed *valueflags.Flags) (*change, error) {
 	if err := flags.check(); err != nil {
 		return nil, err
@@ -508,7 +503,7 @@ func newChange(ctx context.Context, a *cmdutil.App, name string, flags *changeFl
 	return ch, nil
 }
 
-// newChangeToExisting prepares a change of an addon that is there, and reads how it is before it.
+// newChangeToExisting is like newChange, and also reads the addon's current state.
 func newChangeToExisting(ctx context.Context, a *cmdutil.App, name string, flags *changeFlags, typed *valueflags.Flags) (*change, error) {
 	ch, err := newChange(ctx, a, name, flags, typed)
 	if err != nil {

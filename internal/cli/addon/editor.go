@@ -23,7 +23,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// editorCommand is the command that edits a file: VISUAL, else EDITOR, else vi where there is one.
+// editorCommand returns VISUAL, EDITOR or vi, whichever is available first.
 func editorCommand(a *cmdutil.App) (string, error) {
 	for _, name := range []string{"VISUAL", "EDITOR"} {
 		if text := strings.TrimSpace(a.Env(name)); text != "" {
@@ -33,23 +33,22 @@ func editorCommand(a *cmdutil.App) (string, error) {
 	if _, err := exec.LookPath("vi"); err == nil {
 		return "vi", nil
 	}
-	return "", fault.New(fault.Usage, "there is no editor; %s", valueflags.NothingSent).
-		WithHint("set EDITOR, such as EDITOR=nano, or give --set, --unset or --values")
+	return "", fault.New(fault.Usage, "no editor found; %s", valueflags.NothingSent).
+		WithHint("set EDITOR (for example EDITOR=nano), or pass --set, --unset or --values")
 }
 
-// edit is plain values on their way through an editor. Whatever becomes of them, the file stays until they are
-// installed, so that nothing that somebody wrote is lost.
+// edit is an editing session for plain values. The file is kept until they are installed, so no work is lost.
 type edit struct {
 	ch        *change
-	editor    string // the editor's command
+	editor    string
 	file      string
-	before    map[string]any // the plain values as they were
-	original  string         // the file's text before anybody edited it
-	temporary bool           // the file, and its directory, are ours to take away
+	before    map[string]any // the values before the edit
+	original  string         // the file content before the edit
+	temporary bool           // we created the file and its directory
 	schema    *inputs.Schema
 }
 
-// newEdit writes the file to be edited, or takes the one that was kept.
+// newEdit creates the file to edit, or reuses the one from --resume.
 func newEdit(ch *change, how, resume string) (*edit, error) {
 	if err := valuesfile.CheckNoSecrets(ch.before); err != nil {
 		return nil, err
@@ -61,26 +60,26 @@ func newEdit(ch *change, how, resume string) (*edit, error) {
 	e := &edit{ch: ch, editor: how, file: resume, before: before, schema: valueflags.PlannedSchema(ch.before)}
 	if resume != "" {
 		if _, err := os.Stat(resume); err != nil {
-			return nil, fault.New(fault.Usage, "--resume %s: there is no such file", ui.Printable(resume)).Because(err)
+			return nil, fault.New(fault.Usage, "--resume %s: no such file", ui.Printable(resume)).Because(err)
 		}
 		return e, nil
 	}
-	text, err := valuesfile.ForAddon(ch.before, before, " Save to have the change planned; an empty file changes nothing.")
+	text, err := valuesfile.ForAddon(ch.before, before, " Save to plan the change; an empty file cancels the edit.")
 	if err != nil {
 		return nil, err
 	}
-	dir, err := os.MkdirTemp(ch.a.Env("TMPDIR"), "zae-values-") // for the person alone
+	dir, err := os.MkdirTemp(ch.a.Env("TMPDIR"), "zae-values-") // mode 0700
 	if err != nil {
-		return nil, fault.New(fault.Usage, "there is no room for a file to edit").Because(err).WithHint("set TMPDIR to a directory that can be written to")
+		return nil, fault.New(fault.Usage, "cannot create a temporary file").Because(err).WithHint("set TMPDIR to a writable directory")
 	}
 	e.file, e.temporary, e.original = filepath.Join(dir, ch.name+".yaml"), true, text
 	if err := os.WriteFile(e.file, []byte(text), 0o600); err != nil {
-		return nil, errors.Join(fault.New(fault.Usage, "there is no room for a file to edit").Because(err), os.RemoveAll(dir))
+		return nil, errors.Join(fault.New(fault.Usage, "cannot create a temporary file").Because(err), os.RemoveAll(dir))
 	}
 	return e, nil
 }
 
-// loop edits, judges and plans, again and again until the person is content or gives up.
+// loop edits, validates and plans until the values are accepted or the user cancels.
 func (e *edit) loop(ctx context.Context) error {
 	a := e.ch.a
 	for {
@@ -93,11 +92,11 @@ func (e *edit) loop(ctx context.Context) error {
 		}
 		switch {
 		case len(wrong) > 0:
-			err = &ui.DetailedError{Fault: fault.New(fault.Invalid, "the values are not as they have to be (%d)", len(wrong)), Details: wrong}
+			err = &ui.DetailedError{Fault: fault.New(fault.Invalid, "invalid values (%d)", len(wrong)), Details: wrong}
 		case tree == nil:
-			return fault.New(fault.Declined, "the file is empty: given up")
+			return fault.New(fault.Declined, "edit cancelled: the file is empty")
 		case reflect.DeepEqual(tree, e.before) && !e.ch.wrote:
-			a.Err.Printf("nothing is changed; nothing was sent\n")
+			a.Err.Printf("no changes; nothing was sent\n")
 			return nil
 		default:
 			e.ch.values.FromFiles = tree
@@ -111,7 +110,7 @@ func (e *edit) loop(ctx context.Context) error {
 		a.PrintError(fault.From(err), err, nil)
 		if again := a.Confirm(ctx, "Edit again?"); again != nil {
 			if fault.CodeOf(again) == fault.Declined {
-				again = fault.New(fault.CodeOf(err), "the values were not taken")
+				again = fault.New(fault.CodeOf(err), "the values were not applied")
 			}
 			return again
 		}
@@ -121,16 +120,15 @@ func (e *edit) loop(ctx context.Context) error {
 	}
 }
 
-// keep says where the file is. One that nobody wrote anything into is taken away.
+// keep prints how to resume the edit. An empty or unmodified file is deleted instead.
 func (e *edit) keep() {
 	if text, err := os.ReadFile(e.file); e.temporary && err == nil && (strings.TrimSpace(string(text)) == "" || string(text) == e.original) {
-		_ = e.cleanup() // what stays of it is empty
+		_ = e.cleanup() // best effort
 		return
 	}
-	e.ch.a.Err.Printf("the edit is kept in %s; to go on with it: %s\n", e.file, ui.CommandLine("zae addon values", e.ch.name, "--resume", e.file))
+	e.ch.a.Err.Printf("your edit is saved in %s; to resume: %s\n", e.file, ui.CommandLine("zae addon values", e.ch.name, "--resume", e.file))
 }
 
-// cleanup takes the file away.
 func (e *edit) cleanup() error {
 	if !e.temporary {
 		return nil
@@ -138,7 +136,7 @@ func (e *edit) cleanup() error {
 	return os.RemoveAll(filepath.Dir(e.file))
 }
 
-// run has the file edited. What interrupts at the keyboard is the editor's while it runs.
+// run starts the editor, which handles Ctrl-C itself while it runs.
 func (e *edit) run(ctx context.Context) error {
 	a := e.ch.a
 	cmd := exec.CommandContext(ctx, "sh", "-c", e.editor+` "$@"`, "sh", e.file)
@@ -154,15 +152,15 @@ func (e *edit) run(ctx context.Context) error {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case err != nil:
-		return fault.New(fault.Declined, "the editor ended with an error").Because(err).WithHint("EDITOR or VISUAL names another one")
+		return fault.New(fault.Declined, "the editor exited with an error").Because(err).WithHint("set EDITOR or VISUAL to use another editor")
 	}
 	return nil
 }
 
-// errorMark starts the lines at the top of the file that say what is wrong with it.
+// errorMark prefixes the error comments at the top of the file.
 const errorMark = "#! "
 
-// read reads the file, and says what is wrong with it. Without a tree and anything wrong, it is empty.
+// read parses and validates the file. All results are nil if it is empty.
 func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 	text, err := cmdutil.ReadFile(ctx, e.file)
 	if err != nil {
@@ -177,17 +175,17 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 	}
 	var wrong []ui.Detail
 	if line := valueflags.RoundedLine(text); line > 0 && valueflags.RoundedLine([]byte(e.original)) == 0 {
-		wrong = append(wrong, ui.Detail{Message: fmt.Sprintf("line %d: an integer is too large to be held exactly", line), Fix: "if it is text for the chart, write it in quotes"})
+		wrong = append(wrong, ui.Detail{Message: fmt.Sprintf("line %d: integer is too large to represent exactly", line), Fix: "quote it if the chart expects a string"})
 	}
 	if _, there := tree[v1alpha1.PlatformKey]; there {
-		wrong = append(wrong, ui.Detail{Message: v1alpha1.PlatformKey + ": the key is the platform's own and cannot be set"})
+		wrong = append(wrong, ui.Detail{Message: v1alpha1.PlatformKey + ": this key is reserved for the platform"})
 	}
 	for _, path := range e.schema.PlainSecrets(tree) {
-		fix := "leave it out"
+		fix := "remove it"
 		if valuesfile.RemoveSecret(values.CloneTree(tree), path) == path {
-			fix += ", and give " + ui.CommandLine("zae addon values", e.ch.name, "--set-secret", path)
+			fix += " and run " + ui.CommandLine("zae addon values", e.ch.name, "--set-secret", path)
 		}
-		wrong = append(wrong, ui.Detail{Message: path + ": is a secret input, and does not belong into a file", Fix: fix})
+		wrong = append(wrong, ui.Detail{Message: path + ": is a secret and must not be stored in this file", Fix: fix})
 	}
 	for _, in := range e.schema.Inputs() {
 		if in.Secret || in.Generate != "" || in.Unaddressable || in.Type == inputs.TypeJSON {
@@ -207,13 +205,13 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 			continue
 		}
 		if near := valueflags.NearPath(dotted, valueflags.InputPaths(e.schema, false)); near != "" {
-			wrong = append(wrong, ui.Detail{Message: dotted + ": the chart has no such input", Fix: "did you mean " + near + "?"})
+			wrong = append(wrong, ui.Detail{Message: dotted + ": not in the chart's schema", Fix: "did you mean " + near + "?"})
 		}
 	}
 	return tree, wrong, nil
 }
 
-// annotate writes what is wrong on top of the file.
+// annotate writes the errors as comments at the top of the file.
 func (e *edit) annotate(ctx context.Context, why error) error {
 	text, err := cmdutil.ReadFile(ctx, e.file)
 	if err != nil {
@@ -229,12 +227,11 @@ func (e *edit) annotate(ctx context.Context, why error) error {
 		}
 	}
 	if err := os.WriteFile(e.file, []byte(out.String()), 0o600); err != nil {
-		return fault.New(fault.Usage, "the values file %s cannot be written", ui.Printable(e.file)).Because(err)
+		return fault.New(fault.Usage, "cannot write values file %s", ui.Printable(e.file)).Because(err)
 	}
 	return nil
 }
 
-// errorLines is an error line by line.
 func errorLines(err error) []string {
 	lines := []string{fault.From(err).Message}
 	var d *ui.DetailedError
@@ -247,7 +244,6 @@ func errorLines(err error) []string {
 	return lines
 }
 
-// editValues has the plain values edited, and takes what comes of it to the end.
 func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptions) error {
 	how, err := editorCommand(a)
 	if err != nil {
@@ -266,8 +262,8 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 	if err == nil && !ch.wrote {
 		return e.cleanup()
 	}
-	if !ch.wrote { // which the file's being kept goes with
-		a.Err.Printf("nothing was sent, and nothing of %s is changed\n", name)
+	if !ch.wrote {
+		a.Err.Printf("nothing was sent; %s is unchanged\n", name)
 		e.keep()
 		return err
 	}
@@ -279,7 +275,6 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 	return err
 }
 
-// send writes what was saved, to be planned.
 func (e *edit) send(ctx context.Context, tree map[string]any) error {
 	suspend := true
 	return e.ch.patch(ctx, apitype.PatchRequest{Values: &tree, Suspend: &suspend})

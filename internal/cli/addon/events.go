@@ -21,19 +21,19 @@ func NewEvents(a *cmdutil.App) *cobra.Command {
 	var o viewOptions
 	cmd := &cobra.Command{
 		Use:   "events NAME",
-		Short: "show what happened to an addon, and with --watch what happens",
-		Long: `Show what the operator said of an addon in Kubernetes events, the oldest first. A cluster keeps them
-for an hour, unless it is told otherwise.
+		Short: "show an addon's events",
+		Long: `Show the Kubernetes events that the operator recorded for an addon, oldest first. By default, a
+cluster keeps events for one hour.
 
---watch goes on with each change of the addon, of its components and Jobs, until it is removed or you
-end it with Ctrl-C; with -o json each event and each change is a document on a line of its own.`,
+With --watch, also stream changes to the addon, its components and its Jobs until the addon is
+removed or you press Ctrl-C. With -o json, each one is a single line.`,
 		Example: `  zae addon events example
   zae addon events example --watch`,
 		Args: cmdutil.ExactArgs("NAME"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runEvents(ctx, a, args[0], &o) }),
 	}
 	flags := cmd.Flags()
-	flags.BoolVarP(&o.watch, "watch", "w", false, "go on with what happens")
+	flags.BoolVarP(&o.watch, "watch", "w", false, "stream new events and state changes")
 	o.output.Register(flags)
 	return cmd
 }
@@ -53,7 +53,7 @@ func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 	got, err := c.EventLog(ctx, name)
 	switch {
 	case err != nil && o.watch && fault.CodeOf(err) == fault.Unavailable:
-		a.Err.Printf("note: %s\n", fault.From(err).Message) // what happens is told all the same
+		a.Err.Printf("note: %s\n", fault.From(err).Message) // state changes can still be streamed
 		got = &client.Answer[apitype.EventLog]{}
 	case err != nil:
 		return err
@@ -62,9 +62,9 @@ func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 	if !o.watch {
 		said.formatTime = func(t time.Time) string { return a.Since(&metav1.Time{Time: t}) }
 		return a.Print(o.output, got.Raw, []string{name}, func() {
-			_ = said.print(got.Doc.Events) // what cannot be written is told at the end of the run
+			_ = said.print(got.Doc.Events) // write errors are reported on exit
 			if len(got.Doc.Events) == 0 {
-				a.Err.Printf("there are no events of %s: none happened, or the cluster keeps them no longer\n", name)
+				a.Err.Printf("no events found for %s; older events may have expired\n", name)
 			}
 		})
 	}
@@ -74,16 +74,15 @@ func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 	return watchEvents(ctx, a, c, name, said)
 }
 
-// eventPrinter tells events, each as often as it happens and is seen: lines on a terminal or elsewhere, or documents.
+// eventPrinter prints each occurrence of an event once.
 type eventPrinter struct {
-	a    *cmdutil.App
-	out  cmdutil.Format
-	seen map[string]bool
-	// formatTime is how a line tells a time.
+	a          *cmdutil.App
+	out        cmdutil.Format
+	seen       map[string]bool
 	formatTime func(time.Time) string
 }
 
-// timestamp is a time in a line that stands while time goes on: of the day here on a terminal, RFC 3339 elsewhere.
+// timestamp formats an absolute time: local on a terminal, otherwise RFC 3339.
 func timestamp(a *cmdutil.App, t time.Time) string {
 	if a.Out.TTY {
 		return t.Local().Format(time.DateTime)
@@ -121,7 +120,6 @@ func (l *eventPrinter) print(events []apitype.LoggedEvent) error {
 	return l.a.Out.Err()
 }
 
-// state tells what an addon, or a part of it, is now.
 func (l *eventPrinter) state(who, what string) error {
 	if l.out != cmdutil.FormatTable {
 		return l.a.Stream(l.out, &apitype.LoggedEvent{At: metav1.NewTime(l.a.Process.Now().UTC()), Type: "State", Reason: who, Note: what, Count: 1})
@@ -130,10 +128,8 @@ func (l *eventPrinter) state(who, what string) error {
 	return l.a.Out.Err()
 }
 
-// reasonWidth is the room of a reason beside the others.
 const reasonWidth = 14
 
-// printEvent is one line of what happened: when, why and what.
 func printEvent(p *ui.Printer, when string, reason ui.Styled, note string) {
 	text := p.Sanitize(reason.Text)
 	pad := strings.Repeat(" ", max(reasonWidth-ui.Width(text), 0)+ui.ColumnGap)
@@ -146,7 +142,7 @@ func printEvent(p *ui.Printer, when string, reason ui.Styled, note string) {
 	p.Wrapped(strings.Repeat(" ", ui.Indent), note)
 }
 
-// watchEvents tells each change of an addon, and the events that come with it, until it is gone or ctx ends.
+// watchEvents prints state changes and new events until the addon is deleted or ctx is done.
 func watchEvents(ctx context.Context, a *cmdutil.App, c *client.Client, name string, said *eventPrinter) error {
 	states := &watch.Progress{Name: name}
 	shown := map[string]string{}

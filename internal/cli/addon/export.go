@@ -24,13 +24,12 @@ func NewExport(a *cmdutil.App) *cobra.Command {
 	f := exportFormat("yaml")
 	cmd := &cobra.Command{
 		Use:   "export NAME",
-		Short: "write an addon's resource, and a Secret to fill in, for a deployment repository",
-		Long: `Write the ZaentrumAddon of an addon and a skeleton of the Secret that its secret inputs are read from,
-as kubectl apply takes them. The Secret has the names of its keys and no values: fill them in, and
-commit it the way the repository commits any Secret. It has a name of its own, so that applying it
-changes no Secret that the addon reads now.
+		Short: "export an addon as manifests for a GitOps repository",
+		Long: `Print an addon's ZaentrumAddon resource and a Secret template for its secret inputs, for use with
+kubectl apply. The Secret has keys but no values: fill them in and commit it like your other
+Secrets. It has a new name, so applying it does not overwrite a Secret that is in use.
 
-Generated values are not in it: where the addon is not installed, they are generated anew.`,
+Generated values are not exported. A fresh install generates new ones.`,
 		Example: `  zae addon export example > example.yaml
   zae addon export example -o json`,
 		Args: cmdutil.ExactArgs("NAME"),
@@ -87,16 +86,16 @@ func runExport(ctx context.Context, a *cmdutil.App, name string, f exportFormat)
 	return nil
 }
 
-// export is an addon on its way into a deployment repository.
+// export holds the manifests of an exported addon and what was left out of them.
 type export struct {
 	name       string
 	resource   map[string]any
-	secret     map[string]any // nil where there is no secret input
+	secret     map[string]any // nil without secret inputs
 	keys       []string
-	moved      []string // secret inputs that were among the plain values
-	omitted    []string // plain values that are left out, for a secret in them that can be no secret input
-	configMaps []string // ConfigMaps that values are read from
-	documents  []string // Secrets that whole documents are read from
+	moved      []string // secret inputs moved out of the plain values
+	omitted    []string // plain values dropped because they contain a secret that has no path
+	configMaps []string // referenced ConfigMaps
+	documents  []string // Secrets referenced as whole values documents
 	generated  []string
 	schema     *inputs.Schema
 }
@@ -107,8 +106,8 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 	if err != nil {
 		return nil, err
 	}
-	schema := valueflags.SchemaOf(doc) // also of a plan that is not current
-	// Secrets do not belong into a repository.
+	schema := valueflags.SchemaOf(doc) // an outdated plan is good enough
+	// Keep secrets out of the repository.
 	for found := schema.PlainSecrets(tree); len(found) > 0; found = schema.PlainSecrets(tree) {
 		if gone := valuesfile.RemoveSecret(tree, found[0]); gone == found[0] {
 			x.moved = append(x.moved, gone)
@@ -208,8 +207,7 @@ func unique(list []string) []string {
 	return slices.Compact(list)
 }
 
-// unusedSecretName is a name for the Secret that no source of the addon has: what is there must not be overwritten with what is
-// not filled in.
+// unusedSecretName returns a name that no values source uses, so that the empty template overwrites nothing.
 func unusedSecretName(r *apitype.Resource) string {
 	first := strings.TrimSuffix(v1alpha1.ValuesSecretPrefix(r.Metadata.Name), "-")
 	for n, name := 2, first; ; n, name = n+1, fmt.Sprintf("%s-%d", first, n) {
@@ -219,7 +217,7 @@ func unusedSecretName(r *apitype.Resource) string {
 	}
 }
 
-// encode is the Secret first, so that it is there when the operator looks for it.
+// encode puts the Secret first, so that it exists by the time the operator reads it.
 func (x *export) encode(f exportFormat) (string, error) {
 	items := []any{}
 	if x.secret != nil {
@@ -239,7 +237,7 @@ func (x *export) encode(f exportFormat) (string, error) {
 			out.WriteString("---\n")
 		}
 		if x.secret != nil && i == 0 {
-			out.WriteString("# Fill in every key, and commit this the way the repository commits any Secret, never as plain text.\n")
+			out.WriteString("# Fill in every key. Commit this like your other Secrets, never as plain text.\n")
 			for _, key := range x.keys {
 				about := ""
 				if in, known := x.schema.Input(key); known {
@@ -257,25 +255,24 @@ func (x *export) encode(f exportFormat) (string, error) {
 	return out.String(), nil
 }
 
-// printNotes says what has to be done besides.
 func (x *export) printNotes(p *ui.Printer) {
 	if len(x.keys) > 0 {
-		p.Printf("to be filled in before it is applied: %s\n", strings.Join(x.keys, ", "))
+		p.Printf("fill in before applying: %s\n", strings.Join(x.keys, ", "))
 	}
 	if len(x.moved) > 0 {
-		p.Printf("note: among the plain values, and moved to the Secret: %s\n", strings.Join(x.moved, ", "))
+		p.Printf("note: moved from the plain values to the Secret: %s\n", strings.Join(x.moved, ", "))
 	}
 	if len(x.omitted) > 0 {
-		p.Printf("note: left out of the plain values, since a secret stands there where no secret input can be given: %s\n", strings.Join(x.omitted, ", "))
+		p.Printf("note: omitted values that contain a secret which cannot be moved to the Secret: %s\n", strings.Join(x.omitted, ", "))
 	}
 	if len(x.configMaps) > 0 {
-		p.Printf("note: read from a ConfigMap that is not in it: %s\n", strings.Join(x.configMaps, ", "))
+		p.Printf("note: referenced ConfigMaps are not exported: %s\n", strings.Join(x.configMaps, ", "))
 	}
 	if len(x.documents) > 0 {
-		p.Printf("note: read as whole documents from a Secret that is not in it: %s\n", strings.Join(x.documents, ", "))
+		p.Printf("note: Secrets referenced as whole documents are not exported: %s\n", strings.Join(x.documents, ", "))
 	}
 	if len(x.generated) > 0 {
-		p.Printf("note: generated anew where it is not installed: %s\n", strings.Join(x.generated, ", "))
+		p.Printf("note: a fresh install generates new values for: %s\n", strings.Join(x.generated, ", "))
 	}
-	p.Printf("to see what it would change: kubectl apply --dry-run=server -f FILE\n")
+	p.Printf("to preview the changes: kubectl apply --dry-run=server -f FILE\n")
 }

@@ -15,8 +15,9 @@ func NewInstall(a *cmdutil.App) *cobra.Command {
 	var o changeFlags
 	cmd := &cobra.Command{
 		Use:   "install NAME",
-		Short: "install the plan of an addon that was only planned",
-		Long:  `Install the plan of an addon that was only planned: it is shown again, and installed once you agree.`,
+		Short: "install an addon's pending plan",
+		Long: `Show the pending plan of an addon and install it when you confirm. To install a chart, use zae addon
+add.`,
 		Example: `  zae addon install example --wait
   zae addon install example --yes`,
 		Args: cmdutil.ExactArgs("NAME"),
@@ -37,7 +38,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags
 	defer ch.c.Close()
 	ch.generation = ch.before.Generation
 	if !ch.before.Suspended {
-		a.Err.Printf("%s is not suspended: its plan is installed already\n", name)
+		a.Err.Printf("%s is already installed and has no pending plan\n", name)
 		ch.noop = true
 		return ch.afterInstall(ctx)
 	}

@@ -23,18 +23,18 @@ func NewList(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list",
 		Aliases: []string{"ls"},
-		Short:   "list addons, from charts and from addresses",
-		Long: `List the addons of the instance, those from charts and those from addresses.
+		Short:   "list addons",
+		Long: `List all addons, whether installed from a chart or registered by address.
 
---watch goes on until you end it, and follows the instance's event stream: what changed is told
-again, or with -o json all of it, on a line of its own.`,
+With --watch, print changes until you press Ctrl-C. With -o json, each change prints the whole list
+on one line.`,
 		Example: `  zae addon list
   zae addon list -o json`,
 		Args: cmdutil.ExactArgs(),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runList(ctx, a, &o) }),
 	}
 	o.output.Register(cmd.Flags())
-	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "go on, and tell what changes")
+	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "watch for changes")
 	return cmd
 }
 
@@ -62,7 +62,7 @@ func runList(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
 
 func printList(a *cmdutil.App, doc *apitype.Addons) {
 	if len(doc.Addons) == 0 {
-		a.Err.Printf("there are no addons; add one: zae addon add oci://registry/path/chart --version X.Y.Z\n")
+		a.Err.Printf("no addons found; to add one: zae addon add oci://registry/path/chart --version X.Y.Z\n")
 		return
 	}
 	t := listTable(doc)
@@ -82,11 +82,11 @@ func listTable(doc *apitype.Addons) ui.Table {
 	return t
 }
 
-// listVersion is the version asked for, and the one that runs where that is another.
+// listVersion returns the desired version, and the deployed one if it differs.
 func listVersion(c *apitype.AddonListChart) string {
 	wanted := ui.OrDash(c.Version)
 	if c.LastApplied != nil && c.LastApplied.Version != "" && c.LastApplied.Version != c.Version {
-		return fmt.Sprintf("%s (runs %s)", wanted, c.LastApplied.Version)
+		return fmt.Sprintf("%s (deployed: %s)", wanted, c.LastApplied.Version)
 	}
 	return wanted
 }
@@ -134,13 +134,12 @@ func registeredText(registered bool, why string) string {
 	}
 }
 
-// watchList shows the addons and then what changes of them, until the person ends it.
 func watchList(ctx context.Context, a *cmdutil.App, c *client.Client, out cmdutil.Format) error {
 	view := &listView{p: a.Out}
 	var last json.RawMessage
 	return c.WatchList(ctx, func(got *client.Answer[apitype.Addons]) (bool, error) {
 		switch {
-		case last != nil && bytes.Equal(last, got.Raw): // it was read anew, and is as before
+		case last != nil && bytes.Equal(last, got.Raw): // unchanged
 			return false, a.Out.Err()
 		case out != cmdutil.FormatTable:
 			last = got.Raw
@@ -152,12 +151,12 @@ func watchList(ctx context.Context, a *cmdutil.App, c *client.Client, out cmduti
 	})
 }
 
-// listView is the list of addons as it changes: one table on a terminal, elsewhere the rows that are new.
+// listView redraws the table on a terminal, and otherwise prints only changed rows.
 type listView struct {
 	p     *ui.Printer
-	shown map[string]string // rows by name; nil before the first
-	block int               // lines of the table that stand above the cursor
-	wide  []int             // the columns of what was shown before
+	shown map[string]string // rows by addon name; nil before the first update
+	block int               // number of lines to erase before redrawing
+	wide  []int             // column widths so far
 }
 
 func (l *listView) update(doc *apitype.Addons) {

@@ -20,21 +20,20 @@ func NewOpen(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "open NAME",
-		Short: "open an addon's console, or print its address",
-		Long: `Open the console of a registered addon in a browser, at the address that the launchpad has for it. The
-address is printed, and only printed with -o, and where there is no terminal, or no browser to be
-opened.`,
+		Short: "open an addon's console in a browser",
+		Long: `Print the URL of a registered addon's console and open it in a browser. No browser is opened with
+--print or -o, or without a terminal.`,
 		Example: `  zae addon open example
   zae addon open example --print`,
 		Args: cmdutil.ExactArgs("NAME"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runOpen(ctx, a, args[0], only, out) }),
 	}
-	cmd.Flags().BoolVar(&only, "print", false, "print the address, and open nothing")
+	cmd.Flags().BoolVar(&only, "print", false, "print the URL without opening it")
 	out.Register(cmd.Flags())
 	return cmd
 }
 
-// consoleLink is the document of where an addon's console is.
+// consoleLink is the -o output of zae addon open.
 type consoleLink struct {
 	Name    string `json:"name"`
 	Address string `json:"address"`
@@ -71,24 +70,23 @@ func runOpen(ctx context.Context, a *cmdutil.App, name string, only bool, out cm
 	}
 	open, why := a.Browser()
 	if open == nil {
-		a.Err.Printf("open it yourself: %s\n", why)
+		a.Err.Printf("cannot open a browser: %s\n", why)
 		return nil
 	}
 	select {
 	case err := <-open(address):
 		if err != nil {
-			a.Err.Printf("the browser could not be opened: open the address yourself\n")
+			a.Err.Printf("cannot open a browser; open the URL manually\n")
 		}
-	case <-time.After(browserStartTimeout): // it is open, and may stay so for longer than this command
+	case <-time.After(browserStartTimeout): // the browser is running and may outlive this command
 	case <-ctx.Done():
 	}
 	return nil
 }
 
-// browserStartTimeout is how long a program that opens a browser may take to fail.
+// browserStartTimeout is how long to wait for the browser command to fail.
 const browserStartTimeout = time.Second
 
-// appOf is the app of an addon.
 func appOf(apps []apitype.App, name string) (apitype.App, bool) {
 	for _, one := range apps {
 		if one.Addon == name || one.Addon == "" && one.Key == name {
@@ -98,16 +96,16 @@ func appOf(apps []apitype.App, name string) (apitype.App, bool) {
 	return apitype.App{}, false
 }
 
-// notRegisteredError says why an addon has no console.
+// notRegisteredError explains why an addon has no console.
 func notRegisteredError(ctx context.Context, a *cmdutil.App, c *client.Client, name string) error {
 	doc, err := getIfExists(ctx, c, name)
 	switch code := fault.CodeOf(err); {
-	case code == fault.Forbidden || code == fault.Unavailable: // who may see apps need not manage addons
-		return fault.New(fault.NotFound, "no app of %s is registered", name)
+	case code == fault.Forbidden || code == fault.Unavailable: // a user may be allowed to list apps but not addons
+		return fault.New(fault.NotFound, "no app is registered for %s", name)
 	case err != nil:
 		return err
 	case doc == nil:
-		return fault.New(fault.NotFound, "there is no addon %s, and no app of that name", name).WithHint("see: zae addon list")
+		return fault.New(fault.NotFound, "addon or app %s not found", name).WithHint("see: zae addon list")
 	case doc.RegistrationError != "":
 		return fault.New(fault.NotFound, "%s is not registered: %s", name, doc.RegistrationError).WithHint("see: zae addon status %s", name)
 	default:
@@ -115,16 +113,16 @@ func notRegisteredError(ctx context.Context, a *cmdutil.App, c *client.Client, n
 	}
 }
 
-// consoleAddress is a path of the portal's origin as an address. What leads elsewhere is none.
+// consoleAddress resolves path against the server's origin. It rejects anything that could lead to another origin.
 func consoleAddress(i client.Instance, path string) (string, error) {
 	origin, err := url.Parse(i.String())
 	if err != nil {
-		return "", fault.New(fault.Internal, "the instance has no address").Because(err)
+		return "", fault.New(fault.Internal, "invalid server URL").Because(err)
 	}
 	to, err := url.Parse(path)
 	if err != nil || to.Scheme != "" || to.Host != "" || to.User != nil || !strings.HasPrefix(path, "/") || strings.HasPrefix(path, "//") ||
 		strings.ContainsAny(path, "\\\r\n\t") {
-		return "", fault.New(fault.Unreachable, "%s names an address of a console that is no path of its own", i)
+		return "", fault.New(fault.Unreachable, "%s returned a console URL that is not a path on the server", i)
 	}
 	origin.Path, origin.RawPath, origin.RawQuery, origin.Fragment = to.Path, to.RawPath, to.RawQuery, to.Fragment
 	return origin.String(), nil

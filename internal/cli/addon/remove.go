@@ -3,6 +3,7 @@ package addon
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -30,21 +31,22 @@ func NewRemove(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "remove NAME",
 		Aliases: []string{"rm"},
-		// What others call it; "uninstall" is nearly "install" otherwise.
+		// Without this, "uninstall" would suggest "install".
 		SuggestFor: []string{"uninstall", "delete", "del", "purge"},
 		Short:      "remove an addon and everything it created",
-		Long: `Remove an addon: every object its chart created, its registry rows and, unless they are kept, its
-secret inputs and generated values. Data that was encrypted with a generated value cannot be read
-without it. What goes is listed first: claims, with their data, and generated keys by name. Where data
-goes, the addon's name has to be typed. The command that adds the addon again is told.
+		Long: `Remove an addon: its objects, its registration and, unless you pass --keep-values, its secret inputs
+and generated values. Data encrypted with a generated value is unreadable without it.
 
-Of an addon that was registered from its address only the rows go: what runs there is left alone.`,
+zae first lists what will be deleted. If that includes data, you must type the addon's name to
+confirm. Afterwards, zae prints the command to add the addon again.
+
+An addon that was registered by address is only unregistered and keeps running.`,
 		Example: `  zae addon remove example --keep-values
   zae addon remove example --yes`,
 		Args: cmdutil.ExactArgs("NAME"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runRemove(ctx, a, args[0], &o) }),
 	}
-	cmd.Flags().BoolVar(&o.keep, "keep-values", false, "keep secret inputs and generated values for a later addon of this name")
+	cmd.Flags().BoolVar(&o.keep, "keep-values", false, "keep secret inputs and generated values for a reinstall")
 	o.register(cmd.Flags(), false)
 	return cmd
 }
@@ -72,10 +74,10 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	var outlives map[string]bool
 	if before != nil {
 		if outlives = retainedSecrets(ctx, ch.c, name); ctx.Err() != nil {
-			return context.Cause(ctx) // before anything was asked for
+			return context.Cause(ctx)
 		}
 	}
-	var read int64 // the generation of what was shown; nothing else is removed in its place
+	var read int64 // the generation that the user confirmed; the delete is conditional on it
 	if !o.yes {
 		if before != nil {
 			read = before.Generation
@@ -83,7 +85,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		l := planRemoval(before, o.keep, outlives)
 		printRemoval(a, name, before, l)
 		if err := confirmRemoval(ctx, a, name, l); err != nil {
-			a.Err.Printf("%s stays as it is; nothing was removed\n", name)
+			a.Err.Printf("%s was not removed\n", name)
 			return err
 		}
 	}
@@ -92,10 +94,10 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	cancel()
 	if err != nil {
 		if fault.CodeOf(err) == fault.Conflict {
-			a.Err.Printf("%s is not what was shown any more; nothing was removed\n", name)
+			a.Err.Printf("%s changed after the preview and was not removed\n", name)
 		}
 		if cmdutil.MayHaveApplied(err) {
-			a.Err.Printf("%s may be on its way out\n", name)
+			a.Err.Printf("the removal of %s may have started\n", name)
 			ch.printStatusHint()
 		}
 		return err
@@ -115,8 +117,8 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	})
 }
 
-// retainedSecrets are the addon's Secrets that outlive it whatever is asked for, as those that were kept of an addon of its name do. None
-// are known where the list cannot be had, which is no reason to remove nothing.
+// retainedSecrets returns the Secrets that survive even without --keep-values, such as those kept from an earlier addon
+// of the same name. It is best effort: an error must not block the removal.
 func retainedSecrets(ctx context.Context, c *client.Client, name string) map[string]bool {
 	got, err := c.ValuesSecrets(ctx, name)
 	if err != nil {
@@ -131,19 +133,19 @@ func retainedSecrets(ctx context.Context, c *client.Client, name string) map[str
 	return out
 }
 
-// removal is what goes with an addon.
+// removal describes what removing an addon deletes.
 type removal struct {
-	objects   []v1alpha1.ObjectRef // those that are there, but for claims
+	objects   []v1alpha1.ObjectRef // excluding PVCs
 	claims    []v1alpha1.ObjectRef
-	secrets   []string // secret inputs that are set, and go with it
-	generated []string // inputs that the operator generated, and that go with it
-	retained  []string // Secrets of such inputs that stay in any case, sorted
-	unknown   bool     // the plan does not tell what was generated
-	kept      bool     // secret inputs and generated values are not among it
-	deployed  bool     // something was applied, so that there may be data
+	secrets   []string // paths of secret inputs
+	generated []string // paths of generated inputs
+	retained  []string // names of Secrets that are kept regardless, sorted
+	unknown   bool     // the plan does not list the generated inputs
+	kept      bool     // --keep-values is set
+	deployed  bool     // the addon was applied, so it may have data
 }
 
-// losesData tells whether something goes that nobody can give again.
+// losesData reports whether something irreplaceable is deleted.
 func (l *removal) losesData() bool {
 	return l.deployed && (len(l.claims) > 0 || !l.kept && (len(l.generated) > 0 || l.unknown))
 }
@@ -179,7 +181,7 @@ func planRemoval(doc *apitype.AddonChart, keep bool, outlives map[string]bool) *
 		return l
 	}
 	objects := slices.Clone(doc.Plan.Objects)
-	if doc.Suspended { // a plan that is not installed: what it would add is not there, and what it would remove is
+	if doc.Suspended { // the plan is pending: added objects do not exist yet, and removed ones still do
 		added := doc.Plan.Changes.Added
 		objects = slices.DeleteFunc(objects, func(o v1alpha1.ObjectRef) bool { return slices.Contains(added, o) })
 		objects = append(objects, doc.Plan.Changes.Removed...)
@@ -194,10 +196,10 @@ func planRemoval(doc *apitype.AddonChart, keep bool, outlives map[string]bool) *
 	return l
 }
 
-// printRemoval lists what would go. Rows can be left of an addon whose resource is gone.
+// printRemoval lists what will be deleted. doc is nil if at most a registration is left.
 func printRemoval(a *cmdutil.App, name string, doc *apitype.AddonChart, l *removal) {
 	if doc == nil {
-		a.Err.Printf("there is no resource of %s; removing it deletes its registry rows, if there are any\n", name)
+		a.Err.Printf("addon %s has no resource; only its registration, if any, will be deleted\n", name)
 		return
 	}
 	a.Err.Printf("removing %s deletes:\n", strings.Join(ui.NonEmpty(doc.Name, doc.Chart.Version), " "))
@@ -206,7 +208,7 @@ func printRemoval(a *cmdutil.App, name string, doc *apitype.AddonChart, l *remov
 		t.Row(o, "")
 	}
 	for _, o := range l.claims {
-		t.Row(ui.Style(ui.Bad, o.String()), "its data may go with it")
+		t.Row(ui.Style(ui.Bad, o.String()), "its data may be lost")
 	}
 	if l.kept {
 		t.Row("nothing of its secret inputs and generated values: they are kept")
@@ -216,49 +218,49 @@ func printRemoval(a *cmdutil.App, name string, doc *apitype.AddonChart, l *remov
 		}
 		switch {
 		case len(l.generated) > 0 && l.deployed:
-			t.Row(ui.Style(ui.Bad, "generated values"), strings.Join(l.generated, ", ")+": data encrypted with them cannot be read afterwards")
+			t.Row(ui.Style(ui.Bad, "generated values"), strings.Join(l.generated, ", ")+": data encrypted with them becomes unreadable")
 		case len(l.generated) > 0:
-			t.Row("generated values", strings.Join(l.generated, ", ")+": nothing ran with them")
+			t.Row("generated values", strings.Join(l.generated, ", ")+": never used")
 		case l.unknown && l.deployed:
-			t.Row(ui.Style(ui.Bad, "generated values"), "if there are any; data encrypted with them cannot be read afterwards")
+			t.Row(ui.Style(ui.Bad, "generated values"), "if any; data encrypted with them becomes unreadable")
 		}
 	}
-	t.Row("registry rows", "app, tiles and slots")
+	t.Row("registration", "app, tiles and slots")
 	t.Print(a.Err)
 	if !l.kept && len(l.retained) > 0 {
-		a.Err.Printf("not what is to be kept in any case: Secret/%s\n", strings.Join(l.retained, ", Secret/"))
+		a.Err.Printf("Kept: Secret/%s\n", strings.Join(l.retained, ", Secret/"))
 	}
 	if !l.kept && len(l.secrets)+len(l.generated) > 0 {
 		a.Err.Printf("to keep secret inputs and generated values: --keep-values\n")
 	}
 }
 
-// confirmRemoval asks; for the name itself where data goes, so that no slip of a finger is an answer.
+// confirmRemoval requires typing the addon's name if data would be lost.
 func confirmRemoval(ctx context.Context, a *cmdutil.App, name string, l *removal) error {
 	if !l.losesData() {
 		return a.Confirm(ctx, "Remove "+name+"?")
 	}
-	text, err := a.Prompter().Text(ctx, prompt.Question{Label: "Data goes. Type " + name + " to remove it:"})
+	text, err := a.Prompter().Text(ctx, prompt.Question{Label: fmt.Sprintf("This permanently deletes data. Type %q to confirm:", name)})
 	if err != nil {
 		return err
 	}
 	if strings.TrimSpace(text) != name {
-		return fault.New(fault.Declined, "that is not the addon's name")
+		return fault.New(fault.Declined, "the name does not match")
 	}
 	return nil
 }
 
-// waitDeleted waits until the resource is gone, with everything that holds it.
+// waitDeleted waits until the resource's finalizers have run and it no longer exists.
 func waitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, name string, o *removeOptions) error {
 	err := watch.Addon(ctx, a, c, name, o.timeout, func(*client.Answer[apitype.AddonChart]) (bool, error) { return false, nil })
 	switch {
 	case fault.CodeOf(err) == fault.NotFound:
 		return nil
 	case errors.Is(err, watch.ErrTimeout):
-		return fault.New(fault.NotReady, "%s is being removed, and is not gone after %s", name, o.timeout).
-			WithHint("look again: zae addon status %s", name)
+		return fault.New(fault.NotReady, "%s is still being removed after %s", name, o.timeout).
+			WithHint("to check: zae addon status %s", name)
 	case err != nil && ctx.Err() != nil:
-		return fault.From(err).WithHint("the removal goes on; look again: zae addon status %s", name)
+		return fault.From(err).WithHint("the removal continues; to check: zae addon status %s", name)
 	default:
 		return err
 	}
@@ -274,19 +276,18 @@ func printRemoved(a *cmdutil.App, doc *apitype.DeleteAnswer, kept []keptSecret) 
 		t.Row("kept", "Secret/"+r.name, strings.Join(r.paths, ", "))
 	}
 	if doc.KeptValues && len(kept) == 0 {
-		t.Row("kept", "secret inputs and generated values, if there were any")
+		t.Row("kept", "secret inputs and generated values, if any")
 	}
 	t.Print(a.Out)
 }
 
-// keptSecret is a Secret that stays, with the inputs that are in it.
+// keptSecret is a values Secret and the inputs that it holds.
 type keptSecret struct {
 	name  string
 	paths []string
 }
 
-// valuesSecrets are the Secrets that are kept with an addon's values: those it reads, and the one of generated inputs, also where the
-// plan does not tell of those and it outlives the addon.
+// valuesSecrets returns the Secrets that an addon references, and the Secret of its generated values.
 func valuesSecrets(doc *apitype.AddonChart, outlives map[string]bool) []keptSecret {
 	if doc == nil {
 		return nil
@@ -314,7 +315,7 @@ func valuesSecrets(doc *apitype.AddonChart, outlives map[string]bool) []keptSecr
 	return out
 }
 
-// printReinstall says how to have it back: with the very command where that can be given as it stands.
+// printReinstall prints the command that adds the addon again.
 func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret string) bool) {
 	args := []string{doc.Chart.Ref}
 	if hasQuery(doc.Chart.Ref) {
@@ -329,7 +330,7 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 	args = append(args, "--name", doc.Name)
 	var missing []string
 	if hasQuery(doc.Chart.Ref) {
-		missing = append(missing, "the query of the link")
+		missing = append(missing, "the URL's query string")
 	}
 	plain, apart := reinstallValues(doc)
 	args = append(args, plain...)
@@ -344,7 +345,7 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 	}
 	again := "to add it again"
 	if some {
-		again += " with what is kept"
+		again += " with the kept values"
 	}
 	a.Err.Printf("%s: %s\n", again, ui.CommandLine("zae addon add", args...))
 	switch {
@@ -352,15 +353,15 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 		a.Err.Printf("with its plain values in values.yaml:\n")
 		a.Err.Raw(apart)
 	case len(doc.Values) > 0 && plain == nil:
-		missing = append(missing, "its plain values, which have a secret among them")
+		missing = append(missing, "the plain values, which contain a secret")
 	}
 	if len(missing) > 0 {
-		a.Err.Printf("to be given besides, since it is not shown: %s\n", strings.Join(missing, "; "))
+		a.Err.Printf("not shown, but also needed: %s\n", strings.Join(missing, "; "))
 	}
 }
 
-// reinstallValues are the flags that give an addon's plain values again, and, where they are too much for flags, the
-// file that these name. There are none where a secret is among the values.
+// reinstallValues returns flags that restore the plain values and, if --set cannot express them, the content of a
+// values file. It returns nothing if the values contain a secret.
 func reinstallValues(doc *apitype.AddonChart) (flags []string, file string) {
 	if len(doc.Values) == 0 || len(valueflags.PlainSecrets(doc)) > 0 {
 		return nil, ""

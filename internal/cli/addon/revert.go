@@ -17,17 +17,15 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// Whatever ends a command early, the person is told what there is now and how to go on, or how to be rid of it.
-
-// noteCancelled is for an end before anything was sent: a prompt that was given up, an interruption.
+// noteCancelled reassures a user who cancelled before the first write.
 func (ch *change) noteCancelled(err error) error {
 	if err != nil && isCancelled(err) {
-		ch.a.Err.Printf("nothing was sent, and nothing of %s is changed\n", ch.name)
+		ch.a.Err.Printf("nothing was sent; %s is unchanged\n", ch.name)
 	}
 	return err
 }
 
-// isCancelled tells whether it was the person who ended it.
+// isCancelled reports whether the user declined or interrupted the command.
 func isCancelled(err error) bool {
 	switch fault.CodeOf(err) {
 	case fault.Declined, fault.Interrupted, fault.Terminated:
@@ -37,8 +35,7 @@ func isCancelled(err error) bool {
 	}
 }
 
-// abort leaves things as they were before, as far as that can be done, and says what it did. It works
-// on after an interruption, for a bounded time.
+// abort reverts the change if possible and prints the resulting state. It runs even after an interrupt, with a timeout.
 func (ch *change) abort(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), ch.a.Timing.Revert)
 	defer cancel()
@@ -55,32 +52,32 @@ func (ch *change) abort(ctx context.Context) {
 	case err != nil:
 		undo := ""
 		defer func() { ch.emitEnd(ui.EndLeft, undo) }()
-		ch.a.Err.Printf("could not put %s back: %s\n", ch.name, err)
+		ch.a.Err.Printf("cannot revert %s: %s\n", ch.name, err)
 		left := ch.planned
 		if now != nil {
 			left = &now.Doc
 		}
 		if left != nil {
-			runs := "nothing of it runs"
+			runs := "nothing is deployed"
 			if left.LastAppliedChart != nil {
-				runs = "what ran before keeps running"
+				runs = "the previous version is still running"
 			}
 			if left.Suspended {
-				ch.a.Err.Printf("%s is left suspended, asking for %s; %s\n", ch.name, ui.OrDash(left.Chart.Version), runs)
+				ch.a.Err.Printf("%s is left suspended with desired version %s; %s\n", ch.name, ui.OrDash(left.Chart.Version), runs)
 			}
 		}
 		ch.printStatusHint()
 		if undo = ch.reverseUpgradeCommand(left); undo != "" {
-			ch.a.Err.Printf("to put it back by hand: %s\n", undo)
+			ch.a.Err.Printf("to revert it manually: %s\n", undo)
 		}
 	case done:
-		ch.a.Err.Printf("%s was put back to %s; nothing was installed\n", ch.name, beforeText(ch.before))
+		ch.a.Err.Printf("%s was reverted to %s; nothing was installed\n", ch.name, beforeText(ch.before))
 		ch.printUnchanged()
 		ch.emitEnd(ui.EndReverted, "")
 	}
 }
 
-// reportNew says what became of an addon that was new.
+// reportNew prints the state of a new addon after an aborted change.
 func (ch *change) reportNew(now *client.Answer[apitype.AddonChart], err error) {
 	switch {
 	case fault.CodeOf(err) == fault.NotFound:
@@ -100,8 +97,7 @@ func (ch *change) reportNew(now *client.Answer[apitype.AddonChart], err error) {
 	}
 }
 
-// printPending says what there is of an addon that is suspended, and how to go on. g is what was given for it just now,
-// nil for nothing.
+// printPending prints the state of a suspended addon and the next steps. g may be nil.
 func (ch *change) printPending(doc *apitype.AddonChart, g *valueflags.Values) {
 	runs := "nothing of it runs"
 	if doc.LastAppliedChart != nil {
@@ -120,12 +116,12 @@ func (ch *change) printPending(doc *apitype.AddonChart, g *valueflags.Values) {
 	}
 }
 
-// fixHint is how to make a plan that can be installed of one that cannot; empty when it can.
+// fixHint explains how to make a refused plan installable. It is empty if the plan is fine.
 func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string {
 	v := planview.New(doc, nil, g)
 	switch wrong := g.UnknownPaths(v.Schema); {
 	case len(wrong) > 0:
-		return "to put it right: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, g.Corrections(wrong, v.Schema)...)...)
+		return "to fix it: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, g.Corrections(wrong, v.Schema)...)...)
 	case g.CheckPlainSecrets(v.Schema, "") != nil:
 		var args []string
 		for _, path := range v.Schema.PlainSecrets(g.Merged) {
@@ -134,9 +130,9 @@ func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string 
 			}
 		}
 		if len(args) == 0 {
-			return "to drop it, and give it without: zae addon remove " + ch.name
+			return "to start over without the secret: zae addon remove " + ch.name
 		}
-		return "to put it right: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, args...)...)
+		return "to fix it: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, args...)...)
 	case v.Refusal() == nil:
 		return ""
 	case v.OnlyMissing():
@@ -144,33 +140,32 @@ func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string 
 		for _, in := range v.MissingInputs() {
 			args = append(args, v.FlagFor(in)...)
 		}
-		return "to give what is missing: " + ui.CommandLine("zae addon upgrade", args...)
+		return "to set the missing values: " + ui.CommandLine("zae addon upgrade", args...)
 	default:
 		return "to change it: zae addon upgrade " + ch.name + ", with --version, --chart, --set or another flag"
 	}
 }
 
-// discardHint is how to be rid of what is planned.
+// discardHint explains how to discard a pending plan.
 func (ch *change) discardHint(doc *apitype.AddonChart) string {
 	runs, back := doc.LastAppliedChart, ch.rollbackCommand(doc)
-	if ch.before != nil && !ch.before.Suspended { // what was there before is what runs
+	if ch.before != nil && !ch.before.Suspended { // the previous spec is the deployed one
 		back = ch.reverseUpgradeCommand(doc)
 	}
 	switch {
 	case runs == nil:
-		return "to drop it: zae addon remove " + ch.name
+		return "to discard it: zae addon remove " + ch.name
 	case back != "":
-		return "to go back to what runs: " + back
+		return "to revert: " + back
 	case !chartChanged(doc, runs):
-		return "to ask for something else: zae addon upgrade " + ch.name + ", with --set, --unset or another flag"
+		return "to change it: zae addon upgrade " + ch.name + ", with --set, --unset or another flag"
 	case runs.Ref != doc.Chart.Ref && hasQuery(runs.Ref):
-		return "to go back to what runs: zae addon upgrade " + ch.name + ", with --chart and the link it had"
+		return "to revert: zae addon upgrade " + ch.name + ", with --chart and the previous URL"
 	default:
-		return "to go back to what runs: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, pinChartFlags(doc.Chart.Ref, runs)...)...)
+		return "to revert: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, pinChartFlags(doc.Chart.Ref, runs)...)...)
 	}
 }
 
-// printUnchanged says how to go on with an addon that is as it was before the command.
 func (ch *change) printUnchanged() {
 	if ch.before.Suspended {
 		ch.printPending(ch.before, nil)
@@ -180,16 +175,16 @@ func (ch *change) printUnchanged() {
 }
 
 func (ch *change) printStatusHint() {
-	ch.a.Err.Printf("to see what there is: zae addon status %s\n", ch.name)
+	ch.a.Err.Printf("to check: zae addon status %s\n", ch.name)
 }
 
-// revert restores chart, values, secret references and suspension as they were read before the first write, unless somebody
-// else changed the addon since. It tells whether it wrote.
+// revert restores the spec from before the first write, unless another client has changed it. It reports whether it
+// wrote.
 func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, error) {
 	switch {
 	case now.Generation == ch.before.Generation && now.Suspended == ch.before.Suspended:
 		// Our write did not happen, or changed nothing.
-		ch.a.Err.Printf("%s is as it was, %s; nothing was installed\n", ch.name, beforeText(ch.before))
+		ch.a.Err.Printf("%s is unchanged (%s); nothing was installed\n", ch.name, beforeText(ch.before))
 		ch.printUnchanged()
 		ch.emitEnd(ui.EndReverted, "")
 		return false, nil
@@ -200,7 +195,7 @@ func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, er
 		ch.emitEnd(ui.EndInstalled, ch.undo())
 		return false, nil
 	case ch.generation == 0 && ch.sent.couldHaveProduced(now):
-		// Not known to be ours, but what our writes would have left.
+		// The response was lost, but the state matches our write.
 	case now.Generation != ch.generation:
 		ch.reportConflict()
 		return false, nil
@@ -218,13 +213,13 @@ func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, er
 }
 
 func (ch *change) reportConflict() {
-	ch.a.Err.Printf("%s was changed by somebody else meanwhile, and is left as it is\n", ch.name)
+	ch.a.Err.Printf("%s was modified by another client; not reverting\n", ch.name)
 	ch.printStatusHint()
 	ch.emitEnd(ui.EndLeft, "")
 }
 
-// couldHaveProduced tells whether an addon is what a write left whose answer was lost, or what it found. Something of somebody else that
-// is the same in all is the same.
+// couldHaveProduced reports whether now is the state just before or after this write. An identical write by another
+// client is indistinguishable.
 func (s sentWrite) couldHaveProduced(now *apitype.AddonChart) bool {
 	was := s.base
 	if was == nil || !now.Suspended {
@@ -236,7 +231,7 @@ func (s sentWrite) couldHaveProduced(now *apitype.AddonChart) bool {
 	return now.Generation == was.Generation+1 && s.chart() == now.Chart && s.valuesMatch(now) && s.secretsMatch(now)
 }
 
-// chart is the chart after the write: a new reference or version drops the digest unless the write has one.
+// chart returns the chart after the write. A new reference or version clears the digest unless the write sets one.
 func (s sentWrite) chart() apitype.Chart {
 	c := s.base.Chart
 	if s.patch.Chart != nil {
@@ -254,7 +249,7 @@ func (s sentWrite) chart() apitype.Chart {
 	return c
 }
 
-// valuesMatch tells whether an addon has the plain values after the write.
+// valuesMatch reports whether now has the plain values that the write would produce.
 func (s sentWrite) valuesMatch(now *apitype.AddonChart) bool {
 	tree := s.base.Values
 	if s.patch.Values != nil {
@@ -263,7 +258,7 @@ func (s sentWrite) valuesMatch(now *apitype.AddonChart) bool {
 	return sameTree(tree, now.Values)
 }
 
-// sameTree tells whether two trees of values are the same as JSON: a number is, whatever type it was read into.
+// sameTree compares values as JSON, so that the Go types of numbers do not matter.
 func sameTree(a, b map[string]any) bool {
 	if len(a)+len(b) == 0 {
 		return true
@@ -276,7 +271,7 @@ func sameTree(a, b map[string]any) bool {
 	return err == nil && bytes.Equal(one, other)
 }
 
-// secretsMatch tells whether an addon reads the secret inputs after the write from where it would.
+// secretsMatch reports whether now has the secret references that the write would produce.
 func (s sentWrite) secretsMatch(now *apitype.AddonChart) bool {
 	want, is := withDefaultKeys(s.base.SecretRefs), withDefaultKeys(now.SecretRefs)
 	maps.Copy(want, withDefaultKeys(s.patch.SecretRefs))
@@ -288,12 +283,12 @@ func (s sentWrite) secretsMatch(now *apitype.AddonChart) bool {
 		if was, had := want[path]; !there || had && was == ref {
 			return false
 		}
-		want[path] = ref // a new Secret, of a name that only the instance knows
+		want[path] = ref // a new Secret, named by the server
 	}
 	return maps.Equal(want, is)
 }
 
-// withDefaultKeys is a copy of references, each with its key.
+// withDefaultKeys returns a copy of refs with each empty key set to its path.
 func withDefaultKeys(refs map[string]apitype.SecretRef) map[string]apitype.SecretRef {
 	all := make(map[string]apitype.SecretRef, len(refs))
 	for path, ref := range refs {
@@ -305,7 +300,7 @@ func withDefaultKeys(refs map[string]apitype.SecretRef) map[string]apitype.Secre
 	return all
 }
 
-// restorePatch is the patch that leads from what is now to what was before.
+// restorePatch returns the patch that turns now into before.
 func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 	suspended := before.Suspended
 	patch := apitype.PatchRequest{Suspend: &suspended}
@@ -323,8 +318,7 @@ func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 		}
 		patch.Values = &tree
 	}
-	// Secret inputs go back by reference: no write ever changes a values Secret, so the one that was read before
-	// still holds what it held.
+	// Values Secrets are immutable, so restoring a reference restores the value.
 	for _, path := range slices.Sorted(maps.Keys(now.SecretRefs)) {
 		was, ok := before.SecretRefs[path]
 		switch {
@@ -353,7 +347,7 @@ func with(refs map[string]apitype.SecretRef, path string, ref apitype.SecretRef)
 func beforeText(before *apitype.AddonChart) string {
 	text := strings.Join(ui.NonEmpty(before.Chart.Version), " ")
 	if text == "" {
-		text = "the chart it had"
+		text = "the previous chart"
 	}
 	if before.Suspended {
 		text += ", suspended"

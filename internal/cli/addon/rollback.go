@@ -29,13 +29,12 @@ func NewRollback(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "rollback NAME",
 		SuggestFor: []string{"history", "undo", "revert"},
-		Short:      "go back to what an addon was installed from before: plan, ask, install",
-		Long: `Go back to the last installation that was Ready and is another one than what is asked for now: its
-chart by the digest, its plain values, and its secret inputs where the Secrets they were read from are
-still there; a Secret that nothing reads any more is kept for ten minutes. The plan is shown, and
-installed once you agree. Data that an addon changed is not changed back.
+		Short:      "roll back an addon to a previous revision",
+		Long: `Roll back to the previous healthy revision: its chart (by digest), plain values and secret inputs.
+zae shows the plan and installs it when you confirm. The addon's data is not rolled back.
 
-The operator remembers the last 5 installations: --list shows them, and --to goes back to one of them.`,
+Secret inputs are restored only if their Secrets still exist; an unused Secret is deleted after ten
+minutes. The operator keeps the last 5 revisions: list them with --list and select one with --to.`,
 		Example: `  zae addon rollback example
   zae addon rollback example --list
   zae addon rollback example --to 3 --yes --wait`,
@@ -43,13 +42,13 @@ The operator remembers the last 5 installations: --list shows them, and --to goe
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if cmd.Flags().Changed("to") && o.to < 1 {
-			return fault.New(fault.Usage, "--to is a number in the list, from 1").WithHint("zae addon rollback %s --list shows it", ui.Printable(args[0]))
+			return fault.New(fault.Usage, "--to must be at least 1").WithHint("to list revisions: zae addon rollback %s --list", ui.Printable(args[0]))
 		}
 		return runRollback(cmd.Context(), a, args[0], &o)
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&o.list, "list", false, "list what can be gone back to")
-	flags.IntVar(&o.to, "to", 0, "go back to the installation with this `NUMBER` in the list")
+	flags.BoolVar(&o.list, "list", false, "list revisions")
+	flags.IntVar(&o.to, "to", 0, "roll back to revision `NUMBER`, as shown by --list")
 	o.register(flags, true)
 	o.registerPlanOnly(flags)
 	return cmd
@@ -61,7 +60,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	}
 	switch {
 	case o.list && o.to != 0:
-		return fault.New(fault.Usage, "--list and --to exclude each other")
+		return fault.New(fault.Usage, "--list and --to are mutually exclusive")
 	case o.list:
 		return listHistory(ctx, a, name, o.output)
 	}
@@ -82,11 +81,10 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
-	a.Err.Printf("going back to %s\n", cmdutil.RevisionText(target))
+	a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(target))
 	return ch.run(ctx, ch.patch(ctx, patch))
 }
 
-// listHistory lists what an addon was installed from.
 func listHistory(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Format) error {
 	c, err := a.Connect(ctx)
 	if err != nil {
@@ -110,7 +108,7 @@ func listHistory(ctx context.Context, a *cmdutil.App, name string, f cmdutil.For
 
 func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.Install) {
 	if len(installs) == 0 {
-		a.Err.Printf("no installation of %s is remembered\n", doc.Name)
+		a.Err.Printf("no revisions found for %s\n", doc.Name)
 		return
 	}
 	var t ui.Table
@@ -122,10 +120,10 @@ func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.In
 		}
 		var notes []string
 		if i == 0 {
-			notes = append(notes, "runs")
+			notes = append(notes, "deployed")
 		}
 		if isDesired(doc, one) {
-			notes = append(notes, "is asked for")
+			notes = append(notes, "desired")
 		}
 		t.Row(strconv.Itoa(i+1), ui.OrDash(one.Chart.Version), ui.ShortDigest(one.Chart.Digest), a.Since(&one.InstalledAt), ready, valuesCount(one), ui.OrDash(strings.Join(notes, ", ")))
 	}
@@ -134,12 +132,12 @@ func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.In
 
 func valuesCount(one apitype.Install) string {
 	if one.ValuesLeftOut {
-		return "not remembered"
+		return "not recorded"
 	}
 	return ui.Count(len(valueflags.LeafPaths(one.Values, nil)), "value")
 }
 
-// isDesired tells whether an addon is asked to be what it was installed from then.
+// isDesired reports whether a revision matches the addon's current spec.
 func isDesired(doc *apitype.AddonChart, one apitype.Install) bool {
 	if one.ValuesLeftOut || doc.Chart.Ref != one.Chart.Ref || doc.Chart.Version != one.Chart.Version || !maps.Equal(doc.SecretRefs, one.SecretRefs) {
 		return false
@@ -154,16 +152,15 @@ func isDesired(doc *apitype.AddonChart, one apitype.Install) bool {
 	return len(doc.Values)+len(one.Values) == 0 || reflect.DeepEqual(doc.Values, one.Values)
 }
 
-// rollbackTarget is the installation to go back to: the one of that number, or, for 0, the last one that was Ready and is
-// not what is asked for.
+// rollbackTarget returns revision number to or, if that is 0, the latest Ready revision that differs from the spec.
 func rollbackTarget(doc *apitype.AddonChart, installs []apitype.Install, to int) (apitype.Install, error) {
 	if to > 0 {
 		if to > len(installs) {
-			return apitype.Install{}, fault.New(fault.Usage, "--to %d: %s of %s; %s", to, remembered(len(installs)), doc.Name, valueflags.NothingSent).
-				WithHint("zae addon rollback %s --list shows them", doc.Name)
+			return apitype.Install{}, fault.New(fault.Usage, "--to %d: %s has only %s; nothing was sent", to, doc.Name, ui.Count(len(installs), "revision")).
+				WithHint("to list revisions: zae addon rollback %s --list", doc.Name)
 		}
 		if isDesired(doc, installs[to-1]) && !doc.Suspended {
-			return apitype.Install{}, fault.New(fault.Usage, "--to %d: that is what %s is asked to be now; %s", to, doc.Name, valueflags.NothingSent)
+			return apitype.Install{}, fault.New(fault.Usage, "--to %d: %s is already at that revision; %s", to, doc.Name, valueflags.NothingSent)
 		}
 		return installs[to-1], nil
 	}
@@ -172,9 +169,9 @@ func rollbackTarget(doc *apitype.AddonChart, installs []apitype.Install, to int)
 			return one, nil
 		}
 	}
-	f := fault.New(fault.Invalid, "there is nothing to go back to: no other installation of %s that was Ready is remembered", doc.Name)
+	f := fault.New(fault.Invalid, "cannot roll back: %s has no previous healthy revision", doc.Name)
 	if len(installs) > 1 {
-		return apitype.Install{}, f.WithHint("zae addon rollback %s --list shows those that are, and --to takes one that was not Ready", doc.Name)
+		return apitype.Install{}, f.WithHint("select a revision with --to; to list them: zae addon rollback %s --list", doc.Name)
 	}
 	return apitype.Install{}, f.WithHint("see: zae addon status %s", doc.Name)
 }
@@ -186,7 +183,7 @@ func remembered(n int) string {
 	return fmt.Sprintf("there are %d installations", n)
 }
 
-// rollbackPatch is the patch that asks for what was installed then, and says what cannot be had again.
+// rollbackPatch returns the patch that restores a revision, and prints a note for anything it cannot restore.
 func (ch *change) rollbackPatch(ctx context.Context, one apitype.Install) (apitype.PatchRequest, error) {
 	target := &apitype.AddonChart{
 		Chart:     apitype.Chart{Ref: one.Chart.Ref, Version: one.Chart.Version, Digest: one.Chart.Digest},
@@ -194,7 +191,7 @@ func (ch *change) rollbackPatch(ctx context.Context, one apitype.Install) (apity
 	}
 	if one.ValuesLeftOut {
 		target.Values = ch.before.Values
-		ch.a.Err.Printf("note: the plain values of then are not remembered: those of now stay\n")
+		ch.a.Err.Printf("note: the revision's plain values were not recorded; keeping the current values\n")
 	}
 	known, err := ch.c.ValuesSecrets(ctx, ch.name)
 	if err != nil {
@@ -213,10 +210,10 @@ func (ch *change) rollbackPatch(ctx context.Context, one apitype.Install) (apity
 		}
 		if set {
 			target.SecretRefs[path] = now
-			ch.a.Err.Printf("note: the Secret that %s was read from is gone: it stays as it is set now\n", path)
+			ch.a.Err.Printf("note: the revision's Secret for %s no longer exists; keeping the current value\n", path)
 		} else {
 			delete(target.SecretRefs, path)
-			ch.a.Err.Printf("note: the Secret that %s was read from is gone: give it again with --set-secret if the plan misses it\n", path)
+			ch.a.Err.Printf("note: the revision's Secret for %s no longer exists; if it is required, pass it with --set-secret\n", path)
 		}
 	}
 	return restorePatch(ch.before, target), nil

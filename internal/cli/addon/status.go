@@ -28,19 +28,18 @@ func NewStatus(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "status NAME",
 		SuggestFor: []string{"get", "show", "describe"},
-		Short:      "show an addon's plan and progress",
-		Long: `Show an addon: what it is asked to be, what runs, its plan and why it is refused, its components and
-whether it is registered.
+		Short:      "show an addon's status",
+		Long: `Show an addon's desired and deployed chart, plan, components, Jobs and registration.
 
---watch goes on until you end it or the addon is gone: a line for each change, or with -o json a
-document on a line of its own.`,
+With --watch, print each change until the addon is removed or you press Ctrl-C. With -o json, each
+change is a single line.`,
 		Example: `  zae addon status example
   zae addon status example -o yaml`,
 		Args: cmdutil.ExactArgs("NAME"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runStatus(ctx, a, args[0], &o) }),
 	}
 	o.output.Register(cmd.Flags())
-	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "go on, and tell each change")
+	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "watch for changes")
 	return cmd
 }
 
@@ -86,9 +85,9 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	}
 	t.Row("chart", chartText(doc.Chart))
 	if r := doc.LastAppliedChart; r != nil {
-		t.Row("runs", strings.TrimSpace(r.Version+" "+ui.ShortDigest(r.Digest)))
+		t.Row("deployed", strings.TrimSpace(r.Version+" "+ui.ShortDigest(r.Digest)))
 	} else {
-		t.Row("runs", "nothing yet")
+		t.Row("deployed", "nothing yet")
 	}
 	t.Row("plan", planText(doc))
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
@@ -132,7 +131,7 @@ func chartText(c apitype.Chart) string {
 func planText(doc *apitype.AddonChart) string {
 	switch {
 	case !doc.PlanCurrent():
-		return fmt.Sprintf("being made for generation %d", doc.Generation)
+		return fmt.Sprintf("in progress, generation %d", doc.Generation)
 	case doc.Plan == nil:
 		return "none"
 	case doc.Plan.Blocked():
@@ -144,7 +143,6 @@ func planText(doc *apitype.AddonChart) string {
 	}
 }
 
-// printJobs is a table of the last runs of an addon's Jobs; nothing for an addon without Jobs.
 func printJobs(a *cmdutil.App, list []v1alpha1.JobRun) {
 	if len(list) == 0 {
 		return
@@ -169,15 +167,14 @@ func jobStyle(j v1alpha1.JobRun) any {
 	return string(j.State)
 }
 
-// check refuses what does not go together.
 func (o *viewOptions) check() error {
 	if o.watch && o.output == cmdutil.FormatName {
-		return fault.New(fault.Usage, "--watch and -o name exclude each other: a name does not change").WithHint("give -o json")
+		return fault.New(fault.Usage, "--watch and -o name are mutually exclusive").WithHint("use -o json")
 	}
 	return nil
 }
 
-// watchStatus shows an addon and then each change of it, until it is gone or the person ends it.
+// watchStatus prints the status and then each change, until the addon is deleted or ctx is done.
 func watchStatus(ctx context.Context, a *cmdutil.App, c *client.Client, name string, out cmdutil.Format) error {
 	view := &watch.Progress{Printer: a.Out, Now: a.Process.Now, Name: name}
 	var last *client.Answer[apitype.AddonChart]
@@ -201,7 +198,7 @@ func watchStatus(ctx context.Context, a *cmdutil.App, c *client.Client, name str
 	if fault.CodeOf(err) != fault.NotFound || last == nil {
 		return err
 	}
-	if out == cmdutil.FormatTable { // of what is gone there is no document
+	if out == cmdutil.FormatTable { // a deleted addon has no document to print
 		view.End()
 		view.Line(name, "was removed")
 	}

@@ -12,65 +12,62 @@ import (
 	"zaentrum.io/zae/internal/cli/valueflags"
 )
 
-// Commands that lead back, or to the same again. They are printed only when they can be given as they stand.
-
-// maxCommand bounds a command that is printed: a longer one would be read by nobody, and some terminals cut it.
+// maxCommand limits the length of a suggested command. Some terminals truncate longer lines.
 const maxCommand = 4000
 
-// undo is the command that undoes what was planned, or installed; empty where no one command does.
+// undo returns the command that undoes the change, or "" if no single command can.
 func (ch *change) undo() string {
 	switch {
 	case ch.before == nil || ch.before.LastAppliedChart == nil:
 		return "zae addon remove " + ch.name
-	case ch.before.Suspended: // a plan, and what ran is another thing
+	case ch.before.Suspended: // the previous spec was never deployed
 		return ch.rollbackCommand(ch.planned)
 	default:
 		return ch.reverseUpgradeCommand(ch.planned)
 	}
 }
 
-// rollbackCommand leads from an addon to what ran when it was planned, by what the operator remembers; empty where no one command does.
+// rollbackCommand returns the rollback to the revision that was deployed at planning time, or "".
 func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 	switch {
 	case ch.deployed == nil || ch.deployed.ValuesLeftOut || now == nil || isDesired(now, *ch.deployed):
 		return ""
-	case !ch.installed: // it is the last installation yet
+	case !ch.installed: // it is still the latest revision
 		return "zae addon rollback " + ch.name + " --to 1"
 	case ch.deployed.Ready:
 		return "zae addon rollback " + ch.name
-	default: // what was Ready last is older
+	default: // rollback would select an older revision
 		return ""
 	}
 }
 
-// emitEnd tells programs how the change ended. People were told in words.
+// emitEnd emits the outcome if --events is set.
 func (ch *change) emitEnd(how ui.Outcome, undo string) {
 	if e := ch.a.Err.Events; e != nil {
 		e.End(ch.name, how, undo)
 	}
 }
 
-// printUndo says how to undo what was installed.
 func (ch *change) printUndo() {
 	undo := ch.undo()
 	switch {
 	case undo == "":
 	case strings.Contains(undo, " --secret-ref "):
-		// The operator keeps a values Secret that nothing refers to for so long.
+		// The operator deletes an unreferenced values Secret after ten minutes.
 		ch.a.Err.Printf("to undo it, within ten minutes: %s\n", undo)
 	default:
 		ch.a.Err.Printf("to undo it: %s\n", undo)
 	}
 }
 
-// reverseUpgradeCommand leads from what there is now to what was there before; empty where no one command does.
+// reverseUpgradeCommand returns the upgrade that restores the previous spec, or "" if flags cannot express it.
 func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
 	if now == nil {
 		return ""
 	}
 	args := []string{ch.name}
 	was := ch.before.LastAppliedChart
-	if asked := ch.before.Chart; was == nil || ch.before.Suspended { // then it is not what runs that was asked for
+	if asked := ch.before.Chart; was == nil || ch.before.Suspended { // the previous spec was never deployed
 		was = &v1alpha1.AppliedChart{Ref: asked.Ref, Version: asked.Version, Digest: asked.Digest}
 	}
 	if chartChanged(now, was) {
@@ -109,13 +106,13 @@ func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
 	return ""
 }
 
-// chartChanged tells whether what was planned is another chart than the one that ran, or other content of it.
+// chartChanged reports whether the planned chart differs from the deployed one in reference, version or digest.
 func chartChanged(now *apitype.AddonChart, was *v1alpha1.AppliedChart) bool {
 	return now.Chart.Ref != was.Ref || now.Chart.Version != was.Version ||
 		now.Plan != nil && was.Digest != "" && now.Plan.Chart.Digest != was.Digest
 }
 
-// pinChartFlags are the flags that ask for exactly the chart that ran, of an addon whose reference is ref now.
+// pinChartFlags returns the flags that select exactly the chart was, for an addon that now uses ref.
 func pinChartFlags(ref string, was *v1alpha1.AppliedChart) []string {
 	var args []string
 	if was.Ref != ref {
@@ -130,7 +127,7 @@ func pinChartFlags(ref string, was *v1alpha1.AppliedChart) []string {
 	return args
 }
 
-// hasQuery tells whether a reference has a part that may be a credential, and is never printed.
+// hasQuery reports whether ref has a query string, which may be a credential and is never printed.
 func hasQuery(ref string) bool {
 	u, err := url.Parse(ref)
 	return err != nil || u.RawQuery != ""

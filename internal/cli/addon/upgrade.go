@@ -27,18 +27,16 @@ func NewUpgrade(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "upgrade NAME",
 		SuggestFor: []string{"update"},
-		Short:      "change an addon's chart, values or secret inputs: plan, ask, install",
-		Long: `Change an addon to another version or chart, or its values and secret inputs. Values given here are
-laid over those the addon has. What runs keeps running until the new plan is installed.
+		Short:      "change an addon's chart, values or secret inputs",
+		Long: `Change an addon's version, chart, values or secret inputs. New values are merged over the current
+ones. The deployed version keeps running until you confirm the plan; if the plan is not installed,
+the change is reverted.
 
-Without anything to change, the newer versions that its registry has are offered. The instance asks
-the registry, and if it cannot, it is asked from here, anonymously; without a terminal, they are
-listed, and the exit status is 2.
+Without any change, zae offers the newer versions in the chart's registry. Without a terminal, it
+lists them and exits with status 2. If the server cannot list versions, zae queries the registry
+anonymously.
 
-An upgrade that is not installed is put back to the chart, values, secret inputs and suspension
-that were there before, and so is one whose plan changes nothing. With the version the addon has,
-what its registry has by now is planned again. Where nothing else is asked for than before, nothing
-is sent.`,
+Pass the current --version to pull it again. If nothing changed, no update is sent.`,
 		Example: `  zae addon upgrade example --version 1.3.0 --wait
   zae addon upgrade example --set worker.replicas=3 --unset worker.logLevel --yes
   zae addon upgrade example --set-secret database.url=env:DATABASE_URL --yes`,
@@ -46,9 +44,9 @@ is sent.`,
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runUpgrade(ctx, a, args[0], &o) }),
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.version, "version", "", "`VERSION` of the chart")
-	flags.StringVar(&o.digest, "digest", "", "`DIGEST`, sha256:…, that the chart archive must have")
-	flags.StringVar(&o.ref, "chart", "", "another chart, `REF`")
+	flags.StringVar(&o.version, "version", "", "chart `VERSION`")
+	flags.StringVar(&o.digest, "digest", "", "expected `DIGEST` of the chart archive (sha256:…)")
+	flags.StringVar(&o.ref, "chart", "", "switch to the chart at `REF`")
 	cmdutil.RegisterLoopback(flags, &o.loopback)
 	o.values.Register(flags, true)
 	o.register(flags, true)
@@ -60,7 +58,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	if err := cmdutil.CheckName(name); err != nil {
 		return err
 	}
-	if o.ref != "" { // with the version it may need, before anything is sent
+	if o.ref != "" { // validate before sending anything
 		if _, err := chart.Source(o.ref, o.version, o.digest); err != nil {
 			return cmdutil.UsageError(err)
 		}
@@ -84,7 +82,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 		return err
 	}
 	ch.noteUnknownRefs(ctx)
-	if err := valueflags.PromptSecrets(ctx, a, ch.values, valueflags.PlannedSchema(ch.before)); err != nil { // what it fills is in the patch
+	if err := valueflags.PromptSecrets(ctx, a, ch.values, valueflags.PlannedSchema(ch.before)); err != nil { // fills the map that the patch shares
 		return ch.noteCancelled(err)
 	}
 	if o.ref == "" && o.version == "" && o.digest == "" && ch.isNoopPatch(patch) {
@@ -94,7 +92,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	return ch.run(ctx, ch.patch(ctx, patch))
 }
 
-// patch is the change, planned first whatever it is.
+// patch builds the request. It always suspends the addon, so that the change is planned first.
 func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	suspend := true
 	patch := apitype.PatchRequest{
@@ -105,11 +103,11 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 		if ref == "" {
 			ref = ch.before.Chart.Ref
 			switch {
-			case version == "": // only the digest is given
+			case version == "": // only --digest is set
 				version = ch.before.Chart.Version
 			case !strings.HasPrefix(ref, "oci://"):
-				return patch, fault.New(fault.Usage, "--version: the chart of %s is an archive behind a link, which is one version; %s", ch.name, valueflags.NothingSent).
-					WithHint("give --chart with the link to the other one")
+				return patch, fault.New(fault.Usage, "cannot use --version: %s was installed from an archive URL; %s", ch.name, valueflags.NothingSent).
+					WithHint("pass --chart with the URL of the new archive")
 			}
 		}
 		src, err := chart.Source(ref, version, o.digest)
@@ -139,7 +137,7 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 			return patch, err
 		}
 	} else {
-		ch.values.Retype(schema) // of another chart, its plan tells
+		ch.values.Retype(schema) // the new chart's schema is unknown until it is planned
 		if err := ch.values.CheckLossless(valueflags.NothingSent); err != nil {
 			return patch, err
 		}
@@ -162,8 +160,8 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	return patch, nil
 }
 
-// checkClearSecrets refuses to clear what is no secret input that is set: a slip would leave the one that is meant. One that
-// the chart declares may have been cleared before.
+// checkClearSecrets rejects unknown --clear-secret paths, since a typo would leave the intended secret in place. A
+// declared secret that is already clear is accepted.
 func (ch *change) checkClearSecrets(schema *inputs.Schema) error {
 	for _, path := range ch.values.Clear {
 		if slices.Contains(ch.before.SecretKeys, path) {
@@ -178,9 +176,9 @@ func (ch *change) checkClearSecrets(schema *inputs.Schema) error {
 		case near != "":
 			return refusal.WithHint("did you mean %s?", near)
 		case len(ch.before.SecretKeys) == 0:
-			return refusal.WithHint("none is set")
+			return refusal.WithHint("no secret inputs are set")
 		default:
-			return refusal.WithHint("set are %s", fault.Some(ch.before.SecretKeys))
+			return refusal.WithHint("secret inputs that are set: %s", fault.Some(ch.before.SecretKeys))
 		}
 	}
 	return nil

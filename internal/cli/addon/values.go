@@ -30,18 +30,16 @@ func NewValues(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "values NAME",
 		SuggestFor: []string{"edit", "set"},
-		Short:      "edit an addon's values, and set or clear its secret inputs",
-		Long: `Edit the plain values of an addon in the editor that VISUAL or EDITOR names: a file with what is set,
-and in comments what the chart asks for besides. What is saved is judged and planned; the plan is
-shown, and installed once you agree. A file that is wrong can be edited again. When it is not
-installed, it is kept, and --resume goes on with it. An empty file changes nothing.
+		Short:      "view or edit an addon's values",
+		Long: `Edit an addon's plain values in $VISUAL or $EDITOR. When you save, zae validates the file, shows the
+plan and installs it when you confirm. If it is not installed, the file is kept for --resume. An
+empty file cancels the edit. Secret inputs never appear in the file.
 
-With --set, --unset, --values, --set-secret, --secret-values, --secret-ref or --clear-secret, no
-editor is needed: values given here are laid over those the addon has. Secret inputs never are in the
-file.
+With --set, --values, --set-secret or a similar flag, no editor is opened and the new values are
+merged over the current ones.
 
--o without a change prints the plain values, and --secrets lists the addon's Secrets, which
---secret-ref may name: never what is in them.`,
+With only -o, print the plain values. With --secrets, list the Secrets available to --secret-ref,
+without their contents.`,
 		Example: `  zae addon values example
   zae addon values example --set worker.replicas=3 --clear-secret database.url --yes
   zae addon values example --secret-values secrets.yaml --yes
@@ -52,11 +50,11 @@ file.
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.secrets, "secrets", false, "list the addon's Secrets with their keys")
-	flags.StringVar(&o.resume, "resume", "", "go on with an edit that was kept in `FILE`")
+	flags.StringVar(&o.resume, "resume", "", "resume the edit saved in `FILE`")
 	o.values.Register(flags, true)
 	o.register(flags, true)
 	o.registerPlanOnly(flags)
-	flags.Lookup("output").Usage += "; without a change, with the plain values"
+	flags.Lookup("output").Usage += "; on its own, prints the plain values"
 	return cmd
 }
 
@@ -70,7 +68,7 @@ func runValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOption
 	}
 	switch changes := !asked.Empty(); {
 	case o.secrets && (changes || o.resume != ""), changes && o.resume != "":
-		return fault.New(fault.Usage, "--secrets, --resume and flags that change something exclude each other")
+		return fault.New(fault.Usage, "--secrets, --resume and flags that change values are mutually exclusive")
 	case o.secrets:
 		return listSecrets(ctx, a, name, o.output)
 	case changes:
@@ -78,14 +76,13 @@ func runValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOption
 	case o.output != "" && o.resume == "" && !o.yes && !o.wait && !o.planOnly:
 		return printValues(ctx, a, name, o.output)
 	case !a.Interactive():
-		return fault.New(fault.Usage, "there is no terminal to edit on; %s", valueflags.NothingSent).
-			WithHint("give --set, --unset, --values or another flag; -o yaml prints the values")
+		return fault.New(fault.Usage, "editing values requires a terminal; %s", valueflags.NothingSent).
+			WithHint("pass --set, --unset or --values to change them, or -o yaml to print them")
 	default:
 		return editValues(ctx, a, name, o)
 	}
 }
 
-// printValues prints an addon's plain values, and nothing else.
 func printValues(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Format) error {
 	c, err := a.Connect(ctx)
 	if err != nil {
@@ -110,7 +107,7 @@ func printValues(ctx context.Context, a *cmdutil.App, name string, f cmdutil.For
 	return a.Print(f, tree, paths, func() {})
 }
 
-// listSecrets lists the Secrets that --secret-ref may name.
+// listSecrets lists the Secrets available to --secret-ref.
 func listSecrets(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Format) error {
 	c, err := a.Connect(ctx)
 	if err != nil {
@@ -130,38 +127,38 @@ func listSecrets(ctx context.Context, a *cmdutil.App, name string, f cmdutil.For
 
 func printSecrets(a *cmdutil.App, name string, list []apitype.ValuesSecret) {
 	if len(list) == 0 {
-		a.Err.Printf("%s has no Secret with inputs\n", name)
+		a.Err.Printf("no values Secrets found for %s\n", name)
 		return
 	}
 	var t ui.Table
-	t.Header("SECRET", "KEYS", "READ FOR", "MADE", "NOTE")
+	t.Header("SECRET", "KEYS", "USED FOR", "CREATED", "NOTE")
 	for _, s := range list {
 		t.Row(s.Name, ui.OrDash(strings.Join(s.Keys, ", ")), ui.OrDash(strings.Join(s.Referenced, ", ")), ui.OrDash(a.Since(s.CreatedAt)), secretNote(s))
 	}
 	t.Print(a.Out)
 	if path, ref, ok := unusedKey(list); ok {
-		a.Err.Printf("to read an input from one: %s\n", ui.CommandLine("zae addon values", name, "--secret-ref", valueflags.FormatRef(path, ref)))
+		a.Err.Printf("to use one for an input: %s\n", ui.CommandLine("zae addon values", name, "--secret-ref", valueflags.FormatRef(path, ref)))
 	}
 }
 
 func secretNote(s apitype.ValuesSecret) string {
 	var notes []string
 	if s.Generated {
-		notes = append(notes, "generated, read by itself")
+		notes = append(notes, "generated, used automatically")
 	}
 	if s.Kept {
-		notes = append(notes, "kept, outlives the addon")
+		notes = append(notes, "kept after removal")
 	}
 	switch {
 	case !s.Seen:
-		notes = append(notes, "not seen by the operator yet, or gone")
+		notes = append(notes, "deleted, or not yet seen by the operator")
 	case len(s.Referenced) == 0 && !s.Generated && !s.Kept:
-		notes = append(notes, "nothing reads it: it goes ten minutes after that began")
+		notes = append(notes, "unused; deleted after ten minutes")
 	}
 	return ui.OrDash(strings.Join(notes, "; "))
 }
 
-// unusedKey is a key of a Secret that no input is read from, as an example; of several the first.
+// unusedKey returns a key of the first unused Secret, for use in a hint.
 func unusedKey(list []apitype.ValuesSecret) (string, apitype.SecretRef, bool) {
 	for _, s := range list {
 		if s.Generated || !s.Seen || len(s.Referenced) > 0 || len(s.Keys) == 0 {
@@ -172,15 +169,15 @@ func unusedKey(list []apitype.ValuesSecret) (string, apitype.SecretRef, bool) {
 	return "", apitype.SecretRef{}, false
 }
 
-// noteUnknownRefs notes which references lead to no Secret that is known of the addon, and those that are. It refuses
-// nothing: one that was made just now is not known yet.
+// noteUnknownRefs prints a note for each --secret-ref that the operator does not know. That is not an error, because
+// the Secret may have just been created.
 func (ch *change) noteUnknownRefs(ctx context.Context) {
 	if len(ch.values.Refs) == 0 || ch.before == nil {
 		return
 	}
 	got, err := ch.c.ValuesSecrets(ctx, ch.name)
 	if err != nil {
-		return // an older instance does not tell them; the write says what is wrong
+		return // older servers lack this endpoint; the write reports any problem
 	}
 	known := map[string]apitype.ValuesSecret{}
 	var names []string
@@ -198,13 +195,13 @@ func (ch *change) noteUnknownRefs(ctx context.Context) {
 		}
 		switch s, ok := known[ref.Name]; {
 		case !ok || !s.Seen:
-			note := fmt.Sprintf("the operator knows no Secret %s of %s", ref.Name, ch.name)
+			note := fmt.Sprintf("Secret %s not found for %s", ref.Name, ch.name)
 			if len(names) > 0 {
-				note += "; it knows " + fault.Some(names)
+				note += "; available: " + fault.Some(names)
 			}
 			ch.a.Err.Printf("note: %s\n", note)
 		case !slices.Contains(s.Keys, key):
-			ch.a.Err.Printf("note: the Secret %s has no key %s; it has %s\n", ref.Name, key, ui.OrDash(fault.Some(s.Keys)))
+			ch.a.Err.Printf("note: Secret %s has no key %s; available: %s\n", ref.Name, key, ui.OrDash(fault.Some(s.Keys)))
 		}
 	}
 }

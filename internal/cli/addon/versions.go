@@ -11,30 +11,26 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
-// newerVersions is what an upgrade that names nothing has to choose from.
+// newerVersions is the -o output of an upgrade without changes.
 type newerVersions struct {
 	Name  string        `json:"name"`
 	Chart apitype.Chart `json:"chart"`
-	// Versions are newer than the one asked for, the newest first.
+	// Versions are newer than the desired version, newest first.
 	Versions []string `json:"versions"`
 }
 
 const (
-	// offeredVersions is how many a person is offered, and listedVersions how many are listed: nobody reads more.
+	// Limits for the interactive picker and the printed list.
 	offeredVersions = 20
 	listedVersions  = 100
 )
 
-// chooseVersion finds what an upgrade that names nothing can mean. A person chooses; where nobody can be asked the versions
-// are the answer, and which one is meant stays open. It is empty, without a fault, where the addon has the newest.
-//
-// The instance is asked first, which may reach registries that this machine does not. Where it cannot tell, the registry is
-// asked from here, anonymously, as by the other commands that take a reference.
+// chooseVersion prompts for a newer version, or lists them and fails if it cannot prompt. It returns "" if there is
+// none.
 func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeOptions) (string, error) {
 	if err := o.check(); err != nil {
 		return "", err
@@ -50,16 +46,16 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	}
 	has := got.Doc.Chart
 	if !strings.HasPrefix(has.Ref, "oci://") {
-		return "", fault.New(fault.Usage, "nothing to change is given, and an archive behind a link is one version").
-			WithHint("give --chart, --set, --set-json, --set-file, --unset, --values, --set-secret, --secret-values, --secret-ref or --clear-secret")
+		return "", fault.New(fault.Usage, "no changes specified, and an archive URL has no other versions").
+			WithHint("pass --chart, --set, --set-json, --set-file, --unset, --values, --set-secret, --secret-values, --secret-ref or --clear-secret")
 	}
 	found, err := listNewer(ctx, a, c, name, has, o.loopback)
 	if err != nil {
 		f := *fault.From(err)
-		if !isCancelled(&f) { // whatever this machine may not ask
-			hint := "the registry was asked from here, and the operator may reach it all the same: name a --version"
+		if !isCancelled(&f) {
+			hint := "the registry was queried from this machine, but the operator may still reach it; pass --version"
 			if strings.Contains(f.Hint, "--allow-loopback-registry") {
-				hint += ", or give --allow-loopback-registry"
+				hint += " or --allow-loopback-registry"
 			}
 			f.Hint = hint
 		}
@@ -72,7 +68,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	newer.Versions = newer.Versions[:min(len(newer.Versions), listedVersions)]
 	switch {
 	case len(newer.Versions) == 0:
-		return "", a.Print(o.output, newer, nil, func() { a.Out.Printf("%s has the newest version of its chart, %s\n", name, has.Version) })
+		return "", a.Print(o.output, newer, nil, func() { a.Out.Printf("%s is already at the latest version, %s\n", name, has.Version) })
 	case !o.yes && a.Interactive():
 		return askVersion(ctx, a, &newer)
 	}
@@ -84,11 +80,12 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	if err != nil {
 		return "", err
 	}
-	return "", fault.New(fault.Usage, "which version is not said: %s has %s, and %s; %s", name, has.Version, areNewer(len(newer.Versions)), valueflags.NothingSent).
+	return "", fault.New(fault.Usage, "no version specified: %s is at %s, with %s available; nothing was sent", name, has.Version, ui.Count(len(newer.Versions), "newer version")).
 		WithHint("%s", ui.CommandLine("zae addon upgrade", name, "--version", newer.Versions[0]))
 }
 
-// listNewer are the versions that are newer than the one that an addon asks for, the newest first.
+// listNewer returns newer versions, newest first. It tries the server first, which may reach registries that this
+// machine cannot, and falls back to an anonymous query.
 func listNewer(ctx context.Context, a *cmdutil.App, c *client.Client, name string, has apitype.Chart, loopback []string) ([]string, error) {
 	told, err := c.Versions(ctx, name)
 	if err == nil {
@@ -101,10 +98,10 @@ func listNewer(ctx context.Context, a *cmdutil.App, c *client.Client, name strin
 	return chart.Newer(all, has.Version), err
 }
 
-// noteNewerVersion tells a person who looks at an addon of newer versions, when the instance knows them soon.
+// noteNewerVersion mentions the latest version in an interactive session, if the server responds quickly.
 func noteNewerVersion(ctx context.Context, a *cmdutil.App, c *client.Client, doc *apitype.AddonChart) {
 	if doc.Suspended || !a.Interactive() {
-		return // what is planned comes first
+		return // a pending plan takes priority
 	}
 	ctx, cancel := context.WithTimeout(ctx, a.Timing.Versions)
 	defer cancel()
@@ -113,7 +110,7 @@ func noteNewerVersion(ctx context.Context, a *cmdutil.App, c *client.Client, doc
 		return
 	}
 	newest := told.Doc.Newer[0]
-	a.Err.Printf("to plan the newest version, %s: %s\n", newest, ui.CommandLine("zae addon upgrade", doc.Name, "--version", newest))
+	a.Err.Printf("version %s is available: %s\n", newest, ui.CommandLine("zae addon upgrade", doc.Name, "--version", newest))
 }
 
 func areNewer(n int) string {
@@ -125,10 +122,10 @@ func areNewer(n int) string {
 
 func askVersion(ctx context.Context, a *cmdutil.App, newer *newerVersions) (string, error) {
 	options := slices.Clone(newer.Versions[:min(len(newer.Versions), offeredVersions)])
-	a.Err.Printf("%s has %s; newer are %s; %s\n", newer.Name, newer.Chart.Version, fault.Some(newer.Versions), a.Prompter().KeyHelp())
-	i, err := a.Prompter().Choose(ctx, prompt.Question{Label: "Version:", Help: "the newest first"}, options)
+	a.Err.Printf("%s is at %s; newer versions: %s (%s)\n", newer.Name, newer.Chart.Version, fault.Some(newer.Versions), a.Prompter().KeyHelp())
+	i, err := a.Prompter().Choose(ctx, prompt.Question{Label: "Version:", Help: "newest first"}, options)
 	if err != nil {
-		a.Err.Printf("nothing was sent, and nothing of %s is changed\n", newer.Name)
+		a.Err.Printf("nothing was sent; %s is unchanged\n", newer.Name)
 		return "", err
 	}
 	return options[i], nil

@@ -16,8 +16,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// waitReady waits until what was installed is Ready and registered, and gives up as soon as it is clear that
-// it will not be. The operator goes on in any case.
+// waitReady waits until the addon is Ready and registered and its Jobs are done. It fails early only on Failed, or if
+// Degraded or a registration error persists. The operator reports problems that can heal as Installing.
 func (ch *change) waitReady(ctx context.Context) error {
 	f := &readyWaiter{ch: ch, start: ch.a.Process.Now(), view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name}}
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, f.observe)
@@ -38,21 +38,21 @@ func (ch *change) waitReady(ctx context.Context) error {
 
 func (ch *change) notReady(format string, args ...any) error {
 	return fault.New(fault.NotReady, format, args...).
-		WithHint("the operator goes on trying; look again: zae addon status %s", ch.name)
+		WithHint("the operator keeps retrying; to check: zae addon status %s", ch.name)
 }
 
-// degraded is what ends a wait for an addon that stays Degraded. A Job that failed is not tried again by anybody.
+// degraded returns the error for a Degraded addon. A failed Job is not retried, so it gets its own hint.
 func (f *readyWaiter) degraded() error {
 	err := f.ch.notReady("%s is Degraded after %s: %s", f.ch.name, f.elapsed(), f.state())
 	for _, j := range f.last.Jobs {
 		if j.State == v1alpha1.JobFailed && !j.Deleted {
-			return fault.From(err).WithHint("its logs, in the platform's namespace: kubectl logs job/%s; it runs again when it changes", j.Name)
+			return fault.From(err).WithHint("run kubectl logs job/%s in the platform's namespace; the Job runs again when it changes", j.Name)
 		}
 	}
 	return err
 }
 
-// readyWaiter remembers how long a bad state has lasted: one look is not enough to give up on.
+// readyWaiter tracks how long a bad state has lasted, so that a brief one does not fail the wait.
 type readyWaiter struct {
 	ch      *change
 	view    *watch.Progress
@@ -76,7 +76,7 @@ func (f *readyWaiter) observe(got *client.Answer[apitype.AddonChart]) (bool, err
 	}
 	f.view.Update(doc, f.ch.generation)
 	if doc.ObservedGeneration < f.ch.generation {
-		return false, nil // the status is still of the time before the install
+		return false, nil // the status predates the install
 	}
 	if doc.LastAppliedChart != nil {
 		f.version = doc.LastAppliedChart.Version
@@ -88,7 +88,7 @@ func (f *readyWaiter) observe(got *client.Answer[apitype.AddonChart]) (bool, err
 		return watch.ActiveJobs(doc) == 0, nil
 	case doc.Phase == v1alpha1.PhaseReady && doc.RegistrationError != "":
 		if f.persisted("registration: "+doc.RegistrationError, pace.Registration) {
-			return false, f.ch.notReady("%s runs, but is not registered: %s", f.ch.name, doc.RegistrationError)
+			return false, f.ch.notReady("%s is running but not registered: %s", f.ch.name, doc.RegistrationError)
 		}
 	case doc.Phase == v1alpha1.PhaseFailed || doc.Phase == v1alpha1.PhasePlanFailed:
 		return false, f.ch.notReady("%s is %s: %s", f.ch.name, doc.Phase, f.state())
@@ -102,7 +102,7 @@ func (f *readyWaiter) observe(got *client.Answer[apitype.AddonChart]) (bool, err
 	return false, nil
 }
 
-// persisted tells whether the same bad state has been seen for long enough.
+// persisted reports whether the same bad state has lasted for the given duration.
 func (f *readyWaiter) persisted(what string, long time.Duration) bool {
 	now := f.ch.a.Process.Now()
 	if f.bad != what {
@@ -111,7 +111,7 @@ func (f *readyWaiter) persisted(what string, long time.Duration) bool {
 	return now.Sub(f.badSince) >= long
 }
 
-// state is what the addon was last seen doing, in words.
+// state describes what the addon was last waiting for.
 func (f *readyWaiter) state() string {
 	if f.last == nil {
 		return "its status could not be read"
@@ -129,7 +129,7 @@ func (f *readyWaiter) state() string {
 	}
 	if len(parts) == 0 {
 		if f.last.Phase == v1alpha1.PhaseReady {
-			return "it runs, but is not registered"
+			return "running but not registered"
 		}
 		return strings.Join(ui.NonEmpty(f.last.Message), "")
 	}

@@ -27,12 +27,11 @@ type loginOptions struct {
 	output     cmdutil.Format
 }
 
-// loginResult is the document of a sign-in: what zae whoami has of a session, under the same names.
+// loginResult is the -o output of zae login. Field names match zae whoami.
 type loginResult struct {
 	Instance string `json:"instance,omitempty"`
-	// Source is keyring or file, or ZAE_TOKEN when that is set, and nobody had to sign in.
-	Source string `json:"source"`
-	// File is the file that the session is in.
+	// Source is keyring, file or ZAE_TOKEN.
+	Source  string     `json:"source"`
 	File    string     `json:"file,omitempty"`
 	User    string     `json:"user,omitempty"`
 	Issuer  string     `json:"issuer,omitempty"`
@@ -45,38 +44,37 @@ func NewLogin(a *cmdutil.App) *cobra.Command {
 	var o loginOptions
 	cmd := &cobra.Command{
 		Use:   "login",
-		Short: "sign in to an instance",
-		Long: `Sign in to an instance: with a browser where one can be opened here, else with a device code, which is
-entered in a browser anywhere. BROWSER names another browser than the system's.
+		Short: "sign in to a server",
+		Long: `Sign in to a server with a browser or, if none can be opened, with a device code. Set BROWSER to
+choose the browser.
 
-The session is kept in the system's keyring when it answers in time, else in a file that only you can
-read, and it is renewed before it expires. The instance becomes a context, and the first one is what
-later commands talk to (zae context).
+The session is stored in the system keyring, falling back to a file that only you can read, and is
+renewed automatically. The server is saved as a context; the first one becomes the current context.
 
-With ZAE_TOKEN set, signing in is not needed.`,
+You do not need to sign in if ZAE_TOKEN is set.`,
 		Example: `  zae login --url https://media.example.org
   zae login --url https://media.example.org --device
   zae login --url https://media.example.org --token-stdin < token.txt`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 1 && strings.HasPrefix(args[0], "http") {
-				return fault.New(fault.Usage, "the instance is no argument").WithHint("zae login --url %s", ui.Printable(args[0]))
+				return fault.New(fault.Usage, "pass the server with --url").WithHint("zae login --url %s", ui.Printable(args[0]))
 			}
 			return cmdutil.ExactArgs()(cmd, args)
 		},
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runLogin(ctx, a, o) }),
 	}
-	cmd.Flags().BoolVar(&o.device, "device", false, "sign in with a device code, also where a browser can be opened")
-	cmd.Flags().BoolVar(&o.tokenStdin, "token-stdin", false, "read a token from standard input and keep it as the session")
+	cmd.Flags().BoolVar(&o.device, "device", false, "use a device code even if a browser is available")
+	cmd.Flags().BoolVar(&o.tokenStdin, "token-stdin", false, "read a token from stdin and store it as the session")
 	o.output.Register(cmd.Flags())
 	return cmd
 }
 
 func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if o.device && o.tokenStdin {
-		return fault.New(fault.Usage, "--device and --token-stdin are two ways to sign in: give one")
+		return fault.New(fault.Usage, "--device and --token-stdin are mutually exclusive")
 	}
 	if a.Token() != "" {
-		a.Err.Printf("signing in is not needed: ZAE_TOKEN is set, and comes before any session\n")
+		a.Err.Printf("no need to sign in: ZAE_TOKEN is set and overrides any session\n")
 		doc := loginResult{Source: "ZAE_TOKEN"}
 		if i, err := a.Instance(); err == nil {
 			doc.Instance = i.String()
@@ -103,9 +101,9 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if err != nil {
 		return err
 	}
-	a.Err.Printf("%s to %s%s; the session is in %s\n", ui.Style(ui.Good, "signed in"), i, userSuffix(a, one), locationText(a, at))
+	a.Err.Printf("%s to %s%s; session stored in %s\n", ui.Style(ui.Good, "signed in"), i, userSuffix(a, one), locationText(a, at))
 	if one.RefreshToken == "" {
-		a.Err.Printf("note: the session ends %s and cannot be renewed\n", a.Until(one.Expiry))
+		a.Err.Printf("note: the session expires %s and cannot be renewed\n", a.Until(one.Expiry))
 	}
 	saveContext(ctx, a, i)
 	doc := newLoginResult(i, one, at)
@@ -129,7 +127,6 @@ func newLoginResult(i client.Instance, one session.Session, at session.Place) lo
 	return doc
 }
 
-// userSuffix says who somebody is signed in as, where the token says it.
 func userSuffix(a *cmdutil.App, s session.Session) string {
 	if c, ok := session.Read(s.AccessToken); ok && c.User != "" {
 		return " as " + c.User
@@ -137,21 +134,20 @@ func userSuffix(a *cmdutil.App, s session.Session) string {
 	return ""
 }
 
-// locationText says where a session is and, where it is not in a keyring, why.
+// locationText describes where a session is stored and, for a file, why.
 func locationText(a *cmdutil.App, at session.Place) string {
 	switch {
 	case at.File == "":
 		return "the system keyring"
 	case at.Why != "":
-		return at.File + " (of the system keyring, " + at.Why + ")"
+		return at.File + " (system keyring: " + at.Why + ")"
 	case a.Keyring() == nil:
-		return at.File + " (there is no system keyring)"
+		return at.File + " (no system keyring found)"
 	default:
-		return at.File + " (as the setting sessions says)"
+		return at.File + " (sessions is set to file)"
 	}
 }
 
-// signIn signs a person in at the issuer that the instance names.
 func signIn(ctx context.Context, a *cmdutil.App, b session.Bearers, i client.Instance, o loginOptions) (session.Session, error) {
 	auth, err := discoverIssuer(ctx, a, i)
 	if err != nil {
@@ -167,29 +163,29 @@ func signIn(ctx context.Context, a *cmdutil.App, b session.Bearers, i client.Ins
 	}
 	a.Err.Redactor.Add(token.AccessToken)
 	if !client.Sendable(token.AccessToken) {
-		return session.Session{}, fault.New(fault.Unreachable, "the issuer %s gave a token that no request can carry", auth.issuer)
+		return session.Session{}, fault.New(fault.Unreachable, "issuer %s returned a token with invalid characters", auth.issuer)
 	}
 	return b.From(i.String(), auth.issuer, auth.client, token), nil
 }
 
-// authorize signs in one way or the other, and says which and why.
+// authorize chooses the browser or device flow and prints the reason.
 func authorize(ctx context.Context, a *cmdutil.App, p *session.Provider, where string, o loginOptions) (*oauth2.Token, error) {
 	browser, why := a.Browser()
 	switch {
 	case o.device:
-		why = "--device is given"
+		why = "--device is set"
 	case !p.WithCode():
-		why = "the issuer offers no other way"
+		why = "the issuer supports no other method"
 	case browser == nil && !p.WithDevice():
-		return nil, fault.New(fault.Unavailable, "the issuer offers only sign-in with a browser, and %s", why).
-			WithHint("sign in where a browser can be opened, name one with BROWSER, or give a token: zae login --token-stdin")
+		return nil, fault.New(fault.Unavailable, "the issuer supports only browser sign-in, but %s", why).
+			WithHint("set BROWSER, use a machine with a browser, or pass a token: zae login --token-stdin")
 	case browser != nil:
 		a.Err.Printf("signing in to %s with a browser: %s\n", where, why)
 		token, err := browserFlow(ctx, a, p, browser)
 		if !errors.Is(err, session.ErrNoBrowser) || !p.WithDevice() {
 			return token, err
 		}
-		a.Err.Printf("going on with a device code: %s\n", browserFailure(err))
+		a.Err.Printf("falling back to a device code: %s\n", browserFailure(err))
 		return deviceFlow(ctx, a, p)
 	}
 	a.Err.Printf("signing in to %s with a device code: %s\n", where, why)
@@ -200,14 +196,13 @@ func browserFlow(ctx context.Context, a *cmdutil.App, p *session.Provider, brows
 	return p.Code(ctx, session.Browse{
 		Wait: a.Timing.Browser,
 		Open: func(address string) <-chan error {
-			a.Err.Printf("\n  if no browser shows up, open this on this machine:\n  %s\n\nwaiting for the sign-in, which ends %s …\n",
+			a.Err.Printf("\n  if no browser opens, visit this URL on this machine:\n  %s\n\nwaiting for sign-in (expires %s) …\n",
 				address, a.Until(a.Process.Now().Add(a.Timing.Browser)))
 			return browser(address)
 		},
 	})
 }
 
-// browserFailure says why no browser was of use.
 func browserFailure(err error) string {
 	var f *fault.Fault
 	if errors.As(err, &f) {
@@ -225,14 +220,13 @@ func deviceFlow(ctx context.Context, a *cmdutil.App, p *session.Provider) (*oaut
 	})
 }
 
-// maxTokenText is what standard input may hold of a token.
 const maxTokenText = 64 << 10
 
-// signInWithToken makes a session of a token from standard input, once the instance has taken it.
+// signInWithToken reads a token from stdin and verifies it with the server.
 func signInWithToken(ctx context.Context, a *cmdutil.App, b session.Bearers, i client.Instance, _ loginOptions) (session.Session, error) {
 	text, err := readToken(ctx, a)
 	token := strings.TrimSpace(text)
-	none := fault.New(fault.Usage, "standard input holds no token").WithHint("zae login --token-stdin < token.txt")
+	none := fault.New(fault.Usage, "no token on stdin").WithHint("zae login --token-stdin < token.txt")
 	switch {
 	case err != nil:
 		return session.Session{}, cmdutil.ReadError(err, none)
@@ -241,13 +235,13 @@ func signInWithToken(ctx context.Context, a *cmdutil.App, b session.Bearers, i c
 	}
 	a.Err.Redactor.Add(token)
 	if !client.Sendable(token) {
-		return session.Session{}, fault.New(fault.Usage, "standard input holds something that is no token").WithHint(tokenAlone)
+		return session.Session{}, fault.New(fault.Usage, "the token on stdin contains invalid characters").WithHint(tokenAlone)
 	}
-	a.Err.Printf("signing in to %s with the token of standard input\n", i)
+	a.Err.Printf("signing in to %s with the token from stdin\n", i)
 	claims, _ := session.Read(token)
 	if !claims.Expires.IsZero() && !claims.Expires.After(a.Process.Now()) {
-		return session.Session{}, fault.New(fault.NoBearer, "the token ended at %s", claims.Expires.UTC().Format(time.RFC3339)).
-			WithHint("give one that holds, or sign in without --token-stdin")
+		return session.Session{}, fault.New(fault.NoBearer, "the token expired at %s", claims.Expires.UTC().Format(time.RFC3339)).
+			WithHint("pass a valid token, or sign in without --token-stdin")
 	}
 	if _, err := verifyToken(ctx, a, i, token); err != nil {
 		return session.Session{}, err
@@ -255,19 +249,18 @@ func signInWithToken(ctx context.Context, a *cmdutil.App, b session.Bearers, i c
 	return b.From(i.String(), claims.Issuer, claims.Client, &oauth2.Token{AccessToken: token, Expiry: claims.Expires}), nil
 }
 
-// readToken reads standard input; at a terminal, a line that is not shown.
+// readToken reads stdin, with hidden input on a terminal.
 func readToken(ctx context.Context, a *cmdutil.App) (string, error) {
 	if ui.IsTerminal(a.Process.Stdin) {
-		return a.LinePrompter().Hidden(ctx, "token (not shown):", prompt.ReadRawLine)
+		return a.LinePrompter().Hidden(ctx, "token (hidden):", prompt.ReadRawLine)
 	}
 	text, err := a.ReadStdin(ctx, maxTokenText)
 	return string(text), err
 }
 
-// tokenAlone is the way out of a token that no request can carry.
-const tokenAlone = "give the token alone, without \"Bearer\", quotes or line breaks"
+const tokenAlone = "pass only the token, without \"Bearer\", quotes or line breaks"
 
-// verifyToken asks the instance about a token: whether it holds, which is a nil error, and whether it is an admin's.
+// verifyToken returns an error unless the server accepts the token, and reports whether it is an admin's.
 func verifyToken(ctx context.Context, a *cmdutil.App, i client.Instance, token string) (admin bool, err error) {
 	o := a.ClientOptions(i)
 	o.Bearer = func(context.Context) (string, error) { return token, nil }
@@ -277,7 +270,7 @@ func verifyToken(ctx context.Context, a *cmdutil.App, i client.Instance, token s
 		return true, nil
 	case fault.Forbidden:
 		return false, nil
-	case fault.Unavailable: // past the door: what is not available are addons
+	case fault.Unavailable: // authorization passed; only addons are unavailable
 		return true, nil
 	default:
 		return false, err
@@ -286,7 +279,6 @@ func verifyToken(ctx context.Context, a *cmdutil.App, i client.Instance, token s
 
 type issuerInfo struct{ issuer, client string }
 
-// discoverIssuer asks the instance where to sign in.
 func discoverIssuer(ctx context.Context, a *cmdutil.App, i client.Instance) (issuerInfo, error) {
 	found, err := a.AnonymousClient(i).Discovery(ctx)
 	if err != nil {
@@ -294,16 +286,15 @@ func discoverIssuer(ctx context.Context, a *cmdutil.App, i client.Instance) (iss
 	}
 	auth := found.Doc.Auth
 	if auth == nil || auth.Issuer == "" {
-		return issuerInfo{}, fault.New(fault.Unavailable, "%s names no issuer to sign in at", i).
-			WithHint("set ZAE_TOKEN to an admin bearer")
+		return issuerInfo{}, fault.New(fault.Unavailable, "%s has no sign-in issuer configured", i).
+			WithHint("set ZAE_TOKEN to an admin token")
 	}
 	return issuerInfo{auth.Issuer, auth.ClientID}, nil
 }
 
-// printDeviceCode shows the device code large enough to be read across a desk.
 func printDeviceCode(a *cmdutil.App, p session.Prompt) {
 	code := p.Code
-	if a.Err.TTY { // elsewhere a program may read it
+	if a.Err.TTY { // keep piped output parsable
 		code = spaced(code)
 	}
 	a.Err.Printf("\n  open  %s\n  enter %s\n\n", ui.Style(ui.Strong, p.URL), ui.Style(ui.Strong, code))
@@ -311,14 +302,14 @@ func printDeviceCode(a *cmdutil.App, p session.Prompt) {
 		a.Err.Printf("  or open %s and check that it shows the same code\n\n", p.Complete)
 	}
 	if !p.Expires.IsZero() && !showsCountdown(a) {
-		a.Err.Printf("the code ends %s; waiting for the approval …\n", a.Until(p.Expires))
+		a.Err.Printf("the code expires %s; waiting for approval …\n", a.Until(p.Expires))
 	}
 }
 
-// showsCountdown tells whether the code's end is counted down: where lines may be drawn again, and nothing else is shown between.
+// showsCountdown reports whether a line can be redrawn without other output interfering.
 func showsCountdown(a *cmdutil.App) bool { return a.Err.Live && a.Err.Events == nil && !a.Flags.Debug }
 
-// countdown shows how long a device code still holds, on one line.
+// countdown shows the remaining lifetime of a device code.
 type countdown struct {
 	a    *cmdutil.App
 	quit chan struct{}
@@ -335,7 +326,7 @@ func (c *countdown) start(end time.Time) {
 		defer each.Stop()
 		for {
 			left := max(0, end.Sub(c.a.Process.Now())).Round(time.Second)
-			text := fmt.Sprintf("the code ends in %d:%02d; waiting for the approval …", int(left.Minutes()), int(left.Seconds())%60)
+			text := fmt.Sprintf("the code expires in %d:%02d; waiting for approval …", int(left.Minutes()), int(left.Seconds())%60)
 			c.a.Err.Raw("\r" + c.a.Err.Truncate(c.a.Err.ToASCII(text), c.a.Err.Width-1) + "\x1b[K")
 			select {
 			case <-each.C:
@@ -354,7 +345,7 @@ func (c *countdown) stop() {
 	}
 }
 
-// spaced sets a code apart letter by letter.
+// spaced separates the characters of a code for legibility.
 func spaced(code string) string {
 	if len(code) > 32 {
 		return code
@@ -362,8 +353,7 @@ func spaced(code string) string {
 	return strings.Join(strings.Split(ui.Printable(code), ""), " ")
 }
 
-// saveContext makes a context of an instance that is signed in to, and the first one the current one. A config file
-// that cannot be changed is no reason to fail.
+// saveContext saves a new server as a context, and makes the first one current. Errors do not fail the sign-in.
 func saveContext(ctx context.Context, a *cmdutil.App, i client.Instance) {
 	c, err := a.Config()
 	if err != nil {
@@ -389,8 +379,8 @@ func saveContext(ctx context.Context, a *cmdutil.App, i client.Instance) {
 	case err != nil:
 		a.Err.Printf("note: %s\n", fault.From(err).Message)
 	case current:
-		a.Err.Printf("commands without --url now talk to it: it is the context %s (%s)\n", name, c.Path)
+		a.Err.Printf("the current context is now %s (%s)\n", name, c.Path)
 	default:
-		a.Err.Printf("to talk to it without --url: zae context use %s\n", name)
+		a.Err.Printf("to make it the current context: zae context use %s\n", name)
 	}
 }

@@ -14,9 +14,8 @@ func NewLogout(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "logout",
-		Short: "forget the stored session of an instance",
-		Long: `Forget the stored session of an instance. The issuer is told where it can be, so that the session ends
-there as well.`,
+		Short: "sign out of a server",
+		Long:  `Delete the stored session for a server, and revoke it at the issuer if possible.`,
 		Example: `  zae logout
   zae logout --url https://media.example.org`,
 		Args: cmdutil.ExactArgs(),
@@ -26,16 +25,16 @@ there as well.`,
 	return cmd
 }
 
-// logoutResult is the document of a sign-out.
+// logoutResult is the -o output of zae logout.
 type logoutResult struct {
 	Instance string `json:"instance"`
-	// SignedOut tells that there was a session.
+	// SignedOut is true if a session existed.
 	SignedOut bool `json:"signedOut"`
-	// IssuerTold tells that the issuer knows that it is over.
+	// IssuerTold is true if the session was revoked.
 	IssuerTold bool `json:"issuerTold"`
 }
 
-// revokeTimeout bounds how long the issuer is waited for: the session is forgotten in any case.
+// revokeTimeout limits the wait for the issuer. The local session is deleted regardless.
 const revokeTimeout = 10 * time.Second
 
 func runLogout(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
@@ -56,33 +55,33 @@ func runLogout(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
 		doc.IssuerTold = revoke(ctx, a, b, s) && doc.IssuerTold
 	}
 	if len(gone) == 0 {
-		a.Err.Printf("there was no session of %s\n", i)
+		a.Err.Printf("not signed in to %s\n", i)
 	} else {
 		a.Err.Printf("signed out of %s\n", i)
 	}
 	if a.Token() != "" {
-		a.Err.Printf("note: ZAE_TOKEN is set, and commands go on using it\n")
+		a.Err.Printf("note: ZAE_TOKEN is set and will still be used\n")
 	}
 	return a.Print(out, doc, []string{doc.Instance}, func() {})
 }
 
-// revoke tells the issuer that a session is over, and the person when that is not possible. It is true when the issuer knows.
+// revoke revokes a session at the issuer. On failure it prints a note and returns false.
 func revoke(ctx context.Context, a *cmdutil.App, b session.Bearers, s session.Session) bool {
 	if s.RefreshToken == "" && s.AccessToken == "" {
-		return false // the keyring had lost it
+		return false // the keyring entry is missing
 	}
 	ctx, cancel := context.WithTimeout(ctx, revokeTimeout)
 	defer cancel()
 	p, err := session.Discover(ctx, b.Web, s.Issuer, s.ClientID)
 	if err == nil && !p.Revokes() {
-		a.Err.Printf("note: the session is forgotten here; the issuer %s cannot be told, and ends it by itself in time\n", s.Issuer)
+		a.Err.Printf("note: session deleted locally; issuer %s does not support revocation, so it remains valid until it expires\n", s.Issuer)
 		return false
 	}
 	if err == nil {
 		err = p.Revoke(ctx, s)
 	}
 	if err != nil {
-		a.Err.Printf("note: the session is forgotten here, and the issuer could not be told: %s\n", err)
+		a.Err.Printf("note: session deleted locally but not revoked at the issuer: %s\n", err)
 	}
 	return err == nil
 }

@@ -21,12 +21,11 @@ func NewWhoami(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "whoami",
-		Short: "show who is signed in to the instance",
-		Long: `Show who is signed in to the instance, by what, with which roles and until when. The instance is asked
-whether it believes it.
+		Short: "show the signed-in user",
+		Long: `Show the signed-in user, their roles, and the token's source and expiry. The token is verified with
+the server.
 
-Exit status: 0 valid; 5 expired, refused or none, which the state tells apart; 4 the instance or the
-issuer did not answer.`,
+Exit status: 0 valid; 5 expired, refused or not signed in; 4 the server or issuer is unreachable.`,
 		Example: `  zae whoami
   zae whoami -o json`,
 		Args: cmdutil.ExactArgs(),
@@ -36,22 +35,21 @@ issuer did not answer.`,
 	return cmd
 }
 
-// The states of a bearer.
+// Token states.
 const (
 	stateValid       = "valid"
-	stateExpired     = "expired"     // its time is over, or the issuer ended the session
-	stateRefused     = "refused"     // the instance does not believe it, for another reason
-	stateNone        = "none"        // there is none
-	stateUnreachable = "unreachable" // nobody could say
+	stateExpired     = "expired"     // or the issuer ended the session
+	stateRefused     = "refused"     // rejected by the server for another reason
+	stateNone        = "none"        // not signed in
+	stateUnreachable = "unreachable" // could not be verified
 )
 
-// identity is the document of whoami. What is of the token is as the token says.
+// identity is the -o output of zae whoami. Claims are copied from the token unverified.
 type identity struct {
 	State    string `json:"state"`
 	Instance string `json:"instance"`
 	// Source is ZAE_TOKEN, keyring or file.
-	Source string `json:"source,omitempty"`
-	// File is the file that the session is in.
+	Source  string   `json:"source,omitempty"`
 	File    string   `json:"file,omitempty"`
 	User    string   `json:"user,omitempty"`
 	Name    string   `json:"name,omitempty"`
@@ -59,10 +57,10 @@ type identity struct {
 	Issuer  string   `json:"issuer,omitempty"`
 	Client  string   `json:"client,omitempty"`
 	Roles   []string `json:"roles,omitempty"`
-	// Admin tells whether the instance lets it administer; there only when the instance said so.
+	// Admin is set only if the server accepted the token.
 	Admin   *bool      `json:"admin,omitempty"`
 	Expires *time.Time `json:"expires,omitempty"`
-	// Renewed tells that the token is renewed before it expires.
+	// Renewed is true if the token is renewed automatically.
 	Renewed bool `json:"renewed,omitempty"`
 }
 
@@ -84,7 +82,7 @@ func runWhoami(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	if fault.CodeOf(err) == fault.Usage { // of the settings: nobody was asked
+	if fault.CodeOf(err) == fault.Usage { // invalid settings; the server was not contacted
 		return err
 	}
 	verdict := who.setState(err, token != "", a.Process.Now())
@@ -94,7 +92,7 @@ func runWhoami(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
 	return verdict
 }
 
-// findToken finds the bearer and where it is from.
+// findToken returns the token and records its source in who.
 func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *identity) (string, error) {
 	if token := a.Token(); token != "" {
 		who.Source = "ZAE_TOKEN"
@@ -105,7 +103,7 @@ func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *iden
 		return "", err
 	}
 	token, err := cmdutil.SessionToken(ctx, b, i)
-	// Afterwards: a session that has ended is not there any more, and one that was renewed may have moved.
+	// Read the store afterwards: renewal may have deleted or moved the session.
 	if one, ok, ferr := b.Store.Of(i.String()); ferr == nil && ok {
 		who.Source, who.Renewed = "keyring", true
 		if at := b.Store.Place(one); at.File != "" {
@@ -119,7 +117,6 @@ func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *iden
 	return token, err
 }
 
-// setClaims takes over what a token says of itself.
 func (w *identity) setClaims(token string) {
 	c, ok := session.Read(token)
 	if !ok {
@@ -132,15 +129,14 @@ func (w *identity) setClaims(token string) {
 	}
 }
 
-// setState sets the state by what came of asking, given says with a token. The error that is left has the exit status of the
-// state.
+// setState derives the state from the verification error, and returns an error with the matching exit code.
 func (w *identity) setState(err error, given bool, now time.Time) error {
 	f := fault.From(err)
 	over := w.Expires != nil && !w.Expires.After(now)
 	switch {
-	case err == nil && over: // the instance's clock is behind, or it does not look
+	case err == nil && over: // the server's clock is behind, or it ignores expiry
 		w.State = stateExpired
-		return fault.New(fault.NoBearer, "the token ended at %s", w.Expires.UTC().Format(time.RFC3339))
+		return fault.New(fault.NoBearer, "the token expired at %s", w.Expires.UTC().Format(time.RFC3339))
 	case err == nil:
 		w.State = stateValid
 	case errors.Is(err, session.ErrEnded), given && f.Code == fault.NoBearer && over:
@@ -153,7 +149,7 @@ func (w *identity) setState(err error, given bool, now time.Time) error {
 		w.State = stateUnreachable
 	default:
 		w.State = stateUnreachable
-		return fault.New(fault.Unreachable, "%s did not say whether it believes the token: %s", w.Instance, f.Message).Because(err)
+		return fault.New(fault.Unreachable, "%s could not verify the token: %s", w.Instance, f.Message).Because(err)
 	}
 	return err
 }
@@ -187,7 +183,7 @@ func printIdentityTable(a *cmdutil.App, w *identity) {
 	line("client", w.Client)
 	line("roles", strings.Join(w.Roles, ", "))
 	if w.Admin != nil {
-		line("admin", map[bool]string{true: "yes", false: "no: this instance lets it change no addons"}[*w.Admin])
+		line("admin", map[bool]string{true: "yes", false: "no (cannot manage addons)"}[*w.Admin])
 	}
 	line("expires", w.expiry(a.Out, a.Process.Now()))
 	t.Print(a.Out)
@@ -202,7 +198,7 @@ func (w *identity) expiry(p *ui.Printer, now time.Time) string {
 		text = now.Sub(*w.Expires).Round(time.Second).String() + " ago"
 	}
 	if w.Renewed && w.State == stateValid {
-		text += ", and is renewed before"
+		text += " (renewed automatically)"
 	}
 	return text
 }

@@ -19,33 +19,29 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
-// chartHelp says what CHART may be.
-const chartHelp = `CHART is a chart's directory, a chart archive (.tgz), or a reference: oci://registry/path/chart or an
-https:// link to an archive. Only a reference is fetched, anonymously; nothing else here uses the
-network, and nothing a cluster or an instance.`
+const chartHelp = `CHART is a chart directory, an archive (.tgz), oci://registry/path/chart or the https:// URL of an
+archive. Remote charts are pulled anonymously. No server or cluster is contacted.`
 
-// chartFlags say more about a CHART argument.
 type chartFlags struct {
 	version, digest string
 	loopback        []string
 }
 
 func (c *chartFlags) register(flags *pflag.FlagSet) {
-	flags.StringVar(&c.version, "version", "", "`VERSION` of the chart; needed for oci:// without a tag")
-	flags.StringVar(&c.digest, "digest", "", "`DIGEST`, sha256:…, that the chart archive must have")
+	flags.StringVar(&c.version, "version", "", "chart `VERSION`; required for an oci:// reference without a tag")
+	flags.StringVar(&c.digest, "digest", "", "expected `DIGEST` of the chart archive (sha256:…)")
 	cmdutil.RegisterLoopback(flags, &c.loopback)
 }
 
-// isReference tells a reference from a path.
 func isReference(arg string) bool { return strings.Contains(arg, "://") }
 
-// loadArchive is what a CHART argument stands for: a directory is packed, an archive read, a reference fetched.
+// loadArchive resolves a CHART argument: it packages a directory, reads an archive or pulls a reference.
 func loadArchive(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) (*chart.Archive, error) {
 	if isReference(arg) {
 		return fetchArchive(ctx, a, arg, c)
 	}
 	if c.version != "" {
-		return nil, fault.New(fault.Usage, "--version is for oci:// references: a directory or archive has one version")
+		return nil, fault.New(fault.Usage, "--version applies only to oci:// references")
 	}
 	if _, err := chart.Source("oci://registry/chart:1", "", c.digest); err != nil {
 		return nil, cmdutil.UsageError(err)
@@ -57,7 +53,7 @@ func loadArchive(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags)
 	case err != nil:
 		return nil, err
 	case c.digest != "" && c.digest != found.Digest:
-		return nil, fault.New(fault.Digest, "chart %s is not %s (archive %s)", arg, c.digest, found.Digest)
+		return nil, fault.New(fault.Digest, "chart %s: digest mismatch: expected %s, got %s", arg, c.digest, found.Digest)
 	}
 	return found, nil
 }
@@ -71,11 +67,11 @@ func fetchArchive(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags
 	if err != nil {
 		return nil, cmdutil.UsageError(fault.New(fault.Usage, "%s", err).WithHint("see --allow-loopback-registry"))
 	}
-	defer func() { _ = f.Close() }() // ends what is under way; there is nothing to lose
+	defer func() { _ = f.Close() }()
 	return f.Fetch(ctx, src)
 }
 
-// checkChartArg refuses what can be no chart, before anybody is asked for a secret.
+// checkChartArg validates a CHART argument before the user is prompted for secrets.
 func checkChartArg(arg string, o *offlineFlags) error {
 	if !isReference(arg) {
 		if _, err := os.Stat(arg); errors.Is(err, fs.ErrNotExist) {
@@ -91,31 +87,28 @@ func checkChartArg(arg string, o *offlineFlags) error {
 }
 
 func chartNotFound(arg string) error {
-	return fault.New(fault.Usage, "there is no chart %s: no such file or directory", arg).
-		WithHint("give a chart's directory, a .tgz archive, or oci://registry/path/chart")
+	return fault.New(fault.Usage, "chart %s not found: no such file or directory", arg).
+		WithHint("pass a chart directory, a .tgz archive or oci://registry/path/chart")
 }
 
-// nameHelp says how a name is told from a chart.
-const nameHelp = `NAME, a word without / or a dot, is an addon of the instance, unless a file or directory of that name
-is here, or a flag is given that only a chart takes: then it is a chart. --addon says that the addon
-is meant all the same, and ./NAME the chart.`
+const nameHelp = `An argument without a slash or dot is an addon NAME, unless a local file or directory has that name
+or a chart-only flag is set. Use --addon to force an addon, or ./NAME to force a chart.`
 
-// addonFlag is the flag of commands that take a chart or an addon.
+// addonFlag is --addon, for commands that accept a chart or an addon.
 type addonFlag struct{ addon bool }
 
 func (f *addonFlag) register(flags *pflag.FlagSet) {
-	flags.BoolVar(&f.addon, "addon", false, "the argument is the NAME of an addon of the instance, also where there is a chart of that name here")
+	flags.BoolVar(&f.addon, "addon", false, "treat the argument as an addon name, even if a local chart has that name")
 }
 
-// isAddon tells whether an argument names an addon of the instance, and no chart. A word for which there is neither a chart
-// nor an instance to ask is taken for a chart, so that whoever works without an instance is told of the file. allowed are
-// the flags that a command takes for both.
+// isAddon reports whether arg names an addon rather than a chart. With no server configured it is a chart, so offline
+// users get a file error. allowed lists the flags that are valid for both.
 func isAddon(a *cmdutil.App, arg string, f addonFlag, cmd *cobra.Command, allowed ...string) (bool, error) {
 	only := cmdutil.FirstFlagExcept(cmd, allowed)
 	if f.addon {
 		if only != "" {
-			return false, fault.New(fault.Usage, "--%s is for charts, and %s is an addon of the instance", only, ui.Printable(arg)).
-				WithHint("to plan a change of an addon: zae addon upgrade NAME --plan-only, with --version, --set or another flag")
+			return false, fault.New(fault.Usage, "--%s applies only to charts, and %s is an addon", only, ui.Printable(arg)).
+				WithHint("to plan a change to an addon, run zae addon upgrade NAME --plan-only with --version, --set or another flag")
 		}
 		return true, cmdutil.CheckName(arg)
 	}
@@ -129,12 +122,10 @@ func isAddon(a *cmdutil.App, arg string, f addonFlag, cmd *cobra.Command, allowe
 	return url != "" && err == nil, nil
 }
 
-// couldBeName tells whether a word has the form of an addon's name.
 func couldBeName(word string) bool {
 	return word != "" && !strings.ContainsAny(word, `/\.:`) && cmdutil.CheckName(word) == nil
 }
 
-// readAddon reads an addon of the instance.
 func readAddon(ctx context.Context, a *cmdutil.App, name string) (*client.Client, *client.Answer[apitype.AddonChart], error) {
 	c, err := a.Connect(ctx)
 	if err != nil {
@@ -144,14 +135,14 @@ func readAddon(ctx context.Context, a *cmdutil.App, name string) (*client.Client
 	if err != nil {
 		c.Close()
 		if f := fault.From(err); f.Code == fault.NotFound && f.Hint == "" {
-			err = f.WithHint("there is no chart %s here either; see: zae addon list", name)
+			err = f.WithHint("there is no local chart %s either; see: zae addon list", name)
 		}
 		return nil, nil, err
 	}
 	return c, got, nil
 }
 
-// ChartInputs are the inputs of a chart here, or at a registry that answers in time.
+// ChartInputs returns a chart's inputs for shell completion, or nil on any error.
 func ChartInputs(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, ref string) []inputs.Input {
 	var o offlineFlags
 	o.chart.loopback, _ = cmd.Flags().GetStringSlice("allow-loopback-registry")

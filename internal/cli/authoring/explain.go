@@ -15,9 +15,8 @@ func NewExplain(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "explain [RULE]",
-		Short: "say what a rule is for, and the way out",
-		Long: `Say what a rule is for, and the way out: of the guardrails, which the operator judges by, and of what
-zae addon lint tells authors. Without a rule, list them all.`,
+		Short: "explain a rule and how to fix it",
+		Long:  `Explain a guardrail or lint rule and how to fix a violation. Without RULE, list all rules.`,
 		Example: `  zae addon explain no-host-path
   zae addon explain`,
 		Args: cmdutil.OptionalArg("RULE"),
@@ -41,7 +40,7 @@ zae addon lint tells authors. Without a rule, list them all.`,
 
 func listRules(a *cmdutil.App, out cmdutil.Format) error {
 	var t ui.Table
-	t.Header("RULE", "SEVERITY", "WHAT MUST HOLD")
+	t.Header("RULE", "SEVERITY", "REQUIREMENT")
 	var ids []string
 	all := lint.Catalogue()
 	for _, r := range all {
@@ -54,7 +53,7 @@ func listRules(a *cmdutil.App, out cmdutil.Format) error {
 func runExplain(a *cmdutil.App, id string, out cmdutil.Format) error {
 	r, ok := lint.RuleByID(id)
 	if !ok {
-		f := fault.New(fault.Usage, "there is no rule %q", ui.Printable(id))
+		f := fault.New(fault.Usage, "unknown rule %q", ui.Printable(id))
 		var ids []string
 		for _, r := range lint.Catalogue() {
 			ids = append(ids, r.ID)
@@ -62,7 +61,7 @@ func runExplain(a *cmdutil.App, id string, out cmdutil.Format) error {
 		if near := ui.Nearest(id, ids); near != "" {
 			return f.WithHint("did you mean %s?", near)
 		}
-		return f.WithHint("zae addon explain lists all rules")
+		return f.WithHint("run zae addon explain to list all rules")
 	}
 	return a.Print(out, r, []string{r.ID}, func() { printRule(a, r) })
 }
@@ -75,15 +74,15 @@ func printRule(a *cmdutil.App, r lint.Rule) {
 	a.Out.Wrapped("fix  ", r.Fix)
 	switch {
 	case r.Notice:
-		a.Out.Printf("\nThis is a notice: plans tell it to the admin who reads them, and lint tells nobody.\n")
+		a.Out.Printf("\nThis is a notice: it appears in plans, and lint does not report it.\n")
 		return
 	case r.Guardrail && r.Fixed:
 		a.Out.Printf("\nThis is a guardrail: the operator refuses the plan.\n")
 	case r.Guardrail:
-		a.Out.Printf("\nThis is a guardrail that warns: the operator says so in the plan, and refuses nothing.\n")
+		a.Out.Printf("\nThis guardrail only warns: the plan can still be installed.\n")
 	}
 	if !r.Fixed {
-		a.Out.Printf("\nTo leave it as it is, with a reason, in %s of the chart's directory:\n  ignore:\n    - rule: %s\n      reason: why this is right here\n", lint.ExceptionsFile, r.ID)
+		a.Out.Printf("\nTo ignore it, add this to %s in the chart directory:\n  ignore:\n    - rule: %s\n      reason: why it does not apply\n", lint.ExceptionsFile, r.ID)
 	}
 }
 

@@ -23,16 +23,16 @@ func NewInit(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "init NAME",
 		SuggestFor: []string{"new", "create"},
-		Short:      "start a new addon chart",
-		Long: `Start a new addon chart: a directory with a chart that keeps the addon contract, with a primary, a
-Service, a Secret, and inputs of each kind. It plans without violations as it is. NAME is the
-addon's name, and the service in its manifest. Nothing is ever overwritten.`,
+		Short:      "create a new addon chart",
+		Long: `Create a working addon chart with a primary Deployment, a Service, a Secret and one input of each
+kind. NAME is the addon name and the service name in its manifest. Existing files are never
+overwritten.`,
 		Example: `  zae addon init example
   zae addon init example --dir chart`,
 		Args: cmdutil.ExactArgs("NAME"),
 		RunE: cmdutil.RunE(func(_ context.Context, args []string) error { return runInit(a, args[0], dir, out) }),
 	}
-	cmd.Flags().StringVar(&dir, "dir", "", "the chart's directory, `DIR`; by default NAME")
+	cmd.Flags().StringVar(&dir, "dir", "", "create the chart in `DIR` (default: NAME)")
 	out.Register(cmd.Flags())
 	return cmd
 }
@@ -45,20 +45,20 @@ func runInit(a *cmdutil.App, name, dir string, out cmdutil.Format) error {
 		return fault.New(fault.Usage, "names that start with %s are reserved for addon values", v1alpha1.ReservedPrefix)
 	}
 	if strings.HasPrefix(name+"-", v1alpha1.ReservedPrefix) {
-		return fault.New(fault.Usage, "the objects of an addon called %s would start with %s, which is reserved for addon values", name, v1alpha1.ReservedPrefix)
+		return fault.New(fault.Usage, "invalid name %s: object names would start with %s, which is reserved for addon values", name, v1alpha1.ReservedPrefix)
 	}
 	if name[0] >= '0' && name[0] <= '9' {
-		return fault.New(fault.Usage, "%s cannot be the name of a Service, which starts with a letter", name)
+		return fault.New(fault.Usage, "invalid name %s: a Service name must start with a letter", name)
 	}
 	if dir == "" {
 		dir = name
 	}
 	switch there, err := os.ReadDir(dir); {
 	case err == nil && len(there) > 0:
-		return fault.New(fault.Usage, "%s is there already, and not empty; nothing was written", dir).WithHint("give --dir, or another name")
+		return fault.New(fault.Usage, "%s already exists and is not empty; nothing was written", dir).WithHint("pass --dir or choose another name")
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
-		return fault.New(fault.Usage, "%s is there already, and no directory that can be read; nothing was written", dir).
-			WithHint("give --dir, or another name").Because(err)
+		return fault.New(fault.Usage, "%s already exists and is not a readable directory; nothing was written", dir).
+			WithHint("pass --dir or choose another name").Because(err)
 	}
 	files, err := scaffold.Files(name)
 	if err != nil {
@@ -66,7 +66,7 @@ func runInit(a *cmdutil.App, name, dir string, out cmdutil.Format) error {
 	}
 	for _, f := range files {
 		if err := writeNew(filepath.Join(dir, filepath.FromSlash(f.Name)), f.Text); err != nil {
-			return fault.New(fault.Usage, "%s cannot be written: the chart is not complete", filepath.Join(dir, f.Name)).Because(err)
+			return fault.New(fault.Usage, "cannot write %s; the chart is incomplete", filepath.Join(dir, f.Name)).Because(err)
 		}
 	}
 	a.Err.Printf("to see what it would install: %s\n", ui.CommandLine("zae addon plan", dir))
@@ -74,9 +74,9 @@ func runInit(a *cmdutil.App, name, dir string, out cmdutil.Format) error {
 	return a.Print(out, doc, []string{dir}, func() { a.Out.Printf("%s\n", dir) })
 }
 
-// writeNew writes a file that must not be there yet.
+// writeNew writes a file, and fails if it already exists.
 func writeNew(name, text string) error {
-	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil { //nolint:gosec // a chart is for everybody to read
+	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil { //nolint:gosec // charts are not secret
 		return err
 	}
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644) //nolint:gosec // as above

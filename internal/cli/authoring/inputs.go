@@ -32,17 +32,16 @@ func NewInputs(a *cmdutil.App) *cobra.Command {
 	var o inputsOptions
 	cmd := &cobra.Command{
 		Use:   "inputs CHART|NAME",
-		Short: "list what a chart asks for, or an addon of the instance",
-		Long: `List what a chart asks for: the inputs of its values.schema.json, in its order, with their defaults;
-of an addon of the instance with what they are now.
+		Short: "list the inputs of a chart or addon",
+		Long: `List the inputs in a chart's values.schema.json with their defaults, or the inputs of an addon with
+their current values.
 
 ` + chartHelp + `
 
 ` + nameHelp + `
 
---skeleton writes a values file to start from: what has to be given, or an addon has, is there,
-everything else is a comment, and secret and generated inputs, which do not belong into a file, are
-only named.`,
+With --skeleton, print a starter values file. Optional inputs that are not set are commented out.
+Secret and generated inputs are listed by name only.`,
 		Example: `  zae addon inputs ./example
   zae addon inputs --addon example
   zae addon inputs oci://ghcr.io/example/charts/example:1.2.0 --skeleton > values.yaml`,
@@ -50,7 +49,7 @@ only named.`,
 	}
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
 		if o.skeleton && o.output != "" {
-			return fault.New(fault.Usage, "--skeleton and --output exclude each other")
+			return fault.New(fault.Usage, "--skeleton and --output are mutually exclusive")
 		}
 		of, err := isAddon(a, args[0], o.addonFlag, cmd, "skeleton")
 		switch {
@@ -64,7 +63,7 @@ only named.`,
 	flags := cmd.Flags()
 	o.register(flags)
 	o.chart.register(flags)
-	flags.BoolVar(&o.skeleton, "skeleton", false, "write a values file to start from")
+	flags.BoolVar(&o.skeleton, "skeleton", false, "print a starter values file")
 	o.output.Register(flags)
 	return cmd
 }
@@ -93,14 +92,14 @@ func runChartInputs(ctx context.Context, a *cmdutil.App, arg string, o *inputsOp
 	doc, paths := inputsDocument(facts.Inputs)
 	return a.Print(o.output, doc, paths, func() {
 		if len(known.inputs) == 0 {
-			a.Err.Printf("the chart asks for nothing\n")
+			a.Err.Printf("the chart has no inputs\n")
 			return
 		}
 		known.print(a.Out)
 	})
 }
 
-// inputsDocument is a list of inputs as the API's documents have it, and their paths.
+// inputsDocument converts inputs to their API form.
 func inputsDocument(list []inputs.Input) (doc []apitype.Input, paths []string) {
 	doc = make([]apitype.Input, len(list))
 	for i, in := range list {
@@ -110,14 +109,14 @@ func inputsDocument(list []inputs.Input) (doc []apitype.Input, paths []string) {
 	return doc, paths
 }
 
-// chartInputs are what a chart asks for, with what it has itself.
+// chartInputs are a chart's inputs and default values.
 type chartInputs struct {
 	name, version string
 	inputs        []inputs.Input
 	defaults      map[string]any
 }
 
-// value is what an input is when nobody gives it; nil for a secret, whatever the chart has.
+// value returns the default of an input. It is always nil for secret and generated inputs.
 func (c *chartInputs) value(in inputs.Input) any {
 	if in.Secret || in.Generate != "" {
 		return nil
@@ -128,7 +127,7 @@ func (c *chartInputs) value(in inputs.Input) any {
 	return in.Default
 }
 
-// fromChart is what values.yaml has, or that of a bundled chart.
+// fromChart returns the value from values.yaml, including those of subcharts.
 func (c *chartInputs) fromChart(in inputs.Input) (any, bool) {
 	if in.Secret || in.Generate != "" || in.HoldsSecrets || in.Unaddressable {
 		return nil, false
@@ -137,7 +136,7 @@ func (c *chartInputs) fromChart(in inputs.Input) (any, bool) {
 	return v, there && v != nil
 }
 
-// needsValue tells whether no installation goes without somebody giving the input.
+// needsValue reports whether an input is required and has no usable default.
 func (c *chartInputs) needsValue(in inputs.Input) bool {
 	v, there := c.fromChart(in)
 	empty := v == "" && in.MinLength != "" && in.MinLength != "0"
@@ -170,10 +169,9 @@ func requiredText(in inputs.Input) string {
 	}
 }
 
-// printSkeleton writes a values file to start from.
 func printSkeleton(a *cmdutil.App, c chartInputs) error {
 	s := &valuesfile.Skeleton{Required: c.needsValue, Enabled: c.needsValue, Value: c.value}
-	s.Comment(0, fmt.Sprintf("Values of %s %s. A line behind # may stay out: it has the chart's own value, or the one it suggests; null is none.", c.name, c.version))
+	s.Comment(0, fmt.Sprintf("Values for %s %s. Commented lines are optional and show the default or suggested value (null: none).", c.name, c.version))
 	root := &valuesfile.Node{}
 	s.AddInputs(root, c.inputs)
 	if err := s.Write(root, 0); err != nil {
@@ -183,7 +181,6 @@ func printSkeleton(a *cmdutil.App, c chartInputs) error {
 	return nil
 }
 
-// runAddonInputs lists what the chart of an addon asks for, and where the values come from.
 func runAddonInputs(ctx context.Context, a *cmdutil.App, name string, o *inputsOptions) error {
 	c, got, err := readAddon(ctx, a, name)
 	if err != nil {
@@ -220,14 +217,13 @@ func runAddonInputs(ctx context.Context, a *cmdutil.App, name string, o *inputsO
 	return a.Print(o.output, raw.Inputs, paths, func() { printAddonInputs(a, v) })
 }
 
-// printAddonInputs lists inputs with what they are now.
 func printAddonInputs(a *cmdutil.App, v *planview.View) {
 	if len(v.Inputs) == 0 {
-		a.Err.Printf("the chart of %s asks for nothing, or is not planned yet\n", v.Doc.Name)
+		a.Err.Printf("%s has no inputs, or has not been planned yet\n", v.Doc.Name)
 		return
 	}
 	var t ui.Table
-	t.Header("INPUT", "TYPE", "REQUIRED", "NOW", "SECRET", "TITLE")
+	t.Header("INPUT", "TYPE", "REQUIRED", "VALUE", "SECRET", "TITLE")
 	for _, in := range v.Inputs {
 		now := v.PlainState(in)
 		if in.Secret {

@@ -17,7 +17,6 @@ import (
 
 var commented = regexp.MustCompile(`(?m)^( *)# `)
 
-// skeletonOf is what zae addon inputs --skeleton writes.
 func skeletonOf(t *testing.T, dir string) string {
 	t.Helper()
 	a := offlineApp(t)
@@ -27,7 +26,7 @@ func skeletonOf(t *testing.T, dir string) string {
 	return a.Out.Writer.(*bytes.Buffer).String()
 }
 
-// With all its comments taken in, a skeleton says what the chart says without one, and nothing of it is secret.
+// Uncommenting the whole skeleton yields the chart's defaults, without secrets.
 func TestASkeletonUncommentedIsTheChartsOwn(t *testing.T) {
 	t.Parallel()
 	fresh := filepath.Join(t.TempDir(), "fresh")
@@ -41,7 +40,7 @@ func TestASkeletonUncommentedIsTheChartsOwn(t *testing.T) {
 		text := skeletonOf(t, dir)
 		bare, err := values.Decode([]byte(text))
 		if err != nil || len(bare) > 0 {
-			t.Errorf("%s: without a word changed it gives %v, %v", dir, bare, err)
+			t.Errorf("%s: unmodified skeleton = %v, %v; want no values", dir, bare, err)
 		}
 		got, err := values.Decode([]byte(commented.ReplaceAllString(text, "$1")))
 		if err != nil {
@@ -53,7 +52,6 @@ func TestASkeletonUncommentedIsTheChartsOwn(t *testing.T) {
 	}
 }
 
-// What cannot be written is said to be incomplete, and what is there stays.
 func TestInitNeverOverwrites(t *testing.T) {
 	t.Parallel()
 	files, err := scaffold.Files("example")

@@ -52,21 +52,23 @@ func NewLint(a *cmdutil.App) *cobra.Command {
 	var o lintOptions
 	cmd := &cobra.Command{
 		Use:   "lint CHART…",
-		Short: "tell the author of a chart what is wrong with it",
-		Long: `Judge charts as the operator would, in whatever way their schemas let them be rendered, and give
-advice besides: what only some input breaks, what differs from platform to platform, where a secret
-gets out, what an upgrade would break.
+		Short: "check charts for problems",
+		Long: `Check charts against the operator's guardrails and render limits. Also report problems that only
+some inputs or platforms trigger, leaked secrets and breaking upgrades.
 
 ` + chartHelp + `
 
-Values are made up from the schema: what must be given, each member of an enum, both booleans, the
-bounds of numbers, each type and alternative, each optional input given, then pairs of them; each
-ci/*values.yaml; and texts and numbers that few templates expect. Advice is silenced, with a reason,
-in .zaelint.yaml of the chart's directory; guardrails that refuse are not. The operator's limits on
-time and memory of a chart hold here too.
+Lint renders each chart with its defaults, each ci/*values.yaml, and values derived from the schema:
+enum members, booleans, limits, optional inputs and edge cases. The number of renders is limited
+unless you pass --exhaustive.
 
-Exit status: 0 no errors; 1 errors, or warnings with --strict; 2 wrong usage; where a reference cannot
-be fetched, that of the fetch, after all reports.`,
+A violation is an error if it occurs with the defaults, with --values or --set, or with an input
+that the schema declares. One that needs an undeclared value is a warning. In the chart's
+.zaelint.yaml, "ignore" silences advisory rules and "unsupported" lists paths that lint must not
+vary.
+
+Exit status: 0 no errors; 1 errors, or warnings with --strict; 2 invalid usage. If a chart cannot be
+pulled, the others are still checked and the status is that of the failed pull.`,
 		Example: `  zae addon lint ./charts/example --against oci://ghcr.io/example/charts/example:1.2.0
   zae addon lint ./charts/* --strict -o github`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -79,19 +81,19 @@ be fetched, that of the fetch, after all reports.`,
 	}
 	flags := cmd.Flags()
 	o.chart.register(flags)
-	flags.StringVar(&o.against, "against", "", "compare with the version before, `CHART`")
+	flags.StringVar(&o.against, "against", "", "check the upgrade from a previous version, `CHART`")
 	flags.BoolVar(&o.strict, "strict", false, "fail on warnings too")
-	flags.IntVar(&o.maxRenders, "max-renders", lint.DefaultMaxRenders, "render each chart at most `N` times")
+	flags.IntVar(&o.maxRenders, "max-renders", lint.DefaultMaxRenders, "render each chart at most `N` times (default: depends on the chart's size)")
 	flags.VarP(&o.output, "output", "o", "answer as `FORMAT` "+lintFormats+" (workflow commands)")
 	return cmd
 }
 
 func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions) error {
 	if o.maxRenders < 1 {
-		return fault.New(fault.Usage, "--max-renders is not a number from 1")
+		return fault.New(fault.Usage, "--max-renders must be at least 1")
 	}
 	if o.against != "" && len(args) > 1 {
-		return fault.New(fault.Usage, "--against compares one chart, and %d are given", len(args))
+		return fault.New(fault.Usage, "--against requires a single chart, got %d", len(args))
 	}
 	pool, err := a.NewWorkers(defaultRenderMemory, 1)
 	if err != nil {
@@ -104,13 +106,13 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 			return cmdutil.BareRefError(err)
 		}
 	}
-	for _, arg := range args { // what was typed wrong is told before anything is done
+	for _, arg := range args { // report usage errors before doing any work
 		if err := checkChartArg(arg, &offlineFlags{chart: o.chart, name: "any"}); err != nil {
 			return err
 		}
 	}
 	var reports []*lint.Report
-	var unfetched error // the first one that could not be had; the others are still looked at
+	var unfetched error // the first pull error; the remaining charts are still checked
 	for _, arg := range args {
 		src, err := lintSource(ctx, a, arg, &o.chart)
 		if f := fault.From(err); f != nil && ctx.Err() == nil && f.Code != fault.Usage {
@@ -136,7 +138,7 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		return f.Severity == lint.Error || o.strict && f.Severity == lint.Warning
 	}
 	if unfetched != nil && len(args) == 1 && o.output == "" {
-		return unfetched // it says it all
+		return unfetched // a report would only repeat it
 	}
 	if err := printReports(a, o.output, reports, fails); err != nil {
 		return err
@@ -147,7 +149,7 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 	return lintResult(reports, fails)
 }
 
-// lintResult is the fault that ends the command when something counts.
+// lintResult returns an error if any finding fails the run.
 func lintResult(reports []*lint.Report, fails func(lint.Finding) bool) error {
 	n := 0
 	for _, r := range reports {
@@ -160,7 +162,7 @@ func lintResult(reports []*lint.Report, fails func(lint.Finding) bool) error {
 	if n == 0 {
 		return nil
 	}
-	return fault.New(fault.Chart, "%s to be put right", ui.Count(n, "finding")).WithHint("zae addon explain RULE")
+	return fault.New(fault.Chart, "lint failed with %s", ui.Count(n, "finding")).WithHint("zae addon explain RULE")
 }
 
 func lintSource(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) (lint.Source, error) {
@@ -179,8 +181,7 @@ func lintSource(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) 
 	return src, err
 }
 
-// repoPath is where a file or directory lies in the repository: below GITHUB_WORKSPACE, if it is there, else below where
-// the command runs. It is empty for what lies elsewhere.
+// repoPath returns name relative to GITHUB_WORKSPACE or the working directory, or "" if it is outside both.
 func repoPath(a *cmdutil.App, name string) string {
 	here, err := os.Getwd()
 	if err != nil {
@@ -198,7 +199,7 @@ func repoPath(a *cmdutil.App, name string) string {
 	return ""
 }
 
-// relativeDir is a directory as reports name it: from where the command runs, if it is below, as annotations want it.
+// relativeDir makes dir relative to the working directory if possible, as CI annotations require.
 func relativeDir(dir string) string {
 	dir = filepath.Clean(dir)
 	if here, err := os.Getwd(); err == nil && filepath.IsAbs(dir) {
@@ -209,13 +210,13 @@ func relativeDir(dir string) string {
 	return filepath.ToSlash(dir)
 }
 
-// lintProgress shows how far it is, on a terminal.
+// lintProgress returns a callback that draws a progress line, or nil without a terminal.
 func lintProgress(a *cmdutil.App, label string) func(done, all int) {
 	if !a.Err.Live {
 		return nil
 	}
 	return func(done, all int) {
-		text := ui.Printable(label) + ": rendered " + ui.Count(done, "time") + " of at most " + ui.Count(all, "time")
+		text := fmt.Sprintf("%s: rendering %d/%d", ui.Printable(label), done, all)
 		if a.Err.Width > 1 {
 			text = ui.Truncate(text, a.Err.Width-1)
 		}
@@ -255,8 +256,7 @@ func printReports(a *cmdutil.App, f lintFormat, reports []*lint.Report, fails fu
 	return nil
 }
 
-// sanitizeReport writes characters that steer a terminal as JSON does, where the format is JSON, and leaves them out
-// elsewhere.
+// sanitizeReport escapes control characters in JSON formats and removes them from the others.
 func sanitizeReport(text string, f lintFormat) string {
 	if f == "json" || f == "sarif" {
 		return ui.EscapeControls(text)

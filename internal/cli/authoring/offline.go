@@ -28,24 +28,24 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// offlineFlags are the flags of commands that do what the operator does, without a cluster.
+// offlineFlags are shared by the commands that run the operator's checks without a cluster.
 type offlineFlags struct {
 	chart          chartFlags
 	values         valueflags.Flags
 	platform, name string
 
-	verbatim bool // a template's error is told with the chart's own words, where no secret is given
+	verbatim bool // show template errors in full if no secret is set
 }
 
 func (o *offlineFlags) register(flags *pflag.FlagSet) {
 	o.chart.register(flags)
-	flags.StringVar(&o.name, "name", "", "`NAME` of the addon; by default the chart's")
-	flags.StringVar(&o.platform, "platform", "", "the platform: `FILE` with one Zaentrum document; by default one in namespace zaentrum with every default")
+	flags.StringVar(&o.name, "name", "", "addon `NAME` (default: the chart name)")
+	flags.StringVar(&o.platform, "platform", "", "`FILE` with the platform's Zaentrum resource (default: a default platform in namespace zaentrum)")
 	o.values.RegisterInputs(flags)
-	o.values.RegisterUnset(flags, "what --values give")
+	o.values.RegisterUnset(flags, "the --values files")
 }
 
-// offlineEnv is where charts are worked on as the operator does, without a cluster. Close it.
+// offlineEnv holds the values, platform and render worker of an offline command. It must be closed.
 type offlineEnv struct {
 	a        *cmdutil.App
 	flags    *offlineFlags
@@ -54,7 +54,7 @@ type offlineEnv struct {
 	platform *v1alpha1.Zaentrum
 }
 
-// newOfflineEnv reads what the flags name. Faults of what was typed are Usage.
+// newOfflineEnv reads the files that the flags name.
 func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offlineEnv, error) {
 	asked, err := o.values.Parse()
 	if err != nil {
@@ -77,7 +77,7 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 		return nil, err
 	}
 	if len(g.Unset) > 0 {
-		if g.FromFiles, err = g.ApplyUnset(g.FromFiles, "what --values give"); err != nil {
+		if g.FromFiles, err = g.ApplyUnset(g.FromFiles, "the --values files"); err != nil {
 			return nil, err
 		}
 		g.Merged, g.FromFlags = nil, nil
@@ -90,19 +90,18 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 	return &offlineEnv{a: a, flags: o, pool: pool, values: g, platform: platform}, nil
 }
 
-// defaultRenderMemory is what the operator gives a chart by default.
+// defaultRenderMemory matches the operator's default.
 const defaultRenderMemory = "384Mi"
 
 func (b *offlineEnv) close() { _ = b.pool.Close() }
 
-// readPlatform reads one Zaentrum document.
 func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Zaentrum, error) {
 	bad := func(format string, args ...any) *fault.Fault {
-		return fault.New(fault.Usage, "the platform file %s %s", ui.Printable(name), fmt.Sprintf(format, args...)).
-			WithHint("it holds one document: apiVersion %s, kind %s, metadata.namespace", v1alpha1.GroupVersion, v1alpha1.KindZaentrum)
+		return fault.New(fault.Usage, "platform file %s %s", ui.Printable(name), fmt.Sprintf(format, args...)).
+			WithHint("expected one document with apiVersion %s, kind %s and metadata.namespace", v1alpha1.GroupVersion, v1alpha1.KindZaentrum)
 	}
 	if name == "-" {
-		return nil, fault.New(fault.Usage, "--platform needs a file: stdin is for inputs")
+		return nil, fault.New(fault.Usage, "--platform must be a file; stdin is reserved for inputs")
 	}
 	text, err := cmdutil.ReadFile(ctx, name)
 	if err != nil {
@@ -112,19 +111,19 @@ func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Z
 	var place *manifest.DecodeError
 	switch {
 	case errors.As(err, &place):
-		return nil, bad("cannot be used: %s", place)
+		return nil, bad("is invalid: %s", place)
 	case err != nil:
 		return nil, bad("is not valid YAML")
 	case len(docs) != 1:
-		return nil, bad("holds %d documents instead of one", len(docs))
+		return nil, bad("contains %d documents, expected one", len(docs))
 	}
 	tree, _ := docs[0].(map[string]any)
 	if id := (manifest.Object{Tree: tree}).ID(); id.APIVersion != v1alpha1.GroupVersion.String() || id.Kind != v1alpha1.KindZaentrum {
-		return nil, bad("holds no %s of %s", v1alpha1.KindZaentrum, v1alpha1.GroupVersion)
+		return nil, bad("is not a %s (%s)", v1alpha1.KindZaentrum, v1alpha1.GroupVersion)
 	}
 	raw, err := json.Marshal(tree)
 	if err != nil {
-		return nil, bad("cannot be held in JSON")
+		return nil, bad("cannot be represented in JSON")
 	}
 	var z v1alpha1.Zaentrum
 	if err := json.Unmarshal(raw, &z); err != nil {
@@ -138,33 +137,32 @@ func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Z
 	case z.Namespace == "":
 		return nil, bad("has no metadata.namespace")
 	case len(validation.IsDNS1123Label(z.Namespace)) > 0:
-		return nil, bad("has a metadata.namespace that is no name of one")
+		return nil, bad("has an invalid metadata.namespace")
 	case z.Spec.Hostname != "" && len(validation.IsDNS1123Subdomain(z.Spec.Hostname)) > 0:
-		return nil, bad("has a spec.hostname that is none")
+		return nil, bad("has an invalid spec.hostname")
 	}
 	strict := json.NewDecoder(bytes.NewReader(raw))
 	strict.DisallowUnknownFields()
 	if err := strict.Decode(new(v1alpha1.Zaentrum)); err != nil {
 		if _, field, ok := strings.Cut(err.Error(), "unknown field "); ok {
-			a.Err.Printf("note: the platform file %s has the field %s, which no chart sees\n", name, strings.Trim(field, `"`))
+			a.Err.Printf("note: platform file %s: field %s is not passed to charts\n", name, strings.Trim(field, `"`))
 		}
 	}
 	return &z, nil
 }
 
-// offlineChart is one chart on the bench.
+// offlineChart is a chart that is ready to be checked.
 type offlineChart struct {
 	*offlineEnv
 	archive *chart.Archive
 	facts   *worker.Chart
-	schema  *inputs.Schema // nil when it cannot be used
+	schema  *inputs.Schema // nil if invalid
 	engine  *engine.Engine
 	request engine.Request
-	// placeholders stand for generated inputs, by path; known once it was checked.
+	// placeholders are the values of generated inputs by path, set by check.
 	placeholders map[string]string
 }
 
-// open puts the chart that an argument stands for on the bench.
 func (b *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, error) {
 	found, facts, err := b.inspect(ctx, arg)
 	if err != nil {
@@ -172,7 +170,7 @@ func (b *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, error
 	}
 	c := &offlineChart{offlineEnv: b, archive: found, facts: facts}
 	if facts.SchemaError == "" {
-		c.schema, _ = inputs.Describe(facts.Schema) // the worker has read it
+		c.schema, _ = inputs.Describe(facts.Schema) // already validated by the worker
 	}
 	if err := b.values.CheckPaths(c.schema, "nothing was rendered"); err != nil {
 		return nil, err
@@ -206,7 +204,7 @@ func (b *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, error
 	return c, nil
 }
 
-// inspect reads the chart that an argument stands for, without its values and templates.
+// inspect loads a chart's metadata and schema without rendering it.
 func (b *offlineEnv) inspect(ctx context.Context, arg string) (*chart.Archive, *worker.Chart, error) {
 	found, err := loadArchive(ctx, b.a, arg, &b.flags.chart)
 	if err != nil {
@@ -215,13 +213,12 @@ func (b *offlineEnv) inspect(ctx context.Context, arg string) (*chart.Archive, *
 	facts, err := b.pool.Inspect(ctx, found)
 	var over *worker.Overrun
 	if errors.As(err, &over) {
-		err = fault.New(fault.Overrun, "chart %s: reading it was stopped: %s", ui.DisplayRef(arg), over.What).Because(err)
+		err = fault.New(fault.Overrun, "chart %s: loading aborted: %s", ui.DisplayRef(arg), over.What).Because(err)
 	}
 	return found, facts, err
 }
 
-// defaultName is the addon's name when nobody gives it: of a reference, what settings and zae addon add take;
-// of anything else the chart's, under which it is published.
+// defaultName derives the addon name from a reference as zae addon add does, or from a local chart's name.
 func (c *offlineChart) defaultName(arg string) (string, error) {
 	if isReference(arg) {
 		name, err := chart.DefaultName(arg)
@@ -229,21 +226,20 @@ func (c *offlineChart) defaultName(arg string) (string, error) {
 	}
 	name := strings.ToLower(c.facts.Facts.Name)
 	if err := chart.CheckName(name); err != nil {
-		return "", fault.New(fault.Chart, "the chart's name %s cannot be an addon's: %s", c.facts.Facts.Name, fault.From(err).Message).
-			WithHint("change name in Chart.yaml, or give --name")
+		return "", fault.New(fault.Chart, "chart name %s is not a valid addon name: %s", c.facts.Facts.Name, fault.From(err).Message).
+			WithHint("change the name in Chart.yaml, or pass --name")
 	}
 	return name, nil
 }
 
-// staticFetcher is the fetcher of the archive that is at hand.
+// staticFetcher always returns the same archive.
 type staticFetcher struct{ archive *chart.Archive }
 
-// Fetch is the archive, whatever is asked for.
 func (h staticFetcher) Fetch(context.Context, v1alpha1.ChartSource) (*chart.Archive, error) {
 	return h.archive, nil
 }
 
-// placeholder stands for what the operator would generate: of the same form, no secret, and the same each time.
+// placeholder returns deterministic stand-ins for generated inputs, in the format of the real values.
 func (c *offlineChart) placeholder(_ context.Context, wanted []inputs.Input) (map[string]string, error) {
 	out := make(map[string]string, len(wanted))
 	for _, in := range wanted {
@@ -252,7 +248,7 @@ func (c *offlineChart) placeholder(_ context.Context, wanted []inputs.Input) (ma
 		if err != nil {
 			return nil, err
 		}
-		if in.Secret { // where a placeholder gets out, so would the value
+		if in.Secret { // wherever the placeholder appears, the real secret would too
 			c.a.Err.Redactor.AddEncodings(text)
 		}
 		out[in.Path] = text
@@ -261,7 +257,7 @@ func (c *offlineChart) placeholder(_ context.Context, wanted []inputs.Input) (ma
 	return out, nil
 }
 
-// check does what the operator does before it looks at the cluster.
+// check runs the operator's checks that need no cluster.
 func (c *offlineChart) check(ctx context.Context) (*engine.Checked, error) {
 	checked, err := c.engine.Check(ctx, c.request)
 	if err == nil {
@@ -270,7 +266,7 @@ func (c *offlineChart) check(ctx context.Context) (*engine.Checked, error) {
 	return checked, err
 }
 
-// redactDerived adds what the chart makes of secrets, so that no answer has it, and no error.
+// redactDerived registers the values that the chart derives from secrets for redaction.
 func redactDerived(r *ui.Redactor, d *worker.Dependence) {
 	if d == nil {
 		return
@@ -278,7 +274,7 @@ func redactDerived(r *ui.Redactor, d *worker.Dependence) {
 	for _, text := range d.Texts {
 		r.AddDerived(text)
 		r.AddDerived(ui.Printable(text))
-		for _, most := range []int{maxShownName, maxShownKind} { // as findings cut it
+		for _, most := range []int{maxShownName, maxShownKind} { // findings truncate names and kinds
 			if runes := []rune(text); len(runes) > most {
 				r.AddDerived(string(runes[:most]))
 			}
@@ -287,18 +283,15 @@ func redactDerived(r *ui.Redactor, d *worker.Dependence) {
 	r.Numbers = append(r.Numbers, d.Numbers...)
 }
 
-// What findings show at most of a name and of a kind.
 const maxShownName, maxShownKind = 253, 63
 
-// notePlaceholders says for which inputs something else stands here.
 func (c *offlineChart) notePlaceholders() {
 	for _, path := range slices.Sorted(maps.Keys(c.placeholders)) {
-		c.a.Err.Printf("note: %s is a placeholder here; the operator generates the value\n", path)
+		c.a.Err.Printf("note: %s uses a placeholder; the operator generates the real value\n", path)
 	}
 }
 
-// openAndCheck opens a chart with what the flags give, and checks it as the operator would. Call done when the chart
-// is no longer needed.
+// openAndCheck loads and checks a chart. The caller must call done.
 func openAndCheck(ctx context.Context, a *cmdutil.App, arg string, o *offlineFlags) (c *offlineChart, checked *engine.Checked, done func(), err error) {
 	if err := checkChartArg(arg, o); err != nil {
 		return nil, nil, nil, err

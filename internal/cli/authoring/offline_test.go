@@ -27,7 +27,7 @@ import (
 
 const exampleChart = "../../../examples/example/1.3.0"
 
-// offlineApp is the program without a terminal.
+// offlineApp returns an App without a terminal.
 func offlineApp(t *testing.T) *cmdutil.App {
 	t.Helper()
 	pace := cmdutil.DefaultTiming
@@ -71,9 +71,9 @@ func TestAChartIsADirectoryAnArchiveOrAReference(t *testing.T) {
 		"a reference with a tag":  {arg: ref + ":1.3.0", flags: chartFlags{loopback: loopback}},
 		"with its digest":         {arg: exampleChart, flags: chartFlags{digest: packed.Digest}},
 		"with another digest":     {exampleChart, chartFlags{digest: other}, fault.Digest, packed.Digest},
-		"with no digest at all":   {exampleChart, chartFlags{digest: "sha256:1"}, fault.Usage, "chart digest is none"},
-		"a version of a folder":   {exampleChart, chartFlags{version: "1.0.0"}, fault.Usage, "--version is for oci://"},
-		"nothing there":           {"no/such", chartFlags{}, fault.Usage, "there is no chart no/such"},
+		"invalid digest":          {exampleChart, chartFlags{digest: "sha256:1"}, fault.Usage, "chart digest is none"},
+		"a version of a folder":   {exampleChart, chartFlags{version: "1.0.0"}, fault.Usage, "--version applies only to oci://"},
+		"missing path":            {"no/such", chartFlags{}, fault.Usage, "chart no/such not found"},
 		"another scheme":          {"http://example.org/a.tgz", chartFlags{}, fault.Usage, "must start with oci:// or https://"},
 		"no version":              {ref, chartFlags{loopback: loopback}, fault.Usage, "needs a version"},
 		"another digest, fetched": {ref, chartFlags{version: "1.3.0", digest: other, loopback: loopback}, fault.Digest, packed.Digest},
@@ -111,15 +111,15 @@ func TestThePlatformFile(t *testing.T) {
 		t.Errorf("got %+v, %v", z, err)
 	}
 	for name, tc := range map[string]struct{ text, want string }{
-		"two documents":   {platformText + "---\n" + platformText, "holds 2 documents instead of one"},
-		"none":            {"# nothing\n", "holds 0 documents"},
-		"another kind":    {strings.Replace(platformText, "kind: Zaentrum", "kind: ConfigMap", 1), "holds no Zaentrum of zaentrum.io/v1alpha1"},
-		"a list":          {"[]", "holds no Zaentrum"},
-		"no namespace":    {strings.Replace(platformText, ", namespace: home", "", 1), "has no metadata.namespace"},
-		"a wrong type":    {strings.Replace(platformText, "media.example.org", "[hunter2]", 1), "wrong type at spec.hostname"},
-		"no YAML":         {"a: [hunter2", "cannot be used: "},
-		"the same key":    {"a: 1\na: hunter2\n", "cannot be used: "},
-		"larger than any": {strings.Repeat("#", prompt.MaxInput+1), "is larger than 1024 KiB"},
+		"two documents": {platformText + "---\n" + platformText, "contains 2 documents, expected one"},
+		"none":          {"# nothing\n", "contains 0 documents"},
+		"another kind":  {strings.Replace(platformText, "kind: Zaentrum", "kind: ConfigMap", 1), "is not a Zaentrum (zaentrum.io/v1alpha1)"},
+		"a list":        {"[]", "is not a Zaentrum"},
+		"no namespace":  {strings.Replace(platformText, ", namespace: home", "", 1), "has no metadata.namespace"},
+		"a wrong type":  {strings.Replace(platformText, "media.example.org", "[hunter2]", 1), "wrong type at spec.hostname"},
+		"no YAML":       {"a: [hunter2", "is invalid: "},
+		"the same key":  {"a: 1\na: hunter2\n", "is invalid: "},
+		"too large":     {strings.Repeat("#", prompt.MaxInput+1), "is larger than 1024 KiB"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -165,11 +165,11 @@ func TestTheNameIsTheChartsUnlessGiven(t *testing.T) {
 	t.Parallel()
 	meta := "apiVersion: v2\nversion: 1.0.0\nname: "
 	for name, tc := range map[string]struct{ chart, given, want, problem string }{
-		"the chart's":       {"Media.Box", "", "", "cannot be an addon's"},
-		"in lower case":     {"Media", "", "media", ""},
-		"the one given":     {"Media.Box", "box", "box", ""},
-		"one that is none":  {"media", "Box_", "", "must be lower-case"},
-		"one that is wrong": {"media", strings.Repeat("a", 41), "", "at most 40"},
+		"the chart's":        {"Media.Box", "", "", "is not a valid addon name"},
+		"in lower case":      {"Media", "", "media", ""},
+		"from --name":        {"Media.Box", "box", "box", ""},
+		"invalid characters": {"media", "Box_", "", "must be lower-case"},
+		"too long":           {"media", strings.Repeat("a", 41), "", "at most 40"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -187,8 +187,7 @@ func TestTheNameIsTheChartsUnlessGiven(t *testing.T) {
 	}
 }
 
-// The objects are those that the operator applies, byte for byte, apart from the owner reference, which has the UID of the
-// resource in it, and the digest over all of it.
+// Offline objects equal the operator's, except for fields that depend on the resource's UID.
 func TestTheObjectsAreTheOperators(t *testing.T) {
 	t.Parallel()
 	for name, secrets := range map[string]map[string]string{
@@ -208,7 +207,7 @@ func TestTheObjectsAreTheOperators(t *testing.T) {
 		}
 		got := c.desired(checked)
 
-		// As the operator does it, from the resource of the cluster.
+		// Render as the operator does.
 		packed, err := chart.ReadLocal(name)
 		if err != nil {
 			t.Fatal(err)
@@ -240,7 +239,7 @@ func TestTheObjectsAreTheOperators(t *testing.T) {
 				t.Errorf("%s: %s", name, cmp.Diff(string(b), string(a)))
 			}
 		}
-		// And printed, they are still the same.
+		// The printed YAML decodes to the same objects.
 		m := &masker{redactor: new(ui.Redactor), show: true}
 		text, err := m.documents(got)
 		if err != nil {

@@ -30,19 +30,18 @@ func NewPlan(a *cmdutil.App) *cobra.Command {
 	var out planFormat
 	cmd := &cobra.Command{
 		Use:   "plan CHART|NAME",
-		Short: "plan a chart as the operator would, or show the plan of an addon",
-		Long: `Plan a chart as the operator would for an instance that has nothing of it yet: layer the values,
-validate, render, check against the guardrails. No cluster and no instance is asked, so that what
-only a cluster can refuse is not found.
+		Short: "plan a chart offline, or show an addon's plan",
+		Long: `Plan a first install of a chart as the operator would: merge and validate the values, render the
+templates and check the guardrails. Generated inputs get placeholder values. Problems that only a
+cluster can detect are not reported.
 
 ` + chartHelp + `
 
-Generated inputs have placeholders.
+For an addon on the server, show its current plan without changing anything.
 
-Of an addon of the instance, show the plan that the operator has of it, and change nothing.
 ` + nameHelp + `
 
-Exit status: 0 the plan could be installed; 1 it is refused; 2 wrong usage.`,
+Exit status: 0 the plan can be installed; 1 the plan is refused; 2 invalid usage.`,
 		Example: `  zae addon plan ./example --set-secret database.url=env:DATABASE_URL
   zae addon plan --addon example
   zae addon plan example-1.2.0.tgz --values values.yaml \
@@ -108,8 +107,7 @@ func runChartPlan(ctx context.Context, a *cmdutil.App, arg string, o *offlineFla
 	return withSources(v.Refusal(), checked.Findings)
 }
 
-// plan is what the operator would plan for an instance that has nothing of the addon. Its warnings are the operator's,
-// and then those for the chart's author.
+// plan returns the plan for a first install, with schema warnings for the author added.
 func (c *offlineChart) plan(checked *engine.Checked) *v1alpha1.Plan {
 	p := checked.Plan(nil)
 	for i := range p.Workloads {
@@ -122,7 +120,6 @@ func (c *offlineChart) plan(checked *engine.Checked) *v1alpha1.Plan {
 	return p
 }
 
-// view is the plan as zae addon add shows it.
 func (c *offlineChart) view(checked *engine.Checked) *planview.View {
 	p := c.plan(checked)
 	doc := &apitype.AddonChart{
@@ -133,12 +130,11 @@ func (c *offlineChart) view(checked *engine.Checked) *planview.View {
 	return &planview.View{Doc: doc, Values: c.values, SchemaText: c.facts.Schema, Schema: c.schema, Inputs: c.withDefaults(), ChartValues: true, Rendered: c.flags.verbatim}
 }
 
-// withDefaults are the inputs with what the chart's values.yaml has as their defaults, or that of a bundled chart, which is
-// what counts; a generated value comes before either.
+// withDefaults returns the inputs with their effective defaults from values.yaml. Generated inputs have none.
 func (c *offlineChart) withDefaults() []inputs.Input {
 	defaults, err := lint.Defaults(c.archive)
 	if err != nil {
-		return c.facts.Inputs // the chart was loaded: it has some
+		return c.facts.Inputs // unreachable: the chart has already been loaded
 	}
 	known := chartInputs{defaults: defaults}
 	out := slices.Clone(c.facts.Inputs)
@@ -150,7 +146,7 @@ func (c *offlineChart) withDefaults() []inputs.Input {
 	return out
 }
 
-// owner stands for the resource, which only a cluster has.
+// owner is a placeholder for the ZaentrumAddon resource.
 func (c *offlineChart) owner() apply.Owner {
 	return apply.Owner{
 		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon,
@@ -158,8 +154,7 @@ func (c *offlineChart) owner() apply.Owner {
 	}
 }
 
-// desired are the objects as the operator would apply them, in apply order, but for the owner reference, which has the
-// resource's UID in it, and the digests that have it in them too.
+// desired returns the objects as the operator would apply them, in apply order.
 func (c *offlineChart) desired(checked *engine.Checked) manifest.Set {
 	out := apply.Decorate(checked.Objects, engine.Marks(c.owner(), checked.PartOf, checked.Checksum))
 	for _, o := range out {
@@ -168,7 +163,7 @@ func (c *offlineChart) desired(checked *engine.Checked) manifest.Set {
 	return out
 }
 
-// stripClusterFields takes away what only a cluster knows.
+// stripClusterFields removes the owner reference and the digests, which depend on the resource's UID.
 func stripClusterFields(tree map[string]any) {
 	meta, _ := tree["metadata"].(map[string]any)
 	delete(meta, "ownerReferences")
@@ -180,8 +175,8 @@ func stripClusterFields(tree map[string]any) {
 	}
 }
 
-// redactPlan is a copy without secret values in what comes from rendering. What the chart says of itself stays: it
-// stands in the archive for everybody to read, and a word taken out of it would tell which word is a secret.
+// redactPlan returns a copy with secrets redacted from rendered content. Chart metadata is left intact: it is public,
+// so redacting a word in it would reveal the secret.
 func redactPlan(a *cmdutil.App, p *v1alpha1.Plan) *v1alpha1.Plan {
 	out := p.DeepCopy()
 	mapStrings(reflect.ValueOf(out).Elem(), a.Out.Sanitize)
@@ -189,7 +184,7 @@ func redactPlan(a *cmdutil.App, p *v1alpha1.Plan) *v1alpha1.Plan {
 	return out
 }
 
-// mapStrings replaces all texts inside a value.
+// mapStrings applies clean to every string in v.
 func mapStrings(v reflect.Value, clean func(string) string) {
 	switch v.Kind() {
 	case reflect.String:
@@ -206,18 +201,17 @@ func mapStrings(v reflect.Value, clean func(string) string) {
 		for i := range v.Len() {
 			mapStrings(v.Index(i), clean)
 		}
-	default: // numbers; the one map is in Chart
+	default: // numbers; the only map is in Chart
 	}
 }
 
-// printNotes says what was given beside what the chart declares.
 func (c *offlineChart) printNotes(schema *inputs.Schema) {
 	for _, note := range c.values.Notes(schema) {
 		c.a.Err.Printf("note: %s\n", note)
 	}
 }
 
-// withSources is a refusal with the template under each violation.
+// withSources adds the source template to each violation.
 func withSources(refusal error, findings []guard.Finding) error {
 	var d *ui.DetailedError
 	if !errors.As(refusal, &d) {
@@ -232,10 +226,9 @@ func withSources(refusal error, findings []guard.Finding) error {
 	return d
 }
 
-// planWait is how long reading a plan waits for one that is being made.
+// planWait is how long to wait for a plan in progress.
 const planWait = time.Minute
 
-// runAddonPlan shows the plan that the operator has of an addon.
 func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out planFormat) error {
 	c, got, err := readAddon(ctx, a, name)
 	if err != nil {

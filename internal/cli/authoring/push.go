@@ -20,13 +20,12 @@ func NewPush(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "push CHART oci://REGISTRY/PATH",
 		SuggestFor: []string{"publish"},
-		Short:      "publish a chart in an OCI registry",
-		Long: `Publish a chart in an OCI registry, as Helm stores it: below PATH, under the chart's name, its version
-being the tag. CHART is an archive or a chart's directory, which is packaged first.
+		Short:      "push a chart to an OCI registry",
+		Long: `Push a chart to REGISTRY/PATH/<name>:<version> over HTTPS, as helm push does. CHART is an archive or
+a chart directory. Credentials come from the Docker config (docker login).
 
-The credentials are those of docker's configuration for that registry (docker login); only https is
-spoken. Instances fetch charts anonymously: the repository has to be public for them. A version that
-was published keeps its content: raise version in Chart.yaml with every change.`,
+Servers pull charts anonymously unless they run with --registry-config. Do not overwrite a published
+version: increase the version in Chart.yaml with every change.`,
 		Example: `  zae addon push example-1.2.0.tgz oci://ghcr.io/example/charts`,
 		Args:    cmdutil.ExactArgs("CHART", "oci://REGISTRY/PATH"),
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runPush(ctx, a, args[0], args[1], &o) }),
@@ -38,12 +37,12 @@ was published keeps its content: raise version in Chart.yaml with every change.`
 
 func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions) error {
 	if isReference(arg) {
-		return fault.New(fault.Usage, "CHART is an archive or a directory here").WithHint("zae addon push CHART oci://registry/path")
+		return fault.New(fault.Usage, "CHART must be a local archive or directory").WithHint("zae addon push CHART oci://registry/path")
 	}
 	if ref, err := chart.ParseReference(to); err != nil {
 		return cmdutil.BareRefError(cmdutil.UsageError(err))
 	} else if ref.Scheme != chart.SchemeOCI {
-		return fault.New(fault.Usage, "a chart is pushed to oci://registry/path")
+		return fault.New(fault.Usage, "the destination must be oci://registry/path")
 	}
 	found, err := loadLocal(ctx, a, arg)
 	if err != nil {
@@ -59,7 +58,7 @@ func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions
 		return err
 	}
 	if pushed.Replaced != "" {
-		a.Err.Printf("note: this version was published before with other content, manifest %s; instances that have it report a tag that moved\n", pushed.Replaced)
+		a.Err.Printf("note: overwrote a published version (manifest %s); servers that use it will report that the tag moved\n", pushed.Replaced)
 	}
 	return printFields(a, o.output, []field{{"reference", pushed.Reference}, {"manifest", pushed.Manifest}, {"digest", pushed.Archive}})
 }

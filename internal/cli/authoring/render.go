@@ -25,19 +25,17 @@ func NewRender(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:        "render CHART",
 		SuggestFor: []string{"template"},
-		Short:      "print a chart's objects as the operator would apply them",
-		Long: `Print a chart's objects as the operator would apply them, in the order it would: with its labels, its
-pod defaults and the values checksum, and without what only a cluster knows, the owner reference and
-the digest over all.
+		Short:      "render a chart's manifests locally",
+		Long: `Print a chart's objects as the operator would apply them, in apply order, with its labels, pod
+defaults and values checksum. The owner reference and the digests that depend on it are omitted.
 
 ` + chartHelp + `
 
-The data of Secrets is masked, and so is all that depends on a secret input in other objects.
---show-secrets shows both, on a terminal and into a file only. Generated inputs have placeholders.
-Nothing is printed while there are values errors. Where a template fails, its words are told when no
-secret can be in them.
+Secret data and anything derived from a secret input is masked. --show-secrets reveals both, but
+only to a terminal or a file. Generated inputs get placeholder values. Nothing is printed if the
+values are invalid. Template errors are shown in full unless they could contain a secret.
 
-Exit status: 0 printed; 1 refused; 2 wrong usage.`,
+Exit status: 0 rendered; 1 refused; 2 invalid usage.`,
 		Example: `  zae addon render ./example --set-secret database.url=env:DATABASE_URL
   zae addon render ./example --set-secret database.url=@url.txt \
     --show-secrets --output manifests.yaml`,
@@ -45,7 +43,7 @@ Exit status: 0 printed; 1 refused; 2 wrong usage.`,
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runRender(ctx, a, args[0], &o) }),
 	}
 	o.register(cmd.Flags())
-	cmd.Flags().BoolVar(&o.show, "show-secrets", false, "show secrets: on a terminal, or into a file")
+	cmd.Flags().BoolVar(&o.show, "show-secrets", false, "do not mask secrets (terminal or file output only)")
 	cmd.Flags().StringVar(&o.output, "output", "", "write the objects to `FILE`")
 	return cmd
 }
@@ -88,7 +86,7 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 	}
 	switch {
 	case m.blind:
-		a.Err.Printf("note: the chart renders with no other value of %s, so that nothing can be told from it: everything else is masked, too\n", fault.Some(blind))
+		a.Err.Printf("note: all fields are masked: the chart does not render with another value of %s, so zae cannot tell which fields depend on it\n", fault.Some(blind))
 	case m.elsewhere > 0:
 		verb := "depend"
 		if m.elsewhere == 1 {
@@ -99,7 +97,7 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 	return refusal
 }
 
-// checkOutput refuses secrets on their way to another program, and files that are none, before anything is read.
+// checkOutput validates the destination before any input is read. Unmasked secrets must not go to a pipe.
 func checkOutput(a *cmdutil.App, o *renderOptions) error {
 	if o.output != "" {
 		info, err := os.Stat(o.output)
@@ -107,15 +105,15 @@ func checkOutput(a *cmdutil.App, o *renderOptions) error {
 		case errors.Is(err, fs.ErrNotExist):
 			return nil
 		case err != nil:
-			return fault.New(fault.Usage, "--output %s cannot be written", o.output).Because(err)
+			return fault.New(fault.Usage, "cannot write --output %s", o.output).Because(err)
 		case !info.Mode().IsRegular():
-			return fault.New(fault.Usage, "--output %s is no regular file", o.output)
+			return fault.New(fault.Usage, "--output %s is not a regular file", o.output)
 		}
 		return nil
 	}
 	if o.show && !regularOrTerminal(a.Process.Stdout) {
-		return fault.New(fault.Usage, "--show-secrets would hand secrets to another program: standard output is neither a terminal nor a file").
-			WithHint("give --output FILE, or leave --show-secrets out")
+		return fault.New(fault.Usage, "--show-secrets requires stdout to be a terminal or a file").
+			WithHint("pass --output FILE, or omit --show-secrets")
 	}
 	return nil
 }
@@ -130,13 +128,13 @@ func writeManifests(a *cmdutil.App, o *renderOptions, text string) error {
 		mode = 0o600
 	}
 	if err := writeAtomic(o.output, []byte(text), mode); err != nil {
-		return fault.New(fault.Usage, "--output %s cannot be written", o.output).Because(err)
+		return fault.New(fault.Usage, "cannot write --output %s", o.output).Because(err)
 	}
 	a.Err.Printf("written to %s\n", o.output)
 	return nil
 }
 
-// writeAtomic makes a file of this content and these rights, in place of one that is there, or leaves everything as it is.
+// writeAtomic replaces a file atomically, following symlinks.
 func writeAtomic(name string, data []byte, mode fs.FileMode) error {
 	name, err := atomicfile.End(name)
 	if err != nil {
@@ -145,7 +143,7 @@ func writeAtomic(name string, data []byte, mode fs.FileMode) error {
 	return atomicfile.Write(name, data, mode)
 }
 
-// regularOrTerminal tells whether what is written to a stream stays with the person.
+// regularOrTerminal reports whether w is a file or terminal rather than a pipe.
 func regularOrTerminal(w any) bool {
 	f, ok := w.(*os.File)
 	if !ok {

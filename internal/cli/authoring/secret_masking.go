@@ -19,22 +19,20 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// mask stands for a value in a Secret. It is not base64, so that what is masked cannot be applied by mistake.
+// mask replaces Secret data. It is invalid base64, so masked output cannot be applied by mistake.
 const mask = "[masked]"
 
-// masker writes objects without secrets, and counts where it found some.
-//
-// What depends on a secret, in whatever way a template made it, is found by holding the objects against those of a twin:
-// the same chart and values, rendered with other secrets.
+// masker prints objects without secrets and counts what it masked. It finds values derived from a secret by comparing
+// the objects with control renders, which use different secrets.
 type masker struct {
 	redactor           *ui.Redactor
 	show               bool
 	controls           []*controlRender
-	blind              bool // there is no twin, and nothing can be told from a secret
+	blind              bool // no control render succeeded, so any field may be secret
 	secrets, elsewhere int
 }
 
-// documents writes a set as YAML documents, each with the template it comes from.
+// documents encodes the objects as YAML, each with its source template.
 func (m *masker) documents(set manifest.Set) (string, error) {
 	var out strings.Builder
 	set = set.Clone()
@@ -55,10 +53,10 @@ func (m *masker) documents(set manifest.Set) (string, error) {
 	return out.String(), nil
 }
 
-// maskSet takes out of a set's trees the data of Secrets and whatever the twins have otherwise.
+// maskSet masks Secret data and every field that differs in a control render.
 func (m *masker) maskSet(set manifest.Set) {
 	for _, o := range set {
-		if strings.EqualFold(o.ID().Kind, "Secret") { // whatever its version: what is refused is shown, too
+		if strings.EqualFold(o.ID().Kind, "Secret") { // any apiVersion, since refused objects are printed too
 			m.maskData(o.Tree)
 		}
 	}
@@ -79,8 +77,7 @@ func (m *masker) maskSet(set manifest.Set) {
 	}
 }
 
-// pair finds for each object of a set the one of a twin: of the same identity but for the secrets in it, else the next
-// of the same kind from the same template.
+// pair matches each object to its counterpart in a control render: by redacted identity, or else by kind and template.
 func (m *masker) pair(set manifest.Set, t *controlRender) map[int]manifest.Object {
 	out := map[int]manifest.Object{}
 	taken := map[int]bool{}
@@ -106,7 +103,7 @@ func (m *masker) pair(set manifest.Set, t *controlRender) map[int]manifest.Objec
 	return out
 }
 
-// maskObject is an object of which nothing is known to be no secret, but what kind it is.
+// maskObject masks a whole object, optionally keeping its kind and apiVersion.
 func (m *masker) maskObject(tree map[string]any, kind bool) map[string]any {
 	out := make(map[string]any, len(tree))
 	for k, v := range tree {
@@ -119,7 +116,7 @@ func (m *masker) maskObject(tree map[string]any, kind bool) map[string]any {
 	return out
 }
 
-// derived stands for something that a secret makes.
+// derived returns the placeholder for a value derived from a secret.
 func (m *masker) derived(v any) string {
 	if v == any(mask) {
 		return mask
@@ -130,8 +127,8 @@ func (m *masker) derived(v any) string {
 	return ui.Redacted
 }
 
-// maskDiff is a value without what the twin's value has otherwise. Where that is the secret itself, hide takes it out, and
-// leaves what is around it.
+// maskDiff masks the parts of v that differ from the control. Strings that differ only by the literal secret are left
+// to redact, which keeps the surrounding text.
 func (m *masker) maskDiff(v, other any, t *controlRender) any {
 	switch v := v.(type) {
 	case map[string]any:
@@ -179,7 +176,7 @@ func (m *masker) maskMapDiff(v, theirs map[string]any, t *controlRender) map[str
 		case !found:
 			putUnique(out, ui.Redacted, m.derived(v[k]))
 		case k == v1alpha1.AnnotationValuesChecksum && v[k] != other:
-			out[k] = mask // the operator's, not the chart's: the secret inputs are in it
+			out[k] = mask // covers secret inputs, but is added by the operator and not counted
 		default:
 			out[k] = m.maskDiff(v[k], other, t)
 		}
@@ -187,7 +184,7 @@ func (m *masker) maskMapDiff(v, theirs map[string]any, t *controlRender) map[str
 	return out
 }
 
-// putUnique adds an entry without losing one whose key looks the same by now.
+// putUnique adds an entry, numbering keys that collide after redaction.
 func putUnique(tree map[string]any, key string, v any) {
 	unique := key
 	for n := 2; ; n++ {
@@ -212,7 +209,7 @@ func (m *masker) maskData(tree map[string]any) {
 	}
 }
 
-// masked is a value with its keys, and nothing else of it.
+// masked masks all values in v and keeps the keys.
 func masked(v any) any {
 	tree, ok := v.(map[string]any)
 	if !ok {
@@ -224,7 +221,7 @@ func masked(v any) any {
 	return tree
 }
 
-// redact takes secrets out of texts, keys and numbers.
+// redact replaces literal secrets in strings, keys and numbers.
 func (m *masker) redact(v any) any {
 	text := func(s string) string {
 		h := m.redactor.Redact(s)
@@ -264,15 +261,15 @@ func (m *masker) redact(v any) any {
 	}
 }
 
-// controlRender is what the chart renders with the same values and other secrets.
+// controlRender is the chart rendered with the same values but different secrets.
 type controlRender struct {
 	set      manifest.Set
-	redactor *ui.Redactor // knows the twin's secrets
-	errors   []string     // instead of a set
+	redactor *ui.Redactor // for the substituted secrets
+	errors   []string     // set if rendering failed
 }
 
-// controlRenders renders the chart with other secrets: made of nothing but the schema, and alike in form, for charts that take a
-// secret apart or look at how it begins. blind are the inputs of which no other value renders.
+// controlRenders renders with two sets of substitutes: one derived from the schema, and one shaped like the real
+// secrets, for charts that parse them. blind lists the inputs for which no substitute renders.
 func (c *offlineChart) controlRenders(ctx context.Context, d *worker.Dependence) (found []*controlRender, blind []string, _ error) {
 	if d == nil {
 		return nil, nil, nil
@@ -299,9 +296,9 @@ func (c *offlineChart) controlRenders(ctx context.Context, d *worker.Dependence)
 	return found, blind, nil
 }
 
-// schemaSecrets are other secrets that the schema accepts; nil where there are none for one of the inputs.
+// schemaSecrets returns substitute secrets that satisfy the schema, or nil if any input has none.
 func (c *offlineChart) schemaSecrets() map[string]string {
-	judged, _ := inputs.Parse(c.facts.Schema) // the worker has read it
+	judged, _ := inputs.Parse(c.facts.Schema) // already validated by the worker
 	out := map[string]string{}
 	for path, secret := range c.secrets() {
 		in, known := judged.Input(path)
@@ -317,7 +314,7 @@ func (c *offlineChart) schemaSecrets() map[string]string {
 	return out
 }
 
-// secrets are the values of these inputs.
+// secrets returns the values of all secret inputs, including placeholders.
 func (c *offlineChart) secrets() map[string]string {
 	out := maps.Clone(c.values.Secrets)
 	if out == nil {
@@ -331,7 +328,7 @@ func (c *offlineChart) secrets() map[string]string {
 	return out
 }
 
-// renderControl renders with other values of these inputs. It is nil where there are none.
+// renderControl renders with substitute secrets. It returns nil if there are none.
 func (c *offlineChart) renderControl(ctx context.Context, others map[string]string, verbatim bool) (*controlRender, error) {
 	if len(others) == 0 {
 		return nil, nil
@@ -367,11 +364,11 @@ func (c *offlineChart) renderControl(ctx context.Context, others map[string]stri
 	return t, nil
 }
 
-// revealTemplateErrors are errors of templates with the chart's own words, where no secret can be in them: there is none, or there are
-// others, made up, in its place, with which the chart fails at the same place. Other errors are as they are.
+// revealTemplateErrors adds the chart's message to template errors that also occur with substitute secrets, since that
+// message cannot contain a real one.
 func (c *offlineChart) revealTemplateErrors(ctx context.Context, checked *engine.Checked) error {
 	failed := slices.ContainsFunc(checked.ValuesErrors, planview.IsTemplateError)
-	if !failed || len(c.values.Secrets) == 0 { // it was verbatim in the first place
+	if !failed || len(c.values.Secrets) == 0 { // without secrets, errors are already shown in full
 		return nil
 	}
 	t, err := c.renderControl(ctx, c.schemaSecrets(), true)

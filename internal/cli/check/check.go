@@ -23,18 +23,17 @@ func New(a *cmdutil.App) *cobra.Command {
 	timeout := defaultFetch
 	cmd := &cobra.Command{
 		Use:   "check [REF]",
-		Short: "check the instance, the sign-in and what addons need",
-		Long: `Check, one line each, whether the instance answers, whether you are signed in, and as an admin,
-whether it manages chart addons, whether its operator lives, and whether the operator reaches the
-registries of the addons that are there. Nothing is changed. What cannot be known is told as unknown,
-and is no failure.
+		Short: "check the server, your sign-in and the operator",
+		Long: `Check that the server is reachable, you are signed in as an admin, chart addons are enabled, the
+operator is running and it can reach the registries of installed addons. A result of "unknown" is
+not a failure.
 
-With the REF of a chart, as zae addon add takes it, the operator fetches that chart now: an addon
-check-… is planned for it and removed again, and nothing of it is installed.
+With a chart REF, also check that the operator can pull that chart. zae creates a temporary addon
+named check-…, which is planned but never installed, and removes it afterwards.
 
-Exit status: 0 nothing failed; 1 the operator or a registry failed, or the instance has no database;
-3 the instance cannot manage chart addons, or its cluster does not answer it; 4 the instance or the
-issuer cannot be reached; 5 not signed in, or no admin. The first failure counts.`,
+Exit status, by the first failure: 0 all passed; 1 the operator, a registry or the database failed;
+3 chart addons or the cluster are unavailable; 4 the server or issuer is unreachable; 5 not signed
+in, or not an admin.`,
 		Example: `  zae check --url https://media.example.org
   zae check oci://ghcr.io/example/charts/example:1.2.0
   zae check -o json`,
@@ -47,12 +46,11 @@ issuer cannot be reached; 5 not signed in, or no admin. The first failure counts
 			return run(ctx, a, ref, timeout, out)
 		}),
 	}
-	cmd.Flags().DurationVar(&timeout, "timeout", timeout, "`DURATION` that the operator may take for REF, such as 90s")
+	cmd.Flags().DurationVar(&timeout, "timeout", timeout, "maximum `DURATION` to wait for the operator to pull REF, such as 90s")
 	out.Register(cmd.Flags())
 	return cmd
 }
 
-// result is one line of a check.
 type result struct {
 	Name  string             `json:"name"`
 	About string             `json:"about,omitempty"`
@@ -60,31 +58,30 @@ type result struct {
 	Note  string             `json:"note"`
 	Hint  string             `json:"hint,omitempty"`
 
-	code fault.Code // what it means for the exit status when it failed
+	code fault.Code // determines the exit code if the check failed
 }
 
-// report is what a check found, as -o prints it.
+// report is the -o output of zae check.
 type report struct {
 	Instance string   `json:"instance"`
 	OK       bool     `json:"ok"`
 	Checks   []result `json:"checks"`
 }
 
-// checker makes the findings, in order. What depends on something that failed is unknown.
+// checker runs the checks in order and skips those that depend on a failed one.
 type checker struct {
 	a          *cmdutil.App
 	report     report
-	skipReason string // why nothing more can be known; empty as long as it can
+	skipReason string
 
-	chart   *v1alpha1.ChartSource // what the operator is to fetch; nil for nothing
-	timeout time.Duration         // for that
+	chart   *v1alpha1.ChartSource // the chart to pull; may be nil
+	timeout time.Duration         // for the pull
 }
 
 func (k *checker) ok(name, note string, args ...any) {
 	k.report.Checks = append(k.report.Checks, result{Name: name, State: apitype.CheckOK, Note: fmt.Sprintf(note, args...)})
 }
 
-// failed notes a failure, and that what follows cannot be known.
 func (k *checker) failed(name string, err error, code fault.Code) {
 	f := fault.From(err)
 	k.report.Checks = append(k.report.Checks, result{
@@ -95,7 +92,7 @@ func (k *checker) failed(name string, err error, code fault.Code) {
 
 func (k *checker) skip(names ...string) {
 	for _, name := range names {
-		k.report.Checks = append(k.report.Checks, result{Name: name, State: apitype.CheckUnknown, Note: "not looked at: " + k.skipReason})
+		k.report.Checks = append(k.report.Checks, result{Name: name, State: apitype.CheckUnknown, Note: "skipped: " + k.skipReason})
 	}
 }
 
@@ -135,10 +132,10 @@ func run(ctx context.Context, a *cmdutil.App, ref string, timeout time.Duration,
 	if first == nil {
 		return nil
 	}
-	return fault.New(first.code, "%s is not as it has to be", strings.Join(ui.NonEmpty(first.Name, first.About), " ")).WithHint("%s", first.Hint)
+	return fault.New(first.code, "%s check failed", strings.Join(ui.NonEmpty(first.Name, first.About), " ")).WithHint("%s", first.Hint)
 }
 
-// run makes all findings. An error is an interruption.
+// run performs all checks. It returns an error only if interrupted.
 func (k *checker) run(ctx context.Context, i client.Instance) error {
 	_, err := k.a.AnonymousClient(i).Discovery(ctx)
 	switch {
@@ -149,7 +146,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 		k.skip("sign-in", "role", "charts", "operator", "registry")
 		return nil
 	}
-	k.ok("instance", "%s answers", i)
+	k.ok("instance", "%s is reachable", i)
 	c, err := k.a.Connect(ctx)
 	if err == nil {
 		defer c.Close()
@@ -163,9 +160,9 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 		k.skip("role", "charts", "operator", "registry")
 		return nil
 	}
-	how := "the session is taken"
+	how := "the session is valid"
 	if k.a.Token() != "" {
-		how = "ZAE_TOKEN is taken"
+		how = "ZAE_TOKEN is valid"
 	}
 	k.ok("sign-in", "%s", how)
 	found, err := c.Check(ctx)
@@ -193,7 +190,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 	return k.checkRegistry(ctx, c)
 }
 
-// runLegacy is for an instance that has no word on its parts: an older one.
+// runLegacy handles older servers that have no check endpoint.
 func (k *checker) runLegacy(ctx context.Context, c *client.Client) error {
 	got, err := c.Availability(ctx)
 	switch {
@@ -209,13 +206,12 @@ func (k *checker) runLegacy(ctx context.Context, c *client.Client) error {
 		k.failed("charts", fault.New(fault.Unavailable, "%s", got.Doc.Note), fault.Unavailable)
 	} else {
 		k.ok("charts", "chart addons can be managed")
-		k.skipReason = "this instance does not tell"
+		k.skipReason = "not supported by this server"
 	}
 	k.skip("operator", "registry")
 	return k.checkRegistry(ctx, c)
 }
 
-// failureCode is what the failure of a part means for the exit status.
 func failureCode(name string) fault.Code {
 	switch name {
 	case "charts":
@@ -232,9 +228,9 @@ func failureHint(one apitype.PartCheck) string {
 	case one.State != apitype.CheckFailed:
 		return ""
 	case one.Name == "operator":
-		return "look at the pods of zae-operator, and at their log"
+		return "check the zae-operator pods and their logs"
 	case one.Name == "registry":
-		return "what the operator met: zae addon status NAME, of one of these addons"
+		return "for details, run zae addon status NAME for one of these addons"
 	default:
 		return ""
 	}

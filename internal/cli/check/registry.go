@@ -17,12 +17,10 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// defaultFetch is how long the operator may take to fetch and plan a chart in a check: longer than it gives a registry.
+// defaultFetch is the default --timeout. It exceeds the operator's own registry timeout.
 const defaultFetch = 2 * time.Minute
 
-// checkRegistry has the operator fetch the chart, if there is one, and makes that the finding of its registry. Only the operator can tell what it
-// reaches, and it fetches nothing but what an addon asks for: there is one while it does, suspended, so that nothing of it
-// is ever installed. An error is an interruption.
+// checkRegistry has the operator pull k.chart, if set. It returns an error only if interrupted.
 func (k *checker) checkRegistry(ctx context.Context, c *client.Client) error {
 	if k.chart == nil {
 		return nil
@@ -33,11 +31,11 @@ func (k *checker) checkRegistry(ctx context.Context, c *client.Client) error {
 	}
 	one := result{Name: "registry", About: ref.Host, State: apitype.CheckUnknown}
 	if failed := k.firstFailure("charts", "operator"); failed != "" {
-		one.Note = "not looked at: " + failed + " failed"
+		one.Note = "skipped: " + failed + " failed"
 	} else if err := k.fetch(ctx, c, &one); err != nil {
 		return err
 	}
-	// What was known of this registry before is older, and that nothing is known of any is no longer so.
+	// This result supersedes earlier ones for the same registry, and the "no registries" placeholder.
 	k.report.Checks = slices.DeleteFunc(k.report.Checks, func(f result) bool {
 		return f.Name == one.Name && (f.About == one.About || f.About == "")
 	})
@@ -45,7 +43,6 @@ func (k *checker) checkRegistry(ctx context.Context, c *client.Client) error {
 	return nil
 }
 
-// firstFailure is the first of these checks that failed; empty when none did.
 func (k *checker) firstFailure(names ...string) string {
 	for _, one := range k.report.Checks {
 		if one.State == apitype.CheckFailed && slices.Contains(names, one.Name) {
@@ -55,7 +52,7 @@ func (k *checker) firstFailure(names ...string) string {
 	return ""
 }
 
-// fetch leaves an addon planned for the chart, looks at what the operator says, and removes it again whatever comes.
+// fetch creates a temporary suspended addon, since the operator pulls charts only for addons.
 func (k *checker) fetch(ctx context.Context, c *client.Client, one *result) error {
 	name := "check-" + strings.ToLower(rand.Text()[:8])
 	fail := func(err error) {
@@ -70,7 +67,7 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, one *result) erro
 	}
 	if err != nil {
 		fail(err)
-		one.Note = "no addon could be made for this check: " + one.Note
+		one.Note = "cannot create a temporary addon: " + one.Note
 		return context.Cause(ctx)
 	}
 	got, err := watch.Plan(ctx, k.a, c, name, made.Doc.Generation, k.timeout)
@@ -79,7 +76,7 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, one *result) erro
 		return context.Cause(ctx)
 	case fault.CodeOf(err) == fault.NotReady:
 		fail(fault.New(fault.NotReady, "the operator did not plan %s within %s", ui.DisplayRef(k.chart.Ref), k.timeout).
-			WithHint("look at the log of zae-operator"))
+			WithHint("check the zae-operator logs"))
 	case err != nil:
 		fail(err)
 	case got.Doc.Plan == nil || strings.Contains(got.Doc.Message, chart.AtHand):
@@ -87,17 +84,17 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, one *result) erro
 	default:
 		of := got.Doc.Plan.Chart
 		one.State = apitype.CheckOK
-		one.Note = fmt.Sprintf("the operator fetched %s from it just now", strings.Join(ui.NonEmpty(of.Name, of.Version), " "))
+		one.Note = fmt.Sprintf("the operator pulled %s", strings.Join(ui.NonEmpty(of.Name, of.Version), " "))
 	}
 	return nil
 }
 
-// remove takes away the addon of a check, also after an interruption.
+// remove deletes the temporary addon, even after an interrupt.
 func (k *checker) remove(ctx context.Context, c *client.Client, name string) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), k.a.Timing.Revert)
 	defer cancel()
 	if _, err := c.Delete(ctx, name, false, 0); err != nil && fault.CodeOf(err) != fault.NotFound {
-		k.a.Err.Printf("addon %s was made for this check, and could not be removed: %s\n", name, err)
+		k.a.Err.Printf("cannot remove the temporary addon %s: %s\n", name, err)
 		k.a.Err.Printf("to remove it: zae addon remove %s\n", name)
 	}
 }

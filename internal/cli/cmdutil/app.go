@@ -22,38 +22,38 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// Process is what the command line knows of the process it runs in.
+// Process is the environment that the CLI runs in.
 type Process struct {
 	Args   []string // without the program's name
 	Env    func(string) (string, bool)
 	Stdin  io.Reader
 	Stdout io.Writer
 	Stderr io.Writer
-	// ConfigDir is the person's directory for configuration, under which zae has its own.
+	// ConfigDir returns the user's config directory.
 	ConfigDir func() (string, error)
-	// CacheDir is the person's directory for what can be fetched again, under which zae has its own.
+	// CacheDir returns the user's cache directory.
 	CacheDir func() (string, error)
 	Now      func() time.Time
-	// Keyring makes what sessions are kept in; nil: the system's. It is called only where a session is needed.
+	// Keyring overrides the system keyring. It is called only when a session is needed.
 	Keyring func() session.Keyring
 }
 
-// Timing is how fast things are looked at and how long they may take to settle.
+// Timing holds the intervals and timeouts that tests override.
 type Timing struct {
-	Poll         time.Duration // between two looks at an addon where the instance has no event stream
-	PollList     time.Duration // between two looks at the list of addons where the instance has no event stream of it
-	Tick         time.Duration // between two looks at what only time tells
-	Degraded     time.Duration // how long Degraded must last before waiting is given up
-	Registration time.Duration // how long a refused registration must last
-	WriteGrace   time.Duration // for a write that is under way when the person interrupts
-	Revert       time.Duration // for putting back what was not installed
-	Keyring      time.Duration // for one answer of the system keyring
-	Browser      time.Duration // for a person to sign in with a browser
-	Request      time.Duration // for one answer of the instance or the issuer; 0: what is usual there
-	Versions     time.Duration // for which newer versions there are, where that is told besides
-	Completion   time.Duration // for what a shell is offered: whoever presses the key again is served sooner than whoever waits
-	PlanNotice   time.Duration // before it is said that a plan is waited for
-	Render       worker.Limits // of rendering a chart here, but for the memory; 0: what is usual there
+	Poll         time.Duration // addon polling interval, if the server has no event stream
+	PollList     time.Duration // the same for the addon list
+	Tick         time.Duration // interval for rechecking an unchanged status
+	Degraded     time.Duration // how long Degraded must persist before --wait fails
+	Registration time.Duration // the same for a registration error
+	WriteGrace   time.Duration // time for an in-flight write to finish after an interrupt
+	Revert       time.Duration // timeout for reverting a change
+	Keyring      time.Duration // timeout for a keyring call
+	Browser      time.Duration // timeout for browser sign-in
+	Request      time.Duration // timeout for an HTTP request; 0 for the default
+	Versions     time.Duration // timeout for the newer-version hint
+	Completion   time.Duration // timeout for shell completion
+	PlanNotice   time.Duration // delay before printing "waiting for the plan"
+	Render       worker.Limits // local render limits, except memory; zero for the defaults
 }
 
 var DefaultTiming = Timing{
@@ -64,12 +64,12 @@ var DefaultTiming = Timing{
 	Versions: 3 * time.Second, Completion: 250 * time.Millisecond, PlanNotice: 2 * time.Second,
 }
 
-// App is what the commands share: the process, its streams and the instance.
+// App is the state that all commands share.
 type App struct {
 	Process Process
 	Timing  Timing
-	Out     *ui.Printer // the answer
-	Err     *ui.Printer // the conversation
+	Out     *ui.Printer // results
+	Err     *ui.Printer // prompts, progress and errors
 	Version string
 	Flags   struct {
 		URL     string
@@ -79,14 +79,14 @@ type App struct {
 	}
 	// Started is true once cobra has accepted the command line.
 	Started bool
-	// StdinTaken is true when a flag reads standard input, so that nobody can answer there.
+	// StdinTaken is true if a flag reads stdin, which rules out prompts.
 	StdinTaken   bool
-	HelpErr      error // why no help was shown; nil when it was, or was not asked for
+	HelpErr      error // set if help was requested for an unknown command
 	stdinLines   *prompt.LineReader
-	Interrupt    func() // does what SIGINT does
+	Interrupt    func() // simulates SIGINT
 	transport    *http.Transport
 	traceOnce    sync.Once
-	loadedConfig *configfile.Config // what the config file says, once it was read
+	loadedConfig *configfile.Config
 	rootTrace    trace.Context
 }
 
@@ -99,7 +99,7 @@ func NewApp(p Process, pace Timing) *App {
 	return a
 }
 
-// Start decides what needs the flags.
+// Start configures output once the flags are parsed.
 func (a *App) Start() {
 	a.Started = true
 	plain := a.Flags.NoColor || a.Env("NO_COLOR") != "" || a.Env("TERM") == "dumb" || a.Env("CI") != ""
@@ -115,7 +115,7 @@ func (a *App) Start() {
 	a.Err.DetectTerminal(plain, utf8)
 }
 
-// explicitURL is the instance that --url names, as a shell takes it; empty where commands without it talk to that one as well.
+// explicitURL returns --url, shell-quoted, or "" if it names the default server.
 func (a *App) explicitURL() string {
 	here, err := client.ParseInstance(a.Flags.URL)
 	if err != nil {
@@ -129,7 +129,7 @@ func (a *App) explicitURL() string {
 	return ui.ShellQuote(here.String())
 }
 
-// EnableEvents makes the conversation JSON from now on.
+// EnableEvents switches stderr to JSON events.
 func (a *App) EnableEvents() {
 	if a.Err.Events == nil {
 		a.Err.Events = &ui.Emitter{Printer: a.Err, Now: a.Process.Now}
@@ -147,26 +147,25 @@ func (a *App) Env(name string) string {
 	return v
 }
 
-// Token is the bearer of the environment, which comes before any stored session.
+// Token returns ZAE_TOKEN, which takes precedence over a stored session.
 func (a *App) Token() string { return strings.TrimSpace(a.Env("ZAE_TOKEN")) }
 
-// configDir is zae's own directory.
 func (a *App) configDir() (string, error) {
 	dir, err := a.Process.ConfigDir()
 	if err != nil {
-		return "", fault.New(fault.Usage, "there is no directory for configuration: %s", err).Because(err).
-			WithHint("set HOME, or give --url and ZAE_TOKEN")
+		return "", fault.New(fault.Usage, "cannot find the config directory: %s", err).Because(err).
+			WithHint("set HOME, or pass --url and set ZAE_TOKEN")
 	}
 	return filepath.Join(dir, "zae"), nil
 }
 
-// Hint is the way out, also where the fault was made by a server that does not know this program.
+// Hint returns the next step for f, adding CLI-specific advice to authentication errors.
 func (a *App) Hint(f *fault.Fault) string {
 	switch {
 	case f.Hint != "" && (f.Code != fault.NoBearer || a.Token() == "" || !strings.Contains(f.Hint, "zae login")):
 		return f.Hint
 	case f.Code == fault.NoBearer && a.Token() != "":
-		return "ZAE_TOKEN is used as it is: set it to a valid admin bearer, or unset it and sign in with zae login"
+		return "set ZAE_TOKEN to a valid admin token, or unset it and run zae login"
 	case f.Code == fault.NoBearer:
 		return "zae login --url " + a.instanceText()
 	case f.Code == fault.Forbidden:

@@ -16,14 +16,13 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// The groups that help shows the commands in.
+// Command groups in the help of zae addon.
 const (
 	GroupAddons = "admins"
 	GroupCharts = "authors"
 )
 
-// Group makes a command that only has commands under it. Alone it shows its help; an unknown command is
-// a usage fault with the nearest one.
+// Group configures a command that only has subcommands. Without arguments it prints help.
 func Group(cmd *cobra.Command) *cobra.Command {
 	cmd.Args = cobra.ArbitraryArgs
 	cmd.DisableFlagsInUseLine = true
@@ -36,9 +35,9 @@ func Group(cmd *cobra.Command) *cobra.Command {
 	return cmd
 }
 
-// UnknownCommand is an unknown command, with the nearest one.
+// UnknownCommand returns a usage error that suggests a similar command.
 func UnknownCommand(cmd *cobra.Command, name string) error {
-	f := fault.New(fault.Usage, "%s has no command %q", cmd.CommandPath(), name)
+	f := fault.New(fault.Usage, "unknown command %q for %q", name, cmd.CommandPath())
 	if near := SuggestCommand(cmd, name); near != "" {
 		return f.WithHint("did you mean %s %s?", cmd.CommandPath(), near)
 	}
@@ -48,7 +47,7 @@ func UnknownCommand(cmd *cobra.Command, name string) error {
 	return f.WithHint("see: %s --help", cmd.CommandPath())
 }
 
-// SuggestCommand is the command below that goes by a name elsewhere, or nearly has it; empty for none.
+// SuggestCommand returns the child of cmd that name most likely means, or "".
 func SuggestCommand(cmd *cobra.Command, name string) string {
 	var names []string
 	for _, c := range cmd.Commands() {
@@ -60,7 +59,7 @@ func SuggestCommand(cmd *cobra.Command, name string) string {
 	return ui.Nearest(name, names)
 }
 
-// SuggestSubcommand is the command further down that has a name, or nearly; empty for none.
+// SuggestSubcommand is like SuggestCommand one level deeper, and returns the full command path.
 func SuggestSubcommand(cmd *cobra.Command, name string) string {
 	for _, c := range cmd.Commands() {
 		var names []string
@@ -77,25 +76,25 @@ func SuggestSubcommand(cmd *cobra.Command, name string) string {
 	return ""
 }
 
-// ExactArgs takes these arguments and no others.
+// ExactArgs requires exactly the named arguments.
 func ExactArgs(names ...string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		switch {
 		case len(args) < len(names):
 			return fault.New(fault.Usage, "%s is missing", strings.Join(names[len(args):], " and "))
 		case len(args) > len(names):
-			// What is too much is not repeated: after a space in place of a = it may be a secret.
+			// Never echo the extra argument: it may be a secret typed after a space instead of "=".
 			if len(names) == 0 {
-				return fault.New(fault.Usage, "this command takes no argument")
+				return fault.New(fault.Usage, "this command takes no arguments")
 			}
-			return fault.New(fault.Usage, "this command takes %s, and there is an argument too many", strings.Join(names, " and "))
+			return fault.New(fault.Usage, "too many arguments; expected %s", strings.Join(names, " and "))
 		default:
 			return nil
 		}
 	}
 }
 
-// OptionalArg takes this argument or none.
+// OptionalArg accepts at most one argument.
 func OptionalArg(name string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
@@ -105,20 +104,20 @@ func OptionalArg(name string) cobra.PositionalArgs {
 	}
 }
 
-// run is a command's body with its context.
+// RunE adapts a function to cobra's RunE.
 func RunE(do func(ctx context.Context, args []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error { return do(cmd.Context(), args) }
 }
 
-// CheckTimeout refuses a --timeout that leaves no time.
+// CheckTimeout validates --timeout.
 func CheckTimeout(d time.Duration) error {
 	if d <= 0 {
-		return fault.New(fault.Usage, "--timeout must be more than nothing")
+		return fault.New(fault.Usage, "--timeout must be greater than zero")
 	}
 	return nil
 }
 
-// UsageError turns a fault about what was typed into a usage fault, so that it ends with exit 2.
+// UsageError turns err into a usage error (exit code 2).
 func UsageError(err error) error {
 	if err == nil {
 		return nil
@@ -127,40 +126,40 @@ func UsageError(err error) error {
 	f.Code = fault.Usage
 	switch {
 	case errors.Is(err, chart.ErrNoVersion):
-		f.Hint = "give --version, such as --version 1.2.0, or the tag behind the reference, as in oci://registry/path/chart:1.2.0"
+		f.Hint = "pass --version 1.2.0, or add a tag to the reference: oci://registry/path/chart:1.2.0"
 	case errors.Is(err, chart.ErrDigest):
-		f.Hint = "leave @… out of the reference, and give --digest and --version"
+		f.Hint = "remove @… from the reference and pass --digest and --version"
 	}
 	return &f
 }
 
-// BareRefError is the fault of a reference that no flags go with: what it lacks is given in it.
+// BareRefError adjusts the hint for commands that take a reference without --version and --digest.
 func BareRefError(err error) error {
 	switch {
 	case errors.Is(err, chart.ErrNoVersion):
-		return fault.From(err).WithHint("give the tag behind the reference, as in oci://registry/path/chart:1.2.0")
+		return fault.From(err).WithHint("add a tag to the reference: oci://registry/path/chart:1.2.0")
 	case errors.Is(err, chart.ErrDigest):
-		return fault.From(err).WithHint("leave @… out of the reference")
+		return fault.From(err).WithHint("remove @… from the reference")
 	default:
 		return err
 	}
 }
 
-// CheckNewName refuses what cannot be the name of a new addon.
+// CheckNewName validates the name of a new addon.
 func CheckNewName(name string) error { return UsageError(chart.CheckName(name)) }
 
-// CheckName refuses what cannot be the name of any resource. It takes more than checkName does: a
-// committed resource with a name that no addon may have can still be looked at and removed.
+// CheckName validates the name of an existing addon. It is more lenient than CheckNewName, so that a resource created
+// with kubectl under an invalid addon name can still be inspected and removed.
 func CheckName(name string) error {
 	if strings.Trim(name, ".-") == "" || len(name) > 253 || strings.ContainsFunc(name, func(r rune) bool {
 		return (r < 'a' || r > 'z') && (r < '0' || r > '9') && r != '-' && r != '.'
 	}) {
-		return fault.New(fault.Usage, "that is no name of an addon").WithHint("see: zae addon list")
+		return fault.New(fault.Usage, "invalid addon name").WithHint("see: zae addon list")
 	}
 	return nil
 }
 
-// FirstFlagExcept is the first flag given that only charts have; empty for none.
+// FirstFlagExcept returns the first local flag that is set, other than allowed, --addon and --output, or "".
 func FirstFlagExcept(cmd *cobra.Command, allowed []string) (only string) {
 	allowed = append(slices.Clone(allowed), "addon", "output")
 	cmd.Flags().Visit(func(f *pflag.Flag) {
@@ -171,7 +170,7 @@ func FirstFlagExcept(cmd *cobra.Command, allowed []string) (only string) {
 	return only
 }
 
-// FlagValue is what a flag was given; empty when it was not, or there is none.
+// FlagValue returns the value of a flag, or "" if it is unset or unknown.
 func FlagValue(cmd *cobra.Command, name string) string {
 	if f := cmd.Flags().Lookup(name); f != nil && f.Changed {
 		return f.Value.String()

@@ -8,12 +8,10 @@ import (
 	"strings"
 )
 
-// Opener shows an address in a browser, and tells on the channel how the program that does it ended.
+// Opener opens a URL in a browser. The channel receives the result of the command.
 type Opener func(address string) <-chan error
 
-// Browser is how a browser is opened here, and why that way is taken; nil, and why there is none.
-//
-// Never over SSH without a display, in CI, or without somebody at a terminal: BROWSER, which somebody has set, comes first.
+// Browser returns an opener, or nil if there is no browser, and the reason for either. BROWSER takes precedence.
 func (a *App) Browser() (open Opener, why string) {
 	if list := a.Env("BROWSER"); list != "" {
 		commands := browserCommands(list)
@@ -22,7 +20,7 @@ func (a *App) Browser() (open Opener, why string) {
 				return newOpener(append([]string{path}, command[1:]...)), "BROWSER is set"
 			}
 		}
-		return nil, "BROWSER names no program that is installed"
+		return nil, "the program in BROWSER is not installed"
 	}
 	if why := a.noBrowserReason(runtime.GOOS); why != "" {
 		return nil, why
@@ -35,10 +33,10 @@ func (a *App) Browser() (open Opener, why string) {
 	if err != nil {
 		return nil, command[0] + " is not installed"
 	}
-	return newOpener(append([]string{path}, command[1:]...)), "one can be opened here"
+	return newOpener(append([]string{path}, command[1:]...)), "a browser is available"
 }
 
-// noBrowserReason says why no browser is to be opened here, or nothing.
+// noBrowserReason returns why no browser should be opened, or "".
 func (a *App) noBrowserReason(goos string) string {
 	display := a.Env("DISPLAY") != "" || a.Env("WAYLAND_DISPLAY") != ""
 	switch {
@@ -55,14 +53,13 @@ func (a *App) noBrowserReason(goos string) string {
 	}
 }
 
-// systemOpener opens an address in the browser the person has chosen in the system.
+// systemOpener is the command that opens the default browser, by GOOS.
 var systemOpener = map[string][]string{
 	"darwin":  {"open"},
 	"windows": {"rundll32", "url.dll,FileProtocolHandler"},
 }
 
-// browserCommands reads BROWSER: commands in the order they are tried, each with arguments of its own, in which %s stands
-// for the address. No shell reads them.
+// browserCommands parses BROWSER: a list of commands to try in order, with %s for the URL. No shell is involved.
 func browserCommands(list string) [][]string {
 	var out [][]string
 	for _, command := range filepath.SplitList(list) {
@@ -73,7 +70,7 @@ func browserCommands(list string) [][]string {
 	return out
 }
 
-// newOpener runs a command with an address, and leaves it running: it may be the browser itself.
+// newOpener returns an opener that leaves the command running, since it may be the browser itself.
 func newOpener(command []string) Opener {
 	return func(address string) <-chan error {
 		args, placed := []string{}, false
@@ -85,7 +82,7 @@ func newOpener(command []string) Opener {
 			args = append(args, address)
 		}
 		ended := make(chan error, 1)
-		cmd := exec.Command(command[0], args...) //nolint:noctx // it outlives this command, and is the person's
+		cmd := exec.Command(command[0], args...) //nolint:noctx // the browser outlives this command
 		detach(cmd)
 		if err := cmd.Start(); err != nil {
 			ended <- errors.Join(errOpener, err)
@@ -96,4 +93,4 @@ func newOpener(command []string) Opener {
 	}
 }
 
-var errOpener = errors.New("the browser cannot be started")
+var errOpener = errors.New("cannot start the browser")

@@ -7,5 +7,5 @@ import (
 	"syscall"
 )
 
-// detach keeps a Ctrl-C on this terminal from the program: a browser that was started for a sign-in goes on.
+// detach puts cmd in its own process group, so that Ctrl-C does not kill the browser.
 func detach(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }

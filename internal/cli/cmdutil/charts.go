@@ -12,7 +12,7 @@ import (
 )
 
 func RegisterLoopback(flags *pflag.FlagSet, loopback *[]string) {
-	flags.StringSliceVar(loopback, "allow-loopback-registry", nil, "development only: `HOST:PORT` of a registry on a loopback address, over plain http")
+	flags.StringSliceVar(loopback, "allow-loopback-registry", nil, "allow plain HTTP to the loopback registry at `HOST:PORT` (development only)")
 }
 
 func (a *App) ChartVersions(ctx context.Context, ref string, loopback []string) ([]string, error) {
@@ -20,21 +20,21 @@ func (a *App) ChartVersions(ctx context.Context, ref string, loopback []string) 
 	if err != nil {
 		return nil, UsageError(fault.New(fault.Usage, "%s", err).WithHint("see --allow-loopback-registry"))
 	}
-	defer func() { _ = f.Close() }() // ends what is under way; there is nothing to lose
+	defer func() { _ = f.Close() }()
 	return f.Versions(ctx, ref)
 }
 
-// minRenderMemory is what a render worker needs for itself and an ordinary chart.
+// minRenderMemory is enough for a worker and a typical chart.
 const minRenderMemory = 64 << 20
 
-// NewWorkers makes the pool of processes that charts are rendered in.
+// NewWorkers creates a pool of n render processes.
 func (a *App) NewWorkers(memory string, n int) (*worker.Pool, error) {
 	size, err := resource.ParseQuantity(memory)
 	if err != nil || size.Value() < minRenderMemory {
-		return nil, fault.New(fault.Usage, "--render-memory is not a size such as 384Mi, of at least 64Mi")
+		return nil, fault.New(fault.Usage, "--render-memory must be a size of at least 64Mi, such as 384Mi")
 	}
 	if n < 1 {
-		return nil, fault.New(fault.Usage, "--render-workers is not a number from 1")
+		return nil, fault.New(fault.Usage, "--render-workers must be at least 1")
 	}
 	limits := a.Timing.Render
 	limits.Memory = size.Value()

@@ -15,23 +15,23 @@ import (
 	"zaentrum.io/zae/internal/trace"
 )
 
-// Instance is the platform that is talked to.
+// Instance returns the selected server.
 func (a *App) Instance() (client.Instance, error) {
 	raw, err := a.ServerURL()
 	if err != nil {
 		return client.Instance{}, err
 	}
 	if raw == "" {
-		f := fault.New(fault.Usage, "no instance is given")
+		f := fault.New(fault.Usage, "no server is configured")
 		if c, err := a.Config(); err == nil && len(c.Contexts) > 0 {
-			return client.Instance{}, f.WithHint("make a context the current one, zae context use %s, or give --url or ZAE_URL", c.Contexts[0].Name)
+			return client.Instance{}, f.WithHint("run zae context use %s, pass --url or set ZAE_URL", c.Contexts[0].Name)
 		}
-		return client.Instance{}, f.WithHint("sign in to one, zae login --url https://host, or give --url or ZAE_URL")
+		return client.Instance{}, f.WithHint("run zae login --url https://host, pass --url or set ZAE_URL")
 	}
 	return client.ParseInstance(raw)
 }
 
-// instanceText is for hints only.
+// instanceText returns the server URL for a hint, or a placeholder.
 func (a *App) instanceText() string {
 	if i, err := a.Instance(); err == nil {
 		return i.String()
@@ -53,14 +53,14 @@ func (a *App) debugHook() func(string) {
 	return func(line string) { a.Err.Printf("debug: %s\n", line) }
 }
 
-// trace is a new place in the one trace that all calls of this command are part of.
+// trace returns a new span context. All requests of a command share one trace.
 func (a *App) trace() trace.Context {
-	a.traceOnce.Do(func() { a.rootTrace, _ = trace.New(rand.Reader) }) // without one nothing is lost but the trace
+	a.traceOnce.Do(func() { a.rootTrace, _ = trace.New(rand.Reader) }) // tracing is best effort
 	here, _ := a.rootTrace.Child(rand.Reader)
 	return here
 }
 
-// AnonymousClient is a client that sends no bearer.
+// AnonymousClient returns a client that sends no token.
 func (a *App) AnonymousClient(i client.Instance) *client.Client {
 	return client.New(a.ClientOptions(i))
 }
@@ -85,22 +85,22 @@ func (a *App) Sessions() (session.Bearers, error) {
 	return session.Bearers{
 		Store: store, Web: a.web(), Now: a.Process.Now, Grace: a.Timing.WriteGrace,
 		Moved: func(to session.Place) {
-			a.Err.Printf("note: the renewed session is in %s now: of the system keyring, %s\n", to.File, to.Why)
+			a.Err.Printf("note: the renewed session was saved to %s (system keyring: %s)\n", to.File, to.Why)
 		},
 		Unkept: func(instance string, why error) {
-			a.Err.Printf("%s the session was renewed and could not be kept, so it ends with this command: %s; sign in again: zae login --url %s\n",
+			a.Err.Printf("%s cannot save the renewed session: %s; after this command, sign in again: zae login --url %s\n",
 				ui.Style(ui.Bad, "warning:"), why, instance)
 		},
 		Unwritten: func(_ string, why error) {
-			a.Err.Printf("note: the session was renewed, and the system keyring has it; %s\n", fault.From(why).Message)
+			a.Err.Printf("note: the renewed session was saved to the system keyring; %s\n", fault.From(why).Message)
 		},
 		Waiting: func(issuer string, most time.Duration) {
-			a.Err.Printf("waiting up to %s for %s, which is renewing the session …\n", most, issuer)
+			a.Err.Printf("waiting up to %s for %s to renew the session …\n", most, issuer)
 		},
 	}, nil
 }
 
-// withKeyring gives a store the keyring that the settings say. Nobody is asked yet.
+// withKeyring applies the sessions setting to a store, without contacting the keyring.
 func (a *App) withKeyring(s *session.Store) (*session.Store, error) {
 	where, _, err := a.Setting(configfile.KeySessions)
 	if err != nil {
@@ -113,7 +113,7 @@ func (a *App) withKeyring(s *session.Store) (*session.Store, error) {
 	case "file":
 		return s.FileOnly(), nil
 	default:
-		return nil, fault.New(fault.Usage, "ZAE_SESSIONS, or sessions in the config file, is neither keyring nor file")
+		return nil, fault.New(fault.Usage, "ZAE_SESSIONS (or sessions in the config file) must be keyring or file")
 	}
 }
 
@@ -128,8 +128,8 @@ func (a *App) web() session.Web {
 	return session.Web{Transport: a.roundTripper(), Safe: client.SafeScheme, Debug: a.debugHook(), Timeout: a.Timing.Request}
 }
 
-// Connect makes the client of the instance, and fails at once when there is no bearer for it, before
-// anybody is asked for anything.
+// Connect returns an authenticated client. It fetches the token immediately, so that a command fails before it prompts
+// for anything.
 func (a *App) Connect(ctx context.Context) (*client.Client, error) {
 	i, err := a.Instance()
 	if err != nil {
@@ -155,27 +155,27 @@ func (a *App) Connect(ctx context.Context) (*client.Client, error) {
 	return client.New(o), nil
 }
 
-// CheckEnvToken refuses a token of the environment that no request can carry.
+// CheckEnvToken rejects a ZAE_TOKEN that cannot be sent in a header.
 func CheckEnvToken(token string) error {
 	if client.Sendable(token) {
 		return nil
 	}
-	return fault.New(fault.NoBearer, "ZAE_TOKEN holds characters that no token has").
+	return fault.New(fault.NoBearer, "ZAE_TOKEN contains invalid characters").
 		WithHint("set it to the token alone, without \"Bearer\", quotes or line breaks")
 }
 
-// SessionToken is the bearer of the instance's session.
+// SessionToken returns the access token of the stored session.
 func SessionToken(ctx context.Context, b session.Bearers, i client.Instance) (string, error) {
 	token, err := b.Bearer(ctx, i.String())
 	if err == nil && !client.Sendable(token) {
-		return "", fault.New(fault.NoBearer, "the session of %s holds a token with characters that no token has", i).
+		return "", fault.New(fault.NoBearer, "the stored token for %s contains invalid characters", i).
 			WithHint("sign in again: zae login --url %s", i)
 	}
 	return token, err
 }
 
-// WriteContext is a context for a write: an interruption lets it finish, for a moment, because a write of
-// which nobody knows whether it happened cannot be put back.
+// WriteContext returns a context that outlives ctx by a grace period. An interrupted write should finish, because one
+// with an unknown outcome cannot be reverted safely.
 func (a *App) WriteContext(ctx context.Context) (context.Context, func()) {
 	out, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {
@@ -193,7 +193,7 @@ func (a *App) WriteContext(ctx context.Context) (context.Context, func()) {
 	}
 }
 
-// MayHaveApplied tells whether a write that failed may have happened all the same.
+// MayHaveApplied reports whether a write may have taken effect despite err.
 func MayHaveApplied(err error) bool {
 	switch fault.CodeOf(err) {
 	case fault.Unreachable, fault.Internal, fault.Cluster, fault.Interrupted, fault.Terminated:

@@ -12,27 +12,27 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
-// Interactive tells whether there is somebody to ask.
+// Interactive reports whether the user can be prompted.
 func (a *App) Interactive() bool {
 	return !a.StdinTaken && !a.Flags.Events && ui.IsTerminal(a.Process.Stdin) && ui.IsTerminal(a.Process.Stderr)
 }
 
-// RequireConfirmable refuses a write that nobody can be asked about.
+// RequireConfirmable fails unless --yes is set or the user can be prompted.
 func (a *App) RequireConfirmable(yes bool) error {
 	if yes || a.Interactive() {
 		return nil
 	}
-	why := "there is no terminal to ask on"
+	why := "cannot prompt without a terminal"
 	switch {
 	case a.Flags.Events:
-		why = "with --events nobody is asked"
+		why = "cannot prompt with --events"
 	case a.StdinTaken:
-		why = "standard input is read for an input, so nobody can answer there"
+		why = "cannot prompt while stdin is used for an input"
 	}
-	return fault.New(fault.Usage, "nothing was sent: %s", why).WithHint("give --yes to go on without being asked")
+	return fault.New(fault.Usage, "nothing was sent: %s", why).WithHint("pass --yes to skip confirmation")
 }
 
-// Prompter is how this person is asked: with forms where the terminal may be drawn on, else line by line.
+// Prompter returns interactive forms if the terminal supports them, otherwise plain line prompts.
 func (a *App) Prompter() prompt.Prompter {
 	in, inOK := a.Process.Stdin.(*os.File)
 	out, outOK := a.Process.Stderr.(*os.File)
@@ -46,11 +46,10 @@ func (a *App) LinePrompter() *prompt.Lines {
 	return &prompt.Lines{Printer: a.Err, In: a.stdinLines, Stdin: a.Process.Stdin, Interrupt: a.Interrupt}
 }
 
-// supportsForms tells whether the environment names a terminal that forms can be drawn on. TEA_TRACE would have
-// their library write what is typed to a file.
+// supportsForms reports whether forms can be used. With TEA_TRACE, Bubble Tea would log keystrokes to a file.
 func (a *App) supportsForms() bool { return a.Env("TERM") != "" && a.Env("TEA_TRACE") == "" }
 
-// Confirm asks a question whose default is no. It is nil for yes and fault.Declined for anything else.
+// Confirm asks a yes/no question and returns fault.Declined unless the answer is yes.
 func (a *App) Confirm(ctx context.Context, title string) error {
 	yes, err := a.Prompter().Confirm(ctx, title)
 	switch {
@@ -63,7 +62,7 @@ func (a *App) Confirm(ctx context.Context, title string) error {
 	}
 }
 
-// AskSecret asks for a line that is not shown while it is typed, nor afterwards.
+// AskSecret prompts with hidden input and redacts the answer from later output.
 func (a *App) AskSecret(ctx context.Context, q prompt.Question) (string, error) {
 	q.Secret = true
 	text, err := a.Prompter().Text(ctx, q)
@@ -74,7 +73,7 @@ func (a *App) AskSecret(ctx context.Context, q prompt.Question) (string, error) 
 	return text, nil
 }
 
-// AskValue asks for an input that is no secret.
+// AskValue prompts for a plain input.
 func (a *App) AskValue(ctx context.Context, in inputs.Input, q prompt.Question) (any, error) {
 	if values := prompt.Choices(in); len(values) > 0 {
 		var options []string

@@ -12,14 +12,14 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// FindAddon reads the addon that a command names. When there is none, the fault says which one may be meant.
+// FindAddon gets an addon. If it is not found, the error suggests a similar name.
 func FindAddon(ctx context.Context, c *client.Client, name string) (*client.Answer[apitype.AddonChart], error) {
 	got, err := c.Get(ctx, name)
 	if code := fault.CodeOf(err); code != fault.NotFound && code != fault.Unavailable {
 		return got, err
 	}
 	list, failed := c.List(ctx)
-	if failed != nil { // what was asked for is what is told of
+	if failed != nil { // report the original error
 		return nil, err
 	}
 	if at := FindExternal(list, name); at != nil {
@@ -40,7 +40,7 @@ func FindAddon(ctx context.Context, c *client.Client, name string) (*client.Answ
 	return nil, err
 }
 
-// ExternalAddonError is an addon that was registered from its address, as the list has it. It is the error of commands that are for charts.
+// ExternalAddonError reports that an addon was registered by address and has no chart.
 type ExternalAddonError struct {
 	Doc apitype.Addon
 	Raw json.RawMessage
@@ -49,16 +49,16 @@ type ExternalAddonError struct {
 func (at *ExternalAddonError) Error() string { return fault.From(at.Unwrap()).Message }
 
 func (at *ExternalAddonError) Unwrap() error {
-	return fault.New(fault.NotFound, "%s is registered from its address, %s, and has no chart", at.Doc.Name, at.Doc.Address).
-		WithHint("zae addon status, open and remove are for it")
+	return fault.New(fault.NotFound, "%s is registered by address (%s) and has no chart", at.Doc.Name, at.Doc.Address).
+		WithHint("only the status, open and remove commands apply to it")
 }
 
-// FindExternal is the addon of that name that the list has with an address; nil where it has none.
+// FindExternal returns the named addon if it was registered by address, or nil.
 func FindExternal(list *client.Answer[apitype.Addons], name string) *ExternalAddonError {
 	var whole struct {
 		Addons []json.RawMessage `json:"addons"`
 	}
-	_ = json.Unmarshal(list.Raw, &whole) // it was read as the list already
+	_ = json.Unmarshal(list.Raw, &whole) // already decoded once
 	for i, one := range list.Doc.Addons {
 		if one.Name == name && one.Address != "" && i < len(whole.Addons) {
 			return &ExternalAddonError{one, whole.Addons[i]}
@@ -68,5 +68,5 @@ func FindExternal(list *client.Answer[apitype.Addons], name string) *ExternalAdd
 }
 
 func RevisionText(one apitype.Install) string {
-	return strings.Join(ui.NonEmpty(one.Chart.Version, ui.ShortDigest(one.Chart.Digest), "of "+one.InstalledAt.UTC().Format(time.RFC3339)), " ")
+	return strings.Join(ui.NonEmpty(one.Chart.Version, ui.ShortDigest(one.Chart.Digest), "from "+one.InstalledAt.UTC().Format(time.RFC3339)), " ")
 }

@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// Format is the value of -o: what a command answers with. Empty is a table, for people.
+// Format is the value of -o. The zero value is a table.
 type Format string
 
 const (
@@ -25,7 +25,6 @@ const (
 	FormatName  Format = "name"
 )
 
-// formats is what -o takes, in the words of help and of errors.
 const formats = "json, yaml, table or name"
 
 // String is the format's name; none for a table, which is what there is without the flag.
@@ -52,8 +51,8 @@ func (f *Format) Register(flags *pflag.FlagSet) {
 	flags.VarP(f, "output", "o", "answer as `FORMAT` "+formats)
 }
 
-// Print writes a command's answer to standard output: a document as JSON or YAML, the names of what it is about, one a
-// line, or a table for people. The document is the API's own where it is json.RawMessage, else anything that JSON can hold.
+// Print writes a command's result: doc for JSON and YAML, names for -o name, and otherwise calls table. A
+// json.RawMessage is treated as an API response and redacted.
 func (a *App) Print(f Format, doc any, names []string, table func()) error {
 	switch f {
 	case FormatTable:
@@ -75,10 +74,10 @@ func (a *App) Print(f Format, doc any, names []string, table func()) error {
 	return a.PrintDocument(f, raw)
 }
 
-// IsFormat tells -o of an answer from the name of a file.
+// IsFormat reports whether an --output flag takes a format rather than a file name.
 func IsFormat(f *pflag.Flag) bool { return strings.Contains(f.Value.Type(), string(FormatJSON)) }
 
-// printRaw prints the API's own document, and nothing else, to standard output.
+// printRaw prints an API response as JSON or YAML.
 func (a *App) printRaw(f Format, raw json.RawMessage) error {
 	var text bytes.Buffer
 	if err := json.Indent(&text, bytes.TrimSpace(raw), "", "  "); err != nil {
@@ -93,14 +92,13 @@ func (a *App) printRaw(f Format, raw json.RawMessage) error {
 			a.Out.Raw(string(out))
 			return nil
 		}
-		return a.PrintDocument(f, raw) // in which such characters are escaped, between quotes
+		return a.PrintDocument(f, raw) // quotes and escapes control characters
 	}
 	a.Out.Raw(ui.EscapeControls(text.String()) + "\n")
 	return nil
 }
 
-// redactJSON is the API's document without the secrets that this command was given, should the server repeat one.
-// What has none is as the server sent it.
+// redactJSON redacts this command's secrets in case the server echoes one. All other bytes are preserved.
 func (a *App) redactJSON(raw json.RawMessage) json.RawMessage {
 	hidden := a.Out.Redactor.WithoutDerived()
 	if len(hidden.Secrets) == 0 {
@@ -119,7 +117,7 @@ func (a *App) redactJSON(raw json.RawMessage) json.RawMessage {
 			}
 			end++
 		}
-		if end >= len(rest) { // no JSON
+		if end >= len(rest) { // unterminated string
 			return append(out, rest...)
 		}
 		end++
@@ -128,7 +126,7 @@ func (a *App) redactJSON(raw json.RawMessage) json.RawMessage {
 		var text string
 		if json.Unmarshal(literal, &text) == nil {
 			if clean := hidden.Redact(text); clean != text {
-				literal, _ = ui.JSON(clean) // a text is never refused
+				literal, _ = ui.JSON(clean) // encoding a string cannot fail
 			}
 		}
 		out = append(out, literal...)
@@ -136,7 +134,7 @@ func (a *App) redactJSON(raw json.RawMessage) json.RawMessage {
 	}
 }
 
-// PrintDocument prints a document without anything that could steer a terminal.
+// PrintDocument prints a JSON document as JSON or YAML, with control characters escaped.
 func (a *App) PrintDocument(f Format, raw []byte) error {
 	if f != "yaml" {
 		return a.printRaw(f, raw)
@@ -159,7 +157,7 @@ func (a *App) PrintDocument(f Format, raw []byte) error {
 	return nil
 }
 
-// Stream is next of anything that JSON can hold.
+// Stream encodes doc and prints it like StreamRaw.
 func (a *App) Stream(f Format, doc any) error {
 	raw, err := ui.JSON(doc)
 	if err != nil {
@@ -168,7 +166,7 @@ func (a *App) Stream(f Format, doc any) error {
 	return a.StreamRaw(f, raw)
 }
 
-// StreamRaw writes one document of several: JSON on a line of its own, or the next document of a YAML stream.
+// StreamRaw prints one document of a JSON Lines or YAML stream.
 func (a *App) StreamRaw(f Format, raw json.RawMessage) error {
 	raw = a.redactJSON(raw)
 	if f == FormatYAML {

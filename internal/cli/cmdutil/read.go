@@ -12,10 +12,10 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// ReadFile reads a file that a flag names.
+// ReadFile reads a file of at most prompt.MaxInput bytes.
 func ReadFile(ctx context.Context, name string) ([]byte, error) {
 	return prompt.Interruptible(ctx, func() ([]byte, error) {
-		f, err := os.Open(name) // of a pipe, this waits for a writer
+		f, err := os.Open(name) // blocks on a FIFO until it has a writer
 		if err != nil {
 			return nil, err
 		}
@@ -24,33 +24,32 @@ func ReadFile(ctx context.Context, name string) ([]byte, error) {
 	})
 }
 
-// ReadInput reads what a flag gives in a file, "-" being standard input. what it is, is told to whoever is to type it.
+// ReadInput reads a file, or stdin for "-". what names the content in the terminal prompt.
 func (a *App) ReadInput(ctx context.Context, name, what string) ([]byte, error) {
 	if name != "-" {
 		return ReadFile(ctx, name)
 	}
 	if ui.IsTerminal(a.Process.Stdin) {
-		a.Err.Printf("reading %s from the terminal: Ctrl-D on a line of its own ends it\n", what)
+		a.Err.Printf("reading %s from the terminal; press Ctrl-D on an empty line to finish\n", what)
 	}
 	return a.ReadStdin(ctx, prompt.MaxInput)
 }
 
-// ReadSecret is readGiven for what must not be seen, at a terminal neither.
+// ReadSecret is like ReadInput, with hidden input on a terminal.
 func (a *App) ReadSecret(ctx context.Context, name, what string) ([]byte, error) {
 	if name != "-" || !ui.IsTerminal(a.Process.Stdin) {
 		return a.ReadInput(ctx, name, what)
 	}
-	text, err := a.LinePrompter().Hidden(ctx, what+" (not shown, Ctrl-D ends it):", prompt.ReadRawText)
+	text, err := a.LinePrompter().Hidden(ctx, what+" (hidden, Ctrl-D to finish):", prompt.ReadRawText)
 	return []byte(text), err
 }
 
-// ReadStdin reads standard input to its end.
+// ReadStdin reads stdin until EOF.
 func (a *App) ReadStdin(ctx context.Context, limit int64) ([]byte, error) {
 	return prompt.Interruptible(ctx, func() ([]byte, error) { return prompt.ReadAll(a.Process.Stdin, limit) })
 }
 
-// ReadError is the fault of something that could not be read. An interruption, and what a terminal was answered, stay what
-// they are.
+// ReadError wraps err in otherwise, unless it is already a fault such as an interrupt.
 func ReadError(err error, otherwise *fault.Fault) error {
 	var f *fault.Fault
 	if errors.As(err, &f) {

@@ -17,7 +17,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// Config reads the file; one that is not there says nothing.
+// Config reads the config file once. A missing file counts as empty.
 func (a *App) Config() (*configfile.Config, error) {
 	if a.loadedConfig != nil {
 		return a.loadedConfig, nil
@@ -35,21 +35,21 @@ func (a *App) Config() (*configfile.Config, error) {
 	if err != nil {
 		return nil, err
 	}
-	for i := 0; i+1 < len(f.Root.Content); i += 2 { // of two that differ in case, either may be what is read
+	for i := 0; i+1 < len(f.Root.Content); i += 2 { // viper would pick at random among keys that differ in case
 		if key := f.Root.Content[i]; f.Find(key.Value) != i {
-			return nil, fault.New(fault.Usage, "the config file %s:%d has the setting %s twice", c.Path, key.Line, ui.Printable(key.Value)).
-				WithHint("settings are the same in any case: take one of them out")
+			return nil, fault.New(fault.Usage, "config file %s:%d: duplicate setting %s", c.Path, key.Line, ui.Printable(key.Value)).
+				WithHint("settings are case-insensitive; remove one of them")
 		}
 	}
 	if err := c.V.UnmarshalKey(configfile.KeyContexts, &c.Contexts); err != nil || !c.ValidContexts() {
-		return nil, fault.New(fault.Usage, "contexts in the config file %s:%d is not a list of names and urls", c.Path, f.LineOf(configfile.KeyContexts)).Because(err).
-			WithHint("each is as in: {name: home, url: https://media.example.org}")
+		return nil, fault.New(fault.Usage, "config file %s:%d: contexts must be a list of unique names with URLs", c.Path, f.LineOf(configfile.KeyContexts)).Because(err).
+			WithHint("example entry: {name: home, url: https://media.example.org}")
 	}
 	a.loadedConfig = c
 	return c, nil
 }
 
-// Setting is a setting: the environment's, else the file's.
+// Setting returns a setting from the environment, or else from the config file.
 func (a *App) Setting(name string) (value string, byEnv bool, err error) {
 	if v := a.Env("ZAE_" + upper(name)); v != "" {
 		return v, true, nil
@@ -63,8 +63,7 @@ func (a *App) Setting(name string) (value string, byEnv bool, err error) {
 
 func upper(name string) string { return string(bytes.ToUpper([]byte(name))) }
 
-// ServerURL is the instance's address: the flag, else ZAE_URL, else the context that ZAE_CONTEXT or the config file names,
-// else url in the config file.
+// ServerURL returns the first of --url, ZAE_URL, the current context and the url setting.
 func (a *App) ServerURL() (string, error) {
 	if a.Flags.URL != "" {
 		return a.Flags.URL, nil
@@ -72,7 +71,7 @@ func (a *App) ServerURL() (string, error) {
 	return a.defaultURL()
 }
 
-// defaultURL is setting without the flag.
+// defaultURL is ServerURL without --url.
 func (a *App) defaultURL() (string, error) {
 	if u := a.Env("ZAE_URL"); u != "" {
 		return u, nil
@@ -85,7 +84,6 @@ func (a *App) defaultURL() (string, error) {
 	return u, err
 }
 
-// currentContext is the context that is named, if one is.
 func (a *App) currentContext() (configfile.Context, bool, error) {
 	name, byEnv, err := a.Setting(configfile.KeyContext)
 	if err != nil || name == "" {
@@ -102,11 +100,10 @@ func (a *App) currentContext() (configfile.Context, bool, error) {
 	if byEnv {
 		where = "ZAE_CONTEXT"
 	}
-	return configfile.Context{}, false, c.UnknownContext(name, "%s names the context %s, which there is not", where, name)
+	return configfile.Context{}, false, c.UnknownContext(name, "%s refers to unknown context %s", where, name)
 }
 
-// UpdateConfig changes the file as a whole, under a lock that other processes respect, and leaves what it does not know,
-// comments included, as it is.
+// UpdateConfig edits the config file under a file lock, preserving comments and unknown settings.
 func (a *App) UpdateConfig(ctx context.Context, change func(*configfile.Config, *configfile.File) error) error {
 	dir, err := a.configDir()
 	if err != nil {
@@ -123,7 +120,7 @@ func (a *App) UpdateConfig(ctx context.Context, change func(*configfile.Config, 
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case !held:
-		return fault.New(fault.Internal, "the configuration in %s cannot be locked", dir).Because(err)
+		return fault.New(fault.Internal, "cannot lock the config in %s", dir).Because(err)
 	}
 	defer func() { _ = lock.Unlock() }()
 	a.loadedConfig = nil

@@ -9,10 +9,10 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
-// Until is a time: relative on a terminal, RFC 3339 elsewhere.
+// Until formats a future time for stderr.
 func (a *App) Until(t time.Time) string { return FormatUntil(a.Err, t, a.Process.Now()) }
 
-// Since is a time that has been: relative on a terminal, RFC 3339 elsewhere; empty for none.
+// Since formats a past time: relative on a terminal, otherwise RFC 3339. It is empty for nil.
 func (a *App) Since(t *metav1.Time) string {
 	if t.IsZero() {
 		return ""
@@ -34,7 +34,7 @@ func (a *App) Since(t *metav1.Time) string {
 
 func FormatUntil(p *ui.Printer, t, now time.Time) string {
 	if t.IsZero() {
-		return "at a time it does not tell"
+		return "at an unknown time"
 	}
 	if p.Width == 0 {
 		return "at " + t.UTC().Format(time.RFC3339)

@@ -20,19 +20,17 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
-// maxCompletions bounds what a shell is given to list.
 const maxCompletions = 500
 
-// A completer makes the candidates that begin with what was typed. It is silent: whatever goes wrong, there are none.
+// A completer returns candidates. On any error it returns none and prints nothing.
 type completer func(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion
 
-// Requested tells whether a shell asks for completions: nothing else needs them.
+// Requested reports whether args are a shell's completion request.
 func Requested(args []string) bool {
 	return slices.Contains(args, cobra.ShellCompRequestCmd) || slices.Contains(args, cobra.ShellCompNoDescRequestCmd)
 }
 
-// Register gives every command what a shell can complete on its line. It runs after all commands are there, so that a new
-// one has its completions by what its usage line and its flags say.
+// Register adds completions to cmd and its subcommands, derived from their usage lines and flags.
 func Register(a *cmdutil.App, cmd *cobra.Command) {
 	if cmd.ValidArgsFunction == nil {
 		cmd.ValidArgsFunction = completeArguments(a, cmd)
@@ -49,7 +47,7 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 		"to":           completeRevisions,
 	} {
 		if f := cmd.LocalFlags().Lookup(flag); f != nil && f.Value.Type() != "bool" {
-			// It fails only for a flag that is not there, or has this already.
+			// Fails only for an unknown or already registered flag.
 			_ = cmd.RegisterFlagCompletionFunc(flag, withTimeout(a, find))
 		}
 	}
@@ -66,8 +64,7 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 	}
 }
 
-// completeArguments completes what the usage line names: NAME is an addon of the instance where the command is one for admins,
-// charts and files are the shell's, everything else is not known.
+// completeArguments completes addon names for NAME, and files for CHART and REF.
 func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc {
 	first := firstArgument(cmd)
 	names := withTimeout(a, func(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []string, _ string) []cobra.Completion {
@@ -85,7 +82,7 @@ func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc 
 			list, _ := names(cmd, args, typed)
 			return list, cobra.ShellCompDirectiveDefault
 		}
-	case strings.HasSuffix(first, "…"): // any number
+	case strings.HasSuffix(first, "…"): // repeatable
 		return files
 	case strings.HasPrefix(first, "CHART") || strings.HasPrefix(first, "REF"):
 		at = files
@@ -100,28 +97,28 @@ func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc 
 	}
 }
 
-// firstArgument is the first argument as the usage line names it.
 func firstArgument(cmd *cobra.Command) string {
 	_, after, _ := strings.Cut(cmd.Use, " ")
 	first, _, _ := strings.Cut(after, " ")
 	return first
 }
 
-// takesName tells whether the first argument is an addon of the instance.
+// takesName reports whether the first argument is an existing addon.
 func takesName(cmd *cobra.Command) bool {
 	return cmd.GroupID == cmdutil.GroupAddons && firstArgument(cmd) == "NAME"
 }
 
-// withTimeout bounds a completer in time. What it has begun is cancelled then and not waited for: the process ends.
+// withTimeout limits a completer's run time. It does not wait for a cancelled completer, as the process is about to
+// exit.
 func withTimeout(a *cmdutil.App, find completer) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
-		a.Flags.Debug = false // a shell shows what is said here in the middle of the line
+		a.Flags.Debug = false // any output would garble the user's command line
 		ctx, cancel := context.WithTimeout(context.Background(), a.Timing.Completion)
 		defer cancel()
 		found := make(chan []cobra.Completion, 1)
 		go func() {
 			defer func() {
-				if recover() != nil { // nor must a fault of ours show there
+				if recover() != nil { // so would a panic
 					found <- nil
 				}
 			}()
@@ -141,14 +138,13 @@ func withTimeout(a *cmdutil.App, find completer) cobra.CompletionFunc {
 	}
 }
 
-// unfinished tells of a word that something has to follow.
+// unfinished reports whether a value must follow the candidate.
 func unfinished(c cobra.Completion) bool {
 	word, _, _ := strings.Cut(c, "\t")
 	return strings.HasSuffix(word, "=")
 }
 
-// candidate is a candidate with what the shell shows beside it. Both come from charts and instances: what could move a cursor
-// or be taken for another candidate is not offered.
+// candidate builds a completion from untrusted text. It rejects words with control or shell characters.
 func candidate(word, text string) (cobra.Completion, bool) {
 	if word == "" || ui.Printable(word) != word || strings.ContainsAny(word, " \t\n'\"\\$`") {
 		return "", false
@@ -159,8 +155,8 @@ func candidate(word, text string) (cobra.Completion, bool) {
 	return word, true
 }
 
-// cachedClient is a client with the bearer at hand, or nil: renewing a session takes longer than a shell waits, and a renewal
-// that is given up half-way loses the session.
+// cachedClient returns a client if a valid token is stored, or nil. It never renews a session: that is too slow, and an
+// aborted renewal loses the session.
 func cachedClient(ctx context.Context, a *cmdutil.App) *client.Client {
 	i, err := a.Instance()
 	if err != nil {
@@ -181,7 +177,6 @@ func cachedClient(ctx context.Context, a *cmdutil.App) *client.Client {
 	return client.New(o)
 }
 
-// getAddon is an addon as it can be read at once; nil when it cannot.
 func getAddon(ctx context.Context, a *cmdutil.App, name string) *apitype.AddonChart {
 	c := cachedClient(ctx, a)
 	if c == nil {
@@ -194,7 +189,6 @@ func getAddon(ctx context.Context, a *cmdutil.App, name string) *apitype.AddonCh
 	return &got.Doc
 }
 
-// addonNames are the names of the instance's addons, with what they are.
 func addonNames(ctx context.Context, a *cmdutil.App) []cobra.Completion {
 	c := cachedClient(ctx, a)
 	if c == nil {
@@ -207,7 +201,7 @@ func addonNames(ctx context.Context, a *cmdutil.App) []cobra.Completion {
 	var list []cobra.Completion
 	for _, one := range got.Doc.Addons {
 		if one.Chart == nil {
-			continue // it was added by its address, and has no plan, values or versions
+			continue // registered by address, so it has no plan, values or versions
 		}
 		if word, ok := candidate(one.Name, strings.TrimSpace(one.Chart.Version+" "+string(one.Phase))); ok {
 			list = append(list, word)
@@ -216,7 +210,7 @@ func addonNames(ctx context.Context, a *cmdutil.App) []cobra.Completion {
 	return list
 }
 
-// inputsOf are the inputs of what the line names first: an addon of the instance, or a chart.
+// inputsOf returns the inputs of the addon or chart in the first argument.
 func inputsOf(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string) []inputs.Input {
 	if len(args) == 0 {
 		return nil
@@ -238,7 +232,7 @@ func isSecret(in inputs.Input) bool   { return in.Secret && !in.Unaddressable }
 func isPlain(in inputs.Input) bool    { return !in.Secret && !in.Unaddressable }
 func isText(in inputs.Input) bool     { return isPlain(in) && in.Type == inputs.TypeString }
 
-// completePaths completes paths of inputs, with what has to follow them.
+// completePaths completes the paths of matching inputs and appends a suffix.
 func completePaths(fits func(inputs.Input) bool, then string) completer {
 	return func(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
 		if strings.Contains(typed, "=") {
@@ -265,7 +259,7 @@ func pathsOf(all []inputs.Input, fits func(inputs.Input) bool, then string) []co
 	return list
 }
 
-// completeSettings completes --set: the path, and after = the members of an enum and both of a boolean.
+// completeSettings completes --set: the path, then enum or boolean values.
 func completeSettings(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
 	path, _, valued := strings.Cut(typed, "=")
 	all := inputsOf(ctx, a, cmd, args)
@@ -290,7 +284,7 @@ func completeSettings(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, a
 	return list
 }
 
-// completeRefs completes --secret-ref: the path of a secret input, and after = the addon's values Secrets.
+// completeRefs completes --secret-ref: the path, then the addon's values Secrets.
 func completeRefs(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
 	path, _, valued := strings.Cut(typed, "=")
 	if !valued {
@@ -317,7 +311,7 @@ func completeRefs(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args 
 	return list
 }
 
-// completeVersions completes --version: what the registry has of the chart that the line names, the newest first.
+// completeVersions completes --version from the chart's registry, newest first.
 func completeVersions(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, _ string) []cobra.Completion {
 	if len(args) == 0 {
 		return nil
@@ -349,7 +343,7 @@ func completeVersions(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, a
 	return list
 }
 
-// completeRevisions completes --to of rollback: the installations that are remembered, by their numbers.
+// completeRevisions completes rollback --to.
 func completeRevisions(ctx context.Context, a *cmdutil.App, _ *cobra.Command, args []string, _ string) []cobra.Completion {
 	c := cachedClient(ctx, a)
 	if c == nil || len(args) == 0 {
@@ -363,10 +357,10 @@ func completeRevisions(ctx context.Context, a *cmdutil.App, _ *cobra.Command, ar
 	for i, one := range past.Doc.Installs {
 		what := []string{cmdutil.RevisionText(one)}
 		if !one.Ready {
-			what = append(what, "was not Ready")
+			what = append(what, "never Ready")
 		}
 		if i == 0 {
-			what = append(what, "runs")
+			what = append(what, "deployed")
 		}
 		if word, ok := candidate(strconv.Itoa(i+1), strings.Join(what, ", ")); ok {
 			list = append(list, word)
@@ -375,12 +369,12 @@ func completeRevisions(ctx context.Context, a *cmdutil.App, _ *cobra.Command, ar
 	return list
 }
 
-// RegisterFormats offers the formats of each command where a shell asks for them.
+// RegisterFormats completes -o for cmd and its subcommands.
 func RegisterFormats(cmd *cobra.Command) {
 	if f := cmd.Flags().Lookup("output"); f != nil && cmdutil.IsFormat(f) {
 		list := strings.FieldsFunc(f.Value.Type(), func(r rune) bool { return r == ',' || r == ' ' })
 		list = slices.DeleteFunc(list, func(word string) bool { return word == "or" })
-		// It fails only for a flag that is not there, or has this already.
+		// Fails only for an unknown or already registered flag.
 		_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(list, cobra.ShellCompDirectiveNoFileComp))
 	}
 	for _, c := range cmd.Commands() {

@@ -16,8 +16,8 @@ func newAdd(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "add NAME URL",
 		Short: "add a context",
-		Long: `Add a context. The first one becomes the current one. Nothing is sent to the instance: sign in to it
-with zae login.`,
+		Long: `Add a context. The first one becomes the current context. The server is not contacted; sign in with
+zae login.`,
 		Example: `  zae context add home https://media.example.org`,
 		Args:    cmdutil.ExactArgs("NAME", "URL"),
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runAdd(ctx, a, args[0], args[1], out) }),
@@ -28,7 +28,7 @@ with zae login.`,
 
 func runAdd(ctx context.Context, a *cmdutil.App, name, address string, out cmdutil.Format) error {
 	if !configfile.ContextName().MatchString(name) {
-		return fault.New(fault.Usage, "the name of a context is letters, digits and . _ : - after the first, at most 100")
+		return fault.New(fault.Usage, "invalid context name: use at most 100 letters, digits and . _ : -, starting with a letter or digit")
 	}
 	i, err := client.ParseInstance(address)
 	if err != nil {
@@ -41,8 +41,8 @@ func runAdd(ctx context.Context, a *cmdutil.App, name, address string, out cmdut
 				there, current = true, c.V.GetString(configfile.KeyContext) == name
 				return cmdutil.ErrUnchanged
 			}
-			return fault.New(fault.Usage, "there is a context %s already, which is %s", name, one.URL).
-				WithHint("give another name, or remove it first: zae context remove %s", name)
+			return fault.New(fault.Usage, "context %s already exists (%s)", name, one.URL).
+				WithHint("choose another name, or remove it first: zae context remove %s", name)
 		}
 		f.AddContext(configfile.Context{Name: name, URL: i.String()})
 		if current = c.V.GetString(configfile.KeyContext) == ""; current {
@@ -55,9 +55,9 @@ func runAdd(ctx context.Context, a *cmdutil.App, name, address string, out cmdut
 	}
 	switch {
 	case there:
-		a.Err.Printf("%s is there already, and is %s\n", name, i)
+		a.Err.Printf("context %s already exists (%s)\n", name, i)
 	case current:
-		a.Err.Printf("added %s, and it is the current context\n", name)
+		a.Err.Printf("added %s as the current context\n", name)
 		noteOverrides(a)
 	default:
 		a.Err.Printf("added %s; to make it the current context: zae context use %s\n", name, name)

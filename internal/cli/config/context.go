@@ -12,11 +12,11 @@ import (
 func NewContext(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:   "context COMMAND",
-		Short: "name several instances, and choose the one that is talked to",
-		Long: `A context is an instance with a name. The current one is what commands talk to without --url and
-ZAE_URL; ZAE_CONTEXT names another one for a while. Each instance has a session of its own.
+		Short: "manage named servers",
+		Long: `A context is a named server with its own session. Commands use the current context unless --url,
+ZAE_URL or ZAE_CONTEXT is set.
 
-Contexts are in config.yaml in the directory of zae's configuration.`,
+Contexts are stored in config.yaml in zae's config directory.`,
 		Example: `  zae context list
   zae context add home https://media.example.org`,
 	})
@@ -24,7 +24,7 @@ Contexts are in config.yaml in the directory of zae's configuration.`,
 	return cmd
 }
 
-// sessionLocations are where the sessions are, by instance.
+// sessionLocations maps each server to where its session is stored.
 func sessionLocations(a *cmdutil.App) (map[string]string, error) {
 	b, err := a.Sessions()
 	if err != nil {
@@ -43,7 +43,7 @@ func sessionLocations(a *cmdutil.App) (map[string]string, error) {
 	return kept, nil
 }
 
-// printContext answers with a context that was chosen, added or removed, as zae context list has it.
+// printContext prints the -o output of use, add and remove.
 func printContext(a *cmdutil.App, out cmdutil.Format, one configfile.Context, current bool) error {
 	row := contextRow{Name: one.Name, URL: one.URL, Current: current}
 	if i, err := client.ParseInstance(one.URL); err == nil && out != cmdutil.FormatTable {
@@ -54,16 +54,14 @@ func printContext(a *cmdutil.App, out cmdutil.Format, one configfile.Context, cu
 	return a.Print(out, row, []string{one.Name}, func() {})
 }
 
-// noteOverrides says what keeps the current context from being used.
 func noteOverrides(a *cmdutil.App) {
 	for _, name := range []string{"ZAE_URL", "ZAE_CONTEXT"} {
 		if a.Env(name) != "" {
-			a.Err.Printf("note: %s is set, and comes before it\n", name)
+			a.Err.Printf("note: %s is set and overrides the current context\n", name)
 		}
 	}
 }
 
-// completeContexts are the names of contexts, for a shell.
 func completeContexts(a *cmdutil.App) cobra.CompletionFunc {
 	return func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {

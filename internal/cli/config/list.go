@@ -18,8 +18,9 @@ func newList(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list",
 		Aliases: []string{"ls"},
-		Short:   "list contexts, and where there is a session",
-		Long:    `List the contexts. The current one is marked with *. The keyring is not asked, and nor is an instance.`,
+		Short:   "list contexts",
+		Long: `List contexts and where their sessions are stored. The current context is marked with *. Neither the
+keyring nor a server is contacted.`,
 		Example: `  zae context list
   zae context list -o json`,
 		Args: cmdutil.ExactArgs(),
@@ -29,12 +30,12 @@ func newList(a *cmdutil.App) *cobra.Command {
 	return cmd
 }
 
-// contextRow is a context in the document of zae context list.
+// contextRow is a context in -o output.
 type contextRow struct {
 	Name    string `json:"name"`
 	URL     string `json:"url"`
 	Current bool   `json:"current"`
-	// Session is where the session of its instance is, keyring or file; empty when there is none.
+	// Session is "keyring", "file", or empty if not signed in.
 	Session string `json:"session,omitempty"`
 }
 
@@ -52,7 +53,7 @@ func runList(a *cmdutil.App, out cmdutil.Format) error {
 
 func printContexts(a *cmdutil.App, rows []contextRow) {
 	if len(rows) == 0 {
-		a.Err.Printf("there are no contexts; add one: zae context add NAME https://host\n")
+		a.Err.Printf("no contexts found; to add one: zae context add NAME https://host\n")
 		return
 	}
 	var t ui.Table
@@ -66,11 +67,11 @@ func printContexts(a *cmdutil.App, rows []contextRow) {
 	}
 	t.Print(a.Out)
 	if a.Env("ZAE_URL") != "" {
-		a.Err.Printf("note: ZAE_URL is set, and comes before the current context\n")
+		a.Err.Printf("note: ZAE_URL is set and overrides the current context\n")
 	}
 }
 
-// contextRows are the contexts in the order of their names.
+// contextRows returns the contexts sorted by name.
 func contextRows(a *cmdutil.App) ([]contextRow, error) {
 	c, err := a.Config()
 	if err != nil {

@@ -16,7 +16,7 @@ func newRemove(a *cmdutil.App) *cobra.Command {
 		Use:               "remove NAME",
 		Aliases:           []string{"rm"},
 		Short:             "remove a context",
-		Long:              `Remove a context. The session of its instance is kept: see zae logout.`,
+		Long:              `Remove a context. Its session is kept until you run zae logout.`,
 		Example:           `  zae context remove home`,
 		Args:              cmdutil.ExactArgs("NAME"),
 		ValidArgsFunction: completeContexts(a),
@@ -32,7 +32,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, out cmdutil.For
 	err := a.UpdateConfig(ctx, func(c *configfile.Config, f *configfile.File) error {
 		n := c.Index(name)
 		if n < 0 {
-			return c.UnknownContext(name, "there is no context %s", name)
+			return c.UnknownContext(name, "context %s not found", name)
 		}
 		one = c.Contexts[n]
 		f.RemoveContext(n)
@@ -46,11 +46,11 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, out cmdutil.For
 	}
 	a.Err.Printf("removed %s\n", name)
 	if current {
-		a.Err.Printf("it was the current context; choose another one: zae context use NAME\n")
+		a.Err.Printf("no current context is set; to select one: zae context use NAME\n")
 	}
-	if i, err := client.ParseInstance(one.URL); err == nil { // an address that is none has no session
+	if i, err := client.ParseInstance(one.URL); err == nil { // an invalid URL has no session
 		if kept, err := sessionLocations(a); err == nil && kept[i.String()] != "" {
-			a.Err.Printf("its session is kept; to end it: zae logout --url %s\n", i)
+			a.Err.Printf("you are still signed in; to sign out: zae logout --url %s\n", i)
 		}
 	}
 	return printContext(a, out, one, current)

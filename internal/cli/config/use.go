@@ -13,8 +13,8 @@ func newUse(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:               "use NAME",
-		Short:             "make a context the current one",
-		Long:              `Make a context the current one: commands without --url and ZAE_URL talk to its instance.`,
+		Short:             "set the current context",
+		Long:              `Set the context that commands use unless --url or ZAE_URL is set.`,
 		Example:           `  zae context use home`,
 		Args:              cmdutil.ExactArgs("NAME"),
 		ValidArgsFunction: completeContexts(a),
@@ -29,7 +29,7 @@ func runUse(ctx context.Context, a *cmdutil.App, name string, out cmdutil.Format
 	err := a.UpdateConfig(ctx, func(c *configfile.Config, f *configfile.File) error {
 		var ok bool
 		if one, ok = c.Lookup(name); !ok {
-			return c.UnknownContext(name, "there is no context %s", name)
+			return c.UnknownContext(name, "context %s not found", name)
 		}
 		f.Set(configfile.KeyContext, name)
 		return nil
@@ -37,7 +37,7 @@ func runUse(ctx context.Context, a *cmdutil.App, name string, out cmdutil.Format
 	if err != nil {
 		return err
 	}
-	a.Err.Printf("commands without --url now talk to %s, which is %s\n", name, one.URL)
+	a.Err.Printf("switched to context %s (%s)\n", name, one.URL)
 	noteOverrides(a)
 	return printContext(a, out, one, true)
 }

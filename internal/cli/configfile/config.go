@@ -16,12 +16,12 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// The settings of config.yaml. Each has a variable of the environment, which comes first: ZAE_ and its name in capitals.
+// Keys in config.yaml. The environment variable ZAE_<KEY> overrides each setting.
 const (
-	KeyURL      = "url"      // one instance
-	KeyContext  = "context"  // the name of the instance that is talked to
-	KeySessions = "sessions" // where sessions are kept: keyring, which it is by default, or file
-	KeyContexts = "contexts" // the instances by name; only in the file
+	KeyURL      = "url"      // the server, if there is no current context
+	KeyContext  = "context"  // the current context
+	KeySessions = "sessions" // session storage: keyring (default) or file
+	KeyContexts = "contexts" // has no environment variable
 )
 
 const (
@@ -29,47 +29,46 @@ const (
 	maxConfig  = 1 << 20
 )
 
-// Context is an instance with a name of the person's own.
+// Context is a named server.
 type Context struct {
 	Name string `mapstructure:"name"`
 	URL  string `mapstructure:"url"`
 }
 
-// Config is what config.yaml says, read once.
+// Config is the parsed config.yaml.
 type Config struct {
 	Path     string
-	V        *viper.Viper // flat settings only: it folds the case of keys
+	V        *viper.Viper // flat settings only, because viper lowercases keys
 	Contexts []Context
 }
 
-// ReadError is the fault of a file that is there, or may be, and says nothing.
 func ReadError(path string, err error) error {
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
-		return fault.New(fault.Usage, "the config file %s cannot be read: %s", path, pe.Err).Because(err).
-			WithHint("set HOME or XDG_CONFIG_HOME to a directory of yours, or give --url and ZAE_TOKEN")
+		return fault.New(fault.Usage, "cannot read config file %s: %s", path, pe.Err).Because(err).
+			WithHint("set HOME or XDG_CONFIG_HOME to a readable directory, or pass --url and set ZAE_TOKEN")
 	}
 	return syntaxError(path, err)
 }
 
 var yamlLine = lazy.Regexp(`(?s)\bline (\d+): (.*)`)
 
-// syntaxError is the fault of a file that is no YAML, with the line where that begins.
+// syntaxError reports invalid YAML, with the line number if known.
 func syntaxError(path string, err error) error {
-	f := fault.New(fault.Usage, "the config file %s cannot be read as YAML", path).Because(err).
-		WithHint("mend it, or give --url and ZAE_TOKEN, with which it is not read")
+	f := fault.New(fault.Usage, "config file %s: invalid YAML", path).Because(err).
+		WithHint("fix the file, or bypass it with --url and ZAE_TOKEN")
 	at := yamlLine().FindStringSubmatch(err.Error())
 	if at == nil {
 		return f
 	}
-	f.Message = "the config file " + path + ":" + at[1] + " cannot be read as YAML"
-	if !strings.Contains(at[2], "cannot unmarshal") { // which quotes what is there
+	f.Message = "config file " + path + ":" + at[1] + ": invalid YAML"
+	if !strings.Contains(at[2], "cannot unmarshal") { // that message quotes file content
 		f.Message += ": " + ui.Truncate(ui.Printable(at[2]), 100)
 	}
 	return f
 }
 
-// ValidContexts tells whether every context has a name of its own and an address.
+// ValidContexts reports whether every context has a unique, valid name and a URL.
 func (c *Config) ValidContexts() bool {
 	seen := map[string]bool{}
 	for _, one := range c.Contexts {
@@ -81,7 +80,7 @@ func (c *Config) ValidContexts() bool {
 	return true
 }
 
-// Index is the place of the context with a name; -1 for none.
+// Index returns the position of the named context, or -1.
 func (c *Config) Index(name string) int {
 	return slices.IndexFunc(c.Contexts, func(one Context) bool { return one.Name == name })
 }
@@ -94,7 +93,7 @@ func (c *Config) Lookup(name string) (Context, bool) {
 	return c.Contexts[i], true
 }
 
-// UnknownContext is the fault of a name that no context has.
+// UnknownContext returns a usage error that suggests a similar context name.
 func (c *Config) UnknownContext(name, format string, args ...any) error {
 	f := fault.New(fault.Usage, format, args...)
 	var names []string
@@ -107,7 +106,7 @@ func (c *Config) UnknownContext(name, format string, args ...any) error {
 	return f.WithHint("see: zae context list")
 }
 
-// HasInstance tells whether the file has an instance, with a name or as the only one.
+// HasInstance reports whether a context or the url setting points to i.
 func (c *Config) HasInstance(i client.Instance) bool {
 	is := func(address string) bool {
 		other, err := client.ParseInstance(address)
@@ -116,10 +115,10 @@ func (c *Config) HasInstance(i client.Instance) bool {
 	return is(c.V.GetString(KeyURL)) || slices.ContainsFunc(c.Contexts, func(one Context) bool { return is(one.URL) })
 }
 
-// ContextName is a name that is one word of a shell and cannot be mistaken for a flag or an address.
+// ContextName matches valid names: one shell word that cannot be mistaken for a flag or URL.
 var ContextName = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9._:-]{0,99}$`)
 
-// FreeName is a name for an instance that no context has: its host.
+// FreeName returns the host of i as a context name, and whether that name is available.
 func (c *Config) FreeName(i client.Instance) (string, bool) {
 	u, err := url.Parse(i.String())
 	if err != nil || !ContextName().MatchString(u.Host) {
@@ -129,12 +128,11 @@ func (c *Config) FreeName(i client.Instance) (string, bool) {
 	return u.Host, !taken
 }
 
-// UpdateError is the fault of a config file that cannot be read or written.
 func UpdateError(path string, err error) error {
-	f := fault.New(fault.Internal, "the config file %s cannot be changed", path)
+	f := fault.New(fault.Internal, "cannot update config file %s", path)
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
 		f.Message += ": " + pe.Err.Error()
 	}
-	return f.Because(err).WithHint("give --url, or set ZAE_URL or ZAE_CONTEXT")
+	return f.Because(err).WithHint("pass --url, or set ZAE_URL or ZAE_CONTEXT")
 }

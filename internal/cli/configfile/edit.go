@@ -17,14 +17,14 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// File is the text of the config file as trees, one for each of its documents. Settings are in the first one.
+// File is the config file as editable YAML nodes. Settings are in the first document.
 type File struct {
-	path     string // where it really is: a person's file may be a link into another directory
+	path     string // with symlinks resolved
 	original []byte
 	docs     []*yaml.Node
 	Root     *yaml.Node // of the first document
 	dirty    bool
-	// removedComments are comments of what was taken out, which go with it.
+	// removedComments belonged to removed nodes, so losing them is intended.
 	removedComments []string
 }
 
@@ -49,12 +49,12 @@ func Open(path string) (*File, error) {
 	}
 	f.Root = f.docs[0].Content[0]
 	if f.Root.Kind != yaml.MappingNode {
-		return nil, fault.New(fault.Usage, "the config file %s is not a list of settings", path)
+		return nil, fault.New(fault.Usage, "config file %s must be a YAML mapping", path)
 	}
 	return f, nil
 }
 
-// Documents are the documents of a YAML text.
+// Documents parses all documents in a YAML stream.
 func Documents(text []byte) ([]*yaml.Node, error) {
 	var out []*yaml.Node
 	dec := yaml.NewDecoder(bytes.NewReader(text))
@@ -70,7 +70,7 @@ func Documents(text []byte) ([]*yaml.Node, error) {
 	}
 }
 
-// Find is the place of a setting's key; -1 for none. Settings are known in any case, as they are where they are read.
+// Find returns the index of a key, or -1. It ignores case, as viper does.
 func (f *File) Find(key string) int {
 	for i := 0; i+1 < len(f.Root.Content); i += 2 {
 		if strings.EqualFold(f.Root.Content[i].Value, key) {
@@ -80,7 +80,7 @@ func (f *File) Find(key string) int {
 	return -1
 }
 
-// LineOf is the line that a setting is in; the first one for none.
+// LineOf returns the line number of a setting, or 1 if it is absent.
 func (f *File) LineOf(key string) int {
 	if i := f.Find(key); i >= 0 {
 		return f.Root.Content[i].Line
@@ -88,12 +88,12 @@ func (f *File) LineOf(key string) int {
 	return 1
 }
 
-// valueNode is the place of a setting's value, made when it is not there.
+// valueNode returns the value of a setting, creating it if needed.
 func (f *File) valueNode(key string, kind yaml.Kind) *yaml.Node {
 	f.dirty = true
 	if i := f.Find(key); i >= 0 {
 		value := f.Root.Content[i+1]
-		if value.Kind != kind { // empty: null
+		if value.Kind != kind { // an empty value parses as null
 			*value = yaml.Node{Kind: kind, HeadComment: value.HeadComment, LineComment: value.LineComment, FootComment: value.FootComment}
 		}
 		return value
@@ -103,7 +103,7 @@ func (f *File) valueNode(key string, kind yaml.Kind) *yaml.Node {
 	return value
 }
 
-// Set sets a setting; an empty value takes it out.
+// Set changes a setting. An empty value removes it.
 func (f *File) Set(key, value string) {
 	i := f.Find(key)
 	switch {
@@ -127,7 +127,7 @@ func (f *File) AddContext(one Context) {
 	}})
 }
 
-// RemoveContext takes out the n-th context.
+// RemoveContext removes the context at index n.
 func (f *File) RemoveContext(n int) {
 	list := f.valueNode(KeyContexts, yaml.SequenceNode)
 	if f.removeNodes(list, n, 1); len(list.Content) == 0 {
@@ -135,8 +135,8 @@ func (f *File) RemoveContext(n int) {
 	}
 }
 
-// removeNodes takes nodes out of others. What is said beside them goes with them, and so does what is said above an item of a list;
-// above a setting it may be said of the file. What stands below is of what comes next, and stays.
+// removeNodes removes child nodes with their inline comments and the comments above list items. It keeps comments above
+// a setting, which may describe the file, and those below, which describe the next node.
 func (f *File) removeNodes(around *yaml.Node, at, count int) {
 	f.dirty = true
 	var below []string
@@ -170,8 +170,7 @@ func WalkNodes(n *yaml.Node, see func(*yaml.Node)) {
 	}
 }
 
-// Write replaces the file as a whole, so that no reader meets half of it. What would not be the same afterwards, besides the
-// settings that were changed, is left alone, and told.
+// Write replaces the file atomically. It fails if re-encoding would lose unrelated content.
 func (f *File) Write() error {
 	if !f.dirty {
 		return nil
@@ -181,8 +180,8 @@ func (f *File) Write() error {
 		return UpdateError(f.path, err)
 	}
 	if what := f.lostContent(text); what != "" {
-		return fault.New(fault.Usage, "the config file %s is left as it is: %s would not be kept", f.path, what).
-			WithHint("change it by hand: zae help environment says where it is, and zae context list shows what is in it")
+		return fault.New(fault.Usage, "cannot update config file %s: %s would be lost", f.path, what).
+			WithHint("edit the file manually; zae context list shows its contexts")
 	}
 	mode := fs.FileMode(0o600)
 	if info, err := os.Stat(f.path); err == nil {
@@ -194,7 +193,6 @@ func (f *File) Write() error {
 	return nil
 }
 
-// encode is the file as it is to be.
 func (f *File) encode() ([]byte, error) {
 	var out bytes.Buffer
 	for i, doc := range f.docs {
@@ -207,12 +205,12 @@ func (f *File) encode() ([]byte, error) {
 				out.WriteByte('\n')
 			}
 		}
-		if i == 0 && len(f.Root.Content) == 0 { // and not {}
+		if i == 0 && len(f.Root.Content) == 0 { // avoid writing {}
 			for _, comment := range ui.NonEmpty(doc.HeadComment, f.Root.HeadComment, f.Root.FootComment, doc.FootComment) {
 				out.WriteString(comment + "\n")
 			}
 			if len(f.docs) > 1 {
-				out.WriteString("---\n") // else the second would be the first
+				out.WriteString("---\n") // keep the second document from becoming the first
 			}
 			continue
 		}
@@ -229,7 +227,6 @@ func (f *File) encode() ([]byte, error) {
 	return text, nil
 }
 
-// onlyComments tells whether a text has nothing but comments and empty lines.
 func onlyComments(text []byte) bool {
 	for line := range bytes.Lines(text) {
 		if line = bytes.TrimSpace(line); len(line) > 0 && line[0] != '#' {
@@ -239,11 +236,11 @@ func onlyComments(text []byte) bool {
 	return true
 }
 
-// lostContent says what of the file as it was is not in the text; empty for nothing. The settings are not looked at.
+// lostContent describes original content that is missing from text, ignoring contexts. It is empty if nothing is lost.
 func (f *File) lostContent(text []byte) string {
 	before, err := Documents(f.original)
 	if err != nil {
-		return "all of it" // it was read before
+		return "its content" // unreachable: already parsed
 	}
 	after, err := Documents(text)
 	if len(after) == 0 {
@@ -256,7 +253,7 @@ func (f *File) lostContent(text []byte) string {
 		was, err := foreignSettings(before[i], i == 0)
 		is, nerr := foreignSettings(after[i], i == 0)
 		if err != nil || nerr != nil || !reflect.DeepEqual(was, is) {
-			return "a setting that is not zae's"
+			return "an unrelated setting"
 		}
 	}
 	left := map[string]int{}
@@ -276,13 +273,12 @@ func (f *File) lostContent(text []byte) string {
 	return ""
 }
 
-// configEntry is a setting and its value.
 type configEntry struct {
 	key   string
 	value any
 }
 
-// foreignSettings are the settings of a document in their order, without those that zae changes when it is the first one.
+// foreignSettings returns a document's settings in order, except those that zae edits.
 func foreignSettings(doc *yaml.Node, first bool) ([]configEntry, error) {
 	if len(doc.Content) == 0 || doc.Content[0].Tag == "!!null" {
 		return nil, nil
@@ -308,7 +304,7 @@ func foreignSettings(doc *yaml.Node, first bool) ([]configEntry, error) {
 	return out, nil
 }
 
-// comments are what looks like a comment in a text, line by line.
+// comments returns everything in text that looks like a comment.
 func comments(text []byte) []string {
 	var out []string
 	for line := range strings.Lines(string(text)) {

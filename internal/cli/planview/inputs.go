@@ -31,7 +31,7 @@ func (v *View) printInputs(p *ui.Printer) {
 	t.Print(p)
 }
 
-// SecretState never shows more than that a secret is there.
+// SecretState describes whether a secret input is set, never its value.
 func (v *View) SecretState(in inputs.Input) any {
 	set := slices.Contains(v.Doc.SecretKeys, in.Path)
 	_, plain := values.Get(v.Doc.Values, strings.Split(in.Path, "."))
@@ -42,7 +42,7 @@ func (v *View) SecretState(in inputs.Input) any {
 	case set:
 		return "set"
 	case plain:
-		return ui.Style(ui.Changed, "set in the plain values, where anybody who may read them sees it: give --set-secret "+in.Path)
+		return ui.Style(ui.Changed, "exposed in the plain values; pass it with --set-secret "+in.Path)
 	case in.Generate != "":
 		return "generated"
 	case v.missing(in):
@@ -52,7 +52,6 @@ func (v *View) SecretState(in inputs.Input) any {
 	}
 }
 
-// planInput is what the plan says of an input.
 func (v *View) planInput(path string) v1alpha1.PlanInput {
 	if v.Doc.Plan != nil {
 		for _, in := range v.Doc.Plan.Inputs {
@@ -64,7 +63,7 @@ func (v *View) planInput(path string) v1alpha1.PlanInput {
 	return v1alpha1.PlanInput{}
 }
 
-// chartValue is what the chart's own values have for an input, where that is known: here, or by the plan.
+// chartValue returns the chart's default for an input, if known.
 func (v *View) chartValue(in inputs.Input) (any, bool) {
 	if v.ChartValues {
 		return in.Default, in.Default != nil
@@ -96,7 +95,7 @@ func (v *View) PlainState(in inputs.Input) any {
 	case inChart:
 		text = shown(chart) + "   (chart)"
 	case v.planInput(in.Path).State == v1alpha1.InputFromChart:
-		text = "as the chart has it"
+		text = "chart default"
 	case v.planInput(in.Path).State == v1alpha1.InputDefault:
 		text = "not set   (suggested: " + shown(in.Default) + ")"
 	case in.Generate != "":
@@ -118,8 +117,7 @@ func (v *View) PlainState(in inputs.Input) any {
 	}
 }
 
-// missing tells whether the plan says that an input has to be given. An input can be missing as part of a
-// whole group that is.
+// missing reports whether the plan lists a required input, or its whole group, as missing.
 func (v *View) missing(in inputs.Input) bool {
 	if v.Doc.Plan == nil {
 		return false
@@ -136,7 +134,7 @@ func (v *View) missing(in inputs.Input) bool {
 	return false
 }
 
-// MissingInputs are those that only need to be given.
+// MissingInputs returns the required inputs that have no value.
 func (v *View) MissingInputs() []inputs.Input {
 	var out []inputs.Input
 	for _, in := range v.Inputs {
@@ -147,7 +145,7 @@ func (v *View) MissingInputs() []inputs.Input {
 	return out
 }
 
-// OnlyMissing tells whether giving the missing inputs is all that the plan asks for, as far as it tells.
+// OnlyMissing reports whether missing inputs are all that blocks the plan.
 func (v *View) OnlyMissing() bool {
 	if v.Doc.Plan == nil || len(v.Doc.Plan.Violations) > 0 || len(v.MissingInputs()) == 0 {
 		return false
@@ -163,14 +161,14 @@ func (v *View) OnlyMissing() bool {
 	return true
 }
 
-// Secrecy tells secret and generated inputs.
+// Secrecy labels an input as secret, generated or both.
 func Secrecy(in inputs.Input) string {
 	var parts []string
 	switch {
 	case in.Secret:
 		parts = append(parts, "secret")
 	case in.HoldsSecrets:
-		parts = append(parts, "parts are secret")
+		parts = append(parts, "contains secrets")
 	}
 	if in.Generate != "" {
 		parts = append(parts, "generated")

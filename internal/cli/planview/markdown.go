@@ -10,8 +10,7 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
-// Markdown is a summary of a plan for a pull request. show makes text fit to be seen; nothing of what a chart
-// wrote is read as markup.
+// Markdown summarizes a plan for a pull request. show sanitizes text; chart content is never interpreted as markup.
 func Markdown(show func(string) string, v *View, findings []guard.Finding) string {
 	m := &markdown{show: show}
 	p := v.Doc.Plan
@@ -19,16 +18,16 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 	if p.Blocked() {
 		verdict = fmt.Sprintf("is refused (%d)", len(p.Violations)+len(p.ValuesErrors))
 	}
-	m.line("### Plan of " + m.code(v.Doc.Name) + " " + m.code(p.Chart.Version))
+	m.line("### Plan for " + m.code(v.Doc.Name) + " " + m.code(p.Chart.Version))
 	m.line("")
 	m.line(fmt.Sprintf("The plan **%s**: %s, %s, %s, %s, %s.", verdict, ui.Count(len(p.Objects), "object"), ui.Count(len(p.Workloads), "workload"),
 		ui.Count(len(p.Violations), "violation"), ui.Count(len(p.ValuesErrors), "values error"), ui.Count(len(p.Warnings), "warning")))
 	m.line("")
 	m.line("Chart " + m.code(p.Chart.Name) + ", archive " + m.code(p.Chart.Digest))
 
-	m.table("Violations", []string{"what", "rule", "template", "way out"}, violationRows(m, findings))
-	m.table("Values errors", []string{"what", "way out"}, valuesRows(m, v))
-	m.table("Warnings", []string{"what"}, rows(p.Warnings, func(w string) []string { return []string{m.code(w)} }))
+	m.table("Violations", []string{"problem", "rule", "template", "fix"}, violationRows(m, findings))
+	m.table("Values errors", []string{"problem", "fix"}, valuesRows(m, v))
+	m.table("Warnings", []string{"warning"}, rows(p.Warnings, func(w string) []string { return []string{m.code(w)} }))
 	m.table("Objects", []string{"kind", "name", "waits for"}, rows(p.Objects, func(o v1alpha1.ObjectRef) []string {
 		return []string{m.code(o.Kind), m.code(o.Name), waitsFor(o)}
 	}))
@@ -85,7 +84,6 @@ func imageRows(m *markdown, workloads []v1alpha1.Workload) [][]string {
 	return out
 }
 
-// inputKind is the type of an input, and how it comes about.
 func inputKind(in inputs.Input) string {
 	return strings.Join(ui.NonEmpty(in.Type, Secrecy(in)), ", ")
 }
@@ -98,7 +96,7 @@ func rows[T any](list []T, row func(T) []string) [][]string {
 	return out
 }
 
-// markdown is a document being written. Its own words are plain; everything else goes through code.
+// markdown builds a document. Untrusted text must go through code.
 type markdown struct {
 	show func(string) string
 	out  strings.Builder
@@ -106,7 +104,7 @@ type markdown struct {
 
 func (m *markdown) line(text string) { m.out.WriteString(text + "\n") }
 
-// table is left out when it has no rows.
+// table writes nothing if there are no rows.
 func (m *markdown) table(title string, head []string, rows [][]string) {
 	if len(rows) == 0 {
 		return
@@ -119,8 +117,8 @@ func (m *markdown) table(title string, head []string, rows [][]string) {
 	}
 }
 
-// code shows text as it is. Every character that could be markup is a numeric reference, which is never read as one;
-// the element around it keeps a site from making mentions, references and links of what is left.
+// code renders text literally. Markup characters become numeric references, and the code element prevents mentions and
+// autolinks.
 func (m *markdown) code(text string) string {
 	text = m.show(text)
 	if strings.TrimSpace(text) == "" {

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// PrintObjects writes a row per object that comes, changes or goes, and counts every one.
+// PrintObjects prints the objects that change and returns the number of objects per operation.
 func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 	n := map[string]int{}
 	plan := v.Doc.Plan
@@ -20,7 +20,7 @@ func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 		return n
 	}
 	t := ui.Table{Indent: "  "}
-	t.Header(ui.Style(ui.Faint, "op"), ui.Style(ui.Faint, "object"), ui.Style(ui.Faint, "because"), ui.Style(ui.Faint, "waits for"))
+	t.Header(ui.Style(ui.Faint, "op"), ui.Style(ui.Faint, "object"), ui.Style(ui.Faint, "change"), ui.Style(ui.Faint, "waits for"))
 	for _, o := range plan.Objects {
 		m, modified := modifiedObject(plan.Changes.Modified, o)
 		because := strings.Join(append(imageChanges(plan.Changes.Images, o), changedFields(plan.Changes, m)...), ", ")
@@ -29,7 +29,7 @@ func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 			n["add"]++
 			t.Row(ui.Style(ui.Good, "add"), o, ui.OrDash(workloadText(plan.Workloads, o)), waitsFor(o))
 		case modified && because == "" && refused(plan, o):
-			t.Row(ui.Style(ui.Bad, "refused"), o, "the cluster does not accept the change", "-")
+			t.Row(ui.Style(ui.Bad, "refused"), o, "rejected by the cluster", "-")
 		case !modified && because == "":
 			n["keep"]++
 		case runsAgain(plan, m, o):
@@ -47,13 +47,13 @@ func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 		n["delete"]++
 		because := "no longer in the chart"
 		if o.Kind == "PersistentVolumeClaim" {
-			because += ": its data may go with it"
+			because += "; its data may be lost"
 		}
-		t.Row(ui.Style(ui.Bad, "delete"), o, because, "gone")
+		t.Row(ui.Style(ui.Bad, "delete"), o, because, "deletion")
 	}
 	if n["keep"] > 0 {
 		if len(n) == 1 {
-			t = ui.Table{Indent: "  "} // there is nothing for its head to be over
+			t = ui.Table{Indent: "  "} // no changes, so drop the header
 		}
 		t.Row("keep", ui.Count(n["keep"], "object"))
 	}
@@ -61,7 +61,7 @@ func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 	return n
 }
 
-// PrintNotices writes what the plan would set off, and what it warns of.
+// PrintNotices prints the plan's effects and warnings.
 func (v *View) PrintNotices(p *ui.Printer) {
 	if v.Doc.Plan == nil {
 		return
@@ -88,26 +88,23 @@ func modifiedObject(list []v1alpha1.ModifiedObject, o v1alpha1.ObjectRef) (v1alp
 	return v1alpha1.ModifiedObject{}, false
 }
 
-// refused tells whether a violation is about the object.
+// refused reports whether the object has a violation.
 func refused(plan *v1alpha1.Plan, o v1alpha1.ObjectRef) bool {
 	return slices.ContainsFunc(plan.Violations, func(text string) bool { return strings.HasPrefix(text, o.String()+": ") })
 }
 
-// runsAgain tells whether the object is a Job that the plan runs again. Where the plan does not tell what
-// changes in it, it may.
+// runsAgain reports whether o is a Job that the plan re-runs. It assumes so if the plan lists no changed fields.
 func runsAgain(plan *v1alpha1.Plan, m v1alpha1.ModifiedObject, o v1alpha1.ObjectRef) bool {
 	return o.Kind == "Job" && (len(m.Fields) == 0 || slices.ContainsFunc(plan.Effects, func(text string) bool {
 		return strings.HasPrefix(text, o.String()+" runs again")
 	}))
 }
 
-// shownFields is how many changed fields of an object are shown.
 const shownFields = 3
 
 var moreFields = lazy.Regexp(`^… and (\d+) more$`)
 
-// changedFields are the first fields of an object that change, but for images, which are told with what they
-// were, and how many more there are.
+// changedFields returns the first changed fields and a count of the rest. Images are listed separately.
 func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string {
 	images := len(imageChanges(changes.Images, m.Ref())) > 0
 	var out []string
@@ -135,7 +132,7 @@ func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string
 	return out
 }
 
-// shortField is a path without what goes without saying.
+// shortField strips common prefixes from a field path.
 func shortField(path string) string {
 	if path == "spec.template.metadata.annotations["+v1alpha1.AnnotationValuesChecksum+"]" {
 		return "values checksum"
@@ -192,7 +189,7 @@ func imageChanges(all []v1alpha1.ImageChange, o v1alpha1.ObjectRef) []string {
 	return out
 }
 
-// splitImage takes the tag or digest off an image.
+// splitImage separates the repository from the tag or digest.
 func splitImage(image string) (repository, rest string, ok bool) {
 	if r, d, found := strings.Cut(image, "@"); found {
 		return r, d, true

@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// Refusal says why a plan cannot be installed, all of it, with the ways out. It is nil when it can.
+// Refusal returns every reason why the plan cannot be installed, with fixes, or nil.
 func (v *View) Refusal() error {
 	plan := v.Doc.Plan
 	if !plan.Blocked() {
@@ -50,14 +50,14 @@ func (v *View) Refusal() error {
 	return &ui.DetailedError{Fault: blockedError("the plan is refused (%d)", n), Details: lines}
 }
 
-// violationDetails are the violations of a plan, each with its guardrail and the way out. What the cluster itself does not accept is of no
-// guardrail, and neither is anything in a plan of an operator that does not tell.
+// violationDetails pairs violations with their guardrails and fixes. Rejections by the cluster have no guardrail, and
+// older operators report none.
 func violationDetails(plan *v1alpha1.Plan) []ui.Detail {
 	left := slices.DeleteFunc(slices.Clone(plan.Findings), func(f v1alpha1.Finding) bool { return f.Level != v1alpha1.FindingRefuses })
 	var out []ui.Detail
 	for _, text := range plan.Violations {
 		line := ui.Detail{Message: text}
-		// Both are in one order, and either may be cut.
+		// Both lists have the same order, but either may be truncated.
 		if len(left) > 0 && strings.HasPrefix(text, guard.Finding{Kind: left[0].Object.Kind, Name: left[0].Object.Name}.String()) {
 			rule, _ := guard.RuleByID(left[0].ID)
 			line.Rule, line.Fix = left[0].ID, cmp.Or(rule.Fix, left[0].Title)
@@ -68,10 +68,9 @@ func violationDetails(plan *v1alpha1.Plan) []ui.Detail {
 	return out
 }
 
-// templateErrorHint says, of an error of a template without the chart's own words, why, and how to see them; empty for other
-// errors.
+// templateErrorHint explains why a template's message was withheld and how to see it. It is empty for other errors.
 func (v *View) templateErrorHint(text string) string {
-	const why = "what the chart says there is hidden, for it may quote "
+	const why = "the chart's error message is hidden because it may contain "
 	switch {
 	case !IsTemplateError(text) || strings.Contains(text, ": "):
 		return ""
@@ -82,44 +81,43 @@ func (v *View) templateErrorHint(text string) string {
 	if v.Doc.Chart.Version != "" && strings.HasPrefix(v.Doc.Chart.Ref, "oci://") {
 		args = append(args, "--version", v.Doc.Chart.Version)
 	}
-	return why + "values; to see it, with the same inputs: " + ui.CommandLine("zae addon render", args...)
+	return why + "values; to see it, run with the same inputs: " + ui.CommandLine("zae addon render", args...)
 }
 
-// blockedError is a plan that cannot be installed.
 func blockedError(format string, args ...any) *fault.Fault {
 	return fault.New(fault.PlanBlocked, format, args...)
 }
 
-// inputHint are the flags that give an input, fit to be copied, and what may stand in them.
+// inputHint explains which flag sets an input and what it accepts.
 func (v *View) inputHint(in inputs.Input) string {
 	if in.Secret {
-		way := "give --set-secret " + in.Path + " (prompt), " + valueflags.SecretSources
+		way := "pass --set-secret " + in.Path + " (prompt), " + valueflags.SecretSources
 		if ref := v.Kept[in.Path]; ref != "" {
-			way += "; an earlier addon of this name left one: to use it, give " + ui.CommandLine("--secret-ref", ref)
+			way += "; to reuse the value kept from a previous install, pass " + ui.CommandLine("--secret-ref", ref)
 		}
 		return way
 	}
 	_, plain := values.Get(v.Doc.Values, strings.Split(in.Path, "."))
 	if in.Generate != "" && !plain && !slices.Contains(v.Doc.SecretKeys, in.Path) {
-		return "the schema refuses what " + in.Generate + " generates for " + in.Path + ": the chart's author has to change one or the other"
+		return "the " + in.Generate + " value generated for " + in.Path + " does not match the schema; the chart must be fixed"
 	}
 	flags := v.FlagFor(in)
 	limits := strings.Join(prompt.Constraints(in), ", ")
 	if strings.HasSuffix(flags[1], "="+noExample) && in.Pattern != "" {
 		limits += ", matching " + in.Pattern
 	}
-	return "give " + ui.CommandLine(flags[0], flags[1:]...) + " (" + limits + ")"
+	return "pass " + ui.CommandLine(flags[0], flags[1:]...) + " (" + limits + ")"
 }
 
-// noExample stands where no value could be made up.
+// noExample is the placeholder used when no valid example can be derived.
 const noExample = "VALUE"
 
-// FlagFor is the flag that gives an input, with a value that the schema takes.
+// FlagFor returns the flag that sets an input, with a valid example value.
 func (v *View) FlagFor(in inputs.Input) []string {
 	if in.Secret {
 		return []string{"--set-secret", in.Path}
 	}
-	if v.compiled == nil { // what could be described can be compiled, or the plan says why not
+	if v.compiled == nil { // a schema that does not compile is reported by the plan
 		v.compiled, _ = inputs.Parse(v.SchemaText)
 	}
 	value, ok := lint.Example(v.compiled, in)
@@ -129,5 +127,5 @@ func (v *View) FlagFor(in inputs.Input) []string {
 	return []string{"--set", in.Path + "=" + valueflags.FormatValue(value)}
 }
 
-// IsTemplateError tells an error of which the chart's own words may be kept back.
+// IsTemplateError reports whether a values error came from a template, whose message may be withheld.
 func IsTemplateError(text string) bool { return strings.HasPrefix(text, "template error") }

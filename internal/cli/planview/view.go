@@ -18,26 +18,24 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
-// View is a plan as a person reads it: what the status carries, beside what was there before.
+// View presents an addon's plan in comparison with what is deployed.
 type View struct {
 	Doc    *apitype.AddonChart
 	before *apitype.AddonChart // nil for a new addon
 	Values *valueflags.Values
-	// deployed are the plain values of what runs, and known tells that they are known: before may be a plan that was never
-	// installed.
+	// deployed holds the deployed plain values, if deployedKnown. The previous spec may never have been installed.
 	deployed      map[string]any
 	deployedKnown bool
 
-	SchemaText []byte         // of the schema
-	Schema     *inputs.Schema // nil when it is not known
-	compiled   *inputs.Schema // compiled, once it is needed
+	SchemaText []byte
+	Schema     *inputs.Schema // nil if unknown
+	compiled   *inputs.Schema // compiled on first use
 	Inputs     []inputs.Input
-	// Kept are missing secret inputs that an earlier addon of this name left, as --secret-ref takes them, by path.
+	// Kept maps missing secret inputs to a --secret-ref argument for a Secret kept from a previous install.
 	Kept map[string]string
-	// Rendered tells that it is shown by zae addon render.
+	// Rendered is true for zae addon render.
 	Rendered bool
-	// ChartValues tells that the inputs' defaults are what the chart's values.yaml has, and not what its schema
-	// suggests.
+	// ChartValues is true if input defaults come from values.yaml rather than the schema.
 	ChartValues bool
 }
 
@@ -46,7 +44,7 @@ func New(doc, before *apitype.AddonChart, g *valueflags.Values) *View {
 	if before != nil && (!before.Suspended || before.LastAppliedChart == nil) {
 		v.deployed, v.deployedKnown = before.Values, true
 	}
-	// Without one in the plan, the chart has none, or one that cannot be read, which is a values error.
+	// A blocked plan without a schema may have an unreadable one, so treat it as unknown.
 	if doc.Plan != nil && (doc.Plan.ValuesSchema != "" || !doc.Plan.Blocked()) {
 		v.SchemaText = []byte(doc.Plan.ValuesSchema)
 		if s, err := inputs.Describe(v.SchemaText); err == nil {
@@ -56,8 +54,8 @@ func New(doc, before *apitype.AddonChart, g *valueflags.Values) *View {
 	return v
 }
 
-// LoadDeployed has inputs shown beside those of what runs, which the history tells, where what was there before is a plan that was
-// never installed, or is not known here. It is what runs then. An instance that does not tell its history leaves it at what is known.
+// LoadDeployed reads the deployed values from the history if they are unknown, and returns that revision. It is best
+// effort and may return nil.
 func (v *View) LoadDeployed(ctx context.Context, c *client.Client) *apitype.Install {
 	if v.deployedKnown || v.Doc.LastAppliedChart == nil {
 		return nil
@@ -73,8 +71,8 @@ func (v *View) LoadDeployed(ctx context.Context, c *client.Client) *apitype.Inst
 	return last
 }
 
-// LoadKeptSecrets looks for missing secret inputs in the Secrets that were kept of an earlier addon of this name; the newest counts. None
-// are known where the list cannot be had.
+// LoadKeptSecrets looks for missing secret inputs in Secrets kept from a previous install. The newest wins. It is best
+// effort.
 func (v *View) LoadKeptSecrets(ctx context.Context, c *client.Client) {
 	missing := slices.DeleteFunc(v.MissingInputs(), func(in inputs.Input) bool { return !in.Secret })
 	if len(missing) == 0 {
@@ -96,7 +94,6 @@ func (v *View) LoadKeptSecrets(ctx context.Context, c *client.Client) {
 	}
 }
 
-// createdAt is when a Secret was made; long ago where that is not known.
 func createdAt(s apitype.ValuesSecret) time.Time {
 	if s.CreatedAt == nil {
 		return time.Time{}
@@ -104,7 +101,7 @@ func createdAt(s apitype.ValuesSecret) time.Time {
 	return s.CreatedAt.Time
 }
 
-// Print writes the plan, the line with the counts last.
+// Print prints the plan, ending with a summary line.
 func (v *View) Print(p *ui.Printer) {
 	if v.Empty() {
 		return
@@ -121,8 +118,7 @@ func (v *View) Print(p *ui.Printer) {
 	p.Printf("%s\n", ui.Style(ui.Strong, line))
 }
 
-// Fingerprint is all that is shown of the plan, and in full what is cut there: the chart, what changes, and what is asked for. It is
-// held in memory alone.
+// Fingerprint returns the printed plan plus its untruncated data, for comparing plans in memory.
 func (v *View) Fingerprint() string {
 	var b strings.Builder
 	v.Print(&ui.Printer{Writer: &b, Redactor: new(ui.Redactor)})
@@ -130,16 +126,16 @@ func (v *View) Fingerprint() string {
 	if v.Doc.Plan != nil {
 		in = append(in, v.Doc.Plan.Chart, v.Doc.Plan.Changes)
 	}
-	_ = json.NewEncoder(&b).Encode(in) // plain data; a builder takes all
+	_ = json.NewEncoder(&b).Encode(in) // cannot fail
 	return b.String()
 }
 
-// Empty tells that there is no plan: the chart could not even be read.
+// Empty reports whether there is no plan because the chart could not be loaded.
 func (v *View) Empty() bool {
 	return v.Doc.Plan == nil || v.Doc.Phase == v1alpha1.PhasePlanFailed && !v.Doc.Plan.Blocked()
 }
 
-// ChangesNothing tells whether the plan would leave every object as it is.
+// ChangesNothing reports whether the plan leaves every object unchanged.
 func (v *View) ChangesNothing() bool { return v.Doc.Plan != nil && ChangesNothing(v.Doc.Plan) }
 
 func ChangesNothing(plan *v1alpha1.Plan) bool {
@@ -147,12 +143,12 @@ func ChangesNothing(plan *v1alpha1.Plan) bool {
 	return !plan.Blocked() && len(c.Added)+len(c.Removed)+len(c.Images)+len(c.Modified)+len(plan.Effects) == 0
 }
 
-// counts are the objects by what would become of them.
+// counts returns the number of objects per operation.
 func (v *View) counts() map[string]int {
 	return v.PrintObjects(&ui.Printer{Writer: io.Discard, Redactor: new(ui.Redactor)})
 }
 
-// refusals counts what stands in the way of the plan.
+// refusals counts the problems that block the plan.
 func (v *View) refusals() int {
 	if v.Doc.Plan == nil {
 		return 0
@@ -173,7 +169,7 @@ func (v *View) printHead(p *ui.Printer) {
 	if last := v.Doc.LastAppliedChart; last != nil && last.Version != "" && last.Version != version {
 		version = last.Version + " → " + version
 	}
-	generation := "" // of a plan without an instance there is none
+	generation := "" // offline plans have none
 	if v.Doc.Generation > 0 {
 		generation = fmt.Sprintf("generation %d", v.Doc.Generation)
 	}
@@ -184,7 +180,7 @@ func (v *View) printHead(p *ui.Printer) {
 	}
 }
 
-// planEvent counts what the plan of a generation would do.
+// planEvent summarizes a plan.
 type planEvent struct {
 	ui.EventHead
 	Addon      string `json:"addon"`
@@ -197,7 +193,7 @@ type planEvent struct {
 	Refused    int    `json:"refused"`
 }
 
-// EmitPlan tells of a plan.
+// EmitPlan emits a plan event.
 func EmitPlan(e *ui.Emitter, v *View) {
 	c := v.counts()
 	e.Emit(planEvent{

@@ -40,12 +40,12 @@ func TestAChartThatIsNotPlannedIsRefused(t *testing.T) {
 		doc     apitype.AddonChart
 		refused bool
 	}{
-		"planned":                         {apitype.AddonChart{Phase: v1alpha1.PhasePlanned, Plan: plan}, false},
-		"failed with an older plan":       {apitype.AddonChart{Phase: v1alpha1.PhasePlanFailed, Plan: plan, Message: "registry down"}, true},
-		"the platform is underivable":     {apitype.AddonChart{Phase: v1alpha1.PhaseFailed, Plan: plan}, true},
-		"no plan":                         {apitype.AddonChart{Phase: v1alpha1.PhasePlanned}, true},
-		"values errors":                   {apitype.AddonChart{Phase: v1alpha1.PhasePlanFailed, Plan: &v1alpha1.Plan{ValuesErrors: []string{"a: is required"}}}, true},
-		"violations, whatever phase says": {apitype.AddonChart{Phase: v1alpha1.PhasePlanned, Plan: &v1alpha1.Plan{Violations: []string{"v"}}}, true},
+		"planned":                     {apitype.AddonChart{Phase: v1alpha1.PhasePlanned, Plan: plan}, false},
+		"failed with an older plan":   {apitype.AddonChart{Phase: v1alpha1.PhasePlanFailed, Plan: plan, Message: "registry down"}, true},
+		"invalid platform":            {apitype.AddonChart{Phase: v1alpha1.PhaseFailed, Plan: plan}, true},
+		"no plan":                     {apitype.AddonChart{Phase: v1alpha1.PhasePlanned}, true},
+		"values errors":               {apitype.AddonChart{Phase: v1alpha1.PhasePlanFailed, Plan: &v1alpha1.Plan{ValuesErrors: []string{"a: is required"}}}, true},
+		"violations in phase Planned": {apitype.AddonChart{Phase: v1alpha1.PhasePlanned, Plan: &v1alpha1.Plan{Violations: []string{"v"}}}, true},
 	} {
 		err := New(&tc.doc, nil, nil).Refusal()
 		if (err != nil) != tc.refused || err != nil && fault.CodeOf(err) != fault.PlanBlocked {
@@ -54,7 +54,7 @@ func TestAChartThatIsNotPlannedIsRefused(t *testing.T) {
 	}
 }
 
-// FuzzPlanView proves that no answer of a server makes the view of a plan panic.
+// FuzzPlanView checks that no server response causes a panic.
 func FuzzPlanView(f *testing.F) {
 	f.Add([]byte(`{"plan":{"valuesSchema":"{\"properties\":{\"a\":{\"type\":\"string\",\"writeOnly\":true}}}","valuesErrors":["a: is required"]},"values":{"a":null}}`), 20)
 	f.Add([]byte(`{"plan":{"objects":[{"kind":"Job","name":"j"}],"changes":{"images":[{"kind":"Job","name":"j","from":":","to":"@"}]}}}`), 0)
@@ -76,7 +76,7 @@ func FuzzPlanView(f *testing.F) {
 
 var codeCell = regexp.MustCompile(`^<code>([A-Za-z0-9 /,.:-]|[^\x00-\x7f]|&#[0-9]+;)*</code>$`)
 
-// FuzzMarkdown: no text of a chart is read as markup.
+// FuzzMarkdown checks that chart text is never interpreted as markup.
 func FuzzMarkdown(f *testing.F) {
 	for _, s := range []string{"", "a|b", `a\|b`, "`a`", "<img src=x>", "a\nb", "@everyone", "#1", "http://x.org", "WWW.x.org", "**a**", "&amp;", "[a](b)", "</code>", "---"} {
 		f.Add(s)
@@ -93,7 +93,6 @@ func FuzzMarkdown(f *testing.F) {
 	})
 }
 
-// A chart that writes markup into all its texts changes nothing about the tables.
 func TestChartTextBreaksOutOfNoTable(t *testing.T) {
 	t.Parallel()
 	const evil = "x | y\n| a | b |\n\n# head <script>alert(1)</script> `code` @someone [l](http://evil.example) \\| ![i](http://evil.example/i.png)"

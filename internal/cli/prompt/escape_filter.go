@@ -11,15 +11,13 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// escapeFilter is a terminal that can be drawn on and not asked anything. Text, colours, moves of the cursor and
-// erasing go through; everything else that starts with an escape byte is dropped, and queries of the
-// terminal are among it: an answer would come in between what the person types, or after the program's end.
+// escapeFilter passes text, colors, cursor movement and erasing to a terminal, and drops all other escape sequences. A
+// reply to a terminal query would mix with the user's input or arrive after zae exits.
 type escapeFilter struct {
 	tty     *os.File
-	pending []byte // the start of a sequence that is not complete yet
+	pending []byte // an incomplete sequence
 }
 
-// Write promises to have written all of b.
 func (q *escapeFilter) Write(b []byte) (int, error) {
 	rest := slices.Concat(q.pending, b)
 	q.pending = nil
@@ -41,8 +39,8 @@ func (q *escapeFilter) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// nextSequence is the length of the first character or sequence, 0 when it is not complete, and whether it only
-// changes what is on the screen.
+// nextSequence returns the length of the next character or escape sequence (0 if incomplete), and whether it only
+// draws.
 func nextSequence(b []byte) (n int, draws bool) {
 	if b[0] != ansi.ESC {
 		if !utf8.FullRune(b) {
@@ -65,14 +63,13 @@ func nextSequence(b []byte) (n int, draws bool) {
 	return n, ansi.HasCsiPrefix(seq) && cmd.Prefix() == 0 && cmd.Intermediate() == 0 && strings.IndexByte(drawing, cmd.Final()) >= 0
 }
 
-// drawing are the last bytes of the control sequences that move, erase, insert, scroll and style.
+// drawing lists the final bytes of sequences that move, erase, insert, scroll and style.
 const drawing = "@ABCDEFGHIJKLMPSTXZ`abdefm"
 
-// Read, Close and Fd make it a terminal to those who look for one.
+// Read, Close and Fd let Bubble Tea recognize the filter as a terminal.
 func (q *escapeFilter) Read(b []byte) (int, error) { return q.tty.Read(b) }
 
-// Close leaves the terminal open: it is not ours.
+// Close leaves the terminal open.
 func (q *escapeFilter) Close() error { return nil }
 
-// Fd is the terminal's.
 func (q *escapeFilter) Fd() uintptr { return q.tty.Fd() }

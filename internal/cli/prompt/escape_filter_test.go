@@ -10,7 +10,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// through is what comes through quiet, written in pieces of a size.
+// through writes text to an escapeFilter in chunks of size bytes and returns the output.
 func through(t *testing.T, text string, size int) string {
 	t.Helper()
 	f, err := os.Create(filepath.Join(t.TempDir(), "tty"))
@@ -60,7 +60,7 @@ func TestQuietLetsThroughWhatDraws(t *testing.T) {
 	}
 }
 
-// FuzzQuiet proves that nothing which a terminal answers comes through, however it is cut into pieces.
+// FuzzQuiet checks that no terminal query passes, however the input is chunked.
 func FuzzQuiet(f *testing.F) {
 	f.Add("\x1b[?u\x1b[31mred\x1b[m", 3)
 	f.Add("\x1b]11;?\x1b\\x\x1b", 1)

@@ -6,8 +6,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// flushInput drops what was typed before anything was asked: a key that was meant for something else must not
-// become the answer to a question that nobody had seen yet.
+// flushInput discards type-ahead, so that a stray key cannot answer a prompt that the user has not seen.
 func flushInput(tty *os.File) {
 	_ = unix.IoctlSetInt(int(tty.Fd()), unix.TCFLSH, unix.TCIFLUSH)
 }

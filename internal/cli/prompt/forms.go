@@ -17,16 +17,15 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
-// Forms asks with what huh draws, on the streams it is given and on nothing else. What was asked and
-// answered stays on the screen as the line that lineByLine would have left there.
+// Forms prompts with huh forms. Each answered form is replaced by the line that Lines would have printed.
 type Forms struct {
 	Printer   *ui.Printer
 	In, Out   *os.File
 	Term      string
-	Interrupt func() // what Ctrl-C does while the terminal makes no signal of it
+	Interrupt func() // handles Ctrl-C, which raises no signal in raw mode
 }
 
-func (f *Forms) KeyHelp() string { return "Enter takes an answer, Esc or Ctrl-C ends" }
+func (f *Forms) KeyHelp() string { return "Enter to confirm, Esc to cancel" }
 
 func (f *Forms) Confirm(ctx context.Context, title string) (bool, error) {
 	title = f.Printer.Sanitize(title) + " [y/N]"
@@ -88,14 +87,14 @@ func (f *Forms) Choose(ctx context.Context, q Question, options []string) (int, 
 	return chosen, nil
 }
 
-// run shows one field until it is answered or given up. Afterwards nothing of it is on the screen.
+// run shows a field until it is answered or cancelled, then erases it.
 func (f *Forms) run(ctx context.Context, field huh.Field, label string, k *keyFilter) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
 	keys := huh.NewDefaultKeyMap()
 	keys.Quit.SetKeys(cancelKeys...)
-	keys.Select.Filter.SetEnabled(false) // it would take Esc
+	keys.Select.Filter.SetEnabled(false) // the filter would capture Esc
 	form := huh.NewForm(huh.NewGroup(field)).
 		WithAccessible(false).WithShowHelp(false).WithTheme(huh.ThemeFunc(theme)).WithKeyMap(keys).
 		WithViewHook(func(v tea.View) tea.View { v.ReportFocus = false; return v }).
@@ -120,19 +119,19 @@ func (f *Forms) run(ctx context.Context, field huh.Field, label string, k *keyFi
 	case errors.Is(err, huh.ErrUserAborted):
 		return noAnswer(err)
 	default:
-		return fmt.Errorf("the question could not be shown: %w", err)
+		return fmt.Errorf("cannot show the prompt: %w", err)
 	}
 }
 
 var cancelKeys = []string{"ctrl+c", "ctrl+d", "esc"}
 
-// errMultilinePaste is what is said of a text that a field would have changed without a word.
-var errMultilinePaste = errors.New("a text of several lines cannot be pasted here: end with Ctrl-C, and give it in a file")
+// errMultilinePaste rejects a paste that the field would silently alter.
+var errMultilinePaste = errors.New("cannot paste multiple lines here; press Ctrl-C and pass the value in a file")
 
-// keyFilter looks at what comes from the person before a form does.
+// keyFilter inspects input before the form receives it.
 type keyFilter struct {
-	cancelKey    string // the key that ended it
-	droppedPaste bool   // something was pasted that does not fit in a line, and was dropped
+	cancelKey    string
+	droppedPaste bool
 }
 
 func (k *keyFilter) filter(_ tea.Model, msg tea.Msg) tea.Msg {
@@ -145,7 +144,7 @@ func (k *keyFilter) filter(_ tea.Model, msg tea.Msg) tea.Msg {
 			}
 		}
 		if key == "ctrl+v" {
-			return nil // would run a program to read the clipboard; a terminal pastes by itself
+			return nil // would run a clipboard program; terminals paste on their own
 		}
 	case tea.PasteMsg:
 		msg.Content = strings.TrimRight(msg.Content, "\r\n")
@@ -158,7 +157,6 @@ func (k *keyFilter) filter(_ tea.Model, msg tea.Msg) tea.Msg {
 	return msg
 }
 
-// theme is how forms look.
 func theme(dark bool) *huh.Styles {
 	t := huh.ThemeBase(dark)
 	field := &t.Focused

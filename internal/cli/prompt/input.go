@@ -12,19 +12,19 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// NewQuestion asks for an input.
+// NewQuestion returns the prompt for an input.
 func NewQuestion(in inputs.Input) Question {
 	label := in.Path
 	if in.Title != "" {
 		label = in.Title + " (" + in.Path + ")"
 	}
 	if in.Secret {
-		label += ", not shown"
+		label += " (hidden)"
 	}
 	return Question{Label: "  " + label + ":", Help: helpText(in), Secret: in.Secret, Validate: Validator(in), Default: defaultAnswer(in)}
 }
 
-// helpText is what an input is for, and all that its schema says of an answer.
+// helpText returns an input's description and constraints.
 func helpText(in inputs.Input) string {
 	limits := Constraints(in)
 	limits[0] = cmp.Or(CollectionText(in), limits[0])
@@ -35,7 +35,7 @@ func helpText(in inputs.Input) string {
 		{"a multiple of %s", in.MultipleOf.String()},
 		{"at least %s long", characters(in.MinLength)},
 		{"at most %s long", characters(in.MaxLength)},
-		{"of the format %s", in.Format},
+		{"in %s format", in.Format},
 		{"matching %s", in.Pattern},
 	} {
 		if limit.value != "" {
@@ -45,22 +45,22 @@ func helpText(in inputs.Input) string {
 	return strings.Join(out, "; ")
 }
 
-// CollectionText says how a list or a map of values of one type is given; empty for other inputs.
+// CollectionText describes how to enter a list or map. It is empty for other inputs.
 func CollectionText(in inputs.Input) string {
 	one := map[string]string{
 		inputs.TypeString: `"text"`, inputs.TypeInteger: "1", inputs.TypeNumber: "1.5", inputs.TypeBoolean: "true",
 	}[cmp.Or(in.ListOf, in.MapOf)]
 	switch {
 	case in.ListOf != "":
-		return "a list in JSON, such as [" + one + "]"
+		return "a JSON list, such as [" + one + "]"
 	case in.MapOf != "":
-		return `a map in JSON, such as {"name": ` + one + "}"
+		return `a JSON object, such as {"name": ` + one + "}"
 	default:
 		return ""
 	}
 }
 
-// characters is a length in words; empty for none, and for 0.
+// characters formats a length limit. It is empty for no limit or 0.
 func characters(n json.Number) string {
 	switch n {
 	case "", "0":
@@ -71,7 +71,7 @@ func characters(n json.Number) string {
 	return n.String() + " characters"
 }
 
-// defaultAnswer is the default that the schema suggests, as it would be typed; empty where that is no answer on one line.
+// defaultAnswer returns the schema's default as the user would type it, or "" if that is not a valid one-line answer.
 func defaultAnswer(in inputs.Input) string {
 	if in.Default == nil || in.Secret {
 		return ""
@@ -90,7 +90,7 @@ func defaultAnswer(in inputs.Input) string {
 	return text
 }
 
-// Choices are the values of which an input has one, when they can be listed.
+// Choices returns the allowed values of an enum or boolean input.
 func Choices(in inputs.Input) []any {
 	if len(in.Enum) == 0 && in.Type == inputs.TypeBoolean {
 		return []any{true, false}
@@ -105,12 +105,12 @@ func OptionText(v any) string {
 	return DisplayValue(v)
 }
 
-// ParseAnswer reads an answer as the type the input has: a string stays a string, whatever it looks like.
+// ParseAnswer converts an answer to the input's type.
 func ParseAnswer(in inputs.Input, text string) (any, error) {
 	switch in.Type {
 	case inputs.TypeString:
 		return text, nil
-	case inputs.TypeBoolean: // as the questions beside it are answered
+	case inputs.TypeBoolean: // accept the same answers as confirmation prompts
 		switch strings.ToLower(text) {
 		case "y", "yes":
 			return true, nil
@@ -121,11 +121,10 @@ func ParseAnswer(in inputs.Input, text string) (any, error) {
 	return ParseValue(text)
 }
 
-// answerKey is where a judge puts an answer.
+// answerKey is the only property of an inputSchema.
 const answerKey = "answer"
 
-// Validator tells at once what the operator's validator would tell later, as far as the input's own limits go.
-// What other inputs have to do with it, only the plan knows.
+// Validator checks an answer against the input's own constraints. Constraints between inputs are left to the plan.
 func Validator(in inputs.Input) func(string) error {
 	schema := inputSchema(in)
 	return func(text string) error {
@@ -134,19 +133,19 @@ func Validator(in inputs.Input) func(string) error {
 		}
 		value, err := ParseAnswer(in, text)
 		if err != nil {
-			return errors.New("it cannot be held in JSON")
+			return errors.New("value cannot be represented in JSON")
 		}
 		found := schema.Validate(map[string]any{answerKey: value})
 		if len(found) == 0 {
 			return nil
 		}
 		_, what, _ := strings.Cut(found[0], ": ")
-		return errors.New("it " + what)
+		return errors.New("value " + what)
 	}
 }
 
-// inputSchema is the schema of a document with the input alone, under answerKey. Limits that make no schema
-// allow everything: the operator judges again.
+// inputSchema builds a schema for a single input. If that fails it returns nil, which accepts everything; the operator
+// validates again.
 func inputSchema(in inputs.Input) *inputs.Schema {
 	own := map[string]any{}
 	switch in.Type {
@@ -186,7 +185,7 @@ func inputSchema(in inputs.Input) *inputs.Schema {
 	return schema
 }
 
-// ParseValue is text as JSON when it is JSON as a whole, else the text itself.
+// ParseValue decodes text if it is valid JSON, and otherwise returns it as a string.
 func ParseValue(text string) (any, error) {
 	if !json.Valid([]byte(text)) || strings.TrimSpace(text) != text {
 		return text, nil
@@ -200,7 +199,7 @@ func ParseValue(text string) (any, error) {
 	return values.Normalize(v)
 }
 
-// Constraints is what an input takes, its type first.
+// Constraints lists an input's type, followed by its allowed values and range.
 func Constraints(in inputs.Input) []string {
 	out := []string{in.Type}
 	if len(in.Enum) > 0 {
@@ -227,7 +226,7 @@ func DisplayValue(v any) string {
 	return ui.Truncate(string(text), 60)
 }
 
-// ValidateValue is what is wrong with the value of an input, as far as its own limits tell; empty for nothing.
+// ValidateValue checks v against the input's own constraints and returns the first problem, or "".
 func ValidateValue(in inputs.Input, v any) string {
 	found := inputSchema(in).Validate(map[string]any{answerKey: v})
 	if len(found) == 0 {

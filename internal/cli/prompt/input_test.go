@@ -15,7 +15,6 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// TestABooleanIsAnsweredAsAQuestionIs takes what the questions beside it take.
 func TestABooleanIsAnsweredAsAQuestionIs(t *testing.T) {
 	t.Parallel()
 	in := inputs.Input{Path: "a", Type: inputs.TypeBoolean}
@@ -29,17 +28,17 @@ func TestABooleanIsAnsweredAsAQuestionIs(t *testing.T) {
 	}
 }
 
-// corpusDir holds schemas with edits and what is to come of them; the settings page is tested with the same.
+// corpusDir holds test cases shared with the settings page.
 const corpusDir = "../../../web/corpus"
 
-// corpusCase are edits of the values that an addon.json gives, and the values after them, or what is wrong.
+// corpusCase is a series of edits to the values in addon.json, with the expected result.
 type corpusCase struct {
 	Edits   []corpusEdit    `json:"edits"`
 	Values  json.RawMessage `json:"values"`
 	Problem string          `json:"problem"`
 }
 
-// corpusEdit types an answer for an input, chooses one of those listed, or clears it.
+// corpusEdit types, selects or clears the value of an input.
 type corpusEdit struct {
 	At     corpusPath `json:"at"`
 	Type   *string    `json:"type"`
@@ -47,7 +46,7 @@ type corpusEdit struct {
 	Clear  bool       `json:"clear"`
 }
 
-// corpusPath is a dotted path, or the keys along one.
+// corpusPath decodes from a dotted path or a list of keys.
 type corpusPath []string
 
 func (p *corpusPath) UnmarshalJSON(text []byte) error {
@@ -134,7 +133,7 @@ func TestAnswersComeOutAsOnTheSettingsPage(t *testing.T) {
 	}
 }
 
-// corpusAnswer does with an answer what asking for it does; it is what is wrong with it.
+// corpusAnswer applies an edit as a prompt would and returns the validation error, if any.
 func corpusAnswer(t *testing.T, schema *inputs.Schema, tree map[string]any, edit corpusEdit) string {
 	t.Helper()
 	list := schema.Inputs()
@@ -152,7 +151,7 @@ func corpusAnswer(t *testing.T, schema *inputs.Schema, tree map[string]any, edit
 		values.Set(tree, edit.At, values.Clone(Choices(in)[*edit.Choose]))
 	default:
 		if err := Validator(in)(*edit.Type); err != nil {
-			what, _ := strings.CutPrefix(err.Error(), "it ")
+			what, _ := strings.CutPrefix(err.Error(), "value ")
 			return what
 		}
 		value, err := ParseAnswer(in, *edit.Type)

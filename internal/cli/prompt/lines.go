@@ -18,11 +18,9 @@ import (
 
 const maxLine = 64 << 10
 
-// LineReader reads what a person types, one line per question.
 type LineReader struct{ R io.Reader }
 
-// next reads up to the end of a line, byte by byte: what follows belongs to the next question, or to
-// the terminal.
+// next reads one line without buffering, since the rest belongs to the next prompt or the shell.
 func (l *LineReader) next() (string, error) {
 	var text []byte
 	one := make([]byte, 1)
@@ -45,24 +43,23 @@ func (l *LineReader) next() (string, error) {
 	}
 }
 
-// Lines asks with plain lines, where ? is a request for help if there is any, and writes no escape byte: for terminals that are not to be drawn on.
+// Lines prompts line by line without escape sequences. Answering ? prints help.
 type Lines struct {
 	Printer   *ui.Printer
 	In        *LineReader
 	Stdin     io.Reader
-	Interrupt func() // what Ctrl-C does while the terminal makes no signal of it
+	Interrupt func() // handles Ctrl-C, which raises no signal in raw mode
 }
 
-// ask shows a question and waits for one answer or for the context.
 func (l *Lines) ask(ctx context.Context, title string, read func() (string, error)) (string, error) {
 	text, err := l.wait(ctx, title, read)
 	if err != nil {
-		l.Printer.Raw("\n") // the question stands there without an end
+		l.Printer.Raw("\n") // terminate the prompt line
 	}
 	return text, err
 }
 
-// wait is ask without a line break.
+// wait prints the prompt and waits for an answer or for ctx.
 func (l *Lines) wait(ctx context.Context, title string, read func() (string, error)) (string, error) {
 	if ctx.Err() != nil {
 		return "", context.Cause(ctx)
@@ -78,7 +75,7 @@ func (l *Lines) wait(ctx context.Context, title string, read func() (string, err
 	return text, nil
 }
 
-func (l *Lines) KeyHelp() string { return "end with Ctrl-C, ? explains" }
+func (l *Lines) KeyHelp() string { return "? for help, Ctrl-C to cancel" }
 
 func (l *Lines) Confirm(ctx context.Context, title string) (bool, error) {
 	text, err := l.ask(ctx, title+" [y/N]", l.In.next)
@@ -99,7 +96,7 @@ func (l *Lines) Text(ctx context.Context, q Question) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		if !utf8.ValidString(text) { // JSON holds text, and other bytes would be replaced in it
+		if !utf8.ValidString(text) { // JSON encoding would replace invalid bytes
 			l.Printer.Printf("    %s\n", errNotText)
 			continue
 		}
@@ -121,7 +118,7 @@ func (l *Lines) Text(ctx context.Context, q Question) (string, error) {
 	}
 }
 
-var errNotText = errors.New("it is not UTF-8 text: set the terminal to UTF-8, or end with Ctrl-C and give it in a file")
+var errNotText = errors.New("value is not valid UTF-8; switch the terminal to UTF-8, or press Ctrl-C and pass the value in a file")
 
 func (l *Lines) readAnswer(ctx context.Context, q Question) (string, error) {
 	if q.Secret {
@@ -134,16 +131,16 @@ func (l *Lines) readAnswer(ctx context.Context, q Question) (string, error) {
 	return l.ask(ctx, label, l.In.next)
 }
 
-// Hidden asks for what is not shown: a line, or a whole text. The terminal is raw meanwhile: one that only leaves out the echo cannot be
-// told the end of input from a line that is not there yet.
+// Hidden reads input without echo. It uses raw mode, because with only echo disabled, end of input cannot be
+// distinguished from a pending line.
 func (l *Lines) Hidden(ctx context.Context, label string, read func(io.Reader) (string, error)) (string, error) {
 	f, ok := l.Stdin.(*os.File)
 	if !ok || !term.IsTerminal(int(f.Fd())) {
-		return "", fault.New(fault.Usage, "there is no terminal to ask for a secret on")
+		return "", fault.New(fault.Usage, "cannot prompt for a secret without a terminal")
 	}
 	before, err := term.MakeRaw(int(f.Fd()))
 	if err != nil {
-		return "", fault.New(fault.Usage, "the terminal cannot hide what is typed").Because(err)
+		return "", fault.New(fault.Usage, "cannot disable terminal echo").Because(err)
 	}
 	text, err := l.wait(ctx, label, func() (string, error) { return read(f) })
 	_ = term.Restore(int(f.Fd()), before)
@@ -156,9 +153,9 @@ func (l *Lines) Hidden(ctx context.Context, label string, read func(io.Reader) (
 	return text, err
 }
 
-var errCtrlC = errors.New("interrupted at the keyboard")
+var errCtrlC = errors.New("interrupted by Ctrl-C")
 
-// ReadRawLine reads a line from a raw terminal, byte by byte, with the keys that every terminal has for correcting one.
+// ReadRawLine reads a line from a raw terminal, handling Backspace and Ctrl-U.
 func ReadRawLine(r io.Reader) (string, error) {
 	text, end, err := readRawUntil(r, maxLine, '\r', '\n')
 	if err == nil && end == ctrlD {
@@ -167,13 +164,13 @@ func ReadRawLine(r io.Reader) (string, error) {
 	return text, err
 }
 
-// ReadRawText is unseen for lines, up to Ctrl-D.
+// ReadRawText is like ReadRawLine, but reads multiple lines until Ctrl-D.
 func ReadRawText(r io.Reader) (string, error) {
 	text, _, err := readRawUntil(r, MaxInput)
 	return text, err
 }
 
-// readRawUntil reads until one of the keys, or Ctrl-D: anywhere where nothing else ends it, and else where nothing was typed.
+// readRawUntil reads until one of ends. Ctrl-D also stops it if ends is empty or nothing was typed.
 func readRawUntil(r io.Reader, most int, ends ...byte) (typed string, end byte, err error) {
 	var text []byte
 	one := make([]byte, 1)
@@ -202,7 +199,6 @@ func readRawUntil(r io.Reader, most int, ends ...byte) (typed string, end byte, 
 	return "", 0, ErrTooLong
 }
 
-// What the keys send.
 const (
 	ctrlC = 'C' - '@'
 	ctrlD = 'D' - '@'
@@ -216,7 +212,7 @@ func (l *Lines) Choose(ctx context.Context, q Question, options []string) (int, 
 		case text == "":
 			return errRequired
 		case !slices.Contains(options, text):
-			return errors.New("it is one of " + strings.Join(options, ", "))
+			return errors.New("value must be one of " + strings.Join(options, ", "))
 		default:
 			return nil
 		}

@@ -45,7 +45,7 @@ func TestAnUnseenLineCanBeCorrected(t *testing.T) {
 		"ab":                {"", io.EOF},
 	} {
 		if got, err := ReadRawText(strings.NewReader(typed)); got != want.text || !errors.Is(err, want.err) {
-			t.Errorf("of a text %q: got %q, %v", typed, got, err)
+			t.Errorf("ReadRawText(%q) = %q, %v", typed, got, err)
 		}
 	}
 	if _, err := ReadRawLine(strings.NewReader(strings.Repeat("a", maxLine+1))); !errors.Is(err, ErrTooLong) {

@@ -9,28 +9,26 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// Prompter asks a person. It is made only where there is one, on a terminal.
-//
-// An answer that is given up (Ctrl-D, Esc) is fault.Declined; an interruption is the context's cause.
+// Prompter asks questions on a terminal. Cancelling (Ctrl-D, Esc) returns fault.Declined, and an interrupt returns the
+// context's cause.
 type Prompter interface {
-	// Confirm asks a question that is answered with no unless somebody says yes.
+	// Confirm asks a yes/no question that defaults to no.
 	Confirm(ctx context.Context, title string) (bool, error)
-	// Text asks for a line.
+	// Text reads one line.
 	Text(ctx context.Context, q Question) (string, error)
-	// Choose asks for one of the options, and is its index.
+	// Choose returns the index of the selected option.
 	Choose(ctx context.Context, q Question, options []string) (int, error)
-	// KeyHelp says how to get help and how to get out.
+	// KeyHelp describes the available keys.
 	KeyHelp() string
 }
 
-// Question is one thing to be known. Its texts may be anybody's.
+// Question describes a prompt. Its strings may be untrusted.
 type Question struct {
-	Label  string
-	Help   string
-	Secret bool // not shown while it is typed
-	// Default is the answer unless another one is given; empty for none.
+	Label   string
+	Help    string
+	Secret  bool // hide the input
 	Default string
-	// Validate refuses an answer, which is then asked for again; nil takes any.
+	// Validate is optional. If it fails, the question is repeated.
 	Validate func(text string) error
 }
 
@@ -38,10 +36,9 @@ func noAnswer(because error) error {
 	return fault.New(fault.Declined, "no answer").Because(because)
 }
 
-var errRequired = errors.New("it is required")
+var errRequired = errors.New("value is required")
 
-// Interruptible is what read comes to, or the end of the context: nobody may ever write to the pipe or type at the terminal that
-// is read. A read that nobody answers stays behind until the process ends, soon after.
+// Interruptible runs a blocking read and returns early if ctx is done. An abandoned read lasts until the process exits.
 func Interruptible[T any](ctx context.Context, read func() (T, error)) (T, error) {
 	type result struct {
 		got T
@@ -76,5 +73,5 @@ func ReadAll(r io.Reader, limit int64) ([]byte, error) {
 	return text, nil
 }
 
-// MaxInput bounds a values file and a secret: a request body may hold 1 MiB.
+// MaxInput limits the size of a values file or secret to that of a request body.
 const MaxInput = 1 << 20

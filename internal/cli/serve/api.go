@@ -25,7 +25,7 @@ import (
 	"zaentrum.io/zae/web"
 )
 
-// drainTimeout is how long a stopped API may take to finish the requests under way.
+// drainTimeout is how long in-flight requests may take on shutdown.
 const drainTimeout = 10 * time.Second
 
 func NewAPI(a *cmdutil.App) *cobra.Command {
@@ -37,10 +37,9 @@ func NewAPI(a *cmdutil.App) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "serve-api",
-		Short: "run the API of chart addons and the registry",
-		Long: `Run the API, which answers the calls of the command line, of scripts and of the settings page, and
-registers every Ready addon from its primary's manifest. Outside a cluster it serves, and says that
-chart addons are not available.`,
+		Short: "run the API server",
+		Long: `Serve the API and the settings page, and register each Ready addon from its manifest. Without a
+cluster the server still starts, but chart addons are unavailable.`,
 		Example: `  zae serve-api --namespace zaentrum --database /var/lib/zae/registry.db \
     --issuer https://media.example.org/auth/realms/zaentrum`,
 		Args: cmdutil.ExactArgs(),
@@ -50,7 +49,7 @@ chart addons are not available.`,
 				return err
 			}
 			if config != nil && o.Namespace == "" {
-				return fault.New(fault.Usage, "--namespace is missing").WithHint("name the platform's namespace")
+				return fault.New(fault.Usage, "--namespace is missing").WithHint("pass the platform's namespace")
 			}
 			o.Log = newLogger(a)
 			if o.Tracing, err = newTracing(ctx, a, traces, "zae-api", o.Log); err != nil {
@@ -58,19 +57,19 @@ chart addons are not available.`,
 			}
 			defer o.Tracing.Close()
 			if o.Auth.Issuer == "" {
-				o.Log.Warn("no issuer is configured: nobody can sign in")
+				o.Log.Warn("no issuer is configured; sign-in is disabled")
 			}
 			for name, addr := range resolve {
-				o.Log.Warn("development only: a Service is reached elsewhere", "service", name, "address", addr)
+				o.Log.Warn("development only: overriding a Service address", "service", name, "address", addr)
 			}
 			o.Resolve = resolve
 			if page, built := web.Files(); built {
 				o.Page = page
 			} else {
-				o.Log.Warn("the settings page is not part of this binary", "hint", "build it with make build where Node.js is, and without PAGE=no")
+				o.Log.Warn("this binary was built without the settings page", "hint", "install Node.js and run make build without PAGE=no")
 			}
 			if o.Auth.Issuer != "" && !slices.Contains(o.Auth.Clients, o.WebClient) {
-				o.Log.Warn("nobody is an admin in the settings page: --admin-clients lacks the client of --web-client", "client", o.WebClient)
+				o.Log.Warn("the settings page has no admin access: --web-client is not in --admin-clients", "client", o.WebClient)
 			}
 			if config != nil {
 				o.Deny = apiServerAddresses(ctx, config, a.Env("KUBERNETES_SERVICE_HOST"))
@@ -92,36 +91,36 @@ chart addons are not available.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.Namespace, "namespace", "", "`NAMESPACE` of the platform")
-	flags.StringVar(&kubeconfig, "kubeconfig", "", "`FILE` that says how to reach the cluster (or KUBECONFIG; inside a cluster, its own service account)")
-	flags.StringVar(&listen, "listen", ":8080", "`ADDRESS` to serve on")
-	flags.StringVar(&metrics, "metrics-addr", "", "`ADDRESS` to serve /metrics on, and no longer on --listen")
-	flags.BoolVar(&elect, "leader-elect", true, "let one of several replicas register addons")
-	flags.DurationVar(&o.Audit.Age, "audit-age", 365*24*time.Hour, "`TIME` after which entries of the audit are forgotten")
-	flags.IntVar(&o.Audit.Entries, "audit-entries", 100_000, "`NUMBER` of entries of the audit that are kept")
-	flags.StringVar(&database, "database", "registry.db", "SQLite `FILE` of the registry, or postgres://USER@HOST:5432/NAME; its password is better kept in PGPASSWORD")
+	flags.StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig `FILE` (default: KUBECONFIG or the in-cluster config)")
+	flags.StringVar(&listen, "listen", ":8080", "`ADDRESS` to listen on")
+	flags.StringVar(&metrics, "metrics-addr", "", "serve /metrics on `ADDRESS` instead of --listen")
+	flags.BoolVar(&elect, "leader-elect", true, "elect one replica to register addons")
+	flags.DurationVar(&o.Audit.Age, "audit-age", 365*24*time.Hour, "`DURATION` to keep audit entries")
+	flags.IntVar(&o.Audit.Entries, "audit-entries", 100_000, "maximum `NUMBER` of audit entries")
+	flags.StringVar(&database, "database", "registry.db", "SQLite `FILE` or postgres://USER@HOST:5432/NAME; put the password in PGPASSWORD")
 	flags.StringVar(&o.Auth.Issuer, "issuer", "", "OpenID issuer `URL` whose tokens are accepted")
-	flags.StringVar(&o.Auth.ClientID, "client-id", "zae", "`CLIENT` that the command line signs in with")
-	flags.StringVar(&o.WebClient, "web-client", "zaentrum-web", "`CLIENT` that the settings page signs in with")
-	flags.StringSliceVar(&o.Auth.Clients, "admin-clients", []string{"zae", "zaentrum-web"}, "`CLIENTS` on whose tokens the admin role counts")
+	flags.StringVar(&o.Auth.ClientID, "client-id", "zae", "`CLIENT` ID for CLI sign-in")
+	flags.StringVar(&o.WebClient, "web-client", "zaentrum-web", "`CLIENT` ID for settings page sign-in")
+	flags.StringSliceVar(&o.Auth.Clients, "admin-clients", []string{"zae", "zaentrum-web"}, "`CLIENTS` whose tokens may carry the admin role")
 	flags.StringSliceVar(&o.Auth.ServiceAccounts, "service-accounts", nil, "`CLIENTS` of service accounts that may be admins")
-	flags.StringVar(&o.Auth.AdminRole, "admin-role", "zaentrum-admin", "`ROLE` of an admin")
+	flags.StringVar(&o.Auth.AdminRole, "admin-role", "zaentrum-admin", "`ROLE` that grants admin access")
 	flags.StringVar(&o.Auth.RoleClaim, "role-claim", "realm_access.roles", "dotted `PATH` of the claim that lists roles")
-	flags.StringVar(&o.Auth.Audience, "audience", "", "`AUDIENCE` that tokens must be for; empty for any")
-	flags.StringVar(&o.PublicOrigin, "public-origin", "", "`URL` at which the portal is seen")
-	flags.StringSliceVar(&o.PlatformServices, "platform-services", []string{"portal-api", "kafka", "keycloak", "postgres"}, "`NAMES` of the platform's own Services, which no addon may take")
-	flags.Float64Var(&o.WritesPerSecond, "writes-per-second", 10, "`NUMBER` of writes that one caller may make a second")
-	flags.IntVar(&o.WriteBurst, "write-burst", 50, "`NUMBER` of writes that one caller may make at once")
-	flags.IntVar(&o.Streams, "event-streams", 512, "`NUMBER` of event streams that may be open at once")
-	flags.IntVar(&o.StreamsPerCaller, "event-streams-per-caller", 32, "`NUMBER` of event streams that one caller may have open")
+	flags.StringVar(&o.Auth.Audience, "audience", "", "required token `AUDIENCE` (default: any)")
+	flags.StringVar(&o.PublicOrigin, "public-origin", "", "public `URL` of the portal")
+	flags.StringSliceVar(&o.PlatformServices, "platform-services", []string{"portal-api", "kafka", "keycloak", "postgres"}, "`NAMES` of platform Services, which addons cannot use")
+	flags.Float64Var(&o.WritesPerSecond, "writes-per-second", 10, "maximum `NUMBER` of writes per second per caller")
+	flags.IntVar(&o.WriteBurst, "write-burst", 50, "maximum `NUMBER` of writes in a burst per caller")
+	flags.IntVar(&o.Streams, "event-streams", 512, "maximum `NUMBER` of open event streams")
+	flags.IntVar(&o.StreamsPerCaller, "event-streams-per-caller", 32, "maximum `NUMBER` of open event streams per caller")
 	flags.StringVar(&traces, "otlp-endpoint", "", tracesUsage)
-	flags.StringVar(&o.FetchProxy, "fetch-proxy", "", "`URL` of a proxy that registries are asked through, which must then refuse the cluster's own addresses itself")
+	flags.StringVar(&o.FetchProxy, "fetch-proxy", "", "proxy `URL` for registry requests; the proxy must block cluster-internal addresses")
 	cmdutil.RegisterLoopback(flags, &o.LoopbackRegistries)
-	flags.StringToStringVar(&resolve, "resolve", nil, "development only: `NAME=HOST:PORT`, where the Service of that name is reached")
+	flags.StringToStringVar(&resolve, "resolve", nil, "override a Service address with `NAME=HOST:PORT` (development only)")
 	return cmd
 }
 
-// apiServerAddresses tells the addresses of the cluster's own API server, which no app is reached at: those of its Service,
-// and of the host that this process talks to. They are looked up once, since neither moves while a pod runs.
+// apiServerAddresses returns a deny function for the Kubernetes API server's Service and host addresses. They are
+// resolved once, since neither changes during a pod's lifetime.
 func apiServerAddresses(ctx context.Context, config *rest.Config, serviceHost string) func(netip.Addr) (string, bool) {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
@@ -136,7 +135,7 @@ func apiServerAddresses(ctx context.Context, config *rest.Config, serviceHost st
 		}
 		addrs, err := net.DefaultResolver.LookupNetIP(ctx, "ip", name)
 		if err != nil {
-			continue // a host that is not found is reached by nobody
+			continue // an unresolvable host cannot be reached anyway
 		}
 		for _, addr := range addrs {
 			known[addr.Unmap()] = true
@@ -145,7 +144,7 @@ func apiServerAddresses(ctx context.Context, config *rest.Config, serviceHost st
 	return func(a netip.Addr) (string, bool) { return "the cluster's API server", known[a] }
 }
 
-// replicaName is a name that no other replica has, also not the one that ran in this place before.
+// replicaName returns a leader election identity that is unique even across restarts.
 func replicaName() string {
 	host, err := os.Hostname()
 	if err != nil {
@@ -154,7 +153,7 @@ func replicaName() string {
 	return host + "-" + strings.ToLower(rand.Text()[:8])
 }
 
-// portalClient reads from the cluster, not from a cache: what it reads decides what is written.
+// portalClient returns an uncached client, because the API bases its writes on what it reads.
 func portalClient(config *rest.Config) (client.WithWatch, error) {
 	scheme, err := portal.Scheme()
 	if err != nil {
@@ -162,12 +161,11 @@ func portalClient(config *rest.Config) (client.WithWatch, error) {
 	}
 	config = rest.CopyConfig(config)
 	config.WarningHandler = rest.NoWarnings{} // a warning may quote a value
-	config.QPS = -1                           // the API server's own fairness decides
+	config.QPS = -1                           // rely on API Priority and Fairness
 	return client.NewWithWatch(config, client.Options{Scheme: scheme})
 }
 
-// serveAPI serves until ctx ends, then finishes the requests under way. Streams and WebSockets are ended at once: they would
-// go on for as long as their readers like.
+// serveAPI serves until ctx is done, then drains in-flight requests. Streams and WebSockets are closed immediately.
 func serveAPI(ctx context.Context, o portal.Options, listen, metrics string) error {
 	o.MetricsElsewhere = metrics != ""
 	server, err := portal.New(o)
@@ -183,7 +181,7 @@ func serveAPI(ctx context.Context, o portal.Options, listen, metrics string) err
 	log := o.Log
 	if flags := server.Development(); len(flags) > 0 {
 		log = log.With("development", flags)
-		log.Warn("development settings are on: never use them where others sign in")
+		log.Warn("development settings are enabled; do not use them in production")
 	}
 	log.Info("serving", "address", listener.Addr().String())
 	if metrics != "" {
@@ -208,7 +206,7 @@ func serveAPI(ctx context.Context, o portal.Options, listen, metrics string) err
 			finish, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainTimeout)
 			defer cancel()
 			if err := httpServer.Shutdown(finish); err != nil {
-				o.Log.Warn("requests under way are cut off: they took too long")
+				o.Log.Warn("shutdown timed out; closing in-flight requests")
 				return httpServer.Close()
 			}
 			return nil

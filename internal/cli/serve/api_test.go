@@ -17,7 +17,7 @@ import (
 	"zaentrum.io/zae/internal/store/capability"
 )
 
-// logLines is a log whose lines can be waited for.
+// logLines delivers log records on a channel.
 type logLines chan map[string]any
 
 func (l logLines) Write(p []byte) (int, error) {
@@ -29,7 +29,7 @@ func (l logLines) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// until is the next line of that message.
+// until waits for the next record with the given message.
 func (l logLines) until(t *testing.T, message string) map[string]any {
 	t.Helper()
 	for {
@@ -83,7 +83,7 @@ func TestTheAPIEndsWithItsRequestsFinishedAndItsStreamsTold(t *testing.T) {
 	serving, metrics := log.until(t, "serving"), log.until(t, "serving metrics")
 	for _, line := range []map[string]any{serving, metrics} {
 		if flags, ok := line["development"].([]any); !ok || len(flags) != 1 || flags[0] != "resolve: Services are reached elsewhere: example" {
-			t.Errorf("development settings are not said: %v", line)
+			t.Errorf("development settings are not logged: %v", line)
 		}
 	}
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
@@ -129,11 +129,11 @@ func TestTheAPIEndsWithItsRequestsFinishedAndItsStreamsTold(t *testing.T) {
 	<-began
 	stop()
 	if _, err := io.ReadAll(stream); err != nil {
-		t.Errorf("the stream does not end well: %v", err)
+		t.Errorf("the stream was not closed cleanly: %v", err)
 	}
 	close(release)
 	if got := <-slow; got != "finished" {
-		t.Errorf("a request under way: %s", got)
+		t.Errorf("in-flight request: %s", got)
 	}
 	select {
 	case err := <-ended:
@@ -141,6 +141,6 @@ func TestTheAPIEndsWithItsRequestsFinishedAndItsStreamsTold(t *testing.T) {
 			t.Error(err)
 		}
 	case <-time.After(2 * time.Minute):
-		t.Fatal("the API does not end")
+		t.Fatal("the API did not shut down")
 	}
 }

@@ -31,10 +31,10 @@ func NewOperator(a *cmdutil.App) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "serve-operator",
-		Short: "run the operator of ZaentrumAddon resources",
-		Long: `Run the operator, which watches ZaentrumAddon resources and brings each to what it says: it fetches
-the chart, renders it, checks it against the guardrails, writes the plan, and, unless the resource is
-suspended, applies it and keeps it as rendered. Several replicas may run; one of them works.`,
+		Short: "run the addon operator",
+		Long: `Run the operator that reconciles ZaentrumAddon resources. It pulls and renders each chart, checks
+the guardrails and writes a plan. Unless the addon is suspended, it applies the plan and corrects
+drift. With several replicas, only the leader is active.`,
 		Example: `  zae serve-operator --watch-namespace zaentrum --cache-dir /var/cache/zae`,
 		Args:    cmdutil.ExactArgs(),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error {
@@ -43,25 +43,25 @@ suspended, applies it and keeps it as rendered. Several replicas may run; one of
 				return err
 			}
 			if config == nil {
-				return fault.New(fault.Usage, "there is no cluster to work on").
-					WithHint("give --kubeconfig or KUBECONFIG, or run inside a cluster")
+				return fault.New(fault.Usage, "no cluster is configured").
+					WithHint("pass --kubeconfig, set KUBECONFIG or run inside a cluster")
 			}
 			if o.Namespaces, err = watchNamespaces(o); err != nil {
 				return err
 			}
 			size, err := resource.ParseQuantity(cacheSize)
 			if err != nil || size.Value() <= 0 {
-				return fault.New(fault.Usage, "--cache-size is not a size such as 512Mi")
+				return fault.New(fault.Usage, "--cache-size must be a size such as 512Mi")
 			}
 			if cacheDir == "" {
 				if cacheDir, err = a.Process.CacheDir(); err != nil {
-					return fault.New(fault.Usage, "there is no directory for the cache: %s", err).WithHint("give --cache-dir")
+					return fault.New(fault.Usage, "cannot find the cache directory: %s", err).WithHint("pass --cache-dir")
 				}
 				cacheDir = filepath.Join(cacheDir, "zae", "charts")
 			}
 			o.Log = newLogger(a)
 			for _, registry := range loopback {
-				o.Log.Warn("development only: a registry on a loopback address is allowed, over plain http", "registry", registry)
+				o.Log.Warn("development only: allowing plain HTTP to a loopback registry", "registry", registry)
 			}
 			guard := operator.NewAPIServerGuard(ctx, config, a.Env("KUBERNETES_SERVICE_HOST"), o.Log)
 			defer startGuard(ctx, guard)()
@@ -72,7 +72,7 @@ suspended, applies it and keeps it as rendered. Several replicas may run; one of
 			if err != nil {
 				return fault.New(fault.Usage, "%s", err).WithHint("see --cache-dir, --fetch-proxy and --allow-loopback-registry")
 			}
-			defer func() { _ = fetcher.Close() }() // ends what is under way; there is nothing to lose
+			defer func() { _ = fetcher.Close() }()
 			pool, err := a.NewWorkers(renderMemory, renderWorkers)
 			if err != nil {
 				return err
@@ -94,46 +94,46 @@ suspended, applies it and keeps it as rendered. Several replicas may run; one of
 		}),
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVar(&o.Namespaces, "watch-namespace", nil, "`NAMESPACES` to work in, each under a lease of its own; none for all, under one")
-	flags.StringVar(&kubeconfig, "kubeconfig", "", "`FILE` that says how to reach the cluster (or KUBECONFIG; inside a cluster, its own service account)")
-	flags.StringVar(&cacheDir, "cache-dir", "", "`DIR` for chart archives, which survive a restart there")
-	flags.StringVar(&cacheSize, "cache-size", "512Mi", "`SIZE` that the archives kept may have together")
-	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "let one of several replicas work in a namespace")
-	flags.StringVar(&o.LeaderElectionNamespace, "leader-elect-namespace", "", "`NAMESPACE` of the lease, where all namespaces are watched")
-	flags.StringVar(&o.MetricsAddr, "metrics-addr", ":8080", "`ADDRESS` for metrics; 0 for none")
-	flags.StringVar(&o.ProbeAddr, "probe-addr", ":8081", "`ADDRESS` for /healthz and /readyz; 0 for none")
+	flags.StringSliceVar(&o.Namespaces, "watch-namespace", nil, "`NAMESPACES` to watch, each with its own lease (default: all, with one lease)")
+	flags.StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig `FILE` (default: KUBECONFIG or the in-cluster config)")
+	flags.StringVar(&cacheDir, "cache-dir", "", "cache chart archives in `DIR` across restarts")
+	flags.StringVar(&cacheSize, "cache-size", "512Mi", "maximum `SIZE` of the chart cache")
+	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "elect one active replica per namespace")
+	flags.StringVar(&o.LeaderElectionNamespace, "leader-elect-namespace", "", "`NAMESPACE` of the lease when watching all namespaces")
+	flags.StringVar(&o.MetricsAddr, "metrics-addr", ":8080", "`ADDRESS` for metrics; 0 to disable")
+	flags.StringVar(&o.ProbeAddr, "probe-addr", ":8081", "`ADDRESS` for /healthz and /readyz; 0 to disable")
 	flags.StringVar(&traces, "otlp-endpoint", "", tracesUsage)
-	flags.DurationVar(&o.Resync, "resync", 5*time.Minute, "longest `DURATION` that an addon goes without a look")
-	flags.IntVar(&o.Workers, "workers", 8, "`N` addons worked on at the same time in each of the namespaces")
-	flags.IntVar(&renderWorkers, "render-workers", 2, "`N` charts rendered at the same time, each in a process of its own")
-	flags.StringVar(&renderMemory, "render-memory", "384Mi", "`SIZE` of the memory that rendering one chart may take")
-	flags.StringVar(&proxy, "fetch-proxy", "", "`URL` of a proxy that charts are fetched through, which must then refuse the cluster's own addresses itself")
-	flags.StringSliceVar(&loopback, "allow-loopback-registry", nil, "development only: `HOST:PORT` of a registry on a loopback address, over plain http")
+	flags.DurationVar(&o.Resync, "resync", 5*time.Minute, "maximum `DURATION` between reconciles of an addon")
+	flags.IntVar(&o.Workers, "workers", 8, "reconcile up to `N` addons concurrently per namespace")
+	flags.IntVar(&renderWorkers, "render-workers", 2, "render up to `N` charts concurrently, each in its own process")
+	flags.StringVar(&renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
+	flags.StringVar(&proxy, "fetch-proxy", "", "proxy `URL` for chart pulls; the proxy must block cluster-internal addresses")
+	cmdutil.RegisterLoopback(flags, &loopback)
 	return cmd
 }
 
-// watchNamespaces are the namespaces to work in, each once, or what is wrong with them.
+// watchNamespaces validates the namespace flags and returns the namespaces without duplicates.
 func watchNamespaces(o addon.Options) ([]string, error) {
 	for _, namespace := range o.Namespaces {
 		if msgs := content.IsDNS1123Label(namespace); len(msgs) > 0 {
-			return nil, fault.New(fault.Usage, "--watch-namespace: %q is not the name of a namespace", namespace)
+			return nil, fault.New(fault.Usage, "--watch-namespace: invalid namespace %q", namespace)
 		}
 	}
 	switch all := len(o.Namespaces) == 0; {
 	case all && o.LeaderElection && o.LeaderElectionNamespace == "":
 		return nil, fault.New(fault.Usage, "leader election needs a namespace").
-			WithHint("give --watch-namespace, --leader-elect-namespace, or --leader-elect=false")
+			WithHint("pass --watch-namespace, --leader-elect-namespace or --leader-elect=false")
 	case !all && o.LeaderElectionNamespace != "":
-		return nil, fault.New(fault.Usage, "--leader-elect-namespace is for when all namespaces are watched").
-			WithHint("with --watch-namespace the lease is in that namespace, so that no two operators work in it")
+		return nil, fault.New(fault.Usage, "--leader-elect-namespace and --watch-namespace are mutually exclusive").
+			WithHint("each watched namespace holds its own lease, so that only one operator manages it")
 	}
 	return slices.Compact(slices.Sorted(slices.Values(o.Namespaces))), nil
 }
 
-// apiServerRefresh is how often the API server's addresses are looked up; it moves rarely.
+// apiServerRefresh is how often the API server's addresses are resolved.
 const apiServerRefresh = 5 * time.Minute
 
-// startGuard keeps a guard up to date until what it returns is called, which waits for it.
+// startGuard refreshes guard in the background until stop is called.
 func startGuard(ctx context.Context, guard *operator.APIServerGuard) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup

@@ -12,8 +12,8 @@ import (
 func NewRegistry(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:     "registry COMMAND",
-		Short:   "look after the database of zae serve-api",
-		Long:    `Look after the database in which zae serve-api keeps the registry.`,
+		Short:   "manage the API server's database",
+		Long:    `Manage the database in which zae serve-api stores addon registrations.`,
 		Example: `  zae registry copy /var/lib/zae/registry.db backup.db`,
 	})
 	cmd.AddCommand(newRegistryCopy(a))
@@ -24,10 +24,10 @@ func newRegistryCopy(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "copy FROM TO",
-		Short: "copy the registry into another, empty database",
-		Long: `Copy the registry into another, empty database: a backup, or the way from SQLite to PostgreSQL and
-back. Each is the path of an SQLite file, or postgres://USER@HOST:5432/NAME; passwords are better
-kept in PGPASSWORD or PGPASSFILE. FROM may be in use, and is copied as it is at one moment.`,
+		Short: "copy the database to an empty one",
+		Long: `Copy the database to an empty one, as a backup or to migrate between SQLite and PostgreSQL. FROM and
+TO are SQLite file paths or postgres://USER@HOST:5432/NAME; put passwords in PGPASSWORD or
+PGPASSFILE. FROM may be in use: the copy is a consistent snapshot.`,
 		Example: `  zae registry copy /var/lib/zae/registry.db backup.db
   zae registry copy /var/lib/zae/registry.db postgres://zae@db:5432/zae`,
 		Args: cmdutil.ExactArgs("FROM", "TO"),

@@ -16,19 +16,17 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 )
 
-// newLogger writes one JSON object per line to stderr, whoever logs in this process. It carries names and reasons, never
-// values.
+// newLogger routes all logging in the process to stderr as JSON lines.
 func newLogger(a *cmdutil.App) *slog.Logger {
 	log := telemetry.NewLog(a.Process.Stderr, a.Flags.Debug)
 	logger := logr.FromSlogHandler(log.Handler())
 	ctrl.SetLogger(logger)
 	klog.SetLogger(logger)
-	slog.SetDefault(log) // and with it the standard library's own logger
+	slog.SetDefault(log) // also redirects package log
 	return log
 }
 
-// newTracing sends spans where the flag, or else the environment, says; it is nil where nobody asks for them. Nothing of
-// OpenTelemetry is set up then.
+// newTracing sets up OpenTelemetry if the flag or environment configures an endpoint. Otherwise it returns nil.
 func newTracing(ctx context.Context, a *cmdutil.App, endpoint, service string, log *slog.Logger) (*telemetry.Tracing, error) {
 	if !telemetry.Asked(endpoint, a.Env) {
 		return nil, nil
@@ -36,10 +34,9 @@ func newTracing(ctx context.Context, a *cmdutil.App, endpoint, service string, l
 	return telemetry.NewTracing(ctx, telemetry.TracingOptions{Endpoint: endpoint, Service: service, Version: a.Version, Log: log})
 }
 
-const tracesUsage = "`URL` of an OpenTelemetry collector that traces are sent to, over HTTP (or OTEL_EXPORTER_OTLP_ENDPOINT)"
+const tracesUsage = "`URL` of an OTLP/HTTP collector for traces (or OTEL_EXPORTER_OTLP_ENDPOINT)"
 
-// clusterConfig says how to reach the cluster: the file named, else KUBECONFIG's, else, inside a cluster, the
-// service account's. It is nil, without an error, outside of a cluster.
+// clusterConfig uses --kubeconfig, KUBECONFIG or the in-cluster config, in that order. It returns nil if none applies.
 func clusterConfig(a *cmdutil.App, kubeconfig string) (*rest.Config, error) {
 	if kubeconfig == "" {
 		kubeconfig = a.Env("KUBECONFIG")
@@ -47,7 +44,7 @@ func clusterConfig(a *cmdutil.App, kubeconfig string) (*rest.Config, error) {
 	if kubeconfig != "" {
 		config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 		if err != nil {
-			return nil, fault.New(fault.Usage, "kubeconfig %s cannot be used: %s", kubeconfig, err).Because(err)
+			return nil, fault.New(fault.Usage, "cannot load kubeconfig %s: %s", kubeconfig, err).Because(err)
 		}
 		return config, nil
 	}
@@ -57,7 +54,7 @@ func clusterConfig(a *cmdutil.App, kubeconfig string) (*rest.Config, error) {
 	return rest.InClusterConfig()
 }
 
-// ignoreShutdown is nil when a server ended because it was asked to: a signal is how servers are stopped.
+// ignoreShutdown drops err after a signal, which is the normal way to stop a server.
 func ignoreShutdown(ctx context.Context, err error) error {
 	if ctx.Err() == nil {
 		return err

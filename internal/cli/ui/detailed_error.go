@@ -7,17 +7,17 @@ import (
 	"zaentrum.io/zae/internal/guard"
 )
 
-// DetailedError is a fault with lines under it.
+// DetailedError is an error with a list of individual problems.
 type DetailedError struct {
 	Fault   *fault.Fault
 	Details []Detail
 }
 
-// Detail is one line under an error, and the way out of it.
+// Detail is one problem and its fix.
 type Detail struct {
 	Message, Fix string
-	Rule         string // the guardrail that is broken; empty where none is
-	Source       string // the template that breaks it, where that is known
+	Rule         string // the violated guardrail, if any
+	Source       string // the template, if known
 }
 
 func (d *DetailedError) Error() string { return d.Fault.Error() }
@@ -39,7 +39,7 @@ func (d *DetailedError) Print(p *Printer) {
 	}
 }
 
-// ExplainHint is where more is said of the first guardrail that is broken; empty where none is, or none that is known here.
+// ExplainHint points to the explanation of the first known guardrail, or is empty.
 func (d *DetailedError) ExplainHint() string {
 	for _, l := range d.Details {
 		if _, known := guard.RuleByID(l.Rule); known {

@@ -7,9 +7,7 @@ import (
 	"time"
 )
 
-// With --events all of standard error is JSON, one object a line, and nobody is asked. Standard output stays the answer.
-
-// EventHead is what every event starts with.
+// EventHead holds the fields common to all events.
 type EventHead struct {
 	// Time is RFC 3339, in UTC.
 	Time string `json:"time"`
@@ -17,46 +15,45 @@ type EventHead struct {
 	Event string `json:"event"`
 }
 
-// noteEvent is a line of the conversation.
+// noteEvent is a line of text that would otherwise go to stderr.
 type noteEvent struct {
 	EventHead
 	Message string `json:"message"`
 }
 
-// endEvent says how a change of an addon ended, whatever the command ends with.
+// endEvent reports the outcome of a change, regardless of the exit code.
 type endEvent struct {
 	EventHead
 	Addon   string  `json:"addon"`
 	Outcome Outcome `json:"outcome"`
-	// Undo is the command that leads back to what was there before; empty where nothing is to be undone, or no one
-	// command does.
+	// Undo is the command that restores the previous state, if there is one.
 	Undo string `json:"undo,omitempty"`
 }
 
-// Outcome is how a change of an addon ended. It is closed: meanings never change.
+// Outcome is the result of a change. Scripts depend on these values.
 type Outcome string
 
 const (
-	EndInstalled Outcome = "installed" // accepted, and not known to be Ready
+	EndInstalled Outcome = "installed" // accepted, but not known to be Ready
 	EndReady     Outcome = "ready"     // Ready and registered
-	EndPlanned   Outcome = "planned"   // left planned; nothing of it was installed
-	EndUnchanged Outcome = "unchanged" // nothing was to be changed
-	EndReverted  Outcome = "put-back"  // as it was before the command; nothing was installed
-	EndLeft      Outcome = "left"      // neither installed nor put back: somebody else changed it, or that failed
+	EndPlanned   Outcome = "planned"   // planned but not installed
+	EndUnchanged Outcome = "unchanged" // nothing to change
+	EndReverted  Outcome = "put-back"  // reverted to the previous state
+	EndLeft      Outcome = "left"      // not reverted, because of a concurrent change or an error
 )
 
-// Emitter writes events to standard error.
+// Emitter implements --events: it writes stderr as one JSON object per line.
 type Emitter struct {
 	Printer *Printer
 	Now     func() time.Time
-	line    strings.Builder // of the conversation, not complete yet
+	line    strings.Builder // incomplete line of text
 }
 
 func (e *Emitter) Head(kind string) EventHead {
 	return EventHead{e.Now().UTC().Format(time.RFC3339Nano), kind}
 }
 
-// Emit writes one event. Texts in it are fit to be shown.
+// Emit writes an event. Its strings must already be sanitized.
 func (e *Emitter) Emit(event any) {
 	e.Printer.mu.Lock()
 	defer e.Printer.mu.Unlock()
@@ -66,12 +63,12 @@ func (e *Emitter) Emit(event any) {
 func (e *Emitter) write(event any) {
 	raw, err := JSON(event)
 	if err != nil {
-		return // plain data; there is nothing of it that JSON cannot hold
+		return // unreachable: events are plain data
 	}
 	e.Printer.write(EscapeControls(string(raw)) + "\n")
 }
 
-// writeText takes a piece of the conversation, and makes a note of each line. The printer has the lock.
+// writeText emits a note for each complete line. The caller holds the printer's lock.
 func (e *Emitter) writeText(text string) {
 	for {
 		line, rest, whole := strings.Cut(text, "\n")
@@ -84,7 +81,7 @@ func (e *Emitter) writeText(text string) {
 	}
 }
 
-// Flush makes a note of what is not complete.
+// Flush emits an incomplete line as a note.
 func (e *Emitter) Flush() {
 	e.Printer.mu.Lock()
 	defer e.Printer.mu.Unlock()
@@ -98,13 +95,13 @@ func (e *Emitter) note() {
 	e.line.Reset()
 }
 
-// End tells how a change of an addon ended.
+// End emits the outcome of a change.
 func (e *Emitter) End(addon string, how Outcome, undo string) {
 	e.Flush()
 	e.Emit(endEvent{e.Head("end"), e.Printer.Sanitize(addon), how, e.Printer.WithServerURL(e.Printer.Sanitize(undo))})
 }
 
-// JSON is JSON on one line, without what is escaped for web pages only.
+// JSON encodes doc on one line without HTML escaping.
 func JSON(doc any) (json.RawMessage, error) {
 	var text bytes.Buffer
 	enc := json.NewEncoder(&text)

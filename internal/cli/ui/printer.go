@@ -16,28 +16,25 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// Printer writes lines of our own format with text from anywhere: every argument that is text loses its
-// control characters and the secrets this command was given.
-//
-// Lines of --debug come from whoever asks the instance, which may be beside who tells something.
+// Printer writes to a stream, removing control characters and secrets from format arguments. It is safe for concurrent
+// use, since --debug lines come from other goroutines.
 type Printer struct {
-	mu       sync.Mutex // of w, fail and what events has of a line
+	mu       sync.Mutex // guards Writer, err and the emitter's pending line
 	Writer   io.Writer
 	Redactor *Redactor
 	color    bool
-	Live     bool     // the cursor may be moved
-	TTY      bool     // a terminal, whatever it can do
-	ASCII    bool     // a terminal that shows nothing else
-	Width    int      // 0: lines are not cut
-	Height   int      // 0: not known
-	Events   *Emitter // of a conversation in JSON; nil for text
+	Live     bool // the cursor may be moved
+	TTY      bool
+	ASCII    bool     // the terminal does not support UTF-8
+	Width    int      // 0 disables wrapping
+	Height   int      // 0 if unknown
+	Events   *Emitter // set with --events
 	err      error
-	// ServerURL is the instance that commands which are told have to name, fit for a shell; nil where they need not, or empty.
+	// ServerURL returns the --url to add to suggested commands, if any. It may be nil.
 	ServerURL func() string
 }
 
-// DetectTerminal finds out what the stream can do; plain forbids every escape byte, and utf tells whether, by the environment,
-// terminals take UTF-8. The terminal itself is never asked.
+// DetectTerminal detects the stream's capabilities without querying the terminal. plain disables all escape sequences.
 func (p *Printer) DetectTerminal(plain, utf bool) {
 	f, ok := p.Writer.(*os.File)
 	if !ok || !term.IsTerminal(int(f.Fd())) {
@@ -51,7 +48,7 @@ func (p *Printer) DetectTerminal(plain, utf bool) {
 	p.Live = !plain
 }
 
-// Flush writes what is not complete.
+// Flush writes any incomplete event.
 func (p *Printer) Flush() {
 	if p.Events != nil {
 		p.Events.Flush()
@@ -72,10 +69,10 @@ func (p *Printer) Printf(format string, args ...any) {
 	p.Raw(p.WithServerURL(fmt.Sprintf(p.ToASCII(format), clean...)))
 }
 
-// suggestedCommand is a command for an instance, as people are told to give it, with the start of what follows.
+// suggestedCommand matches the start of a suggested command that talks to a server.
 var suggestedCommand = lazy.Regexp(`\bzae addon (list\b|(add|events|export|install|open|remove|rollback|status|upgrade|values) [a-z0-9'])`)
 
-// WithServerURL is text whose commands talk to the instance that this one talks to, also where another one is the usual.
+// WithServerURL adds --url to the commands suggested in text, so that they reach the same server.
 func (p *Printer) WithServerURL(text string) string {
 	if p.ServerURL == nil || !suggestedCommand().MatchString(text) || p.ServerURL() == "" {
 		return text
@@ -86,7 +83,7 @@ func (p *Printer) WithServerURL(text string) string {
 	})
 }
 
-// Raw writes text as it is; of a conversation in JSON, notes of its lines.
+// Raw writes text without sanitizing it. With --events, each line becomes a note.
 func (p *Printer) Raw(text string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -97,17 +94,17 @@ func (p *Printer) Raw(text string) {
 	p.write(text)
 }
 
-// EraseLines takes the last lines off a terminal that can be drawn on.
+// EraseLines erases the last lines of a live terminal.
 func (p *Printer) EraseLines(lines int) { p.Raw(fmt.Sprintf("\x1b[%dA\x1b[J", lines)) }
 
-// write is for who holds the lock.
+// write requires p.mu.
 func (p *Printer) write(text string) {
 	if _, err := io.WriteString(p.Writer, text); err != nil && p.err == nil {
 		p.err = err
 	}
 }
 
-// Wrapped is a line after an indent or heading, broken at the width, that goes on below where it began.
+// Wrapped prints text after a prefix, wrapped with a hanging indent.
 func (p *Printer) Wrapped(before string, text any) {
 	at := Width(before)
 	if p.Width > 0 && at > p.Width/2 {
@@ -129,13 +126,13 @@ func (p *Printer) Wrapped(before string, text any) {
 	}
 }
 
-// Write takes text that is written as it is, and remembers a failure.
+// Write implements io.Writer using Raw.
 func (p *Printer) Write(text []byte) (int, error) {
 	p.Raw(string(text))
 	return len(text), p.Err()
 }
 
-// Safe makes an argument fit to be shown.
+// Safe sanitizes and styles a format argument.
 func (p *Printer) Safe(a any) any {
 	switch v := a.(type) {
 	case nil:
@@ -153,7 +150,7 @@ func (p *Printer) Safe(a any) any {
 	return a
 }
 
-// paint is text that may be shown, in the colours of its role where there are any.
+// paint colors sanitized text if colors are enabled.
 func (p *Printer) paint(r Role, text string) string {
 	if !p.color || r == Normal || text == "" {
 		return text
@@ -161,15 +158,15 @@ func (p *Printer) paint(r Role, text string) string {
 	return r.Style().Render(text)
 }
 
-// Sanitize hides twice: characters that are dropped may have stood inside a secret.
+// Sanitize removes secrets and control characters. It redacts twice, because removing a character may reassemble a
+// secret.
 func (p *Printer) Sanitize(text string) string {
 	return p.ToASCII(p.Redactor.Redact(Printable(p.Redactor.Redact(text))))
 }
 
-// asciiFallback are our own signs for terminals that have no others than ASCII's.
 var asciiFallback = strings.NewReplacer("…", "...", "→", "->")
 
-// ToASCII writes our own signs in ASCII where the terminal shows nothing else. What others wrote stays as it is.
+// ToASCII replaces zae's own symbols on a terminal without UTF-8.
 func (p *Printer) ToASCII(text string) string {
 	if !p.ASCII {
 		return text
@@ -177,7 +174,7 @@ func (p *Printer) ToASCII(text string) string {
 	return asciiFallback.Replace(text)
 }
 
-// Truncate shortens text to a number of cells.
+// Truncate shortens text to room cells.
 func (p *Printer) Truncate(text string, room int) string {
 	if p.ASCII {
 		return ansi.Truncate(text, max(room, 0), strings.Repeat(".", min(max(room, 0), 3)))
@@ -185,7 +182,7 @@ func (p *Printer) Truncate(text string, room int) string {
 	return Truncate(text, room)
 }
 
-// Mark is a sign before a line of a terminal that has it; nothing elsewhere.
+// Mark returns a check mark or cross on a UTF-8 terminal, and otherwise nothing.
 func (p *Printer) Mark(r Role) Styled {
 	sign := map[Role]string{Good: "✔ ", Bad: "✗ "}[r]
 	if !p.TTY || p.ASCII || sign == "" {
@@ -194,7 +191,7 @@ func (p *Printer) Mark(r Role) Styled {
 	return Style(r, sign)
 }
 
-// Utf8Locale tells whether the environment says that terminals take UTF-8, as POSIX has it: the first of these that is set.
+// Utf8Locale reports whether the locale uses UTF-8, following POSIX precedence.
 func Utf8Locale(env func(string) string) bool {
 	for _, name := range []string{"LC_ALL", "LC_CTYPE", "LANG"} {
 		if v := strings.ToLower(env(name)); v != "" {
@@ -204,7 +201,7 @@ func Utf8Locale(env func(string) string) bool {
 	return false
 }
 
-// Plain is a cell's text without its style.
+// Plain returns a cell's sanitized text without styling.
 func (p *Printer) Plain(c any) string {
 	if s, ok := c.(Styled); ok {
 		return p.Sanitize(s.Text)

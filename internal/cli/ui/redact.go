@@ -10,22 +10,22 @@ import (
 	"unicode/utf8"
 )
 
-// Redactor knows the secrets that this command was given.
+// Redactor removes known secrets from text.
 type Redactor struct {
-	Secrets []string // and their forms, the longest first
-	derived []string // what a chart makes of them, the longest first
-	words   []string // the same, if it is so short that it is found only as a whole word
+	Secrets []string // including encodings, longest first
+	derived []string // values that a chart derived from secrets, longest first
+	words   []string // short derived values, matched only as whole words
 	Numbers []int64
 }
 
-// Redacted stands for a secret.
+// Redacted replaces a secret in output.
 const Redacted = "[secret]"
 
-// minSecretLength is the length from which a secret is looked for: replacing shorter ones would tear up every
-// line, and say more about them than it hides.
+// minSecretLength is the shortest secret that is redacted. Replacing shorter ones would garble the output and reveal
+// them.
 const minSecretLength = 4
 
-// Add keeps the longest first, so that no part of one is left beside another that was taken out of it.
+// Add registers a secret. Longer ones are replaced first, so that one containing another is removed completely.
 func (r *Redactor) Add(secret string) { r.Secrets = insertByLength(r.Secrets, secret) }
 
 func insertByLength(list []string, text string) []string {
@@ -36,10 +36,10 @@ func insertByLength(list []string, text string) []string {
 	return slices.Insert(list, at, text)
 }
 
-// WithoutDerived is the same without what the chart makes.
+// WithoutDerived returns a redactor for only the secrets themselves.
 func (r *Redactor) WithoutDerived() *Redactor { return &Redactor{Secrets: r.Secrets} }
 
-// AddDerived keeps what a chart makes of a secret, however short.
+// AddDerived registers a value of any length that a chart derived from a secret.
 func (r *Redactor) AddDerived(text string) {
 	if len(text) >= minSecretLength || text == "" || slices.Contains(r.words, text) {
 		r.derived = insertByLength(r.derived, text)
@@ -61,7 +61,7 @@ func (r *Redactor) Redact(text string) string {
 	return text
 }
 
-// redactWord takes a text out where no letter or digit goes on before or after it.
+// redactWord replaces word unless it is adjacent to a letter or digit.
 func redactWord(text, word string) string {
 	goesOn := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	var out strings.Builder
@@ -81,8 +81,7 @@ func redactWord(text, word string) string {
 	}
 }
 
-// AddEncodings adds a secret in the forms in which a template may write it: as it is, line by line, in lower case,
-// quoted, encoded.
+// AddEncodings registers a secret in the forms a template may emit: literal, per line, lowercase, quoted and encoded.
 func (r *Redactor) AddEncodings(secret string) {
 	quoted := strconv.Quote(secret)
 	forms := []string{

@@ -5,14 +5,14 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// Role is what a text is. How that looks is said here and nowhere else, in the sixteen colours that the
-// person's own terminal defines: no background has to be known for them to be readable.
+// Role is the meaning of a piece of text. Roles map to the terminal's 16-color palette, which is readable on any
+// background.
 type Role int
 
 const (
 	Normal Role = iota
-	Strong      // what to look at first
-	Faint       // what may be skipped
+	Strong
+	Faint
 	Good
 	Changed
 	Bad
@@ -41,13 +41,13 @@ type Styled struct {
 	Text string
 }
 
-// Style is text that is shown as what it is where colours are.
+// Style attaches a role to text.
 func Style(r Role, text string) Styled { return Styled{r, text} }
 
-// Width is how much room text takes on a terminal.
+// Width returns the number of terminal cells that text occupies.
 func Width(text string) int { return lipgloss.Width(text) }
 
-// Truncate shortens text to a number of cells, the last being an ellipsis.
+// Truncate shortens text to room cells, ending with an ellipsis.
 func Truncate(text string, room int) string {
 	if room <= 0 {
 		return ""

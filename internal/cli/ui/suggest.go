@@ -2,9 +2,9 @@ package ui
 
 import "strings"
 
-// Nearest is the candidate that a typing slip away from word, or empty.
+// Nearest returns the closest candidate within two edits of word, or "".
 func Nearest(word string, candidates []string) string {
-	best, bestAt := "", 3 // farther apart than two slips is another word
+	best, bestAt := "", 3
 	for _, c := range candidates {
 		if d := Distance(strings.ToLower(word), strings.ToLower(c)); d < bestAt && d < max(len(c), len(word)) {
 			best, bestAt = c, d
@@ -13,7 +13,7 @@ func Nearest(word string, candidates []string) string {
 	return best
 }
 
-// Distance counts the letters to insert, delete or replace (Levenshtein). Long words are not compared.
+// Distance returns the Levenshtein distance, or an upper bound for very long strings.
 func Distance(a, b string) int {
 	if len(a) > 128 || len(b) > 128 {
 		return len(a) + len(b)

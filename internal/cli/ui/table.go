@@ -6,18 +6,18 @@ import (
 	"strings"
 )
 
-// Table aligns rows in columns. Where there is less room than it takes, cells are broken into lines, and columns at the end
-// go on lines of their own below their row: nothing of it is lost.
+// Table aligns rows in columns. On a narrow terminal it wraps cells and moves trailing columns below their row; it
+// never truncates.
 type Table struct {
 	Indent    string
-	hasHeader bool // the first row has the names of the columns
+	hasHeader bool
 	Rows      [][]any
-	MinWidths []int // what columns take at least, as those of a table above it do
+	MinWidths []int // for aligning with an earlier table
 }
 
 func (t *Table) Row(cells ...any) { t.Rows = append(t.Rows, cells) }
 
-// Header is the first row, which names the columns.
+// Header adds the header row. It must be called first.
 func (t *Table) Header(cells ...any) {
 	t.hasHeader = true
 	t.Row(cells...)
@@ -25,9 +25,9 @@ func (t *Table) Header(cells ...any) {
 
 const (
 	ColumnGap = 2
-	// Indent is how much further a line below a row is indented.
+	// Indent is the extra indentation of continuation lines.
 	Indent = 4
-	// minColumnWidth is the width from which a column can be read in lines.
+	// minColumnWidth is the narrowest width at which wrapped text is readable.
 	minColumnWidth = 16
 )
 
@@ -37,7 +37,7 @@ func (t *Table) Print(p *Printer) {
 	}
 }
 
-// Lines are the lines of the table as they are shown.
+// Lines returns the formatted table.
 func (t *Table) Lines(p *Printer) []string {
 	widths := t.Widths(p)
 	var out []string
@@ -53,7 +53,7 @@ func (t *Table) Lines(p *Printer) []string {
 	return out
 }
 
-// Widths are those of the columns that stand side by side.
+// Widths returns the widths of the columns that fit side by side.
 func (t *Table) Widths(p *Printer) []int {
 	natural, least := slices.Clone(t.MinWidths), make([]int, len(t.MinWidths))
 	for _, row := range t.Rows {
@@ -65,7 +65,7 @@ func (t *Table) Widths(p *Printer) []int {
 			natural[i] = max(natural[i], Width(text))
 			least[i] = max(least[i], min(Width(text), minColumnWidth))
 			for word := range strings.FieldsSeq(text) {
-				if !t.hasHeader { // nothing would name what stands beneath: a long word is rather broken
+				if !t.hasHeader { // break long words, since an overflow line would have no label
 					word = Truncate(word, minColumnWidth)
 				}
 				least[i] = max(least[i], Width(word))
@@ -86,7 +86,7 @@ func (t *Table) Widths(p *Printer) []int {
 	return distribute(natural[:n], least[:n], room(n))
 }
 
-// distribute are the least widths with what room is left divided among those that need more, the modest ones first.
+// distribute shares the spare room among columns, starting with those that need the least.
 func distribute(natural, least []int, room int) []int {
 	out := slices.Clone(least)
 	order := make([]int, len(out))
@@ -111,7 +111,7 @@ func sum(all []int) int {
 	return n
 }
 
-// columnLines are the lines of the cells of a row that stand side by side.
+// columnLines formats the cells of a row that fit side by side.
 func (t *Table) columnLines(p *Printer, row []any, widths []int) []string {
 	row = row[:min(len(row), len(widths))]
 	parts := make([][]string, len(row))
@@ -128,7 +128,7 @@ func (t *Table) columnLines(p *Printer, row []any, widths []int) []string {
 	for n := range out {
 		var line strings.Builder
 		line.WriteString(t.Indent)
-		gap := 0 // before the next cell that says something
+		gap := 0 // padding before the next non-empty cell
 		for i, c := range row {
 			text := ""
 			if n < len(parts[i]) {
@@ -146,7 +146,7 @@ func (t *Table) columnLines(p *Printer, row []any, widths []int) []string {
 	return out
 }
 
-// overflowLines are the lines of a cell that has no room beside the others; one that says nothing has none.
+// overflowLines formats a cell that does not fit beside the others. Empty cells are omitted.
 func (t *Table) overflowLines(p *Printer, c any, label string) []string {
 	text := p.Plain(c)
 	if text == "" || text == "-" {
@@ -160,7 +160,7 @@ func (t *Table) overflowLines(p *Printer, c any, label string) []string {
 	return parts
 }
 
-// label names a column that stands beneath.
+// label returns the prefix for an overflow column.
 func (t *Table) label(p *Printer, at int) string {
 	if !t.hasHeader || at >= len(t.Rows[0]) {
 		return ""
@@ -168,7 +168,6 @@ func (t *Table) label(p *Printer, at int) string {
 	return strings.ToLower(p.Plain(t.Rows[0][at])) + ": "
 }
 
-// styled is a part of a cell in its style.
 func (t *Table) styled(p *Printer, c any, text string) string {
 	if s, ok := c.(Styled); ok {
 		return fmt.Sprint(p.Safe(Styled{s.Role, text}))

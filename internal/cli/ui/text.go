@@ -10,8 +10,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 )
 
-// Printable is text without what could steer a terminal or hide what it says. Line breaks and tabs
-// become spaces.
+// Printable removes control characters, and turns line breaks and tabs into spaces.
 func Printable(s string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
@@ -25,7 +24,7 @@ func Printable(s string) string {
 	}, s)
 }
 
-// IsControl tells whether r is a control character, a line break or a mark that turns the direction of writing.
+// IsControl reports whether r is a control character, line separator or bidirectional mark.
 func IsControl(r rune) bool {
 	switch {
 	case unicode.IsControl(r), r == '\u2028', r == '\u2029', r == '\u061c', r == '\u200e', r == '\u200f', r == '\ufeff':
@@ -35,7 +34,7 @@ func IsControl(r rune) bool {
 	}
 }
 
-// EscapeControls writes characters that steer a terminal, and that JSON allows bare in its strings, as \u.
+// EscapeControls escapes as \uXXXX the control characters that JSON allows unescaped.
 func EscapeControls(text string) string {
 	if !strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && IsControl(r) }) {
 		return text
@@ -51,7 +50,7 @@ func EscapeControls(text string) string {
 	return b.String()
 }
 
-// Count is a number with its noun.
+// Count formats n with a singular or plural noun.
 func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
@@ -59,7 +58,7 @@ func Count(n int, noun string) string {
 	return fmt.Sprintf("%d %ss", n, noun)
 }
 
-// ShortDigest is enough of a digest to tell it from another.
+// ShortDigest abbreviates a digest for display.
 func ShortDigest(digest string) string {
 	kind, hex, ok := strings.Cut(digest, ":")
 	if !ok || len(hex) < 12 {
@@ -85,7 +84,7 @@ func OrDash(s string) string {
 	return s
 }
 
-// CommandLine is a command as a shell takes it.
+// CommandLine formats a command with shell-quoted arguments.
 func CommandLine(name string, args ...string) string {
 	words := []string{name}
 	for _, a := range args {
@@ -94,7 +93,7 @@ func CommandLine(name string, args ...string) string {
 	return strings.Join(words, " ")
 }
 
-// ShellQuote is a word as a shell takes it.
+// ShellQuote quotes word for a POSIX shell if needed.
 func ShellQuote(word string) string {
 	if word != "" && !strings.ContainsFunc(word, func(r rune) bool {
 		return !strings.ContainsRune("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-+=./:,@", r)
@@ -104,7 +103,7 @@ func ShellQuote(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
-// DisplayRef is an argument fit to be shown: the query of a link may be a credential.
+// DisplayRef strips the query from a chart URL, since it may contain a credential.
 func DisplayRef(arg string) string {
 	if r, err := chart.ParseReference(arg); err == nil {
 		return r.String()
@@ -112,7 +111,7 @@ func DisplayRef(arg string) string {
 	return arg
 }
 
-// Wrap breaks text into lines of so many cells, at spaces where there are some; no width is one line.
+// Wrap breaks text into lines of at most width cells, at spaces if possible. A width of 0 disables wrapping.
 func Wrap(text string, width int) []string {
 	if width <= 0 || Width(text) <= width {
 		return []string{text}
@@ -129,9 +128,9 @@ func Wrap(text string, width int) []string {
 		if used+Width(strings.TrimRight(word, " ")) > width {
 			end()
 		}
-		for Width(strings.TrimRight(word, " ")) > width { // a word by itself, such as an image
+		for Width(strings.TrimRight(word, " ")) > width { // an overlong word, such as an image reference
 			part := ansi.Truncate(word, width, "")
-			if part == "" { // wider than the line
+			if part == "" { // a single character is wider than the line
 				break
 			}
 			if at := strings.LastIndexByte(part, '/'); at > len(part)/3 {

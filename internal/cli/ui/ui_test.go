@@ -57,7 +57,7 @@ func TestQuotedIsOneWordOfAShell(t *testing.T) {
 	}
 }
 
-// FuzzPrintable proves that no text can steer a terminal.
+// FuzzPrintable checks that no control character survives.
 func FuzzPrintable(f *testing.F) {
 	for _, s := range []string{"a\x1b[31mb", "\u009b31m", "a\u202eb", "a\r\nb", "\xff\x9b", "\x00", "\u2066x"} {
 		f.Add(s)
@@ -92,7 +92,7 @@ func FuzzPrintable(f *testing.F) {
 	})
 }
 
-// FuzzYAML: what is written is read again as it was, and steers no terminal.
+// FuzzYAML checks that output round-trips and has no control characters.
 func FuzzYAML(f *testing.F) {
 	for _, s := range []string{"", "a", "yes", "1e3", "0x10", "- a", "a: b", "#", "a\nb", "a\n\n", " a\nb", "\ta\nb", "a\x1b[2J", "\u202eabc", "~", "!!x", "&a", "'", "\"", "\r\n", "|", "1Gi", ".5", "2001-01-01", "=", "<<", "\ufeff", "a \nb"} {
 		f.Add(s, s)
@@ -107,7 +107,7 @@ func FuzzYAML(f *testing.F) {
 			t.Fatal(err)
 		}
 		if strings.ContainsFunc(out, func(r rune) bool { return r != '\n' && IsControl(r) }) {
-			t.Errorf("steers: %q", out)
+			t.Errorf("control characters in %q", out)
 		}
 		docs, err := manifest.Decode([]byte(out))
 		if err != nil || len(docs) != 1 {

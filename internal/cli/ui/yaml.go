@@ -3,7 +3,6 @@ package ui
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -15,8 +14,8 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// YAML writes a tree of JSON types as YAML that every reader reads alike, whichever version of YAML it knows, and
-// that holds no character that could steer a terminal. Keys are sorted.
+// YAML encodes JSON values with sorted keys and escaped control characters. YAML 1.1 and 1.2 read the result
+// identically.
 func YAML(tree any) (string, error) {
 	n, err := yamlNode(tree)
 	if err != nil {
@@ -31,10 +30,10 @@ func YAML(tree any) (string, error) {
 	return EscapeControls(out.String()), nil
 }
 
-// plainWord is text that needs no quotes in any version of YAML, but for the words below.
+// plainWord matches strings that need no quotes, except for reservedWords.
 var plainWord = lazy.Regexp(`^[A-Za-z_/]([A-Za-z0-9_./:@-]*[A-Za-z0-9_/])?$`)
 
-// reservedWords are read as something else than text by some.
+// reservedWords are booleans or null in some YAML versions.
 var reservedWords = []string{"y", "n", "yes", "no", "on", "off", "true", "false", "null"}
 
 func yamlNode(v any) (*yaml.Node, error) {
@@ -48,7 +47,7 @@ func yamlNode(v any) (*yaml.Node, error) {
 	case float64:
 		text, err := json.Marshal(v)
 		if err != nil {
-			return nil, fault.New(fault.Internal, "a number cannot be written as YAML").Because(err)
+			return nil, fault.New(fault.Internal, "cannot encode a number as YAML").Because(err)
 		}
 		return scalar("!!float", string(text)), nil
 	case string:
@@ -74,7 +73,7 @@ func yamlNode(v any) (*yaml.Node, error) {
 		}
 		return n, nil
 	default:
-		return nil, fault.New(fault.Internal, "a value of type %s cannot be written as YAML", fmt.Sprintf("%T", v))
+		return nil, fault.New(fault.Internal, "cannot encode %T as YAML", v)
 	}
 }
 
@@ -82,7 +81,7 @@ func scalar(tag, text string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: tag, Value: text}
 }
 
-// yamlString is a word, a block of lines, or in double quotes, where every character can be escaped.
+// yamlString chooses plain, literal block or double-quoted style. Only the last can escape every character.
 func yamlString(text string) *yaml.Node {
 	n := scalar("!!str", text)
 	steering := strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && IsControl(r) })

@@ -14,13 +14,13 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// CheckNoSecrets refuses to write an addon's plain values into a file when a secret input is among them.
+// CheckNoSecrets fails if an addon's plain values contain a secret input, which must not be written to a file.
 func CheckNoSecrets(doc *apitype.AddonChart) error {
 	found := valueflags.PlainSecrets(doc)
 	if len(found) == 0 {
 		return nil
 	}
-	f := fault.New(fault.Invalid, "%s is among the plain values, and is a secret input: it does not belong into a file", found[0])
+	f := fault.New(fault.Invalid, "cannot show the plain values: they contain the secret input %s", found[0])
 	tree, err := valueflags.Normalize(doc.Values)
 	if err != nil {
 		return f
@@ -35,8 +35,8 @@ func CheckNoSecrets(doc *apitype.AddonChart) error {
 	}
 }
 
-// ForAddon is the file with an addon's plain values: what is set as it is, and in comments what else the chart asks
-// for. Nothing that is set is left out. The first line ends with more.
+// ForAddon returns a values file with all of an addon's plain values, and its unset inputs commented out. more is
+// appended to the first line.
 func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string, error) {
 	state := map[string]v1alpha1.InputState{}
 	var list []inputs.Input
@@ -44,7 +44,7 @@ func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string
 		list = append(list, in.Input)
 		state[in.Path] = in.State
 	}
-	if list == nil { // an older instance, or a chart without a schema
+	if list == nil { // an older server, or a chart without a schema
 		list = valueflags.PlannedSchema(doc).Inputs()
 	}
 	set := func(in inputs.Input) bool {
@@ -61,8 +61,8 @@ func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string
 			return suggested(in)
 		},
 	}
-	s.Comment(0, "The plain values of "+strings.Join(ui.NonEmpty(doc.Name, doc.Chart.Version), " ")+"."+more)
-	s.Comment(0, `A line behind "# " is not set, and shows what the chart suggests, or a value of the kind. "## " explains.`)
+	s.Comment(0, "Plain values of "+strings.Join(ui.NonEmpty(doc.Name, doc.Chart.Version), " ")+"."+more)
+	s.Comment(0, `Lines starting with "# " are unset inputs with a suggested value; "## " marks a description.`)
 	root := &Node{}
 	s.AddInputs(root, list)
 	root.addValues(tree)
@@ -72,22 +72,22 @@ func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string
 	return s.Out.String(), nil
 }
 
-// addValues puts what is set and is no input's below a root.
+// addValues adds the values that belong to no input.
 func (b *Node) addValues(tree map[string]any) {
 	for _, key := range slices.Sorted(maps.Keys(tree)) {
 		v := tree[key]
 		kid := b.child(key)
 		switch below, isObject := v.(map[string]any); {
-		case kid.input != nil: // it is shown as the input's
+		case kid.input != nil: // printed as that input's value
 		case isObject && len(kid.children) > 0:
 			kid.addValues(below)
-		default: // also where there are inputs below, and what is set stands in their way
+		default: // includes a scalar that is set in place of a group
 			kid.extra = &v
 		}
 	}
 }
 
-// suggested is a value that an input may have.
+// suggested returns an example value for an input.
 func suggested(in inputs.Input) any {
 	switch {
 	case in.Default != nil:
@@ -105,8 +105,8 @@ func suggested(in inputs.Input) any {
 	}
 }
 
-// RemoveSecret takes a secret out of plain values by its path, as a schema tells it, and is the path of what went: where no path leads
-// to the secret, as into a list, that is what is around it, and where none leads even there it is empty, and all went.
+// RemoveSecret deletes the secret at path and returns the path that it deleted. If the secret is not addressable, as in
+// a list, that is its closest addressable parent, or "" for the whole tree.
 func RemoveSecret(tree map[string]any, path string) string {
 	for at := path; at != ""; at = at[:max(strings.LastIndexAny(at, ".["), 0)] {
 		if values.Delete(tree, strings.Split(at, ".")) {

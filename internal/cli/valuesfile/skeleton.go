@@ -12,19 +12,19 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// AddInputs puts the inputs that belong into a file below a root, and says of the others how they are given.
+// AddInputs adds plain inputs to the tree and lists the others in comments.
 func (s *Skeleton) AddInputs(root *Node, list []inputs.Input) {
 	var apart []string
 	for _, in := range list {
 		switch {
 		case in.Secret && in.Generate != "":
-			apart = append(apart, in.Path+": generated, unless given: --set-secret "+in.Path)
+			apart = append(apart, in.Path+": generated unless set with --set-secret "+in.Path)
 		case in.Secret:
-			apart = append(apart, in.Path+": secret, not for a file: --set-secret "+in.Path)
+			apart = append(apart, in.Path+": secret; pass it with --set-secret "+in.Path)
 		case in.Generate != "":
-			apart = append(apart, in.Path+": generated, unless given")
+			apart = append(apart, in.Path+": generated unless set")
 		case in.Unaddressable:
-			apart = append(apart, in.Path+": has a key with a dot in it, or an empty one; write it by hand")
+			apart = append(apart, in.Path+": has an empty or dotted key; add it manually")
 		default:
 			root.put(strings.Split(in.Path, "."), in)
 		}
@@ -34,15 +34,15 @@ func (s *Skeleton) AddInputs(root *Node, list []inputs.Input) {
 	}
 }
 
-// Node is a group of inputs, one input, or a value that is no input.
+// Node is a group of inputs, an input, or a value that the schema does not declare.
 type Node struct {
 	key      string
 	input    *inputs.Input
-	extra    *any // a value that stands here and is no input's
+	extra    *any // an undeclared value
 	children []*Node
 }
 
-// child is the branch of a key, made where there is none.
+// child returns the node for key, creating it if needed.
 func (b *Node) child(key string) *Node {
 	i := slices.IndexFunc(b.children, func(k *Node) bool { return k.key == key })
 	if i < 0 {
@@ -60,21 +60,20 @@ func (b *Node) put(path []string, in inputs.Input) {
 	b.child(path[0]).put(path[1:], in)
 }
 
-// Skeleton writes a values file: "## " explains, "# " is a line to be uncommented.
+// Skeleton writes a values file. "## " starts a description and "# " a line that can be uncommented.
 type Skeleton struct {
-	// Required tells which inputs have to be given, and live which ones are no comments.
+	// Required inputs are marked as such. Inputs that are not enabled are commented out.
 	Required, Enabled func(inputs.Input) bool
-	// Value is what an input is shown with.
-	Value func(inputs.Input) any
-	Out   strings.Builder
+	Value             func(inputs.Input) any
+	Out               strings.Builder
 }
 
 func (s *Skeleton) Comment(depth int, text string) {
 	s.Out.WriteString(strings.Repeat("  ", depth) + "## " + ui.Printable(text) + "\n")
 }
 
-// hasEnabled tells whether something below a branch is no comment. A group of comments alone must be one too: its bare
-// key would be a null, which takes the chart's values away.
+// hasEnabled reports whether a node contains an uncommented value. If not, its key must be commented out too: a bare
+// key is null, which deletes the chart's defaults.
 func (s *Skeleton) hasEnabled(b *Node) bool {
 	switch {
 	case b.extra != nil:
@@ -98,7 +97,7 @@ func (s *Skeleton) Write(b *Node, depth int) error {
 			s.describe(*kid.input, depth)
 			v, err := values.Normalize(s.Value(*kid.input))
 			if err != nil {
-				return fault.New(fault.Chart, "chart: the default of %s cannot be written", kid.input.Path)
+				return fault.New(fault.Chart, "chart: cannot encode the default of %s", kid.input.Path)
 			}
 			tree[kid.key] = v
 		default:
@@ -127,7 +126,6 @@ func (s *Skeleton) Write(b *Node, depth int) error {
 	return nil
 }
 
-// describe says what an input is, above it.
 func (s *Skeleton) describe(in inputs.Input, depth int) {
 	for _, text := range ui.NonEmpty(in.Title, in.Description) {
 		s.Comment(depth, text)
@@ -135,12 +133,12 @@ func (s *Skeleton) describe(in inputs.Input, depth int) {
 	var facts []string
 	switch {
 	case s.Required(in):
-		facts = append(facts, "has to be given")
+		facts = append(facts, "required")
 	case in.RequiredWhen != "":
 		facts = append(facts, "required "+in.RequiredWhen)
 	}
 	if in.HoldsSecrets {
-		facts = append(facts, "parts of it are secret and not for a file")
+		facts = append(facts, "contains secrets, which do not belong in this file")
 	}
 	limits := prompt.Constraints(in)
 	s.Comment(depth, strings.Join(slices.Concat(limits[:1], facts, limits[1:]), ", "))

@@ -10,17 +10,17 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
-// Progress shows how far an addon is: one live block on a terminal, elsewhere a line or an event per change.
+// Progress prints an addon's progress: redrawn in place on a terminal, otherwise one line or event per change.
 type Progress struct {
 	Printer *ui.Printer
 	Now     func() time.Time
 	Name    string
 	shown   map[string]string
-	block   int // lines of the live block that stand above the cursor
+	block   int // number of lines to erase before redrawing
 	start   time.Time
 }
 
-// Rows are the lines of an addon's progress, the addon's own first.
+// Rows returns a row for the addon, then one for each component and Job.
 func (g *Progress) Rows(doc *apitype.AddonChart, generation int64) []row {
 	rows := []row{{Subject: g.Name, Status: addonText(doc, generation), addon: doc, mark: addonMark(doc, generation)}}
 	if doc.ObservedGeneration < generation {
@@ -28,7 +28,7 @@ func (g *Progress) Rows(doc *apitype.AddonChart, generation int64) []row {
 	}
 	for i, c := range doc.Components {
 		r := row{Subject: c.Name, Status: ComponentText(c), component: &doc.Components[i]}
-		if c.Name == g.Name { // a line of its own would read as the addon's
+		if c.Name == g.Name { // distinguish it from the addon's row
 			r.Subject = "component " + c.Name
 		}
 		if c.Ready >= c.Desired && c.Reason == "" {
@@ -74,7 +74,6 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 	}
 }
 
-// draw writes the live block in place of the one before.
 func (g *Progress) draw(lines []string) {
 	g.clear()
 	for _, line := range lines {
@@ -83,7 +82,6 @@ func (g *Progress) draw(lines []string) {
 	g.block = len(lines)
 }
 
-// lines are those of the live block.
 func (g *Progress) lines(rows []row) []string {
 	var out []string
 	elapsed := g.Now().Sub(g.start).Round(time.Second)
@@ -103,7 +101,7 @@ func (g *Progress) lines(rows []row) []string {
 	return out
 }
 
-// Line is one line with the time: of day on a terminal, RFC 3339 elsewhere.
+// Line prints a line with a timestamp: the time of day on a terminal, otherwise RFC 3339.
 func (g *Progress) Line(who, what string) {
 	if g.Printer.Events != nil {
 		g.Printer.Printf("%s: %s\n", who, what)
@@ -116,7 +114,6 @@ func (g *Progress) Line(who, what string) {
 	g.Printer.Printf("%s %-24s %s\n", at, who, what)
 }
 
-// clear takes the live block away.
 func (g *Progress) clear() {
 	if g.block > 0 {
 		g.Printer.EraseLines(g.block)
@@ -124,7 +121,7 @@ func (g *Progress) clear() {
 	}
 }
 
-// End leaves the last block standing.
+// End leaves the last drawn block on the screen.
 func (g *Progress) End() { g.block = 0 }
 
 func addonMark(doc *apitype.AddonChart, generation int64) ui.Role {
@@ -160,7 +157,7 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	case doc.Phase == v1alpha1.PhaseReady && doc.RegistrationError != "":
 		return "Ready, not registered: " + doc.RegistrationError
 	case doc.Phase == v1alpha1.PhaseReady:
-		return "Ready, waiting for the registration"
+		return "Ready, waiting for registration"
 	case doc.Phase == "":
 		return "waiting for the operator"
 	default:
@@ -168,12 +165,12 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	}
 }
 
-// JobActive tells whether a Job has something to do yet. An addon is Ready without it.
+// JobActive reports whether a Job is running or waiting to run. An addon can be Ready meanwhile.
 func JobActive(j v1alpha1.JobRun) bool {
 	return !j.Deleted && (j.State == v1alpha1.JobRunning || j.State == v1alpha1.JobWaiting)
 }
 
-// ActiveJobs counts the addon's Jobs that are at work.
+// ActiveJobs counts an addon's active Jobs.
 func ActiveJobs(doc *apitype.AddonChart) int {
 	n := 0
 	for _, j := range doc.Jobs {
@@ -195,28 +192,28 @@ func ComponentText(c v1alpha1.Component) string {
 	return text
 }
 
-// JobReason is why a Job is where it is, and what has become of it.
+// JobReason explains a Job's state.
 func JobReason(j v1alpha1.JobRun) string {
 	parts := ui.NonEmpty(j.Reason)
 	if j.Deleted {
-		parts = append(parts, "deleted since; it runs again when it changes")
+		parts = append(parts, "deleted; runs again when it changes")
 	}
 	return strings.Join(parts, "; ")
 }
 
-// JobText is a Job's state on one line, for people who wait.
+// JobText returns a Job's state and reason on one line.
 func JobText(j v1alpha1.JobRun) string {
 	return strings.Join(ui.NonEmpty(string(j.State), JobReason(j)), ": ")
 }
 
-// stateEvent is a change of an addon, one of its components or one of its Jobs.
+// stateEvent reports a change in an addon, component or Job.
 type stateEvent struct {
 	ui.EventHead
 	Addon string `json:"addon"`
-	// Subject is addon, component or job, and Name its name.
+	// Subject is addon, component or job.
 	Subject string `json:"subject"`
 	Name    string `json:"name"`
-	// Phase, Generation and Registered are of an addon, State of a job, Ready and Desired of a component.
+	// Phase, Generation and Registered are set for an addon, State for a job, Ready and Desired for a component.
 	Phase      v1alpha1.Phase `json:"phase,omitempty"`
 	Generation int64          `json:"generation,omitempty"`
 	Registered *bool          `json:"registered,omitempty"`
@@ -224,11 +221,9 @@ type stateEvent struct {
 	Ready      *int32         `json:"ready,omitempty"`
 	Desired    *int32         `json:"desired,omitempty"`
 	Reason     string         `json:"reason,omitempty"`
-	// Message is what a person reads.
-	Message string `json:"message"`
+	Message    string         `json:"message"`
 }
 
-// emitState tells of a line of progress.
 func emitState(e *ui.Emitter, addon string, r row) {
 	show := e.Printer.Sanitize
 	s := stateEvent{EventHead: e.Head("state"), Addon: show(addon), Subject: "addon", Name: show(addon), Message: show(r.Status)}
@@ -245,7 +240,7 @@ func emitState(e *ui.Emitter, addon string, r row) {
 	e.Emit(s)
 }
 
-// row is one line of progress, and what it is about.
+// row is one line of progress.
 type row struct {
 	Subject, Status string
 	addon           *apitype.AddonChart

@@ -12,12 +12,11 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// ErrTimeout is the end of a wait by its own time limit.
-var ErrTimeout = errors.New("not in time")
+// ErrTimeout is returned when a watch times out.
+var ErrTimeout = errors.New("timed out")
 
-// Addon looks at an addon as it is, each time that it changes, and a little later besides, until a look says that it is
-// done or fails, the addon is gone (fault.NotFound), the person ends it, or time is up: errTooLate. It reads the instance's
-// event stream; no timeout is none.
+// Addon calls observe on every change and every tick, until it returns true or an error. It also stops if the addon is
+// deleted (fault.NotFound), ctx is done or the timeout expires. A zero timeout means no limit.
 func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, timeout time.Duration, look func(*client.Answer[apitype.AddonChart]) (bool, error)) error {
 	limited, cancel := context.WithCancel(ctx)
 	seen := make(chan *client.Answer[apitype.AddonChart])
@@ -44,7 +43,7 @@ func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, t
 		defer timer.Stop()
 		late = timer.C
 	}
-	tick := time.NewTicker(a.Timing.Tick) // for what only time tells: that a state lasts
+	tick := time.NewTicker(a.Timing.Tick) // lets observe notice that a state persists
 	defer tick.Stop()
 	var last *client.Answer[apitype.AddonChart]
 	for {
@@ -55,7 +54,7 @@ func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, t
 			return ErrTimeout
 		case last = <-seen:
 			select {
-			case <-late: // both were there
+			case <-late: // the timeout wins a tie
 				return ErrTimeout
 			default:
 			}
@@ -75,13 +74,13 @@ func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, t
 	}
 }
 
-// ConflictError is what happened when the addon is no longer as this command left it.
+// ConflictError reports that another client changed the addon.
 func ConflictError(name string, theirs, ours int64) error {
-	return fault.New(fault.Conflict, "addon %s was changed by somebody else meanwhile (generation %d, ours was %d)", name, theirs, ours).
+	return fault.New(fault.Conflict, "addon %s was modified by another client (generation %d, expected %d)", name, theirs, ours).
 		WithHint("see: zae addon status %s", name)
 }
 
-// Plan waits until the status is of the generation that this command wrote.
+// Plan waits until the operator has planned the given generation.
 func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, generation int64, timeout time.Duration) (*client.Answer[apitype.AddonChart], error) {
 	var got *client.Answer[apitype.AddonChart]
 	current := func(one *client.Answer[apitype.AddonChart]) (bool, error) {
@@ -102,9 +101,9 @@ func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, ge
 	})
 	if errors.Is(err, ErrTimeout) {
 		return nil, fault.New(fault.NotReady, "addon %s has no plan for generation %d after %s", name, generation, timeout).
-			WithHint("is the operator running? look again: zae addon status %s", name)
+			WithHint("is the operator running? to check: zae addon status %s", name)
 	}
-	if err == nil && got.ETag == "" { // an event does not name the plan that is in it
+	if err == nil && got.ETag == "" { // stream events carry no ETag
 		var one *client.Answer[apitype.AddonChart]
 		if one, err = c.Get(ctx, name); err == nil {
 			_, err = current(one)
