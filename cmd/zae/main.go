@@ -1,4 +1,4 @@
-// Command zae installs and looks after addons of a zaentrum platform.
+// Command zae installs and manages addons on a zaentrum platform.
 package main
 
 import (

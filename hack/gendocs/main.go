@@ -1,5 +1,4 @@
-// Command beside writes what a package has beside the binary: the man pages and the completions of four shells, made of the
-// commands themselves. The same commit makes the same bytes.
+// Command gendocs generates the man pages and shell completion scripts. Its output is reproducible.
 //
 //	SOURCE_DATE_EPOCH=$(git log -1 --format=%ct) go run ./hack/gendocs dist/beside
 package main
@@ -20,11 +19,11 @@ import (
 
 func main() {
 	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: beside DIRECTORY")
+		fmt.Fprintln(os.Stderr, "usage: gendocs DIRECTORY")
 		os.Exit(2)
 	}
 	if err := write(os.Args[1], os.Getenv("SOURCE_DATE_EPOCH")); err != nil {
-		fmt.Fprintln(os.Stderr, "beside:", err)
+		fmt.Fprintln(os.Stderr, "gendocs:", err)
 		os.Exit(1)
 	}
 }

@@ -12,9 +12,7 @@ import (
 	"zaentrum.io/zae/internal/cli"
 )
 
-// TestWhatIsBesideTheBinary writes everything twice: each command has a page that man accepts, the shells accept their
-// completions, and the second time makes the same bytes.
-func TestWhatIsBesideTheBinary(t *testing.T) {
+func TestWrite_CompleteAndReproducible(t *testing.T) {
 	t.Parallel()
 	first, second := t.TempDir(), t.TempDir()
 	for _, dir := range []string{first, second} {
@@ -31,7 +29,7 @@ func TestWhatIsBesideTheBinary(t *testing.T) {
 		text, err := os.ReadFile(filepath.Join(first, page))
 		if c.IsAdditionalHelpTopicCommand() {
 			if err == nil {
-				t.Errorf("%s: a topic has a page of a command", page)
+				t.Errorf("%s: unexpected page for a help topic", page)
 			}
 			continue
 		}
@@ -41,11 +39,11 @@ func TestWhatIsBesideTheBinary(t *testing.T) {
 		}
 		pages++
 		if !strings.Contains(string(text), c.Short) || !strings.Contains(string(text), "Sep 2026") {
-			t.Errorf("%s has not the text or the date that it was given", page)
+			t.Errorf("%s lacks the summary or the date", page)
 		}
 		again, err := os.ReadFile(filepath.Join(second, page))
 		if err != nil || string(again) != string(text) {
-			t.Errorf("%s is another the second time: %v", page, err)
+			t.Errorf("%s differs between runs: %v", page, err)
 		}
 	}
 	if pages < 20 {
@@ -53,16 +51,16 @@ func TestWhatIsBesideTheBinary(t *testing.T) {
 	}
 	for shell, file := range map[string]string{"bash": "zae.bash"} {
 		if out, err := exec.CommandContext(t.Context(), shell, "-n", filepath.Join(first, "completions", file)).CombinedOutput(); err != nil {
-			t.Errorf("%s does not read its completions: %v: %s", shell, err, out)
+			t.Errorf("%s rejects its completion script: %v: %s", shell, err, out)
 		}
 	}
 	for _, file := range []string{"_zae", "zae.fish", "zae.ps1"} {
 		if text, err := os.ReadFile(filepath.Join(first, "completions", file)); err != nil || !strings.Contains(string(text), "__complete") {
-			t.Errorf("%s asks zae for nothing: %v", file, err)
+			t.Errorf("%s does not call __complete: %v", file, err)
 		}
 	}
 	if err := write(t.TempDir(), ""); err == nil {
-		t.Error("a run without the commit's time writes")
+		t.Error("want an error without SOURCE_DATE_EPOCH")
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/guard"
 )
 
 // reportError prints err and returns the exit code. After a signal, the signal determines the code.
@@ -93,9 +94,9 @@ func newFailure(a *cmdutil.App, f *fault.Fault, exit int, err error) failure {
 	}
 	for _, l := range d.Details {
 		what := show(l.Message)
-		if way, more := strings.CutPrefix(what, "  "); more && len(out.Findings) > 0 { // an indented line is a hint for the previous finding
+		if hint, more := strings.CutPrefix(what, "  "); more && len(out.Findings) > 0 { // an indented line is a hint for the previous finding
 			last := &out.Findings[len(out.Findings)-1]
-			last.Hint = strings.Join(ui.NonEmpty(last.Hint, strings.TrimSpace(way)), "; ")
+			last.Hint = strings.Join(ui.NonEmpty(last.Hint, strings.TrimSpace(hint)), "; ")
 			continue
 		}
 		out.Findings = append(out.Findings, finding{show(l.Rule), what, show(strings.Join(ui.NonEmpty(l.Source, l.Fix), ": "))})
@@ -123,7 +124,7 @@ func printJSONError(a *cmdutil.App, cmd *cobra.Command, out failure) bool {
 func wantsJSON(a *cmdutil.App, cmd *cobra.Command) bool {
 	if cmd != nil {
 		switch f := cmd.Flags().Lookup("output"); {
-		case f != nil && !cmdutil.IsFormat(f), f == nil && a.Started:
+		case f != nil && cmdutil.Formats(f) == nil, f == nil && a.Started:
 			return false
 		case f != nil && f.Changed:
 			return f.Value.String() == string(cmdutil.FormatJSON)
@@ -163,8 +164,8 @@ func flagError(cmd *cobra.Command, err error) error {
 	if errors.Is(err, pflag.ErrHelp) {
 		return err
 	}
-	if given := cmd.Flags().Args(); cmd.HasSubCommands() && len(given) > 0 { // the real mistake is the command name
-		return cmdutil.UnknownCommand(cmd, given[0])
+	if rest := cmd.Flags().Args(); cmd.HasSubCommands() && len(rest) > 0 { // the real mistake is the command name
+		return cmdutil.UnknownCommand(cmd, rest[0])
 	}
 	var unknown *pflag.NotExistError
 	if errors.As(err, &unknown) {
@@ -183,11 +184,14 @@ func flagError(cmd *cobra.Command, err error) error {
 	}
 	var bad *pflag.InvalidValueError
 	if errors.As(err, &bad) {
+		if _, ok := bad.GetFlag().Value.(*guard.AllowList); ok {
+			return fault.New(fault.Usage, "--allow-rule must be one of %s", strings.Join(guard.AllowableIDs(), ", ")).Because(err)
+		}
 		return fault.New(fault.Usage, "--%s must be %s", bad.GetFlag().Name, expected(bad.GetFlag())).Because(err)
 	}
-	var lone *pflag.ValueRequiredError
-	if errors.As(err, &lone) {
-		return fault.New(fault.Usage, "%s requires a value", flagName(lone.GetSpecifiedName())).Because(err)
+	var missing *pflag.ValueRequiredError
+	if errors.As(err, &missing) {
+		return fault.New(fault.Usage, "%s requires a value", flagName(missing.GetSpecifiedName())).Because(err)
 	}
 	return fault.New(fault.Usage, "invalid flag syntax").Because(err).WithHint("see: %s --help", cmd.CommandPath())
 }
@@ -208,7 +212,7 @@ func expected(f *pflag.Flag) string {
 	case "bool":
 		return "true or false"
 	default:
-		if cmdutil.IsFormat(f) {
+		if cmdutil.Formats(f) != nil {
 			return f.Value.Type()
 		}
 		return "a " + f.Value.Type()

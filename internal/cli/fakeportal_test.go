@@ -225,11 +225,11 @@ func (p *fakePortal) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // chartAddon returns the named addon, or nil if it is missing or has no chart.
 func (p *fakePortal) chartAddon(name string) *fakeAddon {
-	one := p.addons[name]
-	if one != nil && strings.HasPrefix(one.Chart.Ref, "http://") {
+	addon := p.addons[name]
+	if addon != nil && strings.HasPrefix(addon.Chart.Ref, "http://") {
 		return nil
 	}
-	return one
+	return addon
 }
 
 // stream serves an addon's event stream.
@@ -237,18 +237,18 @@ func (p *fakePortal) stream(w http.ResponseWriter, r *http.Request, name string)
 	shown := ""
 	for id := 1; ; id++ {
 		p.mu.Lock()
-		one := p.chartAddon(name)
-		if one == nil && shown == "" {
+		addon := p.chartAddon(name)
+		if addon == nil && shown == "" {
 			problem(w, fault.NotFound, "addon "+name+" not found")
 			p.mu.Unlock()
 			return
 		}
-		if one != nil && !p.step(one, false) {
-			one = nil
+		if addon != nil && !p.step(addon, false) {
+			addon = nil
 		}
 		text := ""
-		if one != nil {
-			raw, _ := json.Marshal(one.AddonChart)
+		if addon != nil {
+			raw, _ := json.Marshal(addon.AddonChart)
 			text = string(raw)
 		}
 		p.mu.Unlock()
@@ -257,7 +257,7 @@ func (p *fakePortal) stream(w http.ResponseWriter, r *http.Request, name string)
 			w.WriteHeader(http.StatusOK)
 		}
 		switch {
-		case one == nil:
+		case addon == nil:
 			_, _ = fmt.Fprintf(w, "event: %s\ndata: {\"name\":%q}\n\n", apitype.EventDeleted, name)
 			return
 		case text != shown:
@@ -304,49 +304,49 @@ func (p *fakePortal) discovery(w http.ResponseWriter) {
 	if p.issuer != nil {
 		d.Auth = &apitype.DiscoveryAuth{Issuer: p.issuer.URL, ClientID: "zae"}
 	}
-	answer(w, http.StatusOK, d)
+	writeJSON(w, http.StatusOK, d)
 }
 
 func (p *fakePortal) route(w http.ResponseWriter, r *http.Request, body []byte) {
 	rest, isChart := strings.CutPrefix(r.URL.Path, apitype.PathAddonCharts)
 	name, install := strings.CutSuffix(strings.TrimPrefix(rest, "/"), "/install")
-	one := p.chartAddon(name)
+	addon := p.chartAddon(name)
 	switch {
 	case r.Method == "GET" && p.serves[r.URL.Path] != "":
-		answer(w, http.StatusOK, json.RawMessage(p.serves[r.URL.Path]))
+		writeJSON(w, http.StatusOK, json.RawMessage(p.serves[r.URL.Path]))
 	case r.Method == "GET" && r.URL.Path == apitype.PathAddons:
-		answer(w, http.StatusOK, p.list())
+		writeJSON(w, http.StatusOK, p.list())
 	case r.Method == "POST" && r.URL.Path == apitype.PathAddons:
 		p.register(w, body)
 	case r.Method == "DELETE" && strings.HasPrefix(r.URL.Path, apitype.PathAddons+"/"):
 		name = strings.TrimPrefix(r.URL.Path, apitype.PathAddons+"/")
 		delete(p.addons, name)
-		answer(w, http.StatusOK, apitype.DeleteAnswer{Name: name, Removed: []string{"app/" + name, "tile/addon." + name}})
+		writeJSON(w, http.StatusOK, apitype.DeleteAnswer{Name: name, Removed: []string{"app/" + name, "tile/addon." + name}})
 	case !isChart:
 		problem(w, fault.NotFound, "no such path")
 	case r.Method == "POST" && name == "":
 		p.create(w, body)
-	case one == nil:
+	case addon == nil:
 		problem(w, fault.NotFound, "addon "+name+" not found")
 	case r.Method == "GET":
-		p.get(w, one)
+		p.get(w, addon)
 	case r.Method == "POST" && install:
-		p.install(w, r, one)
+		p.install(w, r, addon)
 	case r.Method == "PATCH":
-		p.patch(w, one, body)
+		p.patch(w, addon, body)
 	case r.Method == "DELETE":
-		if given := r.URL.Query().Get("generation"); given != "" {
-			is, err := strconv.ParseInt(given, 10, 64)
+		if rest := r.URL.Query().Get("generation"); rest != "" {
+			is, err := strconv.ParseInt(rest, 10, 64)
 			if err != nil {
 				problem(w, fault.Malformed, "generation is no number")
 				return
 			}
-			if !asRead(w, one, &is) {
+			if !checkGeneration(w, addon, &is) {
 				return
 			}
 		}
-		one.deleting = 1
-		answer(w, http.StatusOK, apitype.DeleteAnswer{
+		addon.deleting = 1
+		writeJSON(w, http.StatusOK, apitype.DeleteAnswer{
 			Name: name, Resource: true, KeptValues: r.URL.Query().Get("keepValues") == "true",
 			Removed: []string{"app/" + name, "tile/addon." + name},
 		})
@@ -358,7 +358,7 @@ func (p *fakePortal) route(w http.ResponseWriter, r *http.Request, body []byte) 
 // register registers an address. The addon is named after the host, without a -2 suffix.
 func (p *fakePortal) register(w http.ResponseWriter, body []byte) {
 	var req apitype.AddressRequest
-	if err := understand(body, &req); err != nil {
+	if err := decodeJSON(body, &req); err != nil {
 		problem(w, fault.Malformed, "not understood")
 		return
 	}
@@ -384,15 +384,15 @@ func (p *fakePortal) register(w http.ResponseWriter, body []byte) {
 		Components: []apitype.PartOfAddress{{Name: name, Workload: name, Role: "primary"}},
 	}
 	if req.DryRun {
-		answer(w, http.StatusOK, out)
+		writeJSON(w, http.StatusOK, out)
 		return
 	}
 	p.addons[name] = &fakeAddon{AddonChart: apitype.AddonChart{Name: name, Chart: apitype.Chart{Ref: address}, Registered: true}}
-	answer(w, http.StatusAccepted, out)
+	writeJSON(w, http.StatusAccepted, out)
 }
 
-// understand decodes JSON without rounding numbers.
-func understand(body []byte, req any) error {
+// decodeJSON decodes JSON without rounding numbers.
+func decodeJSON(body []byte, req any) error {
 	dec := json.NewDecoder(bytes.NewReader(body))
 	dec.UseNumber()
 	return dec.Decode(req)
@@ -400,7 +400,7 @@ func understand(body []byte, req any) error {
 
 func (p *fakePortal) create(w http.ResponseWriter, body []byte) {
 	var req apitype.CreateRequest
-	if err := understand(body, &req); err != nil {
+	if err := decodeJSON(body, &req); err != nil {
 		problem(w, fault.Malformed, "not understood")
 		return
 	}
@@ -412,69 +412,69 @@ func (p *fakePortal) create(w http.ResponseWriter, body []byte) {
 		problem(w, fault.NameTaken, "the name taken belongs to an addon installed from an address")
 		return
 	}
-	one := p.addons[name]
-	if !asRead(w, one, req.Generation) {
+	addon := p.addons[name]
+	if !checkGeneration(w, addon, req.Generation) {
 		return
 	}
-	if one == nil {
-		one = &fakeAddon{AddonChart: apitype.AddonChart{Name: name, Components: []v1alpha1.Component{}, SecretKeys: []string{}, SecretRefs: map[string]apitype.SecretRef{}}}
-		p.addons[name] = one
+	if addon == nil {
+		addon = &fakeAddon{AddonChart: apitype.AddonChart{Name: name, Components: []v1alpha1.Component{}, SecretKeys: []string{}, SecretRefs: map[string]apitype.SecretRef{}}}
+		p.addons[name] = addon
 	}
-	one.Chart = apitype.Chart{Ref: req.Chart, Version: req.Version, Digest: req.Digest}
-	one.Values = req.Values
-	one.Suspended = true
-	one.secrets(req.SecretValues, req.SecretRefs, nil)
-	one.changed()
-	written(w, one)
+	addon.Chart = apitype.Chart{Ref: req.Chart, Version: req.Version, Digest: req.Digest}
+	addon.Values = req.Values
+	addon.Suspended = true
+	addon.secrets(req.SecretValues, req.SecretRefs, nil)
+	addon.changed()
+	written(w, addon)
 }
 
-func (p *fakePortal) patch(w http.ResponseWriter, one *fakeAddon, body []byte) {
+func (p *fakePortal) patch(w http.ResponseWriter, addon *fakeAddon, body []byte) {
 	var req apitype.PatchRequest
-	if err := understand(body, &req); err != nil {
+	if err := decodeJSON(body, &req); err != nil {
 		problem(w, fault.Malformed, "not understood")
 		return
 	}
-	if !asRead(w, one, req.Generation) {
+	if !checkGeneration(w, addon, req.Generation) {
 		return
 	}
 	if p.mode == "usurped" { // this write fails while another client's upgrade succeeds
 		p.mode = ""
-		one.Chart.Version, one.Chart.Digest, one.Suspended = "2.0.0", "", true
-		one.changed()
+		addon.Chart.Version, addon.Chart.Digest, addon.Suspended = "2.0.0", "", true
+		addon.changed()
 		problem(w, fault.Cluster, "the cluster did not answer")
 		return
 	}
-	before := one.asked()
+	before := addon.specKey()
 	if req.Chart != nil {
-		one.Chart.Ref, one.Chart.Digest = *req.Chart, ""
+		addon.Chart.Ref, addon.Chart.Digest = *req.Chart, ""
 	}
 	if req.Version != nil {
-		one.Chart.Version, one.Chart.Digest = *req.Version, ""
+		addon.Chart.Version, addon.Chart.Digest = *req.Version, ""
 	}
 	if req.Digest != nil {
-		one.Chart.Digest = *req.Digest
+		addon.Chart.Digest = *req.Digest
 	}
 	if req.Values != nil {
-		one.Values = *req.Values
+		addon.Values = *req.Values
 	}
 	if req.Chart != nil || req.Version != nil || req.Digest != nil {
-		one.Suspended = true
+		addon.Suspended = true
 	}
 	if req.Suspend != nil {
-		one.Suspended = *req.Suspend
+		addon.Suspended = *req.Suspend
 	}
-	one.secrets(req.SecretValues, req.SecretRefs, req.ClearSecrets)
-	if len(req.SecretValues) > 0 || one.asked() != before {
-		one.changed()
+	addon.secrets(req.SecretValues, req.SecretRefs, req.ClearSecrets)
+	if len(req.SecretValues) > 0 || addon.specKey() != before {
+		addon.changed()
 	}
-	written(w, one)
+	written(w, addon)
 }
 
-// asRead responds with a conflict if the caller's generation is stale.
-func asRead(w http.ResponseWriter, one *fakeAddon, generation *int64) bool {
+// checkGeneration responds with a conflict if the caller's generation is stale.
+func checkGeneration(w http.ResponseWriter, addon *fakeAddon, generation *int64) bool {
 	is := int64(0)
-	if one != nil {
-		is = one.Generation
+	if addon != nil {
+		is = addon.Generation
 	}
 	if generation != nil && *generation != is {
 		problem(w, fault.Conflict, fmt.Sprintf("it is of generation %d, not %d", is, *generation))
@@ -483,28 +483,28 @@ func asRead(w http.ResponseWriter, one *fakeAddon, generation *int64) bool {
 	return true
 }
 
-// asked serializes the fields whose change increments the generation.
-func (a *fakeAddon) asked() string {
+// specKey serializes the fields whose change increments the generation.
+func (a *fakeAddon) specKey() string {
 	text, _ := json.Marshal([]any{a.Chart, a.Values, a.Suspended, a.SecretRefs})
 	return string(text)
 }
 
-func (p *fakePortal) install(w http.ResponseWriter, r *http.Request, one *fakeAddon) {
-	if p.mode == "moves-late" && !one.moved {
-		one.moved = true
-		p.plan(one)
+func (p *fakePortal) install(w http.ResponseWriter, r *http.Request, addon *fakeAddon) {
+	if p.mode == "moves-late" && !addon.moved {
+		addon.moved = true
+		p.plan(addon)
 	}
-	if tag := r.Header.Get("If-Match"); tag != "" && tag != one.tag() {
+	if tag := r.Header.Get("If-Match"); tag != "" && tag != addon.tag() {
 		problem(w, fault.Conflict, "the plan changed since it was read")
 		return
 	}
-	if !one.PlanCurrent() {
+	if !addon.PlanCurrent() {
 		problem(w, fault.NoPlan, "there is no plan of the current generation")
 		return
 	}
-	one.Suspended = false
-	one.changed()
-	written(w, one)
+	addon.Suspended = false
+	addon.changed()
+	written(w, addon)
 }
 
 func (a *fakeAddon) changed() { a.Generation++; a.seen, a.planned, a.frame = 0, 0, 0 }
@@ -527,80 +527,80 @@ func (a *fakeAddon) secrets(set map[string]string, refs map[string]apitype.Secre
 }
 
 // get advances the fake operator. The first read after a write still sees the old status.
-func (p *fakePortal) get(w http.ResponseWriter, one *fakeAddon) {
-	if !p.step(one, true) {
-		problem(w, fault.NotFound, "addon "+one.Name+" not found")
+func (p *fakePortal) get(w http.ResponseWriter, addon *fakeAddon) {
+	if !p.step(addon, true) {
+		problem(w, fault.NotFound, "addon "+addon.Name+" not found")
 		return
 	}
 	if p.mode != "tagless" {
-		w.Header().Set("ETag", one.tag())
+		w.Header().Set("ETag", addon.tag())
 	}
-	answer(w, http.StatusOK, one.AddonChart)
+	writeJSON(w, http.StatusOK, addon.AddonChart)
 	// Another client installs different values right after this read.
-	if p.mode == "meddle-early" || p.mode == "meddle-planned" && one.Suspended && one.PlanCurrent() {
+	if p.mode == "meddle-early" || p.mode == "meddle-planned" && addon.Suspended && addon.PlanCurrent() {
 		p.mode = ""
-		one.Values, one.Suspended = map[string]any{"worker": map[string]any{"replicas": 9}}, false
-		one.changed()
+		addon.Values, addon.Suspended = map[string]any{"worker": map[string]any{"replicas": 9}}, false
+		addon.changed()
 	}
 }
 
 // step advances the fake operator and returns false once the addon is deleted. counts is true for GET requests, which
 // trigger the modes that change a plan between two reads.
-func (p *fakePortal) step(one *fakeAddon, counts bool) bool {
-	if one.deleting > 0 {
-		if one.deleting++; one.deleting > 3 && p.mode != "keeps" {
-			delete(p.addons, one.Name)
+func (p *fakePortal) step(addon *fakeAddon, counts bool) bool {
+	if addon.deleting > 0 {
+		if addon.deleting++; addon.deleting > 3 && p.mode != "keeps" {
+			delete(p.addons, addon.Name)
 			return false
 		}
 	}
-	if one.seen++; one.seen > 1 && p.mode != "noplan" && one.deleting == 0 {
-		if one.Suspended {
+	if addon.seen++; addon.seen > 1 && p.mode != "noplan" && addon.deleting == 0 {
+		if addon.Suspended {
 			if counts {
-				if one.planned++; one.planned == 2 && p.mode == "meddle" {
-					one.Generation++
+				if addon.planned++; addon.planned == 2 && p.mode == "meddle" {
+					addon.Generation++
 				}
-				one.moved = one.moved || one.planned == 2 && p.mode == "moves"
+				addon.moved = addon.moved || addon.planned == 2 && p.mode == "moves"
 			}
-			p.plan(one)
+			p.plan(addon)
 		} else if len(p.frames) > 0 {
-			p.roll(one)
+			p.roll(addon)
 		}
 	}
 	return true
 }
 
-func (p *fakePortal) plan(one *fakeAddon) {
-	one.ObservedGeneration = one.Generation
-	version := one.Chart.Version
-	if one.moved {
+func (p *fakePortal) plan(addon *fakeAddon) {
+	addon.ObservedGeneration = addon.Generation
+	version := addon.Chart.Version
+	if addon.moved {
 		version += "-moved"
 	}
 	fp, ok := p.plans[version]
 	if !ok {
-		one.Phase, one.Plan, one.Message = v1alpha1.PhasePlanFailed, nil, "chart "+one.Chart.Ref+" "+one.Chart.Version+" not found"
+		addon.Phase, addon.Plan, addon.Message = v1alpha1.PhasePlanFailed, nil, "chart "+addon.Chart.Ref+" "+addon.Chart.Version+" not found"
 		return
 	}
 	plan := *fp.Plan.DeepCopy()
 	if schema, err := inputs.Describe([]byte(plan.ValuesSchema)); err == nil && plan.Inputs == nil {
 		defaults := map[string]any{"worker": map[string]any{"replicas": int64(1), "logLevel": "info"}}
 		plan.Inputs = schema.States(defaults, func(path []string) (any, bool) {
-			if slices.Contains(one.SecretKeys, strings.Join(path, ".")) {
+			if slices.Contains(addon.SecretKeys, strings.Join(path, ".")) {
 				return "set", true
 			}
-			return values.Get(one.Values, path)
+			return values.Get(addon.Values, path)
 		})
 	}
 	for _, path := range fp.Needs {
-		if !one.has(path) {
+		if !addon.has(path) {
 			plan.ValuesErrors = append(plan.ValuesErrors, path+": is required")
 		}
 	}
-	one.Plan, one.Phase, one.Message = &plan, v1alpha1.PhasePlanned, fp.Message
+	addon.Plan, addon.Phase, addon.Message = &plan, v1alpha1.PhasePlanned, fp.Message
 	if plan.Blocked() {
-		one.Phase = v1alpha1.PhasePlanFailed
+		addon.Phase = v1alpha1.PhasePlanFailed
 	}
 	if fp.Phase != "" {
-		one.Phase = fp.Phase
+		addon.Phase = fp.Phase
 	}
 }
 
@@ -613,37 +613,37 @@ func (a *fakeAddon) has(path string) bool {
 	return at != nil || slices.ContainsFunc(a.SecretKeys, func(k string) bool { return k == path || strings.HasPrefix(k, path+".") })
 }
 
-func (p *fakePortal) roll(one *fakeAddon) {
-	f := p.frames[min(one.frame, len(p.frames)-1)]
-	one.frame++
-	one.ObservedGeneration = one.Generation
-	one.Phase, one.Message, one.Components, one.Jobs = f.Phase, f.Message, f.Components, f.Jobs
-	one.Registered, one.RegistrationError = f.Registered, f.RegistrationError
-	one.LastAppliedChart = &v1alpha1.AppliedChart{Ref: one.Chart.Ref, Version: one.Chart.Version}
+func (p *fakePortal) roll(addon *fakeAddon) {
+	f := p.frames[min(addon.frame, len(p.frames)-1)]
+	addon.frame++
+	addon.ObservedGeneration = addon.Generation
+	addon.Phase, addon.Message, addon.Components, addon.Jobs = f.Phase, f.Message, f.Components, f.Jobs
+	addon.Registered, addon.RegistrationError = f.Registered, f.RegistrationError
+	addon.LastAppliedChart = &v1alpha1.AppliedChart{Ref: addon.Chart.Ref, Version: addon.Chart.Version}
 }
 
 func (p *fakePortal) list() apitype.Addons {
 	out := apitype.Addons{Addons: []apitype.Addon{}}
 	for _, name := range slices.Sorted(maps.Keys(p.addons)) {
 		a := p.addons[name]
-		one := apitype.Addon{Name: name, Phase: a.Phase, Suspended: a.Suspended, Registered: a.Registered, RegistrationError: a.RegistrationError, Components: a.Components}
+		addon := apitype.Addon{Name: name, Phase: a.Phase, Suspended: a.Suspended, Registered: a.Registered, RegistrationError: a.RegistrationError, Components: a.Components}
 		if !strings.HasPrefix(a.Chart.Ref, "http://") {
-			one.Chart = &apitype.AddonListChart{Ref: a.Chart.Ref, Version: a.Chart.Version, LastApplied: a.LastAppliedChart}
+			addon.Chart = &apitype.AddonListChart{Ref: a.Chart.Ref, Version: a.Chart.Version, LastApplied: a.LastAppliedChart}
 		} else {
-			one.Address, one.Phase = a.Chart.Ref, ""
+			addon.Address, addon.Phase = a.Chart.Ref, ""
 		}
-		out.Addons = append(out.Addons, one)
+		out.Addons = append(out.Addons, addon)
 	}
 	return out
 }
 
-func written(w http.ResponseWriter, one *fakeAddon) {
-	answer(w, http.StatusAccepted, apitype.WriteAnswer{
-		Name: one.Name, Generation: one.Generation, ObservedGeneration: one.ObservedGeneration, Chart: one.Chart,
+func written(w http.ResponseWriter, addon *fakeAddon) {
+	writeJSON(w, http.StatusAccepted, apitype.WriteAnswer{
+		Name: addon.Name, Generation: addon.Generation, ObservedGeneration: addon.ObservedGeneration, Chart: addon.Chart,
 	})
 }
 
-func answer(w http.ResponseWriter, status int, doc any) {
+func writeJSON(w http.ResponseWriter, status int, doc any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
 	_ = json.NewEncoder(w).Encode(doc)

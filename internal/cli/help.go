@@ -99,29 +99,24 @@ func usageText(width int) string {
 // showHelp prints help wrapped to the terminal. Cobra's help function cannot return an error, so an unknown command is
 // recorded in HelpErr.
 func showHelp(a *cmdutil.App, cmd *cobra.Command) {
-	if given := cmd.Flags().Args(); cmd.HasSubCommands() && len(given) > 0 {
-		a.HelpErr = cmdutil.UnknownCommand(cmd, given[0])
+	if rest := cmd.Flags().Args(); cmd.HasSubCommands() && len(rest) > 0 {
+		a.HelpErr = cmdutil.UnknownCommand(cmd, rest[0])
 		return
 	}
 	a.Start()
 	width := helpWidth(a)
 	text := strings.TrimSpace(cmd.Long)
 	if cmd.IsAdditionalHelpTopicCommand() {
-		writeHelp(a, cmd, reflow(text, width)+"\n")
+		cmd.Print(reflow(text, width) + "\n")
 		return
 	}
-	long, examples := cmd.Long, cmd.Example
+	examples := cmd.Example
 	cmd.Example = wrapShell(cmd.Example, width)
 	cmd.Root().SetUsageTemplate(usageText(width))
 	usage := cmd.UsageString()
-	cmd.Long, cmd.Example = long, examples
+	cmd.Example = examples
 	cmd.Root().SetUsageTemplate(usageText(maxHelpWidth))
-	writeHelp(a, cmd, reflow(text, width)+"\n\n"+wrapHanging(usage, width))
-}
-
-// writeHelp ignores write errors, which are reported on exit.
-func writeHelp(a *cmdutil.App, cmd *cobra.Command, text string) {
-	_, _ = cmd.OutOrStdout().Write([]byte(text))
+	cmd.Print(reflow(text, width) + "\n\n" + wrapHanging(usage, width))
 }
 
 // helpWidth returns COLUMNS or the terminal width, capped at maxHelpWidth.
@@ -151,17 +146,17 @@ func customizeHelpCommand(c *cobra.Command) {
 		}
 	}
 	offered := c.ValidArgsFunction
-	c.ValidArgsFunction = func(c *cobra.Command, args []string, begun string) ([]cobra.Completion, cobra.ShellCompDirective) {
-		out, how := offered(c, args, begun)
+	c.ValidArgsFunction = func(c *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		out, mode := offered(c, args, prefix)
 		if len(args) > 0 {
-			return out, how
+			return out, mode
 		}
 		for _, topic := range c.Root().Commands() {
-			if topic.IsAdditionalHelpTopicCommand() && strings.HasPrefix(topic.Name(), begun) {
+			if topic.IsAdditionalHelpTopicCommand() && strings.HasPrefix(topic.Name(), prefix) {
 				out = append(out, cobra.CompletionWithDesc(topic.Name(), topic.Short))
 			}
 		}
-		return out, how
+		return out, mode
 	}
 }
 
@@ -179,10 +174,7 @@ func unknownTopic(cmd *cobra.Command, name string) error {
 
 // unknownShell fails instead of printing help, which would end up in the completion script.
 func unknownShell(cmd *cobra.Command, args []string) error {
-	var shells []string
-	for _, c := range cmd.Commands() {
-		shells = append(shells, c.Name())
-	}
+	shells := cmdutil.Names(cmd.Commands(), (*cobra.Command).Name)
 	if len(args) == 0 {
 		return fault.New(fault.Usage, "SHELL is missing").WithHint("supported shells: %s", strings.Join(shells, ", "))
 	}

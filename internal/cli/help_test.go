@@ -29,7 +29,7 @@ func allCommands(t *testing.T) []*cobra.Command {
 			walk(sub)
 		}
 	}
-	walk(newRoot(quick()))
+	walk(newRoot(testApp()))
 	if len(out) < 20 {
 		t.Fatalf("only %d commands", len(out))
 	}
@@ -40,7 +40,7 @@ const widestHelp = 102
 
 var placeholder = regexp.MustCompile(`^[A-Z][A-Z=:/\[\]]*$`)
 
-func TestAllHelpIsInOneStyle(t *testing.T) {
+func TestHelp_ConsistentStyle(t *testing.T) {
 	t.Parallel()
 	for _, c := range allCommands(t) {
 		name := c.CommandPath()
@@ -84,7 +84,7 @@ func TestAllHelpIsInOneStyle(t *testing.T) {
 // withoutFormats matches the commands that have no structured result.
 var withoutFormats = regexp.MustCompile(`^zae (completion .*|help|serve-api|serve-operator)$`)
 
-func TestTheDocumentationHasTheExitStatusesInTheSameWords(t *testing.T) {
+func TestExitCodes_MatchDocs(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("../../docs/cli.md")
 	if err != nil {
@@ -97,7 +97,7 @@ func TestTheDocumentationHasTheExitStatusesInTheSameWords(t *testing.T) {
 	}
 }
 
-func TestEveryCommandThatAnswersTakesAFormat(t *testing.T) {
+func TestCommands_HaveOutputFlag(t *testing.T) {
 	t.Parallel()
 	for _, c := range allCommands(t) {
 		if c.HasSubCommands() || c.IsAdditionalHelpTopicCommand() || withoutFormats.MatchString(c.CommandPath()) {
@@ -108,7 +108,7 @@ func TestEveryCommandThatAnswersTakesAFormat(t *testing.T) {
 		case f == nil:
 			t.Errorf("%s has no -o", c.CommandPath())
 		case c.Name() == "render": // --output is a file
-		case !cmdutil.IsFormat(f) || !strings.Contains(f.Value.Type(), string(cmdutil.FormatYAML)):
+		case cmdutil.Formats(f) == nil || !strings.Contains(f.Value.Type(), string(cmdutil.FormatYAML)):
 			t.Errorf("%s: -o takes %s", c.CommandPath(), f.Value.Type())
 		}
 	}
@@ -145,30 +145,30 @@ func exampleScript(example string) string {
 	if regexp.MustCompile(`^zae addon (add|upgrade|install|remove) |^zae addon rollback example$`).MatchString(run) && !strings.Contains(run, "--yes") {
 		dialogue.WriteString("expect [y/N]\ntype y\n")
 	}
-	how := "exec sh -c '" + run + "'"
+	mode := "exec sh -c '" + run + "'"
 	switch {
 	case dialogue.Len() > 0, run == "zae addon values example": // the test editor changes nothing
-		how = "term 0 dialogue " + run
+		mode = "term 0 dialogue " + run
 	case strings.HasPrefix(run, "zae registry copy") && !strings.Contains(run, "postgres://"):
-		how = "database registry.db\n" + how
+		mode = "database registry.db\n" + mode
 	case strings.HasPrefix(run, "zae serve-"), strings.HasPrefix(run, "zae registry copy"): // no PostgreSQL runs here
-		how += " --help" // parses all flags without starting a server
-		how = strings.Replace(how, "' --help", " --help'", 1)
+		mode += " --help" // parses all flags without starting a server
+		mode = strings.Replace(mode, "' --help", " --help'", 1)
 	case strings.HasSuffix(run, " --watch"): // would never exit
-		how = strings.Replace(how, " --watch'", " --watch --help'", 1)
+		mode = strings.Replace(mode, " --watch'", " --watch --help'", 1)
 	case strings.HasPrefix(run, "zae login"):
-		how = "env ZAE_TOKEN=\nissuer\n" + how
+		mode = "env ZAE_TOKEN=\nissuer\n" + mode
 	case strings.HasPrefix(run, "zae logout"):
-		how = "env ZAE_TOKEN=\nissuer\nexec zae login\n" + how
+		mode = "env ZAE_TOKEN=\nissuer\nexec zae login\n" + mode
 	case strings.HasPrefix(run, "zae context use"), strings.HasPrefix(run, "zae context remove"):
-		how = "exec zae context add home $ZAE_URL\n" + how
+		mode = "exec zae context add home $ZAE_URL\n" + mode
 	case strings.HasPrefix(run, "zae addon init"):
-		how = "rm example\n" + how
+		mode = "rm example\n" + mode
 	}
-	return exampleWorld + how + "\n-- dialogue --\n" + dialogue.String() + exampleFiles
+	return exampleSetup + mode + "\n-- dialogue --\n" + dialogue.String() + exampleFiles
 }
 
-const exampleWorld = `env EDITOR=true DATABASE_URL=postgres://c4n4ry SHELLS=.local/share/bash-completion/completions
+const exampleSetup = `env EDITOR=true DATABASE_URL=postgres://c4n4ry SHELLS=.local/share/bash-completion/completions
 mkdir $SHELLS .zfunc .config/fish/completions charts
 exec cp -r $EXAMPLES/example/1.3.0 example
 exec cp -r $EXAMPLES/example/1.3.0 charts/example
@@ -224,7 +224,7 @@ database: {url: "postgres://c4n4ry"}
 "spec": {"chart": {"ref": "oci://ghcr.io/example/charts/example", "version": "1.2.0"}}}
 `
 
-func TestAllExamplesRun(t *testing.T) {
+func TestHelp_ExamplesRun(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	n := 0

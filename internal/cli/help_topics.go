@@ -8,26 +8,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 )
 
 func topics() []*cobra.Command {
 	return []*cobra.Command{
-		{
-			Use: "environment", Short: "environment variables",
-			Long: environmentText,
-		},
-		{
-			Use: "exit-codes", Short: "exit codes and error codes for scripts",
-			Long: exitCodesText(),
-		},
-	}
-}
-
-func addTopics(root *cobra.Command) {
-	for _, topic := range topics() {
-		topic.DisableFlagsInUseLine = true
-		root.AddCommand(topic)
+		{Use: "environment", Short: "environment variables", Long: environmentText, DisableFlagsInUseLine: true},
+		{Use: "exit-codes", Short: "exit codes and error codes for scripts", Long: exitCodesText(), DisableFlagsInUseLine: true},
 	}
 }
 
@@ -54,7 +42,10 @@ func exitCodesText() string {
 	b.WriteString("Exit codes, with the error codes reported by -o json and --events:\n\n")
 	for _, exit := range slices.Sorted(maps.Keys(exitCodes)) {
 		fmt.Fprintf(&b, "  %-4d %s\n", exit, exitCodes[exit])
-		for _, line := range wrapped(codes[exit], 92) {
+		if len(codes[exit]) == 0 {
+			continue
+		}
+		for _, line := range ui.Wrap(strings.Join(codes[exit], ", "), 92) {
 			fmt.Fprintf(&b, "       %s\n", line)
 		}
 	}
@@ -65,57 +56,33 @@ Codes are stable; messages may change.`)
 	return b.String()
 }
 
-// wrapped puts words into lines, with commas between.
-func wrapped(words []string, width int) []string {
-	var out []string
-	line := ""
-	for i, word := range words {
-		if i < len(words)-1 {
-			word += ","
-		}
-		switch {
-		case line == "":
-			line = word
-		case len(line)+1+len(word) > width:
-			out = append(out, line)
-			line = word
-		default:
-			line += " " + word
-		}
-	}
-	if line != "" {
-		out = append(out, line)
-	}
-	return out
-}
+const environmentText = `Environment variables:
 
-const environmentText = `Variables that zae reads:
-
-  ZAE_URL           the instance; --url comes before it, the config file after it
-  ZAE_CONTEXT       the name of the context whose instance it is; ZAE_URL comes before it
-  ZAE_TOKEN         the bearer; comes before any stored session, and is never stored or shown
-  ZAE_SESSIONS      file keeps new sessions in a file, and not in the system's keyring
-  BROWSER           commands that open a browser for zae login, divided by a colon
+  ZAE_URL           server URL; overrides the config file and is overridden by --url
+  ZAE_CONTEXT       context to use; overridden by ZAE_URL
+  ZAE_TOKEN         access token; overrides the stored session and is never stored or printed
+  ZAE_SESSIONS      set to "file" to store new sessions in a file instead of the system keyring
+  BROWSER           colon-separated commands that open a browser
   DISPLAY, WAYLAND_DISPLAY, SSH_CONNECTION, SSH_TTY
-                    whether a browser can be opened here
+                    used to detect whether a browser can be opened
   DBUS_SESSION_BUS_ADDRESS
-                    where the system's keyring is asked for
-  NO_COLOR          set to anything: no colours, no moving lines, no escape byte
-  TERM              dumb is like NO_COLOR
-  CI                set to anything is like NO_COLOR, and opens no browser
-  COLUMNS           the width of help; else it is the terminal's
+                    bus address of the system keyring
+  NO_COLOR          any value disables colors, live updates and all other escape sequences
+  TERM              "dumb" implies NO_COLOR
+  CI                any value implies NO_COLOR and disables the browser
+  COLUMNS           width of help text (default: the terminal width)
   LC_ALL, LC_CTYPE, LANG
-                    the first that is set says whether the terminal takes UTF-8; else signs are ASCII
+                    the first one set selects UTF-8 or ASCII symbols
   HTTPS_PROXY, HTTP_PROXY, NO_PROXY
-                    the proxy for https and http, and the hosts that are reached without one
+                    proxy settings
   SSL_CERT_FILE, SSL_CERT_DIR
-                    certificate authorities, in place of the system's
+                    certificate authorities to use instead of the system's
   XDG_CONFIG_HOME, HOME
-                    where the config file and sessions are: zae/ below the first, or below ~/.config
-  XDG_CACHE_HOME    where what can be fetched again is kept
-  GITHUB_WORKSPACE  the repository that lint names files in
+                    config and sessions are stored in $XDG_CONFIG_HOME/zae or ~/.config/zae
+  XDG_CACHE_HOME    cache directory
+  GITHUB_WORKSPACE  repository root for file names in lint reports
 
-Any variable can hold a secret input: --set-secret PATH=env:NAME.
+To read a secret input from any variable, pass --set-secret PATH=env:NAME.
 
-A terminal is known by its streams: where standard input or standard error is none, nobody is asked,
-and a command that writes needs --yes. zae never asks the terminal itself anything.`
+zae prompts only if stdin and stderr are terminals. Otherwise, commands that make changes require
+--yes.`

@@ -33,10 +33,10 @@ func Main(p Process) int {
 // exitBrokenPipe is the shell's exit code for SIGPIPE.
 const exitBrokenPipe = 128 + 13
 
-func run(p Process, pace cmdutil.Timing) int {
+func run(p Process, timing cmdutil.Timing) int {
 	ctx, interrupt, stop := withSignals(context.Background())
 	defer stop()
-	a := cmdutil.NewApp(p, pace)
+	a := cmdutil.NewApp(p, timing)
 	a.Interrupt, a.Version = interrupt, build().Version
 	defer a.Close()
 	root := newRoot(a)

@@ -13,21 +13,6 @@ import (
 	"zaentrum.io/zae/internal/cli/serve"
 )
 
-func commands() []func(*cmdutil.App) *cobra.Command {
-	return []func(*cmdutil.App) *cobra.Command{
-		newAddon,
-		check.New,
-		serve.NewAPI,
-		serve.NewOperator,
-		serve.NewRegistry,
-		auth.NewLogin,
-		auth.NewLogout,
-		auth.NewWhoami,
-		config.NewContext,
-		newVersion,
-	}
-}
-
 func newRoot(a *cmdutil.App) *cobra.Command {
 	root := cmdutil.Group(&cobra.Command{
 		Use:   "zae COMMAND",
@@ -59,21 +44,22 @@ interrupted. See zae help exit-codes.`,
 	flags.BoolVar(&a.Flags.Debug, "debug", false, "log each request with its status, duration and trace ID")
 	flags.BoolVar(&a.Flags.NoColor, "no-color", false, "disable colors and live updates (or NO_COLOR)")
 	flags.BoolVar(&a.Flags.Events, "events", false, "write JSON events to stderr, one per line, and never prompt")
-	shows := root.Flags().Bool("version", false, "print the zae version")
+	showVersion := root.Flags().Bool("version", false, "print the zae version")
 	help := root.RunE
 	root.RunE = func(cmd *cobra.Command, args []string) error {
-		if *shows && len(args) == 0 {
+		if *showVersion && len(args) == 0 {
 			return newVersion(a).RunE(cmd, nil)
 		}
 		return help(cmd, args)
 	}
-	for _, make := range commands() {
-		root.AddCommand(make(a))
-	}
-	addTopics(root)
+	root.AddCommand(
+		newAddon(a), check.New(a), config.NewContext(a), newVersion(a),
+		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a),
+		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a),
+	)
+	root.AddCommand(topics()...)
 	customizeHelp(root)
 	if completion.Requested(a.Process.Args) {
-		completion.RegisterFormats(root)
 		completion.Register(a, root)
 	}
 	return root

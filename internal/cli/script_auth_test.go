@@ -159,7 +159,7 @@ func cmdIssuer(ts *testscript.TestScript, _ bool, args []string) {
 		case "-without":
 			without = append(without, value)
 		case "-answers": // overrides the token endpoint
-			i.OnToken = odd(portalOf(ts), value)
+			i.OnToken = faultyEndpoint(portalOf(ts), value)
 		default:
 			ts.Fatalf("unknown option %s", args[0])
 		}
@@ -208,7 +208,7 @@ func cmdIssuerAnswers(ts *testscript.TestScript, _ bool, args []string) {
 			return false
 		})
 	default:
-		p.issuer.Answer(odd(p, args[0]))
+		p.issuer.Answer(faultyEndpoint(p, args[0]))
 	}
 }
 
@@ -243,10 +243,10 @@ func cmdTokenEnded(ts *testscript.TestScript, _ bool, _ []string) {
 // issuerAsked is the request log entry for a hanging token request.
 const issuerAsked = "POST issuer/token"
 
-// odd returns a token endpoint that floods or hangs.
-func odd(p *fakePortal, how string) func(http.ResponseWriter, *http.Request) bool {
+// faultyEndpoint returns a token endpoint that floods or hangs.
+func faultyEndpoint(p *fakePortal, mode string) func(http.ResponseWriter, *http.Request) bool {
 	return func(w http.ResponseWriter, r *http.Request) bool {
-		switch how {
+		switch mode {
 		case "flood":
 			flood(w)
 		case "hang":
@@ -342,15 +342,15 @@ func cmdSecretService(ts *testscript.TestScript, _ bool, args []string) {
 
 // waitForSecrets waits until the Secret Service is on the bus. An earlier call would activate a second daemon.
 func waitForSecrets(ts *testscript.TestScript, env []string, address string) {
-	var said []byte
-	if !comesTrue(func() bool {
+	var output []byte
+	if !eventually(func() bool {
 		ask := exec.Command("dbus-send", "--bus="+address, "--print-reply=literal", "--dest=org.freedesktop.DBus", "/org/freedesktop/DBus",
 			"org.freedesktop.DBus.NameHasOwner", "string:org.freedesktop.secrets")
 		ask.Env = env
-		said, _ = ask.CombinedOutput()
-		return strings.Contains(string(said), "boolean true")
+		output, _ = ask.CombinedOutput()
+		return strings.Contains(string(output), "boolean true")
 	}) {
-		ts.Fatalf("the Secret Service did not start: %s", said)
+		ts.Fatalf("the Secret Service did not start: %s", output)
 	}
 }
 

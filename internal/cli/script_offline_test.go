@@ -15,7 +15,7 @@ import (
 
 // nowhere TEXT [FILE …] checks that TEXT, plain or in base64, is in neither the output so far nor the files.
 func cmdNowhere(ts *testscript.TestScript, _ bool, args []string) {
-	all := ts.Value(shownKey).(*shown)
+	all := ts.Value(shownKey).(*capturedOutput)
 	look := func(where, text string) {
 		for _, form := range []string{args[0], base64.StdEncoding.EncodeToString([]byte(args[0]))} {
 			if strings.Contains(text, form) {
@@ -45,7 +45,7 @@ func cmdRegistry(ts *testscript.TestScript, _ bool, args []string) {
 	next := registry.New(registry.Logger(log.New(io.Discard, "", 0)))
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		user, password, _ := r.BasicAuth()
-		if len(args) == 2 && (user != args[0] || password != args[1]) && wantsToWrite(r) {
+		if len(args) == 2 && (user != args[0] || password != args[1]) && isPush(r) {
 			w.Header().Set("WWW-Authenticate", `Basic realm="charts"`)
 			w.WriteHeader(http.StatusUnauthorized)
 			return
@@ -56,7 +56,7 @@ func cmdRegistry(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Setenv("REGISTRY", strings.TrimPrefix(server.URL, "http://"))
 }
 
-func wantsToWrite(r *http.Request) bool {
+func isPush(r *http.Request) bool {
 	return r.Method != http.MethodGet && r.Method != http.MethodHead
 }
 

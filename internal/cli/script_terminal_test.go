@@ -68,7 +68,7 @@ func cmdTerm(ts *testscript.TestScript, _ bool, args []string) {
 	if problem != nil {
 		_ = cmd.Process.Kill()
 	}
-	late := time.AfterFunc(patience, func() { _ = cmd.Process.Kill() })
+	late := time.AfterFunc(testTimeout, func() { _ = cmd.Process.Kill() })
 	err = cmd.Wait()
 	late.Stop()
 	<-done
@@ -76,7 +76,7 @@ func cmdTerm(ts *testscript.TestScript, _ bool, args []string) {
 	if problem != nil {
 		ts.Fatalf("%v", problem)
 	}
-	if asked := asksTerminal.Find(s.text()); asked != nil {
+	if asked := terminalQuery.Find(s.text()); asked != nil {
 		ts.Fatalf("zae queried the terminal with %q", asked)
 	}
 	if after, err := unix.IoctlGetTermios(int(master.Fd()), unix.TCGETS); err == nil && *after != *before {
@@ -85,8 +85,8 @@ func cmdTerm(ts *testscript.TestScript, _ bool, args []string) {
 	checkExit(ts, err, want)
 }
 
-// asksTerminal matches the escape sequences that make a terminal reply.
-var asksTerminal = regexp.MustCompile(`\x1b\[[<=>?]?[0-9;:]*(\$p|[cnqtux])|\x1b\[>[^m]*[a-z]|\x1b[\]PX^_Z]|\x05|\x9b`)
+// terminalQuery matches the escape sequences that make a terminal reply.
+var terminalQuery = regexp.MustCompile(`\x1b\[[<=>?]?[0-9;:]*(\$p|[cnqtux])|\x1b\[>[^m]*[a-z]|\x1b[\]PX^_Z]|\x05|\x9b`)
 
 // screen collects what a terminal shows.
 type screen struct {
@@ -119,7 +119,7 @@ func (s *screen) follow(keyboard io.Writer, p *os.Process, dialogue string) erro
 		verb, what, _ := strings.Cut(strings.TrimRight(line, "\n"), " ")
 		switch verb {
 		case "expect":
-			deadline := time.After(patience)
+			deadline := time.After(testTimeout)
 			for {
 				text := s.text()
 				if i := bytes.Index(text[min(from, len(text)):], []byte(what)); i >= 0 {

@@ -64,16 +64,16 @@ func testZae() {
 		WriteGrace: testWait("TEST_GRACE_WAIT", time.Minute), Revert: time.Minute,
 		Keyring: testWait("TEST_KEYRING_WAIT", time.Minute), Browser: testWait("TEST_BROWSER_WAIT", time.Minute),
 		Request: testWait("TEST_ANSWER_WAIT", time.Minute), Completion: testWait("TEST_COMPLETE_WAIT", time.Minute),
-		Versions: patience, PlanNotice: testWait("TEST_QUIET_WAIT", time.Minute), Render: workertest.Patient(),
+		Versions: testTimeout, PlanNotice: testWait("TEST_QUIET_WAIT", time.Minute), Render: workertest.Patient(),
 	}))
 }
 
-// patience is generous, so that a slow machine does not fail a test.
-const patience = 2 * time.Minute
+// testTimeout is generous, so that a slow machine does not fail a test.
+const testTimeout = 2 * time.Minute
 
-// comesTrue polls a condition and returns false on timeout.
-func comesTrue(so func() bool) bool {
-	for deadline := time.Now().Add(patience); !so(); time.Sleep(5 * time.Millisecond) {
+// eventually polls a condition and returns false on timeout.
+func eventually(so func() bool) bool {
+	for deadline := time.Now().Add(testTimeout); !so(); time.Sleep(5 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			return false
 		}
@@ -86,8 +86,8 @@ const (
 	shownKey  = "shown"
 )
 
-// shown accumulates the piped output of a script.
-type shown struct{ out, err bytes.Buffer }
+// capturedOutput accumulates the piped output of a script.
+type capturedOutput struct{ out, err bytes.Buffer }
 
 func TestScripts(t *testing.T) {
 	t.Parallel()
@@ -103,7 +103,7 @@ func scripts() testscript.Params {
 			p := newFakePortal()
 			e.Defer(p.close)
 			e.Values[portalKey] = p
-			e.Values[shownKey] = new(shown)
+			e.Values[shownKey] = new(capturedOutput)
 			stop := func() {}
 			e.Values[keyringKey] = &stop
 			e.Defer(func() { stop() })
@@ -258,14 +258,14 @@ func cmdAsked(ts *testscript.TestScript, _ bool, args []string) {
 
 // comes TEXT waits for a request that contains TEXT.
 func cmdComes(ts *testscript.TestScript, _ bool, args []string) {
-	if !comesTrue(func() bool { return len(portalOf(ts).requests(args[0])) > 0 }) {
+	if !eventually(func() bool { return len(portalOf(ts).requests(args[0])) > 0 }) {
 		ts.Fatalf("timed out waiting for %q", args[0])
 	}
 }
 
 // appears FILE waits until FILE exists.
 func cmdAppears(ts *testscript.TestScript, _ bool, args []string) {
-	if !comesTrue(func() bool { _, err := os.Stat(ts.MkAbs(args[0])); return err == nil }) {
+	if !eventually(func() bool { _, err := os.Stat(ts.MkAbs(args[0])); return err == nil }) {
 		ts.Fatalf("there is no %s", args[0])
 	}
 }
@@ -322,7 +322,7 @@ func command(ts *testscript.TestScript, args []string) *exec.Cmd {
 // once zae has printed it.
 func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 	var stdin io.Reader
-	all := ts.Value(shownKey).(*shown)
+	all := ts.Value(shownKey).(*capturedOutput)
 	stdout, stderr := io.MultiWriter(ts.Stdout(), &all.out), io.MultiWriter(ts.Stderr(), &all.err)
 	var sig, at string
 	for strings.HasPrefix(args[0], "-") {
@@ -361,8 +361,8 @@ func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
 	cmd := command(ts, args[1:])
-	said := &screen{changed: make(chan struct{}, 1)}
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, io.MultiWriter(stdout, said), io.MultiWriter(stderr, said)
+	output := &screen{changed: make(chan struct{}, 1)}
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, io.MultiWriter(stdout, output), io.MultiWriter(stderr, output)
 	if _, isFile := stdout.(*os.File); isFile {
 		cmd.Stdout = stdout
 	}
@@ -374,11 +374,11 @@ func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 	if sig != "" {
 		come := func() bool { return len(portalOf(ts).requests(at)) > before }
 		if text, shown := strings.CutPrefix(at, ">"); shown {
-			come = func() bool { return bytes.Contains(said.text(), []byte(text)) }
+			come = func() bool { return bytes.Contains(output.text(), []byte(text)) }
 		}
 		signalOnce(ts, cmd.Process, sig, at, come)
 		defer func() { <-portalOf(ts).signalled }()
-		late := time.AfterFunc(patience, func() { _ = cmd.Process.Kill() })
+		late := time.AfterFunc(testTimeout, func() { _ = cmd.Process.Kill() })
 		defer late.Stop()
 	}
 	checkExit(ts, cmd.Wait(), want)
@@ -387,7 +387,7 @@ func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 var signals = map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM, "HUP": syscall.SIGHUP}
 
 func signalOnce(ts *testscript.TestScript, p *os.Process, sig, at string, come func() bool) {
-	if !comesTrue(come) {
+	if !eventually(come) {
 		_ = p.Kill()
 		ts.Fatalf("timed out waiting for %q", at)
 	}

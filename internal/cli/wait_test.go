@@ -15,12 +15,12 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-func quick() *cmdutil.App {
+func testApp() *cmdutil.App {
 	return cmdutil.NewApp(cmdutil.Process{Stdout: new(bytes.Buffer), Stderr: new(bytes.Buffer), Now: time.Now, Env: func(string) (string, bool) { return "", false }}, cmdutil.Timing{Poll: time.Millisecond, Tick: time.Millisecond, WriteGrace: time.Second})
 }
 
-// unchanging returns a client for a server with one addon that never changes.
-func unchanging(t *testing.T) *client.Client {
+// staticClient returns a client for a server with one addon that never changes.
+func staticClient(t *testing.T) *client.Client {
 	t.Helper()
 	p := newFakePortal()
 	t.Cleanup(p.close)
@@ -35,34 +35,34 @@ func unchanging(t *testing.T) *client.Client {
 	return c
 }
 
-func TestAWaitEndsWithItsLimitOrTheInterruption(t *testing.T) {
+func TestWatch_StopsOnTimeoutOrInterrupt(t *testing.T) {
 	t.Parallel()
 	type answer = client.Answer[apitype.AddonChart]
 	never := func(*answer) (bool, error) { return false, nil }
-	if err := watch.Addon(t.Context(), quick(), unchanging(t), "example", 50*time.Millisecond, never); !errors.Is(err, watch.ErrTimeout) {
+	if err := watch.Addon(t.Context(), testApp(), staticClient(t), "example", 50*time.Millisecond, never); !errors.Is(err, watch.ErrTimeout) {
 		t.Errorf("got %v", err)
 	}
-	looks := 0
-	tenth := func(*answer) (bool, error) { looks++; return looks == 10, nil }
-	if err := watch.Addon(t.Context(), quick(), unchanging(t), "example", patience, tenth); err != nil {
-		t.Errorf("after %d calls: %v; want a call on every tick", looks, err)
+	calls := 0
+	tenth := func(*answer) (bool, error) { calls++; return calls == 10, nil }
+	if err := watch.Addon(t.Context(), testApp(), staticClient(t), "example", testTimeout, tenth); err != nil {
+		t.Errorf("after %d calls: %v; want a call on every tick", calls, err)
 	}
 	ctx, cancel := context.WithCancelCause(t.Context())
 	interrupted := func(*answer) (bool, error) { cancel(fault.New(fault.Terminated, "terminated")); return false, nil }
-	if err := watch.Addon(ctx, quick(), unchanging(t), "example", 0, interrupted); fault.CodeOf(err) != fault.Terminated {
+	if err := watch.Addon(ctx, testApp(), staticClient(t), "example", 0, interrupted); fault.CodeOf(err) != fault.Terminated {
 		t.Errorf("got %v", err)
 	}
-	if err := watch.Addon(ctx, quick(), unchanging(t), "example", time.Minute, never); fault.CodeOf(err) != fault.Terminated {
+	if err := watch.Addon(ctx, testApp(), staticClient(t), "example", time.Minute, never); fault.CodeOf(err) != fault.Terminated {
 		t.Errorf("got %v", err)
 	}
-	if err := watch.Addon(t.Context(), quick(), unchanging(t), "other", time.Minute, never); fault.CodeOf(err) != fault.NotFound {
+	if err := watch.Addon(t.Context(), testApp(), staticClient(t), "other", time.Minute, never); fault.CodeOf(err) != fault.NotFound {
 		t.Errorf("got %v", err)
 	}
 }
 
-func TestAWriteIsLetFinishForAMoment(t *testing.T) {
+func TestWriteContext_GracePeriod(t *testing.T) {
 	t.Parallel()
-	a := quick()
+	a := testApp()
 	ctx, cancel := context.WithCancelCause(t.Context())
 	steady, done := a.WriteContext(ctx)
 	defer done()
@@ -72,7 +72,7 @@ func TestAWriteIsLetFinishForAMoment(t *testing.T) {
 	}
 	select {
 	case <-steady.Done():
-	case <-time.After(patience):
+	case <-time.After(testTimeout):
 		t.Fatal("not cancelled after the grace period")
 	}
 	if fault.CodeOf(context.Cause(steady)) != fault.Interrupted {

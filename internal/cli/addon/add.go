@@ -22,6 +22,7 @@ type addOptions struct {
 	name, version, digest string
 }
 
+// NewAdd returns the zae addon add command.
 func NewAdd(a *cmdutil.App) *cobra.Command {
 	var o addOptions
 	cmd := &cobra.Command{
@@ -44,7 +45,12 @@ running there. Run the command again to reload its manifest.`,
   zae addon add oci://ghcr.io/example/charts/example:1.2.0 --plan-only --yes
   zae addon add https://example.org/charts/example-1.2.0.tgz --values values.yaml --yes --wait
   zae addon add http://my-addon`,
-		Args: cmdutil.ExactArgs("REF"),
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 2 && !strings.Contains(args[0], "/") { // NAME REF, as in helm install
+				return fault.New(fault.Usage, "too many arguments; set the name with --name")
+			}
+			return cmdutil.ExactArgs("REF")(cmd, args)
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if isAddress(args[0]) {
 				return registerAddress(cmd.Context(), a, args[0], &o, cmdutil.FirstFlagExcept(cmd, addressFlagNames))
@@ -64,8 +70,8 @@ running there. Run the command again to reload its manifest.`,
 }
 
 func runAdd(ctx context.Context, a *cmdutil.App, ref string, o *addOptions) error {
-	if only := o.address.firstSet(); only != "" {
-		return fault.New(fault.Usage, "--%s applies only to an address such as http://my-addon, not to a chart", only)
+	if flag := o.address.firstSet(); flag != "" {
+		return fault.New(fault.Usage, "--%s applies only to an address such as http://my-addon, not to a chart", flag)
 	}
 	src, err := chart.Source(ref, o.version, o.digest)
 	if err != nil {
@@ -84,7 +90,6 @@ func runAdd(ctx context.Context, a *cmdutil.App, ref string, o *addOptions) erro
 	if err != nil {
 		return err
 	}
-	defer ch.c.Close()
 	if ch.before, err = getIfExists(ctx, ch.c, name); err != nil {
 		return ch.noteCancelled(err)
 	}

@@ -48,9 +48,9 @@ func isAddress(ref string) bool {
 }
 
 // registerAddress previews, confirms and performs a registration. only names a chart-only flag that was set, if any.
-func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *addOptions, only string) error {
-	if only != "" {
-		return fault.New(fault.Usage, "--%s applies only to charts, and http:// is the address of a running addon", only).
+func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *addOptions, flag string) error {
+	if flag != "" {
+		return fault.New(fault.Usage, "--%s applies only to charts, and http:// is the address of a running addon", flag).
 			WithHint("a chart reference is oci://registry/path/chart or the https:// URL of an archive")
 	}
 	if _, err := capability.ParseAddress(address, ""); err != nil {
@@ -68,9 +68,8 @@ func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *add
 	if err != nil {
 		return err
 	}
-	defer c.Close()
 	body := apitype.AddressRequest{ProxyURL: address, Space: o.address.space, ReplaceAddress: o.address.replace, DryRun: true}
-	would, err := c.AddAddress(ctx, body)
+	preview, err := c.AddAddress(ctx, body)
 	if err != nil {
 		return withFlagHint(err)
 	}
@@ -80,7 +79,7 @@ func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *add
 	}
 	shown := o.output == cmdutil.FormatTable || !o.yes // with -o and --yes, the result document is enough
 	if shown {
-		printRegistration(to, &would.Doc)
+		printRegistration(to, &preview.Doc)
 	}
 	if !o.yes {
 		if err := a.Confirm(ctx, "Register it?"); err != nil {
@@ -89,17 +88,17 @@ func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *add
 		}
 	}
 	body.DryRun = false
-	steady, cancel := a.WriteContext(ctx)
-	got, err := c.AddAddress(steady, body)
+	writeCtx, cancel := a.WriteContext(ctx)
+	got, err := c.AddAddress(writeCtx, body)
 	cancel()
 	if err != nil {
 		if cmdutil.MayHaveApplied(err) {
-			a.Err.Printf("%s may have been registered; to check: %s\n", would.Doc.Name, ui.CommandLine("zae addon status", would.Doc.Name))
+			a.Err.Printf("%s may have been registered; to check: %s\n", preview.Doc.Name, ui.CommandLine("zae addon status", preview.Doc.Name))
 		}
 		return withFlagHint(err)
 	}
-	would.Doc.DryRun = false
-	if shown && !reflect.DeepEqual(would.Doc, got.Doc) {
+	preview.Doc.DryRun = false
+	if shown && !reflect.DeepEqual(preview.Doc, got.Doc) {
 		a.Err.Printf("the manifest changed after the preview; registered:\n")
 		printRegistration(to, &got.Doc)
 	}
@@ -156,23 +155,23 @@ func printExternal(a *cmdutil.App, doc *apitype.Addon) {
 	a.Err.Printf("to reload its manifest: %s\n", ui.CommandLine("zae addon add", doc.Address))
 }
 
-func removeExternal(ctx context.Context, a *cmdutil.App, c *client.Client, at *cmdutil.ExternalAddonError, o *removeOptions) error {
-	name := at.Doc.Name
+func removeExternal(ctx context.Context, a *cmdutil.App, c *client.Client, external *cmdutil.ExternalAddonError, o *removeOptions) error {
+	name := external.Doc.Name
 	if !o.yes {
-		a.Err.Printf("removing %s unregisters its app, tiles and slots; the service at %s keeps running\n", name, at.Doc.Address)
+		a.Err.Printf("removing %s unregisters its app, tiles and slots; the service at %s keeps running\n", name, external.Doc.Address)
 		if err := a.Confirm(ctx, "Remove "+name+"?"); err != nil {
 			a.Err.Printf("%s was not removed\n", name)
 			return err
 		}
 	}
-	steady, cancel := a.WriteContext(ctx)
-	gone, err := c.RemoveAddress(steady, name)
+	writeCtx, cancel := a.WriteContext(ctx)
+	removed, err := c.RemoveAddress(writeCtx, name)
 	cancel()
 	if err != nil {
 		return err
 	}
-	return a.Print(o.output, gone.Raw, []string{gone.Doc.Name}, func() {
-		printRemoved(a, &gone.Doc, nil)
-		a.Err.Printf("to add it again: %s\n", ui.CommandLine("zae addon add", at.Doc.Address))
+	return a.Print(o.output, removed.Raw, []string{removed.Doc.Name}, func() {
+		printRemoved(a, &removed.Doc, nil)
+		a.Err.Printf("to add it again: %s\n", ui.CommandLine("zae addon add", external.Doc.Address))
 	})
 }

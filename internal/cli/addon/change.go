@@ -62,13 +62,13 @@ func (ch *change) patch(ctx context.Context, patch apitype.PatchRequest) error {
 		generation = ch.generation
 	}
 	patch.Generation = &generation
-	was := ch.sent
+	previous := ch.sent
 	ch.sent = sentWrite{base: over, patch: patch}
 	err := ch.write(ctx, func(ctx context.Context) (*client.Answer[apitype.WriteAnswer], error) {
 		return ch.c.Patch(ctx, ch.name, patch)
 	})
 	if err != nil && !cmdutil.MayHaveApplied(err) {
-		ch.sent = was // the write was rejected
+		ch.sent = previous // the write was rejected
 	}
 	return ch.explainConflict(ctx, err, generation)
 }
@@ -94,19 +94,19 @@ func (ch *change) create(ctx context.Context, body apitype.CreateRequest) error 
 }
 
 // explainConflict rewrites a conflict error if another client changed the addon.
-func (ch *change) explainConflict(ctx context.Context, err error, ours int64) error {
+func (ch *change) explainConflict(ctx context.Context, err error, expected int64) error {
 	if fault.CodeOf(err) != fault.Conflict {
 		return err
 	}
-	now, failed := ch.c.Get(ctx, ch.name)
-	if failed != nil || now.Doc.Generation == ours {
+	now, readErr := ch.c.Get(ctx, ch.name)
+	if readErr != nil || now.Doc.Generation == expected {
 		return err
 	}
-	if ours == 0 {
+	if expected == 0 {
 		return fault.New(fault.Conflict, "addon %s was just created by another client; leaving it unchanged", ch.name).
 			WithHint("see: zae addon status %s", ch.name)
 	}
-	return watch.ConflictError(ch.name, now.Doc.Generation, ours)
+	return watch.ConflictError(ch.name, now.Doc.Generation, expected)
 }
 
 // write sends a request and records the resulting generation.
@@ -114,9 +114,9 @@ func (ch *change) write(ctx context.Context, send func(context.Context) (*client
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	steady, cancel := ch.a.WriteContext(ctx)
+	writeCtx, cancel := ch.a.WriteContext(ctx)
 	defer cancel()
-	got, err := send(steady)
+	got, err := send(writeCtx)
 	if err != nil {
 		if cmdutil.MayHaveApplied(err) {
 			ch.wrote, ch.generation = true, 0
@@ -161,7 +161,7 @@ const maxReplans = 5
 // reviewPlan shows the plan and installs it. If the operator replans meanwhile, because the tag moved or the cluster
 // changed, a plan that differs must be confirmed again.
 func (ch *change) reviewPlan(ctx context.Context) error {
-	moved, told, agreedTo, alike := false, false, "", 0
+	replanned, announced, confirmedPlan, replans := false, false, "", 0
 	for {
 		got, err := watch.Plan(ctx, ch.a, ch.c, ch.name, ch.generation, ch.flags.timeout)
 		if err != nil {
@@ -179,14 +179,14 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			}
 			continue
 		}
-		agreed := moved && alike < maxReplans && v.Fingerprint() == agreedTo
-		if agreed {
-			moved, alike = false, alike+1
+		confirmed := replanned && replans < maxReplans && v.Fingerprint() == confirmedPlan
+		if confirmed {
+			replanned, replans = false, replans+1
 		} else {
-			if moved && !told {
+			if replanned && !announced {
 				ch.a.Err.Printf("the plan has changed; the new plan is:\n")
 			}
-			told = moved
+			announced = replanned
 			ch.printPlan(v)
 		}
 		if err := ch.a.Out.Err(); err != nil { // never install a plan that the user could not see
@@ -205,13 +205,13 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		case refusal == nil && ch.isNoopPlan(&got.Doc):
 			ch.noop = true
 			return ch.patch(ctx, restorePatch(&got.Doc, ch.before))
-		case refusal == nil && moved && ch.flags.yes:
+		case refusal == nil && replanned && ch.flags.yes:
 			return ch.planChangedError()
 		case refusal == nil:
-			if moved, err = ch.install(ctx, got.ETag, agreed); !moved || err != nil {
+			if replanned, err = ch.install(ctx, got.ETag, confirmed); !replanned || err != nil {
 				return err
 			}
-			told, agreedTo = false, v.Fingerprint()
+			announced, confirmedPlan = false, v.Fingerprint()
 		case !v.OnlyMissing() || ch.flags.yes || !ch.a.Interactive():
 			return refusal
 		default:
@@ -245,7 +245,7 @@ func (ch *change) resendRetyped(ctx context.Context, doc *apitype.AddonChart, ch
 	}
 	var dotted []string
 	for _, path := range changed {
-		if v, there := values.Get(ch.values.Merged, path); there {
+		if v, found := values.Get(ch.values.Merged, path); found {
 			values.Set(tree, path, values.Clone(v))
 		}
 		dotted = append(dotted, values.JoinPath(path))
@@ -279,7 +279,7 @@ func (ch *change) printPlan(v *planview.View) {
 		to = ch.a.Err
 	}
 	v.Print(to)
-	if v.ChangesNothing() && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) {
+	if planview.ChangesNothing(v.Doc.Plan) && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) {
 		ch.a.Err.Printf("note: no objects of %s will change\n", ch.name)
 	}
 	for _, note := range ch.values.Notes(v.Schema) {
@@ -327,14 +327,14 @@ func (ch *change) promptMissing(ctx context.Context, v *planview.View) error {
 
 // install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it
 // installs nothing and returns true.
-func (ch *change) install(ctx context.Context, tag string, agreed bool) (moved bool, _ error) {
-	if !ch.flags.yes && !agreed {
+func (ch *change) install(ctx context.Context, tag string, confirmed bool) (replanned bool, _ error) {
+	if !ch.flags.yes && !confirmed {
 		if err := ch.a.Confirm(ctx, "Install this plan?"); err != nil {
 			return false, err
 		}
 	}
-	if moved, err := ch.planChanged(ctx, tag); moved || err != nil {
-		return moved, err
+	if replanned, err := ch.planChanged(ctx, tag); replanned || err != nil {
+		return replanned, err
 	}
 	planned := ch.generation
 	ch.installSent = true
@@ -342,19 +342,19 @@ func (ch *change) install(ctx context.Context, tag string, agreed bool) (moved b
 		return ch.c.Install(ctx, ch.name, tag)
 	})
 	switch {
-	case err != nil && ch.generation == 0: // not known whether it was accepted
+	case err != nil && ch.generation == 0: // outcome unknown
 		ch.generation = planned
 		return false, err
-	case err != nil && ch.generation == planned: // refused
+	case err != nil && ch.generation == planned: // rejected
 		ch.installSent = false
 		if fault.CodeOf(err) == fault.Conflict {
-			if moved, _ := ch.planChanged(ctx, tag); moved {
+			if replanned, _ := ch.planChanged(ctx, tag); replanned {
 				return true, nil
 			}
 		}
 		return false, err
 	}
-	ch.installed = true // also when it was interrupted meanwhile: what follows tells of both
+	ch.installed = true // even if interrupted; the caller reports both
 	return false, nil
 }
 
@@ -381,11 +381,11 @@ func (ch *change) withContinueHint(ctx context.Context, err error) error {
 
 // afterInstall waits if --wait is set, and prints the result.
 func (ch *change) afterInstall(ctx context.Context) error {
-	how, undo := ui.EndUnchanged, ""
+	result, undo := ui.EndUnchanged, ""
 	if !ch.noop {
-		how, undo = ui.EndInstalled, ch.undo()
+		result, undo = ui.EndInstalled, ch.undo()
 	}
-	defer func() { ch.emitEnd(how, undo) }()
+	defer func() { ch.emitEnd(result, undo) }()
 	if ch.flags.wait {
 		err := ch.waitReady(ctx)
 		if !ch.noop && ch.flags.output == cmdutil.FormatTable { // the plan was installed even if the wait failed
@@ -395,16 +395,12 @@ func (ch *change) afterInstall(ctx context.Context) error {
 			return err
 		}
 		if !ch.noop {
-			how = ui.EndReady
+			result = ui.EndReady
 		}
 	}
 	switch {
 	case ch.flags.output != "":
-		got, err := ch.c.Get(ctx, ch.name)
-		if err != nil {
-			return ch.withContinueHint(ctx, err)
-		}
-		return ch.a.Print(ch.flags.output, got.Raw, []string{got.Doc.Name}, func() {})
+		return ch.withContinueHint(ctx, ch.printAddon(ctx))
 	case ch.flags.wait:
 	case ch.noop:
 		ch.printStatusHint()
@@ -418,12 +414,12 @@ func (ch *change) afterInstall(ctx context.Context) error {
 
 // isNoopPlan reports whether neither the spec nor any object of a deployed addon changes. It is false with --plan-only.
 func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
-	was := ch.before
-	if was == nil || was.Suspended || was.LastAppliedChart == nil || ch.flags.planOnly || doc.Plan == nil {
+	previous := ch.before
+	if previous == nil || previous.Suspended || previous.LastAppliedChart == nil || ch.flags.planOnly || doc.Plan == nil {
 		return false
 	}
-	return planview.ChangesNothing(doc.Plan) && doc.Chart == was.Chart && !chartChanged(doc, was.LastAppliedChart) &&
-		sameTree(doc.Values, was.Values) && maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(was.SecretRefs))
+	return planview.ChangesNothing(doc.Plan) && doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart) &&
+		sameTree(doc.Values, previous.Values) && maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(previous.SecretRefs))
 }
 
 // isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.
@@ -451,11 +447,7 @@ func (ch *change) finishNoop(ctx context.Context) error {
 func (ch *change) leavePlanned(ctx context.Context) error {
 	defer ch.emitEnd(ui.EndPlanned, ch.undo())
 	if ch.flags.output != "" {
-		got, err := ch.c.Get(ctx, ch.name)
-		if err != nil {
-			return err
-		}
-		return ch.a.Print(ch.flags.output, got.Raw, []string{got.Doc.Name}, func() {})
+		return ch.printAddon(ctx)
 	}
 	ch.a.Out.Printf("%s is planned\n", ch.name)
 	ch.printStatusHint()
@@ -480,15 +472,12 @@ func newChange(ctx context.Context, a *cmdutil.App, name string, flags *changeFl
 	if err := flags.check(); err != nil {
 		return nil, err
 	}
-	asked, err := typed.Parse()
+	parsed, err := typed.Parse()
 	if err != nil {
 		return nil, err
 	}
-	a.StdinTaken = asked.Stdin
+	a.StdinTaken = parsed.Stdin
 	if err := a.RequireConfirmable(flags.yes); err != nil {
-		return nil, err
-	}
-	if _, err := a.Instance(); err != nil {
 		return nil, err
 	}
 	c, err := a.Connect(ctx)
@@ -496,8 +485,7 @@ func newChange(ctx context.Context, a *cmdutil.App, name string, flags *changeFl
 		return nil, err
 	}
 	ch := &change{a: a, c: c, name: name, flags: *flags}
-	if ch.values, err = valueflags.Load(ctx, a, asked); err != nil {
-		c.Close()
+	if ch.values, err = valueflags.Load(ctx, a, parsed); err != nil {
 		return nil, err
 	}
 	return ch, nil
@@ -511,9 +499,17 @@ func newChangeToExisting(ctx context.Context, a *cmdutil.App, name string, flags
 	}
 	got, err := cmdutil.FindAddon(ctx, ch.c, name)
 	if err != nil {
-		ch.c.Close()
 		return nil, ch.noteCancelled(err)
 	}
 	ch.before = &got.Doc
 	return ch, nil
+}
+
+// printAddon prints the addon's current state in the -o format.
+func (ch *change) printAddon(ctx context.Context) error {
+	got, err := ch.c.Get(ctx, ch.name)
+	if err != nil {
+		return err
+	}
+	return ch.a.Print(ch.flags.output, got.Raw, []string{got.Doc.Name}, func() {})
 }

@@ -49,7 +49,7 @@ type edit struct {
 }
 
 // newEdit creates the file to edit, or reuses the one from --resume.
-func newEdit(ch *change, how, resume string) (*edit, error) {
+func newEdit(ch *change, editor, resume string) (*edit, error) {
 	if err := valuesfile.CheckNoSecrets(ch.before); err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func newEdit(ch *change, how, resume string) (*edit, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &edit{ch: ch, editor: how, file: resume, before: before, schema: valueflags.PlannedSchema(ch.before)}
+	e := &edit{ch: ch, editor: editor, file: resume, before: before, schema: valueflags.PlannedSchema(ch.before)}
 	if resume != "" {
 		if _, err := os.Stat(resume); err != nil {
 			return nil, fault.New(fault.Usage, "--resume %s: no such file", ui.Printable(resume)).Because(err)
@@ -86,13 +86,13 @@ func (e *edit) loop(ctx context.Context) error {
 		if err := e.run(ctx); err != nil {
 			return err
 		}
-		tree, wrong, err := e.read(ctx)
+		tree, problems, err := e.read(ctx)
 		if err != nil {
 			return err
 		}
 		switch {
-		case len(wrong) > 0:
-			err = &ui.DetailedError{Fault: fault.New(fault.Invalid, "invalid values (%d)", len(wrong)), Details: wrong}
+		case len(problems) > 0:
+			err = &ui.DetailedError{Fault: fault.New(fault.Invalid, "invalid values (%d)", len(problems)), Details: problems}
 		case tree == nil:
 			return fault.New(fault.Declined, "edit cancelled: the file is empty")
 		case reflect.DeepEqual(tree, e.before) && !e.ch.wrote:
@@ -173,42 +173,42 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 	if err != nil {
 		return nil, []ui.Detail{{Message: fault.From(err).Message}}, nil
 	}
-	var wrong []ui.Detail
+	var problems []ui.Detail
 	if line := valueflags.RoundedLine(text); line > 0 && valueflags.RoundedLine([]byte(e.original)) == 0 {
-		wrong = append(wrong, ui.Detail{Message: fmt.Sprintf("line %d: integer is too large to represent exactly", line), Fix: "quote it if the chart expects a string"})
+		problems = append(problems, ui.Detail{Message: fmt.Sprintf("line %d: integer is too large to represent exactly", line), Fix: "quote it if the chart expects a string"})
 	}
-	if _, there := tree[v1alpha1.PlatformKey]; there {
-		wrong = append(wrong, ui.Detail{Message: v1alpha1.PlatformKey + ": this key is reserved for the platform"})
+	if _, found := tree[v1alpha1.PlatformKey]; found {
+		problems = append(problems, ui.Detail{Message: v1alpha1.PlatformKey + ": this key is reserved for the platform"})
 	}
 	for _, path := range e.schema.PlainSecrets(tree) {
 		fix := "remove it"
 		if valuesfile.RemoveSecret(values.CloneTree(tree), path) == path {
 			fix += " and run " + ui.CommandLine("zae addon values", e.ch.name, "--set-secret", path)
 		}
-		wrong = append(wrong, ui.Detail{Message: path + ": is a secret and must not be stored in this file", Fix: fix})
+		problems = append(problems, ui.Detail{Message: path + ": is a secret and must not be stored in this file", Fix: fix})
 	}
 	for _, in := range e.schema.Inputs() {
 		if in.Secret || in.Generate != "" || in.Unaddressable || in.Type == inputs.TypeJSON {
 			continue
 		}
-		v, there := values.Get(tree, strings.Split(in.Path, "."))
-		if !there || v == nil {
+		v, found := values.Get(tree, strings.Split(in.Path, "."))
+		if !found || v == nil {
 			continue
 		}
 		if what := prompt.ValidateValue(in, v); what != "" {
-			wrong = append(wrong, ui.Detail{Message: in.Path + ": " + what, Fix: strings.Join(prompt.Constraints(in), ", ")})
+			problems = append(problems, ui.Detail{Message: in.Path + ": " + what, Fix: strings.Join(prompt.Constraints(in), ", ")})
 		}
 	}
 	for _, path := range valueflags.LeafPaths(tree, nil) {
 		dotted := values.JoinPath(path)
-		if _, was := values.Get(e.before, path); was || e.schema.Standing(path) != inputs.Undeclared {
+		if _, previous := values.Get(e.before, path); previous || e.schema.Standing(path) != inputs.Undeclared {
 			continue
 		}
 		if near := valueflags.NearPath(dotted, valueflags.InputPaths(e.schema, false)); near != "" {
-			wrong = append(wrong, ui.Detail{Message: dotted + ": not in the chart's schema", Fix: "did you mean " + near + "?"})
+			problems = append(problems, ui.Detail{Message: dotted + ": not in the chart's schema", Fix: "did you mean " + near + "?"})
 		}
 	}
-	return tree, wrong, nil
+	return tree, problems, nil
 }
 
 // annotate writes the errors as comments at the top of the file.
@@ -245,7 +245,7 @@ func errorLines(err error) []string {
 }
 
 func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptions) error {
-	how, err := editorCommand(a)
+	editor, err := editorCommand(a)
 	if err != nil {
 		return err
 	}
@@ -253,8 +253,7 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 	if err != nil {
 		return err
 	}
-	defer ch.c.Close()
-	e, err := newEdit(ch, how, o.resume)
+	e, err := newEdit(ch, editor, o.resume)
 	if err != nil {
 		return err
 	}
@@ -276,6 +275,5 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 }
 
 func (e *edit) send(ctx context.Context, tree map[string]any) error {
-	suspend := true
-	return e.ch.patch(ctx, apitype.PatchRequest{Values: &tree, Suspend: &suspend})
+	return e.ch.patch(ctx, apitype.PatchRequest{Values: &tree, Suspend: new(true)})
 }

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
+// NewEvents returns the zae addon events command.
 func NewEvents(a *cmdutil.App) *cobra.Command {
 	var o viewOptions
 	cmd := &cobra.Command{
@@ -29,8 +30,9 @@ With --watch, also stream changes to the addon, its components and its Jobs unti
 removed or you press Ctrl-C. With -o json, each one is a single line.`,
 		Example: `  zae addon events example
   zae addon events example --watch`,
-		Args: cmdutil.ExactArgs("NAME"),
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runEvents(ctx, a, args[0], &o) }),
+		Args:    cmdutil.ExactArgs("NAME"),
+		PreRunE: checkNameArg,
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runEvents(ctx, a, args[0], &o) }),
 	}
 	flags := cmd.Flags()
 	flags.BoolVarP(&o.watch, "watch", "w", false, "stream new events and state changes")
@@ -39,9 +41,6 @@ removed or you press Ctrl-C. With -o json, each one is a single line.`,
 }
 
 func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
 	if err := o.check(); err != nil {
 		return err
 	}
@@ -49,7 +48,6 @@ func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 	if err != nil {
 		return err
 	}
-	defer c.Close()
 	got, err := c.EventLog(ctx, name)
 	switch {
 	case err != nil && o.watch && fault.CodeOf(err) == fault.Unavailable:
@@ -58,20 +56,20 @@ func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 	case err != nil:
 		return err
 	}
-	said := &eventPrinter{a: a, out: o.output, seen: map[string]bool{}, formatTime: func(t time.Time) string { return timestamp(a, t) }}
+	printer := &eventPrinter{a: a, out: o.output, seen: map[string]bool{}, formatTime: func(t time.Time) string { return timestamp(a, t) }}
 	if !o.watch {
-		said.formatTime = func(t time.Time) string { return a.Since(&metav1.Time{Time: t}) }
+		printer.formatTime = func(t time.Time) string { return a.Since(&metav1.Time{Time: t}) }
 		return a.Print(o.output, got.Raw, []string{name}, func() {
-			_ = said.print(got.Doc.Events) // write errors are reported on exit
+			_ = printer.print(got.Doc.Events) // write errors are reported on exit
 			if len(got.Doc.Events) == 0 {
 				a.Err.Printf("no events found for %s; older events may have expired\n", name)
 			}
 		})
 	}
-	if err := said.print(got.Doc.Events); err != nil {
+	if err := printer.print(got.Doc.Events); err != nil {
 		return err
 	}
-	return watchEvents(ctx, a, c, name, said)
+	return watchEvents(ctx, a, c, name, printer)
 }
 
 // eventPrinter prints each occurrence of an event once.
@@ -143,7 +141,7 @@ func printEvent(p *ui.Printer, when string, reason ui.Styled, note string) {
 }
 
 // watchEvents prints state changes and new events until the addon is deleted or ctx is done.
-func watchEvents(ctx context.Context, a *cmdutil.App, c *client.Client, name string, said *eventPrinter) error {
+func watchEvents(ctx context.Context, a *cmdutil.App, c *client.Client, name string, printer *eventPrinter) error {
 	states := &watch.Progress{Name: name}
 	shown := map[string]string{}
 	phase, generation := "", int64(0)
@@ -152,7 +150,7 @@ func watchEvents(ctx context.Context, a *cmdutil.App, c *client.Client, name str
 		if now := string(doc.Phase); now != phase || doc.Generation != generation {
 			phase, generation = now, doc.Generation
 			if log, err := c.EventLog(ctx, name); err == nil {
-				if err := said.print(log.Doc.Events); err != nil {
+				if err := printer.print(log.Doc.Events); err != nil {
 					return false, err
 				}
 			}
@@ -162,14 +160,14 @@ func watchEvents(ctx context.Context, a *cmdutil.App, c *client.Client, name str
 				continue
 			}
 			shown[r.Subject] = r.Status
-			if err := said.state(r.Subject, r.Status); err != nil {
+			if err := printer.state(r.Subject, r.Status); err != nil {
 				return false, err
 			}
 		}
 		return false, nil
 	})
 	if fault.CodeOf(err) == fault.NotFound && phase != "" {
-		return said.state("Removed", name+" was removed")
+		return printer.state("Removed", name+" was removed")
 	}
 	return err
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -20,8 +21,9 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
+// NewExport returns the zae addon export command.
 func NewExport(a *cmdutil.App) *cobra.Command {
-	f := exportFormat("yaml")
+	f := cmdutil.Format("yaml")
 	cmd := &cobra.Command{
 		Use:   "export NAME",
 		Short: "export an addon as manifests for a GitOps repository",
@@ -32,40 +34,16 @@ Secrets. It has a new name, so applying it does not overwrite a Secret that is i
 Generated values are not exported. A fresh install generates new ones.`,
 		Example: `  zae addon export example > example.yaml
   zae addon export example -o json`,
-		Args: cmdutil.ExactArgs("NAME"),
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runExport(ctx, a, args[0], f) }),
+		Args:    cmdutil.ExactArgs("NAME"),
+		PreRunE: checkNameArg,
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runExport(ctx, a, args[0], f) }),
 	}
-	cmd.Flags().VarP(&f, "output", "o", "write YAML documents, or one List in JSON: `FORMAT` json or yaml")
+	f.Register(cmd.Flags(), "json", "yaml")
 	return cmd
 }
 
-// exportFormat is the value of -o of an export.
-type exportFormat string
-
-func (f *exportFormat) String() string { return string(*f) }
-
-// Type says what the value should be.
-func (f *exportFormat) Type() string { return "json or yaml" }
-
-// Set takes one of the formats.
-func (f *exportFormat) Set(v string) error {
-	if v != "json" && v != "yaml" {
-		return fmt.Errorf("not json or yaml")
-	}
-	*f = exportFormat(v)
-	return nil
-}
-
-func runExport(ctx context.Context, a *cmdutil.App, name string, f exportFormat) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	defer c.Close()
-	got, err := cmdutil.FindAddon(ctx, c, name)
+func runExport(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Format) error {
+	c, got, err := a.GetAddon(ctx, name)
 	if err != nil {
 		return err
 	}
@@ -109,17 +87,17 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 	schema := valueflags.SchemaOf(doc) // an outdated plan is good enough
 	// Keep secrets out of the repository.
 	for found := schema.PlainSecrets(tree); len(found) > 0; found = schema.PlainSecrets(tree) {
-		if gone := valuesfile.RemoveSecret(tree, found[0]); gone == found[0] {
-			x.moved = append(x.moved, gone)
+		if removed := valuesfile.RemoveSecret(tree, found[0]); removed == found[0] {
+			x.moved = append(x.moved, removed)
 		} else {
-			x.omitted = append(x.omitted, cmp.Or(gone, "all of them"))
+			x.omitted = append(x.omitted, cmp.Or(removed, "all of them"))
 		}
 	}
 	x.keys = slices.Clone(x.moved)
 	secret := unusedSecretName(r)
 	from := []any{}
 	for _, s := range r.Spec.ValuesFrom {
-		entry := map[string]any{"kind": string(s.Kind), "name": s.Name}
+		entry := omitEmpty(map[string]any{"kind": string(s.Kind), "name": s.Name, "valuesKey": s.ValuesKey, "targetPath": s.TargetPath})
 		switch {
 		case s.Kind == v1alpha1.ValuesFromSecret && s.TargetPath != "":
 			entry = secretEntry(secret, s.TargetPath)
@@ -128,14 +106,6 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 			x.documents = append(x.documents, s.Name)
 		default:
 			x.configMaps = append(x.configMaps, s.Name)
-		}
-		if s.Kind != v1alpha1.ValuesFromSecret || s.TargetPath == "" {
-			if s.ValuesKey != "" {
-				entry["valuesKey"] = s.ValuesKey
-			}
-			if s.TargetPath != "" {
-				entry["targetPath"] = s.TargetPath
-			}
 		}
 		if s.Optional {
 			entry["optional"] = true
@@ -153,13 +123,7 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 			}
 		}
 	}
-	chart := map[string]any{"ref": r.Spec.Chart.Ref}
-	if r.Spec.Chart.Version != "" {
-		chart["version"] = r.Spec.Chart.Version
-	}
-	if r.Spec.Chart.Digest != "" {
-		chart["digest"] = r.Spec.Chart.Digest
-	}
+	chart := omitEmpty(map[string]any{"ref": r.Spec.Chart.Ref, "version": r.Spec.Chart.Version, "digest": r.Spec.Chart.Digest})
 	spec := map[string]any{"chart": chart}
 	if len(tree) > 0 {
 		spec["values"] = tree
@@ -218,7 +182,7 @@ func unusedSecretName(r *apitype.Resource) string {
 }
 
 // encode puts the Secret first, so that it exists by the time the operator reads it.
-func (x *export) encode(f exportFormat) (string, error) {
+func (x *export) encode(f cmdutil.Format) (string, error) {
 	items := []any{}
 	if x.secret != nil {
 		items = append(items, x.secret)
@@ -227,7 +191,7 @@ func (x *export) encode(f exportFormat) (string, error) {
 	if f == "json" {
 		raw, err := json.MarshalIndent(map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, "", "  ")
 		if err != nil {
-			return "", fault.New(fault.Internal, "the resource cannot be written as JSON").Because(err)
+			return "", fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
 		}
 		return ui.EscapeControls(string(raw)) + "\n", nil
 	}
@@ -256,23 +220,21 @@ func (x *export) encode(f exportFormat) (string, error) {
 }
 
 func (x *export) printNotes(p *ui.Printer) {
-	if len(x.keys) > 0 {
-		p.Printf("fill in before applying: %s\n", strings.Join(x.keys, ", "))
+	list := func(label string, items []string) {
+		if len(items) > 0 {
+			p.Printf("%s: %s\n", label, strings.Join(items, ", "))
+		}
 	}
-	if len(x.moved) > 0 {
-		p.Printf("note: moved from the plain values to the Secret: %s\n", strings.Join(x.moved, ", "))
-	}
-	if len(x.omitted) > 0 {
-		p.Printf("note: omitted values that contain a secret which cannot be moved to the Secret: %s\n", strings.Join(x.omitted, ", "))
-	}
-	if len(x.configMaps) > 0 {
-		p.Printf("note: referenced ConfigMaps are not exported: %s\n", strings.Join(x.configMaps, ", "))
-	}
-	if len(x.documents) > 0 {
-		p.Printf("note: Secrets referenced as whole documents are not exported: %s\n", strings.Join(x.documents, ", "))
-	}
-	if len(x.generated) > 0 {
-		p.Printf("note: a fresh install generates new values for: %s\n", strings.Join(x.generated, ", "))
-	}
+	list("fill in before applying", x.keys)
+	list("note: moved from the plain values to the Secret", x.moved)
+	list("note: omitted values that contain a secret which cannot be moved to the Secret", x.omitted)
+	list("note: referenced ConfigMaps are not exported", x.configMaps)
+	list("note: Secrets referenced as whole documents are not exported", x.documents)
+	list("note: a fresh install generates new values for", x.generated)
 	p.Printf("to preview the changes: kubectl apply --dry-run=server -f FILE\n")
+}
+
+func omitEmpty(m map[string]any) map[string]any {
+	maps.DeleteFunc(m, func(_ string, v any) bool { return v == "" })
+	return m
 }

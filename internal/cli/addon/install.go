@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
+// NewInstall returns the zae addon install command.
 func NewInstall(a *cmdutil.App) *cobra.Command {
 	var o changeFlags
 	cmd := &cobra.Command{
@@ -20,22 +21,19 @@ func NewInstall(a *cmdutil.App) *cobra.Command {
 add.`,
 		Example: `  zae addon install example --wait
   zae addon install example --yes`,
-		Args: cmdutil.ExactArgs("NAME"),
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runInstall(ctx, a, args[0], &o) }),
+		Args:    cmdutil.ExactArgs("NAME"),
+		PreRunE: checkNameArg,
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runInstall(ctx, a, args[0], &o) }),
 	}
 	o.register(cmd.Flags(), true)
 	return cmd
 }
 
 func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
 	ch, err := newChangeToExisting(ctx, a, name, o, &valueflags.Flags{})
 	if err != nil {
 		return err
 	}
-	defer ch.c.Close()
 	ch.generation = ch.before.Generation
 	if !ch.before.Suspended {
 		a.Err.Printf("%s is already installed and has no pending plan\n", name)

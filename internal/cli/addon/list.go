@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/client"
 )
 
+// NewList returns the zae addon list command.
 func NewList(a *cmdutil.App) *cobra.Command {
 	var o viewOptions
 	cmd := &cobra.Command{
@@ -53,10 +54,7 @@ func runList(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
 	if err != nil {
 		return err
 	}
-	var names []string
-	for _, one := range got.Doc.Addons {
-		names = append(names, one.Name)
-	}
+	names := cmdutil.Names(got.Doc.Addons, func(addon apitype.Addon) string { return addon.Name })
 	return a.Print(o.output, got.Raw, names, func() { printList(a, &got.Doc) })
 }
 
@@ -72,12 +70,12 @@ func printList(a *cmdutil.App, doc *apitype.Addons) {
 func listTable(doc *apitype.Addons) ui.Table {
 	var t ui.Table
 	t.Header("NAME", "PHASE", "VERSION", "READY", "REGISTERED", "FROM")
-	for _, one := range doc.Addons {
-		version, from := "-", one.Address
-		if c := one.Chart; c != nil {
+	for _, addon := range doc.Addons {
+		version, from := "-", addon.Address
+		if c := addon.Chart; c != nil {
 			from, version = ui.DisplayRef(c.Ref), listVersion(c)
 		}
-		t.Row(one.Name, phaseText(one.Phase, one.Suspended), version, readyText(one.Components), registeredText(one.Registered, one.RegistrationError), from)
+		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), version, readyText(addon.Components), registeredText(addon.Registered, addon.RegistrationError), from)
 	}
 	return t
 }
@@ -92,10 +90,7 @@ func listVersion(c *apitype.AddonListChart) string {
 }
 
 func phaseText(p v1alpha1.Phase, suspended bool) ui.Styled {
-	text := string(p)
-	if text == "" {
-		text = "-"
-	}
+	text := ui.OrDash(string(p))
 	switch p {
 	case v1alpha1.PhaseReady:
 		return ui.Style(ui.Good, text)
@@ -162,19 +157,16 @@ type listView struct {
 func (l *listView) update(doc *apitype.Addons) {
 	all := listTable(doc)
 	if lines := all.Lines(l.p); l.p.Live && len(lines) < max(l.p.Height, 2) {
-		if l.block > 0 {
-			l.p.EraseLines(l.block)
-		}
-		all.Print(l.p)
+		l.p.Redraw(l.block, lines)
 		l.block = len(lines)
 		return
 	}
-	var news ui.Table
+	var changed ui.Table
 	now := map[string]string{}
 	for i, r := range all.Rows {
 		if i == 0 {
 			if l.shown == nil {
-				news.Row(r...)
+				changed.Row(r...)
 			}
 			continue
 		}
@@ -184,16 +176,16 @@ func (l *listView) update(doc *apitype.Addons) {
 		}
 		name := cells[0]
 		if now[name] = strings.Join(cells, "\x00"); now[name] != l.shown[name] {
-			news.Row(r...)
+			changed.Row(r...)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(l.shown)) {
-		if _, there := now[name]; !there {
-			news.Row(name, "removed")
+		if _, found := now[name]; !found {
+			changed.Row(name, "removed")
 		}
 	}
 	l.shown = now
-	news.MinWidths = l.wide
-	l.wide = news.Widths(l.p)
-	news.Print(l.p)
+	changed.MinWidths = l.wide
+	l.wide = changed.Widths(l.p)
+	changed.Print(l.p)
 }

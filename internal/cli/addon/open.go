@@ -15,8 +15,9 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
+// NewOpen returns the zae addon open command.
 func NewOpen(a *cmdutil.App) *cobra.Command {
-	var only bool
+	var printOnly bool
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "open NAME",
@@ -25,10 +26,11 @@ func NewOpen(a *cmdutil.App) *cobra.Command {
 --print or -o, or without a terminal.`,
 		Example: `  zae addon open example
   zae addon open example --print`,
-		Args: cmdutil.ExactArgs("NAME"),
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runOpen(ctx, a, args[0], only, out) }),
+		Args:    cmdutil.ExactArgs("NAME"),
+		PreRunE: checkNameArg,
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runOpen(ctx, a, args[0], printOnly, out) }),
 	}
-	cmd.Flags().BoolVar(&only, "print", false, "print the URL without opening it")
+	cmd.Flags().BoolVar(&printOnly, "print", false, "print the URL without opening it")
 	out.Register(cmd.Flags())
 	return cmd
 }
@@ -39,10 +41,7 @@ type consoleLink struct {
 	Address string `json:"address"`
 }
 
-func runOpen(ctx context.Context, a *cmdutil.App, name string, only bool, out cmdutil.Format) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
+func runOpen(ctx context.Context, a *cmdutil.App, name string, printOnly bool, out cmdutil.Format) error {
 	i, err := a.Instance()
 	if err != nil {
 		return err
@@ -51,21 +50,20 @@ func runOpen(ctx context.Context, a *cmdutil.App, name string, only bool, out cm
 	if err != nil {
 		return err
 	}
-	defer c.Close()
 	got, err := c.Apps(ctx)
 	if err != nil {
 		return err
 	}
 	app, ok := appOf(got.Doc.Apps, name)
 	if !ok {
-		return notRegisteredError(ctx, a, c, name)
+		return notRegisteredError(ctx, c, name)
 	}
 	address, err := consoleAddress(i, app.BaseURL)
 	if err != nil {
 		return err
 	}
 	err = a.Print(out, consoleLink{name, address}, []string{name}, func() { a.Out.Printf("%s\n", address) })
-	if err != nil || only || out != cmdutil.FormatTable || !a.Interactive() || !ui.IsTerminal(a.Process.Stdout) {
+	if err != nil || printOnly || out != cmdutil.FormatTable || !a.Interactive() || !ui.IsTerminal(a.Process.Stdout) {
 		return err
 	}
 	open, why := a.Browser()
@@ -88,16 +86,16 @@ func runOpen(ctx context.Context, a *cmdutil.App, name string, only bool, out cm
 const browserStartTimeout = time.Second
 
 func appOf(apps []apitype.App, name string) (apitype.App, bool) {
-	for _, one := range apps {
-		if one.Addon == name || one.Addon == "" && one.Key == name {
-			return one, true
+	for _, app := range apps {
+		if app.Addon == name || app.Addon == "" && app.Key == name {
+			return app, true
 		}
 	}
 	return apitype.App{}, false
 }
 
 // notRegisteredError explains why an addon has no console.
-func notRegisteredError(ctx context.Context, a *cmdutil.App, c *client.Client, name string) error {
+func notRegisteredError(ctx context.Context, c *client.Client, name string) error {
 	doc, err := getIfExists(ctx, c, name)
 	switch code := fault.CodeOf(err); {
 	case code == fault.Forbidden || code == fault.Unavailable: // a user may be allowed to list apps but not addons

@@ -26,6 +26,7 @@ type removeOptions struct {
 	keep bool
 }
 
+// NewRemove returns the zae addon remove command.
 func NewRemove(a *cmdutil.App) *cobra.Command {
 	var o removeOptions
 	cmd := &cobra.Command{
@@ -43,8 +44,9 @@ confirm. Afterwards, zae prints the command to add the addon again.
 An addon that was registered by address is only unregistered and keeps running.`,
 		Example: `  zae addon remove example --keep-values
   zae addon remove example --yes`,
-		Args: cmdutil.ExactArgs("NAME"),
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runRemove(ctx, a, args[0], &o) }),
+		Args:    cmdutil.ExactArgs("NAME"),
+		PreRunE: checkNameArg,
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runRemove(ctx, a, args[0], &o) }),
 	}
 	cmd.Flags().BoolVar(&o.keep, "keep-values", false, "keep secret inputs and generated values for a reinstall")
 	o.register(cmd.Flags(), false)
@@ -52,28 +54,24 @@ An addon that was registered by address is only unregistered and keeps running.`
 }
 
 func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOptions) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
 	ch, err := newChange(ctx, a, name, &o.changeFlags, &valueflags.Flags{})
 	if err != nil {
 		return err
 	}
-	defer ch.c.Close()
 	before, err := getIfExists(ctx, ch.c, name)
 	if code := fault.CodeOf(err); before == nil && (err == nil || code == fault.Unavailable) {
-		if list, failed := ch.c.List(ctx); failed == nil {
-			if at := cmdutil.FindExternal(list, name); at != nil {
-				return removeExternal(ctx, a, ch.c, at, o)
+		if list, readErr := ch.c.List(ctx); readErr == nil {
+			if external := cmdutil.FindExternal(list, name); external != nil {
+				return removeExternal(ctx, a, ch.c, external, o)
 			}
 		}
 	}
 	if err != nil {
 		return err
 	}
-	var outlives map[string]bool
+	var retained map[string]bool
 	if before != nil {
-		if outlives = retainedSecrets(ctx, ch.c, name); ctx.Err() != nil {
+		if retained = retainedSecrets(ctx, ch.c, name); ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
 	}
@@ -82,15 +80,15 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		if before != nil {
 			read = before.Generation
 		}
-		l := planRemoval(before, o.keep, outlives)
+		l := planRemoval(before, o.keep, retained)
 		printRemoval(a, name, before, l)
 		if err := confirmRemoval(ctx, a, name, l); err != nil {
 			a.Err.Printf("%s was not removed\n", name)
 			return err
 		}
 	}
-	steady, cancel := a.WriteContext(ctx)
-	gone, err := ch.c.Delete(steady, name, o.keep, read)
+	writeCtx, cancel := a.WriteContext(ctx)
+	removed, err := ch.c.Delete(writeCtx, name, o.keep, read)
 	cancel()
 	if err != nil {
 		if fault.CodeOf(err) == fault.Conflict {
@@ -102,15 +100,15 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		}
 		return err
 	}
-	if gone.Doc.Resource {
+	if removed.Doc.Resource {
 		if err := waitDeleted(ctx, a, ch.c, name, o); err != nil {
 			return err
 		}
 	}
-	return a.Print(o.output, gone.Raw, []string{gone.Doc.Name}, func() {
-		kept := func(secret string) bool { return gone.Doc.KeptValues || outlives[secret] }
-		rows := slices.DeleteFunc(valuesSecrets(before, outlives), func(r keptSecret) bool { return !kept(r.name) })
-		printRemoved(a, &gone.Doc, rows)
+	return a.Print(o.output, removed.Raw, []string{removed.Doc.Name}, func() {
+		kept := func(secret string) bool { return removed.Doc.KeptValues || retained[secret] }
+		rows := slices.DeleteFunc(valuesSecrets(before, retained), func(r keptSecret) bool { return !kept(r.name) })
+		printRemoved(a, &removed.Doc, rows)
 		if before != nil {
 			printReinstall(a, before, kept)
 		}
@@ -150,22 +148,22 @@ func (l *removal) losesData() bool {
 	return l.deployed && (len(l.claims) > 0 || !l.kept && (len(l.generated) > 0 || l.unknown))
 }
 
-func planRemoval(doc *apitype.AddonChart, keep bool, outlives map[string]bool) *removal {
+func planRemoval(doc *apitype.AddonChart, keep bool, retained map[string]bool) *removal {
 	l := &removal{kept: keep}
 	if doc == nil {
 		return l
 	}
-	for _, r := range valuesSecrets(doc, outlives) {
-		if outlives[r.name] {
+	for _, r := range valuesSecrets(doc, retained) {
+		if retained[r.name] {
 			l.retained = append(l.retained, r.name)
 		}
 	}
 	for _, path := range doc.SecretKeys {
-		if !outlives[doc.SecretRefs[path].Name] {
+		if !retained[doc.SecretRefs[path].Name] {
 			l.secrets = append(l.secrets, path)
 		}
 	}
-	generatedStay := outlives[v1alpha1.GeneratedSecretName(doc.Name)]
+	generatedStay := retained[v1alpha1.GeneratedSecretName(doc.Name)]
 	l.deployed = doc.LastAppliedChart != nil || !doc.Suspended
 	if doc.Plan == nil {
 		l.unknown = !generatedStay
@@ -210,9 +208,7 @@ func printRemoval(a *cmdutil.App, name string, doc *apitype.AddonChart, l *remov
 	for _, o := range l.claims {
 		t.Row(ui.Style(ui.Bad, o.String()), "its data may be lost")
 	}
-	if l.kept {
-		t.Row("nothing of its secret inputs and generated values: they are kept")
-	} else {
+	if !l.kept {
 		if len(l.secrets) > 0 {
 			t.Row("secret inputs", strings.Join(l.secrets, ", "))
 		}
@@ -227,7 +223,9 @@ func printRemoval(a *cmdutil.App, name string, doc *apitype.AddonChart, l *remov
 	}
 	t.Row("registration", "app, tiles and slots")
 	t.Print(a.Err)
-	if !l.kept && len(l.retained) > 0 {
+	if l.kept {
+		a.Err.Printf("Kept: secrets and generated values\n")
+	} else if len(l.retained) > 0 {
 		a.Err.Printf("Kept: Secret/%s\n", strings.Join(l.retained, ", Secret/"))
 	}
 	if !l.kept && len(l.secrets)+len(l.generated) > 0 {
@@ -288,7 +286,7 @@ type keptSecret struct {
 }
 
 // valuesSecrets returns the Secrets that an addon references, and the Secret of its generated values.
-func valuesSecrets(doc *apitype.AddonChart, outlives map[string]bool) []keptSecret {
+func valuesSecrets(doc *apitype.AddonChart, retained map[string]bool) []keptSecret {
 	if doc == nil {
 		return nil
 	}
@@ -298,7 +296,7 @@ func valuesSecrets(doc *apitype.AddonChart, outlives map[string]bool) []keptSecr
 		in[name] = append(in[name], path)
 	}
 	name := v1alpha1.GeneratedSecretName(doc.Name)
-	if outlives[name] {
+	if retained[name] {
 		in[name] = nil
 	}
 	if doc.Plan != nil {
@@ -318,40 +316,33 @@ func valuesSecrets(doc *apitype.AddonChart, outlives map[string]bool) []keptSecr
 // printReinstall prints the command that adds the addon again.
 func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret string) bool) {
 	args := []string{doc.Chart.Ref}
-	if hasQuery(doc.Chart.Ref) {
-		args[0] = ui.DisplayRef(doc.Chart.Ref)
-	}
-	if doc.Chart.Version != "" && strings.HasPrefix(doc.Chart.Ref, "oci://") {
-		args = append(args, "--version", doc.Chart.Version)
-	}
-	if doc.Chart.Digest != "" {
-		args = append(args, "--digest", doc.Chart.Digest)
-	}
-	args = append(args, "--name", doc.Name)
 	var missing []string
 	if hasQuery(doc.Chart.Ref) {
+		args[0] = ui.DisplayRef(doc.Chart.Ref)
 		missing = append(missing, "the URL's query string")
 	}
-	plain, apart := reinstallValues(doc)
+	args = append(args, pinChartFlags(doc.Chart.Ref, &v1alpha1.AppliedChart{Ref: doc.Chart.Ref, Version: doc.Chart.Version, Digest: doc.Chart.Digest})...)
+	args = append(args, "--name", doc.Name)
+	plain, file := reinstallValues(doc)
 	args = append(args, plain...)
-	some := kept(v1alpha1.GeneratedSecretName(doc.Name))
+	anyKept := kept(v1alpha1.GeneratedSecretName(doc.Name))
 	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
 		if kept(doc.SecretRefs[path].Name) {
-			some = true
+			anyKept = true
 			args = append(args, "--secret-ref", valueflags.FormatRef(path, doc.SecretRefs[path]))
 		} else {
 			args = append(args, "--set-secret", path)
 		}
 	}
 	again := "to add it again"
-	if some {
+	if anyKept {
 		again += " with the kept values"
 	}
 	a.Err.Printf("%s: %s\n", again, ui.CommandLine("zae addon add", args...))
 	switch {
-	case apart != "":
+	case file != "":
 		a.Err.Printf("with its plain values in values.yaml:\n")
-		a.Err.Raw(apart)
+		a.Err.Raw(file)
 	case len(doc.Values) > 0 && plain == nil:
 		missing = append(missing, "the plain values, which contain a secret")
 	}

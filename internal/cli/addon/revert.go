@@ -2,12 +2,12 @@ package addon
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/planview"
@@ -57,14 +57,12 @@ func (ch *change) abort(ctx context.Context) {
 		if now != nil {
 			left = &now.Doc
 		}
-		if left != nil {
-			runs := "nothing is deployed"
+		if left != nil && left.Suspended {
+			deployed := "nothing is deployed"
 			if left.LastAppliedChart != nil {
-				runs = "the previous version is still running"
+				deployed = "the previous version is still running"
 			}
-			if left.Suspended {
-				ch.a.Err.Printf("%s is left suspended with desired version %s; %s\n", ch.name, ui.OrDash(left.Chart.Version), runs)
-			}
+			ch.a.Err.Printf("%s is left suspended with desired version %s; %s\n", ch.name, ui.OrDash(left.Chart.Version), deployed)
 		}
 		ch.printStatusHint()
 		if undo = ch.reverseUpgradeCommand(left); undo != "" {
@@ -99,19 +97,17 @@ func (ch *change) reportNew(now *client.Answer[apitype.AddonChart], err error) {
 
 // printPending prints the state of a suspended addon and the next steps. g may be nil.
 func (ch *change) printPending(doc *apitype.AddonChart, g *valueflags.Values) {
-	runs := "nothing of it runs"
-	if doc.LastAppliedChart != nil {
-		runs = "what runs keeps running"
+	if doc.LastAppliedChart == nil {
+		ch.a.Err.Printf("%s was created but not installed\n", ch.name)
+	} else {
+		ch.a.Err.Printf("%s has a pending change; the deployed version is still running\n", ch.name)
 	}
-	switch amends := ch.fixHint(doc, g); {
+	switch fix := ch.fixHint(doc, g); {
 	case !doc.PlanCurrent():
-		ch.a.Err.Printf("%s is there and not planned yet, and %s\n", ch.name, runs)
 		ch.a.Err.Printf("to install it once it is planned: zae addon install %s; %s\n", ch.name, ch.discardHint(doc))
-	case amends != "":
-		ch.a.Err.Printf("%s stays as it was asked for, and %s\n", ch.name, runs)
-		ch.a.Err.Printf("%s; %s\n", amends, ch.discardHint(doc))
+	case fix != "":
+		ch.a.Err.Printf("%s; %s\n", fix, ch.discardHint(doc))
 	default:
-		ch.a.Err.Printf("%s stays planned, and %s\n", ch.name, runs)
 		ch.a.Err.Printf("to install it: zae addon install %s; %s\n", ch.name, ch.discardHint(doc))
 	}
 }
@@ -119,9 +115,9 @@ func (ch *change) printPending(doc *apitype.AddonChart, g *valueflags.Values) {
 // fixHint explains how to make a refused plan installable. It is empty if the plan is fine.
 func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string {
 	v := planview.New(doc, nil, g)
-	switch wrong := g.UnknownPaths(v.Schema); {
-	case len(wrong) > 0:
-		return "to fix it: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, g.Corrections(wrong, v.Schema)...)...)
+	switch problems := g.UnknownPaths(v.Schema); {
+	case len(problems) > 0:
+		return "to fix it: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, g.Corrections(problems, v.Schema)...)...)
 	case g.CheckPlainSecrets(v.Schema, "") != nil:
 		var args []string
 		for _, path := range v.Schema.PlainSecrets(g.Merged) {
@@ -148,21 +144,21 @@ func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string 
 
 // discardHint explains how to discard a pending plan.
 func (ch *change) discardHint(doc *apitype.AddonChart) string {
-	runs, back := doc.LastAppliedChart, ch.rollbackCommand(doc)
+	deployed, back := doc.LastAppliedChart, ch.rollbackCommand(doc)
 	if ch.before != nil && !ch.before.Suspended { // the previous spec is the deployed one
 		back = ch.reverseUpgradeCommand(doc)
 	}
 	switch {
-	case runs == nil:
+	case deployed == nil:
 		return "to discard it: zae addon remove " + ch.name
 	case back != "":
 		return "to revert: " + back
-	case !chartChanged(doc, runs):
+	case !chartChanged(doc, deployed):
 		return "to change it: zae addon upgrade " + ch.name + ", with --set, --unset or another flag"
-	case runs.Ref != doc.Chart.Ref && hasQuery(runs.Ref):
+	case deployed.Ref != doc.Chart.Ref && hasQuery(deployed.Ref):
 		return "to revert: zae addon upgrade " + ch.name + ", with --chart and the previous URL"
 	default:
-		return "to revert: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, pinChartFlags(doc.Chart.Ref, runs)...)...)
+		return "to revert: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, pinChartFlags(doc.Chart.Ref, deployed)...)...)
 	}
 }
 
@@ -171,7 +167,9 @@ func (ch *change) printUnchanged() {
 		ch.printPending(ch.before, nil)
 		return
 	}
-	ch.a.Err.Printf("it goes on as before; to try again, give the command again\n")
+	if deployed := ch.before.LastAppliedChart; deployed != nil {
+		ch.a.Err.Printf("Upgrade cancelled; %s is still running\n", cmp.Or(deployed.Version, "the previous chart"))
+	}
 }
 
 func (ch *change) printStatusHint() {
@@ -204,7 +202,7 @@ func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, er
 	patch.Generation = &now.Generation
 	_, err := ch.c.Patch(ctx, ch.name, patch)
 	if fault.CodeOf(err) == fault.Conflict {
-		if again, failed := ch.c.Get(ctx, ch.name); failed == nil && again.Doc.Generation != now.Generation {
+		if again, readErr := ch.c.Get(ctx, ch.name); readErr == nil && again.Doc.Generation != now.Generation {
 			ch.reportConflict()
 			return false, nil
 		}
@@ -221,14 +219,14 @@ func (ch *change) reportConflict() {
 // couldHaveProduced reports whether now is the state just before or after this write. An identical write by another
 // client is indistinguishable.
 func (s sentWrite) couldHaveProduced(now *apitype.AddonChart) bool {
-	was := s.base
-	if was == nil || !now.Suspended {
+	previous := s.base
+	if previous == nil || !now.Suspended {
 		return false
 	}
-	if now.Generation == was.Generation {
+	if now.Generation == previous.Generation {
 		return true
 	}
-	return now.Generation == was.Generation+1 && s.chart() == now.Chart && s.valuesMatch(now) && s.secretsMatch(now)
+	return now.Generation == previous.Generation+1 && s.chart() == now.Chart && s.valuesMatch(now) && s.secretsMatch(now)
 }
 
 // chart returns the chart after the write. A new reference or version clears the digest unless the write sets one.
@@ -279,8 +277,8 @@ func (s sentWrite) secretsMatch(now *apitype.AddonChart) bool {
 		delete(want, path)
 	}
 	for path := range s.patch.SecretValues {
-		ref, there := is[path]
-		if was, had := want[path]; !there || had && was == ref {
+		ref, found := is[path]
+		if previous, had := want[path]; !found || had && previous == ref {
 			return false
 		}
 		want[path] = ref // a new Secret, named by the server
@@ -320,35 +318,17 @@ func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 	}
 	// Values Secrets are immutable, so restoring a reference restores the value.
 	for _, path := range slices.Sorted(maps.Keys(now.SecretRefs)) {
-		was, ok := before.SecretRefs[path]
-		switch {
-		case !ok:
+		if _, ok := before.SecretRefs[path]; !ok {
 			patch.ClearSecrets = append(patch.ClearSecrets, path)
-		case was != now.SecretRefs[path]:
-			patch.SecretRefs = with(patch.SecretRefs, path, was)
 		}
 	}
-	for path, was := range before.SecretRefs {
-		if _, ok := now.SecretRefs[path]; !ok {
-			patch.SecretRefs = with(patch.SecretRefs, path, was)
-		}
-	}
+	patch.SecretRefs = maps.Clone(before.SecretRefs)
+	maps.DeleteFunc(patch.SecretRefs, func(path string, ref apitype.SecretRef) bool { return now.SecretRefs[path] == ref })
 	return patch
 }
 
-func with(refs map[string]apitype.SecretRef, path string, ref apitype.SecretRef) map[string]apitype.SecretRef {
-	if refs == nil {
-		refs = map[string]apitype.SecretRef{}
-	}
-	refs[path] = ref
-	return refs
-}
-
 func beforeText(before *apitype.AddonChart) string {
-	text := strings.Join(ui.NonEmpty(before.Chart.Version), " ")
-	if text == "" {
-		text = "the previous chart"
-	}
+	text := cmp.Or(before.Chart.Version, "the previous chart")
 	if before.Suspended {
 		text += ", suspended"
 	}

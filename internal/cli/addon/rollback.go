@@ -2,7 +2,6 @@ package addon
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"reflect"
 	"slices"
@@ -24,6 +23,7 @@ type rollbackOptions struct {
 	to   int
 }
 
+// NewRollback returns the zae addon rollback command.
 func NewRollback(a *cmdutil.App) *cobra.Command {
 	var o rollbackOptions
 	cmd := &cobra.Command{
@@ -38,7 +38,8 @@ minutes. The operator keeps the last 5 revisions: list them with --list and sele
 		Example: `  zae addon rollback example
   zae addon rollback example --list
   zae addon rollback example --to 3 --yes --wait`,
-		Args: cmdutil.ExactArgs("NAME"),
+		Args:    cmdutil.ExactArgs("NAME"),
+		PreRunE: checkNameArg,
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if cmd.Flags().Changed("to") && o.to < 1 {
@@ -55,9 +56,6 @@ minutes. The operator keeps the last 5 revisions: list them with --list and sele
 }
 
 func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOptions) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
 	switch {
 	case o.list && o.to != 0:
 		return fault.New(fault.Usage, "--list and --to are mutually exclusive")
@@ -68,12 +66,11 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err != nil {
 		return err
 	}
-	defer ch.c.Close()
-	past, err := ch.c.History(ctx, name)
+	history, err := ch.c.History(ctx, name)
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
-	target, err := rollbackTarget(ch.before, past.Doc.Installs, o.to)
+	target, err := rollbackTarget(ch.before, history.Doc.Installs, o.to)
 	if err != nil {
 		return err
 	}
@@ -86,24 +83,19 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 }
 
 func listHistory(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Format) error {
-	c, err := a.Connect(ctx)
+	c, got, err := a.GetAddon(ctx, name)
 	if err != nil {
 		return err
 	}
-	defer c.Close()
-	got, err := cmdutil.FindAddon(ctx, c, name)
-	if err != nil {
-		return err
-	}
-	past, err := c.History(ctx, name)
+	history, err := c.History(ctx, name)
 	if err != nil {
 		return err
 	}
 	var numbers []string
-	for i := range past.Doc.Installs {
+	for i := range history.Doc.Installs {
 		numbers = append(numbers, strconv.Itoa(i+1))
 	}
-	return a.Print(f, past.Raw, numbers, func() { printHistory(a, &got.Doc, past.Doc.Installs) })
+	return a.Print(f, history.Raw, numbers, func() { printHistory(a, &got.Doc, history.Doc.Installs) })
 }
 
 func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.Install) {
@@ -113,43 +105,43 @@ func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.In
 	}
 	var t ui.Table
 	t.Header("NUMBER", "VERSION", "DIGEST", "INSTALLED", "WAS READY", "VALUES", "NOTE")
-	for i, one := range installs {
+	for i, revision := range installs {
 		ready := "no"
-		if one.Ready {
+		if revision.Ready {
 			ready = "yes"
 		}
 		var notes []string
 		if i == 0 {
 			notes = append(notes, "deployed")
 		}
-		if isDesired(doc, one) {
+		if isDesired(doc, revision) {
 			notes = append(notes, "desired")
 		}
-		t.Row(strconv.Itoa(i+1), ui.OrDash(one.Chart.Version), ui.ShortDigest(one.Chart.Digest), a.Since(&one.InstalledAt), ready, valuesCount(one), ui.OrDash(strings.Join(notes, ", ")))
+		t.Row(strconv.Itoa(i+1), ui.OrDash(revision.Chart.Version), ui.ShortDigest(revision.Chart.Digest), a.Since(&revision.InstalledAt), ready, valuesCount(revision), ui.OrDash(strings.Join(notes, ", ")))
 	}
 	t.Print(a.Out)
 }
 
-func valuesCount(one apitype.Install) string {
-	if one.ValuesLeftOut {
+func valuesCount(revision apitype.Install) string {
+	if revision.ValuesLeftOut {
 		return "not recorded"
 	}
-	return ui.Count(len(valueflags.LeafPaths(one.Values, nil)), "value")
+	return ui.Count(len(valueflags.LeafPaths(revision.Values, nil)), "value")
 }
 
 // isDesired reports whether a revision matches the addon's current spec.
-func isDesired(doc *apitype.AddonChart, one apitype.Install) bool {
-	if one.ValuesLeftOut || doc.Chart.Ref != one.Chart.Ref || doc.Chart.Version != one.Chart.Version || !maps.Equal(doc.SecretRefs, one.SecretRefs) {
+func isDesired(doc *apitype.AddonChart, revision apitype.Install) bool {
+	if revision.ValuesLeftOut || doc.Chart.Ref != revision.Chart.Ref || doc.Chart.Version != revision.Chart.Version || !maps.Equal(doc.SecretRefs, revision.SecretRefs) {
 		return false
 	}
 	digest := doc.Chart.Digest
 	if digest == "" && doc.Plan != nil && doc.PlanCurrent() {
 		digest = doc.Plan.Chart.Digest
 	}
-	if digest != "" && digest != one.Chart.Digest {
+	if digest != "" && digest != revision.Chart.Digest {
 		return false
 	}
-	return len(doc.Values)+len(one.Values) == 0 || reflect.DeepEqual(doc.Values, one.Values)
+	return len(doc.Values)+len(revision.Values) == 0 || reflect.DeepEqual(doc.Values, revision.Values)
 }
 
 // rollbackTarget returns revision number to or, if that is 0, the latest Ready revision that differs from the spec.
@@ -164,9 +156,9 @@ func rollbackTarget(doc *apitype.AddonChart, installs []apitype.Install, to int)
 		}
 		return installs[to-1], nil
 	}
-	for _, one := range installs {
-		if one.Ready && (!isDesired(doc, one) || doc.Suspended && doc.LastAppliedChart == nil) {
-			return one, nil
+	for _, revision := range installs {
+		if revision.Ready && (!isDesired(doc, revision) || doc.Suspended && doc.LastAppliedChart == nil) {
+			return revision, nil
 		}
 	}
 	f := fault.New(fault.Invalid, "cannot roll back: %s has no previous healthy revision", doc.Name)
@@ -176,20 +168,13 @@ func rollbackTarget(doc *apitype.AddonChart, installs []apitype.Install, to int)
 	return apitype.Install{}, f.WithHint("see: zae addon status %s", doc.Name)
 }
 
-func remembered(n int) string {
-	if n == 1 {
-		return "there is 1 installation"
-	}
-	return fmt.Sprintf("there are %d installations", n)
-}
-
 // rollbackPatch returns the patch that restores a revision, and prints a note for anything it cannot restore.
-func (ch *change) rollbackPatch(ctx context.Context, one apitype.Install) (apitype.PatchRequest, error) {
+func (ch *change) rollbackPatch(ctx context.Context, revision apitype.Install) (apitype.PatchRequest, error) {
 	target := &apitype.AddonChart{
-		Chart:     apitype.Chart{Ref: one.Chart.Ref, Version: one.Chart.Version, Digest: one.Chart.Digest},
-		Suspended: true, Values: one.Values, SecretRefs: maps.Clone(one.SecretRefs),
+		Chart:     apitype.Chart{Ref: revision.Chart.Ref, Version: revision.Chart.Version, Digest: revision.Chart.Digest},
+		Suspended: true, Values: revision.Values, SecretRefs: maps.Clone(revision.SecretRefs),
 	}
-	if one.ValuesLeftOut {
+	if revision.ValuesLeftOut {
 		target.Values = ch.before.Values
 		ch.a.Err.Printf("note: the revision's plain values were not recorded; keeping the current values\n")
 	}

@@ -23,6 +23,7 @@ type viewOptions struct {
 	watch  bool
 }
 
+// NewStatus returns the zae addon status command.
 func NewStatus(a *cmdutil.App) *cobra.Command {
 	var o viewOptions
 	cmd := &cobra.Command{
@@ -35,8 +36,9 @@ With --watch, print each change until the addon is removed or you press Ctrl-C. 
 change is a single line.`,
 		Example: `  zae addon status example
   zae addon status example -o yaml`,
-		Args: cmdutil.ExactArgs("NAME"),
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runStatus(ctx, a, args[0], &o) }),
+		Args:    cmdutil.ExactArgs("NAME"),
+		PreRunE: checkNameArg,
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runStatus(ctx, a, args[0], &o) }),
 	}
 	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "watch for changes")
@@ -44,9 +46,6 @@ change is a single line.`,
 }
 
 func runStatus(ctx context.Context, a *cmdutil.App, name string, o *viewOptions) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
 	if err := o.check(); err != nil {
 		return err
 	}
@@ -64,8 +63,8 @@ func runStatus(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 		return err
 	}
 	got, err := cmdutil.FindAddon(ctx, c, name)
-	if at := (*cmdutil.ExternalAddonError)(nil); errors.As(err, &at) {
-		return a.Print(o.output, at.Raw, []string{at.Doc.Name}, func() { printExternal(a, &at.Doc) })
+	if external := (*cmdutil.ExternalAddonError)(nil); errors.As(err, &external) {
+		return a.Print(o.output, external.Raw, []string{external.Doc.Name}, func() { printExternal(a, &external.Doc) })
 	}
 	if err != nil {
 		return err
@@ -112,7 +111,7 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 			a.Out.Printf("\n")
 			v.PrintObjects(a.Out)
 		}
-		v.PrintNotices(a.Out)
+		v.PrintStatusNotices(a.Out)
 		var why *ui.DetailedError
 		if errors.As(v.Refusal(), &why) {
 			a.Out.Printf("\nthe plan is refused:\n")
@@ -178,21 +177,21 @@ func (o *viewOptions) check() error {
 func watchStatus(ctx context.Context, a *cmdutil.App, c *client.Client, name string, out cmdutil.Format) error {
 	view := &watch.Progress{Printer: a.Out, Now: a.Process.Now, Name: name}
 	var last *client.Answer[apitype.AddonChart]
-	err := watch.Addon(ctx, a, c, name, 0, func(one *client.Answer[apitype.AddonChart]) (bool, error) {
-		news := last != one
+	err := watch.Addon(ctx, a, c, name, 0, func(update *client.Answer[apitype.AddonChart]) (bool, error) {
+		changed := last != update
 		first := last == nil
-		last = one
+		last = update
 		if out != cmdutil.FormatTable {
-			if !news {
+			if !changed {
 				return false, a.Out.Err()
 			}
-			return false, a.StreamRaw(out, one.Raw)
+			return false, a.StreamRaw(out, update.Raw)
 		}
 		if first {
-			printStatus(a, &one.Doc)
+			printStatus(a, &update.Doc)
 			a.Out.Printf("\n")
 		}
-		view.Update(&one.Doc, one.Doc.Generation)
+		view.Update(&update.Doc, update.Doc.Generation)
 		return false, a.Out.Err()
 	})
 	if fault.CodeOf(err) != fault.NotFound || last == nil {

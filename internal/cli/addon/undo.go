@@ -42,9 +42,9 @@ func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 }
 
 // emitEnd emits the outcome if --events is set.
-func (ch *change) emitEnd(how ui.Outcome, undo string) {
+func (ch *change) emitEnd(result ui.Outcome, undo string) {
 	if e := ch.a.Err.Events; e != nil {
-		e.End(ch.name, how, undo)
+		e.End(ch.name, result, undo)
 	}
 }
 
@@ -66,15 +66,15 @@ func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
 		return ""
 	}
 	args := []string{ch.name}
-	was := ch.before.LastAppliedChart
-	if asked := ch.before.Chart; was == nil || ch.before.Suspended { // the previous spec was never deployed
-		was = &v1alpha1.AppliedChart{Ref: asked.Ref, Version: asked.Version, Digest: asked.Digest}
+	previous := ch.before.LastAppliedChart
+	if parsed := ch.before.Chart; previous == nil || ch.before.Suspended { // the previous spec was never deployed
+		previous = &v1alpha1.AppliedChart{Ref: parsed.Ref, Version: parsed.Version, Digest: parsed.Digest}
 	}
-	if chartChanged(now, was) {
-		if hasQuery(was.Ref) && was.Ref != now.Chart.Ref {
+	if chartChanged(now, previous) {
+		if hasQuery(previous.Ref) && previous.Ref != now.Chart.Ref {
 			return ""
 		}
-		args = append(args, pinChartFlags(now.Chart.Ref, was)...)
+		args = append(args, pinChartFlags(now.Chart.Ref, previous)...)
 	}
 	if len(valueflags.PlainSecrets(ch.before)) > 0 {
 		return ""
@@ -90,8 +90,8 @@ func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
 		}
 	}
 	for _, path := range slices.Sorted(maps.Keys(ch.before.SecretRefs)) {
-		if was := ch.before.SecretRefs[path]; now.SecretRefs[path] != was {
-			args = append(args, "--secret-ref", valueflags.FormatRef(path, was))
+		if previous := ch.before.SecretRefs[path]; now.SecretRefs[path] != previous {
+			args = append(args, "--secret-ref", valueflags.FormatRef(path, previous))
 		}
 	}
 	if len(args) == 1 || valueflags.AnyUnknown(ch.before, args[1:]) {
@@ -107,22 +107,22 @@ func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
 }
 
 // chartChanged reports whether the planned chart differs from the deployed one in reference, version or digest.
-func chartChanged(now *apitype.AddonChart, was *v1alpha1.AppliedChart) bool {
-	return now.Chart.Ref != was.Ref || now.Chart.Version != was.Version ||
-		now.Plan != nil && was.Digest != "" && now.Plan.Chart.Digest != was.Digest
+func chartChanged(now *apitype.AddonChart, previous *v1alpha1.AppliedChart) bool {
+	return now.Chart.Ref != previous.Ref || now.Chart.Version != previous.Version ||
+		now.Plan != nil && previous.Digest != "" && now.Plan.Chart.Digest != previous.Digest
 }
 
 // pinChartFlags returns the flags that select exactly the chart was, for an addon that now uses ref.
-func pinChartFlags(ref string, was *v1alpha1.AppliedChart) []string {
+func pinChartFlags(ref string, previous *v1alpha1.AppliedChart) []string {
 	var args []string
-	if was.Ref != ref {
-		args = append(args, "--chart", was.Ref)
+	if previous.Ref != ref {
+		args = append(args, "--chart", previous.Ref)
 	}
-	if was.Version != "" && strings.HasPrefix(was.Ref, "oci://") {
-		args = append(args, "--version", was.Version)
+	if previous.Version != "" && strings.HasPrefix(previous.Ref, "oci://") {
+		args = append(args, "--version", previous.Version)
 	}
-	if was.Digest != "" {
-		args = append(args, "--digest", was.Digest)
+	if previous.Digest != "" {
+		args = append(args, "--digest", previous.Digest)
 	}
 	return args
 }

@@ -22,6 +22,7 @@ type upgradeOptions struct {
 	loopback             []string
 }
 
+// NewUpgrade returns the zae addon upgrade command.
 func NewUpgrade(a *cmdutil.App) *cobra.Command {
 	var o upgradeOptions
 	cmd := &cobra.Command{
@@ -40,8 +41,9 @@ Pass the current --version to pull it again. If nothing changed, no update is se
 		Example: `  zae addon upgrade example --version 1.3.0 --wait
   zae addon upgrade example --set worker.replicas=3 --unset worker.logLevel --yes
   zae addon upgrade example --set-secret database.url=env:DATABASE_URL --yes`,
-		Args: cmdutil.ExactArgs("NAME"),
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runUpgrade(ctx, a, args[0], &o) }),
+		Args:    cmdutil.ExactArgs("NAME"),
+		PreRunE: checkNameArg,
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runUpgrade(ctx, a, args[0], &o) }),
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.version, "version", "", "chart `VERSION`")
@@ -55,19 +57,16 @@ Pass the current --version to pull it again. If nothing changed, no update is se
 }
 
 func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOptions) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
 	if o.ref != "" { // validate before sending anything
 		if _, err := chart.Source(o.ref, o.version, o.digest); err != nil {
 			return cmdutil.UsageError(err)
 		}
 	}
-	asked, err := o.values.Parse()
+	parsed, err := o.values.Parse()
 	if err != nil {
 		return err
 	}
-	if asked.Empty() && o.ref == "" && o.version == "" && o.digest == "" {
+	if parsed.Empty() && o.ref == "" && o.version == "" && o.digest == "" {
 		if o.version, err = chooseVersion(ctx, a, name, o); err != nil || o.version == "" {
 			return err
 		}
@@ -76,7 +75,6 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	if err != nil {
 		return err
 	}
-	defer ch.c.Close()
 	patch, err := o.patch(ch)
 	if err != nil {
 		return err
@@ -94,9 +92,8 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 
 // patch builds the request. It always suspends the addon, so that the change is planned first.
 func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
-	suspend := true
 	patch := apitype.PatchRequest{
-		SecretValues: ch.values.Secrets, SecretRefs: ch.values.Refs, ClearSecrets: ch.values.Clear, Suspend: &suspend,
+		SecretValues: ch.values.Secrets, SecretRefs: ch.values.Refs, ClearSecrets: ch.values.Clear, Suspend: new(true),
 	}
 	if o.ref != "" || o.version != "" || o.digest != "" {
 		ref, version := o.ref, o.version
@@ -148,14 +145,14 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	if ch.values.Merged == nil && len(ch.values.Unset) == 0 {
 		return patch, nil
 	}
-	was, err := valueflags.Normalize(ch.before.Values)
+	previous, err := valueflags.Normalize(ch.before.Values)
 	if err != nil {
 		return patch, err
 	}
-	if was, err = ch.values.ApplyUnset(was, "the plain values of "+ch.name); err != nil {
+	if previous, err = ch.values.ApplyUnset(previous, "the plain values of "+ch.name); err != nil {
 		return patch, err
 	}
-	tree := valueflags.Overlay(was, ch.values.Merged)
+	tree := valueflags.Overlay(previous, ch.values.Merged)
 	patch.Values = &tree
 	return patch, nil
 }

@@ -25,6 +25,7 @@ type valuesOptions struct {
 	resume  string
 }
 
+// NewValues returns the zae addon values command.
 func NewValues(a *cmdutil.App) *cobra.Command {
 	var o valuesOptions
 	cmd := &cobra.Command{
@@ -45,8 +46,9 @@ without their contents.`,
   zae addon values example --secret-values secrets.yaml --yes
   zae addon values example -o yaml
   zae addon values example --secrets`,
-		Args: cmdutil.ExactArgs("NAME"),
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runValues(ctx, a, args[0], &o) }),
+		Args:    cmdutil.ExactArgs("NAME"),
+		PreRunE: checkNameArg,
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runValues(ctx, a, args[0], &o) }),
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.secrets, "secrets", false, "list the addon's Secrets with their keys")
@@ -59,14 +61,11 @@ without their contents.`,
 }
 
 func runValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptions) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
-	asked, err := o.values.Parse()
+	parsed, err := o.values.Parse()
 	if err != nil {
 		return err
 	}
-	switch changes := !asked.Empty(); {
+	switch changes := !parsed.Empty(); {
 	case o.secrets && (changes || o.resume != ""), changes && o.resume != "":
 		return fault.New(fault.Usage, "--secrets, --resume and flags that change values are mutually exclusive")
 	case o.secrets:
@@ -84,12 +83,7 @@ func runValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOption
 }
 
 func printValues(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Format) error {
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	defer c.Close()
-	got, err := cmdutil.FindAddon(ctx, c, name)
+	_, got, err := a.GetAddon(ctx, name)
 	if err != nil {
 		return err
 	}
@@ -113,15 +107,11 @@ func listSecrets(ctx context.Context, a *cmdutil.App, name string, f cmdutil.For
 	if err != nil {
 		return err
 	}
-	defer c.Close()
 	got, err := c.ValuesSecrets(ctx, name)
 	if err != nil {
 		return err
 	}
-	var names []string
-	for _, s := range got.Doc.Secrets {
-		names = append(names, s.Name)
-	}
+	names := cmdutil.Names(got.Doc.Secrets, func(s apitype.ValuesSecret) string { return s.Name })
 	return a.Print(f, got.Raw, names, func() { printSecrets(a, name, got.Doc.Secrets) })
 }
 

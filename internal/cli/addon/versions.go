@@ -2,7 +2,6 @@ package addon
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -39,17 +38,16 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	if err != nil {
 		return "", err
 	}
-	defer c.Close()
 	got, err := c.Get(ctx, name)
 	if err != nil {
 		return "", err
 	}
-	has := got.Doc.Chart
-	if !strings.HasPrefix(has.Ref, "oci://") {
+	current := got.Doc.Chart
+	if !strings.HasPrefix(current.Ref, "oci://") {
 		return "", fault.New(fault.Usage, "no changes specified, and an archive URL has no other versions").
 			WithHint("pass --chart, --set, --set-json, --set-file, --unset, --values, --set-secret, --secret-values, --secret-ref or --clear-secret")
 	}
-	found, err := listNewer(ctx, a, c, name, has, o.loopback)
+	found, err := listNewer(ctx, a, c, name, current, o.loopback)
 	if err != nil {
 		f := *fault.From(err)
 		if !isCancelled(&f) {
@@ -61,14 +59,14 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 		}
 		return "", &f
 	}
-	newer := newerVersions{name, has, found}
+	newer := newerVersions{name, current, found}
 	if newer.Versions == nil {
 		newer.Versions = []string{}
 	}
 	newer.Versions = newer.Versions[:min(len(newer.Versions), listedVersions)]
 	switch {
 	case len(newer.Versions) == 0:
-		return "", a.Print(o.output, newer, nil, func() { a.Out.Printf("%s is already at the latest version, %s\n", name, has.Version) })
+		return "", a.Print(o.output, newer, nil, func() { a.Out.Printf("%s is already at the latest version, %s\n", name, current.Version) })
 	case !o.yes && a.Interactive():
 		return askVersion(ctx, a, &newer)
 	}
@@ -80,22 +78,25 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	if err != nil {
 		return "", err
 	}
-	return "", fault.New(fault.Usage, "no version specified: %s is at %s, with %s available; nothing was sent", name, has.Version, ui.Count(len(newer.Versions), "newer version")).
+	return "", fault.New(fault.Usage, "no version specified: %s is at %s, with %s available; nothing was sent", name, current.Version, ui.Count(len(newer.Versions), "newer version")).
 		WithHint("%s", ui.CommandLine("zae addon upgrade", name, "--version", newer.Versions[0]))
 }
 
 // listNewer returns newer versions, newest first. It tries the server first, which may reach registries that this
 // machine cannot, and falls back to an anonymous query.
-func listNewer(ctx context.Context, a *cmdutil.App, c *client.Client, name string, has apitype.Chart, loopback []string) ([]string, error) {
-	told, err := c.Versions(ctx, name)
+func listNewer(ctx context.Context, a *cmdutil.App, c *client.Client, name string, current apitype.Chart, loopback []string) ([]string, error) {
+	listed, err := c.Versions(ctx, name)
 	if err == nil {
-		return told.Doc.Newer, nil
+		return listed.Doc.Newer, nil
 	}
 	if ctx.Err() != nil {
 		return nil, err
 	}
-	all, err := a.ChartVersions(ctx, has.Ref, loopback)
-	return chart.Newer(all, has.Version), err
+	all, truncated, err := cmdutil.ChartVersions(ctx, current.Ref, loopback)
+	if truncated {
+		a.Err.Printf("note: the registry has too many tags to list; newer versions may be missing\n")
+	}
+	return chart.Newer(all, current.Version), err
 }
 
 // noteNewerVersion mentions the latest version in an interactive session, if the server responds quickly.
@@ -105,19 +106,12 @@ func noteNewerVersion(ctx context.Context, a *cmdutil.App, c *client.Client, doc
 	}
 	ctx, cancel := context.WithTimeout(ctx, a.Timing.Versions)
 	defer cancel()
-	told, err := c.Versions(ctx, doc.Name)
-	if err != nil || len(told.Doc.Newer) == 0 {
+	listed, err := c.Versions(ctx, doc.Name)
+	if err != nil || len(listed.Doc.Newer) == 0 {
 		return
 	}
-	newest := told.Doc.Newer[0]
+	newest := listed.Doc.Newer[0]
 	a.Err.Printf("version %s is available: %s\n", newest, ui.CommandLine("zae addon upgrade", doc.Name, "--version", newest))
-}
-
-func areNewer(n int) string {
-	if n == 1 {
-		return "1 version is newer"
-	}
-	return fmt.Sprintf("%d versions are newer", n)
 }
 
 func askVersion(ctx context.Context, a *cmdutil.App, newer *newerVersions) (string, error) {

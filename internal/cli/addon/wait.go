@@ -119,7 +119,7 @@ func (f *readyWaiter) state() string {
 	var parts []string
 	for _, c := range f.last.Components {
 		if c.Ready < c.Desired || c.Reason != "" {
-			parts = append(parts, c.Name+" "+watch.ComponentText(c))
+			parts = append(parts, strings.TrimSpace(fmt.Sprintf("%s (%d/%d ready) %s", c.Name, c.Ready, c.Desired, c.Reason)))
 		}
 	}
 	for _, j := range f.last.Jobs {
@@ -131,7 +131,7 @@ func (f *readyWaiter) state() string {
 		if f.last.Phase == v1alpha1.PhaseReady {
 			return "running but not registered"
 		}
-		return strings.Join(ui.NonEmpty(f.last.Message), "")
+		return f.last.Message
 	}
 	return strings.Join(parts, "; ")
 }

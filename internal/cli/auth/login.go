@@ -40,6 +40,7 @@ type loginResult struct {
 	Renewed bool       `json:"renewed,omitempty"`
 }
 
+// NewLogin returns the zae login command.
 func NewLogin(a *cmdutil.App) *cobra.Command {
 	var o loginOptions
 	cmd := &cobra.Command{
@@ -93,79 +94,80 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if o.tokenStdin {
 		signIn = signInWithToken
 	}
-	one, err := signIn(ctx, a, b, i, o)
+	sess, err := signIn(ctx, a, b, i, o)
 	if err != nil {
 		return err
 	}
-	at, err := b.Store.Keep(ctx, one)
+	location, err := b.Store.Keep(ctx, sess)
 	if err != nil {
 		return err
 	}
-	a.Err.Printf("%s to %s%s; session stored in %s\n", ui.Style(ui.Good, "signed in"), i, userSuffix(a, one), locationText(a, at))
-	if one.RefreshToken == "" {
-		a.Err.Printf("note: the session expires %s and cannot be renewed\n", a.Until(one.Expiry))
+	doc, user := newLoginResult(i, sess, location), ""
+	if doc.User != "" {
+		user = " as " + doc.User
+	}
+	a.Err.Printf("%s to %s%s; session stored in %s\n", ui.Style(ui.Good, "signed in"), i, user, locationText(a, location))
+	if sess.RefreshToken == "" {
+		a.Err.Printf("note: the session expires %s and cannot be renewed\n", a.Until(sess.Expiry))
 	}
 	saveContext(ctx, a, i)
-	doc := newLoginResult(i, one, at)
 	return a.Print(o.output, doc, ui.NonEmpty(doc.User), func() {})
 }
 
-func newLoginResult(i client.Instance, one session.Session, at session.Place) loginResult {
+func newLoginResult(i client.Instance, sess session.Session, location session.Place) loginResult {
 	doc := loginResult{
-		Instance: i.String(), Source: "keyring", File: at.File, Issuer: one.Issuer, Client: one.ClientID, Renewed: one.RefreshToken != "",
+		Instance: i.String(), Source: "keyring", File: location.File, Issuer: sess.Issuer, Client: sess.ClientID, Renewed: sess.RefreshToken != "",
 	}
-	if at.File != "" {
+	if location.File != "" {
 		doc.Source = "file"
 	}
-	if c, ok := session.Read(one.AccessToken); ok {
+	if c, ok := session.Read(sess.AccessToken); ok {
 		doc.User = c.User
 	}
-	if !one.Expiry.IsZero() {
-		expires := one.Expiry.UTC().Truncate(time.Second)
+	if !sess.Expiry.IsZero() {
+		expires := sess.Expiry.UTC().Truncate(time.Second)
 		doc.Expires = &expires
 	}
 	return doc
 }
 
-func userSuffix(a *cmdutil.App, s session.Session) string {
-	if c, ok := session.Read(s.AccessToken); ok && c.User != "" {
-		return " as " + c.User
-	}
-	return ""
-}
-
 // locationText describes where a session is stored and, for a file, why.
-func locationText(a *cmdutil.App, at session.Place) string {
+func locationText(a *cmdutil.App, location session.Place) string {
 	switch {
-	case at.File == "":
+	case location.File == "":
 		return "the system keyring"
-	case at.Why != "":
-		return at.File + " (system keyring: " + at.Why + ")"
+	case location.Why != "":
+		return location.File + " (system keyring: " + location.Why + ")"
 	case a.Keyring() == nil:
-		return at.File + " (no system keyring found)"
+		return location.File + " (no system keyring found)"
 	default:
-		return at.File + " (sessions is set to file)"
+		return location.File + " (sessions is set to file)"
 	}
 }
 
 func signIn(ctx context.Context, a *cmdutil.App, b session.Bearers, i client.Instance, o loginOptions) (session.Session, error) {
-	auth, err := discoverIssuer(ctx, a, i)
+	found, err := a.AnonymousClient(i).Discovery(ctx)
 	if err != nil {
 		return session.Session{}, err
 	}
-	p, err := session.Discover(ctx, b.Web, auth.issuer, auth.client)
+	auth := found.Doc.Auth
+	if auth == nil || auth.Issuer == "" {
+		return session.Session{}, fault.New(fault.Unavailable, "%s has no sign-in issuer configured", i).
+			WithHint("set ZAE_TOKEN to an admin token")
+	}
+	p, err := session.Discover(ctx, b.Web, auth.Issuer, auth.ClientID)
 	if err != nil {
 		return session.Session{}, err
 	}
-	token, err := authorize(ctx, a, p, fmt.Sprintf("%s at %s", i, auth.issuer), o)
+	token, err := authorize(ctx, a, p, fmt.Sprintf("%s at %s", i, auth.Issuer), o)
 	if err != nil {
 		return session.Session{}, err
 	}
 	a.Err.Redactor.Add(token.AccessToken)
 	if !client.Sendable(token.AccessToken) {
-		return session.Session{}, fault.New(fault.Unreachable, "issuer %s returned a token with invalid characters", auth.issuer)
+		return session.Session{}, fault.New(fault.Unreachable, "issuer %s returned a token with invalid characters", auth.Issuer)
 	}
-	return b.From(i.String(), auth.issuer, auth.client, token), nil
+	return b.From(i.String(), auth.Issuer, auth.ClientID, token), nil
 }
 
 // authorize chooses the browser or device flow and prints the reason.
@@ -262,9 +264,7 @@ const tokenAlone = "pass only the token, without \"Bearer\", quotes or line brea
 
 // verifyToken returns an error unless the server accepts the token, and reports whether it is an admin's.
 func verifyToken(ctx context.Context, a *cmdutil.App, i client.Instance, token string) (admin bool, err error) {
-	o := a.ClientOptions(i)
-	o.Bearer = func(context.Context) (string, error) { return token, nil }
-	_, err = client.New(o).List(ctx)
+	_, err = a.TokenClient(i, token).List(ctx)
 	switch fault.CodeOf(err) {
 	case "":
 		return true, nil
@@ -275,21 +275,6 @@ func verifyToken(ctx context.Context, a *cmdutil.App, i client.Instance, token s
 	default:
 		return false, err
 	}
-}
-
-type issuerInfo struct{ issuer, client string }
-
-func discoverIssuer(ctx context.Context, a *cmdutil.App, i client.Instance) (issuerInfo, error) {
-	found, err := a.AnonymousClient(i).Discovery(ctx)
-	if err != nil {
-		return issuerInfo{}, err
-	}
-	auth := found.Doc.Auth
-	if auth == nil || auth.Issuer == "" {
-		return issuerInfo{}, fault.New(fault.Unavailable, "%s has no sign-in issuer configured", i).
-			WithHint("set ZAE_TOKEN to an admin token")
-	}
-	return issuerInfo{auth.Issuer, auth.ClientID}, nil
 }
 
 func printDeviceCode(a *cmdutil.App, p session.Prompt) {
@@ -322,14 +307,14 @@ func (c *countdown) start(end time.Time) {
 	}
 	c.quit = make(chan struct{})
 	c.done.Go(func() {
-		each := time.NewTicker(time.Second)
-		defer each.Stop()
+		ticker := time.NewTicker(time.Second)
+		defer ticker.Stop()
 		for {
 			left := max(0, end.Sub(c.a.Process.Now())).Round(time.Second)
 			text := fmt.Sprintf("the code expires in %d:%02d; waiting for approval …", int(left.Minutes()), int(left.Seconds())%60)
 			c.a.Err.Raw("\r" + c.a.Err.Truncate(c.a.Err.ToASCII(text), c.a.Err.Width-1) + "\x1b[K")
 			select {
-			case <-each.C:
+			case <-ticker.C:
 			case <-c.quit:
 				c.a.Err.Raw("\n")
 				return
@@ -356,10 +341,7 @@ func spaced(code string) string {
 // saveContext saves a new server as a context, and makes the first one current. Errors do not fail the sign-in.
 func saveContext(ctx context.Context, a *cmdutil.App, i client.Instance) {
 	c, err := a.Config()
-	if err != nil {
-		return
-	}
-	if c.HasInstance(i) {
+	if err != nil || c.HasInstance(i) {
 		return
 	}
 	name, current := "", false
@@ -369,7 +351,7 @@ func saveContext(ctx context.Context, a *cmdutil.App, i client.Instance) {
 			return cmdutil.ErrUnchanged
 		}
 		f.AddContext(configfile.Context{Name: name, URL: i.String()})
-		if current = c.V.GetString(configfile.KeyContext) == "" && c.V.GetString(configfile.KeyURL) == ""; current {
+		if current = c.Get(configfile.KeyContext) == "" && c.Get(configfile.KeyURL) == ""; current {
 			f.Set(configfile.KeyContext, name)
 		}
 		return nil

@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/session"
 )
 
+// NewLogout returns the zae logout command.
 func NewLogout(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
@@ -46,15 +47,15 @@ func runLogout(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
 	if err != nil {
 		return err
 	}
-	gone, err := b.Store.Forget(ctx, i.String())
+	removed, err := b.Store.Forget(ctx, i.String())
 	if err != nil {
 		return err
 	}
-	doc := logoutResult{Instance: i.String(), SignedOut: len(gone) > 0, IssuerTold: len(gone) > 0}
-	for _, s := range gone {
+	doc := logoutResult{Instance: i.String(), SignedOut: len(removed) > 0, IssuerTold: len(removed) > 0}
+	for _, s := range removed {
 		doc.IssuerTold = revoke(ctx, a, b, s) && doc.IssuerTold
 	}
-	if len(gone) == 0 {
+	if len(removed) == 0 {
 		a.Err.Printf("not signed in to %s\n", i)
 	} else {
 		a.Err.Printf("signed out of %s\n", i)

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/session"
 )
 
+// NewWhoami returns the zae whoami command.
 func NewWhoami(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
@@ -104,14 +105,14 @@ func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *iden
 	}
 	token, err := cmdutil.SessionToken(ctx, b, i)
 	// Read the store afterwards: renewal may have deleted or moved the session.
-	if one, ok, ferr := b.Store.Of(i.String()); ferr == nil && ok {
+	if sess, ok, ferr := b.Store.Of(i.String()); ferr == nil && ok {
 		who.Source, who.Renewed = "keyring", true
-		if at := b.Store.Place(one); at.File != "" {
-			who.Source, who.File, who.Renewed = "file", at.File, one.RefreshToken != ""
+		if location := b.Store.Place(sess); location.File != "" {
+			who.Source, who.File, who.Renewed = "file", location.File, sess.RefreshToken != ""
 		}
-		who.Issuer, who.Client = one.Issuer, one.ClientID
-		if !one.Expiry.IsZero() {
-			who.Expires = &one.Expiry
+		who.Issuer, who.Client = sess.Issuer, sess.ClientID
+		if !sess.Expiry.IsZero() {
+			who.Expires = &sess.Expiry
 		}
 	}
 	return token, err
@@ -130,18 +131,18 @@ func (w *identity) setClaims(token string) {
 }
 
 // setState derives the state from the verification error, and returns an error with the matching exit code.
-func (w *identity) setState(err error, given bool, now time.Time) error {
+func (w *identity) setState(err error, hasToken bool, now time.Time) error {
 	f := fault.From(err)
-	over := w.Expires != nil && !w.Expires.After(now)
+	expired := w.Expires != nil && !w.Expires.After(now)
 	switch {
-	case err == nil && over: // the server's clock is behind, or it ignores expiry
+	case err == nil && expired: // the server's clock is behind, or it ignores expiry
 		w.State = stateExpired
 		return fault.New(fault.NoBearer, "the token expired at %s", w.Expires.UTC().Format(time.RFC3339))
 	case err == nil:
 		w.State = stateValid
-	case errors.Is(err, session.ErrEnded), given && f.Code == fault.NoBearer && over:
+	case errors.Is(err, session.ErrEnded), hasToken && f.Code == fault.NoBearer && expired:
 		w.State = stateExpired
-	case f.Code == fault.NoBearer && given:
+	case f.Code == fault.NoBearer && hasToken:
 		w.State = stateRefused
 	case f.Code == fault.NoBearer:
 		w.State = stateNone

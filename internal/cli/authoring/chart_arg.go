@@ -20,10 +20,11 @@ import (
 )
 
 const chartHelp = `CHART is a chart directory, an archive (.tgz), oci://registry/path/chart or the https:// URL of an
-archive. Remote charts are pulled anonymously. No server or cluster is contacted.`
+archive. No zae server or cluster is contacted.`
 
 type chartFlags struct {
 	version, digest string
+	registryConfig  string
 	loopback        []string
 }
 
@@ -31,14 +32,15 @@ func (c *chartFlags) register(flags *pflag.FlagSet) {
 	flags.StringVar(&c.version, "version", "", "chart `VERSION`; required for an oci:// reference without a tag")
 	flags.StringVar(&c.digest, "digest", "", "expected `DIGEST` of the chart archive (sha256:…)")
 	cmdutil.RegisterLoopback(flags, &c.loopback)
+	cmdutil.RegisterRegistryConfig(flags, &c.registryConfig)
 }
 
 func isReference(arg string) bool { return strings.Contains(arg, "://") }
 
 // loadArchive resolves a CHART argument: it packages a directory, reads an archive or pulls a reference.
-func loadArchive(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) (*chart.Archive, error) {
+func loadArchive(ctx context.Context, arg string, c *chartFlags) (*chart.Archive, error) {
 	if isReference(arg) {
-		return fetchArchive(ctx, a, arg, c)
+		return fetchArchive(ctx, arg, c)
 	}
 	if c.version != "" {
 		return nil, fault.New(fault.Usage, "--version applies only to oci:// references")
@@ -58,14 +60,14 @@ func loadArchive(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags)
 	return found, nil
 }
 
-func fetchArchive(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) (*chart.Archive, error) {
+func fetchArchive(ctx context.Context, arg string, c *chartFlags) (*chart.Archive, error) {
 	src, err := chart.Source(arg, c.version, c.digest)
 	if err != nil {
 		return nil, cmdutil.UsageError(err)
 	}
-	f, err := chart.NewFetcher(chart.FetcherOptions{AllowLoopback: c.loopback})
+	f, err := cmdutil.NewFetcher(chart.FetcherOptions{AllowLoopback: c.loopback, RegistryConfig: c.registryConfig})
 	if err != nil {
-		return nil, cmdutil.UsageError(fault.New(fault.Usage, "%s", err).WithHint("see --allow-loopback-registry"))
+		return nil, err
 	}
 	defer func() { _ = f.Close() }()
 	return f.Fetch(ctx, src)
@@ -104,15 +106,15 @@ func (f *addonFlag) register(flags *pflag.FlagSet) {
 // isAddon reports whether arg names an addon rather than a chart. With no server configured it is a chart, so offline
 // users get a file error. allowed lists the flags that are valid for both.
 func isAddon(a *cmdutil.App, arg string, f addonFlag, cmd *cobra.Command, allowed ...string) (bool, error) {
-	only := cmdutil.FirstFlagExcept(cmd, allowed)
+	flag := cmdutil.FirstFlagExcept(cmd, allowed)
 	if f.addon {
-		if only != "" {
-			return false, fault.New(fault.Usage, "--%s applies only to charts, and %s is an addon", only, ui.Printable(arg)).
+		if flag != "" {
+			return false, fault.New(fault.Usage, "--%s applies only to charts, and %s is an addon", flag, ui.Printable(arg)).
 				WithHint("to plan a change to an addon, run zae addon upgrade NAME --plan-only with --version, --set or another flag")
 		}
 		return true, cmdutil.CheckName(arg)
 	}
-	if only != "" || !couldBeName(arg) {
+	if flag != "" || !couldBeName(arg) {
 		return false, nil
 	}
 	if _, err := os.Stat(arg); !errors.Is(err, fs.ErrNotExist) {
@@ -127,19 +129,11 @@ func couldBeName(word string) bool {
 }
 
 func readAddon(ctx context.Context, a *cmdutil.App, name string) (*client.Client, *client.Answer[apitype.AddonChart], error) {
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return nil, nil, err
+	c, got, err := a.GetAddon(ctx, name)
+	if f := fault.From(err); f != nil && f.Code == fault.NotFound && f.Hint == "" {
+		err = f.WithHint("there is no local chart %s either; see: zae addon list", name)
 	}
-	got, err := cmdutil.FindAddon(ctx, c, name)
-	if err != nil {
-		c.Close()
-		if f := fault.From(err); f.Code == fault.NotFound && f.Hint == "" {
-			err = f.WithHint("there is no local chart %s either; see: zae addon list", name)
-		}
-		return nil, nil, err
-	}
-	return c, got, nil
+	return c, got, err
 }
 
 // ChartInputs returns a chart's inputs for shell completion, or nil on any error.
@@ -147,12 +141,12 @@ func ChartInputs(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, ref st
 	var o offlineFlags
 	o.chart.loopback, _ = cmd.Flags().GetStringSlice("allow-loopback-registry")
 	o.chart.version, o.chart.digest = cmdutil.FlagValue(cmd, "version"), cmdutil.FlagValue(cmd, "digest")
-	b, err := newOfflineEnv(ctx, a, &o)
+	env, err := newOfflineEnv(ctx, a, &o)
 	if err != nil {
 		return nil
 	}
-	defer b.close()
-	_, facts, err := b.inspect(ctx, ref)
+	defer env.close()
+	_, facts, err := env.inspect(ctx, ref)
 	if err != nil {
 		return nil
 	}

@@ -2,15 +2,18 @@ package authoring
 
 import (
 	"context"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/lint"
 )
 
+// NewExplain returns the zae addon explain command.
 func NewExplain(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
@@ -21,10 +24,7 @@ func NewExplain(a *cmdutil.App) *cobra.Command {
   zae addon explain`,
 		Args: cmdutil.OptionalArg("RULE"),
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-			var ids []string
-			for _, r := range lint.Catalogue() {
-				ids = append(ids, r.ID+"\t"+r.Title)
-			}
+			ids := cmdutil.Names(lint.Catalogue(), func(r lint.Rule) string { return r.ID + "\t" + r.Title })
 			return ids, cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: cmdutil.RunE(func(_ context.Context, args []string) error {
@@ -54,10 +54,7 @@ func runExplain(a *cmdutil.App, id string, out cmdutil.Format) error {
 	r, ok := lint.RuleByID(id)
 	if !ok {
 		f := fault.New(fault.Usage, "unknown rule %q", ui.Printable(id))
-		var ids []string
-		for _, r := range lint.Catalogue() {
-			ids = append(ids, r.ID)
-		}
+		ids := cmdutil.Names(lint.Catalogue(), func(r lint.Rule) string { return r.ID })
 		if near := ui.Nearest(id, ids); near != "" {
 			return f.WithHint("did you mean %s?", near)
 		}
@@ -80,6 +77,9 @@ func printRule(a *cmdutil.App, r lint.Rule) {
 		a.Out.Printf("\nThis is a guardrail: the operator refuses the plan.\n")
 	case r.Guardrail:
 		a.Out.Printf("\nThis guardrail only warns: the plan can still be installed.\n")
+	}
+	if slices.Contains(guard.AllowableIDs(), r.ID) {
+		a.Out.Printf("An admin can downgrade it to a warning with --allow-rule %s.\n", r.ID)
 	}
 	if !r.Fixed {
 		a.Out.Printf("\nTo ignore it, add this to %s in the chart directory:\n  ignore:\n    - rule: %s\n      reason: why it does not apply\n", lint.ExceptionsFile, r.ID)

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/scaffold"
 )
 
+// NewInit returns the zae addon init command.
 func NewInit(a *cmdutil.App) *cobra.Command {
 	var dir string
 	var out cmdutil.Format
@@ -53,8 +54,8 @@ func runInit(a *cmdutil.App, name, dir string, out cmdutil.Format) error {
 	if dir == "" {
 		dir = name
 	}
-	switch there, err := os.ReadDir(dir); {
-	case err == nil && len(there) > 0:
+	switch found, err := os.ReadDir(dir); {
+	case err == nil && len(found) > 0:
 		return fault.New(fault.Usage, "%s already exists and is not empty; nothing was written", dir).WithHint("pass --dir or choose another name")
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return fault.New(fault.Usage, "%s already exists and is not a readable directory; nothing was written", dir).

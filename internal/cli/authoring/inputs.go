@@ -28,6 +28,7 @@ type inputsOptions struct {
 	addonFlag
 }
 
+// NewInputs returns the zae addon inputs command.
 func NewInputs(a *cmdutil.App) *cobra.Command {
 	var o inputsOptions
 	cmd := &cobra.Command{
@@ -51,11 +52,11 @@ Secret and generated inputs are listed by name only.`,
 		if o.skeleton && o.output != "" {
 			return fault.New(fault.Usage, "--skeleton and --output are mutually exclusive")
 		}
-		of, err := isAddon(a, args[0], o.addonFlag, cmd, "skeleton")
+		remote, err := isAddon(a, args[0], o.addonFlag, cmd, "skeleton")
 		switch {
 		case err != nil:
 			return err
-		case !of:
+		case !remote:
 			return runChartInputs(ctx, a, args[0], &o)
 		}
 		return runAddonInputs(ctx, a, args[0], &o)
@@ -69,12 +70,12 @@ Secret and generated inputs are listed by name only.`,
 }
 
 func runChartInputs(ctx context.Context, a *cmdutil.App, arg string, o *inputsOptions) error {
-	b, err := newOfflineEnv(ctx, a, &offlineFlags{chart: o.chart})
+	env, err := newOfflineEnv(ctx, a, &offlineFlags{chart: o.chart})
 	if err != nil {
 		return err
 	}
-	defer b.close()
-	found, facts, err := b.inspect(ctx, arg)
+	defer env.close()
+	found, facts, err := env.inspect(ctx, arg)
 	if err != nil {
 		return err
 	}
@@ -121,7 +122,7 @@ func (c *chartInputs) value(in inputs.Input) any {
 	if in.Secret || in.Generate != "" {
 		return nil
 	}
-	if v, there := c.fromChart(in); there {
+	if v, found := c.fromChart(in); found {
 		return v
 	}
 	return in.Default
@@ -132,15 +133,15 @@ func (c *chartInputs) fromChart(in inputs.Input) (any, bool) {
 	if in.Secret || in.Generate != "" || in.HoldsSecrets || in.Unaddressable {
 		return nil, false
 	}
-	v, there := values.Get(c.defaults, strings.Split(in.Path, "."))
-	return v, there && v != nil
+	v, found := values.Get(c.defaults, strings.Split(in.Path, "."))
+	return v, found && v != nil
 }
 
 // needsValue reports whether an input is required and has no usable default.
 func (c *chartInputs) needsValue(in inputs.Input) bool {
-	v, there := c.fromChart(in)
+	v, found := c.fromChart(in)
 	empty := v == "" && in.MinLength != "" && in.MinLength != "0"
-	return in.Required && in.Generate == "" && (!there || empty)
+	return in.Required && in.Generate == "" && (!found || empty)
 }
 
 func (c *chartInputs) print(p *ui.Printer) {
@@ -182,11 +183,10 @@ func printSkeleton(a *cmdutil.App, c chartInputs) error {
 }
 
 func runAddonInputs(ctx context.Context, a *cmdutil.App, name string, o *inputsOptions) error {
-	c, got, err := readAddon(ctx, a, name)
+	_, got, err := readAddon(ctx, a, name)
 	if err != nil {
 		return err
 	}
-	defer c.Close()
 	doc := &got.Doc
 	if o.skeleton {
 		tree, err := valueflags.Normalize(doc.Values)
@@ -210,10 +210,7 @@ func runAddonInputs(ctx context.Context, a *cmdutil.App, name string, o *inputsO
 		raw.Inputs = json.RawMessage("[]")
 	}
 	v := planview.New(doc, nil, nil)
-	var paths []string
-	for _, in := range v.Inputs {
-		paths = append(paths, in.Path)
-	}
+	paths := cmdutil.Names(v.Inputs, func(in inputs.Input) string { return in.Path })
 	return a.Print(o.output, raw.Inputs, paths, func() { printAddonInputs(a, v) })
 }
 

@@ -27,7 +27,7 @@ func skeletonOf(t *testing.T, dir string) string {
 }
 
 // Uncommenting the whole skeleton yields the chart's defaults, without secrets.
-func TestASkeletonUncommentedIsTheChartsOwn(t *testing.T) {
+func TestSkeleton_UncommentedEqualsDefaults(t *testing.T) {
 	t.Parallel()
 	fresh := filepath.Join(t.TempDir(), "fresh")
 	if err := runInit(offlineApp(t), "fresh", fresh, cmdutil.FormatTable); err != nil {
@@ -52,7 +52,7 @@ func TestASkeletonUncommentedIsTheChartsOwn(t *testing.T) {
 	}
 }
 
-func TestInitNeverOverwrites(t *testing.T) {
+func TestInit_NeverOverwrites(t *testing.T) {
 	t.Parallel()
 	files, err := scaffold.Files("example")
 	if err != nil {

@@ -21,33 +21,11 @@ type lintOptions struct {
 	chart      chartFlags
 	against    string
 	strict     bool
-	output     lintFormat
+	output     cmdutil.Format
 	maxRenders int
 }
 
-// lintFormat is the value of lint's -o.
-type lintFormat string
-
-const lintFormats = "json, yaml, table, sarif, junit or github"
-
-func (f *lintFormat) String() string { return string(*f) }
-
-// Type is what flagFault says the value should be.
-func (f *lintFormat) Type() string { return lintFormats }
-
-// Set takes one of the formats.
-func (f *lintFormat) Set(v string) error {
-	switch v {
-	case "table":
-		*f = ""
-		return nil
-	case "json", "yaml", "sarif", "junit", "github":
-		*f = lintFormat(v)
-		return nil
-	}
-	return fault.New(fault.Usage, "not %s", lintFormats)
-}
-
+// NewLint returns the zae addon lint command.
 func NewLint(a *cmdutil.App) *cobra.Command {
 	var o lintOptions
 	cmd := &cobra.Command{
@@ -84,7 +62,7 @@ pulled, the others are still checked and the status is that of the failed pull.`
 	flags.StringVar(&o.against, "against", "", "check the upgrade from a previous version, `CHART`")
 	flags.BoolVar(&o.strict, "strict", false, "fail on warnings too")
 	flags.IntVar(&o.maxRenders, "max-renders", lint.DefaultMaxRenders, "render each chart at most `N` times (default: depends on the chart's size)")
-	flags.VarP(&o.output, "output", "o", "answer as `FORMAT` "+lintFormats+" (workflow commands)")
+	o.output.Register(flags, "json", "yaml", "table", "sarif", "junit", "github")
 	return cmd
 }
 
@@ -102,7 +80,7 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 	defer func() { _ = pool.Close() }()
 	var against *chart.Archive
 	if o.against != "" {
-		if against, err = loadArchive(ctx, a, o.against, &chartFlags{loopback: o.chart.loopback}); err != nil {
+		if against, err = loadArchive(ctx, o.against, &chartFlags{loopback: o.chart.loopback}); err != nil {
 			return cmdutil.BareRefError(err)
 		}
 	}
@@ -112,13 +90,13 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		}
 	}
 	var reports []*lint.Report
-	var unfetched error // the first pull error; the remaining charts are still checked
+	var pullErr error // the first pull error; the remaining charts are still checked
 	for _, arg := range args {
 		src, err := lintSource(ctx, a, arg, &o.chart)
 		if f := fault.From(err); f != nil && ctx.Err() == nil && f.Code != fault.Usage {
 			reports = append(reports, lint.Unreadable(src, f))
-			if f.Code != fault.Chart && unfetched == nil {
-				unfetched = err
+			if f.Code != fault.Chart && pullErr == nil {
+				pullErr = err
 			}
 			continue
 		}
@@ -137,14 +115,14 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 	fails := func(f lint.Finding) bool {
 		return f.Severity == lint.Error || o.strict && f.Severity == lint.Warning
 	}
-	if unfetched != nil && len(args) == 1 && o.output == "" {
-		return unfetched // a report would only repeat it
+	if pullErr != nil && len(args) == 1 && o.output == "" {
+		return pullErr // a report would only repeat it
 	}
 	if err := printReports(a, o.output, reports, fails); err != nil {
 		return err
 	}
-	if unfetched != nil {
-		return unfetched
+	if pullErr != nil {
+		return pullErr
 	}
 	return lintResult(reports, fails)
 }
@@ -168,7 +146,7 @@ func lintResult(reports []*lint.Report, fails func(lint.Finding) bool) error {
 func lintSource(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) (lint.Source, error) {
 	src := lint.Source{Label: ui.DisplayRef(arg)}
 	var err error
-	if info, none := os.Stat(arg); none == nil && !isReference(arg) {
+	if info, statErr := os.Stat(arg); statErr == nil && !isReference(arg) {
 		src.Tracked = repoPath(a, arg)
 		if info.IsDir() {
 			src.Dir = relativeDir(arg)
@@ -177,22 +155,22 @@ func lintSource(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) 
 			}
 		}
 	}
-	src.Archive, err = loadArchive(ctx, a, arg, c)
+	src.Archive, err = loadArchive(ctx, arg, c)
 	return src, err
 }
 
 // repoPath returns name relative to GITHUB_WORKSPACE or the working directory, or "" if it is outside both.
 func repoPath(a *cmdutil.App, name string) string {
-	here, err := os.Getwd()
+	cwd, err := os.Getwd()
 	if err != nil {
 		return ""
 	}
-	whole := name
-	if !filepath.IsAbs(whole) {
-		whole = filepath.Join(here, name)
+	abs := name
+	if !filepath.IsAbs(abs) {
+		abs = filepath.Join(cwd, name)
 	}
-	for _, root := range []string{a.Env("GITHUB_WORKSPACE"), here} {
-		if rel, err := filepath.Rel(root, whole); err == nil && root != "" && filepath.IsLocal(rel) {
+	for _, root := range []string{a.Env("GITHUB_WORKSPACE"), cwd} {
+		if rel, err := filepath.Rel(root, abs); err == nil && root != "" && filepath.IsLocal(rel) {
 			return filepath.ToSlash(rel)
 		}
 	}
@@ -202,8 +180,8 @@ func repoPath(a *cmdutil.App, name string) string {
 // relativeDir makes dir relative to the working directory if possible, as CI annotations require.
 func relativeDir(dir string) string {
 	dir = filepath.Clean(dir)
-	if here, err := os.Getwd(); err == nil && filepath.IsAbs(dir) {
-		if rel, err := filepath.Rel(here, dir); err == nil && filepath.IsLocal(rel) {
+	if cwd, err := os.Getwd(); err == nil && filepath.IsAbs(dir) {
+		if rel, err := filepath.Rel(cwd, dir); err == nil && filepath.IsLocal(rel) {
 			dir = rel
 		}
 	}
@@ -230,7 +208,7 @@ func clearLintProgress(a *cmdutil.App) {
 	}
 }
 
-func printReports(a *cmdutil.App, f lintFormat, reports []*lint.Report, fails func(lint.Finding) bool) error {
+func printReports(a *cmdutil.App, f cmdutil.Format, reports []*lint.Report, fails func(lint.Finding) bool) error {
 	var text strings.Builder
 	var err error
 	switch f {
@@ -257,7 +235,7 @@ func printReports(a *cmdutil.App, f lintFormat, reports []*lint.Report, fails fu
 }
 
 // sanitizeReport escapes control characters in JSON formats and removes them from the others.
-func sanitizeReport(text string, f lintFormat) string {
+func sanitizeReport(text string, f cmdutil.Format) string {
 	if f == "json" || f == "sarif" {
 		return ui.EscapeControls(text)
 	}

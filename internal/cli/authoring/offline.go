@@ -22,6 +22,7 @@ import (
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/values"
@@ -33,12 +34,14 @@ type offlineFlags struct {
 	chart          chartFlags
 	values         valueflags.Flags
 	platform, name string
+	allow          guard.AllowList
 
 	verbatim bool // show template errors in full if no secret is set
 }
 
 func (o *offlineFlags) register(flags *pflag.FlagSet) {
 	o.chart.register(flags)
+	cmdutil.RegisterAllowRules(flags, &o.allow)
 	flags.StringVar(&o.name, "name", "", "addon `NAME` (default: the chart name)")
 	flags.StringVar(&o.platform, "platform", "", "`FILE` with the platform's Zaentrum resource (default: a default platform in namespace zaentrum)")
 	o.values.RegisterInputs(flags)
@@ -56,11 +59,11 @@ type offlineEnv struct {
 
 // newOfflineEnv reads the files that the flags name.
 func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offlineEnv, error) {
-	asked, err := o.values.Parse()
+	parsed, err := o.values.Parse()
 	if err != nil {
 		return nil, err
 	}
-	a.StdinTaken = asked.Stdin
+	a.StdinTaken = parsed.Stdin
 	if o.name != "" {
 		if err := cmdutil.CheckNewName(o.name); err != nil {
 			return nil, err
@@ -72,7 +75,7 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 			return nil, err
 		}
 	}
-	g, err := valueflags.Load(ctx, a, asked)
+	g, err := valueflags.Load(ctx, a, parsed)
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +84,7 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 			return nil, err
 		}
 		g.Merged, g.FromFlags = nil, nil
-		g.Layer(asked.Set)
+		g.Layer(parsed.Set)
 	}
 	pool, err := a.NewWorkers(defaultRenderMemory, 1)
 	if err != nil {
@@ -93,7 +96,7 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 // defaultRenderMemory matches the operator's default.
 const defaultRenderMemory = "384Mi"
 
-func (b *offlineEnv) close() { _ = b.pool.Close() }
+func (env *offlineEnv) close() { _ = env.pool.Close() }
 
 func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Zaentrum, error) {
 	bad := func(format string, args ...any) *fault.Fault {
@@ -163,54 +166,54 @@ type offlineChart struct {
 	placeholders map[string]string
 }
 
-func (b *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, error) {
-	found, facts, err := b.inspect(ctx, arg)
+func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, error) {
+	found, facts, err := env.inspect(ctx, arg)
 	if err != nil {
 		return nil, err
 	}
-	c := &offlineChart{offlineEnv: b, archive: found, facts: facts}
+	c := &offlineChart{offlineEnv: env, archive: found, facts: facts}
 	if facts.SchemaError == "" {
 		c.schema, _ = inputs.Describe(facts.Schema) // already validated by the worker
 	}
-	if err := b.values.CheckPaths(c.schema, "nothing was rendered"); err != nil {
+	if err := env.values.CheckPaths(c.schema, "nothing was rendered"); err != nil {
 		return nil, err
 	}
-	b.values.Retype(c.schema)
-	if err := b.values.CheckLossless("nothing was rendered"); err != nil {
+	env.values.Retype(c.schema)
+	if err := env.values.CheckLossless("nothing was rendered"); err != nil {
 		return nil, err
 	}
-	if err := valueflags.PromptSecrets(ctx, b.a, b.values, c.schema); err != nil {
+	if err := valueflags.PromptSecrets(ctx, env.a, env.values, c.schema); err != nil {
 		return nil, err
 	}
-	for _, secret := range b.values.Secrets {
-		b.a.Err.Redactor.AddEncodings(secret)
+	for _, secret := range env.values.Secrets {
+		env.a.Err.Redactor.AddEncodings(secret)
 	}
-	c.engine = &engine.Engine{Fetch: staticFetcher{found}, Worker: b.pool}
-	name := b.flags.name
+	c.engine = &engine.Engine{Fetch: staticFetcher{found}, Worker: env.pool, AllowRules: env.flags.allow}
+	name := env.flags.name
 	if name == "" {
 		if name, err = c.defaultName(arg); err != nil {
 			return nil, err
 		}
 	}
 	c.request = engine.Request{
-		Name: name, Namespace: b.platform.Namespace, Platform: b.platform,
+		Name: name, Namespace: env.platform.Namespace, Platform: env.platform,
 		Chart: v1alpha1.ChartSource{Ref: ui.DisplayRef(arg), Version: c.facts.Facts.Version},
-		Spec:  b.values.Merged, Generated: c.placeholder,
-		Verbatim: b.flags.verbatim && len(b.values.Secrets) == 0,
+		Spec:  env.values.Merged, Generated: c.placeholder,
+		Verbatim: env.flags.verbatim && len(env.values.Secrets) == 0,
 	}
-	for _, path := range slices.Sorted(maps.Keys(b.values.Secrets)) {
-		c.request.From = append(c.request.From, values.From{TargetPath: path, Text: b.values.Secrets[path], Secret: true})
+	for _, path := range slices.Sorted(maps.Keys(env.values.Secrets)) {
+		c.request.From = append(c.request.From, values.From{TargetPath: path, Text: env.values.Secrets[path], Secret: true})
 	}
 	return c, nil
 }
 
 // inspect loads a chart's metadata and schema without rendering it.
-func (b *offlineEnv) inspect(ctx context.Context, arg string) (*chart.Archive, *worker.Chart, error) {
-	found, err := loadArchive(ctx, b.a, arg, &b.flags.chart)
+func (env *offlineEnv) inspect(ctx context.Context, arg string) (*chart.Archive, *worker.Chart, error) {
+	found, err := loadArchive(ctx, arg, &env.flags.chart)
 	if err != nil {
 		return nil, nil, err
 	}
-	facts, err := b.pool.Inspect(ctx, found)
+	facts, err := env.pool.Inspect(ctx, found)
 	var over *worker.Overrun
 	if errors.As(err, &over) {
 		err = fault.New(fault.Overrun, "chart %s: loading aborted: %s", ui.DisplayRef(arg), over.What).Because(err)
@@ -274,9 +277,9 @@ func redactDerived(r *ui.Redactor, d *worker.Dependence) {
 	for _, text := range d.Texts {
 		r.AddDerived(text)
 		r.AddDerived(ui.Printable(text))
-		for _, most := range []int{maxShownName, maxShownKind} { // findings truncate names and kinds
-			if runes := []rune(text); len(runes) > most {
-				r.AddDerived(string(runes[:most]))
+		for _, limit := range []int{maxShownName, maxShownKind} { // findings truncate names and kinds
+			if runes := []rune(text); len(runes) > limit {
+				r.AddDerived(string(runes[:limit]))
 			}
 		}
 	}
@@ -296,16 +299,16 @@ func openAndCheck(ctx context.Context, a *cmdutil.App, arg string, o *offlineFla
 	if err := checkChartArg(arg, o); err != nil {
 		return nil, nil, nil, err
 	}
-	b, err := newOfflineEnv(ctx, a, o)
+	env, err := newOfflineEnv(ctx, a, o)
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	if c, err = b.open(ctx, arg); err == nil {
+	if c, err = env.open(ctx, arg); err == nil {
 		checked, err = c.check(ctx)
 	}
 	if err != nil {
-		b.close()
+		env.close()
 		return nil, nil, nil, err
 	}
-	return c, checked, b.close, nil
+	return c, checked, env.close, nil
 }

@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/testutil/charttest"
@@ -47,7 +48,7 @@ func file(t *testing.T, name, text string) string {
 	return path
 }
 
-func TestAChartIsADirectoryAnArchiveOrAReference(t *testing.T) {
+func TestLoadArchive(t *testing.T) {
 	t.Parallel()
 	packed, err := chart.ReadLocal(exampleChart)
 	if err != nil {
@@ -82,7 +83,7 @@ func TestAChartIsADirectoryAnArchiveOrAReference(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got, err := loadArchive(t.Context(), offlineApp(t), tc.arg, &tc.flags)
+			got, err := loadArchive(t.Context(), tc.arg, &tc.flags)
 			if tc.code == "" {
 				if err != nil || got.Digest != packed.Digest || !bytes.Equal(got.Bytes, packed.Bytes) {
 					t.Errorf("got %v, %v", got, err)
@@ -104,7 +105,7 @@ spec:
   elsewhere: {a: 1}
 `
 
-func TestThePlatformFile(t *testing.T) {
+func TestReadPlatform(t *testing.T) {
 	t.Parallel()
 	z, err := readPlatform(t.Context(), offlineApp(t), file(t, "p.yaml", platformText))
 	if err != nil || z.Namespace != "home" || z.Spec.Hostname != "media.example.org" {
@@ -134,7 +135,7 @@ func TestThePlatformFile(t *testing.T) {
 	}
 }
 
-func onBench(t *testing.T, a *cmdutil.App, o *offlineFlags, arg string) (*offlineChart, error) {
+func openChart(t *testing.T, a *cmdutil.App, o *offlineFlags, arg string) (*offlineChart, error) {
 	t.Helper()
 	b, err := newOfflineEnv(t.Context(), a, o)
 	if err != nil {
@@ -144,11 +145,11 @@ func onBench(t *testing.T, a *cmdutil.App, o *offlineFlags, arg string) (*offlin
 	return b.open(t.Context(), arg)
 }
 
-func TestTheBenchChecksAsTheOperatorDoes(t *testing.T) {
+func TestOfflineChart_Check(t *testing.T) {
 	t.Parallel()
 	o := &offlineFlags{platform: file(t, "p.yaml", platformText)}
 	setFlags(t, o, "--set-secret", "database.url=@"+file(t, "url", "postgres://c4n4ry\n"))
-	c, err := onBench(t, offlineApp(t), o, exampleChart)
+	c, err := openChart(t, offlineApp(t), o, exampleChart)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -161,7 +162,7 @@ func TestTheBenchChecksAsTheOperatorDoes(t *testing.T) {
 	}
 }
 
-func TestTheNameIsTheChartsUnlessGiven(t *testing.T) {
+func TestOfflineChart_DefaultName(t *testing.T) {
 	t.Parallel()
 	meta := "apiVersion: v2\nversion: 1.0.0\nname: "
 	for name, tc := range map[string]struct{ chart, given, want, problem string }{
@@ -173,7 +174,7 @@ func TestTheNameIsTheChartsUnlessGiven(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c, err := onBench(t, offlineApp(t), &offlineFlags{name: tc.given}, filepath.Dir(file(t, "Chart.yaml", meta+tc.chart+"\n")))
+			c, err := openChart(t, offlineApp(t), &offlineFlags{name: tc.given}, filepath.Dir(file(t, "Chart.yaml", meta+tc.chart+"\n")))
 			if tc.problem != "" {
 				if err == nil || !strings.Contains(err.Error(), tc.problem) {
 					t.Errorf("got %v", err)
@@ -188,7 +189,7 @@ func TestTheNameIsTheChartsUnlessGiven(t *testing.T) {
 }
 
 // Offline objects equal the operator's, except for fields that depend on the resource's UID.
-func TestTheObjectsAreTheOperators(t *testing.T) {
+func TestRender_MatchesOperator(t *testing.T) {
 	t.Parallel()
 	for name, secrets := range map[string]map[string]string{
 		exampleChart: {"database.url": "postgres://c4n4ry"}, "../../../examples/tiny": nil, "../../../examples/example/1.2.0": {"database.url": "x"},
@@ -197,7 +198,7 @@ func TestTheObjectsAreTheOperators(t *testing.T) {
 		for path, text := range secrets {
 			setFlags(t, o, "--set-secret", path+"=@"+file(t, "secret", text), "--set", "worker.replicas=2")
 		}
-		c, err := onBench(t, offlineApp(t), o, name)
+		c, err := openChart(t, offlineApp(t), o, name)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -218,13 +219,13 @@ func TestTheObjectsAreTheOperators(t *testing.T) {
 			request.Spec = map[string]any{"worker": map[string]any{"replicas": int64(2)}}
 			request.From = append(request.From, values.From{TargetPath: path, Text: text})
 		}
-		theirs, err := e.Check(t.Context(), request)
-		if err != nil || theirs.Blocked() {
-			t.Fatal(theirs, err)
+		control, err := e.Check(t.Context(), request)
+		if err != nil || control.Blocked() {
+			t.Fatal(control, err)
 		}
-		want := apply.Decorate(theirs.Objects, engine.Marks(apply.Owner{
+		want := decorate.Objects(control.Objects, engine.Marks(apply.Owner{
 			APIVersion: "zaentrum.io/v1alpha1", Kind: "ZaentrumAddon", Namespace: "home", Name: c.request.Name, UID: "0b8a0f0e",
-		}, theirs.PartOf, theirs.Checksum))
+		}, control.PartOf, control.Checksum))
 		if len(got) != len(want) || len(got) == 0 {
 			t.Fatalf("%d objects, the operator has %d", len(got), len(want))
 		}

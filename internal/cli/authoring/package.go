@@ -18,6 +18,7 @@ type packageOptions struct {
 	output cmdutil.Format
 }
 
+// NewPackage returns the zae addon package command.
 func NewPackage(a *cmdutil.App) *cobra.Command {
 	var o packageOptions
 	cmd := &cobra.Command{
@@ -66,12 +67,12 @@ func runPackage(ctx context.Context, a *cmdutil.App, dir string, o *packageOptio
 
 // loadLocal packages a local chart and verifies that it loads, so that a broken chart is not published.
 func loadLocal(ctx context.Context, a *cmdutil.App, name string) (*chart.Archive, error) {
-	b, err := newOfflineEnv(ctx, a, &offlineFlags{})
+	env, err := newOfflineEnv(ctx, a, &offlineFlags{})
 	if err != nil {
 		return nil, err
 	}
-	defer b.close()
-	found, _, err := b.inspect(ctx, name)
+	defer env.close()
+	found, _, err := env.inspect(ctx, name)
 	return found, err
 }
 

@@ -19,15 +19,17 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/manifest"
 )
 
+// NewPlan returns the zae addon plan command.
 func NewPlan(a *cmdutil.App) *cobra.Command {
 	var o offlineFlags
-	var out planFormat
+	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "plan CHART|NAME",
 		Short: "plan a chart offline, or show an addon's plan",
@@ -37,7 +39,8 @@ cluster can detect are not reported.
 
 ` + chartHelp + `
 
-For an addon on the server, show its current plan without changing anything.
+For an addon on the server, show its current plan without changing anything. -o markdown prints a
+summary for a pull request, and -o name the object names.
 
 ` + nameHelp + `
 
@@ -50,41 +53,22 @@ Exit status: 0 the plan can be installed; 1 the plan is refused; 2 invalid usage
 	}
 	var f addonFlag
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
-		of, err := isAddon(a, args[0], f, cmd)
+		remote, err := isAddon(a, args[0], f, cmd)
 		switch {
 		case err != nil:
 			return err
-		case !of:
+		case !remote:
 			return runChartPlan(ctx, a, args[0], &o, out)
 		}
 		return runAddonPlan(ctx, a, args[0], out)
 	})
 	o.register(cmd.Flags())
 	f.register(cmd.Flags())
-	cmd.Flags().VarP(&out, "output", "o", "answer as `FORMAT` "+planFormats+": markdown is a summary for a pull request, and names are those of the objects")
+	out.Register(cmd.Flags(), "json", "yaml", "table", "name", "markdown")
 	return cmd
 }
 
-// planFormat is the value of -o of a plan.
-type planFormat string
-
-const planFormats = "json, yaml, table, name or markdown"
-
-func (f *planFormat) String() string { return string(*f) }
-
-// Type says what the value should be.
-func (f *planFormat) Type() string { return planFormats }
-
-// Set takes one of the formats.
-func (f *planFormat) Set(v string) error {
-	if v == "markdown" {
-		*f = "markdown"
-		return nil
-	}
-	return (*cmdutil.Format)(f).Set(v)
-}
-
-func runChartPlan(ctx context.Context, a *cmdutil.App, arg string, o *offlineFlags, out planFormat) error {
+func runChartPlan(ctx context.Context, a *cmdutil.App, arg string, o *offlineFlags, out cmdutil.Format) error {
 	c, checked, done, err := openAndCheck(ctx, a, arg, o)
 	if err != nil {
 		return err
@@ -94,11 +78,8 @@ func runChartPlan(ctx context.Context, a *cmdutil.App, arg string, o *offlineFla
 	if out == "markdown" {
 		a.Out.Raw(planview.Markdown(a.Out.Sanitize, v, checked.Findings))
 	} else {
-		var names []string
-		for _, o := range v.Doc.Plan.Objects {
-			names = append(names, o.String())
-		}
-		if err := a.Print(cmdutil.Format(out), redactPlan(a, v.Doc.Plan), names, func() { v.Print(a.Out) }); err != nil {
+		names := cmdutil.Names(v.Doc.Plan.Objects, v1alpha1.ObjectRef.String)
+		if err := a.Print(out, redactPlan(a, v.Doc.Plan), names, func() { v.Print(a.Out) }); err != nil {
 			return err
 		}
 	}
@@ -139,7 +120,7 @@ func (c *offlineChart) withDefaults() []inputs.Input {
 	known := chartInputs{defaults: defaults}
 	out := slices.Clone(c.facts.Inputs)
 	for i := range out {
-		if v, there := known.fromChart(out[i]); there || out[i].Generate != "" {
+		if v, found := known.fromChart(out[i]); found || out[i].Generate != "" {
 			out[i].Default = v
 		}
 	}
@@ -156,7 +137,7 @@ func (c *offlineChart) owner() apply.Owner {
 
 // desired returns the objects as the operator would apply them, in apply order.
 func (c *offlineChart) desired(checked *engine.Checked) manifest.Set {
-	out := apply.Decorate(checked.Objects, engine.Marks(c.owner(), checked.PartOf, checked.Checksum))
+	out := decorate.Objects(checked.Objects, engine.Marks(c.owner(), checked.PartOf, checked.Checksum))
 	for _, o := range out {
 		stripClusterFields(o.Tree)
 	}
@@ -229,12 +210,11 @@ func withSources(refusal error, findings []guard.Finding) error {
 // planWait is how long to wait for a plan in progress.
 const planWait = time.Minute
 
-func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out planFormat) error {
+func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out cmdutil.Format) error {
 	c, got, err := readAddon(ctx, a, name)
 	if err != nil {
 		return err
 	}
-	defer c.Close()
 	if !got.Doc.PlanCurrent() {
 		if got, err = watch.Plan(ctx, a, c, name, got.Doc.Generation, planWait); err != nil {
 			return err
@@ -254,14 +234,12 @@ func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out planForm
 		}
 		var names []string
 		if got.Doc.Plan != nil {
-			for _, o := range got.Doc.Plan.Objects {
-				names = append(names, o.String())
-			}
+			names = cmdutil.Names(got.Doc.Plan.Objects, v1alpha1.ObjectRef.String)
 		}
 		if out == "markdown" {
-			out = planFormat(cmdutil.FormatTable)
+			out = cmdutil.FormatTable
 		}
-		if err := a.Print(cmdutil.Format(out), raw.Plan, names, func() { v.Print(a.Out) }); err != nil {
+		if err := a.Print(out, raw.Plan, names, func() { v.Print(a.Out) }); err != nil {
 			return err
 		}
 	}

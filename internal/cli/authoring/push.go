@@ -15,6 +15,7 @@ type pushOptions struct {
 	output   cmdutil.Format
 }
 
+// NewPush returns the zae addon push command.
 func NewPush(a *cmdutil.App) *cobra.Command {
 	var o pushOptions
 	cmd := &cobra.Command{

@@ -20,6 +20,7 @@ type renderOptions struct {
 	output string
 }
 
+// NewRender returns the zae addon render command.
 func NewRender(a *cmdutil.App) *cobra.Command {
 	var o renderOptions
 	cmd := &cobra.Command{
@@ -88,11 +89,7 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 	case m.blind:
 		a.Err.Printf("note: all fields are masked: the chart does not render with another value of %s, so zae cannot tell which fields depend on it\n", fault.Some(blind))
 	case m.elsewhere > 0:
-		verb := "depend"
-		if m.elsewhere == 1 {
-			verb += "s"
-		}
-		a.Err.Printf("note: %s outside of Secrets %s on a secret input, shown as [secret]\n", ui.Count(m.elsewhere, "text"), verb)
+		a.Err.Printf("note: masked %s outside Secrets as [secret] (derived from a secret input)\n", ui.Count(m.elsewhere, "value"))
 	}
 	return refusal
 }

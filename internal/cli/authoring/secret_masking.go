@@ -132,18 +132,18 @@ func (m *masker) derived(v any) string {
 func (m *masker) maskDiff(v, other any, t *controlRender) any {
 	switch v := v.(type) {
 	case map[string]any:
-		theirs, ok := other.(map[string]any)
+		control, ok := other.(map[string]any)
 		if !ok {
 			return m.derived(v)
 		}
-		return m.maskMapDiff(v, theirs, t)
+		return m.maskMapDiff(v, control, t)
 	case []any:
-		theirs, ok := other.([]any)
-		if !ok || len(theirs) != len(v) {
+		control, ok := other.([]any)
+		if !ok || len(control) != len(v) {
 			return m.derived(v)
 		}
 		for i := range v {
-			v[i] = m.maskDiff(v[i], theirs[i], t)
+			v[i] = m.maskDiff(v[i], control[i], t)
 		}
 		return v
 	case string:
@@ -164,9 +164,9 @@ func (m *masker) maskDiff(v, other any, t *controlRender) any {
 	}
 }
 
-func (m *masker) maskMapDiff(v, theirs map[string]any, t *controlRender) map[string]any {
-	byKey := make(map[string]any, len(theirs))
-	for k, item := range theirs {
+func (m *masker) maskMapDiff(v, control map[string]any, t *controlRender) map[string]any {
+	byKey := make(map[string]any, len(control))
+	for k, item := range control {
 		byKey[t.redactor.Redact(k)] = item
 	}
 	out := make(map[string]any, len(v))
@@ -188,7 +188,7 @@ func (m *masker) maskMapDiff(v, theirs map[string]any, t *controlRender) map[str
 func putUnique(tree map[string]any, key string, v any) {
 	unique := key
 	for n := 2; ; n++ {
-		if _, there := tree[unique]; !there {
+		if _, found := tree[unique]; !found {
 			tree[unique] = v
 			return
 		}
@@ -274,38 +274,38 @@ func (c *offlineChart) controlRenders(ctx context.Context, d *worker.Dependence)
 	if d == nil {
 		return nil, nil, nil
 	}
-	free, err := c.renderControl(ctx, c.schemaSecrets(), false)
+	fromSchema, err := c.renderControl(ctx, c.schemaSecrets(), false)
 	if err != nil {
 		return nil, nil, err
 	}
-	if free != nil && len(free.errors) == 0 {
-		found = append(found, free)
+	if fromSchema != nil && len(fromSchema.errors) == 0 {
+		found = append(found, fromSchema)
 	} else {
 		blind = d.Blind
 	}
 	if len(d.Others) == 0 {
 		return found, blind, nil
 	}
-	alike, err := c.renderControl(ctx, d.Others, false)
+	similar, err := c.renderControl(ctx, d.Others, false)
 	if err != nil {
 		return nil, nil, err
 	}
-	if alike != nil && len(alike.errors) == 0 {
-		found = append(found, alike)
+	if similar != nil && len(similar.errors) == 0 {
+		found = append(found, similar)
 	}
 	return found, blind, nil
 }
 
 // schemaSecrets returns substitute secrets that satisfy the schema, or nil if any input has none.
 func (c *offlineChart) schemaSecrets() map[string]string {
-	judged, _ := inputs.Parse(c.facts.Schema) // already validated by the worker
+	schema, _ := inputs.Parse(c.facts.Schema) // already validated by the worker
 	out := map[string]string{}
 	for path, secret := range c.secrets() {
-		in, known := judged.Input(path)
+		in, known := schema.Input(path)
 		if !known {
 			in = inputs.Input{Path: path, Type: inputs.TypeString}
 		}
-		text, _ := lint.Other(judged, in, "another")
+		text, _ := lint.Other(schema, in, "another")
 		if text == "" || text == secret {
 			return nil
 		}
@@ -376,9 +376,9 @@ func (c *offlineChart) revealTemplateErrors(ctx context.Context, checked *engine
 		return err
 	}
 	for i, text := range checked.ValuesErrors {
-		for _, theirs := range t.errors {
-			if planview.IsTemplateError(text) && strings.HasPrefix(theirs, text+": ") {
-				checked.ValuesErrors[i] = t.redactor.Redact(theirs)
+		for _, control := range t.errors {
+			if planview.IsTemplateError(text) && strings.HasPrefix(control, text+": ") {
+				checked.ValuesErrors[i] = t.redactor.Redact(control)
 			}
 		}
 	}

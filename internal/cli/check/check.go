@@ -2,8 +2,10 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
+// New returns the zae check command.
 func New(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	timeout := defaultFetch
@@ -39,11 +42,7 @@ in, or not an admin.`,
   zae check -o json`,
 		Args: cmdutil.OptionalArg("REF"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
-			ref := ""
-			if len(args) > 0 {
-				ref = args[0]
-			}
-			return run(ctx, a, ref, timeout, out)
+			return run(ctx, a, cmp.Or(args...), timeout, out)
 		}),
 	}
 	cmd.Flags().DurationVar(&timeout, "timeout", timeout, "maximum `DURATION` to wait for the operator to pull REF, such as 90s")
@@ -70,9 +69,8 @@ type report struct {
 
 // checker runs the checks in order and skips those that depend on a failed one.
 type checker struct {
-	a          *cmdutil.App
-	report     report
-	skipReason string
+	a      *cmdutil.App
+	report report
 
 	chart   *v1alpha1.ChartSource // the chart to pull; may be nil
 	timeout time.Duration         // for the pull
@@ -82,17 +80,19 @@ func (k *checker) ok(name, note string, args ...any) {
 	k.report.Checks = append(k.report.Checks, result{Name: name, State: apitype.CheckOK, Note: fmt.Sprintf(note, args...)})
 }
 
-func (k *checker) failed(name string, err error, code fault.Code) {
+func (k *checker) failed(name string, err error) {
 	f := fault.From(err)
 	k.report.Checks = append(k.report.Checks, result{
-		Name: name, State: apitype.CheckFailed, Note: f.Message, Hint: k.a.Hint(f), code: code,
+		Name: name, State: apitype.CheckFailed, Note: f.Message, Hint: k.a.Hint(f), code: f.Code,
 	})
-	k.skipReason = name + " failed"
+	k.skipAfter(name, name+" failed")
 }
 
-func (k *checker) skip(names ...string) {
-	for _, name := range names {
-		k.report.Checks = append(k.report.Checks, result{Name: name, State: apitype.CheckUnknown, Note: "skipped: " + k.skipReason})
+// skipAfter records the checks that follow name as skipped.
+func (k *checker) skipAfter(name, reason string) {
+	order := []string{"instance", "sign-in", "role", "charts", "operator", "registry"}
+	for _, later := range order[slices.Index(order, name)+1:] {
+		k.report.Checks = append(k.report.Checks, result{Name: later, State: apitype.CheckUnknown, Note: "skipped: " + reason})
 	}
 }
 
@@ -118,14 +118,11 @@ func run(ctx context.Context, a *cmdutil.App, ref string, timeout time.Duration,
 	}
 	var first *result
 	for n := range k.report.Checks {
-		if one := &k.report.Checks[n]; one.State == apitype.CheckFailed && first == nil {
-			first, k.report.OK = one, false
+		if res := &k.report.Checks[n]; res.State == apitype.CheckFailed && first == nil {
+			first, k.report.OK = res, false
 		}
 	}
-	var names []string
-	for _, one := range k.report.Checks {
-		names = append(names, strings.Join(ui.NonEmpty(one.Name, one.About), "/"))
-	}
+	names := cmdutil.Names(k.report.Checks, func(res result) string { return strings.Join(ui.NonEmpty(res.Name, res.About), "/") })
 	if err := a.Print(out, k.report, names, k.print); err != nil {
 		return err
 	}
@@ -142,22 +139,19 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case err != nil:
-		k.failed("instance", err, fault.CodeOf(err))
-		k.skip("sign-in", "role", "charts", "operator", "registry")
+		k.failed("instance", err)
 		return nil
 	}
 	k.ok("instance", "%s is reachable", i)
 	c, err := k.a.Connect(ctx)
 	if err == nil {
-		defer c.Close()
 		_, err = c.Apps(ctx)
 	}
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case err != nil:
-		k.failed("sign-in", err, fault.CodeOf(err))
-		k.skip("role", "charts", "operator", "registry")
+		k.failed("sign-in", err)
 		return nil
 	}
 	how := "the session is valid"
@@ -170,21 +164,19 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case code == fault.Forbidden || code == fault.NoBearer:
-		k.failed("role", err, code)
-		k.skip("charts", "operator", "registry")
+		k.failed("role", err)
 		return nil
 	case code == fault.NotFound:
 		return k.runLegacy(ctx, c)
 	case err != nil:
 		k.ok("role", "you are an admin")
-		k.failed("charts", err, code)
-		k.skip("operator", "registry")
+		k.failed("charts", err)
 		return nil
 	}
 	k.ok("role", "you are an admin")
-	for _, one := range found.Doc.Checks {
+	for _, res := range found.Doc.Checks {
 		k.report.Checks = append(k.report.Checks, result{
-			Name: one.Name, About: one.About, State: one.State, Note: one.Note, code: failureCode(one.Name), Hint: failureHint(one),
+			Name: res.Name, About: res.About, State: res.State, Note: res.Note, code: failureCode(res.Name), Hint: failureHint(res),
 		})
 	}
 	return k.checkRegistry(ctx, c)
@@ -197,18 +189,16 @@ func (k *checker) runLegacy(ctx context.Context, c *client.Client) error {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case err != nil:
-		k.failed("role", err, fault.CodeOf(err))
-		k.skip("charts", "operator", "registry")
+		k.failed("role", err)
 		return nil
 	}
 	k.ok("role", "you are an admin")
 	if !got.Doc.Available {
-		k.failed("charts", fault.New(fault.Unavailable, "%s", got.Doc.Note), fault.Unavailable)
+		k.failed("charts", fault.New(fault.Unavailable, "%s", got.Doc.Note))
 	} else {
 		k.ok("charts", "chart addons can be managed")
-		k.skipReason = "not supported by this server"
+		k.skipAfter("charts", "not supported by this server")
 	}
-	k.skip("operator", "registry")
 	return k.checkRegistry(ctx, c)
 }
 
@@ -223,13 +213,13 @@ func failureCode(name string) fault.Code {
 	}
 }
 
-func failureHint(one apitype.PartCheck) string {
+func failureHint(res apitype.PartCheck) string {
 	switch {
-	case one.State != apitype.CheckFailed:
+	case res.State != apitype.CheckFailed:
 		return ""
-	case one.Name == "operator":
+	case res.Name == "operator":
 		return "check the zae-operator pods and their logs"
-	case one.Name == "registry":
+	case res.Name == "registry":
 		return "for details, run zae addon status NAME for one of these addons"
 	default:
 		return ""
@@ -238,15 +228,15 @@ func failureHint(one apitype.PartCheck) string {
 
 func (k *checker) print() {
 	var t ui.Table
-	for _, one := range k.report.Checks {
-		mark := ui.Style(ui.Normal, string(one.State))
-		switch one.State {
+	for _, res := range k.report.Checks {
+		mark := ui.Style(ui.Normal, string(res.State))
+		switch res.State {
 		case apitype.CheckOK:
-			mark = ui.Style(ui.Good, string(one.State))
+			mark = ui.Style(ui.Good, string(res.State))
 		case apitype.CheckFailed:
-			mark = ui.Style(ui.Bad, string(one.State))
+			mark = ui.Style(ui.Bad, string(res.State))
 		}
-		t.Row(mark, strings.Join(ui.NonEmpty(one.Name, one.About), " "), one.Note)
+		t.Row(mark, strings.Join(ui.NonEmpty(res.Name, res.About), " "), res.Note)
 	}
 	t.Print(k.a.Out)
 }

@@ -29,48 +29,48 @@ func (k *checker) checkRegistry(ctx context.Context, c *client.Client) error {
 	if err != nil {
 		return err
 	}
-	one := result{Name: "registry", About: ref.Host, State: apitype.CheckUnknown}
+	res := result{Name: "registry", About: ref.Host, State: apitype.CheckUnknown}
 	if failed := k.firstFailure("charts", "operator"); failed != "" {
-		one.Note = "skipped: " + failed + " failed"
-	} else if err := k.fetch(ctx, c, &one); err != nil {
+		res.Note = "skipped: " + failed + " failed"
+	} else if err := k.fetch(ctx, c, &res); err != nil {
 		return err
 	}
 	// This result supersedes earlier ones for the same registry, and the "no registries" placeholder.
 	k.report.Checks = slices.DeleteFunc(k.report.Checks, func(f result) bool {
-		return f.Name == one.Name && (f.About == one.About || f.About == "")
+		return f.Name == res.Name && (f.About == res.About || f.About == "")
 	})
-	k.report.Checks = append(k.report.Checks, one)
+	k.report.Checks = append(k.report.Checks, res)
 	return nil
 }
 
 func (k *checker) firstFailure(names ...string) string {
-	for _, one := range k.report.Checks {
-		if one.State == apitype.CheckFailed && slices.Contains(names, one.Name) {
-			return one.Name
+	for _, res := range k.report.Checks {
+		if res.State == apitype.CheckFailed && slices.Contains(names, res.Name) {
+			return res.Name
 		}
 	}
 	return ""
 }
 
 // fetch creates a temporary suspended addon, since the operator pulls charts only for addons.
-func (k *checker) fetch(ctx context.Context, c *client.Client, one *result) error {
+func (k *checker) fetch(ctx context.Context, c *client.Client, res *result) error {
 	name := "check-" + strings.ToLower(rand.Text()[:8])
 	fail := func(err error) {
 		f := fault.From(err)
-		one.State, one.Note, one.Hint, one.code = apitype.CheckFailed, f.Message, k.a.Hint(f), fault.CodeOf(err)
+		res.State, res.Note, res.Hint, res.code = apitype.CheckFailed, f.Message, k.a.Hint(f), fault.CodeOf(err)
 	}
-	steady, cancel := k.a.WriteContext(ctx)
+	writeCtx, cancel := k.a.WriteContext(ctx)
 	defer cancel()
-	made, err := c.Create(steady, apitype.CreateRequest{Name: name, Chart: k.chart.Ref, Version: k.chart.Version, Generation: new(int64)})
+	created, err := c.Create(writeCtx, apitype.CreateRequest{Name: name, Chart: k.chart.Ref, Version: k.chart.Version, Generation: new(int64)})
 	if err == nil || cmdutil.MayHaveApplied(err) {
 		defer k.remove(ctx, c, name)
 	}
 	if err != nil {
 		fail(err)
-		one.Note = "cannot create a temporary addon: " + one.Note
+		res.Note = "cannot create a temporary addon: " + res.Note
 		return context.Cause(ctx)
 	}
-	got, err := watch.Plan(ctx, k.a, c, name, made.Doc.Generation, k.timeout)
+	got, err := watch.Plan(ctx, k.a, c, name, created.Doc.Generation, k.timeout)
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
@@ -82,9 +82,9 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, one *result) erro
 	case got.Doc.Plan == nil || strings.Contains(got.Doc.Message, chart.AtHand):
 		fail(fault.New(fault.Registry, "%s", got.Doc.Message))
 	default:
-		of := got.Doc.Plan.Chart
-		one.State = apitype.CheckOK
-		one.Note = fmt.Sprintf("the operator pulled %s", strings.Join(ui.NonEmpty(of.Name, of.Version), " "))
+		pulled := got.Doc.Plan.Chart
+		res.State = apitype.CheckOK
+		res.Note = fmt.Sprintf("the operator pulled %s", strings.Join(ui.NonEmpty(pulled.Name, pulled.Version), " "))
 	}
 	return nil
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/internal/cli/configfile"
-	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -56,6 +55,7 @@ type Timing struct {
 	Render       worker.Limits // local render limits, except memory; zero for the defaults
 }
 
+// DefaultTiming is used outside tests.
 var DefaultTiming = Timing{
 	Poll: client.DefaultPoll, PollList: client.DefaultPollList, Tick: time.Second,
 	Degraded: 5 * time.Second, Registration: 30 * time.Second,
@@ -81,8 +81,7 @@ type App struct {
 	Started bool
 	// StdinTaken is true if a flag reads stdin, which rules out prompts.
 	StdinTaken   bool
-	HelpErr      error // set if help was requested for an unknown command
-	stdinLines   *prompt.LineReader
+	HelpErr      error  // set if help was requested for an unknown command
 	Interrupt    func() // simulates SIGINT
 	transport    *http.Transport
 	traceOnce    sync.Once
@@ -90,12 +89,12 @@ type App struct {
 	rootTrace    trace.Context
 }
 
-func NewApp(p Process, pace Timing) *App {
-	a := &App{Process: p, Timing: pace}
+// NewApp returns an App that must be closed.
+func NewApp(p Process, timing Timing) *App {
+	a := &App{Process: p, Timing: timing}
 	hidden := new(ui.Redactor)
 	a.Out = &ui.Printer{Writer: p.Stdout, Redactor: hidden}
 	a.Err = &ui.Printer{Writer: p.Stderr, Redactor: hidden}
-	a.stdinLines = &prompt.LineReader{R: p.Stdin}
 	return a
 }
 
@@ -117,16 +116,16 @@ func (a *App) Start() {
 
 // explicitURL returns --url, shell-quoted, or "" if it names the default server.
 func (a *App) explicitURL() string {
-	here, err := client.ParseInstance(a.Flags.URL)
+	current, err := client.ParseInstance(a.Flags.URL)
 	if err != nil {
 		return ""
 	}
 	if raw, err := a.defaultURL(); err == nil {
-		if usual, err := client.ParseInstance(raw); err == nil && usual == here {
+		if fallback, err := client.ParseInstance(raw); err == nil && fallback == current {
 			return ""
 		}
 	}
-	return ui.ShellQuote(here.String())
+	return ui.ShellQuote(current.String())
 }
 
 // EnableEvents switches stderr to JSON events.
@@ -136,12 +135,14 @@ func (a *App) EnableEvents() {
 	}
 }
 
+// Close releases the connections that all clients share.
 func (a *App) Close() {
 	if a.transport != nil {
 		a.transport.CloseIdleConnections()
 	}
 }
 
+// Env returns an environment variable, or "".
 func (a *App) Env(name string) string {
 	v, _ := a.Process.Env(name)
 	return v

@@ -35,9 +35,18 @@ func Group(cmd *cobra.Command) *cobra.Command {
 	return cmd
 }
 
+// commandHints covers commands of other tools for which the closest spelling would mislead.
+var commandHints = map[string]string{
+	"auth": "use zae login, zae logout or zae whoami",
+	"wait": "pass --wait to zae addon add, install, upgrade or rollback",
+}
+
 // UnknownCommand returns a usage error that suggests a similar command.
 func UnknownCommand(cmd *cobra.Command, name string) error {
 	f := fault.New(fault.Usage, "unknown command %q for %q", name, cmd.CommandPath())
+	if hint := commandHints[name]; hint != "" {
+		return f.WithHint("%s", hint)
+	}
 	if near := SuggestCommand(cmd, name); near != "" {
 		return f.WithHint("did you mean %s %s?", cmd.CommandPath(), near)
 	}
@@ -160,14 +169,14 @@ func CheckName(name string) error {
 }
 
 // FirstFlagExcept returns the first local flag that is set, other than allowed, --addon and --output, or "".
-func FirstFlagExcept(cmd *cobra.Command, allowed []string) (only string) {
+func FirstFlagExcept(cmd *cobra.Command, allowed []string) (name string) {
 	allowed = append(slices.Clone(allowed), "addon", "output")
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		if only == "" && !slices.Contains(allowed, f.Name) && cmd.InheritedFlags().Lookup(f.Name) == nil {
-			only = f.Name
+		if name == "" && !slices.Contains(allowed, f.Name) && cmd.InheritedFlags().Lookup(f.Name) == nil {
+			name = f.Name
 		}
 	})
-	return only
+	return name
 }
 
 // FlagValue returns the value of a flag, or "" if it is unset or unknown.

@@ -4,5 +4,5 @@ package cmdutil
 
 import "os/exec"
 
-// detach does nothing where there are no groups of processes.
+// detach is a no-op on systems without process groups.
 func detach(*exec.Cmd) {}

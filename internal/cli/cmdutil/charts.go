@@ -8,20 +8,42 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/worker"
 )
 
+// RegisterLoopback adds --allow-loopback-registry.
 func RegisterLoopback(flags *pflag.FlagSet, loopback *[]string) {
 	flags.StringSliceVar(loopback, "allow-loopback-registry", nil, "allow plain HTTP to the loopback registry at `HOST:PORT` (development only)")
 }
 
-func (a *App) ChartVersions(ctx context.Context, ref string, loopback []string) ([]string, error) {
-	f, err := chart.NewFetcher(chart.FetcherOptions{AllowLoopback: loopback})
+// RegisterRegistryConfig adds --registry-config.
+func RegisterRegistryConfig(flags *pflag.FlagSet, path *string) {
+	flags.StringVar(path, "registry-config", "", "read OCI registry credentials from `FILE`, a Docker config.json (default: pull anonymously)")
+}
+
+// RegisterAllowRules adds --allow-rule.
+func RegisterAllowRules(flags *pflag.FlagSet, rules *guard.AllowList) {
+	flags.Var(rules, "allow-rule", "downgrade the guardrail `ID` to a warning, if it can be allowed (repeatable)")
+}
+
+// NewFetcher creates a chart fetcher from flag values. The caller must close it.
+func NewFetcher(o chart.FetcherOptions) (*chart.Fetcher, error) {
+	f, err := chart.NewFetcher(o)
 	if err != nil {
-		return nil, UsageError(fault.New(fault.Usage, "%s", err).WithHint("see --allow-loopback-registry"))
+		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --registry-config and --allow-loopback-registry")
+	}
+	return f, nil
+}
+
+// ChartVersions lists a chart's versions anonymously, newest first.
+func ChartVersions(ctx context.Context, ref string, loopback []string) (versions []string, truncated bool, err error) {
+	f, err := NewFetcher(chart.FetcherOptions{AllowLoopback: loopback})
+	if err != nil {
+		return nil, false, err
 	}
 	defer func() { _ = f.Close() }()
-	return f.Versions(ctx, ref)
+	return f.ListVersions(ctx, ref)
 }
 
 // minRenderMemory is enough for a worker and a typical chart.

@@ -56,16 +56,16 @@ func (a *App) debugHook() func(string) {
 // trace returns a new span context. All requests of a command share one trace.
 func (a *App) trace() trace.Context {
 	a.traceOnce.Do(func() { a.rootTrace, _ = trace.New(rand.Reader) }) // tracing is best effort
-	here, _ := a.rootTrace.Child(rand.Reader)
-	return here
+	current, _ := a.rootTrace.Child(rand.Reader)
+	return current
 }
 
 // AnonymousClient returns a client that sends no token.
 func (a *App) AnonymousClient(i client.Instance) *client.Client {
-	return client.New(a.ClientOptions(i))
+	return client.New(a.clientOptions(i))
 }
 
-func (a *App) ClientOptions(i client.Instance) client.Options {
+func (a *App) clientOptions(i client.Instance) client.Options {
 	return client.Options{
 		Instance: i, Transport: a.roundTripper(), Debug: a.debugHook(), Trace: a.trace, Poll: a.Timing.Poll, PollList: a.Timing.PollList,
 		Timeout:   a.Timing.Request,
@@ -73,6 +73,7 @@ func (a *App) ClientOptions(i client.Instance) client.Options {
 	}
 }
 
+// Sessions returns the stored sessions, which are renewed on use.
 func (a *App) Sessions() (session.Bearers, error) {
 	dir, err := a.configDir()
 	if err != nil {
@@ -94,8 +95,8 @@ func (a *App) Sessions() (session.Bearers, error) {
 		Unwritten: func(_ string, why error) {
 			a.Err.Printf("note: the renewed session was saved to the system keyring; %s\n", fault.From(why).Message)
 		},
-		Waiting: func(issuer string, most time.Duration) {
-			a.Err.Printf("waiting up to %s for %s to renew the session …\n", most, issuer)
+		Waiting: func(issuer string, limit time.Duration) {
+			a.Err.Printf("waiting up to %s for %s to renew the session …\n", limit, issuer)
 		},
 	}, nil
 }
@@ -117,6 +118,7 @@ func (a *App) withKeyring(s *session.Store) (*session.Store, error) {
 	}
 }
 
+// Keyring returns the keyring for sessions, or nil if there is none.
 func (a *App) Keyring() session.Keyring {
 	if a.Process.Keyring != nil {
 		return a.Process.Keyring()
@@ -135,19 +137,18 @@ func (a *App) Connect(ctx context.Context) (*client.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	o := a.ClientOptions(i)
 	if token := a.Token(); token != "" {
 		a.Err.Redactor.Add(token)
 		if err := CheckEnvToken(token); err != nil {
 			return nil, err
 		}
-		o.Bearer = func(context.Context) (string, error) { return token, nil }
-		return client.New(o), nil
+		return a.TokenClient(i, token), nil
 	}
 	b, err := a.Sessions()
 	if err != nil {
 		return nil, err
 	}
+	o := a.clientOptions(i)
 	o.Bearer = func(ctx context.Context) (string, error) { return SessionToken(ctx, b, i) }
 	if _, err := o.Bearer(ctx); err != nil {
 		return nil, err
@@ -201,4 +202,11 @@ func MayHaveApplied(err error) bool {
 	default:
 		return false
 	}
+}
+
+// TokenClient returns a client that sends a fixed token.
+func (a *App) TokenClient(i client.Instance, token string) *client.Client {
+	o := a.clientOptions(i)
+	o.Bearer = func(context.Context) (string, error) { return token, nil }
+	return client.New(o)
 }

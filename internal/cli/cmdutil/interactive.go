@@ -42,8 +42,9 @@ func (a *App) Prompter() prompt.Prompter {
 	return &prompt.Forms{Printer: a.Err, In: in, Out: out, Term: a.Env("TERM"), Interrupt: a.Interrupt}
 }
 
+// LinePrompter returns a prompter that writes no escape sequences.
 func (a *App) LinePrompter() *prompt.Lines {
-	return &prompt.Lines{Printer: a.Err, In: a.stdinLines, Stdin: a.Process.Stdin, Interrupt: a.Interrupt}
+	return &prompt.Lines{Printer: a.Err, Stdin: a.Process.Stdin, Interrupt: a.Interrupt}
 }
 
 // supportsForms reports whether forms can be used. With TEA_TRACE, Bubble Tea would log keystrokes to a file.
@@ -52,14 +53,10 @@ func (a *App) supportsForms() bool { return a.Env("TERM") != "" && a.Env("TEA_TR
 // Confirm asks a yes/no question and returns fault.Declined unless the answer is yes.
 func (a *App) Confirm(ctx context.Context, title string) error {
 	yes, err := a.Prompter().Confirm(ctx, title)
-	switch {
-	case err != nil:
-		return err
-	case !yes:
+	if err == nil && !yes {
 		return fault.New(fault.Declined, "declined")
-	default:
-		return nil
 	}
+	return err
 }
 
 // AskSecret prompts with hidden input and redacts the answer from later output.

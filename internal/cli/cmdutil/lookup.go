@@ -18,20 +18,20 @@ func FindAddon(ctx context.Context, c *client.Client, name string) (*client.Answ
 	if code := fault.CodeOf(err); code != fault.NotFound && code != fault.Unavailable {
 		return got, err
 	}
-	list, failed := c.List(ctx)
-	if failed != nil { // report the original error
+	list, listErr := c.List(ctx)
+	if listErr != nil { // report the original error
 		return nil, err
 	}
-	if at := FindExternal(list, name); at != nil {
-		return nil, at
+	if external := FindExternal(list, name); external != nil {
+		return nil, external
 	}
 	if fault.CodeOf(err) != fault.NotFound {
 		return nil, err
 	}
 	var names []string
-	for _, one := range list.Doc.Addons {
-		if one.Chart != nil && CheckName(one.Name) == nil {
-			names = append(names, one.Name)
+	for _, item := range list.Doc.Addons {
+		if item.Chart != nil && CheckName(item.Name) == nil {
+			names = append(names, item.Name)
 		}
 	}
 	if near := ui.Nearest(name, names); near != "" {
@@ -46,10 +46,10 @@ type ExternalAddonError struct {
 	Raw json.RawMessage
 }
 
-func (at *ExternalAddonError) Error() string { return fault.From(at.Unwrap()).Message }
+func (external *ExternalAddonError) Error() string { return fault.From(external.Unwrap()).Message }
 
-func (at *ExternalAddonError) Unwrap() error {
-	return fault.New(fault.NotFound, "%s is registered by address (%s) and has no chart", at.Doc.Name, at.Doc.Address).
+func (external *ExternalAddonError) Unwrap() error {
+	return fault.New(fault.NotFound, "%s is registered by address (%s) and has no chart", external.Doc.Name, external.Doc.Address).
 		WithHint("only the status, open and remove commands apply to it")
 }
 
@@ -59,14 +59,25 @@ func FindExternal(list *client.Answer[apitype.Addons], name string) *ExternalAdd
 		Addons []json.RawMessage `json:"addons"`
 	}
 	_ = json.Unmarshal(list.Raw, &whole) // already decoded once
-	for i, one := range list.Doc.Addons {
-		if one.Name == name && one.Address != "" && i < len(whole.Addons) {
-			return &ExternalAddonError{one, whole.Addons[i]}
+	for i, item := range list.Doc.Addons {
+		if item.Name == name && item.Address != "" && i < len(whole.Addons) {
+			return &ExternalAddonError{item, whole.Addons[i]}
 		}
 	}
 	return nil
 }
 
-func RevisionText(one apitype.Install) string {
-	return strings.Join(ui.NonEmpty(one.Chart.Version, ui.ShortDigest(one.Chart.Digest), "from "+one.InstalledAt.UTC().Format(time.RFC3339)), " ")
+// RevisionText describes a revision by version, digest and time.
+func RevisionText(item apitype.Install) string {
+	return strings.Join(ui.NonEmpty(item.Chart.Version, ui.ShortDigest(item.Chart.Digest), "from "+item.InstalledAt.UTC().Format(time.RFC3339)), " ")
+}
+
+// GetAddon connects to the server and calls FindAddon.
+func (a *App) GetAddon(ctx context.Context, name string) (*client.Client, *client.Answer[apitype.AddonChart], error) {
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	got, err := FindAddon(ctx, c, name)
+	return c, got, err
 }

@@ -18,6 +18,7 @@ import (
 // Format is the value of -o. The zero value is a table.
 type Format string
 
+// Output formats.
 const (
 	FormatTable Format = ""
 	FormatJSON  Format = "json"
@@ -25,30 +26,35 @@ const (
 	FormatName  Format = "name"
 )
 
-const formats = "json, yaml, table or name"
-
-// String is the format's name; none for a table, which is what there is without the flag.
-func (f *Format) String() string { return string(*f) }
-
-// Type says what the value should be.
-func (f *Format) Type() string { return formats }
-
-// Set takes one of the formats.
-func (f *Format) Set(v string) error {
-	if v == "table" {
-		*f = FormatTable
-		return nil
+// Register adds -o with the given choices, or by default json, yaml, table and name.
+func (f *Format) Register(flags *pflag.FlagSet, choices ...string) {
+	if choices == nil {
+		choices = []string{"json", "yaml", "table", "name"}
 	}
-	if !slices.Contains([]Format{FormatJSON, FormatYAML, FormatName}, Format(v)) {
-		return fmt.Errorf("not %s", formats)
-	}
-	*f = Format(v)
-	return nil
+	value := formatFlag{f, choices}
+	flags.VarP(value, "output", "o", "output `FORMAT`: "+value.Type())
 }
 
-// Register adds -o to a command that answers with data: see respond.
-func (f *Format) Register(flags *pflag.FlagSet) {
-	flags.VarP(f, "output", "o", "answer as `FORMAT` "+formats)
+type formatFlag struct {
+	format  *Format
+	choices []string
+}
+
+func (f formatFlag) String() string { return string(*f.format) }
+
+func (f formatFlag) Type() string {
+	last := len(f.choices) - 1
+	return strings.Join(f.choices[:last], ", ") + " or " + f.choices[last]
+}
+
+func (f formatFlag) Set(v string) error {
+	if !slices.Contains(f.choices, v) {
+		return fmt.Errorf("must be %s", f.Type())
+	}
+	if *f.format = Format(v); v == "table" {
+		*f.format = FormatTable
+	}
+	return nil
 }
 
 // Print writes a command's result: doc for JSON and YAML, names for -o name, and otherwise calls table. A
@@ -69,24 +75,36 @@ func (a *App) Print(f Format, doc any, names []string, table func()) error {
 	}
 	raw, err := ui.JSON(doc)
 	if err != nil {
-		return fault.New(fault.Internal, "the answer cannot be written as JSON").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
 	}
 	return a.PrintDocument(f, raw)
 }
 
-// IsFormat reports whether an --output flag takes a format rather than a file name.
-func IsFormat(f *pflag.Flag) bool { return strings.Contains(f.Value.Type(), string(FormatJSON)) }
+// Formats returns the choices of an -o flag, or nil for any other flag.
+func Formats(f *pflag.Flag) []string {
+	value, _ := f.Value.(formatFlag)
+	return value.choices
+}
+
+// Names returns the name of each item, for -o name.
+func Names[T any](items []T, name func(T) string) []string {
+	var names []string
+	for _, item := range items {
+		names = append(names, name(item))
+	}
+	return names
+}
 
 // printRaw prints an API response as JSON or YAML.
 func (a *App) printRaw(f Format, raw json.RawMessage) error {
 	var text bytes.Buffer
 	if err := json.Indent(&text, bytes.TrimSpace(raw), "", "  "); err != nil {
-		return fault.New(fault.Internal, "the answer cannot be written as JSON").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
 	}
 	if f == FormatYAML {
 		out, err := yaml.JSONToYAML(text.Bytes())
 		if err != nil {
-			return fault.New(fault.Internal, "the answer cannot be written as YAML").Because(err)
+			return fault.New(fault.Internal, "cannot encode output as YAML").Because(err)
 		}
 		if !strings.ContainsFunc(string(out), func(r rune) bool { return r != '\n' && ui.IsControl(r) }) {
 			a.Out.Raw(string(out))
@@ -147,7 +165,7 @@ func (a *App) PrintDocument(f Format, raw []byte) error {
 		tree, err = values.Normalize(tree)
 	}
 	if err != nil {
-		return fault.New(fault.Internal, "the answer cannot be written as YAML").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as YAML").Because(err)
 	}
 	text, err := ui.YAML(tree)
 	if err != nil {
@@ -161,7 +179,7 @@ func (a *App) PrintDocument(f Format, raw []byte) error {
 func (a *App) Stream(f Format, doc any) error {
 	raw, err := ui.JSON(doc)
 	if err != nil {
-		return fault.New(fault.Internal, "the answer cannot be written as JSON").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
 	}
 	return a.StreamRaw(f, raw)
 }
@@ -178,7 +196,7 @@ func (a *App) StreamRaw(f Format, raw json.RawMessage) error {
 	}
 	var line bytes.Buffer
 	if err := json.Compact(&line, raw); err != nil {
-		return fault.New(fault.Internal, "the answer cannot be written as JSON").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
 	}
 	a.Out.Raw(ui.EscapeControls(line.String()) + "\n")
 	return a.Out.Err()

@@ -58,6 +58,7 @@ func ReadError(err error, otherwise *fault.Fault) error {
 	return otherwise.Because(err)
 }
 
+// ReadFailure describes a read error as a phrase that follows the file name.
 func ReadFailure(err error) string {
 	var pe *fs.PathError
 	switch {

@@ -32,6 +32,7 @@ func (a *App) Since(t *metav1.Time) string {
 	}
 }
 
+// FormatUntil formats a future time: relative on a terminal, otherwise RFC 3339.
 func FormatUntil(p *ui.Printer, t, now time.Time) string {
 	if t.IsZero() {
 		return "at an unknown time"

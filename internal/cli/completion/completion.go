@@ -15,8 +15,10 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/authoring"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
 )
 
@@ -56,7 +58,7 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 			return
 		}
 		if _, has := cmd.GetFlagCompletionFunc(f.Name); !has {
-			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.NoFileCompletions)
+			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.FixedCompletions(fixedChoices(f), cobra.ShellCompDirectiveNoFileComp))
 		}
 	})
 	for _, c := range cmd.Commands() {
@@ -144,15 +146,15 @@ func unfinished(c cobra.Completion) bool {
 	return strings.HasSuffix(word, "=")
 }
 
-// candidate builds a completion from untrusted text. It rejects words with control or shell characters.
-func candidate(word, text string) (cobra.Completion, bool) {
+// appendCandidate adds a completion built from untrusted text. It skips words with control or shell characters.
+func appendCandidate(list []cobra.Completion, word, description string) []cobra.Completion {
 	if word == "" || ui.Printable(word) != word || strings.ContainsAny(word, " \t\n'\"\\$`") {
-		return "", false
+		return list
 	}
-	if text = strings.Join(strings.Fields(ui.Printable(text)), " "); text != "" {
-		return cobra.CompletionWithDesc(word, text), true
+	if description = strings.Join(strings.Fields(ui.Printable(description)), " "); description != "" {
+		word = cobra.CompletionWithDesc(word, description)
 	}
-	return word, true
+	return append(list, word)
 }
 
 // cachedClient returns a client if a valid token is stored, or nil. It never renews a session: that is too slow, and an
@@ -172,9 +174,7 @@ func cachedClient(ctx context.Context, a *cmdutil.App) *client.Client {
 			return nil
 		}
 	}
-	o := a.ClientOptions(i)
-	o.Bearer = func(context.Context) (string, error) { return token, nil }
-	return client.New(o)
+	return a.TokenClient(i, token)
 }
 
 func getAddon(ctx context.Context, a *cmdutil.App, name string) *apitype.AddonChart {
@@ -199,13 +199,11 @@ func addonNames(ctx context.Context, a *cmdutil.App) []cobra.Completion {
 		return nil
 	}
 	var list []cobra.Completion
-	for _, one := range got.Doc.Addons {
-		if one.Chart == nil {
+	for _, item := range got.Doc.Addons {
+		if item.Chart == nil {
 			continue // registered by address, so it has no plan, values or versions
 		}
-		if word, ok := candidate(one.Name, strings.TrimSpace(one.Chart.Version+" "+string(one.Phase))); ok {
-			list = append(list, word)
-		}
+		list = appendCandidate(list, item.Name, strings.TrimSpace(item.Chart.Version+" "+string(item.Phase)))
 	}
 	return list
 }
@@ -233,37 +231,35 @@ func isPlain(in inputs.Input) bool    { return !in.Secret && !in.Unaddressable }
 func isText(in inputs.Input) bool     { return isPlain(in) && in.Type == inputs.TypeString }
 
 // completePaths completes the paths of matching inputs and appends a suffix.
-func completePaths(fits func(inputs.Input) bool, then string) completer {
+func completePaths(match func(inputs.Input) bool, suffix string) completer {
 	return func(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
 		if strings.Contains(typed, "=") {
 			return nil
 		}
-		return pathsOf(inputsOf(ctx, a, cmd, args), fits, then)
+		return pathsOf(inputsOf(ctx, a, cmd, args), match, suffix)
 	}
 }
 
-func pathsOf(all []inputs.Input, fits func(inputs.Input) bool, then string) []cobra.Completion {
+func pathsOf(all []inputs.Input, match func(inputs.Input) bool, suffix string) []cobra.Completion {
 	var list []cobra.Completion
 	for _, in := range all {
-		if !fits(in) {
+		if !match(in) {
 			continue
 		}
 		text := cmp.Or(in.Title, in.Description)
 		if in.Required {
 			text = strings.TrimSuffix("required; "+text, "; ")
 		}
-		if word, ok := candidate(in.Path+then, text); ok {
-			list = append(list, word)
-		}
+		list = appendCandidate(list, in.Path+suffix, text)
 	}
 	return list
 }
 
 // completeSettings completes --set: the path, then enum or boolean values.
 func completeSettings(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
-	path, _, valued := strings.Cut(typed, "=")
+	path, _, hasValue := strings.Cut(typed, "=")
 	all := inputsOf(ctx, a, cmd, args)
-	if !valued {
+	if !hasValue {
 		return pathsOf(all, isPlain, "=")
 	}
 	var list []cobra.Completion
@@ -271,13 +267,9 @@ func completeSettings(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, a
 		if in.Path != path || !isPlain(in) {
 			continue
 		}
-		members := in.Enum
-		if len(members) == 0 && in.Type == inputs.TypeBoolean {
-			members = []any{true, false}
-		}
-		for _, m := range members {
-			if word, ok := candidate(path+"="+fmt.Sprint(m), ""); ok && m != nil {
-				list = append(list, word)
+		for _, m := range prompt.Choices(in) {
+			if m != nil {
+				list = appendCandidate(list, path+"="+fmt.Sprint(m), "")
 			}
 		}
 	}
@@ -286,8 +278,8 @@ func completeSettings(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, a
 
 // completeRefs completes --secret-ref: the path, then the addon's values Secrets.
 func completeRefs(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
-	path, _, valued := strings.Cut(typed, "=")
-	if !valued {
+	path, _, hasValue := strings.Cut(typed, "=")
+	if !hasValue {
 		return pathsOf(inputsOf(ctx, a, cmd, args), isSecret, "=")
 	}
 	c := cachedClient(ctx, a)
@@ -304,8 +296,8 @@ func completeRefs(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args 
 		if s.Kept {
 			text = "kept"
 		}
-		if word, ok := candidate(path+"="+s.Name, text); ok && !s.Generated {
-			list = append(list, word)
+		if !s.Generated {
+			list = appendCandidate(list, path+"="+s.Name, text)
 		}
 	}
 	return list
@@ -330,15 +322,13 @@ func completeVersions(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, a
 		return nil
 	}
 	loopback, _ := cmd.Flags().GetStringSlice("allow-loopback-registry")
-	all, err := a.ChartVersions(ctx, ref, loopback)
+	all, _, err := cmdutil.ChartVersions(ctx, ref, loopback)
 	if err != nil {
 		return nil
 	}
 	var list []cobra.Completion
 	for _, v := range all {
-		if word, ok := candidate(v, ""); ok {
-			list = append(list, word)
-		}
+		list = appendCandidate(list, v, "")
 	}
 	return list
 }
@@ -349,35 +339,27 @@ func completeRevisions(ctx context.Context, a *cmdutil.App, _ *cobra.Command, ar
 	if c == nil || len(args) == 0 {
 		return nil
 	}
-	past, err := c.History(ctx, args[0])
+	history, err := c.History(ctx, args[0])
 	if err != nil {
 		return nil
 	}
 	var list []cobra.Completion
-	for i, one := range past.Doc.Installs {
-		what := []string{cmdutil.RevisionText(one)}
-		if !one.Ready {
+	for i, item := range history.Doc.Installs {
+		what := []string{cmdutil.RevisionText(item)}
+		if !item.Ready {
 			what = append(what, "never Ready")
 		}
 		if i == 0 {
 			what = append(what, "deployed")
 		}
-		if word, ok := candidate(strconv.Itoa(i+1), strings.Join(what, ", ")); ok {
-			list = append(list, word)
-		}
+		list = appendCandidate(list, strconv.Itoa(i+1), strings.Join(what, ", "))
 	}
 	return list
 }
 
-// RegisterFormats completes -o for cmd and its subcommands.
-func RegisterFormats(cmd *cobra.Command) {
-	if f := cmd.Flags().Lookup("output"); f != nil && cmdutil.IsFormat(f) {
-		list := strings.FieldsFunc(f.Value.Type(), func(r rune) bool { return r == ',' || r == ' ' })
-		list = slices.DeleteFunc(list, func(word string) bool { return word == "or" })
-		// Fails only for an unknown or already registered flag.
-		_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(list, cobra.ShellCompDirectiveNoFileComp))
+func fixedChoices(f *pflag.Flag) []string {
+	if f.Name == "allow-rule" {
+		return guard.AllowableIDs()
 	}
-	for _, c := range cmd.Commands() {
-		RegisterFormats(c)
-	}
+	return cmdutil.Formats(f)
 }

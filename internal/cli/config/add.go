@@ -34,27 +34,27 @@ func runAdd(ctx context.Context, a *cmdutil.App, name, address string, out cmdut
 	if err != nil {
 		return err
 	}
-	current, there := false, false
+	current, exists := false, false
 	err = a.UpdateConfig(ctx, func(c *configfile.Config, f *configfile.File) error {
-		if one, ok := c.Lookup(name); ok {
-			if other, err := client.ParseInstance(one.URL); err == nil && other == i {
-				there, current = true, c.V.GetString(configfile.KeyContext) == name
+		if entry, ok := c.Lookup(name); ok {
+			if other, err := client.ParseInstance(entry.URL); err == nil && other == i {
+				exists, current = true, c.Get(configfile.KeyContext) == name
 				return cmdutil.ErrUnchanged
 			}
-			return fault.New(fault.Usage, "context %s already exists (%s)", name, one.URL).
+			return fault.New(fault.Usage, "context %s already exists (%s)", name, entry.URL).
 				WithHint("choose another name, or remove it first: zae context remove %s", name)
 		}
 		f.AddContext(configfile.Context{Name: name, URL: i.String()})
-		if current = c.V.GetString(configfile.KeyContext) == ""; current {
+		if current = c.Get(configfile.KeyContext) == ""; current {
 			f.Set(configfile.KeyContext, name)
 		}
 		return nil
 	})
-	if err != nil && !there {
+	if err != nil && !exists {
 		return err
 	}
 	switch {
-	case there:
+	case exists:
 		a.Err.Printf("context %s already exists (%s)\n", name, i)
 	case current:
 		a.Err.Printf("added %s as the current context\n", name)

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/client"
 )
 
+// NewContext returns the zae context command.
 func NewContext(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:   "context COMMAND",
@@ -34,24 +35,24 @@ func sessionLocations(a *cmdutil.App) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	kept := map[string]string{}
-	for _, one := range all {
-		if kept[one.Instance] = "file"; one.InKeyring {
-			kept[one.Instance] = "keyring"
+	sessions := map[string]string{}
+	for _, entry := range all {
+		if sessions[entry.Instance] = "file"; entry.InKeyring {
+			sessions[entry.Instance] = "keyring"
 		}
 	}
-	return kept, nil
+	return sessions, nil
 }
 
 // printContext prints the -o output of use, add and remove.
-func printContext(a *cmdutil.App, out cmdutil.Format, one configfile.Context, current bool) error {
-	row := contextRow{Name: one.Name, URL: one.URL, Current: current}
-	if i, err := client.ParseInstance(one.URL); err == nil && out != cmdutil.FormatTable {
-		if kept, err := sessionLocations(a); err == nil {
-			row.Session = kept[i.String()]
+func printContext(a *cmdutil.App, out cmdutil.Format, entry configfile.Context, current bool) error {
+	row := contextRow{Name: entry.Name, URL: entry.URL, Current: current}
+	if i, err := client.ParseInstance(entry.URL); err == nil && out != cmdutil.FormatTable {
+		if sessions, err := sessionLocations(a); err == nil {
+			row.Session = sessions[i.String()]
 		}
 	}
-	return a.Print(out, row, []string{one.Name}, func() {})
+	return a.Print(out, row, []string{entry.Name}, func() {})
 }
 
 func noteOverrides(a *cmdutil.App) {
@@ -72,8 +73,8 @@ func completeContexts(a *cmdutil.App) cobra.CompletionFunc {
 			return nil, cobra.ShellCompDirectiveError
 		}
 		var names []string
-		for _, one := range c.Contexts {
-			names = append(names, cobra.CompletionWithDesc(one.Name, one.URL))
+		for _, entry := range c.Contexts {
+			names = append(names, cobra.CompletionWithDesc(entry.Name, entry.URL))
 		}
 		return names, cobra.ShellCompDirectiveNoFileComp
 	}

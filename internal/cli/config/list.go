@@ -44,10 +44,7 @@ func runList(a *cmdutil.App, out cmdutil.Format) error {
 	if err != nil {
 		return err
 	}
-	var names []string
-	for _, one := range rows {
-		names = append(names, one.Name)
-	}
+	names := cmdutil.Names(rows, func(entry contextRow) string { return entry.Name })
 	return a.Print(out, map[string][]contextRow{"contexts": rows}, names, func() { printContexts(a, rows) })
 }
 
@@ -58,12 +55,12 @@ func printContexts(a *cmdutil.App, rows []contextRow) {
 	}
 	var t ui.Table
 	t.Header(" ", "NAME", "INSTANCE", "SESSION")
-	for _, one := range rows {
+	for _, entry := range rows {
 		mark := " "
-		if one.Current {
+		if entry.Current {
 			mark = "*"
 		}
-		t.Row(mark, one.Name, one.URL, ui.OrDash(one.Session))
+		t.Row(mark, entry.Name, entry.URL, ui.OrDash(entry.Session))
 	}
 	t.Print(a.Out)
 	if a.Env("ZAE_URL") != "" {
@@ -81,15 +78,15 @@ func contextRows(a *cmdutil.App) ([]contextRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	kept, err := sessionLocations(a)
+	sessions, err := sessionLocations(a)
 	if err != nil {
 		return nil, err
 	}
 	rows := []contextRow{}
-	for _, one := range c.Contexts {
-		row := contextRow{Name: one.Name, URL: one.URL, Current: one.Name == current}
-		if i, err := client.ParseInstance(one.URL); err == nil {
-			row.Session = kept[i.String()]
+	for _, entry := range c.Contexts {
+		row := contextRow{Name: entry.Name, URL: entry.URL, Current: entry.Name == current}
+		if i, err := client.ParseInstance(entry.URL); err == nil {
+			row.Session = sessions[i.String()]
 		}
 		rows = append(rows, row)
 	}

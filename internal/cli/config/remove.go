@@ -27,16 +27,16 @@ func newRemove(a *cmdutil.App) *cobra.Command {
 }
 
 func runRemove(ctx context.Context, a *cmdutil.App, name string, out cmdutil.Format) error {
-	var one configfile.Context
+	var entry configfile.Context
 	current := false
 	err := a.UpdateConfig(ctx, func(c *configfile.Config, f *configfile.File) error {
 		n := c.Index(name)
 		if n < 0 {
 			return c.UnknownContext(name, "context %s not found", name)
 		}
-		one = c.Contexts[n]
+		entry = c.Contexts[n]
 		f.RemoveContext(n)
-		if current = c.V.GetString(configfile.KeyContext) == name; current {
+		if current = c.Get(configfile.KeyContext) == name; current {
 			f.Set(configfile.KeyContext, "")
 		}
 		return nil
@@ -48,10 +48,10 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, out cmdutil.For
 	if current {
 		a.Err.Printf("no current context is set; to select one: zae context use NAME\n")
 	}
-	if i, err := client.ParseInstance(one.URL); err == nil { // an invalid URL has no session
-		if kept, err := sessionLocations(a); err == nil && kept[i.String()] != "" {
+	if i, err := client.ParseInstance(entry.URL); err == nil { // an invalid URL has no session
+		if sessions, err := sessionLocations(a); err == nil && sessions[i.String()] != "" {
 			a.Err.Printf("you are still signed in; to sign out: zae logout --url %s\n", i)
 		}
 	}
-	return printContext(a, out, one, current)
+	return printContext(a, out, entry, current)
 }

@@ -25,10 +25,10 @@ func newUse(a *cmdutil.App) *cobra.Command {
 }
 
 func runUse(ctx context.Context, a *cmdutil.App, name string, out cmdutil.Format) error {
-	var one configfile.Context
+	var entry configfile.Context
 	err := a.UpdateConfig(ctx, func(c *configfile.Config, f *configfile.File) error {
 		var ok bool
-		if one, ok = c.Lookup(name); !ok {
+		if entry, ok = c.Lookup(name); !ok {
 			return c.UnknownContext(name, "context %s not found", name)
 		}
 		f.Set(configfile.KeyContext, name)
@@ -37,7 +37,7 @@ func runUse(ctx context.Context, a *cmdutil.App, name string, out cmdutil.Format
 	if err != nil {
 		return err
 	}
-	a.Err.Printf("switched to context %s (%s)\n", name, one.URL)
+	a.Err.Printf("switched to context %s (%s)\n", name, entry.URL)
 	noteOverrides(a)
-	return printContext(a, out, one, true)
+	return printContext(a, out, entry, true)
 }

@@ -2,12 +2,17 @@
 package configfile
 
 import (
+	"context"
 	"errors"
 	"io/fs"
 	"net/url"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/gofrs/flock"
 	"github.com/spf13/viper"
 
 	"zaentrum.io/zae/internal/cli/ui"
@@ -21,11 +26,11 @@ const (
 	KeyURL      = "url"      // the server, if there is no current context
 	KeyContext  = "context"  // the current context
 	KeySessions = "sessions" // session storage: keyring (default) or file
-	KeyContexts = "contexts" // has no environment variable
+	keyContexts = "contexts" // has no environment variable
 )
 
 const (
-	ConfigName = "config.yaml"
+	configName = "config.yaml"
 	maxConfig  = 1 << 20
 )
 
@@ -38,11 +43,12 @@ type Context struct {
 // Config is the parsed config.yaml.
 type Config struct {
 	Path     string
-	V        *viper.Viper // flat settings only, because viper lowercases keys
+	settings *viper.Viper // flat settings only, because viper lowercases keys
 	Contexts []Context
+	file     *File
 }
 
-func ReadError(path string, err error) error {
+func readError(path string, err error) error {
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
 		return fault.New(fault.Usage, "cannot read config file %s: %s", path, pe.Err).Because(err).
@@ -68,23 +74,24 @@ func syntaxError(path string, err error) error {
 	return f
 }
 
-// ValidContexts reports whether every context has a unique, valid name and a URL.
-func (c *Config) ValidContexts() bool {
+// validContexts reports whether every context has a unique, valid name and a URL.
+func (c *Config) validContexts() bool {
 	seen := map[string]bool{}
-	for _, one := range c.Contexts {
-		if !ContextName().MatchString(one.Name) || one.URL == "" || seen[one.Name] {
+	for _, entry := range c.Contexts {
+		if !ContextName().MatchString(entry.Name) || entry.URL == "" || seen[entry.Name] {
 			return false
 		}
-		seen[one.Name] = true
+		seen[entry.Name] = true
 	}
 	return true
 }
 
 // Index returns the position of the named context, or -1.
 func (c *Config) Index(name string) int {
-	return slices.IndexFunc(c.Contexts, func(one Context) bool { return one.Name == name })
+	return slices.IndexFunc(c.Contexts, func(entry Context) bool { return entry.Name == name })
 }
 
+// Lookup returns the named context.
 func (c *Config) Lookup(name string) (Context, bool) {
 	i := c.Index(name)
 	if i < 0 {
@@ -97,8 +104,8 @@ func (c *Config) Lookup(name string) (Context, bool) {
 func (c *Config) UnknownContext(name, format string, args ...any) error {
 	f := fault.New(fault.Usage, format, args...)
 	var names []string
-	for _, one := range c.Contexts {
-		names = append(names, one.Name)
+	for _, entry := range c.Contexts {
+		names = append(names, entry.Name)
 	}
 	if near := ui.Nearest(name, names); near != "" {
 		return f.WithHint("did you mean %s?", near)
@@ -112,7 +119,7 @@ func (c *Config) HasInstance(i client.Instance) bool {
 		other, err := client.ParseInstance(address)
 		return err == nil && other == i
 	}
-	return is(c.V.GetString(KeyURL)) || slices.ContainsFunc(c.Contexts, func(one Context) bool { return is(one.URL) })
+	return is(c.Get(KeyURL)) || slices.ContainsFunc(c.Contexts, func(entry Context) bool { return is(entry.URL) })
 }
 
 // ContextName matches valid names: one shell word that cannot be mistaken for a flag or URL.
@@ -128,7 +135,7 @@ func (c *Config) FreeName(i client.Instance) (string, bool) {
 	return u.Host, !taken
 }
 
-func UpdateError(path string, err error) error {
+func updateError(path string, err error) error {
 	f := fault.New(fault.Internal, "cannot update config file %s", path)
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
@@ -136,3 +143,57 @@ func UpdateError(path string, err error) error {
 	}
 	return f.Because(err).WithHint("pass --url, or set ZAE_URL or ZAE_CONTEXT")
 }
+
+// Load reads the config file in dir.
+func Load(dir string) (*Config, error) {
+	c := &Config{Path: filepath.Join(dir, configName), settings: viper.New()}
+	c.settings.SetConfigFile(c.Path)
+	if err := c.settings.ReadInConfig(); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, readError(c.Path, err)
+	}
+	f, err := open(c.Path)
+	if err != nil {
+		return nil, err
+	}
+	for i := 0; i+1 < len(f.root.Content); i += 2 { // viper would pick at random among keys that differ in case
+		if key := f.root.Content[i]; f.find(key.Value) != i {
+			return nil, fault.New(fault.Usage, "config file %s:%d: duplicate setting %s", c.Path, key.Line, ui.Printable(key.Value)).
+				WithHint("settings are case-insensitive; remove one of them")
+		}
+	}
+	if err := c.settings.UnmarshalKey(keyContexts, &c.Contexts); err != nil || !c.validContexts() {
+		return nil, fault.New(fault.Usage, "config file %s:%d: contexts must be a list of unique names with URLs", c.Path, f.lineOf(keyContexts)).Because(err).
+			WithHint("example entry: {name: home, url: https://media.example.org}")
+	}
+	c.file = f
+	return c, nil
+}
+
+// Update edits the config file in dir while holding a file lock.
+func Update(ctx context.Context, dir string, change func(*Config, *File) error) error {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return updateError(dir, err)
+	}
+	wait, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	lock := flock.New(filepath.Join(dir, "config.lock"), flock.SetPermissions(0o600))
+	held, err := lock.TryLockContext(wait, 20*time.Millisecond)
+	switch {
+	case ctx.Err() != nil:
+		return context.Cause(ctx)
+	case !held:
+		return fault.New(fault.Internal, "cannot lock the config in %s", dir).Because(err)
+	}
+	defer func() { _ = lock.Unlock() }()
+	c, err := Load(dir)
+	if err != nil {
+		return err
+	}
+	if err := change(c, c.file); err != nil {
+		return err
+	}
+	return c.file.write()
+}
+
+// Get returns a setting, or "" if it is not set.
+func (c *Config) Get(key string) string { return c.settings.GetString(key) }

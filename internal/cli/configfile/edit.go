@@ -22,20 +22,20 @@ type File struct {
 	path     string // with symlinks resolved
 	original []byte
 	docs     []*yaml.Node
-	Root     *yaml.Node // of the first document
+	root     *yaml.Node // of the first document
 	dirty    bool
 	// removedComments belonged to removed nodes, so losing them is intended.
 	removedComments []string
 }
 
-func Open(path string) (*File, error) {
+func open(path string) (*File, error) {
 	f := new(File)
 	var err error
 	if f.path, err = atomicfile.End(path); err != nil {
-		return nil, UpdateError(path, err)
+		return nil, updateError(path, err)
 	}
 	if f.original, err = os.ReadFile(f.path); err != nil && !errors.Is(err, fs.ErrNotExist) || len(f.original) > maxConfig {
-		return nil, UpdateError(path, err)
+		return nil, updateError(path, err)
 	}
 	if f.docs, err = Documents(f.original); err != nil {
 		return nil, syntaxError(path, err)
@@ -47,8 +47,8 @@ func Open(path string) (*File, error) {
 	case len(f.docs[0].Content) == 0 || f.docs[0].Content[0].Tag == "!!null":
 		f.docs[0].Content = []*yaml.Node{{Kind: yaml.MappingNode}}
 	}
-	f.Root = f.docs[0].Content[0]
-	if f.Root.Kind != yaml.MappingNode {
+	f.root = f.docs[0].Content[0]
+	if f.root.Kind != yaml.MappingNode {
 		return nil, fault.New(fault.Usage, "config file %s must be a YAML mapping", path)
 	}
 	return f, nil
@@ -70,20 +70,20 @@ func Documents(text []byte) ([]*yaml.Node, error) {
 	}
 }
 
-// Find returns the index of a key, or -1. It ignores case, as viper does.
-func (f *File) Find(key string) int {
-	for i := 0; i+1 < len(f.Root.Content); i += 2 {
-		if strings.EqualFold(f.Root.Content[i].Value, key) {
+// find returns the index of a key, or -1. It ignores case, as viper does.
+func (f *File) find(key string) int {
+	for i := 0; i+1 < len(f.root.Content); i += 2 {
+		if strings.EqualFold(f.root.Content[i].Value, key) {
 			return i
 		}
 	}
 	return -1
 }
 
-// LineOf returns the line number of a setting, or 1 if it is absent.
-func (f *File) LineOf(key string) int {
-	if i := f.Find(key); i >= 0 {
-		return f.Root.Content[i].Line
+// lineOf returns the line number of a setting, or 1 if it is absent.
+func (f *File) lineOf(key string) int {
+	if i := f.find(key); i >= 0 {
+		return f.root.Content[i].Line
 	}
 	return 1
 }
@@ -91,57 +91,58 @@ func (f *File) LineOf(key string) int {
 // valueNode returns the value of a setting, creating it if needed.
 func (f *File) valueNode(key string, kind yaml.Kind) *yaml.Node {
 	f.dirty = true
-	if i := f.Find(key); i >= 0 {
-		value := f.Root.Content[i+1]
+	if i := f.find(key); i >= 0 {
+		value := f.root.Content[i+1]
 		if value.Kind != kind { // an empty value parses as null
 			*value = yaml.Node{Kind: kind, HeadComment: value.HeadComment, LineComment: value.LineComment, FootComment: value.FootComment}
 		}
 		return value
 	}
 	value := &yaml.Node{Kind: kind}
-	f.Root.Content = append(f.Root.Content, &yaml.Node{Kind: yaml.ScalarNode, Value: key}, value)
+	f.root.Content = append(f.root.Content, &yaml.Node{Kind: yaml.ScalarNode, Value: key}, value)
 	return value
 }
 
 // Set changes a setting. An empty value removes it.
 func (f *File) Set(key, value string) {
-	i := f.Find(key)
+	i := f.find(key)
 	switch {
-	case value != "" && i >= 0 && f.Root.Content[i+1].Kind == yaml.ScalarNode && f.Root.Content[i+1].Value == value:
+	case value != "" && i >= 0 && f.root.Content[i+1].Kind == yaml.ScalarNode && f.root.Content[i+1].Value == value:
 	case value != "":
 		f.valueNode(key, yaml.ScalarNode).SetString(value)
 	case i >= 0:
-		f.removeNodes(f.Root, i, 2)
+		f.removeNodes(f.root, i, 2)
 	}
 }
 
-func (f *File) AddContext(one Context) {
+// AddContext appends a context.
+func (f *File) AddContext(entry Context) {
 	text := func(s string) *yaml.Node {
 		n := new(yaml.Node)
 		n.SetString(s)
 		return n
 	}
-	list := f.valueNode(KeyContexts, yaml.SequenceNode)
+	list := f.valueNode(keyContexts, yaml.SequenceNode)
 	list.Content = append(list.Content, &yaml.Node{Kind: yaml.MappingNode, Content: []*yaml.Node{
-		text("name"), text(one.Name), text("url"), text(one.URL),
+		text("name"), text(entry.Name), text("url"), text(entry.URL),
 	}})
 }
 
 // RemoveContext removes the context at index n.
 func (f *File) RemoveContext(n int) {
-	list := f.valueNode(KeyContexts, yaml.SequenceNode)
+	list := f.valueNode(keyContexts, yaml.SequenceNode)
 	if f.removeNodes(list, n, 1); len(list.Content) == 0 {
-		f.Set(KeyContexts, "")
+		f.Set(keyContexts, "")
 	}
 }
 
 // removeNodes removes child nodes with their inline comments and the comments above list items. It keeps comments above
 // a setting, which may describe the file, and those below, which describe the next node.
-func (f *File) removeNodes(around *yaml.Node, at, count int) {
+func (f *File) removeNodes(parent *yaml.Node, at, count int) {
 	f.dirty = true
 	var below []string
-	for _, n := range around.Content[at : at+count] {
-		if around == f.Root && n.HeadComment != "" {
+	for _, n := range parent.Content[at : at+count] {
+		if parent == f.root && n.HeadComment != "" {
 			below = append(below, n.HeadComment)
 			n.HeadComment = ""
 		}
@@ -150,34 +151,35 @@ func (f *File) removeNodes(around *yaml.Node, at, count int) {
 			below = append(below, ui.NonEmpty(n.FootComment)...)
 		})
 	}
-	around.Content = slices.Delete(around.Content, at, at+count)
+	parent.Content = slices.Delete(parent.Content, at, at+count)
 	if len(below) == 0 {
 		return
 	}
 	text := strings.Join(below, "\n\n")
-	if at < len(around.Content) {
-		next := around.Content[at]
+	if at < len(parent.Content) {
+		next := parent.Content[at]
 		next.HeadComment = strings.Join(ui.NonEmpty(text, next.HeadComment), "\n\n")
 		return
 	}
-	around.FootComment = strings.Join(ui.NonEmpty(text, around.FootComment), "\n\n")
+	parent.FootComment = strings.Join(ui.NonEmpty(text, parent.FootComment), "\n\n")
 }
 
-func WalkNodes(n *yaml.Node, see func(*yaml.Node)) {
-	see(n)
-	for _, inside := range n.Content {
-		WalkNodes(inside, see)
+// WalkNodes visits n and all its descendants.
+func WalkNodes(n *yaml.Node, visit func(*yaml.Node)) {
+	visit(n)
+	for _, child := range n.Content {
+		WalkNodes(child, visit)
 	}
 }
 
-// Write replaces the file atomically. It fails if re-encoding would lose unrelated content.
-func (f *File) Write() error {
+// write replaces the file atomically. It fails if re-encoding would lose unrelated content.
+func (f *File) write() error {
 	if !f.dirty {
 		return nil
 	}
 	text, err := f.encode()
 	if err != nil {
-		return UpdateError(f.path, err)
+		return updateError(f.path, err)
 	}
 	if what := f.lostContent(text); what != "" {
 		return fault.New(fault.Usage, "cannot update config file %s: %s would be lost", f.path, what).
@@ -188,7 +190,7 @@ func (f *File) Write() error {
 		mode = info.Mode().Perm()
 	}
 	if err := atomicfile.Write(f.path, text, mode); err != nil {
-		return UpdateError(f.path, err)
+		return updateError(f.path, err)
 	}
 	return nil
 }
@@ -205,8 +207,8 @@ func (f *File) encode() ([]byte, error) {
 				out.WriteByte('\n')
 			}
 		}
-		if i == 0 && len(f.Root.Content) == 0 { // avoid writing {}
-			for _, comment := range ui.NonEmpty(doc.HeadComment, f.Root.HeadComment, f.Root.FootComment, doc.FootComment) {
+		if i == 0 && len(f.root.Content) == 0 { // avoid writing {}
+			for _, comment := range ui.NonEmpty(doc.HeadComment, f.root.HeadComment, f.root.FootComment, doc.FootComment) {
 				out.WriteString(comment + "\n")
 			}
 			if len(f.docs) > 1 {
@@ -292,7 +294,7 @@ func foreignSettings(doc *yaml.Node, first bool) ([]configEntry, error) {
 	var out []configEntry
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		key := root.Content[i].Value
-		if first && (strings.EqualFold(key, KeyContext) || strings.EqualFold(key, KeyContexts)) {
+		if first && (strings.EqualFold(key, KeyContext) || strings.EqualFold(key, keyContexts)) {
 			continue
 		}
 		var value any

@@ -73,19 +73,20 @@ func (v *View) chartValue(in inputs.Input) (any, bool) {
 	return has, err == nil && text != ""
 }
 
+// PlainState describes a plain input's value and how it differs from the deployed one.
 func (v *View) PlainState(in inputs.Input) any {
 	path := strings.Split(in.Path, ".")
 	shown := prompt.DisplayValue
 	if in.HoldsSecrets {
 		shown = func(any) string { return "set" }
 	}
-	now, given := values.Get(v.Doc.Values, path)
+	now, isSet := values.Get(v.Doc.Values, path)
 	chart, inChart := v.chartValue(in)
 	text := "not set"
 	switch {
 	case slices.Contains(v.Doc.SecretKeys, in.Path):
 		text = "set, from a Secret"
-	case given:
+	case isSet:
 		text = shown(now)
 		if inChart {
 			text += "   (chart: " + shown(chart) + ")"
@@ -104,13 +105,11 @@ func (v *View) PlainState(in inputs.Input) any {
 	if !v.deployedKnown {
 		return text
 	}
-	was, wasGiven := values.Get(v.deployed, path)
+	was, wasSet := values.Get(v.deployed, path)
 	switch {
-	case wasGiven && given && shown(was) != shown(now):
+	case wasSet && (!isSet || shown(was) != shown(now)):
 		return ui.Style(ui.Changed, shown(was)+" → "+text)
-	case wasGiven && !given:
-		return ui.Style(ui.Changed, shown(was)+" → "+text)
-	case !wasGiven && given && len(v.Doc.Values) > 0 && v.Doc.LastAppliedChart != nil:
+	case !wasSet && isSet && len(v.Doc.Values) > 0 && v.Doc.LastAppliedChart != nil:
 		return ui.Style(ui.Changed, text+"   (new)")
 	default:
 		return text
@@ -123,11 +122,11 @@ func (v *View) missing(in inputs.Input) bool {
 		return false
 	}
 	for _, e := range v.Doc.Plan.ValuesErrors {
-		place, what, _ := strings.Cut(e, ": ")
+		location, what, _ := strings.Cut(e, ": ")
 		if !strings.HasPrefix(what, "is required") && what != "must not be empty" {
 			continue
 		}
-		if place == in.Path || in.Required && in.Generate == "" && strings.HasPrefix(in.Path, place+".") {
+		if location == in.Path || in.Required && in.Generate == "" && strings.HasPrefix(in.Path, location+".") {
 			return true
 		}
 	}
@@ -151,9 +150,9 @@ func (v *View) OnlyMissing() bool {
 		return false
 	}
 	for _, e := range v.Doc.Plan.ValuesErrors {
-		place, _, _ := strings.Cut(e, ": ")
+		location, _, _ := strings.Cut(e, ": ")
 		if !slices.ContainsFunc(v.MissingInputs(), func(in inputs.Input) bool {
-			return in.Path == place || strings.HasPrefix(in.Path, place+".")
+			return in.Path == location || strings.HasPrefix(in.Path, location+".")
 		}) {
 			return false
 		}

@@ -39,12 +39,8 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 		return []string{m.code(w.Kind + "/" + w.Name), ui.OrDash(strings.Join(ports, ", "))}
 	}))
 	m.table("Images", []string{"image", "workload"}, imageRows(m, p.Workloads))
-	states := map[string]v1alpha1.InputState{}
-	for _, in := range p.Inputs {
-		states[in.Path] = in.State
-	}
 	m.table("Inputs", []string{"input", "type", "state", "title"}, rows(v.Inputs, func(in inputs.Input) []string {
-		return []string{m.code(in.Path), inputKind(in), ui.OrDash(string(states[in.Path])), m.code(in.Title)}
+		return []string{m.code(in.Path), inputKind(in), ui.OrDash(string(v.planInput(in.Path).State)), m.code(in.Title)}
 	}))
 	return m.out.String()
 }
@@ -59,18 +55,11 @@ func violationRows(m *markdown, findings []guard.Finding) [][]string {
 func valuesRows(m *markdown, v *View) [][]string {
 	shown := map[string]bool{}
 	return rows(v.Doc.Plan.ValuesErrors, func(text string) []string {
-		place, _, _ := strings.Cut(text, ": ")
-		var ways []string
-		for _, in := range v.Inputs {
-			if !shown[in.Path] && (in.Path == place || v.missing(in) && strings.HasPrefix(in.Path, place+".")) {
-				shown[in.Path] = true
-				ways = append(ways, m.code(v.inputHint(in)))
-			}
+		var hints []string
+		for _, hint := range ui.NonEmpty(append(v.inputHints(text, shown), v.templateErrorHint(text))...) {
+			hints = append(hints, m.code(hint))
 		}
-		if words := v.templateErrorHint(text); words != "" {
-			ways = append(ways, m.code(words))
-		}
-		return []string{m.code(text), ui.OrDash(strings.Join(ways, "<br>"))}
+		return []string{m.code(text), ui.OrDash(strings.Join(hints, "<br>"))}
 	})
 }
 

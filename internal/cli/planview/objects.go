@@ -23,33 +23,33 @@ func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 	t.Header(ui.Style(ui.Faint, "op"), ui.Style(ui.Faint, "object"), ui.Style(ui.Faint, "change"), ui.Style(ui.Faint, "waits for"))
 	for _, o := range plan.Objects {
 		m, modified := modifiedObject(plan.Changes.Modified, o)
-		because := strings.Join(append(imageChanges(plan.Changes.Images, o), changedFields(plan.Changes, m)...), ", ")
+		change := strings.Join(append(imageChanges(plan.Changes.Images, o), changedFields(plan.Changes, m)...), ", ")
 		switch {
 		case slices.Contains(plan.Changes.Added, o):
 			n["add"]++
 			t.Row(ui.Style(ui.Good, "add"), o, ui.OrDash(workloadText(plan.Workloads, o)), waitsFor(o))
-		case modified && because == "" && refused(plan, o):
+		case modified && change == "" && refused(plan, o):
 			t.Row(ui.Style(ui.Bad, "refused"), o, "rejected by the cluster", "-")
-		case !modified && because == "":
+		case !modified && change == "":
 			n["keep"]++
 		case runsAgain(plan, m, o):
 			n["re-run"]++
-			t.Row(ui.Style(ui.Changed, "re-run"), o, cmp.Or(because, "values or pod template changed"), waitsFor(o))
+			t.Row(ui.Style(ui.Changed, "re-run"), o, cmp.Or(change, "values or pod template changed"), waitsFor(o))
 		case o.Kind == "Job":
 			n["update"]++
-			t.Row(ui.Style(ui.Changed, "update"), o, because, "-")
+			t.Row(ui.Style(ui.Changed, "update"), o, change, "-")
 		default:
 			n["update"]++
-			t.Row(ui.Style(ui.Changed, "update"), o, cmp.Or(because, "values or chart changed"), waitsFor(o))
+			t.Row(ui.Style(ui.Changed, "update"), o, cmp.Or(change, "values or chart changed"), waitsFor(o))
 		}
 	}
 	for _, o := range plan.Changes.Removed {
 		n["delete"]++
-		because := "no longer in the chart"
+		change := "no longer in the chart"
 		if o.Kind == "PersistentVolumeClaim" {
-			because += "; its data may be lost"
+			change += "; its data may be lost"
 		}
-		t.Row(ui.Style(ui.Bad, "delete"), o, because, "deletion")
+		t.Row(ui.Style(ui.Bad, "delete"), o, change, "deletion")
 	}
 	if n["keep"] > 0 {
 		if len(n) == 1 {
@@ -59,24 +59,6 @@ func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 	}
 	t.Print(p)
 	return n
-}
-
-// PrintNotices prints the plan's effects and warnings.
-func (v *View) PrintNotices(p *ui.Printer) {
-	if v.Doc.Plan == nil {
-		return
-	}
-	for _, section := range []struct {
-		title string
-		lines []string
-	}{{"Effects", v.Doc.Plan.Effects}, {"Warnings", v.Doc.Plan.Warnings}} {
-		if len(section.lines) > 0 {
-			p.Printf("%s\n", ui.Style(ui.Strong, section.title))
-		}
-		for _, line := range section.lines {
-			p.Wrapped("  ", line)
-		}
-	}
 }
 
 func modifiedObject(list []v1alpha1.ModifiedObject, o v1alpha1.ObjectRef) (v1alpha1.ModifiedObject, bool) {

@@ -2,6 +2,7 @@ package planview
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 	"strings"
 
@@ -20,48 +21,34 @@ import (
 func (v *View) Refusal() error {
 	plan := v.Doc.Plan
 	if !plan.Blocked() {
-		switch v.Doc.Phase {
-		case v1alpha1.PhasePlanFailed, v1alpha1.PhaseFailed:
-		default:
-			if plan != nil {
-				return nil
-			}
+		if plan != nil && v.Doc.Phase != v1alpha1.PhasePlanFailed && v.Doc.Phase != v1alpha1.PhaseFailed {
+			return nil
 		}
-		why := v.Doc.Message
-		if why == "" {
-			why = "the operator gave no reason"
-		}
-		return blockedError("addon %s cannot be planned: %s", v.Doc.Name, why)
+		return fault.New(fault.PlanBlocked, "addon %s cannot be planned: %s", v.Doc.Name, cmp.Or(v.Doc.Message, "the operator gave no reason"))
 	}
 	lines := violationDetails(plan)
 	shown := map[string]bool{}
 	for _, text := range plan.ValuesErrors {
-		place, _, _ := strings.Cut(text, ": ")
 		lines = append(lines, ui.Detail{Message: text, Fix: v.templateErrorHint(text)})
-		for _, in := range v.Inputs {
-			if shown[in.Path] || in.Path != place && (!v.missing(in) || !strings.HasPrefix(in.Path, place+".")) {
-				continue
-			}
-			shown[in.Path] = true
-			lines = append(lines, ui.Detail{Message: "  " + v.inputHint(in)})
+		for _, hint := range v.inputHints(text, shown) {
+			lines = append(lines, ui.Detail{Message: "  " + hint})
 		}
 	}
-	n := len(plan.Violations) + len(plan.ValuesErrors)
-	return &ui.DetailedError{Fault: blockedError("the plan is refused (%d)", n), Details: lines}
+	return &ui.DetailedError{Fault: fault.New(fault.PlanBlocked, "the plan is refused (%d)", v.refusals()), Details: lines}
 }
 
 // violationDetails pairs violations with their guardrails and fixes. Rejections by the cluster have no guardrail, and
 // older operators report none.
 func violationDetails(plan *v1alpha1.Plan) []ui.Detail {
-	left := slices.DeleteFunc(slices.Clone(plan.Findings), func(f v1alpha1.Finding) bool { return f.Level != v1alpha1.FindingRefuses })
+	remaining := slices.DeleteFunc(slices.Clone(plan.Findings), func(f v1alpha1.Finding) bool { return f.Level != v1alpha1.FindingRefuses })
 	var out []ui.Detail
 	for _, text := range plan.Violations {
 		line := ui.Detail{Message: text}
 		// Both lists have the same order, but either may be truncated.
-		if len(left) > 0 && strings.HasPrefix(text, guard.Finding{Kind: left[0].Object.Kind, Name: left[0].Object.Name}.String()) {
-			rule, _ := guard.RuleByID(left[0].ID)
-			line.Rule, line.Fix = left[0].ID, cmp.Or(rule.Fix, left[0].Title)
-			left = left[1:]
+		if len(remaining) > 0 && strings.HasPrefix(text, guard.Finding{Kind: remaining[0].Object.Kind, Name: remaining[0].Object.Name}.String()) {
+			rule, _ := guard.RuleByID(remaining[0].ID)
+			line.Rule, line.Fix = remaining[0].ID, cmp.Or(rule.Fix, remaining[0].Title)
+			remaining = remaining[1:]
 		}
 		out = append(out, line)
 	}
@@ -84,20 +71,35 @@ func (v *View) templateErrorHint(text string) string {
 	return why + "values; to see it, run with the same inputs: " + ui.CommandLine("zae addon render", args...)
 }
 
-func blockedError(format string, args ...any) *fault.Fault {
-	return fault.New(fault.PlanBlocked, format, args...)
+// inputHints returns a hint for each input that a values error concerns, unless it is already in shown.
+func (v *View) inputHints(valuesError string, shown map[string]bool) []string {
+	path, _, _ := strings.Cut(valuesError, ": ")
+	var hints []string
+	for _, in := range v.Inputs {
+		if !shown[in.Path] && (in.Path == path || v.missing(in) && strings.HasPrefix(in.Path, path+".")) {
+			shown[in.Path] = true
+			hints = append(hints, v.inputHint(in))
+		}
+	}
+	return hints
 }
 
 // inputHint explains which flag sets an input and what it accepts.
 func (v *View) inputHint(in inputs.Input) string {
 	if in.Secret {
-		way := "pass --set-secret " + in.Path + " (prompt), " + valueflags.SecretSources
+		hint := "pass --set-secret " + in.Path + " (prompt), " + valueflags.SecretSources
 		if ref := v.Kept[in.Path]; ref != "" {
-			way += "; to reuse the value kept from a previous install, pass " + ui.CommandLine("--secret-ref", ref)
+			hint += "; to reuse the value kept from a previous install, pass " + ui.CommandLine("--secret-ref", ref)
 		}
-		return way
+		return hint
 	}
-	_, plain := values.Get(v.Doc.Values, strings.Split(in.Path, "."))
+	value, plain := values.Get(v.Doc.Values, strings.Split(in.Path, "."))
+	switch value.(type) {
+	case json.Number, int64, float64, bool:
+		if in.Type == inputs.TypeString { // suggest no value: an unquoted 1.10 has already become 1.1
+			return "quote the value in the values file, or pass --set-string " + in.Path + "=" + noExample
+		}
+	}
 	if in.Generate != "" && !plain && !slices.Contains(v.Doc.SecretKeys, in.Path) {
 		return "the " + in.Generate + " value generated for " + in.Path + " does not match the schema; the chart must be fixed"
 	}

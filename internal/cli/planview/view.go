@@ -2,6 +2,7 @@
 package planview
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -21,7 +22,6 @@ import (
 // View presents an addon's plan in comparison with what is deployed.
 type View struct {
 	Doc    *apitype.AddonChart
-	before *apitype.AddonChart // nil for a new addon
 	Values *valueflags.Values
 	// deployed holds the deployed plain values, if deployedKnown. The previous spec may never have been installed.
 	deployed      map[string]any
@@ -39,8 +39,9 @@ type View struct {
 	ChartValues bool
 }
 
+// New returns the view of doc's plan. The previous state and the flag values may be nil.
 func New(doc, before *apitype.AddonChart, g *valueflags.Values) *View {
-	v := &View{Doc: doc, before: before, Values: g}
+	v := &View{Doc: doc, Values: g}
 	if before != nil && (!before.Suspended || before.LastAppliedChart == nil) {
 		v.deployed, v.deployedKnown = before.Values, true
 	}
@@ -60,11 +61,11 @@ func (v *View) LoadDeployed(ctx context.Context, c *client.Client) *apitype.Inst
 	if v.deployedKnown || v.Doc.LastAppliedChart == nil {
 		return nil
 	}
-	past, err := c.History(ctx, v.Doc.Name)
-	if err != nil || len(past.Doc.Installs) == 0 {
+	history, err := c.History(ctx, v.Doc.Name)
+	if err != nil || len(history.Doc.Installs) == 0 {
 		return nil
 	}
-	last := &past.Doc.Installs[0]
+	last := &history.Doc.Installs[0]
 	if !last.ValuesLeftOut {
 		v.deployed, v.deployedKnown = last.Values, true
 	}
@@ -108,7 +109,7 @@ func (v *View) Print(p *ui.Printer) {
 	}
 	v.printHead(p)
 	n := v.PrintObjects(p)
-	v.PrintNotices(p)
+	v.printNotices(p)
 	v.printInputs(p)
 	line := fmt.Sprintf("plan: %d add, %d update, ", n["add"], n["update"])
 	if n["re-run"] > 0 {
@@ -135,9 +136,7 @@ func (v *View) Empty() bool {
 	return v.Doc.Plan == nil || v.Doc.Phase == v1alpha1.PhasePlanFailed && !v.Doc.Plan.Blocked()
 }
 
-// ChangesNothing reports whether the plan leaves every object unchanged.
-func (v *View) ChangesNothing() bool { return v.Doc.Plan != nil && ChangesNothing(v.Doc.Plan) }
-
+// ChangesNothing reports whether plan is installable and leaves every object unchanged.
 func ChangesNothing(plan *v1alpha1.Plan) bool {
 	c := plan.Changes
 	return !plan.Blocked() && len(c.Added)+len(c.Removed)+len(c.Images)+len(c.Modified)+len(plan.Effects) == 0
@@ -159,12 +158,7 @@ func (v *View) refusals() int {
 func (v *View) printHead(p *ui.Printer) {
 	version, digest := v.Doc.Chart.Version, v.Doc.Chart.Digest
 	if v.Doc.Plan != nil {
-		if c := v.Doc.Plan.Chart; c.Version != "" {
-			version = c.Version
-		}
-		if c := v.Doc.Plan.Chart; c.Digest != "" {
-			digest = c.Digest
-		}
+		version, digest = cmp.Or(v.Doc.Plan.Chart.Version, version), cmp.Or(v.Doc.Plan.Chart.Digest, digest)
 	}
 	if last := v.Doc.LastAppliedChart; last != nil && last.Version != "" && last.Version != version {
 		version = last.Version + " → " + version

@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
-func TestImageChangesShowWhatDiffers(t *testing.T) {
+func TestImageChanges(t *testing.T) {
 	t.Parallel()
 	o := v1alpha1.ObjectRef{Kind: "Deployment", Name: "d"}
 	for want, c := range map[string][2]string{
@@ -33,7 +33,7 @@ func TestImageChangesShowWhatDiffers(t *testing.T) {
 	}
 }
 
-func TestAChartThatIsNotPlannedIsRefused(t *testing.T) {
+func TestRefusal(t *testing.T) {
 	t.Parallel()
 	plan := &v1alpha1.Plan{}
 	for name, tc := range map[string]struct {
@@ -93,7 +93,7 @@ func FuzzMarkdown(f *testing.F) {
 	})
 }
 
-func TestChartTextBreaksOutOfNoTable(t *testing.T) {
+func TestMarkdown_EscapesChartText(t *testing.T) {
 	t.Parallel()
 	const evil = "x | y\n| a | b |\n\n# head <script>alert(1)</script> `code` @someone [l](http://evil.example) \\| ![i](http://evil.example/i.png)"
 	p := &v1alpha1.Plan{

@@ -10,8 +10,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// through writes text to an escapeFilter in chunks of size bytes and returns the output.
-func through(t *testing.T, text string, size int) string {
+// filtered writes text to an escapeFilter in chunks of size bytes and returns the output.
+func filtered(t *testing.T, text string, size int) string {
 	t.Helper()
 	f, err := os.Create(filepath.Join(t.TempDir(), "tty"))
 	if err != nil {
@@ -31,7 +31,7 @@ func through(t *testing.T, text string, size int) string {
 	return string(got)
 }
 
-func TestQuietDropsWhatATerminalAnswers(t *testing.T) {
+func TestEscapeFilter_DropsQueries(t *testing.T) {
 	t.Parallel()
 	for _, query := range []string{
 		ansi.RequestBackgroundColor, ansi.RequestForegroundColor, ansi.RequestCursorColor, ansi.RequestNameVersion,
@@ -43,35 +43,35 @@ func TestQuietDropsWhatATerminalAnswers(t *testing.T) {
 		"\x1b[14t", "\x1b[>q", "\x1bZ", "\x05", "\a", "\x9b", "\u009b", "\x1b_Gi=1,a=q;\x1b\\", "\x1b]52;c;?\x1b\\",
 	} {
 		for size := range 4 {
-			if got := through(t, "a"+query+"b", size+1); got != "ab" {
+			if got := filtered(t, "a"+query+"b", size+1); got != "ab" {
 				t.Errorf("%q in pieces of %d: %q came through", query, size+1, got)
 			}
 		}
 	}
 }
 
-func TestQuietLetsThroughWhatDraws(t *testing.T) {
+func TestEscapeFilter_KeepsDrawing(t *testing.T) {
 	t.Parallel()
 	const drawn = "\x1b[?25l\x1b[?2004h\r\x1b[J\x1b[1;31mä 漢 🙂\x1b[m\r\n\x1b[2A\x1b[3C\x1b[K\x1b[4X\x1b[2;7H\x1bM\b\t\x1b[?2004l\x1b[?25h"
 	for _, size := range []int{1, 2, 3, 5, 1000} {
-		if got := through(t, drawn, size); got != drawn {
+		if got := filtered(t, drawn, size); got != drawn {
 			t.Errorf("in pieces of %d: got %q", size, got)
 		}
 	}
 }
 
-// FuzzQuiet checks that no terminal query passes, however the input is chunked.
-func FuzzQuiet(f *testing.F) {
+// FuzzEscapeFilter checks that no terminal query passes, however the input is chunked.
+func FuzzEscapeFilter(f *testing.F) {
 	f.Add("\x1b[?u\x1b[31mred\x1b[m", 3)
 	f.Add("\x1b]11;?\x1b\\x\x1b", 1)
 	f.Add("\x1b[\x1b[c\x9b", 2)
 	f.Fuzz(func(t *testing.T, text string, size int) {
-		got := []byte(through(t, text, max(1, size%64)))
-		if asked := asksTerminal.Find(got); asked != nil {
+		got := []byte(filtered(t, text, max(1, size%64)))
+		if asked := terminalQuery.Find(got); asked != nil {
 			t.Fatalf("%q let %q through in %q", text, asked, bytes.TrimSpace(got))
 		}
 	})
 }
 
-// asksTerminal matches the escape sequences that make a terminal reply.
-var asksTerminal = regexp.MustCompile(`\x1b\[[<=>?]?[0-9;:]*(\$p|[cnqtux])|\x1b\[>[^m]*[a-z]|\x1b[\]PX^_Z]|\x05|\x9b`)
+// terminalQuery matches the escape sequences that make a terminal reply.
+var terminalQuery = regexp.MustCompile(`\x1b\[[<=>?]?[0-9;:]*(\$p|[cnqtux])|\x1b\[>[^m]*[a-z]|\x1b[\]PX^_Z]|\x05|\x9b`)

@@ -4,5 +4,5 @@ package prompt
 
 import "os"
 
-// flushInput does nothing here: how typed keys are dropped differs from system to system.
+// flushInput is implemented only on Linux.
 func flushInput(*os.File) {}

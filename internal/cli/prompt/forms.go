@@ -25,8 +25,10 @@ type Forms struct {
 	Interrupt func() // handles Ctrl-C, which raises no signal in raw mode
 }
 
+// KeyHelp implements Prompter.
 func (f *Forms) KeyHelp() string { return "Enter to confirm, Esc to cancel" }
 
+// Confirm implements Prompter.
 func (f *Forms) Confirm(ctx context.Context, title string) (bool, error) {
 	title = f.Printer.Sanitize(title) + " [y/N]"
 	yes := false
@@ -42,6 +44,7 @@ func (f *Forms) Confirm(ctx context.Context, title string) (bool, error) {
 	return yes, nil
 }
 
+// Text implements Prompter.
 func (f *Forms) Text(ctx context.Context, q Question) (string, error) {
 	text := q.Default
 	k := new(keyFilter)
@@ -73,6 +76,7 @@ func (f *Forms) Text(ctx context.Context, q Question) (string, error) {
 	return text, nil
 }
 
+// Choose implements Prompter.
 func (f *Forms) Choose(ctx context.Context, q Question, options []string) (int, error) {
 	chosen := max(slices.Index(options, q.Default), 0)
 	var list []huh.Option[int]
@@ -138,10 +142,8 @@ func (k *keyFilter) filter(_ tea.Model, msg tea.Msg) tea.Msg {
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		key := msg.String()
-		for _, end := range cancelKeys {
-			if key == end && k.cancelKey == "" {
-				k.cancelKey = key
-			}
+		if k.cancelKey == "" && slices.Contains(cancelKeys, key) {
+			k.cancelKey = key
 		}
 		if key == "ctrl+v" {
 			return nil // would run a clipboard program; terminals paste on their own

@@ -98,6 +98,7 @@ func Choices(in inputs.Input) []any {
 	return in.Enum
 }
 
+// OptionText formats a choice, leaving strings unquoted.
 func OptionText(v any) string {
 	if text, ok := v.(string); ok {
 		return text
@@ -126,7 +127,6 @@ const answerKey = "answer"
 
 // Validator checks an answer against the input's own constraints. Constraints between inputs are left to the plan.
 func Validator(in inputs.Input) func(string) error {
-	schema := inputSchema(in)
 	return func(text string) error {
 		if text == "" {
 			return errRequired
@@ -135,32 +135,30 @@ func Validator(in inputs.Input) func(string) error {
 		if err != nil {
 			return errors.New("value cannot be represented in JSON")
 		}
-		found := schema.Validate(map[string]any{answerKey: value})
-		if len(found) == 0 {
-			return nil
+		if problem := ValidateValue(in, value); problem != "" {
+			return errors.New("value " + problem)
 		}
-		_, what, _ := strings.Cut(found[0], ": ")
-		return errors.New("value " + what)
+		return nil
 	}
 }
 
 // inputSchema builds a schema for a single input. If that fails it returns nil, which accepts everything; the operator
 // validates again.
 func inputSchema(in inputs.Input) *inputs.Schema {
-	own := map[string]any{}
+	property := map[string]any{}
 	switch in.Type {
 	case inputs.TypeString, inputs.TypeInteger, inputs.TypeNumber, inputs.TypeBoolean:
-		own["type"] = in.Type
+		property["type"] = in.Type
 	}
 	switch {
 	case in.ListOf != "":
-		own["type"] = "array"
+		property["type"] = "array"
 	case in.MapOf != "":
-		own["type"] = "object"
+		property["type"] = "object"
 	}
 	for keyword, text := range map[string]string{"format": in.Format, "pattern": in.Pattern} {
 		if text != "" {
-			own[keyword] = text
+			property[keyword] = text
 		}
 	}
 	for keyword, n := range map[string]json.Number{
@@ -168,13 +166,13 @@ func inputSchema(in inputs.Input) *inputs.Schema {
 		"exclusiveMinimum": in.ExclusiveMinimum, "exclusiveMaximum": in.ExclusiveMaximum, "multipleOf": in.MultipleOf,
 	} {
 		if n != "" {
-			own[keyword] = n
+			property[keyword] = n
 		}
 	}
 	if len(in.Enum) > 0 {
-		own["enum"] = in.Enum
+		property["enum"] = in.Enum
 	}
-	text, err := json.Marshal(map[string]any{"type": "object", "properties": map[string]any{answerKey: own}})
+	text, err := json.Marshal(map[string]any{"type": "object", "properties": map[string]any{answerKey: property}})
 	if err != nil {
 		return nil
 	}
@@ -218,6 +216,7 @@ func Constraints(in inputs.Input) []string {
 	return out
 }
 
+// DisplayValue formats v as JSON, truncated for display.
 func DisplayValue(v any) string {
 	text, err := json.Marshal(v)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-func TestABooleanIsAnsweredAsAQuestionIs(t *testing.T) {
+func TestParseAnswer_AcceptsYesAndNo(t *testing.T) {
 	t.Parallel()
 	in := inputs.Input{Path: "a", Type: inputs.TypeBoolean}
 	for text, want := range map[string]any{"yes": true, "Y": true, "true": true, "no": false, "n": false, "false": false, "maybe": "maybe"} {
@@ -84,7 +84,7 @@ func corpusTree(t *testing.T, raw json.RawMessage) map[string]any {
 	return tree
 }
 
-func TestAnswersComeOutAsOnTheSettingsPage(t *testing.T) {
+func TestAnswers_MatchSettingsPage(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob(filepath.Join(corpusDir, "*", "schema.json"))
 	if err != nil {

@@ -18,14 +18,12 @@ import (
 
 const maxLine = 64 << 10
 
-type LineReader struct{ R io.Reader }
-
 // next reads one line without buffering, since the rest belongs to the next prompt or the shell.
-func (l *LineReader) next() (string, error) {
+func (l *Lines) next() (string, error) {
 	var text []byte
 	one := make([]byte, 1)
 	for {
-		n, err := l.R.Read(one)
+		n, err := l.Stdin.Read(one)
 		if n == 1 {
 			if one[0] == '\n' {
 				return strings.TrimSuffix(string(text), "\r"), nil
@@ -46,7 +44,6 @@ func (l *LineReader) next() (string, error) {
 // Lines prompts line by line without escape sequences. Answering ? prints help.
 type Lines struct {
 	Printer   *ui.Printer
-	In        *LineReader
 	Stdin     io.Reader
 	Interrupt func() // handles Ctrl-C, which raises no signal in raw mode
 }
@@ -75,21 +72,20 @@ func (l *Lines) wait(ctx context.Context, title string, read func() (string, err
 	return text, nil
 }
 
+// KeyHelp implements Prompter.
 func (l *Lines) KeyHelp() string { return "? for help, Ctrl-C to cancel" }
 
+// Confirm implements Prompter.
 func (l *Lines) Confirm(ctx context.Context, title string) (bool, error) {
-	text, err := l.ask(ctx, title+" [y/N]", l.In.next)
+	text, err := l.ask(ctx, title+" [y/N]", l.next)
 	if err != nil {
 		return false, err
 	}
-	switch strings.ToLower(strings.TrimSpace(text)) {
-	case "y", "yes":
-		return true, nil
-	default:
-		return false, nil
-	}
+	answer := strings.ToLower(strings.TrimSpace(text))
+	return answer == "y" || answer == "yes", nil
 }
 
+// Text implements Prompter.
 func (l *Lines) Text(ctx context.Context, q Question) (string, error) {
 	for {
 		text, err := l.readAnswer(ctx, q)
@@ -128,7 +124,7 @@ func (l *Lines) readAnswer(ctx context.Context, q Question) (string, error) {
 	if q.Default != "" {
 		label += " [" + ui.Truncate(q.Default, 60) + "]"
 	}
-	return l.ask(ctx, label, l.In.next)
+	return l.ask(ctx, label, l.next)
 }
 
 // Hidden reads input without echo. It uses raw mode, because with only echo disabled, end of input cannot be
@@ -171,10 +167,10 @@ func ReadRawText(r io.Reader) (string, error) {
 }
 
 // readRawUntil reads until one of ends. Ctrl-D also stops it if ends is empty or nothing was typed.
-func readRawUntil(r io.Reader, most int, ends ...byte) (typed string, end byte, err error) {
+func readRawUntil(r io.Reader, limit int, ends ...byte) (typed string, end byte, err error) {
 	var text []byte
 	one := make([]byte, 1)
-	for len(text) <= most {
+	for len(text) <= limit {
 		if n, err := r.Read(one); n == 0 {
 			return "", 0, errors.Join(err, io.EOF)
 		}
@@ -206,6 +202,7 @@ const (
 	del   = 0x7f
 )
 
+// Choose implements Prompter.
 func (l *Lines) Choose(ctx context.Context, q Question, options []string) (int, error) {
 	q.Validate = func(text string) error {
 		switch {

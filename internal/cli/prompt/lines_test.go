@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestAnUnseenLineCanBeCorrected(t *testing.T) {
+func TestReadRaw_LineEditing(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]struct {
 		text string

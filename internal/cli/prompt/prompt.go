@@ -60,8 +60,10 @@ func Interruptible[T any](ctx context.Context, read func() (T, error)) (T, error
 	}
 }
 
+// ErrTooLong is returned for input over the size limit.
 var ErrTooLong = errors.New("is larger than the limit")
 
+// ReadAll reads r until EOF, up to limit bytes.
 func ReadAll(r io.Reader, limit int64) ([]byte, error) {
 	text, err := io.ReadAll(io.LimitReader(r, limit+1))
 	if err != nil {

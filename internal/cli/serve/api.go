@@ -28,6 +28,7 @@ import (
 // drainTimeout is how long in-flight requests may take on shutdown.
 const drainTimeout = 10 * time.Second
 
+// NewAPI returns the zae serve-api command.
 func NewAPI(a *cmdutil.App) *cobra.Command {
 	var (
 		kubeconfig, listen, metrics, database, traces string

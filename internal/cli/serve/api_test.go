@@ -44,7 +44,7 @@ func (l logLines) until(t *testing.T, message string) map[string]any {
 	}
 }
 
-func TestTheAPIEndsWithItsRequestsFinishedAndItsStreamsTold(t *testing.T) {
+func TestServeAPI_GracefulShutdown(t *testing.T) {
 	t.Parallel()
 	began, release := make(chan struct{}, 2), make(chan struct{})
 	app := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -20,12 +20,13 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 )
 
+// NewOperator returns the zae serve-operator command.
 func NewOperator(a *cmdutil.App) *cobra.Command {
 	var (
 		kubeconfig, cacheDir, cacheSize string
 		renderMemory                    string
 		renderWorkers                   int
-		proxy, traces                   string
+		proxy, traces, registryConfig   string
 		loopback                        []string
 		o                               addon.Options
 	)
@@ -67,10 +68,10 @@ drift. With several replicas, only the leader is active.`,
 			defer startGuard(ctx, guard)()
 			fetcher, err := chart.NewFetcher(chart.FetcherOptions{
 				CacheDir: cacheDir, CacheBytes: size.Value(), AllowLoopback: loopback,
-				Deny: guard.Deny, Proxy: proxy,
+				Deny: guard.Deny, Proxy: proxy, RegistryConfig: registryConfig,
 			})
 			if err != nil {
-				return fault.New(fault.Usage, "%s", err).WithHint("see --cache-dir, --fetch-proxy and --allow-loopback-registry")
+				return fault.New(fault.Usage, "%s", err).WithHint("see --cache-dir, --fetch-proxy, --registry-config and --allow-loopback-registry")
 			}
 			defer func() { _ = fetcher.Close() }()
 			pool, err := a.NewWorkers(renderMemory, renderWorkers)
@@ -109,6 +110,7 @@ drift. With several replicas, only the leader is active.`,
 	flags.StringVar(&renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
 	flags.StringVar(&proxy, "fetch-proxy", "", "proxy `URL` for chart pulls; the proxy must block cluster-internal addresses")
 	cmdutil.RegisterLoopback(flags, &loopback)
+	cmdutil.RegisterRegistryConfig(flags, &registryConfig)
 	return cmd
 }
 

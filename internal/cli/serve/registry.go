@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/store"
 )
 
+// NewRegistry returns the zae registry command.
 func NewRegistry(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:     "registry COMMAND",

@@ -23,6 +23,7 @@ type Detail struct {
 func (d *DetailedError) Error() string { return d.Fault.Error() }
 func (d *DetailedError) Unwrap() error { return d.Fault }
 
+// Print lists the problems and their fixes.
 func (d *DetailedError) Print(p *Printer) {
 	for _, l := range d.Details {
 		p.Printf("  %s\n", l.Message)
@@ -30,8 +31,8 @@ func (d *DetailedError) Print(p *Printer) {
 		if l.Source != "" {
 			place += " in " + l.Source
 		}
-		if way := strings.Join(NonEmpty(place, l.Fix), ": "); way != "" {
-			p.Printf("    %s\n", way)
+		if hint := strings.Join(NonEmpty(place, l.Fix), ": "); hint != "" {
+			p.Printf("    %s\n", hint)
 		}
 	}
 	if see := d.ExplainHint(); see != "" {

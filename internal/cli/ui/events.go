@@ -33,6 +33,7 @@ type endEvent struct {
 // Outcome is the result of a change. Scripts depend on these values.
 type Outcome string
 
+// Outcomes of a change.
 const (
 	EndInstalled Outcome = "installed" // accepted, but not known to be Ready
 	EndReady     Outcome = "ready"     // Ready and registered
@@ -49,6 +50,7 @@ type Emitter struct {
 	line    strings.Builder // incomplete line of text
 }
 
+// Head returns the common fields for a new event.
 func (e *Emitter) Head(kind string) EventHead {
 	return EventHead{e.Now().UTC().Format(time.RFC3339Nano), kind}
 }
@@ -96,9 +98,9 @@ func (e *Emitter) note() {
 }
 
 // End emits the outcome of a change.
-func (e *Emitter) End(addon string, how Outcome, undo string) {
+func (e *Emitter) End(addon string, outcome Outcome, undo string) {
 	e.Flush()
-	e.Emit(endEvent{e.Head("end"), e.Printer.Sanitize(addon), how, e.Printer.WithServerURL(e.Printer.Sanitize(undo))})
+	e.Emit(endEvent{e.Head("end"), e.Printer.Sanitize(addon), outcome, e.Printer.WithServerURL(e.Printer.Sanitize(undo))})
 }
 
 // JSON encodes doc on one line without HTML escaping.

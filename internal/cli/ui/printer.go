@@ -55,12 +55,14 @@ func (p *Printer) Flush() {
 	}
 }
 
+// Err returns the first write error.
 func (p *Printer) Err() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.err
 }
 
+// Printf prints with sanitized arguments. The format itself is trusted.
 func (p *Printer) Printf(format string, args ...any) {
 	clean := make([]any, len(args))
 	for i, a := range args {
@@ -77,8 +79,8 @@ func (p *Printer) WithServerURL(text string) string {
 	if p.ServerURL == nil || !suggestedCommand().MatchString(text) || p.ServerURL() == "" {
 		return text
 	}
-	return suggestedCommand().ReplaceAllStringFunc(text, func(told string) string {
-		words := strings.SplitN(told, " ", 4)
+	return suggestedCommand().ReplaceAllStringFunc(text, func(command string) string {
+		words := strings.SplitN(command, " ", 4)
 		return strings.Join(slices.Insert(words, 3, "--url", p.ServerURL()), " ")
 	})
 }
@@ -94,8 +96,13 @@ func (p *Printer) Raw(text string) {
 	p.write(text)
 }
 
-// EraseLines erases the last lines of a live terminal.
-func (p *Printer) EraseLines(lines int) { p.Raw(fmt.Sprintf("\x1b[%dA\x1b[J", lines)) }
+// Redraw replaces the last n lines of a live terminal.
+func (p *Printer) Redraw(n int, lines []string) {
+	if n > 0 {
+		p.Raw(fmt.Sprintf("\x1b[%dA\x1b[J", n))
+	}
+	p.Raw(strings.Join(lines, "\n") + "\n")
+}
 
 // write requires p.mu.
 func (p *Printer) write(text string) {
@@ -209,6 +216,7 @@ func (p *Printer) Plain(c any) string {
 	return fmt.Sprint(p.Safe(c))
 }
 
+// IsTerminal reports whether a stream is a terminal.
 func IsTerminal(v any) bool {
 	f, ok := v.(*os.File)
 	return ok && f != nil && term.IsTerminal(int(f.Fd()))

@@ -48,6 +48,7 @@ func (r *Redactor) AddDerived(text string) {
 	r.words = append(r.words, text)
 }
 
+// Redact replaces all known secrets in text.
 func (r *Redactor) Redact(text string) string {
 	for _, s := range r.derived {
 		text = strings.ReplaceAll(text, s, Redacted)
@@ -63,7 +64,7 @@ func (r *Redactor) Redact(text string) string {
 
 // redactWord replaces word unless it is adjacent to a letter or digit.
 func redactWord(text, word string) string {
-	goesOn := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	isWordRune := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	var out strings.Builder
 	for {
 		before, after, found := strings.Cut(text, word)
@@ -72,7 +73,7 @@ func redactWord(text, word string) string {
 		}
 		last, _ := utf8.DecodeLastRuneInString(before)
 		first, _ := utf8.DecodeRuneInString(after)
-		if out.WriteString(before); goesOn(last) || goesOn(first) {
+		if out.WriteString(before); isWordRune(last) || isWordRune(first) {
 			out.WriteString(word)
 		} else {
 			out.WriteString(Redacted)

@@ -9,6 +9,7 @@ import (
 // background.
 type Role int
 
+// Text roles.
 const (
 	Normal Role = iota
 	Strong
@@ -18,6 +19,7 @@ const (
 	Bad
 )
 
+// Style returns the role's appearance.
 func (r Role) Style() lipgloss.Style {
 	s := lipgloss.NewStyle()
 	switch r {
@@ -36,6 +38,7 @@ func (r Role) Style() lipgloss.Style {
 	}
 }
 
+// Styled is text with a role.
 type Styled struct {
 	Role Role
 	Text string

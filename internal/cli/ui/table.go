@@ -15,6 +15,7 @@ type Table struct {
 	MinWidths []int // for aligning with an earlier table
 }
 
+// Row appends a row.
 func (t *Table) Row(cells ...any) { t.Rows = append(t.Rows, cells) }
 
 // Header adds the header row. It must be called first.
@@ -23,6 +24,7 @@ func (t *Table) Header(cells ...any) {
 	t.Row(cells...)
 }
 
+// Layout, in terminal cells.
 const (
 	ColumnGap = 2
 	// Indent is the extra indentation of continuation lines.
@@ -31,6 +33,7 @@ const (
 	minColumnWidth = 16
 )
 
+// Print writes the table to p.
 func (t *Table) Print(p *Printer) {
 	for _, line := range t.Lines(p) {
 		p.Raw(line + "\n")
@@ -55,20 +58,20 @@ func (t *Table) Lines(p *Printer) []string {
 
 // Widths returns the widths of the columns that fit side by side.
 func (t *Table) Widths(p *Printer) []int {
-	natural, least := slices.Clone(t.MinWidths), make([]int, len(t.MinWidths))
+	natural, minimum := slices.Clone(t.MinWidths), make([]int, len(t.MinWidths))
 	for _, row := range t.Rows {
 		for i, c := range row {
 			if i == len(natural) {
-				natural, least = append(natural, 0), append(least, 0)
+				natural, minimum = append(natural, 0), append(minimum, 0)
 			}
 			text := p.Plain(c)
 			natural[i] = max(natural[i], Width(text))
-			least[i] = max(least[i], min(Width(text), minColumnWidth))
+			minimum[i] = max(minimum[i], min(Width(text), minColumnWidth))
 			for word := range strings.FieldsSeq(text) {
 				if !t.hasHeader { // break long words, since an overflow line would have no label
 					word = Truncate(word, minColumnWidth)
 				}
-				least[i] = max(least[i], Width(word))
+				minimum[i] = max(minimum[i], Width(word))
 			}
 		}
 	}
@@ -77,26 +80,26 @@ func (t *Table) Widths(p *Printer) []int {
 	}
 	room := func(n int) int { return p.Width - Width(t.Indent) - ColumnGap*(n-1) }
 	n := len(natural)
-	for n > 1 && sum(least[:n]) > room(n) {
+	for n > 1 && sum(minimum[:n]) > room(n) {
 		n--
 	}
 	if n == 1 {
 		return []int{max(1, min(natural[0], room(1)))}
 	}
-	return distribute(natural[:n], least[:n], room(n))
+	return distribute(natural[:n], minimum[:n], room(n))
 }
 
 // distribute shares the spare room among columns, starting with those that need the least.
-func distribute(natural, least []int, room int) []int {
-	out := slices.Clone(least)
+func distribute(natural, minimum []int, room int) []int {
+	out := slices.Clone(minimum)
 	order := make([]int, len(out))
 	for i := range order {
 		order[i] = i
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return (natural[a] - least[a]) - (natural[b] - least[b]) })
-	left := room - sum(least)
+	slices.SortStableFunc(order, func(a, b int) int { return (natural[a] - minimum[a]) - (natural[b] - minimum[b]) })
+	left := room - sum(minimum)
 	for k, i := range order {
-		more := min(natural[i]-least[i], left/(len(order)-k))
+		more := min(natural[i]-minimum[i], left/(len(order)-k))
 		out[i] += more
 		left -= more
 	}
@@ -115,16 +118,16 @@ func sum(all []int) int {
 func (t *Table) columnLines(p *Printer, row []any, widths []int) []string {
 	row = row[:min(len(row), len(widths))]
 	parts := make([][]string, len(row))
-	deep := 1
+	height := 1
 	for i, c := range row {
 		room := 0
 		if p.Width > 0 {
 			room = widths[i]
 		}
 		parts[i] = Wrap(p.Plain(c), room)
-		deep = max(deep, len(parts[i]))
+		height = max(height, len(parts[i]))
 	}
-	out := make([]string, deep)
+	out := make([]string, height)
 	for n := range out {
 		var line strings.Builder
 		line.WriteString(t.Indent)

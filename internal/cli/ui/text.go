@@ -1,7 +1,9 @@
 package ui
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -36,9 +38,6 @@ func IsControl(r rune) bool {
 
 // EscapeControls escapes as \uXXXX the control characters that JSON allows unescaped.
 func EscapeControls(text string) string {
-	if !strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && IsControl(r) }) {
-		return text
-	}
 	var b strings.Builder
 	for _, r := range text {
 		if r != '\n' && IsControl(r) {
@@ -67,22 +66,13 @@ func ShortDigest(digest string) string {
 	return kind + ":" + hex[:8] + "…" + hex[len(hex)-4:]
 }
 
+// NonEmpty returns the strings that are not empty.
 func NonEmpty(texts ...string) []string {
-	var out []string
-	for _, t := range texts {
-		if t != "" {
-			out = append(out, t)
-		}
-	}
-	return out
+	return slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return s == "" })
 }
 
-func OrDash(s string) string {
-	if s == "" {
-		return "-"
-	}
-	return s
-}
+// OrDash returns s, or "-" if it is empty.
+func OrDash(s string) string { return cmp.Or(s, "-") }
 
 // CommandLine formats a command with shell-quoted arguments.
 func CommandLine(name string, args ...string) string {

@@ -26,7 +26,7 @@ func TestNearest(t *testing.T) {
 	}
 }
 
-func TestATableKeepsToTheWidthAndLosesNothing(t *testing.T) {
+func TestTable_WrapsWithoutTruncating(t *testing.T) {
 	t.Parallel()
 	for width := range 30 {
 		var out bytes.Buffer
@@ -48,7 +48,7 @@ func TestATableKeepsToTheWidthAndLosesNothing(t *testing.T) {
 	}
 }
 
-func TestQuotedIsOneWordOfAShell(t *testing.T) {
+func TestShellQuote(t *testing.T) {
 	t.Parallel()
 	for word, want := range map[string]string{"a.b=1": "a.b=1", "a=b c": "'a=b c'", `a="it's"`: `'a="it'\''s"'`, "a=$(x)": "'a=$(x)'"} {
 		if got := ShellQuote(word); got != want {
@@ -119,7 +119,7 @@ func FuzzYAML(f *testing.F) {
 	})
 }
 
-func TestAllFormsOfASecretAreHidden(t *testing.T) {
+func TestRedactor_CoversEncodings(t *testing.T) {
 	t.Parallel()
 	p := &Printer{Redactor: new(Redactor)}
 	for _, secret := range []string{"PG://us er:p\"w\nLine-Two", "line-two-longer", "abcd", "abcdefgh", "c4n4ry>>???"} {

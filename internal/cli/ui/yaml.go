@@ -25,7 +25,7 @@ func YAML(tree any) (string, error) {
 	enc := yaml.NewEncoder(&out)
 	enc.SetIndent(2)
 	if err := enc.Encode(n); err != nil {
-		return "", fault.New(fault.Internal, "the answer cannot be written as YAML").Because(err)
+		return "", fault.New(fault.Internal, "cannot encode output as YAML").Because(err)
 	}
 	return EscapeControls(out.String()), nil
 }
@@ -84,9 +84,9 @@ func scalar(tag, text string) *yaml.Node {
 // yamlString chooses plain, literal block or double-quoted style. Only the last can escape every character.
 func yamlString(text string) *yaml.Node {
 	n := scalar("!!str", text)
-	steering := strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && IsControl(r) })
+	hasControls := strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && IsControl(r) })
 	switch {
-	case !steering && strings.Contains(strings.TrimRight(text, "\n"), "\n") && !strings.HasPrefix(text, " ") && !strings.HasPrefix(text, "\n"):
+	case !hasControls && strings.Contains(strings.TrimRight(text, "\n"), "\n") && !strings.HasPrefix(text, " ") && !strings.HasPrefix(text, "\n"):
 		n.Style = yaml.LiteralStyle
 	case plainWord().MatchString(text) && !slices.Contains(reservedWords, strings.ToLower(text)):
 	default:

@@ -25,13 +25,13 @@ func CheckNoSecrets(doc *apitype.AddonChart) error {
 	if err != nil {
 		return f
 	}
-	switch gone := RemoveSecret(tree, found[0]); gone {
+	switch removed := RemoveSecret(tree, found[0]); removed {
 	case "":
 		return f
 	case found[0]:
-		return f.WithHint("%s", ui.CommandLine("zae addon values", doc.Name, "--unset", gone, "--set-secret", gone))
+		return f.WithHint("%s", ui.CommandLine("zae addon values", doc.Name, "--unset", removed, "--set-secret", removed))
 	default:
-		return f.WithHint("%s", ui.CommandLine("zae addon values", doc.Name, "--unset", gone))
+		return f.WithHint("%s", ui.CommandLine("zae addon values", doc.Name, "--unset", removed))
 	}
 }
 
@@ -48,14 +48,14 @@ func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string
 		list = valueflags.PlannedSchema(doc).Inputs()
 	}
 	set := func(in inputs.Input) bool {
-		_, there := values.Get(tree, strings.Split(in.Path, "."))
-		return there
+		_, found := values.Get(tree, strings.Split(in.Path, "."))
+		return found
 	}
 	s := &Skeleton{
 		Enabled:  set,
 		Required: func(in inputs.Input) bool { return state[in.Path] == v1alpha1.InputMissing },
 		Value: func(in inputs.Input) any {
-			if v, there := values.Get(tree, strings.Split(in.Path, ".")); there {
+			if v, found := values.Get(tree, strings.Split(in.Path, ".")); found {
 				return v
 			}
 			return suggested(in)
@@ -73,16 +73,16 @@ func ForAddon(doc *apitype.AddonChart, tree map[string]any, more string) (string
 }
 
 // addValues adds the values that belong to no input.
-func (b *Node) addValues(tree map[string]any) {
+func (node *Node) addValues(tree map[string]any) {
 	for _, key := range slices.Sorted(maps.Keys(tree)) {
 		v := tree[key]
-		kid := b.child(key)
+		child := node.child(key)
 		switch below, isObject := v.(map[string]any); {
-		case kid.input != nil: // printed as that input's value
-		case isObject && len(kid.children) > 0:
-			kid.addValues(below)
+		case child.input != nil: // printed as that input's value
+		case isObject && len(child.children) > 0:
+			child.addValues(below)
 		default: // includes a scalar that is set in place of a group
-			kid.extra = &v
+			child.extra = &v
 		}
 	}
 }

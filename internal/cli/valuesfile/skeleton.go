@@ -14,22 +14,22 @@ import (
 
 // AddInputs adds plain inputs to the tree and lists the others in comments.
 func (s *Skeleton) AddInputs(root *Node, list []inputs.Input) {
-	var apart []string
+	var notes []string
 	for _, in := range list {
 		switch {
 		case in.Secret && in.Generate != "":
-			apart = append(apart, in.Path+": generated unless set with --set-secret "+in.Path)
+			notes = append(notes, in.Path+": generated unless set with --set-secret "+in.Path)
 		case in.Secret:
-			apart = append(apart, in.Path+": secret; pass it with --set-secret "+in.Path)
+			notes = append(notes, in.Path+": secret; pass it with --set-secret "+in.Path)
 		case in.Generate != "":
-			apart = append(apart, in.Path+": generated unless set")
+			notes = append(notes, in.Path+": generated unless set")
 		case in.Unaddressable:
-			apart = append(apart, in.Path+": has an empty or dotted key; add it manually")
+			notes = append(notes, in.Path+": has an empty or dotted key; add it manually")
 		default:
 			root.put(strings.Split(in.Path, "."), in)
 		}
 	}
-	for _, line := range apart {
+	for _, line := range notes {
 		s.Comment(0, line)
 	}
 }
@@ -43,21 +43,21 @@ type Node struct {
 }
 
 // child returns the node for key, creating it if needed.
-func (b *Node) child(key string) *Node {
-	i := slices.IndexFunc(b.children, func(k *Node) bool { return k.key == key })
+func (node *Node) child(key string) *Node {
+	i := slices.IndexFunc(node.children, func(k *Node) bool { return k.key == key })
 	if i < 0 {
-		i = len(b.children)
-		b.children = append(b.children, &Node{key: key})
+		i = len(node.children)
+		node.children = append(node.children, &Node{key: key})
 	}
-	return b.children[i]
+	return node.children[i]
 }
 
-func (b *Node) put(path []string, in inputs.Input) {
+func (node *Node) put(path []string, in inputs.Input) {
 	if len(path) == 0 {
-		b.input = &in
+		node.input = &in
 		return
 	}
-	b.child(path[0]).put(path[1:], in)
+	node.child(path[0]).put(path[1:], in)
 }
 
 // Skeleton writes a values file. "## " starts a description and "# " a line that can be uncommented.
@@ -68,43 +68,45 @@ type Skeleton struct {
 	Out               strings.Builder
 }
 
+// Comment writes a description line.
 func (s *Skeleton) Comment(depth int, text string) {
 	s.Out.WriteString(strings.Repeat("  ", depth) + "## " + ui.Printable(text) + "\n")
 }
 
 // hasEnabled reports whether a node contains an uncommented value. If not, its key must be commented out too: a bare
 // key is null, which deletes the chart's defaults.
-func (s *Skeleton) hasEnabled(b *Node) bool {
+func (s *Skeleton) hasEnabled(node *Node) bool {
 	switch {
-	case b.extra != nil:
+	case node.extra != nil:
 		return true
-	case b.input != nil:
-		return s.Enabled(*b.input)
+	case node.input != nil:
+		return s.Enabled(*node.input)
 	}
-	return slices.ContainsFunc(b.children, s.hasEnabled)
+	return slices.ContainsFunc(node.children, s.hasEnabled)
 }
 
-func (s *Skeleton) Write(b *Node, depth int) error {
-	for _, kid := range b.children {
+// Write writes the children of a node.
+func (s *Skeleton) Write(node *Node, depth int) error {
+	for _, child := range node.children {
 		if depth == 0 {
 			s.Out.WriteString("\n")
 		}
-		tree, group := map[string]any{kid.key: map[string]any{}}, false
+		tree, group := map[string]any{child.key: map[string]any{}}, false
 		switch {
-		case kid.extra != nil:
-			tree[kid.key] = *kid.extra
-		case kid.input != nil:
-			s.describe(*kid.input, depth)
-			v, err := values.Normalize(s.Value(*kid.input))
+		case child.extra != nil:
+			tree[child.key] = *child.extra
+		case child.input != nil:
+			s.describe(*child.input, depth)
+			v, err := values.Normalize(s.Value(*child.input))
 			if err != nil {
-				return fault.New(fault.Chart, "chart: cannot encode the default of %s", kid.input.Path)
+				return fault.New(fault.Chart, "chart: cannot encode the default of %s", child.input.Path)
 			}
-			tree[kid.key] = v
+			tree[child.key] = v
 		default:
 			group = true
 		}
 		mark := ""
-		if !s.hasEnabled(kid) {
+		if !s.hasEnabled(child) {
 			mark = "# "
 		}
 		text, err := ui.YAML(tree)
@@ -118,7 +120,7 @@ func (s *Skeleton) Write(b *Node, depth int) error {
 			s.Out.WriteString(strings.TrimRight(strings.Repeat("  ", depth)+mark+line, " \n") + "\n")
 		}
 		if group {
-			if err := s.Write(kid, depth+1); err != nil {
+			if err := s.Write(child, depth+1); err != nil {
 				return err
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/lazy"
 )
 
 // Progress prints an addon's progress: redrawn in place on a terminal, otherwise one line or event per change.
@@ -21,14 +22,14 @@ type Progress struct {
 }
 
 // Rows returns a row for the addon, then one for each component and Job.
-func (g *Progress) Rows(doc *apitype.AddonChart, generation int64) []row {
-	rows := []row{{Subject: g.Name, Status: addonText(doc, generation), addon: doc, mark: addonMark(doc, generation)}}
+func (g *Progress) Rows(doc *apitype.AddonChart, generation int64) []Row {
+	rows := []Row{{Subject: g.Name, Status: addonText(doc, generation), addon: doc, mark: addonMark(doc, generation)}}
 	if doc.ObservedGeneration < generation {
 		return rows
 	}
 	for i, c := range doc.Components {
-		r := row{Subject: c.Name, Status: ComponentText(c), component: &doc.Components[i]}
-		if c.Name == g.Name { // distinguish it from the addon's row
+		r := Row{Subject: c.Name, Status: componentText(c), component: &doc.Components[i]}
+		if c.Name == g.Name { // distinguish it from the addon's Row
 			r.Subject = "component " + c.Name
 		}
 		if c.Ready >= c.Desired && c.Reason == "" {
@@ -37,7 +38,7 @@ func (g *Progress) Rows(doc *apitype.AddonChart, generation int64) []row {
 		rows = append(rows, r)
 	}
 	for i, j := range doc.Jobs {
-		r := row{Subject: "job " + j.Name, Status: JobText(j), job: &doc.Jobs[i]}
+		r := Row{Subject: "job " + j.Name, Status: JobText(j), job: &doc.Jobs[i]}
 		switch j.State {
 		case v1alpha1.JobFailed:
 			r.mark = ui.Bad
@@ -49,6 +50,7 @@ func (g *Progress) Rows(doc *apitype.AddonChart, generation int64) []row {
 	return rows
 }
 
+// Update prints what has changed since the last call.
 func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 	if g.start.IsZero() {
 		g.start = g.Now()
@@ -57,15 +59,20 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 	rows := g.Rows(doc, generation)
 	if g.Printer.Live {
 		if lines := g.lines(rows); len(lines) < max(g.Printer.Height, 2) {
-			g.draw(lines)
+			g.Printer.Redraw(g.block, lines)
+			g.block = len(lines)
 			return
 		}
 	}
 	for _, r := range rows {
-		if g.shown[r.Subject] == r.Status {
+		state := r.Status
+		if g.Printer.Events != nil && r.component != nil {
+			state += r.component.Reason // events report every rollout step
+		}
+		if g.shown[r.Subject] == state {
 			continue
 		}
-		g.shown[r.Subject] = r.Status
+		g.shown[r.Subject] = state
 		if g.Printer.Events != nil {
 			emitState(g.Printer.Events, g.Name, r)
 			continue
@@ -74,51 +81,36 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 	}
 }
 
-func (g *Progress) draw(lines []string) {
-	g.clear()
-	for _, line := range lines {
-		g.Printer.Raw(line + "\n")
-	}
-	g.block = len(lines)
-}
-
-func (g *Progress) lines(rows []row) []string {
+func (g *Progress) lines(rows []Row) []string {
 	var out []string
 	elapsed := g.Now().Sub(g.start).Round(time.Second)
 	for i, r := range rows {
-		what := r.Status
+		status := r.Status
 		if i == 0 {
-			what += fmt.Sprintf("  %s", elapsed)
+			status += fmt.Sprintf("  %s", elapsed)
 		}
 		mark := g.Printer.Mark(r.mark)
 		if mark.Text == "" && !g.Printer.ASCII {
 			mark.Text = "  "
 		}
 		var t ui.Table
-		t.Row(ui.Style(mark.Role, fmt.Sprintf("%s%-24s", mark.Text, r.Subject)), what)
+		t.Row(ui.Style(mark.Role, fmt.Sprintf("%s%-24s", mark.Text, r.Subject)), status)
 		out = append(out, t.Lines(g.Printer)...)
 	}
 	return out
 }
 
 // Line prints a line with a timestamp: the time of day on a terminal, otherwise RFC 3339.
-func (g *Progress) Line(who, what string) {
+func (g *Progress) Line(subject, status string) {
 	if g.Printer.Events != nil {
-		g.Printer.Printf("%s: %s\n", who, what)
+		g.Printer.Printf("%s: %s\n", subject, status)
 		return
 	}
 	at := g.Now().Format(time.TimeOnly)
 	if !g.Printer.TTY {
 		at = g.Now().UTC().Format(time.RFC3339)
 	}
-	g.Printer.Printf("%s %-24s %s\n", at, who, what)
-}
-
-func (g *Progress) clear() {
-	if g.block > 0 {
-		g.Printer.EraseLines(g.block)
-		g.block = 0
-	}
+	g.Printer.Printf("%s %-24s %s\n", at, subject, status)
 }
 
 // End leaves the last drawn block on the screen.
@@ -181,15 +173,19 @@ func ActiveJobs(doc *apitype.AddonChart) int {
 	return n
 }
 
-func ComponentText(c v1alpha1.Component) string {
-	text := fmt.Sprintf("%d/%d", c.Ready, c.Desired)
-	if c.Reason != "" {
-		return text + " " + c.Reason
+// rolloutStep matches the reasons that only count pods during a normal rollout.
+var rolloutStep = lazy.Regexp(`^(\d+ of \d+ pods (updated|available)|the rollout has not started|old pods left: \d+)$`)
+
+func componentText(c v1alpha1.Component) string {
+	text := fmt.Sprintf("%d/%d ready", c.Ready, c.Desired)
+	switch {
+	case c.Reason == "":
+		return text
+	case rolloutStep().MatchString(c.Reason):
+		return text + ", rolling out"
+	default:
+		return text + ", " + c.Reason
 	}
-	if c.Ready >= c.Desired {
-		return text + " ready"
-	}
-	return text
 }
 
 // JobReason explains a Job's state.
@@ -224,7 +220,7 @@ type stateEvent struct {
 	Message    string         `json:"message"`
 }
 
-func emitState(e *ui.Emitter, addon string, r row) {
+func emitState(e *ui.Emitter, addon string, r Row) {
 	show := e.Printer.Sanitize
 	s := stateEvent{EventHead: e.Head("state"), Addon: show(addon), Subject: "addon", Name: show(addon), Message: show(r.Status)}
 	switch {
@@ -240,8 +236,8 @@ func emitState(e *ui.Emitter, addon string, r row) {
 	e.Emit(s)
 }
 
-// row is one line of progress.
-type row struct {
+// Row is one line of progress.
+type Row struct {
 	Subject, Status string
 	addon           *apitype.AddonChart
 	component       *v1alpha1.Component

@@ -17,16 +17,16 @@ var ErrTimeout = errors.New("timed out")
 
 // Addon calls observe on every change and every tick, until it returns true or an error. It also stops if the addon is
 // deleted (fault.NotFound), ctx is done or the timeout expires. A zero timeout means no limit.
-func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, timeout time.Duration, look func(*client.Answer[apitype.AddonChart]) (bool, error)) error {
+func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, timeout time.Duration, observe func(*client.Answer[apitype.AddonChart]) (bool, error)) error {
 	limited, cancel := context.WithCancel(ctx)
 	seen := make(chan *client.Answer[apitype.AddonChart])
 	ended := make(chan struct{})
 	var end error
 	go func() {
 		defer close(ended)
-		end = c.Watch(limited, name, func(one *client.Answer[apitype.AddonChart]) (bool, error) {
+		end = c.Watch(limited, name, func(update *client.Answer[apitype.AddonChart]) (bool, error) {
 			select {
-			case seen <- one:
+			case seen <- update:
 				return false, nil
 			case <-limited.Done():
 				return true, nil
@@ -37,11 +37,11 @@ func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, t
 		cancel()
 		<-ended
 	}()
-	var late <-chan time.Time
+	var deadline <-chan time.Time
 	if timeout > 0 {
 		timer := time.NewTimer(timeout)
 		defer timer.Stop()
-		late = timer.C
+		deadline = timer.C
 	}
 	tick := time.NewTicker(a.Timing.Tick) // lets observe notice that a state persists
 	defer tick.Stop()
@@ -50,11 +50,11 @@ func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, t
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)
-		case <-late:
+		case <-deadline:
 			return ErrTimeout
 		case last = <-seen:
 			select {
-			case <-late: // the timeout wins a tie
+			case <-deadline: // the timeout wins a tie
 				return ErrTimeout
 			default:
 			}
@@ -68,34 +68,34 @@ func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, t
 			}
 			return end
 		}
-		if done, err := look(last); done || err != nil {
+		if done, err := observe(last); done || err != nil {
 			return err
 		}
 	}
 }
 
 // ConflictError reports that another client changed the addon.
-func ConflictError(name string, theirs, ours int64) error {
-	return fault.New(fault.Conflict, "addon %s was modified by another client (generation %d, expected %d)", name, theirs, ours).
+func ConflictError(name string, actual, expected int64) error {
+	return fault.New(fault.Conflict, "addon %s was modified by another client (generation %d, expected %d)", name, actual, expected).
 		WithHint("see: zae addon status %s", name)
 }
 
 // Plan waits until the operator has planned the given generation.
 func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, generation int64, timeout time.Duration) (*client.Answer[apitype.AddonChart], error) {
 	var got *client.Answer[apitype.AddonChart]
-	current := func(one *client.Answer[apitype.AddonChart]) (bool, error) {
-		got = one
-		if one.Doc.Generation > generation {
-			return false, ConflictError(name, one.Doc.Generation, generation)
+	current := func(update *client.Answer[apitype.AddonChart]) (bool, error) {
+		got = update
+		if update.Doc.Generation > generation {
+			return false, ConflictError(name, update.Doc.Generation, generation)
 		}
-		return one.Doc.ObservedGeneration >= generation, nil
+		return update.Doc.ObservedGeneration >= generation, nil
 	}
-	quiet := time.Now().Add(a.Timing.PlanNotice)
-	err := Addon(ctx, a, c, name, timeout, func(one *client.Answer[apitype.AddonChart]) (bool, error) {
-		done, err := current(one)
-		if !done && err == nil && !quiet.IsZero() && time.Now().After(quiet) {
+	noticeAt := time.Now().Add(a.Timing.PlanNotice)
+	err := Addon(ctx, a, c, name, timeout, func(update *client.Answer[apitype.AddonChart]) (bool, error) {
+		done, err := current(update)
+		if !done && err == nil && !noticeAt.IsZero() && time.Now().After(noticeAt) {
 			a.Err.Printf("waiting for the plan of generation %d …\n", generation)
-			quiet = time.Time{}
+			noticeAt = time.Time{}
 		}
 		return done, err
 	})
@@ -104,9 +104,9 @@ func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, ge
 			WithHint("is the operator running? to check: zae addon status %s", name)
 	}
 	if err == nil && got.ETag == "" { // stream events carry no ETag
-		var one *client.Answer[apitype.AddonChart]
-		if one, err = c.Get(ctx, name); err == nil {
-			_, err = current(one)
+		var update *client.Answer[apitype.AddonChart]
+		if update, err = c.Get(ctx, name); err == nil {
+			_, err = current(update)
 		}
 	}
 	if err != nil {
