@@ -1,10 +1,9 @@
-// Package docs is the documentation that is built into the program.
+// Package docs embeds documentation in the binary.
 package docs
 
-import _ "embed" // for the document
+import _ "embed" // for go:embed
 
-// OpenAPI is the OpenAPI 3.1 document of the HTTP API, in YAML. It is made of the routes and types of the server; a test holds
-// it current.
+// OpenAPI is the API's OpenAPI 3.1 document in YAML. A test generates it from the server's routes and types.
 //
 //go:embed openapi.yaml
 var OpenAPI []byte

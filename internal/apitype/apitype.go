@@ -1,7 +1,6 @@
-// Package apitype is JSON on the wire: what portal-api answers, what the Go client reads and what
-// zae -o json prints. Server and client share these types, so they cannot drift apart.
+// Package apitype defines the JSON types shared by portal-api, the Go client and zae -o json.
 //
-// It holds data only. Field names come from the contract (§4) and are never renamed.
+// Type and field names are part of the released API, and their comments become descriptions in docs/openapi.yaml.
 package apitype
 
 import (
@@ -19,52 +18,51 @@ const (
 	PathDiscovery   = "/api/portal/cli/discovery"
 	// PathOpenAPI is served with .json and with .yaml.
 	PathOpenAPI = "/api/portal/openapi"
-	// PathApps is where the proxy forwards to apps: PathApps/<key>/….
+	// PathApps is also the proxy's prefix: PathApps/<key>/….
 	PathApps = "/api/portal/apps"
-	// PathSettingsPage is the settings page, and everything below it is the page's too. It is no call of the API.
+	// PathSettingsPage is the prefix of the settings page. It is not an API endpoint.
 	PathSettingsPage = "/portal/settings/addons"
 )
 
-// Headers of writes.
+// Idempotency headers.
 const (
-	// HeaderIdempotencyKey names a write, so that it happens once however often it is sent.
+	// HeaderIdempotencyKey identifies a write, so that retries apply it only once.
 	HeaderIdempotencyKey = "Idempotency-Key"
-	// HeaderReplayed with the value true says that the answer is of an earlier request with the same key.
+	// HeaderReplayed is "true" on a response replayed from an earlier request with the same key.
 	HeaderReplayed = "Idempotent-Replayed"
 )
 
-// Availability is the answer to GET /api/portal/addon-charts.
+// Availability is the response to GET /api/portal/addon-charts.
 type Availability struct {
 	Available bool `json:"available"`
-	// Note says why chart addons are not available; empty when they are.
+	// Why chart addons are unavailable. Omitted if they are available.
 	Note string `json:"note,omitempty"`
 }
 
-// SecretRef says where a secret input is read from.
+// SecretRef references the Secret key that holds a secret input.
 type SecretRef struct {
 	Name string `json:"name"`
-	// Key defaults to the input's dotted path.
+	// Defaults to the input's dotted path.
 	Key string `json:"key,omitempty"`
 }
 
 // CreateRequest is the body of POST /api/portal/addon-charts.
 type CreateRequest struct {
-	// Name defaults to the one taken from the chart reference.
+	// Defaults to a name derived from the chart reference.
 	Name    string `json:"name,omitempty"`
 	Chart   string `json:"chart"`
 	Version string `json:"version,omitempty"`
 	Digest  string `json:"digest,omitempty"`
-	// Values replace those the addon has.
+	// Replaces the addon's plain values.
 	Values map[string]any `json:"values,omitempty"`
-	// SecretValues are added to those already set, by dotted path.
+	// Secret inputs by dotted path. They are added to those already set.
 	SecretValues map[string]string    `json:"secretValues,omitempty"`
 	SecretRefs   map[string]SecretRef `json:"secretRefs,omitempty"`
-	// Generation is that of the addon as it was read, 0 when there was none: what somebody else made of it since is not
-	// replaced. Absent, anything is.
+	// If set, the request fails unless the addon is at this generation. Use 0 to require that it does not exist.
 	Generation *int64 `json:"generation,omitempty"`
 }
 
-// PatchRequest is the body of PATCH /api/portal/addon-charts/{name}. A nil field is left as it is.
+// PatchRequest is the body of PATCH /api/portal/addon-charts/{name}. Omitted fields are left unchanged.
 type PatchRequest struct {
 	Chart        *string              `json:"chart,omitempty"`
 	Version      *string              `json:"version,omitempty"`
@@ -74,25 +72,25 @@ type PatchRequest struct {
 	SecretRefs   map[string]SecretRef `json:"secretRefs,omitempty"`
 	ClearSecrets []string             `json:"clearSecrets,omitempty"`
 	Suspend      *bool                `json:"suspend,omitempty"`
-	// Generation is that of the addon as it was read: what somebody else made of it since is not changed. Absent, anything is.
+	// If set, the request fails unless the addon is at this generation.
 	Generation *int64 `json:"generation,omitempty"`
 }
 
-// InstallRequest is the body of POST /api/portal/addon-charts/{name}/install, which may be left out.
+// InstallRequest is the optional body of POST /api/portal/addon-charts/{name}/install.
 type InstallRequest struct {
-	// Generation is the one whose plan was read: a plan of another one is not installed. Absent, any is.
+	// If set, the request fails unless the addon is at this generation.
 	Generation *int64 `json:"generation,omitempty"`
 }
 
-// Chart is the chart a resource asks for.
+// Chart is an addon's desired chart.
 type Chart struct {
 	Ref     string `json:"ref"`
 	Version string `json:"version,omitempty"`
 	Digest  string `json:"digest,omitempty"`
 }
 
-// WriteAnswer is the answer to every write but DELETE, with status 202. A client waits for the plan of its
-// own write by waiting for observedGeneration to reach Generation.
+// WriteAnswer is the response to a create, patch or install. The plan reflects the write once the addon's
+// observedGeneration reaches the returned generation.
 type WriteAnswer struct {
 	Name               string `json:"name"`
 	Generation         int64  `json:"generation"`
@@ -100,12 +98,12 @@ type WriteAnswer struct {
 	Chart              Chart  `json:"chart"`
 }
 
-// AddonChart is the answer to GET /api/portal/addon-charts/{name}.
+// AddonChart is the response to GET /api/portal/addon-charts/{name}.
 type AddonChart struct {
 	Name      string `json:"name"`
 	Chart     Chart  `json:"chart"`
 	Suspended bool   `json:"suspended"`
-	// Deleting tells that the resource is on its way out; every write answers 409.
+	// Whether the addon is being deleted. If so, writes fail with 409.
 	Deleting           bool                 `json:"deleting,omitempty"`
 	Phase              v1alpha1.Phase       `json:"phase"`
 	Message            string               `json:"message,omitempty"`
@@ -113,156 +111,152 @@ type AddonChart struct {
 	ObservedGeneration int64                `json:"observedGeneration"`
 	Plan               *v1alpha1.Plan       `json:"plan,omitempty"`
 	Components         []v1alpha1.Component `json:"components"`
-	// Jobs are the last runs of the applied Jobs, by name.
+	// The last run of each Job, sorted by name.
 	Jobs             []v1alpha1.JobRun      `json:"jobs"`
 	LastAppliedChart *v1alpha1.AppliedChart `json:"lastAppliedChart,omitempty"`
 	Values           map[string]any         `json:"values"`
-	// Inputs are what the planned chart asks for, in document order; absent when it has no schema, or none that
-	// can be read.
+	// The planned chart's inputs, in schema order. Omitted if the chart has no usable schema.
 	Inputs []Input `json:"inputs,omitzero"`
-	// Groups are the objects that they are in, in document order, each before those inside it.
+	// The objects that contain the inputs, in schema order, parents first.
 	Groups []inputs.Group `json:"groups,omitzero"`
-	// SecretKeys are the paths of the secret inputs that are set, sorted; never their values.
+	// The sorted paths of the secret inputs that are set.
 	SecretKeys []string `json:"secretKeys"`
-	// SecretRefs say where each of them is read from.
+	// The source of each secret input, by path.
 	SecretRefs        map[string]SecretRef `json:"secretRefs"`
 	Registered        bool                 `json:"registered"`
 	RegistrationError string               `json:"registrationError,omitempty"`
 }
 
-// EventStreamType is the media type of GET /api/portal/addon-charts/{name}/events and GET /api/portal/addons/events.
+// EventStreamType is the media type of event streams.
 const EventStreamType = "text/event-stream"
 
-// The events of GET /api/portal/addon-charts/{name}/events and GET /api/portal/addons/events.
+// Event names.
 const (
-	// EventAddons has Addons: the list as it is now.
+	// EventAddons carries the current Addons list.
 	EventAddons = "addons"
-	// EventAddon has an AddonChart: the addon as it is now.
+	// EventAddon carries the current AddonChart.
 	EventAddon = "addon"
-	// EventDeleted has a Deleted. It is the last one of a stream.
+	// EventDeleted carries a Deleted, and closes the stream.
 	EventDeleted = "deleted"
-	// EventEnd has a StreamEnd. It is the last one of a stream; what it showed is still there.
+	// EventEnd carries a StreamEnd, and closes the stream.
 	EventEnd = "end"
 )
 
-// Deleted is the data of the event that says that the addon is gone.
+// Deleted is the data of the event sent when an addon is deleted.
 type Deleted struct {
 	Name string `json:"name"`
 }
 
-// StreamEnd is the data of the event that ends a stream of an addon that is still there. A caller that wants to go on opens
-// another one, with the Last-Event-ID of the last event.
+// StreamEnd is the data of the event sent when the server closes a stream. To resume, reconnect with Last-Event-ID.
 type StreamEnd struct {
 	Reason EndReason `json:"reason"`
 }
 
-// EndReason is why a stream ends.
+// EndReason is why the server closed a stream.
 type EndReason string
 
-// Why streams end.
+// Reasons for closing a stream.
 const (
-	// EndShutdown is a server that stops; another one serves, or will.
+	// EndShutdown means that this replica is stopping.
 	EndShutdown EndReason = "shutdown"
-	// EndExpired is a bearer whose time is over: sign in again first.
+	// EndExpired means that the token expired.
 	EndExpired EndReason = "expired"
-	// EndSlow is a reader that did not keep up.
+	// EndSlow means that the client did not keep up.
 	EndSlow EndReason = "slow"
 )
 
-// Input is one thing that the planned chart asks for.
+// Input is a configurable value of the planned chart.
 type Input struct {
 	inputs.Input
-	// Order is the input's place in the chart's schema, from 0.
+	// The zero-based position in the chart's schema.
 	Order int `json:"order"`
-	// State is where its value comes from, as the plan has it; absent when the plan does not tell.
+	// Where the value comes from. Omitted if the plan does not record it.
 	State v1alpha1.InputState `json:"state,omitempty"`
-	// ChartValue is what the chart's own values have for it: what counts where nothing is given. Absent where they have
-	// nothing, where it is long, and always of secret and generated inputs.
+	// The default from the chart's values. Omitted if it is missing or long, and for secret and generated inputs.
 	ChartValue any `json:"chartValue,omitempty"`
 }
 
-// PlanCurrent tells whether the plan is of the resource's current generation.
+// PlanCurrent reports whether the plan is for the current generation.
 func (a *AddonChart) PlanCurrent() bool {
 	return a.Generation > 0 && a.ObservedGeneration >= a.Generation
 }
 
-// ValuesSecrets is the answer to GET /api/portal/addon-charts/{name}/values-secrets: what secretRefs may name.
+// ValuesSecrets is the response to GET /api/portal/addon-charts/{name}/values-secrets.
 type ValuesSecrets struct {
 	Name string `json:"name"`
-	// Secrets are by name. At most 32 are listed, the newest.
+	// The Secrets that secretRefs may reference, sorted by name. Limited to the 32 newest.
 	Secrets []ValuesSecret `json:"secrets"`
 }
 
-// ValuesSecret is a values Secret of an addon; never what is in it.
+// ValuesSecret describes one of an addon's values Secrets, without its data.
 type ValuesSecret struct {
 	Name string `json:"name"`
-	// Keys are the keys that it is known to have, sorted: dotted paths of inputs.
+	// The known keys, sorted. Keys are dotted input paths.
 	Keys []string `json:"keys"`
-	// CreatedAt is when it was made, RFC 3339; absent until the operator has seen it.
+	// The creation time. Omitted until the operator has seen the Secret.
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
-	// Kept tells that it outlives the addon; such a Secret may be of an addon of this name before.
+	// Whether the Secret outlives the addon. It may come from an earlier addon with the same name.
 	Kept bool `json:"kept"`
-	// Generated tells that it holds the generated values, which the addon reads by itself.
+	// Whether the Secret holds generated values, which the addon uses automatically.
 	Generated bool `json:"generated"`
-	// Referenced are the inputs that are read from it, sorted.
+	// The sorted paths of the inputs that are read from the Secret.
 	Referenced []string `json:"referenced"`
-	// Seen tells that the operator has seen it; one that is referenced and was not seen may not be there.
+	// Whether the operator has seen the Secret. If not, it may not exist.
 	Seen bool `json:"seen"`
 }
 
-// DeleteAnswer is the answer to DELETE /api/portal/addon-charts/{name}, with status 200.
+// DeleteAnswer is the response to deleting an addon.
 type DeleteAnswer struct {
 	Name string `json:"name"`
-	// Resource tells whether there was a ZaentrumAddon that is now being deleted.
+	// Whether a ZaentrumAddon existed and is now being deleted.
 	Resource   bool `json:"resource"`
 	KeptValues bool `json:"keptValues"`
-	// Removed are the keys of the registry rows that were removed.
+	// The registration rows that were removed, as kind/key.
 	Removed []string `json:"removed"`
 }
 
-// Addons is the answer to GET /api/portal/addons.
+// Addons is the response to GET /api/portal/addons.
 type Addons struct {
 	Addons []Addon `json:"addons"`
 }
 
-// Addon is one addon in the list: a chart addon, or one installed from an address.
+// Addon is an entry in the addon list.
 type Addon struct {
 	Name  string `json:"name"`
 	Title string `json:"title,omitempty"`
-	// Chart is set for a chart addon.
+	// Set for chart addons.
 	Chart *AddonListChart `json:"chart,omitempty"`
-	// Address is set for an addon installed from an address.
+	// Set for addons registered by address.
 	Address string         `json:"address,omitempty"`
 	Phase   v1alpha1.Phase `json:"phase,omitempty"`
-	// Message is why the phase is PlanFailed, Degraded or Failed.
+	// Why the phase is PlanFailed, Degraded or Failed.
 	Message           string               `json:"message,omitempty"`
 	Suspended         bool                 `json:"suspended"`
 	Registered        bool                 `json:"registered"`
 	RegistrationError string               `json:"registrationError,omitempty"`
 	Components        []v1alpha1.Component `json:"components"`
-	// ChangedAt is when what runs was installed; where nothing runs, when the addon was made, and for one from an address,
-	// when its manifest was registered.
+	// When the addon was last installed or, if never, created. For an address addon, when it was last registered.
 	ChangedAt *metav1.Time `json:"changedAt,omitempty"`
 }
 
-// AddonListChart is a chart addon's chart in the list.
+// AddonListChart is the chart of an entry in the addon list.
 type AddonListChart struct {
 	Ref     string `json:"ref"`
 	Version string `json:"version,omitempty"`
 	Digest  string `json:"digest,omitempty"`
-	// LastApplied is what actually runs.
+	// The deployed chart.
 	LastApplied *v1alpha1.AppliedChart `json:"lastApplied,omitempty"`
 }
 
-// Discovery is the answer to GET /api/portal/cli/discovery.
+// Discovery is the response to GET /api/portal/cli/discovery.
 type Discovery struct {
 	CapabilityVersion int            `json:"capabilityVersion"`
 	Auth              *DiscoveryAuth `json:"auth,omitempty"`
-	// Services are the manifests of registered addons.
+	// The manifests of registered addons.
 	Services []map[string]any `json:"services"`
 }
 
-// DiscoveryAuth says where to sign in.
+// DiscoveryAuth holds the CLI's sign-in settings.
 type DiscoveryAuth struct {
 	Issuer   string `json:"issuer"`
 	ClientID string `json:"clientId"`
@@ -277,12 +271,12 @@ type Problem struct {
 	Title  string `json:"title"`
 	Status int    `json:"status"`
 	Detail string `json:"detail,omitempty"`
-	// Code is stable and machine-readable; see package fault.
+	// A stable, machine-readable error code.
 	Code string `json:"code"`
-	// Hint is the way out.
+	// How to fix the problem.
 	Hint string `json:"hint,omitempty"`
-	// Note is the availability note; only with code unavailable.
+	// Why chart addons are unavailable. Set only for the code unavailable.
 	Note string `json:"note,omitempty"`
-	// Trace is the id of the trace that the request was part of, as the server's log has it.
+	// The request's trace id, which also appears in the server log.
 	Trace string `json:"trace,omitempty"`
 }

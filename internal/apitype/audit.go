@@ -2,58 +2,57 @@ package apitype
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// PathAudit is where the audit is read.
+// PathAudit is the audit log endpoint.
 const PathAudit = "/api/portal/audit"
 
-// Audit is the answer to GET /api/portal/audit: entries from the newest on.
+// Audit is the response to GET /api/portal/audit: a page of entries, newest first.
 type Audit struct {
 	Entries []AuditEntry `json:"entries"`
-	// Next, as the parameter before, asks for the entries that come next; absent when there are none.
+	// Pass this as the before parameter to get the next page. Omitted on the last page.
 	Next int64 `json:"next,omitempty"`
 }
 
-// AuditEntry is one write that somebody asked for.
+// AuditEntry records one write request.
 type AuditEntry struct {
-	// ID is the entry's place: later ones have higher ones.
+	// Later entries have higher ids.
 	ID   int64       `json:"id"`
 	Time metav1.Time `json:"time"`
-	// Subject and Client are who asked: the token's sub, and the client that it was issued to. User is what people call them.
+	// The token's sub claim. Together with client, it identifies the caller; user is a display name.
 	Subject string `json:"subject"`
 	Client  string `json:"client"`
 	User    string `json:"user,omitempty"`
-	// Verb is the call, by its name in the OpenAPI document, and Addon what it was about; absent when that was never known.
+	// The OpenAPI operation id.
 	Verb  string `json:"verb"`
 	Addon string `json:"addon,omitempty"`
-	// Outcome is done, replayed (done before, and answered again), refused (nothing was changed), forbidden (asked for by
-	// somebody who may not), dry-run (it was to change nothing), failed (it may have been done in part), or begun (under way,
-	// or cut off in the middle).
+	// One of done, replayed (an idempotent retry), refused (nothing changed), forbidden, dry-run, failed (possibly
+	// applied in part) or begun (in progress or interrupted).
 	Outcome string `json:"outcome"`
-	// Code is the problem's, and Status that of the answer.
+	// The error code, if the request failed.
 	Code   string `json:"code,omitempty"`
 	Status int    `json:"status,omitempty"`
 	Trace  string `json:"trace,omitempty"`
 	AuditChanges
 }
 
-// AuditChanges are what a write was about, without a value of an input.
+// AuditChanges describes the effect of a write, without input values.
 type AuditChanges struct {
-	// Before is what there was, and After what there is since; absent where there is none, or it was never looked at.
+	// The state before the write. Omitted if the addon did not exist or was not read.
 	Before *AuditState `json:"before,omitempty"`
 	After  *AuditState `json:"after,omitempty"`
-	// Changed are the paths of inputs that came, went or have another value, sorted.
+	// The sorted paths of the inputs that were added, removed or changed.
 	Changed []string `json:"changed,omitempty"`
 }
 
-// AuditState is an addon as the audit has it.
+// AuditState is an addon's state before or after a write.
 type AuditState struct {
-	// Chart is what a chart addon asks for; links without their query.
+	// The desired chart. URL queries are removed.
 	Chart     *Chart `json:"chart,omitempty"`
 	Suspended bool   `json:"suspended,omitempty"`
-	// Inputs are the paths of plain values, and SecretInputs those of secret inputs, sorted; never their values.
+	// The sorted paths of the plain values.
 	Inputs       []string `json:"inputs,omitempty"`
 	SecretInputs []string `json:"secretInputs,omitempty"`
-	// KeptValues tells, of an addon that was deleted, that its values Secrets stay.
+	// Whether a deleted addon's values Secrets were kept.
 	KeptValues bool `json:"keptValues,omitempty"`
-	// Address is that of an addon that was registered from one.
+	// Set for addons registered by address.
 	Address string `json:"address,omitempty"`
 }

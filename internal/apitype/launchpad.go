@@ -1,32 +1,32 @@
 package apitype
 
-// Paths of what the launchpad reads.
+// Launchpad endpoints.
 const (
 	PathTiles = "/api/portal/tiles"
 	PathSlots = "/api/portal/slots"
 )
 
-// Apps is the answer to GET /api/portal/apps: all registered apps, by key.
+// Apps is the response to GET /api/portal/apps, sorted by key.
 type Apps struct {
 	Apps []App `json:"apps"`
 }
 
-// App is a registered app as the portal shows it. Where it is inside the cluster is not told.
+// App is a registered app. Its in-cluster address is not exposed.
 type App struct {
 	Key string `json:"key"`
-	// Addon is the addon that the app belongs to; absent for an app registered by hand.
+	// The addon that owns the app. Omitted for manually registered apps.
 	Addon string `json:"addon,omitempty"`
-	// ProxyKey is the app's key in the portal proxy: /api/portal/apps/<proxyKey>/….
+	// The app's key in the proxy path /api/portal/apps/<proxyKey>/….
 	ProxyKey string `json:"proxyKey"`
-	// BaseURL is where the portal shows the app's console, a path on the portal's origin.
+	// The path of the app's console on the portal's origin.
 	BaseURL     string `json:"baseUrl"`
 	Title       string `json:"title"`
 	Description string `json:"description,omitempty"`
 	Icon        string `json:"icon,omitempty"`
 }
 
-// Tiles is the answer to GET /api/portal/tiles: all tiles, in the order in which the launchpad shows them: by their
-// space's ord and key, their own ord, and their key. The launchpad's own space, which has no key, is of ord 0.
+// Tiles is the response to GET /api/portal/tiles, sorted by the space's ord and key, then the tile's. The default space
+// has ord 0 and no key.
 type Tiles struct {
 	Tiles []Tile `json:"tiles"`
 }
@@ -38,9 +38,9 @@ type Tile struct {
 	Title       string `json:"title"`
 	Description string `json:"description,omitempty"`
 	Icon        string `json:"icon,omitempty"`
-	// Target is a path on the portal's origin.
+	// A path on the portal's origin.
 	Target string `json:"target"`
-	// Space is the section that the tile is in; absent for the launchpad's own.
+	// The tile's section. Omitted for the default section.
 	Space *Space `json:"space,omitempty"`
 	Ord   int    `json:"ord"`
 }
@@ -52,12 +52,12 @@ type Space struct {
 	Ord   int    `json:"ord"`
 }
 
-// Slots is the answer to GET /api/portal/slots: the rows of one slot, or of all, by slot, ord and key.
+// Slots is the response to GET /api/portal/slots, sorted by slot, ord and key.
 type Slots struct {
 	Slots []Slot `json:"slots"`
 }
 
-// Slot is an entry in a named place of another user interface.
+// Slot is an entry that an app adds to an extension point in another user interface.
 type Slot struct {
 	Key   string `json:"key"`
 	App   string `json:"app"`
@@ -65,7 +65,7 @@ type Slot struct {
 	Kind  string `json:"kind,omitempty"`
 	Label string `json:"label,omitempty"`
 	Icon  string `json:"icon,omitempty"`
-	// URL is absolute where the instance knows its public origin.
+	// Absolute if the server has a public origin configured.
 	URL string `json:"url,omitempty"`
 	Ord int    `json:"ord"`
 }

@@ -1,10 +1,9 @@
 package apitype
 
-// PageConfig is what the settings page reads of the instance before anybody has signed in, at
-// /portal/settings/addons/config.json.
+// PageConfig is the settings page's public configuration, served at /portal/settings/addons/config.json.
 type PageConfig struct {
-	// Issuer is the OpenID issuer; empty when none is configured, and nobody can sign in.
+	// The OpenID issuer. Empty if sign-in is not configured.
 	Issuer string `json:"issuer"`
-	// ClientID is the public client that the page signs in as.
+	// The page's public OAuth client.
 	ClientID string `json:"clientId"`
 }

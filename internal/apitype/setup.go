@@ -5,18 +5,18 @@ const (
 	SetupReady      = "ready"
 	SetupDegraded   = "degraded"
 	SetupNeedsSetup = "needs-setup"
-	// SetupUnknown is the state of what the addon did not tell, or not in a way that can be understood.
+	// SetupUnknown means that the addon reported no valid state.
 	SetupUnknown = "unknown"
 )
 
-// Setup is the answer to GET /api/portal/addons/{name}/setup: what is left to do before the addon is useful.
+// Setup is the response to GET /api/portal/addons/{name}/setup: the steps needed before the addon can be used.
 type Setup struct {
 	Name string `json:"name"`
-	// State is the addon's own word for all of it: ready, degraded, needs-setup or unknown.
+	// The overall state reported by the addon: ready, degraded, needs-setup or unknown.
 	State string `json:"state"`
-	// Note says why the addon's state is not known; empty when it is.
+	// Why the state is unknown.
 	Note string `json:"note,omitempty"`
-	// Sections are those of the addon's manifest, in its order; of a manifest without any, those that the addon told.
+	// The sections declared in the manifest, in order. If it declares none, those that the addon reports.
 	Sections []SetupSection `json:"sections"`
 }
 
@@ -26,9 +26,9 @@ type SetupSection struct {
 	Title       string `json:"title"`
 	Description string `json:"description,omitempty"`
 	Required    bool   `json:"required"`
-	// Target is where the section is worked on: a path on the portal's origin.
+	// The page for completing this section, as a path on the portal's origin.
 	Target string `json:"target"`
 	State  string `json:"state"`
-	// Summary is plain text of at most 300 characters, in the addon's words.
+	// Plain text from the addon, at most 300 characters.
 	Summary string `json:"summary,omitempty"`
 }

@@ -1,13 +1,13 @@
-// Package client is the Go client of portal-api: typed calls, and faults with the codes the server gave.
+// Package client is the Go client for portal-api. Errors are faults that carry the server's error code.
 //
-// It sends a write again only when its answer was lost, under a key with which it happens once, follows no redirect, reads no more than it has
-// bounds for, and waits no longer than its time-out. Whatever does not answer in portal-api's language
-// (HTML, a login page, a captive portal, silence) is fault.Unreachable, so a script can tell "refused"
-// from "undetermined". It must never put a bearer into an error, nor follow a server elsewhere with it.
+// Timeouts and responses that are not from the API, such as a login page, are fault.Unreachable, so that scripts can
+// distinguish a rejection from an unknown outcome. The client retries a write only if its response was lost, using the
+// same idempotency key. It never follows redirects or includes the token in an error.
 package client
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -22,49 +22,44 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/trace"
 )
 
 const (
-	// DefaultTimeout bounds one call, its answer's body included.
+	// DefaultTimeout limits one call, including reading the response.
 	DefaultTimeout = 30 * time.Second
-
-	// DefaultPoll is the pause between two readings of an addon where a server has no event stream.
+	// DefaultPoll is the interval for polling an addon when event streams are unavailable.
 	DefaultPoll = 2 * time.Second
-	// DefaultPollList is the pause between two readings of the list of addons where a server has no event stream of it.
+	// DefaultPollList is the same for the addon list.
 	DefaultPollList = 5 * time.Second
-	// DefaultSilence is three heartbeats of a server.
+	// DefaultSilence is three server heartbeats.
 	DefaultSilence = 45 * time.Second
 
-	maxAnswer  = 8 << 20   // a status may hold 512 KiB, a list many of them
-	maxProblem = 256 << 10 // an error's body
-	maxText    = 4 << 10   // one text taken out of an error's body
+	maxResponse = 8 << 20   // a list can hold many statuses of up to 512 KiB
+	maxProblem  = 256 << 10 // an error body
+	maxText     = 4 << 10   // one string in an error body
 )
 
-// Options make a Client. Instance is required.
+// Options configures a Client. Only Instance is required.
 type Options struct {
-	// Instance is the public address of the platform; see ParseInstance.
 	Instance Instance
-	// Bearer gives the token of a call; nil sends none. Its errors are returned as they are.
+	// Bearer returns the token for a call. Its errors are returned unchanged.
 	Bearer func(context.Context) (string, error)
-	// Transport defaults to one of the client's own.
+	// Transport defaults to NewTransport.
 	Transport http.RoundTripper
-	// NewKey makes the key of a write, a new one each time; random text when nil.
+	// NewKey generates idempotency keys. They are random by default.
 	NewKey func() string
-	// Timeout of one call; DefaultTimeout when zero.
+	// Timeout defaults to DefaultTimeout.
 	Timeout time.Duration
-	// Poll is the pause between two readings where a server has no event stream; DefaultPoll when zero.
-	Poll time.Duration
-	// PollList is that between two readings of the list; DefaultPollList when zero.
+	// Poll and PollList default to DefaultPoll and DefaultPollList.
+	Poll     time.Duration
 	PollList time.Duration
-	// Silence is how long a stream of events may say nothing before it is given up; DefaultSilence when zero.
-	Silence time.Duration
-	// UserAgent names the caller.
+	// Silence is the idle timeout for event streams. It defaults to DefaultSilence.
+	Silence   time.Duration
 	UserAgent string
-	// Debug is told of each call: its request line, status, time and trace, never another header or body.
+	// Debug receives each call's request line, status, duration and trace id, but no headers or bodies.
 	Debug func(line string)
-	// Trace is a place in the trace that a call is part of; nil sends none.
+	// Trace returns the parent span for a call.
 	Trace func() trace.Context
 }
 
@@ -74,22 +69,14 @@ type Client struct {
 	http *http.Client
 }
 
-// New makes a client. It sends nothing.
+// New returns a Client without contacting the server.
 func New(o Options) *Client {
-	if o.Timeout <= 0 {
-		o.Timeout = DefaultTimeout
-	}
+	o.Timeout = cmp.Or(max(o.Timeout, 0), DefaultTimeout)
+	o.Poll = cmp.Or(max(o.Poll, 0), DefaultPoll)
+	o.PollList = cmp.Or(max(o.PollList, 0), DefaultPollList)
+	o.Silence = cmp.Or(max(o.Silence, 0), DefaultSilence)
 	if o.NewKey == nil {
 		o.NewKey = rand.Text
-	}
-	if o.Poll <= 0 {
-		o.Poll = DefaultPoll
-	}
-	if o.PollList <= 0 {
-		o.PollList = DefaultPollList
-	}
-	if o.Silence <= 0 {
-		o.Silence = DefaultSilence
 	}
 	if o.Transport == nil {
 		o.Transport = NewTransport()
@@ -102,7 +89,7 @@ func New(o Options) *Client {
 	}}
 }
 
-// NewTransport is the transport a client has unless it is given one: the proxy of the environment, and bounds.
+// NewTransport returns the default transport, which honors proxy environment variables.
 func NewTransport() *http.Transport {
 	return &http.Transport{
 		Proxy:                  http.ProxyFromEnvironment,
@@ -118,134 +105,47 @@ func NewTransport() *http.Transport {
 // Close drops idle connections.
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
-// Answer is a document of the API: read into its type, and as it was sent.
+// Answer is a successful API response.
 type Answer[T any] struct {
 	Doc T
-	// Raw is the JSON as the server sent it, fields that this client does not know included.
+	// Raw is the original JSON, including fields unknown to this client.
 	Raw json.RawMessage
-	// ETag names the plan in the document; empty when the server sent none.
+	// ETag identifies the plan, if the server sent one.
 	ETag string
 }
-
-// Availability tells whether the instance manages chart addons.
-func (c *Client) Availability(ctx context.Context) (*Answer[apitype.Availability], error) {
-	return call[apitype.Availability](ctx, c, request{method: http.MethodGet, path: apitype.PathAddonCharts})
-}
-
-// Create creates the addon, or updates the one of that name, suspended.
-func (c *Client) Create(ctx context.Context, body apitype.CreateRequest) (*Answer[apitype.WriteAnswer], error) {
-	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPost, path: apitype.PathAddonCharts, body: body})
-}
-
-// Get reads one chart addon.
-func (c *Client) Get(ctx context.Context, name string) (*Answer[apitype.AddonChart], error) {
-	return call[apitype.AddonChart](ctx, c, request{method: http.MethodGet, path: addonPath(name)})
-}
-
-// ValuesSecrets lists the addon's values Secrets, without what is in them.
-func (c *Client) ValuesSecrets(ctx context.Context, name string) (*Answer[apitype.ValuesSecrets], error) {
-	return call[apitype.ValuesSecrets](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/values-secrets"})
-}
-
-// Resource reads the addon's ZaentrumAddon as kubectl apply takes it.
-func (c *Client) Resource(ctx context.Context, name string) (*Answer[apitype.Resource], error) {
-	return call[apitype.Resource](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/resource"})
-}
-
-// History reads what the addon was installed from, the newest first.
-func (c *Client) History(ctx context.Context, name string) (*Answer[apitype.History], error) {
-	return call[apitype.History](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/history"})
-}
-
-// Versions reads which versions the registry of the addon's chart has, as the instance finds it.
-func (c *Client) Versions(ctx context.Context, name string) (*Answer[apitype.ChartVersions], error) {
-	return call[apitype.ChartVersions](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/versions"})
-}
-
-// EventLog reads what the operator said of the addon in Kubernetes events, the oldest first.
-func (c *Client) EventLog(ctx context.Context, name string) (*Answer[apitype.EventLog], error) {
-	return call[apitype.EventLog](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/event-log"})
-}
-
-// Check reads how the parts of the instance are that an addon needs.
-func (c *Client) Check(ctx context.Context) (*Answer[apitype.Checks], error) {
-	return call[apitype.Checks](ctx, c, request{method: http.MethodGet, path: apitype.PathCheck})
-}
-
-// Install clears suspend, so that the current plan is applied. With the ETag that a plan was read with it is that
-// plan or none: fault.Conflict says that there is another one. An empty ETag is whatever plan is current.
-func (c *Client) Install(ctx context.Context, name, etag string) (*Answer[apitype.WriteAnswer], error) {
-	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/install", ifMatch: etag})
-}
-
-// Patch changes what the body names and leaves the rest.
-func (c *Client) Patch(ctx context.Context, name string, body apitype.PatchRequest) (*Answer[apitype.WriteAnswer], error) {
-	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPatch, path: addonPath(name), body: body})
-}
-
-// Delete deletes the addon and its registry rows, if it is of that generation still; 0 is any. A fault is Conflict when it
-// is not.
-func (c *Client) Delete(ctx context.Context, name string, keepValues bool, generation int64) (*Answer[apitype.DeleteAnswer], error) {
-	query := url.Values{"keepValues": {fmt.Sprint(keepValues)}}
-	if generation != 0 {
-		query.Set("generation", fmt.Sprint(generation))
-	}
-	return call[apitype.DeleteAnswer](ctx, c, request{method: http.MethodDelete, path: addonPath(name), query: query})
-}
-
-// List reads all addons, from charts and from addresses.
-func (c *Client) List(ctx context.Context) (*Answer[apitype.Addons], error) {
-	return call[apitype.Addons](ctx, c, request{method: http.MethodGet, path: apitype.PathAddons})
-}
-
-// Discovery reads where to sign in. It sends no bearer.
-func (c *Client) Discovery(ctx context.Context) (*Answer[apitype.Discovery], error) {
-	got, err := call[apitype.Discovery](ctx, c, request{method: http.MethodGet, path: apitype.PathDiscovery, anonymous: true})
-	if fault.CodeOf(err) == fault.NotFound { // every platform has it: there is none at this address
-		return nil, c.foreign("is not a zae server: %s not found", apitype.PathDiscovery).Because(err).
-			WithHint("%s", c.o.Instance.elsewhere())
-	}
-	return got, err
-}
-
-func addonPath(name string) string { return apitype.PathAddonCharts + "/" + url.PathEscape(name) }
 
 type request struct {
 	method, path string
 	query        url.Values
 	body         any
-	// key names the write; see once.
-	key       string
-	anonymous bool
-	ifMatch   string
-	// accept is what the answer may be beside a problem; JSON when empty.
-	accept string
-	// lastEvent is the id of the last event of the stream that this one goes on from.
-	lastEvent string
+	key          string // the idempotency key
+	anonymous    bool
+	ifMatch      string
+	accept       string // defaults to JSON
+	lastEvent    string // Last-Event-ID
 }
 
-// call sends r once and reads the answer into T.
 func call[T any](ctx context.Context, c *Client, r request) (*Answer[T], error) {
-	raw, header, err := c.once(ctx, r)
+	raw, header, err := c.sendWithRetry(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	a := &Answer[T]{Raw: raw, ETag: strongTag(header.Get("ETag"))}
+	a := &Answer[T]{Raw: raw, ETag: strongETag(header.Get("ETag"))}
 	if err := decode(raw, &a.Doc); err != nil {
-		return nil, c.foreign("returned unexpected JSON for %s %s", r.method, r.path).Because(err)
+		return nil, c.unreachable("returned unexpected JSON for %s %s", r.method, r.path).Because(err)
 	}
 	return a, nil
 }
 
 func decode(raw []byte, into any) error {
 	dec := json.NewDecoder(bytes.NewReader(raw))
-	dec.UseNumber() // an integer in values must come back as it was
+	dec.UseNumber() // preserve large integers in values
 	return dec.Decode(into)
 }
 
-// strongTag is an ETag as If-Match takes it. A proxy that compresses answers makes the tag weak, because the bytes
-// are others; the plan that it names is the same. What a header cannot hold is none.
-func strongTag(tag string) string {
+// strongETag returns tag in the form that If-Match needs, or "" if it is invalid. A compressing proxy weakens the tag,
+// but it still identifies the same plan.
+func strongETag(tag string) string {
 	tag = strings.TrimPrefix(tag, "W/")
 	if len(tag) < 2 || len(tag) > 200 || tag[0] != '"' || tag[len(tag)-1] != '"' || !Sendable(tag) || strings.Contains(tag[1:len(tag)-1], `"`) {
 		return ""
@@ -256,7 +156,7 @@ func strongTag(tag string) string {
 func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Header, error) {
 	limited, cancel := context.WithTimeout(ctx, c.o.Timeout)
 	defer cancel()
-	req, bearer, err := c.prepare(ctx, limited, r)
+	req, token, err := c.prepare(ctx, limited, r)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -264,7 +164,7 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 	res, err := c.http.Do(req)
 	if err != nil {
 		c.debug(req, "no response", start)
-		return nil, nil, lostAnswer(err, c.broken(ctx, err))
+		return nil, nil, markAmbiguous(err, c.transportError(ctx, err))
 	}
 	defer func() { _ = res.Body.Close() }()
 	c.debug(req, fmt.Sprint(res.StatusCode), start)
@@ -274,24 +174,24 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 			return nil, nil, context.Cause(ctx)
 		}
 		if fault.CodeOf(err) == fault.Unreachable && (res.StatusCode >= 500 || res.StatusCode < 300 && mediaType(res) == "application/json") {
-			return nil, nil, &lost{withoutToken(err, bearer)} // a gateway's word, or half of an answer
+			return nil, nil, &ambiguousError{redactToken(err, token)} // a gateway error or a truncated response
 		}
-		return nil, nil, withoutToken(err, bearer)
+		return nil, nil, redactToken(err, token)
 	}
 	return raw, res.Header, nil
 }
 
-// prepare makes a request that ends with limited; the bearer is asked for within ctx.
-func (c *Client) prepare(ctx, limited context.Context, r request) (_ *http.Request, bearer string, err error) {
+// prepare builds a request bound to limited. The token is obtained under ctx, outside the call's timeout.
+func (c *Client) prepare(ctx, limited context.Context, r request) (_ *http.Request, token string, err error) {
 	if c.o.Bearer != nil && !r.anonymous {
-		if bearer, err = c.o.Bearer(ctx); err != nil {
+		if token, err = c.o.Bearer(ctx); err != nil {
 			return nil, "", err
 		}
-		if !Sendable(bearer) {
+		if !Sendable(token) {
 			return nil, "", fault.New(fault.NoBearer, "the token contains invalid characters")
 		}
 	}
-	req, err := c.build(limited, r, bearer)
+	req, err := c.build(limited, r, token)
 	if err != nil {
 		return nil, "", err
 	}
@@ -300,15 +200,15 @@ func (c *Client) prepare(ctx, limited context.Context, r request) (_ *http.Reque
 			req.Header.Set(trace.HeaderParent, here.String())
 		}
 	}
-	return req, bearer, nil
+	return req, token, nil
 }
 
-func (c *Client) build(ctx context.Context, r request, bearer string) (*http.Request, error) {
+func (c *Client) build(ctx context.Context, r request, token string) (*http.Request, error) {
 	var body io.Reader
 	if r.body != nil {
 		text, err := json.Marshal(r.body)
 		if err != nil {
-			// The error's text may quote a value.
+			// The encoder's message may quote a value.
 			return nil, fault.New(fault.Internal, "cannot encode the request for %s %s as JSON", r.method, r.path).Because(err)
 		}
 		body = bytes.NewReader(text)
@@ -321,15 +221,15 @@ func (c *Client) build(ctx context.Context, r request, bearer string) (*http.Req
 	if err != nil {
 		return nil, fault.New(fault.Internal, "cannot build the request for %s %s", r.method, r.path).Because(err)
 	}
-	req.Header.Set("Accept", firstOf(r.accept, "application/json")+", "+apitype.ProblemType)
+	req.Header.Set("Accept", firstNonBlank(r.accept, "application/json")+", "+apitype.ProblemType)
 	if r.lastEvent != "" {
 		req.Header.Set("Last-Event-ID", r.lastEvent)
 	}
 	if body != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}
-	if bearer != "" {
-		req.Header.Set("Authorization", "Bearer "+bearer)
+	if token != "" {
+		req.Header.Set("Authorization", "Bearer "+token)
 	}
 	if r.key != "" {
 		req.Header.Set(apitype.HeaderIdempotencyKey, r.key)
@@ -343,7 +243,7 @@ func (c *Client) build(ctx context.Context, r request, bearer string) (*http.Req
 	return req, nil
 }
 
-// read takes the body of an answer: the JSON of a success, or the fault of anything else.
+// read returns the JSON body of a successful response, or the fault for any other.
 func (c *Client) read(r request, res *http.Response) (json.RawMessage, error) {
 	what := r.method + " " + r.path
 	switch {
@@ -352,90 +252,39 @@ func (c *Client) read(r request, res *http.Response) (json.RawMessage, error) {
 		if u, err := res.Location(); err == nil && u.Host != "" {
 			to = u.Scheme + "://" + u.Host
 		}
-		return nil, c.foreign("redirected %s to %s; redirects are not followed", what, to).
+		return nil, c.unreachable("redirected %s to %s; redirects are not followed", what, to).
 			WithHint("set --url to the platform's own URL")
 	case res.StatusCode >= 400:
 		return nil, c.problem(what, res)
 	case res.StatusCode < 200:
-		return nil, c.foreign("responded to %s with status %d", what, res.StatusCode)
+		return nil, c.unreachable("responded to %s with status %d", what, res.StatusCode)
 	}
 	kind := mediaType(res)
 	if kind != "application/json" {
-		return nil, c.foreign("responded to %s with %s instead of JSON", what, kindText(kind))
+		return nil, c.unreachable("responded to %s with %s instead of JSON", what, describeMediaType(kind))
 	}
-	raw, err := c.bounded(what, res.Body, maxAnswer)
+	raw, err := c.readBody(what, res.Body, maxResponse)
 	if err != nil {
 		return nil, err
 	}
 	if !json.Valid(raw) {
-		return nil, c.foreign("responded to %s with invalid JSON", what)
+		return nil, c.unreachable("responded to %s with invalid JSON", what)
 	}
 	return raw, nil
 }
 
-// bounded reads a whole body, and gives up where it grows over limit bytes.
-func (c *Client) bounded(what string, body io.Reader, limit int64) ([]byte, error) {
+func (c *Client) readBody(what string, body io.Reader, limit int64) ([]byte, error) {
 	raw, err := io.ReadAll(io.LimitReader(body, limit+1))
 	if err != nil {
 		if errors.Is(err, context.DeadlineExceeded) {
-			return nil, c.foreign("did not finish responding to %s within %s", what, c.o.Timeout).Because(err)
+			return nil, c.unreachable("did not finish responding to %s within %s", what, c.o.Timeout).Because(err)
 		}
-		return nil, c.foreign("sent a truncated response to %s", what).Because(err)
+		return nil, c.unreachable("sent a truncated response to %s", what).Because(err)
 	}
 	if int64(len(raw)) > limit {
-		return nil, c.foreign("responded to %s with more than %d KiB", what, limit>>10)
+		return nil, c.unreachable("responded to %s with more than %d KiB", what, limit>>10)
 	}
 	return raw, nil
-}
-
-// traceID is what a server's log has a request under: what it may be, and no other text of a server's.
-var traceID = lazy.Regexp(`^[0-9a-f]{32}$`)
-
-// problem is the fault of an answer with an error status.
-func (c *Client) problem(what string, res *http.Response) error {
-	kind := mediaType(res)
-	if kind != apitype.ProblemType && kind != "application/json" {
-		return c.foreign("responded to %s with status %d and %s instead of an API error", what, res.StatusCode, kindText(kind)).
-			WithHint("check that --url points to a zaentrum platform")
-	}
-	raw, err := c.bounded(what, res.Body, maxProblem)
-	if err != nil {
-		return err
-	}
-	var p apitype.Problem
-	if json.Unmarshal(raw, &p) != nil {
-		return c.foreign("responded to %s with status %d and invalid JSON", what, res.StatusCode)
-	}
-	code := codeOf(p.Code, res.StatusCode)
-	text := firstOf(p.Detail, p.Note, p.Title, strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
-	f := fault.New(code, "%s", shorten(text))
-	if p.Hint != "" {
-		f = f.WithHint("%s", shorten(p.Hint))
-	}
-	if traceID().MatchString(p.Trace) {
-		f = f.WithTrace(p.Trace)
-	}
-	return f
-}
-
-// broken is the fault of a call without an answer.
-func (c *Client) broken(ctx context.Context, err error) error {
-	if ctx.Err() != nil { // the caller's own deadline, or an interruption with its cause
-		return context.Cause(ctx)
-	}
-	if errors.Is(err, context.DeadlineExceeded) {
-		return c.foreign("did not respond within %s", c.o.Timeout).Because(err)
-	}
-	why := err
-	var ue *url.Error
-	if errors.As(err, &ue) { // its own text repeats method and address
-		why = ue.Err
-	}
-	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, shorten(why.Error())).Because(err)
-}
-
-func (c *Client) foreign(format string, args ...any) *fault.Fault {
-	return fault.New(fault.Unreachable, "%s %s", c.o.Instance, fmt.Sprintf(format, args...))
 }
 
 func (c *Client) debug(req *http.Request, status string, start time.Time) {
@@ -448,65 +297,9 @@ func (c *Client) debug(req *http.Request, status string, start time.Time) {
 	}
 }
 
-// local are codes about the command line and the person in front of it. A server that sends one is
-// taken by its status: it has no say about exit 2 or 130.
-var local = map[fault.Code]bool{
-	fault.Usage: true, fault.Declined: true, fault.Interrupted: true, fault.Terminated: true, fault.Unreachable: true,
-}
-
-// byStatus is what a status means when the problem has no code that this client knows.
-var byStatus = map[int]fault.Code{
-	http.StatusUnauthorized:          fault.NoBearer,
-	http.StatusForbidden:             fault.Forbidden,
-	http.StatusNotFound:              fault.NotFound,
-	http.StatusConflict:              fault.Conflict,
-	http.StatusRequestEntityTooLarge: fault.TooLarge,
-	http.StatusUnsupportedMediaType:  fault.NotJSON,
-	http.StatusUnprocessableEntity:   fault.Refused,
-	http.StatusTooManyRequests:       fault.RateLimited,
-	http.StatusBadGateway:            fault.Cluster,
-	http.StatusServiceUnavailable:    fault.Unavailable,
-	http.StatusGatewayTimeout:        fault.Cluster,
-}
-
-func codeOf(code string, status int) fault.Code {
-	for _, known := range fault.Codes() {
-		if string(known) == code && !local[known] {
-			return known
-		}
-	}
-	if c, ok := byStatus[status]; ok {
-		return c
-	}
-	if status >= 500 {
-		return fault.Internal
-	}
-	return fault.Invalid
-}
-
-// withoutToken makes sure that a server that echoes the bearer does not get it printed.
-func withoutToken(err error, bearer string) error {
-	f := fault.From(err)
-	if bearer == "" || !strings.Contains(f.Message+f.Hint, bearer) {
-		return err
-	}
-	g := *f
-	g.Message = strings.ReplaceAll(f.Message, bearer, "[bearer]")
-	g.Hint = strings.ReplaceAll(f.Hint, bearer, "[bearer]")
-	return &g
-}
-
-// Sendable tells whether a token can stand in a header; an empty one cannot.
+// Sendable reports whether token is non-empty and valid in a header.
 func Sendable(token string) bool {
-	if token == "" {
-		return false
-	}
-	for i := range len(token) {
-		if token[i] <= ' ' || token[i] >= 0x7f {
-			return false
-		}
-	}
-	return true
+	return token != "" && !strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r >= 0x7f })
 }
 
 func mediaType(res *http.Response) string {
@@ -515,27 +308,4 @@ func mediaType(res *http.Response) string {
 		return ""
 	}
 	return kind
-}
-
-func kindText(kind string) string {
-	if kind == "" {
-		return "an unknown content type"
-	}
-	return shorten(kind)
-}
-
-func shorten(s string) string {
-	if len(s) <= maxText {
-		return s
-	}
-	return strings.ToValidUTF8(s[:maxText], "") + "…"
-}
-
-func firstOf(texts ...string) string {
-	for _, t := range texts {
-		if strings.TrimSpace(t) != "" {
-			return t
-		}
-	}
-	return ""
 }

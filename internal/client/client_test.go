@@ -25,8 +25,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const token = "t0ken-c4n4ry"
 
-// at is a client of a server that answers with a handler.
-func at(t *testing.T, h http.HandlerFunc, change ...func(*Options)) *Client {
+func newTestClient(t *testing.T, h http.HandlerFunc, change ...func(*Options)) *Client {
 	t.Helper()
 	srv := httptest.NewServer(h)
 	i, err := ParseInstance(srv.URL)
@@ -69,7 +68,7 @@ func wantFault(t *testing.T, err error, code fault.Code, texts ...string) {
 	}
 }
 
-func TestWhatIsNoPortalIsUnreachable(t *testing.T) {
+func TestClient_NonAPIResponseIsUnreachable(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		h    http.HandlerFunc
@@ -79,18 +78,18 @@ func TestWhatIsNoPortalIsUnreachable(t *testing.T) {
 		"an HTML error":        {send(502, "text/html", "<html>"), "status 502 and text/html"},
 		"an HTML 401":          {send(401, "text/html", "<html>"), "status 401"},
 		"a plain 404":          {send(404, "text/plain", "404 page not found"), "status 404"},
-		"no content type":      {func(w http.ResponseWriter, _ *http.Request) { w.Header()["Content-Type"] = nil }, "an unknown kind of document"},
-		"JSON that is none":    {send(200, "application/json", "{"), "text that is not JSON"},
-		"two documents":        {send(200, "application/json", "{}{}"), "text that is not JSON"},
-		"JSON of another kind": {send(200, "application/json", `{"generation":"x"}`), "JSON of another shape"},
-		"a list":               {send(200, "application/json", `[]`), "JSON of another shape"},
-		"an empty answer":      {send(200, "application/json", ""), "text that is not JSON"},
-		"no content":           {send(204, "application/json", ""), "not JSON"},
-		"a broken problem":     {send(500, apitype.ProblemType, "{"), "not JSON"},
+		"no content type":      {func(w http.ResponseWriter, _ *http.Request) { w.Header()["Content-Type"] = nil }, "an unknown content type"},
+		"JSON that is invalid": {send(200, "application/json", "{"), "invalid JSON"},
+		"two documents":        {send(200, "application/json", "{}{}"), "invalid JSON"},
+		"JSON of another kind": {send(200, "application/json", `{"generation":"x"}`), "unexpected JSON"},
+		"a list":               {send(200, "application/json", `[]`), "unexpected JSON"},
+		"an empty answer":      {send(200, "application/json", ""), "invalid JSON"},
+		"no content":           {send(204, "application/json", ""), "invalid JSON"},
+		"a broken problem":     {send(500, apitype.ProblemType, "{"), "invalid JSON"},
 		"a redirect": {func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, "https://sso.example.org/login?state="+token, http.StatusFound)
-		}, "a redirect to https://sso.example.org,"},
-		"a redirect to nowhere": {send(302, "application/json", "{}"), "a redirect to elsewhere"},
+		}, "to https://sso.example.org; redirects are not followed"},
+		"a redirect to nowhere": {send(302, "application/json", "{}"), "to another location; redirects are not followed"},
 		"too much": {func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", "application/json")
 			flood(w)
@@ -106,18 +105,18 @@ func TestWhatIsNoPortalIsUnreachable(t *testing.T) {
 			_, _ = io.WriteString(w, "{")
 			w.(http.Flusher).Flush()
 			panic(http.ErrAbortHandler)
-		}, "broke off"},
-		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "cannot be reached"},
+		}, "truncated response"},
+		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "is unreachable"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, err := at(t, tc.h).Get(t.Context(), "example")
+			_, err := newTestClient(t, tc.h).Get(t.Context(), "example")
 			wantFault(t, err, fault.Unreachable, tc.says)
 		})
 	}
 }
 
-// flood writes up to 100 MiB, as long as anybody reads.
+// flood writes up to 100 MiB, until the client disconnects.
 func flood(w io.Writer) {
 	chunk := []byte(strings.Repeat(" ", 1<<20))
 	for range 100 {
@@ -127,38 +126,42 @@ func flood(w io.Writer) {
 	}
 }
 
-func TestNoAnswerIsWaitedForLongerThanTheTimeout(t *testing.T) {
+func TestClient_Timeout(t *testing.T) {
 	t.Parallel()
 	short := func(o *Options) { o.Timeout = 50 * time.Millisecond }
 	hang := func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }
-	_, err := at(t, hang, short).Get(t.Context(), "example")
-	wantFault(t, err, fault.Unreachable, "did not answer within 50ms")
+	_, err := newTestClient(t, hang, short).Get(t.Context(), "example")
+	wantFault(t, err, fault.Unreachable, "did not respond within 50ms")
 
-	stuck := func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set("Content-Type", "application/json")
-		_, _ = io.WriteString(w, "{")
-		w.(http.Flusher).Flush()
-		<-r.Context().Done()
-	}
-	begun := func(o *Options) { o.Timeout = 10 * time.Second } // a slow machine has begun by then
-	_, err = at(t, stuck, begun).Get(t.Context(), "example")
-	wantFault(t, err, fault.Unreachable, "did not finish its answer")
+	// An in-memory transport delivers the headers before the timeout, however slow the machine is.
+	begun := func(o *Options) { o.Timeout, o.Transport = 50*time.Millisecond, stalledTransport{} }
+	_, err = newTestClient(t, hang, begun).Get(t.Context(), "example")
+	wantFault(t, err, fault.Unreachable, "did not finish responding")
 }
 
-func TestNobodyThereIsUnreachable(t *testing.T) {
+// stalledTransport responds with a body that blocks until the request's context is done.
+type stalledTransport struct{}
+
+func (stalledTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	body, w := io.Pipe()
+	context.AfterFunc(r.Context(), func() { w.CloseWithError(r.Context().Err()) })
+	return &http.Response{StatusCode: http.StatusOK, Header: http.Header{"Content-Type": {"application/json"}}, Body: body}, nil
+}
+
+func TestClient_ConnectionRefused(t *testing.T) {
 	t.Parallel()
 	i, err := ParseInstance("http://127.0.0.1:1")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, err = New(Options{Instance: i}).List(t.Context())
-	wantFault(t, err, fault.Unreachable, "http://127.0.0.1:1 cannot be reached", "refused")
+	wantFault(t, err, fault.Unreachable, "http://127.0.0.1:1 is unreachable", "refused")
 }
 
-func TestAnInterruptionIsItsCause(t *testing.T) {
+func TestClient_ReturnsCancelCause(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithCancelCause(t.Context())
-	c := at(t, func(_ http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, func(_ http.ResponseWriter, r *http.Request) {
 		cancel(fault.New(fault.Interrupted, "interrupted"))
 		<-r.Context().Done()
 	})
@@ -166,17 +169,17 @@ func TestAnInterruptionIsItsCause(t *testing.T) {
 	wantFault(t, err, fault.Interrupted)
 }
 
-func TestEveryCodeOfAServerComesBack(t *testing.T) {
+func TestProblem_PreservesCode(t *testing.T) {
 	t.Parallel()
 	for _, code := range fault.Codes() {
 		m := code.Means()
 		body, _ := json.Marshal(apitype.Problem{Status: m.HTTP, Code: string(code), Detail: "why", Hint: "do this"})
-		_, err := at(t, send(m.HTTP, apitype.ProblemType, string(body))).Get(t.Context(), "example")
+		_, err := newTestClient(t, send(m.HTTP, apitype.ProblemType, string(body))).Get(t.Context(), "example")
 		f := fault.From(err)
 		if f.Message != "why" || f.Hint != "do this" {
 			t.Errorf("%s: got %q, hint %q", code, f.Message, f.Hint)
 		}
-		if local[code] {
+		if localCodes[code] {
 			if got := f.Code.Means().Exit; got == 2 || got >= 130 {
 				t.Errorf("a server decided on exit %d with %s", got, code)
 			}
@@ -188,7 +191,7 @@ func TestEveryCodeOfAServerComesBack(t *testing.T) {
 	}
 }
 
-func TestAnUnknownCodeIsTakenByItsStatus(t *testing.T) {
+func TestProblem_UnknownCodeUsesStatus(t *testing.T) {
 	t.Parallel()
 	for status, want := range map[int]fault.Code{
 		400: fault.Invalid, 401: fault.NoBearer, 403: fault.Forbidden, 404: fault.NotFound, 409: fault.Conflict, 413: fault.TooLarge,
@@ -196,7 +199,7 @@ func TestAnUnknownCodeIsTakenByItsStatus(t *testing.T) {
 		502: fault.Cluster, 503: fault.Unavailable,
 	} {
 		for _, body := range []string{`{"code":"unheard-of"}`, `{}`} {
-			_, err := at(t, send(status, apitype.ProblemType, body)).Get(t.Context(), "example")
+			_, err := newTestClient(t, send(status, apitype.ProblemType, body)).Get(t.Context(), "example")
 			if got := fault.CodeOf(err); got != want {
 				t.Errorf("%d %s: got %s, want %s", status, body, got, want)
 			}
@@ -207,15 +210,15 @@ func TestAnUnknownCodeIsTakenByItsStatus(t *testing.T) {
 	}
 }
 
-func TestTheNoteOfAnUnavailableInstanceIsShown(t *testing.T) {
+func TestProblem_ShowsAvailabilityNote(t *testing.T) {
 	t.Parallel()
-	_, err := at(t, send(503, apitype.ProblemType, `{"code":"unavailable","title":"chart addons not available","note":"outside a cluster"}`)).List(t.Context())
+	_, err := newTestClient(t, send(503, apitype.ProblemType, `{"code":"unavailable","title":"chart addons not available","note":"outside a cluster"}`)).List(t.Context())
 	wantFault(t, err, fault.Unavailable, "outside a cluster")
 }
 
-func TestAnEchoedTokenIsNotShown(t *testing.T) {
+func TestProblem_RedactsToken(t *testing.T) {
 	t.Parallel()
-	c := at(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", apitype.ProblemType)
 		w.WriteHeader(400)
 		_ = json.NewEncoder(w).Encode(apitype.Problem{Detail: "bad " + r.Header.Get("Authorization"), Hint: token})
@@ -224,20 +227,20 @@ func TestAnEchoedTokenIsNotShown(t *testing.T) {
 	wantFault(t, err, fault.Invalid, "bad Bearer [bearer]")
 }
 
-func TestALongTextOfAServerIsCut(t *testing.T) {
+func TestProblem_TruncatesDetail(t *testing.T) {
 	t.Parallel()
 	body, _ := json.Marshal(apitype.Problem{Detail: strings.Repeat("ä", 100_000)})
-	_, err := at(t, send(400, apitype.ProblemType, string(body))).Get(t.Context(), "example")
+	_, err := newTestClient(t, send(400, apitype.ProblemType, string(body))).Get(t.Context(), "example")
 	if n := len(err.Error()); n > maxText+10 {
 		t.Errorf("%d bytes", n)
 	}
 }
 
-func TestABearerThatCannotBeOneIsNotSent(t *testing.T) {
+func TestToken_InvalidIsNotSent(t *testing.T) {
 	t.Parallel()
 	for _, bad := range []string{"", "a b", "a\nb", "Bearer x", "ä", "\x00"} {
 		var calls atomic.Int32
-		c := at(t, func(http.ResponseWriter, *http.Request) { calls.Add(1) }, func(o *Options) {
+		c := newTestClient(t, func(http.ResponseWriter, *http.Request) { calls.Add(1) }, func(o *Options) {
 			o.Bearer = func(context.Context) (string, error) { return bad, nil }
 		})
 		_, err := c.List(t.Context())
@@ -248,10 +251,10 @@ func TestABearerThatCannotBeOneIsNotSent(t *testing.T) {
 	}
 }
 
-func TestTheErrorOfTheBearerIsReturned(t *testing.T) {
+func TestToken_SourceErrorIsReturned(t *testing.T) {
 	t.Parallel()
 	gone := fault.New(fault.NoBearer, "not signed in")
-	c := at(t, send(200, "application/json", "{}"), func(o *Options) {
+	c := newTestClient(t, send(200, "application/json", "{}"), func(o *Options) {
 		o.Bearer = func(context.Context) (string, error) { return "", gone }
 	})
 	if _, err := c.List(t.Context()); !errors.Is(err, gone) {
@@ -259,9 +262,9 @@ func TestTheErrorOfTheBearerIsReturned(t *testing.T) {
 	}
 }
 
-func TestDiscoverySendsNoBearer(t *testing.T) {
+func TestDiscovery_SendsNoToken(t *testing.T) {
 	t.Parallel()
-	c := at(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Authorization") != "" {
 			t.Error("a bearer was sent")
 		}
@@ -273,14 +276,14 @@ func TestDiscoverySendsNoBearer(t *testing.T) {
 	}
 }
 
-func TestAWriteThatIsRefusedIsSentOnce(t *testing.T) {
+func TestWrite_RejectedIsSentOnce(t *testing.T) {
 	t.Parallel()
 	for name, h := range map[string]http.HandlerFunc{
 		"503": send(503, apitype.ProblemType, `{"code":"unavailable"}`),
 		"429": send(429, apitype.ProblemType, `{"code":"rate-limited"}`),
 	} {
 		var calls atomic.Int32
-		c := at(t, func(w http.ResponseWriter, r *http.Request) {
+		c := newTestClient(t, func(w http.ResponseWriter, r *http.Request) {
 			if calls.Add(1) > 1 && r.Method == http.MethodGet {
 				send(200, "application/json", "{}")(w, r)
 				return
@@ -296,13 +299,13 @@ func TestAWriteThatIsRefusedIsSentOnce(t *testing.T) {
 	}
 }
 
-func TestARedirectIsNotFollowedWithTheBearer(t *testing.T) {
+func TestRedirect_NotFollowed(t *testing.T) {
 	t.Parallel()
 	var visited atomic.Bool
 	other := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { visited.Store(true) }))
 	defer other.Close()
 	for _, status := range []int{301, 302, 303, 307, 308} {
-		c := at(t, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, other.URL, status) })
+		c := newTestClient(t, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, other.URL, status) })
 		_, err := c.Patch(t.Context(), "example", apitype.PatchRequest{SecretValues: map[string]string{"a": "s3cret"}})
 		wantFault(t, err, fault.Unreachable)
 	}
@@ -311,11 +314,11 @@ func TestARedirectIsNotFollowedWithTheBearer(t *testing.T) {
 	}
 }
 
-func TestTheCallsAreThoseOfTheContract(t *testing.T) {
+func TestClient_RequestFormat(t *testing.T) {
 	t.Parallel()
 	var mu sync.Mutex
 	var seen []string
-	c := at(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
 		mu.Lock()
 		defer mu.Unlock()
@@ -358,13 +361,13 @@ func TestTheCallsAreThoseOfTheContract(t *testing.T) {
 	}
 }
 
-func TestTheETagOfAPlanComesBackAsTheConditionOfItsInstall(t *testing.T) {
+func TestInstall_SendsETag(t *testing.T) {
 	t.Parallel()
 	for sent, want := range map[string]string{
 		`"abc"`: `"abc"`, `W/"abc"`: `"abc"`, "": "", "abc": "", `"a"b"`: "", `"`: "", `"a b"`: "", `"` + strings.Repeat("x", 300) + `"`: "",
 	} {
 		var got []string
-		c := at(t, func(w http.ResponseWriter, r *http.Request) {
+		c := newTestClient(t, func(w http.ResponseWriter, r *http.Request) {
 			if r.Method == http.MethodPost {
 				got = r.Header.Values("If-Match")
 			} else {
@@ -385,10 +388,10 @@ func TestTheETagOfAPlanComesBackAsTheConditionOfItsInstall(t *testing.T) {
 	}
 }
 
-func TestIntegersAndUnknownFieldsComeBackAsSent(t *testing.T) {
+func TestResponse_PreservesIntegersAndUnknownFields(t *testing.T) {
 	t.Parallel()
 	const body = `{"name":"x","values":{"n":9007199254740993,"f":1.50},"later":true}`
-	got, err := at(t, send(200, "application/json", body)).Get(t.Context(), "x")
+	got, err := newTestClient(t, send(200, "application/json", body)).Get(t.Context(), "x")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -401,10 +404,10 @@ func TestIntegersAndUnknownFieldsComeBackAsSent(t *testing.T) {
 	}
 }
 
-func TestDebugTellsRequestLineStatusAndTimeOnly(t *testing.T) {
+func TestDebug_OmitsHeadersAndBodies(t *testing.T) {
 	t.Parallel()
 	var lines []string
-	c := at(t, send(202, "application/json", `{"name":"s3cret"}`), func(o *Options) {
+	c := newTestClient(t, send(202, "application/json", `{"name":"s3cret"}`), func(o *Options) {
 		o.Debug = func(l string) { lines = append(lines, l) }
 	})
 	if _, err := c.Patch(t.Context(), "x", apitype.PatchRequest{SecretValues: map[string]string{"a": "s3cret"}}); err != nil {
@@ -415,18 +418,18 @@ func TestDebugTellsRequestLineStatusAndTimeOnly(t *testing.T) {
 	}
 }
 
-func TestAnAddressWithoutItsSchemeIsWrittenOut(t *testing.T) {
+func TestParseInstance_SuggestsScheme(t *testing.T) {
 	t.Parallel()
 	for raw, want := range map[string]string{
-		"media.example.org":            "write https://media.example.org",
-		"media.example.org:8443/p":     "write https://media.example.org:8443/p",
-		"nas:8080":                     "write https://nas:8080",
-		"localhost:8080":               "write http://localhost:8080",
-		"127.0.0.1":                    "write http://127.0.0.1",
-		"ftp://media.example.org":      "give it as https://host, with --url, ZAE_URL or url in the config file",
-		"user:c4n4ry@example.org":      "give it as https://host, with --url, ZAE_URL or url in the config file",
-		"example.org?c4n4ry":           "give it as https://host, with --url, ZAE_URL or url in the config file",
-		strings.Repeat("a", 70) + ".b": "give it as https://host, with --url, ZAE_URL or url in the config file",
+		"media.example.org":            "use https://media.example.org",
+		"media.example.org:8443/p":     "use https://media.example.org:8443/p",
+		"nas:8080":                     "use https://nas:8080",
+		"localhost:8080":               "use http://localhost:8080",
+		"127.0.0.1":                    "use http://127.0.0.1",
+		"ftp://media.example.org":      "set it to https://host with --url, ZAE_URL or url in the config file",
+		"user:c4n4ry@example.org":      "set it to https://host with --url, ZAE_URL or url in the config file",
+		"example.org?c4n4ry":           "set it to https://host with --url, ZAE_URL or url in the config file",
+		strings.Repeat("a", 70) + ".b": "set it to https://host with --url, ZAE_URL or url in the config file",
 	} {
 		_, err := ParseInstance(raw)
 		if got := fault.From(err).Hint; got != want {
@@ -497,8 +500,8 @@ func FuzzParseInstance(f *testing.F) {
 	})
 }
 
-// FuzzAnswer proves that no answer of a server makes the client panic or lets it print the bearer.
-func FuzzAnswer(f *testing.F) {
+// FuzzResponse checks that no response makes the client panic or leak the token.
+func FuzzResponse(f *testing.F) {
 	f.Add(200, "application/json", `{"name":"x"}`)
 	f.Add(404, "application/problem+json", `{"code":"not-found","detail":"`+token+`"}`)
 	f.Add(302, "text/html", "x")
@@ -508,11 +511,11 @@ func FuzzAnswer(f *testing.F) {
 		raw, err := c.read(request{method: "GET", path: "/x"}, res)
 		if err == nil {
 			if !json.Valid(raw) {
-				t.Fatal("took what is not JSON")
+				t.Fatal("accepted invalid JSON")
 			}
 			return
 		}
-		g := fault.From(withoutToken(err, token))
+		g := fault.From(redactToken(err, token))
 		if strings.Contains(g.Message+g.Hint, token) || g.Code.Means().Exit == 0 || g.Code.Means().Exit >= 130 {
 			t.Fatalf("%+v", g)
 		}

@@ -9,16 +9,15 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// Instance is the address of a platform, in one spelling, so that it can be a key.
+// Instance is a normalized server URL, usable as a map key.
 type Instance struct {
-	base string // scheme://host[:port][/path], without a slash at the end
+	base string // scheme://host[:port][/path], without a trailing slash
 }
 
-// String is the address.
+// String returns the URL.
 func (i Instance) String() string { return i.base }
 
-// elsewhere says where a platform may be, if it is not at this address.
-func (i Instance) elsewhere() string {
+func (i Instance) notFoundHint() string {
 	u, err := url.Parse(i.base)
 	if err != nil || u.Path == "" {
 		return "check that --url points to a zaentrum platform"
@@ -28,8 +27,7 @@ func (i Instance) elsewhere() string {
 	return "try the URL without " + path + ": --url " + u.String()
 }
 
-// ParseInstance reads the address of a platform: https://host, or http:// on this machine only, because
-// a bearer must not travel in the clear. Its faults are fault.Usage.
+// ParseInstance parses a server URL. To protect tokens, it allows http only for loopback. Errors are fault.Usage.
 func ParseInstance(raw string) (Instance, error) {
 	bad := func(why string) (Instance, error) {
 		return Instance{}, fault.New(fault.Usage, "the server URL %s", why).
@@ -45,7 +43,7 @@ func ParseInstance(raw string) (Instance, error) {
 	u, err := url.Parse(trimmed)
 	switch {
 	case err != nil:
-		return bad("is invalid") // the error repeats the text, which may hold a password
+		return bad("is invalid") // the parse error quotes the URL, which may contain a password
 	case u.User != nil:
 		return bad("must not contain a user or password")
 	case u.Scheme != "https" && u.Scheme != "http":
@@ -64,7 +62,7 @@ func ParseInstance(raw string) (Instance, error) {
 	return Instance{base: u.Scheme + "://" + host + strings.TrimRight(u.EscapedPath(), "/")}, nil
 }
 
-// withScheme is an address that lacks only its scheme, with it.
+// withScheme suggests a full URL for input that lacks only the scheme.
 func withScheme(raw string) (string, bool) {
 	if strings.Contains(raw, "://") || !bareAddress().MatchString(raw) {
 		return "", false
@@ -79,23 +77,15 @@ func withScheme(raw string) (string, bool) {
 	return u.String(), true
 }
 
-// bareAddress is a host with its port and path, as far as it can be told from anything else, such as a token: no label of a host
-// is longer than 63 characters.
+// bareAddress matches host[:port][/path]. The 63-character label limit keeps a pasted token from being echoed.
 var bareAddress = lazy.Regexp(`^([A-Za-z0-9-]{1,63}(\.[A-Za-z0-9-]{1,63})+|localhost|\[[0-9a-fA-F:]+\]|[A-Za-z0-9-]+:[0-9]+)(:[0-9]+)?(/[A-Za-z0-9._~/-]*)?$`)
 
-// SafeScheme tells whether tokens may be sent to u: over https, or over http to this machine.
+// SafeScheme reports whether tokens may be sent to u: over https, or over http to loopback.
 func SafeScheme(u *url.URL) bool {
-	switch u.Scheme {
-	case "https":
-		return true
-	case "http":
-		return loopback(u.Hostname())
-	default:
-		return false
-	}
+	return u.Scheme == "https" || u.Scheme == "http" && loopback(u.Hostname())
 }
 
-// loopback knows this machine by address and by the names that RFC 6761 reserves for it.
+// loopback reports whether host is a loopback address or a localhost name (RFC 6761).
 func loopback(host string) bool {
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
 	if host == "localhost" || strings.HasSuffix(host, ".localhost") {

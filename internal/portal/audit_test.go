@@ -16,24 +16,25 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/testutil/postgrestest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-// audit is what the API tells of the audit, the newest first.
-func (b *bench) audit(query string) apitype.Audit {
+func (b *fixture) audit(query string) apitype.Audit {
 	b.t.Helper()
 	var out apitype.Audit
-	b.answer(http.MethodGet, apitype.PathAudit+query, nil, http.StatusOK, &out)
+	b.expect(http.MethodGet, apitype.PathAudit+query, nil, http.StatusOK, &out)
 	return out
 }
 
-// audited is the newest entry, of which there must be so many more than before.
-func (b *bench) audited(more int, before apitype.Audit) apitype.AuditEntry {
+// expectNewEntries checks how many entries were added since before, and returns the newest.
+func (b *fixture) expectNewEntries(more int, before apitype.Audit) apitype.AuditEntry {
 	b.t.Helper()
 	now := b.audit("?limit=1000")
 	if len(now.Entries) != len(before.Entries)+more {
-		b.t.Fatalf("%d entries more, and %d are wanted: %+v", len(now.Entries)-len(before.Entries), more, now.Entries)
+		b.t.Fatalf("got %d new entries, want %d: %+v", len(now.Entries)-len(before.Entries), more, now.Entries)
 	}
 	if len(now.Entries) == 0 {
 		return apitype.AuditEntry{}
@@ -41,9 +42,9 @@ func (b *bench) audited(more int, before apitype.Audit) apitype.AuditEntry {
 	return now.Entries[0]
 }
 
-func TestEveryWriteIsAuditedWhateverComesOfIt(t *testing.T) {
+func TestAudit_CoversEveryWrite(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, func(o *portal.Options) { o.WritesPerSecond = 1e6 })
+	b := newFixture(t, func(o *portal.Options) { o.WritesPerSecond = 1e6 })
 	writes := 0
 	for _, c := range b.portal.Calls() {
 		method, path, id := c[0], strings.ReplaceAll(c[1], "{name}", "missing"), c[2]
@@ -51,28 +52,28 @@ func TestEveryWriteIsAuditedWhateverComesOfIt(t *testing.T) {
 			continue
 		}
 		writes++
-		// As an admin: refused for what it asks for.
+		// An admin's invalid request is audited as refused.
 		before := b.audit("?limit=1000")
 		r := b.do(method, path, `{"nonsense":"`+canary+`"}`)
 		var p apitype.Problem
 		b.must(json.Unmarshal(r.body, &p))
-		e := b.audited(1, before)
+		e := b.expectNewEntries(1, before)
 		if e.Verb != id || e.Subject != "5f0c" || e.Client != "zae" || e.User != "admin" || e.Outcome != "refused" || e.Code != p.Code || e.Status != r.status || e.Trace != p.Trace || e.Trace == "" {
 			t.Errorf("%s %s: %+v, and the answer is %s", method, path, e, r)
 		}
 		if strings.Contains(path, "missing") && e.Addon != "missing" {
 			t.Errorf("%s %s is about %q", method, path, e.Addon)
 		}
-		// As somebody who may not.
+		// A non-admin's request is audited as forbidden.
 		before = b.audit("?limit=1000")
-		b.refused(method, path, `{}`, http.StatusForbidden, "forbidden", bearer(b.viewer()))
-		if e := b.audited(1, before); e.Verb != id || e.Subject != "viewer" || e.Client != "media-player" || e.Outcome != "forbidden" || e.Code != "forbidden" || e.Status != http.StatusForbidden {
+		b.expectRejected(method, path, `{}`, http.StatusForbidden, "forbidden", bearer(b.viewer()))
+		if e := b.expectNewEntries(1, before); e.Verb != id || e.Subject != "viewer" || e.Client != "media-player" || e.Outcome != "forbidden" || e.Code != "forbidden" || e.Status != http.StatusForbidden {
 			t.Errorf("%s %s: %+v", method, path, e)
 		}
-		// As nobody, who could fill the registry.
+		// Anonymous requests are not audited, or they could fill the database.
 		before = b.audit("?limit=1000")
-		b.refused(method, path, `{}`, http.StatusUnauthorized, "no-bearer", func(r *http.Request) { r.Header.Del("Authorization") })
-		b.audited(0, before)
+		b.expectRejected(method, path, `{}`, http.StatusUnauthorized, "no-bearer", func(r *http.Request) { r.Header.Del("Authorization") })
+		b.expectNewEntries(0, before)
 		if n := strings.Count(b.log.String(), "msg=audit verb="+id+" "); n != 2 {
 			t.Errorf("%d lines of %s in the log", n, id)
 		}
@@ -80,37 +81,37 @@ func TestEveryWriteIsAuditedWhateverComesOfIt(t *testing.T) {
 	if writes < 6 {
 		t.Errorf("%d writes", writes)
 	}
-	// Reading is not audited, and the audit is for admins.
+	// Reads are not audited, and only admins can read the audit log.
 	before := b.audit("?limit=1000")
 	b.do(http.MethodGet, apitype.PathAddons, nil)
-	b.audited(0, before)
-	b.problem(b.do(http.MethodGet, apitype.PathAudit, nil, bearer(b.viewer())), http.StatusForbidden, "forbidden")
+	b.expectNewEntries(0, before)
+	b.expectProblem(b.do(http.MethodGet, apitype.PathAudit, nil, bearer(b.viewer())), http.StatusForbidden, "forbidden")
 }
 
-func TestTheAuditHasTheLifeOfAnAddonWithoutAValue(t *testing.T) {
+func TestAudit_LifecycleOmitsValues(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	chart := func(version string) *apitype.Chart { return &apitype.Chart{Ref: exampleRef, Version: version} }
 	var write apitype.WriteAnswer
 	var gone apitype.DeleteAnswer
-	b.answer(http.MethodPost, apitype.PathAddonCharts, `{"chart":"`+exampleRef+`:1.2.0","values":{"worker":{"replicas":2,"level":"`+"debug"+`"},"list":[1],"empty":{}},"secretValues":{"b.url":"`+canary+`","a.key":"`+canary+`"}}`, http.StatusAccepted, &write)
+	b.expect(http.MethodPost, apitype.PathAddonCharts, `{"chart":"`+exampleRef+`:1.2.0","values":{"worker":{"replicas":2,"level":"`+"debug"+`"},"list":[1],"empty":{}},"secretValues":{"b.url":"`+canary+`","a.key":"`+canary+`"}}`, http.StatusAccepted, &write)
 	first := &apitype.AuditState{Chart: chart("1.2.0"), Suspended: true, Inputs: []string{"empty", "list", "worker.level", "worker.replicas"}, SecretInputs: []string{"a.key", "b.url"}}
-	b.answer(http.MethodPatch, chartPath("example"), `{"version":"1.3.0","values":{"worker":{"replicas":3,"level":"debug"},"new":true},"secretValues":{"a.key":"`+canary+`2"},"clearSecrets":["b.url"]}`, http.StatusAccepted, &write)
+	b.expect(http.MethodPatch, chartPath("example"), `{"version":"1.3.0","values":{"worker":{"replicas":3,"level":"debug"},"new":true},"secretValues":{"a.key":"`+canary+`2"},"clearSecrets":["b.url"]}`, http.StatusAccepted, &write)
 	second := &apitype.AuditState{Chart: chart("1.3.0"), Suspended: true, Inputs: []string{"new", "worker.level", "worker.replicas"}, SecretInputs: []string{"a.key"}}
-	b.operate("example", planned)
-	b.answer(http.MethodPost, chartPath("example")+"/install", nil, http.StatusAccepted, &write)
+	b.setStatus("example", planned)
+	b.expect(http.MethodPost, chartPath("example")+"/install", nil, http.StatusAccepted, &write)
 	third := *second
 	third.Suspended = false
-	b.problem(b.do(http.MethodPost, apitype.PathAddonCharts, `{"chart":"`+exampleRef+`:9.9.9","secretRefs":{"a":{"name":"platform-credentials"}}}`), http.StatusBadRequest, "invalid")
-	b.wire.intercept(func(r *http.Request) *http.Response {
+	b.expectProblem(b.do(http.MethodPost, apitype.PathAddonCharts, `{"chart":"`+exampleRef+`:9.9.9","secretRefs":{"a":{"name":"platform-credentials"}}}`), http.StatusBadRequest, "invalid")
+	b.transport.intercept(func(r *http.Request) *http.Response {
 		if isWrite(r) && r.Method == http.MethodPut {
 			return failure(http.StatusInternalServerError, metav1.StatusReasonInternalError)
 		}
 		return nil
 	})
-	b.problem(b.do(http.MethodPatch, chartPath("example"), `{"suspend":true}`), http.StatusBadGateway, "cluster-failed")
-	b.wire.intercept(nil)
-	b.answer(http.MethodDelete, chartPath("example")+"?keepValues=true", nil, http.StatusOK, &gone)
+	b.expectProblem(b.do(http.MethodPatch, chartPath("example"), `{"suspend":true}`), http.StatusBadGateway, "cluster-failed")
+	b.transport.intercept(nil)
+	b.expect(http.MethodDelete, chartPath("example")+"?keepValues=true", nil, http.StatusOK, &gone)
 	got := b.audit("?addon=example")
 	entry := func(verb, outcome, code string, status int, before, after *apitype.AuditState, changed ...string) apitype.AuditEntry {
 		return apitype.AuditEntry{
@@ -139,22 +140,22 @@ func TestTheAuditHasTheLifeOfAnAddonWithoutAValue(t *testing.T) {
 	}
 }
 
-func TestAWriteThatIsCutOffInTheMiddleLeavesATrace(t *testing.T) {
+func TestAudit_StoresEntryBeforeWrite(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b := newFixture(t)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	var then []store.AuditEntry
-	b.wire.intercept(func(r *http.Request) *http.Response {
-		if isWrite(r) { // as a process that is killed here leaves it
+	b.transport.intercept(func(r *http.Request) *http.Response {
+		if isWrite(r) { // this is what a crash here would leave behind
 			var err error
-			if then, err = b.registry.Audit(t.Context(), store.AuditQuery{Limit: 10}); err != nil {
+			if then, err = b.db.Audit(t.Context(), store.AuditQuery{Limit: 10}); err != nil {
 				t.Error(err)
 			}
 		}
 		return nil
 	})
 	var write apitype.WriteAnswer
-	b.answer(http.MethodPatch, chartPath("example"), `{"suspend":true}`, http.StatusAccepted, &write)
+	b.expect(http.MethodPatch, chartPath("example"), `{"suspend":true}`, http.StatusAccepted, &write)
 	if len(then) != 1 || then[0].Outcome != store.AuditBegun || then[0].Verb != "patchAddonChart" || then[0].Addon != "example" || then[0].Subject != "5f0c" {
 		t.Errorf("%+v", then)
 	}
@@ -163,7 +164,8 @@ func TestAWriteThatIsCutOffInTheMiddleLeavesATrace(t *testing.T) {
 	}
 }
 
-func TestADatabaseThatIsAwayLosesNoLineOfTheAudit(t *testing.T) {
+func TestAudit_LogsDuringDatabaseOutage(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	pg := postgrestest.Start(t)
 	db, err := store.Open(t.Context(), pg.URL(t))
@@ -171,34 +173,34 @@ func TestADatabaseThatIsAwayLosesNoLineOfTheAudit(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = db.Close() })
-	b := newBench(t, func(o *portal.Options) { o.Registry = db })
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b := newFixture(t, func(o *portal.Options) { o.Registry = db })
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	pg.Stop(t)
 	var write apitype.WriteAnswer
-	b.answer(http.MethodPatch, chartPath("example"), `{"suspend":true}`, http.StatusAccepted, &write)
+	b.expect(http.MethodPatch, chartPath("example"), `{"suspend":true}`, http.StatusAccepted, &write)
 	if log := b.log.String(); strings.Count(log, "msg=audit verb=patchAddonChart addon=example subject=5f0c") != 1 || !strings.Contains(log, "outcome=done") ||
-		!strings.Contains(log, "an audit entry is not kept") || strings.Contains(log, postgrestest.Password) {
+		!strings.Contains(log, "cannot store audit entry") || strings.Contains(log, postgrestest.Password) {
 		t.Errorf("log:\n%s", log)
 	}
-	b.problem(b.do(http.MethodGet, apitype.PathAudit, nil), http.StatusServiceUnavailable, "database-failed")
+	b.expectProblem(b.do(http.MethodGet, apitype.PathAudit, nil), http.StatusServiceUnavailable, "database-failed")
 	pg.Resume(t)
-	b.answer(http.MethodPatch, chartPath("example"), `{"suspend":false}`, http.StatusAccepted, &write)
+	b.expect(http.MethodPatch, chartPath("example"), `{"suspend":false}`, http.StatusAccepted, &write)
 	if e := b.audit(""); len(e.Entries) != 1 || e.Entries[0].Outcome != "done" || e.Entries[0].Before == nil || !e.Entries[0].Before.Suspended {
 		t.Errorf("%+v", e)
 	}
 }
 
-func TestTheAuditOfAddonsFromAddressesHasTheAddress(t *testing.T) {
+func TestAudit_RecordsAddresses(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, `{"service":"example"}`)
-	b := newLoneBench(t, resolving(map[string]*primary{"one": p, "two": p}))
+	b := newClusterlessFixture(t, resolving(map[string]*primary{"one": p, "two": p}))
 	var out apitype.AddressAnswer
 	var gone apitype.DeleteAnswer
-	b.answer(http.MethodPost, apitype.PathAddons, `{"proxyUrl":"http://one","dryRun":true}`, http.StatusOK, &out)
-	b.answer(http.MethodPost, apitype.PathAddons, `{"proxyUrl":"http://one"}`, http.StatusAccepted, &out)
-	b.refused(http.MethodPost, apitype.PathAddons, `{"proxyUrl":"http://two"}`, http.StatusConflict, "name-taken")
-	b.answer(http.MethodPost, apitype.PathAddons, `{"proxyUrl":"http://two","replaceAddress":true}`, http.StatusAccepted, &out)
-	b.answer(http.MethodDelete, apitype.PathAddons+"/example", nil, http.StatusOK, &gone)
+	b.expect(http.MethodPost, apitype.PathAddons, `{"proxyUrl":"http://one","dryRun":true}`, http.StatusOK, &out)
+	b.expect(http.MethodPost, apitype.PathAddons, `{"proxyUrl":"http://one"}`, http.StatusAccepted, &out)
+	b.expectRejected(http.MethodPost, apitype.PathAddons, `{"proxyUrl":"http://two"}`, http.StatusConflict, "name-taken")
+	b.expect(http.MethodPost, apitype.PathAddons, `{"proxyUrl":"http://two","replaceAddress":true}`, http.StatusAccepted, &out)
+	b.expect(http.MethodDelete, apitype.PathAddons+"/example", nil, http.StatusOK, &gone)
 	var got []string
 	for _, e := range b.audit("?addon=example").Entries {
 		text := e.Verb + " " + e.Outcome
@@ -219,11 +221,11 @@ func TestTheAuditOfAddonsFromAddressesHasTheAddress(t *testing.T) {
 	}
 }
 
-func TestTheAuditIsReadInPages(t *testing.T) {
+func TestAudit_Pagination(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	for i := range 7 {
-		_, err := b.registry.AddAudit(t.Context(), store.AuditEntry{At: time.Now(), Verb: fmt.Sprint(i), Addon: []string{"example", "other"}[i%2], Outcome: store.AuditDone})
+		_, err := b.db.AddAudit(t.Context(), store.AuditEntry{At: time.Now(), Verb: fmt.Sprint(i), Addon: []string{"example", "other"}[i%2], Outcome: store.AuditDone})
 		b.must(err)
 	}
 	var verbs []string
@@ -245,22 +247,22 @@ func TestTheAuditIsReadInPages(t *testing.T) {
 		t.Errorf("%+v", page)
 	}
 	for _, query := range []string{"?limit=0", "?limit=1001", "?limit=x", "?limit=1&limit=2", "?before=-1", "?before=0", "?before=01", "?addon=", "?addon=A b", "?x=1"} {
-		b.problem(b.do(http.MethodGet, apitype.PathAudit+strings.ReplaceAll(query, " ", "%20"), nil), http.StatusBadRequest, "malformed")
+		b.expectProblem(b.do(http.MethodGet, apitype.PathAudit+strings.ReplaceAll(query, " ", "%20"), nil), http.StatusBadRequest, "malformed")
 	}
 }
 
-func TestTheAuditIsBounded(t *testing.T) {
+func TestAudit_Retention(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, func(o *portal.Options) { o.Audit = portal.AuditLimits{Age: time.Hour, Entries: 5} })
+	b := newClusterlessFixture(t, func(o *portal.Options) { o.Audit = audit.Limits{Age: time.Hour, Entries: 5} })
 	for i := range 20 {
 		at := time.Now()
 		if i == 19 {
 			at = at.Add(-2 * time.Hour)
 		}
-		_, err := b.registry.AddAudit(t.Context(), store.AuditEntry{At: at, Verb: "v", Outcome: store.AuditDone})
+		_, err := b.db.AddAudit(t.Context(), store.AuditEntry{At: at, Verb: "v", Outcome: store.AuditDone})
 		b.must(err)
 	}
-	b.refused(http.MethodDelete, apitype.PathAddons+"/missing", nil, http.StatusNotFound, "not-found")
+	b.expectRejected(http.MethodDelete, apitype.PathAddons+"/missing", nil, http.StatusNotFound, "not-found")
 	got := b.audit("?limit=1000")
 	if len(got.Entries) != 5 || got.Entries[0].Verb != "removeAddon" {
 		t.Errorf("%+v", got.Entries)

@@ -15,9 +15,10 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/portal/auth"
 )
 
-// bearer sets the Authorization header; empty takes it away.
+// bearer sets the Authorization header, or removes it if token is empty.
 func bearer(token string) func(*http.Request) {
 	return func(r *http.Request) {
 		r.Header.Del("Authorization")
@@ -27,7 +28,6 @@ func bearer(token string) func(*http.Request) {
 	}
 }
 
-// adminPaths are endpoints of which each needs an admin.
 func adminPaths() [][2]string {
 	return [][2]string{
 		{http.MethodGet, apitype.PathAddonCharts}, {http.MethodPost, apitype.PathAddonCharts}, {http.MethodGet, chartPath("example")},
@@ -36,28 +36,28 @@ func adminPaths() [][2]string {
 	}
 }
 
-func TestEveryChartEndpointNeedsAnAdminBeforeAnythingElse(t *testing.T) {
+func TestAuth_ChecksAdminFirst(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	viewer := b.issuer.token(map[string]any{"realm_access": map[string]any{"roles": []string{"user"}}})
 	for _, p := range adminPaths() {
-		// A body that is wrong, and large enough to be on its way still, does not come in between.
+		// Authorization comes first, even while a large, invalid body is still being sent.
 		r := b.do(p[0], p[1], `{"`+strings.Repeat("x", 1<<20-10), bearer(""))
-		b.problem(r, http.StatusUnauthorized, "no-bearer")
+		b.expectProblem(r, http.StatusUnauthorized, "no-bearer")
 		if got := r.header.Get("WWW-Authenticate"); got != `Bearer realm="zaentrum"` {
 			t.Errorf("WWW-Authenticate: %s", got)
 		}
 		r = b.do(p[0], p[1], `{`, bearer(viewer))
-		b.problem(r, http.StatusForbidden, "forbidden")
+		b.expectProblem(r, http.StatusForbidden, "forbidden")
 		if got := r.header.Get("WWW-Authenticate"); !strings.Contains(got, `error="insufficient_scope"`) {
 			t.Errorf("WWW-Authenticate: %s", got)
 		}
 	}
 }
 
-func TestWhoIsAnAdmin(t *testing.T) {
+func TestAuth_AdminClaims(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, func(o *portal.Options) {
+	b := newClusterlessFixture(t, func(o *portal.Options) {
 		o.Auth.ServiceAccounts = []string{"pipeline", "9f9f-subject"}
 	})
 	admin := map[string]any{"roles": []string{"zaentrum-admin"}}
@@ -114,7 +114,7 @@ func TestWhoIsAnAdmin(t *testing.T) {
 	}
 }
 
-// tampered is a token whose payload is another than was signed.
+// tampered flips one bit of the token's payload.
 func tampered(token string) string {
 	parts := strings.Split(token, ".")
 	payload := []byte(parts[1])
@@ -122,9 +122,9 @@ func tampered(token string) string {
 	return parts[0] + "." + string(payload) + "." + parts[2]
 }
 
-func TestTheSchemeIsBearerInAnyCaseAndOneHeader(t *testing.T) {
+func TestAuth_HeaderFormat(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	for header, status := range map[string]int{"bearer " + b.token: 200, "BEARER  " + b.token: 200, "Basic " + b.token: 401, b.token: 401, "Bearer": 401} {
 		r := b.do(http.MethodGet, apitype.PathAddons, nil, func(r *http.Request) { r.Header.Set("Authorization", header) })
 		if r.status != status {
@@ -132,12 +132,12 @@ func TestTheSchemeIsBearerInAnyCaseAndOneHeader(t *testing.T) {
 		}
 	}
 	r := b.do(http.MethodGet, apitype.PathAddons, nil, func(r *http.Request) { r.Header.Add("Authorization", "Bearer "+b.token) })
-	b.problem(r, http.StatusUnauthorized, "no-bearer")
+	b.expectProblem(r, http.StatusUnauthorized, "no-bearer")
 }
 
-func TestClaimRoleAudienceAndClientsAreConfigurable(t *testing.T) {
+func TestAuth_CustomConfig(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, func(o *portal.Options) {
+	b := newClusterlessFixture(t, func(o *portal.Options) {
 		o.Auth.RoleClaim, o.Auth.AdminRole, o.Auth.Audience, o.Auth.Clients = "resource_access.portal.roles", "boss", "portal", []string{"cli"}
 	})
 	good := map[string]any{"azp": "cli", "aud": []string{"account", "portal"}, "resource_access": map[string]any{"portal": map[string]any{"roles": []string{"boss"}}}}
@@ -152,28 +152,28 @@ func TestClaimRoleAudienceAndClientsAreConfigurable(t *testing.T) {
 	}
 	for token, status := range map[string]int{
 		b.issuer.token(good): 200, with("aud", "account"): 401, with("aud", nil): 401, with("azp", "zae"): 403, with("resource_access", nil): 403,
-		with("resource_access.portal.roles", []string{"user"}): 403, // a claim whose name is the whole path comes first
+		with("resource_access.portal.roles", []string{"user"}): 403, // a claim named like the whole path takes precedence
 	} {
 		if r := b.do(http.MethodGet, apitype.PathAddons, nil, bearer(token)); r.status != status {
-			t.Errorf("wanted %d, got %s", status, r)
+			t.Errorf("want %d, got %s", status, r)
 		}
 	}
 }
 
-func TestAnIssuerThatIsDownIs503AndThenItIsBack(t *testing.T) {
+func TestAuth_IssuerOutage(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	b.issuer.setDown(true)
 	r := b.do(http.MethodGet, apitype.PathAddons, nil)
-	b.problem(r, http.StatusServiceUnavailable, "sign-in-unavailable")
+	b.expectProblem(r, http.StatusServiceUnavailable, "sign-in-unavailable")
 	if r.header.Get("Retry-After") == "" || r.header.Get("WWW-Authenticate") != "" {
 		t.Errorf("header %v", r.header)
 	}
-	// Who sends no token at all needs no issuer to be refused, and what needs no token still works.
-	b.problem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer("")), http.StatusUnauthorized, "no-bearer")
-	b.problem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer("no-token")), http.StatusUnauthorized, "no-bearer")
+	// Rejecting a missing token does not need the issuer, and public endpoints keep working.
+	b.expectProblem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer("")), http.StatusUnauthorized, "no-bearer")
+	b.expectProblem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer("no-token")), http.StatusUnauthorized, "no-bearer")
 	var discovery apitype.Discovery
-	b.answer(http.MethodGet, apitype.PathDiscovery, nil, http.StatusOK, &discovery)
+	b.expect(http.MethodGet, apitype.PathDiscovery, nil, http.StatusOK, &discovery)
 	b.issuer.setDown(false)
 	b.eventually("the issuer is found", func() error {
 		if r := b.do(http.MethodGet, apitype.PathAddons, nil); r.status != http.StatusOK {
@@ -181,30 +181,30 @@ func TestAnIssuerThatIsDownIs503AndThenItIsBack(t *testing.T) {
 		}
 		return nil
 	})
-	// Once its keys are known, it may be down again.
+	// Cached keys survive another outage.
 	b.issuer.setDown(true)
 	if r := b.do(http.MethodGet, apitype.PathAddons, nil); r.status != http.StatusOK {
 		t.Errorf("got %s", r)
 	}
 }
 
-func TestNewKeysAreFoundAndMadeUpOnesDoNotFloodTheIssuer(t *testing.T) {
+func TestAuth_KeyRotation(t *testing.T) {
 	t.Parallel()
-	var ahead atomic.Int64 // seconds by which the clock is put forward
-	b := newLoneBench(t, func(o *portal.Options) {
+	var ahead atomic.Int64 // clock offset in seconds
+	b := newClusterlessFixture(t, func(o *portal.Options) {
 		o.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load()) * time.Second) }
 	})
 	if r := b.do(http.MethodGet, apitype.PathAddons, nil); r.status != http.StatusOK {
 		t.Fatalf("got %s", r)
 	}
-	before, start := b.issuer.read("/keys"), time.Now()
+	before, start := b.issuer.requestCount("/keys"), time.Now()
 	stranger := newTestIssuer(t)
 	for range 20 {
-		b.problem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer(stranger.token(map[string]any{"iss": b.issuer.url}))), http.StatusUnauthorized, "no-bearer")
+		b.expectProblem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer(stranger.token(map[string]any{"iss": b.issuer.url}))), http.StatusUnauthorized, "no-bearer")
 	}
 	took := time.Since(start)
-	if n := b.issuer.read("/keys") - before; n > 1+int(took/(5*time.Second)) { // one in five seconds
-		t.Errorf("20 made-up keys made %d readings in %s", n, took)
+	if n := b.issuer.requestCount("/keys") - before; n > 1+int(took/(5*time.Second)) { // at most one fetch per five seconds
+		t.Errorf("20 made-up keys made %d fetches in %s", n, took)
 	}
 	b.issuer.rotate()
 	ahead.Store(10)
@@ -214,45 +214,45 @@ func TestNewKeysAreFoundAndMadeUpOnesDoNotFloodTheIssuer(t *testing.T) {
 	b.issuer.rotate()
 	b.issuer.setDown(true)
 	ahead.Store(20)
-	b.problem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer(b.issuer.token(nil))), http.StatusServiceUnavailable, "sign-in-unavailable")
+	b.expectProblem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer(b.issuer.token(nil))), http.StatusServiceUnavailable, "sign-in-unavailable")
 }
 
-func TestWithoutAnIssuerNobodyIsAnAdmin(t *testing.T) {
+func TestAuth_NoIssuer(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, func(o *portal.Options) { o.Auth.Issuer = "" })
-	b.problem(b.do(http.MethodGet, apitype.PathAddons, nil), http.StatusServiceUnavailable, "sign-in-unavailable")
+	b := newClusterlessFixture(t, func(o *portal.Options) { o.Auth.Issuer = "" })
+	b.expectProblem(b.do(http.MethodGet, apitype.PathAddons, nil), http.StatusServiceUnavailable, "sign-in-unavailable")
 	var discovery apitype.Discovery
-	b.answer(http.MethodGet, apitype.PathDiscovery, nil, http.StatusOK, &discovery)
+	b.expect(http.MethodGet, apitype.PathDiscovery, nil, http.StatusOK, &discovery)
 	if discovery.Auth != nil {
 		t.Errorf("auth %+v", discovery.Auth)
 	}
 }
 
-func TestAnIssuerThatIsAnotherIsNotBelieved(t *testing.T) {
+func TestAuth_IssuerMismatch(t *testing.T) {
 	t.Parallel()
 	real := newTestIssuer(t)
-	// A discovery document that names another issuer than the address it comes from.
+	// The discovery document's issuer does not match its URL.
 	liar := httptest.NewServer(real)
 	t.Cleanup(liar.Close)
-	b := newLoneBench(t, func(o *portal.Options) { o.Auth.Issuer = liar.URL })
-	b.problem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer(real.token(nil))), http.StatusServiceUnavailable, "sign-in-unavailable")
+	b := newClusterlessFixture(t, func(o *portal.Options) { o.Auth.Issuer = liar.URL })
+	b.expectProblem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer(real.token(nil))), http.StatusServiceUnavailable, "sign-in-unavailable")
 }
 
-func TestOptionsThatCannotBeMeantAreRefused(t *testing.T) {
+func TestNew_RejectsInvalidOptions(t *testing.T) {
 	t.Parallel()
-	db := newLoneBench(t).registry
+	db := newClusterlessFixture(t).db
 	for name, o := range map[string]portal.Options{
 		"no registry":           {},
-		"a symmetric algorithm": {Registry: db, Auth: portal.Auth{Algorithms: []string{"HS256"}}},
-		"no signature":          {Registry: db, Auth: portal.Auth{Algorithms: []string{"none"}}},
-		"an issuer that is none": {
-			Registry: db, Auth: portal.Auth{Issuer: "example.org"},
+		"a symmetric algorithm": {Registry: db, Auth: auth.Config{Algorithms: []string{"HS256"}}},
+		"no signature":          {Registry: db, Auth: auth.Config{Algorithms: []string{"none"}}},
+		"an issuer that is invalid": {
+			Registry: db, Auth: auth.Config{Issuer: "example.org"},
 		},
 		"an origin with a path":  {Registry: db, PublicOrigin: "https://example.org/portal"},
 		"a name without a place": {Registry: db, Resolve: map[string]string{"example": "127.0.0.1"}},
 	} {
 		if _, err := portal.New(o); err == nil {
-			t.Errorf("%s passes", name)
+			t.Errorf("%s was accepted", name)
 		}
 	}
 }

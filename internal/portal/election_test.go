@@ -18,18 +18,20 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/portal/registration"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/testutil/postgrestest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-// replica is one of several portal-api of a namespace, each with a connection of its own to the cluster and the database.
+// replica is a portal-api with its own connections to the cluster and the database.
 type replica struct {
-	wire    *wire
-	primary *primary
-	store   store.Store
-	portal  *portal.Server
-	log     *syncBuffer
-	stop    func()
+	transport *testTransport
+	primary   *primary
+	store     store.Store
+	portal    *portal.Server
+	log       *syncBuffer
+	stop      func()
 
 	mu    sync.Mutex
 	reads []time.Time
@@ -41,11 +43,11 @@ func (r *replica) read() []time.Time {
 	return append([]time.Time{}, r.reads...)
 }
 
-// newReplica starts one in the bench's namespace, under the shipped Role. It reaches primaries of its own, so that what it
-// registers is known to be its doing: the manifest's version is its name.
-func (b *bench) newReplica(name, database string, adjust ...func(*portal.Options)) *replica {
+// newReplica starts a replica with the shipped Role. Its primary serves a manifest whose version is the replica's name,
+// which shows which replica registered the addon.
+func (b *fixture) newReplica(name, database string, adjust ...func(*portal.Options)) *replica {
 	b.t.Helper()
-	r := &replica{wire: &wire{}, log: &syncBuffer{}}
+	r := &replica{transport: &testTransport{}, log: &syncBuffer{}}
 	r.primary = newPrimary(b.t, "")
 	r.primary.serveWith(func(w http.ResponseWriter, _ *http.Request) {
 		r.mu.Lock()
@@ -57,7 +59,7 @@ func (b *bench) newReplica(name, database string, adjust ...func(*portal.Options
 	r.store, err = store.Open(b.t.Context(), database)
 	b.must(err)
 	o := portal.Options{
-		Client: b.clientOver(r.wire), Namespace: b.namespace, Registry: r.store, PublicOrigin: "https://media.example.org",
+		Client: b.clientOver(r.transport), Namespace: b.namespace, Registry: r.store, PublicOrigin: "https://media.example.org",
 		Resolve: map[string]string{"example": r.primary.address()}, RefreshInterval: 20 * time.Millisecond, RetryInterval: 20 * time.Millisecond,
 		Log:      slog.New(slog.NewTextHandler(r.log, nil)),
 		Election: &portal.Election{Identity: name, Lease: 15 * time.Second, Renew: 10 * time.Second, Retry: 100 * time.Millisecond},
@@ -67,7 +69,7 @@ func (b *bench) newReplica(name, database string, adjust ...func(*portal.Options
 	}
 	r.portal, err = portal.New(o)
 	b.must(err)
-	end := b.runs(r.portal)
+	end := b.runServer(r.portal)
 	r.stop = sync.OnceFunc(func() {
 		end()
 		b.must(r.store.Close())
@@ -76,12 +78,11 @@ func (b *bench) newReplica(name, database string, adjust ...func(*portal.Options
 	return r
 }
 
-// holder is who the Lease names.
-func (b *bench) holder() string {
+func (b *fixture) holder() string {
 	b.t.Helper()
 	lease := &coordinationv1.Lease{}
-	if err := b.cluster.Get(b.t.Context(), client.ObjectKey{Namespace: b.namespace, Name: portal.LeaseName}, lease); err != nil {
-		return "nobody: " + err.Error()
+	if err := b.cluster.Get(b.t.Context(), client.ObjectKey{Namespace: b.namespace, Name: registration.LeaseName}, lease); err != nil {
+		return "no lease: " + err.Error()
 	}
 	if lease.Spec.HolderIdentity == nil {
 		return ""
@@ -89,8 +90,8 @@ func (b *bench) holder() string {
 	return *lease.Spec.HolderIdentity
 }
 
-// registeredBy waits until a replica has registered the addon, as the others see it.
-func (b *bench) registeredBy(name string, seenBy *replica) {
+// waitRegisteredBy waits until seenBy's database shows the registration by the named replica.
+func (b *fixture) waitRegisteredBy(name string, seenBy *replica) {
 	b.t.Helper()
 	b.eventually("registered by "+name, func() error {
 		addon, err := seenBy.store.Addon(b.t.Context(), "example")
@@ -101,20 +102,20 @@ func (b *bench) registeredBy(name string, seenBy *replica) {
 	})
 }
 
-func TestOneOfTwoReplicasRegistersAndTheOtherTakesOver(t *testing.T) {
+func TestElection_Failover(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	database := postgrestest.URL(t)
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.operate("example", running)
-	// The lease runs for longer than this test waits.
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.setStatus("example", running)
+	// The lease cannot expire during the test.
 	long := func(o *portal.Options) { o.Election.Lease, o.Election.Renew = time.Hour, time.Minute }
 	one := b.newReplica("one", database, long)
-	b.registeredBy("one", one)
+	b.waitRegisteredBy("one", one)
 	two := b.newReplica("two", database, long)
-	// Both serve, and one registers, again and again.
+	// Both replicas serve, but only the leader refreshes the registration.
 	before := len(one.read())
-	b.eventually("one goes on", func() error {
+	b.eventually("the leader keeps refreshing", func() error {
 		if n := len(one.read()); n < before+20 {
 			return fmt.Errorf("%d", n)
 		}
@@ -124,19 +125,19 @@ func TestOneOfTwoReplicasRegistersAndTheOtherTakesOver(t *testing.T) {
 		t.Errorf("two has read %d times, %s holds the lease", n, b.holder())
 	}
 	for _, r := range []*replica{one, two} {
-		recorder := answerOf(r.portal, http.MethodGet, "/metrics")
+		recorder := responseBody(r.portal, http.MethodGet, "/metrics")
 		if want := fmt.Sprintf("zae_portal_registering %d", map[bool]int{true: 1}[r == one]); !strings.Contains(recorder, want) {
 			t.Errorf("no %q in the metrics", want)
 		}
 	}
-	// Asked to end, it gives the lease back when it registers nothing any more, and the other one goes on at once.
+	// On shutdown the leader stops registering and then releases the lease.
 	one.stop()
-	b.registeredBy("two", two) // and not when the lease would have run out
+	b.waitRegisteredBy("two", two) // without waiting for the lease to expire
 	last, first := one.read(), two.read()
 	if !last[len(last)-1].Before(first[0]) {
 		t.Error("both registered at the same time")
 	}
-	// What goes is unregistered by the one that is there.
+	// The new leader handles deletions.
 	b.must(b.cluster.Delete(t.Context(), b.addon("example")))
 	b.eventually("it is unregistered", func() error {
 		if addon, err := two.store.Addon(t.Context(), "example"); addon != nil || err != nil {
@@ -146,46 +147,48 @@ func TestOneOfTwoReplicasRegistersAndTheOtherTakesOver(t *testing.T) {
 	})
 }
 
-func TestAReplicaThatLosesTheLeaseStopsBeforeAnotherStarts(t *testing.T) {
+func TestElection_OldLeaderStopsFirst(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	database := postgrestest.URL(t)
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.operate("example", running)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.setStatus("example", running)
 	one := b.newReplica("one", database)
-	b.registeredBy("one", one)
+	b.waitRegisteredBy("one", one)
 	two := b.newReplica("two", database)
-	// The API server answers one's renewals no more; all else it does.
-	one.wire.intercept(func(r *http.Request) *http.Response {
+	// Fail only the leader's lease requests.
+	one.transport.intercept(func(r *http.Request) *http.Response {
 		if strings.Contains(r.URL.Path, "/leases") {
 			return failure(http.StatusInternalServerError, metav1.StatusReasonInternalError)
 		}
 		return nil
 	})
-	b.registeredBy("two", two)
+	b.waitRegisteredBy("two", two)
 	stopped, started := one.read(), two.read()
 	if last := stopped[len(stopped)-1]; !last.Before(started[0]) {
 		t.Errorf("one registered until %s, and two from %s on", last, started[0])
 	}
 	time.Sleep(300 * time.Millisecond)
 	if n := len(one.read()); n != len(stopped) {
-		t.Errorf("one has gone on, %d times", n-len(stopped))
+		t.Errorf("the old leader fetched %d more times", n-len(stopped))
 	}
-	if log := one.log.String(); strings.Count(log, "addons may not be registered") != 1 || strings.Contains(log, canary) || !strings.Contains(log, "not registering addons any more") {
+	if log := one.log.String(); strings.Count(log, "addons may not be registered") != 1 || strings.Contains(log, canary) || !strings.Contains(log, "stopped registering addons") {
 		t.Errorf("log:\n%s", log)
 	}
-	// It can be had again, and the one that has it goes.
-	one.wire.intercept(nil)
+	// Restore access and stop the new leader.
+	one.transport.intercept(nil)
 	two.stop()
-	b.registeredBy("one", one)
+	b.waitRegisteredBy("one", one)
 }
 
-func TestAReplicaThatWasFrozenWritesNothingWhenItComesBack(t *testing.T) {
+func TestElection_PausedLeaderDoesNotWrite(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	database := postgrestest.URL(t)
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.operate("example", running)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.setStatus("example", running)
 	var mu sync.Mutex
 	var ahead time.Duration
 	one := b.newReplica("one", database, func(o *portal.Options) {
@@ -195,20 +198,20 @@ func TestAReplicaThatWasFrozenWritesNothingWhenItComesBack(t *testing.T) {
 			return time.Now().Add(ahead)
 		}
 	})
-	b.registeredBy("one", one)
-	// In the middle of a registration everything stands still for longer than the lease, and somebody else removes the rows.
-	inside, goOn := make(chan struct{}), make(chan struct{})
+	b.waitRegisteredBy("one", one)
+	// Pause mid-registration for longer than the lease, while the rows are removed.
+	inside, resume := make(chan struct{}), make(chan struct{})
 	var once sync.Once
 	one.primary.serveWith(func(w http.ResponseWriter, r *http.Request) {
 		once.Do(func() { close(inside) })
 		select {
-		case <-goOn:
+		case <-resume:
 		case <-r.Context().Done():
 		}
 		_, _ = w.Write([]byte(`{"service":"example","version":"frozen"}`))
 	})
 	<-inside
-	one.wire.intercept(func(r *http.Request) *http.Response {
+	one.transport.intercept(func(r *http.Request) *http.Response {
 		if strings.Contains(r.URL.Path, "/leases") {
 			return failure(http.StatusInternalServerError, metav1.StatusReasonInternalError)
 		}
@@ -219,9 +222,9 @@ func TestAReplicaThatWasFrozenWritesNothingWhenItComesBack(t *testing.T) {
 	mu.Unlock()
 	_, err := one.store.Remove(t.Context(), "example", store.SourceChart)
 	b.must(err)
-	close(goOn)
+	close(resume)
 	b.eventually("it notices", func() error {
-		if !strings.Contains(one.log.String(), "not registering addons any more") {
+		if !strings.Contains(one.log.String(), "stopped registering addons") {
 			return errors.New("not yet")
 		}
 		return nil
@@ -231,11 +234,11 @@ func TestAReplicaThatWasFrozenWritesNothingWhenItComesBack(t *testing.T) {
 	}
 }
 
-func TestALeaseThatWasTakenWithoutAnAnswerIsGivenBack(t *testing.T) {
+func TestElection_ReleasesAfterLostResponse(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
-	w := &wire{}
-	w.losing(func(r *http.Request) bool { return isWrite(r) && strings.Contains(r.URL.Path, "/leases") })
+	b := newFixture(t)
+	w := &testTransport{}
+	w.dropResponses(func(r *http.Request) bool { return isWrite(r) && strings.Contains(r.URL.Path, "/leases") })
 	one := b.newReplica("one", postgrestest.URL(t), func(o *portal.Options) {
 		o.Client = b.clientOver(w)
 		o.Election.Lease, o.Election.Renew = time.Hour, time.Minute
@@ -252,23 +255,23 @@ func TestALeaseThatWasTakenWithoutAnAnswerIsGivenBack(t *testing.T) {
 	}
 }
 
-func TestWithoutTheRightToTheLeaseNothingIsRegisteredAndThatIsSaid(t *testing.T) {
+func TestElection_LogsMissingPermission(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	rules := shippedRole(t)
-	b.allow(rules[:2])
-	b.eventually("the API server knows it", func() error {
+	b.setRole(rules[:2])
+	b.eventually("the Role takes effect", func() error {
 		err := b.limited.Get(t.Context(), client.ObjectKey{Namespace: b.namespace, Name: "any"}, &coordinationv1.Lease{})
 		if !apierrors.IsForbidden(err) {
 			return fmt.Errorf("a Lease may be read: %w", err)
 		}
 		return nil
 	})
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.operate("example", running)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.setStatus("example", running)
 	one := b.newReplica("one", postgrestest.URL(t))
-	b.eventually("it is said", func() error {
-		if !strings.Contains(one.log.String(), "the lease cannot be read or written") {
+	b.eventually("the error is logged", func() error {
+		if !strings.Contains(one.log.String(), "cannot read or update the lease") {
 			return errors.New("not yet")
 		}
 		return nil
@@ -276,14 +279,14 @@ func TestWithoutTheRightToTheLeaseNothingIsRegisteredAndThatIsSaid(t *testing.T)
 	if len(one.read()) != 0 {
 		t.Error("it registers")
 	}
-	b.allow(rules)
-	b.registeredBy("one", one)
-	if log := one.log.String(); strings.Count(log, "the lease cannot be read or written") != 1 || !strings.Contains(log, "can be read and written again") {
+	b.setRole(rules)
+	b.waitRegisteredBy("one", one)
+	if log := one.log.String(); strings.Count(log, "cannot read or update the lease") != 1 || !strings.Contains(log, "lease access restored") {
 		t.Errorf("log:\n%s", log)
 	}
 }
 
-func TestTheShippedRoleHasTheLeaseAndNoMoreOfLeases(t *testing.T) {
+func TestRole_LeasePermissions(t *testing.T) {
 	t.Parallel()
 	verbs := map[string][]string{}
 	for _, rule := range shippedRole(t) {
@@ -293,46 +296,47 @@ func TestTheShippedRoleHasTheLeaseAndNoMoreOfLeases(t *testing.T) {
 			}
 		}
 	}
-	if len(verbs) != 3 || strings.Join(verbs[""], ",") != "create" || strings.Join(verbs[portal.LeaseName], ",") != "get,update" ||
-		strings.Join(verbs["zae-operator"], ",") != "get" { // the operator's is only looked at
+	if len(verbs) != 3 || strings.Join(verbs[""], ",") != "create" || strings.Join(verbs[registration.LeaseName], ",") != "get,update" ||
+		strings.Join(verbs["zae-operator"], ",") != "get" { // the operator's Lease is read-only
 		t.Errorf("%v", verbs)
 	}
 }
 
-func TestADatabaseThatIsAwayIsNoFaultOfTheAddon(t *testing.T) {
+func TestRegistration_SurvivesDatabaseOutage(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	db := postgrestest.Start(t)
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.operate("example", running)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.setStatus("example", running)
 	one := b.newReplica("one", db.URL(t))
-	b.registeredBy("one", one)
+	b.waitRegisteredBy("one", one)
 	db.Stop(t)
-	b.eventually("it is said", func() error {
-		if !strings.Contains(one.log.String(), "registry failed: addons are registered when it is back") {
+	b.eventually("the error is logged", func() error {
+		if !strings.Contains(one.log.String(), "database unavailable; registration is paused") {
 			return errors.New("not yet")
 		}
 		return nil
 	})
 	one.primary.serve(`{"service":"example","version":"after"}`)
 	db.Resume(t)
-	b.registeredBy("after", one)
+	b.waitRegisteredBy("after", one)
 	if failures, err := one.store.Failures(t.Context()); err != nil || len(failures) != 0 {
 		t.Errorf("%v, %v", failures, err)
 	}
-	b.eventually("it is said that it is back", func() error {
-		if !strings.Contains(one.log.String(), "registry works again") {
+	b.eventually("the recovery is logged", func() error {
+		if !strings.Contains(one.log.String(), "database recovered") {
 			return errors.New("not yet")
 		}
 		return nil
 	})
-	if log := one.log.String(); strings.Contains(log, postgrestest.Password) || strings.Count(log, "registry failed") != 1 {
+	if log := one.log.String(); strings.Contains(log, postgrestest.Password) || strings.Count(log, "database unavailable") != 1 {
 		t.Errorf("log:\n%s", log)
 	}
 }
 
-// answerOf is the body of an answer of a server that no network is in front of.
-func answerOf(s *portal.Server, method, path string) string {
+// responseBody calls the handler directly.
+func responseBody(s *portal.Server, method, path string) string {
 	recorder := httptest.NewRecorder()
 	s.Handler().ServeHTTP(recorder, httptest.NewRequest(method, path, nil))
 	return recorder.Body.String()

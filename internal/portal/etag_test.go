@@ -13,8 +13,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
-// readPlan is the ETag of the addon as it is now.
-func (b *bench) readPlan() string {
+func (b *fixture) planETag() string {
 	b.t.Helper()
 	r := b.do(http.MethodGet, chartPath("example"), nil)
 	tag := r.header.Get("ETag")
@@ -28,48 +27,48 @@ func ifMatch(values ...string) func(*http.Request) {
 	return func(r *http.Request) { r.Header["If-Match"] = values }
 }
 
-// otherPlan is the content of a tag that moved, planned at the same generation.
+// otherPlan simulates a moved tag: a different plan at the same generation.
 func otherPlan(a *v1alpha1.ZaentrumAddon) {
 	planned(a)
 	a.Status.Plan.Chart.Digest = digestB
 }
 
-func suspended(t *testing.T) *bench {
+func suspended(t *testing.T) *fixture {
 	t.Helper()
-	b := newBench(t)
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
-	b.operate("example", planned)
+	b := newFixture(t)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
+	b.setStatus("example", planned)
 	return b
 }
 
-func TestTheETagIsOfThePlanAndNotOfProgress(t *testing.T) {
+func TestETag_IgnoresProgress(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
-	seen := map[string]string{b.readPlan(): "nothing planned"}
+	b := newFixture(t)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
+	seen := map[string]string{b.planETag(): "nothing planned"}
 	differs := func(what string) {
 		t.Helper()
-		tag := b.readPlan()
+		tag := b.planETag()
 		if was, there := seen[tag]; there {
 			t.Errorf("%s has the ETag of %s", what, was)
 		}
 		seen[tag] = what
 	}
-	b.operate("example", planned)
+	b.setStatus("example", planned)
 	differs("the plan")
-	now := b.readPlan()
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) {
+	now := b.planETag()
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
 		a.Status.Phase, a.Status.Message = v1alpha1.PhaseDegraded, "example 0/1"
 		a.Status.Components = []v1alpha1.Component{{Name: "example", Kind: "Deployment", Desired: 1}}
 		a.Status.LastAppliedChart = &v1alpha1.AppliedChart{Ref: exampleRef}
 		a.Status.Conditions = []metav1.Condition{{Type: "Ready", Status: "False", Reason: "Waits", LastTransitionTime: metav1.Now()}}
 	})
-	if tag := b.readPlan(); tag != now {
+	if tag := b.planETag(); tag != now {
 		t.Errorf("progress changes the ETag from %s to %s", now, tag)
 	}
-	b.operate("example", otherPlan)
+	b.setStatus("example", otherPlan)
 	differs("other content")
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) {
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
 		planned(a)
 		a.Status.Plan.Changes.Images = []v1alpha1.ImageChange{{Kind: "Deployment", Name: "example", Container: "x", From: "a", To: "b"}}
 	})
@@ -78,15 +77,15 @@ func TestTheETagIsOfThePlanAndNotOfProgress(t *testing.T) {
 	a.Spec.Chart.Version = "1.3.0"
 	b.must(b.cluster.Update(t.Context(), a))
 	differs("a spec that is not planned yet")
-	b.operate("example", planned)
+	b.setStatus("example", planned)
 	differs("the same plan of another generation")
 	b.must(b.cluster.Delete(t.Context(), a))
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
-	b.operate("example", planned)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
+	b.setStatus("example", planned)
 	differs("the same plan of another resource")
 }
 
-func TestInstallTakesThePlanThatWasReadAndNoOther(t *testing.T) {
+func TestInstall_IfMatch(t *testing.T) {
 	t.Parallel()
 	const install = "/install"
 	for name, header := range map[string]func(tag string) []string{
@@ -98,9 +97,9 @@ func TestInstallTakesThePlanThatWasReadAndNoOther(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			b := suspended(t)
-			r := b.do(http.MethodPost, chartPath("example")+install, nil, ifMatch(header(b.readPlan())...))
+			r := b.do(http.MethodPost, chartPath("example")+install, nil, ifMatch(header(b.planETag())...))
 			if r.status != http.StatusAccepted || b.addon("example").Spec.Suspend {
-				t.Errorf("answered %s", r)
+				t.Errorf("got %s", r)
 			}
 		})
 	}
@@ -111,8 +110,8 @@ func TestInstallTakesThePlanThatWasReadAndNoOther(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			b := suspended(t)
-			p := b.refused(http.MethodPost, chartPath("example")+install, nil, http.StatusConflict, "conflict", ifMatch(header(b.readPlan())))
-			if !strings.Contains(p.Detail, "changed since it was read") || !strings.Contains(p.Hint, "read it again") {
+			p := b.expectRejected(http.MethodPost, chartPath("example")+install, nil, http.StatusConflict, "conflict", ifMatch(header(b.planETag())))
+			if !strings.Contains(p.Detail, "changed since it was read") || !strings.Contains(p.Hint, "review the new plan") {
 				t.Errorf("%s (%s)", p.Detail, p.Hint)
 			}
 		})
@@ -121,39 +120,39 @@ func TestInstallTakesThePlanThatWasReadAndNoOther(t *testing.T) {
 		t.Run("malformed "+header, func(t *testing.T) {
 			t.Parallel()
 			b := suspended(t)
-			b.refused(http.MethodPost, chartPath("example")+install, nil, http.StatusBadRequest, "malformed", ifMatch(header))
+			b.expectRejected(http.MethodPost, chartPath("example")+install, nil, http.StatusBadRequest, "malformed", ifMatch(header))
 		})
 	}
 }
 
-func TestAPlanMadeAnewAtTheSameGenerationIsNotInstalled(t *testing.T) {
+func TestInstall_RejectsReplanAtSameGeneration(t *testing.T) {
 	t.Parallel()
 	b := suspended(t)
-	tag := b.readPlan()
-	b.operate("example", otherPlan)
-	b.refused(http.MethodPost, chartPath("example")+"/install", nil, http.StatusConflict, "conflict", ifMatch(tag))
+	tag := b.planETag()
+	b.setStatus("example", otherPlan)
+	b.expectRejected(http.MethodPost, chartPath("example")+"/install", nil, http.StatusConflict, "conflict", ifMatch(tag))
 	var out apitype.WriteAnswer
-	b.answer(http.MethodPost, chartPath("example")+"/install", nil, http.StatusAccepted, &out) // as the contract's curl does
+	b.expect(http.MethodPost, chartPath("example")+"/install", nil, http.StatusAccepted, &out) // without If-Match any plan is installed
 }
 
-func TestAPlanMadeAnewUnderTheInstallIsNotInstalled(t *testing.T) {
+func TestInstall_RejectsConcurrentReplan(t *testing.T) {
 	t.Parallel()
 	b := suspended(t)
-	tag := b.readPlan()
+	tag := b.planETag()
 	var raced atomic.Bool
-	b.wire.intercept(func(r *http.Request) *http.Response {
+	b.transport.intercept(func(r *http.Request) *http.Response {
 		if isWrite(r) && r.Method == http.MethodPut && raced.CompareAndSwap(false, true) {
-			b.operate("example", otherPlan)
+			b.setStatus("example", otherPlan)
 		}
 		return nil
 	})
-	b.problem(b.do(http.MethodPost, chartPath("example")+"/install", nil, ifMatch(tag)), http.StatusConflict, "conflict")
+	b.expectProblem(b.do(http.MethodPost, chartPath("example")+"/install", nil, ifMatch(tag)), http.StatusConflict, "conflict")
 	if !raced.Load() || !b.addon("example").Spec.Suspend {
-		t.Error("a plan nobody read is installed")
+		t.Error("installed a plan that was never reviewed")
 	}
 }
 
-func TestAnInstallMayNameTheGeneration(t *testing.T) {
+func TestInstall_GenerationPrecondition(t *testing.T) {
 	t.Parallel()
 	b := suspended(t)
 	install := chartPath("example") + "/install"
@@ -163,7 +162,7 @@ func TestAnInstallMayNameTheGeneration(t *testing.T) {
 		code   string
 	}{
 		"another one":          {`{"generation":2}`, http.StatusConflict, "conflict"},
-		"none that can be":     {`{"generation":0}`, http.StatusBadRequest, "invalid"},
+		"generation zero":      {`{"generation":0}`, http.StatusBadRequest, "invalid"},
 		"of another type":      {`{"generation":"1"}`, http.StatusBadRequest, "malformed"},
 		"a fraction":           {`{"generation":1.5}`, http.StatusBadRequest, "malformed"},
 		"a misspelt field":     {`{"Generation":1}`, http.StatusBadRequest, "malformed"},
@@ -173,25 +172,25 @@ func TestAnInstallMayNameTheGeneration(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := *b
 			b.t = t
-			b.refused(http.MethodPost, install, tc.body, tc.status, tc.code)
+			b.expectRejected(http.MethodPost, install, tc.body, tc.status, tc.code)
 		})
 	}
-	b.refused(http.MethodPost, install, `{"generation":1}`, http.StatusConflict, "conflict", ifMatch(`"c29tZXRoaW5n"`))
-	b.refused(http.MethodPost, install, `{"generation":1}`, http.StatusUnsupportedMediaType, "not-json",
+	b.expectRejected(http.MethodPost, install, `{"generation":1}`, http.StatusConflict, "conflict", ifMatch(`"c29tZXRoaW5n"`))
+	b.expectRejected(http.MethodPost, install, `{"generation":1}`, http.StatusUnsupportedMediaType, "not-json",
 		func(r *http.Request) { r.Header.Set("Content-Type", "text/plain") })
-	r := b.do(http.MethodPost, install, `{"generation":1}`, ifMatch(b.readPlan()))
+	r := b.do(http.MethodPost, install, `{"generation":1}`, ifMatch(b.planETag()))
 	if r.status != http.StatusAccepted || b.addon("example").Spec.Suspend {
 		t.Errorf("got %s", r)
 	}
-	// The plan of the first generation is not that of the second.
-	b.operate("example", planned)
-	b.refused(http.MethodPost, install, `{"generation":1}`, http.StatusConflict, "conflict")
+	// A precondition on generation 1 does not match generation 2.
+	b.setStatus("example", planned)
+	b.expectRejected(http.MethodPost, install, `{"generation":1}`, http.StatusConflict, "conflict")
 	if r := b.do(http.MethodPost, install, `{}`); r.status != http.StatusAccepted {
 		t.Errorf("got %s", r)
 	}
 }
 
-func TestAWriteMayNameTheGenerationItIsLaidOver(t *testing.T) {
+func TestWrite_GenerationPrecondition(t *testing.T) {
 	t.Parallel()
 	b := suspended(t)
 	path := chartPath("example")
@@ -203,23 +202,23 @@ func TestAWriteMayNameTheGenerationItIsLaidOver(t *testing.T) {
 	}{
 		"a patch of another one":      {http.MethodPatch, path, `{"values":{},"generation":2}`, http.StatusConflict, "conflict"},
 		"a patch with a secret of it": {http.MethodPatch, path, `{"secretValues":{"database.url":"c4n4ry"},"generation":2}`, http.StatusConflict, "conflict"},
-		"a patch of none that can be": {http.MethodPatch, path, `{"values":{},"generation":0}`, http.StatusBadRequest, "invalid"},
+		"a patch of generation zero":  {http.MethodPatch, path, `{"values":{},"generation":0}`, http.StatusBadRequest, "invalid"},
 		"nothing but a generation":    {http.MethodPatch, path, `{"generation":1}`, http.StatusBadRequest, "invalid"},
 		"a new one that is there":     {http.MethodPost, apitype.PathAddonCharts, fmt.Sprintf(create, "example", 0), http.StatusConflict, "conflict"},
 		"a replacement of another":    {http.MethodPost, apitype.PathAddonCharts, fmt.Sprintf(create, "example", 7), http.StatusConflict, "conflict"},
 		"a replacement of none":       {http.MethodPost, apitype.PathAddonCharts, fmt.Sprintf(create, "other", 1), http.StatusConflict, "conflict"},
-		"less than none":              {http.MethodPost, apitype.PathAddonCharts, fmt.Sprintf(create, "other", -1), http.StatusBadRequest, "invalid"},
+		"a negative generation":       {http.MethodPost, apitype.PathAddonCharts, fmt.Sprintf(create, "other", -1), http.StatusBadRequest, "invalid"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := *b
 			b.t = t
-			b.refused(tc.method, tc.path, tc.body, tc.status, tc.code)
+			b.expectRejected(tc.method, tc.path, tc.body, tc.status, tc.code)
 		})
 	}
 	if r := b.do(http.MethodPatch, path, `{"values":{"worker":{"replicas":3}},"generation":1}`); r.status != http.StatusAccepted {
 		t.Errorf("got %s", r)
 	}
-	b.refused(http.MethodPatch, path, `{"values":{},"generation":1}`, http.StatusConflict, "conflict")
+	b.expectRejected(http.MethodPatch, path, `{"values":{},"generation":1}`, http.StatusConflict, "conflict")
 	if r := b.do(http.MethodPost, apitype.PathAddonCharts, fmt.Sprintf(create, "example", 2)); r.status != http.StatusAccepted {
 		t.Errorf("got %s", r)
 	}

@@ -22,32 +22,33 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 func eventsPath(name string) string { return chartPath(name) + "/events" }
 
-// sse is one event, or the comment line that stands for a heartbeat.
-type sse struct {
+// sseEvent is an event or a heartbeat comment.
+type sseEvent struct {
 	kind, id, data string
 	comment        bool
 }
 
-// stream is an open event stream; its events end with it.
+// stream is an open event stream. Its channel is closed when it ends.
 type stream struct {
-	b      *bench
+	b      *fixture
 	header http.Header
-	events chan sse
+	events chan sseEvent
 	cancel context.CancelFunc
 }
 
-// open opens a stream, which must be there, and closes it with the test.
-func (b *bench) open(name string, edit ...func(*http.Request)) *stream {
+// open subscribes to an addon until the test ends.
+func (b *fixture) open(name string, edit ...func(*http.Request)) *stream {
 	b.t.Helper()
 	return b.openAt(eventsPath(name), edit...)
 }
 
-// openAt opens a stream, which must be there once portal-api runs.
-func (b *bench) openAt(path string, edit ...func(*http.Request)) (s *stream) {
+// openAt retries until the server accepts the stream.
+func (b *fixture) openAt(path string, edit ...func(*http.Request)) (s *stream) {
 	b.t.Helper()
 	b.eventually("a stream is open at "+path, func() error {
 		var r reply
@@ -59,12 +60,12 @@ func (b *bench) openAt(path string, edit ...func(*http.Request)) (s *stream) {
 	return s
 }
 
-func (b *bench) tryOpen(name string, edit ...func(*http.Request)) (*stream, reply) {
+func (b *fixture) tryOpen(name string, edit ...func(*http.Request)) (*stream, reply) {
 	b.t.Helper()
 	return b.tryOpenAt(eventsPath(name), edit...)
 }
 
-func (b *bench) tryOpenAt(path string, edit ...func(*http.Request)) (*stream, reply) {
+func (b *fixture) tryOpenAt(path string, edit ...func(*http.Request)) (*stream, reply) {
 	b.t.Helper()
 	ctx, cancel := context.WithCancel(b.t.Context())
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, b.url+path, nil)
@@ -83,7 +84,7 @@ func (b *bench) tryOpenAt(path string, edit ...func(*http.Request)) (*stream, re
 		b.must(err)
 		return nil, reply{response.StatusCode, response.Header, raw}
 	}
-	s := &stream{b: b, header: response.Header, events: make(chan sse, 1000), cancel: cancel}
+	s := &stream{b: b, header: response.Header, events: make(chan sseEvent, 1000), cancel: cancel}
 	var reading sync.WaitGroup
 	reading.Go(func() {
 		defer close(s.events)
@@ -95,16 +96,16 @@ func (b *bench) tryOpenAt(path string, edit ...func(*http.Request)) (*stream, re
 }
 
 func (s *stream) read(body io.Reader) {
-	var e sse
+	var e sseEvent
 	lines := bufio.NewScanner(body)
 	lines.Buffer(nil, 4<<20)
 	for lines.Scan() {
 		field, value, _ := strings.Cut(lines.Text(), ":")
 		value = strings.TrimPrefix(value, " ")
 		switch {
-		case lines.Text() == "" && e != (sse{}):
+		case lines.Text() == "" && e != (sseEvent{}):
 			s.events <- e
-			e = sse{}
+			e = sseEvent{}
 		case field == "":
 			e.comment = e.comment || value != ""
 		case field == "event":
@@ -117,8 +118,8 @@ func (s *stream) read(body io.Reader) {
 	}
 }
 
-// next is the next event, heartbeats left out; ok is false when the stream has ended.
-func (s *stream) next() (_ sse, ok bool) {
+// next returns the next event, skipping heartbeats. ok is false once the stream has ended.
+func (s *stream) next() (_ sseEvent, ok bool) {
 	s.b.t.Helper()
 	late := time.After(2 * time.Minute)
 	for {
@@ -136,14 +137,13 @@ func (s *stream) next() (_ sse, ok bool) {
 	}
 }
 
-// addon is the next event, which must show the addon.
 func (s *stream) addon() (string, apitype.AddonChart) {
 	s.b.t.Helper()
-	return shown[apitype.AddonChart](s, apitype.EventAddon)
+	return nextDocument[apitype.AddonChart](s, apitype.EventAddon)
 }
 
-// shown is the next event, which must be of a kind and show a document, and nothing that the document has no field for.
-func shown[T any](s *stream, kind string) (id string, doc T) {
+// nextDocument requires the next event to be of the given kind, and decodes it strictly.
+func nextDocument[T any](s *stream, kind string) (id string, doc T) {
 	s.b.t.Helper()
 	e, ok := s.next()
 	if !ok || e.kind != kind || e.id == "" {
@@ -155,7 +155,7 @@ func shown[T any](s *stream, kind string) (id string, doc T) {
 	return e.id, doc
 }
 
-// until reads on until an event shows what is wanted.
+// until reads events until one matches, and returns its id.
 func (s *stream) until(what string, is func(apitype.AddonChart) bool) string {
 	s.b.t.Helper()
 	for range 100 {
@@ -167,20 +167,19 @@ func (s *stream) until(what string, is func(apitype.AddonChart) bool) string {
 	return ""
 }
 
-// ends checks that the next event is the last one.
-func (s *stream) ends(kind, data string) {
+func (s *stream) expectFinal(kind, data string) {
 	s.b.t.Helper()
 	e, ok := s.next()
 	if !ok || e.kind != kind || e.data != data {
 		s.b.t.Fatalf("got %+v, %t, want %s %s", e, ok, kind, data)
 	}
 	if e, ok := s.next(); ok {
-		s.b.t.Fatalf("the stream goes on: %+v", e)
+		s.b.t.Fatalf("the stream did not end: %+v", e)
 	}
 }
 
-// silent checks that no event comes until the next heartbeat but one.
-func (s *stream) silent() {
+// expectNoEvent requires two heartbeats in a row.
+func (s *stream) expectNoEvent() {
 	s.b.t.Helper()
 	for range 2 {
 		select {
@@ -194,20 +193,19 @@ func (s *stream) silent() {
 	}
 }
 
-func beating(o *portal.Options) { o.Heartbeat = 50 * time.Millisecond }
+func fastHeartbeat(o *portal.Options) { o.Heartbeat = 50 * time.Millisecond }
 
 func resuming(id string) func(*http.Request) {
 	return func(r *http.Request) { r.Header.Set("Last-Event-ID", id) }
 }
 
-// What the watch tells of after the read that a stream is opened with, and before the stream listens, is shown by it: nothing
-// tells of it again.
-func TestAStreamMissesNothingWhileItIsOpened(t *testing.T) {
+// A change between the initial read and the subscription produces no further informer event, but must be delivered.
+func TestEvents_ChangeWhileSubscribing(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, beating)
+	b := newFixture(t, fastHeartbeat)
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
-	b.listsFromTheWatch()
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
+	b.waitForCachedList()
 	change := sync.OnceValue(func() error {
 		a := &v1alpha1.ZaentrumAddon{}
 		if err := b.cluster.Get(t.Context(), client.ObjectKey{Namespace: b.namespace, Name: "example"}, a); err != nil {
@@ -222,11 +220,11 @@ func TestAStreamMissesNothingWhileItIsOpened(t *testing.T) {
 				return nil
 			}
 		}
-		return errors.New("the watch does not tell of it")
+		return errors.New("the informer did not see the change")
 	})
-	b.wire.losing(func(r *http.Request) bool {
+	b.transport.dropResponses(func(r *http.Request) bool {
 		if strings.HasSuffix(r.URL.Path, "/zaentrumaddons/example") {
-			_ = change() // looked at below
+			_ = change() // checked below
 		}
 		return false
 	})
@@ -235,11 +233,11 @@ func TestAStreamMissesNothingWhileItIsOpened(t *testing.T) {
 	b.must(change())
 }
 
-func TestEventsShowAnAddonAsGetDoes(t *testing.T) {
+func TestEvents_MatchGet(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, beating)
+	b := newFixture(t, fastHeartbeat)
 	b.run()
-	b.answer(http.MethodPost, apitype.PathAddonCharts, apitype.CreateRequest{
+	b.expect(http.MethodPost, apitype.PathAddonCharts, apitype.CreateRequest{
 		Chart: exampleRef, Version: "1.2.0", Values: map[string]any{"worker": map[string]any{"replicas": 2}},
 		SecretValues: map[string]string{"database.url": "postgres://" + canary},
 	}, http.StatusAccepted, &apitype.WriteAnswer{})
@@ -252,34 +250,34 @@ func TestEventsShowAnAddonAsGetDoes(t *testing.T) {
 		}
 	}
 	first, doc := s.addon()
-	b.showsGet(doc)
+	b.expectMatchesGet(doc)
 	if doc.Generation != 1 || len(doc.SecretKeys) != 1 {
 		t.Errorf("got %+v", doc)
 	}
-	b.operate("example", planned)
+	b.setStatus("example", planned)
 	second, doc := s.addon()
-	b.showsGet(doc)
+	b.expectMatchesGet(doc)
 	if doc.Phase != v1alpha1.PhasePlanned || second == first {
 		t.Errorf("got %s after %s: %+v", second, first, doc)
 	}
-	// A write that changes nothing that is shown is no event.
+	// A change that does not affect the document produces no event.
 	a := b.addon("example")
 	a.Annotations = map[string]string{"note": "none"}
 	b.must(b.cluster.Update(t.Context(), a))
-	s.silent()
-	// What another replica writes to the registry, which nothing tells this one.
-	b.must(b.registry.Fail(t.Context(), "example", "no answer", time.Now()))
+	s.expectNoEvent()
+	// Another replica's database write is found by polling.
+	b.must(b.db.Fail(t.Context(), "example", "no answer", time.Now()))
 	id := s.until("the failure", func(d apitype.AddonChart) bool { return d.RegistrationError == "no answer" })
 	resumed := b.open("example", resuming(id))
-	resumed.silent()
+	resumed.expectNoEvent()
 	stale := b.open("example", resuming(first))
 	if again, _ := stale.addon(); again != id {
-		t.Errorf("a stream that goes on from %s began with %s, want %s", first, again, id)
+		t.Errorf("a stream resumed from %s began with %s, want %s", first, again, id)
 	}
 	var gone apitype.DeleteAnswer
-	b.answer(http.MethodDelete, chartPath("example"), nil, http.StatusOK, &gone)
+	b.expect(http.MethodDelete, chartPath("example"), nil, http.StatusOK, &gone)
 	for _, s := range []*stream{s, resumed, stale} {
-		for { // with the resource goes the failure, before or after the last event
+		for { // clearing the failure may produce one more event first
 			e, ok := s.next()
 			if !ok {
 				t.Fatal("ended without an event")
@@ -292,14 +290,13 @@ func TestEventsShowAnAddonAsGetDoes(t *testing.T) {
 			}
 		}
 	}
-	b.problem(b.do(http.MethodGet, eventsPath("example"), nil), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodGet, eventsPath("example"), nil), http.StatusNotFound, "not-found")
 }
 
-// showsGet checks that GET answers the same.
-func (b *bench) showsGet(doc apitype.AddonChart) {
+func (b *fixture) expectMatchesGet(doc apitype.AddonChart) {
 	b.t.Helper()
 	var got apitype.AddonChart
-	b.answer(http.MethodGet, chartPath(doc.Name), nil, http.StatusOK, &got)
+	b.expect(http.MethodGet, chartPath(doc.Name), nil, http.StatusOK, &got)
 	want, err := json.Marshal(got)
 	b.must(err)
 	have, err := json.Marshal(doc)
@@ -309,25 +306,25 @@ func (b *bench) showsGet(doc apitype.AddonChart) {
 	}
 }
 
-func TestEventsTellOfRegistration(t *testing.T) {
+func TestEvents_Registration(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, "")
 	p.serveWith(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) })
-	b := newBench(t, resolving(map[string]*primary{"example": p}))
+	b := newFixture(t, resolving(map[string]*primary{"example": p}))
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	s := b.open("example")
-	b.operate("example", running)
+	b.setStatus("example", running)
 	s.until("why it is not registered", func(d apitype.AddonChart) bool { return strings.Contains(d.RegistrationError, "502") && !d.Registered })
 	p.serve(`{"service":"example"}`)
 	s.until("the registration", func(d apitype.AddonChart) bool { return d.Registered && d.RegistrationError == "" })
 }
 
-func TestEventsOfAnAddonBeingRemoved(t *testing.T) {
+func TestEvents_Deletion(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	b.run()
-	a := b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	a := b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	a.Finalizers = []string{"example.org/hold"}
 	b.must(b.cluster.Update(t.Context(), a))
 	s := b.open("example")
@@ -337,32 +334,32 @@ func TestEventsOfAnAddonBeingRemoved(t *testing.T) {
 	a = b.addon("example")
 	a.Finalizers = nil
 	b.must(b.cluster.Update(t.Context(), a))
-	s.ends(apitype.EventDeleted, `{"name":"example"}`)
+	s.expectFinal(apitype.EventDeleted, `{"name":"example"}`)
 }
 
-func TestEventsEndWhenTheBearerExpires(t *testing.T) {
+func TestEvents_EndOnTokenExpiry(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.open("example").addon() // from then on, portal-api runs
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.open("example").addon() // wait until the server is running
 	token := b.issuer.token(map[string]any{"exp": time.Now().Add(10 * time.Second).Unix()})
 	s := b.open("example", func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+token) })
 	s.addon()
-	s.ends(apitype.EventEnd, `{"reason":"expired"}`)
+	s.expectFinal(apitype.EventEnd, `{"reason":"expired"}`)
 }
 
-func TestEventsEndAtShutdown(t *testing.T) {
+func TestEvents_EndOnShutdown(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	stop := b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	s := b.open("example")
 	id, _ := s.addon()
 	stop()
-	s.ends(apitype.EventEnd, `{"reason":"shutdown"}`)
+	s.expectFinal(apitype.EventEnd, `{"reason":"shutdown"}`)
 	r := b.do(http.MethodGet, eventsPath("example"), nil)
-	b.problem(r, http.StatusServiceUnavailable, "busy")
+	b.expectProblem(r, http.StatusServiceUnavailable, "busy")
 	if r.header.Get("Retry-After") != "1" {
 		t.Errorf("Retry-After is %q", r.header.Get("Retry-After"))
 	}
@@ -372,14 +369,14 @@ func TestEventsEndAtShutdown(t *testing.T) {
 	}
 }
 
-func TestEventStreamsAreBounded(t *testing.T) {
+func TestEvents_Limits(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, func(o *portal.Options) { o.Streams, o.StreamsPerCaller = 3, 2 })
+	b := newFixture(t, func(o *portal.Options) { o.Streams, o.StreamsPerCaller = 3, 2 })
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	first, second := b.open("example"), b.open("example")
 	_, r := b.tryOpen("example")
-	b.problem(r, http.StatusTooManyRequests, "rate-limited")
+	b.expectProblem(r, http.StatusTooManyRequests, "rate-limited")
 	if r.header.Get("Retry-After") == "" {
 		t.Error("429 without Retry-After")
 	}
@@ -387,18 +384,18 @@ func TestEventStreamsAreBounded(t *testing.T) {
 		token := b.issuer.token(map[string]any{"sub": subject})
 		return func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+token) }
 	}
-	third := b.open("example", other("somebody"))
-	_, r = b.tryOpen("example", other("somebody else"))
-	b.problem(r, http.StatusServiceUnavailable, "busy")
+	third := b.open("example", other("other"))
+	_, r = b.tryOpen("example", other("another-user"))
+	b.expectProblem(r, http.StatusServiceUnavailable, "busy")
 	if r.header.Get("Retry-After") != "30" {
 		t.Errorf("503 with Retry-After %q", r.header.Get("Retry-After"))
 	}
 	for _, s := range []*stream{first, second, third} {
 		s.addon()
 	}
-	// One that is closed makes room.
+	// Closing a stream frees its slot.
 	first.cancel()
-	b.eventually("there is room again", func() error {
+	b.eventually("a slot is free", func() error {
 		s, r := b.tryOpen("example")
 		if s == nil {
 			return errors.New(r.String())
@@ -407,69 +404,70 @@ func TestEventStreamsAreBounded(t *testing.T) {
 	})
 }
 
-func TestEventsAreForAdmins(t *testing.T) {
+func TestEvents_RequireAdmin(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.open("example")
-	b.problem(b.do(http.MethodGet, eventsPath("example"), nil, func(r *http.Request) { r.Header.Del("Authorization") }),
+	b.expectProblem(b.do(http.MethodGet, eventsPath("example"), nil, func(r *http.Request) { r.Header.Del("Authorization") }),
 		http.StatusUnauthorized, "no-bearer")
-	b.problem(b.do(http.MethodGet, eventsPath("none"), nil), http.StatusNotFound, "not-found")
-	b.problem(b.do(http.MethodGet, eventsPath("No_Name"), nil), http.StatusNotFound, "not-found")
-	b.problem(b.do(http.MethodPost, eventsPath("example"), nil), http.StatusMethodNotAllowed, "malformed")
+	b.expectProblem(b.do(http.MethodGet, eventsPath("none"), nil), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodGet, eventsPath("No_Name"), nil), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodPost, eventsPath("example"), nil), http.StatusMethodNotAllowed, "malformed")
 	if r := b.do(http.MethodHead, eventsPath("example"), nil); r.status != http.StatusOK || r.header.Get("Content-Type") != "text/event-stream" {
 		t.Errorf("HEAD got %s with %v", r, r.header)
 	}
-	lone := newLoneBench(t)
-	lone.problem(lone.do(http.MethodGet, eventsPath("example"), nil), http.StatusServiceUnavailable, "unavailable")
+	lone := newClusterlessFixture(t)
+	lone.expectProblem(lone.do(http.MethodGet, eventsPath("example"), nil), http.StatusServiceUnavailable, "unavailable")
 }
 
-func TestEventsGoOnAfterAnOutage(t *testing.T) {
+func TestEvents_SurviveClusterOutage(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, beating)
+	b := newFixture(t, fastHeartbeat)
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.commit("other", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("other", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	s, other := b.open("example"), b.open("other")
 	s.addon()
 	other.addon()
-	b.listsFromTheWatch() // it has begun
-	b.wire.intercept(func(*http.Request) *http.Response {
+	b.waitForCachedList()
+	b.transport.intercept(func(*http.Request) *http.Response {
 		return failure(http.StatusInternalServerError, metav1.StatusReasonInternalError)
 	})
-	b.wire.cut()
-	s.silent() // heartbeats go on
-	b.operate("example", planned)
+	b.transport.closeWatches()
+	s.expectNoEvent() // heartbeats continue
+	b.setStatus("example", planned)
 	b.must(b.cluster.Delete(t.Context(), b.addon("other")))
-	s.silent()
-	b.wire.intercept(nil)
+	s.expectNoEvent()
+	b.transport.intercept(nil)
 	s.until("the plan", func(d apitype.AddonChart) bool { return d.Phase == v1alpha1.PhasePlanned })
-	other.ends(apitype.EventDeleted, `{"name":"other"}`)
+	other.expectFinal(apitype.EventDeleted, `{"name":"other"}`)
 }
 
-func TestStreamsOfAnAddonThatIsMadeAnew(t *testing.T) {
+func TestEvents_RecreatedAddon(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	old := b.open("example")
 	old.addon()
 	b.must(b.cluster.Delete(t.Context(), b.addon("example")))
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	s := b.open("example")
-	old.ends(apitype.EventDeleted, `{"name":"example"}`)
+	old.expectFinal(apitype.EventDeleted, `{"name":"example"}`)
 	s.addon()
-	b.operate("example", planned)
+	b.setStatus("example", planned)
 	s.until("the plan", func(d apitype.AddonChart) bool { return d.Phase == v1alpha1.PhasePlanned })
 }
 
-func TestASlowReaderIsDropped(t *testing.T) {
+func TestEvents_DropSlowSubscriber(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	quick := b.open("example") // from then on, portal-api runs
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	quick := b.open("example") // also waits until the server is running
 	quick.addon()
 	at, err := url.Parse(b.url)
 	b.must(err)
@@ -482,7 +480,7 @@ func TestASlowReaderIsDropped(t *testing.T) {
 	b.eventually("both streams are open", func() error { return b.metric("zae_portal_event_streams 2") })
 	large := strings.Repeat("x", 300<<10)
 	for i := range 60 {
-		b.operate("example", func(a *v1alpha1.ZaentrumAddon) {
+		b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
 			planned(a)
 			a.Status.Plan.ValuesSchema = fmt.Sprintf("%d%s", i, large)
 		})
@@ -492,8 +490,8 @@ func TestASlowReaderIsDropped(t *testing.T) {
 	b.must(b.metric("zae_portal_event_streams 1"))
 }
 
-// metric tells whether a line is among the metrics.
-func (b *bench) metric(line string) error {
+// metric returns an error unless /metrics contains the line.
+func (b *fixture) metric(line string) error {
 	b.t.Helper()
 	if r := b.do(http.MethodGet, "/metrics", nil); !strings.Contains(string(r.body), line+"\n") {
 		return errors.New("no metric " + line)
@@ -501,12 +499,12 @@ func (b *bench) metric(line string) error {
 	return nil
 }
 
-func TestManyStreamsShareOneWatch(t *testing.T) {
+func TestEvents_ShareOneWatch(t *testing.T) {
 	t.Parallel()
 	const many = 200
-	b := newBench(t, func(o *portal.Options) { o.StreamsPerCaller = many })
+	b := newFixture(t, func(o *portal.Options) { o.StreamsPerCaller = many })
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.open("example").addon()
 	before := heap()
 	all := make([]*stream, many-1)
@@ -516,14 +514,14 @@ func TestManyStreamsShareOneWatch(t *testing.T) {
 	for _, s := range all {
 		s.addon()
 	}
-	each := (heap() - before) / (many - 1) // the reader's side and the buffers of both ends included
-	b.operate("example", planned)
+	each := (heap() - before) / (many - 1) // includes the client side
+	b.setStatus("example", planned)
 	for _, s := range all {
 		if _, doc := s.addon(); doc.Phase != v1alpha1.PhasePlanned {
 			t.Fatalf("got %s", doc.Phase)
 		}
 	}
-	if n := b.wire.watches(); n != 1 {
+	if n := b.transport.watches(); n != 1 {
 		t.Errorf("%d watches for %d streams", n, many)
 	}
 	if each > 1<<20 {

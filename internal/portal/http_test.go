@@ -14,12 +14,12 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
-func TestABodyIsBoundedAndDeclaredAsJSON(t *testing.T) {
+func TestBody_SizeAndContentType(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	contentType := func(value string) func(*http.Request) {
 		return func(r *http.Request) {
 			r.Header.Del("Content-Type")
@@ -30,13 +30,13 @@ func TestABodyIsBoundedAndDeclaredAsJSON(t *testing.T) {
 	}
 	good := `{"chart":"` + exampleRef + `:1.2.0"}`
 	for _, media := range []string{"", "text/plain", "application/x-www-form-urlencoded", "application/json; charset=latin1", "application/merge-patch+json", ";"} {
-		b.refused(http.MethodPost, apitype.PathAddonCharts, good, http.StatusUnsupportedMediaType, "not-json", contentType(media))
+		b.expectRejected(http.MethodPost, apitype.PathAddonCharts, good, http.StatusUnsupportedMediaType, "not-json", contentType(media))
 	}
 	large := `{"chart":"` + exampleRef + `:1.2.0","secretValues":{"a":"` + canary + strings.Repeat("x", 1<<20) + `"}}`
-	b.refused(http.MethodPost, apitype.PathAddonCharts, large, http.StatusRequestEntityTooLarge, "too-large")
+	b.expectRejected(http.MethodPost, apitype.PathAddonCharts, large, http.StatusRequestEntityTooLarge, "too-large")
 	chunked := func(r *http.Request) { r.ContentLength = -1 }
-	b.refused(http.MethodPost, apitype.PathAddonCharts, large, http.StatusRequestEntityTooLarge, "too-large", chunked)
-	b.refused(http.MethodPost, chartPath("example")+"/install", `{"force":true}`, http.StatusBadRequest, "malformed")
+	b.expectRejected(http.MethodPost, apitype.PathAddonCharts, large, http.StatusRequestEntityTooLarge, "too-large", chunked)
+	b.expectRejected(http.MethodPost, chartPath("example")+"/install", `{"force":true}`, http.StatusBadRequest, "malformed")
 	var out apitype.WriteAnswer
 	r := b.do(http.MethodPost, apitype.PathAddonCharts, good, contentType("Application/JSON; charset=UTF-8"))
 	if err := json.Unmarshal(r.body, &out); err != nil || r.status != http.StatusAccepted {
@@ -44,9 +44,9 @@ func TestABodyIsBoundedAndDeclaredAsJSON(t *testing.T) {
 	}
 }
 
-func TestEveryAnswerCarriesTheSecurityHeaders(t *testing.T) {
+func TestServer_SecurityHeaders(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	for _, path := range []string{"/healthz", "/readyz", "/metrics", "/nowhere", apitype.PathAddons, apitype.PathDiscovery, apitype.PathAddonCharts} {
 		h := b.do(http.MethodGet, path, nil).header
 		for name, want := range map[string]string{
@@ -64,46 +64,46 @@ func TestEveryAnswerCarriesTheSecurityHeaders(t *testing.T) {
 	}
 }
 
-func TestAnUnknownAddressOrMethodIsAProblemToo(t *testing.T) {
+func TestRouter_UnknownPathOrMethod(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	for _, path := range []string{"/", "/nowhere", "/api/portal/addon-charts/", "/api/portal/addon-charts/a/b/c", "/api/portal/addon-charts/a/install/"} {
-		b.problem(b.do(http.MethodGet, path, nil), http.StatusNotFound, "not-found")
+		b.expectProblem(b.do(http.MethodGet, path, nil), http.StatusNotFound, "not-found")
 	}
 	for path, allow := range map[string]string{
 		apitype.PathAddonCharts: "GET, HEAD, POST", chartPath("example"): "DELETE, GET, HEAD, PATCH", chartPath("example") + "/install": "POST", "/healthz": "GET, HEAD",
 	} {
 		r := b.do(http.MethodPut, path, `{}`)
-		b.problem(r, http.StatusMethodNotAllowed, "malformed")
+		b.expectProblem(r, http.StatusMethodNotAllowed, "malformed")
 		if got := r.header.Get("Allow"); got != allow {
 			t.Errorf("%s: Allow %q", path, got)
 		}
 	}
 }
 
-func TestOutsideAClusterChartsAreNotAvailableAndTheRestWorks(t *testing.T) {
+func TestServer_WithoutCluster(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	var out apitype.Availability
-	b.answer(http.MethodGet, apitype.PathAddonCharts, nil, http.StatusOK, &out)
-	if out.Available || !strings.Contains(out.Note, "does not run in a cluster") {
+	b.expect(http.MethodGet, apitype.PathAddonCharts, nil, http.StatusOK, &out)
+	if out.Available || !strings.Contains(out.Note, "is not running in a cluster") {
 		t.Errorf("%+v", out)
 	}
 	for _, p := range adminPaths() {
 		if strings.HasPrefix(p[1], apitype.PathAddons) || p[0] == http.MethodGet && p[1] == apitype.PathAddonCharts {
 			continue
 		}
-		got := b.problem(b.do(p[0], p[1], `{"secretValues":{"a":"`+canary+`"}}`), http.StatusServiceUnavailable, "unavailable")
+		got := b.expectProblem(b.do(p[0], p[1], `{"secretValues":{"a":"`+canary+`"}}`), http.StatusServiceUnavailable, "unavailable")
 		if got.Note != out.Note {
 			t.Errorf("%v: note %q", p, got.Note)
 		}
 	}
-	b.must(b.registry.Register(t.Context(), store.Registration{
-		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "byaddress", UI: capability.UI{App: capability.AppInfo{Title: "By address"}}},
-		Place: capability.Place{ProxyURL: "http://byaddress", Workload: "byaddress"},
+	b.must(b.db.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "byaddress", UI: appmanifest.UI{App: appmanifest.AppInfo{Title: "By address"}}},
+		Place: appmanifest.Place{ProxyURL: "http://byaddress", Workload: "byaddress"},
 	}))
 	var addons apitype.Addons
-	b.answer(http.MethodGet, apitype.PathAddons, nil, http.StatusOK, &addons)
+	b.expect(http.MethodGet, apitype.PathAddons, nil, http.StatusOK, &addons)
 	want := []apitype.Addon{{Name: "byaddress", Title: "By address", Address: "http://byaddress", Registered: true, Components: []v1alpha1.Component{}}}
 	if diff := cmp.Diff(want, addons.Addons); diff != "" {
 		t.Error(diff)
@@ -112,22 +112,22 @@ func TestOutsideAClusterChartsAreNotAvailableAndTheRestWorks(t *testing.T) {
 	stop()
 }
 
-func TestDiscoveryNeedsNoBearerAndTellsTheManifests(t *testing.T) {
+func TestDiscovery_IsPublic(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	raw := b.do(http.MethodGet, apitype.PathDiscovery, nil, bearer("")).body
 	if !strings.Contains(string(raw), `"services":[]`) {
 		t.Errorf("got %s", raw)
 	}
 	for _, name := range []string{"zeta", "alpha"} {
-		b.must(b.registry.Register(t.Context(), store.Registration{
+		b.must(b.db.Register(t.Context(), store.Registration{
 			Source:   store.SourceChart,
-			Manifest: &capability.Manifest{Service: name, Commands: []capability.Command{{Name: "scan", Path: "/scan"}}},
-			Place:    capability.Place{ProxyURL: "http://" + name, Workload: name},
+			Manifest: &appmanifest.Manifest{Service: name, Commands: []appmanifest.Command{{Name: "scan", Path: "/scan"}}},
+			Place:    appmanifest.Place{ProxyURL: "http://" + name, Workload: name},
 		}))
 	}
 	var out apitype.Discovery
-	b.answer(http.MethodGet, apitype.PathDiscovery, nil, http.StatusOK, &out)
+	b.expect(http.MethodGet, apitype.PathDiscovery, nil, http.StatusOK, &out)
 	service := func(name string) map[string]any {
 		return map[string]any{"service": name, "commands": []any{map[string]any{"name": "scan", "path": "/scan"}}}
 	}
@@ -140,9 +140,9 @@ func TestDiscoveryNeedsNoBearerAndTellsTheManifests(t *testing.T) {
 	}
 }
 
-func TestProbesAndMetricsNeedNoBearer(t *testing.T) {
+func TestProbes_ArePublic(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	for _, path := range []string{"/healthz", "/readyz"} {
 		if r := b.do(http.MethodGet, path, nil, bearer("")); r.status != http.StatusOK || string(r.body) != "ok\n" {
 			t.Errorf("%s: %s", path, r)
@@ -153,23 +153,23 @@ func TestProbesAndMetricsNeedNoBearer(t *testing.T) {
 	if want := `zae_portal_requests_total{route="GET /api/portal/addon-charts/{name}",status="503"} 1`; !strings.Contains(metrics, want) {
 		t.Errorf("no %s in\n%s", want, metrics)
 	}
-	b.must(b.registry.Close())
+	b.must(b.db.Close())
 	if r := b.do(http.MethodGet, "/readyz", nil, bearer("")); r.status != http.StatusServiceUnavailable {
 		t.Errorf("without a registry: %s", r)
 	}
 	if r := b.do(http.MethodGet, "/healthz", nil, bearer("")); r.status != http.StatusOK {
 		t.Errorf("without a registry: %s", r)
 	}
-	// What went wrong inside is in the log, and not in the answer.
-	p := b.problem(b.do(http.MethodGet, apitype.PathAddons, nil), http.StatusInternalServerError, "internal")
+	// The internal error is logged, but not returned.
+	p := b.expectProblem(b.do(http.MethodGet, apitype.PathAddons, nil), http.StatusInternalServerError, "internal")
 	if strings.Contains(p.Detail, "sql") || !strings.Contains(b.log.String(), "database is closed") {
 		t.Errorf("detail %q, log\n%s", p.Detail, b.log)
 	}
 }
 
-func TestTheLogHasRoutesAndNothingOfARequestsContent(t *testing.T) {
+func TestLog_OmitsRequestContent(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	b.do(http.MethodPost, apitype.PathAddonCharts+"?password="+canary, `{"secretValues":{"a":"`+canary+`"}}`, func(r *http.Request) {
 		r.Header.Set("X-Secret", canary)
 	})
@@ -188,9 +188,9 @@ func TestTheLogHasRoutesAndNothingOfARequestsContent(t *testing.T) {
 	})
 }
 
-func TestAHeadThatNeverEndsIsCutOff(t *testing.T) {
+func TestServer_LimitsHeaderSize(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	s := b.portal.HTTPServer("127.0.0.1:0")
 	if s.ReadHeaderTimeout <= 0 || s.ReadTimeout <= 0 || s.WriteTimeout <= 0 || s.IdleTimeout <= 0 || s.MaxHeaderBytes > 64<<10 || s.Addr != "127.0.0.1:0" {
 		t.Errorf("%+v", s)

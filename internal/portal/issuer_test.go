@@ -17,25 +17,24 @@ import (
 	"github.com/go-jose/go-jose/v4"
 )
 
-// testIssuer is an OpenID issuer for tests: a discovery document, keys, and tokens with whatever claims a test
-// wants, signed for real.
+// testIssuer is an OpenID issuer that signs tokens with arbitrary claims.
 type testIssuer struct {
 	t   testing.TB
 	url string
 
-	mu       sync.Mutex
-	key      *ecdsa.PrivateKey
-	keyID    string
-	down     bool
-	more     []any // keys that are published beside the issuer's own
-	hang     chan struct{}
-	readings map[string]int // of each document
-	also     map[string]any // what the discovery document says besides, or in place of what it would
+	mu        sync.Mutex
+	key       *ecdsa.PrivateKey
+	keyID     string
+	down      bool
+	extraKeys []any // published in addition to key
+	hang      chan struct{}
+	requests  map[string]int // by path
+	overrides map[string]any // merged into the discovery document
 }
 
 func newTestIssuer(t testing.TB) *testIssuer {
 	t.Helper()
-	i := &testIssuer{t: t, readings: map[string]int{}}
+	i := &testIssuer{t: t, requests: map[string]int{}}
 	i.rotate()
 	s := httptest.NewServer(i)
 	i.url = s.URL
@@ -43,7 +42,7 @@ func newTestIssuer(t testing.TB) *testIssuer {
 	return i
 }
 
-// rotate gives the issuer a new key; the old one is forgotten.
+// rotate replaces the signing key.
 func (i *testIssuer) rotate() {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -60,10 +59,10 @@ func (i *testIssuer) setDown(down bool) {
 	i.down = down
 }
 
-func (i *testIssuer) read(path string) int {
+func (i *testIssuer) requestCount(path string) int {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	return i.readings[path]
+	return i.requests[path]
 }
 
 func (i *testIssuer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -78,7 +77,7 @@ func (i *testIssuer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	i.readings[r.URL.Path]++
+	i.requests[r.URL.Path]++
 	if i.down {
 		w.WriteHeader(http.StatusBadGateway)
 		return
@@ -90,10 +89,10 @@ func (i *testIssuer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			"issuer": i.url, "authorization_endpoint": i.url + "/auth", "token_endpoint": i.url + "/token", "jwks_uri": i.url + "/keys",
 			"id_token_signing_alg_values_supported": []string{"ES256"},
 		}
-		maps.Copy(out.(map[string]any), i.also)
+		maps.Copy(out.(map[string]any), i.overrides)
 	case "/keys":
 		own := jose.JSONWebKey{Key: i.key.Public(), KeyID: i.keyID, Algorithm: "ES256", Use: "sig"}
-		out = map[string]any{"keys": append(slices.Clone(i.more), own)}
+		out = map[string]any{"keys": append(slices.Clone(i.extraKeys), own)}
 	default:
 		w.WriteHeader(http.StatusNotFound)
 		return
@@ -104,7 +103,6 @@ func (i *testIssuer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// adminClaims are those of an admin who signed in through zae.
 func (i *testIssuer) adminClaims() map[string]any {
 	return map[string]any{
 		"iss": i.url, "sub": "5f0c", "aud": []string{"account"}, "azp": "zae", "typ": "Bearer",
@@ -113,7 +111,7 @@ func (i *testIssuer) adminClaims() map[string]any {
 	}
 }
 
-// token signs an admin's claims, with changes; a nil value takes a claim away.
+// token signs an admin's claims with the given changes. A nil value removes a claim.
 func (i *testIssuer) token(changes map[string]any) string {
 	claims := i.adminClaims()
 	for name, value := range changes {

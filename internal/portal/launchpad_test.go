@@ -9,38 +9,38 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
-// register registers an addon from an address, as it stands in the registry.
-func (b *bench) register(text string) {
+// register stores an address addon directly in the database.
+func (b *fixture) register(text string) {
 	b.t.Helper()
-	m, err := capability.Parse([]byte(text))
+	m, err := appmanifest.Parse([]byte(text))
 	b.must(err)
-	b.must(b.registry.Register(b.t.Context(), store.Registration{
+	b.must(b.db.Register(b.t.Context(), store.Registration{
 		Source: store.SourceAddress, Manifest: m,
-		Place: capability.Place{ProxyURL: "http://" + m.Service, Workload: m.Service, PublicOrigin: "https://media.example.org"},
+		Place: appmanifest.Place{ProxyURL: "http://" + m.Service, Workload: m.Service, PublicOrigin: "https://media.example.org"},
 	}))
 }
 
-// viewer is a bearer that is nobody's who administers, of a client that may not either.
-func (b *bench) viewer() string {
+// viewer returns a token with neither an admin role nor an admin client.
+func (b *fixture) viewer() string {
 	return b.issuer.token(map[string]any{"sub": "viewer", "azp": "media-player", "preferred_username": "viewer", "realm_access": nil})
 }
 
-func newLaunchpad(t *testing.T) *bench {
-	b := newLoneBench(t)
+func newLaunchpad(t *testing.T) *fixture {
+	b := newClusterlessFixture(t)
 	b.register(`{"service":"zeta","proxyKey":"z","ui":{"app":{"title":"Zeta","description":"d","icon":"puzzle"},"space":{"key":"media","title":"Media","ord":2},
 		"tiles":[{"key":"b","ord":1,"target":"#/b"},{"key":"a","ord":1},{"key":"c","ord":-1,"title":"C","icon":"i","description":"x"}],
 		"slots":[{"key":"one","slot":"title.actions","kind":"link","label":"One","icon":"i","url":"/go","ord":2},{"key":"two","slot":"title.actions","url":"https://example.org/","ord":1},
 		{"key":"three","slot":"player"}]}}`)
 	b.register(`{"service":"alpha","ui":{"console":true,"slots":[{"key":"x","slot":"title.actions","ord":2}]}}`)
 	b.register(`{"service":"early","ui":{"console":true,"space":{"key":"first","ord":-1}}}`)
-	b.must(b.registry.PutApp(t.Context(), capability.App{Key: "byhand", ProxyURL: "http://secret-inside:8080", Title: "By hand"}))
+	b.must(b.db.PutApp(t.Context(), appmanifest.App{Key: "byhand", ProxyURL: "http://secret-inside:8080", Title: "By hand"}))
 	return b
 }
 
-func TestTheLaunchpadReadsAppsTilesAndSlotsInOrder(t *testing.T) {
+func TestLaunchpad_Order(t *testing.T) {
 	t.Parallel()
 	b := newLaunchpad(t)
 	b.token = b.viewer()
@@ -71,7 +71,7 @@ func TestTheLaunchpadReadsAppsTilesAndSlotsInOrder(t *testing.T) {
 		wanted, err := json.Marshal(want)
 		b.must(err)
 		var got, same any
-		b.answer(http.MethodGet, path, nil, http.StatusOK, &got)
+		b.expect(http.MethodGet, path, nil, http.StatusOK, &got)
 		b.must(json.Unmarshal(wanted, &same))
 		if diff := cmp.Diff(same, got); diff != "" {
 			t.Errorf("%s:\n%s", path, diff)
@@ -79,22 +79,22 @@ func TestTheLaunchpadReadsAppsTilesAndSlotsInOrder(t *testing.T) {
 	}
 }
 
-func TestTheLaunchpadIsNotForThoseWithoutABearer(t *testing.T) {
+func TestLaunchpad_RequiresToken(t *testing.T) {
 	t.Parallel()
 	b := newLaunchpad(t)
 	for _, path := range []string{apitype.PathApps, apitype.PathTiles, apitype.PathSlots} {
-		b.problem(b.do(http.MethodGet, path, nil, func(r *http.Request) { r.Header.Del("Authorization") }), http.StatusUnauthorized, "no-bearer")
-		b.problem(b.do(http.MethodGet, path, nil, bearer(b.issuer.token(map[string]any{"exp": 1}))), http.StatusUnauthorized, "no-bearer")
-		b.problem(b.do(http.MethodGet, path, nil, bearer(b.issuer.token(map[string]any{"typ": "ID"}))), http.StatusUnauthorized, "no-bearer")
+		b.expectProblem(b.do(http.MethodGet, path, nil, func(r *http.Request) { r.Header.Del("Authorization") }), http.StatusUnauthorized, "no-bearer")
+		b.expectProblem(b.do(http.MethodGet, path, nil, bearer(b.issuer.token(map[string]any{"exp": 1}))), http.StatusUnauthorized, "no-bearer")
+		b.expectProblem(b.do(http.MethodGet, path, nil, bearer(b.issuer.token(map[string]any{"typ": "ID"}))), http.StatusUnauthorized, "no-bearer")
 		for _, query := range []string{"?x=1", "?slot=a&slot=b", "?Slot=a", "?slot="} {
-			b.problem(b.do(http.MethodGet, path+query, nil), http.StatusBadRequest, "malformed")
+			b.expectProblem(b.do(http.MethodGet, path+query, nil), http.StatusBadRequest, "malformed")
 		}
 	}
-	// What only admins read stays theirs.
-	b.problem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer(b.viewer())), http.StatusForbidden, "forbidden")
+	// Admin endpoints still require an admin.
+	b.expectProblem(b.do(http.MethodGet, apitype.PathAddons, nil, bearer(b.viewer())), http.StatusForbidden, "forbidden")
 }
 
-func TestWhatTheLaunchpadHasAlreadyIsNotSentAgain(t *testing.T) {
+func TestLaunchpad_IfNoneMatch(t *testing.T) {
 	t.Parallel()
 	b := newLaunchpad(t)
 	have := func(tag string) func(*http.Request) {
@@ -117,8 +117,8 @@ func TestWhatTheLaunchpadHasAlreadyIsNotSentAgain(t *testing.T) {
 				t.Errorf("%s, %s: %s", path, given, again)
 			}
 		}
-		// Nobody learns without a bearer whether something changed.
-		b.problem(b.do(http.MethodGet, path, nil, have(tag), func(r *http.Request) { r.Header.Del("Authorization") }), http.StatusUnauthorized, "no-bearer")
+		// Conditional requests need a token too.
+		b.expectProblem(b.do(http.MethodGet, path, nil, have(tag), func(r *http.Request) { r.Header.Del("Authorization") }), http.StatusUnauthorized, "no-bearer")
 		b.register(`{"service":"new","version":"` + path[len("/api/portal/"):] + `","ui":{"console":true,"slots":[{"key":"k","slot":"s","label":"` + path + `"}],"app":{"title":"` + path + `"}}}`)
 		if again := b.do(http.MethodGet, path, nil, have(tag)); again.status != http.StatusOK || again.header.Get("ETag") == tag {
 			t.Errorf("%s changed: %s", path, again)

@@ -15,25 +15,24 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 const listEvents = apitype.PathAddons + "/events"
 
-// openList opens a stream of the list, which must be there, and closes it with the test.
-func (b *bench) openList(edit ...func(*http.Request)) *stream {
+func (b *fixture) openList(edit ...func(*http.Request)) *stream {
 	b.t.Helper()
 	return b.openAt(listEvents, edit...)
 }
 
-// list is the next event, which must show the list.
 func (s *stream) list() (string, []apitype.Addon) {
 	s.b.t.Helper()
-	id, doc := shown[apitype.Addons](s, apitype.EventAddons)
+	id, doc := nextDocument[apitype.Addons](s, apitype.EventAddons)
 	return id, doc.Addons
 }
 
-// untilList reads on until the list is as wanted.
+// untilList reads events until the list matches, and returns the event id.
 func (s *stream) untilList(what string, is func([]apitype.Addon) bool) string {
 	s.b.t.Helper()
 	for range 100 {
@@ -52,8 +51,7 @@ func names(all []apitype.Addon) (out []string) {
 	return out
 }
 
-// one tells whether an addon of the list is as wanted.
-func one(name string, is func(apitype.Addon) bool) func([]apitype.Addon) bool {
+func hasAddon(name string, is func(apitype.Addon) bool) func([]apitype.Addon) bool {
 	return func(all []apitype.Addon) bool {
 		return slices.ContainsFunc(all, func(a apitype.Addon) bool { return a.Name == name && is(a) })
 	}
@@ -61,14 +59,14 @@ func one(name string, is func(apitype.Addon) bool) func([]apitype.Addon) bool {
 
 func anAddressAddon(name string) store.Registration {
 	return store.Registration{
-		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: name, UI: capability.UI{App: capability.AppInfo{Title: "By address"}}},
-		Place: capability.Place{ProxyURL: "http://" + name, Workload: name},
+		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: name, UI: appmanifest.UI{App: appmanifest.AppInfo{Title: "By address"}}},
+		Place: appmanifest.Place{ProxyURL: "http://" + name, Workload: name},
 	}
 }
 
-func TestTheListsEventsShowTheListAsGetDoes(t *testing.T) {
+func TestListEvents_MatchGet(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, beating)
+	b := newFixture(t, fastHeartbeat)
 	b.run()
 	s := b.openList()
 	for name, want := range map[string]string{
@@ -81,24 +79,24 @@ func TestTheListsEventsShowTheListAsGetDoes(t *testing.T) {
 	if _, all := s.list(); all == nil || len(all) > 0 {
 		t.Errorf("the list of none is %v", all)
 	}
-	b.answer(http.MethodPost, apitype.PathAddonCharts, apitype.CreateRequest{
+	b.expect(http.MethodPost, apitype.PathAddonCharts, apitype.CreateRequest{
 		Chart: exampleRef, Version: "1.2.0", SecretValues: map[string]string{"database.url": "postgres://" + canary},
 	}, http.StatusAccepted, &apitype.WriteAnswer{})
-	first := s.untilList("the addon", one("example", func(a apitype.Addon) bool { return a.Phase == "" }))
-	b.operate("example", planned)
-	id := s.untilList("the plan", one("example", func(a apitype.Addon) bool { return a.Phase == v1alpha1.PhasePlanned }))
-	// What the list does not show is no event.
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Message = "as before" })
-	s.silent()
+	first := s.untilList("the addon", hasAddon("example", func(a apitype.Addon) bool { return a.Phase == "" }))
+	b.setStatus("example", planned)
+	id := s.untilList("the plan", hasAddon("example", func(a apitype.Addon) bool { return a.Phase == v1alpha1.PhasePlanned }))
+	// A change that does not affect the list produces no event.
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Message = "as before" })
+	s.expectNoEvent()
 	resumed := b.openList(resuming(id))
-	resumed.silent()
+	resumed.expectNoEvent()
 	stale := b.openList(resuming(first))
 	again, all := stale.list()
 	if again != id {
-		t.Errorf("a stream that goes on from %s began with %s, want %s", first, again, id)
+		t.Errorf("a stream resumed from %s began with %s, want %s", first, again, id)
 	}
 	var got apitype.Addons
-	b.answer(http.MethodGet, apitype.PathAddons, nil, http.StatusOK, &got)
+	b.expect(http.MethodGet, apitype.PathAddons, nil, http.StatusOK, &got)
 	want, err := json.Marshal(got.Addons)
 	b.must(err)
 	have, err := json.Marshal(all)
@@ -118,36 +116,36 @@ func TestTheListsEventsShowTheListAsGetDoes(t *testing.T) {
 	}
 }
 
-func TestTheListsEventsTellOfRegistrationsFailuresAndAddressAddons(t *testing.T) {
+func TestListEvents_Registration(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, "")
 	p.serveWith(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) })
-	b := newBench(t, resolving(map[string]*primary{"example": p}))
+	b := newFixture(t, resolving(map[string]*primary{"example": p}))
 	b.run()
 	s := b.openList()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.operate("example", running)
-	s.untilList("why it is not registered", one("example", func(a apitype.Addon) bool { return strings.Contains(a.RegistrationError, "502") && !a.Registered }))
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.setStatus("example", running)
+	s.untilList("why it is not registered", hasAddon("example", func(a apitype.Addon) bool { return strings.Contains(a.RegistrationError, "502") && !a.Registered }))
 	p.serve(`{"service":"example"}`)
-	s.untilList("the registration", one("example", func(a apitype.Addon) bool { return a.Registered && a.RegistrationError == "" }))
-	// What another replica registers, which nothing tells this one.
-	b.must(b.registry.Register(t.Context(), anAddressAddon("byaddress")))
-	s.untilList("an addon from an address", one("byaddress", func(a apitype.Addon) bool { return a.Registered && a.Address == "http://byaddress" }))
-	_, err := b.registry.Remove(t.Context(), "byaddress", store.SourceAddress)
+	s.untilList("the registration", hasAddon("example", func(a apitype.Addon) bool { return a.Registered && a.RegistrationError == "" }))
+	// Another replica's registration is found by polling.
+	b.must(b.db.Register(t.Context(), anAddressAddon("byaddress")))
+	s.untilList("an addon from an address", hasAddon("byaddress", func(a apitype.Addon) bool { return a.Registered && a.Address == "http://byaddress" }))
+	_, err := b.db.Remove(t.Context(), "byaddress", store.SourceAddress)
 	b.must(err)
 	s.untilList("the list without it", func(all []apitype.Addon) bool { return slices.Equal(names(all), []string{"example"}) })
 }
 
-func TestManyChangesOfTheListAreFewEvents(t *testing.T) {
+func TestListEvents_Coalesce(t *testing.T) {
 	t.Parallel()
 	const many = 40
-	b := newBench(t)
+	b := newFixture(t)
 	b.run()
 	s := b.openList()
 	s.list()
 	began := time.Now()
 	for i := range many {
-		b.commit(fmt.Sprintf("a%02d", i), v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+		b.createAddon(fmt.Sprintf("a%02d", i), v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	}
 	events := 0
 	for all := []apitype.Addon(nil); len(all) < many; events++ {
@@ -156,113 +154,114 @@ func TestManyChangesOfTheListAreFewEvents(t *testing.T) {
 			t.Errorf("not in order: %v", names(all))
 		}
 	}
-	// The first may come at once, the others a second after the one before, however long the changes take here.
+	// After the first event there is at most one per second, however slow the machine is.
 	if most := 2 + int(time.Since(began)/time.Second); events > most {
 		t.Errorf("%d events in %s", events, time.Since(began))
 	}
 }
 
-func TestTheListsStreamsEndAndAreBoundedAsAllOthers(t *testing.T) {
+func TestListEvents_LimitsAndShutdown(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
-	b := newBench(t, func(o *portal.Options) { o.Streams, o.StreamsPerCaller = 3, 2 })
+	b := newFixture(t, func(o *portal.Options) { o.Streams, o.StreamsPerCaller = 3, 2 })
 	r := b.do(http.MethodGet, listEvents, nil)
-	b.problem(r, http.StatusServiceUnavailable, "busy") // it does not run yet
+	b.expectProblem(r, http.StatusServiceUnavailable, "busy") // before Run
 	if r.header.Get("Retry-After") != "1" {
 		t.Errorf("Retry-After is %q", r.header.Get("Retry-After"))
 	}
 	stop := b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	s := b.openList()
 	s.untilList("the addon", func(all []apitype.Addon) bool { return slices.Equal(names(all), []string{"example"}) })
 	ofAddon := b.open("example")
 	ofAddon.addon()
 	_, r = b.tryOpenAt(listEvents)
-	b.problem(r, http.StatusTooManyRequests, "rate-limited")
+	b.expectProblem(r, http.StatusTooManyRequests, "rate-limited")
 	bearing := func(claims map[string]any) func(*http.Request) {
 		token := b.issuer.token(claims)
 		return func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+token) }
 	}
-	brief := b.openList(bearing(map[string]any{"sub": "somebody", "exp": time.Now().Add(30 * time.Second).Unix()}))
+	brief := b.openList(bearing(map[string]any{"sub": "other", "exp": time.Now().Add(30 * time.Second).Unix()}))
 	brief.list()
-	_, r = b.tryOpenAt(listEvents, bearing(map[string]any{"sub": "somebody else"}))
-	b.problem(r, http.StatusServiceUnavailable, "busy")
-	brief.ends(apitype.EventEnd, `{"reason":"expired"}`)
+	_, r = b.tryOpenAt(listEvents, bearing(map[string]any{"sub": "another-user"}))
+	b.expectProblem(r, http.StatusServiceUnavailable, "busy")
+	brief.expectFinal(apitype.EventEnd, `{"reason":"expired"}`)
 	ofAddon.cancel()
-	another := b.openList() // there is room again
+	another := b.openList() // a slot is free again
 	another.list()
 	b.must(b.metric("zae_portal_event_streams 2"))
 	stop()
-	s.ends(apitype.EventEnd, `{"reason":"shutdown"}`)
-	another.ends(apitype.EventEnd, `{"reason":"shutdown"}`)
-	b.problem(b.do(http.MethodGet, listEvents, nil), http.StatusServiceUnavailable, "busy")
+	s.expectFinal(apitype.EventEnd, `{"reason":"shutdown"}`)
+	another.expectFinal(apitype.EventEnd, `{"reason":"shutdown"}`)
+	b.expectProblem(b.do(http.MethodGet, listEvents, nil), http.StatusServiceUnavailable, "busy")
 }
 
-func TestTheListsEventsAreForAdmins(t *testing.T) {
+func TestListEvents_RequireAdmin(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	b.run()
 	b.openList()
-	b.problem(b.do(http.MethodGet, listEvents, nil, func(r *http.Request) { r.Header.Del("Authorization") }), http.StatusUnauthorized, "no-bearer")
+	b.expectProblem(b.do(http.MethodGet, listEvents, nil, func(r *http.Request) { r.Header.Del("Authorization") }), http.StatusUnauthorized, "no-bearer")
 	token := b.issuer.token(map[string]any{"realm_access": map[string]any{"roles": []string{"viewer"}}})
-	b.problem(b.do(http.MethodGet, listEvents, nil, withHeader("Authorization", "Bearer "+token)), http.StatusForbidden, "forbidden")
-	// An addon may be named as the stream is.
+	b.expectProblem(b.do(http.MethodGet, listEvents, nil, withHeader("Authorization", "Bearer "+token)), http.StatusForbidden, "forbidden")
+	// An addon can be called "events".
 	r := b.do(http.MethodPut, listEvents, `{}`)
-	b.problem(r, http.StatusMethodNotAllowed, "malformed")
+	b.expectProblem(r, http.StatusMethodNotAllowed, "malformed")
 	if got := r.header.Get("Allow"); got != "DELETE, GET, HEAD" {
 		t.Errorf("Allow %q", got)
 	}
-	b.problem(b.do(http.MethodDelete, listEvents, nil), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodDelete, listEvents, nil), http.StatusNotFound, "not-found")
 	if r := b.do(http.MethodHead, listEvents, nil); r.status != http.StatusOK || r.header.Get("Content-Type") != "text/event-stream" {
 		t.Errorf("HEAD got %s with %v", r, r.header)
 	}
 }
 
-func TestTheListsEventsGoOnAfterAnOutage(t *testing.T) {
+func TestListEvents_SurviveClusterOutage(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, beating)
+	b := newFixture(t, fastHeartbeat)
 	b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	s := b.openList()
-	s.untilList("the addon", one("example", func(apitype.Addon) bool { return true }))
-	b.listsFromTheWatch() // it has begun
-	b.wire.intercept(func(*http.Request) *http.Response {
+	s.untilList("the addon", hasAddon("example", func(apitype.Addon) bool { return true }))
+	b.waitForCachedList()
+	b.transport.intercept(func(*http.Request) *http.Response {
 		return failure(http.StatusInternalServerError, metav1.StatusReasonInternalError)
 	})
-	b.wire.cut()
-	s.silent() // heartbeats go on
-	b.operate("example", planned)
-	s.silent()
-	b.wire.intercept(nil)
-	s.untilList("the plan", one("example", func(a apitype.Addon) bool { return a.Phase == v1alpha1.PhasePlanned }))
+	b.transport.closeWatches()
+	s.expectNoEvent() // heartbeats continue
+	b.setStatus("example", planned)
+	s.expectNoEvent()
+	b.transport.intercept(nil)
+	s.untilList("the plan", hasAddon("example", func(a apitype.Addon) bool { return a.Phase == v1alpha1.PhasePlanned }))
 }
 
-func TestOutsideAClusterTheListsEventsShowWhatIsRegistered(t *testing.T) {
+func TestListEvents_WithoutCluster(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	stop := b.run()
 	s := b.openList()
 	s.list()
-	b.must(b.registry.Register(t.Context(), anAddressAddon("byaddress")))
+	b.must(b.db.Register(t.Context(), anAddressAddon("byaddress")))
 	s.untilList("the addon", func(all []apitype.Addon) bool { return slices.Equal(names(all), []string{"byaddress"}) })
 	stop()
-	s.ends(apitype.EventEnd, `{"reason":"shutdown"}`)
+	s.expectFinal(apitype.EventEnd, `{"reason":"shutdown"}`)
 }
 
-func TestManyStreamsOfTheListShareOneDocument(t *testing.T) {
+func TestListEvents_ShareOneWatch(t *testing.T) {
 	t.Parallel()
 	const many = 200
-	b := newBench(t, func(o *portal.Options) { o.StreamsPerCaller = many })
+	b := newFixture(t, func(o *portal.Options) { o.StreamsPerCaller = many })
 	b.run()
 	all := make([]*stream, many)
 	for i := range all {
 		all[i] = b.openList()
 		all[i].list()
 	}
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	for _, s := range all {
 		s.untilList("the addon", func(all []apitype.Addon) bool { return len(all) == 1 })
 	}
-	if n := b.wire.watches(); n != 1 {
+	if n := b.transport.watches(); n != 1 {
 		t.Errorf("%d watches for %d streams", n, many)
 	}
 }

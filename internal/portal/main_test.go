@@ -16,6 +16,8 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -35,13 +37,13 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/testutil/clustertest"
 	"zaentrum.io/zae/internal/testutil/postgrestest"
 )
 
-// The API server that tests share; each has a namespace of its own, and a portal-api with the rights of the
-// Role that is shipped.
+// server is the shared API server. Each test gets its own namespace and a portal-api bound to the shipped Role.
 var server struct {
 	sync.Once
 	env     *envtest.Environment
@@ -54,6 +56,10 @@ var server struct {
 const limitedUser = "portal-api"
 
 func TestMain(m *testing.M) {
+	// Most tests wait on timers or I/O, so by default run more of them than there are cores.
+	if err := flag.Set("test.parallel", "8"); err != nil {
+		panic(err)
+	}
 	flag.Parse()
 	ctrllog.SetLogger(logr.Discard())
 	code := postgrestest.Run(m)
@@ -75,7 +81,7 @@ func TestMain(m *testing.M) {
 func needServer(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("needs an API server: left out with -short")
+		t.Skip("needs an API server: skipped with -short")
 	}
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
 		t.Fatal("needs an API server: run through make test")
@@ -120,7 +126,7 @@ func startServer() error {
 	return nil
 }
 
-// shippedRole are the rules of the Role that is shipped.
+// shippedRole returns the rules of the Role in deploy/api.yaml.
 func shippedRole(t testing.TB) []rbacv1.PolicyRule {
 	t.Helper()
 	raw, err := os.ReadFile(filepath.Join("..", "..", "deploy", "api.yaml"))
@@ -137,10 +143,9 @@ func shippedRole(t testing.TB) []rbacv1.PolicyRule {
 	return nil
 }
 
-// canary is in every secret value of the tests, and must be in no answer and no log line.
+// canary is part of every secret value, and must never appear in a response or the log.
 const canary = "c4nary"
 
-// syncBuffer is a log that may be written and read at the same time.
 type syncBuffer struct {
 	mu  sync.Mutex
 	buf bytes.Buffer
@@ -158,41 +163,65 @@ func (b *syncBuffer) String() string {
 	return b.buf.String()
 }
 
-// bench is one portal-api, an admin of the cluster beside it, and an admin of the portal in front of it.
-type bench struct {
+// fixture is a running portal-api with an admin token and, optionally, a cluster.
+type fixture struct {
 	t         *testing.T
 	namespace string
-	cluster   client.Client // the cluster's admin
-	wire      *wire
-	limited   client.WithWatch // as portal-api reaches the cluster
-	registry  store.Store
+	cluster   client.Client // has admin permissions
+	transport *testTransport
+	limited   client.WithWatch // portal-api's client
+	db        store.Store
 	issuer    *testIssuer
 	portal    *portal.Server
 	url       string
-	front     string // where the portal is; a test may look elsewhere
+	portalURL string // differs from url if a test targets another server
 	token     string
 	log       *syncBuffer
+	skew      *atomic.Int64 // added to the server's clock
 }
 
-// newBench makes a bench with a namespace in the API server. adjust may change the options.
-func newBench(t *testing.T, adjust ...func(*portal.Options)) *bench {
+// expireCaches advances the server's clock past the lifetime of its cached availability.
+func (b *fixture) expireCaches() { b.skew.Add(int64(15 * time.Second)) }
+
+// refusingAddr returns a loopback address that refuses connections. The port is bound, so no other test can take it.
+func refusingAddr(t *testing.T) string {
+	t.Helper()
+	fd, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = syscall.Close(fd) })
+	bindErr := syscall.Bind(fd, &syscall.SockaddrInet4{Addr: [4]byte{127, 0, 0, 1}})
+	bound, err := syscall.Getsockname(fd)
+	if err := errors.Join(bindErr, err); err != nil {
+		t.Fatal(err)
+	}
+	return fmt.Sprintf("127.0.0.1:%d", bound.(*syscall.SockaddrInet4).Port)
+}
+
+// newFixture starts a portal-api in a new namespace.
+func newFixture(t *testing.T, adjust ...func(*portal.Options)) *fixture {
 	t.Helper()
 	needServer(t)
-	b := &bench{t: t, cluster: server.admin, wire: &wire{}}
+	b := &fixture{t: t, cluster: server.admin, transport: &testTransport{}}
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "portal-"}}
 	b.must(b.cluster.Create(t.Context(), namespace))
 	b.namespace = namespace.Name
-	b.allow(shippedRole(t))
+	b.setRole(shippedRole(t))
 	binding := &rbacv1.RoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "portal-api"},
 		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "portal-api"},
 		Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: limitedUser}},
 	}
 	b.must(b.cluster.Create(t.Context(), binding))
-	limited := b.clientOver(b.wire)
+	limited := b.clientOver(b.transport)
 	b.limited = limited
+	// Wait here, or the server would cache a denial for several seconds.
+	b.eventually("the RoleBinding takes effect", func() error {
+		return limited.List(t.Context(), &v1alpha1.ZaentrumAddonList{}, client.InNamespace(b.namespace))
+	})
 	b.start(append([]func(*portal.Options){func(o *portal.Options) { o.Client, o.Namespace = limited, b.namespace }}, adjust...)...)
-	b.eventually("the Role counts", func() error {
+	b.eventually("the Role takes effect", func() error {
 		r := b.do(http.MethodGet, apitype.PathAddonCharts, nil)
 		var out apitype.Availability
 		if err := json.Unmarshal(r.body, &out); err != nil || r.status != http.StatusOK || !out.Available {
@@ -200,35 +229,34 @@ func newBench(t *testing.T, adjust ...func(*portal.Options)) *bench {
 		}
 		return nil
 	})
-	b.wire.take()
+	b.transport.takeWrites()
 	return b
 }
 
-// newLoneBench makes a bench without a cluster.
-func newLoneBench(t *testing.T, adjust ...func(*portal.Options)) *bench {
+func newClusterlessFixture(t *testing.T, adjust ...func(*portal.Options)) *fixture {
 	t.Helper()
-	b := &bench{t: t, wire: &wire{}}
+	b := &fixture{t: t, transport: &testTransport{}}
 	b.start(adjust...)
 	return b
 }
 
-// replica is another portal-api of the same cluster and issuer.
-func (b *bench) replica(adjust ...func(*portal.Options)) *bench {
+// replica starts another portal-api with the same cluster, database and issuer.
+func (b *fixture) replica(adjust ...func(*portal.Options)) *fixture {
 	b.t.Helper()
 	other := *b
 	other.serve(append([]func(*portal.Options){func(o *portal.Options) { o.Client, o.Namespace = b.limited, b.namespace }}, adjust...)...)
 	return &other
 }
 
-func (b *bench) start(adjust ...func(*portal.Options)) {
+func (b *fixture) start(adjust ...func(*portal.Options)) {
 	t := b.t
 	t.Helper()
-	b.log = &syncBuffer{}
+	b.log, b.skew = &syncBuffer{}, &atomic.Int64{}
 	var err error
-	b.registry, err = store.Open(t.Context(), filepath.Join(t.TempDir(), "registry.db"))
+	b.db, err = store.Open(t.Context(), filepath.Join(t.TempDir(), "registry.db"))
 	b.must(err)
 	t.Cleanup(func() {
-		if err := b.registry.Close(); err != nil {
+		if err := b.db.Close(); err != nil {
 			t.Error(err)
 		}
 	})
@@ -240,19 +268,19 @@ func (b *bench) start(adjust ...func(*portal.Options)) {
 			t.Errorf("a secret value is in the log:\n%s", b.log)
 		}
 		if strings.Contains(b.log.String(), b.token) {
-			t.Error("a bearer is in the log")
+			t.Error("the token is in the log")
 		}
 	})
 }
 
-// serve starts a portal-api in front of what the bench has.
-func (b *bench) serve(adjust ...func(*portal.Options)) {
+func (b *fixture) serve(adjust ...func(*portal.Options)) {
 	t := b.t
 	t.Helper()
 	var err error
 	o := portal.Options{
-		Registry: b.registry, Auth: portal.Auth{Issuer: b.issuer.url}, PublicOrigin: "https://media.example.org",
+		Registry: b.db, Auth: auth.Config{Issuer: b.issuer.url}, PublicOrigin: "https://media.example.org",
 		PlatformServices: []string{"kafka", "portal-api"},
+		Now:              func() time.Time { return time.Now().Add(time.Duration(b.skew.Load())) },
 		Log:              slog.New(slog.NewTextHandler(b.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}
 	for _, f := range adjust {
@@ -263,15 +291,15 @@ func (b *bench) serve(adjust ...func(*portal.Options)) {
 	front := httptest.NewUnstartedServer(nil)
 	front.Config = b.portal.HTTPServer("")
 	front.Start()
-	b.url, b.front = front.URL, front.URL
+	b.url, b.portalURL = front.URL, front.URL
 	t.Cleanup(func() {
 		front.Close()
 		b.portal.Close()
 	})
 }
 
-// clientOver is a client with the rights of the shipped Role, over a wire.
-func (b *bench) clientOver(w *wire) client.WithWatch {
+// clientOver returns a client with the shipped Role's permissions that uses w.
+func (b *fixture) clientOver(w *testTransport) client.WithWatch {
 	b.t.Helper()
 	config := rest.CopyConfig(server.limited)
 	config.QPS, config.Burst = 1000, 1000
@@ -283,11 +311,10 @@ func (b *bench) clientOver(w *wire) client.WithWatch {
 	return c
 }
 
-// run starts the registration loop; it ends with the test, or with the function that is answered.
-func (b *bench) run() (stop func()) { return b.runs(b.portal) }
+// run calls Server.Run until the test ends or stop is called.
+func (b *fixture) run() (stop func()) { return b.runServer(b.portal) }
 
-// runs starts the registration loop of a portal-api; it ends with the test, or with the function that is answered.
-func (b *bench) runs(p *portal.Server) (stop func()) {
+func (b *fixture) runServer(p *portal.Server) (stop func()) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(b.t.Context()))
 	done := make(chan error, 1)
 	go func() { done <- p.Run(ctx) }()
@@ -299,7 +326,7 @@ func (b *bench) runs(p *portal.Server) (stop func()) {
 			case err := <-done:
 				b.must(err)
 			case <-time.After(time.Minute):
-				b.t.Error("Run does not end")
+				b.t.Error("Run did not return")
 			}
 		})
 	}
@@ -307,15 +334,15 @@ func (b *bench) runs(p *portal.Server) (stop func()) {
 	return stop
 }
 
-func (b *bench) must(err error) {
+func (b *fixture) must(err error) {
 	b.t.Helper()
 	if err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-// allow gives portal-api exactly these rights.
-func (b *bench) allow(rules []rbacv1.PolicyRule) {
+// setRole replaces portal-api's permissions.
+func (b *fixture) setRole(rules []rbacv1.PolicyRule) {
 	b.t.Helper()
 	role := &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "portal-api"}, Rules: rules}
 	err := b.cluster.Update(b.t.Context(), role)
@@ -325,7 +352,6 @@ func (b *bench) allow(rules []rbacv1.PolicyRule) {
 	b.must(err)
 }
 
-// reply is what portal-api answered.
 type reply struct {
 	status int
 	header http.Header
@@ -334,8 +360,8 @@ type reply struct {
 
 func (r reply) String() string { return fmt.Sprintf("%d %s", r.status, r.body) }
 
-// do sends a request as the portal's admin. body is JSON, a document to encode, or nil.
-func (b *bench) do(method, path string, body any, edit ...func(*http.Request)) reply {
+// do sends a request as an admin. body is a JSON string, a value to encode, or nil.
+func (b *fixture) do(method, path string, body any, edit ...func(*http.Request)) reply {
 	b.t.Helper()
 	var reader io.Reader
 	var sent []byte
@@ -367,15 +393,15 @@ func (b *bench) do(method, path string, body any, edit ...func(*http.Request)) r
 	raw, err := io.ReadAll(response.Body)
 	b.must(err)
 	if bytes.Contains(raw, []byte(canary)) {
-		b.t.Errorf("a secret value is in the answer to %s %s:\n%s", method, path, raw)
+		b.t.Errorf("a secret value is in the response to %s %s:\n%s", method, path, raw)
 	}
 	out := reply{response.StatusCode, response.Header, raw}
-	b.asDocumented(r, sent, out)
+	b.checkAgainstOpenAPI(r, sent, out)
 	return out
 }
 
-// answer sends a request that must get that status, and reads the answer strictly.
-func (b *bench) answer(method, path string, body any, status int, into any) {
+// expect sends a request, requires the status and decodes the response strictly.
+func (b *fixture) expect(method, path string, body any, status int, into any) {
 	b.t.Helper()
 	r := b.do(method, path, body)
 	if r.status != status {
@@ -389,24 +415,23 @@ func (b *bench) answer(method, path string, body any, status int, into any) {
 	b.must(decoder.Decode(into))
 }
 
-// problem checks that a reply is a problem of that status and code, and answers it.
-func (b *bench) problem(r reply, status int, code string) apitype.Problem {
+func (b *fixture) expectProblem(r reply, status int, code string) apitype.Problem {
 	b.t.Helper()
 	var p apitype.Problem
 	if err := json.Unmarshal(r.body, &p); err != nil || r.status != status || p.Status != status || p.Code != code ||
 		r.header.Get("Content-Type") != apitype.ProblemType || p.Title == "" || p.Detail == "" {
-		b.t.Fatalf("wanted %d %s, got %s", status, code, r)
+		b.t.Fatalf("want %d %s, got %s", status, code, r)
 	}
 	return p
 }
 
-// refused sends a request that must be refused, and checks that it wrote nothing.
-func (b *bench) refused(method, path string, body any, status int, code string, edit ...func(*http.Request)) apitype.Problem {
+// expectRejected sends a request that must fail without changing anything.
+func (b *fixture) expectRejected(method, path string, body any, status int, code string, edit ...func(*http.Request)) apitype.Problem {
 	b.t.Helper()
 	before := b.state()
-	b.wire.take()
-	p := b.problem(b.do(method, path, body, edit...), status, code)
-	if writes := b.wire.take(); len(writes) > 0 {
+	b.transport.takeWrites()
+	p := b.expectProblem(b.do(method, path, body, edit...), status, code)
+	if writes := b.transport.takeWrites(); len(writes) > 0 {
 		b.t.Errorf("%s %s was refused and wrote %v", method, path, writes)
 	}
 	if after := b.state(); after != before {
@@ -415,8 +440,8 @@ func (b *bench) refused(method, path string, body any, status int, code string, 
 	return p
 }
 
-// state identifies all Secrets and ZaentrumAddons of the namespace in their versions, and has all rows of the registry.
-func (b *bench) state() string {
+// state returns a snapshot of the database rows and the versions of all Secrets and addons.
+func (b *fixture) state() string {
 	b.t.Helper()
 	var out strings.Builder
 	out.WriteString(b.rows())
@@ -434,43 +459,41 @@ func (b *bench) state() string {
 	return out.String()
 }
 
-// rows are all rows of the registry.
-func (b *bench) rows() string {
+func (b *fixture) rows() string {
 	b.t.Helper()
 	ctx := b.t.Context()
-	addons, err1 := b.registry.Addons(ctx)
-	apps, err2 := b.registry.Apps(ctx)
-	tiles, err3 := b.registry.Tiles(ctx)
-	slots, err4 := b.registry.Slots(ctx)
+	addons, err1 := b.db.Addons(ctx)
+	apps, err2 := b.db.Apps(ctx)
+	tiles, err3 := b.db.Tiles(ctx)
+	slots, err4 := b.db.Slots(ctx)
 	b.must(errors.Join(err1, err2, err3, err4))
 	return fmt.Sprintf("%+v\n%+v\n%+v\n%+v\n", addons, apps, tiles, slots)
 }
 
-func (b *bench) secrets() []corev1.Secret {
+func (b *fixture) secrets() []corev1.Secret {
 	b.t.Helper()
 	var list corev1.SecretList
 	b.must(b.cluster.List(b.t.Context(), &list, client.InNamespace(b.namespace)))
 	return list.Items
 }
 
-// addon is the resource as it is in the cluster.
-func (b *bench) addon(name string) *v1alpha1.ZaentrumAddon {
+func (b *fixture) addon(name string) *v1alpha1.ZaentrumAddon {
 	b.t.Helper()
 	a := &v1alpha1.ZaentrumAddon{}
 	b.must(b.cluster.Get(b.t.Context(), client.ObjectKey{Namespace: b.namespace, Name: name}, a))
 	return a
 }
 
-// commit makes a resource as a deployment repository would.
-func (b *bench) commit(name string, spec v1alpha1.ZaentrumAddonSpec) *v1alpha1.ZaentrumAddon {
+// createAddon creates an addon directly in the cluster, as a GitOps tool would.
+func (b *fixture) createAddon(name string, spec v1alpha1.ZaentrumAddonSpec) *v1alpha1.ZaentrumAddon {
 	b.t.Helper()
 	a := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name}, Spec: spec}
 	b.must(b.cluster.Create(b.t.Context(), a))
 	return a
 }
 
-// operate writes a status as the operator would.
-func (b *bench) operate(name string, change func(*v1alpha1.ZaentrumAddon)) *v1alpha1.ZaentrumAddon {
+// setStatus writes a status as the operator would.
+func (b *fixture) setStatus(name string, change func(*v1alpha1.ZaentrumAddon)) *v1alpha1.ZaentrumAddon {
 	b.t.Helper()
 	for range 10 {
 		a := b.addon(name)
@@ -483,7 +506,7 @@ func (b *bench) operate(name string, change func(*v1alpha1.ZaentrumAddon)) *v1al
 	return nil
 }
 
-// planned says that the operator has planned the resource as it is, and found nothing in the way.
+// planned sets the status of an addon with a current, unblocked plan.
 func planned(a *v1alpha1.ZaentrumAddon) {
 	a.Status.ObservedGeneration = a.Generation
 	a.Status.Phase = v1alpha1.PhasePlanned
@@ -493,7 +516,7 @@ func planned(a *v1alpha1.ZaentrumAddon) {
 	}}
 }
 
-// running says that the addon is Ready, of the planned chart.
+// running sets the status of a Ready addon.
 func running(a *v1alpha1.ZaentrumAddon) {
 	planned(a)
 	a.Status.Phase = v1alpha1.PhaseReady
@@ -502,7 +525,7 @@ func running(a *v1alpha1.ZaentrumAddon) {
 }
 
 // eventually waits until a check passes.
-func (b *bench) eventually(what string, check func() error) {
+func (b *fixture) eventually(what string, check func() error) {
 	b.t.Helper()
 	deadline := time.Now().Add(2 * time.Minute)
 	for {
@@ -523,7 +546,6 @@ const (
 	digestB    = "sha256:bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb"
 )
 
-// valuesSecretName is the shape of the names of Secrets that portal-api makes.
 var valuesSecretName = regexp.MustCompile(`^zaentrum-addon-example-values-[a-z0-9]{10}$`)
 
 func exampleChart() v1alpha1.ChartSource {

@@ -29,8 +29,8 @@ var update = flag.Bool("update", false, "regenerate docs/openapi.yaml")
 
 const openAPIFile = "../../docs/openapi.yaml"
 
-// TestOpenAPIIsMadeOfTheRoutes holds docs/openapi.yaml, which is what is served, against the table of routes and the types.
-func TestOpenAPIIsMadeOfTheRoutes(t *testing.T) {
+// docs/openapi.yaml and the error table in docs/api.md are generated from the routes and types.
+func TestOpenAPI_IsUpToDate(t *testing.T) {
 	t.Parallel()
 	db, err := store.Open(t.Context(), store.InMemory)
 	if err != nil {
@@ -42,25 +42,25 @@ func TestOpenAPIIsMadeOfTheRoutes(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	d := newDescriber(t)
+	d := newOpenAPIGenerator(t)
 	got, err := yaml.Marshal(d.document(s.routes()))
 	if err != nil {
 		t.Fatal(err)
 	}
-	holds(t, openAPIFile, func(string) string { return string(got) })
-	holds(t, "../../docs/api.md", func(text string) string {
+	checkGolden(t, openAPIFile, func(string) string { return string(got) })
+	checkGolden(t, "../../docs/api.md", func(text string) string {
 		const begin, end = "<!-- codes: begin -->\n", "<!-- codes: end -->\n"
 		before, rest, found := strings.Cut(text, begin)
 		_, after, ends := strings.Cut(rest, end)
 		if !found || !ends {
-			t.Fatal("docs/api.md has no place for the table of codes")
+			t.Fatal("docs/api.md has no markers for the error table")
 		}
 		return before + begin + tableOfCodes(s.routes()) + end + after
 	})
 }
 
-// holds compares a file with what it should be, and with -update writes that.
-func holds(t *testing.T, file string, want func(there string) string) {
+// checkGolden compares a file with its expected content, or rewrites it with -update.
+func checkGolden(t *testing.T, file string, want func(there string) string) {
 	t.Helper()
 	there, err := os.ReadFile(file)
 	if err != nil {
@@ -78,7 +78,7 @@ func holds(t *testing.T, file string, want func(there string) string) {
 	}
 }
 
-// tableOfCodes are the problems that calls answer.
+// tableOfCodes renders the API's error codes as a Markdown table.
 func tableOfCodes(routes []route) string {
 	var all []fault.Code
 	for _, r := range routes {
@@ -98,24 +98,23 @@ func tableOfCodes(routes []route) string {
 	return out
 }
 
-// describer makes the OpenAPI document.
-type describer struct {
+type openAPIGenerator struct {
 	t       *testing.T
 	reflect *jsonschema.Reflector
 	schemas map[string]any
 	names   map[string]reflect.Type
 }
 
-func newDescriber(t *testing.T) *describer {
+func newOpenAPIGenerator(t *testing.T) *openAPIGenerator {
 	t.Helper()
-	d := &describer{t: t, schemas: map[string]any{}, names: map[string]reflect.Type{}}
+	d := &openAPIGenerator{t: t, schemas: map[string]any{}, names: map[string]reflect.Type{}}
 	d.reflect = &jsonschema.Reflector{Anonymous: true, Mapper: d.special, Namer: d.name}
 	for _, dir := range []string{"../apitype", "../inputs", "../../api/v1alpha1"} {
 		if err := d.reflect.AddGoComments("zaentrum.io/zae/internal/portal", dir, jsonschema.WithFullComment()); err != nil {
 			t.Fatal(err)
 		}
 	}
-	// What the generator of CRDs reads is not for readers.
+	// Strip kubebuilder markers.
 	for key, text := range d.reflect.CommentMap {
 		text, _, _ = strings.Cut(text, "\n+")
 		if strings.HasPrefix(text, "+") {
@@ -126,10 +125,10 @@ func newDescriber(t *testing.T) *describer {
 	return d
 }
 
-// name is a type's name among the schemas; two types cannot share one.
-func (d *describer) name(t reflect.Type) string {
+// name returns a type's schema name, which must be unique.
+func (d *openAPIGenerator) name(t reflect.Type) string {
 	if t.Name() == "" {
-		return "" // no type of its own
+		return "" // anonymous types are inlined
 	}
 	if other, taken := d.names[t.Name()]; taken && other != t {
 		d.t.Errorf("two types are named %s: %s and %s", t.Name(), other, t)
@@ -138,8 +137,8 @@ func (d *describer) name(t reflect.Type) string {
 	return t.Name()
 }
 
-// special are the types that JSON has in another shape than Go.
-func (d *describer) special(t reflect.Type) *jsonschema.Schema {
+// special returns schemas for types that reflection would get wrong.
+func (d *openAPIGenerator) special(t reflect.Type) *jsonschema.Schema {
 	enum := func(values ...any) *jsonschema.Schema { return &jsonschema.Schema{Type: "string", Enum: values} }
 	switch t {
 	case reflect.TypeFor[json.Number]():
@@ -157,9 +156,8 @@ func (d *describer) special(t reflect.Type) *jsonschema.Schema {
 	return nil
 }
 
-// ref is a reference to the schema of a type, which it adds. What a caller sends has no unknown fields; what is answered may
-// get more.
-func (d *describer) ref(t reflect.Type, sent bool) map[string]any {
+// ref adds a type's schema and returns a reference to it. Request schemas forbid unknown fields; responses allow them.
+func (d *openAPIGenerator) ref(t reflect.Type, sent bool) map[string]any {
 	d.reflect.AllowAdditionalProperties = !sent
 	raw, err := json.Marshal(d.reflect.ReflectFromType(t))
 	if err != nil {
@@ -174,7 +172,7 @@ func (d *describer) ref(t reflect.Type, sent bool) map[string]any {
 	}
 	for name, schema := range root.Defs {
 		if _, there := d.schemas[name]; there && !sent {
-			continue // what is both sent and answered is as strict as what is sent
+			continue // a type used in both directions keeps the stricter request schema
 		}
 		d.schemas[name] = schema
 	}
@@ -183,12 +181,12 @@ func (d *describer) ref(t reflect.Type, sent bool) map[string]any {
 
 var inPath = regexp.MustCompile(`\{([^}]+)\}`)
 
-func (d *describer) document(routes []route) map[string]any {
+func (d *openAPIGenerator) document(routes []route) map[string]any {
 	paths := map[string]any{}
 	ids := map[string]bool{}
 	for _, r := range routes {
 		if r.summary == "" || !strings.HasSuffix(r.summary, ".") || r.id == "" || ids[r.id] || r.status == 0 || r.handler == nil {
-			d.t.Errorf("%s %s lacks an id of its own, a status, a handler or a sentence that says what it does", r.method, r.path)
+			d.t.Errorf("%s %s needs a unique id, a status, a handler and a one-sentence summary", r.method, r.path)
 		}
 		ids[r.id] = true
 		item, _ := paths[r.path].(map[string]any)
@@ -221,13 +219,13 @@ func (d *describer) document(routes []route) map[string]any {
 	}
 }
 
-func (d *describer) operation(r route) map[string]any {
+func (d *openAPIGenerator) operation(r route) map[string]any {
 	op := map[string]any{"operationId": r.id, "summary": r.summary, "responses": d.responses(r), "security": []any{}}
 	if r.detail != "" {
 		op["description"] = r.detail
 	}
-	switch r.who {
-	case anybody:
+	switch r.access {
+	case public:
 	case signedIn:
 		op["security"] = []any{map[string]any{"bearer": []any{}}}
 		op["x-access"] = "any valid token"
@@ -247,12 +245,12 @@ func (d *describer) operation(r route) map[string]any {
 		param("path", m[1], "The addon name.", true)
 	}
 	for _, q := range r.query {
-		param("query", q.name, q.about, false)
+		param("query", q.name, q.description, false)
 	}
 	for _, h := range r.header {
-		param("header", h.name, h.about, false)
+		param("header", h.name, h.description, false)
 	}
-	if r.once() {
+	if r.idempotent() {
 		param("header", apitype.HeaderIdempotencyKey, "A unique key for this request. Retries with the same key are applied only once.", false)
 	}
 	if params != nil {
@@ -267,22 +265,21 @@ func (d *describer) operation(r route) map[string]any {
 	return op
 }
 
-// mediaOnly is a media type without its parameters.
 func mediaOnly(media string) string {
 	only, _, _ := strings.Cut(media, ";")
 	return only
 }
 
-func (d *describer) responses(r route) map[string]any {
+func (d *openAPIGenerator) responses(r route) map[string]any {
 	out := map[string]any{}
 	headers := map[string]any{}
 	header := func(to map[string]any, name, about string) {
 		to[name] = map[string]any{"schema": map[string]any{"type": "string"}, "description": about}
 	}
-	for _, h := range r.tells {
-		header(headers, h.name, h.about)
+	for _, h := range r.responseHeaders {
+		header(headers, h.name, h.description)
 	}
-	if r.once() {
+	if r.idempotent() {
 		header(headers, apitype.HeaderReplayed, "Set to true when the response is replayed from an earlier request with the same key.")
 	}
 	answer := func(about string) map[string]any {
@@ -303,7 +300,7 @@ func (d *describer) responses(r route) map[string]any {
 			schema["type"] = "object"
 		}
 		content := map[string]any{mediaOnly(media): map[string]any{"schema": schema}}
-		if r.out != nil && r.media != "" { // in JSON too
+		if r.out != nil && r.media != "" { // also available as JSON
 			content = map[string]any{
 				mediaOnly(media): map[string]any{"schema": map[string]any{"type": "string"}}, "application/json": map[string]any{"schema": schema},
 			}
@@ -317,7 +314,7 @@ func (d *describer) responses(r route) map[string]any {
 	out[strconv.Itoa(r.status)] = answer(cmp.Or(map[int]string{
 		http.StatusAccepted: "Accepted.",
 	}[r.status], "OK."))
-	for status, about := range r.also {
+	for status, about := range r.otherStatuses {
 		if status == http.StatusNotModified {
 			out[strconv.Itoa(status)] = map[string]any{"description": about, "headers": headers}
 			continue
@@ -334,7 +331,7 @@ func (d *describer) responses(r route) map[string]any {
 	return out
 }
 
-func (d *describer) problem(status int, codes []string, header func(map[string]any, string, string)) map[string]any {
+func (d *openAPIGenerator) problem(status int, codes []string, header func(map[string]any, string, string)) map[string]any {
 	var means []string
 	for _, code := range codes {
 		means = append(means, fmt.Sprintf("%s: %s", code, fault.Code(code).Means().Title))

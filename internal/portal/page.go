@@ -17,44 +17,39 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/httpx"
 )
 
 const (
-	// pageIndex is the document of every address of the page that is no file of it.
-	pageIndex = "index.html"
-	// pageConfig is what the page is told of this instance.
+	pageIndex  = "index.html"
 	pageConfig = "config.json"
-	// pageAssets is where files are whose names change with what is in them.
+	// pageAssets holds files with content-hashed names.
 	pageAssets = "assets/"
 )
 
-// page is the settings page: the files that the binary was built with, each in the forms in which it is sent. They are all
-// in memory, so that no path leads anywhere else.
+// page serves the settings page from memory, so no request path can reach the file system.
 type page struct {
 	s     *Server
-	files map[string]pageFile // none when the binary was built without the page
+	files map[string]pageFile
 }
 
-// pageFile is one file of the page.
 type pageFile struct {
 	media string
 	plain representation
-	// packed is the file compressed; empty where that gains nothing.
-	packed representation
-	// lasting tells that what is at this address never changes.
-	lasting bool
+	// gzipped is empty if compression saves too little.
+	gzipped   representation
+	immutable bool
 }
 
-// representation is one form of a file.
 type representation struct {
 	body []byte
 	tag  string
 }
 
-// newPage reads the files of the page; nil is none.
+// newPage loads the page. files is nil if the binary was built without it.
 func newPage(s *Server, files fs.FS) (*page, error) {
 	p := &page{s: s, files: map[string]pageFile{}}
-	config, err := json.Marshal(apitype.PageConfig{Issuer: s.auth.auth.Issuer, ClientID: s.o.WebClient})
+	config, err := json.Marshal(apitype.PageConfig{Issuer: s.auth.Config.Issuer, ClientID: s.o.WebClient})
 	if err != nil {
 		return nil, fmt.Errorf("portal: the settings page: %w", err)
 	}
@@ -82,21 +77,21 @@ func newPage(s *Server, files fs.FS) (*page, error) {
 	return p, nil
 }
 
-func newPageFile(body []byte, media string, lasting bool) pageFile {
+func newPageFile(body []byte, media string, immutable bool) pageFile {
 	sum := sha256.Sum256(body)
 	tag := base64.RawURLEncoding.EncodeToString(sum[:15])
-	f := pageFile{media: media, plain: representation{body, `"` + tag + `"`}, lasting: lasting}
-	packed := &bytes.Buffer{}
-	w, _ := gzip.NewWriterLevel(packed, gzip.BestCompression) // a level that there is
-	_, _ = w.Write(body)                                      // a buffer takes all
+	f := pageFile{media: media, plain: representation{body, `"` + tag + `"`}, immutable: immutable}
+	gzipped := &bytes.Buffer{}
+	w, _ := gzip.NewWriterLevel(gzipped, gzip.BestCompression) // the level is valid
+	_, _ = w.Write(body)
 	_ = w.Close()
-	if packed.Len() < len(body)*9/10 {
-		f.packed = representation{packed.Bytes(), `"` + tag + `-gzip"`}
+	if gzipped.Len() < len(body)*9/10 {
+		f.gzipped = representation{gzipped.Bytes(), `"` + tag + `-gzip"`}
 	}
 	return f
 }
 
-// pageMedia is the type of a file by its name. The types that a page is made of do not depend on what the machine knows.
+// pageMedia returns a file's media type. Common types are fixed, so that they do not depend on the host's MIME table.
 func pageMedia(name string) string {
 	switch path.Ext(name) {
 	case ".html":
@@ -122,10 +117,10 @@ func pageMedia(name string) string {
 	return "application/octet-stream"
 }
 
-// pagePolicy is the Content-Security-Policy of the page: its own files, the API, and where it calls the issuer that it signs in at.
-// Nothing inline and nothing evaluated; no document is put together from text.
-func pagePolicy(callable []string) string {
-	connect := strings.Join(append([]string{"'self'"}, callable...), " ")
+// pagePolicy returns a Content-Security-Policy that allows only the page's own files, the API and the issuer. It
+// forbids inline code, eval and building DOM from strings.
+func pagePolicy(issuerOrigins []string) string {
+	connect := strings.Join(append([]string{"'self'"}, issuerOrigins...), " ")
 	return strings.Join([]string{
 		"default-src 'none'", "script-src 'self'", "style-src 'self'", "img-src 'self' data:", "font-src 'self'", "manifest-src 'self'",
 		"connect-src " + connect, "base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'",
@@ -133,28 +128,22 @@ func pagePolicy(callable []string) string {
 	}, "; ")
 }
 
-// serve adds the page to the mux.
-func (p *page) serve(mux *http.ServeMux) {
+func (p *page) register(mux *http.ServeMux) {
 	for _, pattern := range []string{apitype.PathSettingsPage, apitype.PathSettingsPage + "/{file...}"} {
 		mux.HandleFunc("GET "+pattern, p.get)
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
-			drain(r)
-			p.s.problem(w, r, notAllowed("GET, HEAD"))
+			httpx.Reject(p.s.log, w, r, httpx.MethodNotAllowed("GET, HEAD"))
 		})
 	}
 }
 
-// get answers with a file, or with the document of the page: which of its views an address stands for, the page knows.
+// get serves a file, falling back to index.html for client-side routes.
 func (p *page) get(w http.ResponseWriter, r *http.Request) {
 	name := r.PathValue("file")
 	f, found := p.files[name]
 	if !found {
 		if strings.HasPrefix(name, pageAssets) {
-			p.s.problem(w, r, &httpFault{
-				Fault: fault.New(fault.NotFound, "file not found").
-					WithHint("reload the page; it has been updated since you opened it"),
-				status: http.StatusNotFound,
-			})
+			httpx.WriteProblem(p.s.log, w, r, fault.New(fault.NotFound, "file not found").WithHint("reload the page; it has been updated since you opened it"))
 			return
 		}
 		name = pageIndex
@@ -163,41 +152,40 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	w.Header().Set("Cache-Control", "no-cache") // kept, and asked each time whether it is still right
+	w.Header().Set("Cache-Control", "no-cache")
 	if name == pageIndex {
-		w.Header().Set("Content-Security-Policy", pagePolicy(p.s.auth.issuer.callable(r.Context())))
-		w.Header().Set("Cache-Control", "no-store") // a browser that goes back to it after a sign-out asks for it anew
+		w.Header().Set("Content-Security-Policy", pagePolicy(p.s.auth.BrowserOrigins(r.Context())))
+		w.Header().Set("Cache-Control", "no-store") // so that Back after signing out reloads the page
 	}
-	if f.lasting {
+	if f.immutable {
 		w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
 	}
 	send := f.plain
-	if len(f.packed.body) > 0 {
+	if len(f.gzipped.body) > 0 {
 		w.Header().Set("Vary", "Accept-Encoding")
-		if takesGzip(r.Header) {
-			send = f.packed
+		if acceptsGzip(r.Header) {
+			send = f.gzipped
 		}
 	}
 	w.Header().Set("ETag", send.tag)
-	if noneMatch(r.Header, send.tag) {
+	if httpx.NoneMatch(r.Header, send.tag) {
 		w.WriteHeader(http.StatusNotModified)
 		return
 	}
-	if len(f.packed.body) > 0 && send.tag == f.packed.tag {
+	if len(f.gzipped.body) > 0 && send.tag == f.gzipped.tag {
 		w.Header().Set("Content-Encoding", "gzip")
 	}
 	w.Header().Set("Content-Type", f.media)
 	w.Header().Set("Content-Length", strconv.Itoa(len(send.body)))
 	w.WriteHeader(http.StatusOK)
-	_, _ = w.Write(send.body) // a caller that has gone misses nothing
+	_, _ = w.Write(send.body)
 }
 
-// pageMissing is what a binary without the page says in its place. It has no script and no style.
 const pageMissing = `<!doctype html>
 <html lang="en">
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>addons</title></head>
 <body>
-<h1>The settings page is not part of this binary</h1>
+<h1>This binary was built without the page</h1>
 <p>Use a release binary or image, or run <code>make build</code> with Node.js 20.19 or newer and without
 <code>PAGE=no</code>.</p>
 <p>You can also manage addons from a terminal with <code>zae addon list</code>, <code>zae addon add</code> and related commands.</p>
@@ -208,22 +196,22 @@ const pageMissing = `<!doctype html>
 func (p *page) missing(w http.ResponseWriter) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(http.StatusNotImplemented)
-	_, _ = w.Write([]byte(pageMissing)) // a caller that has gone misses nothing
+	_, _ = w.Write([]byte(pageMissing))
 }
 
-// takesGzip tells whether a caller reads gzip (RFC 9110, §12.5.3).
-func takesGzip(header http.Header) bool {
-	others := false // what * says
-	for one := range strings.SplitSeq(strings.Join(header.Values("Accept-Encoding"), ","), ",") {
-		coding, weight, weighed := strings.Cut(one, ";")
+// acceptsGzip evaluates Accept-Encoding (RFC 9110, §12.5.3).
+func acceptsGzip(header http.Header) bool {
+	others := false // the * entry
+	for item := range strings.SplitSeq(strings.Join(header.Values("Accept-Encoding"), ","), ",") {
+		coding, weight, weighed := strings.Cut(item, ";")
 		_, value, _ := strings.Cut(weight, "=")
 		quality, err := strconv.ParseFloat(strings.TrimSpace(value), 64)
-		wanted := !weighed || err == nil && quality > 0
+		desired := !weighed || err == nil && quality > 0
 		switch strings.ToLower(strings.TrimSpace(coding)) {
 		case "gzip":
-			return wanted
+			return desired
 		case "*":
-			others = wanted
+			others = desired
 		}
 	}
 	return others

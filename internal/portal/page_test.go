@@ -3,6 +3,7 @@ package portal_test
 import (
 	"bytes"
 	"compress/gzip"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -25,7 +26,7 @@ const (
 
 var script = strings.Repeat("export const settings = 'page';\n", 200)
 
-// withPage gives portal-api a page as Vite builds one.
+// withPage provides files laid out like a Vite build.
 func withPage(o *portal.Options) {
 	o.Page = fstest.MapFS{
 		"index.html":               {Data: []byte(document)},
@@ -42,17 +43,17 @@ func withHeader(name, value string) func(*http.Request) {
 	return func(r *http.Request) { r.Header.Set(name, value) }
 }
 
-// asABrowser asks as the address bar does: no bearer, and gzip is welcome.
+// asABrowser mimics a navigation: no token, and gzip accepted.
 func asABrowser(r *http.Request) {
 	r.Header.Del("Authorization")
 	r.Header.Set("Accept-Encoding", "gzip, deflate, br, zstd")
-	r.Header.Set("Sec-Fetch-Site", "cross-site") // as after the sign-in at the issuer
+	r.Header.Set("Sec-Fetch-Site", "cross-site") // as after the redirect from the issuer
 	r.Header.Set("Sec-Fetch-Mode", "navigate")
 }
 
-func TestThePageIsServedWithAPolicyThatAllowsItsOwnFilesTheAPIAndTheIssuer(t *testing.T) {
+func TestPage_SecurityHeaders(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, withPage)
+	b := newClusterlessFixture(t, withPage)
 	r := b.do(http.MethodGet, pageAt, nil, asABrowser)
 	if r.status != http.StatusOK || string(r.body) != document {
 		t.Fatalf("got %s", r)
@@ -71,33 +72,34 @@ func TestThePageIsServedWithAPolicyThatAllowsItsOwnFilesTheAPIAndTheIssuer(t *te
 	}
 }
 
-func TestThePolicyNamesTheOriginOfAnIssuerAndNotItsPath(t *testing.T) {
+func TestPagePolicy_UsesIssuerOrigin(t *testing.T) {
 	t.Parallel()
 	for issuer, connect := range map[string]string{
 		"https://media.example.org/auth/realms/zaentrum": "connect-src 'self' https://media.example.org;",
 		"https://id.example.org:8443":                    "connect-src 'self' https://id.example.org:8443;",
 		"":                                               "connect-src 'self';",
 	} {
-		b := newLoneBench(t, withPage, func(o *portal.Options) { o.Auth.Issuer = issuer })
+		offline := roundTripper(func(*http.Request) (*http.Response, error) { return nil, errors.New("offline") })
+		b := newClusterlessFixture(t, withPage, func(o *portal.Options) { o.Auth.Issuer, o.Auth.Transport = issuer, offline })
 		if got := b.do(http.MethodGet, pageAt, nil, asABrowser).header.Get("Content-Security-Policy"); !strings.Contains(got, connect) {
 			t.Errorf("%q: %s", issuer, got)
 		}
 	}
 }
 
-func TestThePolicyNamesWhereTheIssuerHasItsEndpointsAndNothingElse(t *testing.T) {
+func TestPagePolicy_IncludesIssuerEndpoints(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, withPage)
+	b := newClusterlessFixture(t, withPage)
 	policy := func() string {
 		return b.do(http.MethodGet, pageAt, nil, asABrowser).header.Get("Content-Security-Policy")
 	}
 	b.issuer.setDown(true)
 	if got := policy(); !strings.Contains(got, "connect-src 'self' "+b.issuer.url+";") {
-		t.Errorf("an issuer that is away: %s", got)
+		t.Errorf("with the issuer down: %s", got)
 	}
 	b.issuer.setDown(false)
 	b.issuer.mu.Lock()
-	b.issuer.also = map[string]any{
+	b.issuer.overrides = map[string]any{
 		"token_endpoint":         "https://token.example.org:8443/realms/a/token?x=y",
 		"userinfo_endpoint":      "http://127.0.0.1:9000/userinfo",
 		"revocation_endpoint":    "https://*.example.org/revoke",
@@ -105,7 +107,7 @@ func TestThePolicyNamesWhereTheIssuerHasItsEndpointsAndNothingElse(t *testing.T)
 		"authorization_endpoint": "https://shown.example.org/auth",
 	}
 	b.issuer.mu.Unlock()
-	b.eventually("the endpoints are named", func() error { // an issuer that was away is looked for once a second
+	b.eventually("the endpoints are named", func() error { // discovery is retried once per second
 		if got, want := policy(), "connect-src 'self' "+b.issuer.url+" https://token.example.org:8443 http://127.0.0.1:9000;"; !strings.Contains(got, want) {
 			return fmt.Errorf("%s\nhas no %s", got, want)
 		}
@@ -113,15 +115,15 @@ func TestThePolicyNamesWhereTheIssuerHasItsEndpointsAndNothingElse(t *testing.T)
 	})
 }
 
-func TestAnEndpointThatIsNoOriginToCallIsInNoPolicy(t *testing.T) {
+func TestPagePolicy_SkipsUnsafeEndpoints(t *testing.T) {
 	t.Parallel()
 	for _, address := range []string{
 		"http://id.example.org/token", "https://*/token", "https://a.example.org;script-src/token", "https://a,b/token", "https://user:pass@id.example.org/token",
 		"data:text/plain,x", "//id.example.org/token", "https://'unsafe-inline'/token", "https://id.example.org:*/token", "ftp://id.example.org/", "wss://id.example.org/", "token", "",
 	} {
-		b := newLoneBench(t, withPage)
+		b := newClusterlessFixture(t, withPage)
 		b.issuer.mu.Lock()
-		b.issuer.also = map[string]any{"token_endpoint": address, "userinfo_endpoint": address, "revocation_endpoint": address}
+		b.issuer.overrides = map[string]any{"token_endpoint": address, "userinfo_endpoint": address, "revocation_endpoint": address}
 		b.issuer.mu.Unlock()
 		got := b.do(http.MethodGet, pageAt, nil, asABrowser).header.Get("Content-Security-Policy")
 		if !strings.Contains(got, "connect-src 'self' "+b.issuer.url+";") {
@@ -130,26 +132,26 @@ func TestAnEndpointThatIsNoOriginToCallIsInNoPolicy(t *testing.T) {
 	}
 }
 
-func TestEveryAddressOfThePageIsItsDocumentAndMissingAssetsAreMissing(t *testing.T) {
+func TestPage_FallsBackToIndex(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, withPage)
+	b := newClusterlessFixture(t, withPage)
 	for _, path := range []string{"", "/", "/add", "/example", "/example/upgrade", "/rules/no-host-path", "/callback?code=a&state=b", "/.keep", "/favicon.ico"} {
 		if r := b.do(http.MethodGet, pageAt+path, nil, asABrowser); r.status != http.StatusOK || string(r.body) != document {
 			t.Errorf("%s: got %s", path, r)
 		}
 	}
-	b.problem(b.do(http.MethodGet, pageAt+"/assets/index-0ld0ld00.js", nil, asABrowser), http.StatusNotFound, "not-found")
-	b.problem(b.do(http.MethodGet, pageAt+"/assets/", nil, asABrowser), http.StatusNotFound, "not-found")
-	b.problem(b.do(http.MethodGet, "/portal/settings", nil, asABrowser), http.StatusNotFound, "not-found")
-	b.problem(b.do(http.MethodGet, pageAt+"x", nil, asABrowser), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodGet, pageAt+"/assets/index-0ld0ld00.js", nil, asABrowser), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodGet, pageAt+"/assets/", nil, asABrowser), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodGet, "/portal/settings", nil, asABrowser), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodGet, pageAt+"x", nil, asABrowser), http.StatusNotFound, "not-found")
 	if r := b.do(http.MethodGet, pageAt+"/favicon.svg", nil, asABrowser); r.header.Get("Content-Type") != "image/svg+xml" || r.header.Get("Cache-Control") != "no-cache" {
 		t.Errorf("got %s %v", r, r.header)
 	}
 }
 
-func TestAPathLeadsToNoFileThatIsNotThePages(t *testing.T) {
+func TestPage_NoPathTraversal(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, withPage)
+	b := newClusterlessFixture(t, withPage)
 	for _, path := range []string{
 		"/assets/..%2f..%2f..%2fetc%2fpasswd", "/%2e%2e/%2e%2e/etc/passwd", "/..%2fpage.go", "/assets/..%5c..%5cpage.go", "/assets/%00", "/%2fetc%2fpasswd",
 	} {
@@ -160,9 +162,9 @@ func TestAPathLeadsToNoFileThatIsNotThePages(t *testing.T) {
 	}
 }
 
-func TestAssetsAreKeptForGoodAndTheDocumentIsAskedForEachTime(t *testing.T) {
+func TestPage_Caching(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, withPage)
+	b := newClusterlessFixture(t, withPage)
 	asset := b.do(http.MethodGet, pageScript, nil, asABrowser)
 	if got := asset.header.Get("Cache-Control"); asset.status != http.StatusOK || got != "public, max-age=31536000, immutable" {
 		t.Errorf("%d %s", asset.status, got)
@@ -191,9 +193,9 @@ func TestAssetsAreKeptForGoodAndTheDocumentIsAskedForEachTime(t *testing.T) {
 	}
 }
 
-func TestFilesAreSentCompressedToWhoReadsThat(t *testing.T) {
+func TestPage_Gzip(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, withPage)
+	b := newClusterlessFixture(t, withPage)
 	tags := map[string]bool{}
 	for accept, packed := range map[string]bool{
 		"gzip": true, "br, gzip;q=0.5": true, "*": true, "GZIP": true, "identity": false, "gzip;q=0": false, "gzip; q=0, *": false, "*;q=0": false, "gzip;q=x": false,
@@ -226,9 +228,9 @@ func TestFilesAreSentCompressedToWhoReadsThat(t *testing.T) {
 	}
 }
 
-func TestAHeadOfThePageHasTheHeadersAndNoBody(t *testing.T) {
+func TestPage_Head(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, withPage)
+	b := newClusterlessFixture(t, withPage)
 	for _, path := range []string{pageAt, pageScript} {
 		get, head := b.do(http.MethodGet, path, nil, asABrowser), b.do(http.MethodHead, path, nil, asABrowser)
 		if head.status != http.StatusOK || len(head.body) > 0 {
@@ -242,44 +244,44 @@ func TestAHeadOfThePageHasTheHeadersAndNoBody(t *testing.T) {
 	}
 }
 
-func TestThePageIsOnlyRead(t *testing.T) {
+func TestPage_IsReadOnly(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t, withPage)
+	b := newClusterlessFixture(t, withPage)
 	for _, path := range []string{pageAt, pageAt + "/example", pageScript} {
 		for _, method := range []string{http.MethodPost, http.MethodPut, http.MethodDelete, http.MethodPatch, http.MethodOptions} {
 			r := b.do(method, path, nil)
-			b.problem(r, http.StatusMethodNotAllowed, "malformed")
+			b.expectProblem(r, http.StatusMethodNotAllowed, "malformed")
 			if got := r.header.Get("Allow"); got != "GET, HEAD" {
 				t.Errorf("%s %s: Allow %q", method, path, got)
 			}
 		}
-		b.problem(b.do(http.MethodPost, path, nil, withHeader("Origin", "https://evil.example.org")), http.StatusForbidden, "forbidden")
+		b.expectProblem(b.do(http.MethodPost, path, nil, withHeader("Origin", "https://evil.example.org")), http.StatusForbidden, "forbidden")
 	}
 	if r := b.do(http.MethodGet, pageAt, nil, withHeader("Origin", "https://evil.example.org")); r.header.Get("Access-Control-Allow-Origin") != "" {
 		t.Errorf("another site may read it: %v", r.header)
 	}
 }
 
-func TestThePageIsToldWhereToSignIn(t *testing.T) {
+func TestPage_Config(t *testing.T) {
 	t.Parallel()
-	config := func(b *bench) (out apitype.PageConfig) {
-		b.answer(http.MethodGet, pageAt+"/config.json", nil, http.StatusOK, &out)
+	config := func(b *fixture) (out apitype.PageConfig) {
+		b.expect(http.MethodGet, pageAt+"/config.json", nil, http.StatusOK, &out)
 		return out
 	}
-	b := newLoneBench(t, withPage)
+	b := newClusterlessFixture(t, withPage)
 	if got := config(b); got != (apitype.PageConfig{Issuer: b.issuer.url, ClientID: "zaentrum-web"}) {
 		t.Errorf("%+v", got)
 	}
-	// A page that Vite serves itself is told too.
-	b = newLoneBench(t, func(o *portal.Options) { o.WebClient = "settings" })
+	// The config is also served without an embedded page, for Vite's dev server.
+	b = newClusterlessFixture(t, func(o *portal.Options) { o.WebClient = "settings" })
 	if got := config(b); got != (apitype.PageConfig{Issuer: b.issuer.url, ClientID: "settings"}) {
 		t.Errorf("%+v", got)
 	}
 }
 
-func TestABinaryWithoutThePageSaysSoAndHowToGetIt(t *testing.T) {
+func TestPage_NotBuiltIn(t *testing.T) {
 	t.Parallel()
-	b := newLoneBench(t)
+	b := newClusterlessFixture(t)
 	for _, path := range []string{pageAt, pageAt + "/", pageAt + "/example"} {
 		r := b.do(http.MethodGet, path, nil, asABrowser)
 		if r.status != http.StatusNotImplemented || r.header.Get("Content-Type") != "text/html; charset=utf-8" || r.header.Get("Cache-Control") != "no-store" ||
@@ -290,10 +292,10 @@ func TestABinaryWithoutThePageSaysSoAndHowToGetIt(t *testing.T) {
 			t.Error(got)
 		}
 	}
-	b.problem(b.do(http.MethodGet, pageScript, nil, asABrowser), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodGet, pageScript, nil, asABrowser), http.StatusNotFound, "not-found")
 }
 
-func TestAPageWithoutADocumentIsNone(t *testing.T) {
+func TestPage_RequiresIndex(t *testing.T) {
 	t.Parallel()
 	db, err := store.Open(t.Context(), store.InMemory)
 	if err != nil {
@@ -306,14 +308,13 @@ func TestAPageWithoutADocumentIsNone(t *testing.T) {
 	}
 }
 
-// TestThePageThatIsBuiltInFitsItsPolicy looks at the page as Vite built it, where it was built.
-func TestThePageThatIsBuiltInFitsItsPolicy(t *testing.T) {
+func TestPage_BuildSatisfiesPolicy(t *testing.T) {
 	t.Parallel()
 	files, built := web.Files()
 	if !built {
 		t.Skip("this checkout has no page: make build, where Node.js is")
 	}
-	b := newLoneBench(t, func(o *portal.Options) { o.Page = files })
+	b := newClusterlessFixture(t, func(o *portal.Options) { o.Page = files })
 	r := b.do(http.MethodGet, pageAt, nil, asABrowser, withHeader("Accept-Encoding", "identity"))
 	if r.status != http.StatusOK {
 		t.Fatalf("got %s", r)

@@ -15,40 +15,41 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 var (
-	propertySeed = flag.Uint64("property.seed", 1, "what random requests are made from")
-	propertyRuns = flag.Int("property.runs", 150, "how many random requests each call gets")
+	propertySeed = flag.Uint64("property.seed", 1, "seed for random requests")
+	propertyRuns = flag.Int("property.runs", tier.Pick(50, 150), "number of random requests per operation")
 )
 
-// maker makes random requests of the OpenAPI document.
-type maker struct {
+// generator builds random requests from the OpenAPI schemas.
+type generator struct {
 	*rand.Rand
 	schemas map[string]any
-	// tame has it make what is likely to be taken.
-	tame bool
+	// valid favors requests that are likely to be accepted.
+	valid bool
 }
 
-// likely are texts that make sense, by the name of the field.
-var likely = map[string][]string{
+// validStrings holds plausible values by field name.
+var validStrings = map[string][]string{
 	"chart": {exampleRef, exampleRef, exampleRef + ":1.2.0"}, "version": {"1.2.0", "1.3.0"}, "digest": {digestA}, "name": {"example", "other"},
 	"key": {"k", "database.url"}, "proxyUrl": {"http://my-addon", "http://other:8080"}, "space": {"own", "media"},
 }
 
-// paths are those of inputs that make sense.
+// paths holds plausible input paths.
 var paths = []string{"database.url", "worker.replicas", "config.key", "a.b.c"}
 
-// texts are those that a random text is likely to be: what the API takes, and what it must not stumble over.
-var texts = []string{
+// sampleStrings mixes valid values with edge cases.
+var sampleStrings = []string{
 	"", " ", "example", "a.b", "a..b", ".", "zaentrum", "zaentrum.x", "1.2.0", "v1", "latest", exampleRef, exampleRef + ":1.2.0",
 	"oci://", "https://charts.example.org/a-1.0.0.tgz", "http://example.org/a.tgz", "file:///etc/passwd", "oci://u:p@h/c",
-	digestA, "sha256:", "zaentrum-addon-example-values", "zaentrum-addon-other-x", "postgres", "http://my-addon", "http://10.0.0.1",
+	digestA, "sha256:", "zaentrum-addon-example-values", "zaentrum-addon-other-x", "postgres", "http://my-addon", "http://127.0.0.1:0",
 	"http://my-addon:99999", "..", "../../x", "%2e%2e", "\x00", "\u2028", "é", "🙂", "\ufeff", "{{ .Values }}", "${HOME}", "' OR 1=1 --",
 	"<script>", strings.Repeat("x", 300), strings.Repeat("a.", 200) + "b", "true", "null", "-1", "1e999", "A_B", "a/b", `"`, `\`,
 }
 
-func (m *maker) text() string {
+func (m *generator) text() string {
 	if m.IntN(8) == 0 {
 		var b strings.Builder
 		for range m.IntN(20) {
@@ -56,11 +57,11 @@ func (m *maker) text() string {
 		}
 		return b.String()
 	}
-	return texts[m.IntN(len(texts))]
+	return sampleStrings[m.IntN(len(sampleStrings))]
 }
 
-// anything is any JSON value; secret values are among its texts.
-func (m *maker) anything(depth int) any {
+// anything returns a random JSON value, which may contain the canary.
+func (m *generator) anything(depth int) any {
 	switch n := m.IntN(9); {
 	case n == 0:
 		return nil
@@ -88,9 +89,9 @@ func (m *maker) anything(depth int) any {
 	return m.text()
 }
 
-// value is a value of a schema, now and then one of none.
-func (m *maker) value(schema map[string]any, depth int) any {
-	if !m.tame && m.IntN(12) == 0 {
+// value returns a value that usually matches schema.
+func (m *generator) value(schema map[string]any, depth int) any {
+	if !m.valid && m.IntN(12) == 0 {
 		return m.anything(2)
 	}
 	if ref, ok := schema["$ref"].(string); ok {
@@ -128,7 +129,7 @@ func (m *maker) value(schema map[string]any, depth int) any {
 	return m.anything(2)
 }
 
-func (m *maker) object(schema map[string]any, depth int) any {
+func (m *generator) object(schema map[string]any, depth int) any {
 	out := map[string]any{}
 	properties, _ := schema["properties"].(map[string]any)
 	required := fmt.Sprint(schema["required"])
@@ -137,11 +138,11 @@ func (m *maker) object(schema map[string]any, depth int) any {
 			continue
 		}
 		property, _ := properties[name].(map[string]any)
-		if name == "generation" && (m.tame || m.IntN(4) > 0) {
-			continue // the one that is right now is hardly ever hit
+		if name == "generation" && (m.valid || m.IntN(4) > 0) {
+			continue // a random generation would rarely match
 		}
-		if m.tame && property["type"] == "string" && likely[name] != nil {
-			out[name] = likely[name][m.IntN(len(likely[name]))]
+		if m.valid && property["type"] == "string" && validStrings[name] != nil {
+			out[name] = validStrings[name][m.IntN(len(validStrings[name]))]
 			continue
 		}
 		out[name] = m.value(property, depth-1)
@@ -152,26 +153,26 @@ func (m *maker) object(schema map[string]any, depth int) any {
 			if text, ok := v.(string); ok && m.IntN(2) == 0 {
 				v = canary + text
 			}
-			if m.tame {
+			if m.valid {
 				out[paths[m.IntN(len(paths))]] = v
 				continue
 			}
 			out[m.text()] = v
 		}
 	} else if properties == nil {
-		if m.tame {
+		if m.valid {
 			return map[string]any{"worker": map[string]any{"replicas": m.IntN(5)}, "list": []any{m.anything(1)}}
 		}
 		return m.anything(3)
-	} else if !m.tame && m.IntN(12) == 0 {
+	} else if !m.valid && m.IntN(12) == 0 {
 		out[m.text()] = m.anything(1)
 	}
 	return out
 }
 
-// broken is a body with a fault in its text.
-func (m *maker) broken(body string) string {
-	if m.tame || m.IntN(8) > 0 || body == "" {
+// corrupt occasionally breaks the JSON syntax.
+func (m *generator) corrupt(body string) string {
+	if m.valid || m.IntN(8) > 0 || body == "" {
 		return body
 	}
 	at := m.IntN(len(body))
@@ -186,10 +187,9 @@ func (m *maker) broken(body string) string {
 	return strings.Replace(body, `":`, `":1,"x":`, 1)
 }
 
-// TestRandomRequestsAreAnswered makes requests out of the OpenAPI document, right ones and wrong ones. None is answered with
-// a fault of portal-api's own, none that is refused writes anything, and every answer is as documented and without a secret
-// value; the bench looks at that.
-func TestRandomRequestsAreAnswered(t *testing.T) {
+// No request may cause an internal error, and no rejected request may write. The fixture also checks each response
+// against the OpenAPI document and for leaked secrets.
+func TestAPI_RandomRequests(t *testing.T) {
 	t.Parallel()
 	raw, err := os.ReadFile("../../docs/openapi.yaml")
 	if err != nil {
@@ -210,8 +210,12 @@ func TestRandomRequestsAreAnswered(t *testing.T) {
 	if err := yaml.Unmarshal(raw, &doc); err != nil {
 		t.Fatal(err)
 	}
-	b := newBench(t, func(o *portal.Options) { o.WritesPerSecond, o.WriteBurst = 1e6, 1e6 })
-	m := &maker{Rand: rand.New(rand.NewPCG(*propertySeed, 0)), schemas: doc.Components.Schemas} //nolint:gosec // the same each time
+	down := refusingAddr(t)
+	b := newFixture(t, func(o *portal.Options) {
+		o.WritesPerSecond, o.WriteBurst = 1e6, 1e6
+		o.Resolve = map[string]string{"my-addon": down, "other": down}
+	})
+	m := &generator{Rand: rand.New(rand.NewPCG(*propertySeed, 0)), schemas: doc.Components.Schemas} //nolint:gosec // the same each time
 	statuses, calls := map[int]int{}, 0
 	for _, path := range slices.Sorted(maps.Keys(doc.Paths)) {
 		for _, method := range slices.Sorted(maps.Keys(doc.Paths[path])) {
@@ -223,20 +227,20 @@ func TestRandomRequestsAreAnswered(t *testing.T) {
 			calls++
 			for range *propertyRuns {
 				body := ""
-				m.tame = m.IntN(2) == 0
+				m.valid = m.IntN(2) == 0
 				if schema != nil {
 					text, err := json.Marshal(m.value(schema, 4))
 					b.must(err)
-					body = m.broken(string(text))
+					body = m.corrupt(string(text))
 				}
 				at := strings.ReplaceAll(path, "{name}", []string{"example", "example", "other", "A_B", "x--", strings.Repeat("n", 60)}[m.IntN(6)])
 				if method == http.MethodDelete && m.IntN(2) == 0 {
 					at += "?keepValues=" + []string{"true", "false", "", "1"}[m.IntN(4)]
 				}
-				b.wire.take()
+				b.transport.takeWrites()
 				r := b.do(method, at, body)
 				statuses[r.status]++
-				writes := b.wire.take()
+				writes := b.transport.takeWrites()
 				if r.status >= 400 && len(writes) > 0 {
 					t.Errorf("%s %s %q is refused and wrote %v: %s", method, at, body, writes, r)
 				}
@@ -250,6 +254,6 @@ func TestRandomRequestsAreAnswered(t *testing.T) {
 	}
 	t.Logf("%d calls, answers by status: %v (-property.seed %d)", calls, statuses, *propertySeed)
 	if calls < 5 || statuses[202] < 10 || statuses[400] < 100 {
-		t.Errorf("%d calls were tried, with answers %v: too few to tell anything", calls, statuses)
+		t.Errorf("too little coverage: %d operations, statuses %v", calls, statuses)
 	}
 }

@@ -20,8 +20,11 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/proxy"
 	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 const (
@@ -29,13 +32,13 @@ const (
 	consoleBase = "/portal/app/example"
 )
 
-// backend is the server of an app.
+// backend is a fake app that records its requests.
 type backend struct {
-	mu     sync.Mutex
-	seen   []*http.Request
-	bodies []string
-	answer http.HandlerFunc
-	server *httptest.Server
+	mu      sync.Mutex
+	seen    []*http.Request
+	bodies  []string
+	handler http.HandlerFunc
+	server  *httptest.Server
 }
 
 func newBackend(t *testing.T) *backend {
@@ -44,7 +47,7 @@ func newBackend(t *testing.T) *backend {
 	b.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		b.mu.Lock()
 		b.seen = append(b.seen, r)
-		answer := b.answer
+		answer := b.handler
 		b.mu.Unlock()
 		if answer != nil {
 			answer(w, r)
@@ -65,10 +68,10 @@ func (b *backend) address() string { return strings.TrimPrefix(b.server.URL, "ht
 func (b *backend) with(answer http.HandlerFunc) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.answer = answer
+	b.handler = answer
 }
 
-// last is the last request; nil when there was none since.
+// last returns the latest request since the previous call, or nil.
 func (b *backend) last() *http.Request {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -80,26 +83,26 @@ func (b *backend) last() *http.Request {
 	return r
 }
 
-// newProxyBench is a portal with the apps that are given, each at an address.
-func newProxyBench(t *testing.T, apps map[string]string, adjust ...func(*portal.Options)) *bench {
+// newProxyFixture registers apps from a map of names to addresses.
+func newProxyFixture(t *testing.T, apps map[string]string, adjust ...func(*portal.Options)) *fixture {
 	t.Helper()
-	b := newLoneBench(t, append([]func(*portal.Options){func(o *portal.Options) { o.Resolve = apps }}, adjust...)...)
+	b := newClusterlessFixture(t, append([]func(*portal.Options){func(o *portal.Options) { o.Resolve = apps }}, adjust...)...)
 	for name := range apps {
 		b.registerApp(name, "http://"+name)
 	}
 	return b
 }
 
-func (b *bench) registerApp(name, address string) {
+func (b *fixture) registerApp(name, address string) {
 	b.t.Helper()
-	b.must(b.registry.Register(b.t.Context(), store.Registration{
-		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: name},
-		Place: capability.Place{ProxyURL: address, Workload: name},
+	b.must(b.db.Register(b.t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: name},
+		Place: appmanifest.Place{ProxyURL: address, Workload: name},
 	}))
 }
 
-// raw sends a request as it is written, and answers the connection with a reader on it.
-func (b *bench) raw(text string) (net.Conn, *bufio.Reader) {
+// raw writes a literal HTTP request and returns the connection.
+func (b *fixture) raw(text string) (net.Conn, *bufio.Reader) {
 	b.t.Helper()
 	conn, err := net.Dial("tcp", strings.TrimPrefix(b.url, "http://"))
 	b.must(err)
@@ -118,10 +121,10 @@ func header(pairs ...string) func(*http.Request) {
 	}
 }
 
-func TestACallIsForwardedToTheAppWithTheCallersBearer(t *testing.T) {
+func TestProxy_ForwardsWithToken(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	viewer := b.issuer.token(map[string]any{"azp": "media-player", "realm_access": nil})
 	for _, method := range []string{"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "PROPFIND"} {
 		var body any
@@ -149,27 +152,27 @@ func TestACallIsForwardedToTheAppWithTheCallersBearer(t *testing.T) {
 	}
 }
 
-func TestOnlyWhoIsSignedInReachesRegisteredApps(t *testing.T) {
+func TestProxy_RequiresTokenAndRegisteredApp(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address(), "other": app.address(), "127.0.0.1": app.address()})
-	b.problem(b.do("GET", apiBase+"/x", nil, bearer("")), 401, "no-bearer")
-	b.problem(b.do("POST", apiBase+"/x", strings.Repeat("x", 1<<20), bearer("x")), 401, "no-bearer")
-	b.problem(b.do("GET", apiBase+"/x", nil, bearer(b.issuer.token(map[string]any{"typ": "ID"}))), 401, "no-bearer")
-	b.problem(b.do("GET", apiBase+"/x", nil, bearer(b.issuer.token(map[string]any{"exp": 1}))), 401, "no-bearer")
-	for _, key := range []string{"nobody", "EXAMPLE", "example.zaentrum", "..", "%2e%2e", "example%2f..", "a@b", "127.0.0.1:80", "kubernetes.default"} {
-		b.problem(b.do("GET", apitype.PathApps+"/"+key+"/x", nil), 404, "not-found")
-		b.problem(b.do("GET", "/portal/app/"+key+"/x", nil, bearer("")), 404, "not-found")
+	b := newProxyFixture(t, map[string]string{"example": app.address(), "other": app.address(), "127.0.0.1": app.address()})
+	b.expectProblem(b.do("GET", apiBase+"/x", nil, bearer("")), 401, "no-bearer")
+	b.expectProblem(b.do("POST", apiBase+"/x", strings.Repeat("x", 1<<20), bearer("x")), 401, "no-bearer")
+	b.expectProblem(b.do("GET", apiBase+"/x", nil, bearer(b.issuer.token(map[string]any{"typ": "ID"}))), 401, "no-bearer")
+	b.expectProblem(b.do("GET", apiBase+"/x", nil, bearer(b.issuer.token(map[string]any{"exp": 1}))), 401, "no-bearer")
+	for _, key := range []string{"missing", "EXAMPLE", "example.zaentrum", "..", "%2e%2e", "example%2f..", "a@b", "127.0.0.1:80", "kubernetes.default"} {
+		b.expectProblem(b.do("GET", apitype.PathApps+"/"+key+"/x", nil), 404, "not-found")
+		b.expectProblem(b.do("GET", "/portal/app/"+key+"/x", nil, bearer("")), 404, "not-found")
 	}
 	if got := app.last(); got != nil {
 		t.Errorf("the app got %v", got)
 	}
-	_, err := b.registry.Remove(t.Context(), "example", store.SourceAddress)
+	_, err := b.db.Remove(t.Context(), "example", store.SourceAddress)
 	b.must(err)
-	b.problem(b.do("GET", apiBase+"/x", nil), 404, "not-found")
-	b.must(b.registry.Register(t.Context(), store.Registration{
-		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example", ProxyKey: "short"},
-		Place: capability.Place{ProxyURL: "http://other/base/", Workload: "example"},
+	b.expectProblem(b.do("GET", apiBase+"/x", nil), 404, "not-found")
+	b.must(b.db.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "example", ProxyKey: "short"},
+		Place: appmanifest.Place{ProxyURL: "http://other/base/", Workload: "example"},
 	}))
 	for _, key := range []string{"example", "short"} {
 		if r := b.do("GET", apitype.PathApps+"/"+key+"/x", nil); r.status != 200 {
@@ -181,10 +184,10 @@ func TestOnlyWhoIsSignedInReachesRegisteredApps(t *testing.T) {
 	}
 }
 
-func TestAPathThatMayClimbReachesNoApp(t *testing.T) {
+func TestProxy_RejectsTraversal(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	for _, path := range []string{"/../addons", "/%2e%2e/x", "/%252e%252e/x", `/..\x`, "//x", "/a//b", "/a%2fb", "/..;/x", "/%5c..%5cx", "/%00"} {
 		for _, base := range []string{apiBase, consoleBase} {
 			_, answer := b.raw("GET " + base + path + " HTTP/1.1\nHost: p\nConnection: close\nAuthorization: Bearer " + b.token + "\n\n")
@@ -198,10 +201,10 @@ func TestAPathThatMayClimbReachesNoApp(t *testing.T) {
 	}
 }
 
-func TestWhatACallerSaysOfItselfIsNotPassedOn(t *testing.T) {
+func TestProxy_StripsSpoofableHeaders(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	b.do("GET", apiBase+"/x", nil, header(
 		"X-Forwarded-For", "6.6.6.6", "X-Forwarded-Host", "evil", "X-Forwarded-Proto", "gopher", "X-Forwarded-User", "root", "Forwarded", "for=6.6.6.6",
 		"X-Real-IP", "6.6.6.6", "X-Original-URL", "/admin", "X-Rewrite-URL", "/admin", "Via", "1.1 evil", "X_Forwarded_For", "6.6.6.6", "Remote-User", "root",
@@ -233,10 +236,10 @@ func TestWhatACallerSaysOfItselfIsNotPassedOn(t *testing.T) {
 	}
 }
 
-func TestAnAnswerActsOnTheAppAlone(t *testing.T) {
+func TestProxy_FiltersResponseHeaders(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	app.with(func(w http.ResponseWriter, _ *http.Request) {
 		for _, pair := range [][2]string{
 			{"Set-Cookie", "session=evil; Path=/; Domain=example.org"}, {"Set-Cookie", "deep=1; Path=/deep; HttpOnly; SameSite=None"},
@@ -307,10 +310,10 @@ func TestAnAnswerActsOnTheAppAlone(t *testing.T) {
 	}
 }
 
-func TestARedirectIsNotFollowedAndStaysInTheApp(t *testing.T) {
+func TestProxy_RewritesRedirects(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	const refused = "refused"
 	for location, want := range map[string]struct{ api, console string }{
 		"/login?x=1#y":        {apiBase + "/login?x=1#y", consoleBase + "/login?x=1#y"},
@@ -365,7 +368,7 @@ func TestARedirectIsNotFollowedAndStaysInTheApp(t *testing.T) {
 					t.Errorf("%q on %s: %d %v", location, base, got.StatusCode, got.Header.Values("Location"))
 				}
 			} else if got.StatusCode != http.StatusFound || got.Header.Get("Location") != want {
-				t.Errorf("%q on %s: %d %q, wanted %q", location, base, got.StatusCode, got.Header.Get("Location"), want)
+				t.Errorf("%q on %s: %d %q, want %q", location, base, got.StatusCode, got.Header.Get("Location"), want)
 			}
 		}
 	}
@@ -378,10 +381,10 @@ func TestARedirectIsNotFollowedAndStaysInTheApp(t *testing.T) {
 	}
 }
 
-func TestAConsoleIsFilesForWhoeverAsks(t *testing.T) {
+func TestProxy_ConsoleIsPublicAndReadOnly(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	if r := b.do("GET", consoleBase+"/index.html?v=1", nil, bearer("")); r.status != 200 {
 		t.Errorf("%s", r)
 	}
@@ -391,15 +394,15 @@ func TestAConsoleIsFilesForWhoeverAsks(t *testing.T) {
 	if r := b.do("GET", consoleBase+"/x", nil); r.status != 200 || app.last().Header.Get("Authorization") != "Bearer "+b.token {
 		t.Errorf("%s", r)
 	}
-	b.problem(b.do("GET", consoleBase+"/x", nil, bearer("bad")), 401, "no-bearer")
+	b.expectProblem(b.do("GET", consoleBase+"/x", nil, bearer("bad")), 401, "no-bearer")
 	for _, method := range []string{"POST", "PUT", "DELETE", "OPTIONS"} {
 		r := b.do(method, consoleBase+"/x", nil)
-		b.problem(r, 405, "malformed")
+		b.expectProblem(r, 405, "malformed")
 		if r.header.Get("Allow") != "GET, HEAD" {
 			t.Errorf("%v", r.header)
 		}
 	}
-	b.problem(b.do("GET", consoleBase+"/sw.js", nil, bearer(""), header("Service-Worker", "script")), 403, "forbidden")
+	b.expectProblem(b.do("GET", consoleBase+"/sw.js", nil, bearer(""), header("Service-Worker", "script")), 403, "forbidden")
 	if got := app.last(); got != nil {
 		t.Errorf("the app got %v", got)
 	}
@@ -412,14 +415,14 @@ func TestAConsoleIsFilesForWhoeverAsks(t *testing.T) {
 	}
 }
 
-func TestOtherSitesPagesCannotCall(t *testing.T) {
+func TestProxy_RejectsCrossOrigin(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	for _, path := range []string{apiBase + "/x", apitype.PathAddonCharts} {
 		for _, h := range [][]string{{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Site", "same-site"}, {"Origin", "https://evil.example.org"}, {"Origin", "null"}} {
 			r := b.do("POST", path, "{}", header(h...))
-			b.problem(r, 403, "forbidden")
+			b.expectProblem(r, 403, "forbidden")
 		}
 	}
 	for _, h := range [][]string{{"Sec-Fetch-Site", "same-origin"}, {"Sec-Fetch-Site", "none"}, {"Origin", "https://media.example.org"}, {"Origin", b.url}, {}} {
@@ -429,10 +432,10 @@ func TestOtherSitesPagesCannotCall(t *testing.T) {
 	}
 }
 
-func TestEventsArriveAsTheyAreSentAndEndWithTheBearer(t *testing.T) {
+func TestProxy_EventStream(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	next, gone := make(chan string), make(chan struct{}, 1)
 	app.with(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/event-stream; charset=utf-8")
@@ -469,23 +472,23 @@ func TestEventsArriveAsTheyAreSentAndEndWithTheBearer(t *testing.T) {
 		}
 	}
 	_ = response.Body.Close()
-	<-gone                                                                                          // the app learns that the caller has gone
-	response = open(b.issuer.token(map[string]any{"exp": time.Now().Add(15 * time.Second).Unix()})) //nolint:bodyclose // by open
+	<-gone                                                                                         // the disconnect reaches the app
+	response = open(b.issuer.token(map[string]any{"exp": time.Now().Add(2 * time.Second).Unix()})) //nolint:bodyclose // by open
 	if rest, err := io.ReadAll(response.Body); err != nil || len(rest) != 0 {
-		t.Errorf("a stream whose bearer expires does not end well: %q %v", rest, err)
+		t.Errorf("the stream did not end cleanly on token expiry: %q %v", rest, err)
 	}
 	<-gone
 	response = open(b.token) //nolint:bodyclose // by open
 	b.portal.Close()
 	if _, err := io.ReadAll(response.Body); err != nil {
-		t.Errorf("a stream whose server ends does not end well: %v", err)
+		t.Errorf("the stream did not end cleanly on shutdown: %v", err)
 	}
 	<-gone
-	b.problem(b.do("GET", apiBase+"/events", nil), 503, "addon-unreachable")
+	b.expectProblem(b.do("GET", apiBase+"/events", nil), 503, "addon-unreachable")
 	<-gone
 }
 
-// websocket answers handshakes, and then whatever comes with the same.
+// websocket accepts the handshake and echoes each line.
 func websocket(protocol string) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		conn, buffered, err := http.NewResponseController(w).Hijack()
@@ -507,10 +510,10 @@ func websocket(protocol string) http.HandlerFunc {
 	}
 }
 
-func TestAWebSocketGoesThrough(t *testing.T) {
+func TestProxy_WebSocket(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	app.with(websocket("chat"))
 	handshake := "GET " + apiBase + "/ws HTTP/1.1\nHost: p\nUpgrade: websocket\nConnection: Upgrade\nSec-WebSocket-Key: x\n"
 	for how, text := range map[string]string{
@@ -556,7 +559,7 @@ func TestAWebSocketGoesThrough(t *testing.T) {
 	refused(400, strings.Replace(handshake, "websocket", "h2c", 1)+auth+"HTTP2-Settings: x\n\n")
 	refused(400, strings.Replace(handshake, "GET", "POST", 1)+auth+"\n")
 	refused(405, strings.Replace(handshake, apiBase, consoleBase, 1)+auth+"\n")
-	// An end of portal-api is one of its WebSockets.
+	// Shutdown closes WebSockets.
 	_, answer := b.raw(handshake + auth + "\n")
 	response, err := http.ReadResponse(answer, &http.Request{Method: "GET"}) //nolint:bodyclose // a WebSocket's has none
 	b.must(err)
@@ -565,15 +568,15 @@ func TestAWebSocketGoesThrough(t *testing.T) {
 	}
 	b.portal.Close()
 	if _, err := answer.ReadByte(); !errors.Is(err, io.EOF) {
-		t.Errorf("the WebSocket goes on: %v", err)
+		t.Errorf("the WebSocket is still open: %v", err)
 	}
-	// One that nobody asked for is none.
+	// An unrequested upgrade is rejected.
 	app.with(websocket(""))
-	b.problem(b.do("GET", apiBase+"/ws", nil), 502, "addon-failed")
+	b.expectProblem(b.do("GET", apiBase+"/ws", nil), 502, "addon-failed")
 }
 
-// rude is a server that says what it is told to, byte for byte.
-func rude(t *testing.T, answer func(net.Conn)) string {
+// rawServer lets a test write arbitrary bytes in response to each request.
+func rawServer(t *testing.T, answer func(net.Conn)) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -611,7 +614,7 @@ func rude(t *testing.T, answer func(net.Conn)) string {
 	return l.Addr().String()
 }
 
-func forever(conn net.Conn, piece string) {
+func writeForever(conn net.Conn, piece string) {
 	for {
 		if _, err := io.WriteString(conn, piece); err != nil {
 			return
@@ -619,19 +622,19 @@ func forever(conn net.Conn, piece string) {
 	}
 }
 
-func TestAHostileAppIsCutOffAndNamed(t *testing.T) {
+func TestProxy_MisbehavingApp(t *testing.T) {
 	t.Parallel()
 	const ok = "HTTP/1.1 200 OK\r\n"
 	apps := map[string]struct {
 		say  func(net.Conn)
-		want int // 0: broken off in the middle
+		want int // 0 for a truncated response
 	}{
 		"silent":          {func(c net.Conn) { _, _ = io.Copy(io.Discard, c) }, 504},
 		"gone":            {func(net.Conn) {}, 502},
 		"no-http":         {func(c net.Conn) { _, _ = io.WriteString(c, "220 "+canary+" ESMTP\r\n") }, 502},
-		"endless-header":  {func(c net.Conn) { _, _ = io.WriteString(c, ok); forever(c, "X: "+canary+"\r\n") }, 502},
-		"endless-line":    {func(c net.Conn) { _, _ = io.WriteString(c, ok+"X: "); forever(c, strings.Repeat("x", 1000)) }, 502},
-		"endless-interim": {func(c net.Conn) { forever(c, "HTTP/1.1 103 Early Hints\r\nLink: </x>\r\n\r\n") }, 502},
+		"endless-header":  {func(c net.Conn) { _, _ = io.WriteString(c, ok); writeForever(c, "X: "+canary+"\r\n") }, 502},
+		"endless-line":    {func(c net.Conn) { _, _ = io.WriteString(c, ok+"X: "); writeForever(c, strings.Repeat("x", 1000)) }, 502},
+		"endless-interim": {func(c net.Conn) { writeForever(c, "HTTP/1.1 103 Early Hints\r\nLink: </x>\r\n\r\n") }, 502},
 		"status-42":       {func(c net.Conn) { _, _ = io.WriteString(c, "HTTP/1.1 042 X\r\nContent-Length: 2\r\n\r\nab") }, 502},
 		"status-0":        {func(c net.Conn) { _, _ = io.WriteString(c, "HTTP/1.1 000 X\r\nContent-Length: 0\r\n\r\n") }, 502},
 		"two-lengths":     {func(c net.Conn) { _, _ = io.WriteString(c, ok+"Content-Length: 1\r\nContent-Length: 2\r\n\r\nab") }, 502},
@@ -646,14 +649,18 @@ func TestAHostileAppIsCutOffAndNamed(t *testing.T) {
 			_, _ = io.WriteString(c, "HTTP/1.1 101 X\r\nUpgrade: h2c\r\nConnection: Upgrade\r\n\r\n")
 		}, 502},
 	}
+	if !tier.All() { // these two wait for a timeout
+		delete(apps, "silent")
+		delete(apps, "stalled")
+	}
 	addresses := map[string]string{}
 	for name, app := range apps {
-		addresses[name] = rude(t, app.say)
+		addresses[name] = rawServer(t, app.say)
 	}
 	fine := newBackend(t)
 	addresses["fine"] = fine.address()
-	b := newProxyBench(t, addresses, func(o *portal.Options) {
-		o.Proxy = portal.ProxyLimits{Header: 20 * time.Second, Idle: 20 * time.Second}
+	b := newProxyFixture(t, addresses, func(o *portal.Options) {
+		o.Proxy = proxy.Limits{Header: 20 * time.Second, Idle: 20 * time.Second}
 	})
 	var all sync.WaitGroup
 	for name, app := range apps {
@@ -666,7 +673,7 @@ func TestAHostileAppIsCutOffAndNamed(t *testing.T) {
 			r.Header.Set("Authorization", "Bearer "+b.token)
 			response, err := (&http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: time.Minute}).Do(r)
 			if err != nil {
-				if app.want != 0 { // what breaks off may do so before any of it has gone out
+				if app.want != 0 { // a truncated response may fail before its headers are sent
 					t.Errorf("%s: %v", name, err)
 				}
 				return
@@ -696,13 +703,13 @@ func TestAHostileAppIsCutOffAndNamed(t *testing.T) {
 	}
 }
 
-func TestWhatComesBeforeAndAfterAnAnswerIsDropped(t *testing.T) {
+func TestProxy_DropsInterimResponsesAndTrailers(t *testing.T) {
 	t.Parallel()
-	app := rude(t, func(c net.Conn) {
+	app := rawServer(t, func(c net.Conn) {
 		_, _ = io.WriteString(c, "HTTP/1.1 103 Early Hints\r\nLink: </x>\r\nContent-Security-Policy: x\r\n\r\nHTTP/1.1 102 Processing\r\n\r\n"+
 			"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nTrailer: X-Told\r\n\r\n2\r\nhi\r\n0\r\nX-Told: 1\r\nX-Untold: 1\r\nSet-Cookie: a=b\r\n\r\n")
 	})
-	b := newProxyBench(t, map[string]string{"example": app})
+	b := newProxyFixture(t, map[string]string{"example": app})
 	_, answer := b.raw("GET " + apiBase + "/x HTTP/1.1\nHost: p\nTE: trailers\nConnection: TE, close\nAuthorization: Bearer " + b.token + "\n\n")
 	all, err := io.ReadAll(answer)
 	b.must(err)
@@ -716,30 +723,30 @@ func TestWhatComesBeforeAndAfterAnAnswerIsDropped(t *testing.T) {
 	}
 }
 
-func TestAnAppThatIsDownIsNamed(t *testing.T) {
+func TestProxy_UnreachableApp(t *testing.T) {
 	t.Parallel()
-	b := newProxyBench(t, map[string]string{"example": "127.0.0.1:1"}) // where nobody listens
+	b := newProxyFixture(t, map[string]string{"example": refusingAddr(t)})
 	b.registerApp("loop", "http://localhost")
 	b.registerApp("number", "http://127.0.0.1:1")
 	b.registerApp("metadata", "http://169.254.169.254")
 	b.registerApp("nowhere", "http://nowhere.invalid")
 	for _, key := range []string{"example", "loop", "number", "metadata", "nowhere"} {
 		r := b.do("GET", apitype.PathApps+"/"+key+"/x", nil)
-		p := b.problem(r, 503, "addon-unreachable")
-		if !strings.HasPrefix(p.Detail, "addon "+key+" cannot be reached: ") || r.header.Get("Retry-After") == "" {
+		p := b.expectProblem(r, 503, "addon-unreachable")
+		if !strings.HasPrefix(p.Detail, "addon "+key+" is unreachable: ") || r.header.Get("Retry-After") == "" {
 			t.Errorf("%s %v", p.Detail, r.header)
 		}
-		if want := "leads to an address that is no Service's"; key != "example" && key != "nowhere" && !strings.Contains(p.Detail, want) {
+		if want := "resolves to a blocked address"; key != "example" && key != "nowhere" && !strings.Contains(p.Detail, want) {
 			t.Errorf("%s: %s", key, p.Detail)
 		}
 	}
 }
 
-func TestAnUploadIsStreamedAndMayTakeItsTime(t *testing.T) {
+func TestProxy_StreamsUpload(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()}, func(o *portal.Options) {
-		o.Proxy = portal.ProxyLimits{Idle: 10 * time.Second, Header: 10 * time.Second}
+	b := newProxyFixture(t, map[string]string{"example": app.address()}, func(o *portal.Options) {
+		o.Proxy = proxy.Limits{Idle: 10 * time.Second, Header: 10 * time.Second}
 	})
 	got := make(chan byte)
 	app.with(func(w http.ResponseWriter, r *http.Request) {
@@ -764,7 +771,7 @@ func TestAnUploadIsStreamedAndMayTakeItsTime(t *testing.T) {
 		_ = response.Body.Close()
 		done <- reply{status: response.StatusCode}
 	}()
-	for i := range byte(8) { // each arrives before the next is sent, over longer than nothing may move
+	for i := range byte(8) { // each byte arrives before the next is sent; the slow tier also outlasts the idle timeout
 		_, err := writer.Write([]byte{i})
 		b.must(err)
 		select {
@@ -775,7 +782,7 @@ func TestAnUploadIsStreamedAndMayTakeItsTime(t *testing.T) {
 		case r := <-done:
 			t.Fatalf("answered after %d pieces: %s", i, r)
 		}
-		time.Sleep(1500 * time.Millisecond) //nolint:forbidigo // time is what is tested
+		time.Sleep(tier.Pick(0, 1500*time.Millisecond))
 	}
 	b.must(writer.Close())
 	if r := <-done; r.status != 200 {
@@ -783,11 +790,11 @@ func TestAnUploadIsStreamedAndMayTakeItsTime(t *testing.T) {
 	}
 }
 
-func TestCallsThatHangHoldUpNoOthers(t *testing.T) {
+func TestProxy_ConcurrencyLimits(t *testing.T) {
 	t.Parallel()
 	slow, fine := newBackend(t), newBackend(t)
-	b := newProxyBench(t, map[string]string{"slow": slow.address(), "fine": fine.address()}, func(o *portal.Options) {
-		o.Proxy = portal.ProxyLimits{PerApp: 5, PerCaller: 3, Files: 2}
+	b := newProxyFixture(t, map[string]string{"slow": slow.address(), "fine": fine.address()}, func(o *portal.Options) {
+		o.Proxy = proxy.Limits{PerApp: 5, PerCaller: 3, Files: 2}
 	})
 	release := make(chan struct{})
 	var hanging atomic.Int32
@@ -823,7 +830,7 @@ func TestCallsThatHangHoldUpNoOthers(t *testing.T) {
 	}
 	hang(3)
 	most := b.do("GET", apitype.PathApps+"/slow/x", nil)
-	b.problem(most, 429, "rate-limited")
+	b.expectProblem(most, 429, "rate-limited")
 	if after := most.header.Get("Retry-After"); after != "1" {
 		t.Errorf("again after %q", after)
 	}
@@ -832,9 +839,9 @@ func TestCallsThatHangHoldUpNoOthers(t *testing.T) {
 		open("/portal/app/slow/x", "")
 	}
 	hang(7)
-	b.problem(b.do("GET", apitype.PathApps+"/slow/x", nil), 503, "addon-unreachable") // the app has its most
-	b.problem(b.do("GET", apitype.PathApps+"/slow/x", nil, bearer(third)), 503, "addon-unreachable")
-	b.problem(b.do("GET", "/portal/app/slow/x", nil, bearer("")), 503, "addon-unreachable")
+	b.expectProblem(b.do("GET", apitype.PathApps+"/slow/x", nil), 503, "addon-unreachable") // the per-app limit
+	b.expectProblem(b.do("GET", apitype.PathApps+"/slow/x", nil, bearer(third)), 503, "addon-unreachable")
+	b.expectProblem(b.do("GET", "/portal/app/slow/x", nil, bearer("")), 503, "addon-unreachable")
 	start := time.Now()
 	for range 20 {
 		if r := b.do("GET", apitype.PathApps+"/fine/x", nil); r.status != 200 {
@@ -844,7 +851,7 @@ func TestCallsThatHangHoldUpNoOthers(t *testing.T) {
 	t.Logf("20 calls of another app in %s", time.Since(start))
 	close(release)
 	all.Wait()
-	b.eventually("there is room again", func() error {
+	b.eventually("a slot is free", func() error {
 		if r := b.do("GET", apitype.PathApps+"/slow/x", nil); r.status != 200 {
 			return errors.New(r.String())
 		}
@@ -852,10 +859,10 @@ func TestCallsThatHangHoldUpNoOthers(t *testing.T) {
 	})
 }
 
-func TestTheLogHasNothingOfAProxiedCallButItsRouteAndApp(t *testing.T) {
+func TestProxy_LogOmitsRequestContent(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	b.do("POST", apiBase+"/"+canary+"/x?token="+url.QueryEscape(canary), canary, header("X-Secret", canary))
 	app.with(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Location", "ftp://"+canary)
@@ -884,7 +891,7 @@ func TestTheLogHasNothingOfAProxiedCallButItsRouteAndApp(t *testing.T) {
 	}
 }
 
-// BenchmarkProxy is a call of 1 KiB through the proxy, with a bearer that is verified each time; the app's own time is in it.
+// BenchmarkProxy measures a 1 KiB response through the proxy, including token verification and the app's own time.
 func BenchmarkProxy(b *testing.B) {
 	answer := strings.Repeat("x", 1<<10)
 	app := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, answer) }))
@@ -896,12 +903,12 @@ func BenchmarkProxy(b *testing.B) {
 	}
 	defer func() { _ = db.Close() }()
 	if err := db.Register(b.Context(), store.Registration{
-		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
+		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "example"}, Place: appmanifest.Place{ProxyURL: "http://example", Workload: "example"},
 	}); err != nil {
 		b.Fatal(err)
 	}
 	server, err := portal.New(portal.Options{
-		Registry: db, Auth: portal.Auth{Issuer: issuer.url}, Resolve: map[string]string{"example": strings.TrimPrefix(app.URL, "http://")},
+		Registry: db, Auth: auth.Config{Issuer: issuer.url}, Resolve: map[string]string{"example": strings.TrimPrefix(app.URL, "http://")},
 	})
 	if err != nil {
 		b.Fatal(err)

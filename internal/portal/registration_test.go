@@ -18,16 +18,16 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 // primary is the server behind an addon's primary Service.
 type primary struct {
-	server *httptest.Server
-	mu     sync.Mutex
-	answer http.HandlerFunc
-	hosts  map[string]bool
-	reads  int
+	server  *httptest.Server
+	mu      sync.Mutex
+	handler http.HandlerFunc
+	hosts   map[string]bool
+	reads   int
 }
 
 func newPrimary(t *testing.T, manifest string) *primary {
@@ -36,7 +36,7 @@ func newPrimary(t *testing.T, manifest string) *primary {
 	p.serve(manifest)
 	p.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		p.mu.Lock()
-		answer := p.answer
+		answer := p.handler
 		p.hosts[r.Host] = true
 		p.reads++
 		p.mu.Unlock()
@@ -48,10 +48,9 @@ func newPrimary(t *testing.T, manifest string) *primary {
 
 func (p *primary) address() string { return strings.TrimPrefix(p.server.URL, "http://") }
 
-// serve makes the primary answer a manifest.
 func (p *primary) serve(manifest string) {
 	p.serveWith(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path != capability.WellKnownPath || r.Method != http.MethodGet || r.Header.Get("Authorization") != "" {
+		if r.URL.Path != appmanifest.WellKnownPath || r.Method != http.MethodGet || r.Header.Get("Authorization") != "" {
 			w.WriteHeader(http.StatusTeapot)
 			return
 		}
@@ -62,7 +61,7 @@ func (p *primary) serve(manifest string) {
 func (p *primary) serveWith(answer http.HandlerFunc) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.answer = answer
+	p.handler = answer
 }
 
 func (p *primary) count() int {
@@ -71,7 +70,7 @@ func (p *primary) count() int {
 	return p.reads
 }
 
-// resolving makes portal-api reach primaries by name, and retry at once.
+// resolving maps Service names to fake primaries and shortens the retry interval.
 func resolving(primaries map[string]*primary) func(*portal.Options) {
 	return func(o *portal.Options) {
 		o.Resolve = map[string]string{}
@@ -83,12 +82,11 @@ func resolving(primaries map[string]*primary) func(*portal.Options) {
 	}
 }
 
-// shows waits until the API says this about an addon.
-func (b *bench) shows(name string, registered bool, message string) {
+func (b *fixture) waitForRegistration(name string, registered bool, message string) {
 	b.t.Helper()
 	b.eventually("registration of "+name, func() error {
 		var got apitype.AddonChart
-		b.answer(http.MethodGet, chartPath(name), nil, http.StatusOK, &got)
+		b.expect(http.MethodGet, chartPath(name), nil, http.StatusOK, &got)
 		if got.Registered != registered || (message == "") != (got.RegistrationError == "") || !strings.Contains(got.RegistrationError, message) {
 			return fmt.Errorf("registered %t: %q", got.Registered, got.RegistrationError)
 		}
@@ -98,26 +96,26 @@ func (b *bench) shows(name string, registered bool, message string) {
 
 const exampleManifest = `{"service":"example","kind":"addon","version":"1","ui":{"console":true,"app":{"title":"Example"}}}`
 
-func TestAReadyAddonIsRegisteredAgainWhenItChangesAndUnregisteredWhenItIsGone(t *testing.T) {
+func TestRegistration_Lifecycle(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, exampleManifest)
-	b := newBench(t, resolving(map[string]*primary{"example": p}))
+	b := newFixture(t, resolving(map[string]*primary{"example": p}))
 	stop := b.run()
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) { planned(a); a.Status.Phase = v1alpha1.PhaseInstalling })
-	b.operate("example", running)
-	b.shows("example", true, "")
-	addon, err := b.registry.Addon(t.Context(), "example")
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { planned(a); a.Status.Phase = v1alpha1.PhaseInstalling })
+	b.setStatus("example", running)
+	b.waitForRegistration("example", true, "")
+	addon, err := b.db.Addon(t.Context(), "example")
 	b.must(err)
 	want := &store.Addon{
 		Key: "example", Source: store.SourceChart, Chart: store.Chart{Ref: exampleRef, Version: "1.2.0", Digest: digestA},
 		Title: "Example", Version: "1", Manifest: []byte(`{"service":"example","kind":"addon","version":"1","ui":{"app":{"title":"Example"},"console":true}}`),
-		Components: []capability.Component{{Name: "example", Workload: "example", Role: "primary"}}, RegisteredAt: addon.RegisteredAt,
+		Components: []appmanifest.Component{{Name: "example", Workload: "example", Role: "primary"}}, RegisteredAt: addon.RegisteredAt,
 	}
 	if diff := cmp.Diff(want, addon); diff != "" {
 		t.Error(diff)
 	}
-	apps, err := b.registry.Apps(t.Context())
+	apps, err := b.db.Apps(t.Context())
 	b.must(err)
 	if len(apps) != 1 || apps[0].ProxyURL != "http://example" || apps[0].BaseURL != "/portal/app/example" || apps[0].Addon != "example" {
 		t.Errorf("apps %+v", apps)
@@ -126,9 +124,9 @@ func TestAReadyAddonIsRegisteredAgainWhenItChangesAndUnregisteredWhenItIsGone(t 
 		t.Errorf("asked as %v", p.hosts)
 	}
 
-	// A status that says nothing new is not worth a request; one that does is.
+	// A status change triggers a new fetch.
 	reads := p.count()
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Components[0].Desired = 2 })
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Components[0].Desired = 2 })
 	b.eventually("the manifest is read again", func() error {
 		if p.count() == reads {
 			return errors.New("not yet")
@@ -136,30 +134,30 @@ func TestAReadyAddonIsRegisteredAgainWhenItChangesAndUnregisteredWhenItIsGone(t 
 		return nil
 	})
 
-	// Suspended for an upgrade, and not well for a moment: still registered, as it was.
+	// The registration is kept unchanged in every other phase.
 	p.serve(`{"service":"example","version":"2"}`)
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhasePlanned, v1alpha1.PhaseDegraded, v1alpha1.PhaseInstalling, v1alpha1.PhaseFailed} {
-		b.operate("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Phase = phase })
+		b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Phase = phase })
 	}
 	time.Sleep(300 * time.Millisecond)
-	if addon, err = b.registry.Addon(t.Context(), "example"); err != nil || addon == nil || addon.Version != "1" {
+	if addon, err = b.db.Addon(t.Context(), "example"); err != nil || addon == nil || addon.Version != "1" {
 		t.Errorf("%+v, %v", addon, err)
 	}
 
-	// Ready, while the plan is of another chart than the one that runs: its annotations may name another primary.
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) { running(a); a.Status.Plan.Chart.Digest = digestB })
+	// The plan is for a different chart than the deployed one, so its primary annotation may not apply.
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { running(a); a.Status.Plan.Chart.Digest = digestB })
 	time.Sleep(300 * time.Millisecond)
-	if addon, err = b.registry.Addon(t.Context(), "example"); err != nil || addon == nil || addon.Version != "1" {
+	if addon, err = b.db.Addon(t.Context(), "example"); err != nil || addon == nil || addon.Version != "1" {
 		t.Errorf("%+v, %v", addon, err)
 	}
 
 	// Upgraded.
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) {
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
 		running(a)
 		a.Status.Plan.Chart.Digest, a.Status.LastAppliedChart.Digest = digestB, digestB
 	})
 	b.eventually("the new version is registered", func() error {
-		addon, err := b.registry.Addon(t.Context(), "example")
+		addon, err := b.db.Addon(t.Context(), "example")
 		if err != nil || addon == nil || addon.Version != "2" || addon.Chart.Digest != digestB {
 			return fmt.Errorf("%+v, %w", addon, err)
 		}
@@ -168,7 +166,7 @@ func TestAReadyAddonIsRegisteredAgainWhenItChangesAndUnregisteredWhenItIsGone(t 
 
 	b.must(b.cluster.Delete(t.Context(), b.addon("example")))
 	b.eventually("it is unregistered", func() error {
-		if addon, err := b.registry.Addon(t.Context(), "example"); addon != nil || err != nil {
+		if addon, err := b.db.Addon(t.Context(), "example"); addon != nil || err != nil {
 			return fmt.Errorf("%+v, %w", addon, err)
 		}
 		return nil
@@ -176,19 +174,19 @@ func TestAReadyAddonIsRegisteredAgainWhenItChangesAndUnregisteredWhenItIsGone(t 
 	stop()
 }
 
-func TestAnAddonThatWentWhileNobodyWatchedIsUnregistered(t *testing.T) {
+func TestRegistration_CleansUpOnStart(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	for name, source := range map[string]store.Source{"gone": store.SourceChart, "byaddress": store.SourceAddress} {
-		b.must(b.registry.Register(t.Context(), store.Registration{
-			Source: source, Manifest: &capability.Manifest{Service: name}, Place: capability.Place{ProxyURL: "http://" + name, Workload: name},
+		b.must(b.db.Register(t.Context(), store.Registration{
+			Source: source, Manifest: &appmanifest.Manifest{Service: name}, Place: appmanifest.Place{ProxyURL: "http://" + name, Workload: name},
 		}))
 	}
-	b.must(b.registry.Fail(t.Context(), "never-was", "unreachable", time.Now()))
+	b.must(b.db.Fail(t.Context(), "never-was", "unreachable", time.Now()))
 	b.run()
 	b.eventually("what is gone is unregistered", func() error {
-		all, err := b.registry.Addons(t.Context())
-		failures, err2 := b.registry.Failures(t.Context())
+		all, err := b.db.Addons(t.Context())
+		failures, err2 := b.db.Failures(t.Context())
 		if err != nil || err2 != nil || len(all) != 1 || all[0].Key != "byaddress" || len(failures) != 0 {
 			return fmt.Errorf("%v, %v", all, failures)
 		}
@@ -196,48 +194,48 @@ func TestAnAddonThatWentWhileNobodyWatchedIsUnregistered(t *testing.T) {
 	})
 }
 
-func TestARefusedRegistrationSaysWhyAndTheRestGoesOn(t *testing.T) {
+func TestRegistration_ReportsFailures(t *testing.T) {
 	t.Parallel()
 	elsewhere := newPrimary(t, exampleManifest)
 	for name, tc := range map[string]struct {
 		answer  http.HandlerFunc
-		before  func(b *bench)
+		before  func(b *fixture)
 		operate func(*v1alpha1.ZaentrumAddon)
 		want    string
 	}{
-		"another service": {answer: text(`{"service":"other"}`), want: "service is other"},
-		"no manifest":     {answer: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotFound) }, want: "answers 404"},
-		"no JSON":         {answer: text("<html>" + canary), want: "not JSON"},
-		"too large":       {answer: text(`{"service":"example","version":"` + strings.Repeat("x", 256<<10) + `"}`), want: "larger than 256 KiB"},
+		"another service": {answer: serveText(`{"service":"other"}`), want: "service other does not match"},
+		"no manifest":     {answer: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotFound) }, want: "returned HTTP 404"},
+		"no JSON":         {answer: serveText("<html>" + canary), want: "not valid JSON"},
+		"too large":       {answer: serveText(`{"service":"example","version":"` + strings.Repeat("x", 256<<10) + `"}`), want: "larger than 256 KiB"},
 		"an invalid field": {
-			answer: text(`{"service":"example","ui":{"tiles":[{"key":"a","target":"https://` + canary + `"}]}}`), want: "ui.tiles[0].target",
+			answer: serveText(`{"service":"example","ui":{"tiles":[{"key":"a","target":"https://` + canary + `"}]}}`), want: "ui.tiles[0].target",
 		},
-		"sent elsewhere": {answer: func(w http.ResponseWriter, r *http.Request) {
-			http.Redirect(w, r, "http://"+elsewhere.address()+capability.WellKnownPath, http.StatusFound)
-		}, want: "redirects elsewhere"},
-		"sent round in circles": {answer: func(w http.ResponseWriter, r *http.Request) {
+		"redirected to another host": {answer: func(w http.ResponseWriter, r *http.Request) {
+			http.Redirect(w, r, "http://"+elsewhere.address()+appmanifest.WellKnownPath, http.StatusFound)
+		}, want: "redirected to another host or too many times"},
+		"a redirect loop": {answer: func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, "/again", http.StatusFound)
-		}, want: "redirects elsewhere"},
+		}, want: "redirected to another host or too many times"},
 		"no answer in time": {answer: func(_ http.ResponseWriter, r *http.Request) {
 			<-r.Context().Done()
-		}, want: "did not answer in time"},
+		}, want: "timed out"},
 		"a platform service as workload": {
-			answer: text(`{"service":"example","components":[{"name":"a","workload":"kafka","role":"primary"}]}`), want: "kafka is a platform service",
+			answer: serveText(`{"service":"example","components":[{"name":"a","workload":"kafka","role":"primary"}]}`), want: "kafka is a platform service",
 		},
 		"another addon's workload, declared": {
-			answer: text(`{"service":"example","components":[{"name":"a","workload":"other-web","role":"primary"}]}`),
-			before: func(b *bench) {
-				b.must(b.registry.Register(b.t.Context(), store.Registration{
-					Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "other"}, Place: capability.Place{ProxyURL: "http://other-web", Workload: "other-web"},
+			answer: serveText(`{"service":"example","components":[{"name":"a","workload":"other-web","role":"primary"}]}`),
+			before: func(b *fixture) {
+				b.must(b.db.Register(b.t.Context(), store.Registration{
+					Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "other"}, Place: appmanifest.Place{ProxyURL: "http://other-web", Workload: "other-web"},
 				}))
 			},
 			want: "other-web belongs to addon other",
 		},
 		"another addon's workload, applied": {
-			answer: text(`{"service":"example","components":[{"name":"a","workload":"neighbour","role":"primary"}]}`),
-			before: func(b *bench) {
-				b.commit("neighbour", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-				b.operate("neighbour", func(a *v1alpha1.ZaentrumAddon) {
+			answer: serveText(`{"service":"example","components":[{"name":"a","workload":"neighbour","role":"primary"}]}`),
+			before: func(b *fixture) {
+				b.createAddon("neighbour", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+				b.setStatus("neighbour", func(a *v1alpha1.ZaentrumAddon) {
 					planned(a)
 					a.Status.Components = []v1alpha1.Component{{Name: "neighbour", Kind: "Deployment"}}
 				})
@@ -245,20 +243,20 @@ func TestARefusedRegistrationSaysWhyAndTheRestGoesOn(t *testing.T) {
 			want: "neighbour belongs to addon neighbour",
 		},
 		"a proxy key that is another addon's name": {
-			answer: text(`{"service":"example","proxyKey":"neighbour"}`),
-			before: func(b *bench) {
-				b.commit("neighbour", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
+			answer: serveText(`{"service":"example","proxyKey":"neighbour"}`),
+			before: func(b *fixture) {
+				b.createAddon("neighbour", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
 			},
 			want: "proxyKey neighbour belongs to a chart addon",
 		},
 		"a name that is an address addon's": {
-			answer: text(exampleManifest),
-			before: func(b *bench) {
-				b.must(b.registry.Register(b.t.Context(), store.Registration{
-					Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://elsewhere", Workload: "elsewhere"},
+			answer: serveText(exampleManifest),
+			before: func(b *fixture) {
+				b.must(b.db.Register(b.t.Context(), store.Registration{
+					Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "example"}, Place: appmanifest.Place{ProxyURL: "http://elsewhere", Workload: "elsewhere"},
 				}))
 			},
-			want: "belongs to an addon installed from an address",
+			want: "belongs to an addon registered by address",
 		},
 		"a primary that is the platform's": {
 			operate: func(a *v1alpha1.ZaentrumAddon) {
@@ -272,9 +270,9 @@ func TestARefusedRegistrationSaysWhyAndTheRestGoesOn(t *testing.T) {
 				running(a)
 				a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary] = "169.254.169.254"
 			},
-			want: "names no Service",
+			want: "not a valid Service name",
 		},
-		"a primary that nobody knows": {
+		"a primary that is unknown": {
 			operate: func(a *v1alpha1.ZaentrumAddon) {
 				running(a)
 				a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary] = "no-such-service-anywhere"
@@ -288,82 +286,81 @@ func TestARefusedRegistrationSaysWhyAndTheRestGoesOn(t *testing.T) {
 			if tc.answer != nil {
 				p.serveWith(tc.answer)
 			}
-			b := newBench(t, resolving(map[string]*primary{"example": p}))
+			b := newFixture(t, resolving(map[string]*primary{"example": p}))
 			if tc.before != nil {
 				tc.before(b)
 			}
-			b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+			b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 			operate := tc.operate
 			if operate == nil {
 				operate = running
 			}
-			b.operate("example", operate)
+			b.setStatus("example", operate)
 			b.run()
-			b.shows("example", false, tc.want)
-			if strings.Contains(name, "sent elsewhere") && elsewhere.count() != 0 {
-				t.Error("it went there")
+			b.waitForRegistration("example", false, tc.want)
+			if strings.Contains(name, "redirected to another host") && elsewhere.count() != 0 {
+				t.Error("the redirect was followed")
 			}
 			if tc.before != nil || tc.operate != nil {
 				return
 			}
-			// It is tried again by itself, and the error goes with success.
+			// Registration is retried, and success clears the error.
 			p.serve(exampleManifest)
-			b.shows("example", true, "")
+			b.waitForRegistration("example", true, "")
 		})
 	}
 }
 
-// text answers a text.
-func text(body string) http.HandlerFunc {
+func serveText(body string) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte(body)) }
 }
 
-func TestAnAddonWhoseNameIsTakenIsRegisteredSoonAfterItIsFree(t *testing.T) {
+func TestRegistration_RetriesTakenName(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, resolving(map[string]*primary{"example": newPrimary(t, exampleManifest), "lost": newPrimary(t, "no manifest")}),
+	b := newFixture(t, resolving(map[string]*primary{"example": newPrimary(t, exampleManifest), "lost": newPrimary(t, "no manifest")}),
 		func(o *portal.Options) { o.RetryInterval, o.NameInterval = time.Hour, 50*time.Millisecond })
-	b.must(b.registry.Register(t.Context(), store.Registration{
-		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://elsewhere", Workload: "elsewhere"},
+	b.must(b.db.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "example"}, Place: appmanifest.Place{ProxyURL: "http://elsewhere", Workload: "elsewhere"},
 	}))
 	for _, name := range []string{"example", "lost"} {
-		b.commit(name, v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-		b.operate(name, running)
+		b.createAddon(name, v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+		b.setStatus(name, running)
 	}
 	b.run()
-	b.shows("lost", false, "manifest")
-	b.shows("example", false, "belongs to an addon installed from an address")
-	// By another replica, say: this one is not told.
-	if _, err := b.registry.Remove(t.Context(), "example", store.SourceAddress); err != nil {
+	b.waitForRegistration("lost", false, "manifest")
+	b.waitForRegistration("example", false, "belongs to an addon registered by address")
+	// Remove the rows without notifying this replica.
+	if _, err := b.db.Remove(t.Context(), "example", store.SourceAddress); err != nil {
 		t.Fatal(err)
 	}
-	b.shows("example", true, "")
-	b.shows("lost", false, "manifest") // which waits for its own time
+	b.waitForRegistration("example", true, "")
+	b.waitForRegistration("lost", false, "manifest") // other failures keep their normal backoff
 }
 
-func TestAFailedRefreshKeepsTheRows(t *testing.T) {
+func TestRegistration_FailedRefreshKeepsRows(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, exampleManifest)
-	b := newBench(t, resolving(map[string]*primary{"example": p}), func(o *portal.Options) { o.RefreshInterval = 50 * time.Millisecond })
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	b.operate("example", running)
+	b := newFixture(t, resolving(map[string]*primary{"example": p}), func(o *portal.Options) { o.RefreshInterval = 50 * time.Millisecond })
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.setStatus("example", running)
 	b.run()
-	b.shows("example", true, "")
+	b.waitForRegistration("example", true, "")
 	p.serve(`{"service":"other"}`)
-	b.shows("example", true, "service is other")
+	b.waitForRegistration("example", true, "service other does not match")
 	p.serve(`{"service":"example","version":"7"}`)
-	b.shows("example", true, "")
+	b.waitForRegistration("example", true, "")
 	b.eventually("the new manifest is registered", func() error {
-		if addon, err := b.registry.Addon(t.Context(), "example"); err != nil || addon == nil || addon.Version != "7" {
+		if addon, err := b.db.Addon(t.Context(), "example"); err != nil || addon == nil || addon.Version != "7" {
 			return fmt.Errorf("%+v, %w", addon, err)
 		}
 		return nil
 	})
 }
 
-func TestASlowAddonDoesNotHoldUpTheOthers(t *testing.T) {
+func TestRegistration_SlowAddonDoesNotBlock(t *testing.T) {
 	t.Parallel()
 	slow, quick := newPrimary(t, ""), newPrimary(t, "")
-	// The quick one answers only while the slow one is being asked.
+	// The quick addon responds only while a request to the slow one is open.
 	meet := make(chan struct{})
 	slow.serveWith(func(_ http.ResponseWriter, r *http.Request) {
 		select {
@@ -379,62 +376,62 @@ func TestASlowAddonDoesNotHoldUpTheOthers(t *testing.T) {
 		case <-r.Context().Done():
 		}
 	})
-	b := newBench(t, resolving(map[string]*primary{"slow": slow, "quick": quick}), func(o *portal.Options) { o.RetryInterval = 20 * time.Millisecond })
+	b := newFixture(t, resolving(map[string]*primary{"slow": slow, "quick": quick}), func(o *portal.Options) { o.RetryInterval = 20 * time.Millisecond })
 	for _, name := range []string{"slow", "quick"} {
-		b.commit(name, v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-		b.operate(name, running)
+		b.createAddon(name, v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+		b.setStatus(name, running)
 	}
 	b.run()
-	b.shows("quick", true, "")
+	b.waitForRegistration("quick", true, "")
 }
 
-func TestAnAddonThatIsBeingDeletedIsNotRegisteredAgain(t *testing.T) {
+func TestRegistration_SkipsDeletingAddon(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, exampleManifest)
-	b := newBench(t, resolving(map[string]*primary{"example": p}))
-	a := b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b := newFixture(t, resolving(map[string]*primary{"example": p}))
+	a := b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	a.Finalizers = []string{"example.org/hold"}
 	b.must(b.cluster.Update(t.Context(), a))
-	b.operate("example", running)
+	b.setStatus("example", running)
 	b.run()
-	b.shows("example", true, "")
+	b.waitForRegistration("example", true, "")
 	var out apitype.DeleteAnswer
-	b.answer(http.MethodDelete, chartPath("example"), nil, http.StatusOK, &out)
+	b.expect(http.MethodDelete, chartPath("example"), nil, http.StatusOK, &out)
 	if len(out.Removed) != 3 {
 		t.Errorf("removed %v", out.Removed)
 	}
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Message = "on its way out" })
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Message = "terminating" })
 	time.Sleep(300 * time.Millisecond)
-	if addon, err := b.registry.Addon(t.Context(), "example"); addon != nil || err != nil {
+	if addon, err := b.db.Addon(t.Context(), "example"); addon != nil || err != nil {
 		t.Errorf("%+v, %v", addon, err)
 	}
 }
 
-func TestTheListHasChartAddonsNextToThoseFromAnAddress(t *testing.T) {
+func TestList_IncludesBothSources(t *testing.T) {
 	t.Parallel()
 	p := newPrimary(t, `{"service":"zeta","ui":{"app":{"title":"Zeta"}}}`)
-	b := newBench(t, resolving(map[string]*primary{"zeta": p}))
+	b := newFixture(t, resolving(map[string]*primary{"zeta": p, "beta": newPrimary(t, `{"service":"beta"}`)}))
 	registered, installed := metav1.Date(2031, 5, 4, 12, 0, 0, 0, time.UTC), metav1.Date(2031, 5, 5, 12, 0, 0, 0, time.UTC)
-	b.must(b.registry.Register(t.Context(), store.Registration{
-		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "beta"}, At: registered.Time,
-		Place: capability.Place{ProxyURL: "http://beta", Workload: "beta"},
+	b.must(b.db.Register(t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "beta"}, At: registered.Time,
+		Place: appmanifest.Place{ProxyURL: "http://beta", Workload: "beta"},
 	}))
-	b.commit("zeta", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	zeta := b.operate("zeta", func(a *v1alpha1.ZaentrumAddon) {
+	b.createAddon("zeta", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	zeta := b.setStatus("zeta", func(a *v1alpha1.ZaentrumAddon) {
 		running(a)
 		a.Status.History = []v1alpha1.Installation{{Chart: *a.Status.LastAppliedChart, InstalledAt: installed, Generation: 1}}
 	})
-	b.commit("beta", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
-	beta := b.operate("beta", running)
-	b.commit("alpha", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: exampleRef, Version: "1.0.0", Digest: digestB}, Suspend: true})
-	alpha := b.operate("alpha", func(a *v1alpha1.ZaentrumAddon) {
+	b.createAddon("beta", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	beta := b.setStatus("beta", running)
+	b.createAddon("alpha", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: exampleRef, Version: "1.0.0", Digest: digestB}, Suspend: true})
+	alpha := b.setStatus("alpha", func(a *v1alpha1.ZaentrumAddon) {
 		a.Status.ObservedGeneration, a.Status.Phase, a.Status.Message = a.Generation, v1alpha1.PhasePlanFailed, "the chart is not there"
 	})
 	b.run()
-	b.shows("zeta", true, "")
-	b.shows("beta", false, "beta")
+	b.waitForRegistration("zeta", true, "")
+	b.waitForRegistration("beta", false, "beta")
 	var got apitype.Addons
-	b.answer(http.MethodGet, apitype.PathAddons, nil, http.StatusOK, &got)
+	b.expect(http.MethodGet, apitype.PathAddons, nil, http.StatusOK, &got)
 	asked := func(a *v1alpha1.ZaentrumAddon) *apitype.AddonListChart {
 		return &apitype.AddonListChart{Ref: exampleRef, Version: "1.2.0", LastApplied: a.Status.LastAppliedChart}
 	}

@@ -12,12 +12,12 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
-func TestValuesSecretsAreListedWithoutTheirData(t *testing.T) {
+func TestValuesSecrets_OmitData(t *testing.T) {
 	t.Parallel()
-	b := newBench(t)
+	b := newFixture(t)
 	path := chartPath("example") + "/values-secrets"
-	b.problem(b.do(http.MethodGet, path, nil), http.StatusNotFound, "not-found")
-	b.answer(http.MethodPost, apitype.PathAddonCharts, apitype.CreateRequest{
+	b.expectProblem(b.do(http.MethodGet, path, nil), http.StatusNotFound, "not-found")
+	b.expect(http.MethodPost, apitype.PathAddonCharts, apitype.CreateRequest{
 		Chart: exampleRef, Version: "1.2.0", SecretValues: map[string]string{"database.url": canary, "api.token": canary},
 		SecretRefs: map[string]apitype.SecretRef{"smtp.password": {Name: "zaentrum-addon-example-old", Key: "smtp"}},
 	}, http.StatusAccepted, &apitype.WriteAnswer{})
@@ -25,7 +25,7 @@ func TestValuesSecretsAreListedWithoutTheirData(t *testing.T) {
 	list := func() []apitype.ValuesSecret {
 		t.Helper()
 		var got apitype.ValuesSecrets
-		b.answer(http.MethodGet, path, nil, http.StatusOK, &got)
+		b.expect(http.MethodGet, path, nil, http.StatusOK, &got)
 		if got.Name != "example" {
 			t.Errorf("name %s", got.Name)
 		}
@@ -37,7 +37,7 @@ func TestValuesSecretsAreListedWithoutTheirData(t *testing.T) {
 		t.Errorf("before the operator has seen them:\n%s", diff)
 	}
 	at := metav1.NewTime(time.Date(2031, 5, 4, 12, 0, 0, 0, time.UTC))
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) {
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
 		planned(a)
 		a.Status.ValuesSecrets = []v1alpha1.ValuesSecret{
 			{Name: "zaentrum-addon-example-generated", Keys: []string{"config.key"}, CreatedAt: at, Kept: true, Generated: true},

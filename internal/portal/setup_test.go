@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 const setupManifest = `{"service":"example","setup":{"path":"/api/setup","sections":[
@@ -22,26 +22,26 @@ const setupManifest = `{"service":"example","setup":{"path":"/api/setup","sectio
 	{"key":"database","title":"Database","description":"Where it keeps things","required":true,"target":"/db","ord":1},
 	{"key":"later","ord":3}]}}`
 
-func (b *bench) registerManifest(text string) {
+func (b *fixture) registerManifest(text string) {
 	b.t.Helper()
-	m, err := capability.Parse([]byte(text))
+	m, err := appmanifest.Parse([]byte(text))
 	b.must(err)
-	b.must(b.registry.Register(b.t.Context(), store.Registration{
-		Source: store.SourceAddress, Manifest: m, Place: capability.Place{ProxyURL: "http://" + m.Service, Workload: m.Service},
+	b.must(b.db.Register(b.t.Context(), store.Registration{
+		Source: store.SourceAddress, Manifest: m, Place: appmanifest.Place{ProxyURL: "http://" + m.Service, Workload: m.Service},
 	}))
 }
 
-func TestASetupChecklistIsReadFromTheAddon(t *testing.T) {
+func TestSetup_ReadsChecklist(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address()})
+	b := newProxyFixture(t, map[string]string{"example": app.address()})
 	b.registerManifest(setupManifest)
 	app.with(func(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.WriteString(w, `{"state":"needs-setup","more":1,"sections":[{"key":"storage","state":"ready","summary":"12 GB\u0000 \u001b[31m\u202e free\n\n<b>of 20</b>"},
 			{"key":"database","state":"broken","summary":"`+strings.Repeat("é", 400)+`"},{"key":"storage","state":"degraded"},{"key":"undeclared","state":"ready"}]}`)
 	})
 	var got apitype.Setup
-	b.answer("GET", "/api/portal/addons/example/setup", nil, 200, &got)
+	b.expect("GET", "/api/portal/addons/example/setup", nil, 200, &got)
 	want := apitype.Setup{Name: "example", State: "needs-setup", Sections: []apitype.SetupSection{
 		{Key: "database", Title: "Database", Description: "Where it keeps things", Required: true, Target: "/portal/app/example/db", State: "unknown", Summary: strings.Repeat("é", 299) + "…"},
 		{Key: "storage", Title: "Storage", Target: "/portal/app/example/#/storage", State: "ready", Summary: "12 GB [31m free <b>of 20</b>"},
@@ -62,50 +62,50 @@ func TestASetupChecklistIsReadFromTheAddon(t *testing.T) {
 	if diff := cmp.Diff(want, answer.Doc); diff != "" {
 		t.Error(diff)
 	}
-	if _, err := c.Setup(t.Context(), "nobody"); fault.CodeOf(err) != fault.NotFound {
+	if _, err := c.Setup(t.Context(), "missing"); fault.CodeOf(err) != fault.NotFound {
 		t.Errorf("%v", err)
 	}
 	viewer := b.issuer.token(map[string]any{"realm_access": nil})
-	b.problem(b.do("GET", "/api/portal/addons/example/setup", nil, bearer(viewer)), 403, "forbidden")
-	b.problem(b.do("GET", "/api/portal/addons/example/setup", nil, bearer("")), 401, "no-bearer")
+	b.expectProblem(b.do("GET", "/api/portal/addons/example/setup", nil, bearer(viewer)), 403, "forbidden")
+	b.expectProblem(b.do("GET", "/api/portal/addons/example/setup", nil, bearer("")), 401, "no-bearer")
 
-	// A manifest without sections has those that the addon tells.
+	// If the manifest declares no sections, the reported ones are used.
 	b.registerManifest(`{"service":"example","setup":{"path":"/api/setup"}}`)
 	got = apitype.Setup{}
-	b.answer("GET", "/api/portal/addons/example/setup", nil, 200, &got)
+	b.expect("GET", "/api/portal/addons/example/setup", nil, 200, &got)
 	if len(got.Sections) != 3 || got.Sections[0].Key != "storage" || got.Sections[2].Key != "undeclared" {
 		t.Errorf("%+v", got)
 	}
 	b.registerManifest(`{"service":"example"}`)
-	b.problem(b.do("GET", "/api/portal/addons/example/setup", nil), 404, "not-found")
+	b.expectProblem(b.do("GET", "/api/portal/addons/example/setup", nil), 404, "not-found")
 }
 
-func TestAnAddonThatDoesNotTellItsSetupIsUnknown(t *testing.T) {
+func TestSetup_UnknownOnBadResponse(t *testing.T) {
 	t.Parallel()
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address(), "down": "127.0.0.1:1"})
+	b := newProxyFixture(t, map[string]string{"example": app.address(), "down": refusingAddr(t)})
 	b.registerManifest(setupManifest)
 	for name, tc := range map[string]struct {
 		answer http.HandlerFunc
 		note   string
 	}{
-		"an error":    {func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(500); _, _ = io.WriteString(w, canary) }, "answers 500 for its setup checklist"},
-		"a redirect":  {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "/elsewhere", http.StatusFound) }, "answers 302 for its setup checklist"},
-		"no document": {func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "<html>"+canary) }, "with something else"},
+		"an error":    {func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(500); _, _ = io.WriteString(w, canary) }, "returned HTTP 500 for its setup checklist"},
+		"a redirect":  {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "/elsewhere", http.StatusFound) }, "returned HTTP 302 for its setup checklist"},
+		"no document": {func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "<html>"+canary) }, "an invalid setup checklist"},
 		"other shape": {func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = io.WriteString(w, `{"state":"ready","sections":"`+canary+`"}`)
-		}, "with something else"},
+		}, "an invalid setup checklist"},
 		"other state": {func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = io.WriteString(w, `{"state":"`+canary+`","sections":[{"key":"storage","state":"ready"}]}`)
-		}, "with a state that there is not"},
+		}, "with an unknown state"},
 		"too much": {func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = io.WriteString(w, `{"state":"ready","x":"`+strings.Repeat("x", 65<<10)+`"}`)
-		}, "with more than 64 KiB"},
+		}, "larger than 64 KiB"},
 		"broken off": {func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Length", "100")
 			_, _ = io.WriteString(w, "{")
-		}, "broke off its setup checklist"},
-		"silence": {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, "did not answer in time"},
+		}, "returned a truncated setup checklist"},
+		"silence": {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, "timed out"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := *b
@@ -113,7 +113,7 @@ func TestAnAddonThatDoesNotTellItsSetupIsUnknown(t *testing.T) {
 			app.with(tc.answer)
 			start := time.Now()
 			var got apitype.Setup
-			b.answer("GET", "/api/portal/addons/example/setup", nil, 200, &got)
+			b.expect("GET", "/api/portal/addons/example/setup", nil, 200, &got)
 			if got.State != "unknown" || len(got.Sections) != 3 || got.Sections[0].State != "unknown" || got.Sections[1].State != "unknown" ||
 				!strings.HasPrefix(got.Note, "addon example ") || !strings.Contains(got.Note, tc.note) {
 				t.Errorf("%+v", got)
@@ -125,8 +125,8 @@ func TestAnAddonThatDoesNotTellItsSetupIsUnknown(t *testing.T) {
 	}
 	b.registerManifest(strings.Replace(setupManifest, "example", "down", 1))
 	var got apitype.Setup
-	b.answer("GET", "/api/portal/addons/down/setup", nil, 200, &got)
-	if got.State != "unknown" || !strings.Contains(got.Note, "refuses the connection") {
+	b.expect("GET", "/api/portal/addons/down/setup", nil, 200, &got)
+	if got.State != "unknown" || !strings.Contains(got.Note, "refused the connection") {
 		t.Errorf("%+v", got)
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/telemetry/otlptest"
 )
 
-func TestWhatGoesOutIsPartOfTheTrace(t *testing.T) {
+func TestTrace_OutboundRequests(t *testing.T) {
 	t.Parallel()
 	collector := otlptest.Serve(t)
 	tracing, err := telemetry.NewTracing(t.Context(), telemetry.TracingOptions{
@@ -23,9 +23,9 @@ func TestWhatGoesOutIsPartOfTheTrace(t *testing.T) {
 		t.Fatal(err)
 	}
 	app := newBackend(t)
-	b := newProxyBench(t, map[string]string{"example": app.address(), "new": app.address(), "down": "127.0.0.1:1"}, func(o *portal.Options) { o.Tracing = tracing })
+	b := newProxyFixture(t, map[string]string{"example": app.address(), "new": app.address(), "down": refusingAddr(t)}, func(o *portal.Options) { o.Tracing = tracing })
 	b.registerManifest(setupManifest)
-	inTrace := func(id string) func(*http.Request) { return partOf("00-" + id + "-00f067aa0ba902b7-01") }
+	inTrace := func(id string) func(*http.Request) { return withTraceparent("00-" + id + "-00f067aa0ba902b7-01") }
 	id := func(n string) string { return strings.Repeat(n, 16) }
 	parents := map[string]string{}
 	call := func(trace, method, path string, body any) {

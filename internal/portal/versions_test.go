@@ -13,19 +13,19 @@ import (
 	"zaentrum.io/zae/internal/testutil/charttest"
 )
 
-func TestVersionsAreToldAsTheRegistryHasThem(t *testing.T) {
+func TestVersions_FromRegistry(t *testing.T) {
 	t.Parallel()
 	charts := charttest.Serve(t)
 	for _, version := range []string{"1.10.0", "1.2.0", "1.3.0", "2.0.0-rc.1", "latest"} {
 		charts.PushArchive("example", version, []byte("no chart is read"))
 	}
-	const gone = "127.0.0.1:1" // where nobody listens, and nobody else will
-	b := newBench(t, func(o *portal.Options) { o.LoopbackRegistries = []string{charts.Host, gone} })
+	gone := refusingAddr(t)
+	b := newFixture(t, func(o *portal.Options) { o.LoopbackRegistries = []string{charts.Host, gone} })
 	path := chartPath("example") + "/versions"
-	b.problem(b.do(http.MethodGet, path, nil), http.StatusNotFound, "not-found")
+	b.expectProblem(b.do(http.MethodGet, path, nil), http.StatusNotFound, "not-found")
 	ref := "oci://" + charts.Host + "/charts/example"
-	b.commit("example", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: ref, Version: "1.3.0"}})
-	b.operate("example", func(a *v1alpha1.ZaentrumAddon) {
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: ref, Version: "1.3.0"}})
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
 		running(a)
 		a.Status.LastAppliedChart.Version = "1.2.0"
 	})
@@ -34,33 +34,33 @@ func TestVersionsAreToldAsTheRegistryHasThem(t *testing.T) {
 		Versions: []string{"2.0.0-rc.1", "1.10.0", "1.3.0", "1.2.0"}, Newer: []string{"1.10.0"},
 	}
 	var got apitype.ChartVersions
-	b.answer(http.MethodGet, path, nil, http.StatusOK, &got)
+	b.expect(http.MethodGet, path, nil, http.StatusOK, &got)
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
 
-	// A registry that fails has a code of its own, and the way out.
-	b.commit("gone", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "oci://" + gone + "/charts/gone", Version: "1.2.0"}})
-	p := b.problem(b.do(http.MethodGet, chartPath("gone")+"/versions", nil), http.StatusBadGateway, "registry")
-	if !strings.Contains(p.Detail, gone) || !strings.Contains(p.Hint, "the operator, which fetches the chart, may reach it all the same") {
-		t.Errorf("the registry is not named, or no way out: %+v", p)
+	// A registry failure has its own code and a hint.
+	b.createAddon("gone", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "oci://" + gone + "/charts/gone", Version: "1.2.0"}})
+	p := b.expectProblem(b.do(http.MethodGet, chartPath("gone")+"/versions", nil), http.StatusBadGateway, "registry")
+	if !strings.Contains(p.Detail, gone) || !strings.Contains(p.Hint, "the operator may still be able to pull the chart") {
+		t.Errorf("missing the registry or the hint: %+v", p)
 	}
 }
 
-func TestVersionsThatCannotBeAskedForSayWhy(t *testing.T) {
+func TestVersions_ArchiveOrBlockedRegistry(t *testing.T) {
 	t.Parallel()
 	charts := charttest.Serve(t)
-	b := newBench(t)
-	b.commit("link", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "https://charts.example.org/link-1.2.0.tgz"}})
+	b := newFixture(t)
+	b.createAddon("link", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "https://charts.example.org/link-1.2.0.tgz"}})
 	var got apitype.ChartVersions
-	b.answer(http.MethodGet, chartPath("link")+"/versions", nil, http.StatusOK, &got)
-	if len(got.Versions) > 0 || len(got.Newer) > 0 || got.Versions == nil || !strings.Contains(got.Note, "one version") {
+	b.expect(http.MethodGet, chartPath("link")+"/versions", nil, http.StatusOK, &got)
+	if len(got.Versions) > 0 || len(got.Newer) > 0 || got.Versions == nil || !strings.Contains(got.Note, "no other versions") {
 		t.Errorf("got %+v", got)
 	}
 
-	// The guards are those of a fetch: no admin, and nobody who commits an addon, has this process ask its own machine.
-	b.commit("near", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "oci://" + charts.Host + "/charts/near", Version: "1.2.0"}})
-	p := b.problem(b.do(http.MethodGet, chartPath("near")+"/versions", nil), http.StatusUnprocessableEntity, "chart")
+	// The fetcher's network restrictions apply, so an addon cannot point the API at loopback.
+	b.createAddon("near", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "oci://" + charts.Host + "/charts/near", Version: "1.2.0"}})
+	p := b.expectProblem(b.do(http.MethodGet, chartPath("near")+"/versions", nil), http.StatusUnprocessableEntity, "chart")
 	if !strings.Contains(p.Detail, "a loopback address") {
 		t.Errorf("got %+v", p)
 	}

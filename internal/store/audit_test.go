@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/store"
 )
 
-func TestAnAuditIsReadFromTheNewestOnInPages(t *testing.T) {
+func TestAudit_Pagination(t *testing.T) {
 	eachDatabase(t, func(t *testing.T, where string) {
 		stores := []store.Store{open(t, where), open(t, where)}
 		var want []store.AuditEntry
@@ -20,7 +20,7 @@ func TestAnAuditIsReadFromTheNewestOnInPages(t *testing.T) {
 				At: noon(), Subject: "s", Client: "zae", Username: "Ä", Verb: "patchAddonChart", Addon: []string{"example", "other"}[i%2],
 				Outcome: store.AuditBegun, Trace: "t",
 			}
-			// All in the same moment, by two replicas.
+			// Two replicas write with the same timestamp.
 			id, err := stores[i%2].AddAudit(t.Context(), e)
 			if err != nil {
 				t.Fatal(err)
@@ -44,7 +44,7 @@ func TestAnAuditIsReadFromTheNewestOnInPages(t *testing.T) {
 		for i, e := range all {
 			ids[e.ID] = true
 			if i > 0 && e.ID >= all[i-1].ID {
-				t.Error("not from the newest on")
+				t.Error("not sorted newest first")
 			}
 		}
 		if len(all) != 7 || len(ids) != 7 {
@@ -76,7 +76,7 @@ func TestAnAuditIsReadFromTheNewestOnInPages(t *testing.T) {
 	})
 }
 
-func TestAnAuditIsTrimmedByAgeAndNumberAndTheForbiddenPushNobodyOut(t *testing.T) {
+func TestAudit_Trim(t *testing.T) {
 	each(t, func(t *testing.T, s store.Store) {
 		add := func(n int, at time.Time, outcome store.Outcome) {
 			t.Helper()
@@ -127,7 +127,7 @@ func TestAnAuditIsTrimmedByAgeAndNumberAndTheForbiddenPushNobodyOut(t *testing.T
 	})
 }
 
-func TestManyWriteTheAuditAtOnce(t *testing.T) {
+func TestAudit_ConcurrentWriters(t *testing.T) {
 	eachDatabase(t, func(t *testing.T, where string) {
 		stores := []store.Store{open(t, where), open(t, where)}
 		var group sync.WaitGroup

@@ -11,38 +11,34 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// tables are all tables, each after those it refers to.
+// tables lists all tables in foreign key order.
 var tables = []string{"addons", "apps", "tiles", "slots", "components", "registration_errors", "requests", "audit"}
 
-// Copy copies all rows of the registry in one database into another, both named as for Open. The source is read as of one
-// moment and may be in use; it must be there, with the tables of this release. The target is made where there is none, and
-// must be empty: else, and when anything fails, nothing is written into it. It answers the number of rows.
+// Copy copies a snapshot of one database into another and returns the number of rows. The source may be in use, but
+// must have this release's schema. The target is created if needed and must be empty. On error no rows are copied.
 func Copy(ctx context.Context, from, to string) (int, error) {
 	source, err := openExisting(ctx, from)
 	if err != nil {
 		return 0, err
 	}
-	defer func() { _ = source.db.Close() }() // read only
+	defer func() { _ = source.db.Close() }()
 	opened, err := Open(ctx, to)
 	if err != nil {
 		return 0, err
 	}
-	target, ok := opened.(*store)
-	if !ok {
-		return 0, errors.New("database: the target is of another kind")
-	}
+	target := opened.(*sqlStore)
 	rows, err := copyRows(ctx, source, target)
 	return rows, errors.Join(err, target.db.Close())
 }
 
-// openExisting opens a registry without making or changing anything.
-func openExisting(ctx context.Context, where string) (*store, error) {
-	if !strings.Contains(where, "://") {
-		if _, err := os.Stat(where); err != nil {
-			return nil, fault.New(fault.Usage, "database %s not found", where).Because(err)
+// openExisting opens a database without creating or migrating it.
+func openExisting(ctx context.Context, dsn string) (*sqlStore, error) {
+	if !strings.Contains(dsn, "://") {
+		if _, err := os.Stat(dsn); err != nil {
+			return nil, fault.New(fault.Usage, "database %s not found", dsn).Because(err)
 		}
 	}
-	s, err := open(where)
+	s, err := open(dsn)
 	if err != nil {
 		return nil, err
 	}
@@ -56,40 +52,40 @@ func openExisting(ctx context.Context, where string) (*store, error) {
 		}
 	}
 	if err != nil {
-		_ = s.db.Close() // the first error is the one that counts
-		return nil, s.told(err)
+		_ = s.db.Close()
+		return nil, s.startupError(err)
 	}
 	return s, nil
 }
 
-func copyRows(ctx context.Context, source, target *store) (total int, _ error) {
-	in, err := source.db.BeginTx(ctx, reading)
+func copyRows(ctx context.Context, source, target *sqlStore) (total int, _ error) {
+	in, err := source.db.BeginTx(ctx, txSnapshot)
 	if err != nil {
-		return 0, source.told(err)
+		return 0, source.startupError(err)
 	}
-	defer func() { _ = in.Rollback() }() // it has read only
-	out, err := target.db.BeginTx(ctx, writing)
+	defer func() { _ = in.Rollback() }()
+	out, err := target.db.BeginTx(ctx, txSerializable)
 	if err != nil {
-		return 0, target.told(err)
+		return 0, target.startupError(err)
 	}
-	defer func() { _ = out.Rollback() }() // nothing, once it is committed
+	defer func() { _ = out.Rollback() }() // a no-op after Commit
 	for _, table := range tables {
-		var there int
-		if err := out.QueryRowContext(ctx, "SELECT COUNT(*) FROM "+table).Scan(&there); err != nil {
-			return 0, target.told(err)
+		var existing int
+		if err := out.QueryRowContext(ctx, "SELECT COUNT(*) FROM "+table).Scan(&existing); err != nil {
+			return 0, target.startupError(err)
 		}
-		if there > 0 {
-			return 0, fault.New(fault.Usage, "database %s is not empty: it has %d rows in %s", target.name, there, table).
+		if existing > 0 {
+			return 0, fault.New(fault.Usage, "database %s is not empty: it has %d rows in %s", target.name, existing, table).
 				WithHint("copy into a new database")
 		}
 		rows, err := copyTable(ctx, in, out, table)
 		if err != nil {
-			return 0, target.told(err)
+			return 0, target.startupError(err)
 		}
 		total += rows
 	}
 	if err := out.Commit(); err != nil {
-		return 0, target.told(err)
+		return 0, target.startupError(err)
 	}
 	return total, nil
 }
@@ -99,16 +95,16 @@ func copyTable(ctx context.Context, in, out *sql.Tx, table string) (copied int, 
 	if err != nil {
 		return 0, err
 	}
-	defer func() { _ = rows.Close() }() // Err below is the one that counts
+	defer func() { _ = rows.Close() }()
 	columns, err := rows.Columns()
 	if err != nil {
 		return 0, err
 	}
-	values, into, places := make([]any, len(columns)), make([]any, len(columns)), make([]string, len(columns))
+	values, into, placeholders := make([]any, len(columns)), make([]any, len(columns)), make([]string, len(columns))
 	for i := range columns {
-		into[i], places[i] = &values[i], fmt.Sprintf("$%d", i+1)
+		into[i], placeholders[i] = &values[i], fmt.Sprintf("$%d", i+1)
 	}
-	insert := "INSERT INTO " + table + " (" + strings.Join(columns, ", ") + ") VALUES (" + strings.Join(places, ", ") + ")"
+	insert := "INSERT INTO " + table + " (" + strings.Join(columns, ", ") + ") VALUES (" + strings.Join(placeholders, ", ") + ")"
 	for ; rows.Next(); copied++ {
 		if err := rows.Scan(into...); err != nil {
 			return 0, err

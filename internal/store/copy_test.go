@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
 	"zaentrum.io/zae/internal/testutil/postgrestest"
 )
 
-// fill registers addons of both kinds with rows of every kind, and adds an app by hand and a failure.
+// fill adds addons from both sources with every kind of row, a manual app and a failure.
 func fill(t *testing.T, s Store) {
 	t.Helper()
 	for _, text := range []string{
@@ -27,7 +27,7 @@ func fill(t *testing.T, s Store) {
 			{"name":"worker","workload":"example-worker","role":"required","topics":["a","b"],"summary":"works"}]}`,
 		`{"service":"byaddress","ui":{"console":true}}`,
 	} {
-		m, err := capability.Parse([]byte(text))
+		m, err := appmanifest.Parse([]byte(text))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -37,32 +37,31 @@ func fill(t *testing.T, s Store) {
 		}
 		err = s.Register(t.Context(), Registration{
 			Source: source, Chart: Chart{Ref: "oci://x/y", Version: "1"}, Manifest: m,
-			Place: capability.Place{ProxyURL: "http://" + m.Service, Workload: m.Service, PublicOrigin: "https://media.example.org"},
+			Place: appmanifest.Place{ProxyURL: "http://" + m.Service, Workload: m.Service, PublicOrigin: "https://media.example.org"},
 		})
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	err := errors.Join(s.PutApp(t.Context(), capability.App{Key: "byhand", ProxyURL: "http://x"}),
+	err := errors.Join(s.PutApp(t.Context(), appmanifest.App{Key: "byhand", ProxyURL: "http://x"}),
 		s.Fail(t.Context(), "never", "unreachable", time.Date(2031, 5, 4, 12, 0, 0, 0, time.UTC)))
 	if err != nil {
 		t.Fatal(err)
 	}
 }
 
-// content is every row of every table, as text.
+// content dumps all tables as text.
 func content(t *testing.T, s Store) string {
 	t.Helper()
 	var lines []string
 	for _, table := range tables {
-		rows, err := s.(*store).db.QueryContext(t.Context(), "SELECT * FROM "+table)
+		rows, err := s.(*sqlStore).db.QueryContext(t.Context(), "SELECT * FROM "+table)
 		lines = append(lines, rowTexts(t, table, rows, err)...)
 	}
 	slices.Sort(lines)
 	return strings.Join(lines, "\n")
 }
 
-// rowTexts are the rows of a query, each as a line.
 func rowTexts(t *testing.T, name string, rows *sql.Rows, err error) (lines []string) {
 	t.Helper()
 	if err != nil {
@@ -93,7 +92,7 @@ func rowTexts(t *testing.T, name string, rows *sql.Rows, err error) (lines []str
 	return lines
 }
 
-func TestACopyHasEveryRowAndGoesBetweenTheDatabases(t *testing.T) {
+func TestCopy_BetweenDatabases(t *testing.T) {
 	each(t, func(t *testing.T, from string) {
 		each(t, func(t *testing.T, to string) {
 			source, err := Open(t.Context(), from)
@@ -117,11 +116,11 @@ func TestACopyHasEveryRowAndGoesBetweenTheDatabases(t *testing.T) {
 			if want != got || rows != strings.Count(want, "\n")+1 || rows < 12 {
 				t.Errorf("%d rows:\n%s\nwant:\n%s", rows, got, want)
 			}
-			// The copy can be gone on with.
+			// The copy is writable.
 			if _, err := target.Remove(t.Context(), "example", SourceChart); err != nil {
 				t.Error(err)
 			}
-			// A second copy would mix two registries.
+			// A second copy would merge two databases.
 			before := content(t, target)
 			if _, err := Copy(t.Context(), from, to); fault.CodeOf(err) != fault.Usage || !strings.Contains(err.Error(), "is not empty") {
 				t.Errorf("got %v", err)
@@ -133,7 +132,7 @@ func TestACopyHasEveryRowAndGoesBetweenTheDatabases(t *testing.T) {
 	})
 }
 
-func TestNothingIsCopiedFromWhatIsNoRegistryOfThisRelease(t *testing.T) {
+func TestCopy_RejectsInvalidSource(t *testing.T) {
 	to := filepath.Join(t.TempDir(), "to.db")
 	missing := filepath.Join(t.TempDir(), "missing.db")
 	if _, err := Copy(t.Context(), missing, to); fault.CodeOf(err) != fault.Usage || !strings.Contains(err.Error(), missing) {
@@ -146,7 +145,7 @@ func TestNothingIsCopiedFromWhatIsNoRegistryOfThisRelease(t *testing.T) {
 			}
 		}
 		_, err := Copy(t.Context(), from, to)
-		if fault.CodeOf(err) != fault.Invalid || !strings.Contains(err.Error(), "tables are of version 0") || strings.Contains(err.Error(), postgrestest.Password) {
+		if fault.CodeOf(err) != fault.Invalid || !strings.Contains(err.Error(), "has schema version 0") || strings.Contains(err.Error(), postgrestest.Password) {
 			t.Errorf("got %v", err)
 		}
 	})
@@ -157,13 +156,13 @@ func TestNothingIsCopiedFromWhatIsNoRegistryOfThisRelease(t *testing.T) {
 	}
 }
 
-func TestACopyKnowsEveryTable(t *testing.T) {
+func TestCopy_CoversAllTables(t *testing.T) {
 	s, err := Open(t.Context(), InMemory)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = s.Close() }()
-	rows, err := s.(*store).db.QueryContext(t.Context(), "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name <> 'goose_db_version'")
+	rows, err := s.(*sqlStore).db.QueryContext(t.Context(), "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name <> 'goose_db_version'")
 	there := rowTexts(t, "", rows, err)
 	want := slices.Clone(tables)
 	slices.Sort(there)

@@ -19,19 +19,20 @@ import (
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
 	"zaentrum.io/zae/internal/testutil/postgrestest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-// childEnv makes the test program register addons in that database until it is killed.
+// childEnv names a database that the test binary writes to until it is killed.
 const childEnv = "REGISTRY_TEST_WRITES_TO"
 
-// manyRows is a manifest with a row of each kind, and several of some.
+// manyRows returns a manifest with every kind of row.
 func manyRows(service string) string {
 	return strings.NewReplacer("example", service).Replace(full)
 }
 
-// registerForever registers addons and removes them again, and tells of each step when it is done.
+// registerForever registers and removes addons, printing each completed step.
 func registerForever(where string) int {
 	ctx := context.Background()
 	s, err := store.Open(ctx, where)
@@ -40,11 +41,11 @@ func registerForever(where string) int {
 		return 1
 	}
 	for i := 0; ; i++ {
-		m, err := capability.Parse([]byte(manyRows(fmt.Sprintf("addon-%d", i))))
+		m, err := appmanifest.Parse([]byte(manyRows(fmt.Sprintf("addon-%d", i))))
 		if err == nil {
 			err = s.Register(ctx, store.Registration{
 				Source: store.SourceChart, Manifest: m, At: time.Now(),
-				Place: capability.Place{ProxyURL: "http://" + m.Service, Workload: m.Service},
+				Place: appmanifest.Place{ProxyURL: "http://" + m.Service, Workload: m.Service},
 			})
 		}
 		if err == nil && i%3 == 2 {
@@ -58,11 +59,11 @@ func registerForever(where string) int {
 	}
 }
 
-func TestAWriterThatIsKilledLeavesNothingHalfDoneAndLosesNothing(t *testing.T) {
+func TestStore_KilledWriterIsAtomic(t *testing.T) {
 	eachDatabase(t, func(t *testing.T, where string) {
-		for round := range 8 {
+		for round := range tier.Pick(2, 8) {
 			last := killedWriter(t, where, 1+3*round)
-			letGo(t, where)
+			waitForIdleBackends(t, where)
 			s := open(t, where)
 			addons, err := s.Addons(t.Context())
 			if err != nil {
@@ -77,13 +78,13 @@ func TestAWriterThatIsKilledLeavesNothingHalfDoneAndLosesNothing(t *testing.T) {
 			}
 			for i := range last + 1 {
 				if i == last && i%3 == 1 {
-					continue // the next step removes it, and may have done so
+					continue // the interrupted step may have removed it
 				}
 				if want := i%3 != 1; there[fmt.Sprintf("addon-%d", i)] != want {
 					t.Errorf("round %d: addon-%d of %d: there %t, want %t", round, i, last, !want, want)
 				}
 			}
-			wholeAddons(t, s, addons)
+			checkRowCounts(t, s, addons)
 			for _, a := range addons {
 				if _, err := s.Remove(t.Context(), a.Key, store.SourceChart); err != nil {
 					t.Fatal(err)
@@ -93,7 +94,7 @@ func TestAWriterThatIsKilledLeavesNothingHalfDoneAndLosesNothing(t *testing.T) {
 	})
 }
 
-// killedWriter kills a process in the middle of its writes, and answers the last step that it had told to be done.
+// killedWriter kills a writer process mid-run and returns its last reported step.
 func killedWriter(t *testing.T, where string, after int) int {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), os.Args[0])
@@ -124,12 +125,12 @@ func killedWriter(t *testing.T, where string, after int) int {
 	return last
 }
 
-// letGo waits until a server is done with what a client asked for that was killed: it may commit that a moment later, between
-// two looks at the rows.
-func letGo(t *testing.T, where string) {
+// waitForIdleBackends waits until PostgreSQL has finished a killed client's last statement, which could otherwise
+// commit between two reads.
+func waitForIdleBackends(t *testing.T, where string) {
 	t.Helper()
 	if !strings.Contains(where, "://") {
-		return // a file, which nobody else writes to
+		return // SQLite has no server
 	}
 	c, err := pgx.Connect(t.Context(), where)
 	if err != nil {
@@ -147,13 +148,13 @@ func letGo(t *testing.T, where string) {
 			return
 		}
 		if time.Now().After(deadline) {
-			t.Fatalf("%d connections are at work still", n)
+			t.Fatalf("%d connections are still active", n)
 		}
 	}
 }
 
-// wholeAddons checks that every addon has all of its rows, and that there are no others.
-func wholeAddons(t *testing.T, s store.Store, addons []store.Addon) {
+// checkRowCounts checks that every addon has all of its rows, and that there are no others.
+func checkRowCounts(t *testing.T, s store.Store, addons []store.Addon) {
 	t.Helper()
 	apps, err1 := s.Apps(t.Context())
 	tiles, err2 := s.Tiles(t.Context())
@@ -166,15 +167,16 @@ func wholeAddons(t *testing.T, s store.Store, addons []store.Addon) {
 	}
 }
 
-func TestTwoProcessesCannotBothHaveAKey(t *testing.T) {
+func TestRegister_ConcurrentKeyHasOneOwner(t *testing.T) {
 	eachDatabase(t, func(t *testing.T, where string) {
 		stores := []store.Store{open(t, where), open(t, where)}
-		const rounds, writers = 15, 6
+		const writers = 6
+		rounds := tier.Pick(4, 15)
 		for round := range rounds {
 			var group sync.WaitGroup
 			errs := make([]error, writers)
 			for w := range writers {
-				// All want one key, some in the proxy, some as their name: no unique index sees across the two.
+				// Writers compete for one key as a name or as a proxy key. No unique index spans both columns.
 				text := fmt.Sprintf(`{"service":"w%d-%d","proxyKey":"key-%d","ui":{"console":true}}`, w, round, round)
 				if w%2 == 0 {
 					text = fmt.Sprintf(`{"service":"key-%d","proxyKey":"p%d-%d"}`, round, w, round)
@@ -215,7 +217,7 @@ func TestTwoProcessesCannotBothHaveAKey(t *testing.T) {
 	})
 }
 
-func TestTheDatabaseGoesAndComesBack(t *testing.T) {
+func TestStore_RecoversFromOutage(t *testing.T) {
 	server := postgrestest.Start(t)
 	where := server.URL(t)
 	s := open(t, where)
@@ -223,7 +225,7 @@ func TestTheDatabaseGoesAndComesBack(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := dump(t, s)
-	// Several connections are open when it goes.
+	// Fill the connection pool before the outage.
 	var group sync.WaitGroup
 	for range 8 {
 		group.Go(func() { _, _ = s.Addons(t.Context()) })
@@ -240,13 +242,13 @@ func TestTheDatabaseGoesAndComesBack(t *testing.T) {
 			"failures": second(s.Failures(t.Context())),
 			"remove":   second(s.Remove(t.Context(), "example", store.SourceChart)),
 		} {
-			if fault.CodeOf(err) != fault.Database || err.Error() != "the registry's database cannot be reached" || store.Cause(err) == "" {
+			if fault.CodeOf(err) != fault.Database || err.Error() != "the database is unreachable" || store.Cause(err) == "" {
 				t.Errorf("%s, %s: %v (%s)", name, call, err, store.Cause(err))
 			}
 			noPassword(t, err)
 		}
 		server.Resume(t)
-		// The connections of before are dead, and nobody is told.
+		// The pool's dead connections are replaced transparently.
 		if diff := before != dump(t, s); diff {
 			t.Errorf("%s: other rows", name)
 		}
@@ -258,7 +260,8 @@ func TestTheDatabaseGoesAndComesBack(t *testing.T) {
 
 func second[T any](_ T, err error) error { return err }
 
-func TestAServerThatRestartsUnderWritersLosesNothing(t *testing.T) {
+func TestStore_SurvivesCrashDuringWrites(t *testing.T) {
+	tier.Slow(t)
 	server := postgrestest.Start(t)
 	s := open(t, server.URL(t))
 	ctx, cancel := context.WithCancel(t.Context())
@@ -269,13 +272,13 @@ func TestAServerThatRestartsUnderWritersLosesNothing(t *testing.T) {
 			for i := 0; ctx.Err() == nil; i++ {
 				m := manifest(t, manyRows(fmt.Sprintf("w%d-%d", w, i)))
 				err := s.Register(t.Context(), store.Registration{
-					Source: store.SourceChart, Manifest: m, Place: capability.Place{ProxyURL: "http://" + m.Service, Workload: m.Service},
+					Source: store.SourceChart, Manifest: m, Place: appmanifest.Place{ProxyURL: "http://" + m.Service, Workload: m.Service},
 				})
 				if code := fault.CodeOf(err); err != nil && code != fault.Database {
 					t.Errorf("w%d-%d: %v", w, i, err)
 				}
 				if err != nil {
-					i-- // the same once more: it may have happened
+					i-- // retry, since the outcome is unknown
 					continue
 				}
 				written[w].Store(int64(i + 1))
@@ -288,7 +291,7 @@ func TestAServerThatRestartsUnderWritersLosesNothing(t *testing.T) {
 		for w := range written {
 			for before := written[w].Load(); written[w].Load() < before+5; time.Sleep(time.Millisecond) {
 				if time.Now().After(deadline) {
-					t.Fatalf("writer %d does not go on", w)
+					t.Fatalf("writer %d made no progress", w)
 				}
 			}
 		}
@@ -312,10 +315,10 @@ func TestAServerThatRestartsUnderWritersLosesNothing(t *testing.T) {
 	if len(addons) < total || len(addons) > total+len(written) {
 		t.Errorf("%d addons are there, and %d were written", len(addons), total)
 	}
-	wholeAddons(t, s, addons)
+	checkRowCounts(t, s, addons)
 }
 
-func TestNoErrorHasThePassword(t *testing.T) {
+func TestOpen_ErrorsOmitPassword(t *testing.T) {
 	good := postgrestest.URL(t)
 	u, err := url.Parse(good)
 	if err != nil {
@@ -333,19 +336,19 @@ func TestNoErrorHasThePassword(t *testing.T) {
 		want  string
 	}{
 		"a wrong password":   {edit(func(u *url.URL) { u.User = url.UserPassword("zae", other) }), fault.Database, "28P01"},
-		"nobody there":       {edit(func(u *url.URL) { u.Host = "127.0.0.1:1" }), fault.Database, "refused"},
+		"unreachable":        {edit(func(u *url.URL) { u.Host = "127.0.0.1:1" }), fault.Database, "refused"},
 		"no such host":       {edit(func(u *url.URL) { u.Host = "no-such-host.invalid:5432" }), fault.Database, "no-such-host.invalid"},
 		"no such database":   {edit(func(u *url.URL) { u.Path = "/missing" }), fault.Database, "3D000"},
 		"no TLS there":       {edit(func(u *url.URL) { u.RawQuery = "sslmode=require" }), fault.Database, "TLS"},
-		"a port that is not": {"postgres://zae:" + other + "@db:no/name", fault.Usage, "cannot be read"},
-		"a bad escape":       {"postgres://zae:" + other + "%@db/name", fault.Usage, "cannot be read"},
-		"an unknown mode":    {"postgres://zae:" + other + "@db/name?sslmode=" + other, fault.Usage, "cannot be read"},
+		"a port that is not": {"postgres://zae:" + other + "@db:no/name", fault.Usage, "invalid database URL"},
+		"a bad escape":       {"postgres://zae:" + other + "%@db/name", fault.Usage, "invalid database URL"},
+		"an unknown mode":    {"postgres://zae:" + other + "@db/name?sslmode=" + other, fault.Usage, "invalid database URL"},
 		"a password as a parameter": {
-			"postgres://db/name?sslmode=disable&connect_timeout=x&password=" + other, fault.Usage, "cannot be read",
+			"postgres://db/name?sslmode=disable&connect_timeout=x&password=" + other, fault.Usage, "invalid database URL",
 		},
-		"keywords":         {"host=db user=zae password=" + other, fault.Usage, "keywords"},
-		"another database": {"mysql://zae:" + other + "@db/name", fault.Usage, "of that kind"},
-		"nothing":          {"", fault.Usage, "not named"},
+		"keywords":         {"host=db user=zae password=" + other, fault.Usage, "keyword/value"},
+		"another database": {"mysql://zae:" + other + "@db/name", fault.Usage, "unsupported database type"},
+		"nothing":          {"", fault.Usage, "no database specified"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := store.Open(t.Context(), tc.where)
@@ -364,7 +367,7 @@ func TestNoErrorHasThePassword(t *testing.T) {
 	}
 }
 
-// noPassword looks for the canary in everything that an error says, on all its levels.
+// noPassword checks every error in the chain for the canary.
 func noPassword(t *testing.T, err error) {
 	t.Helper()
 	for ; err != nil; err = errors.Unwrap(err) {
@@ -374,7 +377,7 @@ func noPassword(t *testing.T, err error) {
 	}
 }
 
-func TestAFileThatIsNoDatabaseIsSaidSo(t *testing.T) {
+func TestOpen_InvalidFile(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "registry.db")
 	if err := os.WriteFile(path, []byte(strings.Repeat("not a database ", 1000)), 0o600); err != nil {
 		t.Fatal(err)
@@ -392,7 +395,7 @@ func TestAFileThatIsNoDatabaseIsSaidSo(t *testing.T) {
 	}
 }
 
-func TestACallEndsWithItsContext(t *testing.T) {
+func TestStore_CancelledContext(t *testing.T) {
 	each(t, func(t *testing.T, s store.Store) {
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()

@@ -20,13 +20,13 @@ func each(t *testing.T, test func(t *testing.T, where string)) {
 	t.Run("postgres", func(t *testing.T) { test(t, postgrestest.URL(t)) })
 }
 
-func TestTablesOfANewerReleaseAreRefusedAndLeftAlone(t *testing.T) {
+func TestMigrate_RejectsNewerSchema(t *testing.T) {
 	each(t, func(t *testing.T, where string) {
 		s, err := Open(t.Context(), where)
 		if err != nil {
 			t.Fatal(err)
 		}
-		db := s.(*store).db
+		db := s.(*sqlStore).db
 		if _, err := db.ExecContext(t.Context(), "INSERT INTO goose_db_version (version_id, is_applied) VALUES (9000, $1)", true); err != nil {
 			t.Fatal(err)
 		}
@@ -40,11 +40,11 @@ func TestTablesOfANewerReleaseAreRefusedAndLeftAlone(t *testing.T) {
 			_ = s.Close()
 			t.Fatal("opened")
 		}
-		if fault.CodeOf(err) != fault.Invalid || !strings.Contains(err.Error(), "tables are of version 9000, and this release knows ") ||
-			!strings.Contains(fault.From(err).Hint, "use the release that wrote them") || strings.Contains(err.Error(), postgrestest.Password) {
+		if fault.CodeOf(err) != fault.Invalid || !strings.Contains(err.Error(), "schema version 9000 is newer than this release supports ") ||
+			!strings.Contains(fault.From(err).Hint, "use the release that last migrated") || strings.Contains(err.Error(), postgrestest.Password) {
 			t.Errorf("got %v", err)
 		}
-		// Nothing was made anew.
+		// The dropped table was not recreated.
 		raw, err := open(where)
 		if err != nil {
 			t.Fatal(err)
@@ -56,7 +56,7 @@ func TestTablesOfANewerReleaseAreRefusedAndLeftAlone(t *testing.T) {
 	})
 }
 
-func TestMigrationsGoDownAndUpAgain(t *testing.T) {
+func TestMigrate_DownAndUp(t *testing.T) {
 	each(t, func(t *testing.T, where string) {
 		s, err := open(where)
 		if err != nil {
@@ -83,7 +83,7 @@ func TestMigrationsGoDownAndUpAgain(t *testing.T) {
 	})
 }
 
-func TestSeveralReplicasMigrateAtOnce(t *testing.T) {
+func TestMigrate_Concurrently(t *testing.T) {
 	each(t, func(t *testing.T, where string) {
 		var group sync.WaitGroup
 		for range 8 {
@@ -117,9 +117,9 @@ func TestSeveralReplicasMigrateAtOnce(t *testing.T) {
 	})
 }
 
-func TestTheWriteOfAnotherProcessIsWaitedForAtTheStart(t *testing.T) {
+func TestMigrate_RetriesWhileLocked(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "registry.db")
-	var stores [2]*store
+	var stores [2]*sqlStore
 	for i := range stores {
 		var err error
 		if stores[i], err = open(path); err != nil {
@@ -129,7 +129,7 @@ func TestTheWriteOfAnotherProcessIsWaitedForAtTheStart(t *testing.T) {
 	}
 	s := stores[0]
 	s.db.SetMaxOpenConns(1)
-	if _, err := s.db.ExecContext(t.Context(), "PRAGMA busy_timeout = 0"); err != nil { // SQLite itself waits for seconds
+	if _, err := s.db.ExecContext(t.Context(), "PRAGMA busy_timeout = 0"); err != nil { // otherwise SQLite waits for seconds
 		t.Fatal(err)
 	}
 	other, err := stores[1].db.BeginTx(t.Context(), nil)
@@ -137,20 +137,20 @@ func TestTheWriteOfAnotherProcessIsWaitedForAtTheStart(t *testing.T) {
 		t.Fatal(err)
 	}
 	met := 0
-	err = s.among(t.Context(), func(ctx context.Context, p *goose.Provider) error {
-		err := s.refuseNewer(ctx, p)
+	err = s.migrationStep(t.Context(), func(ctx context.Context, p *goose.Provider) error {
+		err := s.rejectNewerSchema(ctx, p)
 		if err != nil {
 			met++
-			_ = other.Rollback() // the first time
+			_ = other.Rollback() // release the lock after the first conflict
 		}
 		return err
-	}, again)
+	}, isTxConflict)
 	if err != nil || met == 0 {
-		t.Errorf("got %v after %d attempts in vain", err, met)
+		t.Errorf("got %v after %d conflicts", err, met)
 	}
 }
 
-func TestTheConnectionIsSetUpAsPromised(t *testing.T) {
+func TestOpen_ConnectionSettings(t *testing.T) {
 	s, err := open(filepath.Join(t.TempDir(), "registry.db"))
 	if err != nil {
 		t.Fatal(err)

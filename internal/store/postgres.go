@@ -17,21 +17,18 @@ import (
 )
 
 const (
-	// connectTimeout bounds one attempt to connect, unless the address has connect_timeout.
+	// connectTimeout applies unless the URL sets connect_timeout.
 	connectTimeout = 5 * time.Second
-	// maxConnections bounds the connections of one process.
 	maxConnections = 8
-	// strandedAfter is when the server ends the transaction of a process that stopped in the middle of it, whose locks
-	// would hold up the others.
-	strandedAfter = 30 * time.Second
+	// idleTxTimeout keeps a stalled process from holding locks indefinitely.
+	idleTxTimeout = 30 * time.Second
 )
 
-// openPostgres connects to nothing yet. The address may leave out what PostgreSQL's environment says: PGPASSWORD,
-// PGPASSFILE, PGSSLMODE and so on.
-func openPostgres(address string) (*store, error) {
+// openPostgres does not connect yet. Settings missing from the URL come from PGPASSWORD, PGSSLMODE and so on.
+func openPostgres(address string) (*sqlStore, error) {
 	config, err := pgx.ParseConfig(address)
-	if err != nil { // which holds the address, and with it the password
-		return nil, fault.New(fault.Usage, "invalid database URL").WithHint("%s", databases)
+	if err != nil { // the parse error quotes the URL, including the password
+		return nil, fault.New(fault.Usage, "invalid database URL").WithHint("%s", databaseHint)
 	}
 	if config.ConnectTimeout == 0 {
 		config.ConnectTimeout = connectTimeout
@@ -40,7 +37,7 @@ func openPostgres(address string) (*store, error) {
 		config.RuntimeParams["application_name"] = "zae-api"
 	}
 	db := stdlib.OpenDB(*config, stdlib.OptionAfterConnect(func(ctx context.Context, c *pgx.Conn) error {
-		_, err := c.Exec(ctx, fmt.Sprintf("SET idle_in_transaction_session_timeout = %d", strandedAfter.Milliseconds()))
+		_, err := c.Exec(ctx, fmt.Sprintf("SET idle_in_transaction_session_timeout = %d", idleTxTimeout.Milliseconds()))
 		return err
 	}))
 	db.SetMaxOpenConns(maxConnections)
@@ -52,10 +49,10 @@ func openPostgres(address string) (*store, error) {
 	if p := config.Password; p != "" {
 		secrets = append(secrets, p, url.QueryEscape(p), url.PathEscape(p))
 	}
-	return &store{db: db, name: name, secrets: secrets, dialect: dialect{
+	return &sqlStore{db: db, name: name, secrets: secrets, dialect: dialect{
 		goose: goose.DialectPostgres,
 		lock: func() (lock.SessionLocker, error) {
-			// Asked for each second, for as long as a migration may take.
+			// Poll for the lock every second, up to the migration timeout.
 			return lock.NewPostgresSessionLocker(lock.WithLockTimeout(1, uint64(migrationTimeout/time.Second)))
 		},
 	}}, nil

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 // collect reads all rows of a query and closes it.
@@ -18,7 +18,7 @@ func collect[T any](rows *sql.Rows, err error, scan func(*sql.Rows) (T, error)) 
 	if err != nil {
 		return nil, fmt.Errorf("database: %w", err)
 	}
-	defer func() { _ = rows.Close() }() // Err below is the one that counts
+	defer func() { _ = rows.Close() }()
 	for rows.Next() {
 		one, err := scan(rows)
 		if err != nil {
@@ -32,7 +32,7 @@ func collect[T any](rows *sql.Rows, err error, scan func(*sql.Rows) (T, error)) 
 	return all, nil
 }
 
-func (s *store) Addon(ctx context.Context, key string) (*Addon, error) {
+func (s *sqlStore) Addon(ctx context.Context, key string) (*Addon, error) {
 	found, err := s.addons(ctx, "WHERE key = $1", key)
 	if err != nil || len(found) == 0 {
 		return nil, err
@@ -40,10 +40,10 @@ func (s *store) Addon(ctx context.Context, key string) (*Addon, error) {
 	return &found[0], nil
 }
 
-func (s *store) Addons(ctx context.Context) ([]Addon, error) { return s.addons(ctx, "") }
+func (s *sqlStore) Addons(ctx context.Context) ([]Addon, error) { return s.addons(ctx, "") }
 
-// addons reads addons and their components as of one moment.
-func (s *store) addons(ctx context.Context, where string, args ...any) (all []Addon, err error) {
+// addons reads addons and their components from one snapshot.
+func (s *sqlStore) addons(ctx context.Context, where string, args ...any) (all []Addon, err error) {
 	err = s.view(ctx, func(ctx context.Context, tx querier) error {
 		rows, err := tx.QueryContext(ctx, `SELECT key, source, chart_ref, chart_version, chart_digest, address, title,
 			version, manifest, registered_at FROM addons `+where, args...)
@@ -68,9 +68,8 @@ func (s *store) addons(ctx context.Context, where string, args ...any) (all []Ad
 	return all, err
 }
 
-// componentsOf are the components of the addons that where selects, by addon, in their order.
-func componentsOf(ctx context.Context, tx querier, where string, args ...any) (map[string][]capability.Component, error) {
-	all := map[string][]capability.Component{}
+func componentsOf(ctx context.Context, tx querier, where string, args ...any) (map[string][]appmanifest.Component, error) {
+	all := map[string][]appmanifest.Component{}
 	rows, err := tx.QueryContext(ctx, `SELECT addon, name, workload, role, summary, topics FROM components
 		WHERE addon IN (SELECT key FROM addons `+where+`) ORDER BY addon, ord`, args...)
 	_, err = collect(rows, err, func(r *sql.Rows) (addon string, _ error) {
@@ -81,12 +80,12 @@ func componentsOf(ctx context.Context, tx querier, where string, args ...any) (m
 	return all, err
 }
 
-// sortByKey sorts by bytes, whatever the database's collation.
+// sortByKey sorts bytewise, independent of the database's collation.
 func sortByKey[T any](all []T, key func(T) string) {
 	slices.SortFunc(all, func(a, b T) int { return strings.Compare(key(a), key(b)) })
 }
 
-func scanComponent(r *sql.Rows) (addon string, c capability.Component, err error) {
+func scanComponent(r *sql.Rows) (addon string, c appmanifest.Component, err error) {
 	var topics string
 	if err := r.Scan(&addon, &c.Name, &c.Workload, &c.Role, &c.Summary, &topics); err != nil {
 		return "", c, err
@@ -100,9 +99,9 @@ func scanComponent(r *sql.Rows) (addon string, c capability.Component, err error
 	return addon, c, nil
 }
 
-// rowsOf reads all that a query selects, sorted by key.
-func rowsOf[T any](ctx context.Context, s *store, query string, scan func(*sql.Rows) (T, error), key func(T) string, args ...any) (all []T, err error) {
-	err = s.look(ctx, func(ctx context.Context, q querier) error {
+// rowsOf runs a query and sorts the result by key.
+func rowsOf[T any](ctx context.Context, s *sqlStore, query string, scan func(*sql.Rows) (T, error), key func(T) string, args ...any) (all []T, err error) {
+	err = s.query(ctx, func(ctx context.Context, q querier) error {
 		rows, err := q.QueryContext(ctx, query, args...)
 		all, err = collect(rows, err, scan)
 		return err
@@ -111,7 +110,7 @@ func rowsOf[T any](ctx context.Context, s *store, query string, scan func(*sql.R
 	return all, err
 }
 
-func (s *store) Sources(ctx context.Context) (map[string]Source, error) {
+func (s *sqlStore) Sources(ctx context.Context) (map[string]Source, error) {
 	all := map[string]Source{}
 	_, err := rowsOf(ctx, s, "SELECT key, source FROM addons", func(r *sql.Rows) (key string, err error) {
 		var source string
@@ -122,7 +121,7 @@ func (s *store) Sources(ctx context.Context) (map[string]Source, error) {
 	return all, err
 }
 
-func (s *store) Apps(ctx context.Context) ([]App, error) {
+func (s *sqlStore) Apps(ctx context.Context) ([]App, error) {
 	return rowsOf(ctx, s, `SELECT key, COALESCE(addon, ''), proxy_key, proxy_url, base_url, title, description, icon FROM apps`,
 		scanApp, keyOfApp)
 }
@@ -134,26 +133,26 @@ func scanApp(r *sql.Rows) (a App, err error) {
 
 func keyOfApp(a App) string { return a.Key }
 
-func (s *store) Tiles(ctx context.Context) ([]capability.TileRow, error) {
+func (s *sqlStore) Tiles(ctx context.Context) ([]appmanifest.TileRow, error) {
 	return rowsOf(ctx, s, `SELECT key, app, title, description, icon, target, space_key, space_title, space_ord, ord FROM tiles`,
-		func(r *sql.Rows) (t capability.TileRow, err error) {
+		func(r *sql.Rows) (t appmanifest.TileRow, err error) {
 			err = r.Scan(&t.Key, &t.App, &t.Title, &t.Description, &t.Icon, &t.Target, &t.Space.Key, &t.Space.Title,
 				&t.Space.Ord, &t.Ord)
 			return t, err
-		}, func(t capability.TileRow) string { return t.Key })
+		}, func(t appmanifest.TileRow) string { return t.Key })
 }
 
-func (s *store) Slots(ctx context.Context) ([]capability.SlotRow, error) {
+func (s *sqlStore) Slots(ctx context.Context) ([]appmanifest.SlotRow, error) {
 	return rowsOf(ctx, s, `SELECT key, app, slot, kind, label, icon, url, ord FROM slots`,
-		func(r *sql.Rows) (sl capability.SlotRow, err error) {
+		func(r *sql.Rows) (sl appmanifest.SlotRow, err error) {
 			err = r.Scan(&sl.Key, &sl.App, &sl.Slot, &sl.Kind, &sl.Label, &sl.Icon, &sl.URL, &sl.Ord)
 			return sl, err
-		}, func(sl capability.SlotRow) string { return sl.Key })
+		}, func(sl appmanifest.SlotRow) string { return sl.Key })
 }
 
-func (s *store) Failure(ctx context.Context, key string) (*Failure, error) {
+func (s *sqlStore) Failure(ctx context.Context, key string) (*Failure, error) {
 	var f *Failure
-	err := s.look(ctx, func(ctx context.Context, q querier) error {
+	err := s.query(ctx, func(ctx context.Context, q querier) error {
 		var message string
 		var since int64
 		err := q.QueryRowContext(ctx, "SELECT message, since FROM registration_errors WHERE addon = $1", key).Scan(&message, &since)
@@ -169,7 +168,7 @@ func (s *store) Failure(ctx context.Context, key string) (*Failure, error) {
 	return f, nil
 }
 
-func (s *store) Failures(ctx context.Context) (map[string]Failure, error) {
+func (s *sqlStore) Failures(ctx context.Context) (map[string]Failure, error) {
 	all := map[string]Failure{}
 	_, err := rowsOf(ctx, s, "SELECT addon, message, since FROM registration_errors", func(r *sql.Rows) (key string, err error) {
 		var f Failure
@@ -180,4 +179,19 @@ func (s *store) Failures(ctx context.Context) (map[string]Failure, error) {
 		return key, err
 	}, func(key string) string { return key })
 	return all, err
+}
+
+func (s *sqlStore) App(ctx context.Context, key string) (*App, error) {
+	found, err := rowsOf(ctx, s, `SELECT key, COALESCE(addon, ''), proxy_key, proxy_url, base_url, title, description, icon FROM apps
+		WHERE key = $1 OR proxy_key = $1`, scanApp, keyOfApp, key)
+	if err != nil || len(found) == 0 {
+		return nil, err
+	}
+	// Register keeps keys and proxy keys distinct. If they ever collide, the app's own key wins.
+	for i := range found {
+		if found[i].Key == key {
+			return &found[i], nil
+		}
+	}
+	return &found[0], nil
 }

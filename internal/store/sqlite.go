@@ -7,28 +7,27 @@ import (
 	"os"
 
 	"github.com/pressly/goose/v3"
-	_ "modernc.org/sqlite" // the driver named sqlite
+	_ "modernc.org/sqlite" // registers the driver
 
 	"zaentrum.io/zae/internal/fault"
 )
 
-// InMemory as a path is a registry that is gone when it is closed.
+// InMemory is the path of a temporary database that is discarded on Close.
 const InMemory = ":memory:"
 
-// maxReaders bounds the readers of one file; SQLite has one writer at a time anyway.
+// maxReaders is the connection pool size. SQLite allows only one writer regardless.
 const maxReaders = 4
 
-func openSQLite(path string) (*store, error) {
-	// Every write begins as one, so that two of them wait for each other and neither fails halfway. What is committed
-	// is on the disk: there are few writes.
+func openSQLite(path string) (*sqlStore, error) {
+	// Immediate transactions make writers queue up instead of failing halfway. Writes are rare, so full sync is cheap.
 	query := url.Values{"_txlock": {"immediate"}, "_pragma": {
 		"busy_timeout(5000)", "journal_mode(WAL)", "foreign_keys(1)", "synchronous(FULL)",
 	}}
 	connections := maxReaders
 	if path == InMemory {
-		connections = 1 // each connection would have a database of its own
+		connections = 1 // each connection would get a separate database
 	} else {
-		// SQLite gives its files the mode of the first one, and others have no business in them.
+		// Create the file as private. SQLite copies its mode to the WAL and shared memory files.
 		f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
 		if err != nil {
 			return nil, fault.New(fault.Database, "database: %s", err).Because(err)
@@ -44,5 +43,5 @@ func openSQLite(path string) (*store, error) {
 	}
 	db.SetMaxOpenConns(connections)
 	db.SetMaxIdleConns(connections)
-	return &store{db: db, name: path, dialect: dialect{goose: goose.DialectSQLite3}}, nil
+	return &sqlStore{db: db, name: path, dialect: dialect{goose: goose.DialectSQLite3}}, nil
 }

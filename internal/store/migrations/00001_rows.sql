@@ -1,5 +1,5 @@
 -- +goose Up
--- The statements are plain enough for SQLite and PostgreSQL alike: text, bigint and boolean-free.
+-- Only text and bigint columns are used, so that the same SQL works on SQLite and PostgreSQL.
 
 CREATE TABLE addons (
     key           TEXT   NOT NULL PRIMARY KEY,
@@ -14,7 +14,7 @@ CREATE TABLE addons (
     registered_at BIGINT NOT NULL
 );
 
--- An app without an addon was registered by hand.
+-- An app without an addon was registered manually.
 CREATE TABLE apps (
     key         TEXT NOT NULL PRIMARY KEY,
     addon       TEXT REFERENCES addons (key) ON DELETE CASCADE,
@@ -69,8 +69,8 @@ CREATE TABLE components (
     PRIMARY KEY (addon, name)
 );
 
--- Why an addon could not be registered the last time it was tried. The addon need not be in addons: it may
--- never have been registered, and one that was stays registered.
+-- The last registration error per addon. There is no foreign key, because the addon may never have been
+-- registered. A failure does not unregister an addon.
 CREATE TABLE registration_errors (
     addon   TEXT   NOT NULL PRIMARY KEY,
     message TEXT   NOT NULL,

@@ -1,5 +1,5 @@
 -- +goose Up
--- Writes that were sent with an Idempotency-Key. There is no value of an input here, and no digest of one that is secret.
+-- Writes sent with an Idempotency-Key. Holds no input values and no hashes of secrets.
 
 CREATE TABLE requests (
     id          TEXT   NOT NULL PRIMARY KEY,

@@ -1,5 +1,5 @@
 -- +goose Up
--- Who did what to which addon. States name inputs by their paths; there is no value of one here.
+-- The audit log. Inputs are recorded by path, never by value.
 
 CREATE TABLE audit (
     id       BIGINT NOT NULL PRIMARY KEY,

@@ -1,5 +1,4 @@
-// Package postgrestest gives tests real PostgreSQL servers, from Debian's package: on a free port of the loopback
-// interface, each with a data directory of its own, and ended by the test program. It is never part of the product.
+// Package postgrestest starts temporary PostgreSQL servers on loopback for tests, using Debian's binaries.
 package postgrestest
 
 import (
@@ -25,7 +24,7 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// Password is every server's superuser's. Tests look for it where no password may be.
+// Password is the superuser's password. Tests use it as a canary for leaks.
 const Password = "c4nary-p@ss w%rd"
 
 const (
@@ -36,20 +35,19 @@ const (
 
 // Server is one PostgreSQL server.
 type Server struct {
-	bin, dir string
-	port     int
-	as       *syscall.Credential // nil: who runs the tests
+	bin, dir   string
+	port       int
+	credential *syscall.Credential // nil to run as the current user
 
 	mu       sync.Mutex
 	process  *process
 	database int
 }
 
-// process is a postgres that runs.
 type process struct {
 	cmd  *exec.Cmd
 	log  *bytes.Buffer
-	done chan struct{} // closed when it has ended
+	done chan struct{} // closed on exit
 }
 
 var shared struct {
@@ -58,11 +56,11 @@ var shared struct {
 	err    error
 }
 
-// URL is the address of a new, empty database on the server that the tests of a package share. It is started for the
-// first test that asks; a test that asks is skipped with -short.
+// URL creates an empty database on the package's shared server, which starts on first use. It skips the test with
+// -short.
 func URL(tb testing.TB) string {
 	tb.Helper()
-	need(tb)
+	skipIfShort(tb)
 	shared.Lock()
 	if shared.server == nil && shared.err == nil {
 		shared.server, shared.err = start()
@@ -75,10 +73,10 @@ func URL(tb testing.TB) string {
 	return server.URL(tb)
 }
 
-// Start starts a server for one test, which may stop it; it ends with the test.
+// Start starts a dedicated server, which the test may stop or crash. It is removed on cleanup.
 func Start(tb testing.TB) *Server {
 	tb.Helper()
-	need(tb)
+	skipIfShort(tb)
 	s, err := start()
 	if err != nil {
 		tb.Fatal(err)
@@ -91,7 +89,7 @@ func Start(tb testing.TB) *Server {
 	return s
 }
 
-// Run runs the tests, ends the shared server if there is one, and answers with the exit status. It is for a TestMain.
+// Run is for TestMain. It runs the tests, stops the shared server and returns the exit code.
 func Run(m *testing.M) int {
 	code := m.Run()
 	shared.Lock()
@@ -105,26 +103,26 @@ func Run(m *testing.M) int {
 	return code
 }
 
-func need(tb testing.TB) {
+func skipIfShort(tb testing.TB) {
 	tb.Helper()
 	if testing.Short() {
 		tb.Skip("needs PostgreSQL: skipped with -short")
 	}
 }
 
-// URL is the address of a new, empty database on the server.
+// URL creates an empty database and returns its URL.
 func (s *Server) URL(tb testing.TB) string {
 	tb.Helper()
 	s.mu.Lock()
 	s.database++
 	name := fmt.Sprintf("test%d", s.database)
 	s.mu.Unlock()
-	// Text sorted by a language's rules, not by bytes, as many servers have it.
+	// It inherits a linguistic collation, as on many real servers.
 	s.Do(tb, "CREATE DATABASE "+name)
 	return s.address(name)
 }
 
-// Do runs one statement as the superuser, in the server's own database.
+// Do runs a statement as the superuser in the postgres database.
 func (s *Server) Do(tb testing.TB, statement string) {
 	tb.Helper()
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(tb.Context()), startTimeout)
@@ -147,24 +145,24 @@ func (s *Server) address(database string) string {
 	return u.String()
 }
 
-// Stop ends the server as its package does: connections are cut, and what was committed is written.
+// Stop performs a fast shutdown, which disconnects clients and flushes committed data.
 func (s *Server) Stop(tb testing.TB) {
 	tb.Helper()
-	if err := s.end(syscall.SIGINT); err != nil {
+	if err := s.shutdown(syscall.SIGINT); err != nil {
 		tb.Fatal(err)
 	}
 }
 
-// Crash ends the server without a word to anybody, as a crash does.
+// Crash performs an immediate shutdown, which forces crash recovery.
 func (s *Server) Crash(tb testing.TB) {
 	tb.Helper()
-	if err := s.end(syscall.SIGQUIT); err != nil {
+	if err := s.shutdown(syscall.SIGQUIT); err != nil {
 		tb.Fatal(err)
 	}
 }
 
-// Resume starts a server that was ended, on the same port and with the same data. It tries until the port is free: while
-// nobody listens there, a connection to somewhere else may have it for a moment.
+// Resume restarts a stopped server with the same port and data. It retries, because an outgoing connection may briefly
+// occupy the port.
 func (s *Server) Resume(tb testing.TB) {
 	tb.Helper()
 	for deadline := time.Now().Add(startTimeout); ; time.Sleep(50 * time.Millisecond) {
@@ -178,7 +176,6 @@ func (s *Server) Resume(tb testing.TB) {
 	}
 }
 
-// start makes a data directory and starts a server in it.
 func start() (*Server, error) {
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
 	if err != nil || len(found) == 0 {
@@ -199,14 +196,14 @@ func start() (*Server, error) {
 		if err == nil {
 			return s, nil
 		}
-		if attempt == 2 { // somebody else may have taken the port
+		if attempt == 2 { // retried because another process may take the port
 			return nil, errors.Join(err, os.RemoveAll(s.dir))
 		}
 	}
 }
 
 func (s *Server) init() error {
-	if os.Geteuid() == 0 { // which PostgreSQL refuses
+	if os.Geteuid() == 0 { // PostgreSQL does not run as root
 		owner, err := user.Lookup("postgres")
 		if err != nil {
 			return err
@@ -216,7 +213,7 @@ func (s *Server) init() error {
 		if err := errors.Join(err1, err2, os.Chown(s.dir, int(uid), int(gid))); err != nil {
 			return err
 		}
-		s.as = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
+		s.credential = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
 	}
 	file := filepath.Join(s.dir, "password")
 	if err := os.WriteFile(file, []byte(Password+"\n"), 0o644); err != nil {
@@ -238,11 +235,11 @@ func (s *Server) data() string { return filepath.Join(s.dir, "data") }
 func (s *Server) prepare(cmd *exec.Cmd) {
 	cmd.Dir = s.dir
 	cmd.Env = []string{"LC_ALL=C.UTF-8", "PATH=/usr/bin:/bin"}
-	// In a group of its own, so that an interrupted test program ends it and not the terminal.
-	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: s.as, Setpgid: true}
+	// Use a separate process group, so that Ctrl-C reaches only the test binary, which stops the server.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: s.credential, Setpgid: true}
 }
 
-// run starts the server and waits until it answers.
+// run starts the server and waits until it accepts connections.
 func (s *Server) run() error {
 	log := &bytes.Buffer{}
 	cmd := exec.Command(filepath.Join(s.bin, "postgres"), "-D", s.data(), "-p", strconv.Itoa(s.port), //nolint:noctx // outlives the call
@@ -255,13 +252,13 @@ func (s *Server) run() error {
 	started := make(chan error)
 	go func() {
 		defer close(p.done)
-		// The server gets its signal when the thread ends that started it.
+		// Pdeathsig fires when the thread that started the process exits.
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 		err := cmd.Start()
 		started <- err
 		if err == nil {
-			_ = cmd.Wait() // how it ended, its log says
+			_ = cmd.Wait() // the log shows why it exited
 		}
 	}()
 	if err := <-started; err != nil {
@@ -281,14 +278,13 @@ func (s *Server) run() error {
 		case <-p.done:
 			return fmt.Errorf("PostgreSQL exited:\n%s", log)
 		case <-ctx.Done():
-			return errors.Join(fmt.Errorf("PostgreSQL is not responding: %w", err), s.end(syscall.SIGQUIT))
+			return errors.Join(fmt.Errorf("PostgreSQL is not responding: %w", err), s.shutdown(syscall.SIGQUIT))
 		case <-time.After(20 * time.Millisecond):
 		}
 	}
 }
 
-// end ends the server and waits until it has ended.
-func (s *Server) end(with syscall.Signal) error {
+func (s *Server) shutdown(with syscall.Signal) error {
 	s.mu.Lock()
 	p := s.process
 	s.process = nil
@@ -303,15 +299,14 @@ func (s *Server) end(with syscall.Signal) error {
 	case <-p.done:
 		return nil
 	case <-time.After(stopTimeout):
-		_ = p.cmd.Process.Kill() // what is left of it
+		_ = p.cmd.Process.Kill()
 		<-p.done
 		return fmt.Errorf("PostgreSQL did not stop:\n%s", strings.TrimSpace(p.log.String()))
 	}
 }
 
-func (s *Server) remove() error { return errors.Join(s.end(syscall.SIGINT), os.RemoveAll(s.dir)) }
+func (s *Server) remove() error { return errors.Join(s.shutdown(syscall.SIGINT), os.RemoveAll(s.dir)) }
 
-// freePort is a port of the loopback interface that nobody listens on just now.
 func freePort() (int, error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0") //nolint:noctx // closed at once
 	if err != nil {

@@ -1,0 +1,45 @@
+package apitype
+
+// Readiness is the JSON response to GET /readyz. The status is 200 if ready, otherwise 503.
+type Readiness struct {
+	Ready bool `json:"ready"`
+	// The database, cluster and issuer checks. Only the database affects readiness.
+	Checks map[string]Check `json:"checks"`
+	// Active settings that are meant for development only.
+	Development []string `json:"development,omitempty"`
+}
+
+// Check is the health of one of portal-api's dependencies.
+type Check struct {
+	OK   bool   `json:"ok"`
+	Note string `json:"note,omitempty"`
+}
+
+// PathCheck is the diagnostics endpoint.
+const PathCheck = "/api/portal/check"
+
+// Checks is the response to GET /api/portal/check, in the order charts, operator, registry.
+type Checks struct {
+	Checks []PartCheck `json:"checks"`
+}
+
+// PartCheck is the result of checking one component.
+type PartCheck struct {
+	// One of charts, operator or registry.
+	Name string `json:"name"`
+	// The host, for registry checks.
+	About string     `json:"about,omitempty"`
+	State CheckState `json:"state"`
+	// An explanation of the result.
+	Note string `json:"note"`
+}
+
+// CheckState is the result of a check.
+type CheckState string
+
+// The states of a check.
+const (
+	CheckOK      CheckState = "ok"
+	CheckFailed  CheckState = "failed"
+	CheckUnknown CheckState = "unknown"
+)

@@ -1,0 +1,86 @@
+package apitype
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// Resource is the response to GET /api/portal/addon-charts/{name}/resource: the ZaentrumAddon without server-set
+// fields, ready for kubectl apply.
+type Resource struct {
+	APIVersion string       `json:"apiVersion"`
+	Kind       string       `json:"kind"`
+	Metadata   ResourceMeta `json:"metadata"`
+	Spec       ResourceSpec `json:"spec"`
+}
+
+// ResourceMeta holds the name, the namespace and the keep-values annotation, if set.
+type ResourceMeta struct {
+	Name        string            `json:"name"`
+	Namespace   string            `json:"namespace"`
+	Annotations map[string]string `json:"annotations,omitempty"`
+}
+
+// ResourceSpec is the spec of a ZaentrumAddon.
+type ResourceSpec struct {
+	Chart      Chart                   `json:"chart"`
+	Values     map[string]any          `json:"values,omitempty"`
+	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
+	Suspend    bool                    `json:"suspend,omitempty"`
+}
+
+// History is the response to GET /api/portal/addon-charts/{name}/history, newest first.
+type History struct {
+	Name     string    `json:"name"`
+	Installs []Install `json:"installs"`
+}
+
+// Install is a revision that differs from the previous one in chart, values or secret references.
+type Install struct {
+	// The applied chart, with the digest of its archive.
+	Chart  v1alpha1.AppliedChart `json:"chart"`
+	Values map[string]any        `json:"values"`
+	// Whether the values were not recorded, because they were too large or contained a secret.
+	ValuesLeftOut bool `json:"valuesLeftOut,omitempty"`
+	// The source of each secret input. Unreferenced Secrets are deleted after ten minutes.
+	SecretRefs  map[string]SecretRef `json:"secretRefs"`
+	InstalledAt metav1.Time          `json:"installedAt"`
+	// Whether this revision became Ready.
+	Ready bool `json:"ready"`
+}
+
+// ChartVersions is the response to GET /api/portal/addon-charts/{name}/versions.
+type ChartVersions struct {
+	Name string `json:"name"`
+	// The desired chart.
+	Chart Chart `json:"chart"`
+	// The deployed version of this chart, if any.
+	Running string `json:"running,omitempty"`
+	// The versions in the registry, newest first. Limited to 500.
+	Versions []string `json:"versions"`
+	// The versions newer than the desired one. Includes prereleases only if the desired version is a prerelease.
+	Newer []string `json:"newer"`
+	// Set if the chart is an archive URL, which has no versions.
+	Note string `json:"note,omitempty"`
+}
+
+// EventLog is the response to GET /api/portal/addon-charts/{name}/event-log: the operator's Kubernetes events for an
+// addon, oldest first. By default, a cluster keeps events for one hour.
+type EventLog struct {
+	Name   string        `json:"name"`
+	Events []LoggedEvent `json:"events"`
+}
+
+// LoggedEvent is one Kubernetes event.
+type LoggedEvent struct {
+	// The last occurrence. For a repeated event, since is the first.
+	At    metav1.Time  `json:"at"`
+	Since *metav1.Time `json:"since,omitempty"`
+	Count int32        `json:"count"`
+	// Normal or Warning.
+	Type string `json:"type"`
+	// A phase or another one-word reason.
+	Reason string `json:"reason"`
+	Note   string `json:"note"`
+}

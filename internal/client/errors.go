@@ -1,0 +1,133 @@
+package client
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
+)
+
+// traceID keeps a server from passing off arbitrary text as a trace id.
+var traceID = lazy.Regexp(`^[0-9a-f]{32}$`)
+
+// problem converts an error response to a fault.
+func (c *Client) problem(what string, res *http.Response) error {
+	kind := mediaType(res)
+	if kind != apitype.ProblemType && kind != "application/json" {
+		return c.unreachable("responded to %s with status %d and %s instead of an API error", what, res.StatusCode, describeMediaType(kind)).
+			WithHint("check that --url points to a zaentrum platform")
+	}
+	raw, err := c.readBody(what, res.Body, maxProblem)
+	if err != nil {
+		return err
+	}
+	var p apitype.Problem
+	if json.Unmarshal(raw, &p) != nil {
+		return c.unreachable("responded to %s with status %d and invalid JSON", what, res.StatusCode)
+	}
+	code := codeOf(p.Code, res.StatusCode)
+	text := firstNonBlank(p.Detail, p.Note, p.Title, strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
+	f := fault.New(code, "%s", truncate(text))
+	if p.Hint != "" {
+		f = f.WithHint("%s", truncate(p.Hint))
+	}
+	if traceID().MatchString(p.Trace) {
+		f = f.WithTrace(p.Trace)
+	}
+	return f
+}
+
+func (c *Client) transportError(ctx context.Context, err error) error {
+	if ctx.Err() != nil { // the caller's deadline, or an interrupt
+		return context.Cause(ctx)
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		return c.unreachable("did not respond within %s", c.o.Timeout).Because(err)
+	}
+	why := err
+	var ue *url.Error
+	if errors.As(err, &ue) { // its message repeats the method and URL
+		why = ue.Err
+	}
+	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, truncate(why.Error())).Because(err)
+}
+
+func (c *Client) unreachable(format string, args ...any) *fault.Fault {
+	return fault.New(fault.Unreachable, "%s %s", c.o.Instance, fmt.Sprintf(format, args...))
+}
+
+// localCodes are ignored in responses, so that a server cannot cause exit codes such as 2 or 130.
+var localCodes = map[fault.Code]bool{
+	fault.Usage: true, fault.Declined: true, fault.Interrupted: true, fault.Terminated: true, fault.Unreachable: true,
+}
+
+// codeByStatus is the fallback for problems without a known code.
+var codeByStatus = map[int]fault.Code{
+	http.StatusUnauthorized:          fault.NoBearer,
+	http.StatusForbidden:             fault.Forbidden,
+	http.StatusNotFound:              fault.NotFound,
+	http.StatusConflict:              fault.Conflict,
+	http.StatusRequestEntityTooLarge: fault.TooLarge,
+	http.StatusUnsupportedMediaType:  fault.NotJSON,
+	http.StatusUnprocessableEntity:   fault.Refused,
+	http.StatusTooManyRequests:       fault.RateLimited,
+	http.StatusBadGateway:            fault.Cluster,
+	http.StatusServiceUnavailable:    fault.Unavailable,
+	http.StatusGatewayTimeout:        fault.Cluster,
+}
+
+func codeOf(code string, status int) fault.Code {
+	if c := fault.Code(code); slices.Contains(fault.Codes(), c) && !localCodes[c] {
+		return c
+	}
+	if c, ok := codeByStatus[status]; ok {
+		return c
+	}
+	if status >= 500 {
+		return fault.Internal
+	}
+	return fault.Invalid
+}
+
+// redactToken removes the token from an error, in case the server echoed it.
+func redactToken(err error, token string) error {
+	f := fault.From(err)
+	if token == "" || !strings.Contains(f.Message+f.Hint, token) {
+		return err
+	}
+	g := *f
+	g.Message = strings.ReplaceAll(f.Message, token, "[bearer]")
+	g.Hint = strings.ReplaceAll(f.Hint, token, "[bearer]")
+	return &g
+}
+
+func describeMediaType(kind string) string {
+	if kind == "" {
+		return "an unknown content type"
+	}
+	return truncate(kind)
+}
+
+func truncate(s string) string {
+	if len(s) <= maxText {
+		return s
+	}
+	return strings.ToValidUTF8(s[:maxText], "") + "…"
+}
+
+func firstNonBlank(texts ...string) string {
+	for _, t := range texts {
+		if strings.TrimSpace(t) != "" {
+			return t
+		}
+	}
+	return ""
+}

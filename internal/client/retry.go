@@ -1,0 +1,52 @@
+package client
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net"
+	"net/http"
+	"time"
+
+	"zaentrum.io/zae/internal/fault"
+)
+
+const (
+	maxAttempts = 3
+	// retryDelay doubles with each attempt.
+	retryDelay = 250 * time.Millisecond
+)
+
+// ambiguousError marks a failure after which a write may or may not have been applied.
+type ambiguousError struct{ error }
+
+func (l *ambiguousError) Unwrap() error { return l.error }
+
+// markAmbiguous wraps reported in an ambiguousError, unless err shows that the request was never sent.
+func markAmbiguous(err, reported error) error {
+	if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "dial" {
+		return reported
+	}
+	return &ambiguousError{reported}
+}
+
+// sendWithRetry sends a request. If the response to a write is lost, it retries with the same idempotency key, within
+// the call's timeout.
+func (c *Client) sendWithRetry(ctx context.Context, r request) (json.RawMessage, http.Header, error) {
+	if r.method != http.MethodPost && r.method != http.MethodPatch {
+		return c.send(ctx, r)
+	}
+	r.key = c.o.NewKey()
+	start := time.Now()
+	for sent := 1; ; sent++ {
+		raw, header, err := c.send(ctx, r)
+		_, unknown := errors.AsType[*ambiguousError](err)
+		if busy := sent > 1 && fault.CodeOf(err) == fault.InFlight; !unknown && !busy || sent == maxAttempts || ctx.Err() != nil {
+			return raw, header, err
+		}
+		pause := retryDelay << sent
+		if time.Since(start)+pause > c.o.Timeout || sleep(ctx, pause) != nil {
+			return nil, nil, err
+		}
+	}
+}

@@ -1,0 +1,283 @@
+package client
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+)
+
+const (
+	// firstByteTimeout detects proxies that buffer the whole response.
+	firstByteTimeout = 10 * time.Second
+	maxEvent         = maxResponse
+	maxBackoff       = 30 * time.Second
+	// maxFailures limits consecutive streams without an event before polling, and then consecutive failed polls.
+	maxFailures = 3
+)
+
+// Watch calls onUpdate with the addon's current state and after each change, until onUpdate is done or fails, the addon
+// is deleted (fault.NotFound) or ctx is done. It resumes broken streams, retries transient errors, and falls back to
+// polling if streaming is unavailable. Intermediate states may be skipped.
+func (c *Client) Watch(ctx context.Context, name string, onUpdate func(*Answer[apitype.AddonChart]) (done bool, err error)) error {
+	w := &watcher[apitype.AddonChart]{
+		c: c, path: addonPath(name) + "/events", kind: apitype.EventAddon, interval: c.o.Poll, onUpdate: onUpdate,
+		read:       func(ctx context.Context) (*Answer[apitype.AddonChart], error) { return c.Get(ctx, name) },
+		errDeleted: fault.New(fault.NotFound, "addon %s was removed", name),
+	}
+	return w.run(ctx)
+}
+
+// WatchList is like Watch, for the list of all addons.
+func (c *Client) WatchList(ctx context.Context, onUpdate func(*Answer[apitype.Addons]) (done bool, err error)) error {
+	w := &watcher[apitype.Addons]{
+		c: c, path: apitype.PathAddons + "/events", kind: apitype.EventAddons, interval: c.o.PollList, onUpdate: onUpdate, read: c.List,
+	}
+	return w.run(ctx)
+}
+
+// errStop ends a watch with watcher.result. errNoStream switches it to polling.
+var (
+	errStop     = errors.New("watch stopped")
+	errNoStream = errors.New("no event stream")
+)
+
+type watcher[T any] struct {
+	c *Client
+	// kind is the name of the events that carry a T.
+	path, kind string
+	// read and interval are used for polling.
+	read     func(context.Context) (*Answer[T], error)
+	interval time.Duration
+	onUpdate func(*Answer[T]) (bool, error)
+	// errDeleted is returned after a deleted event. It is nil for the list.
+	errDeleted error
+	lastID     string
+	result     error
+}
+
+func (w *watcher[T]) run(ctx context.Context) error {
+	pause, failures := time.Duration(0), 0
+	for failures < maxFailures {
+		if err := sleep(ctx, pause); err != nil {
+			return err
+		}
+		gotEvent, end, err := w.stream(ctx)
+		switch {
+		case errors.Is(err, errStop):
+			return w.result
+		case ctx.Err() != nil:
+			return context.Cause(ctx)
+		case errors.Is(err, errNoStream):
+			return w.poll(ctx)
+		case err != nil && !isTransient(err):
+			return err
+		}
+		if gotEvent || end == apitype.EndShutdown {
+			pause, failures = 0, 0
+		} else {
+			failures++
+		}
+		pause = min(max(2*pause, time.Second/2), maxBackoff)
+	}
+	return w.poll(ctx)
+}
+
+func (w *watcher[T]) stop(err error) error {
+	w.result = err
+	return errStop
+}
+
+func (w *watcher[T]) emit(a *Answer[T]) error {
+	if done, err := w.onUpdate(a); done || err != nil {
+		return w.stop(err)
+	}
+	return nil
+}
+
+func (w *watcher[T]) poll(ctx context.Context) error {
+	failed := 0
+	for {
+		got, err := w.read(ctx)
+		switch {
+		case ctx.Err() != nil:
+			return context.Cause(ctx)
+		case err == nil:
+			failed = 0
+			if w.emit(got) != nil {
+				return w.result
+			}
+		case !isTransient(err) || failed >= maxFailures:
+			return err
+		default:
+			failed++
+		}
+		if err := sleep(ctx, w.interval); err != nil {
+			return err
+		}
+	}
+}
+
+// stream reads one stream to its end. It reports whether it delivered an update, and the server's reason for closing.
+func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.EndReason, _ error) {
+	limited, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	// The watchdog cancels an idle stream. Every read resets it.
+	errIdle := w.c.unreachable("stopped sending heartbeats")
+	watchdog := time.AfterFunc(min(firstByteTimeout, w.c.o.Silence), func() { cancel(errIdle) })
+	defer watchdog.Stop()
+	r := request{method: http.MethodGet, path: w.path, accept: apitype.EventStreamType, lastEvent: w.lastID}
+	req, token, err := w.c.prepare(ctx, limited, r)
+	if err != nil {
+		return false, "", err
+	}
+	start := time.Now()
+	res, err := w.c.http.Do(req)
+	if err != nil {
+		w.c.debug(req, "no response", start)
+		if errors.Is(context.Cause(limited), errIdle) {
+			return false, "", errNoStream
+		}
+		return false, "", w.c.transportError(ctx, err)
+	}
+	defer func() { _ = res.Body.Close() }()
+	w.c.debug(req, strconv.Itoa(res.StatusCode), start)
+	if res.StatusCode != http.StatusOK || mediaType(res) != apitype.EventStreamType {
+		return false, "", w.handleNonStream(ctx, r, res, token)
+	}
+	gotData := false
+	body := &notifyingReader{Reader: res.Body, onRead: func() { gotData = true; watchdog.Reset(w.c.o.Silence) }}
+	err = readEvents(body, func(kind, id string, data []byte) error {
+		switch {
+		case kind == w.kind:
+			a := &Answer[T]{Raw: data}
+			if err := decode(data, &a.Doc); err != nil {
+				return w.c.unreachable("sent a malformed event").Because(err)
+			}
+			w.lastID, gotEvent = id, true
+			return w.emit(a)
+		case kind == apitype.EventDeleted && w.errDeleted != nil:
+			return w.stop(w.errDeleted)
+		case kind == apitype.EventEnd:
+			var last apitype.StreamEnd
+			if decode(data, &last) == nil {
+				end = last.Reason
+			}
+		}
+		return nil
+	})
+	if !gotData && errors.Is(context.Cause(limited), errIdle) {
+		return false, "", errNoStream
+	}
+	if errors.Is(err, errStop) || fault.CodeOf(err) == fault.Unreachable {
+		return gotEvent, end, err
+	}
+	return gotEvent, end, nil // dropped connections are normal
+}
+
+// handleNonStream handles a response that is not an event stream. A 404 can mean a missing addon or an older server, so
+// it checks with a plain read.
+func (w *watcher[T]) handleNonStream(ctx context.Context, r request, res *http.Response, token string) error {
+	_, err := w.c.read(r, res)
+	if err == nil || res.StatusCode < 400 {
+		return errNoStream
+	}
+	err = redactToken(err, token)
+	switch fault.CodeOf(err) {
+	case fault.NotFound:
+		got, err := w.read(ctx)
+		if err != nil {
+			if w.lastID != "" && w.errDeleted != nil && fault.CodeOf(err) == fault.NotFound {
+				return w.stop(w.errDeleted)
+			}
+			return err
+		}
+		if err := w.emit(got); err != nil {
+			return err
+		}
+		return errNoStream
+	case fault.RateLimited, fault.Busy, fault.Malformed: // a stream limit, or 405 from an older server
+		return errNoStream
+	}
+	return err
+}
+
+type notifyingReader struct {
+	io.Reader
+	onRead func()
+}
+
+func (a *notifyingReader) Read(p []byte) (int, error) {
+	n, err := a.Reader.Read(p)
+	if n > 0 {
+		a.onRead()
+	}
+	return n, err
+}
+
+// readEvents parses server-sent events until EOF, discarding an incomplete last event.
+func readEvents(from io.Reader, handle func(kind, id string, data []byte) error) error {
+	lines := bufio.NewScanner(from)
+	lines.Buffer(nil, maxEvent)
+	var kind, id string
+	var data []byte
+	for lines.Scan() {
+		line := lines.Text()
+		if line == "" {
+			if len(data) > 0 {
+				if err := handle(kind, id, data); err != nil {
+					return err
+				}
+			}
+			kind, data = "", nil
+			continue
+		}
+		field, value, _ := strings.Cut(line, ":")
+		value = strings.TrimPrefix(value, " ")
+		switch field {
+		case "event":
+			kind = value
+		case "id":
+			if !strings.ContainsRune(value, 0) && len(value) <= 200 {
+				id = value
+			}
+		case "data":
+			if len(data) > 0 {
+				data = append(data, '\n')
+			}
+			if len(data)+len(value) > maxEvent {
+				return bufio.ErrTooLong
+			}
+			data = append(data, value...)
+		}
+	}
+	return lines.Err()
+}
+
+func isTransient(err error) bool {
+	switch fault.CodeOf(err) {
+	case fault.Unreachable, fault.Cluster, fault.RateLimited, fault.Busy, fault.SignIn:
+		return true
+	default:
+		return false
+	}
+}
+
+func sleep(ctx context.Context, pause time.Duration) error {
+	if pause <= 0 && ctx.Err() == nil {
+		return nil
+	}
+	select {
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	case <-time.After(pause):
+		return nil
+	}
+}

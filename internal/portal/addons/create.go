@@ -1,0 +1,76 @@
+package addons
+
+import (
+	"context"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/store"
+)
+
+// Create serves POST /api/portal/addon-charts.
+func (s *Service) Create(c *httpx.Call, in apitype.CreateRequest) (apitype.WriteAnswer, error) {
+	var zero apitype.WriteAnswer
+	if in.Chart == "" {
+		return zero, httpx.Invalid("chart is required").WithHint("pass an oci:// reference with a version, or the https:// URL of an archive")
+	}
+	source, err := chart.Source(in.Chart, in.Version, in.Digest)
+	if err != nil {
+		return zero, err
+	}
+	name := in.Name
+	if name == "" {
+		if name, err = chart.DefaultName(in.Chart); err != nil {
+			return zero, err
+		}
+	}
+	if err := chart.CheckName(name); err != nil {
+		return zero, err
+	}
+	if in.Generation != nil && *in.Generation < 0 {
+		return zero, httpx.Invalid("generation must not be negative").WithHint("send the generation you last read, or 0 for a new addon")
+	}
+	audit.From(c.WriteCtx).SetAddon(name)
+	tree, err := checkValues(in.Values)
+	if err != nil {
+		return zero, err
+	}
+	secrets, err := newSecretChanges(name, in.SecretValues, in.SecretRefs, nil)
+	if err != nil {
+		return zero, err
+	}
+	if err := s.checkNameFree(c.Ctx, name); err != nil {
+		return zero, err
+	}
+	return s.write(c, mutation{
+		name: name, create: true, secrets: secrets, generation: in.Generation,
+		validate: func(addon *v1alpha1.ZaentrumAddon) error {
+			if addon.UID == "" { // a new addon with a reserved name could never be registered
+				if err := s.Cluster.CheckNotReserved("name", name); err != nil {
+					return err
+				}
+			}
+			return rejectPlainSecrets(addon, source.Ref, in.Values)
+		},
+		change: func(spec *v1alpha1.ZaentrumAddonSpec) error {
+			spec.Chart, spec.Values, spec.Suspend = source, tree, true
+			return nil
+		},
+	})
+}
+
+func (s *Service) checkNameFree(ctx context.Context, name string) error {
+	owner, err := s.Store.Owner(ctx, name)
+	if err != nil {
+		return err
+	}
+	if owner != store.Unowned && owner != store.OwnedByChart {
+		return fault.New(fault.NameTaken, "the name %s belongs to %s", name, owner).
+			WithHint("remove it first, or choose another name if the addon's manifest allows it")
+	}
+	return nil
+}

@@ -1,0 +1,127 @@
+package addons
+
+import (
+	"context"
+	"encoding/json"
+
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/store"
+)
+
+// Get serves GET /api/portal/addon-charts/{name}.
+func (s *Service) Get(c *httpx.Call, _ httpx.NoBody) (apitype.AddonChart, error) {
+	r, err := s.Cluster.Get(c.Ctx, c.Name)
+	if err != nil {
+		return apitype.AddonChart{}, err
+	}
+	registered, err := s.RegistrationOf(c.Ctx, c.Name)
+	if err != nil {
+		return apitype.AddonChart{}, err
+	}
+	c.Header.Set("ETag", planETag(&r.Addon))
+	return Document(&r.Addon, registered)
+}
+
+// Document returns the API representation of an addon.
+func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.AddonChart, error) {
+	out := apitype.AddonChart{
+		Name: a.Name, Chart: cluster.APIChart(a.Spec.Chart), Suspended: a.Spec.Suspend, Deleting: a.DeletionTimestamp != nil,
+		Phase: a.Status.Phase, Message: a.Status.Message,
+		Generation: a.Generation, ObservedGeneration: a.Status.ObservedGeneration,
+		Plan: a.Status.Plan, Components: nonNil(a.Status.Components), Jobs: nonNil(a.Status.Jobs), LastAppliedChart: a.Status.LastAppliedChart,
+		SecretKeys: cluster.SecretKeys(a.Spec.ValuesFrom), SecretRefs: cluster.SecretRefs(a.Spec.ValuesFrom),
+		Registered: registered.Registered, RegistrationError: registered.Error,
+	}
+	out.Inputs, out.Groups = chartInputs(a.Status.Plan)
+	var err error
+	out.Values, err = apiValues(a.Name, a.Spec.Values)
+	return out, err
+}
+
+// Registration is a chart addon's registration status.
+type Registration struct {
+	Registered bool
+	Error      string // from the last failed attempt
+}
+
+// RegistrationOf reads a chart addon's registration status from the database.
+func (s *Service) RegistrationOf(ctx context.Context, name string) (Registration, error) {
+	owner, err := s.Store.Owner(ctx, name)
+	if err != nil {
+		return Registration{}, err
+	}
+	failure, err := s.Store.Failure(ctx, name)
+	if err != nil || failure == nil {
+		return Registration{Registered: owner == store.OwnedByChart}, err
+	}
+	return Registration{Registered: owner == store.OwnedByChart, Error: failure.Message}, nil
+}
+
+// nonNil makes a nil slice encode as [] instead of null.
+func nonNil[T any](list []T) []T {
+	if list == nil {
+		return []T{}
+	}
+	return list
+}
+
+// Resource serves GET /api/portal/addon-charts/{name}/resource.
+func (s *Service) Resource(c *httpx.Call, _ httpx.NoBody) (apitype.Resource, error) {
+	r, err := s.Cluster.Get(c.Ctx, c.Name)
+	if err != nil {
+		return apitype.Resource{}, err
+	}
+	a := &r.Addon
+	out := apitype.Resource{
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon,
+		Metadata: apitype.ResourceMeta{Name: a.Name, Namespace: a.Namespace},
+		Spec:     apitype.ResourceSpec{Chart: cluster.APIChart(a.Spec.Chart), ValuesFrom: a.Spec.ValuesFrom, Suspend: a.Spec.Suspend},
+	}
+	if keep, ok := a.Annotations[v1alpha1.AnnotationKeepValues]; ok {
+		out.Metadata.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: keep}
+	}
+	out.Spec.Values, err = apiValues(a.Name, a.Spec.Values)
+	return out, err
+}
+
+// History serves GET /api/portal/addon-charts/{name}/history.
+func (s *Service) History(c *httpx.Call, _ httpx.NoBody) (apitype.History, error) {
+	out := apitype.History{Name: c.Name, Installs: []apitype.Install{}}
+	r, err := s.Cluster.Get(c.Ctx, c.Name)
+	if err != nil {
+		return out, err
+	}
+	for _, old := range r.Addon.Status.History {
+		item := apitype.Install{
+			Chart: old.Chart, ValuesLeftOut: old.ValuesLeftOut, SecretRefs: cluster.SecretRefs(old.ValuesFrom),
+			InstalledAt: old.InstalledAt, Ready: old.Ready,
+		}
+		if item.Values, err = apiValues(c.Name, old.Values); err != nil {
+			return out, err
+		}
+		out.Installs = append(out.Installs, item)
+	}
+	return out, nil
+}
+
+// apiValues decodes plain values into a non-nil map.
+func apiValues(name string, values *runtime.RawExtension) (map[string]any, error) {
+	out := map[string]any{}
+	if values == nil {
+		return out, nil
+	}
+	tree, err := cluster.JSONTree(json.RawMessage(values.Raw))
+	if err != nil {
+		return out, fault.New(fault.Cluster, "cannot decode the values of addon %s", name)
+	}
+	if object, ok := tree.(map[string]any); ok && object != nil {
+		out = object
+	}
+	return out, nil
+}

@@ -1,0 +1,87 @@
+package addons
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+// Install serves POST /api/portal/addon-charts/{name}/install. The update is conditional on the resourceVersion whose
+// plan was checked, so a plan produced in between is checked again.
+func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.WriteAnswer, error) {
+	desired, err := httpx.IfMatch(c.Request.Header)
+	if err != nil {
+		return apitype.WriteAnswer{}, err
+	}
+	if in.Generation != nil && *in.Generation < 1 {
+		return apitype.WriteAnswer{}, httpx.Invalid("generation must be at least 1").WithHint("send the generation you last read")
+	}
+	var seen int64 // the generation at the first attempt
+	return s.write(c, mutation{
+		name: c.Name,
+		validate: func(addon *v1alpha1.ZaentrumAddon) error {
+			if seen != 0 && addon.Generation != seen {
+				return fault.New(fault.Conflict, "addon %s changed during the install request", addon.Name).
+					WithHint("review the new plan first")
+			}
+			seen = addon.Generation
+			if err := checkGeneration(addon, in.Generation); err != nil {
+				return err
+			}
+			if !desired.Matches(planETag(addon)) {
+				return fault.New(fault.Conflict, "the plan of addon %s changed since it was read", addon.Name).
+					WithHint("review the new plan and install it with its ETag")
+			}
+			return checkInstallable(addon)
+		},
+		change: func(spec *v1alpha1.ZaentrumAddonSpec) error {
+			spec.Suspend = false
+			return nil
+		},
+	})
+}
+
+func checkInstallable(a *v1alpha1.ZaentrumAddon) error {
+	status := a.Status
+	if status.ObservedGeneration < a.Generation || status.Phase == "" {
+		return fault.New(fault.NoPlan, "addon %s is not planned yet", a.Name).
+			WithHint("wait until observedGeneration reaches %d", a.Generation)
+	}
+	if status.Plan.Blocked() {
+		return fault.New(fault.PlanBlocked, "the plan of addon %s has %s and %s", a.Name,
+			plural(len(status.Plan.Violations), "violation", "violations"),
+			plural(len(status.Plan.ValuesErrors), "values error", "values errors")).
+			WithHint("run zae addon status %s for details", a.Name)
+	}
+	condition := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionPlanned)
+	planned := condition == nil || condition.Status == metav1.ConditionTrue
+	if status.Plan == nil || !planned || status.Phase == v1alpha1.PhasePlanFailed {
+		return fault.New(fault.NoPlan, "addon %s has no plan for its current spec", a.Name).
+			WithHint("run zae addon status %s for details", a.Name)
+	}
+	return nil
+}
+
+func plural(n int, item, many string) string {
+	if n == 1 {
+		return "1 " + item
+	}
+	return fmt.Sprintf("%d %s", n, many)
+}
+
+// planETag identifies an addon's UID, generation and plan, so that an install can require the plan the user reviewed.
+// Progress (phase, conditions, components) does not affect it.
+func planETag(a *v1alpha1.ZaentrumAddon) string {
+	sum := sha256.New()
+	_ = json.NewEncoder(sum).Encode([]any{a.UID, a.Generation, a.Status.ObservedGeneration >= a.Generation, a.Status.Plan}) // cannot fail
+	return `"` + base64.RawURLEncoding.EncodeToString(sum.Sum(nil)) + `"`
+}

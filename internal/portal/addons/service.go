@@ -1,0 +1,27 @@
+// Package addons implements the endpoints that list, inspect and change chart addons.
+package addons
+
+import (
+	"io"
+	"time"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/store"
+)
+
+// Service holds the handlers' dependencies.
+type Service struct {
+	Cluster      *cluster.Client
+	Store        store.Store
+	VersionCache *VersionCache
+	Now          func() time.Time
+	Random       io.Reader
+}
+
+// Availability serves GET /api/portal/addon-charts.
+func (s *Service) Availability(c *httpx.Call, _ httpx.NoBody) (apitype.Availability, error) {
+	note, err := s.Cluster.Availability(c.Ctx)
+	return apitype.Availability{Available: note == "", Note: note}, err
+}

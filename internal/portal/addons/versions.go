@@ -1,0 +1,117 @@
+package addons
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"k8s.io/utils/lru"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+const (
+	// versionsTimeout covers all pages of a tag list.
+	versionsTimeout  = 10 * time.Second
+	versionsTTL      = time.Minute
+	versionsErrorTTL = 10 * time.Second
+	maxCachedCharts  = 32
+	// maxVersions limits each list in the response.
+	maxVersions = 500
+)
+
+const noteOneVersion = "the chart is an archive URL, so it has no other versions"
+
+// Versions serves GET /api/portal/addon-charts/{name}/versions.
+func (s *Service) Versions(c *httpx.Call, _ httpx.NoBody) (apitype.ChartVersions, error) {
+	out := apitype.ChartVersions{Name: c.Name, Versions: []string{}, Newer: []string{}}
+	r, err := s.Cluster.Get(c.Ctx, c.Name)
+	if err != nil {
+		return out, err
+	}
+	out.Chart = cluster.APIChart(r.Addon.Spec.Chart)
+	if deployed := r.Addon.Status.LastAppliedChart; deployed != nil && deployed.Ref == out.Chart.Ref {
+		out.Running = deployed.Version
+	}
+	ref, err := chart.ParseReference(out.Chart.Ref)
+	if err != nil { // the stored reference is invalid, not the request
+		return out, fault.New(fault.Chart, "the chart of addon %s: %s", c.Name, err).WithHint("%s", fault.From(err).Hint)
+	}
+	if ref.Scheme != chart.SchemeOCI {
+		out.Note = noteOneVersion
+		return out, nil
+	}
+	// Finish even if the client disconnects, since the result is cached.
+	all, err := s.VersionCache.get(c.WriteCtx, out.Chart.Ref)
+	if fault.CodeOf(err) == fault.Registry {
+		return out, fault.From(err).WithHint("the operator may still be able to pull the chart; specify the version explicitly")
+	}
+	if err != nil {
+		return out, err
+	}
+	out.Versions = append(out.Versions, all[:min(len(all), maxVersions)]...)
+	newer := chart.Newer(all, out.Chart.Version)
+	out.Newer = append(out.Newer, newer[:min(len(newer), maxVersions)]...)
+	return out, nil
+}
+
+// VersionCache lists chart versions and caches the results briefly.
+type VersionCache struct {
+	fetcher *chart.Fetcher
+	now     func() time.Time
+
+	mu      sync.Mutex
+	entries *lru.Cache // chart reference → *versionEntry
+}
+
+// NewVersionCache returns a cache that applies the same network restrictions as the operator. It downloads no charts.
+func NewVersionCache(o chart.FetcherOptions, now func() time.Time) (*VersionCache, error) {
+	o.Timeout = versionsTimeout
+	f, err := chart.NewFetcher(o)
+	if err != nil {
+		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --fetch-proxy and --allow-loopback-registry")
+	}
+	return &VersionCache{fetcher: f, now: now, entries: lru.New(maxCachedCharts)}, nil
+}
+
+// Close cancels pending requests.
+func (l *VersionCache) Close() { _ = l.fetcher.Close() }
+
+type versionEntry struct {
+	mu        sync.Mutex // held during a fetch, so that concurrent requests share it
+	fetchedAt time.Time
+	versions  []string
+	err       error
+}
+
+// get returns a chart's versions, newest first. The caller must not modify them.
+func (l *VersionCache) get(ctx context.Context, ref string) ([]string, error) {
+	item := l.entry(ref)
+	item.mu.Lock()
+	defer item.mu.Unlock()
+	ttl := versionsTTL
+	if item.err != nil {
+		ttl = versionsErrorTTL
+	}
+	if age := l.now().Sub(item.fetchedAt); !item.fetchedAt.IsZero() && age >= 0 && age < ttl {
+		return item.versions, item.err
+	}
+	item.versions, item.err = l.fetcher.Versions(ctx, ref)
+	item.fetchedAt = l.now()
+	return item.versions, item.err
+}
+
+func (l *VersionCache) entry(ref string) *versionEntry {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if cached, ok := l.entries.Get(ref); ok {
+		return cached.(*versionEntry)
+	}
+	entry := &versionEntry{}
+	l.entries.Add(ref, entry)
+	return entry
+}

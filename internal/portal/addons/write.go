@@ -1,0 +1,180 @@
+package addons
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/idempotency"
+)
+
+// maxAttempts limits retries after write conflicts.
+const maxAttempts = 6
+
+// mutation is a change to one addon. Its functions run again on the latest version after each conflict.
+type mutation struct {
+	name    string
+	create  bool // create the addon if it does not exist
+	secrets secretChanges
+	// generation is an optional precondition; see checkGeneration.
+	generation *int64
+	// validate optionally checks the addon before the change.
+	validate func(*v1alpha1.ZaentrumAddon) error
+	// change updates the spec, except for secret inputs.
+	change func(*v1alpha1.ZaentrumAddonSpec) error
+}
+
+// checkGeneration enforces a generation precondition. nil matches anything, and 0 requires that the addon not exist.
+func checkGeneration(a *v1alpha1.ZaentrumAddon, generation *int64) error {
+	switch {
+	case generation == nil || *generation == a.Generation:
+		return nil
+	case *generation == 0:
+		return fault.New(fault.Conflict, "addon %s already exists at generation %d", a.Name, a.Generation).
+			WithHint("send its current generation to replace it")
+	case a.UID == "":
+		return fault.New(fault.Conflict, "addon %s no longer exists", a.Name).WithHint("send generation 0 to create it")
+	default:
+		return fault.New(fault.Conflict, "addon %s is at generation %d, not %d", a.Name, a.Generation, *generation).
+			WithHint("the addon has changed; read it again")
+	}
+}
+
+// write validates a mutation, dry-runs it, creates its Secret and updates the addon. A failure at any step leaves
+// existing inputs intact, and the operator deletes the unreferenced Secret.
+func (s *Service) write(c *httpx.Call, w mutation) (apitype.WriteAnswer, error) {
+	var zero apitype.WriteAnswer
+	ctx := c.WriteCtx
+	keyed := idempotency.From(ctx)
+	audit.From(ctx).SetAddon(w.name)
+	earlier, generation, err := keyed.EarlierWrite(ctx, s.Cluster, w.name)
+	if err != nil {
+		return zero, err
+	}
+	if earlier != nil {
+		response := writeResponse(&earlier.Addon)
+		response.Generation = generation
+		return response, nil
+	}
+	action := "write addon " + w.name
+	secret, stored := w.secrets.secret(s.Cluster.Namespace), false
+	var first types.UID
+	for attempt := range maxAttempts {
+		if err := backoff(ctx, attempt); err != nil {
+			return zero, cluster.Fault(err, action)
+		}
+		if !stored {
+			suffix, err := keyed.SecretSuffix(s.Random)
+			if err != nil {
+				return zero, err
+			}
+			secret.Name = v1alpha1.ValuesSecretPrefix(w.name) + suffix
+		}
+		r, changed, err := s.prepare(ctx, w, first, secret.Name)
+		if err != nil {
+			return zero, err
+		}
+		first = r.Object.GetUID()
+		if !changed && first != "" {
+			return w.finish(ctx, r)
+		}
+		if len(secret.Data) > 0 && !stored {
+			err := s.Cluster.DryRun(ctx, r)
+			if err == nil {
+				keyed.MarkWriting()
+				err = keyed.IgnoreAlreadyExists(s.Cluster.API.Create(ctx, secret, cluster.FieldManager))
+				action = "create a values Secret"
+			}
+			switch {
+			case err == nil:
+				stored, action = true, "write addon "+w.name
+			case cluster.IsWriteConflict(err):
+				continue
+			default:
+				return zero, s.Cluster.Diagnose(ctx, err, action)
+			}
+		}
+		keyed.MarkWriting()
+		err = s.Cluster.Save(ctx, r)
+		switch {
+		case err == nil:
+			return w.finish(ctx, r)
+		case cluster.IsWriteConflict(err):
+			continue
+		}
+		return zero, s.Cluster.Diagnose(ctx, err, action)
+	}
+	return zero, fault.New(fault.Conflict, "too many concurrent changes to addon %s", w.name)
+}
+
+func backoff(ctx context.Context, attempt int) error {
+	if attempt == 0 {
+		return ctx.Err()
+	}
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(20 * time.Millisecond << attempt):
+		return nil
+	}
+}
+
+// prepare reads the addon and applies the mutation in memory. first is the UID from an earlier attempt, if any, and
+// secret is the name of the request's Secret.
+func (s *Service) prepare(ctx context.Context, w mutation, first types.UID, secret string) (_ *cluster.Resource, changed bool, _ error) {
+	r, err := s.Cluster.Get(ctx, w.name)
+	missing := fault.CodeOf(err) == fault.NotFound
+	switch {
+	case missing && first != "", err == nil && first != "" && r.Object.GetUID() != first:
+		return nil, false, fault.New(fault.Conflict, "addon %s was deleted during the request", w.name)
+	case missing && w.create:
+		r = cluster.NewResource(s.Cluster.Namespace, w.name)
+	case err != nil:
+		return nil, false, err
+	case r.Addon.DeletionTimestamp != nil:
+		return nil, false, fault.New(fault.Deleting, "addon %s is being deleted", w.name).WithHint("retry after the deletion finishes")
+	}
+	audit.From(ctx).SetBefore(&r.Addon)
+	if err := checkGeneration(&r.Addon, w.generation); err != nil {
+		return nil, false, err
+	}
+	if w.validate != nil {
+		if err := w.validate(&r.Addon); err != nil {
+			return nil, false, err
+		}
+	}
+	spec := *r.Addon.Spec.DeepCopy()
+	if err := w.change(&spec); err != nil {
+		return nil, false, err
+	}
+	if spec.ValuesFrom, err = w.secrets.apply(spec.ValuesFrom, secret); err != nil {
+		return nil, false, err
+	}
+	if changed, err = r.SetSpec(spec); changed {
+		r.SetTrace(ctx)
+		idempotency.From(ctx).Annotate(r)
+	}
+	return r, changed, err
+}
+
+// finish audits the written addon and builds the response.
+func (w mutation) finish(ctx context.Context, r *cluster.Resource) (apitype.WriteAnswer, error) {
+	if err := r.Decode(); err != nil {
+		return apitype.WriteAnswer{}, err
+	}
+	audit.From(ctx).SetAfter(&r.Addon, w.secrets.paths())
+	return writeResponse(&r.Addon), nil
+}
+
+func writeResponse(a *v1alpha1.ZaentrumAddon) apitype.WriteAnswer {
+	return apitype.WriteAnswer{
+		Name: a.Name, Generation: a.Generation, ObservedGeneration: a.Status.ObservedGeneration, Chart: cluster.APIChart(a.Spec.Chart),
+	}
+}

@@ -1,0 +1,240 @@
+// Package audit records who requested each write and what its outcome was.
+package audit
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"strconv"
+	"sync/atomic"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/trace"
+)
+
+const (
+	// storeTimeout keeps a hung database from delaying a write for long.
+	storeTimeout = 5 * time.Second
+	// trimEvery is the number of entries between two retention runs.
+	trimEvery = 200
+	// maxPaths limits each list of paths in an entry.
+	maxPaths                     = 200
+	maxPageSize, defaultPageSize = 1000, 100
+)
+
+// Limits configures retention.
+type Limits struct {
+	// Age defaults to one year.
+	Age time.Duration
+	// Entries is approximate, and defaults to 100,000.
+	Entries int
+}
+
+// Logger writes each entry to the database and, independently, to the log.
+type Logger struct {
+	Store  store.Store
+	Log    *slog.Logger
+	Now    func() time.Time
+	Limits Limits
+
+	count atomic.Int64
+}
+
+// Entry collects the audit record of a write in progress.
+type Entry struct {
+	row     store.AuditEntry
+	stored  bool
+	dryRun  bool
+	changes apitype.AuditChanges
+	before  map[string]any // plain values, used to compute changed paths and never stored
+}
+
+type entryKey struct{}
+
+// From returns the entry that Begin attached to a write request's context.
+func From(ctx context.Context) *Entry { return ctx.Value(entryKey{}).(*Entry) }
+
+// Begin stores an entry before the write starts, so that a crash still leaves a record, and attaches it to c.WriteCtx.
+// A database outage does not block the write.
+func (a *Logger) Begin(c *httpx.Call, from auth.Caller, verb string) *Entry {
+	n := a.newEntry(c.Request, from, verb)
+	c.WriteCtx = context.WithValue(c.WriteCtx, entryKey{}, n)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.Ctx), storeTimeout)
+	defer cancel()
+	id, err := a.Store.AddAudit(ctx, n.row)
+	if err != nil {
+		a.logStoreError(ctx, n, err)
+		return n
+	}
+	n.row.ID, n.stored = id, true
+	a.trim(ctx)
+	return n
+}
+
+func (a *Logger) newEntry(r *http.Request, from auth.Caller, verb string) *Entry {
+	addon := r.PathValue("name")
+	if !httpx.ValidName(addon) {
+		addon = ""
+	}
+	return &Entry{row: store.AuditEntry{
+		At: a.Now(), Subject: httpx.Sanitize(from.Subject), Client: httpx.Sanitize(from.Client), Username: httpx.Sanitize(from.Name),
+		Verb: verb, Addon: addon, Outcome: store.AuditBegun, Trace: trace.From(r.Context()).ID(),
+	}}
+}
+
+// End records the outcome of a write; status applies if err is nil. It logs first, because the database may fail.
+func (a *Logger) End(r *http.Request, n *Entry, status int, replayed bool, err error) {
+	e := &n.row
+	e.Status = status
+	switch f := fault.From(err); {
+	case err == nil && replayed:
+		e.Outcome = store.AuditReplayed
+	case err == nil:
+		e.Outcome = store.AuditDone
+	default:
+		e.Code, e.Status = string(f.Code), httpx.StatusOf(err)
+		switch {
+		case f.Code == fault.Forbidden:
+			e.Outcome = store.AuditForbidden
+		case e.Status < http.StatusInternalServerError, f.Code == fault.Unavailable, f.Code == fault.AddonDown:
+			e.Outcome = store.AuditRefused
+		default:
+			e.Outcome = store.AuditFailed
+		}
+	}
+	if n.dryRun {
+		e.Outcome = store.AuditDryRun
+	}
+	a.writeLog(r.Context(), n)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), storeTimeout)
+	defer cancel()
+	raw, failed := json.Marshal(n.changes)
+	if failed == nil {
+		e.Changes = raw
+		if n.stored {
+			failed = a.Store.EndAudit(ctx, *e)
+		} else {
+			_, failed = a.Store.AddAudit(ctx, *e)
+			a.trim(ctx)
+		}
+	}
+	if failed != nil {
+		a.logStoreError(ctx, n, failed)
+	}
+}
+
+// Rejected records a write that failed authorization or the availability check. Unauthenticated and rate-limited
+// requests appear only in the request log, so that they cannot fill the database.
+func (a *Logger) Rejected(r *http.Request, from auth.Caller, verb string, err error) {
+	switch fault.CodeOf(err) {
+	case fault.NoBearer, fault.SignIn, fault.RateLimited:
+		return
+	}
+	if from == (auth.Caller{}) {
+		return
+	}
+	a.End(r, a.newEntry(r, from, verb), 0, false, err)
+}
+
+func (a *Logger) writeLog(ctx context.Context, n *Entry) {
+	e := n.row
+	attrs := []slog.Attr{
+		slog.String("verb", e.Verb), slog.String(telemetry.KeyAddon, e.Addon), slog.String("subject", e.Subject), slog.String("client", e.Client),
+		slog.String("user", e.Username), slog.String("outcome", string(e.Outcome)), slog.Int("status", e.Status), slog.String("code", e.Code),
+		slog.String(telemetry.KeyTrace, e.Trace),
+	}
+	if c := n.changes; c.Before != nil {
+		attrs = append(attrs, slog.Any("before", c.Before))
+	}
+	if c := n.changes; c.After != nil {
+		attrs = append(attrs, slog.Any("after", c.After))
+	}
+	if c := n.changes; len(c.Changed) > 0 {
+		attrs = append(attrs, slog.Any("changed", c.Changed))
+	}
+	a.Log.LogAttrs(ctx, slog.LevelInfo, "audit", attrs...)
+}
+
+func (a *Logger) logStoreError(ctx context.Context, n *Entry, err error) {
+	a.Log.ErrorContext(ctx, "cannot store audit entry", telemetry.KeyTrace, n.row.Trace, telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
+}
+
+// trim enforces the retention limits on the first call and periodically after that.
+func (a *Logger) trim(ctx context.Context) {
+	if a.count.Add(1)%trimEvery != 1 {
+		return
+	}
+	age, entries := cmp.Or(max(a.Limits.Age, 0), 365*24*time.Hour), cmp.Or(max(a.Limits.Entries, 0), 100_000)
+	if err := a.Store.TrimAudit(ctx, a.Now().Add(-age), entries); err != nil {
+		a.Log.WarnContext(ctx, "cannot prune audit entries", telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
+	}
+}
+
+// SetAddon records which addon the write affects.
+func (n *Entry) SetAddon(addon string) { n.row.Addon = addon }
+
+// SetDryRun marks the request as a dry run.
+func (n *Entry) SetDryRun() { n.dryRun = true }
+
+// List serves GET /api/portal/audit.
+func (a *Logger) List(c *httpx.Call, _ httpx.NoBody) (apitype.Audit, error) {
+	out := apitype.Audit{Entries: []apitype.AuditEntry{}}
+	if err := httpx.CheckQuery(c.Request, "addon", "before", "limit"); err != nil {
+		return out, err
+	}
+	query := c.Request.URL.Query()
+	before, err := positiveParam(query, "before", 0, 1<<53)
+	if err != nil {
+		return out, err
+	}
+	limit, err := positiveParam(query, "limit", defaultPageSize, maxPageSize)
+	if err != nil {
+		return out, err
+	}
+	addon := query.Get("addon")
+	if query.Has("addon") && !httpx.ValidName(addon) {
+		return out, httpx.Malformed("parameter addon is not a valid addon name")
+	}
+	all, err := a.Store.Audit(c.Ctx, store.AuditQuery{Addon: addon, Before: before, Limit: int(limit) + 1})
+	if err != nil {
+		return out, err
+	}
+	if len(all) > int(limit) {
+		all = all[:limit]
+		out.Next = all[limit-1].ID
+	}
+	for _, e := range all {
+		wire := apitype.AuditEntry{
+			ID: e.ID, Time: metav1.NewTime(e.At), Subject: e.Subject, Client: e.Client, User: e.Username, Verb: e.Verb, Addon: e.Addon,
+			Outcome: string(e.Outcome), Code: e.Code, Status: e.Status, Trace: e.Trace,
+		}
+		if err := json.Unmarshal(e.Changes, &wire.AuditChanges); err != nil {
+			return out, fmt.Errorf("the changes of audit entry %d cannot be read", e.ID)
+		}
+		out.Entries = append(out.Entries, wire)
+	}
+	return out, nil
+}
+
+func positiveParam(query map[string][]string, name string, otherwise, limit int64) (int64, error) {
+	values, ok := query[name]
+	if !ok {
+		return otherwise, nil
+	}
+	n, err := strconv.ParseInt(values[0], 10, 64)
+	if err != nil || n < 1 || n > limit || strconv.FormatInt(n, 10) != values[0] {
+		return 0, httpx.Malformed("%s must be a number from 1 to %d", name, limit)
+	}
+	return n, nil
+}

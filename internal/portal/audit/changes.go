@@ -1,0 +1,118 @@
+package audit
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+// SetBefore records the addon's state before the write. An addon without a UID does not exist yet.
+func (n *Entry) SetBefore(a *v1alpha1.ZaentrumAddon) {
+	n.changes.Before, n.before = nil, nil
+	if a != nil && a.UID != "" {
+		n.changes.Before, n.before = stateWithoutValues(a), cluster.Values(a)
+	}
+}
+
+// SetAfter records the addon's state after the write. The paths in secrets always count as changed.
+func (n *Entry) SetAfter(a *v1alpha1.ZaentrumAddon, secrets []string) {
+	n.changes.After = stateWithoutValues(a)
+	changed := append(changedPaths(n.before, cluster.Values(a)), secrets...)
+	if n.changes.Before != nil {
+		for _, path := range n.changes.Before.SecretInputs {
+			if !slices.Contains(n.changes.After.SecretInputs, path) {
+				changed = append(changed, path)
+			}
+		}
+	}
+	slices.Sort(changed)
+	n.changes.Changed = truncatePaths(slices.Compact(changed))
+}
+
+// SetDeleted records that the addon is being deleted, and whether its values are kept.
+func (n *Entry) SetDeleted(kept bool) {
+	if kept {
+		n.changes.After = &apitype.AuditState{KeptValues: true}
+	}
+}
+
+// SetAddress records an addon's address before and after the write. Either may be empty.
+func (n *Entry) SetAddress(before, after string) {
+	state := func(address string) *apitype.AuditState {
+		if address == "" {
+			return nil
+		}
+		return &apitype.AuditState{Address: address}
+	}
+	n.changes.Before, n.changes.After = state(before), state(after)
+}
+
+func stateWithoutValues(a *v1alpha1.ZaentrumAddon) *apitype.AuditState {
+	chart := cluster.APIChart(a.Spec.Chart)
+	chart.Ref = cluster.RedactRef(chart.Ref)
+	return &apitype.AuditState{
+		Chart: &chart, Suspended: a.Spec.Suspend, Inputs: truncatePaths(leaves(cluster.Values(a))), SecretInputs: truncatePaths(cluster.SecretKeys(a.Spec.ValuesFrom)),
+	}
+}
+
+// leaves returns the sorted dotted paths of all scalars, lists and empty objects.
+func leaves(tree map[string]any) []string {
+	var paths []string
+	walkLeaves("", tree, func(path string, _ any) { paths = append(paths, path) })
+	slices.Sort(paths)
+	return paths
+}
+
+func walkLeaves(at string, value any, visit func(string, any)) {
+	object, ok := value.(map[string]any)
+	if !ok || len(object) == 0 {
+		if at != "" {
+			visit(at, value)
+		}
+		return
+	}
+	for key, below := range object {
+		path := httpx.Sanitize(key)
+		if at != "" {
+			path = at + "." + path
+		}
+		walkLeaves(path, below, visit)
+	}
+}
+
+// changedPaths returns the leaves that were added, removed or modified.
+func changedPaths(before, after map[string]any) []string {
+	text := func(tree map[string]any) map[string]string {
+		out := map[string]string{}
+		walkLeaves("", tree, func(path string, value any) {
+			raw, _ := json.Marshal(value) // decoded from JSON, so it cannot fail
+			out[path] = string(raw)
+		})
+		return out
+	}
+	old, is := text(before), text(after)
+	var paths []string
+	for path, value := range old {
+		if now, exists := is[path]; !exists || now != value {
+			paths = append(paths, path)
+		}
+	}
+	for path := range is {
+		if _, exists := old[path]; !exists {
+			paths = append(paths, path)
+		}
+	}
+	return paths
+}
+
+func truncatePaths(paths []string) []string {
+	if len(paths) <= maxPaths {
+		return paths
+	}
+	return append(slices.Clone(paths[:maxPaths]), fmt.Sprintf("and %d more", len(paths)-maxPaths))
+}

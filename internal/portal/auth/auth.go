@@ -1,0 +1,261 @@
+// Package auth verifies OpenID Connect bearer tokens and decides who is an admin.
+package auth
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/go-jose/go-jose/v4"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// Config selects which tokens are trusted and which of them grant admin access.
+type Config struct {
+	// Issuer is the OpenID issuer URL. If empty, no token is accepted.
+	Issuer string
+	// ClientID is the CLI's client, published through discovery. Default zae.
+	ClientID string
+	// Audience, when set, must be in a token's aud.
+	Audience string
+	// Clients lists the clients (azp, else client_id) whose tokens may grant admin access. Default zae and
+	// zaentrum-web.
+	Clients []string
+	// ServiceAccounts lists the machine clients that may be admins, by client id or token subject.
+	ServiceAccounts []string
+	// RoleClaim is the dotted path of the claim that lists roles. Default realm_access.roles.
+	RoleClaim string
+	// AdminRole defaults to zaentrum-admin.
+	AdminRole string
+	// Algorithms lists the accepted signature algorithms, all asymmetric. Default RS256, PS256, ES256 and EdDSA.
+	Algorithms []string
+	// Transport optionally overrides the transport for requests to the issuer.
+	Transport http.RoundTripper
+}
+
+func (a Config) withDefaults() Config {
+	a.ClientID = cmp.Or(a.ClientID, "zae")
+	a.RoleClaim = cmp.Or(a.RoleClaim, "realm_access.roles")
+	a.AdminRole = cmp.Or(a.AdminRole, "zaentrum-admin")
+	if len(a.Clients) == 0 {
+		a.Clients = []string{"zae", "zaentrum-web"}
+	}
+	if len(a.Algorithms) == 0 {
+		a.Algorithms = []string{string(jose.RS256), string(jose.PS256), string(jose.ES256), string(jose.EdDSA)}
+	}
+	return a
+}
+
+const maxToken = 32 << 10
+
+// Authenticator identifies and authorizes callers.
+type Authenticator struct {
+	Config     Config
+	algorithms []jose.SignatureAlgorithm
+	issuer     *issuer
+}
+
+// New validates the configuration. It does not contact the issuer.
+func New(a Config, now func() time.Time, tracing *telemetry.Tracing) (*Authenticator, error) {
+	a = a.withDefaults()
+	if a.Issuer != "" {
+		if u, err := url.Parse(a.Issuer); err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
+			return nil, errors.New("portal: the issuer must be an http or https URL")
+		}
+	}
+	asymmetric := []jose.SignatureAlgorithm{
+		jose.RS256, jose.RS384, jose.RS512, jose.PS256, jose.PS384, jose.PS512, jose.ES256, jose.ES384, jose.ES512, jose.EdDSA,
+	}
+	out := &Authenticator{Config: a}
+	for _, name := range a.Algorithms {
+		if !slices.Contains(asymmetric, jose.SignatureAlgorithm(name)) {
+			return nil, fmt.Errorf("portal: signature algorithm %s is not one of %v", name, asymmetric)
+		}
+		out.algorithms = append(out.algorithms, jose.SignatureAlgorithm(name))
+	}
+	out.issuer = newIssuer(a, out.algorithms, now, tracing)
+	return out, nil
+}
+
+// Close waits for background key refreshes and closes idle connections.
+func (a *Authenticator) Close() { a.issuer.close() }
+
+// BrowserOrigins returns the origins that the settings page must be able to reach to sign in.
+func (a *Authenticator) BrowserOrigins(ctx context.Context) []string {
+	return a.issuer.browserOrigins(ctx)
+}
+
+// Check reports the issuer's health.
+func (a *Authenticator) Check(ctx context.Context) apitype.Check {
+	switch {
+	case a.Config.Issuer == "":
+		return apitype.Check{Note: "sign-in is unavailable: no issuer is configured"}
+	case a.issuer.loadVerifier(ctx) == nil:
+		return apitype.Check{Note: "the issuer is unreachable"}
+	case a.issuer.keyFetchFailed():
+		return apitype.Check{Note: errNoKeys.Error()}
+	}
+	return apitype.Check{OK: true}
+}
+
+// Caller is the identity in a verified token.
+type Caller struct {
+	Subject string
+	Client  string // azp, else client_id
+	Name    string // preferred_username; for display only, since users can change it
+	Expires time.Time
+}
+
+// Key identifies one user of one client, or one service account.
+func (c Caller) Key() string { return c.Client + "\n" + c.Subject }
+
+// RequireAdmin is like Authenticate, but returns the caller with fault.Forbidden if they are not an admin.
+func (a *Authenticator) RequireAdmin(ctx context.Context, r *http.Request) (Caller, error) {
+	who, claims, err := a.verify(ctx, r)
+	if err != nil {
+		return Caller{}, err
+	}
+	return who, a.checkAdmin(claims)
+}
+
+// Authenticate returns the caller. It fails with fault.NoBearer if the token is missing or invalid, and with
+// fault.SignIn if the issuer is unavailable.
+func (a *Authenticator) Authenticate(ctx context.Context, r *http.Request) (Caller, error) {
+	who, _, err := a.verify(ctx, r)
+	return who, err
+}
+
+func (a *Authenticator) verify(ctx context.Context, r *http.Request) (Caller, map[string]any, error) {
+	raw, err := BearerToken(r)
+	if err != nil {
+		return Caller{}, nil, err
+	}
+	if a.Config.Issuer == "" {
+		return Caller{}, nil, issuerUnavailable("sign-in is unavailable: no issuer is configured")
+	}
+	// Parse first, so that garbage cannot trigger requests to the issuer.
+	if _, err := jose.ParseSignedCompact(raw, a.algorithms); err != nil {
+		return Caller{}, nil, invalidToken("the token is not a JWT signed with an accepted algorithm")
+	}
+	token, claims, err := a.issuer.verify(ctx, raw)
+	if err != nil {
+		return Caller{}, nil, err
+	}
+	// If the issuer marks token types, accept only access tokens.
+	switch kind, _ := claims["typ"].(string); strings.ToLower(kind) {
+	case "id", "refresh", "offline", "logout":
+		return Caller{}, nil, invalidToken("the token is not an access token")
+	}
+	return Caller{
+		Subject: token.Subject, Client: issuedTo(claims), Name: stringClaim(claims, "preferred_username"), Expires: token.Expiry,
+	}, claims, nil
+}
+
+func issuedTo(claims map[string]any) string {
+	return cmp.Or(stringClaim(claims, "azp"), stringClaim(claims, "client_id"))
+}
+
+// BearerToken returns the unverified token from the Authorization header.
+func BearerToken(r *http.Request) (string, error) {
+	headers := r.Header.Values("Authorization")
+	if len(headers) == 0 {
+		return "", unauthorized(`Bearer realm="zaentrum"`, "a bearer token is required")
+	}
+	scheme, raw, _ := strings.Cut(headers[0], " ")
+	raw = strings.TrimSpace(raw)
+	if len(headers) > 1 || !strings.EqualFold(scheme, "Bearer") || raw == "" || len(raw) > maxToken {
+		return "", invalidToken("the Authorization header must contain exactly one bearer token")
+	}
+	return raw, nil
+}
+
+func (a *Authenticator) checkAdmin(claims map[string]any) error {
+	client := issuedTo(claims)
+	if !slices.Contains(a.Config.Clients, client) && !a.isServiceAccount(claims, client) {
+		return forbidden("the token was issued to a client without admin access")
+	}
+	if !slices.Contains(roles(claims, a.Config.RoleClaim), a.Config.AdminRole) {
+		return forbidden("the token has no admin role")
+	}
+	return nil
+}
+
+// isServiceAccount reports whether the token belongs to a configured service account. The client id alone is not
+// enough, because a user could sign in through the same client.
+func (a *Authenticator) isServiceAccount(claims map[string]any, client string) bool {
+	subject, user := stringClaim(claims, "sub"), stringClaim(claims, "preferred_username")
+	for _, account := range a.Config.ServiceAccounts {
+		if account == "" {
+			continue
+		}
+		if account == subject || account == client && strings.EqualFold(user, "service-account-"+client) {
+			return true
+		}
+	}
+	return false
+}
+
+func stringClaim(claims map[string]any, name string) string {
+	s, _ := claims[name].(string)
+	return s
+}
+
+// roles returns the strings at a dotted path. A top-level claim named like the whole path takes precedence.
+func roles(claims map[string]any, path string) (all []string) {
+	at, ok := claims[path]
+	if !ok {
+		at = claims
+		for segment := range strings.SplitSeq(path, ".") {
+			object, ok := at.(map[string]any)
+			if !ok {
+				return nil
+			}
+			at = object[segment]
+		}
+	}
+	list, ok := at.([]any)
+	if !ok {
+		list = []any{at}
+	}
+	for _, item := range list {
+		if role, ok := item.(string); ok {
+			all = append(all, role)
+		}
+	}
+	return all
+}
+
+func unauthorized(challenge, message string) error {
+	return &httpx.Error{
+		Fault:  fault.New(fault.NoBearer, "%s", message).WithHint("sign in again: zae login"),
+		Header: http.Header{"Www-Authenticate": {challenge}},
+	}
+}
+
+func invalidToken(message string) error {
+	return unauthorized(fmt.Sprintf(`Bearer realm="zaentrum", error="invalid_token", error_description=%q`, message), message)
+}
+
+func forbidden(message string) error {
+	return &httpx.Error{
+		Fault: fault.New(fault.Forbidden, "%s", message).WithHint("sign in as an admin with zae or the portal"),
+		Header: http.Header{"Www-Authenticate": {
+			fmt.Sprintf(`Bearer realm="zaentrum", error="insufficient_scope", error_description=%q`, message),
+		}},
+	}
+}
+
+// issuerUnavailable is a 503 rather than a 401: the token may be valid, and a 401 would force a needless sign-in.
+func issuerUnavailable(message string) error {
+	return fault.New(fault.SignIn, "%s", message)
+}

@@ -1,0 +1,282 @@
+package auth
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/coreos/go-oidc/v3/oidc"
+	"github.com/go-jose/go-jose/v4"
+	"golang.org/x/sync/singleflight"
+
+	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/trace"
+)
+
+const (
+	issuerTimeout = 5 * time.Second
+	// discoveryInterval is the minimum delay before failed discovery is retried.
+	discoveryInterval = time.Second
+	maxIssuerResponse = 1 << 20
+	// originsTimeout is how long serving the settings page waits for discovery.
+	originsTimeout = 2 * time.Second
+	// leeway is the allowed clock skew.
+	leeway = 30 * time.Second
+)
+
+// issuer verifies tokens. Discovery runs lazily and is retried, so that portal-api can start while the issuer is down.
+type issuer struct {
+	config     Config
+	algorithms []jose.SignatureAlgorithm
+	now        func() time.Time
+	tracing    *telemetry.Tracing
+	client     *http.Client
+	flight     singleflight.Group
+
+	mu       sync.Mutex
+	verifier *oidc.IDTokenVerifier
+	keys     *keySet
+	origins  []string  // of the issuer's endpoints
+	failedAt time.Time // when discovery last failed
+}
+
+func newIssuer(a Config, algorithms []jose.SignatureAlgorithm, now func() time.Time, tracing *telemetry.Tracing) *issuer {
+	transport := a.Transport
+	if transport == nil {
+		own := http.DefaultTransport.(*http.Transport).Clone()
+		own.MaxIdleConnsPerHost = 2
+		own.MaxResponseHeaderBytes = 64 << 10
+		transport = own
+	}
+	i := &issuer{config: a, algorithms: algorithms, now: now, tracing: tracing}
+	i.client = &http.Client{
+		Transport: &issuerTransport{next: transport, tracing: tracing}, Timeout: issuerTimeout,
+		CheckRedirect: func(r *http.Request, via []*http.Request) error {
+			if len(via) > 3 || via[0].URL.Scheme == "https" && r.URL.Scheme != "https" {
+				return errors.New("the issuer redirected too many times or from https to http")
+			}
+			return nil
+		},
+	}
+	return i
+}
+
+func (i *issuer) close() {
+	i.mu.Lock()
+	keys := i.keys
+	i.mu.Unlock()
+	if keys != nil {
+		keys.background.Wait()
+	}
+	i.client.CloseIdleConnections()
+}
+
+// verify checks a token's signature, issuer, audience and validity period.
+func (i *issuer) verify(ctx context.Context, raw string) (*oidc.IDToken, map[string]any, error) {
+	verifier := i.loadVerifier(ctx)
+	if verifier == nil {
+		return nil, nil, issuerUnavailable("cannot verify the token: the issuer is unreachable")
+	}
+	var fetchFailed bool // go-oidc does not wrap the key set's errors
+	token, err := verifier.Verify(context.WithValue(ctx, fetchFailedKey{}, &fetchFailed), raw)
+	switch {
+	case fetchFailed, err != nil && ctx.Err() != nil:
+		// No cached key matched, and the refresh failed.
+		return nil, nil, issuerUnavailable("cannot verify the token: the issuer's signing keys are unavailable")
+	case err != nil:
+		// go-oidc's error would quote claims.
+		return nil, nil, invalidToken("the token is not valid for this server's issuer")
+	}
+	claims := map[string]any{}
+	if err := token.Claims(&claims); err != nil {
+		return nil, nil, invalidToken("cannot decode the token's claims")
+	}
+	return token, claims, i.checkValidity(token, claims)
+}
+
+func (i *issuer) checkValidity(token *oidc.IDToken, claims map[string]any) error {
+	now := i.now()
+	if token.Expiry.IsZero() {
+		return invalidToken("the token has no expiry")
+	}
+	if !now.Before(token.Expiry.Add(leeway)) {
+		return invalidToken("the token has expired")
+	}
+	if values, ok := claims["nbf"]; ok {
+		from, ok := values.(float64)
+		if !ok || from > float64(now.Add(leeway).Unix()) {
+			return invalidToken("the token is not valid yet")
+		}
+	}
+	return nil
+}
+
+func (i *issuer) keyFetchFailed() bool {
+	i.mu.Lock()
+	keys := i.keys
+	i.mu.Unlock()
+	if keys == nil {
+		return false
+	}
+	keys.mu.Lock()
+	defer keys.mu.Unlock()
+	return keys.failed
+}
+
+// loadVerifier returns the verifier, running discovery if needed. It returns nil if discovery fails.
+func (i *issuer) loadVerifier(ctx context.Context) *oidc.IDTokenVerifier {
+	i.mu.Lock()
+	verifier, failed := i.verifier, i.failedAt
+	i.mu.Unlock()
+	if verifier != nil || !failed.IsZero() && i.now().Sub(failed) < discoveryInterval {
+		return verifier
+	}
+	found := i.flight.DoChan("find", func() (any, error) {
+		i.mu.Lock()
+		verifier := i.verifier
+		i.mu.Unlock()
+		if verifier != nil {
+			return verifier, nil
+		}
+		// The result is shared, so one caller's cancellation must not abort it.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), issuerTimeout)
+		defer cancel()
+		verifier, keys, origins, err := i.discover(ctx)
+		i.mu.Lock()
+		defer i.mu.Unlock()
+		if err != nil {
+			i.failedAt = i.now()
+			return nil, err
+		}
+		i.verifier, i.keys, i.origins = verifier, keys, origins
+		return verifier, nil
+	})
+	select {
+	case <-ctx.Done():
+		return nil
+	case result := <-found:
+		verifier, _ := result.Val.(*oidc.IDTokenVerifier)
+		return verifier
+	}
+}
+
+func (i *issuer) discover(ctx context.Context) (*oidc.IDTokenVerifier, *keySet, []string, error) {
+	provider, err := oidc.NewProvider(oidc.ClientContext(ctx, i.client), i.config.Issuer)
+	if err != nil {
+		return nil, nil, nil, err
+	}
+	var doc struct {
+		Keys       string `json:"jwks_uri"`
+		Token      string `json:"token_endpoint"`
+		UserInfo   string `json:"userinfo_endpoint"`
+		Revocation string `json:"revocation_endpoint"`
+	}
+	if err := provider.Claims(&doc); err != nil {
+		return nil, nil, nil, err
+	}
+	issuer, err := url.Parse(i.config.Issuer)
+	if err != nil {
+		return nil, nil, nil, err
+	}
+	if at, err := url.Parse(doc.Keys); err != nil || at.Host == "" || at.Scheme != "https" && at.Scheme != issuer.Scheme {
+		return nil, nil, nil, errors.New("the issuer's jwks_uri is invalid or insecure")
+	}
+	keys := &keySet{client: i.client, url: doc.Keys, algorithms: i.algorithms, now: i.now}
+	return oidc.NewVerifier(i.config.Issuer, keys, &oidc.Config{
+		ClientID: i.config.Audience, SkipClientIDCheck: i.config.Audience == "",
+		SupportedSigningAlgs: i.config.Algorithms,
+		SkipExpiryCheck:      true, // checkValidity applies the same leeway to exp and nbf
+	}), keys, originsOf(doc.Token, doc.UserInfo, doc.Keys, doc.Revocation), nil
+}
+
+// browserOrigins returns the issuer's origin and, if discovery finishes in time, those of its endpoints.
+func (i *issuer) browserOrigins(ctx context.Context) []string {
+	if i.config.Issuer == "" {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, originsTimeout)
+	defer cancel()
+	i.loadVerifier(ctx)
+	own, err := url.Parse(i.config.Issuer)
+	if err != nil {
+		return nil
+	}
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	out := []string{own.Scheme + "://" + own.Host}
+	for _, origin := range i.origins {
+		if !slices.Contains(out, origin) {
+			out = append(out, origin)
+		}
+	}
+	return out
+}
+
+// originHost matches a host and optional port that have no special meaning in a Content-Security-Policy.
+var originHost = lazy.Regexp(`^[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?(:[0-9]{1,5})?$`)
+
+// originsOf returns the origins of the https and loopback URLs that are safe to put in a Content-Security-Policy.
+func originsOf(addresses ...string) []string {
+	var out []string
+	for _, address := range addresses {
+		u, err := url.Parse(address)
+		if err != nil || u.Scheme != "https" && u.Scheme != "http" || InsecureURL(address) {
+			continue
+		}
+		if u.User == nil && originHost().MatchString(u.Host) {
+			out = append(out, u.Scheme+"://"+u.Host)
+		}
+	}
+	return out
+}
+
+// issuerTransport traces requests to the issuer and limits the response size.
+type issuerTransport struct {
+	next    http.RoundTripper
+	tracing *telemetry.Tracing
+}
+
+func (t *issuerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	_, end := t.tracing.Call(trace.From(r.Context()), "issuer")
+	response, err := t.next.RoundTrip(r)
+	if err != nil {
+		end(0, telemetry.ProxyUnreachable)
+		return nil, err
+	}
+	end(response.StatusCode, "")
+	response.Body = &limitedBody{Reader: io.LimitReader(response.Body, maxIssuerResponse), Closer: response.Body}
+	return response, nil
+}
+
+func (t *issuerTransport) CloseIdleConnections() {
+	if next, ok := t.next.(interface{ CloseIdleConnections() }); ok {
+		next.CloseIdleConnections()
+	}
+}
+
+type limitedBody struct {
+	io.Reader
+	io.Closer
+}
+
+// InsecureURL reports whether a URL uses plain http to a host other than loopback.
+func InsecureURL(address string) bool {
+	u, err := url.Parse(address)
+	if err != nil || u.Scheme != "http" {
+		return false
+	}
+	host := strings.ToLower(strings.TrimSuffix(u.Hostname(), "."))
+	if host == "localhost" || strings.HasSuffix(host, ".localhost") {
+		return false
+	}
+	addr, err := netip.ParseAddr(host)
+	return err != nil || !addr.Unmap().IsLoopback()
+}

@@ -1,0 +1,92 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+// kindMissing distinguishes a missing CRD from a missing object.
+func kindMissing(err error) bool {
+	if meta.IsNoMatchError(err) || runtime.IsNotRegisteredError(err) {
+		return true
+	}
+	var status apierrors.APIStatus
+	if !errors.As(err, &status) || !apierrors.IsNotFound(err) {
+		return false
+	}
+	details := status.Status().Details
+	return details == nil || details.Name == ""
+}
+
+// Diagnose is like Fault, but rechecks availability after a Forbidden or missing-CRD error. This distinguishes an
+// incomplete Role from an admission denial.
+func (c *Client) Diagnose(ctx context.Context, err error, action string) error {
+	if apierrors.IsForbidden(err) || kindMissing(err) {
+		c.resetAvailability()
+		if missing := c.RequireAvailable(ctx); missing != nil {
+			return missing
+		}
+	}
+	return Fault(err, action)
+}
+
+// Fault translates an API server error. The server's message is dropped because it may quote submitted values.
+func Fault(err error, action string) error {
+	switch {
+	case kindMissing(err):
+		return fault.New(fault.Unavailable, noteNoCRD)
+	case errors.Is(err, context.DeadlineExceeded), apierrors.IsTimeout(err), apierrors.IsServerTimeout(err):
+		return fault.New(fault.Cluster, "cannot %s: the Kubernetes API server timed out", action).Because(err)
+	case errors.Is(err, context.Canceled):
+		return fault.New(fault.Cluster, "cannot %s: the request was cancelled", action).Because(err)
+	case apierrors.IsConflict(err), apierrors.IsAlreadyExists(err):
+		return fault.New(fault.Conflict, "cannot %s: the resource was modified concurrently", action).Because(err)
+	case apierrors.IsRequestEntityTooLargeError(err):
+		return fault.New(fault.TooLarge, "cannot %s: the object is too large for the cluster", action).Because(err)
+	case apierrors.IsForbidden(err):
+		return fault.New(fault.Refused, "cannot %s: denied by the cluster (%s)", action, apierrors.ReasonForError(err)).
+			WithHint("check for a resource quota, an admission policy or a terminating namespace").Because(err)
+	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
+		return fault.New(fault.Refused, "cannot %s: rejected by the cluster (%s)", action, rejectedFields(err)).Because(err)
+	}
+	reason := apierrors.ReasonForError(err)
+	if reason == metav1.StatusReasonUnknown {
+		return fault.New(fault.Cluster, "cannot %s: the Kubernetes API server is unreachable", action).Because(err)
+	}
+	return fault.New(fault.Cluster, "cannot %s: Kubernetes API server error (%s)", action, reason).Because(err)
+}
+
+// rejectedFields returns the reason and the field paths of a validation error, without its messages.
+func rejectedFields(err error) string {
+	out := string(apierrors.ReasonForError(err))
+	var status apierrors.APIStatus
+	if !errors.As(err, &status) || status.Status().Details == nil {
+		return out
+	}
+	var fields []string
+	for _, cause := range status.Status().Details.Causes {
+		if cause.Field != "" && cause.Field != "<nil>" {
+			fields = append(fields, httpx.Sanitize(cause.Field))
+		}
+	}
+	slices.Sort(fields)
+	if fields = slices.Compact(fields); len(fields) > 0 {
+		out += ": " + strings.Join(fields, ", ")
+	}
+	return out
+}
+
+// IsWriteConflict reports whether a concurrent write caused err, so that a retry may succeed.
+func IsWriteConflict(err error) bool {
+	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) && !kindMissing(err)
+}

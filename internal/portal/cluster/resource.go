@@ -1,0 +1,177 @@
+package cluster
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	kjson "sigs.k8s.io/json"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/trace"
+)
+
+// Resource is a ZaentrumAddon with a typed view. Writes use Object, which preserves fields unknown to this release.
+type Resource struct {
+	Object *unstructured.Unstructured
+	Addon  v1alpha1.ZaentrumAddon
+}
+
+// NewResource returns an addon with an empty spec.
+func NewResource(namespace, name string) *Resource {
+	object := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{}}}
+	object.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))
+	object.SetNamespace(namespace)
+	object.SetName(name)
+	return &Resource{Object: object}
+}
+
+// Decode refreshes Addon from Object.
+func (r *Resource) Decode() error {
+	raw, err := json.Marshal(r.Object.Object)
+	if err != nil {
+		return fmt.Errorf("resource %s: %w", r.Object.GetName(), err)
+	}
+	r.Addon = v1alpha1.ZaentrumAddon{}
+	if err := json.Unmarshal(raw, &r.Addon); err != nil {
+		return fault.New(fault.Cluster, "cannot decode %s as a ZaentrumAddon", r.Object.GetName()).Because(err)
+	}
+	return nil
+}
+
+// SetSpec copies the fields of spec that differ from Addon into Object, and reports whether there were any.
+func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
+	old := r.Addon.Spec
+	fields := map[string]any{}
+	for field, value := range map[string][2]string{
+		"chart.ref":     {old.Chart.Ref, spec.Chart.Ref},
+		"chart.version": {old.Chart.Version, spec.Chart.Version},
+		"chart.digest":  {old.Chart.Digest, spec.Chart.Digest},
+	} {
+		if value[0] != value[1] {
+			fields[field] = value[1]
+		}
+	}
+	if old.Suspend != spec.Suspend {
+		fields["suspend"] = spec.Suspend
+	}
+	if !reflect.DeepEqual(old.Values, spec.Values) {
+		fields["values"] = nil
+		if spec.Values != nil {
+			fields["values"] = json.RawMessage(spec.Values.Raw)
+		}
+	}
+	if !slices.Equal(old.ValuesFrom, spec.ValuesFrom) {
+		fields["valuesFrom"] = nil
+		if len(spec.ValuesFrom) > 0 {
+			fields["valuesFrom"] = spec.ValuesFrom
+		}
+	}
+	for field, value := range fields {
+		path := append([]string{"spec"}, strings.Split(field, ".")...)
+		if value == nil || value == "" {
+			unstructured.RemoveNestedField(r.Object.Object, path...)
+			continue
+		}
+		tree, err := JSONTree(value)
+		if err != nil {
+			return false, err
+		}
+		if err := unstructured.SetNestedField(r.Object.Object, tree, path...); err != nil {
+			return false, fault.New(fault.Cluster, "the addon's spec has an unexpected structure")
+		}
+	}
+	return len(fields) > 0, nil
+}
+
+// SetTrace links the addon's next generation to the trace in ctx, if there is one.
+func (r *Resource) SetTrace(ctx context.Context) {
+	if span := trace.From(ctx); span.Valid() {
+		r.SetAnnotation(v1alpha1.AnnotationTraceparent, span.String())
+		r.SetAnnotation(v1alpha1.AnnotationTracedGeneration, strconv.FormatInt(r.Object.GetGeneration()+1, 10))
+	}
+}
+
+// SetAnnotation sets an annotation on Object.
+func (r *Resource) SetAnnotation(key, value string) {
+	annotations := r.Object.GetAnnotations()
+	if annotations == nil {
+		annotations = map[string]string{}
+	}
+	annotations[key] = value
+	r.Object.SetAnnotations(annotations)
+}
+
+// JSONTree converts a value to maps, slices and scalars, with integers as int64.
+func JSONTree(value any) (any, error) {
+	raw, err := json.Marshal(map[string]any{"v": value})
+	if err != nil {
+		return nil, errors.New("not JSON")
+	}
+	tree := map[string]any{}
+	if err := kjson.UnmarshalCaseSensitivePreserveInts(raw, &tree); err != nil {
+		return nil, errors.New("not JSON")
+	}
+	return tree["v"], nil
+}
+
+// APIChart converts a chart source to its API type.
+func APIChart(c v1alpha1.ChartSource) apitype.Chart {
+	return apitype.Chart{Ref: c.Ref, Version: c.Version, Digest: c.Digest}
+}
+
+// Values returns the addon's plain values, or nil if they cannot be decoded.
+func Values(a *v1alpha1.ZaentrumAddon) map[string]any {
+	if a.Spec.Values == nil {
+		return nil
+	}
+	tree, err := JSONTree(json.RawMessage(a.Spec.Values.Raw))
+	if err != nil {
+		return nil
+	}
+	object, _ := tree.(map[string]any)
+	return object
+}
+
+// IsSecretInput reports whether v maps one Secret key to one path.
+func IsSecretInput(v v1alpha1.ValuesSource) bool {
+	return v.Kind == v1alpha1.ValuesFromSecret && v.TargetPath != ""
+}
+
+// SecretRefs returns the source of each secret input, by path.
+func SecretRefs(from []v1alpha1.ValuesSource) map[string]apitype.SecretRef {
+	refs := map[string]apitype.SecretRef{}
+	for _, v := range from {
+		if IsSecretInput(v) {
+			refs[v.TargetPath] = apitype.SecretRef{Name: v.Name, Key: v.Key()}
+		}
+	}
+	return refs
+}
+
+// SecretKeys returns the sorted paths of the secret inputs. It is never nil.
+func SecretKeys(from []v1alpha1.ValuesSource) []string {
+	keys := slices.Sorted(maps.Keys(SecretRefs(from)))
+	if keys == nil {
+		keys = []string{}
+	}
+	return keys
+}
+
+// RedactRef returns a chart reference without its URL query, which may contain a credential.
+func RedactRef(ref string) string {
+	if r, err := chart.ParseReference(ref); err == nil {
+		return r.String()
+	}
+	return "(not shown)"
+}

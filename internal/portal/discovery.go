@@ -1,0 +1,54 @@
+package portal
+
+import (
+	"encoding/json"
+	"errors"
+	"net/http"
+	"sync"
+
+	"sigs.k8s.io/yaml"
+
+	"zaentrum.io/zae/docs"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+const mediaYAML = "application/yaml"
+
+var openAPIJSON = sync.OnceValues(func() ([]byte, error) { return yaml.YAMLToJSON(docs.OpenAPI) })
+
+// The OpenAPI document is public, because it contains nothing specific to this server.
+func (s *Server) serveOpenAPIJSON(w http.ResponseWriter, r *http.Request) {
+	document, err := openAPIJSON()
+	if err != nil {
+		httpx.WriteProblem(s.log, w, r, err)
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	_, _ = w.Write(document)
+}
+
+func serveOpenAPIYAML(w http.ResponseWriter, _ *http.Request) {
+	w.Header().Set("Content-Type", mediaYAML)
+	_, _ = w.Write(docs.OpenAPI)
+}
+
+// discovery serves GET /api/portal/cli/discovery. It is public, because the CLI uses it to find out where to sign in.
+func (s *Server) discovery(c *httpx.Call, _ httpx.NoBody) (apitype.Discovery, error) {
+	out := apitype.Discovery{CapabilityVersion: 1, Services: []map[string]any{}}
+	if a := s.auth.Config; a.Issuer != "" {
+		out.Auth = &apitype.DiscoveryAuth{Issuer: a.Issuer, ClientID: a.ClientID}
+	}
+	all, err := s.o.Registry.Addons(c.Ctx)
+	if err != nil {
+		return out, err
+	}
+	for _, a := range all {
+		var doc map[string]any
+		if err := json.Unmarshal(a.Manifest, &doc); err != nil {
+			return out, errors.New("cannot decode the manifest of addon " + a.Key)
+		}
+		out.Services = append(out.Services, doc)
+	}
+	return out, nil
+}

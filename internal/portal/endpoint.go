@@ -1,0 +1,198 @@
+package portal
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/url"
+	"slices"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/idempotency"
+	"zaentrum.io/zae/internal/portal/sse"
+)
+
+// access is the authorization that an endpoint requires.
+type access int
+
+const (
+	public     access = iota
+	signedIn          // any valid token
+	admin             // an admin token
+	chartAdmin        // an admin token, and chart addons must be available
+)
+
+type handlerFunc[In, Out any] func(*httpx.Call, In) (Out, error)
+
+// endpoint completes a route with a JSON handler.
+func endpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
+	r.in, r.out = bodyType[In](), bodyType[Out]()
+	r.handler = func(w http.ResponseWriter, req *http.Request) {
+		out, status, err := invoke(s, r, w, req, do)
+		if err != nil {
+			httpx.Reject(s.log, w, req, err)
+			return
+		}
+		httpx.WriteJSON(w, status, "application/json", out)
+	}
+	return r
+}
+
+// streamEndpoint completes a route with a server-sent event stream. The request timeout covers only subscribing.
+func streamEndpoint(s *Server, r route, subscribe func(context.Context, *http.Request, auth.Caller) (*sse.Subscriber, error)) route {
+	r.media, r.codes = apitype.EventStreamType, []fault.Code{fault.Busy, fault.RateLimited}
+	r.header = []parameter{{"Last-Event-ID", "The id of the last event received, to resume a stream."}}
+	r.responseHeaders = []parameter{{"X-Accel-Buffering", "Always no, so that proxies do not buffer events."}}
+	r.handler = func(w http.ResponseWriter, req *http.Request) {
+		ctx, cancel := context.WithTimeout(req.Context(), s.o.RequestTimeout)
+		defer cancel()
+		var sub *sse.Subscriber
+		from, err := s.authorize(ctx, r.access, req)
+		if err == nil {
+			sub, err = subscribe(ctx, req, from)
+		}
+		if err != nil {
+			httpx.WriteProblem(s.log, w, req, err)
+			return
+		}
+		s.events.Serve(w, req, from, sub)
+	}
+	return r
+}
+
+// invoke authorizes and handles a request. Every JSON endpoint goes through it, so every write is audited.
+func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Request, do handlerFunc[In, Out]) (out Out, status int, err error) {
+	ctx, cancel := context.WithTimeout(r.Context(), s.o.RequestTimeout)
+	defer cancel()
+	writeCtx, cancelWrite := context.WithTimeout(context.WithoutCancel(r.Context()), s.o.RequestTimeout)
+	defer cancelWrite()
+	from, err := s.authorize(ctx, rt.access, r)
+	if err != nil {
+		if isWriteMethod(r.Method) {
+			s.audit.Rejected(r, from, rt.id, err)
+		}
+		return out, 0, err
+	}
+	c := &httpx.Call{Request: r, Caller: from.Key(), Name: r.PathValue("name"), Header: w.Header(), Status: rt.status, Ctx: ctx, WriteCtx: writeCtx}
+	if isWriteMethod(r.Method) {
+		entry := s.audit.Begin(c, from, rt.id)
+		err = fault.New(fault.Internal, "panic") // overwritten unless the handler panics
+		defer func() { s.audit.End(r, entry, rt.status, w.Header().Get(apitype.HeaderReplayed) != "", err) }()
+	}
+	out, err = decodeAndHandle(s, rt, c, w, do)
+	return out, c.Status, err
+}
+
+func decodeAndHandle[In, Out any](s *Server, rt route, c *httpx.Call, w http.ResponseWriter, do handlerFunc[In, Out]) (out Out, _ error) {
+	if err := rt.rejectUnsupported(c.Request); err != nil {
+		return out, err
+	}
+	var in In
+	if err := httpx.DecodeBody(w, c.Request, &in); err != nil {
+		return out, err
+	}
+	if c.Name != "" && !httpx.ValidName(c.Name) {
+		return out, httpx.AddonNotFound(c.Name)
+	}
+	if rt.idempotent() {
+		return idempotency.Do(s.keys, c, in, do)
+	}
+	return do(c, in)
+}
+
+var preconditionHeaders = []string{"If-Match", "If-Modified-Since", "If-None-Match", "If-Unmodified-Since"}
+
+// rejectUnsupported rejects parts of a request that would otherwise be ignored silently, such as keepValues in a
+// DELETE body or dryRun in a POST query.
+func (rt route) rejectUnsupported(r *http.Request) error {
+	if !isWriteMethod(r.Method) && len(rt.query) == 0 {
+		return nil
+	}
+	if _, err := url.ParseQuery(r.URL.RawQuery); err != nil { // URL.Query skips invalid pairs
+		return httpx.Malformed("invalid query string").WithHint("use percent-encoded name=value pairs separated by &")
+	}
+	if !isWriteMethod(r.Method) {
+		return nil
+	}
+	names := func(all []parameter) (out []string) {
+		for _, p := range all {
+			out = append(out, p.name)
+		}
+		return out
+	}
+	if err := httpx.CheckQuery(r, names(rt.query)...); err != nil {
+		return err
+	}
+	for _, condition := range preconditionHeaders {
+		if len(r.Header.Values(condition)) > 0 && !slices.Contains(names(rt.header), condition) {
+			return httpx.Malformed("this endpoint does not support %s", condition).WithHint("remove the header")
+		}
+	}
+	if r.Method == http.MethodDelete {
+		if n, _ := io.ReadFull(r.Body, make([]byte, 1)); n > 0 {
+			return httpx.Malformed("this endpoint does not accept a body").WithHint("pass options as query parameters")
+		}
+	}
+	return nil
+}
+
+// authorize checks the token, the write rate limit and, if required, that chart addons are available.
+func (s *Server) authorize(ctx context.Context, who access, r *http.Request) (from auth.Caller, err error) {
+	switch who {
+	case public:
+		return from, nil
+	case signedIn:
+		return s.auth.Authenticate(ctx, r)
+	}
+	if from, err = s.auth.RequireAdmin(ctx, r); err != nil {
+		return from, err
+	}
+	if isWriteMethod(r.Method) {
+		if err := s.rates.allow(from); err != nil {
+			return from, err
+		}
+	}
+	if who == chartAdmin {
+		return from, s.cluster.RequireAvailable(ctx)
+	}
+	return from, nil
+}
+
+// cacheableEndpoint is an endpoint that sets an ETag and honors If-None-Match (RFC 9110, §13.1.2).
+func cacheableEndpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
+	r.in, r.out = bodyType[In](), bodyType[Out]()
+	r.header = []parameter{{"If-None-Match", "ETags of responses the client has cached."}}
+	r.responseHeaders = []parameter{{"ETag", "Identifies the response body."}}
+	r.otherStatuses = map[int]string{http.StatusNotModified: "The cached response is still current."}
+	r.codes = []fault.Code{fault.Malformed}
+	r.handler = func(w http.ResponseWriter, req *http.Request) {
+		out, _, err := invoke(s, r, w, req, do)
+		if err != nil {
+			httpx.Reject(s.log, w, req, err)
+			return
+		}
+		body := &bytes.Buffer{}
+		_ = json.NewEncoder(body).Encode(out) // API types always encode
+		sum := sha256.Sum256(body.Bytes())
+		tag := `"` + base64.RawURLEncoding.EncodeToString(sum[:]) + `"`
+		// Clients may cache the response, but must revalidate it.
+		w.Header().Set("Cache-Control", "private, no-cache")
+		w.Header().Set("Vary", "Authorization")
+		w.Header().Set("ETag", tag)
+		if httpx.NoneMatch(req.Header, tag) {
+			w.WriteHeader(http.StatusNotModified)
+			return
+		}
+		w.Header().Set("Content-Type", "application/json")
+		w.WriteHeader(r.status)
+		_, _ = w.Write(body.Bytes())
+	}
+	return r
+}

@@ -1,0 +1,261 @@
+// Package idempotency implements the Idempotency-Key header, which makes POST and PATCH safe to retry.
+package idempotency
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"io"
+	"log/slog"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+const (
+	keyTTL = 24 * time.Hour
+	// attemptGrace is added to the request timeout before an unfinished attempt counts as dead.
+	attemptGrace = 10 * time.Second
+	maxKey       = 255
+)
+
+// Keys tracks idempotency keys in the database, so that they apply across replicas.
+type Keys struct {
+	Store          store.Store
+	RequestTimeout time.Duration
+	Log            *slog.Logger
+	Now            func() time.Time
+	Random         io.Reader
+}
+
+// Attempt is one execution of a request with a key. A nil Attempt is valid, and represents a request without one.
+type Attempt struct {
+	id, token, suffix string
+	resumed           bool // an earlier attempt may have written something
+	wrote             bool // this attempt may have
+}
+
+type attemptKey struct{}
+
+// From returns the attempt that Do attached to ctx, or nil.
+func From(ctx context.Context) *Attempt {
+	a, _ := ctx.Value(attemptKey{}).(*Attempt)
+	return a
+}
+
+// Do runs do, or replays the stored response if the caller has already completed this request.
+func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Out, error)) (out Out, err error) {
+	key, err := parseKey(c.Request.Header)
+	if err != nil {
+		return out, err
+	}
+	if key == "" {
+		return do(c, in)
+	}
+	a := &Attempt{id: digest(c.Caller, key)}
+	if a.token, err = RandomSuffix(s.Random); err != nil {
+		return out, err
+	}
+	if a.suffix, err = RandomSuffix(s.Random); err != nil {
+		return out, err
+	}
+	sum, err := fingerprint(c.Request, in)
+	if err != nil {
+		return out, err
+	}
+	now := s.Now()
+	begun, err := s.Store.BeginRequest(c.WriteCtx, store.Request{
+		ID: a.id, Fingerprint: sum, Attempt: a.token, Suffix: a.suffix,
+		At: now, BusyUntil: now.Add(s.RequestTimeout + attemptGrace), Expires: now.Add(keyTTL),
+	})
+	if err != nil {
+		return out, err
+	}
+	switch begun.Standing {
+	case store.RequestMismatch:
+		return out, fault.New(fault.KeyReused, "the %s was already used for a different request", apitype.HeaderIdempotencyKey).
+			WithHint("use a new key for each request, and reuse it only for retries")
+	case store.RequestBusy:
+		return out, httpx.RetryAfter(fault.New(fault.InFlight, "a request with this key is still in progress").WithHint("retry in a moment"), time.Second)
+	case store.RequestDone:
+		if err := json.Unmarshal(begun.Answer, &out); err != nil {
+			return out, fmt.Errorf("decode stored response: %w", err)
+		}
+		c.Header.Set(apitype.HeaderReplayed, "true")
+		return out, nil
+	case store.RequestNew, store.RequestResumed:
+	}
+	a.resumed, a.suffix = begun.Standing == store.RequestResumed, begun.Suffix
+	c.WriteCtx = context.WithValue(c.WriteCtx, attemptKey{}, a)
+	var response []byte
+	err = fault.New(fault.Internal, "panic") // overwritten unless the handler panics
+	defer func() { s.finish(c, a, response, err) }()
+	if out, err = do(c, in); err == nil {
+		response, err = json.Marshal(out)
+	}
+	return out, err
+}
+
+// finish stores an attempt's outcome. If that fails, the next attempt recovers it from the cluster.
+func (s *Keys) finish(c *httpx.Call, a *Attempt, response []byte, failed error) {
+	// The write may have used up the request timeout.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.Request.Context()), attemptGrace/2)
+	defer cancel()
+	var err error
+	switch {
+	case failed == nil:
+		err = s.Store.CompleteRequest(ctx, a.id, a.token, response)
+	case a.resumed, a.wrote && isAmbiguous(failed):
+		err = s.Store.ReleaseRequest(ctx, a.id, a.token)
+	default: // nothing changed, so a corrected request may reuse the key
+		err = s.Store.DeleteRequest(ctx, a.id, a.token)
+	}
+	if err != nil {
+		s.Log.WarnContext(ctx, "cannot store the result of an idempotent request", telemetry.KeyError, fault.From(err).Error())
+	}
+}
+
+// isAmbiguous reports whether a write may have taken effect despite the error.
+func isAmbiguous(err error) bool {
+	switch fault.CodeOf(err) {
+	case fault.Cluster, fault.Internal, fault.Database, fault.Unavailable:
+		return true
+	default:
+		return false
+	}
+}
+
+func parseKey(header http.Header) (string, error) {
+	values := header.Values(apitype.HeaderIdempotencyKey)
+	if len(values) == 0 {
+		return "", nil
+	}
+	key := values[0]
+	unprintable := strings.ContainsFunc(key, func(r rune) bool { return r < ' ' || r > '~' })
+	if len(values) > 1 || key == "" || len(key) > maxKey || unprintable {
+		return "", httpx.Malformed("%s must be a single value of at most %d printable ASCII characters", apitype.HeaderIdempotencyKey, maxKey).
+			WithHint("use a random UUID")
+	}
+	return key, nil
+}
+
+// fingerprint hashes the method, URL, precondition and decoded body. It covers only the paths of secret inputs, so that
+// no hash of a secret is stored.
+func fingerprint(r *http.Request, in any) (string, error) {
+	switch body := in.(type) {
+	case apitype.CreateRequest:
+		body.SecretValues = pathsOnly(body.SecretValues)
+		in = body
+	case apitype.PatchRequest:
+		body.SecretValues = pathsOnly(body.SecretValues)
+		in = body
+	}
+	var text bytes.Buffer
+	if err := json.NewEncoder(&text).Encode(in); err != nil {
+		return "", httpx.Invalid("the body cannot be encoded as JSON")
+	}
+	return digest(r.Method, r.URL.Path, r.URL.Query().Encode(), strings.Join(r.Header.Values("If-Match"), ","), text.String()), nil
+}
+
+func pathsOnly(values map[string]string) map[string]string {
+	paths := make(map[string]string, len(values))
+	for path := range values {
+		paths[path] = ""
+	}
+	return paths
+}
+
+// digest hashes length-prefixed parts.
+func digest(parts ...string) string {
+	sum := sha256.New()
+	for _, part := range parts {
+		_, _ = fmt.Fprintf(sum, "%d:%s", len(part), part)
+	}
+	return base64.RawURLEncoding.EncodeToString(sum.Sum(nil))
+}
+
+// SecretSuffix returns the name suffix for the request's Secret. It is the same for all attempts with one key.
+func (a *Attempt) SecretSuffix(random io.Reader) (string, error) {
+	if a == nil {
+		return RandomSuffix(random)
+	}
+	return a.suffix, nil
+}
+
+// MarkWriting must be called before each write to the cluster.
+func (a *Attempt) MarkWriting() {
+	if a != nil {
+		a.wrote = true
+	}
+}
+
+// IgnoreAlreadyExists filters the error from creating the request's Secret. Only an earlier attempt knows its name.
+func (a *Attempt) IgnoreAlreadyExists(err error) error {
+	if a != nil && apierrors.IsAlreadyExists(err) {
+		return nil
+	}
+	return err
+}
+
+// Annotate records which request produces the addon's next generation, atomically with the write.
+func (a *Attempt) Annotate(r *cluster.Resource) {
+	if a == nil {
+		unstructured.RemoveNestedField(r.Object.Object, "metadata", "annotations", v1alpha1.AnnotationRequest)
+		return
+	}
+	r.SetAnnotation(v1alpha1.AnnotationRequest, a.id+"."+strconv.FormatInt(r.Object.GetGeneration()+1, 10))
+}
+
+// EarlierWrite returns the addon and the generation that an earlier attempt wrote, or nil if none got that far.
+func (a *Attempt) EarlierWrite(ctx context.Context, c *cluster.Client, name string) (*cluster.Resource, int64, error) {
+	if a == nil || !a.resumed {
+		return nil, 0, nil
+	}
+	r, err := c.Get(ctx, name)
+	if fault.CodeOf(err) == fault.NotFound {
+		return nil, 0, nil
+	}
+	if err != nil {
+		return nil, 0, err
+	}
+	id, suffix, _ := strings.Cut(r.Object.GetAnnotations()[v1alpha1.AnnotationRequest], ".")
+	generation, _ := strconv.ParseInt(suffix, 10, 64) // 0 if the annotation is missing or malformed
+	if id != a.id || generation == 0 {
+		return nil, 0, nil
+	}
+	return r, generation, nil
+}
+
+// RandomSuffix returns ten random characters for use in a Secret name.
+func RandomSuffix(random io.Reader) (string, error) {
+	const alphabet, length = "abcdefghijklmnopqrstuvwxyz0123456789", 10
+	// Reject bytes at or above the limit to avoid modulo bias.
+	const limit = 256 - 256%len(alphabet)
+	suffix, buf := make([]byte, 0, length), make([]byte, 2*length)
+	for len(suffix) < length {
+		if _, err := io.ReadFull(random, buf); err != nil {
+			return "", err
+		}
+		for _, b := range buf {
+			if int(b) < limit && len(suffix) < length {
+				suffix = append(suffix, alphabet[int(b)%len(alphabet)])
+			}
+		}
+	}
+	return string(suffix), nil
+}

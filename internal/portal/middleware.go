@@ -1,0 +1,118 @@
+package portal
+
+import (
+	"cmp"
+	"errors"
+	"log/slog"
+	"net/http"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/trace"
+)
+
+// instrument adds security headers, panic recovery, metrics, tracing and request logging. It records a request's route,
+// but never its query, headers or body.
+func (s *Server) instrument(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		start := s.o.Now()
+		o := &httpx.Recorder{ResponseWriter: w}
+		r, end := s.startTrace(w, r)
+		for name, value := range map[string]string{
+			"Cache-Control":                "no-store",
+			"Content-Security-Policy":      "default-src 'none'; frame-ancestors 'none'",
+			"Cross-Origin-Opener-Policy":   "same-origin",
+			"Cross-Origin-Resource-Policy": "same-origin",
+			"Permissions-Policy":           "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), serial=(), usb=()",
+			"Referrer-Policy":              "no-referrer",
+			"X-Content-Type-Options":       "nosniff",
+			"X-Frame-Options":              "DENY",
+		} {
+			w.Header().Set(name, value)
+		}
+		if strings.HasPrefix(s.o.PublicOrigin, "https:") {
+			w.Header().Set("Strict-Transport-Security", "max-age=31536000")
+		}
+		defer func() {
+			if p := recover(); p != nil {
+				if p == http.ErrAbortHandler { //nolint:errorlint // net/http panics with this exact value
+					o.Code = "aborted"
+					s.recordRequest(o, r, s.o.Now().Sub(start))
+					end(routeOf(r), o.Status)
+					panic(p)
+				}
+				// The panic value could contain a secret, so log only its type and the stack.
+				failed := fault.Recovered(p, "panic")
+				if where, ok := errors.AsType[*fault.Panic](failed); ok {
+					s.log.Error("panic", telemetry.KeyTrace, trace.From(r.Context()).ID(), "route", r.Pattern, "type", where.Type, "stack", where.Stack)
+				}
+				if o.Status == 0 {
+					httpx.WriteProblem(s.log, o, r, failed)
+				}
+			}
+			s.recordRequest(o, r, s.o.Now().Sub(start))
+			end(routeOf(r), o.Status)
+		}()
+		next.ServeHTTP(o, r)
+	})
+}
+
+// startTrace continues the request's trace or starts a new one, and sets the traceresponse header.
+func (s *Server) startTrace(w http.ResponseWriter, r *http.Request) (*http.Request, func(string, int)) {
+	var parent trace.Context
+	if values := r.Header.Values(trace.HeaderParent); len(values) == 1 {
+		parent, _ = trace.Parse(values[0])
+	}
+	tracing := s.o.Tracing
+	if isProbe(r) {
+		tracing = nil
+	}
+	span, end := tracing.Request(r.Context(), parent)
+	if span.Valid() {
+		w.Header().Set(trace.HeaderResponse, span.String())
+	}
+	return r.WithContext(trace.With(r.Context(), span)), end
+}
+
+func isProbe(r *http.Request) bool {
+	switch r.URL.Path {
+	case "/healthz", "/readyz", "/metrics":
+		return true
+	}
+	return false
+}
+
+func routeOf(r *http.Request) string {
+	if r.Pattern == "" || r.Pattern == "/" {
+		return "none"
+	}
+	return r.Pattern
+}
+
+func (s *Server) recordRequest(o *httpx.Recorder, r *http.Request, took time.Duration) {
+	route := routeOf(r)
+	if o.Header().Get("Content-Type") == apitype.EventStreamType {
+		s.metrics.Streamed(route, o.Status)
+	} else {
+		s.metrics.Request(route, o.Status, took)
+	}
+	level := slog.LevelInfo
+	if isProbe(r) {
+		level = slog.LevelDebug
+	}
+	attrs := []slog.Attr{
+		slog.String("route", route), slog.Int("status", o.Status), slog.Int64("bytes", o.Bytes),
+		slog.Int64("ms", took.Milliseconds()), slog.String(telemetry.KeyTrace, trace.From(r.Context()).ID()),
+	}
+	if name := cmp.Or(o.Addon, r.PathValue("name")); httpx.ValidName(name) {
+		attrs = append(attrs, slog.String(telemetry.KeyAddon, name))
+	}
+	if o.Code != "" {
+		attrs = append(attrs, slog.String("code", o.Code))
+	}
+	s.log.LogAttrs(r.Context(), level, "request", attrs...)
+}

@@ -1,0 +1,140 @@
+package portal
+
+import (
+	"cmp"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"net"
+	"net/netip"
+	"time"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
+	eventsv1 "k8s.io/api/events/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/proxy"
+	"zaentrum.io/zae/internal/portal/registration"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// Election configures leader election.
+type Election = registration.Election
+
+// Options configures a Server. Only the database is required.
+type Options struct {
+	// Client must be uncached, since reads decide what is written, and must know the types in Scheme. It is nil outside
+	// a cluster.
+	Client client.WithWatch
+	// Namespace is the platform's namespace.
+	Namespace string
+	// Registry is the database. The caller closes it after Run returns.
+	Registry store.Store
+	Auth     auth.Config
+	// Page holds the settings page from web.Files, or nil if the binary was built without it.
+	Page fs.FS
+	// WebClient is the settings page's OAuth client. Default zaentrum-web.
+	WebClient string
+	// PublicOrigin is the portal's external origin, such as https://media.example.org. Slot URLs are resolved against
+	// it.
+	PublicOrigin string
+	// PlatformServices are Service names that no addon may use.
+	PlatformServices []string
+	// Resolve maps Service names to host:port overrides, for development.
+	Resolve map[string]string
+	// Deny optionally blocks outbound connections to additional addresses, such as the API server's.
+	Deny func(netip.Addr) (why string, denied bool)
+	// FetchProxy and LoopbackRegistries configure access to chart registries; see chart.FetcherOptions.
+	FetchProxy         string
+	LoopbackRegistries []string
+	// MetricsElsewhere removes /metrics from Handler, for use with MetricsServer.
+	MetricsElsewhere bool
+	Proxy            proxy.Limits
+	Audit            audit.Limits
+	// Election is nil for a single replica, which always registers addons.
+	Election *registration.Election
+	// RefreshInterval is how often a registered addon's manifest is fetched. Default 5 minutes.
+	RefreshInterval time.Duration
+	// RetryInterval is the initial backoff after a failed registration. It doubles up to 5 minutes. Default 1 second.
+	RetryInterval time.Duration
+	// NameInterval caps the backoff while an addon waits for a taken name. Default 10 seconds.
+	NameInterval time.Duration
+	// RequestTimeout defaults to 20 seconds.
+	RequestTimeout time.Duration
+	// WritesPerSecond and WriteBurst limit each caller's writes. Defaults 10 and 50.
+	WritesPerSecond float64
+	WriteBurst      int
+	// Streams and StreamsPerCaller limit open event streams. Defaults 512 and 32.
+	Streams, StreamsPerCaller int
+	// Heartbeat is the keep-alive interval of event streams. Default 15 seconds.
+	Heartbeat time.Duration
+	// Tracing and Log are optional.
+	Tracing *telemetry.Tracing
+	Log     *slog.Logger
+	// Now defaults to time.Now.
+	Now func() time.Time
+	// Random generates Secret names. It defaults to crypto/rand.
+	Random io.Reader
+}
+
+// Scheme returns the types that Options.Client must know.
+func Scheme() (*runtime.Scheme, error) {
+	s := runtime.NewScheme()
+	if err := errors.Join(v1alpha1.AddToScheme(s), coordinationv1.AddToScheme(s), corev1.AddToScheme(s), eventsv1.AddToScheme(s), authorizationv1.AddToScheme(s)); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+func (o *Options) validate() error {
+	if o.Registry == nil {
+		return errors.New("portal: a database is required")
+	}
+	if o.Client != nil {
+		if o.Namespace == "" {
+			return errors.New("portal: a namespace is required")
+		}
+		for _, object := range []runtime.Object{&v1alpha1.ZaentrumAddon{}, &corev1.Secret{}, &authorizationv1.SelfSubjectAccessReview{}} {
+			if _, _, err := o.Client.Scheme().ObjectKinds(object); err != nil {
+				return fmt.Errorf("portal: the client's scheme lacks %T", object)
+			}
+		}
+	}
+	for name, to := range o.Resolve {
+		if _, _, err := net.SplitHostPort(to); err != nil {
+			return fmt.Errorf("portal: the address for %s must be host:port", name)
+		}
+	}
+	if o.Election != nil && o.Election.Identity == "" {
+		return errors.New("portal: leader election requires an identity")
+	}
+	return nil
+}
+
+func (o *Options) setDefaults() {
+	o.RefreshInterval = cmp.Or(max(o.RefreshInterval, 0), 5*time.Minute)
+	o.RetryInterval = cmp.Or(max(o.RetryInterval, 0), time.Second)
+	o.NameInterval = cmp.Or(max(o.NameInterval, 0), 10*time.Second)
+	o.RequestTimeout = cmp.Or(max(o.RequestTimeout, 0), 20*time.Second)
+	o.WritesPerSecond = cmp.Or(max(o.WritesPerSecond, 0), 10)
+	o.WriteBurst = cmp.Or(max(o.WriteBurst, 0), 50)
+	o.Streams = cmp.Or(max(o.Streams, 0), 512)
+	o.StreamsPerCaller = cmp.Or(max(o.StreamsPerCaller, 0), 32)
+	o.Heartbeat = cmp.Or(max(o.Heartbeat, 0), 15*time.Second)
+	o.WebClient = cmp.Or(o.WebClient, "zaentrum-web")
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
+	o.Random = cmp.Or(o.Random, rand.Reader)
+	if o.Now == nil {
+		o.Now = time.Now
+	}
+}

@@ -1,0 +1,78 @@
+package proxy
+
+import (
+	"context"
+	"errors"
+	"net"
+	"net/netip"
+	"net/url"
+	"strings"
+	"syscall"
+	"time"
+
+	"zaentrum.io/zae/internal/chart"
+)
+
+const dialTimeout = 5 * time.Second
+
+var errBlockedAddress = errors.New("resolves to a blocked address")
+
+// Dialer connects only to named Services. It checks the resolved address at connect time to prevent DNS rebinding.
+type Dialer struct {
+	// Namespace, if set, qualifies single-label names.
+	Namespace string
+	// Resolve maps Service names to host:port overrides for development. These are not checked.
+	Resolve map[string]string
+	// Deny optionally blocks additional addresses.
+	Deny func(netip.Addr) (string, bool)
+	// resolver overrides DNS in tests.
+	resolver *net.Resolver
+}
+
+// Dial implements http.Transport.DialContext.
+func (d *Dialer) Dial(ctx context.Context, network, addr string) (net.Conn, error) {
+	host, port, err := net.SplitHostPort(addr)
+	if err != nil {
+		return nil, errBlockedAddress
+	}
+	if to, ok := d.Resolve[host]; ok {
+		return (&net.Dialer{Timeout: dialTimeout}).DialContext(ctx, network, to)
+	}
+	if _, err := netip.ParseAddr(host); err == nil || host == "" {
+		return nil, errBlockedAddress
+	}
+	if !strings.Contains(host, ".") && d.Namespace != "" {
+		// An unqualified name would also be looked up in the node's search domains.
+		addr = net.JoinHostPort(host+"."+d.Namespace+".svc", port)
+	}
+	guarded := net.Dialer{
+		Timeout: dialTimeout, Resolver: d.resolver,
+		ControlContext: func(_ context.Context, _, address string, _ syscall.RawConn) error {
+			ap, err := netip.ParseAddrPort(address)
+			if err != nil || chart.RefuseAddress(ap.Addr(), d.Deny) != "" {
+				return errBlockedAddress
+			}
+			return nil
+		},
+	}
+	return guarded.DialContext(ctx, network, addr)
+}
+
+// DescribeError returns a phrase such as "timed out" for a failed request to an addon.
+func DescribeError(err error) string {
+	if named, ok := errors.AsType[*net.DNSError](err); ok && named.IsNotFound {
+		return "cannot be resolved to a Service"
+	}
+	if wrapped, ok := errors.AsType[*url.Error](err); ok && wrapped.Timeout() {
+		return "timed out"
+	}
+	switch {
+	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
+		return "timed out"
+	case errors.Is(err, errBlockedAddress):
+		return errBlockedAddress.Error()
+	case errors.Is(err, syscall.ECONNREFUSED):
+		return "refused the connection"
+	}
+	return "is unreachable"
+}

@@ -1,0 +1,65 @@
+package proxy
+
+import (
+	"net/http"
+	"strings"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/store/appmanifest"
+)
+
+// mount is one of the two prefixes for an app: its API, which needs a token, or its console, which browsers load
+// without.
+type mount int
+
+const (
+	mountAPI mount = iota
+	mountConsole
+)
+
+func (m mount) base(key string) string {
+	if m == mountConsole {
+		return appmanifest.BaseURL(key)
+	}
+	return apitype.PathApps + "/" + key
+}
+
+// pattern is the route label in metrics and logs.
+func (m mount) pattern() string {
+	if m == mountConsole {
+		return appmanifest.BaseURL("{key}") + "/{path...}"
+	}
+	return apitype.PathApps + "/{key}/{path...}"
+}
+
+// Handles reports whether r is addressed to an app.
+func Handles(r *http.Request) bool {
+	_, _, _, ok := splitPath(r.URL.EscapedPath())
+	return ok
+}
+
+// splitPath splits a raw request path without validating it. rest starts with a slash, or is empty for a console URL
+// without a trailing slash.
+func splitPath(path string) (m mount, key, rest string, ok bool) {
+	for _, m := range []mount{mountAPI, mountConsole} {
+		after, found := strings.CutPrefix(path, m.base(""))
+		if !found {
+			continue
+		}
+		key, rest, slash := strings.Cut(after, "/")
+		switch {
+		case slash:
+			return m, key, "/" + rest, true
+		case m == mountConsole && key != "":
+			return m, key, "", true
+		}
+	}
+	return 0, "", "", false
+}
+
+func (m mount) otherBase(key string) string {
+	if m == mountConsole {
+		return mountAPI.base(key)
+	}
+	return appmanifest.BaseURL(key)
+}

@@ -1,0 +1,280 @@
+package proxy
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"maps"
+	"net"
+	"net/http"
+	"os"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// idleConn times out after a period without traffic in either direction.
+type idleConn struct {
+	net.Conn
+	idle time.Duration
+	last atomic.Int64 // time of the last traffic, in Unix nanoseconds
+}
+
+func (c *idleConn) touch() time.Time {
+	now := time.Now()
+	c.last.Store(now.UnixNano())
+	return now
+}
+
+func (c *idleConn) Read(p []byte) (int, error) {
+	until := c.touch().Add(c.idle)
+	for {
+		if err := c.SetReadDeadline(until); err != nil {
+			return 0, err
+		}
+		n, err := c.Conn.Read(p)
+		if n > 0 {
+			c.touch()
+		}
+		if n == 0 && errors.Is(err, os.ErrDeadlineExceeded) {
+			// Writes count as traffic, since a long upload gets no response until it finishes.
+			if until = time.Unix(0, c.last.Load()).Add(c.idle); time.Now().Before(until) {
+				continue
+			}
+		}
+		return n, err
+	}
+}
+
+func (c *idleConn) Write(p []byte) (int, error) {
+	if err := c.SetWriteDeadline(c.touch().Add(c.idle)); err != nil {
+		return 0, err
+	}
+	n, err := c.Conn.Write(p)
+	if n > 0 {
+		c.touch()
+	}
+	return n, err
+}
+
+// deadlineBody replaces the server's whole-request timeout with a per-read timeout, to allow large uploads.
+type deadlineBody struct {
+	io.ReadCloser
+	control *http.ResponseController
+	timeout time.Duration
+}
+
+func (b *deadlineBody) Read(p []byte) (int, error) {
+	_ = b.control.SetReadDeadline(time.Now().Add(b.timeout)) // fails only on a closed connection
+	n, err := b.ReadCloser.Read(p)
+	if err != nil {
+		b.done()
+	}
+	return n, err
+}
+
+// done clears the deadline. From now on the server reads only to detect a disconnect.
+func (b *deadlineBody) done() { _ = b.control.SetReadDeadline(time.Time{}) }
+
+// isolatedWriter gives ReverseProxy its own header map and drops 1xx responses and trailers. ReverseProxy clears the
+// map after a 1xx response, which would otherwise let an app remove the portal's security headers.
+type isolatedWriter struct {
+	w           http.ResponseWriter
+	control     *http.ResponseController
+	timeout     time.Duration
+	header      http.Header
+	wroteHeader bool
+	// onFlood is called when interim exceeds maxInterim.
+	interim int
+	onFlood func()
+}
+
+// maxInterim limits 1xx responses per request. The transport has no limit once ReverseProxy subscribes to them.
+const maxInterim = 16
+
+func (a *isolatedWriter) Header() http.Header { return a.header }
+
+func (a *isolatedWriter) WriteHeader(status int) {
+	if status < 200 && status != http.StatusSwitchingProtocols {
+		if a.interim++; a.interim > maxInterim {
+			a.onFlood()
+		}
+		return
+	}
+	if a.wroteHeader {
+		return
+	}
+	a.wroteHeader = true
+	maps.Copy(a.w.Header(), a.header)
+	_ = a.control.SetWriteDeadline(time.Now().Add(a.timeout))
+	a.w.WriteHeader(status)
+}
+
+func (a *isolatedWriter) Write(p []byte) (int, error) {
+	if !a.wroteHeader {
+		a.WriteHeader(http.StatusOK)
+	}
+	_ = a.control.SetWriteDeadline(time.Now().Add(a.timeout))
+	return a.w.Write(p)
+}
+
+// FlushError supports http.ResponseController.
+func (a *isolatedWriter) FlushError() error {
+	if !a.wroteHeader {
+		return nil
+	}
+	_ = a.control.SetWriteDeadline(time.Now().Add(a.timeout))
+	return a.control.Flush()
+}
+
+// done sets deadlines for the server's own I/O after the handler returns.
+func (a *isolatedWriter) done() {
+	soon := time.Now().Add(a.timeout)
+	_ = a.control.SetWriteDeadline(soon)
+	_ = a.control.SetReadDeadline(soon)
+}
+
+func (a *isolatedWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	conn, buffered, err := a.control.Hijack()
+	if err != nil {
+		return nil, nil, err
+	}
+	a.wroteHeader = true
+	if o, ok := a.w.(*httpx.Recorder); ok {
+		o.Status = http.StatusSwitchingProtocols
+	}
+	return &deadlineConn{Conn: conn, timeout: a.timeout}, buffered, nil
+}
+
+// deadlineConn applies a timeout to each write.
+type deadlineConn struct {
+	net.Conn
+	timeout time.Duration
+}
+
+func (c *deadlineConn) Write(p []byte) (int, error) {
+	if err := c.SetWriteDeadline(time.Now().Add(c.timeout)); err != nil {
+		return 0, err
+	}
+	return c.Conn.Write(p)
+}
+
+// tunnels tracks open event streams and WebSockets.
+type tunnels struct {
+	mu     sync.Mutex
+	closed bool
+	open   map[*tunnel]bool
+}
+
+type tunnel struct {
+	set     *tunnels
+	cancel  context.CancelFunc
+	timer   *time.Timer
+	stopped atomic.Bool
+}
+
+// add registers a tunnel. It returns nil after stopAll.
+func (s *tunnels) add(cancel context.CancelFunc) *tunnel {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed {
+		return nil
+	}
+	if s.open == nil {
+		s.open = map[*tunnel]bool{}
+	}
+	t := &tunnel{set: s, cancel: cancel}
+	s.open[t] = true
+	return t
+}
+
+func (s *tunnels) stopAll() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.closed = true
+	for t := range s.open {
+		t.stop()
+	}
+}
+
+func (s *tunnel) stopAfter(d time.Duration) { s.timer = time.AfterFunc(d, s.stop) }
+
+func (s *tunnel) stop() {
+	s.stopped.Store(true)
+	s.cancel()
+}
+
+func (s *tunnel) remove() {
+	if s.timer != nil {
+		s.timer.Stop()
+	}
+	s.set.mu.Lock()
+	defer s.set.mu.Unlock()
+	delete(s.set.open, s)
+}
+
+// streamBody ends with a clean EOF when its tunnel is stopped.
+type streamBody struct {
+	io.ReadCloser
+	tunnel *tunnel
+}
+
+func (b *streamBody) Read(p []byte) (int, error) {
+	n, err := b.ReadCloser.Read(p)
+	if err != nil && b.tunnel.stopped.Load() {
+		err = io.EOF
+	}
+	return n, err
+}
+
+func (b *streamBody) Close() error {
+	b.tunnel.remove()
+	return b.ReadCloser.Close()
+}
+
+// upstreamBody records a truncated response as a failure of the app.
+type upstreamBody struct {
+	io.ReadCloser
+	ex  *exchange
+	ctx context.Context
+}
+
+func (b *upstreamBody) Read(p []byte) (int, error) {
+	n, err := b.ReadCloser.Read(p)
+	if err != nil && !errors.Is(err, io.EOF) && b.ctx.Err() == nil {
+		b.ex.result = telemetry.ProxyFailed
+	}
+	return n, err
+}
+
+// socketBody is the app's side of a WebSocket.
+type socketBody struct {
+	io.ReadWriteCloser
+	tunnel *tunnel
+}
+
+func (b *socketBody) Close() error {
+	b.tunnel.remove()
+	return b.ReadWriteCloser.Close()
+}
+
+type bufferPool struct{ pool sync.Pool }
+
+const bufferSize = 32 << 10
+
+func (b *bufferPool) Get() []byte {
+	if p, ok := b.pool.Get().(*[bufferSize]byte); ok {
+		return p[:]
+	}
+	return make([]byte, bufferSize)
+}
+
+func (b *bufferPool) Put(p []byte) {
+	if len(p) == bufferSize {
+		b.pool.Put((*[bufferSize]byte)(p))
+	}
+}

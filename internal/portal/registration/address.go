@@ -1,0 +1,229 @@
+package registration
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/appmanifest"
+)
+
+// AddAddress serves POST /api/portal/addons, which registers an addon that zae does not deploy.
+func (s *Service) AddAddress(c *httpx.Call, in apitype.AddressRequest) (apitype.AddressAnswer, error) {
+	var zero apitype.AddressAnswer
+	if in.DryRun {
+		audit.From(c.WriteCtx).SetDryRun()
+		c.Status = http.StatusOK
+	}
+	address, err := appmanifest.ParseAddress(in.ProxyURL, s.Cluster.Namespace)
+	if err != nil {
+		return zero, err
+	}
+	if address.Namespace == "" {
+		if err := s.Cluster.CheckNotReserved("proxyUrl: Service", address.Service); err != nil {
+			return zero, err
+		}
+	}
+	if in.Space != "" && !appmanifest.IsKey(in.Space) {
+		return zero, httpx.Invalid("space may only contain letters, digits, '-', '_' and '.'")
+	}
+	manifest, err := s.Fetcher.manifest(c.Ctx, address.URL())
+	if err != nil {
+		return zero, manifestFault(err)
+	}
+	audit.From(c.WriteCtx).SetAddon(manifest.Service)
+	if err := s.checkAddressConflicts(c.Ctx, manifest, address); err != nil {
+		return zero, err
+	}
+	r := store.Registration{
+		Source: store.SourceAddress, Manifest: manifest, At: s.Now(), ReplaceAddress: in.ReplaceAddress, DryRun: in.DryRun,
+		Place: appmanifest.Place{ProxyURL: address.URL(), Workload: address.Workload(), PublicOrigin: s.PublicOrigin},
+	}
+	if in.Space != "" {
+		if r.Place.Space, err = s.space(c.Ctx, manifest, in.Space); err != nil {
+			return zero, err
+		}
+	}
+	before, err := s.Store.Addon(c.Ctx, manifest.Service)
+	if err != nil {
+		return zero, err
+	}
+	old := ""
+	if before != nil {
+		old = before.Address
+	}
+	audit.From(c.WriteCtx).SetAddress(old, old)
+	if err := s.Store.Register(c.WriteCtx, r); err != nil {
+		return zero, err
+	}
+	out := addressResponse(r, before != nil)
+	if in.DryRun {
+		return out, nil
+	}
+	audit.From(c.WriteCtx).SetAddress(old, address.URL())
+	// A chart addon with this name may have been created concurrently. It wins, so undo the registration.
+	if before == nil {
+		if err := s.checkChartAddonNames(c.WriteCtx, manifest); err != nil {
+			if _, undoErr := s.Store.Remove(c.WriteCtx, manifest.Service, store.SourceAddress); undoErr != nil {
+				return zero, undoErr
+			}
+			return zero, err
+		}
+	}
+	return out, nil
+}
+
+func addressResponse(r store.Registration, replaced bool) apitype.AddressAnswer {
+	rows := r.Manifest.Rows(r.Place)
+	out := apitype.AddressAnswer{
+		Name: rows.App.Key, Address: r.Place.ProxyURL, Version: r.Manifest.Version, DryRun: r.DryRun, Replaced: replaced,
+		App:   apiApp(store.App{App: rows.App, Addon: rows.App.Key}),
+		Tiles: []apitype.Tile{}, Slots: []apitype.Slot{}, Components: []apitype.PartOfAddress{},
+	}
+	for _, t := range rows.Tiles {
+		out.Tiles = append(out.Tiles, apiTile(t))
+	}
+	for _, row := range rows.Slots {
+		out.Slots = append(out.Slots, apiSlot(row))
+	}
+	for _, p := range rows.Components {
+		out.Components = append(out.Components, apitype.PartOfAddress(p))
+	}
+	return out
+}
+
+// manifestFault maps a failed manifest fetch to an error code that blames the addon, not the request.
+func manifestFault(err error) error {
+	f := fault.From(err)
+	switch f.Code {
+	case fault.Unreachable:
+		return fault.New(fault.AddonDown, "%s", f.Message).Because(err).WithHint("check that the Service has ready pods and serves a manifest")
+	case fault.Invalid:
+		return fault.New(fault.Manifest, "%s", f.Message).Because(err)
+	}
+	return err
+}
+
+// checkAddressConflicts rejects names used by the platform or a chart addon. The store checks registered names.
+func (s *Service) checkAddressConflicts(ctx context.Context, m *appmanifest.Manifest, address appmanifest.Address) error {
+	if err := s.checkReservedNames(m, address.Workload()); err != nil {
+		return err
+	}
+	if err := s.checkChartAddonNames(ctx, m); err != nil {
+		return err
+	}
+	if !s.managesCharts(ctx) {
+		return nil
+	}
+	all, err := s.Cluster.ListLive(ctx)
+	if err != nil {
+		return err
+	}
+	for _, part := range m.ComponentsOrDefault(address.Workload()) {
+		for _, addon := range all {
+			if ownsWorkload(addon, part.Workload) {
+				return workloadTaken(part.Workload, addon.Name)
+			}
+		}
+	}
+	return nil
+}
+
+func (s *Service) checkReservedNames(m *appmanifest.Manifest, workload string) error {
+	if err := s.Cluster.CheckNotReserved("service", m.Service); err != nil {
+		return err
+	}
+	if err := s.Cluster.CheckNotReserved("proxyKey", m.ProxyKey); err != nil {
+		return err
+	}
+	for _, part := range m.ComponentsOrDefault(workload) {
+		if err := s.Cluster.CheckNotReserved("workload", part.Workload); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkChartAddonNames rejects a manifest whose name or proxy key matches a chart addon, registered or not.
+func (s *Service) checkChartAddonNames(ctx context.Context, m *appmanifest.Manifest) error {
+	if err := s.checkChartAddonName(ctx, m.Service); err != nil || m.ProxyKey == "" || m.ProxyKey == m.Service {
+		return err
+	}
+	return s.checkChartAddonName(ctx, m.ProxyKey)
+}
+
+func (s *Service) checkChartAddonName(ctx context.Context, name string) error {
+	if !s.managesCharts(ctx) {
+		return nil
+	}
+	_, err := s.Cluster.Get(ctx, name)
+	switch {
+	case fault.CodeOf(err) == fault.NotFound:
+		return nil
+	case err != nil:
+		return err
+	}
+	return fault.New(fault.NameTaken, "%s belongs to %s", name, store.OwnedByChart).WithHint("remove it first: zae addon remove %s", name)
+}
+
+// managesCharts reports whether chart addons can exist. On error it assumes so, which makes name checks fail closed.
+func (s *Service) managesCharts(ctx context.Context) bool {
+	note, err := s.Cluster.Availability(ctx)
+	return err != nil || note == ""
+}
+
+func ownsWorkload(a *v1alpha1.ZaentrumAddon, workload string) bool {
+	return slices.ContainsFunc(a.Status.Components, func(c v1alpha1.Component) bool { return c.Name == workload })
+}
+
+func workloadTaken(workload, addon string) error {
+	return fault.New(fault.NameTaken, "workload %s belongs to addon %s", workload, addon)
+}
+
+// space resolves a launchpad section key from the manifest, then from other addons' tiles, or creates a new section.
+func (s *Service) space(ctx context.Context, m *appmanifest.Manifest, key string) (*appmanifest.Space, error) {
+	if own := m.UI.Space; own != nil && own.Key == key {
+		return own, nil
+	}
+	tiles, err := s.Store.Tiles(ctx)
+	for _, t := range tiles {
+		if t.Space.Key == key && t.App != m.Service {
+			return &t.Space, err
+		}
+	}
+	return &appmanifest.Space{Key: key, Title: key}, err
+}
+
+// RemoveAddress serves DELETE /api/portal/addons/{name}.
+func (s *Service) RemoveAddress(c *httpx.Call, _ httpx.NoBody) (apitype.DeleteAnswer, error) {
+	out := apitype.DeleteAnswer{Name: c.Name, Removed: []string{}}
+	owner, err := s.Store.Owner(c.Ctx, c.Name)
+	if err != nil {
+		return out, err
+	}
+	if owner == store.OwnedByChart {
+		return out, fault.New(fault.NameTaken, "%s is %s", c.Name, owner).WithHint("remove it with: zae addon remove %s", c.Name)
+	}
+	exists, err := s.Store.Addon(c.Ctx, c.Name)
+	if err != nil {
+		return out, err
+	}
+	if exists != nil {
+		audit.From(c.WriteCtx).SetAddress(exists.Address, "")
+	}
+	if out.Removed, err = s.Store.Remove(c.WriteCtx, c.Name, store.SourceAddress); err != nil {
+		return out, err
+	}
+	if len(out.Removed) == 0 {
+		return out, fault.New(fault.NotFound, "no addon %s is registered by address", httpx.Sanitize(c.Name)).
+			WithHint("run zae addon list to see installed addons")
+	}
+	s.Log.Info("addon unregistered", "addon", c.Name, "rows", len(out.Removed))
+	return out, nil
+}

@@ -1,0 +1,82 @@
+package registration
+
+import (
+	"cmp"
+	"slices"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/store/appmanifest"
+)
+
+// Apps serves GET /api/portal/apps.
+func (s *Service) Apps(c *httpx.Call, _ httpx.NoBody) (apitype.Apps, error) {
+	out := apitype.Apps{Apps: []apitype.App{}}
+	if err := httpx.CheckQuery(c.Request); err != nil {
+		return out, err
+	}
+	all, err := s.Store.Apps(c.Ctx)
+	for _, a := range all {
+		out.Apps = append(out.Apps, apiApp(a))
+	}
+	return out, err
+}
+
+func apiApp(a store.App) apitype.App {
+	return apitype.App{
+		Key: a.Key, Addon: a.Addon, ProxyKey: a.ProxyKey, BaseURL: a.BaseURL, Title: a.Title, Description: a.Description, Icon: a.Icon,
+	}
+}
+
+// Tiles serves GET /api/portal/tiles.
+func (s *Service) Tiles(c *httpx.Call, _ httpx.NoBody) (apitype.Tiles, error) {
+	out := apitype.Tiles{Tiles: []apitype.Tile{}}
+	if err := httpx.CheckQuery(c.Request); err != nil {
+		return out, err
+	}
+	all, err := s.Store.Tiles(c.Ctx)
+	slices.SortFunc(all, func(a, b appmanifest.TileRow) int {
+		return cmp.Or(cmp.Compare(a.Space.Ord, b.Space.Ord), cmp.Compare(a.Space.Key, b.Space.Key), cmp.Compare(a.Ord, b.Ord), cmp.Compare(a.Key, b.Key))
+	})
+	for _, t := range all {
+		out.Tiles = append(out.Tiles, apiTile(t))
+	}
+	return out, err
+}
+
+func apiTile(t appmanifest.TileRow) apitype.Tile {
+	out := apitype.Tile{Key: t.Key, App: t.App, Title: t.Title, Description: t.Description, Icon: t.Icon, Target: t.Target, Ord: t.Ord}
+	if t.Space.Key != "" {
+		out.Space = &apitype.Space{Key: t.Space.Key, Title: t.Space.Title, Ord: t.Space.Ord}
+	}
+	return out
+}
+
+// Slots serves GET /api/portal/slots.
+func (s *Service) Slots(c *httpx.Call, _ httpx.NoBody) (apitype.Slots, error) {
+	out := apitype.Slots{Slots: []apitype.Slot{}}
+	if err := httpx.CheckQuery(c.Request, "slot"); err != nil {
+		return out, err
+	}
+	slot, filtered := c.Request.URL.Query()["slot"]
+	if filtered && slot[0] == "" {
+		return out, httpx.Malformed("slot is empty").WithHint("pass a slot name, or omit the parameter to list all slots")
+	}
+	all, err := s.Store.Slots(c.Ctx)
+	slices.SortFunc(all, func(a, b appmanifest.SlotRow) int {
+		return cmp.Or(cmp.Compare(a.Slot, b.Slot), cmp.Compare(a.Ord, b.Ord), cmp.Compare(a.Key, b.Key))
+	})
+	for _, row := range all {
+		if !filtered || row.Slot == slot[0] {
+			out.Slots = append(out.Slots, apiSlot(row))
+		}
+	}
+	return out, err
+}
+
+func apiSlot(row appmanifest.SlotRow) apitype.Slot {
+	return apitype.Slot{
+		Key: row.Key, App: row.App, Slot: row.Slot, Kind: row.Kind, Label: row.Label, Icon: row.Icon, URL: row.URL, Ord: row.Ord,
+	}
+}

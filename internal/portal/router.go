@@ -1,0 +1,128 @@
+package portal
+
+import (
+	"net/http"
+	"reflect"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/proxy"
+)
+
+const textPlain = "text/plain; charset=utf-8"
+
+// route describes one endpoint. The mux and the OpenAPI document are both generated from routes.
+type route struct {
+	method, path string
+	// id is the unique OpenAPI operation id.
+	id              string
+	summary, detail string
+	access          access
+	status          int // on success
+	// otherStatuses describes additional responses that are not problems.
+	otherStatuses map[int]string
+	// media is the response type. It defaults to application/json.
+	media           string
+	query, header   []parameter
+	responseHeaders []parameter
+	// codes lists error codes beyond those that problems derives.
+	codes []fault.Code
+	// in and out are the body types, or nil.
+	in, out reflect.Type
+	handler http.HandlerFunc
+}
+
+type parameter struct{ name, description string }
+
+// problems returns the sorted error codes that the endpoint can return.
+func (r route) problems() []fault.Code {
+	if r.path == "/healthz" || r.path == "/readyz" || r.path == "/metrics" {
+		return r.codes
+	}
+	all := append([]fault.Code{fault.Internal}, r.codes...)
+	if r.access != public {
+		all = append(all, fault.NoBearer, fault.SignIn, fault.Database)
+	}
+	if r.access == admin || r.access == chartAdmin {
+		all = append(all, fault.Forbidden, fault.Cluster)
+	}
+	if r.access == chartAdmin {
+		all = append(all, fault.Unavailable)
+	}
+	if strings.Contains(r.path, "{name}") {
+		all = append(all, fault.NotFound)
+	}
+	if isWriteMethod(r.method) {
+		all = append(all, fault.RateLimited, fault.Malformed)
+	}
+	if r.in != nil {
+		all = append(all, fault.Malformed, fault.Invalid, fault.TooLarge, fault.NotJSON)
+	}
+	if r.idempotent() {
+		all = append(all, fault.KeyReused, fault.InFlight)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// idempotent reports whether the endpoint accepts an Idempotency-Key.
+func (r route) idempotent() bool { return r.method == http.MethodPost || r.method == http.MethodPatch }
+
+func bodyType[T any]() reflect.Type {
+	if t := reflect.TypeFor[T](); t != reflect.TypeFor[httpx.NoBody]() {
+		return t
+	}
+	return nil
+}
+
+// wildcardPath replaces the last path segment with {name}.
+func wildcardPath(path string) string { return path[:strings.LastIndex(path, "/")+1] + "{name}" }
+
+// mux serves the routes, and responds to unknown paths and methods with problems instead of plain text.
+func (s *Server) mux(routes []route) *http.ServeMux {
+	mux := http.NewServeMux()
+	methods := map[string][]string{}
+	for _, r := range routes {
+		mux.HandleFunc(r.method+" "+r.path, r.handler)
+		methods[r.path] = append(methods[r.path], r.method)
+	}
+	for path := range methods {
+		if _, covered := methods[wildcardPath(path)]; covered && path != wildcardPath(path) {
+			continue // the two patterns would conflict
+		}
+		mux.HandleFunc(path, func(w http.ResponseWriter, req *http.Request) {
+			allowed := slices.Concat(methods[path], methods[req.URL.Path])
+			if slices.Contains(allowed, http.MethodGet) {
+				allowed = append(allowed, http.MethodHead)
+			}
+			slices.Sort(allowed)
+			httpx.WriteProblem(s.log, w, req, httpx.MethodNotAllowed(strings.Join(slices.Compact(allowed), ", ")))
+		})
+	}
+	s.page.register(mux)
+	mux.HandleFunc("/", s.notFound)
+	return mux
+}
+
+func (s *Server) notFound(w http.ResponseWriter, r *http.Request) {
+	httpx.WriteProblem(s.log, w, r, fault.New(fault.NotFound, "no such endpoint"))
+}
+
+// router rejects CONNECT, TRACE and cross-origin writes, and dispatches the rest. Requests to apps bypass the mux,
+// which would decode and clean their paths.
+func (s *Server) router(mux http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch {
+		case r.Method == http.MethodConnect || r.Method == http.MethodTrace:
+			httpx.Reject(s.log, w, r, httpx.MethodNotAllowed(""))
+		case s.crossOrigin.Check(r) != nil:
+			httpx.Reject(s.log, w, r, httpx.CrossOriginDenied())
+		case proxy.Handles(r):
+			s.proxy.ServeHTTP(w, r)
+		default:
+			mux.ServeHTTP(w, r)
+		}
+	})
+}

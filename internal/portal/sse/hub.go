@@ -1,0 +1,211 @@
+// Package sse streams addons and the addon list as server-sent events.
+package sse
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"strconv"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/cache"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/addons"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+const (
+	// maxBehind is the number of queued events after which a subscriber is dropped.
+	maxBehind      = 16
+	writeTimeout   = 10 * time.Second
+	reconnectDelay = time.Second
+)
+
+// Options configures a Hub. See portal.Options for the limits.
+type Options struct {
+	Addons                    *addons.Service
+	Streams, StreamsPerCaller int
+	Heartbeat, RequestTimeout time.Duration
+	Metrics                   *telemetry.Portal
+	Now                       func() time.Time
+}
+
+// Hub manages all event streams of one replica.
+type Hub struct {
+	Options
+	open  httpx.ConcurrencyLimiter
+	addon *addonStreams
+	list  *listStreams
+}
+
+// NewHub returns a Hub, which accepts subscribers only during Run.
+func NewHub(o Options) *Hub {
+	h := &Hub{Options: o}
+	h.addon = &addonStreams{hub: h, topics: map[string]*topic{}}
+	h.list = &listStreams{hub: h, dirty: make(chan struct{}, 1), subscribers: map[*Subscriber]struct{}{}}
+	return h
+}
+
+// Handler must be registered with the watch that is passed to Run.
+func (h *Hub) Handler() cache.ResourceEventHandler { return h.addon.handler() }
+
+// Run publishes events until ctx is done, then closes all streams. watch is nil outside a cluster.
+func (h *Hub) Run(ctx context.Context, watch *cluster.Watch) {
+	var group sync.WaitGroup
+	if watch != nil {
+		group.Go(func() { h.addon.run(ctx, watch) })
+	}
+	h.list.run(ctx)
+	group.Wait()
+}
+
+type event struct {
+	id    string
+	frame []byte
+	final bool // the stream closes after this event
+}
+
+// Subscriber is an open stream. It must be passed to Serve, which releases it.
+type Subscriber struct {
+	events      chan *event // closed if the subscriber falls too far behind
+	lastID      string      // the last event that the client has
+	uid         types.UID   // the addon that it subscribed to
+	started     bool        // it has the initial state
+	unsubscribe func()
+}
+
+// deliver queues an event, or drops the subscriber if its queue is full. The caller must hold the map's lock.
+func deliver(subscribers map[*Subscriber]struct{}, r *Subscriber, e *event) {
+	select {
+	case r.events <- e:
+		if e.final {
+			delete(subscribers, r)
+		}
+	default:
+		close(r.events)
+		delete(subscribers, r)
+	}
+}
+
+// documentEvent encodes doc. The event id is a hash of salt and doc, so it is the same on every replica.
+func documentEvent(kind, salt string, doc any) *event {
+	data, err := json.Marshal(doc)
+	if err != nil { // unreachable for API types
+		data = []byte("{}")
+	}
+	sum := sha256.Sum256(append([]byte(salt), data...))
+	id := base64.RawURLEncoding.EncodeToString(sum[:15])
+	return &event{id: id, frame: frame(kind, id, data)}
+}
+
+func finalEvent(kind string, data any) *event {
+	raw, _ := json.Marshal(data) // a struct of strings
+	return &event{frame: frame(kind, "", raw), final: true}
+}
+
+// frame formats an event. Compact JSON has no newlines, so one data line is enough.
+func frame(kind, id string, data []byte) []byte {
+	out := make([]byte, 0, len(data)+len(kind)+len(id)+32)
+	out = append(out, "event: "+kind+"\n"...)
+	if id != "" {
+		out = append(out, "id: "+id+"\n"...)
+	}
+	out = append(out, "data: "...)
+	out = append(out, data...)
+	return append(out, "\n\n"...)
+}
+
+func (h *Hub) acquire(from auth.Caller) (release func(), err error) {
+	perCaller := httpx.Quota{Key: from.Key(), Max: h.StreamsPerCaller}
+	release, full := h.open.Acquire(perCaller, httpx.Quota{Max: h.Streams})
+	switch {
+	case release != nil:
+		return release, nil
+	case full == perCaller:
+		return nil, httpx.RetryAfter(fault.New(fault.RateLimited, "you have reached the limit of %d open event streams", full.Max).
+			WithHint("close a stream, or poll instead"), 30*time.Second)
+	}
+	return nil, httpx.RetryAfter(fault.New(fault.Busy, "the server has reached its limit of %d open event streams", full.Max).
+		WithHint("poll instead"), 30*time.Second)
+}
+
+// Serve writes a subscriber's events until the stream ends, the token expires or the client disconnects.
+func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, from auth.Caller, sub *Subscriber) {
+	defer sub.unsubscribe()
+	ended := h.Metrics.StreamOpened()
+	reason := telemetry.StreamGone
+	defer func() { ended(reason) }()
+	out := &eventWriter{w: w, control: http.NewResponseController(w)}
+	w.Header().Set("Content-Type", apitype.EventStreamType)
+	w.Header().Set("X-Accel-Buffering", "no") // disable buffering in nginx and compatible proxies
+	if r.Method == http.MethodHead {
+		return
+	}
+	if !out.write([]byte("retry: " + strconv.FormatInt(reconnectDelay.Milliseconds(), 10) + "\n\n")) {
+		return
+	}
+	var expiry <-chan time.Time
+	if !from.Expires.IsZero() {
+		timer := time.NewTimer(from.Expires.Sub(h.Now()))
+		defer timer.Stop()
+		expiry = timer.C
+	}
+	beat := time.NewTicker(h.Heartbeat)
+	defer beat.Stop()
+	for {
+		select {
+		case <-r.Context().Done():
+			return
+		case <-expiry:
+			reason = telemetry.StreamExpired
+			out.write(finalEvent(apitype.EventEnd, apitype.StreamEnd{Reason: apitype.EndExpired}).frame)
+			return
+		case <-beat.C:
+			if !out.write([]byte(": still here\n\n")) {
+				return
+			}
+		case e, ok := <-sub.events:
+			if !ok {
+				reason = telemetry.StreamSlow
+				out.write(finalEvent(apitype.EventEnd, apitype.StreamEnd{Reason: apitype.EndSlow}).frame)
+				return
+			}
+			if !out.write(e.frame) {
+				reason = telemetry.StreamSlow
+				return
+			}
+			beat.Reset(h.Heartbeat)
+			if e.final {
+				reason = telemetry.StreamEnded
+				return
+			}
+		}
+	}
+}
+
+// eventWriter replaces the server's whole-response timeout with a per-write timeout.
+type eventWriter struct {
+	w       http.ResponseWriter
+	control *http.ResponseController
+}
+
+// write flushes p and reports whether the client is still connected.
+func (o *eventWriter) write(p []byte) bool {
+	if err := o.control.SetWriteDeadline(time.Now().Add(writeTimeout)); err != nil && !errors.Is(err, http.ErrNotSupported) {
+		return false
+	}
+	if _, err := o.w.Write(p); err != nil {
+		return false
+	}
+	return o.control.Flush() == nil
+}

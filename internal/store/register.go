@@ -1,0 +1,309 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/store/appmanifest"
+)
+
+func (s *sqlStore) Register(ctx context.Context, r Registration) error {
+	key := r.Manifest.Service
+	doc, err := r.Manifest.JSON()
+	if err != nil {
+		return err
+	}
+	rows := r.Manifest.Rows(r.Place)
+	err = s.update(ctx, func(ctx context.Context, tx querier) error {
+		owner, err := ownerOf(ctx, tx, key)
+		if err != nil {
+			return err
+		}
+		if owner != Unowned && owner != ownerFor(r.Source) {
+			return fault.New(fault.NameTaken, "%s belongs to %s", key, owner).
+				WithHint("remove it first")
+		}
+		if err := checkAddressUnchanged(ctx, tx, r); err != nil {
+			return err
+		}
+		// This cascades to the addon's other rows.
+		if _, err := tx.ExecContext(ctx, "DELETE FROM addons WHERE key = $1", key); err != nil {
+			return fmt.Errorf("database: %w", err)
+		}
+		if err := checkKeysFree(ctx, tx, rows); err != nil {
+			return err
+		}
+		if err := insertAddon(ctx, tx, r, rows.App, doc); err != nil {
+			return err
+		}
+		if err := insertRows(ctx, tx, key, rows); err != nil {
+			return err
+		}
+		if err := clearFailure(ctx, tx, key); err != nil || !r.DryRun {
+			return err
+		}
+		return errDryRun
+	})
+	if errors.Is(err, errDryRun) {
+		return nil
+	}
+	return err
+}
+
+// errDryRun rolls back a dry run's transaction.
+var errDryRun = fault.New(fault.Internal, "a dry run")
+
+func checkAddressUnchanged(ctx context.Context, tx querier, r Registration) error {
+	if r.Source != SourceAddress || r.ReplaceAddress {
+		return nil
+	}
+	var address string
+	err := tx.QueryRowContext(ctx, "SELECT address FROM addons WHERE key = $1", r.Manifest.Service).Scan(&address)
+	switch {
+	case errors.Is(err, sql.ErrNoRows):
+		return nil
+	case err != nil:
+		return fmt.Errorf("database: %w", err)
+	case address != r.Place.ProxyURL:
+		return fault.New(fault.NameTaken, "addon %s is registered at %s", r.Manifest.Service, address).
+			WithHint("set replaceAddress to move it")
+	}
+	return nil
+}
+
+func ownerFor(source Source) Owner {
+	if source == SourceChart {
+		return OwnedByChart
+	}
+	return OwnedByAddress
+}
+
+// checkKeysFree rejects keys and workloads that are in use. The addon's own rows must already be deleted.
+func checkKeysFree(ctx context.Context, tx querier, rows appmanifest.Rows) error {
+	taken := func(query, value, what string) error {
+		var owner string
+		err := tx.QueryRowContext(ctx, query, value).Scan(&owner)
+		switch {
+		case errors.Is(err, sql.ErrNoRows):
+			return nil
+		case err != nil:
+			return fmt.Errorf("database: %w", err)
+		case owner == "":
+			return fault.New(fault.NameTaken, "%s %s belongs to %s", what, value, OwnedByManualApp)
+		}
+		return fault.New(fault.NameTaken, "%s %s belongs to addon %s", what, value, owner)
+	}
+	for _, proxy := range slices.Compact([]string{rows.App.Key, rows.App.ProxyKey}) {
+		if err := taken("SELECT COALESCE(addon, '') FROM apps WHERE key = $1 OR proxy_key = $1", proxy, "app"); err != nil {
+			return err
+		}
+	}
+	for _, t := range rows.Tiles {
+		if err := taken("SELECT COALESCE(addon, '') FROM tiles WHERE key = $1", t.Key, "tile"); err != nil {
+			return err
+		}
+	}
+	for _, sl := range rows.Slots {
+		if err := taken("SELECT COALESCE(addon, '') FROM slots WHERE key = $1", sl.Key, "slot"); err != nil {
+			return err
+		}
+	}
+	for _, c := range rows.Components {
+		if err := taken("SELECT addon FROM components WHERE workload = $1", c.Workload, "workload"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func insertAddon(ctx context.Context, tx querier, r Registration, app appmanifest.App, doc []byte) error {
+	address := ""
+	if r.Source == SourceAddress {
+		address = r.Place.ProxyURL
+	}
+	_, err := tx.ExecContext(ctx, `INSERT INTO addons
+		(key, source, chart_ref, chart_version, chart_digest, address, title, version, manifest, registered_at)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
+		app.Key, string(r.Source), r.Chart.Ref, r.Chart.Version, r.Chart.Digest, address, app.Title, r.Manifest.Version,
+		string(doc), r.At.UnixMilli())
+	if err != nil {
+		return fmt.Errorf("database: addon %s: %w", app.Key, err)
+	}
+	return nil
+}
+
+func insertRows(ctx context.Context, tx querier, key string, rows appmanifest.Rows) error {
+	if err := insertApp(ctx, tx, &key, rows.App); err != nil {
+		return err
+	}
+	for _, t := range rows.Tiles {
+		_, err := tx.ExecContext(ctx, `INSERT INTO tiles
+			(key, addon, app, title, description, icon, target, space_key, space_title, space_ord, ord)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)`,
+			t.Key, key, t.App, t.Title, t.Description, t.Icon, t.Target, t.Space.Key, t.Space.Title, t.Space.Ord, t.Ord)
+		if err != nil {
+			return fmt.Errorf("database: tile %s: %w", t.Key, err)
+		}
+	}
+	for _, sl := range rows.Slots {
+		_, err := tx.ExecContext(ctx, `INSERT INTO slots (key, addon, app, slot, kind, label, icon, url, ord)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
+			sl.Key, key, sl.App, sl.Slot, sl.Kind, sl.Label, sl.Icon, sl.URL, sl.Ord)
+		if err != nil {
+			return fmt.Errorf("database: slot %s: %w", sl.Key, err)
+		}
+	}
+	for i, c := range rows.Components {
+		topics, err := json.Marshal(append([]string{}, c.Topics...))
+		if err != nil {
+			return fmt.Errorf("database: component %s: %w", c.Name, err)
+		}
+		_, err = tx.ExecContext(ctx, `INSERT INTO components (addon, name, workload, role, summary, topics, ord)
+			VALUES ($1, $2, $3, $4, $5, $6, $7)`,
+			key, c.Name, c.Workload, c.Role, c.Summary, string(topics), i)
+		if err != nil {
+			return fmt.Errorf("database: component %s: %w", c.Name, err)
+		}
+	}
+	return nil
+}
+
+// insertApp inserts an app. addon is nil for a manually registered one.
+func insertApp(ctx context.Context, tx querier, addon *string, a appmanifest.App) error {
+	_, err := tx.ExecContext(ctx, `INSERT INTO apps
+		(key, addon, proxy_key, proxy_url, base_url, title, description, icon)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`,
+		a.Key, addon, a.ProxyKey, a.ProxyURL, a.BaseURL, a.Title, a.Description, a.Icon)
+	if err != nil {
+		return fmt.Errorf("database: app %s: %w", a.Key, err)
+	}
+	return nil
+}
+
+func (s *sqlStore) Remove(ctx context.Context, key string, source Source) ([]string, error) {
+	removed := []string{}
+	err := s.update(ctx, func(ctx context.Context, tx querier) error {
+		removed = removed[:0]
+		owner, err := ownerOf(ctx, tx, key)
+		if err != nil {
+			return err
+		}
+		if owner == ownerFor(source) {
+			if removed, err = keysOf(ctx, tx, key); err != nil {
+				return err
+			}
+			if _, err := tx.ExecContext(ctx, "DELETE FROM addons WHERE key = $1", key); err != nil {
+				return fmt.Errorf("database: %w", err)
+			}
+		}
+		// A chart addon whose name is taken has a failure but no rows.
+		if owner == ownerFor(source) || source == SourceChart {
+			return clearFailure(ctx, tx, key)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return removed, nil
+}
+
+func (s *sqlStore) Rows(ctx context.Context, key string, source Source) ([]string, error) {
+	keys := []string{}
+	err := s.query(ctx, func(ctx context.Context, q querier) error {
+		keys = keys[:0]
+		owner, err := ownerOf(ctx, q, key)
+		if err != nil || owner != ownerFor(source) {
+			return err
+		}
+		keys, err = keysOf(ctx, q, key)
+		return err
+	})
+	return keys, err
+}
+
+func keysOf(ctx context.Context, tx querier, addon string) ([]string, error) {
+	rows, err := tx.QueryContext(ctx, `
+		SELECT 'addon/' || key FROM addons WHERE key = $1
+		UNION ALL SELECT 'app/' || key FROM apps WHERE addon = $1
+		UNION ALL SELECT 'tile/' || key FROM tiles WHERE addon = $1
+		UNION ALL SELECT 'slot/' || key FROM slots WHERE addon = $1`, addon)
+	keys, err := collect(rows, err, func(r *sql.Rows) (key string, err error) {
+		err = r.Scan(&key)
+		return key, err
+	})
+	slices.Sort(keys) // independent of the database's collation
+	return keys, err
+}
+
+func (s *sqlStore) Owner(ctx context.Context, key string) (owner Owner, err error) {
+	err = s.query(ctx, func(ctx context.Context, q querier) error {
+		owner, err = ownerOf(ctx, q, key)
+		return err
+	})
+	return owner, err
+}
+
+func ownerOf(ctx context.Context, q querier, key string) (Owner, error) {
+	var source string
+	err := q.QueryRowContext(ctx, "SELECT source FROM addons WHERE key = $1", key).Scan(&source)
+	if err == nil {
+		return ownerFor(Source(source)), nil
+	}
+	if !errors.Is(err, sql.ErrNoRows) {
+		return "", fmt.Errorf("database: %w", err)
+	}
+	var addon string
+	err = q.QueryRowContext(ctx, "SELECT COALESCE(addon, '') FROM apps WHERE key = $1 OR proxy_key = $1", key).Scan(&addon)
+	switch {
+	case errors.Is(err, sql.ErrNoRows):
+		return Unowned, nil
+	case err != nil:
+		return "", fmt.Errorf("database: %w", err)
+	case addon == "":
+		return OwnedByManualApp, nil
+	}
+	return OwnedByProxy, nil
+}
+
+func (s *sqlStore) PutApp(ctx context.Context, app appmanifest.App) error {
+	app.ProxyKey = cmp.Or(app.ProxyKey, app.Key)
+	app.BaseURL = cmp.Or(app.BaseURL, appmanifest.BaseURL(app.Key))
+	return s.update(ctx, func(ctx context.Context, tx querier) error {
+		owner, err := ownerOf(ctx, tx, app.Key)
+		if err != nil {
+			return err
+		}
+		if owner != Unowned && owner != OwnedByManualApp {
+			return fault.New(fault.NameTaken, "%s belongs to an addon", app.Key).WithHint("remove it first")
+		}
+		if _, err := tx.ExecContext(ctx, "DELETE FROM apps WHERE key = $1", app.Key); err != nil {
+			return fmt.Errorf("database: %w", err)
+		}
+		return insertApp(ctx, tx, nil, app)
+	})
+}
+
+func (s *sqlStore) Fail(ctx context.Context, key, message string, at time.Time) error {
+	return s.exec(ctx, `INSERT INTO registration_errors (addon, message, since) VALUES ($1, $2, $3)
+		ON CONFLICT (addon) DO UPDATE SET message = excluded.message, since = excluded.since
+		WHERE registration_errors.message <> excluded.message`, key, message, at.UnixMilli())
+}
+
+func (s *sqlStore) Clear(ctx context.Context, key string) error {
+	return s.update(ctx, func(ctx context.Context, tx querier) error { return clearFailure(ctx, tx, key) })
+}
+
+func clearFailure(ctx context.Context, q querier, key string) error {
+	if _, err := q.ExecContext(ctx, "DELETE FROM registration_errors WHERE addon = $1", key); err != nil {
+		return fmt.Errorf("database: failure of %s: %w", key, err)
+	}
+	return nil
+}
