@@ -1,4 +1,4 @@
-// Package postgrestest starts temporary PostgreSQL servers on loopback for tests, using Debian's binaries.
+// Package postgrestest starts temporary PostgreSQL servers on loopback for tests, from Debian's package or PATH.
 package postgrestest
 
 import (
@@ -178,8 +178,11 @@ func (s *Server) Resume(tb testing.TB) {
 
 func start() (*Server, error) {
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
+	if inPath, err := exec.LookPath("initdb"); err == nil && len(found) == 0 {
+		found = []string{inPath}
+	}
 	if err != nil || len(found) == 0 {
-		return nil, errors.New("needs PostgreSQL: run through make test, or install Debian's package postgresql")
+		return nil, errors.New("needs PostgreSQL: run through make test, or put initdb in PATH")
 	}
 	slices.Sort(found)
 	s := &Server{bin: filepath.Dir(found[len(found)-1])}
