@@ -38,7 +38,7 @@ func ParseInstance(raw string) (Instance, error) {
 		return bad("is empty")
 	}
 	if with, ok := withScheme(trimmed); ok {
-		return Instance{}, fault.New(fault.Usage, "the server URL must start with https://").WithHint("use %s", with)
+		return Instance{}, fault.New(fault.Usage, "the server URL has no scheme").WithHint("use %s", with)
 	}
 	u, err := url.Parse(trimmed)
 	switch {
