@@ -61,7 +61,7 @@ type ChartVersions struct {
 	Versions []string `json:"versions"`
 	// The versions newer than the desired one. Includes prereleases only if the desired version is a prerelease.
 	Newer []string `json:"newer"`
-	// Set if the chart is an archive URL, which has no versions.
+	// Set if the chart is an archive URL, which has no versions, or if the list is incomplete.
 	Note string `json:"note,omitempty"`
 }
 

@@ -54,8 +54,9 @@ type Options struct {
 	Resolve map[string]string
 	// Deny optionally blocks outbound connections to additional addresses, such as the API server's.
 	Deny func(netip.Addr) (why string, denied bool)
-	// FetchProxy and LoopbackRegistries configure access to chart registries; see chart.FetcherOptions.
+	// These configure access to chart registries; see chart.FetcherOptions.
 	FetchProxy         string
+	RegistryConfig     string
 	LoopbackRegistries []string
 	// MetricsElsewhere removes /metrics from Handler, for use with MetricsServer.
 	MetricsElsewhere bool

@@ -68,7 +68,9 @@ func New(o Options) (*Server, error) {
 	if s.page, err = newPage(s, o.Page); err != nil {
 		return nil, err
 	}
-	versions, err := addons.NewVersionCache(chart.FetcherOptions{AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, Deny: o.Deny}, o.Now)
+	versions, err := addons.NewVersionCache(chart.FetcherOptions{
+		AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, RegistryConfig: o.RegistryConfig, Deny: o.Deny,
+	}, o.Now)
 	if err != nil {
 		return nil, err
 	}

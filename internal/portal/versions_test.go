@@ -1,7 +1,12 @@
 package portal_test
 
 import (
+	"fmt"
 	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -44,6 +49,44 @@ func TestVersions_FromRegistry(t *testing.T) {
 	p := b.expectProblem(b.do(http.MethodGet, chartPath("gone")+"/versions", nil), http.StatusBadGateway, "registry")
 	if !strings.Contains(p.Detail, gone) || !strings.Contains(p.Hint, "the operator may still be able to pull the chart") {
 		t.Errorf("missing the registry or the hint: %+v", p)
+	}
+}
+
+func TestVersions_UsesRegistryConfig(t *testing.T) {
+	t.Parallel()
+	private := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if user, password, _ := r.BasicAuth(); user != "reader" || password != canary {
+			w.Header().Set("WWW-Authenticate", `Basic realm="charts"`)
+			w.WriteHeader(http.StatusUnauthorized)
+			return
+		}
+		if strings.Contains(r.URL.Path, "/endless/") {
+			w.Header().Set("Link", "<"+r.URL.Path+`?last=1.3.0>; rel="next"`)
+			fmt.Fprintf(w, `{"tags":[%s"1.3.0"]}`, strings.Repeat(`"latest",`, 5000))
+			return
+		}
+		fmt.Fprint(w, `{"tags":["1.2.0","1.3.0"]}`)
+	}))
+	t.Cleanup(private.Close)
+	host := private.Listener.Addr().String()
+	allow := func(o *portal.Options) { o.LoopbackRegistries = []string{host} }
+	b := newFixture(t, allow)
+	for _, name := range []string{"example", "endless"} {
+		b.createAddon(name, v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "oci://" + host + "/charts/" + name, Version: "1.2.0"}})
+	}
+	b.expectProblem(b.do(http.MethodGet, chartPath("example")+"/versions", nil), http.StatusUnprocessableEntity, "chart-not-found")
+
+	config := filepath.Join(t.TempDir(), "config.json")
+	b.must(os.WriteFile(config, fmt.Appendf(nil, `{"auths":{%q:{"username":"reader","password":%q}}}`, host, canary), 0o600))
+	b = b.replica(allow, func(o *portal.Options) { o.RegistryConfig = config })
+	var got apitype.ChartVersions
+	b.expect(http.MethodGet, chartPath("example")+"/versions", nil, http.StatusOK, &got)
+	if !slices.Equal(got.Newer, []string{"1.3.0"}) || got.Note != "" {
+		t.Errorf("got %+v", got)
+	}
+	b.expect(http.MethodGet, chartPath("endless")+"/versions", nil, http.StatusOK, &got)
+	if !slices.Contains(got.Newer, "1.3.0") || !strings.Contains(got.Note, "too many tags") {
+		t.Errorf("truncated list: got %+v", got)
 	}
 }
 

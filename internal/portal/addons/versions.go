@@ -46,12 +46,15 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.NoBody) (apitype.ChartVersions
 		return out, nil
 	}
 	// Finish even if the client disconnects, since the result is cached.
-	all, err := s.VersionCache.get(c.WriteCtx, out.Chart.Ref)
+	all, truncated, err := s.VersionCache.get(c.WriteCtx, out.Chart.Ref)
 	if fault.CodeOf(err) == fault.Registry {
 		return out, fault.From(err).WithHint("the operator may still be able to pull the chart; specify the version explicitly")
 	}
 	if err != nil {
 		return out, err
+	}
+	if truncated {
+		out.Note = "the chart has too many tags to list; newer versions may be missing"
 	}
 	out.Versions = append(out.Versions, all[:min(len(all), maxVersions)]...)
 	newer := chart.Newer(all, out.Chart.Version)
@@ -73,7 +76,7 @@ func NewVersionCache(o chart.FetcherOptions, now func() time.Time) (*VersionCach
 	o.Timeout = versionsTimeout
 	f, err := chart.NewFetcher(o)
 	if err != nil {
-		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --fetch-proxy and --allow-loopback-registry")
+		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --fetch-proxy, --registry-config and --allow-loopback-registry")
 	}
 	return &VersionCache{fetcher: f, now: now, entries: lru.New(maxCachedCharts)}, nil
 }
@@ -85,11 +88,12 @@ type versionEntry struct {
 	mu        sync.Mutex // held during a fetch, so that concurrent requests share it
 	fetchedAt time.Time
 	versions  []string
+	truncated bool
 	err       error
 }
 
 // get returns a chart's versions, newest first. The caller must not modify them.
-func (l *VersionCache) get(ctx context.Context, ref string) ([]string, error) {
+func (l *VersionCache) get(ctx context.Context, ref string) (versions []string, truncated bool, _ error) {
 	item := l.entry(ref)
 	item.mu.Lock()
 	defer item.mu.Unlock()
@@ -98,11 +102,11 @@ func (l *VersionCache) get(ctx context.Context, ref string) ([]string, error) {
 		ttl = versionsErrorTTL
 	}
 	if age := l.now().Sub(item.fetchedAt); !item.fetchedAt.IsZero() && age >= 0 && age < ttl {
-		return item.versions, item.err
+		return item.versions, item.truncated, item.err
 	}
-	item.versions, item.err = l.fetcher.Versions(ctx, ref)
+	item.versions, item.truncated, item.err = l.fetcher.ListVersions(ctx, ref)
 	item.fetchedAt = l.now()
-	return item.versions, item.err
+	return item.versions, item.truncated, item.err
 }
 
 func (l *VersionCache) entry(ref string) *versionEntry {

@@ -24,18 +24,18 @@ func TestVersionCache_ExpiryAndEviction(t *testing.T) {
 	push := func(version string) { charts.PushArchive("example", version, []byte("no chart is read")) }
 	wants := func(want ...string) {
 		t.Helper()
-		if got, err := l.get(t.Context(), ref); err != nil || !slices.Equal(got, want) {
+		if got, _, err := l.get(t.Context(), ref); err != nil || !slices.Equal(got, want) {
 			t.Errorf("got %v, %v, want %v", got, err, want)
 		}
 	}
 
 	// Errors expire sooner than results.
-	if _, err := l.get(t.Context(), ref); fault.CodeOf(err) != fault.ChartMissing {
+	if _, _, err := l.get(t.Context(), ref); fault.CodeOf(err) != fault.ChartMissing {
 		t.Fatalf("got %v", err)
 	}
 	push("1.2.0")
 	now = now.Add(versionsErrorTTL - 1)
-	if _, err := l.get(t.Context(), ref); fault.CodeOf(err) != fault.ChartMissing {
+	if _, _, err := l.get(t.Context(), ref); fault.CodeOf(err) != fault.ChartMissing {
 		t.Errorf("the cached error was not used: %v", err)
 	}
 	now = now.Add(1)
