@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestAddresses(t *testing.T) {
+func TestRefuseAddress(t *testing.T) {
 	deny := func(a netip.Addr) (string, bool) {
 		return "the cluster's API server", a == netip.MustParseAddr("10.96.0.1")
 	}
@@ -70,12 +70,11 @@ func TestAddresses(t *testing.T) {
 		}
 	}
 	if RefuseAddress(netip.Addr{}, nil) == "" {
-		t.Error("no address at all is let through")
+		t.Error("the zero address is allowed")
 	}
 }
 
-// FuzzDialGuard carries an IPv4 address in every way there is, and wants none of them let through when the
-// address itself is refused.
+// FuzzDialGuard checks that a forbidden IPv4 address stays forbidden in every IPv6 embedding.
 func FuzzDialGuard(f *testing.F) {
 	for _, a := range []string{
 		"127.0.0.1", "0.0.0.0", "0.1.2.3", "169.254.169.254", "169.254.1.1", "100.100.100.200", "168.63.129.16", "192.0.0.192",
@@ -112,7 +111,7 @@ func FuzzDialGuard(f *testing.F) {
 	})
 }
 
-// carriers are IPv6 addresses that lead to an IPv4 one, with the rest of each taken from other bytes.
+// carriers embeds v4 in each kind of IPv6 address, filling the other bytes from rest.
 func carriers(v4 [4]byte, rest [16]byte) map[string]netip.Addr {
 	at := func(prefix string, places ...int) netip.Addr {
 		p := netip.MustParsePrefix(prefix)

@@ -14,13 +14,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// smallDisk is a file system of 64 KiB that nothing else is on.
+// smallDisk mounts an empty 64 KiB file system.
 func smallDisk(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=64k,mode=0700"); err != nil {
 		if errors.Is(err, syscall.EPERM) {
-			t.Skip("needs the right to mount a file system")
+			t.Skip("needs permission to mount a file system")
 		}
 		t.Fatal(err)
 	}
@@ -32,7 +32,7 @@ func smallDisk(t *testing.T) string {
 	return dir
 }
 
-func TestAFullDiskKeepsWhatItHasAndTheRestIsInMemory(t *testing.T) {
+func TestCache_FullDiskOverflowsToMemory(t *testing.T) {
 	dir := smallDisk(t)
 	open := func() *diskStore {
 		t.Helper()
@@ -54,25 +54,25 @@ func TestAFullDiskKeepsWhatItHasAndTheRestIsInMemory(t *testing.T) {
 	d.putBlob(digestOf(late), late)
 	d.putRecords("late", recs)
 	if got, ok := d.getBlob(digestOf(late)); !ok || !bytes.Equal(got, late) {
-		t.Error("what has no room is not in memory")
+		t.Error("the archive did not overflow to memory")
 	}
 	if diff := cmp.Diff(recs, d.getRecords("late")); diff != "" {
 		t.Error(diff)
 	}
 	d = open() // as after a restart
 	if _, ok := d.getBlob(digestOf(kept)); !ok || len(d.getRecords("kept")) != 1 {
-		t.Error("what was kept is lost")
+		t.Error("the archive on disk was lost")
 	}
 	d.putBlob(digestOf(late), late)
 	d.putRecords("late", recs)
 	if err := os.Remove(filler); err != nil {
 		t.Fatal(err)
 	}
-	// With room again it goes to the disk as it is used.
+	// Once there is space, reading an entry moves it to disk.
 	_, _ = d.getBlob(digestOf(late))
 	_ = d.getRecords("late")
 	d = open()
 	if _, ok := d.getBlob(digestOf(late)); !ok || len(d.getRecords("late")) != 1 {
-		t.Error("with room again it did not go to the disk")
+		t.Error("the entries were not moved to disk")
 	}
 }

@@ -54,7 +54,7 @@ func TestStores(t *testing.T) {
 			}
 			s.putBlob(dc, c) // of 100 bytes, 120 would be used
 			if _, ok := s.getBlob(db); ok {
-				t.Error("what was used least recently is still there")
+				t.Error("the least recently used archive was not evicted")
 			}
 			for _, d := range []string{da, dc} {
 				if _, ok := s.getBlob(d); !ok {
@@ -67,7 +67,7 @@ func TestStores(t *testing.T) {
 				t.Error("the archive that was just fetched must stay, however big")
 			}
 			if n, size, gone := s.usage(); n != 1 || size != 1000 || gone != 3 {
-				t.Errorf("holds %d archives of %d bytes, and %d had to go; want one of 1000, and 3", n, size, gone)
+				t.Errorf("got %d archives, %d bytes, %d evictions; want 1, 1000, 3", n, size, gone)
 			}
 			recs := []record{{Archive: da, Manifest: db, ETag: `"x"`, LastModified: "y"}}
 			s.putRecords("id", recs)
@@ -81,7 +81,7 @@ func TestStores(t *testing.T) {
 	}
 }
 
-func TestADamagedCacheIsAnEmptyOne(t *testing.T) {
+func TestCache_RecoversFromCorruption(t *testing.T) {
 	reg := newRegistry(t, false)
 	one := example(t, "one")
 	reg.push("example", "1.2.0", one)
@@ -111,14 +111,14 @@ func TestADamagedCacheIsAnEmptyOne(t *testing.T) {
 				reg.requests()
 				mustFetch(t, f, src, one)
 				if hits := reg.requests(); len(hits) != 0 {
-					t.Errorf("it is not whole again: %v", hits)
+					t.Errorf("the cache was not repaired: %v", hits)
 				}
 			})
 		}
 	}
 }
 
-func TestTheCacheHoldsNoReferences(t *testing.T) {
+func TestCache_StoresNoURLs(t *testing.T) {
 	s := serve(t, true, &archives{data: example(t, "one"), etag: `"x"`})
 	dir := t.TempDir()
 	mustFetch(t, fetcher(t, FetcherOptions{CacheDir: dir, roots: roots(s)}, s), link(s, "/a.tgz?token=hunter2"), example(t, "one"))
@@ -140,7 +140,7 @@ func TestTheCacheHoldsNoReferences(t *testing.T) {
 	}
 }
 
-func TestLeftoversAreRemoved(t *testing.T) {
+func TestCache_RemovesTempFiles(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.MkdirAll(filepath.Join(dir, blobsDir), 0o700); err != nil {
 		t.Fatal(err)
@@ -153,11 +153,11 @@ func TestLeftoversAreRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(left); !os.IsNotExist(err) {
-		t.Error("what a killed process left is still there")
+		t.Error("the temporary file was not removed")
 	}
 }
 
-func TestRecordsAreBounded(t *testing.T) {
+func TestCache_LimitsRecords(t *testing.T) {
 	for kind, s := range stores(t, 1<<20) {
 		c := &cache{store: s}
 		for i := range 3 * maxRecords {
@@ -170,12 +170,12 @@ func TestRecordsAreBounded(t *testing.T) {
 		c.addRecord("key", got[3])
 		again := c.records("key")
 		if len(again) != maxRecords || again[0] != got[3] || again[1] != got[0] {
-			t.Errorf("%s: an old one that is current again is not the newest: %v", kind, again)
+			t.Errorf("%s: a re-added record is not the newest: %v", kind, again)
 		}
 	}
 }
 
-func TestAPinnedDigestStaysAtHandHoweverOftenTheTagMoves(t *testing.T) {
+func TestCache_KeepsPinnedDigest(t *testing.T) {
 	for _, dir := range []string{"", t.TempDir()} {
 		reg := newRegistry(t, false)
 		first := example(t, "first")
@@ -193,7 +193,7 @@ func TestAPinnedDigestStaysAtHandHoweverOftenTheTagMoves(t *testing.T) {
 				t.Fatalf("after %d moves the registry was asked: %v", i+1, hits)
 			}
 			if newest := f.cache.records(mustRequest(t, current).key())[0]; newest.Archive != digestOf(next) {
-				t.Fatalf("what is pinned passes for the newest after %d moves", i+1)
+				t.Fatalf("the pinned archive became the newest after %d moves", i+1)
 			}
 		}
 	}
@@ -208,7 +208,7 @@ func mustRequest(t *testing.T, src v1alpha1.ChartSource) request {
 	return w
 }
 
-func TestTheCacheDirectoryMustBeUsable(t *testing.T) {
+func TestCache_RejectsUnusableDirectory(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
 		t.Fatal(err)
@@ -218,7 +218,7 @@ func TestTheCacheDirectoryMustBeUsable(t *testing.T) {
 	}
 }
 
-func TestASmallerCacheIsMadeSmallerAtOnce(t *testing.T) {
+func TestCache_ShrinksOnStart(t *testing.T) {
 	dir := t.TempDir()
 	d, err := newDiskStore(dir, 100, time.Now)
 	if err != nil {
@@ -235,24 +235,24 @@ func TestASmallerCacheIsMadeSmallerAtOnce(t *testing.T) {
 		t.Error("80 bytes are kept in a cache of 50")
 	}
 	if _, ok := d.getBlob(digestOf(recent)); !ok {
-		t.Error("what was used last is gone")
+		t.Error("the most recently used archive was evicted")
 	}
 }
 
-func TestAPanicInAFetchIsAFaultOfThatFetch(t *testing.T) {
+func TestFetch_RecoversFromPanic(t *testing.T) {
 	t.Parallel()
 	f, err := NewFetcher(FetcherOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	whole := f.transport
-	f.transport = nil // a fault of this package's own
+	f.transport = nil // forces a panic
 	src := v1alpha1.ChartSource{Ref: "oci://registry.example.org/example", Version: "1.0.0"}
-	for range 2 { // the second is not kept waiting for the first
+	for range 2 { // the first panic must not block the second fetch
 		if _, err := f.Fetch(t.Context(), src); fault.CodeOf(err) != fault.Internal {
 			t.Errorf("got %v", err)
 		} else if _, ok := errors.AsType[*fault.Panic](err); !ok {
-			t.Error("it does not tell where")
+			t.Error("the error has no stack trace")
 		}
 	}
 	f.transport = whole

@@ -10,11 +10,11 @@ import (
 	"testing"
 )
 
-// dnsServer is a name server on loopback for tests.
+// dnsServer is a fake DNS server on loopback.
 type dnsServer struct {
 	conn net.PacketConn
 	mu   sync.Mutex
-	// answer are the addresses of a name; none is no such name.
+	// answer returns a name's addresses. An empty result is NXDOMAIN.
 	answer func(name string) []netip.Addr
 }
 
@@ -34,7 +34,7 @@ func newDNSServer(t testing.TB, answer func(name string) []netip.Addr) *dnsServe
 	return n
 }
 
-// resolveTo changes what every name means.
+// resolveTo makes every name resolve to addrs.
 func (n *dnsServer) resolveTo(addrs ...string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -7,6 +7,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"syscall"
@@ -123,6 +124,8 @@ func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 		what, hint = "has a TLS certificate for a different host", "use a host name that the certificate lists"
 	case errors.As(err, new(*tls.CertificateVerificationError)):
 		what, hint = "has an expired or invalid TLS certificate", "renew the certificate, or check the system clock"
+	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET):
+		// Keep the default. For a loopback registry, err also includes the failed HTTPS attempt.
 	case errors.As(err, new(tls.RecordHeaderError)), errors.Is(err, http.ErrSchemeMismatch):
 		what, hint = "does not support HTTPS", "enable TLS; for a registry on this machine, use --allow-loopback-registry"
 	case errors.As(err, &netErr) && netErr.Timeout():

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// tgz packs files below a folder called chart.
+// tgz archives files under the directory "chart".
 func tgz(t testing.TB, files map[string]string) []byte {
 	t.Helper()
 	var headers []tar.Header
@@ -22,7 +22,7 @@ func tgz(t testing.TB, files map[string]string) []byte {
 	return pack(t, headers, func(h tar.Header) string { return files[strings.TrimPrefix(h.Name, "chart/")] })
 }
 
-// pack writes an archive of entries as they are.
+// pack writes an archive with exactly these headers.
 func pack(t testing.TB, headers []tar.Header, content func(tar.Header) string) []byte {
 	t.Helper()
 	var out bytes.Buffer
@@ -68,7 +68,7 @@ func wantFault(t testing.TB, err error, code fault.Code, parts ...string) {
 	}
 	for _, p := range parts {
 		if !strings.Contains(err.Error(), p) {
-			t.Errorf("%q does not say %q", err, p)
+			t.Errorf("%q does not contain %q", err, p)
 		}
 	}
 }

@@ -36,7 +36,7 @@ func link(s *server, path string) v1alpha1.ChartSource {
 	return v1alpha1.ChartSource{Ref: s.URL + path, Version: "ignored"}
 }
 
-func TestAnArchiveByHTTPS(t *testing.T) {
+func TestFetch_HTTPS(t *testing.T) {
 	for _, validator := range []string{"etag", "modified", ""} {
 		t.Run("validator "+validator, func(t *testing.T) {
 			one, two := example(t, "one"), example(t, "two")
@@ -72,7 +72,7 @@ func TestAnArchiveByHTTPS(t *testing.T) {
 			src.Digest = digestOf(one)
 			mustFetch(t, f, src, one)
 			if hits := s.requests(); len(hits) != 0 {
-				t.Errorf("pinned and at hand, and asked: %v", hits)
+				t.Errorf("a pinned, cached archive caused requests: %v", hits)
 			}
 			src.Digest = digestOf([]byte("x"))
 			_, err := f.Fetch(t.Context(), src)
@@ -87,15 +87,14 @@ func TestAnArchiveByHTTPS(t *testing.T) {
 	}
 }
 
-// TestErrorsCarryNoQuery fails in every way there is and looks for the query.
-func TestErrorsCarryNoQuery(t *testing.T) {
+func TestFetch_ErrorsOmitQuery(t *testing.T) {
 	const secret = "hunter2"
 	trusted, untrusted := serve(t, true, nil), serve(t, true, nil)
 	big := strings.Repeat("x", maxResponse+1)
 	for rule, tc := range map[string]struct {
-		answer func(w http.ResponseWriter, r *http.Request)
-		code   fault.Code
-		says   string
+		answer  func(w http.ResponseWriter, r *http.Request)
+		code    fault.Code
+		message string
 	}{
 		"not found":           {func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(404) }, fault.ChartMissing, "not found"},
 		"gone":                {func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(410) }, fault.ChartMissing, "not found"},
@@ -115,12 +114,12 @@ func TestErrorsCarryNoQuery(t *testing.T) {
 		}, fault.Chart, "at least 10.0 MiB (10485761 bytes) is over the limit of 10 MiB"},
 		"plain http": {func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, "http://example.org/?"+secret, http.StatusFound)
-		}, fault.Chart, "another scheme"},
+		}, fault.Chart, "non-HTTPS"},
 		"another scheme": {func(w http.ResponseWriter, r *http.Request) {
-			http.Redirect(w, r, "file:///etc/passwd?"+secret, http.StatusFound)
-		}, fault.Chart, "another scheme"},
+			http.Redirect(w, r, "file:///nonexistent?"+secret, http.StatusFound)
+		}, fault.Chart, "non-HTTPS"},
 		"a circle": {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, r.URL.String(), http.StatusFound) }, fault.Chart, "more than 10 times"},
-		"a place that is none": {func(w http.ResponseWriter, r *http.Request) {
+		"a place that is invalid": {func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Location", "https://"+secret+"%zz/")
 			w.WriteHeader(302)
 		}, fault.Registry, ""},
@@ -137,7 +136,7 @@ func TestErrorsCarryNoQuery(t *testing.T) {
 			}
 			f := fetcher(t, o, trusted, untrusted)
 			_, err := f.Fetch(t.Context(), link(trusted, "/"+strings.ReplaceAll(rule, " ", "-")+".tgz?token="+secret))
-			wantFault(t, err, tc.code, tc.says)
+			wantFault(t, err, tc.code, tc.message)
 			if flt := fault.From(err); strings.Contains(flt.Message+flt.Hint, secret) {
 				t.Errorf("the query is shown: %v", flt)
 			}
@@ -145,7 +144,7 @@ func TestErrorsCarryNoQuery(t *testing.T) {
 	}
 }
 
-func TestRedirects(t *testing.T) {
+func TestFetch_Redirects(t *testing.T) {
 	one := example(t, "one")
 	a, b := serve(t, true, nil), serve(t, true, &archives{data: one})
 	left := 0
@@ -159,7 +158,7 @@ func TestRedirects(t *testing.T) {
 	})
 	b.seen = func(r *http.Request) {
 		if r.Referer() != "" || r.Header.Get("Authorization") != "" {
-			t.Errorf("the next host is told %q, %q", r.Referer(), r.Header.Get("Authorization"))
+			t.Errorf("the redirect target received %q, %q", r.Referer(), r.Header.Get("Authorization"))
 		}
 	}
 	f := fetcher(t, FetcherOptions{roots: roots(a, b)}, a, b)
@@ -170,11 +169,11 @@ func TestRedirects(t *testing.T) {
 	wantFault(t, err, fault.Chart, "more than 10 times")
 }
 
-func TestRefusedAddressesAreNamedByKind(t *testing.T) {
+func TestFetch_NamesRefusedAddressKind(t *testing.T) {
 	f := fetcher(t, FetcherOptions{Deny: func(a netip.Addr) (string, bool) {
 		return "the cluster's API server", a == netip.MustParseAddr("10.96.0.1")
 	}})
-	for host, says := range map[string]string{
+	for host, message := range map[string]string{
 		"127.0.0.1":              "a loopback address",
 		"169.254.169.254":        "a cloud metadata address",
 		"[fe80::1]":              "a link-local address",
@@ -185,15 +184,15 @@ func TestRefusedAddressesAreNamedByKind(t *testing.T) {
 	} {
 		for _, ref := range []string{"https://" + host + "/a.tgz", "oci://" + host + "/a"} {
 			_, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: ref, Version: "1"})
-			wantFault(t, err, fault.Chart, says)
+			wantFault(t, err, fault.Chart, message)
 		}
 	}
 }
 
-func TestALoopbackRegistryMustBeOnLoopback(t *testing.T) {
+func TestFetch_LoopbackRegistryMustBeLocal(t *testing.T) {
 	f := fetcher(t, FetcherOptions{AllowLoopback: []string{"192.0.2.1:5000"}})
 	_, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: "oci://192.0.2.1:5000/example", Version: "1"})
-	wantFault(t, err, fault.Chart, "configured as a loopback registry and is none")
+	wantFault(t, err, fault.Chart, "is not on a loopback address")
 	if _, err := NewFetcher(FetcherOptions{AllowLoopback: []string{"localhost"}}); err == nil {
 		t.Error("a host without a port is allowed")
 	}

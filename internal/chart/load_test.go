@@ -79,7 +79,7 @@ dependencies:
 	}
 }
 
-func TestLoadRefuses(t *testing.T) {
+func TestLoad_Errors(t *testing.T) {
 	const canary = "c4n4ry"
 	meta := chartYAML
 	with := func(kv ...string) []byte {
@@ -112,23 +112,23 @@ func TestLoadRefuses(t *testing.T) {
 	}
 	for rule, tc := range map[string]struct {
 		archive []byte
-		says    string
+		message string
 	}{
 		"no gzip":                              {[]byte(canary), "not a complete gzipped tar"},
 		"a cut archive":                        {with()[:60], "not a complete gzipped tar"},
 		"no Chart.yaml":                        {tgz(t, map[string]string{"values.yaml": "a: 1"}), "Chart.yaml is missing"},
-		"a symbolic link":                      {entry(tar.Header{Name: "example/l", Linkname: "/etc/passwd", Typeflag: tar.TypeSymlink}), "example/l is neither a file nor a folder"},
-		"a hard link":                          {entry(tar.Header{Name: "example/l", Linkname: "example/Chart.yaml", Typeflag: tar.TypeLink}), "neither a file nor a folder"},
-		"a device":                             {entry(tar.Header{Name: "example/l", Typeflag: tar.TypeChar}), "neither a file nor a folder"},
-		"a pipe":                               {entry(tar.Header{Name: "example/l", Typeflag: tar.TypeFifo}), "neither a file nor a folder"},
+		"a symbolic link":                      {entry(tar.Header{Name: "example/l", Linkname: "/nonexistent", Typeflag: tar.TypeSymlink}), "example/l is not a regular file or directory"},
+		"a hard link":                          {entry(tar.Header{Name: "example/l", Linkname: "example/Chart.yaml", Typeflag: tar.TypeLink}), "not a regular file or directory"},
+		"a device":                             {entry(tar.Header{Name: "example/l", Typeflag: tar.TypeChar}), "not a regular file or directory"},
+		"a pipe":                               {entry(tar.Header{Name: "example/l", Typeflag: tar.TypeFifo}), "not a regular file or directory"},
 		"an absolute path":                     {entry(tar.Header{Name: "/example/x", Typeflag: tar.TypeReg}), "absolute"},
-		"a path that leads out":                {entry(tar.Header{Name: "example/../../x", Typeflag: tar.TypeReg}), "leads out"},
-		"a folder that leads out":              {entry(tar.Header{Name: "example/../", Typeflag: tar.TypeDir}), "leads out"},
-		"a path with backslashes":              {entry(tar.Header{Name: `example\x`, Typeflag: tar.TypeReg}), "another system"},
-		"a drive":                              {entry(tar.Header{Name: "c:/x", Typeflag: tar.TypeReg}), "another system"},
+		"a path that leads out":                {entry(tar.Header{Name: "example/../../x", Typeflag: tar.TypeReg}), "escapes"},
+		"a folder that leads out":              {entry(tar.Header{Name: "example/../", Typeflag: tar.TypeDir}), "escapes"},
+		"a path with backslashes":              {entry(tar.Header{Name: `example\x`, Typeflag: tar.TypeReg}), "Windows-style"},
+		"a drive":                              {entry(tar.Header{Name: "c:/x", Typeflag: tar.TypeReg}), "Windows-style"},
 		"control characters in a path":         {entry(tar.Header{Name: "example/\x1b[31mx", Typeflag: tar.TypeReg}), `"example/\x1b[31mx" has control`},
-		"a path beside the folder":             {entry(tar.Header{Name: "x", Typeflag: tar.TypeReg}), "not below"},
-		"a file twice":                         {entry(tar.Header{Name: "other/Chart.yaml", Typeflag: tar.TypeReg}), "is there twice"},
+		"a path beside the folder":             {entry(tar.Header{Name: "x", Typeflag: tar.TypeReg}), "outside the chart directory"},
+		"a file twice":                         {entry(tar.Header{Name: "other/Chart.yaml", Typeflag: tar.TypeReg}), "is a duplicate"},
 		"a very long path":                     {entry(tar.Header{Name: "example/" + strings.Repeat("a", 600), Typeflag: tar.TypeReg}), "608 bytes, over the limit of 512"},
 		"more than 20 MiB":                     {with("a", half, "b", half), "at least 20.0 MiB (20971564 bytes) is over the limit of 20 MiB"},
 		"more than 20 MiB with what is nested": {with("a", half, "charts/s.tgz", string(with("b", half))), "20 MiB"},
@@ -136,36 +136,35 @@ func TestLoadRefuses(t *testing.T) {
 			with("charts/s.tgz", string(with("charts/t.tgz", string(with("b", half)), "a", half))), "20 MiB",
 		},
 		"a link in what is nested": {
-			with("charts/s.tgz", string(entry(tar.Header{Name: "example/l", Linkname: "/etc/passwd", Typeflag: tar.TypeSymlink}))),
-			"charts/s.tgz: example/l is neither a file nor a folder",
+			with("charts/s.tgz", string(entry(tar.Header{Name: "example/l", Linkname: "/nonexistent", Typeflag: tar.TypeSymlink}))),
+			"charts/s.tgz: example/l is not a regular file or directory",
 		},
-		"another kubeVersion":                  {with("Chart.yaml", meta+"kubeVersion: \">=1.20.0 <1.30.0\"\n"), "Chart.yaml: kubeVersion: the chart requires >=1.20.0 <1.30.0, which Kubernetes v1.37.0 is not"},
-		"a kubeVersion that is none":           {with("Chart.yaml", meta+"kubeVersion: any\n"), "the chart requires any, which"},
+		"another kubeVersion":                  {with("Chart.yaml", meta+"kubeVersion: \">=1.20.0 <1.30.0\"\n"), "Chart.yaml: kubeVersion: the chart requires >=1.20.0 <1.30.0, which is incompatible with Kubernetes v1.37.0"},
+		"a kubeVersion that is invalid":        {with("Chart.yaml", meta+"kubeVersion: any\n"), "the chart requires any, which"},
 		"too many entries":                     {pack(t, many, nil), "at least 5001 entries is over the limit of 5000"},
-		"headers without end":                  {pack(t, headers, nil), "20 MiB"},
-		"charts nested without end":            {[]byte(nest), "9 deep, over the limit of 8"},
-		"a bundled archive that is none":       {with("charts/s.tgz", canary), "charts/s.tgz is not a complete gzipped tar"},
-		"a bundled folder without Chart.yaml":  {with("charts/s/x", canary), "charts/s: Chart.yaml is missing"},
-		"a file among the bundled charts":      {with("charts/README.md", canary), "charts/README.md: Chart.yaml is missing"},
+		"headers unbounded":                    {pack(t, headers, nil), "20 MiB"},
+		"charts nested unbounded":              {[]byte(nest), "9 deep, over the limit of 8"},
+		"a subchart archive that is invalid":   {with("charts/s.tgz", canary), "charts/s.tgz is not a complete gzipped tar"},
+		"a subchart folder without Chart.yaml": {with("charts/s/x", canary), "charts/s: Chart.yaml is missing"},
+		"a file among the subcharts":           {with("charts/README.md", canary), "charts/README.md: Chart.yaml is missing"},
 		"a missing dependency":                 {with("Chart.yaml", meta+"dependencies:\n- {name: db, version: 1.x}\n- {name: q, version: 2.x}\n"), "missing from charts/: db 1.x, q 2.x"},
 		"a dependency in another version":      {with("Chart.yaml", meta+"dependencies:\n- {name: db, version: 2.x}\n", "charts/db/Chart.yaml", "apiVersion: v2\nname: db\nversion: 1.0.0\n"), "missing from charts/: db 2.x"},
 		"a missing dependency of a dependency": {with("charts/db/Chart.yaml", "apiVersion: v2\nname: db\nversion: 1.0.0\ndependencies:\n- {name: q, version: 2.x}\n"), "charts/db: missing from charts/: q 2.x"},
 		"a missing dependency of the old kind": {with("requirements.yaml", "dependencies:\n- {name: q, version: 2.x}\n"), "missing from charts/: q 2.x"},
 		"a duplicate key in values":            {with("values.yaml", "a: 1\nb: "+canary+"\na: "+canary+"\n"), "values.yaml: line 3: duplicate key"},
-		"values that are no YAML":              {with("values.yaml", "a: "+canary+"\n\t- b\n"), "values.yaml: line 2"},
-		"values that are no mapping":           {with("values.yaml", "- "+canary+"\n"), "values.yaml: not a mapping"},
-		"values of two documents":              {with("values.yaml", "a: 1\n---\nb: "+canary+"\n"), "values.yaml: more than one"},
-		"bad values in a bundled chart":        {with("charts/s.tgz", string(with("values.yaml", "a: &"+canary+"\na: 1"))), "charts/s.tgz/values.yaml: line 2"},
+		"values that are not YAML":             {with("values.yaml", "a: "+canary+"\n\t- b\n"), "values.yaml: line 2"},
+		"values that are not a mapping":        {with("values.yaml", "- "+canary+"\n"), "values.yaml: not an object"},
+		"bad values in a subchart":             {with("charts/s.tgz", string(with("values.yaml", "a: &"+canary+"\na: 1"))), "charts/s.tgz/values.yaml: line 2"},
 		"a bad Chart.yaml":                     {with("Chart.yaml", "name: ["+canary), "Chart.yaml: line"},
 		"a duplicate key in Chart.yaml":        {with("Chart.yaml", meta+"name: "+canary+"\n"), "Chart.yaml: line 4: duplicate"},
-		"a Chart.yaml of wrong types":          {with("Chart.yaml", meta+"dependencies: "+canary+"\n"), "Chart.yaml: dependencies: a value of the wrong type"},
+		"a Chart.yaml of wrong types":          {with("Chart.yaml", meta+"dependencies: "+canary+"\n"), "Chart.yaml: dependencies has the wrong type"},
 		"a Chart.yaml without a name":          {with("Chart.yaml", "apiVersion: v2\nversion: 1.0.0\n"), "name is required"},
-		"a version that is none":               {with("Chart.yaml", "apiVersion: v2\nname: x\nversion: one\n"), "version"},
+		"a version that is invalid":            {with("Chart.yaml", "apiVersion: v2\nname: x\nversion: one\n"), "version"},
 		"a null dependency":                    {with("Chart.yaml", meta+"dependencies: [null]\n"), "must not contain empty"},
 	} {
 		t.Run(rule, func(t *testing.T) {
 			_, err := Load(archiveOf(tc.archive))
-			wantFault(t, err, fault.Chart, tc.says)
+			wantFault(t, err, fault.Chart, tc.message)
 			if f := fault.From(err); strings.Contains(f.Message+f.Hint, canary) {
 				t.Errorf("the fault quotes the chart: %v", f)
 			}
@@ -177,7 +176,7 @@ func TestLoadRefuses(t *testing.T) {
 	})
 }
 
-func TestLoadAcceptsWhatTarWrites(t *testing.T) {
+func TestLoad_TarVariants(t *testing.T) {
 	for rule, h := range map[string]tar.Header{
 		"folders":               {Name: "example/templates/", Typeflag: tar.TypeDir},
 		"the folder itself":     {Name: "example/", Typeflag: tar.TypeDir},
@@ -194,7 +193,7 @@ func TestLoadAcceptsWhatTarWrites(t *testing.T) {
 	}
 }
 
-func TestAnEmptyCRDFolderIsOne(t *testing.T) {
+func TestLoad_EmptyCRDDirectory(t *testing.T) {
 	data := pack(t, []tar.Header{
 		{Name: "example/Chart.yaml", Typeflag: tar.TypeReg},
 		{Name: "example/crds/", Typeflag: tar.TypeDir},
@@ -211,7 +210,7 @@ func TestAnEmptyCRDFolderIsOne(t *testing.T) {
 	}
 }
 
-func TestDependenciesWithoutAVersionAreFoundByName(t *testing.T) {
+func TestLoad_DependencyWithoutVersion(t *testing.T) {
 	_, err := Load(archiveOf(tgz(t, map[string]string{
 		"Chart.yaml":           chartYAML + "dependencies:\n- name: db\n",
 		"charts/db/Chart.yaml": "apiVersion: v2\nname: db\nversion: 1.0.0\n",
@@ -249,16 +248,27 @@ func TestLoadDir(t *testing.T) {
 		t.Errorf("got %+v", c)
 	}
 
-	if err := os.Symlink("/etc/passwd", filepath.Join(dir, "templates", "l.yaml")); err != nil {
+	shared := tree(t, map[string]string{"LICENSE": "MIT", "partials/_a.tpl": "x"})
+	for name, target := range map[string]string{"LICENSE": "LICENSE", "templates/partials": "partials", "dangling.bak": "missing"} {
+		if err := os.Symlink(filepath.Join(shared, target), filepath.Join(dir, name)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write("values.yaml", "---\na: {x: 1}\n---\na: {z: 2}\n")
+	if c, err = Load(local(t, dir)); err != nil {
 		t.Fatal(err)
 	}
-	_, err = LoadDir(dir)
-	wantFault(t, err, fault.Chart, "templates/l.yaml is neither a file nor a folder")
+	if h := c.Helm(); len(h.Templates) != 2 || h.Files[1].Name != "LICENSE" || string(h.Files[1].Data) != "MIT" {
+		t.Errorf("symlinks were not followed: %+v", h)
+	}
+	if d := cmp.Diff(map[string]any{"x": int64(1), "z": int64(2)}, c.Defaults["a"]); d != "" {
+		t.Error("documents were not merged:", d)
+	}
 	_, err = LoadDir(filepath.Join(dir, "absent"))
 	wantFault(t, err, fault.Chart, "cannot be read")
 }
 
-func TestLoadingTheSameArchiveAgainIsCheap(t *testing.T) {
+func TestLoad_CachesByDigest(t *testing.T) {
 	p := newLRU[*Chart](parsedBytes)
 	a := archiveOf(example(t, "x"))
 	a.parsed = p
@@ -270,7 +280,7 @@ func TestLoadingTheSameArchiveAgainIsCheap(t *testing.T) {
 	if err != nil || again != first {
 		t.Errorf("got %p, want %p (%v)", again, first, err)
 	}
-	// A digest that is not the bytes' must not be believed by others.
+	// A wrong digest must not be cached.
 	lie := &Archive{Bytes: example(t, "y"), Digest: digestOf(example(t, "z")), parsed: p}
 	if _, err := Load(lie); err != nil {
 		t.Fatal(err)
@@ -280,19 +290,19 @@ func TestLoadingTheSameArchiveAgainIsCheap(t *testing.T) {
 	}
 }
 
-func TestKubeVersionsThatMatch(t *testing.T) {
+func TestLoad_CompatibleKubeVersions(t *testing.T) {
 	for _, version := range []string{"", ">=1.25.0", ">=1.25.0-0", "1.x", "~1.37", "^1.30.0", ">= 1.20, < 2", "v1.37.0", "1.19 || >=1.30"} {
 		if _, err := Load(archiveOf(tgz(t, map[string]string{"Chart.yaml": chartYAML + "kubeVersion: \"" + version + "\"\n"}))); err != nil {
 			t.Errorf("%s: %v", version, err)
 		}
 	}
-	// Helm 3 asks the outermost chart only.
+	// Helm 3 checks only the top-level chart.
 	_, err := Load(archiveOf(tgz(t, map[string]string{
 		"Chart.yaml":          chartYAML,
 		"charts/s/Chart.yaml": "apiVersion: v2\nname: s\nversion: 1.0.0\nkubeVersion: \"<1.20.0\"\n",
 	})))
 	if err != nil {
-		t.Error("a bundled chart is asked, other than by Helm:", err)
+		t.Error("a subchart's kubeVersion was checked:", err)
 	}
 }
 
@@ -307,8 +317,7 @@ func FuzzLoad(f *testing.F) {
 	})
 }
 
-// FuzzArchive unpacks anything: what is accepted is within the limits, and unpacks to the same when it is packed
-// again.
+// FuzzArchive checks that an accepted archive is within the limits and survives repacking.
 func FuzzArchive(f *testing.F) {
 	one := tar.Header{Name: "a/b", Typeflag: tar.TypeReg}
 	twice := func(tar.Header) string { return "x" }
@@ -344,7 +353,7 @@ func FuzzArchive(f *testing.F) {
 				t.Errorf("%q %s", file.Name, why)
 			}
 			if _, twice := content[h.Name]; twice && h.Typeflag == tar.TypeReg {
-				t.Errorf("%q is there twice", file.Name)
+				t.Errorf("%q is a duplicate", file.Name)
 			}
 			headers = append(headers, h)
 			content[h.Name] = string(file.Data)
@@ -359,8 +368,7 @@ func FuzzArchive(f *testing.F) {
 	})
 }
 
-// Of our own annotations only texts count: true without quotes is none.
-func TestOurAnnotationsAreTexts(t *testing.T) {
+func TestLoad_DropsNonStringAddonAnnotations(t *testing.T) {
 	c, err := Load(archiveOf(tgz(t, map[string]string{
 		"Chart.yaml": "apiVersion: v2\nname: a\nversion: 1.0.0\nannotations: {zaentrum.io/addon: true, zaentrum.io/primary: \"7\", example.org/n: 1}\n",
 	})))

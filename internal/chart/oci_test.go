@@ -19,7 +19,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-func TestOCI(t *testing.T) {
+func TestFetch_OCI(t *testing.T) {
 	for _, tls := range []bool{false, true} {
 		t.Run(fmt.Sprintf("tls=%t", tls), func(t *testing.T) {
 			reg := newRegistry(t, tls)
@@ -41,14 +41,14 @@ func TestOCI(t *testing.T) {
 	}
 }
 
-func TestAPlusInAVersionIsAnUnderscoreInATag(t *testing.T) {
+func TestFetch_BuildMetadata(t *testing.T) {
 	reg := newRegistry(t, false)
 	f := fetcher(t, FetcherOptions{}, reg.server)
 	reg.push("example", "1.2.0_b.1", example(t, "one"))
 	mustFetch(t, f, reg.source("example", "1.2.0+b.1", ""), example(t, "one"))
 }
 
-func TestATagIsRevalidatedWithoutDownloading(t *testing.T) {
+func TestFetch_RevalidatesTag(t *testing.T) {
 	reg := newRegistry(t, false)
 	dir := t.TempDir()
 	one, two := example(t, "one"), example(t, "two")
@@ -64,7 +64,7 @@ func TestATagIsRevalidatedWithoutDownloading(t *testing.T) {
 	if d := cmp.Diff([]string{"HEAD /v2/example/manifests/1.2.0"}, kinds(reg.requests())); d != "" {
 		t.Error("unchanged:", d)
 	}
-	head := []string{"GET /v2/", "HEAD /v2/example/manifests/1.2.0"} // how the registry is to be asked is found out anew
+	head := []string{"GET /v2/", "HEAD /v2/example/manifests/1.2.0"} // a new fetcher pings first
 	f = fetcher(t, FetcherOptions{CacheDir: dir}, reg.server)
 	mustFetch(t, f, src, one)
 	if d := cmp.Diff(head, kinds(reg.requests())); d != "" {
@@ -90,7 +90,7 @@ func TestATagIsRevalidatedWithoutDownloading(t *testing.T) {
 	mustFetch(t, f, src, two) // a registry without HEAD
 }
 
-func TestFetchesAreCountedByWhatCameOfThem(t *testing.T) {
+func TestStats(t *testing.T) {
 	reg := newRegistry(t, false)
 	one := example(t, "one")
 	reg.push("example", "1.2.0", one)
@@ -111,7 +111,7 @@ func TestFetchesAreCountedByWhatCameOfThem(t *testing.T) {
 	}
 }
 
-func TestDigests(t *testing.T) {
+func TestFetch_Digests(t *testing.T) {
 	reg := newRegistry(t, false)
 	one, two := example(t, "one"), example(t, "two")
 	first := reg.push("example", "1.2.0", one)
@@ -123,7 +123,7 @@ func TestDigests(t *testing.T) {
 		reg.requests()
 		mustFetch(t, f, reg.source("example", "1.2.0", digest), one)
 		if hits := reg.requests(); len(hits) != 0 {
-			t.Errorf("%s digest is at hand, and the registry was asked: %v", what, hits)
+			t.Errorf("%s digest is cached, and the registry was asked: %v", what, hits)
 		}
 	}
 
@@ -135,7 +135,7 @@ func TestDigests(t *testing.T) {
 		}
 	}
 
-	// What was fetched without a digest is at hand with one, also after the tag moved.
+	// An archive fetched by tag stays available by digest after the tag moves.
 	mustFetch(t, f, reg.source("example", "1.2.0", ""), one)
 	second := reg.push("example", "1.2.0", two)
 	mustFetch(t, f, reg.source("example", "1.2.0", ""), two)
@@ -147,7 +147,7 @@ func TestDigests(t *testing.T) {
 		t.Errorf("asked: %v", hits)
 	}
 
-	// An archive at hand is not what another reference or version stands for.
+	// The cache does not satisfy a different reference or version.
 	reg.push("other", "1.2.0", two)
 	reg.push("example", "2.0.0", two)
 	for _, src := range []v1alpha1.ChartSource{reg.source("other", "1.2.0", digestOf(one)), reg.source("example", "2.0.0", digestOf(one))} {
@@ -156,7 +156,7 @@ func TestDigests(t *testing.T) {
 	}
 }
 
-func TestWhatTheRegistryHasIsNoChart(t *testing.T) {
+func TestFetch_NotAChart(t *testing.T) {
 	reg := newRegistry(t, false)
 	f := fetcher(t, FetcherOptions{}, reg.server)
 	chart := func(mark string) layer { return reg.blob("example", chartMediaType, example(t, mark)) }
@@ -169,14 +169,14 @@ func TestWhatTheRegistryHasIsNoChart(t *testing.T) {
 	reg.manifest("example", "signed", chart("one"), reg.blob("example", "application/vnd.cncf.helm.chart.provenance.v1.prov", []byte("x")))
 	reg.do(http.MethodPut, "/v2/example/manifests/index", "application/vnd.oci.image.index.v1+json",
 		[]byte(`{"schemaVersion":2,"mediaType":"application/vnd.oci.image.index.v1+json","manifests":[]}`))
-	for tag, says := range map[string]string{
-		"image": "has no layer of that type",
-		"two":   "holds 2 charts",
+	for tag, message := range map[string]string{
+		"image": "has no chart layer",
+		"two":   "contains 2 charts",
 		"huge":  "10.0 MiB (10485761 bytes) is over the limit of 10 MiB",
-		"index": "is an index",
+		"index": "has no chart layer",
 	} {
 		_, err := f.Fetch(t.Context(), reg.source("example", tag, ""))
-		wantFault(t, err, fault.Chart, says)
+		wantFault(t, err, fault.Chart, message)
 	}
 	mustFetch(t, f, reg.source("example", "signed", ""), example(t, "one"))
 
@@ -192,7 +192,7 @@ func TestWhatTheRegistryHasIsNoChart(t *testing.T) {
 	wantFault(t, err, fault.Registry)
 }
 
-func TestARegistryThatIsDown(t *testing.T) {
+func TestFetch_OutageUsesCache(t *testing.T) {
 	reg := newRegistry(t, false)
 	dir := t.TempDir()
 	one := example(t, "one")
@@ -202,14 +202,14 @@ func TestARegistryThatIsDown(t *testing.T) {
 	hang := func(_ http.ResponseWriter, r *http.Request) bool { <-r.Context().Done(); return true }
 	const silent = "no answer"
 	for _, tc := range []struct {
-		how  string
-		what func()
-		says string
+		how     string
+		what    func()
+		message string
 	}{
 		{"503", func() { reg.fail(http.StatusServiceUnavailable) }, "status 503"},
 		{"500", func() { reg.fail(http.StatusInternalServerError) }, "status 500"},
 		{"429", func() { reg.fail(http.StatusTooManyRequests) }, "status 429"},
-		{silent, func() { reg.intercept(hang) }, "did not answer within 300ms"},
+		{silent, func() { reg.intercept(hang) }, "did not respond within 300ms"},
 		{"an answer that breaks off", func() {
 			reg.intercept(func(http.ResponseWriter, *http.Request) bool { panic(http.ErrAbortHandler) })
 		}, "connection broke"},
@@ -223,7 +223,7 @@ func TestARegistryThatIsDown(t *testing.T) {
 			}
 			f := fetcher(t, o, reg.server) // as after a restart
 			a := mustFetch(t, f, src, one)
-			for _, part := range []string{tc.says, "at hand", digestOf(one)} {
+			for _, part := range []string{tc.message, "cached", digestOf(one)} {
 				if !strings.Contains(a.Stale, part) {
 					t.Errorf("%q does not say %q", a.Stale, part)
 				}
@@ -238,14 +238,13 @@ func TestARegistryThatIsDown(t *testing.T) {
 				reg.source("example", "1.3.0", ""), reg.source("other", "1.2.0", ""), reg.source("example", "1.2.0", digestOf([]byte("x"))),
 			} {
 				_, err := f.Fetch(t.Context(), other)
-				wantFault(t, err, fault.Registry, tc.says)
+				wantFault(t, err, fault.Registry, tc.message)
 			}
 		})
 	}
 }
 
-// What is at hand stays in use when a registry sends, or says that it will send, more than anybody takes.
-func TestARegistryThatTalksTooMuchIsAsOneThatFails(t *testing.T) {
+func TestFetch_OversizedResponseUsesCache(t *testing.T) {
 	reg := newRegistry(t, false)
 	one := example(t, "one")
 	reg.push("example", "1.2.0", one)
@@ -268,7 +267,7 @@ func TestARegistryThatTalksTooMuchIsAsOneThatFails(t *testing.T) {
 			reg.intercept(answer)
 			f := fetcher(t, FetcherOptions{CacheDir: dir}, reg.server)
 			a := mustFetch(t, f, reg.source("example", "1.2.0", ""), one)
-			if !strings.Contains(a.Stale, "over the limit of 10 MiB; using the archive at hand") {
+			if !strings.Contains(a.Stale, "over the limit of 10 MiB; using the cached archive") {
 				t.Errorf("%q", a.Stale)
 			}
 			_, err := f.Fetch(t.Context(), reg.source("example", "1.3.0", ""))
@@ -277,7 +276,7 @@ func TestARegistryThatTalksTooMuchIsAsOneThatFails(t *testing.T) {
 	}
 }
 
-func TestAChartThatIsGoneIsNotStale(t *testing.T) {
+func TestFetch_MissingChartIsServedOnlyByDigest(t *testing.T) {
 	reg := newRegistry(t, false)
 	one := example(t, "one")
 	reg.push("example", "1.2.0", one)
@@ -289,10 +288,15 @@ func TestAChartThatIsGoneIsNotStale(t *testing.T) {
 		reg.fail(status)
 		_, err = f.Fetch(t.Context(), reg.source("example", "1.2.0", ""))
 		wantFault(t, err, fault.ChartMissing, "not found")
+		reg.requests()
+		mustFetch(t, f, reg.source("example", "1.2.0", digestOf(one)), one)
+		if got := reg.requests(); len(got) > 0 {
+			t.Errorf("after status %d, the pinned archive caused requests: %v", status, got)
+		}
 	}
 }
 
-func TestCallersShareOneFetch(t *testing.T) {
+func TestFetch_SharedByCallers(t *testing.T) {
 	reg := newRegistry(t, false)
 	one := example(t, "one")
 	reg.push("example", "1.2.0", one)
@@ -315,11 +319,13 @@ func TestCallersShareOneFetch(t *testing.T) {
 			}
 		})
 	}
-	impatient, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
-	defer cancel()
-	_, err := f.Fetch(impatient, reg.source("example", "1.2.0", ""))
-	wantFault(t, err, fault.Registry, "given up")
-	time.Sleep(20 * time.Millisecond)
+	for blobs.Load() == 0 && !t.Failed() {
+		time.Sleep(time.Millisecond)
+	}
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+	_, err := f.Fetch(canceled, reg.source("example", "1.2.0", ""))
+	wantFault(t, err, fault.Registry, "fetch canceled")
 	close(release)
 	callers.Wait()
 	if n := blobs.Load(); n != 1 {
@@ -327,7 +333,7 @@ func TestCallersShareOneFetch(t *testing.T) {
 	}
 }
 
-func TestCloseEndsWhatIsUnderWay(t *testing.T) {
+func TestClose_CancelsFetches(t *testing.T) {
 	reg := newRegistry(t, false)
 	reached := make(chan struct{})
 	var once sync.Once
@@ -352,8 +358,7 @@ func TestCloseEndsWhatIsUnderWay(t *testing.T) {
 	}
 }
 
-// How a repository is asked is remembered, for a time, and never beyond a change of it.
-func TestHowARepositoryIsAskedIsRemembered(t *testing.T) {
+func TestFetch_ReusesPuller(t *testing.T) {
 	reg := newRegistry(t, false)
 	one := example(t, "one")
 	reg.push("example", "1.2.0", one)
@@ -389,17 +394,17 @@ func TestHowARepositoryIsAskedIsRemembered(t *testing.T) {
 	later(-2 * pullerIdle)
 	asks("the clock was set back", "GET /v2/", head)
 
-	// From now on it wants a token, and later another one.
+	// The registry starts to require a token, then rotates it.
 	token := "first"
 	reg.requireToken(t, &token)
 	asksToken := "GET /token?scope=repository%3Aexample%3Apull&service=x"
 	asks("a token is wanted", asksToken, "GET /v2/", "GET /v2/example/manifests/1.2.0", head)
 	asks("the token is remembered", head)
 	token = "second"
-	asks("the token has ended", asksToken, head)
+	asks("the token expired", asksToken, head)
 	asks("the new one is remembered", head)
 
-	// What failed is not remembered.
+	// A failure discards the puller.
 	reg.intercept(func(w http.ResponseWriter, _ *http.Request) bool {
 		w.WriteHeader(http.StatusInternalServerError)
 		return true
@@ -412,7 +417,7 @@ func TestHowARepositoryIsAskedIsRemembered(t *testing.T) {
 	asks("after a failure", "GET /v2/", head)
 }
 
-// requireToken has a registry answer only who has the token that its token server gives to everybody.
+// requireToken makes the registry require a token that it issues to anonymous clients.
 func (r *ociRegistry) requireToken(t *testing.T, token *string) {
 	t.Helper()
 	r.intercept(func(w http.ResponseWriter, req *http.Request) bool {
@@ -432,7 +437,7 @@ func (r *ociRegistry) requireToken(t *testing.T, token *string) {
 	})
 }
 
-func TestPullsAreAnonymous(t *testing.T) {
+func TestFetch_AnonymousByDefault(t *testing.T) {
 	reg := newRegistry(t, false)
 	one := example(t, "one")
 	reg.push("example", "1.2.0", one)
@@ -459,4 +464,56 @@ func TestPullsAreAnonymous(t *testing.T) {
 	})
 	_, err := fetcher(t, FetcherOptions{}, reg.server).Fetch(t.Context(), reg.source("example", "1.2.0", ""))
 	wantFault(t, err, fault.ChartMissing, "not public")
+}
+
+func TestFetch_IndexAndLegacyLayer(t *testing.T) {
+	reg, one := newRegistry(t, false), example(t, "one")
+	f := fetcher(t, FetcherOptions{}, reg.server)
+	legacy := reg.manifest("example", "legacy", reg.blob("example", legacyMediaType, one))
+	image := reg.manifest("example", "image", reg.blob("example", "application/vnd.oci.image.layer.v1.tar+gzip", []byte("x")))
+	index := func(tag, a, b string) string {
+		const entry = `{"mediaType":"application/vnd.oci.image.manifest.v1+json","digest":%q,"size":1}`
+		body := fmt.Appendf(nil, `{"schemaVersion":2,"manifests":[`+entry+`,`+entry+`]}`, a, b)
+		reg.do(http.MethodPut, "/v2/example/manifests/"+tag, "application/vnd.oci.image.index.v1+json", body)
+		return digestOf(body)
+	}
+	digest := index("index", image, legacy)
+	mustFetch(t, f, reg.source("example", "index", digest), one)
+	mustResolve(t, f, reg.server, reg.source("example", "index", ""), one, "HEAD /v2/example/manifests/index")
+	mustFetch(t, f, reg.source("example", "legacy", ""), one)
+
+	index("ambiguous", legacy, reg.push("example", "other", example(t, "two")))
+	index("nested", image, digest)
+	for tag, want := range map[string]string{"ambiguous": "contains 2 charts", "nested": "has no chart layer"} {
+		_, err := f.Fetch(t.Context(), reg.source("example", tag, ""))
+		wantFault(t, err, fault.Chart, want)
+	}
+}
+
+func TestFetch_RedirectToAnotherPortDropsToken(t *testing.T) {
+	backend, one := newRegistry(t, false), example(t, "one")
+	backend.push("example", "1.2.0", one)
+	backend.intercept(func(_ http.ResponseWriter, r *http.Request) bool {
+		if r.Header.Get("Authorization") != "" {
+			t.Errorf("%s received the token", r.URL.Path)
+		}
+		return false
+	})
+	front := &ociRegistry{server: serve(t, false, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		http.Redirect(w, r, backend.URL+r.URL.Path, http.StatusTemporaryRedirect)
+	}))}
+	front.requireToken(t, new("token"))
+	mustFetch(t, fetcher(t, FetcherOptions{}, front.server, backend.server), front.source("example", "1.2.0", ""), one)
+}
+
+func TestFetch_RedirectToRegistryWithTokens(t *testing.T) {
+	backend, one := newRegistry(t, false), example(t, "one")
+	backend.push("org/example", "1.2.0", one)
+	backend.requireToken(t, new("token"))
+	front := &ociRegistry{server: serve(t, false, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if rest := strings.TrimPrefix(r.URL.Path, "/v2/"); rest != "" {
+			http.Redirect(w, r, backend.URL+"/v2/org/"+rest, http.StatusTemporaryRedirect)
+		}
+	}))}
+	mustFetch(t, fetcher(t, FetcherOptions{}, front.server, backend.server), front.source("example", "1.2.0", ""), one)
 }

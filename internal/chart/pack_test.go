@@ -49,7 +49,7 @@ func packed(t testing.TB, dir string) []byte {
 	return data
 }
 
-// entries are the names in an archive, in order.
+// entries lists an archive in order.
 func entries(t testing.TB, archive []byte) (names []string, headers []*tar.Header) {
 	t.Helper()
 	zip, err := gzip.NewReader(bytes.NewReader(archive))
@@ -57,7 +57,7 @@ func entries(t testing.TB, archive []byte) (names []string, headers []*tar.Heade
 		t.Fatal(err)
 	}
 	if !zip.ModTime.IsZero() || zip.Name != "" || len(zip.Extra) > 0 {
-		t.Errorf("the gzip header tells %+v", zip.Header)
+		t.Errorf("the gzip header is not reproducible: %+v", zip.Header)
 	}
 	for r := tar.NewReader(zip); ; {
 		h, err := r.Next()
@@ -71,7 +71,7 @@ func entries(t testing.TB, archive []byte) (names []string, headers []*tar.Heade
 	}
 }
 
-func TestTheSameFilesAreTheSameBytes(t *testing.T) {
+func TestPack_IsReproducible(t *testing.T) {
 	t.Parallel()
 	files := map[string]string{
 		"Chart.yaml": packable, "values.yaml": "a: 1\n", "templates/b.yaml": "b", "templates/a.yaml": "a", "templates/a/z.yaml": "z",
@@ -95,13 +95,12 @@ func TestTheSameFilesAreTheSameBytes(t *testing.T) {
 	}
 	for _, h := range headers {
 		if h.ModTime.Unix() != 0 || h.Uid != 0 || h.Gid != 0 || h.Uname != "" || h.Gname != "" || h.Mode != 0o644 {
-			t.Errorf("%s tells %+v", h.Name, h)
+			t.Errorf("%s is not reproducible: %+v", h.Name, h)
 		}
 	}
 }
 
-// What Helm leaves out of a chart is left out, and nothing else.
-func TestHelmignoreIsAsHelmHasIt(t *testing.T) {
+func TestPack_HelmignoreMatchesHelm(t *testing.T) {
 	t.Parallel()
 	dir := tree(t, map[string]string{
 		"Chart.yaml": packable, ".helmignore": "# what stays here\nci/\n*.tgz\n/notes.md\nfiles/*.txt\n",
@@ -126,8 +125,7 @@ func TestHelmignoreIsAsHelmHasIt(t *testing.T) {
 	}
 }
 
-// What was packed is loaded as the directory is.
-func TestAPackedChartIsTheChart(t *testing.T) {
+func TestPack_LoadsLikeDirectory(t *testing.T) {
 	t.Parallel()
 	for _, dir := range []string{"../../examples/example/1.3.0", "../../examples/tiny"} {
 		a, err := ReadLocal(dir)
@@ -162,7 +160,7 @@ func TestAPackedChartIsTheChart(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeFetchedIsNotPacked(t *testing.T) {
+func TestPack_Errors(t *testing.T) {
 	t.Parallel()
 	noise := make([]byte, maxArchive+1)
 	if _, err := rand.Read(noise); err != nil {
@@ -173,15 +171,15 @@ func TestWhatCannotBeFetchedIsNotPacked(t *testing.T) {
 		change func(dir string) error
 		want   []string
 	}{
-		"a link": {nil, func(dir string) error { return os.Symlink("/etc/passwd", filepath.Join(dir, "templates")) },
-			[]string{"templates is neither a file nor a folder", "put a copy in its place"}},
-		"a link to a folder": {nil, func(dir string) error { return os.Symlink(dir, filepath.Join(dir, "charts")) },
-			[]string{"charts is neither a file nor a folder"}},
+		"a dangling link": {nil, func(dir string) error { return os.Symlink("missing", filepath.Join(dir, "templates")) },
+			[]string{"templates cannot be read: no such file"}},
+		"a link to its own directory": {nil, func(dir string) error { return os.Symlink(dir, filepath.Join(dir, "charts")) },
+			[]string{"charts is a symlink loop"}},
 		"a pipe": {nil, func(dir string) error { return syscall.Mkfifo(filepath.Join(dir, "pipe"), 0o600) },
-			[]string{"pipe is neither a file nor a folder"}},
-		"a name of another system": {map[string]string{`templates\a.yaml`: ""}, nil, []string{"has a path of another system"}},
+			[]string{"pipe is not a regular file or directory"}},
+		"a name of another system": {map[string]string{`templates\a.yaml`: ""}, nil, []string{"has a Windows-style path"}},
 		"a control character":      {map[string]string{"files/a\x1bb": ""}, nil, []string{`"files/a\x1bb" has control characters in its path`}},
-		"too large packed":         {map[string]string{"noise": string(noise)}, nil, []string{"over the limit of 10 MiB", "leave out of the chart what it does not need"}},
+		"too large packed":         {map[string]string{"noise": string(noise)}, nil, []string{"over the limit of 10 MiB", ".helmignore"}},
 		"too large unpacked":       {map[string]string{"zeros": strings.Repeat("\x00", maxUnpacked)}, nil, []string{"over the limit of 20 MiB"}},
 		"no description":           {nil, func(dir string) error { return os.Remove(filepath.Join(dir, "Chart.yaml")) }, []string{"Chart.yaml is missing", "zae addon init"}},
 		"a broken description":     {map[string]string{"Chart.yaml": "name: [hunter2"}, nil, []string{"Chart.yaml"}},
@@ -215,7 +213,7 @@ func TestWhatCannotBeFetchedIsNotPacked(t *testing.T) {
 	}
 }
 
-func TestAStrangeNameIsJudgedByLoading(t *testing.T) {
+func TestPack_InvalidChartName(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{`"../up"`, `""`, "a/b", `"a\tb"`} {
 		a, err := ReadLocal(tree(t, map[string]string{"Chart.yaml": "apiVersion: v2\nversion: 1.0.0\nname: " + name + "\n"}))
@@ -225,13 +223,13 @@ func TestAStrangeNameIsJudgedByLoading(t *testing.T) {
 		if names, _ := entries(t, a.Bytes); !slices.Equal(names, []string{"chart/Chart.yaml"}) {
 			t.Errorf("%s: got %q", name, names)
 		}
-		if _, err := a.FileName(); err == nil && name != `"a\tb"` { // Helm makes a space of it
+		if _, err := a.FileName(); err == nil && name != `"a\tb"` { // Helm replaces the tab with a space
 			t.Errorf("%s: makes a file name", name)
 		}
 	}
 }
 
-func TestWhatIsNotThereIsSaidToBeSo(t *testing.T) {
+func TestReadLocal_Errors(t *testing.T) {
 	t.Parallel()
 	if _, err := ReadLocal(filepath.Join(t.TempDir(), "gone")); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("got %v", err)
@@ -247,7 +245,7 @@ func TestWhatIsNotThereIsSaidToBeSo(t *testing.T) {
 }
 
 // An empty crds folder is a violation in a directory as in an archive.
-func TestAnEmptyFolderOfCRDsIsPacked(t *testing.T) {
+func TestPack_EmptyCRDDirectory(t *testing.T) {
 	t.Parallel()
 	dir := tree(t, map[string]string{"Chart.yaml": packable})
 	if err := os.Mkdir(filepath.Join(dir, "crds"), 0o700); err != nil {

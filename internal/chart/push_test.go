@@ -18,7 +18,7 @@ import (
 
 func noProxy(*http.Request) (*url.URL, error) { return nil, nil }
 
-// keys are the credentials of one registry.
+// keys is a keychain for one registry.
 type keys struct{ host, user, password string }
 
 func (k keys) Resolve(r authn.Resource) (authn.Authenticator, error) {
@@ -37,7 +37,7 @@ func local(t testing.TB, dir string) *Archive {
 	return a
 }
 
-func TestWhatWasPushedIsFetched(t *testing.T) {
+func TestPush_RoundTrips(t *testing.T) {
 	t.Parallel()
 	for name, tls := range map[string]bool{"over https": true, "over plain http on loopback": false} {
 		t.Run(name, func(t *testing.T) {
@@ -69,7 +69,7 @@ func TestWhatWasPushedIsFetched(t *testing.T) {
 					t.Errorf("%q: fetched %v, %v", digest, fetched, err)
 				}
 			}
-			// The same again is the same, and replaces nothing.
+			// Pushing is idempotent.
 			again, err := Push(t.Context(), a, "oci://"+r.host()+"/charts", o)
 			if err != nil || *again != *got {
 				t.Errorf("again %+v, %v", again, err)
@@ -78,7 +78,7 @@ func TestWhatWasPushedIsFetched(t *testing.T) {
 	}
 }
 
-func TestAPushIsHelmsArtifact(t *testing.T) {
+func TestPush_ArtifactFormat(t *testing.T) {
 	t.Parallel()
 	r := newRegistry(t, false)
 	a := local(t, "../../examples/example/1.3.0")
@@ -111,7 +111,7 @@ func TestAPushIsHelmsArtifact(t *testing.T) {
 	if got.Replaced != "" {
 		t.Errorf("replaced %s", got.Replaced)
 	}
-	// Another chart under the same version is told of.
+	// Replacing a version is reported.
 	other := local(t, tree(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: example\nversion: 1.3.0\n"}))
 	again, err := Push(t.Context(), other, "oci://"+r.host()+"/charts", PushOptions{AllowLoopback: []string{r.host()}, Keychain: keys{}})
 	if err != nil || again.Replaced != got.Manifest {
@@ -135,8 +135,7 @@ func read(t *testing.T, r *ociRegistry, path string, into any) {
 	}
 }
 
-// The registry gets the credentials it has in the keychain, fetching never any.
-func TestOnlyPushingUsesCredentials(t *testing.T) {
+func TestPush_Credentials(t *testing.T) {
 	t.Parallel()
 	r := newRegistry(t, true)
 	var fetching bool
@@ -163,7 +162,7 @@ func TestOnlyPushingUsesCredentials(t *testing.T) {
 	}
 	o.Keychain = keys{"elsewhere.example", "author", "hunter2"}
 	_, err := Push(t.Context(), a, "oci://"+r.host()+"/charts", o)
-	wantFault(t, err, fault.Registry, "does not let you push (status 401)")
+	wantFault(t, err, fault.Registry, "rejected the push (status 401)")
 	if f := fault.From(err); !strings.Contains(f.Hint, "docker login "+r.host()) {
 		t.Errorf("hint %s", f.Hint)
 	}
@@ -177,13 +176,15 @@ func TestOnlyPushingUsesCredentials(t *testing.T) {
 	}
 }
 
-func TestAPushThatCannotBe(t *testing.T) {
+func TestPush_Errors(t *testing.T) {
 	t.Parallel()
 	plain, secure := newRegistry(t, false), newRegistry(t, true)
 	broken := newRegistry(t, true)
 	broken.fail(http.StatusTeapot)
 	tiny := local(t, "../../examples/tiny")
-	const gone = "127.0.0.1:1"
+	closed := serve(t, false, nil)
+	gone := closed.host()
+	closed.Close()
 	for name, tc := range map[string]struct {
 		archive *Archive
 		to      string
@@ -191,21 +192,20 @@ func TestAPushThatCannotBe(t *testing.T) {
 		code    fault.Code
 		want    string
 	}{
-		"plain http":            {tiny, "oci://" + plain.host() + "/charts", PushOptions{}, fault.Registry, "does not speak https"},
-		"an unknown issuer":     {tiny, "oci://" + secure.host() + "/charts", PushOptions{}, fault.Registry, "cannot be trusted"},
-		"an odd answer":         {tiny, "oci://" + broken.host() + "/charts", PushOptions{roots: roots(broken.server)}, fault.Registry, "answered with status 418"},
-		"nobody there":          {tiny, "oci://" + gone + "/charts", PushOptions{AllowLoopback: []string{gone}}, fault.Registry, "connection refused"},
-		"no such host":          {tiny, "oci://registry.invalid/charts", PushOptions{}, fault.Registry, "cannot be reached"},
-		"not loopback":          {tiny, "oci://192.0.2.1:5000/charts", PushOptions{AllowLoopback: []string{"192.0.2.1:5000"}}, fault.Registry, "is given as a loopback registry and is none"},
-		"a tag":                 {tiny, "oci://" + secure.host() + "/charts:1", PushOptions{}, fault.Invalid, "has a tag"},
-		"an archive's address":  {tiny, "https://example.org/charts", PushOptions{}, fault.Invalid, "is not one to push to"},
-		"no path":               {tiny, "oci://" + secure.host(), PushOptions{}, fault.Invalid, "names no chart"},
-		"no chart":              {mustArchive(t, []byte("hunter2")), "oci://" + secure.host() + "/charts", PushOptions{}, fault.Chart, "is not a complete gzipped tar"},
-		"a name that is no one": {local(t, tree(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: Upper\nversion: 1.0.0\n"})), "oci://" + secure.host() + "/charts", PushOptions{}, fault.Chart, "no name that a registry takes"},
-		"a bad loopback":        {tiny, "oci://" + secure.host() + "/charts", PushOptions{AllowLoopback: []string{"x"}}, fault.Invalid, "want host:port"},
+		"plain http":             {tiny, "oci://" + plain.host() + "/charts", PushOptions{}, fault.Registry, "does not support HTTPS"},
+		"an unknown issuer":      {tiny, "oci://" + secure.host() + "/charts", PushOptions{}, fault.Registry, "unknown authority"},
+		"an odd answer":          {tiny, "oci://" + broken.host() + "/charts", PushOptions{roots: roots(broken.server)}, fault.Registry, "rejected the push (status 418)"},
+		"a closed port":          {tiny, "oci://" + gone + "/charts", PushOptions{AllowLoopback: []string{gone}}, fault.Registry, "connection refused"},
+		"no such host":           {tiny, "oci://registry.invalid/charts", PushOptions{}, fault.Registry, "cannot be reached"},
+		"not loopback":           {tiny, "oci://192.0.2.1:5000/charts", PushOptions{AllowLoopback: []string{"192.0.2.1:5000"}}, fault.Registry, "is not on a loopback address"},
+		"a tag":                  {tiny, "oci://" + secure.host() + "/charts:1", PushOptions{}, fault.Invalid, "has a tag"},
+		"an archive's address":   {tiny, "https://example.org/charts", PushOptions{}, fault.Invalid, "must start with oci://"},
+		"no host":                {tiny, "oci:///charts", PushOptions{}, fault.Invalid, "invalid host"},
+		"no chart":               {mustArchive(t, []byte("hunter2")), "oci://" + secure.host() + "/charts", PushOptions{}, fault.Chart, "is not a complete gzipped tar"},
+		"a name that is invalid": {local(t, tree(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: Upper\nversion: 1.0.0\n"})), "oci://" + secure.host() + "/charts", PushOptions{}, fault.Chart, "not a valid repository name"},
+		"a bad loopback":         {tiny, "oci://" + secure.host() + "/charts", PushOptions{AllowLoopback: []string{"x"}}, fault.Invalid, "expected host:port"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
 			tc.o.Keychain, tc.o.proxy = keys{}, noProxy
 			ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 			defer cancel()
@@ -225,4 +225,41 @@ func mustArchive(t *testing.T, data []byte) *Archive {
 		t.Fatal(err)
 	}
 	return a
+}
+
+func TestPush_DestinationsAndAnnotations(t *testing.T) {
+	r := newRegistry(t, false)
+	a := archiveOf(tgz(t, map[string]string{"Chart.yaml": chartYAML + `sources: [https://git.example/a, other]
+maintainers: [{name: A, email: a@example.org}, {name: B}]
+annotations: {team: x, org.opencontainers.image.version: ignored}`}))
+	const prefix = "org.opencontainers.image."
+	want := map[string]string{
+		prefix + "title": "example", prefix + "version": "1.2.0", prefix + "source": "https://git.example/a", prefix + "authors": "A (a@example.org), B", "team": "x",
+	}
+	for suffix, repo := range map[string]string{"": "example", "/charts/": "charts/example"} {
+		if _, err := Push(t.Context(), a, "oci://"+r.host()+suffix, PushOptions{AllowLoopback: []string{r.host()}, Keychain: keys{}}); err != nil {
+			t.Fatal(err)
+		}
+		var m struct{ Annotations map[string]string }
+		read(t, r, "/v2/"+repo+"/manifests/1.2.0", &m)
+		if d := cmp.Diff(want, m.Annotations); d != "" {
+			t.Error(d)
+		}
+	}
+}
+
+func TestPush_ImmutableTag(t *testing.T) {
+	r := newRegistry(t, false)
+	r.intercept(func(w http.ResponseWriter, req *http.Request) bool {
+		reject := req.Method == http.MethodPut && strings.Contains(req.URL.Path, "/manifests/")
+		if reject {
+			http.Error(w, `{"errors":[{"code":"PRECONDITION","message":"hunter2"}]}`, http.StatusPreconditionFailed)
+		}
+		return reject
+	})
+	_, err := Push(t.Context(), archiveOf(example(t, "x")), "oci://"+r.host(), PushOptions{AllowLoopback: []string{r.host()}, Keychain: keys{}})
+	wantFault(t, err, fault.Registry, "status 412, PRECONDITION)")
+	if f := fault.From(err); !strings.Contains(f.Hint, "immutable") || strings.Contains(f.Message, "hunter2") {
+		t.Errorf("got %s (%s)", f.Message, f.Hint)
+	}
 }

@@ -21,7 +21,7 @@ func TestSource(t *testing.T) {
 		{"a version stays", "oci://ghcr.io/example/charts/example", "1.2.0", digest, v1alpha1.ChartSource{Ref: "oci://ghcr.io/example/charts/example", Version: "1.2.0", Digest: digest}},
 		{"the same twice is no contradiction", "oci://ghcr.io/example/charts/example:1.2.0", "1.2.0", "", v1alpha1.ChartSource{Ref: "oci://ghcr.io/example/charts/example", Version: "1.2.0"}},
 		{"a tag has _ for the + of a version", "oci://ghcr.io/example/charts/example:1.2.0_b1", "1.2.0+b1", "", v1alpha1.ChartSource{Ref: "oci://ghcr.io/example/charts/example", Version: "1.2.0+b1"}},
-		{"a port is no tag", "oci://localhost:5000/example", "latest", "", v1alpha1.ChartSource{Ref: "oci://localhost:5000/example", Version: "latest"}},
+		{"a port is not a tag", "oci://localhost:5000/example", "latest", "", v1alpha1.ChartSource{Ref: "oci://localhost:5000/example", Version: "latest"}},
 		{"a port and a tag", "oci://localhost:5000/example:2", "", "", v1alpha1.ChartSource{Ref: "oci://localhost:5000/example", Version: "2"}},
 		{"a host is lower case", "oci://GHCR.io/example:1", "", "", v1alpha1.ChartSource{Ref: "oci://ghcr.io/example", Version: "1"}},
 		{"an IPv6 host", "oci://[fd00::1]:5000/example:1", "", "", v1alpha1.ChartSource{Ref: "oci://[fd00::1]:5000/example", Version: "1"}},
@@ -38,17 +38,17 @@ func TestSource(t *testing.T) {
 				t.Errorf("got %+v, want %+v", got, tc.want)
 			}
 			if again, err := Source(got.Ref, got.Version, got.Digest); err != nil || again != got {
-				t.Errorf("what a resource holds is not accepted as it is: %+v, %v", again, err)
+				t.Errorf("the stored form does not round-trip: %+v, %v", again, err)
 			}
 		})
 	}
 }
 
-func TestSourceRefuses(t *testing.T) {
+func TestSource_Errors(t *testing.T) {
 	const secret = "hunter2"
-	for rule, tc := range map[string]struct{ ref, version, digest, says string }{
+	for rule, tc := range map[string]struct{ ref, version, digest, message string }{
 		"nothing":                             {"", "", "", "is empty"},
-		"a tag and another version":           {"oci://ghcr.io/example:1", "2", "", "has the tag 1 and the version 2"},
+		"a tag and another version":           {"oci://ghcr.io/example:1", "2", "", "tag 1 conflicts with version 2"},
 		"no version for oci":                  {"oci://ghcr.io/example", "", "", "needs a version"},
 		"a digest in an oci reference":        {"oci://ghcr.io/example@sha256:" + strings.Repeat("a", 64), "1", "", "has a digest"},
 		"a tag and a digest":                  {"oci://ghcr.io/example:1@sha256:" + strings.Repeat("a", 64), "", "", "has a digest"},
@@ -64,14 +64,14 @@ func TestSourceRefuses(t *testing.T) {
 		"a no-break space":                    {"https://example.org/a\u00a0" + secret, "", "", "space"},
 		"a bidirectional override":            {"https://example.org/a\u202e" + secret, "", "", "control"},
 		"an escape":                           {"oci://ghcr.io/\x1b[31m" + secret, "1", "", "control"},
-		"broken UTF-8":                        {"https://example.org/\xff" + secret, "", "", "not valid text"},
+		"broken UTF-8":                        {"https://example.org/\xff" + secret, "", "", "not valid UTF-8"},
 		"more than 2,048 characters":          {"https://example.org/" + strings.Repeat("a", 2048-len("https://example.org/")+1), "", "", "longer"},
 		"no host in oci":                      {"oci:///" + secret, "1", "", "host"},
 		"no host in https":                    {"https:///" + secret, "", "", "host"},
-		"no path in oci":                      {"oci://ghcr.io", "1", "", "names no chart"},
-		"no path in https":                    {"https://example.org", "", "", "names no archive"},
-		"a port that is none":                 {"oci://ghcr.io:99999/example", "1", "", "port"},
-		"a port that is no number":            {"oci://ghcr.io:x" + secret + "/example", "1", "", "host"},
+		"no path in oci":                      {"oci://ghcr.io", "1", "", "missing the chart name"},
+		"no path in https":                    {"https://example.org", "", "", "missing the archive path"},
+		"a port that is invalid":              {"oci://ghcr.io:99999/example", "1", "", "port"},
+		"a port that is not a number":         {"oci://ghcr.io:x" + secret + "/example", "1", "", "host"},
 		"an empty port":                       {"oci://ghcr.io:/example", "1", "", "host"},
 		"a host with a backslash":             {`https://example.org\` + secret + "/x", "", "", "URL"},
 		"capitals in an oci path":             {"oci://ghcr.io/Example", "1", "", "path"},
@@ -84,6 +84,7 @@ func TestSourceRefuses(t *testing.T) {
 		"a + in a tag":                        {"oci://ghcr.io/a:1+2", "", "", "tag"},
 		"a query on oci":                      {"oci://ghcr.io/a?x=" + secret, "1", "", "query"},
 		"a fragment":                          {"https://example.org/a.tgz#" + secret, "", "", "fragment"},
+		"a version range":                     {"oci://ghcr.io/a", "^0.1", "", `invalid version "^0.1": ranges are not supported`},
 		"a version with a slash":              {"oci://ghcr.io/a", "1/" + secret, "", "version"},
 		"a version that starts with a dash":   {"oci://ghcr.io/a", "-1", "", "version"},
 		"a version of over 128 characters":    {"oci://ghcr.io/a", strings.Repeat("1", 129), "", "version"},
@@ -100,15 +101,15 @@ func TestSourceRefuses(t *testing.T) {
 	} {
 		t.Run(rule, func(t *testing.T) {
 			_, err := Source(tc.ref, tc.version, tc.digest)
-			wantFault(t, err, fault.Invalid, tc.says)
+			wantFault(t, err, fault.Invalid, tc.message)
 			if f := fault.From(err); strings.Contains(f.Message+f.Hint, secret) {
-				t.Errorf("the fault repeats what was given: %v (%s)", f, f.Hint)
+				t.Errorf("the error quotes the input: %v (%s)", f, f.Hint)
 			}
 		})
 	}
 }
 
-func TestShownReferencesHaveNoQuery(t *testing.T) {
+func TestReference_StringOmitsQuery(t *testing.T) {
 	r, err := ParseReference("https://example.org/a.tgz?token=hunter2")
 	if err != nil {
 		t.Fatal(err)
@@ -131,7 +132,7 @@ func TestDefaultName(t *testing.T) {
 		"https://example.org/charts/example-v1.2.0.tgz":                             "example",
 		"https://example.org/charts/example-1.2.0-rc.1+build.5.tgz":                 "example",
 		"https://example.org/charts/example-1.2.0%2Bbuild.5.tgz":                    "example",
-		"https://example.org/charts/example-1.2.tgz":                                "", // two parts are no version
+		"https://example.org/charts/example-1.2.tgz":                                "", // 1.2 is not a semantic version
 		"https://example.org/charts/example-2.tgz":                                  "example-2",
 		"https://example.org/charts/my-example-10.20.30.tgz?x=/other-1.0.0.tgz":     "my-example",
 		"https://example.org/charts%2Fexample-1.0.0.tgz":                            "example",
@@ -172,7 +173,7 @@ func TestCheckName(t *testing.T) {
 	}
 }
 
-// FuzzReference wants what is accepted to be the same when it is parsed again, and fit to be shown.
+// FuzzReference checks that an accepted reference round-trips and is safe to display.
 func FuzzReference(f *testing.F) {
 	for _, s := range []string{
 		"oci://a/b:c", "https://a/b?c", "oci://[::1]:1/a", "https://a@b/c", "oci://a/b@c", "oci://a:1/b/c:d", "https://a:/b",
@@ -203,7 +204,7 @@ func FuzzReference(f *testing.F) {
 	})
 }
 
-// FuzzDefaultName wants a name that is one, and the same in any case.
+// FuzzDefaultName checks that a derived name is valid and stable.
 func FuzzDefaultName(f *testing.F) {
 	for _, s := range []string{
 		"oci://ghcr.io/a/example:1.2.0", "https://example.org/Example-1.2.0.tgz", "https://example.org/example-v1.2.0-rc.1+b.tar.gz",

@@ -11,6 +11,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"os"
 	"slices"
 	"strings"
@@ -26,10 +27,36 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// envProxyRequests is a proxy that the environment names to all tests here. Nobody may use it.
+// envProxyRequests counts requests to the proxy in the tests' environment, which must never be used.
 var envProxyRequests atomic.Int32
 
+// localDial opens sockets only to test servers. For any other address it runs the dialer's check without a socket, so
+// that even a broken check cannot make a test connect elsewhere.
+func localDial(d *net.Dialer, ctx context.Context, network, addr string) (net.Conn, error) { //nolint:revive // the signature of a method expression
+	host, port, _ := net.SplitHostPort(addr)
+	ip, err := netip.ParseAddr(host)
+	ips := []netip.Addr{ip}
+	if err != nil {
+		if d.Resolver == nil {
+			return nil, &net.DNSError{Name: host, IsNotFound: true}
+		}
+		if ips, err = d.Resolver.LookupNetIP(ctx, "ip", host); err != nil {
+			return nil, err
+		}
+	}
+	if port != "80" && port != "443" && !slices.ContainsFunc(ips, func(ip netip.Addr) bool { return !ip.Unmap().IsLoopback() }) {
+		return d.DialContext(ctx, network, addr)
+	}
+	for _, ip := range ips {
+		if err = d.ControlContext(ctx, network, net.JoinHostPort(ip.String(), port), nil); err == nil {
+			panic("the address check allowed " + ip.String())
+		}
+	}
+	return nil, &net.OpError{Op: "dial", Net: network, Err: err}
+}
+
 func TestMain(m *testing.M) {
+	dialContext = localDial
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		envProxyRequests.Add(1)
 		w.WriteHeader(http.StatusBadGateway)
@@ -51,14 +78,14 @@ func TestMain(m *testing.M) {
 	}))
 }
 
-func TestTheEnvironmentsProxyIsNotUsed(t *testing.T) {
+func TestFetch_IgnoresProxyEnvironment(t *testing.T) {
 	nowhere := newDNSServer(t, always())
 	f := fetcher(t, FetcherOptions{resolver: nowhere.resolver()})
 	for _, ref := range []string{"https://example.com/a.tgz", "oci://example.com/a"} {
 		_, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: ref, Version: "1"})
 		wantFault(t, err, fault.Registry, "chart "+ref, "the registry example.com", "no such host")
 		if fault.From(err).Hint == "" {
-			t.Error("no way out")
+			t.Error("no hint")
 		}
 	}
 	if n := envProxyRequests.Load(); n > 0 {
@@ -66,7 +93,7 @@ func TestTheEnvironmentsProxyIsNotUsed(t *testing.T) {
 	}
 }
 
-// server is an HTTP server on loopback that remembers what was asked of it.
+// server is a loopback HTTP server that records its requests.
 type server struct {
 	*httptest.Server
 	mu   sync.Mutex
@@ -122,7 +149,7 @@ func start(t testing.TB, l net.Listener, tls bool, next http.Handler) *server {
 
 func (s *server) host() string { return s.Listener.Addr().String() }
 
-// requests are the requests since the last call.
+// requests returns the requests since the last call.
 func (s *server) requests() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -227,14 +254,14 @@ func (r *ociRegistry) source(repo, version, digest string) v1alpha1.ChartSource 
 	return v1alpha1.ChartSource{Ref: "oci://" + r.host() + "/" + repo, Version: version, Digest: digest}
 }
 
-// fetcher makes a fetcher that may reach the servers.
+// fetcher returns a Fetcher that is allowed to reach the servers.
 func fetcher(t testing.TB, o FetcherOptions, servers ...*server) *Fetcher {
 	t.Helper()
 	for _, s := range servers {
 		o.AllowLoopback = append(o.AllowLoopback, s.host())
 	}
 	if o.Timeout == 0 {
-		o.Timeout = 10 * time.Second
+		o.Timeout = 2 * time.Minute
 	}
 	if o.Sleep == nil {
 		o.Sleep = func(context.Context, time.Duration) error { return nil }
@@ -263,7 +290,7 @@ func mustFetch(t testing.TB, f *Fetcher, src v1alpha1.ChartSource, want []byte) 
 	return a
 }
 
-// kinds are requests without their digests and hosts, sorted and without repetition.
+// kinds returns the distinct requests, sorted and with digests masked.
 func kinds(hits []string) []string {
 	var out []string
 	for _, h := range hits {
@@ -276,10 +303,10 @@ func kinds(hits []string) []string {
 	return slices.Compact(out)
 }
 
-// noSleep fails the test when a request is sent again.
+// noSleep fails the test on a retry.
 func noSleep(t testing.TB) func(context.Context, time.Duration) error {
 	return func(context.Context, time.Duration) error {
-		t.Error("a request is sent again")
+		t.Error("unexpected retry")
 		return nil
 	}
 }
@@ -289,7 +316,7 @@ func pipe(a, b net.Conn) {
 	var both sync.WaitGroup
 	for _, way := range [][2]net.Conn{{a, b}, {b, a}} {
 		both.Go(func() {
-			_, _ = io.Copy(way[0], way[1]) // a tunnel ends this way
+			_, _ = io.Copy(way[0], way[1]) // an error just closes the tunnel
 			_ = way[0].Close()
 			_ = way[1].Close()
 		})

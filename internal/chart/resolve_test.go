@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// mustResolve is the digest that a look answers with, and that no more than these requests were made for it.
+// mustResolve checks the resolved digest and the requests made for it.
 func mustResolve(t *testing.T, f *Fetcher, s *server, src v1alpha1.ChartSource, want []byte, requests ...string) *Archive {
 	t.Helper()
 	s.requests()
@@ -25,7 +25,7 @@ func mustResolve(t *testing.T, f *Fetcher, s *server, src v1alpha1.ChartSource, 
 	if a.Digest != digestOf(want) {
 		t.Errorf("%s, want %s", a.Digest, digestOf(want))
 	}
-	// How the registry is to be asked may have to be found out first.
+	// Ignore the optional ping.
 	got := slices.DeleteFunc(kinds(s.requests()), func(request string) bool { return request == "GET /v2/" })
 	slices.Sort(requests)
 	if d := cmp.Diff(requests, got); d != "" {
@@ -34,8 +34,7 @@ func mustResolve(t *testing.T, f *Fetcher, s *server, src v1alpha1.ChartSource, 
 	return a
 }
 
-// A look answers as a fetch does, without reading what is at hand.
-func TestLookingReadsNoArchive(t *testing.T) {
+func TestResolve_DoesNotReadArchive(t *testing.T) {
 	one, two := example(t, "one"), example(t, "two")
 	for name, dir := range map[string]string{"in memory": "", "on disk": t.TempDir()} {
 		t.Run(name, func(t *testing.T) {
@@ -44,7 +43,7 @@ func TestLookingReadsNoArchive(t *testing.T) {
 			src, pinned := reg.source("example", "1.2.0", ""), reg.source("example", "1.2.0", digestOf(one))
 			f := fetcher(t, FetcherOptions{CacheDir: dir}, reg.server)
 			head, full := "HEAD /v2/example/manifests/1.2.0", []string{"GET /v2/example/blobs/DIGEST", "GET /v2/example/manifests/1.2.0"}
-			mustResolve(t, f, reg.server, src, one, full...) // nothing is at hand
+			mustResolve(t, f, reg.server, src, one, full...) // nothing is cached
 			mustFetch(t, f, src, one)
 			for _, src := range []v1alpha1.ChartSource{src, pinned} {
 				var asked []string
@@ -63,7 +62,7 @@ func TestLookingReadsNoArchive(t *testing.T) {
 			reg.fail(http.StatusServiceUnavailable)
 			reg.requests()
 			a, err := f.Look(t.Context(), src)
-			if err != nil || a.Digest != digestOf(two) || a.Bytes != nil || !strings.Contains(a.Stale, "at hand") {
+			if err != nil || a.Digest != digestOf(two) || a.Bytes != nil || !strings.Contains(a.Stale, "cached") {
 				t.Errorf("%+v, %v", a, err)
 			}
 			if a := mustFetch(t, f, src, two); a.Stale == "" {
@@ -79,7 +78,7 @@ func TestLookingReadsNoArchive(t *testing.T) {
 	}
 }
 
-func TestLookingAtALink(t *testing.T) {
+func TestResolve_HTTPS(t *testing.T) {
 	one := example(t, "one")
 	s := serve(t, true, &archives{data: one, etag: `"x"`})
 	f := fetcher(t, FetcherOptions{CacheDir: t.TempDir(), roots: roots(s)}, s)
@@ -91,8 +90,8 @@ func TestLookingAtALink(t *testing.T) {
 	mustFetch(t, f, src, one)
 }
 
-// What is gone from the cache is fetched again by a look, so that it is there when the registry is down.
-func TestLookingFindsThatAnArchiveIsGone(t *testing.T) {
+// An evicted archive is downloaded again, so that it is available during a later outage.
+func TestResolve_RefetchesEvictedArchive(t *testing.T) {
 	reg := newRegistry(t, false)
 	one := example(t, "one")
 	reg.push("example", "1.2.0", one)

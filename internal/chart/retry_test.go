@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// fakeClock is a clock that sleeping moves.
+// fakeClock advances only when sleep is called.
 type fakeClock struct {
 	mu    sync.Mutex
 	at    time.Time
@@ -35,8 +35,7 @@ func (p *fakeClock) sleep(ctx context.Context, d time.Duration) error {
 	return ctx.Err()
 }
 
-// TestWhatIsTriedAgain counts the requests and the pauses for answers of every kind.
-func TestWhatIsTriedAgain(t *testing.T) {
+func TestRetry_ByStatus(t *testing.T) {
 	start := time.Date(2026, 10, 2, 12, 0, 0, 0, time.UTC)
 	const half, whole = 250 * time.Millisecond, 500 * time.Millisecond
 	after := func(status int, header string) func(http.ResponseWriter) {
@@ -50,26 +49,26 @@ func TestWhatIsTriedAgain(t *testing.T) {
 	for rule, tc := range map[string]struct {
 		answer func(http.ResponseWriter)
 		random float64
-		slept  []time.Duration // nil: it is asked once
+		slept  []time.Duration // nil means no retry
 		code   fault.Code
 	}{
-		"500":                            {after(500, ""), 0, []time.Duration{half, whole}, fault.Registry},
-		"502":                            {after(502, ""), 0, []time.Duration{half, whole}, fault.Registry},
-		"503, and not in step":           {after(503, ""), 0.5, []time.Duration{375 * time.Millisecond, 750 * time.Millisecond}, fault.Registry},
-		"429":                            {after(429, ""), 0, []time.Duration{half, whole}, fault.Registry},
-		"429, and when to come back":     {after(429, "2"), 0, []time.Duration{2*time.Second + half, 2*time.Second + whole}, fault.Registry},
-		"503, and when to come back":     {after(503, start.Add(3*time.Second).Format(http.TimeFormat)), 0, []time.Duration{3*time.Second + half, whole}, fault.Registry},
-		"429, once within the bound":     {after(429, "20"), 0, []time.Duration{20*time.Second + half}, fault.Registry},
-		"429, and not within the bound":  {after(429, "30"), 0, nil, fault.Registry},
-		"429, and not within an age":     {after(429, "2147483647"), 0, nil, fault.Registry},
-		"429, and nothing that is clear": {after(429, "-1"), 0, []time.Duration{half, whole}, fault.Registry},
-		"400":                            {after(400, "1"), 0, nil, fault.Registry},
-		"401":                            {after(401, "1"), 0, nil, fault.ChartMissing},
-		"403":                            {after(403, "1"), 0, nil, fault.ChartMissing},
-		"404":                            {after(404, "1"), 0, nil, fault.ChartMissing},
-		"408":                            {after(408, "1"), 0, nil, fault.Registry},
-		"418":                            {after(418, "1"), 0, nil, fault.Registry},
-		"a broken connection":            {func(http.ResponseWriter) { panic(http.ErrAbortHandler) }, 0, nil, fault.Registry},
+		"500":                              {after(500, ""), 0, []time.Duration{half, whole}, fault.Registry},
+		"502":                              {after(502, ""), 0, []time.Duration{half, whole}, fault.Registry},
+		"503 with jitter":                  {after(503, ""), 0.5, []time.Duration{375 * time.Millisecond, 750 * time.Millisecond}, fault.Registry},
+		"429":                              {after(429, ""), 0, []time.Duration{half, whole}, fault.Registry},
+		"429 with Retry-After":             {after(429, "2"), 0, []time.Duration{2*time.Second + half, 2*time.Second + whole}, fault.Registry},
+		"503 with Retry-After":             {after(503, start.Add(3*time.Second).Format(http.TimeFormat)), 0, []time.Duration{3*time.Second + half, whole}, fault.Registry},
+		"429, once within the deadline":    {after(429, "20"), 0, []time.Duration{20*time.Second + half}, fault.Registry},
+		"429, and not within the deadline": {after(429, "30"), 0, nil, fault.Registry},
+		"429 with a huge Retry-After":      {after(429, "2147483647"), 0, nil, fault.Registry},
+		"429 with an invalid Retry-After":  {after(429, "-1"), 0, []time.Duration{half, whole}, fault.Registry},
+		"400":                              {after(400, "1"), 0, nil, fault.Registry},
+		"401":                              {after(401, "1"), 0, nil, fault.ChartMissing},
+		"403":                              {after(403, "1"), 0, nil, fault.ChartMissing},
+		"404":                              {after(404, "1"), 0, nil, fault.ChartMissing},
+		"408":                              {after(408, "1"), 0, nil, fault.Registry},
+		"418":                              {after(418, "1"), 0, nil, fault.Registry},
+		"a broken connection":              {func(http.ResponseWriter) { panic(http.ErrAbortHandler) }, 0, nil, fault.Registry},
 	} {
 		t.Run(rule, func(t *testing.T) {
 			s := serve(t, true, nil)
@@ -88,8 +87,8 @@ func TestWhatIsTriedAgain(t *testing.T) {
 	}
 }
 
-// TestAPassingFaultPasses asks a registry that fails at every step once.
-func TestAPassingFaultPasses(t *testing.T) {
+// Every request fails once.
+func TestRetry_RecoversFromTransientErrors(t *testing.T) {
 	reg := newRegistry(t, false)
 	one := example(t, "one")
 	reg.push("example", "1.2.0", one)
@@ -110,7 +109,7 @@ func TestAPassingFaultPasses(t *testing.T) {
 	}
 }
 
-func TestATimeOutIsTriedAgain(t *testing.T) {
+func TestRetry_Timeouts(t *testing.T) {
 	p := &fakeClock{at: time.Unix(0, 0)}
 	r := retries{p.now, p.sleep, func() float64 { return 0 }}
 	ctx := r.withDeadline(t.Context(), time.Minute)
@@ -118,7 +117,7 @@ func TestATimeOutIsTriedAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// sent is how often a request is sent that fails with an error.
+	// sent counts the attempts for a request that always fails.
 	sent := func(req *http.Request, fails error) int {
 		n := 0
 		resp, err := r.do(req, func(*http.Request) (*http.Response, error) { n++; return nil, fails })
@@ -129,7 +128,7 @@ func TestATimeOutIsTriedAgain(t *testing.T) {
 		return n
 	}
 	late := &net.DNSError{IsTimeout: true}
-	// Not what writes, and not when nobody waits any more.
+	// Writes and canceled requests are not retried.
 	post := req.Clone(ctx)
 	post.Method = http.MethodPost
 	ended, cancel := context.WithCancel(ctx)
@@ -139,11 +138,11 @@ func TestATimeOutIsTriedAgain(t *testing.T) {
 		fails error
 		want  int
 	}{
-		"a time-out":                  {req, late, maxAttempts},
-		"a refused address":           {req, refuseTo("x"), 1},
-		"no such host":                {req, &net.DNSError{IsNotFound: true}, 1},
-		"a time-out of a write":       {post, late, 1},
-		"a time-out nobody waits for": {req.Clone(ended), late, 1},
+		"a time-out":                   {req, late, maxAttempts},
+		"a refused address":            {req, refuseTo("x"), 1},
+		"no such host":                 {req, &net.DNSError{IsNotFound: true}, 1},
+		"a time-out of a write":        {post, late, 1},
+		"a timeout after cancellation": {req.Clone(ended), late, 1},
 	} {
 		if n := sent(tc.req, tc.fails); n != tc.want {
 			t.Errorf("%s: sent %d times, want %d", rule, n, tc.want)
@@ -151,19 +150,18 @@ func TestATimeOutIsTriedAgain(t *testing.T) {
 	}
 }
 
-func TestSleeping(t *testing.T) {
+func TestSleep(t *testing.T) {
 	if err := sleep(t.Context(), time.Millisecond); err != nil {
 		t.Error(err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := sleep(ctx, time.Hour); err == nil {
-		t.Error("it was slept through the end")
+		t.Error("sleep ignored the canceled context")
 	}
 }
 
-// TestPausesAreSpread asks with the real source of randomness.
-func TestPausesAreSpread(t *testing.T) {
+func TestRetry_Jitter(t *testing.T) {
 	seen := map[string]bool{}
 	for range 20 {
 		s := serve(t, true, nil)

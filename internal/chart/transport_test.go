@@ -13,9 +13,10 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-// connCounter listens on the loopback addresses, and counts who connects.
+// connCounter counts connections to a port on the loopback addresses.
 type connCounter struct {
 	port        string
 	connections atomic.Int32
@@ -50,15 +51,14 @@ func newConnCounter(t *testing.T) *connCounter {
 					return
 				}
 				v.connections.Add(1)
-				_ = conn.Close() // nothing is said
+				_ = conn.Close()
 			}
 		})
 	}
 	return v
 }
 
-// loopbackForms are ways to write, or to mean, an address of this machine. Every name that is looked up is one:
-// the tests' name server says 127.0.0.1 and ::1 to all.
+// loopbackForms are spellings of a local address. The test's DNS server resolves every name to 127.0.0.1 and ::1.
 var loopbackForms = []string{
 	"127.0.0.1", "127.1", "127.0.0.1.", "0177.0.0.1", "2130706433", "0x7f000001", "0x7f.1", "017700000001",
 	"0.0.0.0", "0", "localhost", "LOCALHOST", "localhost.", "registry.example.org", "１２７.0.0.1",
@@ -67,19 +67,18 @@ var loopbackForms = []string{
 	"[fe80::1]", "[fe80::1%25lo]", "[::1%25lo]",
 }
 
-// TestForbiddenTargetsAreNeverReached tries every way to listeners on loopback that are not allowed, and wants no
-// connection made to them.
-func TestForbiddenTargetsAreNeverReached(t *testing.T) {
+// No reference, redirect or token realm may reach a loopback listener that is not allowed.
+func TestFetch_NeverReachesForbiddenAddress(t *testing.T) {
 	v := newConnCounter(t)
 	everything := newDNSServer(t, always("127.0.0.1", "::1"))
-	reg := newRegistry(t, false) // allowed, and sends on to the victim
+	reg := newRegistry(t, false) // allowed, but redirects to the forbidden listener
 	reg.push("example", "1.2.0", example(t, "one"))
 	first, second := serve(t, true, nil), serve(t, true, nil) // the same, over https
 	viaRegistry, viaLink := reg.source("example", "1.2.0", ""), link(first, "/example.tgz")
 
 	redirect := func(to string) func(http.ResponseWriter, *http.Request) bool {
 		return func(w http.ResponseWriter, r *http.Request) bool {
-			w.Header().Set("Location", to) // as it is written here
+			w.Header().Set("Location", to) // http.Redirect would normalize it
 			w.WriteHeader(http.StatusTemporaryRedirect)
 			return true
 		}
@@ -101,7 +100,7 @@ func TestForbiddenTargetsAreNeverReached(t *testing.T) {
 		prep func()
 	}
 	tried := 0
-	for _, host := range loopbackForms {
+	for i, host := range loopbackForms {
 		host += ":" + v.port
 		ways := map[string]way{
 			"an https reference": {v1alpha1.ChartSource{Ref: "https://" + host + "/example.tgz"}, nil},
@@ -127,6 +126,9 @@ func TestForbiddenTargetsAreNeverReached(t *testing.T) {
 		ways["a redirect without a scheme"] = way{viaLink, func() { first.intercept(redirect("//" + host + "/x")) }}
 		ways["a redirect with credentials"] = way{viaLink, func() { first.intercept(redirect("https://example.org@" + host + "/x")) }}
 		for how, w := range ways {
+			if i%tier.Pick(5, 1) != 0 && w.prep != nil {
+				continue
+			}
 			tried++
 			reg.recover()
 			if w.prep != nil {
@@ -144,7 +146,7 @@ func TestForbiddenTargetsAreNeverReached(t *testing.T) {
 	}
 	t.Logf("%d ways, %d connections", tried, v.connections.Load())
 
-	// The listeners do count: allowed, they are reached.
+	// Control: the listener is reached once it is allowed.
 	victim := "127.0.0.1:" + v.port
 	f := fetcher(t, FetcherOptions{AllowLoopback: []string{victim}}, reg.server)
 	if _, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: "oci://" + victim + "/example", Version: "1"}); err == nil || v.connections.Load() == 0 {
@@ -152,9 +154,8 @@ func TestForbiddenTargetsAreNeverReached(t *testing.T) {
 	}
 }
 
-// TestANameMayNotChangeItsMeaning is about names that lead outside first, and to this machine then. 127.0.0.2
-// plays the outside.
-func TestANameMayNotChangeItsMeaning(t *testing.T) {
+// 127.0.0.2 acts as a remote host.
+func TestFetch_DNSRebinding(t *testing.T) {
 	v := newConnCounter(t)
 	l, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.2:"+v.port)
 	if err != nil {
@@ -213,7 +214,7 @@ func TestANameMayNotChangeItsMeaning(t *testing.T) {
 	}
 }
 
-func TestRefusedAddressesAreNotTriedAgain(t *testing.T) {
+func TestRetry_SkipsRefusedAddress(t *testing.T) {
 	looked := atomic.Int32{}
 	dns := newDNSServer(t, func(string) []netip.Addr {
 		looked.Add(1)
@@ -223,14 +224,14 @@ func TestRefusedAddressesAreNotTriedAgain(t *testing.T) {
 	_, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: "https://registry.example.org/a.tgz"})
 	wantFault(t, err, fault.Chart, "chart https://registry.example.org/a.tgz: refusing to connect to a loopback address")
 	if hint := fault.From(err).Hint; hint != hintAddress {
-		t.Errorf("the way out: %q", hint)
+		t.Errorf("hint: %q", hint)
 	}
 	if n := looked.Load(); n > 2 { // one for each family
 		t.Errorf("looked up %d times", n)
 	}
 }
 
-func TestAProxyIsUsedOnlyWhenConfigured(t *testing.T) {
+func TestFetch_Proxy(t *testing.T) {
 	target := serve(t, true, &archives{data: example(t, "one")})
 	var asked []string
 	var mu sync.Mutex
@@ -253,7 +254,7 @@ func TestAProxyIsUsedOnlyWhenConfigured(t *testing.T) {
 		t.Errorf("asked: %v", asked)
 	}
 
-	// What can be told without looking up is still refused here.
+	// Addresses that need no DNS lookup are still refused locally.
 	asked = nil
 	for _, host := range []string{"127.0.0.1", "[::ffff:127.0.0.1]", "169.254.169.254", "2130706433", "0x7f000001", "127.1", "localhost", "a.localhost.", "[64:ff9b::7f00:1]"} {
 		_, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: "https://" + host + "/a.tgz"})
@@ -272,11 +273,11 @@ func TestAProxyIsUsedOnlyWhenConfigured(t *testing.T) {
 		t.Errorf("the proxy was asked for %v", asked)
 	}
 
-	// Its refusal is told as such, without its words.
+	// The proxy's status is reported, but not its response body.
 	status = http.StatusForbidden
 	f.transport.base.CloseIdleConnections()
 	_, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: "https://example.com/b.tgz"})
-	wantFault(t, err, fault.Registry, "https://example.com/b.tgz", "example.com", "the proxy answered with status 403")
+	wantFault(t, err, fault.Registry, "https://example.com/b.tgz", "example.com", "the proxy returned status 403")
 	if strings.Contains(err.Error()+fault.From(err).Hint, "hunter2") {
 		t.Errorf("quoted: %v", err)
 	}
@@ -289,7 +290,7 @@ func TestAProxyIsUsedOnlyWhenConfigured(t *testing.T) {
 	}
 }
 
-// tunnel is what a proxy does for CONNECT, always to the same place.
+// tunnel handles CONNECT with a fixed target.
 func tunnel(t *testing.T, w http.ResponseWriter, to string) {
 	far, err := (&net.Dialer{}).DialContext(context.Background(), "tcp", to)
 	if err != nil {

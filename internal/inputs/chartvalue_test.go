@@ -11,29 +11,29 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-func TestWhatTheChartHasIsTold(t *testing.T) {
+func TestStates_ChartValue(t *testing.T) {
 	const one = `{"properties":{"a":{"default":"suggested"}}}`
 	long := strings.Repeat("x", maxChartValue-2)
 	for rule, tc := range map[string]struct{ schema, defaults, given, want string }{
-		"a text":                                {one, `{"a":"x"}`, `{}`, `"x"`},
-		"an empty text":                         {one, `{"a":""}`, `{}`, `""`},
-		"a text as it is written":               {one, `{"a":"<a href=\"b\">\n&"}`, `{}`, `"<a href=\"b\">\n&"`},
+		"a string":                              {one, `{"a":"x"}`, `{}`, `"x"`},
+		"an empty string":                       {one, `{"a":""}`, `{}`, `""`},
+		"a string as it is written":             {one, `{"a":"<a href=\"b\">\n&"}`, `{}`, `"<a href=\"b\">\n&"`},
 		"a number":                              {one, `{"a":1}`, `{}`, `1`},
 		"a large number":                        {one, `{"a":9007199254740993}`, `{}`, `9007199254740993`},
 		"zero":                                  {one, `{"a":0}`, `{}`, `0`},
 		"off":                                   {one, `{"a":false}`, `{}`, `false`},
 		"an object, in order":                   {one, `{"a":{"c":[1,null],"b":{}}}`, `{}`, `{"b":{},"c":[1,null]}`},
-		"also where something else is given":    {one, `{"a":"x"}`, `{"a":"y"}`, `"x"`},
-		"also where null is given":              {one, `{"a":"x"}`, `{"a":null}`, `"x"`},
+		"also where something else is set":      {one, `{"a":"x"}`, `{"a":"y"}`, `"x"`},
+		"also where null is set":                {one, `{"a":"x"}`, `{"a":null}`, `"x"`},
 		"never what the schema suggests":        {one, `{}`, `{}`, ``},
 		"not a null":                            {one, `{"a":null}`, `{}`, ``},
-		"not what is given":                     {one, `{}`, `{"a":"y"}`, ``},
+		"not what is set":                       {one, `{}`, `{"a":"y"}`, ``},
 		"not a secret one":                      {`{"properties":{"a":{"type":"string","writeOnly":true}}}`, `{"a":"x"}`, `{}`, ``},
 		"not a secret one of an alternative":    {`{"properties":{"a":{"type":"string"}},"if":{"required":["b"]},"then":{"properties":{"a":{"writeOnly":true}}}}`, `{"a":"x"}`, `{}`, ``},
 		"not one that is in a secret object":    {`{"properties":{"g":{"writeOnly":true,"properties":{"a":{"type":"string"}}}}}`, `{"g":{"a":"x"}}`, `{}`, ``},
 		"not one with secrets in it":            {`{"properties":{"a":{"type":"array","items":{"properties":{"key":{"writeOnly":true}}}}}}`, `{"a":[{"key":"x"}]}`, `{}`, ``},
 		"not a generated one":                   {`{"properties":{"a":{"type":"string","x-zaentrum-generate":"random-hex-32"}}}`, `{"a":"x"}`, `{}`, ``},
-		"nothing where a text is around it":     {`{"properties":{"g":{"properties":{"a":{"type":"string"}}}}}`, `{"g":"x"}`, `{}`, ``},
+		"nothing where a string is around it":   {`{"properties":{"g":{"properties":{"a":{"type":"string"}}}}}`, `{"g":"x"}`, `{}`, ``},
 		"the longest":                           {one, `{"a":"` + long + `"}`, `{}`, `"` + long + `"`},
 		"not what is longer":                    {one, `{"a":"` + long + `x"}`, `{}`, ``},
 		"not what only its escapes make longer": {one, `{"a":"` + strings.Repeat(`\"`, maxChartValue/2) + `"}`, `{}`, ``},
@@ -47,7 +47,7 @@ func TestWhatTheChartHasIsTold(t *testing.T) {
 	}
 }
 
-func TestWhatTheChartHasFitsIntoAPlan(t *testing.T) {
+func TestStates_LimitsChartValues(t *testing.T) {
 	properties, defaults := map[string]any{}, map[string]any{}
 	for i := range 500 {
 		path := fmt.Sprintf("a%03d", i)
@@ -74,7 +74,7 @@ func TestWhatTheChartHasFitsIntoAPlan(t *testing.T) {
 	}
 }
 
-func TestToldTellsInputsOfOnePathApart(t *testing.T) {
+func TestAlignStates_DuplicatePaths(t *testing.T) {
 	s := parse(t, `{"properties":{"a.b":{"type":"string","writeOnly":true},"a":{"properties":{"b":{"type":"string"}}},"c":{"type":"string"}}}`)
 	plan := s.States(decode(t, `{"a.b":"secret","a":{"b":"x"}}`), at(nil))
 	if d := cmp.Diff(plan, s.Told(append([]v1alpha1.PlanInput{{Path: "gone", ChartValue: "1"}}, plan...))); d != "" {

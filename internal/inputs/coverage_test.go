@@ -6,14 +6,16 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-// coverDice makes random schemas of objects, put together in every way that draft-07 has.
-type coverDice struct{ *rand.Rand }
+// schemaGenerator builds random object schemas with every draft-07 combinator.
+type schemaGenerator struct{ *rand.Rand }
 
-func (d coverDice) name() string { return []string{"a", "b", "c", "d"}[d.IntN(4)] }
+func (d schemaGenerator) name() string { return []string{"a", "b", "c", "d"}[d.IntN(4)] }
 
-func (d coverDice) schema(depth int) any {
+func (d schemaGenerator) schema(depth int) any {
 	if depth == 0 {
 		return []any{true, map[string]any{"type": "string"}, map[string]any{"type": "integer"}, map[string]any{"type": "array"}, map[string]any{"type": "object"}, map[string]any{"writeOnly": true}}[d.IntN(6)]
 	}
@@ -48,7 +50,7 @@ func (d coverDice) schema(depth int) any {
 	return out
 }
 
-func (d coverDice) value(depth int) any {
+func (d schemaGenerator) value(depth int) any {
 	if depth == 0 || d.IntN(4) == 0 {
 		return []any{"x", int64(1), []any{}, map[string]any{}, nil}[d.IntN(5)]
 	}
@@ -59,16 +61,16 @@ func (d coverDice) value(depth int) any {
 	return out
 }
 
-// knows are the schemas of a document that may apply to what is at a path, read from the JSON itself.
-func knows(doc map[string]any, path []string) []map[string]any {
-	at := around(doc, doc)
+// schemasAt returns the schemas that may apply at path. It is independent of the code under test.
+func schemasAt(doc map[string]any, path []string) []map[string]any {
+	at := expand(doc, doc)
 	for _, key := range path {
 		var next []map[string]any
 		for _, s := range at {
 			properties, _ := s["properties"].(map[string]any)
 			sub, exists := properties[key]
 			if object, ok := sub.(map[string]any); ok {
-				next = append(next, around(doc, object)...)
+				next = append(next, expand(doc, object)...)
 			} else if exists {
 				next = append(next, map[string]any{})
 			}
@@ -78,17 +80,17 @@ func knows(doc map[string]any, path []string) []map[string]any {
 	return at
 }
 
-// around are a schema and those it applies to the same value.
-func around(doc, s map[string]any) []map[string]any {
+// expand returns s and the schemas that it applies to the same value.
+func expand(doc, s map[string]any) []map[string]any {
 	if ref, ok := s["$ref"].(string); ok {
 		definitions, _ := doc["definitions"].(map[string]any)
 		to, _ := definitions[strings.TrimPrefix(ref, "#/definitions/")].(map[string]any)
-		return around(doc, to)
+		return expand(doc, to)
 	}
 	out := []map[string]any{s}
 	add := func(v any) {
 		if sub, ok := v.(map[string]any); ok {
-			out = append(out, around(doc, sub)...)
+			out = append(out, expand(doc, sub)...)
 		}
 	}
 	for _, keyword := range []string{"allOf", "anyOf", "oneOf"} {
@@ -107,7 +109,7 @@ func around(doc, s map[string]any) []map[string]any {
 	return out
 }
 
-// leaves are the paths of a value's leaves.
+// leaves returns the paths of a value's leaves.
 func leaves(v any, at []string) [][]string {
 	m, ok := v.(map[string]any)
 	if !ok || len(m) == 0 {
@@ -120,12 +122,11 @@ func leaves(v any, at []string) [][]string {
 	return out
 }
 
-// TestEveryPathIsAnInput: wherever values that the schema allows have something at a path that the schema knows,
-// there is an input for it: one with the path, a JSON input around it, or a group that the value would replace.
-func TestEveryPathIsAnInput(t *testing.T) {
+// Every declared path in valid values must be an input, a group or part of a JSON input.
+func TestInputs_CoverEveryPath(t *testing.T) {
 	checked, schemas := 0, 0
-	for seed := range uint64(800) {
-		d := coverDice{rand.New(rand.NewPCG(seed, 3))}
+	for seed := range uint64(tier.Pick(200, 800)) {
+		d := schemaGenerator{rand.New(rand.NewPCG(seed, 3))}
 		doc, _ := d.schema(4).(map[string]any)
 		definitions := map[string]any{}
 		for i := range 3 {
@@ -149,7 +150,7 @@ func TestEveryPathIsAnInput(t *testing.T) {
 		}
 		for _, in := range s.Inputs() {
 			if covered[in.Path] != "" {
-				t.Fatalf("seed %d: %s is there twice\n%s", seed, in.Path, text)
+				t.Fatalf("seed %d: %s is a duplicate\n%s", seed, in.Path, text)
 			}
 			covered[in.Path] = in.Type
 		}
@@ -159,7 +160,7 @@ func TestEveryPathIsAnInput(t *testing.T) {
 				continue
 			}
 			for _, path := range leaves(values, nil) {
-				if len(path) == 0 || len(knows(doc, path)) == 0 {
+				if len(path) == 0 || len(schemasAt(doc, path)) == 0 {
 					continue
 				}
 				checked++
@@ -174,7 +175,7 @@ func TestEveryPathIsAnInput(t *testing.T) {
 		}
 	}
 	t.Logf("%d paths in values of %d schemas", checked, schemas)
-	if checked < 700 {
-		t.Error("the dice are loaded")
+	if checked < tier.Pick(120, 700) {
+		t.Error("too few paths were checked")
 	}
 }

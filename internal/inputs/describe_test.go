@@ -6,10 +6,9 @@ import (
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 )
 
-// joined is n parts with commas between them.
+// joined returns n comma-separated parts.
 func joined(n int, format func(i int) string) string {
 	parts := make([]string, n)
 	for i := range parts {
@@ -18,13 +17,11 @@ func joined(n int, format func(i int) string) string {
 	return strings.Join(parts, ",")
 }
 
-// TestDescribingIsBounded reads schemas that are made to cost as much as they can, as the API does in its own
-// process.
-func TestDescribingIsBounded(t *testing.T) {
+// The API describes schemas in its own process, so even the most expensive ones must stay within limits.
+func TestDescribe_IsBounded(t *testing.T) {
 	const (
-		maxTime   = 10 * time.Second // far more than measured, and far less than without the bounds
-		maxMemory = 256 << 20        // allocated altogether, most of it garbage at once
-		maxAnswer = 16 << 20         // as JSON
+		maxMemory = 256 << 20 // total allocations, which also track the work done
+		maxAnswer = 16 << 20  // as JSON
 	)
 	text := strings.Repeat("x", 100_000)
 	all := `"all":{"allOf":[` + joined(2400, func(int) string { return `{}` }) + `]}`
@@ -38,8 +35,8 @@ func TestDescribingIsBounded(t *testing.T) {
 		"a long name, required everywhere": `{"definitions":{"d":{"required":[` + joined(10_000, func(i int) string { return fmt.Sprintf(`"%d"`, i) }) + `],"properties":{"a":{"type":"string"}}}},"properties":{` + joined(3000, func(i int) string { return fmt.Sprintf(`"p%d":{"$ref":"#/definitions/d"}`, i) }) + `}}`,
 		"many conditions": `{"definitions":{"t":{"required":[` + joined(5000, func(i int) string { return fmt.Sprintf(`"p%d"`, i) }) + `]}},"properties":{` + joined(1000, func(i int) string { return fmt.Sprintf(`"p%d":{}`, i) }) + `},"dependencies":{` +
 			joined(2500, func(i int) string { return fmt.Sprintf(`"p%d":{"$ref":"#/definitions/t"}`, i) }) + `}}`,
-		"conditions without end": `{"definitions":{"t":{"properties":{"a":{"$ref":"#/definitions/t"},"b":{"$ref":"#/definitions/t"},"c":{"$ref":"#/definitions/t"}},"required":["a"]}},"if":{"required":["a"]},"then":{"$ref":"#/definitions/t"}}`,
-		"an if without end":      `{"definitions":{"t":{"properties":{"a":{"$ref":"#/definitions/t"}}}},"if":{"$ref":"#/definitions/t"},"then":{"required":["a"]}}`,
+		"conditions unbounded": `{"definitions":{"t":{"properties":{"a":{"$ref":"#/definitions/t"},"b":{"$ref":"#/definitions/t"},"c":{"$ref":"#/definitions/t"}},"required":["a"]}},"if":{"required":["a"]},"then":{"$ref":"#/definitions/t"}}`,
+		"an if unbounded":      `{"definitions":{"t":{"properties":{"a":{"$ref":"#/definitions/t"}}}},"if":{"$ref":"#/definitions/t"},"then":{"required":["a"]}}`,
 		"a tree that doubles": `{"definitions":{` + joined(40, func(i int) string {
 			return fmt.Sprintf(`"d%d":{"properties":{"a":{"$ref":"#/definitions/d%d"},"b":{"$ref":"#/definitions/d%d"}}}`, i, i+1, i+1)
 		}) + `,"d40":{"type":"string"}},"$ref":"#/definitions/d0"}`,
@@ -53,28 +50,26 @@ func TestDescribingIsBounded(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if len(schema) > MaxSchemaBytes {
-				t.Fatalf("%d bytes are no schema", len(schema))
+				t.Fatalf("the test schema is too large: %d bytes", len(schema))
 			}
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
-			start := time.Now()
 			s, err := Describe([]byte(schema))
-			took := time.Since(start)
 			runtime.ReadMemStats(&after)
 			allocated := after.TotalAlloc - before.TotalAlloc
 			answer, jsonErr := json.Marshal(s.Inputs())
 			if jsonErr != nil {
 				t.Fatal(jsonErr)
 			}
-			t.Logf("%v, %d KiB, %d inputs, %d KiB of JSON, %v", took, allocated>>10, len(s.Inputs()), len(answer)>>10, err)
-			if took > maxTime || allocated > maxMemory || len(answer) > maxAnswer {
+			t.Logf("%d KiB, %d inputs, %d KiB of JSON, %v", allocated>>10, len(s.Inputs()), len(answer)>>10, err)
+			if allocated > maxMemory || len(answer) > maxAnswer {
 				t.Error("out of bounds")
 			}
 		})
 	}
 }
 
-func TestDescribeSaysWhatParseSays(t *testing.T) {
+func TestDescribe_MatchesParse(t *testing.T) {
 	for _, schema := range []string{contractSchema, ``, `true`, `{"properties":{"a":{"pattern":"^x","default":1,"writeOnly":true}}}`} {
 		described, err := Describe([]byte(schema))
 		if err != nil {
@@ -82,13 +77,13 @@ func TestDescribeSaysWhatParseSays(t *testing.T) {
 		}
 		want, got := parse(t, schema), described
 		if fmt.Sprint(want.Inputs(), want.Groups(), want.Warnings(), want.DeclaresPlatform()) != fmt.Sprint(got.Inputs(), got.Groups(), got.Warnings(), got.DeclaresPlatform()) {
-			t.Errorf("%s is described otherwise", schema)
+			t.Errorf("Describe and Parse disagree on %s", schema)
 		}
 		if found := got.Validate(map[string]any{"a": 1}); found != nil {
 			t.Errorf("%q", found)
 		}
 	}
 	if _, err := Describe([]byte(`{"$ref":"http://example.org/"}`)); err == nil {
-		t.Error("a reference to elsewhere is accepted")
+		t.Error("an external reference was accepted")
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestWhatAListOrAMapIsOf(t *testing.T) {
+func TestInputs_ElementTypes(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct{ schema, list, of string }{
 		"a list of strings":                  {`{"type":"array","items":{"type":"string"}}`, "string", ""},
@@ -19,7 +19,7 @@ func TestWhatAListOrAMapIsOf(t *testing.T) {
 		"a list of alternatives":             {`{"type":"array","items":{"type":"string","oneOf":[{"const":"a"},{"const":"b"}]}}`, "", ""},
 		"a tuple":                            {`{"type":"array","items":[{"type":"string"}]}`, "", ""},
 		"a list of secrets":                  {`{"type":"array","items":{"type":"string","writeOnly":true}}`, "", ""},
-		"a list or a text":                   {`{"type":["array","string"],"items":{"type":"string"}}`, "", ""},
+		"a list or a string":                 {`{"type":["array","string"],"items":{"type":"string"}}`, "", ""},
 		"a list with alternatives":           {`{"type":"array","items":{"type":"string"},"anyOf":[{"maxItems":1},{"minItems":3}]}`, "", ""},
 		"a map of strings":                   {`{"type":"object","additionalProperties":{"type":"string"}}`, "", "string"},
 		"a map of booleans, by pattern":      {`{"type":"object","patternProperties":{"^x-":{"type":"boolean"}},"additionalProperties":false}`, "", "boolean"},
@@ -28,7 +28,7 @@ func TestWhatAListOrAMapIsOf(t *testing.T) {
 		"a map of lists":                     {`{"type":"object","additionalProperties":{"type":"array","items":{"type":"string"}}}`, "", ""},
 		"a map of secrets":                   {`{"type":"object","additionalProperties":{"type":"string","writeOnly":true}}`, "", ""},
 		"a map beside names that are denied": {`{"type":"object","properties":{"no":false},"additionalProperties":{"type":"string"}}`, "", ""},
-		"a text":                             {`{"type":"string","items":{"type":"string"}}`, "", ""},
+		"a string":                           {`{"type":"string","items":{"type":"string"}}`, "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -44,7 +44,7 @@ func TestWhatAListOrAMapIsOf(t *testing.T) {
 	}
 }
 
-func TestKeysAreToldWhereThePathDoesNot(t *testing.T) {
+func TestInputs_KeysForAmbiguousPaths(t *testing.T) {
 	t.Parallel()
 	s, err := Parse([]byte(`{"properties":{"a":{"properties":{"b":{}}},"c.d":{"properties":{"e":{},"":{"properties":{"f.g":{}}}}}}}`))
 	if err != nil {

@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// The verdicts are those of the validator that Helm has, which is not the one used here.
-func TestFormatsAreJudgedAsHelmDoes(t *testing.T) {
+// The expected results come from Helm's validator, which is a different major version.
+func TestFormats_MatchHelm(t *testing.T) {
 	label := strings.Repeat("a", 63)
 	for format, texts := range map[string]struct{ good, bad []string }{
 		"date-time":             {[]string{"2020-02-29T23:59:60Z", "2020-01-01t00:00:00.5+01:00"}, []string{"2020-02-30T00:00:00Z", "2020-01-01 00:00:00Z", "2020-01-01T00:00:00"}},
@@ -37,12 +37,12 @@ func TestFormatsAreJudgedAsHelmDoes(t *testing.T) {
 			}
 		}
 		for _, text := range texts.bad {
-			if got := s.Validate(map[string]any{"a": text}); len(got) != 1 || got[0] != "a: does not have the format the schema asks for (format)" {
+			if got := s.Validate(map[string]any{"a": text}); len(got) != 1 || got[0] != "a: does not match the required format (format)" {
 				t.Errorf("%s on %q: %q", format, text, got)
 			}
 		}
 		if got := s.Validate(map[string]any{"a": int64(1)}); got != nil {
-			t.Errorf("%s judges what is no text: %q", format, got)
+			t.Errorf("%s was applied to a number: %q", format, got)
 		}
 	}
 }

@@ -59,7 +59,7 @@ func decode(t testing.TB, text string) map[string]any {
 	return m
 }
 
-func TestInputsOfTheContractsSchema(t *testing.T) {
+func TestInputs_ExampleSchema(t *testing.T) {
 	s := parse(t, contractSchema)
 	want := []Input{
 		{Path: "database.url", Group: "database", Type: "string", Title: "Connection URL", Description: "postgres://…", Required: true, RequiredInGroup: true, Secret: true, MinLength: "1"},
@@ -76,7 +76,7 @@ func TestInputsOfTheContractsSchema(t *testing.T) {
 	}
 }
 
-// brief is an input in few words: path:type and marks.
+// brief formats an input as path:type, followed by one character per flag.
 func brief(in Input) string {
 	out := in.Path + ":" + in.Type
 	for _, mark := range []struct {
@@ -98,30 +98,30 @@ func TestInputs(t *testing.T) {
 		schema string
 		want   string // briefs, separated by blanks
 	}{
-		"no schema asks for nothing":      {``, ""},
-		"true asks for nothing":           {`true`, ""},
-		"the order is the document's":     {`{"properties":{"z":{"type":"string"},"a":{"type":"string"},"m":{"properties":{"y":{"type":"number"},"b":{"type":"boolean"}}}}}`, "z:string a:string m.y:number m.b:boolean"},
-		"arrays and maps are JSON":        {`{"properties":{"l":{"type":"array","items":{"type":"string"}},"m":{"type":"object","additionalProperties":{"type":"string"}},"e":{"type":"object"},"n":{},"t":true}}`, "l:json m:json e:json n:json t:json"},
-		"what is forbidden is no input":   {`{"properties":{"f":false,"g":{"type":"object","properties":{"x":false}},"s":{"type":"string"}}}`, "g:json s:string"},
-		"alternatives are one JSON input": {`{"properties":{"a":{"oneOf":[{"type":"string"},{"type":"integer"}]},"b":{"anyOf":[{"properties":{"x":{"type":"string"}}}]}}}`, "a:json b:json"},
-		"alternatives of one type are it": {`{"properties":{"a":{"type":"string","anyOf":[{"pattern":"^a"},{"pattern":"^b"}]}}}`, "a:string"},
-		"several types are JSON":          {`{"properties":{"a":{"type":["string","integer"]},"b":{"type":["string","null"]},"c":{"type":["integer","number"]}}}`, "a:json b:string c:number"},
-		"an enum gives the type":          {`{"properties":{"a":{"enum":["x","y"]},"b":{"enum":[1,2]},"c":{"const":true},"d":{"enum":[1,"x"]}}}`, "a:string b:integer c:boolean d:json"},
-		"references are followed":         {`{"properties":{"a":{"$ref":"#/definitions/s"},"b":{"$ref":"#n"},"c":{"$ref":"#/$defs/x%20y"},"d":{"$ref":"#/definitions/again"}},"definitions":{"s":{"type":"string","writeOnly":true},"i":{"$id":"#n","type":"integer"},"again":{"$ref":"#/definitions/s"}},"$defs":{"x y":{"type":"boolean"}}}`, "a:string* b:integer c:boolean d:string*"},
-		"what stands beside $ref is none": {`{"properties":{"a":{"$ref":"#/definitions/s","writeOnly":true,"type":"integer"}},"definitions":{"s":{"type":"string"}}}`, "a:string"},
-		"allOf is merged":                 {`{"allOf":[{"properties":{"b":{"type":"string"}},"required":["b","a"]},{"$ref":"#/definitions/r"}],"properties":{"a":{"type":"string"}},"definitions":{"r":{"properties":{"c":{"type":"string"},"a":{"writeOnly":true}}}}}`, "a:string!* b:string! c:string"},
-		"allOf on a value is merged":      {`{"properties":{"a":{"allOf":[{"type":"number"},{"type":"integer"},{"writeOnly":true}]}}}`, "a:integer*"},
-		"required needs every group":      {`{"required":["g"],"properties":{"g":{"required":["a"],"properties":{"a":{"type":"string"},"h":{"required":["b"],"properties":{"b":{"type":"string"}}}}}}}`, "g.a:string! g.h.b:string?"},
-		"a secret group makes secrets":    {`{"properties":{"g":{"writeOnly":true,"properties":{"a":{"type":"string"}}}}}`, "g.a:string*"},
-		"secrets inside JSON are told":    {`{"properties":{"l":{"type":"array","items":{"properties":{"p":{"$ref":"#/definitions/p"}}}},"m":{"type":"array"}},"definitions":{"p":{"type":"string","writeOnly":true}}}`, "l:json+ m:json"},
-		"alternatives' properties are told": {`{"properties":{"mode":{"type":"string"},"pw":{"type":"string"}},"if":{"properties":{"mode":{"const":"x"}}},"then":{"required":["url"],"properties":{"url":{"type":"string","writeOnly":true},"pw":{"writeOnly":true}}},"oneOf":[{"properties":{"k":{"type":"integer"}}},{"properties":{"k":{"type":"string"}}}]}`,
+		"no schema requires nothing":        {``, ""},
+		"true requires nothing":             {`true`, ""},
+		"the order is the document's":       {`{"properties":{"z":{"type":"string"},"a":{"type":"string"},"m":{"properties":{"y":{"type":"number"},"b":{"type":"boolean"}}}}}`, "z:string a:string m.y:number m.b:boolean"},
+		"arrays and maps are JSON":          {`{"properties":{"l":{"type":"array","items":{"type":"string"}},"m":{"type":"object","additionalProperties":{"type":"string"}},"e":{"type":"object"},"n":{},"t":true}}`, "l:json m:json e:json n:json t:json"},
+		"what is forbidden is not an input": {`{"properties":{"f":false,"g":{"type":"object","properties":{"x":false}},"s":{"type":"string"}}}`, "g:json s:string"},
+		"alternatives are one JSON input":   {`{"properties":{"a":{"oneOf":[{"type":"string"},{"type":"integer"}]},"b":{"anyOf":[{"properties":{"x":{"type":"string"}}}]}}}`, "a:json b:json"},
+		"alternatives of one type are it":   {`{"properties":{"a":{"type":"string","anyOf":[{"pattern":"^a"},{"pattern":"^b"}]}}}`, "a:string"},
+		"several types are JSON":            {`{"properties":{"a":{"type":["string","integer"]},"b":{"type":["string","null"]},"c":{"type":["integer","number"]}}}`, "a:json b:string c:number"},
+		"an enum gives the type":            {`{"properties":{"a":{"enum":["x","y"]},"b":{"enum":[1,2]},"c":{"const":true},"d":{"enum":[1,"x"]}}}`, "a:string b:integer c:boolean d:json"},
+		"references are followed":           {`{"properties":{"a":{"$ref":"#/definitions/s"},"b":{"$ref":"#n"},"c":{"$ref":"#/$defs/x%20y"},"d":{"$ref":"#/definitions/again"}},"definitions":{"s":{"type":"string","writeOnly":true},"i":{"$id":"#n","type":"integer"},"again":{"$ref":"#/definitions/s"}},"$defs":{"x y":{"type":"boolean"}}}`, "a:string* b:integer c:boolean d:string*"},
+		"siblings of $ref are ignored":      {`{"properties":{"a":{"$ref":"#/definitions/s","writeOnly":true,"type":"integer"}},"definitions":{"s":{"type":"string"}}}`, "a:string"},
+		"allOf is merged":                   {`{"allOf":[{"properties":{"b":{"type":"string"}},"required":["b","a"]},{"$ref":"#/definitions/r"}],"properties":{"a":{"type":"string"}},"definitions":{"r":{"properties":{"c":{"type":"string"},"a":{"writeOnly":true}}}}}`, "a:string!* b:string! c:string"},
+		"allOf on a value is merged":        {`{"properties":{"a":{"allOf":[{"type":"number"},{"type":"integer"},{"writeOnly":true}]}}}`, "a:integer*"},
+		"required needs every group":        {`{"required":["g"],"properties":{"g":{"required":["a"],"properties":{"a":{"type":"string"},"h":{"required":["b"],"properties":{"b":{"type":"string"}}}}}}}`, "g.a:string! g.h.b:string?"},
+		"a secret group makes secrets":      {`{"properties":{"g":{"writeOnly":true,"properties":{"a":{"type":"string"}}}}}`, "g.a:string*"},
+		"secrets inside JSON are reported":  {`{"properties":{"l":{"type":"array","items":{"properties":{"p":{"$ref":"#/definitions/p"}}}},"m":{"type":"array"}},"definitions":{"p":{"type":"string","writeOnly":true}}}`, "l:json+ m:json"},
+		"alternatives' properties are reported": {`{"properties":{"mode":{"type":"string"},"pw":{"type":"string"}},"if":{"properties":{"mode":{"const":"x"}}},"then":{"required":["url"],"properties":{"url":{"type":"string","writeOnly":true},"pw":{"writeOnly":true}}},"oneOf":[{"properties":{"k":{"type":"integer"}}},{"properties":{"k":{"type":"string"}}}]}`,
 			"mode:string pw:string* k:json~ url:string*~"},
-		"a schema inside itself ends":         {`{"properties":{"name":{"type":"string"},"child":{"$ref":"#"}}}`, "name:string child:json"},
-		"generated inputs":                    {`{"properties":{"k":{"x-zaentrum-generate":"random-hex-32"}}}`, "k:string="},
-		"odd names are told":                  {`{"properties":{"a.b":{"type":"string"},"":{"type":"string"},"g":{"properties":{"x.y":{"type":"string"}}}}}`, "a.b:string# :string# g.x.y:string#"},
-		"the platform's block is no input":    {`{"properties":{"zaentrum":{"type":"object","properties":{"hostname":{"type":"string"}}},"a":{"type":"string"}}}`, "a:string"},
-		"nested $id moves the base":           {`{"properties":{"a":{"$id":"http://other/","properties":{"b":{"$ref":"#/definitions/x"}},"definitions":{"x":{"type":"integer"}}}},"definitions":{"x":{"type":"string"}}}`, "a.b:integer"},
-		"another dialect is read as draft-07": {`{"$schema":"https://json-schema.org/draft/2020-12/schema","properties":{"a":{"$ref":"#/definitions/s","writeOnly":true}},"definitions":{"s":{"type":"string"}}}`, "a:string"},
+		"a schema inside itself ends":          {`{"properties":{"name":{"type":"string"},"child":{"$ref":"#"}}}`, "name:string child:json"},
+		"generated inputs":                     {`{"properties":{"k":{"x-zaentrum-generate":"random-hex-32"}}}`, "k:string="},
+		"odd names are reported":               {`{"properties":{"a.b":{"type":"string"},"":{"type":"string"},"g":{"properties":{"x.y":{"type":"string"}}}}}`, "a.b:string# :string# g.x.y:string#"},
+		"the platform's block is not an input": {`{"properties":{"zaentrum":{"type":"object","properties":{"hostname":{"type":"string"}}},"a":{"type":"string"}}}`, "a:string"},
+		"nested $id moves the base":            {`{"properties":{"a":{"$id":"http://other/","properties":{"b":{"$ref":"#/definitions/x"}},"definitions":{"x":{"type":"integer"}}}},"definitions":{"x":{"type":"string"}}}`, "a.b:integer"},
+		"another dialect is read as draft-07":  {`{"$schema":"https://json-schema.org/draft/2020-12/schema","properties":{"a":{"$ref":"#/definitions/s","writeOnly":true}},"definitions":{"s":{"type":"string"}}}`, "a:string"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got []string
@@ -135,7 +135,7 @@ func TestInputs(t *testing.T) {
 	}
 }
 
-func TestDefaultsAndEnumsKeepTheirTypes(t *testing.T) {
+func TestInputs_KeepValueTypes(t *testing.T) {
 	s := parse(t, `{"properties":{
 		"i":{"type":"integer","default":10737418240,"enum":[1,10737418240]},
 		"n":{"type":"number","default":0.5},
@@ -165,11 +165,11 @@ func TestDefaultsAndEnumsKeepTheirTypes(t *testing.T) {
 		t.Errorf("%+v", in)
 	}
 	if _, ok := s.Input("nope"); ok {
-		t.Error("an input that is none is found")
+		t.Error("found an undeclared input")
 	}
 }
 
-func TestParseRefuses(t *testing.T) {
+func TestParse_Errors(t *testing.T) {
 	const canary = "c4n4ry"
 	deep := strings.Repeat(`{"not":`, 5000) + "true" + strings.Repeat("}", 5000)
 	var doubling, chain strings.Builder
@@ -180,32 +180,32 @@ func TestParseRefuses(t *testing.T) {
 		fmt.Fprintf(&chain, `"d%d":{"$ref":"#/definitions/d%d"},`, i, i+1)
 	}
 	for name, tc := range map[string]struct{ schema, want string }{
-		"a file":                           {`{"properties":{"a":{"$ref":"file:///etc/passwd"}}}`, "#/properties/a: $ref leads to another document"},
-		"an address":                       {`{"$ref":"http://169.254.169.254/latest"}`, "$ref leads to another document"},
-		"a relative reference":             {`{"$ref":"other.json#/x"}`, "$ref leads to another document"},
-		"an address hidden behind an $id":  {`{"$id":"http://example.org/","items":{"$ref":"x#/y"}}`, "#/items: $ref leads to another document"},
-		"a reference without an end":       {`{"$ref":"#/definitions/nope"}`, "$ref leads nowhere"},
-		"a name that nobody has":           {`{"$ref":"#nope"}`, "$ref leads nowhere"},
-		"a reference to itself":            {`{"properties":{"a":{"$ref":"#/properties/a"}}}`, "$ref leads back to itself"},
-		"a reference to a string":          {`{"title":"` + canary + `","items":{"$ref":"#/title"}}`, "no schema"},
-		"a reference that is no string":    {`{"items":{"$ref":1}}`, "$ref is not a string"},
-		"allOf itself":                     {`{"allOf":[{"$ref":"#"}]}`, "without end"},
-		"bad JSON":                         {"{\n\"a\": " + canary + "}", "line 2: not valid JSON"},
-		"text after the document":          {`{} {}`, "not valid JSON"},
-		"a type that is none":              {`{"properties":{"a":{"type":"` + canary + `"}}}`, "#/properties/a/type"},
-		"a bad pattern":                    {`{"properties":{"a":{"pattern":"(` + canary + `"}}}`, "#/properties/a/pattern"},
-		"a pattern that explodes":          {`{"pattern":"((x{100}){100}){10}"}`, "pattern"},
-		"a list as schema":                 {`[]`, "draft-07"},
-		"too deep":                         {deep, "nested deeper than 200 levels"},
-		"a number without bound":           {`{"minimum":1e900000}`, "too many digits"},
-		"too large":                        {`{"title":"` + strings.Repeat("x", MaxSchemaBytes) + `"}`, "256 KiB"},
-		"an unknown generator":             {`{"properties":{"a":{"type":"string","x-zaentrum-generate":"` + canary + `"}}}`, "#/properties/a/x-zaentrum-generate: names no generator"},
-		"a generated number":               {`{"properties":{"a":{"type":"integer","x-zaentrum-generate":"random-hex-32"}}}`, "makes a string"},
-		"a generated key with a space":     {`{"properties":{"g":{"type":"object","properties":{"my key":{"type":"string","x-zaentrum-generate":"random-hex-32"}}}}}`, "#/properties/g/properties/my key/x-zaentrum-generate: the generated value is kept in a Secret, and g.my key is no key of one: keep property names to letters, digits, _ and -"},
-		"a generated key that is no ASCII": {`{"properties":{"ключ":{"type":"string","x-zaentrum-generate":"random-hex-32"}}}`, "ключ is no key of one"},
-		"a generated key that is too long": {`{"properties":{"` + strings.Repeat("k", 251) + `":{"type":"string","x-zaentrum-generate":"random-hex-32"}}}`, "and the path to 250 characters"},
-		"schemas nested by reference":      {`{` + `"definitions":{` + doubling.String() + `"d300":true},"$ref":"#/definitions/d0"}`, "more than 100 schemas"},
-		"more schemas than one can want":   {`{"definitions":{` + strings.TrimSuffix(strings.Repeat(`"x":{},`, 1), ",") + `},"items":[` + strings.TrimSuffix(strings.Repeat(`true,`, 5_001), ",") + `]}`, "more than 5000 schemas"},
+		"a file":                            {`{"properties":{"a":{"$ref":"file:///nonexistent"}}}`, "#/properties/a: $ref to an external document"},
+		"an address":                        {`{"$ref":"http://schemas.invalid/latest"}`, "$ref to an external document"},
+		"a relative reference":              {`{"$ref":"other.json#/x"}`, "$ref to an external document"},
+		"an address hidden behind an $id":   {`{"$id":"http://example.org/","items":{"$ref":"x#/y"}}`, "#/items: $ref to an external document"},
+		"a reference without an end":        {`{"$ref":"#/definitions/nope"}`, "$ref target not found"},
+		"an unknown anchor":                 {`{"$ref":"#nope"}`, "$ref target not found"},
+		"a reference to itself":             {`{"properties":{"a":{"$ref":"#/properties/a"}}}`, "circular $ref"},
+		"a reference to a string":           {`{"title":"` + canary + `","items":{"$ref":"#/title"}}`, "not a schema"},
+		"a reference that is not a string":  {`{"items":{"$ref":1}}`, "$ref is not a string"},
+		"allOf itself":                      {`{"allOf":[{"$ref":"#"}]}`, "infinite loop"},
+		"bad JSON":                          {"{\n\"a\": " + canary + "}", "line 2: not valid JSON"},
+		"text after the document":           {`{} {}`, "not valid JSON"},
+		"a type that is invalid":            {`{"properties":{"a":{"type":"` + canary + `"}}}`, "#/properties/a/type"},
+		"a bad pattern":                     {`{"properties":{"a":{"pattern":"(` + canary + `"}}}`, "#/properties/a/pattern"},
+		"a pattern that explodes":           {`{"pattern":"((x{100}){100}){10}"}`, "pattern"},
+		"a list as schema":                  {`[]`, "draft-07"},
+		"too deep":                          {deep, "nested deeper than 200 levels"},
+		"a number without bound":            {`{"minimum":1e900000}`, "too many digits"},
+		"too large":                         {`{"title":"` + strings.Repeat("x", MaxSchemaBytes) + `"}`, "256 KiB"},
+		"an unknown generator":              {`{"properties":{"a":{"type":"string","x-zaentrum-generate":"` + canary + `"}}}`, "#/properties/a/x-zaentrum-generate: unknown generator"},
+		"a generated number":                {`{"properties":{"a":{"type":"integer","x-zaentrum-generate":"random-hex-32"}}}`, "of type string"},
+		"a generated key with a space":      {`{"properties":{"g":{"type":"object","properties":{"my key":{"type":"string","x-zaentrum-generate":"random-hex-32"}}}}}`, "#/properties/g/properties/my key/x-zaentrum-generate: generated values are stored in a Secret, and g.my key is not a valid Secret key: use only letters, digits, _ and -"},
+		"a generated key that is not ASCII": {`{"properties":{"ключ":{"type":"string","x-zaentrum-generate":"random-hex-32"}}}`, "ключ is not a valid Secret key"},
+		"a generated key that is too long":  {`{"properties":{"` + strings.Repeat("k", 251) + `":{"type":"string","x-zaentrum-generate":"random-hex-32"}}}`, "at most 250 characters in the path"},
+		"schemas nested by reference":       {`{` + `"definitions":{` + doubling.String() + `"d300":true},"$ref":"#/definitions/d0"}`, "more than 100 nested schemas"},
+		"more schemas than one can want":    {`{"definitions":{` + strings.TrimSuffix(strings.Repeat(`"x":{},`, 1), ",") + `},"items":[` + strings.TrimSuffix(strings.Repeat(`true,`, 5_001), ",") + `]}`, "more than 5000 subschemas"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := Parse([]byte(tc.schema))

@@ -21,23 +21,16 @@ func nested(levels int) map[string]any {
 	return m
 }
 
-// What does not end fails by the time limit of the test run.
-func TestHostileSchemasEnd(t *testing.T) {
+// An unbounded case fails through the test timeout.
+func TestValidate_HostileSchemasTerminate(t *testing.T) {
 	t.Parallel()
-	join := func(n int, format func(i int) string) string {
-		parts := make([]string, n)
-		for i := range parts {
-			parts[i] = format(i)
-		}
-		return strings.Join(parts, ",")
-	}
 	long := strings.Repeat("a", 1<<20)
 	for name, tc := range map[string]struct {
 		schema string
 		values map[string]any
 	}{
 		"doubling on one value": {
-			`{"definitions":{` + join(90, func(i int) string {
+			`{"definitions":{` + joined(90, func(i int) string {
 				return fmt.Sprintf(`"d%d":{"allOf":[{"$ref":"#/definitions/d%d"},{"$ref":"#/definitions/d%d"}]}`, i, i+1, i+1)
 			}) + `,"d90":{"type":"string"}},"properties":{"x":{"$ref":"#/definitions/d0"}}}`,
 			map[string]any{"x": "c4n4ry"},
@@ -49,26 +42,26 @@ func TestHostileSchemasEnd(t *testing.T) {
 			`{"not":{"$ref":"#/definitions/n"},"definitions":{"n":{"minProperties":1,"patternProperties":{"x":{"$ref":"#/definitions/n"},"^x":{"$ref":"#/definitions/n"}}}}}`, nested(100),
 		},
 		"many alternatives on many items": {
-			`{"items":{},"properties":{"x":{"items":{"anyOf":[` + join(2000, func(int) string { return `{"type":"null"}` }) + `]}}}}`,
+			`{"items":{},"properties":{"x":{"items":{"anyOf":[` + joined(2000, func(int) string { return `{"type":"null"}` }) + `]}}}}`,
 			map[string]any{"x": texts(20_000)},
 		},
-		"a large pattern on a long text": {
+		"a large pattern on a long string": {
 			`{"properties":{"x":{"pattern":"^((a|b|ab){1,40}){1,40}$"}}}`, map[string]any{"x": long},
 		},
 		"many patterns": {
-			`{"properties":{` + join(4900, func(i int) string { return fmt.Sprintf(`"p%d":{"pattern":"x{900}"}`, i) }) + `}}`, nil,
+			`{"properties":{` + joined(4900, func(i int) string { return fmt.Sprintf(`"p%d":{"pattern":"x{900}"}`, i) }) + `}}`, nil,
 		},
 		"as many schemas as there may be": {
-			`{"properties":{` + join(4990, func(i int) string { return fmt.Sprintf(`"p%d":{}`, i) }) + `}}`, map[string]any{"x": 1},
+			`{"properties":{` + joined(4990, func(i int) string { return fmt.Sprintf(`"p%d":{}`, i) }) + `}}`, map[string]any{"x": 1},
 		},
 		"many references to odd places": {
-			`{"x":[` + join(2000, func(int) string { return `true` }) + `],"items":[` + join(2000, func(i int) string { return fmt.Sprintf(`{"$ref":"#/x/%d"}`, i) }) + `]}`, map[string]any{},
+			`{"x":[` + joined(2000, func(int) string { return `true` }) + `],"items":[` + joined(2000, func(i int) string { return fmt.Sprintf(`{"$ref":"#/x/%d"}`, i) }) + `]}`, map[string]any{},
 		},
 		"many $id": {
-			`{"definitions":{` + join(2000, func(i int) string { return fmt.Sprintf(`"p%d":{"$id":"http://h/%d"}`, i, i) }) + `}}`, map[string]any{},
+			`{"definitions":{` + joined(2000, func(i int) string { return fmt.Sprintf(`"p%d":{"$id":"http://h/%d"}`, i, i) }) + `}}`, map[string]any{},
 		},
-		"a form without end": {
-			`{"definitions":{` + join(40, func(i int) string {
+		"a form unbounded": {
+			`{"definitions":{` + joined(40, func(i int) string {
 				return fmt.Sprintf(`"d%d":{"properties":{"a":{"$ref":"#/definitions/d%d"},"b":{"$ref":"#/definitions/d%d"}}}`, i, i+1, i+1)
 			}) + `,"d40":{"type":"string"}},"$ref":"#/definitions/d0"}`, map[string]any{},
 		},
@@ -80,7 +73,7 @@ func TestHostileSchemasEnd(t *testing.T) {
 			s, err := Parse([]byte(tc.schema))
 			parsed := time.Since(start)
 			if err == nil {
-				s.meter.budget /= 20 // what does not end does not end with more
+				s.meter.budget /= 20 // keeps the test fast
 				got := s.Validate(tc.values)
 				if strings.Contains(strings.Join(got, ""), "c4n4ry") {
 					t.Errorf("quotes a value: %q", got)
@@ -104,7 +97,7 @@ func texts(n int) []any {
 	return out
 }
 
-func TestASchemaServesSeveralAtOnce(t *testing.T) {
+func TestValidate_Concurrent(t *testing.T) {
 	t.Parallel()
 	s := parse(t, contractSchema)
 	var wg sync.WaitGroup
@@ -120,7 +113,7 @@ func TestASchemaServesSeveralAtOnce(t *testing.T) {
 	wg.Wait()
 }
 
-func TestNothingIsEverFetched(t *testing.T) {
+func TestParse_NeverFetches(t *testing.T) {
 	t.Parallel()
 	var asked atomic.Int32
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -140,7 +133,7 @@ func TestNothingIsEverFetched(t *testing.T) {
 		"our own keyword":            `{"zae-propertyNames":"URL/s","format":"zae-1-1"}`,
 		"data that looks like one":   `{"enum":[{"$ref":"URL/s"}],"default":{"$ref":"URL/s"},"const":{"$ref":"URL/s"},"unknown":{"$ref":"URL/s"}}`,
 		"newer keywords":             `{"$recursiveRef":"URL/s","$dynamicRef":"URL/s","unevaluatedProperties":{"$ref":"URL/s"},"$defs":{"a":{"$ref":"URL/s"}}}`,
-		"a file":                     `{"properties":{"a":{"$ref":"file:///etc/hostname"}}}`,
+		"a file":                     `{"properties":{"a":{"$ref":"file:///nonexistent"}}}`,
 		"a meta-schema":              `{"properties":{"a":{"$ref":"http://json-schema.org/draft-07/schema#"}}}`,
 	} {
 		s, err := Parse([]byte(strings.ReplaceAll(schema, "URL", srv.URL)))
@@ -148,14 +141,13 @@ func TestNothingIsEverFetched(t *testing.T) {
 			s.Validate(map[string]any{"a": map[string]any{"b": []any{"c"}}})
 		}
 		if n := asked.Load(); n > 0 {
-			t.Errorf("%s: the server was asked", name)
+			t.Errorf("%s: the server received a request", name)
 			asked.Store(0)
 		}
 	}
 }
 
-// FuzzSchema: no text makes reading, describing or validating panic or quote a value, and describing agrees with
-// parsing.
+// FuzzSchema checks that Describe agrees with Parse, and that validation never panics or quotes a value.
 func FuzzSchema(f *testing.F) {
 	for _, s := range []string{contractSchema, `true`, `{"$ref":"#"}`, `{"$id":"#a","items":[{"$ref":"#a"}]}`, `{"dependencies":{"a":["b"],"c":{"required":["d"]}}}`,
 		`{"propertyNames":{"propertyNames":{"$ref":"#/propertyNames"}}}`, `{"if":true,"then":{"not":{}},"else":false}`, `{"definitions":{"a/b":{"$ref":"#/definitions/a~1b/x"}}}`,
@@ -173,7 +165,7 @@ func FuzzSchema(f *testing.F) {
 			t.Fatalf("parsed but not described: %v", describeErr)
 		}
 		if len(s.Inputs()) != len(described.Inputs()) || len(s.States(nil, func([]string) (any, bool) { return nil, false })) != len(s.Inputs()) {
-			t.Error("described otherwise than parsed")
+			t.Error("Describe and Parse disagree")
 		}
 		var v map[string]any
 		if json.Unmarshal(values, &v) != nil || strings.Contains(string(schema), canary) {
@@ -187,7 +179,7 @@ func FuzzSchema(f *testing.F) {
 	})
 }
 
-// keysOnly makes every string in v the canary, and leaves out keys that hold it.
+// keysOnly replaces every string with the canary, and drops keys that contain it.
 func keysOnly(v any, canary string) any {
 	switch v := v.(type) {
 	case map[string]any:

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestStanding(t *testing.T) {
+func TestPathKind(t *testing.T) {
 	const group = `{"properties":{"g":{"type":"object","properties":{"a":{"type":"string"},"m":{"type":"object"},"h":{"type":"object","properties":{"b":{"type":"string"}},"additionalProperties":true}}},"zaentrum":{"type":"object"},"no":false}}`
 	for rule, tc := range map[string]struct {
 		schema, path string
@@ -15,7 +15,7 @@ func TestStanding(t *testing.T) {
 		"a group":                                 {group, "g", OfGroup},
 		"a map is one input":                      {group, "g.m", OfInput},
 		"inside a map":                            {group, "g.m.x.y", InsideInput},
-		"a slip in a group":                       {group, "g.aa", Undeclared},
+		"a typo in a group":                       {group, "g.aa", Undeclared},
 		"below a string":                          {group, "g.a.x", Undeclared},
 		"beside the groups":                       {group, "a", Undeclared},
 		"a group that takes more":                 {group, "g.h.c.d", Allowed},

@@ -15,9 +15,9 @@ func TestPlainSecrets(t *testing.T) {
 	const tree = `{"properties":{"t":{"$ref":"#/definitions/t"}},"definitions":{"t":{"properties":{"key":` + s + `,"sub":{"type":"array","items":{"$ref":"#/definitions/t"}}}}}}`
 	for rule, tc := range map[string]struct{ schema, values, want string }{
 		"an input":                            {`{"properties":{"d":{"type":"object","properties":{"url":` + s + `}}}}`, `{"d":{"url":"c4n4ry"}}`, "d.url"},
-		"an input, given as nothing":          {`{"properties":{"a":` + s + `}}`, `{"a":""}`, "a"},
-		"an input, given as null":             {`{"properties":{"a":` + s + `}}`, `{"a":null}`, ""},
-		"an input, not given":                 {`{"properties":{"a":` + s + `}}`, `{"b":"x"}`, ""},
+		"an input, set to empty":              {`{"properties":{"a":` + s + `}}`, `{"a":""}`, "a"},
+		"an input, set to null":               {`{"properties":{"a":` + s + `}}`, `{"a":null}`, ""},
+		"an input, not set":                   {`{"properties":{"a":` + s + `}}`, `{"b":"x"}`, ""},
 		"in a list":                           {`{"properties":{"users":{"type":"array","items":` + pair + `}}}`, `{"users":[{"user":"a","password":"c4n4ry"},{"user":"b"},{"password":null},{"password":"c4n4ry"}]}`, "users[0].password users[3].password"},
 		"in a list of lists":                  {`{"properties":{"l":{"items":{"items":` + s + `}}}}`, `{"l":[["c4n4ry"],[],["x","c4n4ry"]]}`, "l[0][0] l[2][0] l[2][1]"},
 		"in items by place":                   {`{"properties":{"l":{"items":[true,` + s + `],"additionalItems":` + s + `}}}`, `{"l":["x","c4n4ry","c4n4ry"]}`, "l[1] l[2]"},
@@ -31,8 +31,8 @@ func TestPlainSecrets(t *testing.T) {
 		"a list that is secret":               {`{"properties":{"l":{"type":"array","writeOnly":true,"items":{"type":"string"}}}}`, `{"l":["c4n4ry"]}`, "l"},
 		"by reference":                        {`{"properties":{"l":{"items":{"$ref":"#/definitions/p"}}},"definitions":{"p":{"$ref":"#/definitions/q"},"q":` + pair + `}}`, `{"l":[{"password":"c4n4ry"}]}`, "l[0].password"},
 		"in allOf":                            {`{"properties":{"l":{"items":{"allOf":[` + pair + `,{"required":["user"]}]}}}}`, `{"l":[{"password":"c4n4ry"}]}`, "l[0].password"},
-		"beside $ref it counts for nothing":   {`{"properties":{"l":{"items":{"$ref":"#/definitions/p","writeOnly":true}}},"definitions":{"p":{"type":"string"}}}`, `{"l":["x"]}`, ""},
-		"in definitions it counts for none":   {`{"definitions":{"p":` + s + `},"properties":{"l":{"items":{"type":"string"}}}}`, `{"l":["x"],"p":"x"}`, ""},
+		"beside $ref it is ignored":           {`{"properties":{"l":{"items":{"$ref":"#/definitions/p","writeOnly":true}}},"definitions":{"p":{"type":"string"}}}`, `{"l":["x"]}`, ""},
+		"in definitions it is ignored":        {`{"definitions":{"p":` + s + `},"properties":{"l":{"items":{"type":"string"}}}}`, `{"l":["x"],"p":"x"}`, ""},
 		"of alternatives, one by type":        {`{"properties":{"l":{"items":{"oneOf":[{"type":"string"},` + pair + `]}}}}`, `{"l":["x",{"password":"c4n4ry"}]}`, "l[1].password"},
 		"of alternatives, the refused is not": {`{"properties":{"l":{"items":{"anyOf":[{"type":"integer","writeOnly":true},{"type":"string"}]}}}}`, `{"l":["x",1]}`, "l[1]"},
 		"of alternatives, by required":        {`{"properties":{"l":{"items":{"oneOf":[{"required":["token"],"properties":{"v":` + s + `}},{"required":["v"]}]}}}}`, `{"l":[{"v":"x"},{"token":"y","v":"c4n4ry"}]}`, "l[1].v"},
@@ -58,10 +58,10 @@ func TestPlainSecrets(t *testing.T) {
 				t.Fatal(err)
 			}
 			if d := cmp.Diff(got, described.PlainSecrets(values)); d != "" {
-				t.Errorf("described only, it tells otherwise: %s", d)
+				t.Errorf("Describe and Parse disagree: %s", d)
 			}
 			if strings.Contains(strings.Join(got, " "), "c4n4ry") {
-				t.Error("a value is told")
+				t.Error("a path contains a value")
 			}
 		})
 	}
@@ -70,16 +70,9 @@ func TestPlainSecrets(t *testing.T) {
 	}
 }
 
-// What does not end fails by the time limit of the test run.
-func TestPlainSecretsOfHostileSchemasEnd(t *testing.T) {
+// An unbounded case fails through the test timeout.
+func TestPlainSecrets_HostileSchemasTerminate(t *testing.T) {
 	t.Parallel()
-	list := func(n int, format func(i int) string) string {
-		parts := make([]string, n)
-		for i := range parts {
-			parts[i] = format(i)
-		}
-		return strings.Join(parts, ",")
-	}
 	const secret = `{"type":"string","writeOnly":true}`
 	deep := func(levels, wide int) map[string]any {
 		leaves := map[string]any{}
@@ -101,18 +94,18 @@ func TestPlainSecretsOfHostileSchemasEnd(t *testing.T) {
 		values map[string]any
 	}{
 		"itself twice with each level": {`{"patternProperties":{"x":{"$ref":"#"},"^x":{"$ref":"#"}},"properties":{"s":` + secret + `}}`, deep(150, 10)},
-		"doubling on one value": {`{"definitions":{` + list(40, func(i int) string {
+		"doubling on one value": {`{"definitions":{` + joined(40, func(i int) string {
 			return fmt.Sprintf(`"d%d":{"anyOf":[{"$ref":"#/definitions/d%d"},{"allOf":[{"$ref":"#/definitions/d%d"}]}]}`, i, i+1, i+1)
 		}) + `,"d40":` + secret + `},"properties":{"l":{"items":{"$ref":"#/definitions/d0"}}}}`, map[string]any{"l": many}},
-		"conditions inside conditions": {`{"definitions":{` + list(30, func(i int) string {
-			return fmt.Sprintf(`"d%d":{"properties":{"x":{"allOf":[%s]}}}`, i, list(20, func(int) string { return fmt.Sprintf(`{"$ref":"#/definitions/d%d"}`, i+1) }))
+		"conditions inside conditions": {`{"definitions":{` + joined(30, func(i int) string {
+			return fmt.Sprintf(`"d%d":{"properties":{"x":{"allOf":[%s]}}}`, i, joined(20, func(int) string { return fmt.Sprintf(`{"$ref":"#/definitions/d%d"}`, i+1) }))
 		}) + `,"d30":` + secret + `},"properties":{"l":{"items":{"anyOf":[{"$ref":"#/definitions/d0"}]}}}}`, map[string]any{"l": []any{nested(40), nested(40)}}},
 		"long keys around many secrets": {`{"writeOnly":true}`, deep(150, 20_000)},
 		"many secrets":                  {`{"properties":{"l":{"items":{"additionalProperties":` + secret + `}}}}`, map[string]any{"l": many}},
-		"many large patterns":           {`{"properties":{"l":{"items":{"patternProperties":{` + list(2000, func(i int) string { return fmt.Sprintf(`"(x{500}|%d)*$":%s`, i, secret) }) + `}}}}}`, map[string]any{"l": many}},
+		"many large patterns":           {`{"properties":{"l":{"items":{"patternProperties":{` + joined(2000, func(i int) string { return fmt.Sprintf(`"(x{500}|%d)*$":%s`, i, secret) }) + `}}}}}`, map[string]any{"l": many}},
 		"a pattern on a long name":      {`{"patternProperties":{"((a|b|ab){1,40}){1,40}$":` + secret + `}}`, map[string]any{strings.Repeat("ab", 400_000): "c4n4ry"}},
-		"values without end":            {`{"additionalProperties":{"$ref":"#"},"writeOnly":true}`, nested(100_000)},
-		"a large enum":                  {`{"properties":{"l":{"items":{"anyOf":[{"enum":[` + list(20_000, func(i int) string { return fmt.Sprint(`"`, i, `"`) }) + `]},` + `{"properties":{"a":` + secret + `}}]}}}}`, map[string]any{"l": many}},
+		"values unbounded":              {`{"additionalProperties":{"$ref":"#"},"writeOnly":true}`, nested(100_000)},
+		"a large enum":                  {`{"properties":{"l":{"items":{"anyOf":[{"enum":[` + joined(20_000, func(i int) string { return fmt.Sprint(`"`, i, `"`) }) + `]},` + `{"properties":{"a":` + secret + `}}]}}}}`, map[string]any{"l": many}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := Describe([]byte(tc.schema))
@@ -121,7 +114,7 @@ func TestPlainSecretsOfHostileSchemasEnd(t *testing.T) {
 			}
 			found := s.PlainSecrets(tc.values)
 			if len(found) > maxPlain+maxInputs {
-				t.Errorf("%d are told", len(found))
+				t.Errorf("%d paths reported", len(found))
 			}
 			for _, path := range found {
 				if len(path) > 4*maxShownPlace {

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestWhatTheValidatorReadsOtherwiseThanHelm(t *testing.T) {
+func TestValidate_MatchesHelmOnEdgeCases(t *testing.T) {
 	for name, tc := range map[string]struct {
 		schema, values string
 		want           []string
@@ -18,9 +18,9 @@ func TestWhatTheValidatorReadsOtherwiseThanHelm(t *testing.T) {
 		"keywords of other drafts":     {`{"regexProperties":true,"minContains":2,"unevaluatedProperties":false,"dependentRequired":{"(":["b"]},"contains":true}`, `{"(":1}`, nil},
 		"a limit beyond any int":       {`{"properties":{"a":{"maxLength":1e300,"maxItems":18446744073709551615}}}`, `{"a":"x"}`, nil},
 		"a limit that nothing reaches": {`{"properties":{"a":{"minItems":1e300}}}`, `{"a":[]}`, []string{"a: must have at least 4611686018427387904 items"}},
-		"a limit in another writing":   {`{"properties":{"a":{"maxLength":1e0,"minLength":1.0}}}`, `{"a":"xx"}`, []string{"a: must be at most 1 character long"}},
+		"a limit in another notation":  {`{"properties":{"a":{"maxLength":1e0,"minLength":1.0}}}`, `{"a":"xx"}`, []string{"a: must be at most 1 character long"}},
 		"one fault does not hide another": {`{"properties":{"a":{"enum":["x"],"minLength":9,"format":"ipv4"}}}`, `{"a":"c4n4ry"}`, []string{
-			"a: does not have the format the schema asks for (format)", "a: is none of the values the schema lists (enum)", "a: must be at least 9 characters long"}},
+			"a: does not match the required format (format)", "a: must be at least 9 characters long", "a: must be one of the allowed values (enum)"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if d := cmp.Diff(tc.want, parse(t, tc.schema).Validate(decode(t, tc.values))); d != "" {
@@ -35,21 +35,21 @@ func TestWhatTheValidatorReadsOtherwiseThanHelm(t *testing.T) {
 	}
 }
 
-func TestKeywordsAreToldFromPropertiesOfTheirName(t *testing.T) {
+func TestValidate_PropertiesNamedLikeKeywords(t *testing.T) {
 	for name, tc := range map[string]struct {
 		schema, values string
 		want           []string
 	}{
 		"properties named as keywords": {`{"properties":{"properties":{"properties":{"type":{"type":"string"},"not":false,"$ref":{"minLength":2},"0":{"const":1}}}}}`,
-			`{"properties":{"type":1,"not":1,"$ref":"x","0":2}}`, []string{"properties.$ref: must be at least 2 characters long", "properties.0: is not the value the schema fixes (const)",
+			`{"properties":{"type":1,"not":1,"$ref":"x","0":2}}`, []string{"properties.$ref: must be at least 2 characters long", "properties.0: must equal the value in the schema (const)",
 				"properties.not: is not allowed", "properties.type: must be a string, not a number"}},
 		"a property named additionalProperties": {`{"properties":{"additionalProperties":false},"additionalProperties":false}`, `{"additionalProperties":1,"b":1}`,
-			[]string{"additionalProperties: is not allowed", "b: is not known to the schema (additionalProperties)"}},
-		"patterns are known":              {`{"patternProperties":{"^x/~":true},"additionalProperties":false,"properties":{"a":true}}`, `{"x/~1":1,"a":1,"b/c":1}`, []string{"b/c: is not known to the schema (additionalProperties)"}},
-		"a schema for further properties": {`{"additionalProperties":{"type":"string","not":{"const":"c4n4ry"}}}`, `{"a":"c4n4ry","b":1}`, []string{"a: is what the schema rules out (not)", "b: must be a string, not a number"}},
+			[]string{"additionalProperties: is not allowed", "b: is not in the schema (additionalProperties)"}},
+		"patterns are known":              {`{"patternProperties":{"^x/~":true},"additionalProperties":false,"properties":{"a":true}}`, `{"x/~1":1,"a":1,"b/c":1}`, []string{"b/c: is not in the schema (additionalProperties)"}},
+		"a schema for further properties": {`{"additionalProperties":{"type":"string","not":{"const":"c4n4ry"}}}`, `{"a":"c4n4ry","b":1}`, []string{"a: matches a forbidden schema (not)", "b: must be a string, not a number"}},
 		"what then and else say":          {`{"if":{"required":["a"]},"then":false,"else":{"$ref":"#/definitions/f"},"definitions":{"f":false}}`, `{"b":1}`, []string{"values: is not allowed"}},
-		"a reference into an alternative": {`{"properties":{"a":{"not":{"type":"string"}},"b":{"$ref":"#/properties/a/not"}}}`, `{"a":"c4n4ry","b":1}`, []string{"a: is what the schema rules out (not)", "b: must be a string, not a number"}},
-		"dependencies with odd names":     {`{"dependencies":{"a/b":["x/y","~"],"":["c"]}}`, `{"a/b":1,"":1}`, []string{"c: is required because  is given", "x/y: is required because a/b is given", "~: is required because a/b is given"}},
+		"a reference into an alternative": {`{"properties":{"a":{"not":{"type":"string"}},"b":{"$ref":"#/properties/a/not"}}}`, `{"a":"c4n4ry","b":1}`, []string{"a: matches a forbidden schema (not)", "b: must be a string, not a number"}},
+		"dependencies with odd names":     {`{"dependencies":{"a/b":["x/y","~"],"":["c"]}}`, `{"a/b":1,"":1}`, []string{"c: is required because  is set", "x/y: is required because a/b is set", "~: is required because a/b is set"}},
 		"names with a schema":             {`{"propertyNames":{"allOf":[{"minLength":2},{"pattern":"^x"}],"anyOf":[{"const":"xx"},{"const":"xy"}]}}`, `{"a":1,"xx":1}`, []string{"a: has a name that the schema does not allow (propertyNames)"}},
 		"no names":                        {`{"propertyNames":false}`, `{"a":1}`, []string{"a: has a name that the schema does not allow (propertyNames)"}},
 	} {
@@ -62,7 +62,7 @@ func TestKeywordsAreToldFromPropertiesOfTheirName(t *testing.T) {
 }
 
 // The validator leaves empty keys out of locations.
-func TestEmptyKeysAreInThePath(t *testing.T) {
+func TestValidate_EmptyKeys(t *testing.T) {
 	for name, tc := range map[string]struct {
 		schema, values string
 		want           []string
@@ -71,7 +71,7 @@ func TestEmptyKeysAreInThePath(t *testing.T) {
 		"by name":                  {`{"propertyNames":{"minLength":1}}`, `{"":1}`, []string{": has a name that the schema does not allow (propertyNames)"}},
 		"among others of its name": {`{"additionalProperties":{"properties":{"a":{"type":"string"}}}}`, `{"":{"a":1},"a":true}`, []string{".a: must be a string, not a number"}},
 		"in lists":                 {`{"patternProperties":{"":{"items":{"additionalProperties":{"items":[{"type":"string"}]}}}}}`, `{"":[{},{"":[1]}]}`, []string{"[1].[0]: must be a string, not a number"}},
-		"an unknown one":           {`{"properties":{"":{"additionalProperties":false}}}`, `{"":{"":1}}`, []string{".: is not known to the schema (additionalProperties)"}},
+		"an unknown one":           {`{"properties":{"":{"additionalProperties":false}}}`, `{"":{"":1}}`, []string{".: is not in the schema (additionalProperties)"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := parse(t, tc.schema).Validate(decode(t, tc.values))
@@ -90,9 +90,8 @@ func TestEmptyKeysAreInThePath(t *testing.T) {
 	}
 }
 
-// What the validator writes for a problem is paid for: a message holds the constant, the pattern, the names
-// and all locations, none of which is looked at.
-func TestHostileMessagesEnd(t *testing.T) {
+// The validator's unused messages contain constants, patterns, names and locations, so the meter must charge for them.
+func TestValidate_LimitsMessageCost(t *testing.T) {
 	t.Parallel()
 	many := func(n int, v any) []any { return slices.Repeat([]any{v}, n) }
 	names := make([]string, 20_000)
@@ -111,7 +110,7 @@ func TestHostileMessagesEnd(t *testing.T) {
 		"many names that are absent": {`{"properties":{"x":{"items":{"required":[` + list + `]}}}}`, map[string]any{"x": many(20_000, map[string]any{})}},
 		"many that depend":           {`{"properties":{"x":{"items":{"dependencies":{"a":[` + list + `]}}}}}`, map[string]any{"x": many(20_000, map[string]any{"a": nil})}},
 		"a long key":                 {`{"additionalProperties":{"items":{"type":"null"}}}`, map[string]any{long: many(20_000, "c4n4ry")}},
-		"a long text":                {`{"items":{},"properties":{"x":{"items":{"format":"uri"}}}}`, map[string]any{"x": many(1_000, long)}},
+		"a long string":              {`{"items":{},"properties":{"x":{"items":{"format":"uri"}}}}`, map[string]any{"x": many(1_000, long)}},
 		"long names in the schema":   {`{"properties":{"` + strings.Repeat("n", 100_000) + `":{"properties":{` + strings.Join(names[:4900], `:{"type":"string"},`) + `:true}}}}`, nil},
 		"problems at the bottom":     {deep, nil},
 		"deep and in place": {`{"definitions":{"d0":{"allOf":[{"$ref":"#/definitions/d1"}]},"d1":{"allOf":[{"anyOf":[{"type":"null"},{"properties":{"x":{"$ref":"#/definitions/d0"}},"required":["y"]}]}]}},"$ref":"#/definitions/d0"}`,
@@ -143,8 +142,8 @@ func TestHostileMessagesEnd(t *testing.T) {
 	}
 }
 
-// A list as long as an installation may hold is no attack.
-func TestLargeValuesAreValidated(t *testing.T) {
+// The limits must not reject large but realistic values.
+func TestValidate_LargeValues(t *testing.T) {
 	item := map[string]any{"name": "x", "url": "https://example.org/", "port": int64(1), "tags": []any{"a", "b"}, "on": true}
 	s := parse(t, `{"properties":{"l":{"type":"array","items":{"$ref":"#/definitions/i"}}},"definitions":{"i":{"type":"object","required":["name","url"],"additionalProperties":false,"properties":{
 		"name":{"type":"string","pattern":"^[a-z]+$","minLength":1},"url":{"type":"string","format":"uri"},"port":{"anyOf":[{"type":"integer","maximum":65535},{"type":"null"}]},

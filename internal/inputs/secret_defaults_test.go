@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// TestSecretDefaultsAreNotPublished: wherever they stand. The rest stays, in its order.
-func TestSecretDefaultsAreNotPublished(t *testing.T) {
+func TestWithoutSecretDefaults(t *testing.T) {
 	t.Parallel()
 	for name, schema := range map[string]string{
 		"its own":                  `{"properties":{"z":{"type":"string","default":"kept"},"a":{"writeOnly":true,"default":"c4n4ry"}}}`,
@@ -49,8 +48,8 @@ func TestSecretDefaultsAreNotPublished(t *testing.T) {
 	}
 }
 
-// TestAKeyThatIsThereTwiceIsRefused: which of the two counts is each reader's choice, and one may be a writeOnly.
-func TestAKeyThatIsThereTwiceIsRefused(t *testing.T) {
+// Parsers disagree on which duplicate wins, which could hide a writeOnly.
+func TestParse_RejectsDuplicateKeys(t *testing.T) {
 	t.Parallel()
 	for _, schema := range []string{
 		"{\"properties\": {\"a\": {\n\"writeOnly\": true,\n\"writeOnly\": false}}}",
@@ -59,7 +58,7 @@ func TestAKeyThatIsThereTwiceIsRefused(t *testing.T) {
 	} {
 		for _, read := range []func([]byte) (*Schema, error){Parse, Describe} {
 			_, err := read([]byte(schema))
-			if err == nil || !strings.Contains(err.Error(), "line 3: ") || !strings.Contains(err.Error(), " is there twice") {
+			if err == nil || !strings.Contains(err.Error(), "line 3: ") || !strings.Contains(err.Error(), "duplicate key ") {
 				t.Errorf("%s: %v", schema, err)
 			}
 		}

@@ -6,9 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// FuzzLayers lays any documents over each other: it never panics, the platform's key always wins, null deletes what
-// the chart has, an entry with a path sets it, a generated value is there unless something given is, and what goes
-// in is left as it is.
+// FuzzLayers checks the precedence rules on arbitrary documents, and that merging does not modify its inputs.
 func FuzzLayers(f *testing.F) {
 	f.Add("a: {b: 1}", "a: {b: null}", "zaentrum: {hostname: mine}", "a.c", "text", "g")
 	f.Add("zaentrum: {x: y}", "zaentrum: null", "a: 1", "zaentrum.hostname", "mine", "zaentrum.key")
@@ -40,7 +38,7 @@ func FuzzLayers(f *testing.F) {
 		}
 		path, err := ParsePath(target)
 		if v, _ := Get(merged, path); err == nil && path[0] != "zaentrum" && len(l.From) > 0 && v != text && !overlaps(target, generated) {
-			t.Errorf("%q is not what the last entry says: %v", target, v)
+			t.Errorf("%q = %v, want the last entry's text", target, v)
 		}
 		given := l.Lookup()
 		for key := range l.Defaults {
@@ -52,7 +50,7 @@ func FuzzLayers(f *testing.F) {
 		}
 		if keys, err := ParsePath(generated); err == nil && keys[0] != "zaentrum" && !l.Given(generated) && !blocked(l, keys) {
 			if v, _ := Get(merged, keys); v != "made" {
-				if below, ok := v.(map[string]any); !ok || len(below) == 0 { // an object that is given stays
+				if below, ok := v.(map[string]any); !ok || len(below) == 0 { // a user's object is kept
 					t.Errorf("%q is not generated: %v", generated, v)
 				}
 			}
@@ -64,7 +62,7 @@ func FuzzLayers(f *testing.F) {
 	})
 }
 
-// overlaps tells whether one path may lead through the other.
+// overlaps reports whether one path might be a prefix of the other.
 func overlaps(a, b string) bool {
 	return a == b || len(a) == 0 || len(b) == 0 || a[0] == b[0]
 }

@@ -17,7 +17,7 @@ func tree(t testing.TB, text string) map[string]any {
 	return m
 }
 
-func TestMergedFollowsThePrecedence(t *testing.T) {
+func TestMerged_Precedence(t *testing.T) {
 	for name, tc := range map[string]struct {
 		layers Layers
 		want   string
@@ -73,7 +73,7 @@ func TestMergedFollowsThePrecedence(t *testing.T) {
 			Layers{Defaults: tree(t, "{o: 1}"), Spec: tree(t, "{o: text}"), From: []From{{TargetPath: "o.n", Text: "x"}}},
 			"{o: {n: x}}",
 		},
-		"a generated value gives way to a given one": {
+		"a generated value gives way to a user value": {
 			Layers{Generated: map[string]string{"c.key": "g"}, Spec: tree(t, "{c: {key: s}}")},
 			"{c: {key: s}}",
 		},
@@ -144,7 +144,7 @@ func snapshot(t testing.TB, l Layers) string {
 	return string(b)
 }
 
-func TestLookupIsOfWhatPeopleGave(t *testing.T) {
+func TestLookup_ReadsOnlyUserValues(t *testing.T) {
 	get := Layers{
 		Defaults:  map[string]any{"a": "chart", "d": "chart"},
 		Generated: map[string]string{"g": "made"},

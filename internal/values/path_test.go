@@ -16,7 +16,7 @@ func TestParsePath(t *testing.T) {
 		"a":               {"a"},
 		"database.url":    {"database", "url"},
 		"a-b.c_d.0":       {"a-b", "c_d", "0"},
-		"list[0]":         {"list[0]"}, // there are no indices: a key like any other
+		"list[0]":         {"list[0]"}, // brackets are not indexes
 		" spaced .key":    {" spaced ", "key"},
 		"größe.straße":    {"größe", "straße"},
 		"zaentrum.issuer": {"zaentrum", "issuer"},
@@ -72,7 +72,7 @@ func TestSetGetDelete(t *testing.T) {
 		}
 	}
 	if v, ok := Get(map[string]any{"a": nil}, []string{"a"}); !ok || v != nil {
-		t.Error("a null is there")
+		t.Error("an explicit null was not found")
 	}
 	if !Delete(tree, []string{"s", "a", "b"}) || !Delete(tree, []string{"o", "k"}) {
 		t.Error("nothing is deleted")
@@ -104,13 +104,13 @@ func FuzzPath(f *testing.F) {
 		}
 		Set(tree, path, "set")
 		if v, ok := Get(tree, path); !ok || v != "set" {
-			t.Fatalf("%q: set, and then %v", dotted, v)
+			t.Fatalf("%q: Get after Set returned %v", dotted, v)
 		}
 		if !Delete(tree, path) {
-			t.Fatalf("%q: set, and not deleted", dotted)
+			t.Fatalf("%q: Delete after Set returned false", dotted)
 		}
 		if _, ok := Get(tree, path); ok {
-			t.Fatalf("%q: deleted, and there", dotted)
+			t.Fatalf("%q still exists after Delete", dotted)
 		}
 	})
 }

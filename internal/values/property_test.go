@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// randomTree makes small trees over few keys, so that layers meet often.
+// randomTree uses few keys, so that layers often overlap.
 func randomTree(r *rand.Rand, depth int) map[string]any {
 	m := map[string]any{}
 	for range r.IntN(5) {
@@ -59,7 +59,7 @@ func randomLayers(r *rand.Rand) Layers {
 	return l
 }
 
-// scramble changes everything a tree holds.
+// scramble overwrites a tree in place, to expose shared memory.
 func scramble(v any) {
 	switch v := v.(type) {
 	case map[string]any:
@@ -76,7 +76,7 @@ func scramble(v any) {
 	}
 }
 
-func TestLayeringHoldsForAnyLayers(t *testing.T) {
+func TestMerged_RandomLayers(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 4_000 {
 		l := randomLayers(r)
@@ -94,7 +94,7 @@ func TestLayeringHoldsForAnyLayers(t *testing.T) {
 			}
 			path, _ := ParsePath(dotted)
 			if v, _ := Get(merged, path); v != "generated" && !blocked(l, path) {
-				t.Fatalf("%s\n%s is not given, and the generated value is hidden by %v", before, dotted, v)
+				t.Fatalf("%s\n%s is not set, and the generated value is hidden by %v", before, dotted, v)
 			}
 		}
 		if len(l.From) > 0 {
@@ -116,7 +116,7 @@ func TestLayeringHoldsForAnyLayers(t *testing.T) {
 	}
 }
 
-// blocked tells whether something given and not empty stands above the path and is no object.
+// blocked reports whether the user set a parent of path to a non-empty value that is not an object.
 func blocked(l Layers, path []string) bool {
 	for i := 1; i < len(path); i++ {
 		v, ok := Get(l.userValues(), path[:i])
@@ -127,7 +127,7 @@ func blocked(l Layers, path []string) bool {
 	return false
 }
 
-func TestMergeNeverLeavesWhatNullDeleted(t *testing.T) {
+func TestMerge_NullDeletes(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	var check func(dst, src, got map[string]any)
 	check = func(dst, src, got map[string]any) {

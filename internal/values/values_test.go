@@ -98,7 +98,7 @@ func TestNormalize(t *testing.T) {
 	}
 }
 
-func TestChecksumIsOfWhatTheTreeMeans(t *testing.T) {
+func TestChecksum(t *testing.T) {
 	a := Checksum(map[string]any{"a": int64(1), "b": map[string]any{"c": "<x>", "d": nil}})
 	for name, tc := range map[string]struct {
 		tree map[string]any
@@ -116,7 +116,7 @@ func TestChecksumIsOfWhatTheTreeMeans(t *testing.T) {
 		}
 	}
 	if Checksum(map[string]any{"a": math.NaN()}) != "" {
-		t.Error("a tree that is no JSON has a checksum")
+		t.Error("a tree that is not JSON has a checksum")
 	}
 }
 
@@ -183,7 +183,7 @@ func TestPlatform(t *testing.T) {
 	}
 }
 
-func TestAPlatformThatLeavesAFactOpenIsRefusedByField(t *testing.T) {
+func TestPlatform_NamesInvalidField(t *testing.T) {
 	for field, change := range map[string]func(z *v1alpha1.Zaentrum){
 		"metadata.namespace":            func(z *v1alpha1.Zaentrum) { z.Namespace = "" },
 		"spec.identity.issuer":          func(z *v1alpha1.Zaentrum) { z.Spec.Identity.Mode = "external" },

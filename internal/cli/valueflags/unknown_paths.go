@@ -190,12 +190,12 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 	}
 	known := knownPaths(schema)
 	for _, path := range LeafPaths(g.FromFiles, nil) {
-		standing := schema.Standing(path)
-		if standing != inputs.Undeclared && standing != inputs.Allowed || inDefaults(schema, path) {
+		kind := schema.Standing(path)
+		if kind != inputs.Undeclared && kind != inputs.Allowed || inDefaults(schema, path) {
 			continue
 		}
 		dotted := values.JoinPath(path)
-		if near := NearPath(dotted, known); standing == inputs.Undeclared && near != "" {
+		if near := NearPath(dotted, known); kind == inputs.Undeclared && near != "" {
 			out = append(out, dotted+" is not in the chart's schema; did you mean "+near+"?")
 		} else {
 			more = append(more, dotted)

@@ -1,12 +1,13 @@
-// Package charttest serves charts from a real OCI registry on a loopback address, for tests. It is never part of the
-// product.
+// Package charttest serves charts from an in-process OCI registry for tests.
 package charttest
 
 import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
-	"encoding/json"
+	"context"
+	"crypto/sha256"
+	"fmt"
 	"io"
 	"io/fs"
 	"log"
@@ -18,13 +19,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/registry"
-	v1 "github.com/google/go-containerregistry/pkg/v1"
-	"github.com/google/go-containerregistry/pkg/v1/partial"
-	"github.com/google/go-containerregistry/pkg/v1/remote"
-	"github.com/google/go-containerregistry/pkg/v1/static"
-	"github.com/google/go-containerregistry/pkg/v1/types"
 	"sigs.k8s.io/yaml"
 )
 
@@ -48,8 +43,7 @@ func Serve(tb testing.TB) *Registry {
 // Close stops the registry before the test ends.
 func (r *Registry) Close() { r.server.Close() }
 
-// Push packages the chart in a directory and pushes it under its own name and version. It answers with the reference
-// to fetch it by, without a tag, and with the version.
+// Push packages and pushes a chart directory. It returns the reference, without a tag, and the version.
 func (r *Registry) Push(dir string) (ref, version string) {
 	r.tb.Helper()
 	text, err := os.ReadFile(filepath.Join(dir, "Chart.yaml"))
@@ -67,26 +61,30 @@ func (r *Registry) Push(dir string) (ref, version string) {
 // PushArchive pushes any bytes as a chart archive.
 func (r *Registry) PushArchive(chart, version string, archive []byte) {
 	r.tb.Helper()
-	ref, err := name.ParseReference(r.Host+"/charts/"+chart+":"+version, name.Insecure)
-	if err != nil {
-		r.tb.Fatal(err)
+	blob := func(mediaType string, data []byte) string {
+		digest := fmt.Sprintf("sha256:%x", sha256.Sum256(data))
+		r.upload(http.MethodPost, chart+"/blobs/uploads/?digest="+digest, "application/octet-stream", data)
+		return fmt.Sprintf(`{"mediaType":%q,"size":%d,"digest":%q}`, mediaType, len(data), digest)
 	}
-	config, err := json.Marshal(map[string]string{"apiVersion": "v2", "name": chart, "version": version})
-	if err != nil {
-		r.tb.Fatal(err)
-	}
-	image, err := newArtifact(config, archive)
-	if err != nil {
-		r.tb.Fatal(err)
-	}
-	transport := http.DefaultTransport.(*http.Transport).Clone()
-	defer transport.CloseIdleConnections()
-	if err := remote.Write(ref, image, remote.WithTransport(transport)); err != nil {
-		r.tb.Fatal(err)
+	const manifestType = "application/vnd.oci.image.manifest.v1+json"
+	config := blob("application/vnd.cncf.helm.config.v1+json", fmt.Appendf(nil, `{"apiVersion":"v2","name":%q,"version":%q}`, chart, version))
+	layer := blob("application/vnd.cncf.helm.chart.content.v1.tar+gzip", archive)
+	r.upload(http.MethodPut, chart+"/manifests/"+version, manifestType,
+		fmt.Appendf(nil, `{"schemaVersion":2,"mediaType":%q,"config":%s,"layers":[%s]}`, manifestType, config, layer))
+}
+
+func (r *Registry) upload(method, path, contentType string, body []byte) {
+	r.tb.Helper()
+	req := httptest.NewRequestWithContext(context.Background(), method, "/v2/charts/"+path, bytes.NewReader(body))
+	req.Header.Set("Content-Type", contentType)
+	resp := httptest.NewRecorder()
+	r.server.Config.Handler.ServeHTTP(resp, req)
+	if resp.Code != http.StatusCreated {
+		r.tb.Fatalf("%s %s: %d %s", method, path, resp.Code, resp.Body)
 	}
 }
 
-// Package makes a chart archive of a directory: all its files under one folder, in name order, without times.
+// Package archives every file in dir under folder. Unlike chart.Pack it checks nothing, so it can build invalid charts.
 func Package(tb testing.TB, dir, folder string) []byte {
 	tb.Helper()
 	var out bytes.Buffer
@@ -118,48 +116,3 @@ func Package(tb testing.TB, dir, folder string) []byte {
 	}
 	return out.Bytes()
 }
-
-// artifact is a Helm chart as an OCI artifact.
-type artifact struct {
-	config, manifest []byte
-	layer            v1.Layer
-}
-
-// The media types of Helm's charts in OCI registries (Helm, "Storing Helm charts in OCI registries").
-const (
-	configType  = "application/vnd.cncf.helm.config.v1+json"
-	contentType = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
-)
-
-func newArtifact(config, archive []byte) (v1.Image, error) {
-	a := &artifact{config: config, layer: static.NewLayer(archive, contentType)}
-	digest, err := a.layer.Digest()
-	if err != nil {
-		return nil, err
-	}
-	hash, size, err := v1.SHA256(bytes.NewReader(config))
-	if err != nil {
-		return nil, err
-	}
-	a.manifest, err = json.Marshal(v1.Manifest{
-		SchemaVersion: 2, MediaType: types.OCIManifestSchema1,
-		Config: v1.Descriptor{MediaType: configType, Size: size, Digest: hash},
-		Layers: []v1.Descriptor{{MediaType: contentType, Size: int64(len(archive)), Digest: digest}},
-	})
-	if err != nil {
-		return nil, err
-	}
-	return partial.CompressedToImage(a)
-}
-
-// RawConfigFile is the artifact's configuration.
-func (a *artifact) RawConfigFile() ([]byte, error) { return a.config, nil }
-
-// RawManifest is the artifact's manifest.
-func (a *artifact) RawManifest() ([]byte, error) { return a.manifest, nil }
-
-// MediaType is that of an OCI manifest.
-func (a *artifact) MediaType() (types.MediaType, error) { return types.OCIManifestSchema1, nil }
-
-// LayerByDigest is the one layer, the archive.
-func (a *artifact) LayerByDigest(v1.Hash) (partial.CompressedLayer, error) { return a.layer, nil }

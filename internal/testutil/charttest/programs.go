@@ -11,8 +11,7 @@ import (
 
 const helmModule = "helm.sh/helm/v3"
 
-// Programs builds zae, from the module that the caller is in, and helm, from the module and of the version that zae has, as
-// they would be shipped. root is the module's directory.
+// Programs builds release binaries of zae, from the module at root, and of the Helm version that it depends on.
 func Programs(b testing.TB, root string) (zae, helm string) {
 	b.Helper()
 	b.Setenv("CGO_ENABLED", "0") // as both are released
@@ -25,7 +24,7 @@ func Programs(b testing.TB, root string) (zae, helm string) {
 		b.Fatal(err)
 	}
 	version := string(out[:len(out)-1])
-	module := b.TempDir() // helm's command needs modules that this one does not
+	module := b.TempDir() // the helm command has extra dependencies
 	if err := os.WriteFile(filepath.Join(module, "go.mod"), []byte("module bench\n\ngo 1.26\n\nrequire "+helmModule+" "+version+"\n"), 0o600); err != nil {
 		b.Fatal(err)
 	}
@@ -34,7 +33,7 @@ func Programs(b testing.TB, root string) (zae, helm string) {
 	return zae, helm
 }
 
-// Timed runs a command to its end and answers how long it took; what it prints is dropped.
+// Timed runs a command, discards its output and returns its duration.
 func Timed(b testing.TB, dir string, args ...string) time.Duration {
 	b.Helper()
 	c := exec.CommandContext(b.Context(), args[0], args[1:]...)
@@ -47,7 +46,7 @@ func Timed(b testing.TB, dir string, args ...string) time.Duration {
 	return time.Since(start)
 }
 
-// Median sorts what it is given.
+// Median sorts d in place and returns its median.
 func Median(d []time.Duration) time.Duration {
 	slices.Sort(d)
 	return d[len(d)/2]

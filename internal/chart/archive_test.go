@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestFilesOfAnArchiveCanBePackedAgain(t *testing.T) {
+func TestRepack_RoundTrips(t *testing.T) {
 	t.Parallel()
 	a, err := ReadLocal("../../examples/example/1.2.0")
 	if err != nil {
@@ -38,11 +38,11 @@ func TestFilesOfAnArchiveCanBePackedAgain(t *testing.T) {
 	}
 }
 
-func TestFilesKeepsToTheLimits(t *testing.T) {
+func TestFiles_EnforcesLimits(t *testing.T) {
 	t.Parallel()
 	for name, a := range map[string]*Archive{"no archive": {Bytes: []byte("x")}, "too large": {Bytes: make([]byte, maxArchive+1)}} {
 		if _, err := Files(a); err == nil {
-			t.Errorf("%s is taken", name)
+			t.Errorf("%s was accepted", name)
 		}
 	}
 }
