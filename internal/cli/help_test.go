@@ -162,21 +162,27 @@ func exampleScript(example string) string {
 		mode = "env ZAE_TOKEN=\nissuer\nexec zae login\n" + mode
 	case strings.HasPrefix(run, "zae context use"), strings.HasPrefix(run, "zae context remove"):
 		mode = "exec zae context add home $ZAE_URL\n" + mode
-	case strings.HasPrefix(run, "zae addon init"):
-		mode = "rm example\n" + mode
 	}
-	return exampleSetup + mode + "\n-- dialogue --\n" + dialogue.String() + exampleFiles
+	setup := exampleSetup
+	if usesCharts.MatchString(example) {
+		setup = exampleCharts + setup
+	}
+	return setup + mode + "\n-- dialogue --\n" + dialogue.String() + exampleFiles
 }
 
-const exampleSetup = `env EDITOR=true DATABASE_URL=postgres://c4n4ry SHELLS=.local/share/bash-completion/completions
-mkdir $SHELLS .zfunc .config/fish/completions charts
+var usesCharts = regexp.MustCompile(`^zae addon (inputs|lint|package|plan|push|render) `)
+
+const exampleCharts = `mkdir charts
 exec cp -r $EXAMPLES/example/1.3.0 example
 exec cp -r $EXAMPLES/example/1.3.0 charts/example
 exec cp -r $EXAMPLES/tiny charts/tiny
-exec cp -r $EXAMPLES/example/1.2.0 before
-exec zae addon package before
+exec zae addon package $EXAMPLES/example/1.2.0
 registry
 exec zae addon push example-1.2.0.tgz oci://$REGISTRY/example/charts --allow-loopback-registry $REGISTRY
+`
+
+const exampleSetup = `env EDITOR=true DATABASE_URL=postgres://c4n4ry SHELLS=.local/share/bash-completion/completions
+mkdir $SHELLS .zfunc .config/fish/completions
 plan 1.2.0 p.json
 plan 1.3.0 p.json
 plan '' p.json

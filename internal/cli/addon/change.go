@@ -243,14 +243,8 @@ func (ch *change) resendRetyped(ctx context.Context, doc *apitype.AddonChart, ch
 	if err != nil {
 		return err
 	}
-	var dotted []string
-	for _, path := range changed {
-		if v, found := values.Get(ch.values.Merged, path); found {
-			values.Set(tree, path, values.Clone(v))
-		}
-		dotted = append(dotted, values.JoinPath(path))
-	}
-	ch.a.Err.Printf("note: the chart expects a string for %s; planning again\n", fault.Some(dotted))
+	ch.values.Reapply(tree, changed)
+	ch.a.Err.Printf("note: adjusted %s to the chart's keys and types; planning again\n", fault.Some(cmdutil.Names(changed, values.JoinPath)))
 	return ch.patch(ctx, apitype.PatchRequest{Values: &tree})
 }
 

@@ -152,7 +152,7 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	if previous, err = ch.values.ApplyUnset(previous, "the plain values of "+ch.name); err != nil {
 		return patch, err
 	}
-	tree := valueflags.Overlay(previous, ch.values.Merged)
+	tree := ch.values.ApplyTo(previous)
 	patch.Values = &tree
 	return patch, nil
 }

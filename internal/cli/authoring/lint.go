@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -18,7 +19,8 @@ import (
 )
 
 type lintOptions struct {
-	chart      chartFlags
+	offlineFlags
+	exhaustive bool
 	against    string
 	strict     bool
 	output     cmdutil.Format
@@ -55,32 +57,43 @@ pulled, the others are still checked and the status is that of the failed pull.`
 			}
 			return nil
 		},
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runLint(ctx, a, args, &o) }),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("max-renders") && o.maxRenders < 1 {
+				return fault.New(fault.Usage, "--max-renders must be at least 1")
+			}
+			return runLint(cmd.Context(), a, args, &o)
+		},
 	}
 	flags := cmd.Flags()
 	o.chart.register(flags)
+	cmdutil.RegisterAllowRules(flags, &o.allow)
+	valueFlags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	o.values.RegisterInputs(valueFlags)
+	valueFlags.VisitAll(func(f *pflag.Flag) {
+		if !strings.Contains(f.Name, "secret") { // lint generates its own secrets
+			flags.AddFlag(f)
+		}
+	})
+	flags.BoolVar(&o.exhaustive, "exhaustive", false, "try every input value and pair of values; slow on large charts")
 	flags.StringVar(&o.against, "against", "", "check the upgrade from a previous version, `CHART`")
 	flags.BoolVar(&o.strict, "strict", false, "fail on warnings too")
-	flags.IntVar(&o.maxRenders, "max-renders", lint.DefaultMaxRenders, "render each chart at most `N` times (default: depends on the chart's size)")
+	flags.IntVar(&o.maxRenders, "max-renders", 0, "render each chart at most `N` times (default: depends on the chart's size)")
 	o.output.Register(flags, "json", "yaml", "table", "sarif", "junit", "github")
 	return cmd
 }
 
 func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions) error {
-	if o.maxRenders < 1 {
-		return fault.New(fault.Usage, "--max-renders must be at least 1")
-	}
 	if o.against != "" && len(args) > 1 {
 		return fault.New(fault.Usage, "--against requires a single chart, got %d", len(args))
 	}
-	pool, err := a.NewWorkers(defaultRenderMemory, 1)
+	env, err := newOfflineEnv(ctx, a, &o.offlineFlags)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = pool.Close() }()
+	defer env.close()
 	var against *chart.Archive
 	if o.against != "" {
-		if against, err = loadArchive(ctx, o.against, &chartFlags{loopback: o.chart.loopback}); err != nil {
+		if against, err = loadArchive(ctx, o.against, &chartFlags{loopback: o.chart.loopback, registryConfig: o.chart.registryConfig}); err != nil {
 			return cmdutil.BareRefError(err)
 		}
 	}
@@ -93,6 +106,9 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 	var pullErr error // the first pull error; the remaining charts are still checked
 	for _, arg := range args {
 		src, err := lintSource(ctx, a, arg, &o.chart)
+		if err == nil && env.values.Merged != nil {
+			err = resolveLintValues(ctx, env, src.Archive)
+		}
 		if f := fault.From(err); f != nil && ctx.Err() == nil && f.Code != fault.Usage {
 			reports = append(reports, lint.Unreadable(src, f))
 			if f.Code != fault.Chart && pullErr == nil {
@@ -104,7 +120,8 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 			return err
 		}
 		report, err := lint.Check(ctx, src, lint.Options{
-			Worker: pool, Against: against, MaxRenders: o.maxRenders, Progress: lintProgress(a, src.Label),
+			Values: env.values.Merged, Exhaustive: o.exhaustive,
+			Worker: env.pool, Against: against, MaxRenders: o.maxRenders, Progress: lintProgress(a, src.Label),
 		})
 		clearLintProgress(a)
 		if err != nil {
@@ -125,6 +142,23 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		return pullErr
 	}
 	return lintResult(reports, fails)
+}
+
+// resolveLintValues fits the flag values to one chart. It rejects secrets, since findings may quote values.
+func resolveLintValues(ctx context.Context, env *offlineEnv, archive *chart.Archive) error {
+	facts, err := env.pool.Inspect(ctx, archive)
+	if err != nil {
+		return err
+	}
+	schema, err := env.resolveValues(facts)
+	if err != nil {
+		return err
+	}
+	if found := schema.PlainSecrets(env.values.Merged); len(found) > 0 {
+		return fault.New(fault.Usage, "%s is a secret", found[0]).WithHint("omit it: lint generates values for secret inputs")
+	}
+	env.printNotes(schema)
+	return nil
 }
 
 // lintResult returns an error if any finding fails the run.

@@ -59,6 +59,7 @@ type offlineEnv struct {
 
 // newOfflineEnv reads the files that the flags name.
 func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offlineEnv, error) {
+	o.values.Offline = true
 	parsed, err := o.values.Parse()
 	if err != nil {
 		return nil, err
@@ -172,14 +173,7 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 		return nil, err
 	}
 	c := &offlineChart{offlineEnv: env, archive: found, facts: facts}
-	if facts.SchemaError == "" {
-		c.schema, _ = inputs.Describe(facts.Schema) // already validated by the worker
-	}
-	if err := env.values.CheckPaths(c.schema, "nothing was rendered"); err != nil {
-		return nil, err
-	}
-	env.values.Retype(c.schema)
-	if err := env.values.CheckLossless("nothing was rendered"); err != nil {
+	if c.schema, err = env.resolveValues(facts); err != nil {
 		return nil, err
 	}
 	if err := valueflags.PromptSecrets(ctx, env.a, env.values, c.schema); err != nil {
@@ -205,6 +199,17 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 		c.request.From = append(c.request.From, values.From{TargetPath: path, Text: env.values.Secrets[path], Secret: true})
 	}
 	return c, nil
+}
+
+// resolveValues checks and types the flag values against a chart. The schema that it returns is nil if invalid.
+func (env *offlineEnv) resolveValues(facts *worker.Chart) (schema *inputs.Schema, err error) {
+	if facts.SchemaError == "" {
+		schema, _ = inputs.DescribeWithOutline(facts.Schema, facts.ValuesOutline) // already validated by the worker
+	}
+	if err := env.values.CheckPaths(schema, "nothing was rendered"); err != nil {
+		return nil, err
+	}
+	return schema, env.values.CheckLossless("nothing was rendered")
 }
 
 // inspect loads a chart's metadata and schema without rendering it.
@@ -311,4 +316,10 @@ func openAndCheck(ctx context.Context, a *cmdutil.App, arg string, o *offlineFla
 		return nil, nil, nil, err
 	}
 	return c, checked, env.close, nil
+}
+
+func (env *offlineEnv) printNotes(schema *inputs.Schema) {
+	for _, note := range env.values.Notes(schema) {
+		env.a.Err.Printf("note: %s\n", note)
+	}
 }

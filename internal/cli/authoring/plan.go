@@ -186,12 +186,6 @@ func mapStrings(v reflect.Value, clean func(string) string) {
 	}
 }
 
-func (c *offlineChart) printNotes(schema *inputs.Schema) {
-	for _, note := range c.values.Notes(schema) {
-		c.a.Err.Printf("note: %s\n", note)
-	}
-}
-
 // withSources adds the source template to each violation.
 func withSources(refusal error, findings []guard.Finding) error {
 	var d *ui.DetailedError

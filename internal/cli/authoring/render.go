@@ -82,6 +82,7 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 		return err
 	}
 	c.notePlaceholders()
+	c.printNotes(c.schema)
 	if m.secrets > 0 {
 		a.Err.Printf("note: the data of %s is masked; --show-secrets shows it\n", ui.Count(m.secrets, "Secret"))
 	}

@@ -40,6 +40,8 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 	for flag, find := range map[string]completer{
 		"set":          completeSettings,
 		"set-json":     completePaths(isAnyInput, "="),
+		"set-string":   completeSettings,
+		"set-literal":  completeSettings,
 		"set-file":     completePaths(isText, "="),
 		"set-secret":   completePaths(isSecret, ""),
 		"secret-ref":   completeRefs,

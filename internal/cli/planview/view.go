@@ -48,9 +48,8 @@ func New(doc, before *apitype.AddonChart, g *valueflags.Values) *View {
 	// A blocked plan without a schema may have an unreadable one, so treat it as unknown.
 	if doc.Plan != nil && (doc.Plan.ValuesSchema != "" || !doc.Plan.Blocked()) {
 		v.SchemaText = []byte(doc.Plan.ValuesSchema)
-		if s, err := inputs.Describe(v.SchemaText); err == nil {
-			v.Schema, v.Inputs = s, s.Inputs()
-		}
+		v.Schema = valueflags.SchemaOf(doc)
+		v.Inputs = v.Schema.Inputs()
 	}
 	return v
 }

@@ -111,6 +111,7 @@ drift. With several replicas, only the leader is active.`,
 	flags.StringVar(&proxy, "fetch-proxy", "", "proxy `URL` for chart pulls; the proxy must block cluster-internal addresses")
 	cmdutil.RegisterLoopback(flags, &loopback)
 	cmdutil.RegisterRegistryConfig(flags, &registryConfig)
+	cmdutil.RegisterAllowRules(flags, &o.AllowRules)
 	return cmd
 }
 
