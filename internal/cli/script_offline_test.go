@@ -40,12 +40,17 @@ func cmdOffline(ts *testscript.TestScript, _ bool, _ []string) {
 	}
 }
 
-// registry [USER PASSWORD] starts a loopback registry at $REGISTRY. Pushes require the credentials, if any.
+// registry [-private] [USER PASSWORD] starts a loopback registry at $REGISTRY. Pushes require the credentials, and
+// with -private so do pulls.
 func cmdRegistry(ts *testscript.TestScript, _ bool, args []string) {
+	private := len(args) > 0 && args[0] == "-private"
+	if private {
+		args = args[1:]
+	}
 	next := registry.New(registry.Logger(log.New(io.Discard, "", 0)))
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		user, password, _ := r.BasicAuth()
-		if len(args) == 2 && (user != args[0] || password != args[1]) && isPush(r) {
+		if len(args) == 2 && (user != args[0] || password != args[1]) && (private || isPush(r)) {
 			w.Header().Set("WWW-Authenticate", `Basic realm="charts"`)
 			w.WriteHeader(http.StatusUnauthorized)
 			return
