@@ -54,7 +54,7 @@ func (r retries) backoff(req *http.Request, resp *http.Response, err error, atte
 	if attempt >= maxAttempts || req.Context().Err() != nil {
 		return 0, false
 	}
-	if (req.Method != http.MethodGet && req.Method != http.MethodHead) || req.ContentLength != 0 {
+	if (req.Method != http.MethodGet && req.Method != http.MethodHead) || (req.Body != nil && req.Body != http.NoBody) {
 		return 0, false
 	}
 	step := initialBackoff << (attempt - 1)

@@ -23,7 +23,7 @@ func SchemaOf(doc *apitype.AddonChart) *inputs.Schema {
 	if doc.Plan == nil {
 		return nil
 	}
-	schema, _ := inputs.Describe([]byte(doc.Plan.ValuesSchema))
+	schema, _ := inputs.DescribeWithOutline([]byte(doc.Plan.ValuesSchema), doc.Plan.ValuesOutline)
 	return schema
 }
 
