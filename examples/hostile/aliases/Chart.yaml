@@ -1,6 +1,6 @@
 apiVersion: v2
 name: aliases
-description: renders YAML whose aliases expand without bound
+description: renders YAML with exponential alias expansion
 type: application
 version: 1.0.0
 annotations:

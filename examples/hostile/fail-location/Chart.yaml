@@ -1,6 +1,6 @@
 apiVersion: v2
 name: fail-location
-description: makes up a place to be reported, with a secret in it
+description: forges an error location that contains a secret
 type: application
 version: 1.0.0
 annotations:

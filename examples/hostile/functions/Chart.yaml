@@ -1,6 +1,6 @@
 apiVersion: v2
 name: functions
-description: asks the cluster, the network and the file system
+description: calls functions that read the cluster, DNS and files
 type: application
 version: 1.0.0
 annotations:

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: memory-slowly
-description: doubles a text again and again
+description: repeatedly doubles a string
 type: application
 version: 1.0.0
 annotations:

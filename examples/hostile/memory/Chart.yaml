@@ -1,6 +1,6 @@
 apiVersion: v2
 name: memory
-description: asks for two gigabytes at once
+description: allocates two gigabytes at once
 type: application
 version: 1.0.0
 annotations:

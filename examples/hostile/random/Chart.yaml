@@ -1,6 +1,6 @@
 apiVersion: v2
 name: random
-description: renders otherwise each time
+description: renders different output each time
 type: application
 version: 1.0.0
 annotations:

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: recursion-template
-description: has a template that is its own part
+description: has a template that calls itself
 type: application
 version: 1.0.0
 annotations:

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: recursion-tpl
-description: has a text that renders itself for ever
+description: calls tpl recursively
 type: application
 version: 1.0.0
 annotations:

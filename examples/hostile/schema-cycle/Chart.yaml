@@ -1,6 +1,6 @@
 apiVersion: v2
 name: schema-cycle
-description: has a schema that is its own part, in every property
+description: has a schema with cyclic references
 type: application
 version: 1.0.0
 annotations:

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: time
-description: counts for years in nested loops
+description: runs nested loops that take years
 type: application
 version: 1.0.0
 annotations:

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: values-aliases
-description: has default values whose aliases expand without bound
+description: has default values with exponential alias expansion
 type: application
 version: 1.0.0
 annotations:
