@@ -9,7 +9,7 @@ import (
 
 // controllerTriggers lists the annotation and label prefixes that trigger well-known controllers. Nil kinds means all.
 var controllerTriggers = []struct {
-	what     string
+	message  string
 	kinds    []string
 	prefixes string
 }{
@@ -60,7 +60,7 @@ func noControllerTriggers(_ *scope, o *object) []hit {
 	return append(hits, noOtherJobController(o)...)
 }
 
-// triggeredAction describes what a key triggers on this kind, or returns "" if nothing is known.
+// triggeredAction describes message a key triggers on this kind, or returns "" if nothing is known.
 func triggeredAction(kind, key string) string {
 	for _, i := range controllerTriggers {
 		if i.kinds != nil && !slices.Contains(i.kinds, kind) {
@@ -68,7 +68,7 @@ func triggeredAction(kind, key string) string {
 		}
 		for prefix := range strings.FieldsSeq(i.prefixes) {
 			if strings.HasPrefix(key, prefix) {
-				return i.what
+				return i.message
 			}
 		}
 	}

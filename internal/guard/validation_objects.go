@@ -163,8 +163,9 @@ func claimSize(v value) []hit {
 func servicePorts(v value) []hit {
 	var hits []hit
 	ports := v.at("ports")
+	clusterIP := v.at("type").anyOf("ClusterIP") // serviceType reports the other types
 	headless := v.at("clusterIP").is("None")
-	if len(ports.items()) == 0 && !headless && v.at("type").anyOf("ClusterIP") {
+	if len(ports.items()) == 0 && !headless && clusterIP {
 		hits = append(hits, ports.hit("missing"))
 	}
 	names := map[string]bool{}
@@ -178,12 +179,12 @@ func servicePorts(v value) []hit {
 		default:
 			names[n] = true
 		}
-		if node := p.at("nodePort"); node.raw != nil && !node.zero() {
+		if node := p.at("nodePort"); clusterIP && node.raw != nil && !node.zero() {
 			hits = append(hits, node.hit("not valid for a ClusterIP Service"))
 		}
 	}
 	for _, k := range []string{"externalTrafficPolicy", "healthCheckNodePort", "allocateLoadBalancerNodePorts"} {
-		if field := v.at(k); !field.absent() && !field.zero() {
+		if field := v.at(k); clusterIP && !field.absent() && !field.zero() {
 			hits = append(hits, field.hit("not valid for a ClusterIP Service"))
 		}
 	}

@@ -15,7 +15,7 @@ func DecodeRendered(text string) ([]any, error) {
 		rest = strings.TrimLeftFunc(rest, unicode.IsSpace)
 		part, after, _ := strings.Cut(rest, "\n---")
 		part = strings.TrimSpace(part) + "\n"
-		decoded, err := Decode([]byte(part))
+		decoded, err := Decode([]byte("---\n" + part))
 		if err != nil {
 			// Trimming breaks a uniformly indented document. Helm rejects it, but installed addons may rely on it.
 			if whole, wholeErr := Decode([]byte(text)); wholeErr == nil {

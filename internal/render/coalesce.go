@@ -47,16 +47,16 @@ func coalesce(h *helmchart.Chart, values map[string]any, keep bool, at string) e
 // applyDefaults fills values with one chart's defaults.
 func applyDefaults(h *helmchart.Chart, values map[string]any, keep bool) {
 	for key, def := range layers.CloneTree(h.Values) {
-		overrides, exists := values[key]
+		override, exists := values[key]
 		switch {
 		case !exists:
 			values[key] = def
-		case overrides == nil:
+		case override == nil:
 			if !keep {
 				delete(values, key)
 			}
 		default:
-			over, ok1 := overrides.(map[string]any)
+			over, ok1 := override.(map[string]any)
 			under, ok2 := def.(map[string]any)
 			if ok1 && ok2 {
 				// Keep nulls so that they can delete the subchart's own defaults.
@@ -84,12 +84,12 @@ func mergeTables(over, under map[string]any, keep bool) {
 		}
 	}
 	for key, def := range under {
-		overrides, exists := over[key]
+		override, exists := over[key]
 		if !exists {
 			over[key] = def
 			continue
 		}
-		o, ok1 := overrides.(map[string]any)
+		o, ok1 := override.(map[string]any)
 		u, ok2 := def.(map[string]any)
 		if ok1 && ok2 {
 			mergeTables(o, u, keep)

@@ -26,6 +26,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -97,12 +98,13 @@ func helmDocuments(text string) ([]map[string]any, error) {
 	}
 }
 
-// listed returns an object, or the items of a List, as JSON.
+// listed returns an object, or the items of a List, as normalized JSON.
 func listed(tree map[string]any) ([]string, error) {
 	if tree == nil || (tree["kind"] != "List" && isTestHook(tree)) {
 		return nil, nil
 	}
 	if tree["kind"] != "List" {
+		normalize(manifest.Object{Tree: tree})
 		text, err := json.Marshal(tree)
 		return []string{randomPasswords.ReplaceAllString(string(text), `"$1":"drawn"`)}, err
 	}
@@ -260,6 +262,7 @@ var knownDifferences = map[string]string{
 	"cmd/helm/testdata/testcharts/issue-7233":         missingSubchart,
 	"pkg/action/testdata/charts/chart-missing-deps":   missingSubchart,
 	"examples/lint/odd-names":                         "YAML 1.1 reads a key in values.yaml as a boolean; zae keeps it as written",
+	"examples/lint/helm-says":                         "an indented document; Helm rejects it, but installed addons may rely on it",
 	"pkg/lint/rules/testdata/withsubchart":            "a subchart's version differs from its declaration; zae refuses it and Helm ignores the declaration",
 }
 

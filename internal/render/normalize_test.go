@@ -35,6 +35,7 @@ func TestRender_HelmIdioms(t *testing.T) {
 		report         string // render warnings and guardrail findings
 	}{
 		{name: "glued separator", template: config + "---\n{{- if true -}}\n" + secret + "{{- end }}", want: config + "---\n" + secret},
+		{name: "indented first line", template: "  " + config, want: config},
 		{name: "no final newline", template: config + "data:\n  a: |\n    one", want: config + `data: {a: "one\n"}`},
 		{name: "List metadata", template: "kind: List\nmetadata: {name: l}\nitems: [{apiVersion: v1, kind: Secret, metadata: {name: a}}]", want: secret},
 		{name: "null data", template: secret + "data:\n  token: {{ b64enc `` }}", want: secret + `data: {token: ""}`},
@@ -105,7 +106,10 @@ func TestRender_NamesDuplicateKeyUnlessComputed(t *testing.T) {
 		"{{ .Values.secret | b64enc }}":     "",
 	} {
 		c := chartOf(t, exampleChart("templates/a.yaml", "\na: b\n---\n\n"+key+": 1\n"+key+": 2"))
-		_, errs := Render(t.Context(), inputOf(c, map[string]any{"secret": canary, "labels": map[string]any{"team": "x"}}))
+		plain := map[string]any{"labels": map[string]any{"team": "x"}}
+		in := inputOf(c, with(plain, "secret", canary))
+		in.PlainValues = plain
+		_, errs := Render(t.Context(), in)
 		if d := cmp.Diff([]string{"templates/a.yaml: line 6 of its output: duplicate key" + want + ", first set on line 5"}, errs); d != "" {
 			t.Errorf("%s: %s", key, d)
 		}
@@ -115,8 +119,9 @@ func TestRender_NamesDuplicateKeyUnlessComputed(t *testing.T) {
 func TestDocumentSplitting_MatchesHelm(t *testing.T) {
 	separators := []string{"\n---\n", "\n---", "\n--- ", "\n--- # comment\n", "\n---# comment\n", "\n---\n---\n", "\r\n---\r\n", "\n...\n---\n"}
 	spaces := []string{"", "", "\n", "\n\n", "  ", "\t", " \n ", "\u00a0"}
+	// The two-key body starts on a new line: after an indented first key Helm silently drops the rest, and zae reports it.
 	bodies := []string{
-		"", "# comment", "null", "a: b", "a: b\nc: d", "{a: b}", "a: b --- c", "a: 'b\n  --- c'",
+		"", "# comment", "null", "a: b", "\na: b\nc: d", "{a: b}", "a: b --- c", "a: 'b\n  --- c'",
 		"a: |\n  one", "a: |+\n  one\n\n", "a: |-\n  one", "a: >\n  one\n  two", "a: |\n  ---\n  one", "a: |\r\n  one\r\n",
 	}
 	seeds, compared := tier.Pick[uint64](2000, 50000), uint64(0)

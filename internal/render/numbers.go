@@ -62,7 +62,8 @@ func executeWithNumbers(in Input) output {
 		if n := out.problems(); n < fewest {
 			best, fewest = out, n
 		}
-		if fewest == 0 {
+		// The error for runaway includes holds hundreds of megabytes, so a retry would hit the memory limit.
+		if fewest == 0 || out.err != nil && strings.Contains(out.err.Error(), "nested reference name") {
 			break
 		}
 	}

@@ -49,14 +49,14 @@ func decodeObjects(ctx context.Context, in Input, files map[string]string) (mani
 }
 
 // describeYAMLError makes clear that the line number refers to the output, not the template. It names a duplicate key
-// only if the key is written in the templates or values, because a computed key may derive from a secret.
+// only if the key is written in the templates or plain values, because any other key may derive from a secret.
 func describeYAMLError(err error, in Input) string {
 	var d *manifest.DecodeError
 	if !errors.As(err, &d) || d.Line == 0 {
 		return err.Error()
 	}
 	message := d.What
-	if d.Key != "" && (in.Verbatim || isTemplateKey(in, d.Key) || hasKey(in.Values, d.Key)) {
+	if d.Key != "" && (in.Verbatim || isTemplateKey(in, d.Key) || hasKey(in.Chart.Defaults, d.Key) || hasKey(in.PlainValues, d.Key)) {
 		message = strings.Replace(message, "key", fmt.Sprintf("key %q", truncate(d.Key)), 1)
 	}
 	return fmt.Sprintf("line %d of its output: %s", d.Line, message)

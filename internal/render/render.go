@@ -38,6 +38,8 @@ type Input struct {
 	// Values are the chart's defaults merged with all overrides, so a missing default counts as deleted. Subchart
 	// defaults are added to a copy.
 	Values map[string]any
+	// PlainValues are the overrides that are not secret. Errors may name their keys.
+	PlainValues map[string]any
 	// Verbatim appends the original message to template errors. It can quote any value, so set it only when the values
 	// hold no secrets.
 	Verbatim bool
@@ -50,7 +52,7 @@ type Input struct {
 // Objects are ordered by file name and then by document. Lists are expanded and objects normalized; notes, partials
 // and test hooks are skipped. If ctx is canceled, Render returns while the templates finish in the background.
 func Render(ctx context.Context, in Input) (manifest.Set, []string) {
-	in.Values = layers.CloneTree(in.Values) // the goroutine may outlive this call
+	in.Values, in.PlainValues = layers.CloneTree(in.Values), layers.CloneTree(in.PlainValues) // the goroutine may outlive this call
 	var warnings []string
 	set, errs := runDetached(ctx, func() (manifest.Set, []string) {
 		out, errs := renderFiles(in)

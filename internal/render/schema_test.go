@@ -399,7 +399,7 @@ func TestSchema_MatchesHelmOnRandomSchemas(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := inputs.Parse(text); err != nil && (strings.Contains(err.Error(), "without end") || strings.Contains(err.Error(), "back to itself")) {
+		if _, err := inputs.Parse(text); err != nil && (strings.Contains(err.Error(), "infinite loop") || strings.Contains(err.Error(), "circular $ref")) {
 			endless++
 			continue
 		}

@@ -39,7 +39,7 @@ func helmLint(t *testing.T, pool *worker.Pool, dir string) ([]render.HelmFinding
 
 func TestHelmLint_RunsInWorker(t *testing.T) {
 	pool := newPool(t, worker.Options{Max: 1})
-	for dir, want := range map[string]string{"example/1.2.0": "", "lint/helm-wantErr": "templates/settings.yaml"} {
+	for dir, want := range map[string]string{"example/1.2.0": "", "lint/helm-says": "templates/settings.yaml"} {
 		found, err := helmLint(t, pool, dir)
 		if err != nil {
 			t.Fatal(err)

@@ -201,7 +201,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 	layers := l.layers(j)
 	merged := layers.Merged()
 	out := &Result{Checksum: values.Checksum(merged)}
-	in := render.Input{Chart: l.chart, Name: j.Name, Namespace: j.Namespace, Values: merged, Verbatim: j.Verbatim}
+	in := render.Input{Chart: l.chart, Name: j.Name, Namespace: j.Namespace, Values: merged, PlainValues: j.Spec, Verbatim: j.Verbatim}
 	if l.schemaErr != nil {
 		out.ValuesErrors = append(out.ValuesErrors, l.schemaErr.Error())
 	} else {

@@ -29,7 +29,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: example-data
-  annotations: {helm.sh/resource-policy: keep}
+  annotations: {example.org/backup: daily}
 spec:
   accessModes: [ReadWriteOnce]
   resources:

@@ -17,7 +17,7 @@ pass:
       podAntiAffinity:
         requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: app}}}]
     topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule}]
-  want: ["nodeName not allowed (@.nodeName)"]
+fail:
 - case: by its label
   pod: {nodeSelector: {kubernetes.io/hostname: node-1, topology.topolvm.io/node: node-1, alpha.eksctl.io/instance-id: i-1, node.kubernetes.io/instance-id: i-1, topology.hostpath.csi/node: node-1}}
   want:

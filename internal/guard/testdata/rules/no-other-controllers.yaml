@@ -18,7 +18,7 @@ pass:
     metadata:
       name: a
       labels: {app: a, app.kubernetes.io/name: a}
-      annotations: {note: x, helm.sh/resource-policy: keep, volume.beta.kubernetes.io/storage-class: fast}
+      annotations: {note: x, helm.sh/chart: a, volume.beta.kubernetes.io/storage-class: fast}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 fail:
 - case: storage driver annotations
