@@ -109,7 +109,7 @@ func (d *differ) add(path string) {
 	d.paths = append(d.paths, truncatePath(path))
 }
 
-// mergeKeys maps keyed lists to their key fields. For ports, see portKey.
+// mergeKeys maps keyed lists to their key fields.
 var mergeKeys = map[string][]string{
 	"containers":                {"name"},
 	"initContainers":            {"name"},
@@ -121,6 +121,8 @@ var mergeKeys = map[string][]string{
 	"resourceClaims":            {"name"},
 	"schedulingGates":           {"name"},
 	"ownerReferences":           {"name"},
+	"ports":                     {"containerPort", "port", "protocol"}, // see portKey
+	"claims":                    {"name"},
 	"volumeMounts":              {"mountPath"},
 	"volumeDevices":             {"devicePath"},
 	"hostAliases":               {"ip"},
@@ -137,7 +139,7 @@ func byKey(list string, items []any) (map[string]any, bool) {
 		}
 		out[key] = i
 	}
-	return out, list == "ports" || mergeKeys[list] != nil
+	return out, mergeKeys[list] != nil
 }
 
 func mergeKey(list string, item map[string]any) (string, bool) {
@@ -217,4 +219,17 @@ func withoutGeneratedFields(job map[string]any) map[string]any {
 		unstructured.RemoveNestedField(out, "spec", "template", "metadata", "labels", label)
 	}
 	return out
+}
+
+// mismatches returns the paths at which live differs from want, ignoring fields that want does not set.
+func mismatches(path string, want, live any) []string {
+	fields := object.Map(want)
+	if fields == nil && !reflect.DeepEqual(want, live) {
+		return []string{path}
+	}
+	var paths []string
+	for _, key := range keys(fields, nil) {
+		paths = append(paths, mismatches(fieldAt(path, key), fields[key], object.Map(live)[key])...)
+	}
+	return paths
 }

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -145,4 +146,30 @@ func truncatePath(path string) string {
 		return strings.ToValidUTF8(path[:maxPath], "") + "…"
 	}
 	return path
+}
+
+// isDrift reports whether a step only restores an existing object to what was last applied.
+func (c *Cluster) isDrift(s step) bool {
+	if s.live == nil || s.rerun || !sameDigest(s.want, s.live) {
+		return false
+	}
+	if !object.IsSecret(s.want.Tree) {
+		return true
+	}
+	// The digest omits Secret values. One that differs although we still own it is a desired change.
+	mine, ok := ownedFields(s.live, c.FieldManager, s.want.ID().APIVersion)
+	have := object.Map(digests(s.live.Object))
+	for key, value := range object.Map(digests(s.want.Tree)) {
+		if have[key] != value && (!ok || mine.Has(fieldpath.MakePathOrDie("data", key))) {
+			return false
+		}
+	}
+	return true
+}
+
+// driftRepairs returns the steps to apply although others were refused. An install or upgrade is all or nothing, but
+// drift is corrected per object. Missing objects are recreated only if no step looks like part of an upgrade.
+func (c *Cluster) driftRepairs(steps []step) []step {
+	upgrade := slices.ContainsFunc(steps, func(s step) bool { return (s.live != nil || s.refusal != nil) && !c.isDrift(s) })
+	return slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return s.refusal != nil || upgrade && !c.isDrift(s) })
 }

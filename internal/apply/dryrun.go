@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"maps"
 	"slices"
 	"sync/atomic"
 
@@ -53,6 +54,7 @@ type step struct {
 	live *unstructured.Unstructured // nil: to be created
 	dryRunResult
 	refusal *Refusal
+	patch   []byte // sent before the apply; see resolveConflicts
 }
 
 // dryRunResult is the cacheable part of an accepted dry run. It holds no values.
@@ -82,6 +84,7 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 	pods := c.Pods(o)
 	changes := map[manifest.ID]Change{}
 	for _, want := range desired {
+		want = withoutEmptyPullSecrets(want)
 		id := want.ID()
 		u, exists := obs.live(id)
 		switch {
@@ -158,6 +161,15 @@ func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, useCache boo
 		}
 	}
 	result, err := c.write(ctx, o, *s, client.DryRunAll)
+	if c.mayConflict(*s, result, err) {
+		resolved, failure := c.resolveConflicts(ctx, s)
+		if failure != nil {
+			return failure
+		}
+		if resolved != nil {
+			result, err = resolved, nil
+		}
+	}
 	switch {
 	case err == nil && s.live != nil:
 		s.fields = changedFields(s.live.Object, result.Object)
@@ -179,6 +191,28 @@ func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, useCache boo
 	}
 	s.refusal, err = c.interpret(err, *s, "dry-run")
 	return err
+}
+
+// mayConflict reports whether the outcome of a dry run calls for resolveConflicts. Jobs are replaced instead.
+func (c *Cluster) mayConflict(s step, result *unstructured.Unstructured, err error) bool {
+	if s.live == nil || s.changesJob() {
+		return false
+	}
+	if err == nil {
+		_, found := s.withoutRenamedItems(result)
+		return found
+	}
+	return apierrors.IsInvalid(err) && classify(err) == refused && !c.refusal(s.want, s.live, err).Immutable
+}
+
+// withoutEmptyPullSecrets drops an empty imagePullSecrets from a ServiceAccount. That list is atomic, so applying it
+// would keep removing the entry that OpenShift's controller adds.
+func withoutEmptyPullSecrets(o manifest.Object) manifest.Object {
+	if list, ok := o.Tree["imagePullSecrets"].([]any); ok && len(list) == 0 && object.Is(o, "", "ServiceAccount") {
+		o.Tree = maps.Clone(o.Tree)
+		delete(o.Tree, "imagePullSecrets")
+	}
+	return o
 }
 
 func (s step) changesJob() bool { return s.live != nil && object.IsJob(s.want) }
@@ -211,7 +245,7 @@ func cacheable(steps []step) map[dryRunKey]dryRunResult {
 	const maxObjects, maxFields = 2048, 256
 	results := map[dryRunKey]dryRunResult{}
 	for _, s := range steps {
-		if s.refusal == nil && len(s.fields) <= maxFields && len(results) < maxObjects {
+		if s.refusal == nil && s.patch == nil && len(s.fields) <= maxFields && len(results) < maxObjects {
 			results[s.key()] = s.dryRunResult
 		}
 	}

@@ -107,15 +107,15 @@ func TestARehearsalTellsWhatTheClusterRefuses(t *testing.T) {
 	}{
 		"a selector that changes": {
 			change: []string{"{matchLabels: {app: example}}", "{matchLabels: {app: other}}", "metadata: {labels: {app: example}}", "metadata: {labels: {app: other}}"},
-			want:   []string{"Deployment/example: spec.selector cannot be changed on the existing object"},
+			want:   []string{"Deployment/example: spec.selector cannot be changed on the existing object" + recreateHint},
 		},
 		"a claim that shrinks": {
 			change: []string{"1024Mi", "512Mi"},
-			want:   []string{"PersistentVolumeClaim/data: spec cannot be changed on the existing object"},
+			want:   []string{"PersistentVolumeClaim/data: spec.resources.requests.storage cannot be changed on the existing object; the PVC was created with or expanded to 1Gi and cannot shrink: set the size in the values to 1Gi"},
 		},
 		"one object alone": {
 			change: []string{"type: Opaque", "type: example.org/c4n4ry"},
-			want:   []string{"Secret/env: type cannot be changed on the existing object"},
+			want:   []string{"Secret/env: type cannot be changed on the existing object" + recreateHint},
 		},
 		"a new object": {
 			change: []string{"metadata: {name: setup}", "metadata: {name: new, labels: {x: c4n4ry c4n4ry}}"},
@@ -259,7 +259,7 @@ func TestWhatWasAcceptedIsNotRehearsedAgain(t *testing.T) {
 
 	bad := strings.Replace(text, "port: 80,", "port: 80000,", 1)
 	for range 2 {
-		if r := again(bad, true, 1, "a refusal is asked about every time"); len(r.Refused) != 1 {
+		if r := again(bad, true, 2, "a refusal is never cached, and is retried once without leftover fields"); len(r.Refused) != 1 {
 			t.Errorf("refused: %q", refusals(r))
 		}
 	}

@@ -8,7 +8,9 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"zaentrum.io/zae/internal/apply/object"
@@ -26,6 +28,8 @@ type Refusal struct {
 	Paths []string
 	// Immutable is set if Paths cannot be changed on the existing object.
 	Immutable bool
+	// Hint suggests a fix, if one is known.
+	Hint string
 }
 
 const maxPaths = 5
@@ -36,23 +40,16 @@ func (r Refusal) String() string {
 	if more := len(r.Paths) - maxPaths; more > 0 {
 		paths += fmt.Sprintf(" and %d more", more)
 	}
-	switch {
-	case r.Immutable && paths != "":
-		return fmt.Sprintf("%s: %s cannot be changed on the existing object", r.ID, paths)
-	case r.Immutable:
-		return fmt.Sprintf("%s: cannot be changed on the existing object", r.ID)
-	case paths != "":
-		return fmt.Sprintf("%s: %s not accepted by the cluster%s", r.ID, paths, r.reason())
-	default:
-		return fmt.Sprintf("%s: not accepted by the cluster%s", r.ID, r.reason())
+	text := "not accepted by the cluster"
+	if r.Immutable {
+		text = "cannot be changed on the existing object"
+	} else if r.Reason != "" {
+		text += " (" + r.Reason + ")"
 	}
-}
-
-func (r Refusal) reason() string {
-	if r.Reason == "" {
-		return ""
+	if r.Hint != "" {
+		text += "; " + r.Hint
 	}
-	return " (" + r.Reason + ")"
+	return r.ID.String() + ": " + strings.TrimSpace(paths+" "+text)
 }
 
 // outcome classifies the API server's response to a write.
@@ -102,8 +99,8 @@ func hasCause(s metav1.Status, field string) bool {
 	return s.Details != nil && slices.ContainsFunc(s.Details.Causes, func(c metav1.StatusCause) bool { return c.Field == field })
 }
 
-// refusal extracts the parts of err that are safe to show.
-func (c *Cluster) refusal(want manifest.Object, update bool, err error) Refusal {
+// refusal extracts the parts of err that are safe to show. live is nil for a create.
+func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured, err error) Refusal {
 	r := Refusal{ID: want.ID()}
 	var status apierrors.APIStatus
 	switch {
@@ -126,14 +123,47 @@ func (c *Cluster) refusal(want manifest.Object, update bool, err error) Refusal 
 			if p := fieldPath(cause.Field); p != "" && !slices.Contains(r.Paths, p) {
 				r.Paths = append(r.Paths, p)
 			}
-			// A quoted value could match too, but that affects only the wording.
-			if strings.Contains(cause.Message, "immutable") {
+			// A quoted value could match too, but the object is refused either way.
+			if immutableCause().MatchString(cause.Message) {
 				immutable++
 			}
 		}
-		r.Immutable = update && immutable > 0 && immutable == len(s.Details.Causes)
+		if live != nil && immutable > 0 && immutable == len(s.Details.Causes) {
+			r.explainImmutable(want, live)
+		}
 	}
 	return r
+}
+
+// explainImmutable adds the fix, and names the desired object's field where the API server names a different one.
+func (r *Refusal) explainImmutable(want manifest.Object, live *unstructured.Unstructured) {
+	r.Immutable, r.Hint = true, "keep the current value, or delete the object so that it is recreated"
+	spec := object.Map(want.Tree["spec"])
+	if i := slices.Index(r.Paths, "spec.clusterIPs[0]"); i >= 0 && spec["clusterIPs"] == nil {
+		r.Paths[i] = "spec.clusterIP"
+	}
+	if !object.Is(want, "", "PersistentVolumeClaim") {
+		return
+	}
+	r.Hint += " (this deletes its data)"
+	size := storageRequest(live.Object)
+	order := size.Cmp(storageRequest(want.Tree))
+	// The API server blames a PVC's whole spec. Sizes are compared as quantities.
+	paths := slices.DeleteFunc(mismatches("spec", spec, live.Object["spec"]), func(p string) bool {
+		return p == "spec.resources.requests.storage" && order == 0
+	})
+	if len(paths) > 0 {
+		r.Paths = paths
+	}
+	if order > 0 {
+		r.Hint = fmt.Sprintf("the PVC was created with or expanded to %s and cannot shrink: set the size in the values to %[1]s", &size)
+	}
+}
+
+func storageRequest(pvc map[string]any) resource.Quantity {
+	value, _, _ := unstructured.NestedFieldNoCopy(pvc, "spec", "resources", "requests", "storage")
+	size, _ := resource.ParseQuantity(fmt.Sprint(value)) // validated by the API server
+	return size
 }
 
 // schemaErrors returns the fields that do not match our copy of the schema.
@@ -153,9 +183,10 @@ func (c *Cluster) schemaErrors(want manifest.Object) []string {
 }
 
 var (
-	index     = lazy.Regexp(`\[[^\[\]]*\]`)
-	number    = lazy.Regexp(`^\[\d+\]$`)
-	plainPath = lazy.Regexp(`^[A-Za-z0-9_.\-/\[\]*]{1,256}$`)
+	immutableCause = lazy.Regexp(`immutable|may not change once set|can not be less than`)
+	index          = lazy.Regexp(`\[[^\[\]]*\]`)
+	number         = lazy.Regexp(`^\[\d+\]$`)
+	plainPath      = lazy.Regexp(`^[A-Za-z0-9_.\-/\[\]*]{1,256}$`)
 )
 
 // fieldPath sanitizes a path from the API server: list and map keys, which can be values, become [*]. It returns "" if

@@ -84,7 +84,7 @@ func TestAnswersOfTheCluster(t *testing.T) {
 	}
 	c := &Cluster{}
 	want := manifest.Object{Tree: map[string]any{"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": "x"}}}
-	if got := c.refusal(want, false, terminating()).String(); got != "Secret/x: not accepted by the cluster (NamespaceTerminating)" {
+	if got := c.refusal(want, nil, terminating()).String(); got != "Secret/x: not accepted by the cluster (NamespaceTerminating)" {
 		t.Errorf("got %q", got)
 	}
 }

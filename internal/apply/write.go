@@ -33,7 +33,7 @@ func (r Report) Complete() bool {
 	return len(r.Waiting) == 0 && len(r.Foreign) == 0 && len(r.Refused) == 0
 }
 
-// Apply writes a changeset in order. If the changeset is not Accepted, it writes nothing.
+// Apply writes a changeset in order. If the changeset is not Accepted, it only corrects drift.
 //
 // An error means that a request failed or that an object changed concurrently (fault.Conflict); the report then covers
 // the writes so far. Foreign and refused objects are not errors.
@@ -43,11 +43,12 @@ func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Repor
 		Unchanged: changes.unchanged, Waiting: slices.Clone(changes.waiting),
 	}
 	live := maps.Clone(changes.live)
-	var err error
-	if changes.Accepted() {
-		c.state(o.UID).dryRuns = nil // the writes invalidate them
-		err = c.applySteps(ctx, o, changes.steps, &r, live)
+	steps := changes.steps
+	if !changes.Accepted() {
+		steps = c.driftRepairs(steps)
 	}
+	c.state(o.UID).dryRuns = nil // the writes invalidate them
+	err := c.applySteps(ctx, o, steps, &r, live)
 	slices.SortFunc(r.Waiting, manifest.CompareIDs)
 	for _, want := range changes.desired {
 		if u := live[want.ID()]; u != nil {
@@ -70,7 +71,7 @@ func (c *Cluster) validate(o Owner, want manifest.Object) string {
 	return ""
 }
 
-// applySteps stops at the first failure.
+// applySteps stops at the first failure, unless that is a refused drift repair.
 func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Report, live map[manifest.ID]*unstructured.Unstructured) error {
 	for _, s := range steps {
 		id := s.want.ID()
@@ -82,10 +83,13 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 		}
 		var written *unstructured.Unstructured
 		var err error
-		if !s.rerun {
+		if s.patch != nil {
+			err = c.patch(ctx, s.live.DeepCopy(), s.patch)
+		}
+		if err == nil && !s.rerun {
 			written, err = c.write(ctx, o, s)
 			// Without dry-run support, only the write reveals that the Job must be replaced.
-			s.rerun = s.changesJob() && classify(err) == refused && c.refusal(s.want, true, err).Immutable
+			s.rerun = s.changesJob() && classify(err) == refused && c.refusal(s.want, s.live, err).Immutable
 		}
 		if s.rerun {
 			if err := c.remove(ctx, o, id, s.live, false); err != nil {
@@ -102,6 +106,9 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 		}
 		if refusal != nil {
 			r.Refused = append(r.Refused, *refusal)
+			if c.isDrift(s) {
+				continue
+			}
 			return nil
 		}
 		if s.live != nil {
@@ -171,7 +178,7 @@ func (c *Cluster) interpret(err error, s step, verb string) (*Refusal, error) {
 	case accepted:
 		return nil, nil
 	case refused:
-		r := c.refusal(s.want, s.live != nil, err)
+		r := c.refusal(s.want, s.live, err)
 		return &r, nil
 	case conflict:
 		return nil, conflictError(s.want.ID())

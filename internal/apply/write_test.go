@@ -335,14 +335,14 @@ func TestWhatTheClusterRefusesIsWrittenNowhere(t *testing.T) {
 				return strings.NewReplacer("{matchLabels: {app: example}}", "{matchLabels: {app: other}}",
 					"metadata: {labels: {app: example}}", "metadata: {labels: {app: other}}", "postgres://c4n4ry", "new").Replace(s)
 			},
-			[]string{"Deployment/example: spec.selector cannot be changed on the existing object"},
+			[]string{"Deployment/example: spec.selector cannot be changed on the existing object" + recreateHint},
 		},
 		"a claim that shrinks and a service that is wrong": {
 			func(s string) string {
 				return strings.NewReplacer("1024Mi", "512Mi", "port: 80,", "port: 80000,", "postgres://c4n4ry", "new").Replace(s)
 			},
 			[]string{
-				"PersistentVolumeClaim/data: spec cannot be changed on the existing object",
+				"PersistentVolumeClaim/data: spec.resources.requests.storage cannot be changed on the existing object; the PVC was created with or expanded to 1Gi and cannot shrink: set the size in the values to 1Gi",
 				"Service/example: spec.ports[0].port not accepted by the cluster (Invalid)",
 			},
 		},
@@ -350,7 +350,7 @@ func TestWhatTheClusterRefusesIsWrittenNowhere(t *testing.T) {
 			func(s string) string {
 				return strings.NewReplacer("type: Opaque", "type: example.org/c4n4ry", "example/example:1", "example/example:2").Replace(s)
 			},
-			[]string{"Secret/env: type cannot be changed on the existing object"},
+			[]string{"Secret/env: type cannot be changed on the existing object" + recreateHint},
 		},
 		"a value of the wrong type": {
 			func(s string) string { return strings.Replace(s, "replicas: 2", "replicas: c4n4ry", 1) },

@@ -23,14 +23,15 @@ type Converged struct {
 	Live manifest.Set
 }
 
-// Converge applies the chart unless the plan is blocked.
+// Converge applies the chart unless the plan is blocked. If only the cluster rejects an object, drift of the
+// other objects is still corrected.
 func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*Converged, error) {
 	previewed, err := e.preview(ctx, r, owner, false)
 	if err != nil {
 		return nil, err
 	}
 	out := &Converged{Previewed: previewed, Live: previewed.Observed.Owned}
-	if !previewed.Blocked() {
+	if previewed.Changeset != nil {
 		if err := e.converge(ctx, r, owner, out); err != nil {
 			return nil, err
 		}

@@ -25,6 +25,9 @@ const maxEffectFields = 5
 
 // AddChanges adds dry-run results to a plan, with their side effects and those of deleted PVCs.
 func AddChanges(p *v1alpha1.Plan, changes []Change) {
+	p.Changes.Images = slices.DeleteFunc(p.Changes.Images, func(image v1alpha1.ImageChange) bool {
+		return !slices.ContainsFunc(changes, func(ch Change) bool { return ch.mayChange(image) })
+	})
 	for _, ch := range changes {
 		p.Changes.Modified = append(p.Changes.Modified, v1alpha1.ModifiedObject{
 			Kind: ch.Ref.Kind, Name: ch.Ref.Name, Fields: truncate(ch.Fields, MaxFields),
@@ -38,6 +41,18 @@ func AddChanges(p *v1alpha1.Plan, changes []Change) {
 			p.Effects = append(p.Effects, r.String()+" is deleted; its data may be lost, depending on the storage class")
 		}
 	}
+}
+
+// mayChange reports whether the dry run is consistent with an image change. A mutating webhook can make the deployed
+// image differ from the rendered one although nothing would change.
+func (ch Change) mayChange(image v1alpha1.ImageChange) bool {
+	if ch.Ref.Kind != image.Kind || ch.Ref.Name != image.Name {
+		return false
+	}
+	return len(ch.Fields) == 0 || slices.ContainsFunc(ch.Fields, func(field string) bool {
+		field = strings.TrimSuffix(strings.TrimPrefix(field, "spec.template.spec."), ".image")
+		return field == "containers["+image.Container+"]" || field == "initContainers["+image.Container+"]"
+	})
 }
 
 // Generates returns the effect for a newly generated input. The operator reads this text back from stored plans.
