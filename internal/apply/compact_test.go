@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/internal/apply/object"
 )
 
-// liveObjects are the objects of the example addon as a cluster had them once everything ran.
+// liveObjects returns the example addon's objects, recorded from a running cluster.
 func liveObjects(tb testing.TB) []*unstructured.Unstructured {
 	tb.Helper()
 	text, err := os.ReadFile("testdata/live.jsonl")
@@ -44,11 +44,10 @@ func compacted(tb testing.TB, u *unstructured.Unstructured) *unstructured.Unstru
 	if err != nil {
 		tb.Fatal(err)
 	}
-	return o.(*unstructured.Unstructured) //nolint:forcetypeassert // it is what went in
+	return o.(*unstructured.Unstructured)
 }
 
-// TestCompactLosesNothingThatIsRead holds what a Cluster reads of an object against what it reads of it compacted.
-func TestCompactLosesNothingThatIsRead(t *testing.T) {
+func TestCompact_KeepsWhatApplyReads(t *testing.T) {
 	c := &Cluster{FieldManager: v1alpha1.FieldManager, OwnerLabel: v1alpha1.LabelAddon, PruneLabels: map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}}
 	managers, secrets := 0, 0
 	for _, u := range liveObjects(t) {
@@ -61,7 +60,7 @@ func TestCompactLosesNothingThatIsRead(t *testing.T) {
 				t.Errorf("Secret %s: has its data: %t", u.GetName(), whole)
 			}
 			if !sameData(u.Object, small.Object) || !sameData(small.Object, u.Object) {
-				t.Errorf("Secret %s: has other data", u.GetName())
+				t.Errorf("Secret %s: data differs", u.GetName())
 			}
 		}
 		if diff := cmp.Diff(managedEntries(u), managedEntries(small), cmp.AllowUnexported(managedEntry{})); diff != "" {
@@ -70,11 +69,11 @@ func TestCompactLosesNothingThatIsRead(t *testing.T) {
 		for _, e := range managedEntries(u) {
 			managers++
 			if set, ok := e.set(); !ok || set.Empty() {
-				t.Errorf("%s %s: %s holds nothing", u.GetKind(), u.GetName(), e.manager)
+				t.Errorf("%s %s: %s owns no fields", u.GetKind(), u.GetName(), e.manager)
 			}
 		}
 		if c.hash(u) != c.hash(small) {
-			t.Errorf("%s %s: another sum", u.GetKind(), u.GetName())
+			t.Errorf("%s %s: hash differs", u.GetKind(), u.GetName())
 		}
 		if changed := changedFields(small.Object, u.Object); len(changed) > 0 {
 			t.Errorf("%s %s: differs in %s", u.GetKind(), u.GetName(), changed)
@@ -86,10 +85,10 @@ func TestCompactLosesNothingThatIsRead(t *testing.T) {
 		if diff := cmp.Diff(small, again); diff != "" {
 			t.Errorf("%s %s: compacted twice: %s", u.GetKind(), u.GetName(), diff)
 		}
-		small.DeepCopy() // panics for what cannot be in a tree
+		small.DeepCopy() // panics on non-JSON types
 	}
 	if managers < 12 || secrets != 3 {
-		t.Errorf("only %d entries and %d Secrets were looked at", managers, secrets)
+		t.Errorf("only %d entries and %d Secrets were checked", managers, secrets)
 	}
 	for _, odd := range []any{nil, "x", &unstructured.Unstructured{}, &unstructured.Unstructured{Object: map[string]any{"metadata": map[string]any{
 		"managedFields": []any{"x", map[string]any{}, map[string]any{"fieldsV1": int64(1)}, nil}, "annotations": "x",
@@ -107,8 +106,7 @@ func TestCompactLosesNothingThatIsRead(t *testing.T) {
 	}
 }
 
-// TestDigestsTellWhatDiffers compares a Secret as it is with one whose data are digests.
-func TestDigestsTellWhatDiffers(t *testing.T) {
+func TestCompact_DigestsDetectSecretChanges(t *testing.T) {
 	secret := func(data map[string]any) map[string]any {
 		tree := map[string]any{"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": "env"}}
 		if data != nil {

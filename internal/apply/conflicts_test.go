@@ -134,7 +134,7 @@ func TestApply_ConvergesForEveryFieldGroup(t *testing.T) {
 					continue
 				}
 				t.Run(fmt.Sprintf("%s %s %d to %d", kind, g.name, i, j), func(t *testing.T) {
-					b := newBench(t)
+					b := newFixture(t)
 					b.cluster.Kinds = []schema.GroupVersionKind{b.decorate(variant(i))[0].ID().GVK()}
 					from, to := b.freshInstall(variant(i)), b.freshInstall(variant(j))
 					live := b.mustApply(variant(i)).Live[0].Unstructured()
@@ -169,7 +169,7 @@ func TestApply_ConvergesForEveryFieldGroup(t *testing.T) {
 }
 
 // freshInstall returns the object as the API server would create it.
-func (b *bench) freshInstall(text string) *unstructured.Unstructured {
+func (b *fixture) freshInstall(text string) *unstructured.Unstructured {
 	b.t.Helper()
 	u := b.decorate(text)[0].Unstructured()
 	if err := b.other.Create(b.ctx, u, client.DryRunAll); err != nil {
@@ -194,7 +194,7 @@ func withoutAllocated(u *unstructured.Unstructured) *unstructured.Unstructured {
 }
 
 // converges checks that one apply makes an object up to date and, with exact, equal to want.
-func (b *bench) converges(when, text string, want *unstructured.Unstructured, exact bool) *unstructured.Unstructured {
+func (b *fixture) converges(when, text string, want *unstructured.Unstructured, exact bool) *unstructured.Unstructured {
 	b.t.Helper()
 	if r := b.apply(text); len(r.Applied) != 1 {
 		b.t.Fatalf("%s: not applied; refused: %v", when, r.Refused)
@@ -212,7 +212,7 @@ func (b *bench) converges(when, text string, want *unstructured.Unstructured, ex
 }
 
 func TestApply_RemovesOnlyConflictingFields(t *testing.T) {
-	b := newBench(t)
+	b := newFixture(t)
 	b.mustApply(example)
 	live := b.get("apps/v1", "Deployment", "example")
 	edit := func(patch string) {
@@ -234,7 +234,7 @@ func TestApply_RemovesOnlyConflictingFields(t *testing.T) {
 	// The plan lists the removal with the other changes, and the upgrade rolls pods once.
 	next := strings.NewReplacer("strategy: null", "strategy: {type: Recreate}", `{name: B, value: ""}, `, "").Replace(example)
 	b.requests.reset()
-	changes := b.rehearse(next, true)
+	changes := b.dryRun(next, true)
 	t.Logf("%d dry runs", len(b.requests.dryRuns()))
 	fields := []string{"spec.strategy.rollingUpdate", "spec.strategy.type", "spec.template.spec.containers[example].env[B]"}
 	if d := cmp.Diff([]apply.Change{{ID: id("apps/v1", "Deployment", "example"), Fields: fields}}, changes.Changes); d != "" || len(b.requests.writes()) > 0 {
@@ -251,7 +251,7 @@ func TestApply_RemovesOnlyConflictingFields(t *testing.T) {
 }
 
 func TestApply_ExpandedPVCDoesNotBlockDriftRepair(t *testing.T) {
-	b := newBench(t)
+	b := newFixture(t)
 	class := b.owner.Namespace
 	b.create("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: " + class + "}, provisioner: example.org/p, allowVolumeExpansion: true}")
 	text := strings.Replace(example, "accessModes:", "storageClassName: "+class+"\n  accessModes:", 1)
@@ -287,9 +287,9 @@ func TestApply_ExpandedPVCDoesNotBlockDriftRepair(t *testing.T) {
 }
 
 func TestDryRun_NamesTheImmutableFieldOfTheChart(t *testing.T) {
-	b := newBench(t)
+	b := newFixture(t)
 	b.mustApply(example)
-	r := b.rehearse(strings.NewReplacer("selector: {app: example}", "clusterIP: None", "ReadWriteOnce", "ReadWriteMany").Replace(example), false)
+	r := b.dryRun(strings.NewReplacer("selector: {app: example}", "clusterIP: None", "ReadWriteOnce", "ReadWriteMany").Replace(example), false)
 	if d := cmp.Diff([]string{
 		"PersistentVolumeClaim/data: spec.accessModes cannot be changed on the existing object" + recreateHint + " (this deletes its data)",
 		"Service/example: spec.clusterIP cannot be changed on the existing object" + recreateHint,
@@ -299,7 +299,7 @@ func TestDryRun_NamesTheImmutableFieldOfTheChart(t *testing.T) {
 }
 
 func TestApply_EmptyFieldsCauseNoDrift(t *testing.T) {
-	b := newBench(t)
+	b := newFixture(t)
 	const text = `{apiVersion: v1, kind: ServiceAccount, metadata: {name: app}, imagePullSecrets: [], secrets: []}
 ---
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: app}, spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {

@@ -15,11 +15,11 @@ import (
 	"zaentrum.io/zae/internal/apply/applytest"
 )
 
-// noValue fails the test when a rehearsal shows the canary.
-func noValue(t *testing.T, r *apply.Changeset) {
+// assertNoCanary fails if the changeset leaks the canary value.
+func assertNoCanary(t *testing.T, r *apply.Changeset) {
 	t.Helper()
 	if text := fmt.Sprintf("%+v %v", r.Changes, r.Refused); strings.Contains(strings.ToLower(text), "c4n4ry") {
-		t.Errorf("a value shows: %s", text)
+		t.Errorf("leaked a value: %s", text)
 	}
 }
 
@@ -31,8 +31,8 @@ func refusals(r *apply.Changeset) []string {
 	return out
 }
 
-func TestARehearsalTellsWhichFieldsChange(t *testing.T) {
-	b := newBench(t)
+func TestDryRun_ListsChangedFields(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(example)
 	for name, tc := range map[string]struct {
 		change []string
@@ -45,7 +45,7 @@ func TestARehearsalTellsWhichFieldsChange(t *testing.T) {
 				"spec.replicas", "spec.template.spec.containers[example].env[A].value", "spec.template.spec.containers[example].image",
 			}}},
 		},
-		"a variable that goes": {
+		"a removed variable": {
 			[]string{`{name: B, value: ""}, `, ""},
 			[]apply.Change{{ID: id("apps/v1", "Deployment", "example"), Fields: []string{"spec.template.spec.containers[example].env[B]"}}},
 		},
@@ -69,11 +69,11 @@ func TestARehearsalTellsWhichFieldsChange(t *testing.T) {
 			[]string{"setup:1", "setup:c4n4ry"},
 			[]apply.Change{{ID: id("batch/v1", "Job", "setup"), Rerun: true, Fields: []string{"spec.template.spec.containers[setup].image"}}},
 		},
-		"another word for the same": {[]string{"cpu: 1000m, memory: 0.5Gi", "cpu: 1, memory: 512Mi"}, nil},
+		"an equivalent quantity": {[]string{"cpu: 1000m, memory: 0.5Gi", "cpu: 1, memory: 512Mi"}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b.requests.reset()
-			r := b.rehearse(strings.NewReplacer(tc.change...).Replace(example), true)
+			r := b.dryRun(strings.NewReplacer(tc.change...).Replace(example), true)
 			if d := cmp.Diff(tc.want, r.Changes); d != "" {
 				t.Error(d)
 			}
@@ -83,23 +83,22 @@ func TestARehearsalTellsWhichFieldsChange(t *testing.T) {
 			if w := b.requests.writes(); len(w) > 0 {
 				t.Errorf("wrote %q", w)
 			}
-			noValue(t, r)
+			assertNoCanary(t, r)
 		})
 	}
 }
 
-// What somebody else changed by hand is taken back, and so it is a change.
-func TestARehearsalTellsWhatIsTakenBack(t *testing.T) {
-	b := newBench(t)
+func TestDryRun_ListsDrift(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(example)
 	b.patch(b.get("apps/v1", "Deployment", "example"), `{"spec":{"replicas":5,"revisionHistoryLimit":3}}`)
-	r := b.rehearse(example, true)
+	r := b.dryRun(example, true)
 	if d := cmp.Diff([]apply.Change{{ID: id("apps/v1", "Deployment", "example"), Fields: []string{"spec.replicas"}}}, r.Changes); d != "" {
 		t.Error(d)
 	}
 }
 
-func TestARehearsalTellsWhatTheClusterRefuses(t *testing.T) {
+func TestDryRun_ReportsRefusals(t *testing.T) {
 	for name, tc := range map[string]struct {
 		empty  bool // nothing was applied before
 		change []string
@@ -109,7 +108,7 @@ func TestARehearsalTellsWhatTheClusterRefuses(t *testing.T) {
 			change: []string{"{matchLabels: {app: example}}", "{matchLabels: {app: other}}", "metadata: {labels: {app: example}}", "metadata: {labels: {app: other}}"},
 			want:   []string{"Deployment/example: spec.selector cannot be changed on the existing object" + recreateHint},
 		},
-		"a claim that shrinks": {
+		"a PVC that shrinks": {
 			change: []string{"1024Mi", "512Mi"},
 			want:   []string{"PersistentVolumeClaim/data: spec.resources.requests.storage cannot be changed on the existing object; the PVC was created with or expanded to 1Gi and cannot shrink: set the size in the values to 1Gi"},
 		},
@@ -121,7 +120,7 @@ func TestARehearsalTellsWhatTheClusterRefuses(t *testing.T) {
 			change: []string{"metadata: {name: setup}", "metadata: {name: new, labels: {x: c4n4ry c4n4ry}}"},
 			want:   []string{"Job/new: metadata.labels not accepted by the cluster (Invalid)"},
 		},
-		"new objects, every one that is wrong": {
+		"several invalid new objects": {
 			empty:  true,
 			change: []string{"port: 80,", "port: 80000,", "replicas: 2", "replicas: c4n4ry"},
 			want: []string{
@@ -129,31 +128,31 @@ func TestARehearsalTellsWhatTheClusterRefuses(t *testing.T) {
 				"Deployment/example: spec.replicas not accepted by the cluster (Malformed)",
 			},
 		},
-		"a Job that could not be created anew": {
+		"an invalid replacement Job": {
 			change: []string{"restartPolicy: Never", "restartPolicy: Always"},
 			want:   []string{"Job/setup: spec.template.spec.restartPolicy not accepted by the cluster (Invalid)"},
 		},
-		"what a quota has no room for": {
+		"quota exceeded": {
 			empty:  true,
 			change: []string{"metadata: {name: config}", "metadata: {name: over-quota}"},
 			want:   []string{"ConfigMap/over-quota: not accepted by the cluster (Forbidden)"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			if !tc.empty {
 				b.mustApply(example)
 			}
 			if strings.Contains(tc.change[len(tc.change)-1], "over-quota") {
-				b.full("configmaps")
+				b.exhaustQuota("configmaps")
 			}
 			b.requests.reset()
 			text := strings.NewReplacer(tc.change...).Replace(example)
-			r := b.rehearse(text, true)
+			r := b.dryRun(text, true)
 			if d := cmp.Diff(tc.want, refusals(r)); d != "" {
 				t.Error(d)
 			}
-			noValue(t, r)
+			assertNoCanary(t, r)
 			report, err := b.cluster.Apply(b.ctx, b.owner, r)
 			if err != nil || report.Complete() || len(report.Applied)+len(report.Rerun) > 0 {
 				t.Errorf("applied: %+v, %v", report, err)
@@ -165,22 +164,22 @@ func TestARehearsalTellsWhatTheClusterRefuses(t *testing.T) {
 	}
 }
 
-// The Job that goes makes room for the one that comes.
-func TestAFullQuotaDoesNotKeepAJobFromRunningAgain(t *testing.T) {
-	b := newBench(t)
+// Deleting the old Job frees the quota for the new one.
+func TestDryRun_FullQuotaAllowsJobRerun(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(applytest.Job)
-	b.full("jobs.batch")
+	b.exhaustQuota("jobs.batch")
 	text := strings.Replace(applytest.Job, "setup:1", "setup:2", 1)
-	if r := b.rehearse(text, true); len(r.Changes) != 1 || !r.Changes[0].Rerun || !r.Accepted() {
+	if r := b.dryRun(text, true); len(r.Changes) != 1 || !r.Changes[0].Rerun || !r.Accepted() {
 		t.Errorf("%+v, refused %q", r.Changes, refusals(r))
 	}
-	if r := b.rehearse(strings.Replace(text, "name: setup,", "name: second,", 1), true); len(r.Refused) != 1 {
-		t.Errorf("there is room for another one: %q", refusals(r))
+	if r := b.dryRun(strings.Replace(text, "name: setup,", "name: second,", 1), true); len(r.Refused) != 1 {
+		t.Errorf("a second Job fits the quota: %q", refusals(r))
 	}
 }
 
-// full leaves no room for another object of a kind.
-func (b *bench) full(resource string) {
+// exhaustQuota blocks the creation of a resource.
+func (b *fixture) exhaustQuota(resource string) {
 	b.t.Helper()
 	quota := b.create(fmt.Sprintf("{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {count/%s: \"0\"}}}", resource))
 	quota.Object["status"] = map[string]any{
@@ -201,15 +200,15 @@ func (b *bench) full(resource string) {
 			return
 		}
 	}
-	b.t.Fatal("the quota does not count")
+	b.t.Fatal("the quota is not enforced")
 }
 
-func TestNothingIsRehearsedWhenNothingDiffers(t *testing.T) {
-	b := newBench(t)
+func TestDryRun_SkipsUnchangedObjects(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(example)
 	b.requests.reset()
 	for _, useCache := range []bool{true, false} {
-		if r := b.rehearse(example, useCache); len(r.Changes) > 0 || !r.Accepted() {
+		if r := b.dryRun(example, useCache); len(r.Changes) > 0 || !r.Accepted() {
 			t.Errorf("%+v", r)
 		}
 	}
@@ -218,8 +217,8 @@ func TestNothingIsRehearsedWhenNothingDiffers(t *testing.T) {
 	}
 }
 
-func TestAnApplyIsRehearsedOnce(t *testing.T) {
-	b := newBench(t)
+func TestDryRun_OneRequestPerObject(t *testing.T) {
+	b := newFixture(t)
 	b.requests.reset()
 	b.mustApply(example)
 	if n := len(b.requests.dryRuns()); n != len(everything) {
@@ -232,30 +231,30 @@ func TestAnApplyIsRehearsedOnce(t *testing.T) {
 	}
 }
 
-func TestWhatWasAcceptedIsNotRehearsedAgain(t *testing.T) {
-	b := newBench(t)
+func TestDryRun_CachesAcceptedResults(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(example)
 	text := strings.NewReplacer("example/example:1", "example/example:2", "setup:1", "setup:2", "postgres://c4n4ry", "postgres://other").Replace(example) +
 		"\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: new}}\n"
-	first := b.rehearse(text, true)
+	first := b.dryRun(text, true)
 	again := func(text string, useCache bool, want int, why string) *apply.Changeset {
 		t.Helper()
 		b.requests.reset()
-		r := b.rehearse(text, useCache)
+		r := b.dryRun(text, useCache)
 		if got := b.requests.dryRuns(); len(got) != want {
 			t.Errorf("%s: %d dry runs, want %d: %q", why, len(got), want, got)
 		}
 		return r
 	}
 	if d := cmp.Diff(first.Changes, again(text, true, 0, "the same").Changes); d != "" || len(first.Changes) != 3 {
-		t.Errorf("%d changes; recalled otherwise: %s", len(first.Changes), d)
+		t.Errorf("%d changes; cached result differs: %s", len(first.Changes), d)
 	}
-	again(text, false, 5, "asked anew, the Job twice")
+	again(text, false, 5, "cache bypassed; a Job takes two")
 	again(strings.Replace(text, "postgres://other", "postgres://third", 1), true, 1, "a Secret's data alone differs")
 	again(text, true, 1, "and differs again")
 
 	b.patch(b.get("apps/v1", "Deployment", "example"), `{"metadata":{"annotations":{"theirs":"1"}}}`)
-	again(text, true, 1, "a live object moved")
+	again(text, true, 1, "a live object changed")
 
 	bad := strings.Replace(text, "port: 80,", "port: 80000,", 1)
 	for range 2 {
@@ -263,35 +262,34 @@ func TestWhatWasAcceptedIsNotRehearsedAgain(t *testing.T) {
 			t.Errorf("refused: %q", refusals(r))
 		}
 	}
-	again(text, true, 0, "the others are remembered meanwhile")
+	again(text, true, 0, "other objects stay cached")
 
 	b.cluster.Forget(b.owner.UID)
 	again(text, true, 5, "forgotten with the owner")
 
-	b.mustApply(example) // has nothing to write, and forgets
-	again(text, true, 5, "forgotten with a rehearsal of something else")
+	b.mustApply(example) // writes nothing but clears the cache
+	again(text, true, 5, "cleared by an apply")
 }
 
-// A Job that is on its way out is no secret.
-func TestAnObjectThatIsLeavingIsTold(t *testing.T) {
-	b := newBench(t)
+func TestDryRun_ReportsTerminatingObject(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(applytest.Job)
 	b.patch(b.get("batch/v1", "Job", "setup"), `{"metadata":{"finalizers":["example.org/x"]}}`)
 	text := strings.Replace(applytest.Job, "setup:1", "setup:2", 1)
 	b.apply(text)
 	b.requests.reset()
-	r := b.rehearse(text, true)
+	r := b.dryRun(text, true)
 	if d := cmp.Diff([]apply.Change{{ID: id("batch/v1", "Job", "setup"), Terminating: true, Rerun: true}}, r.Changes); d != "" || len(b.requests.dryRuns()) > 0 {
 		t.Error(d, b.requests.dryRuns())
 	}
 	b.patch(b.get("batch/v1", "Job", "setup"), `{"metadata":{"finalizers":null}}`)
 }
 
-func TestAClusterWithoutDryRunsSaysSo(t *testing.T) {
-	b := newBench(t)
+func TestDryRun_Unsupported(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(example)
-	b.cluster = b.restarted(undecided{b.cluster.Client})
-	r := b.rehearse(strings.Replace(example, "example/example:1", "example/example:2", 1), true)
+	b.cluster = b.newCluster(noDryRunClient{b.cluster.Client})
+	r := b.dryRun(strings.Replace(example, "example/example:1", "example/example:2", 1), true)
 	if d := cmp.Diff([]apply.Change{{ID: id("apps/v1", "Deployment", "example"), Unknown: true}}, r.Changes); d != "" || !r.Accepted() {
 		t.Error(d, refusals(r))
 	}

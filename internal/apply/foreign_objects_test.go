@@ -14,17 +14,17 @@ import (
 	"zaentrum.io/zae/internal/apply"
 )
 
-func TestOthersAreThoseThatTheOwnerDoesNotControl(t *testing.T) {
+func TestForeignObjects(t *testing.T) {
 	var cached []string
-	b := newBench(t)
+	b := newFixture(t)
 	b.mustApply(example)
 	b.create("{apiVersion: v1, kind: Service, metadata: {name: theirs}, spec: {selector: {app: theirs}, ports: [{port: 80}]}}")
 	b.create("{apiVersion: v1, kind: Service, metadata: {name: another-addons, labels: {zaentrum.io/addon: another}}, spec: {selector: {app: another}, ports: [{port: 80}]}}")
 	b.create("{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs}}")
 	b.requests.reset()
-	// Those with the label come from the cache.
+	// Labeled objects come from the cache.
 	c := b.cluster.Cache
-	b.cluster.Cache = seen{c, &cached}
+	b.cluster.Cache = recordingReader{c, &cached}
 	others, err := b.cluster.ForeignObjects(b.ctx, b.owner,
 		schema.GroupVersionKind{Version: "v1", Kind: "Service"},
 		schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "Deployment"},
@@ -40,13 +40,13 @@ func TestOthersAreThoseThatTheOwnerDoesNotControl(t *testing.T) {
 	}
 }
 
-// seen notes what a cache answers lists with.
-type seen struct {
+// recordingReader records the objects it lists.
+type recordingReader struct {
 	client.Reader
 	names *[]string
 }
 
-func (s seen) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+func (s recordingReader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	if err := s.Reader.List(ctx, list, opts...); err != nil {
 		return err
 	}
@@ -56,9 +56,9 @@ func (s seen) List(ctx context.Context, list client.ObjectList, opts ...client.L
 	return nil
 }
 
-// Pods are read whoever's they are, but for those of addons, and those that have ended or are about to.
-func TestPodsAreToldWithTheirOwners(t *testing.T) {
-	b := newBench(t)
+// Addon pods and finished or terminating pods are skipped.
+func TestForeignPods(t *testing.T) {
+	b := newFixture(t)
 	owned := func(name, labels, kind, owner string) *unstructured.Unstructured {
 		return b.create(fmt.Sprintf("{apiVersion: v1, kind: Pod, metadata: {name: %s, labels: %s, ownerReferences: [{apiVersion: apps/v1, kind: %s, name: %s, uid: u, controller: true}]}, spec: {containers: [{name: c, image: x}]}}",
 			name, labels, kind, owner))
@@ -74,9 +74,9 @@ func TestPodsAreToldWithTheirOwners(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	leaving := owned("leaving", "{app: f}", "StatefulSet", "db")
-	b.patch(leaving, `{"metadata":{"finalizers":["example.org/stay"]}}`)
-	if err := b.other.Delete(b.ctx, leaving); err != nil {
+	terminating := owned("leaving", "{app: f}", "StatefulSet", "db")
+	b.patch(terminating, `{"metadata":{"finalizers":["example.org/stay"]}}`)
+	if err := b.other.Delete(b.ctx, terminating); err != nil {
 		t.Fatal(err)
 	}
 	b.requests.reset()
@@ -96,22 +96,22 @@ func TestPodsAreToldWithTheirOwners(t *testing.T) {
 	if got := b.requests.all(); len(got) != 1 {
 		t.Errorf("asked %q", got)
 	}
-	b.patch(leaving, `{"metadata":{"finalizers":null}}`)
+	b.patch(terminating, `{"metadata":{"finalizers":null}}`)
 }
 
-func TestWhatWasSettledIsRememberedUntilForgotten(t *testing.T) {
-	b := newBench(t)
+func TestMarkChecked(t *testing.T) {
+	b := newFixture(t)
 	uid := b.owner.UID
 	if b.cluster.Checked(uid, []byte("a")) {
-		t.Error("settled from the beginning")
+		t.Error("checked before MarkChecked")
 	}
 	b.cluster.MarkChecked(uid, []byte("a"))
 	if !b.cluster.Checked(uid, []byte("a")) || b.cluster.Checked(uid, []byte("b")) || b.cluster.Checked("other", []byte("a")) {
-		t.Error("not what was settled")
+		t.Error("wrong input or owner is checked")
 	}
 	b.cluster.MarkChecked(uid, []byte("b"))
 	if b.cluster.Checked(uid, []byte("a")) {
-		t.Error("what was settled before counts")
+		t.Error("the previous input is still checked")
 	}
 	b.cluster.Forget(uid)
 	if b.cluster.Checked(uid, []byte("b")) {

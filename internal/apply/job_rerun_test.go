@@ -18,14 +18,14 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-func TestAJobWhosePodTemplateChangesRunsAgain(t *testing.T) {
+func TestJob_RerunsOnImmutableChange(t *testing.T) {
 	for name, change := range map[string][]string{
 		"a new image":                {"setup:1", "setup:2"},
-		"a variable that goes":       {", {name: B, value: b}", ""},
+		"a removed variable":         {", {name: B, value: b}", ""},
 		"a field that cannot change": {"parallelism: 1", "completionMode: Indexed\n  completions: 2"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			b.mustApply(applytest.Job)
 			first := b.get("batch/v1", "Job", "setup").GetUID()
 
@@ -57,15 +57,15 @@ func TestAJobWhosePodTemplateChangesRunsAgain(t *testing.T) {
 	}
 }
 
-func TestAJobThatStaysTheSameStays(t *testing.T) {
+func TestJob_KeptOnMutableChange(t *testing.T) {
 	for name, change := range map[string][]string{
-		"a label":                        {"l: a", "l: c"},
-		"a field that can change":        {"parallelism: 1", "parallelism: 2"},
-		"another word for the same":      {"1000m", "1"},
-		"a list's order that is no list": {"", ""},
+		"a label":                 {"l: a", "l: c"},
+		"a field that can change": {"parallelism: 1", "parallelism: 2"},
+		"an equivalent quantity":  {"1000m", "1"},
+		"no change":               {"", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			b.mustApply(applytest.Job)
 			job := b.get("batch/v1", "Job", "setup")
 			first := job.GetUID()
@@ -91,8 +91,8 @@ func TestAJobThatStaysTheSameStays(t *testing.T) {
 	}
 }
 
-func TestAJobThatCannotBeCreatedAnewIsNotDeleted(t *testing.T) {
-	b := newBench(t)
+func TestJob_KeptIfReplacementIsInvalid(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(applytest.Job)
 	b.requests.reset()
 	r := b.apply(strings.Replace(applytest.Job, "restartPolicy: Never", "restartPolicy: Always", 1))
@@ -105,8 +105,8 @@ func TestAJobThatCannotBeCreatedAnewIsNotDeleted(t *testing.T) {
 	b.get("batch/v1", "Job", "setup")
 }
 
-func TestAJobIsNotDeletedWhenAnotherObjectIsRefused(t *testing.T) {
-	b := newBench(t)
+func TestJob_KeptIfAnotherObjectIsRefused(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(example)
 	b.requests.reset()
 	r := b.apply(strings.NewReplacer("setup:1", "setup:2", "port: 80,", "port: 80000,").Replace(example))
@@ -118,9 +118,9 @@ func TestAJobIsNotDeletedWhenAnotherObjectIsRefused(t *testing.T) {
 	}
 }
 
-// The Job that is deleted is the one observed, never one that took its place.
-func TestARerunIsGuardedAgainstRaces(t *testing.T) {
-	b := newBench(t)
+// A Job that replaced the observed one must not be deleted.
+func TestJob_RerunDetectsRaces(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(applytest.Job)
 	desired := b.decorate(strings.Replace(applytest.Job, "setup:1", "setup:2", 1))
 	obs := b.observe(desired)
@@ -134,14 +134,14 @@ func TestARerunIsGuardedAgainstRaces(t *testing.T) {
 			b.create(applytest.Job)
 		}
 	}
-	if _, err := b.applied(b.ctx, desired, obs); fault.CodeOf(err) != fault.Conflict {
+	if _, err := b.applyObserved(b.ctx, desired, obs); fault.CodeOf(err) != fault.Conflict {
 		t.Errorf("got %v, want a conflict", err)
 	}
 	b.get("batch/v1", "Job", "setup")
 }
 
-func TestAJobThatIsNotGoneYetIsWaitedFor(t *testing.T) {
-	b := newBench(t)
+func TestJob_WaitsForTerminatingJob(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(applytest.Job)
 	b.patch(b.get("batch/v1", "Job", "setup"), `{"metadata":{"finalizers":["example.org/x"]}}`)
 	text := strings.Replace(applytest.Job, "setup:1", "setup:2", 1)
@@ -162,10 +162,10 @@ func TestAJobThatIsNotGoneYetIsWaitedFor(t *testing.T) {
 	}
 }
 
-// Admission that cannot tell what it would do must not keep anything from being installed.
-func TestWithoutDryRunsTheWritesThemselvesTell(t *testing.T) {
-	b := newBench(t)
-	c := b.restarted(undecided{b.cluster.Client})
+// A webhook without dry-run support must not block installs.
+func TestJob_RerunsWithoutDryRunSupport(t *testing.T) {
+	b := newFixture(t)
+	c := b.newCluster(noDryRunClient{b.cluster.Client})
 	b.cluster = c
 	if d := cmp.Diff(everything, names(b.mustApply(example).Applied)); d != "" {
 		t.Error(d)
@@ -181,28 +181,28 @@ func TestWithoutDryRunsTheWritesThemselvesTell(t *testing.T) {
 	}
 }
 
-// undecided is a cluster with an admission webhook that does not support dry runs.
-type undecided struct{ client.Client }
+// noDryRunClient simulates an admission webhook that does not support dry runs.
+type noDryRunClient struct{ client.Client }
 
-var errUndecided = apierrors.NewBadRequest(`admission webhook "x" does not support dry run`)
+var errNoDryRun = apierrors.NewBadRequest(`admission webhook "x" does not support dry run`)
 
-func (u undecided) Apply(ctx context.Context, o runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
+func (u noDryRunClient) Apply(ctx context.Context, o runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
 	if slices.Contains(opts, client.ApplyOption(client.DryRunAll)) {
-		return errUndecided
+		return errNoDryRun
 	}
 	return u.Client.Apply(ctx, o, opts...)
 }
 
-func (u undecided) Create(ctx context.Context, o client.Object, opts ...client.CreateOption) error {
+func (u noDryRunClient) Create(ctx context.Context, o client.Object, opts ...client.CreateOption) error {
 	if slices.Contains(opts, client.CreateOption(client.DryRunAll)) {
-		return errUndecided
+		return errNoDryRun
 	}
 	return u.Client.Create(ctx, o, opts...)
 }
 
-// A Job that is deleted is gone before its pods are.
-func TestTheNextJobWaitsForThePodsOfTheOneBefore(t *testing.T) {
-	b := newBench(t)
+// A deleted Job disappears before its pods do.
+func TestJob_WaitsForPreviousPods(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(applytest.Job)
 	pod := func(kind, name string) *corev1.Pod {
 		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{OwnerReferences: []metav1.OwnerReference{{Kind: kind, Name: name, Controller: new(true)}}}}
@@ -230,7 +230,7 @@ func TestTheNextJobWaitsForThePodsOfTheOneBefore(t *testing.T) {
 	if r := b.mustApply(text); !slices.Equal(names(r.Applied), []string{"Job/setup"}) {
 		t.Errorf("got %+v", r)
 	}
-	// Its own pods are no reason to wait.
+	// A Job does not wait for its own pods.
 	pods[0].Status.Phase = corev1.PodRunning
 	if r := b.mustApply(text); !slices.Equal(names(r.Unchanged), []string{"Job/setup"}) {
 		t.Errorf("got %+v", r)

@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
@@ -28,7 +29,7 @@ import (
 
 func TestMain(m *testing.M) { os.Exit(clustertest.Run(m)) }
 
-// requests counts what is sent to the API server.
+// requests records requests to the API server.
 type requests struct {
 	mu   sync.Mutex
 	seen []string
@@ -63,7 +64,7 @@ func (r *requests) reset() {
 	r.seen = nil
 }
 
-// all are the requests since the last reset, without those for the API's own description.
+// all returns the requests since the last reset, except discovery.
 func (r *requests) all() []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -76,7 +77,6 @@ func (r *requests) all() []string {
 	return out
 }
 
-// dryRuns are the dry runs since the last reset.
 func (r *requests) dryRuns() []string {
 	return slices.DeleteFunc(r.all(), func(line string) bool { return !strings.HasSuffix(line, "(dry run)") })
 }
@@ -101,18 +101,18 @@ var kinds = []schema.GroupVersionKind{
 	{Group: "batch", Version: "v1", Kind: "Job"},
 }
 
-// bench is one owner in a namespace of its own.
-type bench struct {
+// fixture is one owner in its own namespace.
+type fixture struct {
 	t        *testing.T
 	ctx      context.Context
 	owner    apply.Owner
 	cluster  *apply.Cluster
 	requests *requests
-	// other writes as somebody else would, uncounted.
+	// other acts as another user; its requests are not recorded.
 	other client.Client
 }
 
-func newBench(t *testing.T) *bench {
+func newFixture(t *testing.T) *fixture {
 	t.Helper()
 	config := clustertest.Config(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
@@ -126,7 +126,7 @@ func newBench(t *testing.T) *bench {
 	if err := other.Create(ctx, ns); err != nil {
 		t.Fatal(err)
 	}
-	b := &bench{t: t, ctx: ctx, other: other, requests: &requests{}}
+	b := &fixture{t: t, ctx: ctx, other: other, requests: &requests{}}
 	b.owner = applytest.Owner
 	b.owner.Namespace = ns.Name
 	b.owner.UID = types.UID("uid-of-" + ns.Name)
@@ -134,18 +134,18 @@ func newBench(t *testing.T) *bench {
 	counted := rest.CopyConfig(config)
 	counted.QPS, counted.Burst = -1, -1
 	counted.Wrap(b.requests.wrap)
-	c, err := client.New(counted, client.Options{})
+	c, err := client.New(counted, client.Options{Mapper: other.RESTMapper()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.cluster = b.restarted(c)
+	b.cluster = b.newCluster(c)
 	return b
 }
 
-// restarted is a Cluster that remembers nothing. Its reader is no cache: it never lags. But it compacts, as one does.
-func (b *bench) restarted(c client.Client) *apply.Cluster {
+// newCluster returns a Cluster without state. Its cache compacts objects but never lags.
+func (b *fixture) newCluster(c client.Client) *apply.Cluster {
 	return &apply.Cluster{
-		Cache: compacting{c}, Live: c, Client: c,
+		Cache: compactingReader{c}, Live: c, Client: c,
 		FieldManager:   v1alpha1.FieldManager,
 		Kinds:          kinds,
 		OwnerLabel:     v1alpha1.LabelAddon,
@@ -154,10 +154,10 @@ func (b *bench) restarted(c client.Client) *apply.Cluster {
 	}
 }
 
-// compacting answers lists as a cache does that compacts what it keeps.
-type compacting struct{ client.Reader }
+// compactingReader applies the cache transform to lists.
+type compactingReader struct{ client.Reader }
 
-func (c compacting) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+func (c compactingReader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	if err := c.Reader.List(ctx, list, opts...); err != nil {
 		return err
 	}
@@ -170,12 +170,12 @@ func (c compacting) List(ctx context.Context, list client.ObjectList, opts ...cl
 	return nil
 }
 
-func (b *bench) decorate(text string) manifest.Set {
+func (b *fixture) decorate(text string) manifest.Set {
 	b.t.Helper()
 	return decorate.Objects(applytest.Parse(b.t, text), applytest.Options(b.owner))
 }
 
-func (b *bench) observe(desired manifest.Set) *apply.Observation {
+func (b *fixture) observe(desired manifest.Set) *apply.Observation {
 	b.t.Helper()
 	obs, err := b.cluster.Observe(b.ctx, b.owner, desired.IDs())
 	if err != nil {
@@ -185,27 +185,26 @@ func (b *bench) observe(desired manifest.Set) *apply.Observation {
 }
 
 // apply observes and applies, and fails the test on an error.
-func (b *bench) apply(text string) apply.Report {
+func (b *fixture) apply(text string) apply.Report {
 	b.t.Helper()
 	desired := b.decorate(text)
-	r, err := b.applied(b.ctx, desired, b.observe(desired))
+	r, err := b.applyObserved(b.ctx, desired, b.observe(desired))
 	if err != nil {
 		b.t.Fatal(err)
 	}
 	return r
 }
 
-// applied rehearses and applies what was observed before.
-func (b *bench) applied(ctx context.Context, desired manifest.Set, obs *apply.Observation) (apply.Report, error) {
-	rehearsal, err := b.cluster.DryRun(ctx, b.owner, desired, obs, false)
+// applyObserved dry-runs and applies against an earlier observation.
+func (b *fixture) applyObserved(ctx context.Context, desired manifest.Set, obs *apply.Observation) (apply.Report, error) {
+	changes, err := b.cluster.DryRun(ctx, b.owner, desired, obs, false)
 	if err != nil {
 		return apply.Report{}, err
 	}
-	return b.cluster.Apply(ctx, b.owner, rehearsal)
+	return b.cluster.Apply(ctx, b.owner, changes)
 }
 
-// rehearse observes and rehearses.
-func (b *bench) rehearse(text string, useCache bool) *apply.Changeset {
+func (b *fixture) dryRun(text string, useCache bool) *apply.Changeset {
 	b.t.Helper()
 	desired := b.decorate(text)
 	r, err := b.cluster.DryRun(b.ctx, b.owner, desired, b.observe(desired), useCache)
@@ -216,7 +215,7 @@ func (b *bench) rehearse(text string, useCache bool) *apply.Changeset {
 }
 
 // mustApply applies and fails the test unless everything is in the cluster afterwards.
-func (b *bench) mustApply(text string) apply.Report {
+func (b *fixture) mustApply(text string) apply.Report {
 	b.t.Helper()
 	r := b.apply(text)
 	if !r.Complete() {
@@ -225,7 +224,7 @@ func (b *bench) mustApply(text string) apply.Report {
 	return r
 }
 
-func (b *bench) prune(text string) []string {
+func (b *fixture) prune(text string) []string {
 	b.t.Helper()
 	desired := b.decorate(text)
 	ids, err := b.cluster.Prune(b.ctx, b.owner, desired.IDs(), b.observe(desired))
@@ -235,8 +234,7 @@ func (b *bench) prune(text string) []string {
 	return names(ids)
 }
 
-// get reads an object as it is, "apps/v1 Deployment worker".
-func (b *bench) get(apiVersion, kind, name string) *unstructured.Unstructured {
+func (b *fixture) get(apiVersion, kind, name string) *unstructured.Unstructured {
 	b.t.Helper()
 	u, err := b.find(apiVersion, kind, name)
 	if err != nil {
@@ -245,15 +243,15 @@ func (b *bench) get(apiVersion, kind, name string) *unstructured.Unstructured {
 	return u
 }
 
-func (b *bench) find(apiVersion, kind, name string) (*unstructured.Unstructured, error) {
+func (b *fixture) find(apiVersion, kind, name string) (*unstructured.Unstructured, error) {
 	u := &unstructured.Unstructured{}
 	u.SetAPIVersion(apiVersion)
 	u.SetKind(kind)
 	return u, b.other.Get(b.ctx, client.ObjectKey{Namespace: b.owner.Namespace, Name: name}, u)
 }
 
-// create creates an object as somebody else would.
-func (b *bench) create(text string) *unstructured.Unstructured {
+// create creates an object as another user.
+func (b *fixture) create(text string) *unstructured.Unstructured {
 	b.t.Helper()
 	u := applytest.Parse(b.t, text)[0].Unstructured()
 	u.SetNamespace(b.owner.Namespace)
@@ -263,10 +261,10 @@ func (b *bench) create(text string) *unstructured.Unstructured {
 	return u
 }
 
-// patch changes an object as somebody else would, with a JSON merge patch.
-func (b *bench) patch(u *unstructured.Unstructured, json string) {
+// patch sends a JSON merge patch as another user.
+func (b *fixture) patch(u *unstructured.Unstructured, json string) {
 	b.t.Helper()
-	if err := b.other.Patch(b.ctx, u, client.RawPatch(types.MergePatchType, []byte(json)), client.FieldOwner("somebody")); err != nil {
+	if err := b.other.Patch(b.ctx, u, client.RawPatch(types.MergePatchType, []byte(json)), client.FieldOwner("editor")); err != nil {
 		b.t.Fatal(err)
 	}
 }
@@ -290,4 +288,14 @@ func at(t testing.TB, u *unstructured.Unstructured, fields ...string) any {
 
 func id(apiVersion, kind, name string) manifest.ID {
 	return manifest.ID{APIVersion: apiVersion, Kind: kind, Name: name}
+}
+
+// failingClient fails every apply.
+type failingClient struct {
+	client.Client
+	err error
+}
+
+func (f failingClient) Apply(context.Context, runtime.ApplyConfiguration, ...client.ApplyOption) error {
+	return f.err
 }

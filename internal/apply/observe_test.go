@@ -13,7 +13,7 @@ import (
 )
 
 func TestObserve(t *testing.T) {
-	b := newBench(t)
+	b := newFixture(t)
 	b.mustApply(example)
 	b.create(`{apiVersion: v1, kind: Secret, metadata: {name: zaentrum-addon-example-generated, labels: {zaentrum.io/addon: example}, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: example, uid: ` + string(b.owner.UID) + `, controller: true}]}}`)
 	b.create(`{apiVersion: v1, kind: Secret, metadata: {name: foreign, labels: {zaentrum.io/addon: example}}}`)
@@ -24,7 +24,7 @@ func TestObserve(t *testing.T) {
 			t.Error(d, obs.Foreign)
 		}
 	})
-	t.Run("ignores what cannot exist or is no business of ours", func(t *testing.T) {
+	t.Run("ignores invalid names and unmanaged kinds", func(t *testing.T) {
 		b.requests.reset()
 		obs, err := b.cluster.Observe(b.ctx, b.owner, []manifest.ID{
 			{APIVersion: "rbac.authorization.k8s.io/v1", Kind: "ClusterRole", Name: "admin"},
@@ -43,8 +43,8 @@ func TestObserve(t *testing.T) {
 			}
 		}
 	})
-	t.Run("does without kinds that the cluster does not serve", func(t *testing.T) {
-		c := b.restarted(b.cluster.Client)
+	t.Run("tolerates kinds that the cluster does not serve", func(t *testing.T) {
+		c := b.newCluster(b.cluster.Client)
 		c.Kinds = append(slices.Clone(kinds), manifest.ID{APIVersion: "example.org/v1", Kind: "Widget"}.GVK())
 		obs, err := c.Observe(b.ctx, b.owner, []manifest.ID{{APIVersion: "example.org/v1", Kind: "Widget", Name: "w"}})
 		if err != nil || len(obs.Owned) != len(everything) {
@@ -82,20 +82,20 @@ func TestObserve(t *testing.T) {
 	})
 }
 
-func TestTakenObjectsAreLeftAlone(t *testing.T) {
+func TestApply_SkipsForeignObjects(t *testing.T) {
 	for name, text := range map[string]string{
-		"made by hand":               `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: theirs}}`,
-		"with our labels":            `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, labels: {zaentrum.io/addon: example, app.kubernetes.io/managed-by: zaentrum-operator}}, data: {a: theirs}}`,
-		"controlled by another":      `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: another, uid: u, controller: true}]}, data: {a: theirs}}`,
-		"controlled by no name":      `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: "any thing", uid: u, controller: true}]}, data: {a: theirs}}`,
-		"owned but not controlled":   `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: example, uid: OURS}]}, data: {a: theirs}}`,
-		"of an earlier one like us":  `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, labels: {zaentrum.io/addon: example}, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: example, uid: former, controller: true}]}, data: {a: theirs}}`,
-		"on its way out by somebody": `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, finalizers: [example.org/x]}, data: {a: theirs}}`,
+		"made by hand":                    `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: theirs}}`,
+		"with our labels":                 `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, labels: {zaentrum.io/addon: example, app.kubernetes.io/managed-by: zaentrum-operator}}, data: {a: theirs}}`,
+		"controlled by another":           `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: another, uid: u, controller: true}]}, data: {a: theirs}}`,
+		"controller with an invalid name": `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: "any thing", uid: u, controller: true}]}, data: {a: theirs}}`,
+		"owned but not controlled":        `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: example, uid: OURS}]}, data: {a: theirs}}`,
+		"of an earlier owner":             `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, labels: {zaentrum.io/addon: example}, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: example, uid: former, controller: true}]}, data: {a: theirs}}`,
+		"terminating":                     `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, finalizers: [example.org/x]}, data: {a: theirs}}`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			u := b.create(strings.ReplaceAll(text, "OURS", string(b.owner.UID)))
-			if strings.HasPrefix(name, "on its way") {
+			if strings.HasPrefix(name, "terminating") {
 				if err := b.other.Delete(b.ctx, u); err != nil {
 					t.Fatal(err)
 				}
@@ -108,8 +108,8 @@ func TestTakenObjectsAreLeftAlone(t *testing.T) {
 			if d := cmp.Diff([]string{"ConfigMap/config"}, names(obs.Foreign)); d != "" {
 				t.Error(d)
 			}
-			leaving := strings.HasPrefix(name, "of an earlier") || strings.HasPrefix(name, "on its way")
-			if (len(obs.ForeignTerminating) == 1) != leaving {
+			terminating := strings.HasPrefix(name, "of an earlier") || strings.HasPrefix(name, "terminating")
+			if (len(obs.ForeignTerminating) == 1) != terminating {
 				t.Errorf("leaving: %v", obs.ForeignTerminating)
 			}
 			holders := map[manifest.ID]string(nil)
@@ -119,7 +119,7 @@ func TestTakenObjectsAreLeftAlone(t *testing.T) {
 			if d := cmp.Diff(holders, obs.ForeignOwners); d != "" {
 				t.Errorf("holders: %s", d)
 			}
-			r, err := b.applied(b.ctx, desired, obs)
+			r, err := b.applyObserved(b.ctx, desired, obs)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -141,8 +141,8 @@ func TestTakenObjectsAreLeftAlone(t *testing.T) {
 	}
 }
 
-func TestAnObjectThatIsBeingDeletedIsWaitedFor(t *testing.T) {
-	b := newBench(t)
+func TestApply_WaitsForTerminatingObject(t *testing.T) {
+	b := newFixture(t)
 	const text = `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: x}}` + "\n---\n" + `{apiVersion: v1, kind: Secret, metadata: {name: env}}`
 	b.mustApply(text)
 	u := b.get("v1", "ConfigMap", "config")
@@ -156,7 +156,7 @@ func TestAnObjectThatIsBeingDeletedIsWaitedFor(t *testing.T) {
 	if d := cmp.Diff([]string{"ConfigMap/config"}, names(obs.Terminating)); d != "" {
 		t.Error(d)
 	}
-	r, err := b.applied(b.ctx, desired, obs)
+	r, err := b.applyObserved(b.ctx, desired, obs)
 	if err != nil || r.Complete() || !slices.Equal(names(r.Waiting), []string{"ConfigMap/config"}) {
 		t.Errorf("%v %+v", err, r)
 	}
@@ -164,7 +164,7 @@ func TestAnObjectThatIsBeingDeletedIsWaitedFor(t *testing.T) {
 		t.Error(w)
 	}
 	if got := b.prune("{apiVersion: v1, kind: Secret, metadata: {name: env}}"); len(got) > 0 {
-		t.Errorf("pruned %v, which is going already", got)
+		t.Errorf("pruned %v, which is terminating already", got)
 	}
 	b.patch(u, `{"metadata":{"finalizers":null}}`)
 	if got := names(b.mustApply(text).Applied); !slices.Equal(got, []string{"ConfigMap/config"}) {

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-func TestAMissingRightIsNamed(t *testing.T) {
+func TestDenied_NamesPermission(t *testing.T) {
 	deployments := schema.GroupResource{Group: "apps", Resource: "deployments"}
 	addons := schema.GroupResource{Group: "zaentrum.io", Resource: "zaentrumaddons"}
 	secrets := schema.GroupResource{Resource: "secrets"}
@@ -33,7 +33,7 @@ func TestAMissingRightIsNamed(t *testing.T) {
 			t.Errorf("%v: got %q, %t, want %q", err, permission, ok, want)
 		}
 		if classify(err) != requestFailed {
-			t.Errorf("%v: is taken for a refusal of the object", err)
+			t.Errorf("%v: classified as a refusal", err)
 		}
 		if f := fault.From(clusterError(err, "apply Deployment/x")); f.Code != fault.Cluster || !strings.Contains(f.Message, "missing permission to "+want) || f.Hint == "" {
 			t.Errorf("%v: got %s %q, hint %q", err, f.Code, f.Message, f.Hint)
@@ -41,7 +41,7 @@ func TestAMissingRightIsNamed(t *testing.T) {
 	}
 }
 
-func TestARefusalDeniesNoRight(t *testing.T) {
+func TestDenied_IgnoresAdmissionErrors(t *testing.T) {
 	pods := schema.GroupResource{Resource: "pods"}
 	words := `User "x" cannot list resource "c4n4ry" in API group "" in the namespace "a"`
 	for _, err := range []error{

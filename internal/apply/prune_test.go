@@ -13,8 +13,8 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-func TestPruneDeletesWhatIsNotWantedAnyMore(t *testing.T) {
-	b := newBench(t)
+func TestPrune_DeletesUndesiredObjects(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(example)
 	docs := strings.Split(example, "---\n")
 	kept := strings.Join(docs[1:3], "---\n") // the Secret and the ConfigMap
@@ -39,7 +39,7 @@ func TestPruneDeletesWhatIsNotWantedAnyMore(t *testing.T) {
 	}
 }
 
-func TestPruneSparesWhatIsNotOurs(t *testing.T) {
+func TestPrune_SkipsForeignObjects(t *testing.T) {
 	const controller = `ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: example, uid: OURS, controller: true}]`
 	const labels = `labels: {zaentrum.io/addon: example, app.kubernetes.io/managed-by: zaentrum-operator}`
 	for name, text := range map[string]string{
@@ -50,11 +50,11 @@ func TestPruneSparesWhatIsNotOurs(t *testing.T) {
 		"without the addon":      `{apiVersion: v1, kind: Secret, metadata: {name: x, labels: {app.kubernetes.io/managed-by: zaentrum-operator}, ` + controller + `}}`,
 		"labelled for another":   `{apiVersion: v1, kind: Secret, metadata: {name: x, labels: {zaentrum.io/addon: other, app.kubernetes.io/managed-by: zaentrum-operator}, ` + controller + `}}`,
 		"a values Secret":        `{apiVersion: v1, kind: Secret, metadata: {name: zaentrum-addon-example-generated, ` + labels + `, ` + controller + `}}`,
-		"of a kind not for us":   `{apiVersion: v1, kind: LimitRange, metadata: {name: x, ` + labels + `, ` + controller + `}, spec: {limits: []}}`,
+		"an unmanaged kind":      `{apiVersion: v1, kind: LimitRange, metadata: {name: x, ` + labels + `, ` + controller + `}, spec: {limits: []}}`,
 		"ours by name and label": `{apiVersion: v1, kind: ConfigMap, metadata: {name: x, ` + labels + `, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: example, uid: former, controller: true}]}}`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			b.create(strings.ReplaceAll(text, "OURS", string(b.owner.UID)))
 			if got := b.prune("{}"); len(got) > 0 || len(b.requests.writes()) > 0 {
 				t.Errorf("pruned %v: %q", got, b.requests.writes())
@@ -63,9 +63,8 @@ func TestPruneSparesWhatIsNotOurs(t *testing.T) {
 	}
 }
 
-// The prune decides by itself, whatever observation it is given.
-func TestPruneDoesNotTrustTheObservation(t *testing.T) {
-	b := newBench(t)
+func TestPrune_RechecksObservation(t *testing.T) {
+	b := newFixture(t)
 	values := b.decorate(`{apiVersion: v1, kind: Secret, metadata: {name: zaentrum-addon-example-values-1}}`)
 	u := values[0].Unstructured()
 	if err := b.other.Create(b.ctx, u); err != nil {
@@ -77,35 +76,34 @@ func TestPruneDoesNotTrustTheObservation(t *testing.T) {
 	}
 }
 
-// What is deleted is what was checked.
-func TestPruneIsGuardedAgainstRaces(t *testing.T) {
+func TestPrune_DetectsRaces(t *testing.T) {
 	const text = `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: x}}`
 	for name, tc := range map[string]struct {
-		meanwhile func(b *bench)
+		meanwhile func(b *fixture)
 		deleted   bool
 	}{
-		"its data changed": {func(b *bench) {
+		"its data changed": {func(b *fixture) {
 			b.patch(b.get("v1", "ConfigMap", "config"), `{"data":{"b":"x"}}`)
 		}, true},
-		"it is gone": {func(b *bench) {
+		"it is gone": {func(b *fixture) {
 			_ = b.other.Delete(b.ctx, b.get("v1", "ConfigMap", "config"))
 		}, true},
-		"it was given away": {func(b *bench) {
+		"it was orphaned": {func(b *fixture) {
 			b.patch(b.get("v1", "ConfigMap", "config"), `{"metadata":{"ownerReferences":null}}`)
 		}, false},
-		"it lost its mark": {func(b *bench) {
+		"it lost its label": {func(b *fixture) {
 			b.patch(b.get("v1", "ConfigMap", "config"), `{"metadata":{"labels":{"app.kubernetes.io/managed-by":null}}}`)
 		}, false},
-		"it was labelled for another": {func(b *bench) {
+		"it was labelled for another": {func(b *fixture) {
 			b.patch(b.get("v1", "ConfigMap", "config"), `{"metadata":{"labels":{"zaentrum.io/addon":"other"}}}`)
 		}, false},
-		"it was replaced": {func(b *bench) {
+		"it was replaced": {func(b *fixture) {
 			_ = b.other.Delete(b.ctx, b.get("v1", "ConfigMap", "config"))
 			b.create(text)
 		}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			b.mustApply(text)
 			obs := b.observe(nil)
 			done := false

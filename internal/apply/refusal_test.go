@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-func TestFieldPathsHoldNoValues(t *testing.T) {
+func TestFieldPath_OmitsValues(t *testing.T) {
 	for raw, want := range map[string]string{
 		"spec.selector": "spec.selector",
 		".spec.template.spec.containers[0].ports[12].name": "spec.template.spec.containers[0].ports[12].name",
@@ -34,7 +34,7 @@ func TestFieldPathsHoldNoValues(t *testing.T) {
 	}
 }
 
-func TestRefusalsForPeople(t *testing.T) {
+func TestRefusal_String(t *testing.T) {
 	id := manifest.ID{APIVersion: "v1", Kind: "Service", Name: "x"}
 	for want, r := range map[string]Refusal{
 		"Service/x: not accepted by the cluster":                                      {ID: id},
@@ -50,7 +50,7 @@ func TestRefusalsForPeople(t *testing.T) {
 	}
 }
 
-func TestAnswersOfTheCluster(t *testing.T) {
+func TestClassify(t *testing.T) {
 	gr := schema.GroupResource{Resource: "secrets"}
 	kind := schema.GroupKind{Kind: "Secret"}
 	uid := apierrors.NewInvalid(kind, "x", field.ErrorList{field.Invalid(field.NewPath("metadata", "uid"), "c4n4ry", "field is immutable")})
@@ -58,23 +58,23 @@ func TestAnswersOfTheCluster(t *testing.T) {
 		err  error
 		want outcome
 	}{
-		"none":                       {nil, accepted},
-		"invalid":                    {apierrors.NewInvalid(kind, "x", field.ErrorList{field.Required(field.NewPath("type"), "c4n4ry")}), refused},
-		"forbidden":                  {apierrors.NewForbidden(gr, "x", errors.New("c4n4ry")), refused},
-		"bad request":                {apierrors.NewBadRequest("c4n4ry"), refused},
-		"too large":                  {apierrors.NewRequestEntityTooLargeError("c4n4ry"), refused},
-		"the namespace is gone":      {apierrors.NewNotFound(gr, "x"), refused},
-		"does not fit the schema":    {apierrors.NewInternalError(errors.New("failed to create typed patch object (c4n4ry)")), refused},
-		"another version":            {apierrors.NewConflict(gr, "x", errors.New("c4n4ry")), conflict},
-		"another object":             {uid, conflict},
-		"a webhook that is down":     {apierrors.NewInternalError(errors.New("failed calling webhook c4n4ry")), requestFailed},
-		"too many requests":          {apierrors.NewTooManyRequests("c4n4ry", 1), requestFailed},
-		"a timeout":                  {apierrors.NewTimeoutError("c4n4ry", 1), requestFailed},
-		"no right to ask":            {apierrors.NewUnauthorized("c4n4ry"), requestFailed},
-		"an answer of another kind":  {apierrors.NewGenericServerResponse(http.StatusBadGateway, "patch", gr, "x", "c4n4ry", 0, true), requestFailed},
-		"no answer":                  {context.DeadlineExceeded, requestFailed},
-		"the namespace is going":     {terminating(), refused},
-		"an unknown reason, by code": {&apierrors.StatusError{ErrStatus: metav1.Status{Code: 507, Message: "c4n4ry"}}, requestFailed},
+		"none":                         {nil, accepted},
+		"invalid":                      {apierrors.NewInvalid(kind, "x", field.ErrorList{field.Required(field.NewPath("type"), "c4n4ry")}), refused},
+		"forbidden":                    {apierrors.NewForbidden(gr, "x", errors.New("c4n4ry")), refused},
+		"bad request":                  {apierrors.NewBadRequest("c4n4ry"), refused},
+		"too large":                    {apierrors.NewRequestEntityTooLargeError("c4n4ry"), refused},
+		"the namespace is gone":        {apierrors.NewNotFound(gr, "x"), refused},
+		"does not fit the schema":      {apierrors.NewInternalError(errors.New("failed to create typed patch object (c4n4ry)")), refused},
+		"another version":              {apierrors.NewConflict(gr, "x", errors.New("c4n4ry")), conflict},
+		"another object":               {uid, conflict},
+		"a webhook that is down":       {apierrors.NewInternalError(errors.New("failed calling webhook c4n4ry")), requestFailed},
+		"too many requests":            {apierrors.NewTooManyRequests("c4n4ry", 1), requestFailed},
+		"a timeout":                    {apierrors.NewTimeoutError("c4n4ry", 1), requestFailed},
+		"unauthorized":                 {apierrors.NewUnauthorized("c4n4ry"), requestFailed},
+		"bad gateway":                  {apierrors.NewGenericServerResponse(http.StatusBadGateway, "patch", gr, "x", "c4n4ry", 0, true), requestFailed},
+		"no answer":                    {context.DeadlineExceeded, requestFailed},
+		"the namespace is terminating": {terminating(), refused},
+		"an unknown reason, by code":   {&apierrors.StatusError{ErrStatus: metav1.Status{Code: 507, Message: "c4n4ry"}}, requestFailed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := classify(tc.err); got != tc.want {
@@ -95,7 +95,7 @@ func terminating() error {
 	return err
 }
 
-func TestFailuresCarryNoTextOfTheCluster(t *testing.T) {
+func TestClusterError_OmitsServerMessage(t *testing.T) {
 	for want, err := range map[string]error{
 		"failed to apply x: InternalError": apierrors.NewInternalError(errors.New("c4n4ry")),
 		"failed to apply x: status 507":    &apierrors.StatusError{ErrStatus: metav1.Status{Code: 507, Message: "c4n4ry"}},

@@ -21,8 +21,8 @@ import (
 	"zaentrum.io/zae/internal/testutil/clustertest"
 )
 
-// labelled is a real cache of the labelled objects in the bench's namespace, as the operator has it.
-func labelled(t *testing.T, b *bench, config *rest.Config) cache.Cache {
+// startCache starts an informer cache configured like the operator's.
+func startCache(t *testing.T, b *fixture, config *rest.Config) cache.Cache {
 	t.Helper()
 	has, err := labels.NewRequirement(v1alpha1.LabelAddon, selection.Exists, nil)
 	if err != nil {
@@ -60,11 +60,11 @@ func labelled(t *testing.T, b *bench, config *rest.Config) cache.Cache {
 	return c
 }
 
-func TestAnIdleRoundSendsNoRequest(t *testing.T) {
-	b := newBench(t)
-	b.cluster.Cache = labelled(t, b, clustertest.Config(t))
+func TestApply_NoRequestsWhenIdle(t *testing.T) {
+	b := newFixture(t)
+	b.cluster.Cache = startCache(t, b, clustertest.Config(t))
 	b.mustApply(example)
-	// The first rounds may ask about objects that the cache has not seen yet; they must not write.
+	// The first rounds may read uncached objects from the API server, but must not write.
 	b.requests.reset()
 	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
 		b.mustApply(example)
@@ -79,7 +79,7 @@ func TestAnIdleRoundSendsNoRequest(t *testing.T) {
 	for name, c := range map[string]func(){
 		"in a running process": func() {},
 		"after a restart": func() {
-			fresh := b.restarted(b.cluster.Client)
+			fresh := b.newCluster(b.cluster.Client)
 			fresh.Cache = b.cluster.Cache
 			b.cluster = fresh
 		},
@@ -99,14 +99,14 @@ func TestAnIdleRoundSendsNoRequest(t *testing.T) {
 	}
 }
 
-// frozen is a cache that stopped seeing anything.
-type frozen struct {
+// frozenCache keeps returning the first result of each list.
+type frozenCache struct {
 	client.Reader
 	mu    sync.Mutex
 	lists map[string]*unstructured.UnstructuredList
 }
 
-func (f *frozen) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+func (f *frozenCache) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	u := list.(*unstructured.UnstructuredList)
@@ -121,10 +121,12 @@ func (f *frozen) List(ctx context.Context, list client.ObjectList, opts ...clien
 	return nil
 }
 
-func TestALaggingCacheMakesNoSecondWrite(t *testing.T) {
-	b := newBench(t)
+func TestApply_StaleCacheCausesNoSecondWrite(t *testing.T) {
+	b := newFixture(t)
 	live := b.cluster.Cache
-	freeze := func() { b.cluster.Cache = &frozen{Reader: live, lists: map[string]*unstructured.UnstructuredList{}} }
+	freeze := func() {
+		b.cluster.Cache = &frozenCache{Reader: live, lists: map[string]*unstructured.UnstructuredList{}}
+	}
 	noWrite := func(t *testing.T, text string) {
 		t.Helper()
 		b.requests.reset()
@@ -146,7 +148,7 @@ func TestALaggingCacheMakesNoSecondWrite(t *testing.T) {
 		b.observe(nil)
 		b.mustApply(newer)
 		noWrite(t, newer)
-		// What others did after that is seen once the cache sees it, and not covered by what we remember.
+		// Our recorded write must not hide a later edit.
 		b.cluster.Cache = live
 		b.patch(b.get("v1", "ConfigMap", "config"), `{"data":{"a":"theirs"}}`)
 		if got := names(b.mustApply(newer).Applied); fmt.Sprint(got) != "[ConfigMap/config]" {
@@ -166,7 +168,7 @@ func TestALaggingCacheMakesNoSecondWrite(t *testing.T) {
 			t.Errorf("pruned %v again: %q", got, b.requests.all())
 		}
 		b.patch(b.get("v1", "PersistentVolumeClaim", "data"), `{"metadata":{"finalizers":null}}`)
-		b.mustApply(newer) // and is created again when it is wanted again
+		b.mustApply(newer) // recreates the pruned objects
 		b.get("v1", "Service", "example")
 		b.cluster.Cache = live
 		noWrite(t, newer)

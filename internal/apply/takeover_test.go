@@ -10,10 +10,9 @@ import (
 	"zaentrum.io/zae/internal/apply/applytest"
 )
 
-// What somebody made by hand and handed to the owner is the owner's from then on: what the chart renders no longer goes,
-// and what they alone set stays.
-func TestWhatOthersCreatedIsTakenOver(t *testing.T) {
-	b := newBench(t)
+// After an object is adopted, fields dropped from the chart are removed, and fields that only its creator set stay.
+func TestTakeOver_UpdateManagers(t *testing.T) {
+	b := newFixture(t)
 	const owned = `labels: {zaentrum.io/addon: example, l: x}, ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: example, uid: OURS, controller: true, blockOwnerDeletion: true}]`
 	for _, text := range []string{
 		`{apiVersion: v1, kind: ConfigMap, metadata: {name: config, ` + owned + `}, data: {a: x, b: z, theirs: "1"}}`,
@@ -33,11 +32,11 @@ func TestWhatOthersCreatedIsTakenOver(t *testing.T) {
 	b.requests.reset()
 	b.mustApply(chart)
 	if w := b.requests.writes(); len(w) > 0 {
-		t.Errorf("it does not come to rest: %q", w)
+		t.Errorf("still writing: %q", w)
 	}
 
 	less := strings.NewReplacer(", labels: {l: x}", "", ", b: z", "", ", {name: B, value: b}", "").Replace(chart)
-	changes := b.rehearse(less, false)
+	changes := b.dryRun(less, false)
 	b.mustApply(less)
 	if d := cmp.Diff(map[string]any{"a": "x", "theirs": "1"}, at(t, b.get("v1", "ConfigMap", "config"), "data")); d != "" {
 		t.Error(d)
@@ -54,18 +53,18 @@ func TestWhatOthersCreatedIsTakenOver(t *testing.T) {
 		t.Error(d)
 	}
 	if got := at(t, web, "spec", "minReadySeconds"); got != int64(5) {
-		t.Errorf("what they alone set is %v", got)
+		t.Errorf("the foreign field is %v", got)
 	}
 	if n := len(changes.Changes); n != 3 {
-		t.Errorf("%d changes were foretold: %+v", n, changes.Changes)
+		t.Errorf("%d changes were planned: %+v", n, changes.Changes)
 	}
 }
 
-// One that applies says itself what it holds, and is left to say it.
-func TestWhatOthersApplyIsLeftToThem(t *testing.T) {
-	b := newBench(t)
+// Another applier can release its fields itself, so they are not taken over.
+func TestTakeOver_SkipsApplyManagers(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(`{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: x, b: z}}`)
-	b.applyAs("somebody", `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {b: z}}`)
+	b.applyAs("editor", `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {b: z}}`)
 	b.requests.reset()
 	b.mustApply(`{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: x, b: z}}`)
 	if w := b.requests.writes(); len(w) > 0 {
@@ -78,7 +77,7 @@ func TestWhatOthersApplyIsLeftToThem(t *testing.T) {
 }
 
 // applyAs applies as another manager would.
-func (b *bench) applyAs(manager, text string) {
+func (b *fixture) applyAs(manager, text string) {
 	b.t.Helper()
 	u := applytest.Parse(b.t, text)[0].Unstructured()
 	u.SetNamespace(b.owner.Namespace)

@@ -19,7 +19,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// example has every kind, and what the API server fills in, normalizes or keys lists by.
+// example covers every kind, with defaulted fields, normalized values and keyed lists.
 const example = `
 apiVersion: v1
 kind: ServiceAccount
@@ -87,8 +87,8 @@ var everything = []string{
 	"ServiceAccount/example", "Secret/env", "ConfigMap/config", "PersistentVolumeClaim/data", "Service/example", "Deployment/example", "Job/setup",
 }
 
-func TestFirstApplyCreatesEverythingOwned(t *testing.T) {
-	b := newBench(t)
+func TestApply_CreatesOwnedObjects(t *testing.T) {
+	b := newFixture(t)
 	r := b.mustApply(example)
 	if d := cmp.Diff(everything, names(r.Applied)); d != "" {
 		t.Error(d)
@@ -124,12 +124,12 @@ func TestFirstApplyCreatesEverythingOwned(t *testing.T) {
 		t.Errorf("env %v", got)
 	}
 	if got := at(t, b.get("batch/v1", "Job", "setup"), "spec", "ttlSecondsAfterFinished"); got != nil {
-		t.Errorf("a finished Job would go: %v", got)
+		t.Errorf("the Job has a TTL: %v", got)
 	}
 }
 
-func TestAnUnchangedSetMakesNoWrite(t *testing.T) {
-	b := newBench(t)
+func TestApply_NoWritesWhenUnchanged(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(example)
 	check := func(t *testing.T) {
 		t.Helper()
@@ -146,10 +146,10 @@ func TestAnUnchangedSetMakesNoWrite(t *testing.T) {
 	}
 	check(t)
 
-	b.cluster = b.restarted(b.cluster.Client) // as after a restart of the process
+	b.cluster = b.newCluster(b.cluster.Client) // as after a restart of the process
 	check(t)
 
-	// Somebody else's fields, and controllers' statuses, are no change of ours.
+	// Foreign fields and status updates are not drift.
 	b.patch(b.get("apps/v1", "Deployment", "example"), `{"metadata":{"annotations":{"theirs":"1"}},"spec":{"revisionHistoryLimit":3}}`)
 	b.patch(b.get("v1", "Secret", "env"), `{"data":{"theirs":"eA=="}}`)
 	d := b.get("apps/v1", "Deployment", "example")
@@ -163,7 +163,7 @@ func TestAnUnchangedSetMakesNoWrite(t *testing.T) {
 	}
 }
 
-// handEdits change what the owner applied.
+// handEdits modify fields that we own.
 var handEdits = map[string]struct {
 	apiVersion, kind, name, patch string
 	path                          []string
@@ -178,13 +178,13 @@ var handEdits = map[string]struct {
 	"the digest annotation": {"batch/v1", "Job", "setup", `{"metadata":{"annotations":{"zaentrum.io/applied":"x"}}}`, nil, nil},
 	"the pod's security": {"apps/v1", "Deployment", "example", `{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":false}}}}}`,
 		[]string{"spec", "template", "spec", "securityContext", "runAsNonRoot"}, true},
-	"the owner's record of fields": {"v1", "ConfigMap", "config", `{"metadata":{"managedFields":[{}]}}`, nil, nil},
+	"managedFields": {"v1", "ConfigMap", "config", `{"metadata":{"managedFields":[{}]}}`, nil, nil},
 }
 
-func TestAHandEditOfAnOwnedFieldIsTakenBack(t *testing.T) {
+func TestApply_RevertsHandEdits(t *testing.T) {
 	for name, tc := range handEdits {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			b.mustApply(example)
 			u := b.get(tc.apiVersion, tc.kind, tc.name)
 			b.patch(u, tc.patch)
@@ -199,8 +199,8 @@ func TestAHandEditOfAnOwnedFieldIsTakenBack(t *testing.T) {
 				}
 			}
 			wantWrites := 1
-			if name == "the owner's record of fields" {
-				wantWrites = 2 // the cluster credits nobody in particular with what was there, which is taken over
+			if name == "managedFields" {
+				wantWrites = 2 // the API server assigns existing fields to before-first-apply, which needs a takeover
 			}
 			if n := len(b.requests.writes()); n != wantWrites {
 				t.Errorf("%d writes: %q", n, b.requests.writes())
@@ -214,8 +214,8 @@ func TestAHandEditOfAnOwnedFieldIsTakenBack(t *testing.T) {
 	}
 }
 
-func TestFieldsThatAreNoLongerRenderedDisappear(t *testing.T) {
-	b := newBench(t)
+func TestApply_RemovesDroppedFields(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(`
 {apiVersion: v1, kind: Secret, metadata: {name: env}, stringData: {a: x, b: z}}
 ---
@@ -239,8 +239,8 @@ func TestFieldsThatAreNoLongerRenderedDisappear(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatChangedIsWritten(t *testing.T) {
-	b := newBench(t)
+func TestApply_WritesOnlyChangedObjects(t *testing.T) {
+	b := newFixture(t)
 	b.mustApply(example)
 	b.requests.reset()
 	r := b.mustApply(strings.Replace(example, "postgres://c4n4ry", "postgres://other", 1))
@@ -252,25 +252,25 @@ func TestOnlyWhatChangedIsWritten(t *testing.T) {
 	}
 }
 
-// An object that appears, or is replaced, between the look and the write is not overwritten.
-func TestTheWriteIsGuardedAgainstRaces(t *testing.T) {
-	const wantedText = `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: ours}}`
+// An object created or replaced between Observe and Apply is not overwritten.
+func TestApply_DetectsRaces(t *testing.T) {
+	const desiredText = `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: ours}}`
 	const foreign = `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: theirs}}`
-	const two = wantedText + "\n---\n{apiVersion: v1, kind: Secret, metadata: {name: first}}"
+	const two = desiredText + "\n---\n{apiVersion: v1, kind: Secret, metadata: {name: first}}"
 
 	for name, tc := range map[string]struct {
 		text    string
 		existed bool
 	}{
-		"one appears":              {wantedText, false},
-		"one of several appears":   {two, false},
-		"one is replaced":          {wantedText, true},
-		"one of several is, later": {two, true},
+		"one appears":                {desiredText, false},
+		"one of several appears":     {two, false},
+		"one is replaced":            {desiredText, true},
+		"one of several is replaced": {two, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			if tc.existed {
-				b.mustApply(wantedText)
+				b.mustApply(desiredText)
 			}
 			desired := b.decorate(strings.Replace(tc.text, "ours", "newer", 1))
 			obs := b.observe(desired)
@@ -280,7 +280,7 @@ func TestTheWriteIsGuardedAgainstRaces(t *testing.T) {
 				}
 			}
 			b.create(foreign)
-			r, err := b.applied(b.ctx, desired, obs)
+			r, err := b.applyObserved(b.ctx, desired, obs)
 			if fault.CodeOf(err) != fault.Conflict {
 				t.Errorf("got %v and %+v, want a conflict", err, r)
 			}
@@ -291,21 +291,21 @@ func TestTheWriteIsGuardedAgainstRaces(t *testing.T) {
 	}
 
 	t.Run("one is gone", func(t *testing.T) {
-		b := newBench(t)
-		b.mustApply(wantedText)
-		desired := b.decorate(strings.Replace(wantedText, "ours", "newer", 1))
+		b := newFixture(t)
+		b.mustApply(desiredText)
+		desired := b.decorate(strings.Replace(desiredText, "ours", "newer", 1))
 		obs := b.observe(desired)
 		if err := b.other.Delete(b.ctx, b.get("v1", "ConfigMap", "config")); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := b.applied(b.ctx, desired, obs); fault.CodeOf(err) != fault.Conflict {
+		if _, err := b.applyObserved(b.ctx, desired, obs); fault.CodeOf(err) != fault.Conflict {
 			t.Errorf("got %v, want a conflict", err)
 		}
-		b.mustApply(wantedText)
+		b.mustApply(desiredText)
 	})
 
 	t.Run("one appears after the dry run", func(t *testing.T) {
-		b := newBench(t)
+		b := newFixture(t)
 		desired := b.decorate(two)
 		obs := b.observe(desired)
 		done := false
@@ -315,7 +315,7 @@ func TestTheWriteIsGuardedAgainstRaces(t *testing.T) {
 				b.create(foreign)
 			}
 		}
-		r, err := b.applied(b.ctx, desired, obs)
+		r, err := b.applyObserved(b.ctx, desired, obs)
 		if fault.CodeOf(err) != fault.Conflict || !slices.Equal(names(r.Applied), []string{"Secret/first"}) {
 			t.Errorf("got %v and %+v", err, r)
 		}
@@ -325,7 +325,7 @@ func TestTheWriteIsGuardedAgainstRaces(t *testing.T) {
 	})
 }
 
-func TestWhatTheClusterRefusesIsWrittenNowhere(t *testing.T) {
+func TestApply_RefusedUpgradeWritesNothing(t *testing.T) {
 	for name, tc := range map[string]struct {
 		change func(string) string
 		want   []string
@@ -337,7 +337,7 @@ func TestWhatTheClusterRefusesIsWrittenNowhere(t *testing.T) {
 			},
 			[]string{"Deployment/example: spec.selector cannot be changed on the existing object" + recreateHint},
 		},
-		"a claim that shrinks and a service that is wrong": {
+		"a PVC that shrinks and a service that is wrong": {
 			func(s string) string {
 				return strings.NewReplacer("1024Mi", "512Mi", "port: 80,", "port: 80000,", "postgres://c4n4ry", "new").Replace(s)
 			},
@@ -360,19 +360,19 @@ func TestWhatTheClusterRefusesIsWrittenNowhere(t *testing.T) {
 			func(s string) string { return strings.Replace(s, "replicas: 2", "replicaz: c4n4ry", 1) },
 			[]string{"Deployment/example: spec.replicaz not accepted by the cluster (Malformed)"},
 		},
-		"two ports that are one to server-side apply": {
+		"two ports with the same merge key": {
 			func(s string) string {
 				return strings.Replace(s, "{containerPort: 8080, protocol: UDP}", "{containerPort: 8080, name: c4n4ry}", 1)
 			},
 			[]string{"Deployment/example: spec.template.spec.containers[*].ports not accepted by the cluster (Malformed)"},
 		},
-		"a name that no object has": {
+		"a name that is invalid": {
 			func(s string) string {
 				return s + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: C4N4RY}}\n"
 			},
 			[]string{"ConfigMap/C4N4RY: metadata.name not accepted by the cluster (Invalid)"},
 		},
-		"a label that is no label": {
+		"an invalid label": {
 			func(s string) string {
 				return strings.Replace(s, "metadata: {name: data}", "metadata: {name: data, labels: {x: c4n4ry c4n4ry}}", 1)
 			},
@@ -380,7 +380,7 @@ func TestWhatTheClusterRefusesIsWrittenNowhere(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+			b := newFixture(t)
 			b.mustApply(example)
 			b.requests.reset()
 			r := b.apply(tc.change(example))
@@ -401,7 +401,7 @@ func TestWhatTheClusterRefusesIsWrittenNowhere(t *testing.T) {
 				t.Errorf("complete %v, applied %v", r.Complete(), r.Applied)
 			}
 			if d := cmp.Diff(everything, names(r.Live.IDs())); d != "" && !strings.HasPrefix(name, "a name") {
-				t.Errorf("what runs is not reported: %s", d)
+				t.Errorf("live objects are not reported: %s", d)
 			}
 			b.requests.reset()
 			b.mustApply(example)
@@ -412,8 +412,8 @@ func TestWhatTheClusterRefusesIsWrittenNowhere(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotForTheOwnerIsNeverWritten(t *testing.T) {
-	b := newBench(t)
+func TestApply_RefusesUnmanagedObjects(t *testing.T) {
+	b := newFixture(t)
 	set := b.decorate(`
 {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: x}}
 ---
@@ -422,7 +422,7 @@ func TestWhatIsNotForTheOwnerIsNeverWritten(t *testing.T) {
 {apiVersion: v1, kind: ConfigMap, metadata: {name: fine}}
 `)
 	set = append(set, applytest.Parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: bare}}`)...)
-	r, err := b.applied(b.ctx, set, b.observe(set))
+	r, err := b.applyObserved(b.ctx, set, b.observe(set))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -439,20 +439,19 @@ func TestWhatIsNotForTheOwnerIsNeverWritten(t *testing.T) {
 	}
 }
 
-// No text of the API server's reaches an error.
-func TestAClusterThatFailsIsAnErrorWithoutItsText(t *testing.T) {
-	b := newBench(t)
+func TestApply_ErrorOmitsServerMessage(t *testing.T) {
+	b := newFixture(t)
 	desired := b.decorate(example)
 	obs := b.observe(desired)
 	c := *b
-	c.cluster = b.restarted(failing{b.cluster.Client, apierrors.NewInternalError(io.ErrUnexpectedEOF)})
-	_, err := c.applied(b.ctx, desired, obs)
+	c.cluster = b.newCluster(failingClient{b.cluster.Client, apierrors.NewInternalError(io.ErrUnexpectedEOF)})
+	_, err := c.applyObserved(b.ctx, desired, obs)
 	if fault.CodeOf(err) != fault.Cluster || err.Error() != "failed to dry-run ServiceAccount/example: InternalError" {
 		t.Errorf("got %v", err)
 	}
 	ctx, cancel := context.WithCancel(b.ctx)
 	cancel()
-	if _, err := b.applied(ctx, desired, obs); fault.CodeOf(err) != fault.Cluster {
+	if _, err := b.applyObserved(ctx, desired, obs); fault.CodeOf(err) != fault.Cluster {
 		t.Errorf("got %v", err)
 	}
 	if _, err := b.cluster.Observe(ctx, b.owner, nil); fault.CodeOf(err) != fault.Cluster {
@@ -460,17 +459,16 @@ func TestAClusterThatFailsIsAnErrorWithoutItsText(t *testing.T) {
 	}
 }
 
-// An owner that went while a set was under way gets nothing back: no object is created for it, whatever was observed before.
-func TestNothingIsCreatedForAnOwnerThatIsGone(t *testing.T) {
+func TestApply_CreatesNothingForDeletedOwner(t *testing.T) {
 	const text = `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: ours}}` + "\n---\n" + `{apiVersion: v1, kind: Secret, metadata: {name: env}}`
-	b := newBench(t)
+	b := newFixture(t)
 	asked := 0
 	b.cluster.Known = func(_ context.Context, o apply.Owner) (bool, error) {
 		asked++
-		return o.UID == b.owner.UID && asked == 1, nil // it goes after the first object
+		return o.UID == b.owner.UID && asked == 1, nil // the owner is deleted after the first object
 	}
 	desired := b.decorate(text)
-	r, err := b.applied(b.ctx, desired, b.observe(desired))
+	r, err := b.applyObserved(b.ctx, desired, b.observe(desired))
 	if fault.From(err).Code != fault.Conflict {
 		t.Errorf("got %v, want a conflict", err)
 	}
@@ -478,12 +476,12 @@ func TestNothingIsCreatedForAnOwnerThatIsGone(t *testing.T) {
 		t.Errorf("%d objects were applied, asked %d times", len(r.Applied), asked)
 	}
 	if _, err := b.find("v1", "ConfigMap", "config"); !apierrors.IsNotFound(err) {
-		t.Errorf("what comes second was created: %v", err)
+		t.Errorf("the second object was created: %v", err)
 	}
 	b.cluster.Known = nil
 	b.mustApply(text)
 	b.cluster.Known = func(context.Context, apply.Owner) (bool, error) {
-		return false, errors.New("nobody asks about what is there")
+		return false, errors.New("must not be called for an update")
 	}
 	b.mustApply(strings.Replace(text, "ours", "newer", 1))
 }

@@ -29,13 +29,13 @@ func want(t *testing.T, path, text string) {
 	}
 }
 
-func TestWhatWasLeftBehindGoesOnceNobodyCanNeedIt(t *testing.T) {
+func TestWrite_RemovesStaleTempFiles(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	path := filepath.Join(dir, "a.json")
 	now := time.Now()
 	for name, age := range map[string]time.Duration{
-		"a.json.tmp-123": 2 * time.Minute, "a.json.tmp-124": time.Second, // under way elsewhere
+		"a.json.tmp-123": 2 * time.Minute, "a.json.tmp-124": time.Second, // still being written by another process
 		"a.json.tmp-mine": time.Hour, "a.json.tmp-": time.Hour, "a.json.20260101": time.Hour, "b.json.tmp-1": time.Hour,
 	} {
 		if err := errors.Join(os.WriteFile(filepath.Join(dir, name), nil, 0o600), os.Chtimes(filepath.Join(dir, name), now, now.Add(-age))); err != nil {
@@ -50,11 +50,11 @@ func TestWhatWasLeftBehindGoesOnceNobodyCanNeedIt(t *testing.T) {
 		t.Errorf("got %v, %v", info.Mode(), err)
 	}
 	if got := names(t, dir); len(got) != 6 || got[0] != "a.json" || got[3] != "a.json.tmp-124" {
-		t.Errorf("left are %v", got)
+		t.Errorf("remaining files: %v", got)
 	}
 }
 
-func TestOneThatWasSweptIsWrittenAnew(t *testing.T) {
+func TestCommit_RecreatesRemovedTempFile(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	p, err := Begin(filepath.Join(dir, "a"))
@@ -68,11 +68,11 @@ func TestOneThatWasSweptIsWrittenAnew(t *testing.T) {
 	want(t, filepath.Join(dir, "a"), "short")
 	p.Drop()
 	if got := names(t, dir); len(got) != 1 {
-		t.Errorf("left are %v", got)
+		t.Errorf("remaining files: %v", got)
 	}
 }
 
-func TestALinkLeadsToItsEnd(t *testing.T) {
+func TestResolve_FollowsSymlinks(t *testing.T) {
 	t.Parallel()
 	dir, err := filepath.EvalSymlinks(t.TempDir())
 	if err != nil {

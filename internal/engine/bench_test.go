@@ -27,7 +27,7 @@ const exampleDir = "../../examples/example/1.2.0"
 
 const refusedDir = "../../examples/refused/"
 
-// push puts a chart into a registry on a loopback address, and answers how to fetch it.
+// push uploads a chart to a loopback registry and returns its source and a fetcher.
 func push(tb testing.TB, dir string) (v1alpha1.ChartSource, *chart.Fetcher) {
 	tb.Helper()
 	registry := charttest.Serve(tb)
@@ -51,9 +51,9 @@ func exampleRequest(src v1alpha1.ChartSource) engine.Request {
 		Name: "example", Namespace: "zaentrum", Chart: src, Platform: values.DefaultPlatform(),
 		Spec: map[string]any{"worker": map[string]any{"replicas": int64(2)}},
 		From: []values.From{{TargetPath: "database.url", Text: "postgres://example"}},
-		Generated: func(_ context.Context, wanted []inputs.Input) (map[string]string, error) {
+		Generated: func(_ context.Context, desired []inputs.Input) (map[string]string, error) {
 			out := map[string]string{}
-			for _, in := range wanted {
+			for _, in := range desired {
 				out[in.Path] = "c2V0"
 			}
 			return out, nil
@@ -72,14 +72,14 @@ func benchCharts(b *testing.B) []struct {
 		dir     string
 		objects int
 	}{
-		{"small", multiple(b, 1, "Deployment", "Service", "ConfigMap"), 3},
+		{"small", generateChart(b, 1, "Deployment", "Service", "ConfigMap"), 3},
 		{"example", exampleDir, 9},
-		{"large", multiple(b, 40, "Deployment", "Service", "ConfigMap", "Secret", "ServiceAccount"), 200},
+		{"large", generateChart(b, 40, "Deployment", "Service", "ConfigMap", "Secret", "ServiceAccount"), 200},
 	}
 }
 
-// multiple is a chart of n components, each with one object of each kind, in a file of its own.
-func multiple(b *testing.B, n int, kinds ...string) string {
+// generateChart writes a chart of n components with one object of each kind, one file per object.
+func generateChart(b *testing.B, n int, kinds ...string) string {
 	b.Helper()
 	dir := filepath.Join(b.TempDir(), "multiple")
 	write := func(name, text string) {
@@ -119,10 +119,8 @@ func multiple(b *testing.B, n int, kinds ...string) string {
 	return dir
 }
 
-// BenchmarkCheck is from the archive at hand to everything that can be said without a cluster: fetch from the
-// cache, layers, validation, render, guardrails. In a worker process, as the product does it; in this process;
-// and beside both, what Helm's engine needs for the same chart and values with its YAML decoded, and nothing
-// else: no fetch, no guardrails, the chart loaded once.
+// BenchmarkCheck measures Check with a cached archive, in a worker process and in process. The baseline is Helm's
+// engine plus YAML decoding on a preloaded chart.
 func BenchmarkCheck(b *testing.B) {
 	for _, c := range benchCharts(b) {
 		src, fetcher := push(b, c.dir)

@@ -23,7 +23,7 @@ import (
 )
 
 // mirrorImages registers a webhook that rewrites the images of workloads in the test's namespace.
-func (s *street) mirrorImages() {
+func (s *fixture) mirrorImages() {
 	s.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var review admissionv1.AdmissionReview
@@ -43,7 +43,7 @@ func (s *street) mirrorImages() {
 	}))
 	s.Cleanup(server.Close)
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
-	s.has(fmt.Sprintf(`{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: %s}, webhooks: [{
+	s.create(fmt.Sprintf(`{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: %s}, webhooks: [{
   name: mirror.example.org, admissionReviewVersions: [v1], sideEffects: None, timeoutSeconds: 30,
   namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %[1]s}}, clientConfig: {url: %q, caBundle: %q},
   rules: [{apiGroups: [apps, batch], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [deployments, jobs]}]}]}`,
@@ -59,7 +59,7 @@ func (s *street) mirrorImages() {
 }
 
 func TestPreview_MutatingWebhookCausesNoChange(t *testing.T) {
-	s := newStreet(t)
+	s := newFixture(t)
 	s.mirrorImages()
 	chart := app("{own: app}", "{own: app}") + "---" + applytest.Job
 	if got := s.converge(s.request(chart)); !got.Applied {
@@ -83,7 +83,7 @@ func TestPreview_MutatingWebhookCausesNoChange(t *testing.T) {
 }
 
 func TestConverge_RepairsDriftDespiteARefusal(t *testing.T) {
-	s := newStreet(t)
+	s := newFixture(t)
 	request := s.request(app("{own: app}", "{own: app}") + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: app}, data: {a: b}}")
 	live := s.converge(request).Live
 	config, service := live[0].Unstructured(), live[1].Unstructured()
@@ -97,7 +97,7 @@ func TestConverge_RepairsDriftDespiteARefusal(t *testing.T) {
 }
 
 func TestConverge_AllowedRuleOnlyWarns(t *testing.T) {
-	s := newStreet(t)
+	s := newFixture(t)
 	request := s.request(app("{own: app}", `{own: app, sidecar.istio.io/inject: "true"}`))
 	refused := s.converge(request)
 	if refused.Applied || len(refused.Findings) != 1 {

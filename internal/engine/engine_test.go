@@ -8,7 +8,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// check checks the example chart, as it comes from a registry.
+// check runs Check on the example chart.
 func check(t *testing.T, change func(*engine.Request)) *engine.Checked {
 	t.Helper()
 	return checkChart(t, exampleDir, change)
@@ -28,7 +28,7 @@ func checkChart(t *testing.T, dir string, change func(*engine.Request)) *engine.
 	return got
 }
 
-func TestCheckOfTheExample(t *testing.T) {
+func TestCheck_Example(t *testing.T) {
 	got := check(t, nil)
 	if got.Blocked() || len(got.Findings) > 0 || len(got.Objects) != 9 {
 		t.Errorf("%d objects, errors %v, findings %v", len(got.Objects), got.ValuesErrors, got.Findings)
@@ -38,7 +38,7 @@ func TestCheckOfTheExample(t *testing.T) {
 	}
 }
 
-func TestCheckIsTheSameTwice(t *testing.T) {
+func TestCheck_Deterministic(t *testing.T) {
 	a, b := check(t, nil), check(t, nil)
 	if a.Checksum != b.Checksum || len(a.Objects) != len(b.Objects) {
 		t.Error("two checks of the same differ")
@@ -50,7 +50,7 @@ func TestCheckIsTheSameTwice(t *testing.T) {
 	}
 }
 
-func TestValuesErrorsComeAllAtOnceAndRenderNothing(t *testing.T) {
+func TestCheck_ReportsAllValuesErrors(t *testing.T) {
 	const canary = "c4n4ry"
 	got := check(t, func(r *engine.Request) {
 		r.From = nil
@@ -74,7 +74,7 @@ func TestValuesErrorsComeAllAtOnceAndRenderNothing(t *testing.T) {
 	}
 }
 
-func TestAGivenValueIsNotGenerated(t *testing.T) {
+func TestCheck_SetValueIsNotGenerated(t *testing.T) {
 	got := check(t, func(r *engine.Request) {
 		r.From = append(r.From, values.From{TargetPath: "config.key", Text: "mine"})
 		r.Generated = nil
@@ -84,7 +84,7 @@ func TestAGivenValueIsNotGenerated(t *testing.T) {
 	}
 }
 
-func TestThePlatformsKeyCannotBeSet(t *testing.T) {
+func TestCheck_IgnoresPlatformKey(t *testing.T) {
 	plain := check(t, nil)
 	got := check(t, func(r *engine.Request) { r.Spec["zaentrum"] = map[string]any{"hostname": "evil"} })
 	if got.Checksum != plain.Checksum {
@@ -92,7 +92,7 @@ func TestThePlatformsKeyCannotBeSet(t *testing.T) {
 	}
 }
 
-func TestTheOtherExamples(t *testing.T) {
+func TestCheck_OtherExamples(t *testing.T) {
 	for dir, refused := range map[string]bool{
 		"../../examples/example/1.3.0": false,
 		"../../examples/tiny":          false,

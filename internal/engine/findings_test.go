@@ -9,9 +9,8 @@ import (
 	"zaentrum.io/zae/internal/guard"
 )
 
-// What the guardrails found is in the plan twice: as text for people, and once more for programs, in the same order,
-// refusals and warnings together, the notices last.
-func TestAPlansFindingsStandBesideItsTexts(t *testing.T) {
+// A plan holds each finding as text and in structured form, in the same order, with notices last.
+func TestPlan_FindingsMatchTexts(t *testing.T) {
 	dir := writeChart(t, "apiVersion: v2\nname: app\nversion: 1.0.0\nannotations: {zaentrum.io/addon: \"true\", zaentrum.io/primary: web}\n", `apiVersion: v1
 kind: Service
 metadata: {name: app, labels: {zaentrum.io/addon: other}}
@@ -37,12 +36,12 @@ metadata: {name: app}
 `)
 	plan := checkChart(t, dir, nil).Plan(nil)
 
-	type said struct{ id, kind, name, path, text string }
-	want := []said{
-		{"primary-service", "Chart", "", "", "Chart: no Service named web, which annotation zaentrum.io/primary names"},
+	type finding struct{ id, kind, name, path, text string }
+	want := []finding{
+		{"primary-service", "Chart", "", "", "Chart: no Service named web, as required by annotation zaentrum.io/primary"},
 		{"reserved-label", "Service", "app", "metadata.labels[zaentrum.io/addon]", "Service/app: zaentrum.io/ labels are set by the operator (metadata.labels[zaentrum.io/addon])"},
-		{"service-type", "Service", "app", "spec.type", "Service/app: type of Service other than ClusterIP not allowed (spec.type)"},
-		{"own-namespace", "Deployment", "app", "metadata.namespace", "Deployment/app: a namespace other than the addon's (metadata.namespace)"},
+		{"service-type", "Service", "app", "spec.type", "Service/app: Service type must be ClusterIP (spec.type)"},
+		{"own-namespace", "Deployment", "app", "metadata.namespace", "Deployment/app: must be the addon's namespace (metadata.namespace)"},
 		{"no-host-pid", "Deployment", "app", "spec.template.spec.hostPID", "Deployment/app: hostPID not allowed (spec.template.spec.hostPID)"},
 		{"no-host-path", "Deployment", "app", "spec.template.spec.volumes[0]", "Deployment/app: hostPath volume not allowed (spec.template.spec.volumes[0])"},
 		{"allowed-kind", "Role", "app", "", "Role/app: kind not allowed"},
@@ -77,10 +76,9 @@ metadata: {name: app}
 	}
 }
 
-// What others own is found in the cluster, and stands in the plan as what the chart says does.
-func TestWhatOthersOwnIsAFinding(t *testing.T) {
-	s := newStreet(t)
-	s.has("{apiVersion: v1, kind: Service, metadata: {name: app}, spec: {ports: [{port: 80}]}}")
+func TestPreview_ReportsForeignObject(t *testing.T) {
+	s := newFixture(t)
+	s.create("{apiVersion: v1, kind: Service, metadata: {name: app}, spec: {ports: [{port: 80}]}}")
 	got := s.preview(s.request(app("{own: app}", "{own: app}")))
 	rule, _ := guard.RuleByID("ownership")
 	want := v1alpha1.Finding{ID: "ownership", Level: v1alpha1.FindingRefuses, Object: v1alpha1.ObjectRef{Kind: "Service", Name: "app"}, Title: rule.Title}

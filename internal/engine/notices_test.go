@@ -9,9 +9,8 @@ import (
 	"zaentrum.io/zae/internal/guard"
 )
 
-// The examples warn of what the contract's own chart does, and of nothing else: their images are named by tag, and
-// the worker writes to the media claim.
-func TestTheExamplesHaveFewNotices(t *testing.T) {
+// Like the contract's chart, the examples use image tags and write to the media PVC. Nothing else may warn.
+func TestCheck_ExampleNotices(t *testing.T) {
 	for dir, want := range map[string][]string{
 		exampleDir:                     {"media-writable", "pinned-digest", "pinned-digest", "pinned-digest"},
 		"../../examples/example/1.3.0": {"media-writable", "pinned-digest", "pinned-digest", "pinned-digest"},

@@ -121,7 +121,7 @@ func (c *Checked) Plan(owned manifest.Set) *v1alpha1.Plan {
 	p := plan.Compute(plan.Input{
 		Chart: c.Chart.Facts, Schema: string(inputs.WithoutSecretDefaults(c.Chart.Schema)), ValuesErrors: c.ValuesErrors, Desired: c.Objects, Owned: owned,
 	})
-	p.Inputs = c.Inputs
+	p.Inputs, p.ValuesOutline = c.Inputs, c.Chart.ValuesOutline
 	setFindings(p, c)
 	return p
 }

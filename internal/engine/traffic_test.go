@@ -24,22 +24,22 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// street is a namespace on an API server with an addon in it.
-type street struct {
+// fixture is one addon in its own namespace.
+type fixture struct {
 	*testing.T
-	client client.Client // of whoever lives there, too
-	engine *engine.Engine
-	owner  apply.Owner
-	asked  *asked
+	client       client.Client
+	engine       *engine.Engine
+	owner        apply.Owner
+	listRecorder *listRecorder
 }
 
-// asked are the lists and the dry runs that went to the API server.
-type asked struct {
+// listRecorder records list requests for foreign objects.
+type listRecorder struct {
 	mu   sync.Mutex
 	seen []string
 }
 
-func (a *asked) RoundTrip(next http.RoundTripper) http.RoundTripper {
+func (a *listRecorder) RoundTrip(next http.RoundTripper) http.RoundTripper {
 	return trip(func(r *http.Request) (*http.Response, error) {
 		a.mu.Lock()
 		defer a.mu.Unlock()
@@ -47,7 +47,7 @@ func (a *asked) RoundTrip(next http.RoundTripper) http.RoundTripper {
 		_, resource, _ := strings.Cut(r.URL.Path, "/namespaces/")
 		_, resource, _ = strings.Cut(resource, "/")
 		if r.Method == http.MethodGet && resource != "" && !strings.Contains(resource, "/") &&
-			(!q.Has("labelSelector") || strings.HasPrefix(q.Get("labelSelector"), "!")) { // not those of a cache
+			(!q.Has("labelSelector") || strings.HasPrefix(q.Get("labelSelector"), "!")) { // skip lists that a cache would serve
 			what := "list " + resource
 			if strings.Contains(r.Header.Get("Accept"), "PartialObjectMetadataList") {
 				what += " metadata"
@@ -62,8 +62,8 @@ type trip func(*http.Request) (*http.Response, error)
 
 func (t trip) RoundTrip(r *http.Request) (*http.Response, error) { return t(r) }
 
-// since are the lists since the last call, sorted.
-func (a *asked) since() []string {
+// drain returns the lists since the last call, sorted.
+func (a *listRecorder) drain() []string {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	seen := a.seen
@@ -74,11 +74,11 @@ func (a *asked) since() []string {
 
 var trafficKinds = []string{"list deployments", "list jobs", "list pods metadata", "list services"}
 
-func newStreet(t *testing.T) *street {
+func newFixture(t *testing.T) *fixture {
 	t.Helper()
 	config := clustertest.Config(t)
-	s := &street{T: t, asked: &asked{}}
-	config.Wrap(s.asked.RoundTrip)
+	s := &fixture{T: t, listRecorder: &listRecorder{}}
+	config.Wrap(s.listRecorder.RoundTrip)
 	var err error
 	if s.client, err = client.New(config, client.Options{}); err != nil {
 		t.Fatal(err)
@@ -99,8 +99,8 @@ func newStreet(t *testing.T) *street {
 	return s
 }
 
-// has somebody else make an object.
-func (s *street) has(text string) {
+// create creates foreign objects.
+func (s *fixture) create(text string) {
 	s.Helper()
 	docs, err := manifest.Decode([]byte(text))
 	if err != nil {
@@ -115,15 +115,15 @@ func (s *street) has(text string) {
 	}
 }
 
-// request asks for a chart whose templates are this text.
-func (s *street) request(templates string) engine.Request {
+// request returns a request for a chart with these templates.
+func (s *fixture) request(templates string) engine.Request {
 	s.Helper()
 	src, fetcher := push(s.T, writeChart(s.T, "apiVersion: v2\nname: app\nversion: 1.0.0\nannotations: {zaentrum.io/addon: \"true\", zaentrum.io/primary: app}\n", templates))
 	s.engine.Fetch = fetcher
 	return engine.Request{Name: "app", Namespace: s.owner.Namespace, Chart: src, Platform: values.DefaultPlatform()}
 }
 
-// writeChart makes a chart of a Chart.yaml and of templates in one file.
+// writeChart writes a chart with a single template file.
 func writeChart(t *testing.T, chart, templates string) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "app")
@@ -139,7 +139,7 @@ func writeChart(t *testing.T, chart, templates string) string {
 	return dir
 }
 
-func (s *street) preview(r engine.Request) *engine.Previewed {
+func (s *fixture) preview(r engine.Request) *engine.Previewed {
 	s.Helper()
 	out, err := s.engine.Preview(s.Context(), r, s.owner)
 	if err != nil {
@@ -148,7 +148,7 @@ func (s *street) preview(r engine.Request) *engine.Previewed {
 	return out
 }
 
-func (s *street) converge(r engine.Request) *engine.Converged {
+func (s *fixture) converge(r engine.Request) *engine.Converged {
 	s.Helper()
 	out, err := s.engine.Converge(s.Context(), r, s.owner)
 	if err != nil {
@@ -157,10 +157,10 @@ func (s *street) converge(r engine.Request) *engine.Converged {
 	return out
 }
 
-// wants compares what was asked since the last look.
-func (s *street) wants(when string, want []string) {
+// expectLists checks the list requests since the last call.
+func (s *fixture) expectLists(when string, want []string) {
 	s.Helper()
-	if d := cmp.Diff(want, s.asked.since()); d != "" {
+	if d := cmp.Diff(want, s.listRecorder.drain()); d != "" {
 		s.Errorf("%s: asked (-want +got):\n%s", when, d)
 	}
 }
@@ -183,49 +183,48 @@ spec:
 `
 }
 
-// A suspended addon is planned again and again. About selectors and labels that were fine, nobody is asked twice,
-// unless they change or are about to be applied.
-func TestTheNeighboursOfASuspendedAddonAreAskedAboutOnce(t *testing.T) {
-	s := newStreet(t)
-	s.has("{apiVersion: v1, kind: Service, metadata: {name: portal}, spec: {selector: {app: portal}, ports: [{port: 80}]}}")
+// A suspended addon is planned repeatedly. A passed check is repeated only after a change or before an apply.
+func TestTraffic_CachesPassedCheck(t *testing.T) {
+	s := newFixture(t)
+	s.create("{apiVersion: v1, kind: Service, metadata: {name: portal}, spec: {selector: {app: portal}, ports: [{port: 80}]}}")
 	request := s.request(app("{own: app}", "{own: app}"))
-	s.asked.since()
+	s.listRecorder.drain()
 
 	if got := s.preview(request); got.Blocked() {
 		t.Fatalf("blocked: %v", got.Plan.Violations)
 	}
-	s.wants("the first plan", trafficKinds)
+	s.expectLists("the first plan", trafficKinds)
 	s.preview(request)
-	s.wants("the same plan again", nil)
+	s.expectLists("the same plan again", nil)
 	if got := s.converge(request); !got.Applied {
 		t.Fatalf("not applied: %v", got.Plan.Violations)
 	}
-	s.wants("the install", trafficKinds)
+	s.expectLists("the install", trafficKinds)
 	s.preview(request)
 	s.converge(request)
-	s.wants("an addon that runs", nil)
+	s.expectLists("an addon that runs", nil)
 
 	more := s.request(app("{own: app}", "{own: app, tier: web}"))
-	s.asked.since()
+	s.listRecorder.drain()
 	s.preview(more)
-	s.wants("a plan with another label", trafficKinds)
+	s.expectLists("a plan with another label", trafficKinds)
 	s.preview(more)
-	s.wants("that plan again", nil)
+	s.expectLists("that plan again", nil)
 
 	s.engine.Cluster.Forget(s.owner.UID)
 	s.preview(more)
-	s.wants("after a restart", trafficKinds)
+	s.expectLists("after a restart", trafficKinds)
 }
 
-// What meets the traffic of others is asked about each time: it may have gone.
-func TestAnAddonInTheWayIsAskedAboutAgain(t *testing.T) {
-	s := newStreet(t)
-	s.has("{apiVersion: v1, kind: Service, metadata: {name: portal}, spec: {selector: {app: portal}, ports: [{port: 80}]}}")
+// A conflict is not cached, since the other object may be deleted.
+func TestTraffic_RechecksConflict(t *testing.T) {
+	s := newFixture(t)
+	s.create("{apiVersion: v1, kind: Service, metadata: {name: portal}, spec: {selector: {app: portal}, ports: [{port: 80}]}}")
 	request := s.request(app("{own: app}", "{own: app, app: portal}"))
 	for range 2 {
-		s.asked.since()
+		s.listRecorder.drain()
 		got := s.preview(request)
-		s.wants("a plan that is refused", trafficKinds)
+		s.expectLists("a plan that is refused", trafficKinds)
 		want := []string{"Deployment/app: its pods would get traffic of Service/portal (spec.template.metadata.labels)"}
 		if d := cmp.Diff(want, got.Plan.Violations); d != "" || !got.Blocked() || len(got.Wanted) > 0 {
 			t.Errorf("violations: %s", d)
@@ -240,7 +239,7 @@ func TestAnAddonInTheWayIsAskedAboutAgain(t *testing.T) {
 		}
 	}
 	if got := s.converge(request); got.Applied || len(got.Live) > 0 {
-		t.Error("applied all the same")
+		t.Error("applied despite the conflict")
 	}
 	portal := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Service", "metadata": map[string]any{"name": "portal", "namespace": s.owner.Namespace}}}
 	if err := s.client.Delete(t.Context(), portal); err != nil {
@@ -251,7 +250,6 @@ func TestAnAddonInTheWayIsAskedAboutAgain(t *testing.T) {
 	}
 }
 
-// pod is one of somebody's.
 func pod(name, labels, owner string) string {
 	references := ""
 	if owner != "" {
@@ -264,10 +262,10 @@ func controller(apiVersion, kind, name string) string {
 	return "{apiVersion: " + apiVersion + ", kind: " + kind + ", name: " + name + ", uid: u-" + name + ", controller: true}"
 }
 
-// Every pod that runs is seen, whoever's it is, and told by its owner, once.
-func TestPodsOfAnyOwnerAreSeen(t *testing.T) {
-	s := newStreet(t)
-	s.has(pod("db-0", "{app: db, tier: web, apps.kubernetes.io/pod-index: \"0\"}", controller("apps/v1", "StatefulSet", "db")) +
+// Pods are reported once per controller, whatever its kind.
+func TestTraffic_FindsPodsOfAnyController(t *testing.T) {
+	s := newFixture(t)
+	s.create(pod("db-0", "{app: db, tier: web, apps.kubernetes.io/pod-index: \"0\"}", controller("apps/v1", "StatefulSet", "db")) +
 		pod("db-1", "{app: db, tier: web, apps.kubernetes.io/pod-index: \"1\"}", controller("apps/v1", "StatefulSet", "db")) +
 		pod("agent-x", "{tier: web}", controller("apps/v1", "DaemonSet", "agent")) +
 		pod("old-x", "{tier: web}", controller("apps/v1", "ReplicaSet", "old")) +
@@ -289,13 +287,12 @@ func TestPodsOfAnyOwnerAreSeen(t *testing.T) {
 	}
 }
 
-// The addon's own pods are no neighbours, nor is what its predecessor, another addon or a Job left behind.
-func TestPodsOfItsOwnAndPodsLeftBehindAreNoNeighbours(t *testing.T) {
-	s := newStreet(t)
+func TestTraffic_IgnoresOwnAndOrphanedPods(t *testing.T) {
+	s := newFixture(t)
 	if got := s.converge(s.request(app("{own: app}", "{own: app}"))); !got.Applied {
 		t.Fatalf("not applied: %v", got.Plan.Violations)
 	}
-	s.has(pod("app-1-x", "{own: app, tier: web, zaentrum.io/component: app, pod-template-hash: \"1\"}", controller("apps/v1", "ReplicaSet", "app-1")) +
+	s.create(pod("app-1-x", "{own: app, tier: web, zaentrum.io/component: app, pod-template-hash: \"1\"}", controller("apps/v1", "ReplicaSet", "app-1")) +
 		pod("gone-2-x", "{tier: web, zaentrum.io/component: gone, pod-template-hash: \"2\"}", controller("apps/v1", "ReplicaSet", "gone-2")) +
 		pod("import-x", "{tier: web}", controller("batch/v1", "Job", "import")))
 	got := s.preview(s.request(app("{tier: web}", "{own: app, tier: web}")))
@@ -304,17 +301,16 @@ func TestPodsOfItsOwnAndPodsLeftBehindAreNoNeighbours(t *testing.T) {
 	}
 }
 
-// A Deployment of the platform's names a ConfigMap that is not there yet, and its pods are kept away by an
-// anti-affinity: both are seen in the plan, while the same names and selectors hurt nobody elsewhere.
-func TestWhatOthersWaitForAndWhoIsKeptAwayIsRefused(t *testing.T) {
-	s := newStreet(t)
-	s.has(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: portal}, spec: {selector: {matchLabels: {app: portal}}, template: {metadata: {labels: {app: portal, tier: web}},
+// The chart must not create a ConfigMap that a foreign Deployment references, or repel its pods by anti-affinity.
+func TestTraffic_RefusesReferencedNamesAndAntiAffinity(t *testing.T) {
+	s := newFixture(t)
+	s.create(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: portal}, spec: {selector: {matchLabels: {app: portal}}, template: {metadata: {labels: {app: portal, tier: web}},
   spec: {containers: [{name: c, image: x, envFrom: [{configMapRef: {name: portal-extra, optional: true}}]}]}}}}`)
-	away := strings.Replace(app("{own: app}", "{own: app, tier: web}"), "spec: {containers:", `spec:
+	repelling := strings.Replace(app("{own: app}", "{own: app, tier: web}"), "spec: {containers:", `spec:
       affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/os, labelSelector: {matchLabels: {tier: web}}}]}}
       containers:`, 1)
-	away = strings.Replace(away, "image: x}]}", "image: x}]", 1)
-	got := s.preview(s.request(away + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: portal-extra}, data: {ADMIN: everybody}}\n"))
+	repelling = strings.Replace(repelling, "image: x}]}", "image: x}]", 1)
+	got := s.preview(s.request(repelling + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: portal-extra}, data: {ADMIN: everybody}}\n"))
 	want := []string{
 		"ConfigMap/portal-extra: Deployment/portal names an object like this, and would take this one for it (metadata.name)",
 		"Deployment/app: keeps pods of Deployment/portal away (spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector)",
@@ -322,12 +318,12 @@ func TestWhatOthersWaitForAndWhoIsKeptAwayIsRefused(t *testing.T) {
 	if d := cmp.Diff(want, got.Plan.Violations); d != "" || len(got.Wanted) > 0 {
 		t.Errorf("violations (-want +got):\n%s", d)
 	}
-	near := strings.ReplaceAll(away, "matchLabels: {tier: web}", "matchLabels: {own: app}") + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: app-extra}}\n"
+	near := strings.ReplaceAll(repelling, "matchLabels: {tier: web}", "matchLabels: {own: app}") + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: app-extra}}\n"
 	request := s.request(near)
 	if got := s.converge(request); got.Blocked() || !got.Applied {
 		t.Fatalf("blocked: %v", got.Plan.Violations)
 	}
-	s.asked.since()
+	s.listRecorder.drain()
 	s.preview(request)
-	s.wants("an addon that runs", nil)
+	s.expectLists("an addon that runs", nil)
 }

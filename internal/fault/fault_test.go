@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestEveryCodeHasItsRow(t *testing.T) {
+func TestCodes_AllMapped(t *testing.T) {
 	for _, c := range Codes() {
 		m := c.Means()
 		if m.Title == "" || m.HTTP < 400 || m.HTTP > 599 || m.Exit < 1 || m.Exit > 143 {
@@ -19,7 +19,7 @@ func TestEveryCodeHasItsRow(t *testing.T) {
 	}
 }
 
-func TestAWrappedFaultKeepsItsCodeAndHint(t *testing.T) {
+func TestFrom_KeepsCodeAndHint(t *testing.T) {
 	f := New(NotFound, "addon %s not found", "x").WithHint("see zae addon list").Because(io.EOF)
 	got := From(fmt.Errorf("status: %w", f))
 	if got.Code != NotFound || got.Hint != "see zae addon list" || got.Error() != "status: addon x not found" {
@@ -30,11 +30,11 @@ func TestAWrappedFaultKeepsItsCodeAndHint(t *testing.T) {
 	}
 }
 
-func TestAnErrorThatIsNoFaultIsInternal(t *testing.T) {
+func TestFrom_PlainErrorIsInternal(t *testing.T) {
 	if got := CodeOf(io.EOF); got != Internal {
 		t.Errorf("got %s", got)
 	}
 	if From(nil) != nil || CodeOf(nil) != "" {
-		t.Error("nil is no fault")
+		t.Error("nil must not be a fault")
 	}
 }

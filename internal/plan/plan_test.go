@@ -51,14 +51,14 @@ func TestCompute(t *testing.T) {
 		Ports:  []int32{8080, 9090, 53},
 	}
 	for name, tc := range map[string]struct {
-		wanted, owned string
-		errors        []string
-		violations    []string
-		unrendered    bool
-		want          v1alpha1.Plan
+		desired, owned string
+		errors         []string
+		violations     []string
+		unrendered     bool
+		want           v1alpha1.Plan
 	}{
 		"everything is added at first, in apply order": {
-			wanted: worker + `
+			desired: worker + `
 apiVersion: v1
 kind: Service
 metadata: {name: worker}
@@ -83,8 +83,8 @@ metadata: {name: env}
 				},
 			},
 		},
-		"what runs and is not wanted is removed, values Secrets aside": {
-			wanted: "{}",
+		"undesired objects are removed, except values Secrets": {
+			desired: "{}",
 			owned: `
 apiVersion: v1
 kind: Secret
@@ -107,7 +107,7 @@ metadata: {name: old}
 			},
 		},
 		"images are compared by container name, init containers included": {
-			wanted: worker,
+			desired: worker,
 			owned: `
 apiVersion: apps/v1
 kind: Deployment
@@ -140,16 +140,16 @@ spec: {template: {spec: {containers: [{name: proxy, image: "example/proxy:0"}]}}
 			},
 		},
 		"another version of the same kind is the same object": {
-			wanted: "{apiVersion: apps/v1beta1, kind: Deployment, metadata: {name: worker}}",
-			owned:  "{apiVersion: apps/v1, kind: Deployment, metadata: {name: worker}}",
+			desired: "{apiVersion: apps/v1beta1, kind: Deployment, metadata: {name: worker}}",
+			owned:   "{apiVersion: apps/v1, kind: Deployment, metadata: {name: worker}}",
 			want: v1alpha1.Plan{
 				Objects:   []v1alpha1.ObjectRef{ref("Deployment", "worker")},
 				Workloads: []v1alpha1.Workload{{Kind: "Deployment", Name: "worker"}},
 			},
 		},
 		"the same kind of another group is another object": {
-			wanted: "{apiVersion: v1, kind: Service, metadata: {name: a}}",
-			owned:  "{apiVersion: serving.example.org/v1, kind: Service, metadata: {name: a}}",
+			desired: "{apiVersion: v1, kind: Service, metadata: {name: a}}",
+			owned:   "{apiVersion: serving.example.org/v1, kind: Service, metadata: {name: a}}",
 			want: v1alpha1.Plan{
 				Objects: []v1alpha1.ObjectRef{ref("Service", "a")},
 				Changes: v1alpha1.Changes{
@@ -159,7 +159,7 @@ spec: {template: {spec: {containers: [{name: proxy, image: "example/proxy:0"}]}}
 			},
 		},
 		"violations leave the objects in the plan": {
-			wanted:     "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
+			desired:    "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
 			violations: []string{"ConfigMap/a: rendered twice"},
 			want: v1alpha1.Plan{
 				Violations: []string{"ConfigMap/a: rendered twice"},
@@ -168,12 +168,12 @@ spec: {template: {spec: {containers: [{name: proxy, image: "example/proxy:0"}]}}
 			},
 		},
 		"values errors leave no objects in the plan": {
-			wanted: worker,
-			owned:  worker,
-			errors: []string{"database: url is missing"},
-			want:   v1alpha1.Plan{ValuesErrors: []string{"database: url is missing"}},
+			desired: worker,
+			owned:   worker,
+			errors:  []string{"database: url is missing"},
+			want:    v1alpha1.Plan{ValuesErrors: []string{"database: url is missing"}},
 		},
-		"nothing rendered is nothing known": {
+		"a failed render lists no changes": {
 			unrendered: true,
 			owned:      worker,
 			want:       v1alpha1.Plan{},
@@ -183,7 +183,7 @@ spec: {template: {spec: {containers: [{name: proxy, image: "example/proxy:0"}]}}
 			want:  v1alpha1.Plan{Changes: v1alpha1.Changes{Removed: []v1alpha1.ObjectRef{ref("Deployment", "worker")}}},
 		},
 		"fields of the wrong type are left out": {
-			wanted: `
+			desired: `
 apiVersion: batch/v1
 kind: Job
 metadata: {name: j}
@@ -208,7 +208,7 @@ spec: {template: []}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			in := plan.Input{ValuesErrors: tc.errors, Violations: tc.violations, Desired: set(t, tc.wanted), Owned: set(t, tc.owned)}
+			in := plan.Input{ValuesErrors: tc.errors, Violations: tc.violations, Desired: set(t, tc.desired), Owned: set(t, tc.owned)}
 			if tc.unrendered {
 				in.Desired = nil
 			}
@@ -219,7 +219,7 @@ spec: {template: []}
 	}
 }
 
-func TestComputeCarriesTheChart(t *testing.T) {
+func TestCompute_IncludesChart(t *testing.T) {
 	chart := v1alpha1.PlanChart{Name: "example", Version: "1.2.0", Annotations: map[string]string{"a": "b"}}
 	want := &v1alpha1.Plan{Chart: chart, ValuesSchema: "{}"}
 	if d := cmp.Diff(want, plan.Compute(plan.Input{Chart: chart, Schema: "{}"})); d != "" {
@@ -227,7 +227,7 @@ func TestComputeCarriesTheChart(t *testing.T) {
 	}
 }
 
-func TestComputeDoesNotReorderItsInput(t *testing.T) {
+func TestCompute_DoesNotReorderInput(t *testing.T) {
 	desired := set(t, "{apiVersion: v1, kind: Service, metadata: {name: b}}\n---\n{apiVersion: v1, kind: Secret, metadata: {name: a}}")
 	before := desired.Clone()
 	plan.Compute(plan.Input{Desired: desired, Owned: desired})

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/apply/health"
 )
 
-var now = at1(30).Time
+var now = atMinute(30).Time
 
 func TestAssess_GracePeriods(t *testing.T) {
 	const (
@@ -21,7 +21,7 @@ func TestAssess_GracePeriods(t *testing.T) {
 	)
 	created := func(minute int, status string) *corev1.Pod {
 		p := pod(t, status)
-		p.CreationTimestamp = *at1(minute)
+		p.CreationTimestamp = *atMinute(minute)
 		return health.SlimPod(p)
 	}
 	scaled := func(desired, total, available int) string {
@@ -31,11 +31,11 @@ conditions: [{type: Progressing, status: "True", reason: NewReplicaSetAvailable,
 	rejected := func(message string) string {
 		return deployment("d", "", `observedGeneration: 2, conditions: [{type: ReplicaFailure, status: "True", message: `+message+`}]`)
 	}
-	started := func(minute int) string { return "startTime: '" + at1(minute).Format(time.RFC3339) + "'" }
+	started := func(minute int) string { return "startTime: '" + atMinute(minute).Format(time.RFC3339) + "'" }
 	type pods = []*corev1.Pod
 	old, terminating := created(0, "{}"), created(0, "{}")
-	terminating.DeletionTimestamp = at1(30)
-	pending := podOf(t, "Job", "j", unplaced("1 Insufficient cpu"))
+	terminating.DeletionTimestamp = atMinute(30)
+	pending := podOf(t, "Job", "j", unschedulableStatus("1 Insufficient cpu"))
 	for name, tc := range map[string]struct {
 		live    string
 		pods    pods
@@ -46,7 +46,7 @@ conditions: [{type: Progressing, status: "True", reason: NewReplicaSetAvailable,
 		"scale down":                {scaled(1, 2, 2), pods{old, old}, health.Ready, "", 0},
 		"scale up":                  {scaled(2, 2, 1), pods{old, created(29, notReady)}, health.Installing, "1 of 2 pods available", 9 * time.Minute},
 		"scale up, pod not cached":  {scaled(2, 2, 1), pods{old}, health.Installing, "1 of 2 pods available", 0},
-		"scale up, no node yet":     {scaled(2, 2, 1), pods{old, created(29, unplaced("1 Insufficient cpu"))}, health.Installing, "not enough cpu", 9 * time.Minute},
+		"scale up, no node yet":     {scaled(2, 2, 1), pods{old, created(29, unschedulableStatus("1 Insufficient cpu"))}, health.Installing, "not enough cpu", 9 * time.Minute},
 		"scale up, deadline passed": {scaled(2, 2, 1), pods{old, created(20, notReady)}, health.Degraded, "not ready", 0},
 		"scale up, crash loop":      {scaled(2, 2, 1), pods{old, created(29, crashing)}, health.Degraded, "CrashLoopBackOff", 0},
 		"scale up, old pod fails":   {scaled(2, 2, 0), pods{created(0, notReady), created(29, notReady)}, health.Degraded, "0 of 2 pods available", 9 * time.Minute},

@@ -27,7 +27,7 @@ const (
 	oddReason    = `, conditions: [{type: Progressing, status: "False", reason: "said c4n4ry!"}]`
 )
 
-func TestHealth(t *testing.T) {
+func TestAssess_Deployments(t *testing.T) {
 	const two = "replicas: 2"
 	for name, tc := range map[string]struct {
 		live   string
@@ -56,7 +56,7 @@ func TestHealth(t *testing.T) {
 			deployment("d", two, ""), health.Installing, "Deployment/d: the rollout has not started",
 			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "the rollout has not started"}},
 		},
-		"a new generation that nobody has seen, with the old one complete": {
+		"an unobserved generation, with the old one complete": {
 			deployment("d", two, "observedGeneration: 1, replicas: 2, updatedReplicas: 2, readyReplicas: 2, availableReplicas: 2"+completeOnce), health.Installing, "Deployment/d: the rollout has not started",
 			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 2, Desired: 2, Reason: "the rollout has not started"}},
 		},
@@ -84,7 +84,7 @@ func TestHealth(t *testing.T) {
 			deployment("d", two, "observedGeneration: 2, replicas: 2, updatedReplicas: 2, readyReplicas: 2, availableReplicas: 2"+pastDeadline), health.Ready, "",
 			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 2, Desired: 2}},
 		},
-		"pods that a quota has no room for": {
+		"quota exceeded": {
 			deployment("d", two, "observedGeneration: 2"+noQuota), health.Degraded, "Deployment/d: FailedCreate: cannot create pods: quota compute exceeded (pods, requests.cpu): raise the quota or lower the requests",
 			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: quota compute exceeded (pods, requests.cpu): raise the quota or lower the requests"}},
 		},
@@ -92,7 +92,7 @@ func TestHealth(t *testing.T) {
 			deployment("d", two, "observedGeneration: 2"+webhook), health.Degraded, "Deployment/d: FailedCreate: cannot create pods: rejected by an admission webhook",
 			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: rejected by an admission webhook"}},
 		},
-		"pods that cannot be created, why is not said": {
+		"pods that cannot be created, unknown cause": {
 			deployment("d", two, "observedGeneration: 2"+oddFailure), health.Degraded, "Deployment/d: FailedCreate: cannot create pods: see the ReplicaSet's events",
 			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: see the ReplicaSet's events"}},
 		},
@@ -100,11 +100,11 @@ func TestHealth(t *testing.T) {
 			deployment("d", two, "observedGeneration: 2"+paused), health.Degraded, "Deployment/d: DeploymentPaused: the rollout is paused, 0 of 2 pods updated",
 			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "DeploymentPaused: the rollout is paused, 0 of 2 pods updated"}},
 		},
-		"a reason that is no word is not repeated": {
+		"a free-text reason is omitted": {
 			deployment("d", two, "observedGeneration: 2"+oddReason), health.Degraded, "Deployment/d: Stalled: 0 of 2 pods updated",
 			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "Stalled: 0 of 2 pods updated"}},
 		},
-		"the worst decides, the first of them speaks": {
+		"the first of the worst gives the reason": {
 			deployment("c", two, "observedGeneration: 2"+pastDeadline) + deployment("a", two, "") + deployment("b", two, "observedGeneration: 2"+paused), health.Degraded, "Deployment/b: DeploymentPaused: the rollout is paused, 0 of 2 pods updated",
 			[]v1alpha1.Component{
 				{Name: "a", Kind: "Deployment", Desired: 2, Reason: "the rollout has not started"},

@@ -21,21 +21,21 @@ func job(name, spec, status string) string {
 }
 
 const (
-	complete = `completionTime: '2026-01-01T00:01:00Z', succeeded: 1, conditions: [{type: SuccessCriteriaMet, status: "True"}, {type: Complete, status: "True", reason: CompletionsReached, lastTransitionTime: '2026-01-01T00:01:00Z'}]`
-	gaveUp   = `failed: 3, conditions: [{type: FailureTarget, status: "True"}, {type: Failed, status: "True", reason: BackoffLimitExceeded, message: c4n4ry, lastTransitionTime: '2026-01-01T00:01:00Z'}]`
+	complete        = `completionTime: '2026-01-01T00:01:00Z', succeeded: 1, conditions: [{type: SuccessCriteriaMet, status: "True"}, {type: Complete, status: "True", reason: CompletionsReached, lastTransitionTime: '2026-01-01T00:01:00Z'}]`
+	backoffExceeded = `failed: 3, conditions: [{type: FailureTarget, status: "True"}, {type: Failed, status: "True", reason: BackoffLimitExceeded, message: c4n4ry, lastTransitionTime: '2026-01-01T00:01:00Z'}]`
 )
 
-func at1(minute int) *metav1.Time {
+func atMinute(minute int) *metav1.Time {
 	return &metav1.Time{Time: time.Date(2026, 1, 1, 0, minute, 0, 0, time.UTC)}
 }
 
-func TestJobs(t *testing.T) {
+func TestAssess_Jobs(t *testing.T) {
 	failedPod := podOf(t, "Job", "j", "phase: Failed\ncontainerStatuses: [{name: w, state: {terminated: {exitCode: 3, message: c4n4ry}}}]")
 	run := func(state v1alpha1.JobState, reason string, finish *metav1.Time) []v1alpha1.JobRun {
-		return []v1alpha1.JobRun{{Name: "j", State: state, Reason: reason, StartTime: at1(0), FinishTime: finish, Run: "run-j"}}
+		return []v1alpha1.JobRun{{Name: "j", State: state, Reason: reason, StartTime: atMinute(0), FinishTime: finish, Run: "run-j"}}
 	}
 	deleted := func(state v1alpha1.JobState, reason string) []v1alpha1.JobRun {
-		r := run(state, reason, at1(1))
+		r := run(state, reason, atMinute(1))
 		r[0].Deleted = true
 		return r
 	}
@@ -50,14 +50,14 @@ func TestJobs(t *testing.T) {
 		"a Job that runs does not count":       {live: job("j", "", "active: 1, failed: 3"), jobs: run(v1alpha1.JobRunning, "", nil)},
 		"a Job that was just created":          {live: job("j", "", ""), jobs: run(v1alpha1.JobRunning, "", nil)},
 		"a Job that is suspended by the chart": {live: job("j", "suspend: true", ""), jobs: run(v1alpha1.JobSuspended, "", nil)},
-		"a Job that did its work":              {live: job("j", "", complete), jobs: run(v1alpha1.JobComplete, "", at1(1))},
+		"a Job that completed":                 {live: job("j", "", complete), jobs: run(v1alpha1.JobComplete, "", atMinute(1))},
 		"a Job is complete at the time that its status has": {
 			live: job("j", "", `completionTime: '2026-01-01T00:02:00Z', conditions: [{type: Complete, status: "True", lastTransitionTime: '2026-01-01T00:01:00Z'}]`),
-			jobs: run(v1alpha1.JobComplete, "", at1(2)),
+			jobs: run(v1alpha1.JobComplete, "", atMinute(2)),
 		},
 		"a Job that is complete without a time of its own": {
 			live: job("j", "", `conditions: [{type: Complete, status: "True", lastTransitionTime: '2026-01-01T00:01:00Z'}]`),
-			jobs: run(v1alpha1.JobComplete, "", at1(1)),
+			jobs: run(v1alpha1.JobComplete, "", atMinute(1)),
 		},
 		"a Job that is about to be complete runs": {live: job("j", "", `conditions: [{type: SuccessCriteriaMet, status: "True"}]`), jobs: run(v1alpha1.JobRunning, "", nil)},
 		"a Job whose pods fail tries again": {
@@ -67,32 +67,32 @@ func TestJobs(t *testing.T) {
 			live: job("j", "", "active: 1"), pods: []*corev1.Pod{podOf(t, "Job", "j", "containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 3}}}]")},
 			jobs: run(v1alpha1.JobRunning, "CrashLoopBackOff: container w exited with code 3 repeatedly: see its logs", nil),
 		},
-		"a Job whose image cannot be pulled gets nowhere": {
-			live: job("j", "", "active: 1"), pods: []*corev1.Pod{podOf(t, "Job", "j", wait("ErrImagePull", "not found"))},
+		"a Job whose image cannot be pulled is stuck": {
+			live: job("j", "", "active: 1"), pods: []*corev1.Pod{podOf(t, "Job", "j", waitingStatus("ErrImagePull", "not found"))},
 			state: health.Degraded, reason: "Job/j: ImagePullBackOff: image example/w:1 not found: check its name and tag",
 			jobs: run(v1alpha1.JobRunning, "ImagePullBackOff: image example/w:1 not found: check its name and tag", nil),
 		},
 		"another Job's pods do not count": {
-			live: job("j", "", "active: 1"), pods: []*corev1.Pod{podOf(t, "Job", "k", wait("ErrImagePull", ""))}, jobs: run(v1alpha1.JobRunning, "", nil),
+			live: job("j", "", "active: 1"), pods: []*corev1.Pod{podOf(t, "Job", "k", waitingStatus("ErrImagePull", ""))}, jobs: run(v1alpha1.JobRunning, "", nil),
 		},
 		"a Job that failed": {
-			live: job("j", "", gaveUp), state: health.Degraded, reason: "Job/j failed (BackoffLimitExceeded)", jobs: run(v1alpha1.JobFailed, "BackoffLimitExceeded", at1(1)),
+			live: job("j", "", backoffExceeded), state: health.Degraded, reason: "Job/j failed (BackoffLimitExceeded)", jobs: run(v1alpha1.JobFailed, "BackoffLimitExceeded", atMinute(1)),
 		},
 		"a Job that failed, with its pod": {
-			live: job("j", "", gaveUp), pods: []*corev1.Pod{failedPod}, state: health.Degraded, reason: "Job/j failed (BackoffLimitExceeded: container w exited with code 3)",
-			jobs: run(v1alpha1.JobFailed, "BackoffLimitExceeded: container w exited with code 3", at1(1)),
+			live: job("j", "", backoffExceeded), pods: []*corev1.Pod{failedPod}, state: health.Degraded, reason: "Job/j failed (BackoffLimitExceeded: container w exited with code 3)",
+			jobs: run(v1alpha1.JobFailed, "BackoffLimitExceeded: container w exited with code 3", atMinute(1)),
 		},
 		"a Job that failed, its pod gone since": {
-			live: job("j", "", gaveUp), remembered: run(v1alpha1.JobFailed, "BackoffLimitExceeded: container w exited with code 3", at1(1)),
+			live: job("j", "", backoffExceeded), remembered: run(v1alpha1.JobFailed, "BackoffLimitExceeded: container w exited with code 3", atMinute(1)),
 			state: health.Degraded, reason: "Job/j failed (BackoffLimitExceeded: container w exited with code 3)",
-			jobs: run(v1alpha1.JobFailed, "BackoffLimitExceeded: container w exited with code 3", at1(1)),
+			jobs: run(v1alpha1.JobFailed, "BackoffLimitExceeded: container w exited with code 3", atMinute(1)),
 		},
-		"a Job that did its work and was deleted": {remembered: run(v1alpha1.JobComplete, "", at1(1)), jobs: deleted(v1alpha1.JobComplete, "")},
+		"a Job that completed and was deleted": {remembered: run(v1alpha1.JobComplete, "", atMinute(1)), jobs: deleted(v1alpha1.JobComplete, "")},
 		"a Job that failed and was deleted": {
-			remembered: run(v1alpha1.JobFailed, "BackoffLimitExceeded", at1(1)), state: health.Degraded,
+			remembered: run(v1alpha1.JobFailed, "BackoffLimitExceeded", atMinute(1)), state: health.Degraded,
 			reason: "Job/j failed (BackoffLimitExceeded) and was deleted; it runs again when it changes", jobs: deleted(v1alpha1.JobFailed, "BackoffLimitExceeded"),
 		},
-		"a Job that is there anew":              {live: job("j", "", ""), remembered: deleted(v1alpha1.JobFailed, "BackoffLimitExceeded"), jobs: run(v1alpha1.JobRunning, "", nil)},
+		"a recreated Job":                       {live: job("j", "", ""), remembered: deleted(v1alpha1.JobFailed, "BackoffLimitExceeded"), jobs: run(v1alpha1.JobRunning, "", nil)},
 		"a Job of another group does not count": {live: "{apiVersion: example.org/v1, kind: Job, metadata: {name: j}}"},
 		"fields of the wrong type count as missing": {
 			live: "{apiVersion: batch/v1, kind: Job, metadata: {name: j, annotations: {zaentrum.io/run: run-j}, creationTimestamp: '2026-01-01T00:00:00Z'}, spec: {suspend: x}, status: {conditions: [{type: Complete, status: 3}, {type: Failed, lastTransitionTime: x}]}}",
@@ -112,7 +112,7 @@ func TestJobs(t *testing.T) {
 	}
 }
 
-func TestWhichRunsAreRemembered(t *testing.T) {
+func TestFinishedRuns(t *testing.T) {
 	runs := []v1alpha1.JobRun{
 		{Name: "a", State: v1alpha1.JobComplete, Run: "1"}, {Name: "b", State: v1alpha1.JobFailed, Run: "2", Deleted: true},
 		{Name: "c", State: v1alpha1.JobRunning, Run: "3"}, {Name: "d", State: v1alpha1.JobWaiting}, {Name: "e", State: v1alpha1.JobComplete},
@@ -122,7 +122,7 @@ func TestWhichRunsAreRemembered(t *testing.T) {
 	}
 }
 
-func TestWaitingJobsAreTold(t *testing.T) {
+func TestMarkWaiting(t *testing.T) {
 	h := health.Status{Jobs: []v1alpha1.JobRun{{Name: "b", State: v1alpha1.JobComplete}, {Name: "c", State: v1alpha1.JobComplete}}}
 	h.MarkWaiting(applytest.Parse(t, job("b", "", "")+job("a", "", "")+"{apiVersion: v1, kind: Service, metadata: {name: s}}").IDs())
 	var got []string

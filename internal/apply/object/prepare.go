@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
 
@@ -31,7 +32,9 @@ var serverSetMetadata = []string{
 // Prepare sets o's namespace and sole owner reference, and removes fields that server-side apply mishandles.
 func Prepare(o manifest.Object, owner Owner) {
 	dropNulls(o.Tree)
-	delete(o.Tree, "status")
+	if !strings.Contains(o.ID().GVK().Group, ".") { // a custom resource may have no status subresource
+		delete(o.Tree, "status")
+	}
 	if IsSecret(o.Tree) {
 		foldStringData(o.Tree)
 	}

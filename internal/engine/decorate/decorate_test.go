@@ -21,7 +21,7 @@ import (
 
 var update = flag.Bool("update", false, "write golden files")
 
-func TestDecorateGolden(t *testing.T) {
+func TestObjects_Golden(t *testing.T) {
 	text, err := os.ReadFile(filepath.Join("testdata", "decorate.yaml"))
 	if err != nil {
 		t.Fatal(err)
@@ -56,7 +56,7 @@ func TestDecorateGolden(t *testing.T) {
 	}
 }
 
-func TestDecorateTwiceIsDecorateOnce(t *testing.T) {
+func TestObjects_Idempotent(t *testing.T) {
 	text, err := os.ReadFile(filepath.Join("testdata", "decorate.yaml"))
 	if err != nil {
 		t.Fatal(err)
@@ -68,7 +68,7 @@ func TestDecorateTwiceIsDecorateOnce(t *testing.T) {
 	}
 }
 
-func TestDigest(t *testing.T) {
+func TestObjects_Digest(t *testing.T) {
 	digest := func(text string) string {
 		return decorate.Objects(applytest.Parse(t, text), applytest.Options(applytest.Owner))[0].Unstructured().GetAnnotations()[v1alpha1.AnnotationApplied]
 	}
@@ -94,8 +94,8 @@ func TestDigest(t *testing.T) {
 	}
 }
 
-// What passed no guardrails must not panic; the API server refuses it.
-func TestDecorateTakesOddTrees(t *testing.T) {
+// Malformed objects must not cause a panic; the API server rejects them.
+func TestObjects_MalformedInput(t *testing.T) {
 	for _, text := range []string{
 		`{}`,
 		`{apiVersion: apps/v1, kind: Deployment, metadata: x, spec: y}`,
@@ -135,8 +135,7 @@ func FuzzDecorate(f *testing.F) {
 	})
 }
 
-// TestDecorateDropsReservedLabels: what only the operator says is not a chart's to say, on an object or on pods.
-func TestDecorateDropsReservedLabels(t *testing.T) {
+func TestObjects_DropsReservedLabels(t *testing.T) {
 	t.Parallel()
 	set := applytest.Parse(t, `
 apiVersion: batch/v1
@@ -180,7 +179,7 @@ metadata: {name: s, labels: {zaentrum.io/keep: "true"}}
 	}
 }
 
-func TestWhatMakesAJobAnotherRun(t *testing.T) {
+func TestRunID(t *testing.T) {
 	run := func(text string, change func(*decorate.Options)) string {
 		m := applytest.Options(applytest.Owner)
 		if change != nil {
@@ -199,18 +198,18 @@ func TestWhatMakesAJobAnotherRun(t *testing.T) {
 		marks    func(*decorate.Options)
 		same     bool
 	}{
-		"nothing":                     {"", "", nil, true},
-		"a label":                     {"l: a", "l: b", nil, true},
-		"a field that can change":     {"parallelism: 1", "parallelism: 2, backoffLimit: 3, activeDeadlineSeconds: 60", nil, true},
-		"a lifetime that is not used": {"parallelism: 1", "parallelism: 1\n  ttlSecondsAfterFinished: 60", nil, true},
-		"a null field":                {"parallelism: 1", "completions: null", nil, true},
-		"who else is part of it":      {"", "", func(m *decorate.Options) { m.Labels[v1alpha1.LabelPartOf] = "x" }, true},
-		"an image":                    {"setup:1", "setup:2", nil, false},
-		"a variable":                  {"value: a", "value: c", nil, false},
-		"how often it has to succeed": {"parallelism: 1", "completions: 2", nil, false},
-		"its name":                    {"name: setup,", "name: other,", nil, false},
-		"a value":                     {"", "", func(m *decorate.Options) { m.Checksum = "c0ffee2" }, false},
-		"the owner":                   {"", "", func(m *decorate.Options) { m.Owner.UID = "another" }, false},
+		"nothing":                 {"", "", nil, true},
+		"a label":                 {"l: a", "l: b", nil, true},
+		"a field that can change": {"parallelism: 1", "parallelism: 2, backoffLimit: 3, activeDeadlineSeconds: 60", nil, true},
+		"a TTL":                   {"parallelism: 1", "parallelism: 1\n  ttlSecondsAfterFinished: 60", nil, true},
+		"a null field":            {"parallelism: 1", "completions: null", nil, true},
+		"the part-of label":       {"", "", func(m *decorate.Options) { m.Labels[v1alpha1.LabelPartOf] = "x" }, true},
+		"an image":                {"setup:1", "setup:2", nil, false},
+		"a variable":              {"value: a", "value: c", nil, false},
+		"completions":             {"parallelism: 1", "completions: 2", nil, false},
+		"its name":                {"name: setup,", "name: other,", nil, false},
+		"a value":                 {"", "", func(m *decorate.Options) { m.Checksum = "c0ffee2" }, false},
+		"the owner":               {"", "", func(m *decorate.Options) { m.Owner.UID = "another" }, false},
 	} {
 		text := applytest.Job
 		if tc.old != "" {
