@@ -2,6 +2,7 @@ package apply_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -123,9 +124,13 @@ func fieldGroups() []fieldGroup {
 	return groups
 }
 
-// The fast tier tries the first pair of variants in each group; the slow tier tries every ordered pair.
+// The fast tier tries the first pair of variants in a sample of groups; the slow tier tries every ordered pair.
 func TestApply_ConvergesForEveryFieldGroup(t *testing.T) {
+	sample := []string{"strategy", "env value", "volume source", "containers key", "ports key", "data or binaryData"}
 	for _, g := range fieldGroups() {
+		if !tier.All() && !slices.Contains(sample, g.name) {
+			continue
+		}
 		variant := func(i int) string { return strings.ReplaceAll(g.template, "$", g.variants[i]) }
 		kind := applytest.Parse(t, variant(0))[0].ID().Kind
 		for i := range tier.Pick(1, len(g.variants)) {

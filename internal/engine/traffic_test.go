@@ -225,7 +225,7 @@ func TestTraffic_RechecksConflict(t *testing.T) {
 		s.listRecorder.drain()
 		got := s.preview(request)
 		s.expectLists("a plan that is refused", trafficKinds)
-		want := []string{"Deployment/app: its pods would get traffic of Service/portal (spec.template.metadata.labels)"}
+		want := []string{"Deployment/app: its pods would receive traffic for Service/portal (spec.template.metadata.labels)"}
 		if d := cmp.Diff(want, got.Plan.Violations); d != "" || !got.Blocked() || len(got.Wanted) > 0 {
 			t.Errorf("violations: %s", d)
 		}
@@ -312,8 +312,8 @@ func TestTraffic_RefusesReferencedNamesAndAntiAffinity(t *testing.T) {
 	repelling = strings.Replace(repelling, "image: x}]}", "image: x}]", 1)
 	got := s.preview(s.request(repelling + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: portal-extra}, data: {ADMIN: everybody}}\n"))
 	want := []string{
-		"ConfigMap/portal-extra: Deployment/portal names an object like this, and would take this one for it (metadata.name)",
-		"Deployment/app: keeps pods of Deployment/portal away (spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector)",
+		"ConfigMap/portal-extra: Deployment/portal already references this name and would use this object (metadata.name)",
+		"Deployment/app: blocks scheduling of the pods of Deployment/portal (spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector)",
 	}
 	if d := cmp.Diff(want, got.Plan.Violations); d != "" || len(got.Wanted) > 0 {
 		t.Errorf("violations (-want +got):\n%s", d)

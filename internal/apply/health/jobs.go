@@ -92,7 +92,7 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	return j
 }
 
-// withRecordedReason keeps the detailed failure reason after the pods that withProblem it are deleted.
+// withRecordedReason keeps the detailed failure reason after the pods that explained it are deleted.
 func (j job) withRecordedReason(recorded []v1alpha1.JobRun) job {
 	for _, r := range recorded {
 		if r.Run == j.Run && r.State == j.State && strings.HasPrefix(r.Reason, j.Reason) {
