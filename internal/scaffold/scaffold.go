@@ -1,5 +1,5 @@
-// Package scaffold is the chart that an author starts from: a small addon that keeps the contract, plans without a
-// violation, with no warning but that its image has no digest, and passes Helm's own checks, as files that are built in.
+// Package scaffold embeds the starter chart for zae addon init. The chart passes the guardrails and helm lint; its only
+// plan warning is that the image has no digest.
 package scaffold
 
 import (
@@ -11,16 +11,16 @@ import (
 //go:embed all:chart
 var chart embed.FS
 
-// stand is where the addon's name goes. In YAML it is quoted everywhere: a name may read as a number or a boolean.
-const stand = "@NAME@"
+// namePlaceholder is replaced by the addon's name. It is always quoted in YAML, since a name can look like a boolean.
+const namePlaceholder = "@NAME@"
 
 // File is one file of the chart.
 type File struct {
-	Name string // with slashes, inside the chart
+	Name string // slash-separated, relative to the chart
 	Text string
 }
 
-// Files are the files of a chart of this name, in name order. The name must be an addon's.
+// Files returns the chart's files, sorted by name. name must be a valid addon name.
 func Files(name string) ([]File, error) {
 	root, err := fs.Sub(chart, "chart")
 	if err != nil {
@@ -35,7 +35,7 @@ func Files(name string) ([]File, error) {
 		if err != nil {
 			return err
 		}
-		out = append(out, File{file, strings.ReplaceAll(string(text), stand, name)})
+		out = append(out, File{file, strings.ReplaceAll(string(text), namePlaceholder, name)})
 		return nil
 	})
 	return out, err

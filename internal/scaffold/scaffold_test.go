@@ -24,7 +24,7 @@ import (
 
 func TestMain(m *testing.M) { workertest.Main(m) }
 
-// names are an ordinary one, the longest, and those that YAML may take for something else.
+// names include the longest valid name and names that YAML can misread.
 var names = []string{"example", strings.Repeat("a", v1alpha1.MaxNameLength), "on", "null", "y", "a-1"}
 
 func write(t *testing.T, name string) string {
@@ -46,20 +46,20 @@ func write(t *testing.T, name string) string {
 			t.Errorf("%s: the name is not filled in", f.Name)
 		}
 		if f.Name == "templates/NOTES.txt" {
-			t.Error("has notes, which nobody sees")
+			t.Error("the chart has NOTES.txt, which zae never shows")
 		}
 	}
 	return dir
 }
 
-// fetcher answers with one archive.
+// fetcher always returns the same archive.
 type fetcher struct{ archive *chart.Archive }
 
 func (f fetcher) Fetch(context.Context, v1alpha1.ChartSource) (*chart.Archive, error) {
 	return f.archive, nil
 }
 
-func TestANewChartPassesItsOwnChecks(t *testing.T) {
+func TestFiles_PassGuardrails(t *testing.T) {
 	pool, err := worker.NewPool(worker.Options{Limits: workertest.Patient()})
 	if err != nil {
 		t.Fatal(err)
@@ -74,7 +74,7 @@ func TestANewChartPassesItsOwnChecks(t *testing.T) {
 	}
 	for _, name := range names {
 		for what, from := range map[string][]values.From{
-			"as it is":      nil,
+			"defaults":      nil,
 			"with a secret": {{TargetPath: "upstream.token", Text: "c4n4ry"}},
 		} {
 			t.Run(name+" "+what, func(t *testing.T) {
@@ -107,7 +107,7 @@ func TestANewChartPassesItsOwnChecks(t *testing.T) {
 	}
 }
 
-func TestANewChartAsksForInputsOfEachKind(t *testing.T) {
+func TestFiles_DeclareEachInputKind(t *testing.T) {
 	archive, err := chart.ReadLocal(write(t, "example"))
 	if err != nil {
 		t.Fatal(err)
@@ -141,7 +141,7 @@ func TestANewChartAsksForInputsOfEachKind(t *testing.T) {
 	}
 }
 
-func TestHelmFindsNothingInANewChart(t *testing.T) {
+func TestFiles_PassHelmLint(t *testing.T) {
 	for _, name := range names {
 		dir := write(t, name)
 		ci, err := os.ReadFile(filepath.Join(dir, "ci", "values.yaml"))
@@ -152,7 +152,7 @@ func TestHelmFindsNothingInANewChart(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for what, v := range map[string]map[string]any{"as it is": nil, "ci/values.yaml": given} {
+		for what, v := range map[string]map[string]any{"defaults": nil, "ci/values.yaml": given} {
 			for _, m := range helmlint.All(dir, v, "zaentrum", true).Messages {
 				if m.Severity > support.InfoSev {
 					t.Errorf("%s, %s: %s", name, what, m)
@@ -162,7 +162,7 @@ func TestHelmFindsNothingInANewChart(t *testing.T) {
 	}
 }
 
-func TestANewChartIsTheSameEachTime(t *testing.T) {
+func TestFiles_Deterministic(t *testing.T) {
 	one, err := chart.Pack(write(t, "example"))
 	if err != nil {
 		t.Fatal(err)

@@ -1,5 +1,5 @@
-# What an installation starts from. Secret and generated inputs (upstream.token, config.key) have no place here, and the
-# key zaentrum is the platform's.
+# Default values. Do not set secret or generated inputs (upstream.token, config.key) here.
+# The zaentrum key is reserved for the platform.
 logLevel: info
 upstream:
   url: https://api.example.org

@@ -1,4 +1,4 @@
-# For helm lint and helm template, which have no operator to say what the platform is and to generate values.
+# Values for helm lint and helm template. In a cluster, the operator supplies the platform and generated values.
 upstream:
   token: only-for-rendering
 config:

@@ -25,7 +25,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: primary
-          # An image that runs as a user with a number, not as root.
+          # The image must run as a numeric, non-root user.
           image: "ghcr.io/example/@NAME@:{{ .Chart.AppVersion }}"
           ports:
             - name: http
@@ -35,7 +35,7 @@ spec:
               value: {{ .Values.logLevel | quote }}
             - name: UPSTREAM_URL
               value: {{ .Values.upstream.url | quote }}
-            # What the platform is, the chart learns from the platform: never ask an admin for it.
+            # Read platform settings from .Values.zaentrum instead of declaring inputs for them.
             - name: OIDC_ISSUER
               value: {{ (.Values.zaentrum).issuer | default "" | quote }}
           envFrom:

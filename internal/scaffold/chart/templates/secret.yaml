@@ -1,4 +1,4 @@
-# The one place for secret inputs: a plan shows the names of objects and images, and everybody may read a ConfigMap.
+# Use secret inputs only in Secrets. Other objects appear in plans and are more widely readable.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,4 +1,4 @@
-# The primary: portal-api registers the addon from http://@NAME@.
+# The primary Service. portal-api registers the addon from http://@NAME@.
 apiVersion: v1
 kind: Service
 metadata:
