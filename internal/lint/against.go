@@ -2,7 +2,6 @@ package lint
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,36 +19,34 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// versionBefore reads the version before.
+// loadPrevious loads the chart passed with --against and returns its input space.
 func (l *linter) versionBefore(ctx context.Context) (*space, error) {
 	before, err := l.o.Worker.Inspect(ctx, l.o.Against)
 	if err != nil {
-		return nil, fmt.Errorf("the version before: %w", err)
+		return nil, fmt.Errorf("previous version: %w", err)
 	}
 	l.raised(before.Facts)
 	if before.SchemaError != "" {
-		return nil, fault.New(fault.Chart, "the version before has a schema that cannot be used: %s", before.SchemaError)
+		return nil, fault.New(fault.Chart, "previous version has an invalid schema: %s", before.SchemaError)
 	}
 	loaded, err := chart.Load(l.o.Against)
 	if err != nil {
-		return nil, fmt.Errorf("the version before: %w", err)
+		return nil, fmt.Errorf("previous version: %w", err)
 	}
 	schema, err := inputs.Parse(before.Schema)
 	if err != nil {
-		return nil, fmt.Errorf("the version before: %w", err)
+		return nil, fmt.Errorf("previous version: %w", err)
 	}
 	return newSpace(schema, loaded, render.Defaults(loaded), readsOf(render.Sources(loaded)).forms(), func() bool { return ctx.Err() != nil }), nil
 }
 
-// raised compares the versions of charts that differ.
+// checkVersionBump reports changed content without a higher version.
 func (l *linter) raised(before v1alpha1.PlanChart) {
 	if was, now := strings.ToLower(before.Name), strings.ToLower(l.chart.Facts.Name); was != now {
-		at := l.inYAML(chartFile, "name")
 		l.f.add(Finding{
-			Rule: "version-not-raised", File: chartFile, Line: at.line, Column: at.column,
-			Message: "the chart that it is compared with has another name: " + before.Name,
-			Fix:     "Compare with a version of the same chart; under another name it is another addon.",
-		}, static)
+			Rule: "version-not-raised", Message: "--against names a different chart: " + before.Name,
+			Fix: "Compare with an earlier version of the same chart.",
+		}.at(l.inYAML(chartFile, "name")), static)
 		return
 	}
 	now, err1 := semver.NewVersion(l.chart.Facts.Version)
@@ -57,20 +54,14 @@ func (l *linter) raised(before v1alpha1.PlanChart) {
 	if err1 != nil || err2 != nil || now.GreaterThan(was) || l.chart.Facts.Digest == before.Digest {
 		return
 	}
-	one := Finding{Rule: "version-not-raised", File: chartFile, Message: "the version is not higher than that of the version before, and the content is another one"}
-	for i, line := range strings.Split(l.text[chartFile], "\n") {
-		if strings.HasPrefix(line, "version:") {
-			one.Line, one.Column = i+1, 1
-		}
-	}
-	l.f.add(one, static)
+	one := Finding{Rule: "version-not-raised", Message: "the chart changed, but its version is not higher than the previous one"}
+	l.f.add(one.at(l.inYAML(chartFile, "version")), static)
 }
 
-// maxCompared is in how many sets of values two versions are compared at most.
+// maxCompared limits the scenarios in which two versions are compared.
 const maxCompared = 25
 
-// objectsBefore compares what both versions render: with what must be given, and with what else the version before lets
-// be given, as far as this one takes it too.
+// checkUpgrade compares the objects of both versions, in the previous version's scenarios that are still valid.
 func (l *linter) objectsBefore(ctx context.Context, base *worker.Result, platform map[string]any) error {
 	rows, _ := l.before.rows(maxCompared)
 	for i, r := range rows {
@@ -84,33 +75,26 @@ func (l *linter) objectsBefore(ctx context.Context, base *worker.Result, platfor
 	return nil
 }
 
-// compare compares what both versions render with one set of values of the version before.
+// compareScenario renders both versions with one scenario of the previous version.
 func (l *linter) compare(ctx context.Context, r row, number int, base *worker.Result, platform map[string]any) error {
 	same := row{picks: make([]int, len(l.space.params)), narrows: true, rendered: true}
-	for i, pick := range r.picks {
-		if pick > 0 {
-			same.also = append(same.also, l.before.params[i].choices[pick])
-		}
+	for _, p := range l.before.parts(r) {
+		same.also = append(same.also, p.choice)
 	}
 	now := l.space.give(same)
 	if number > 0 && len(l.space.problems(now)) > 0 {
 		return nil
 	}
-	g := l.before.give(r)
-	result, err := l.o.Worker.Render(ctx, l.o.Against, g.job(l.name(), platform))
-	l.out.Renders++
-	var over *worker.Overrun
+	result, overrun, err := l.runJob(ctx, l.o.Against, l.before.give(r).job(l.name(), platform))
 	switch {
-	case ctx.Err() != nil:
-		return ctx.Err()
-	case errors.As(err, &over):
-		return fault.New(fault.Overrun, "rendering the version before was stopped: %s", over.What)
 	case err != nil:
 		return err
+	case overrun != "":
+		return fault.New(fault.Overrun, "rendering the previous version was aborted: %s", overrun)
 	case len(result.ValuesErrors) > 0 && number > 0:
 		return nil
 	case len(result.ValuesErrors) > 0:
-		l.f.add(Finding{Rule: "not-rendered", File: chartFile, Message: "the version before cannot be rendered with values that were made up, so objects are not compared"}, static)
+		l.f.add(Finding{Rule: "not-rendered", File: chartFile, Message: "objects were not compared: the previous version does not render with sample values"}, static)
 		return nil
 	}
 	if number > 0 {
@@ -118,25 +102,23 @@ func (l *linter) compare(ctx context.Context, r row, number int, base *worker.Re
 		if base, problems, err = l.try(ctx, now, platform, false); err != nil || len(problems) > 0 {
 			return err
 		}
-		l.rows = append(l.rows, same)
-		l.narrowed++
-		number = len(l.rows) - 1
+		number = l.addScenario(same)
 	}
 	l.objectsAgainst(result.Objects, base.Objects, number)
 	return nil
 }
 
-// inputsAgainst compares what the two versions ask for.
+// compareInputs reports inputs that were removed or became required.
 func (l *linter) inputsAgainst(s *subject) {
 	before, refused := l.before.schema, l.before.problems(given{})
-	// answered tells whether the version before had a value of its own, so that nobody had to give one.
+	// An input with a valid default did not have to be set.
 	answered := func(path string) bool {
 		v, ok := values.Get(l.before.defaults, strings.Split(path, "."))
 		return ok && v != nil && !slices.ContainsFunc(refused, func(p string) bool { return strings.HasPrefix(p, path+":") })
 	}
 	for _, in := range before.Inputs() {
 		if _, there := s.schema.Input(in.Path); !there && !in.Unaddressable && !s.declares(strings.Split(in.Path, ".")) {
-			l.f.add(Finding{Rule: "input-removed", File: l.schemaOrChart(), Path: in.Path, Message: in.Path + ": was an input of the version before"}, static)
+			l.f.add(Finding{Rule: "input-removed", File: l.schemaOrChart(), Path: in.Path, Message: in.Path + ": input was removed since the previous version"}, static)
 		}
 	}
 	for _, in := range s.schema.Inputs() {
@@ -147,28 +129,28 @@ func (l *linter) inputsAgainst(s *subject) {
 		if v, ok := values.Get(s.chart.Defaults, strings.Split(in.Path, ".")); ok && v != nil && v != "" {
 			continue
 		}
-		one := Finding{Rule: "input-newly-required", File: schemaFile, Path: in.Path, Message: in.Path + ": was not required before"}
+		one := Finding{Rule: "input-newly-required", File: schemaFile, Path: in.Path, Message: in.Path + ": input is newly required"}
 		if there && must(was) {
-			one.Message = in.Path + ": did not have to be given before, since the chart had a value of its own"
+			one.Message = in.Path + ": required input no longer has a usable default"
 		}
 		if in.Secret {
-			one.Fix = "Do not require it, and let the templates do without it; or let the operator generate it: " +
-				`"x-zaentrum-generate": "random-base64-32". A default in values.yaml would be the same secret everywhere.`
+			one.Fix = "Make it optional, or have the operator generate it: " +
+				`"x-zaentrum-generate": "random-base64-32". A default in values.yaml would give every installation the same secret.`
 		}
 		s.add(one, s.placeOf(in))
 	}
 }
 
-// must tells whether an input has to be given, if only in a group that is there.
+// isRequired reports whether an input must be set whenever its parent object is.
 func must(in inputs.Input) bool { return in.Required || in.RequiredInGroup && !in.Conditional }
 
-// hasGroup tells whether there is an input in the group of one.
+// hasGroup reports whether the schema declares any input in the parent object of path.
 func hasGroup(schema *inputs.Schema, path string) bool {
 	group := path[:strings.LastIndexByte(path, '.')+1]
 	return group != "" && slices.ContainsFunc(schema.Inputs(), func(in inputs.Input) bool { return strings.HasPrefix(in.Path, group) })
 }
 
-// schemaOrChart is the file that declares inputs, or should.
+// schemaOrChart returns the schema's file name, or Chart.yaml if there is no schema.
 func (l *linter) schemaOrChart() string {
 	if l.text[schemaFile] == "" {
 		return chartFile
@@ -176,14 +158,14 @@ func (l *linter) schemaOrChart() string {
 	return schemaFile
 }
 
-// fixed are the fields that the cluster does not let change, by kind.
+// immutableFields lists, by kind, the fields that Kubernetes does not allow to change.
 var fixed = map[string][]string{
 	"Deployment":            {"spec.selector"},
 	"Secret":                {"type"},
 	"PersistentVolumeClaim": {"spec.storageClassName", "spec.accessModes", "spec.volumeMode", "spec.selector", "spec.volumeName"},
 }
 
-// assumed is what a field is when it is left out.
+// fieldDefaults are the API server's defaults for immutableFields.
 var assumed = map[string]any{"type": "Opaque", "spec.volumeMode": "Filesystem"}
 
 func (l *linter) objectsAgainst(before, after manifest.Set, number int) {
@@ -192,13 +174,13 @@ func (l *linter) objectsAgainst(before, after manifest.Set, number int) {
 		now, there := after.Find(id)
 		if !there {
 			if id.Kind == "PersistentVolumeClaim" {
-				l.f.add(Finding{Rule: "claim-deleted", Object: id.String(), Message: "the claim of the version before is not rendered any more"}, number)
+				l.f.add(Finding{Rule: "claim-deleted", Object: id.String(), Message: "the PVC is no longer rendered, so upgrading deletes it"}, number)
 			}
 			continue
 		}
 		for _, path := range fixed[id.Kind] {
 			if !sameValue(field(old, path), field(now, path)) {
-				l.finding("immutable-field", now, path, "is another one than in the version before, and cannot be changed", number)
+				l.finding("immutable-field", now, path, "immutable field differs from the previous version", number)
 			}
 		}
 		switch id.Kind {
@@ -206,7 +188,7 @@ func (l *linter) objectsAgainst(before, after manifest.Set, number int) {
 			l.frozen(old, now, number)
 		case "Service":
 			if (field(old, "spec.clusterIP") == "None") != (field(now, "spec.clusterIP") == "None") {
-				l.finding("immutable-field", now, "spec.clusterIP", "is another one than in the version before, and cannot be changed", number)
+				l.finding("immutable-field", now, "spec.clusterIP", "immutable field differs from the previous version", number)
 			}
 		case "PersistentVolumeClaim":
 			l.shrunk(old, now, number)
@@ -222,35 +204,27 @@ func field(o manifest.Object, path string) any {
 	return v
 }
 
-// frozen tells of an immutable Secret or ConfigMap that changes.
+// checkImmutableData reports changes to a Secret or ConfigMap that is marked immutable.
 func (l *linter) frozen(old, now manifest.Object, number int) {
 	if old.Tree["immutable"] != true {
 		return
 	}
 	if now.Tree["immutable"] != true {
-		l.finding("immutable-field", now, "immutable", "cannot be taken back", number)
+		l.finding("immutable-field", now, "immutable", "cannot be unset", number)
 	}
 	for _, part := range []string{"data", "stringData", "binaryData"} {
 		if !sameValue(old.Tree[part], now.Tree[part]) {
-			l.finding("immutable-field", now, part, "is another one than in the version before, which is immutable", number)
+			l.finding("immutable-field", now, part, "differs from the previous version, which is marked immutable", number)
 		}
 	}
 }
 
-// shrunk tells of a claim that is smaller than before.
+// checkPVCSize reports a PVC that requests less storage than before.
 func (l *linter) shrunk(old, now manifest.Object, number int) {
 	const path = "spec.resources.requests.storage"
-	was, err1 := quantity(field(old, path))
-	is, err2 := quantity(field(now, path))
+	was, err1 := resource.ParseQuantity(label(field(old, path)))
+	is, err2 := resource.ParseQuantity(label(field(now, path)))
 	if err1 == nil && err2 == nil && is.Cmp(was) < 0 {
-		l.finding("immutable-field", now, path, "is smaller than in the version before; a claim never shrinks", number)
+		l.finding("immutable-field", now, path, "is smaller than in the previous version; a PVC cannot shrink", number)
 	}
-}
-
-func quantity(v any) (resource.Quantity, error) {
-	text, ok := v.(string)
-	if !ok {
-		text = label(v)
-	}
-	return resource.ParseQuantity(text)
 }

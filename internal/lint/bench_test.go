@@ -8,8 +8,8 @@ import (
 	"zaentrum.io/zae/internal/testutil/charttest"
 )
 
-// BenchmarkLintProcess is the whole of zae addon lint, from its start to its end, beside helm lint and helm template:
-// the median of the runs of each, one after the other, so that the machine's speed counts for both.
+// BenchmarkLintProcess compares zae addon lint with helm lint plus helm template. The runs are interleaved so that
+// machine load affects both equally.
 func BenchmarkLintProcess(b *testing.B) {
 	zae, helm := charttest.Programs(b, "../..")
 	const chart = examples + "example/1.2.0"
@@ -27,7 +27,7 @@ func BenchmarkLintProcess(b *testing.B) {
 	b.ReportMetric(float64(charttest.Median(alls))/float64(charttest.Median(helms)), "ratio-all")
 }
 
-// BenchmarkRenders is lint in this process: with one render, and what each further one costs.
+// BenchmarkRenders measures an in-process lint with one render, and the cost of each further render.
 func BenchmarkRenders(b *testing.B) {
 	src := sourceOf(b, examples+"example/1.2.0")
 	warm := sourceOf(b, examples+"tiny")
@@ -35,7 +35,7 @@ func BenchmarkRenders(b *testing.B) {
 	renders := 0
 	for b.Loop() {
 		for i, most := range []int{1, lint.DefaultMaxRenders} {
-			// A new pool, since a pool remembers what it has rendered.
+			// Use a new pool, because pools cache renders.
 			pool := newPool(b)
 			check(b, pool, warm, lint.Options{MaxRenders: 1}) // the worker's start is not measured
 			start := time.Now()

@@ -11,26 +11,20 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// builder makes up values from the schema's own text, for what no single field holds: lists, maps, values of several
-// types, objects of alternatives. What it makes is likely to be accepted; the validator decides.
+// builder derives sample values for lists, maps and unions from the schema document. Callers must validate them.
 type builder struct {
-	doc  *schemaDoc
-	made maker
-	// full puts in what need not be there, too.
-	full bool
-	// branch is which of the alternatives of an anyOf or oneOf is taken, as far as there are so many; below 0 none.
-	branch int
-	// item is the number of the item of a list that is made: what tells it apart has to differ from the first one's.
-	item int
-	work int
-	// listed gathers what else may be made inside of lists and maps; nil for nobody.
-	listed *[]variant
-	// variant is made instead; once only in the first item.
-	variant *variant
-	once    bool
+	doc     *schemaDoc
+	made    maker
+	full    bool // include optional properties and items
+	branch  int  // the anyOf or oneOf alternative to take; negative for none
+	item    int  // index of the list item being built, used to keep items distinct
+	work    int
+	listed  *[]variant // if not nil, collects the possible variants
+	variant *variant   // the variant to build
+	once    bool       // apply variant to the first item only
 }
 
-// variant is another value of what a list or map holds, or that an optional part of it is left out.
+// variant changes or omits one value inside a list or map.
 type variant struct {
 	path  string // with [] for any item and * for any key
 	value any
@@ -45,7 +39,7 @@ func (v variant) label() string {
 	return v.path[:i] + " without " + v.path[i+1:]
 }
 
-// anyItem is a path for any item of lists, and any key that was made up.
+// wildcardPath replaces list indexes and sample map keys in a path with wildcards.
 func anyItem(at string) string {
 	return madeKey().ReplaceAllString(itemNumber().ReplaceAllString(at, "[]"), ".*")
 }
@@ -55,40 +49,38 @@ var (
 	madeKey    = lazy.Regexp(`\.zae[0-9]+\b`)
 )
 
-// maxVariants bounds what is tried of one input.
+// maxVariants limits the variants of one input.
 const maxVariants = 16
 
-// notes takes down other values than the one that is made.
-func (b *builder) notes(at string, all ...variant) {
-	if b.listed == nil {
-		return
+// recordVariant notes a possible variant at a path.
+func (b *builder) notes(at string, v variant) {
+	v.path = anyItem(at)
+	same := func(have variant) bool {
+		return have.path == v.path && have.out == v.out && sameValue(have.value, v.value)
 	}
-	for _, v := range all {
-		v.path = anyItem(at)
-		if len(*b.listed) < maxVariants && !slices.ContainsFunc(*b.listed, func(have variant) bool {
-			return have.path == v.path && have.out == v.out && sameValue(have.value, v.value)
-		}) {
-			*b.listed = append(*b.listed, v)
-		}
+	if b.listed != nil && len(*b.listed) < maxVariants && !slices.ContainsFunc(*b.listed, same) {
+		*b.listed = append(*b.listed, v)
 	}
 }
 
-// varies tells whether another value is made here.
+// varies reports whether the variant being built applies at a path.
 func (b *builder) varies(at string, out bool) bool {
 	return b.variant != nil && b.variant.out == out && b.variant.path == anyItem(at) && (!b.once || b.item == 0)
 }
 
 const (
 	maxBuildDepth = 8
-	maxBuildWork  = 4000 // values made in one go
-	fullDepth     = 4    // what is deeper is only made if it is required
+	maxBuildWork  = 4000 // values per top-level build
+	fullDepth     = 4    // deeper values are built only if required
 )
 
-// alternatives are the keywords of which a value meets one schema of several.
+// alternatives are the keywords that offer a choice of schemas.
 var alternatives = []string{"anyOf", "oneOf"}
 
-// apply are all schemas that a value of one of these has to meet: references, allOf, and one of each alternatives.
-func (b *builder) apply(nodes ...*jsonNode) []*jsonNode {
+func (b *builder) apply(nodes ...*jsonNode) []*jsonNode { return b.doc.resolve(b.branch, nodes...) }
+
+// resolve expands schemas through $ref, allOf and one branch of each anyOf and oneOf. A negative branch takes none.
+func (s *schemaDoc) resolve(branch int, nodes ...*jsonNode) []*jsonNode {
 	var out []*jsonNode
 	seen := map[*jsonNode]bool{}
 	var visit func(n *jsonNode)
@@ -99,16 +91,14 @@ func (b *builder) apply(nodes ...*jsonNode) []*jsonNode {
 		seen[n] = true
 		out = append(out, n)
 		if to, ok := n.fields["$ref"].text(); ok {
-			visit(b.doc.pointer(to))
+			visit(s.pointer(to))
 		}
-		if all := n.fields["allOf"]; all != nil {
-			for _, sub := range all.items {
-				visit(sub)
-			}
+		for _, sub := range n.itemsOf("allOf") {
+			visit(sub)
 		}
 		for _, name := range alternatives {
-			if list := n.fields[name]; list != nil && len(list.items) > 0 && b.branch >= 0 {
-				visit(list.items[min(b.branch, len(list.items)-1)])
+			if list := n.itemsOf(name); len(list) > 0 && branch >= 0 {
+				visit(list[min(branch, len(list)-1)])
 			}
 		}
 	}
@@ -118,7 +108,15 @@ func (b *builder) apply(nodes ...*jsonNode) []*jsonNode {
 	return out
 }
 
-// text is the string that a node is.
+// itemsOf returns the items of the array under key, if there is one.
+func (n *jsonNode) itemsOf(key string) []*jsonNode {
+	if list := n.fields[key]; list != nil {
+		return list.items
+	}
+	return nil
+}
+
+// text returns the node's value if it is a string.
 func (n *jsonNode) text() (string, bool) {
 	if n == nil {
 		return "", false
@@ -127,7 +125,7 @@ func (n *jsonNode) text() (string, bool) {
 	return s, ok
 }
 
-// value is what a node says, as values have it.
+// value converts the node to a chart value.
 func (n *jsonNode) value() any {
 	switch {
 	case n == nil:
@@ -146,13 +144,16 @@ func (n *jsonNode) value() any {
 		return out
 	}
 	if num, ok := n.scalar.(json.Number); ok {
-		v, _ := number(num.String(), inputs.TypeNumber)
-		return v
+		if i, err := num.Int64(); err == nil {
+			return i
+		}
+		f, _ := num.Float64() // out of range gives an infinity
+		return f
 	}
 	return n.scalar
 }
 
-// keyword is the first value of a keyword.
+// keyword returns the first occurrence of a keyword in the schemas, or nil.
 func keyword(nodes []*jsonNode, name string) *jsonNode {
 	for _, n := range nodes {
 		if k := n.fields[name]; k != nil {
@@ -162,7 +163,6 @@ func keyword(nodes []*jsonNode, name string) *jsonNode {
 	return nil
 }
 
-// numberOf is the first value of a keyword that is a number.
 func numberOf(nodes []*jsonNode, name string) json.Number {
 	if k := keyword(nodes, name); k != nil {
 		if n, ok := k.scalar.(json.Number); ok {
@@ -179,14 +179,11 @@ func countOf(nodes []*jsonNode, name string, assumed int) int {
 	return assumed
 }
 
-// types are those that the schemas allow, of which a value may be made; null is none of them.
+// types returns the non-null types that the schemas declare or imply.
 func types(nodes []*jsonNode) []string {
 	var out []string
 	if t := keyword(nodes, "type"); t != nil {
-		if one, ok := t.text(); ok && one != "null" {
-			out = append(out, one)
-		}
-		for _, item := range t.items {
+		for _, item := range append([]*jsonNode{t}, t.items...) {
 			if one, ok := item.text(); ok && one != "null" {
 				out = append(out, one)
 			}
@@ -209,7 +206,7 @@ func types(nodes []*jsonNode) []string {
 	return nil
 }
 
-// value makes up a value of one type that the schemas at a path may take; of any type if none is named.
+// value builds a value of the given type, or of the schemas' first type if kind is empty.
 func (b *builder) value(nodes []*jsonNode, kind, at string, depth int) (any, bool) {
 	if b.work++; b.work > maxBuildWork || depth > maxBuildDepth {
 		return nil, false
@@ -243,7 +240,7 @@ func (b *builder) value(nodes []*jsonNode, kind, at string, depth int) (any, boo
 	}
 }
 
-// member is the first of an enum that is not null.
+// enumValue returns the first non-null member and records the others as variants.
 func (b *builder) member(enum *jsonNode, at string) any {
 	var out any
 	for _, item := range enum.items {
@@ -292,7 +289,7 @@ func (b *builder) number(nodes []*jsonNode, kind, at string) (any, bool) {
 	return nil, false
 }
 
-// within64 tells whether a number keeps the bounds of an input, as far as they are ordinary numbers.
+// inRange reports whether v is within those of the input's limits that fit a float64.
 func within64(v any, in inputs.Input) bool {
 	f, err := strconv.ParseFloat(label(v), 64)
 	holds := func(bound json.Number, is func(b float64) bool) bool {
@@ -303,8 +300,8 @@ func within64(v any, in inputs.Input) bool {
 		holds(in.ExclusiveMinimum, func(b float64) bool { return f > b }) && holds(in.ExclusiveMaximum, func(b float64) bool { return f < b })
 }
 
-// described tells whether the schemas say what is in a value: made up without that, it would be anything, and a template
-// that takes it for a part of an object could do nothing with it.
+// described reports whether the schemas specify a value's contents. Free-form values stay empty, because templates
+// usually copy them into objects, where arbitrary contents would be invalid.
 func (b *builder) described(nodes []*jsonNode, depth int) bool {
 	kinds := types(nodes)
 	switch {
@@ -322,7 +319,7 @@ func (b *builder) described(nodes []*jsonNode, depth int) bool {
 	return true
 }
 
-// array has two items, so that what is written between them is seen.
+// array builds two items where possible, to exercise the template's separators.
 func (b *builder) array(nodes []*jsonNode, at string, depth int) (any, bool) {
 	out := []any{}
 	items, contains := keyword(nodes, "items"), keyword(nodes, "contains")
@@ -399,30 +396,28 @@ func (b *builder) object(nodes []*jsonNode, at string, depth int) (any, bool) {
 func requiredNames(nodes []*jsonNode) []string {
 	var out []string
 	for _, n := range nodes {
-		if list := n.fields["required"]; list != nil {
-			for _, item := range list.items {
-				if name, ok := item.text(); ok && !slices.Contains(out, name) {
-					out = append(out, name)
-				}
+		for _, item := range n.itemsOf("required") {
+			if name, ok := item.text(); ok {
+				out = appendUnique(out, name)
 			}
 		}
 	}
 	return out
 }
 
-// names are the properties that the schemas know, in the document's order, and what they require besides.
+// propertyNames returns the declared properties in document order, followed by other required names.
 func (b *builder) names(nodes []*jsonNode, required []string) []string {
 	var out []string
 	for _, n := range nodes {
 		if p := n.fields["properties"]; p != nil {
-			for _, name := range p.keys {
-				if !slices.Contains(out, name) {
-					out = append(out, name)
-				}
-			}
+			out = appendUnique(out, p.keys...)
 		}
 	}
-	for _, name := range required {
+	return appendUnique(out, required...)
+}
+
+func appendUnique(out []string, names ...string) []string {
+	for _, name := range names {
 		if !slices.Contains(out, name) {
 			out = append(out, name)
 		}
@@ -430,7 +425,7 @@ func (b *builder) names(nodes []*jsonNode, required []string) []string {
 	return out
 }
 
-// propertyNodes are the schemas of one property.
+// propertyNodes returns the schemas that apply to one property.
 func propertyNodes(nodes []*jsonNode, name string) []*jsonNode {
 	var out []*jsonNode
 	for _, n := range nodes {
@@ -453,7 +448,7 @@ func propertyNodes(nodes []*jsonNode, name string) []*jsonNode {
 	return out
 }
 
-// candidates are values for an input of any kind, the most telling first: of each of its types, and alternatives.
+// candidates returns a value for each type and alternative, populated ones first.
 func (b *builder) candidates(nodes []*jsonNode, path string) []any {
 	var out []any
 	add := func(v any, ok bool) {
@@ -464,12 +459,10 @@ func (b *builder) candidates(nodes []*jsonNode, path string) []any {
 	branches := 1
 	for _, n := range b.apply(nodes...) {
 		for _, name := range alternatives {
-			if list := n.fields[name]; list != nil {
-				branches = max(branches, min(len(list.items), maxBranches))
-			}
+			branches = max(branches, min(len(n.itemsOf(name)), maxBranches))
 		}
 	}
-	for _, full := range []bool{true, false} { // a list or map without anything is made of what need not be full
+	for _, full := range []bool{true, false} { // false yields empty lists and maps
 		for branch := range branches {
 			one := &builder{doc: b.doc, made: b.made, full: full, branch: branch}
 			applied := one.apply(nodes...)
@@ -482,5 +475,5 @@ func (b *builder) candidates(nodes []*jsonNode, path string) []any {
 	return out
 }
 
-// maxBranches bounds the alternatives that are tried of one choice.
+// maxBranches limits the alternatives tried for one anyOf or oneOf.
 const maxBranches = 8

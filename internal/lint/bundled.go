@@ -2,7 +2,6 @@ package lint
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -12,14 +11,13 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// bundled is a chart below charts/. Helm calls its files by the names of charts, or their aliases; in the archive they
-// lie in a directory of some name, or in an archive of their own.
+// subchart maps Helm's path for a subchart, which uses its name or alias, to its directory or archive in the chart.
 type bundled struct {
-	helm, file string // both without a slash at the end
+	helm, file string // no trailing slash
 	packed     bool
 }
 
-// dependencies are what a Chart.yaml says of bundled charts.
+// chartMetadata is the part of Chart.yaml that names subcharts.
 type dependencies struct {
 	Name         string
 	Dependencies []struct{ Name, Alias string }
@@ -27,10 +25,10 @@ type dependencies struct {
 
 var packedName = lazy.Regexp(`^(.+?)-v?[0-9]+\.[0-9]+\.[0-9]+.*\.tgz$`)
 
-// bundles are the charts below the one that lies at dir and that Helm has at helm, with those in them.
+// subcharts recursively lists the subcharts of the chart in dir, whose Helm path is helm.
 func bundles(text map[string]string, helm, dir string) []bundled {
 	var own dependencies
-	_ = yaml.Unmarshal([]byte(text[path.Join(dir, chartFile)]), &own) // it was loaded before
+	_ = yaml.Unmarshal([]byte(text[path.Join(dir, chartFile)]), &own) // already validated by the loader
 	var out []bundled
 	seen := map[string]bool{}
 	for file := range text {
@@ -57,13 +55,13 @@ func bundles(text map[string]string, helm, dir string) []bundled {
 			out = append(out, bundles(text, as, at)...)
 		}
 	}
-	slices.SortFunc(out, func(a, b bundled) int { // what is further inside comes first
+	slices.SortFunc(out, func(a, b bundled) int { // innermost first
 		return cmp.Or(cmp.Compare(len(b.helm), len(a.helm)), cmp.Compare(a.helm, b.helm), cmp.Compare(a.file, b.file))
 	})
 	return out
 }
 
-// calls are the names by which a bundled chart is called: its own, and its aliases.
+// namesOf returns a subchart's name and aliases.
 func (d *dependencies) calls(name string) []string {
 	out := []string{name}
 	for _, one := range d.Dependencies {
@@ -74,45 +72,18 @@ func (d *dependencies) calls(name string) []string {
 	return out
 }
 
-// realFile is a file as it lies in the archive, unless it is in one of its own.
-func (l *linter) realFile(file string) string {
-	if _, there := l.text[file]; there {
-		return file
+// resolve converts Helm's path for a file to its path in the chart. For a packed subchart it returns the archive.
+func (c *chartFiles) resolve(file string) (resolved string, packed bool) {
+	if _, ok := c.text[file]; ok {
+		return file, false
 	}
-	for _, b := range bundles(l.text, "", "") {
-		if rest, ok := strings.CutPrefix(file, b.helm+"/"); ok && !b.packed {
-			return path.Join(b.file, rest)
+	for _, sub := range c.subcharts {
+		if rest, ok := strings.CutPrefix(file, sub.helm+"/"); ok {
+			if sub.packed {
+				return sub.file, true
+			}
+			return path.Join(sub.file, rest), false
 		}
 	}
-	return file
-}
-
-// realFiles names files as they lie in the archive.
-func (l *linter) realFiles() {
-	all := bundles(l.text, "", "")
-	for i, f := range l.f.list {
-		if _, there := l.text[f.File]; there || !strings.HasPrefix(f.File, "charts/") {
-			continue
-		}
-		for _, b := range all {
-			rest, ok := strings.CutPrefix(f.File, b.helm+"/")
-			if !ok {
-				continue
-			}
-			if f.source == "" {
-				f.source = f.File
-			}
-			f.File = path.Join(b.file, rest)
-			if b.packed {
-				where := b.helm + "/" + rest
-				if f.Line > 0 {
-					where += fmt.Sprintf(":%d", f.Line)
-				}
-				f.Message += " (in " + where + ")"
-				f.File, f.Line, f.Column = b.file, 0, 0
-			}
-			l.f.replace(i, f)
-			break
-		}
-	}
+	return file, false
 }

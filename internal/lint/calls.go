@@ -10,7 +10,7 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// telling are the functions whose calls are told of, and by which rule.
+// functionRules maps discouraged template functions to their rule.
 var telling = map[string]string{
 	"lookup": "lookup",
 	"now":    "reads-clock", "ago": "reads-clock",
@@ -21,8 +21,8 @@ var telling = map[string]string{
 	"htpasswd": "random-function", "bcrypt": "random-function", "encryptAES": "random-function",
 }
 
-// calls finds the calls of functions that are told of, in what may be rendered.
-func calls(sources []render.Source, r *reads, f *found) {
+// checkCalls reports discouraged functions in reachable templates.
+func calls(sources []render.Source, r *reads, add func(Finding)) {
 	for _, s := range sources {
 		if strings.HasSuffix(s.File, "NOTES.txt") {
 			continue
@@ -35,10 +35,10 @@ func calls(sources []render.Source, r *reads, f *found) {
 		}
 		callsIn(s.Text, 0, runs, func(function string, at int) {
 			p := positionAt(s.Text, at)
-			f.add(Finding{
+			add(Finding{
 				Rule: telling[function], File: s.File, Line: p.line, Column: p.column,
 				Message: fmt.Sprintf("the template calls %s (line %d)", function, p.line),
-			}, static)
+			})
 		})
 	}
 }
@@ -67,50 +67,37 @@ func callsIn(text string, inside int, runs func(name string) bool, report func(f
 	}
 }
 
-// eachNode visits a node and all nodes in it.
+// eachNode visits n and its descendants.
 func eachNode(n parse.Node, visit func(parse.Node)) {
-	pipe := func(p *parse.PipeNode) {
-		if p != nil {
-			for _, c := range p.Cmds {
-				eachNode(c, visit)
-			}
-		}
-	}
-	list := func(l *parse.ListNode) {
-		if l != nil {
-			for _, item := range l.Nodes {
-				eachNode(item, visit)
-			}
-		}
-	}
-	branch := func(b *parse.BranchNode) {
-		pipe(b.Pipe)
-		list(b.List)
-		list(b.ElseList)
-	}
 	switch n := n.(type) {
 	case *parse.ListNode:
-		list(n)
-		return
-	case *parse.PipeNode:
-		pipe(n)
-		return
-	case *parse.ActionNode:
-		pipe(n.Pipe)
-	case *parse.TemplateNode:
-		pipe(n.Pipe)
-	case *parse.IfNode:
-		branch(&n.BranchNode)
-	case *parse.RangeNode:
-		branch(&n.BranchNode)
-	case *parse.WithNode:
-		branch(&n.BranchNode)
-	case *parse.CommandNode:
-		for _, arg := range n.Args {
-			eachNode(arg, visit)
+		if n != nil {
+			eachOf(n.Nodes, visit)
 		}
+	case *parse.PipeNode:
+		if n != nil {
+			eachOf(n.Cmds, visit)
+		}
+	case *parse.ActionNode:
+		eachNode(n.Pipe, visit)
+	case *parse.TemplateNode:
+		eachNode(n.Pipe, visit)
+	case *parse.IfNode:
+		eachOf([]parse.Node{n.Pipe, n.List, n.ElseList}, visit)
+	case *parse.RangeNode:
+		eachOf([]parse.Node{n.Pipe, n.List, n.ElseList}, visit)
+	case *parse.WithNode:
+		eachOf([]parse.Node{n.Pipe, n.List, n.ElseList}, visit)
+	case *parse.CommandNode:
+		eachOf(n.Args, visit)
 	case *parse.ChainNode:
 		eachNode(n.Node, visit)
 	}
 	visit(n)
+}
+
+func eachOf[N parse.Node](nodes []N, visit func(parse.Node)) {
+	for _, n := range nodes {
+		eachNode(n, visit)
+	}
 }

@@ -5,8 +5,6 @@ import (
 	"encoding/base32"
 	"encoding/base64"
 	"encoding/hex"
-	"hash/fnv"
-	"io"
 	"maps"
 	"slices"
 	"strconv"
@@ -16,14 +14,12 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// maxDerived bounds the renders that only look for what changes with a secret, and maxNews what is remembered for it.
 const (
-	maxDerived = 24
-	maxNews    = 200_000
+	maxDerived = 24      // renders with different secrets
+	maxNews    = 200_000 // fields remembered across renders
 )
 
-// otherwise renders a set of values once more with other secrets, if something is rendered with them that no set before
-// has shown.
+// checkSecretDependence renders a scenario again with different secrets, if it rendered anything new.
 func (l *linter) otherwise(ctx context.Context, result *worker.Result, g given, platform map[string]any, number int) error {
 	if len(g.secrets) == 0 || l.spare() < 1 {
 		return nil
@@ -36,7 +32,7 @@ func (l *linter) otherwise(ctx context.Context, result *worker.Result, g given, 
 	} else if l.narrows != "secret-derived" && l.narrows != "secret-leak" {
 		return nil
 	}
-	changed := l.otherSecrets(g)
+	changed := l.space.otherSecrets(g)
 	other, err := l.one(ctx, l.src.Archive, changed, platform, number)
 	if err != nil || other == nil {
 		return err
@@ -45,7 +41,7 @@ func (l *linter) otherwise(ctx context.Context, result *worker.Result, g given, 
 	return nil
 }
 
-// news tells whether a text is in these objects, outside of a Secret's data, that none before had at its place.
+// hasNewValues reports whether any field outside Secret data has a value not seen in earlier renders.
 func (l *linter) news(set manifest.Set) bool {
 	found := false
 	for _, o := range set {
@@ -54,9 +50,7 @@ func (l *linter) news(set manifest.Set) bool {
 			if leaf.key || leaf.data || len(l.shown) >= maxNews {
 				continue
 			}
-			h := fnv.New64a()
-			_, _ = io.WriteString(h, kind+"\x00"+numbers().ReplaceAllString(leaf.path, "#")+"\x00"+leaf.text)
-			if sum := h.Sum64(); !l.shown[sum] {
+			if sum := fieldHash(kind+"\x00"+leaf.text, leaf.path); !l.shown[sum] {
 				l.shown[sum], found = true, true
 			}
 		}
@@ -64,15 +58,15 @@ func (l *linter) news(set manifest.Set) bool {
 	return found
 }
 
-// spare is how many renders there are left besides the sets of values that are still to come.
+// remaining returns the renders left after reserving one for each pending scenario.
 func (l *linter) spare() int { return l.o.MaxRenders - l.out.Renders - l.coming }
 
-// derived looks for fields that are others with other secrets: those that hold one, and those that are made of one.
+// compareSecretRenders reports fields that differ between two renders with different secrets.
 func (l *linter) derived(a, b manifest.Set, before, after map[string]string, number int) {
 	told := map[string]bool{}
 	for _, f := range l.f.list {
 		if f.Rule == "secret-leak" || f.Rule == "not-deterministic" {
-			told[f.Object+"\x00"+f.Path] = true // whatever changes there comes from it
+			told[f.Object+"\x00"+f.Path] = true // that finding already explains the difference
 		}
 	}
 	theirs := counterparts(a, b)
@@ -93,7 +87,7 @@ func (l *linter) derived(a, b manifest.Set, before, after map[string]string, num
 				continue
 			}
 			if path := holds(leaf.text, text, before, after); path != "" {
-				l.finding("secret-leak", o, leaf.path, path+" is seen outside of a Secret's data", number)
+				l.finding("secret-leak", o, leaf.path, path+" is exposed outside Secret data", number)
 				continue
 			}
 			l.finding("secret-derived", o, leaf.path, "changes with a secret input", number)
@@ -101,7 +95,7 @@ func (l *linter) derived(a, b manifest.Set, before, after map[string]string, num
 	}
 }
 
-// presence tells of objects, members and items that there are with some secrets, and with others not.
+// compareStructure reports objects, keys and list items whose existence depends on a secret.
 func (l *linter) presence(a, b manifest.Set, theirs []*manifest.Object, told map[string]bool, number int) {
 	taken := map[string]bool{}
 	for i, o := range a {
@@ -112,24 +106,24 @@ func (l *linter) presence(a, b manifest.Set, theirs []*manifest.Object, told map
 				taken[other.ID().String()] = true
 			}
 		case other == nil:
-			l.finding("secret-derived", o, "metadata.name", "is rendered, or not, depending on a secret input", number)
+			l.finding("secret-derived", o, "metadata.name", "is rendered only for some values of a secret input", number)
 		default:
 			taken[other.ID().String()] = true
 			members(o.Tree, other.Tree, "", func(path string) {
 				if !told[clean(id)+"\x00"+clean(path)] {
-					l.finding("secret-derived", o, path, "what is in it depends on a secret input", number)
+					l.finding("secret-derived", o, path, "its entries depend on a secret input", number)
 				}
 			})
 		}
 	}
 	for _, o := range b {
 		if !taken[o.ID().String()] {
-			l.finding("secret-derived", o, "metadata.name", "is rendered, or not, depending on a secret input", number)
+			l.finding("secret-derived", o, "metadata.name", "is rendered only for some values of a secret input", number)
 		}
 	}
 }
 
-// members finds maps that have other keys in two trees, and lists of another length.
+// diffStructure visits the maps whose keys differ and the lists whose lengths differ.
 func members(a, b any, path string, tell func(path string)) {
 	switch a := a.(type) {
 	case map[string]any:
@@ -140,11 +134,7 @@ func members(a, b any, path string, tell func(path string)) {
 			if same = same && there; !there {
 				continue
 			}
-			at := strings.TrimPrefix(path+"."+key, ".")
-			if strings.ContainsAny(key, "./ ") {
-				at = path + "[" + key + "]"
-			}
-			members(a[key], item, at, tell)
+			members(a[key], item, below(path, key), tell)
 		}
 		if !same {
 			tell(path)
@@ -160,11 +150,11 @@ func members(a, b any, path string, tell func(path string)) {
 	}
 }
 
-// shortestPart is the length from which a part of a secret's encoding is one.
+// minFragment is the shortest string that counts as part of an encoded secret.
 const shortestPart = 6
 
-// sum tells whether a text is a digest of a secret, as far as can be seen: as long as with a secret of another length, or
-// a number, and no part of an encoding that can be read back.
+// isDigest reports whether text looks like a hash: it is a short number or keeps its length when the secret's changes,
+// and it is not part of a reversible encoding.
 func sum(text, other string, secrets map[string]string) bool {
 	if len(text) != len(other) && (strings.Trim(text+other, "0123456789") != "" || len(text) > 10) {
 		return false
@@ -189,7 +179,7 @@ func sum(text, other string, secrets map[string]string) bool {
 	return true
 }
 
-// holds is the secret that is in a text as it is, however short: with another one there is the other in its place.
+// embeddedSecret returns the path of the secret whose replacement turns text into other, however short it is.
 func holds(text, other string, before, after map[string]string) string {
 	for _, path := range slices.Sorted(maps.Keys(before)) {
 		was, is := before[path], after[path]
@@ -200,8 +190,7 @@ func holds(text, other string, before, after map[string]string) string {
 	return ""
 }
 
-// counterparts are the objects of b that those of a are there, nil for none: of the same name, or, of another, the next
-// of its kind that its template renders.
+// counterparts returns, for each object of a, its match in b or nil. Renamed objects are matched by template and kind.
 func counterparts(a, b manifest.Set) []*manifest.Object {
 	out := make([]*manifest.Object, len(a))
 	left := map[string][]*manifest.Object{}

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// encodings are what templates may make of a secret.
+// encodings returns the forms in which a template might render a secret.
 func encodings(secret string) []string {
 	out := []string{secret, "x" + secret + "y", strings.ToUpper(secret), strings.ToLower(secret)}
 	sum := sha256.Sum256([]byte(secret))

@@ -6,8 +6,8 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// Defaults are the values that a chart has where nobody gives any, those of bundled charts too. Of a chart that was not
-// read in a worker before, nobody knows how long that takes.
+// Defaults returns the chart's default values, including those of subcharts. It runs without resource limits, so
+// inspect an untrusted chart in a worker first.
 func Defaults(a *chart.Archive) (map[string]any, error) {
 	loaded, err := chart.Load(a)
 	if err != nil {
@@ -16,8 +16,8 @@ func Defaults(a *chart.Archive) (map[string]any, error) {
 	return render.Defaults(loaded), nil
 }
 
-// Example is a value that the schema takes for an input, fit to be shown to a person: its default, the first that is
-// listed, or a plain one of its type. It is false where none is found. The schema has to be one that validates.
+// Example returns a readable, valid value for an input: its default, its first enum member, or a sample of its type.
+// The schema must be compiled for validation.
 func Example(schema *inputs.Schema, in inputs.Input) (any, bool) {
 	m := maker{schema: schema, word: "example"}
 	if in.Default != nil && m.accepts(in, in.Default) {
@@ -26,8 +26,7 @@ func Example(schema *inputs.Schema, in inputs.Input) (any, bool) {
 	return m.value(in)
 }
 
-// Other makes up a text for a secret or generated input, which the schema takes and nobody has given. Another salt makes
-// another one. It is false where none is found.
+// Other returns a valid stand-in for a secret or generated input. Each salt gives a different one.
 func Other(schema *inputs.Schema, in inputs.Input, salt string) (string, bool) {
 	m := maker{schema: schema, salt: salt}
 	if in.Generate != "" {

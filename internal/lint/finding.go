@@ -6,140 +6,82 @@ import (
 	"strings"
 )
 
-// Finding is one place where a rule is broken. Its text holds no line of a template and no value but what the
-// schema itself lists.
+// Finding is one violation of a rule. It never quotes a template, or a value that the schema does not list.
 type Finding struct {
 	Rule     string   `json:"rule"`
 	Severity Severity `json:"severity"`
-	File     string   `json:"file"`             // in the chart
-	Line     int      `json:"line,omitempty"`   // from 1; 0 when it is not known
-	Column   int      `json:"column,omitempty"` // from 1; 0 when it is not known
+	File     string   `json:"file"`             // relative to the chart
+	Line     int      `json:"line,omitempty"`   // 1-based; 0 if unknown
+	Column   int      `json:"column,omitempty"` // 1-based; 0 if unknown
 	Object   string   `json:"object,omitempty"` // Kind/name
-	Path     string   `json:"path,omitempty"`   // of the field in the object, or of the input
+	Path     string   `json:"path,omitempty"`   // field path or input path
 	Message  string   `json:"message"`
 	Fix      string   `json:"fix,omitempty"`
-	// With are the inputs it shows with, such as "worker.mode=host"; empty when it always does.
+	// With lists the inputs that trigger the finding, such as "worker.mode=host". It is empty if the defaults do.
 	With []string `json:"with,omitempty"`
-	// First tells that With are the inputs it first shows with, and others show it too.
+	// First is set if inputs other than With also trigger the finding.
 	First bool `json:"first,omitempty"`
-	// Renders is how many sets of values show it; 0 for what shows whatever the values are.
+	// Renders counts the scenarios that trigger the finding. It is 0 for static findings.
 	Renders int `json:"renders,omitempty"`
-
-	// placed tells that the place is where a marked render says it is, and source is the template that renders the
-	// object then, which may call another one.
-	placed bool
-	source string
-	// given are the values that show it, where no row does, and field is where in the object it is, where Path says
-	// something else.
-	given *given
-	field string
-	// render is the one, from 1, that shows the place of what shows in all of them; 0 is the first that succeeds.
-	render int
 }
 
-// key is what makes two findings one.
+// at returns the finding with its line and column set.
+func (f Finding) at(p position) Finding {
+	f.Line, f.Column = p.line, p.column
+	return f
+}
+
+// key identifies a finding regardless of its position in the file.
 func (f Finding) key() string {
 	return strings.Join([]string{f.Rule, f.File, f.Object, f.Path, f.Message}, "\x00")
 }
 
-// found gathers findings, each once, with the renders that show it.
+// collector deduplicates findings across renders.
 type found struct {
-	list  []Finding
-	index map[string]int
-	rows  map[string][]int // by key, the renders that show it
-	rules map[string]Rule
-	// ignored are the keys of findings that .zaelint.yaml silences.
-	ignored map[string]bool
+	list  []*shown
+	index map[string]*shown
 }
 
-func newFound() *found {
-	f := &found{index: map[string]int{}, rows: map[string][]int{}, rules: map[string]Rule{}, ignored: map[string]bool{}}
-	for _, r := range Catalogue() {
-		f.rules[r.ID] = r
-	}
-	return f
-}
-
-// Instead of a render's number: a finding that shows whatever the values are, and one of the other platform.
+// Pseudo scenario indexes.
 const (
-	static    = -1
-	elsewhere = -2
+	static    = -1 // the finding does not depend on values
+	elsewhere = -2 // the baseline, rendered for altPlatform
 )
 
-// elsewhereText is what is told of a finding that only shows there.
-const elsewhereText = "another platform: other names, pull secrets, TLS to its brokers, an alias for its issuer"
+const elsewhereText = "non-default platform settings: other names, pull secrets, broker TLS, issuer host alias"
 
-// add takes a finding that a render shows, by the render's number.
-func (f *found) add(one Finding, row int) {
-	rule := f.rules[one.Rule]
-	if one.Severity == "" {
-		one.Severity = rule.Severity
+// add records that a scenario triggers a finding. Severity and fix default to the rule's.
+func (c *found) add(f Finding, index int) *shown {
+	rule, _ := RuleByID(f.Rule)
+	f.Severity, f.Fix, f.File = cmp.Or(f.Severity, rule.Severity), cmp.Or(f.Fix, rule.Fix), cmp.Or(f.File, chartFile)
+	f.Message, f.Object, f.Path = clean(f.Message), clean(f.Object), clean(f.Path)
+	e := c.index[f.key()]
+	if e == nil {
+		e = &shown{Finding: f, template: f.File}
+		c.index[f.key()], c.list = e, append(c.list, e)
 	}
-	if one.Fix == "" {
-		one.Fix = rule.Fix
+	if e.Line == 0 {
+		e.Line, e.Column = f.Line, f.Column
 	}
-	if one.File == "" {
-		one.File = chartFile
+	if !slices.Contains(e.rows, index) {
+		e.rows = append(e.rows, index)
 	}
-	one.Message, one.Object, one.Path = clean(one.Message), clean(one.Object), clean(one.Path)
-	key := one.key()
-	if at, there := f.index[key]; there {
-		if f.list[at].Line == 0 {
-			f.list[at].Line, f.list[at].Column = one.Line, one.Column
-		}
-	} else {
-		f.index[key] = len(f.list)
-		f.list = append(f.list, one)
-	}
-	if rows := f.rows[key]; len(rows) == 0 || rows[len(rows)-1] != row {
-		f.rows[key] = append(rows, row)
-	}
+	return e
 }
 
-// replace changes a finding that is there.
-func (f *found) replace(i int, one Finding) {
-	was, key := f.list[i].key(), one.key()
-	f.list[i] = one
-	if was == key {
-		return
-	}
-	rows := slices.Concat(f.rows[key], f.rows[was])
-	slices.Sort(rows)
-	f.rows[key] = slices.Compact(rows)
-	f.index[key] = i
-	delete(f.rows, was)
-	delete(f.index, was)
-}
-
-// sorted are the findings by file and place, each fault once, with what it shows with.
-func (f *found) sorted(sp *space, rows []row) []Finding {
-	var all []shown
-	for _, one := range f.list {
-		all = append(all, shown{one, f.rows[one.key()]})
-	}
-	common := func(at []int) []string { return sp.common(rows, at) }
-	out := make([]Finding, 0, len(all))
-	for _, one := range merged(all, common) {
-		one.With, one.First = sp.shows(rows, one.rows)
-		for _, n := range one.rows {
-			if n >= 0 && (n >= len(rows) || !rows[n].narrows) {
-				one.Renders++
-			}
-		}
-		out = append(out, one.Finding)
-	}
+// sortFindings orders findings by file, position and severity.
+func sortFindings(out []Finding) {
 	slices.SortStableFunc(out, func(a, b Finding) int {
 		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column),
 			cmp.Compare(a.Severity.rank(), b.Severity.rank()), cmp.Compare(a.Rule, b.Rule),
 			cmp.Compare(a.Object, b.Object), cmp.Compare(a.Path, b.Path), cmp.Compare(a.Message, b.Message))
 	})
-	return out
 }
 
-// maxText bounds what of a chart's names is told.
+// maxText limits chart-controlled text in a finding, in characters.
 const maxText = 400
 
-// clean is text without control characters, cut to length.
+// sanitize replaces control characters with spaces and truncates long text.
 func clean(text string) string {
 	text = strings.Map(func(r rune) rune {
 		if r < ' ' || r == 0x7f || r >= 0x80 && r < 0xa0 || r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069 || r == 0x2028 || r == 0x2029 {

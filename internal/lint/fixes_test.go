@@ -11,14 +11,14 @@ import (
 	"zaentrum.io/zae/internal/lint"
 )
 
-// edit changes one file of a chart: from, which is there once, becomes to. Without from the whole file is to, and
-// without both it is gone.
+// edit replaces the only occurrence of from in a file. An empty from replaces the file; if to is also empty, deletes
+// it.
 type edit struct{ file, from, to string }
 
-// step is what an author does on one hint.
+// step applies one suggested fix.
 type step []edit
 
-// fixes are the ways out of all that the faulty charts are told of, hint by hint.
+// fixes returns, by example chart, the steps that resolve its findings.
 func fixes() map[string][]step {
 	const (
 		schema   = "values.schema.json"
@@ -245,10 +245,10 @@ func fixes() map[string][]step {
 	}
 }
 
-// against are the versions before. The older of the two held against the newer shows one rule only, and more is left.
+// against maps a chart to its --against version. The downgrade fixes only version-not-raised.
 var against = map[string]string{"upgrade/2.0.0": "upgrade/1.0.0", "upgrade/1.0.0": "upgrade/2.0.0"}
 
-// do does an edit.
+// apply edits the files in place.
 func (e edit) do(t *testing.T, files map[string]string) {
 	t.Helper()
 	switch text := files[e.file]; {
@@ -257,13 +257,12 @@ func (e edit) do(t *testing.T, files map[string]string) {
 	case e.from == "":
 		files[e.file] = e.to
 	case strings.Count(text, e.from) != 1:
-		t.Fatalf("%s: %q is there %d times", e.file, e.from, strings.Count(text, e.from))
+		t.Fatalf("%s: %q occurs %d times", e.file, e.from, strings.Count(text, e.from))
 	default:
 		files[e.file] = strings.Replace(text, e.from, e.to, 1)
 	}
 }
 
-// sourceOfFiles is a chart of these files, packed and beside.
 func sourceOfFiles(t *testing.T, name string, files map[string]string) lint.Source {
 	t.Helper()
 	src := lint.Source{Label: name, Extra: map[string][]byte{}}
@@ -281,8 +280,7 @@ func sourceOfFiles(t *testing.T, name string, files map[string]string) lint.Sour
 	return src
 }
 
-// TestHintsAreWaysOut does on each faulty chart what its hints say: each step ends a finding and starts none, and at
-// the end there is none.
+// Each suggested fix must remove a finding and add none, until the chart is clean.
 func TestHintsAreWaysOut(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
@@ -312,11 +310,11 @@ func TestHintsAreWaysOut(t *testing.T) {
 				report := check(t, pool, sourceOfFiles(t, name, files), o)
 				left := identities(report)
 				if len(left) >= len(found) {
-					t.Errorf("step %d ends nothing:\n%s", i, lines(report))
+					t.Errorf("step %d fixes nothing:\n%s", i, lines(report))
 				}
 				for _, id := range left {
 					if !slices.Contains(found, id) {
-						t.Errorf("after step %d there is %s", i, id)
+						t.Errorf("step %d introduces %s", i, id)
 					}
 				}
 				found = left
@@ -328,7 +326,7 @@ func TestHintsAreWaysOut(t *testing.T) {
 	}
 }
 
-// identities are findings without what an edit changes: lines, and places in lists.
+// identities returns the findings without line numbers and list indexes, which edits change.
 func identities(r *lint.Report) []string {
 	var out []string
 	for _, f := range r.Findings {
@@ -338,13 +336,12 @@ func identities(r *lint.Report) []string {
 	return out
 }
 
-// TestEveryHintIsTried: no faulty chart, and no rule for authors, is without its way out.
 func TestEveryHintIsTried(t *testing.T) {
 	t.Parallel()
 	all := fixes()
 	for _, dir := range faulty(t) {
 		if name := dir[strings.LastIndex(dir, "/")+1:]; all[name] == nil {
-			t.Errorf("nothing is done about %s", name)
+			t.Errorf("no fixes for %s", name)
 		}
 	}
 	var shown strings.Builder
@@ -357,7 +354,7 @@ func TestEveryHintIsTried(t *testing.T) {
 	}
 	for _, r := range lint.Rules() {
 		if !strings.Contains(shown.String(), " "+r.ID+" ") {
-			t.Errorf("%s is broken by no faulty chart", r.ID)
+			t.Errorf("no example chart violates %s", r.ID)
 		}
 	}
 }

@@ -8,9 +8,11 @@ import (
 	"io"
 	"path"
 	"strings"
+
+	"zaentrum.io/zae/internal/lazy"
 )
 
-// Text is the finding in one line, without its place: object, message, and what it shows with.
+// Text formats the finding as one line, without its position.
 func (f Finding) Text() string {
 	text := f.Message
 	if f.Path != "" && !strings.Contains(f.Message, f.Path) {
@@ -25,7 +27,7 @@ func (f Finding) Text() string {
 	return text
 }
 
-// shows says with which inputs, and in how many renders if that is not one.
+// trigger describes the inputs that cause the finding.
 func (f Finding) shows() string {
 	text := "with " + strings.Join(f.With, ", ")
 	if f.First {
@@ -37,7 +39,7 @@ func (f Finding) shows() string {
 	return text
 }
 
-// Where is the file of a finding as the person knows it: below the chart's directory, or inside the archive.
+// Where returns the finding's file, prefixed with the chart directory if there is one.
 func (r *Report) Where(f Finding) string {
 	if r.Dir != "" && r.Dir != "." {
 		return strings.TrimSuffix(r.Dir, "/") + "/" + f.File
@@ -45,8 +47,8 @@ func (r *Report) Where(f Finding) string {
 	return f.File
 }
 
-// tracking is a finding as a report for a repository has it: a file that is there, as far as is known, and what is
-// said of it. Of a file inside an archive it is the archive, without a line, and the text has the place.
+// repoLocation locates a finding for CI annotations. For a packaged chart, the file is the archive and the position
+// moves into the text.
 func (r *Report) tracking(f Finding) (file string, line, column int, text string) {
 	switch {
 	case r.Dir != "" && r.Tracked != "":
@@ -57,7 +59,7 @@ func (r *Report) tracking(f Finding) (file string, line, column int, text string
 	return r.Tracked, 0, 0, f.Text() + " (" + f.place() + ")"
 }
 
-// place is the file with line and column, as far as they are known.
+// location formats file:line:column, omitting unknown parts.
 func (f Finding) place() string {
 	switch {
 	case f.Line > 0 && f.Column > 0:
@@ -68,15 +70,16 @@ func (f Finding) place() string {
 	return f.File
 }
 
-// fingerprint is the same for the same finding, wherever in its file it stands.
+// fingerprint identifies a finding across runs, even if it moves within its file.
 func (f Finding) fingerprint() string {
-	f.Message = numbers().ReplaceAllString(f.Message, "#") // lines
+	f.Message = lineNumbers().ReplaceAllString(f.Message, "#")
 	sum := sha256.Sum256([]byte(f.key()))
 	return hex.EncodeToString(sum[:16])
 }
 
-// The parts of JUnit's format that are written, as Jenkins and GitLab read them: a suite for each chart, a case for
-// each finding. Nothing is timed.
+var lineNumbers = lazy.Regexp(`[0-9]+`)
+
+// junitSuites is the subset of JUnit XML that Jenkins and GitLab read.
 type junitSuites struct {
 	XMLName  xml.Name     `xml:"testsuites"`
 	Name     string       `xml:"name,attr"`
@@ -112,7 +115,7 @@ type junitFailure struct {
 	Text    string `xml:",chardata"`
 }
 
-// WriteJUnit writes a suite for each chart. What does not count, as fails says, is a case that passed, with its text.
+// WriteJUnit writes a suite per chart and a case per finding. A case passes unless fails returns true.
 func WriteJUnit(w io.Writer, reports []*Report, fails func(Finding) bool) error {
 	all := junitSuites{Name: "zae addon lint"}
 	for _, report := range reports {
@@ -121,22 +124,18 @@ func WriteJUnit(w io.Writer, reports []*Report, fails func(Finding) bool) error 
 		all.Failures += suite.Failures
 		all.Suites = append(all.Suites, suite)
 	}
-	if _, err := io.WriteString(w, xml.Header); err != nil {
+	data, err := xml.MarshalIndent(all, "", "  ")
+	if err != nil {
 		return fmt.Errorf("report: %w", err)
 	}
-	e := xml.NewEncoder(w)
-	e.Indent("", "  ")
-	if err := e.Encode(all); err != nil {
-		return fmt.Errorf("report: %w", err)
-	}
-	_, err := io.WriteString(w, "\n")
+	_, err = fmt.Fprintf(w, "%s%s\n", xml.Header, data)
 	return err
 }
 
 func (r *Report) junit(fails func(Finding) bool) junitSuite {
 	const time = "0"
 	suite := junitSuite{Name: xmlText(r.Source), Time: time}
-	names := map[string]int{} // a case is known by its name
+	names := map[string]int{} // case names must be unique
 	for _, f := range r.Findings {
 		file, line, _, _ := r.tracking(f)
 		name := f.Rule + " " + f.place()
@@ -163,7 +162,6 @@ func (r *Report) junit(fails func(Finding) bool) junitSuite {
 	return suite
 }
 
-// xmlText is text that XML can hold.
 func xmlText(s string) string { return strings.ToValidUTF8(s, "\uFFFD") }
 
 var (
@@ -171,7 +169,7 @@ var (
 	commandProperty = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
 )
 
-// WriteGitHub writes one workflow command for each finding, escaped as GitHub Actions reads them.
+// WriteGitHub writes a GitHub Actions workflow command for each finding.
 func WriteGitHub(w io.Writer, reports []*Report) error {
 	for _, report := range reports {
 		for _, f := range report.Findings {

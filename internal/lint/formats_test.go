@@ -19,7 +19,7 @@ func awkward() []*lint.Report {
 	}}, {Source: "none", Findings: []lint.Finding{}}}
 }
 
-// sarifLog is what is read of a log.
+// sarifLog is the part of a SARIF log that the tests read.
 type sarifLog struct {
 	Schema  string `json:"$schema"`
 	Version string
@@ -51,7 +51,7 @@ type sarifLog struct {
 	}
 }
 
-// TestSARIFHasWhatGitHubReads: the fields that code scanning wants of a log (GitHub, "SARIF support for code scanning").
+// The required fields are listed in GitHub's "SARIF support for code scanning".
 func TestSARIFHasWhatGitHubReads(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
@@ -144,8 +144,6 @@ func TestWorkflowCommandsAreEscaped(t *testing.T) {
 	}
 }
 
-// TestFilesAreThoseOfTheRepository: reports for a repository name files that are there. What is in an archive is told
-// in the text.
 func TestFilesAreThoseOfTheRepository(t *testing.T) {
 	t.Parallel()
 	f := lint.Finding{Rule: "hook", Severity: lint.Info, File: "templates/x.yaml", Line: 3, Column: 5, Message: "m"}

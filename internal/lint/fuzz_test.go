@@ -8,32 +8,41 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// FuzzTexts: whatever a chart's files hold, they are walked to an end.
 func FuzzTexts(f *testing.F) {
 	f.Add(`{{ define "t" }}{{ .a.b }}{{ end }}{{ include "t" (dict "a" .Values) | default (list .) }}{{ (index .Values "x").y }}`)
 	f.Add(`{{ with $x := .Values.a }}{{ range $i, $e := . }}{{ $e }}{{ else }}{{ tpl "{{ now }}" $ }}{{ end }}{{ end }}{{ lookup }}{{ dig }}{{ get . }}`)
-	f.Add(`{"properties": {"a": {"$ref": "#/definitions/a", "writeOnly": true}}, "definitions": {"a": {"allOf": [{"$ref": "#"}]}}}`)
-	f.Add("ignore:\n- {rule: hook, reason: x}\n- {rule: [], file: 1}\non: {y: &a [*a]}\n")
 	f.Fuzz(func(t *testing.T, text string) {
 		sources := []render.Source{{File: "templates/x.yaml", Text: text}}
 		r := readsOf(sources)
-		calls(sources, r, newFound())
+		calls(sources, r, func(Finding) {})
 		for _, one := range r.list {
 			if one.at.line < 1 || one.at.column < 1 {
 				t.Errorf("%+v", one)
 			}
 		}
+	})
+}
+
+func FuzzDocuments(f *testing.F) {
+	f.Add(`{"properties": {"a": {"$ref": "#/definitions/a", "writeOnly": true}}, "definitions": {"a": {"allOf": [{"$ref": "#"}]}}}`)
+	f.Add("ignore:\n- {rule: hook, reason: x}\n- {rule: [], file: 1}\non: {y: &a [*a]}\n")
+	f.Fuzz(func(_ *testing.T, text string) {
 		doc := newSchemaDoc([]byte(text))
 		doc.property([]string{"a", "b"})
 		doc.pointer("#/properties/a/0")
 		newYAMLDoc([]byte(text)).place([]string{"a", "b"})
 		parseExceptions([]byte(text))
+	})
+}
+
+func FuzzPattern(f *testing.F) {
+	f.Add(`^([A-Z]{3}|x+)-.$`)
+	f.Fuzz(func(_ *testing.T, text string) {
 		matching(text, 1)
 	})
 }
 
-// FuzzSpaces: whatever the schema, there are rows of values within the bound, and what is made up for the first one is
-// the same each time.
+// FuzzScenarios checks that any schema gives deterministic scenarios within the limit.
 func FuzzSpaces(f *testing.F) {
 	f.Add(`{"required": ["a"], "properties": {"a": {"type": ["string", "null"]}, "b": {"type": "array", "items": {"$ref": "#/properties/b"}, "minItems": 2}}}`)
 	f.Add(`{"oneOf": [{"required": ["a"]}, {"required": ["b"], "properties": {"b": {"oneOf": [{"const": 1}, {"$ref": "#"}]}}}], "properties": {"a": {"type": "object", "additionalProperties": {"$ref": "#"}}}}`)
@@ -53,13 +62,13 @@ func FuzzSpaces(f *testing.F) {
 		for i, r := range rows {
 			one, again := s.give(r), s.give(r)
 			if !sameValue(one.spec, again.spec) || !sameValue(one.secrets, again.secrets) {
-				t.Errorf("row %d is another one the second time", i)
+				t.Errorf("scenario %d is not deterministic", i)
 			}
 		}
 	})
 }
 
-// FuzzOutlets: whatever is rendered, texts are looked for to an end.
+// FuzzCorruptedSinks checks that comparing arbitrary output terminates.
 func FuzzOutlets(f *testing.F) {
 	f.Add("a: Zs0123456789abcdefQx\n---\nb: [Zs0123456789abcdefQx]\n", "a: yes\n---\nb: [yes]\n")
 	f.Add("kind: List\nitems:\n- a: |\n    Zs0123456789abcdefQx\n", "kind: List\nitems:\n- a: |\n    x\ny: &z [*z]\n")

@@ -10,25 +10,25 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// given are the values of a row, secrets apart.
+// valueSet holds a scenario's values, split into plain, secret and generated ones.
 type given struct {
 	spec      map[string]any
 	from      []values.From
 	generated map[string]string
-	secrets   map[string]string // by path, as they are looked for
-	missing   []string          // inputs that no value could be made up for
+	secrets   map[string]string // every secret by path, for leak detection
+	missing   []string          // required inputs for which no sample was found
 }
 
-// give makes the values of a row, with everything that must be there.
+// values returns a scenario's values, with samples for missing required inputs.
 func (s *space) give(r row) given {
 	g := s.filled(values.CloneTree(r.tree), r, r.file == "")
 	if r.file == "" || len(s.problems(g)) == 0 {
 		return g
 	}
-	return s.filled(values.CloneTree(r.tree), r, true) // the file may leave alternatives open
+	return s.filled(values.CloneTree(r.tree), r, true) // the file may not select a required alternative
 }
 
-// filled gives what a row picks, and then what is missing.
+// complete applies a scenario's choices to spec and adds missing required inputs.
 func (s *space) filled(spec map[string]any, r row, picked bool) given {
 	delete(spec, v1alpha1.PlatformKey)
 	var nulls []string
@@ -55,7 +55,7 @@ func (s *space) filled(spec map[string]any, r row, picked bool) given {
 		return true
 	}
 	lookup := func(path []string) (any, bool) { return values.Get(spec, path) }
-	for range 4 { // a value may make others necessary
+	for range 4 { // one value can make others required
 		added := false
 		for _, state := range s.schema.States(s.defaults, lookup) {
 			if in, ok := s.schema.Input(state.Path); ok && state.State == v1alpha1.InputMissing && add(in) {
@@ -67,7 +67,7 @@ func (s *space) filled(spec map[string]any, r row, picked bool) given {
 		}
 	}
 	g := s.part(spec)
-	for range 4 { // conditions that cannot be said are found out
+	for range 4 { // some conditions show up only in validation
 		added := false
 		for _, problem := range s.problems(g) {
 			path, what, _ := strings.Cut(problem, ": ")
@@ -84,7 +84,7 @@ func (s *space) filled(spec map[string]any, r row, picked bool) given {
 	return g
 }
 
-// picked is what a row gives besides what must be given.
+// assignments returns everything that a scenario sets explicitly.
 func (s *space) picked(r row) []assign {
 	out := slices.Clone(s.repairs)
 	for i, pick := range r.picks {
@@ -96,7 +96,7 @@ func (s *space) picked(r row) []assign {
 	return out
 }
 
-// part takes the secrets out of plain values, and makes up generated ones.
+// splitSecrets moves secrets out of the plain values and adds samples for generated inputs.
 func (s *space) part(spec map[string]any) given {
 	g := given{spec: values.CloneTree(spec), generated: map[string]string{}, secrets: map[string]string{}}
 	for _, in := range s.schema.Inputs() {
@@ -134,7 +134,7 @@ func (s *space) part(spec map[string]any) given {
 	return g
 }
 
-// key is the same for the same values.
+// key is equal for equal value sets.
 func (g given) key() string {
 	text, err := json.Marshal([]any{g.spec, g.from, g.generated})
 	if err != nil {
@@ -143,7 +143,7 @@ func (g given) key() string {
 	return string(text)
 }
 
-// problems are what the schema has against values, as they are laid over the chart's own.
+// validate merges values over the chart's defaults and returns the schema errors.
 func (s *space) problems(g given) []string {
 	if s.tired {
 		return nil

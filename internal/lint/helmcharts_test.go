@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/lint"
 )
 
-// helmCharts are the directories of charts that Helm's module has for its own tests.
+// helmCharts returns the test charts in Helm's module.
 func helmCharts(tb testing.TB) (root string, dirs []string) {
 	tb.Helper()
 	out, err := exec.CommandContext(tb.Context(), "go", "list", "-m", "-f", "{{.Dir}}", "helm.sh/helm/v3").Output()
@@ -34,7 +34,7 @@ func helmCharts(tb testing.TB) (root string, dirs []string) {
 	return root, dirs
 }
 
-// asAddon is a chart of Helm's as an addon would have it: of apiVersion v2, and marked.
+// asAddon converts a chart to apiVersion v2 and adds the addon annotations.
 func asAddon(tb testing.TB, dir string) *chart.Archive {
 	tb.Helper()
 	archive, err := chart.ReadLocal(dir)
@@ -66,8 +66,7 @@ func asAddon(tb testing.TB, dir string) *chart.Archive {
 	return marked
 }
 
-// TestHelmsOwnCharts keeps what is told of charts that others wrote, guardrails aside. Each line was looked at; those
-// that are not right are in docs/rules.md.
+// Pins the non-guardrail findings for third-party charts. Known false positives are listed in docs/rules.md.
 func TestHelmsOwnCharts(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)

@@ -9,48 +9,39 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// ExceptionsFile is where a chart says which advice it does not follow, and why.
+// ExceptionsFile is the chart's lint configuration.
 const ExceptionsFile = ".zaelint.yaml"
 
-// exception is one entry.
+// ignoreEntry is one item of the ignore list.
 type exception struct {
 	rule, file, reason string
 	at                 position
 }
 
-// exceptions marks what the chart's own list silences, and answers with what is wrong with the list.
-func (l *linter) exceptions() []Finding {
-	raw, ok := l.src.Extra[ExceptionsFile]
-	if !ok {
-		packed, there := l.text[ExceptionsFile]
-		if !there {
-			return nil
-		}
-		raw = []byte(packed)
+// applyIgnores marks ignored findings and reports unused entries.
+func (l *linter) exceptions() {
+	list, invalid := parseExceptions(l.auxFiles(ExceptionsFile)[ExceptionsFile])
+	for _, f := range invalid {
+		l.f.add(f, static)
 	}
-	list, out := parseExceptions(raw)
 	for _, e := range list {
 		used := false
-		for _, one := range l.f.list {
-			if one.Rule == e.rule && (e.file == "" || e.file == one.File || e.file == one.source) {
-				l.f.ignored[one.key()] = true
-				used = true
+		for _, f := range l.f.list {
+			if f.Rule == e.rule && (e.file == "" || e.file == f.File || e.file == f.template) {
+				f.ignored, used = true, true
 			}
 		}
 		if !used && l.wouldShow(e.rule) {
-			out = append(out, Finding{
-				Rule: "ignore-unused", File: ExceptionsFile, Line: e.at.line, Column: e.at.column, Path: e.rule,
-				Message: fmt.Sprintf("the entry for %s (line %d) ignores nothing", e.rule, e.at.line),
-			})
+			message := fmt.Sprintf("the entry for %s (line %d) ignores nothing", e.rule, e.at.line)
+			l.f.add(Finding{Rule: "ignore-unused", File: ExceptionsFile, Path: e.rule, Message: message}.at(e.at), static)
 		}
 	}
-	return out
 }
 
-// againstRules are those of which only the version before shows anything.
+// upgradeRules are checked only with --against.
 var againstRules = []string{"input-removed", "version-not-raised", "input-newly-required", "immutable-field", "claim-deleted"}
 
-// wouldShow tells whether a rule would have been told of if the chart breaks it: all was rendered, and compared.
+// fullyChecked reports whether this run would have found any violation of the rule.
 func (l *linter) wouldShow(rule string) bool {
 	if slices.Contains(againstRules, rule) && l.before == nil {
 		return false
@@ -58,15 +49,11 @@ func (l *linter) wouldShow(rule string) bool {
 	return l.rendered && l.more == 0 && l.over == 0 && l.probedAll
 }
 
-// parseExceptions reads the list strictly. Entries that are not valid silence nothing.
+// parseConfig parses .zaelint.yaml strictly. Invalid entries are reported and have no effect.
 func parseExceptions(text []byte) (list []exception, wrong []Finding) {
 	bad := func(n *yaml.Node, fix, format string, args ...any) {
-		one := Finding{Rule: "ignore-invalid", File: ExceptionsFile, Message: fmt.Sprintf(format, args...), Fix: fix}
-		if n != nil {
-			one.Line, one.Column = n.Line, n.Column
-			one.Message += fmt.Sprintf(" (line %d)", n.Line)
-		}
-		wrong = append(wrong, one)
+		message := fmt.Sprintf(format, args...) + fmt.Sprintf(" (line %d)", n.Line)
+		wrong = append(wrong, Finding{Rule: "ignore-invalid", File: ExceptionsFile, Line: n.Line, Column: n.Column, Message: message, Fix: fix})
 	}
 	var doc yaml.Node
 	if err := yaml.Unmarshal(text, &doc); err != nil {
@@ -78,13 +65,13 @@ func parseExceptions(text []byte) (list []exception, wrong []Finding) {
 	}
 	root := doc.Content[0]
 	if root.Kind != yaml.MappingNode {
-		bad(root, "", "the file is not a mapping with the key ignore")
+		bad(root, "", "the file must be a YAML mapping")
 		return nil, wrong
 	}
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		key, value := root.Content[i], root.Content[i+1]
 		if key.Value != "ignore" || value.Kind != yaml.SequenceNode {
-			bad(key, "", "%q is not the key ignore with a list", key.Value)
+			bad(key, "", "invalid key %q: expected a list named ignore", key.Value)
 			continue
 		}
 		for _, item := range value.Content {
@@ -99,23 +86,15 @@ func parseExceptions(text []byte) (list []exception, wrong []Finding) {
 func parseException(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)) (exception, bool) {
 	e := exception{at: position{n.Line, n.Column}}
 	if n.Kind != yaml.MappingNode {
-		bad(n, "", "an entry is not a mapping of rule, file and reason")
+		bad(n, "", "an entry must be a mapping with rule, reason and optionally file")
 		return e, false
 	}
 	ok := true
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key, value := n.Content[i], n.Content[i+1]
-		var to *string
-		switch key.Value {
-		case "rule":
-			to = &e.rule
-		case "file":
-			to = &e.file
-		case "reason":
-			to = &e.reason
-		}
+		to := map[string]*string{"rule": &e.rule, "file": &e.file, "reason": &e.reason}[key.Value]
 		if to == nil || value.Kind != yaml.ScalarNode {
-			bad(key, "", "%q is none of rule, file and reason with a text", key.Value)
+			bad(key, "", "invalid key %q: expected a string named rule, file or reason", key.Value)
 			ok = false
 			continue
 		}
@@ -128,13 +107,13 @@ func parseException(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)) 
 	switch {
 	case !ok:
 	case !known:
-		bad(n, "Write the id of a rule as findings name it; zae addon explain lists them.", "there is no rule %q", e.rule)
+		bad(n, "Run zae addon explain to list the rule IDs.", "unknown rule %q", e.rule)
 	case rule.Fixed && rule.Guardrail:
-		bad(n, "Remove the entry, and the finding's cause.", "%s is a guardrail: the operator refuses it whatever is written here", e.rule)
+		bad(n, "Remove the entry and fix the finding.", "%s is a guardrail that the operator enforces; it cannot be ignored", e.rule)
 	case rule.Fixed:
-		bad(n, "Remove the entry, and the finding's cause.", "%s cannot be ignored", e.rule)
+		bad(n, "Remove the entry and fix the finding.", "%s cannot be ignored", e.rule)
 	case strings.TrimSpace(e.reason) == "":
-		bad(n, "Add reason: why this is right here.", "the entry for %s has no reason", e.rule)
+		bad(n, "Add a reason that explains why the finding is acceptable.", "the entry for %s has no reason", e.rule)
 	default:
 		return e, true
 	}

@@ -1,11 +1,9 @@
-// Package lint is what an author is told about a chart before anybody installs it: the guardrails, in whatever
-// way the schema lets the chart be rendered, and advice of its own, as one table of rules.
-//
-// Charts are rendered by a worker; what is walked here are the texts of templates, once a worker has read the
-// chart. No finding quotes a template, and values are made up, but for those that the schema itself lists.
+// Package lint checks a chart before it is installed. It runs static checks, renders the chart in a worker with many
+// combinations of inputs, and applies the guardrails and lint rules to each result.
 package lint
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -16,70 +14,66 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
 
-// Worker reads and renders charts. *worker.Pool is one.
+// Worker inspects and renders charts. *worker.Pool implements it.
 type Worker interface {
 	Inspect(ctx context.Context, a *chart.Archive) (*worker.Chart, error)
 	Render(ctx context.Context, a *chart.Archive, j worker.Job) (*worker.Result, error)
-	// HelmLint runs Helm's own lint on the chart as it lies unpacked at root.
+	// HelmLint runs helm lint on the chart unpacked at root.
 	HelmLint(ctx context.Context, a *chart.Archive, j worker.Job, root string) ([]render.HelmFinding, error)
 }
 
-// Source is a chart to look at.
+// Source is a chart to lint.
 type Source struct {
-	// Label is how the person named it; Dir is its directory, empty for an archive.
+	// Label is the chart argument as typed. Dir is its directory, or empty for an archive.
 	Label, Dir string
-	// Tracked is where the directory or archive lies in the repository that reports are for, with slashes; empty where
-	// that is not known. Then reports for repositories go by Dir and Label.
+	// Tracked is the chart's slash-separated path in the repository, for CI reports. If empty, Dir or Label is used.
 	Tracked string
 	Archive *chart.Archive
-	// Extra are files of the directory that are not packed: ci/*values.yaml and .zaelint.yaml. They come
-	// before those of the archive.
+	// Extra holds the files read by Extra. They take precedence over those in the archive.
 	Extra map[string][]byte
 }
 
-// Options say how to look.
+// Options configure Check.
 type Options struct {
 	Worker Worker
-	// Against is the version before; nil for none.
+	// Against is the previous version to compare with, or nil.
 	Against *chart.Archive
-	// MaxRenders bounds how often each chart is rendered; 0 is DefaultMaxRenders. With 1, the chart is only
-	// rendered with what must be given.
+	// MaxRenders limits the renders per chart; 0 selects the default. With 1, only the baseline is rendered.
 	MaxRenders int
 	// Exhaustive raises the default render limit. An explicit MaxRenders still applies.
 	Exhaustive bool
 	// Values are the author's --values and --set. Every render starts from them.
 	Values map[string]any
-	// Progress is told how many of the renders are done; nil for nobody.
+	// Progress, if set, is called after each render.
 	Progress func(done, all int)
 }
 
-// DefaultMaxRenders is how often a chart is rendered at most.
+// DefaultMaxRenders is the default render limit for a small chart.
 const DefaultMaxRenders = 200
 
-// Report is what was found in one chart.
+// Report holds the findings for one chart.
 type Report struct {
 	Source   string    `json:"source"`
 	Name     string    `json:"name,omitempty"`
 	Version  string    `json:"version,omitempty"`
 	Findings []Finding `json:"findings"`
-	// Ignored counts what .zaelint.yaml silences.
+	// Ignored counts the findings suppressed by .zaelint.yaml.
 	Ignored int `json:"ignored"`
-	// Renders and Space say how much was looked at.
+	// Renders counts the renders, and Space summarizes what they covered.
 	Renders int    `json:"renders"`
 	Space   string `json:"space"`
 
-	// Dir and Tracked are the source's.
+	// Dir is the chart's directory, and Tracked its path in the repository. Either may be empty.
 	Dir     string `json:"-"`
 	Tracked string `json:"-"`
 }
 
-// Count is how many findings there are of a severity.
+// Count returns the number of findings with a severity.
 func (r *Report) Count(s Severity) int {
 	n := 0
 	for _, f := range r.Findings {
@@ -90,8 +84,7 @@ func (r *Report) Count(s Severity) int {
 	return n
 }
 
-// Check looks at one chart. What is wrong with the chart is in the report; an error is a fault of this program
-// or its surroundings, or the end of the context.
+// Check lints one chart. Problems with the chart are findings; an error means that linting itself failed.
 func Check(ctx context.Context, src Source, o Options) (*Report, error) {
 	if o.MaxRenders <= 0 {
 		o.MaxRenders = DefaultMaxRenders
@@ -99,145 +92,123 @@ func Check(ctx context.Context, src Source, o Options) (*Report, error) {
 			o.MaxRenders = 5000
 		}
 	}
-	out := &Report{Source: src.Label, Dir: src.Dir, Tracked: src.Tracked, Findings: []Finding{}}
-	l := &linter{o: o, src: src, out: out, f: newFound(), located: map[string]position{}, shown: map[uint64]bool{}, fields: map[uint64]bool{}, probed: map[string]bool{}}
+	l := newLinter(src, o)
 	if err := l.run(ctx); err != nil {
 		return nil, err
 	}
-	if l.space != nil {
-		if err := l.originate(ctx); err != nil {
-			return nil, err
-		}
-	}
-	l.realFiles()
-	l.finish()
-	return out, nil
+	return l.finish(), nil
 }
 
-// Unreadable is the report of something that cannot even be taken for a chart.
+// Unreadable returns the report for a chart that could not be read or fetched.
 func Unreadable(src Source, why *fault.Fault) *Report {
-	out := &Report{Source: src.Label, Dir: src.Dir, Tracked: src.Tracked, Findings: []Finding{}}
-	l := &linter{out: out, f: newFound()}
+	l := newLinter(Source{Label: src.Label, Dir: src.Dir, Tracked: src.Tracked}, Options{})
 	l.f.add(Finding{Rule: "chart-unreadable", Message: why.Message, Fix: why.Hint}, static)
-	l.finish()
-	return out
+	return l.finish()
 }
 
-// linter is at work on one chart.
+// linter holds the state of one Check.
 type linter struct {
-	o   Options
-	src Source
-	out *Report
-	f   *found
+	*chartFiles
+	o        Options
+	src      Source
+	out      *Report
+	f        *found
+	platform map[string]any // the default platform values
+	files    []chart.File
+	chart    *worker.Chart
+	checker  *subject
+	space    *space
+	before   *space // of the previous version, or nil
 
-	files []chart.File
-	text  map[string]string
-	chart *worker.Chart
-	// located are the places of keys in files.
-	located map[string]position
-	space   *space
-	rows    []row
-	words   map[string]bool // names that were looked for in the templates
-	base    int             // the first row that renders
-	// rendered tells that there is one.
-	rendered bool
-	// unmade is told when nothing renders, not even a file in ci/: no values could be made up.
-	unmade  []Finding
-	against []string // what the schema has against the first set
-	all     int
-	skip    int // rows that the schema refuses
-	more    int
-	over    int // renders that were stopped
+	rows     []row
+	base     int      // the first scenario that renders
+	rendered bool     // some scenario renders
+	against  []string // schema errors of the first scenario
 
-	coming      int             // sets of values that are still to be rendered
-	shown       map[uint64]bool // of what was rendered so far
-	derivations int             // renders that only look for what changes with a secret
-	fields      map[uint64]bool // that were rendered so far
-	views       []view          // sets of values that together render them
-	viewed      int             // fields of all views
-	narrows     string          // the rule of the finding that is narrowed down, while one is
-	narrowed    int             // renders for that
-	probed      map[string]bool // inputs of which it was told that templates do not take them
-	probedAll   bool            // each field was in a set of values that was probed
+	all         int // expected renders, for progress
+	coming      int // scenarios not yet rendered
+	skip        int // scenarios that the schema rejects
+	more        int // values and pairs that no scenario covers
+	over        int // renders aborted at a resource limit
+	derivations int // renders with different secrets
+	narrowed    int // auxiliary scenarios
 
-	// chance tells that it is chance whether two renders differ, and the templates say why.
-	chance bool
+	shown     map[uint64]bool // hashes of the field values rendered so far
+	fields    map[uint64]bool // hashes of the field paths rendered so far
+	views     []view
+	viewed    int             // total fields in coverage
+	probed    map[string]bool // probes that need not be repeated
+	probedAll bool            // every field was probed
+	narrows   string          // the rule of the finding being minimized
+}
 
-	before *space // of the version before; nil for none
+func newLinter(src Source, o Options) *linter {
+	return &linter{
+		chartFiles: newChartFiles(nil), o: o, src: src, platform: platformKeys(),
+		out:   &Report{Source: src.Label, Dir: src.Dir, Tracked: src.Tracked, Findings: []Finding{}},
+		f:     &found{index: map[string]*shown{}},
+		shown: map[uint64]bool{}, fields: map[uint64]bool{}, probed: map[string]bool{},
+	}
 }
 
 func (l *linter) run(ctx context.Context) error {
-	unreadable := func(err error) error {
-		var over *worker.Overrun
-		var f *fault.Fault
-		switch {
-		case ctx.Err() != nil:
-			return ctx.Err()
-		case errors.As(err, &over):
-			l.f.add(Finding{Rule: "chart-unreadable", Message: "reading the chart was stopped: " + over.What}, static)
-		case errors.As(err, &f) && f.Code == fault.Chart:
-			one := Finding{Rule: "chart-unreadable", Message: f.Message}
-			if f.Hint != "" {
-				one.Fix = f.Hint
-			}
-			l.f.add(l.unreadableAt(one), static)
-		default:
-			return err
-		}
-		return nil
-	}
-	var err error
-	if l.chart, err = l.o.Worker.Inspect(ctx, l.src.Archive); err != nil {
-		return unreadable(err)
-	}
-	l.out.Name, l.out.Version = clean(l.chart.Facts.Name), clean(l.chart.Facts.Version)
-	if l.files, err = chart.Files(l.src.Archive); err != nil {
-		return unreadable(err)
-	}
-	loaded, err := chart.Load(l.src.Archive)
+	loaded, err := l.load(ctx)
 	if err != nil {
-		return unreadable(err)
+		return cmp.Or(ctx.Err(), l.addLoadError(err))
 	}
-	l.text = map[string]string{}
-	for _, f := range l.files {
-		l.text[f.Name] = string(f.Data)
+	if l.checker, err = newSubject(l.chart, loaded, l.chartFiles, func(f Finding) { l.f.add(f, static) }); err != nil {
+		return err
 	}
-	sources := render.Sources(loaded)
-	s := &subject{
-		facts: l.chart, files: l.text, chart: loaded, document: newSchemaDoc(l.chart.Schema),
-		yaml: newYAMLDoc([]byte(l.text[valuesFile])), defaults: render.Defaults(loaded), reads: readsOf(sources), f: l.f,
-	}
-	for _, path := range render.Switches(loaded) {
-		s.reads.list = append(s.reads.list, read{path: path, file: chartFile, inner: true})
-	}
-	if l.chart.SchemaError == "" {
-		if s.schema, err = inputs.Parse(l.chart.Schema); err != nil {
-			return err // the worker has parsed it
-		}
-		s.inputs, s.groups = s.schema.Inputs(), s.schema.Groups()
-	}
-	s.judge()
-	calls(sources, s.reads, l.f)
-	l.chance = shuffled(sources, s.reads, l.f)
-	if l.chart.SchemaError != "" || s.impossible() {
-		l.guard(nil, true, static, platformKeys())
+	if !l.checker.judge() {
+		l.guard(nil, true, static, l.platform)
 		return nil
 	}
-	l.space = newSpace(s.schema, loaded, s.defaults, s.reads.forms(), func() bool { return ctx.Err() != nil })
+	l.space = newSpace(l.checker.schema, loaded, l.checker.defaults, l.checker.reads.forms(), func() bool { return ctx.Err() != nil })
 	l.space.repairs = flat(nil, l.o.Values)
-	if ctx.Err() != nil {
-		return ctx.Err()
-	}
 	if l.o.Against != nil {
 		if l.before, err = l.versionBefore(ctx); err != nil {
 			return err
 		}
-		l.inputsAgainst(s)
+		l.inputsAgainst(l.checker)
 	}
-	return l.render(ctx)
+	base, err := l.render(ctx)
+	if err == nil && base != nil && l.over < maxOverruns {
+		err = l.checkBaseline(ctx, base)
+	}
+	if err != nil {
+		return err
+	}
+	return l.originate(ctx)
 }
 
-// The platforms that charts are rendered for: one with every default, and one that has nothing in common with it.
+// load inspects the chart in a worker first, so that an oversized chart never reaches this process.
+func (l *linter) load(ctx context.Context) (loaded *chart.Chart, err error) {
+	if l.chart, err = l.o.Worker.Inspect(ctx, l.src.Archive); err != nil {
+		return nil, err
+	}
+	l.out.Name, l.out.Version = clean(l.chart.Facts.Name), clean(l.chart.Facts.Version)
+	if l.files, err = chart.Files(l.src.Archive); err != nil {
+		return nil, err
+	}
+	l.chartFiles = newChartFiles(l.files)
+	return chart.Load(l.src.Archive)
+}
+
+// addLoadError records err as a finding if the chart caused it, and returns it otherwise.
+func (l *linter) addLoadError(err error) error {
+	var f *fault.Fault
+	switch {
+	case overrunOf(err) != "":
+		l.f.add(Finding{Rule: "chart-unreadable", Message: "loading the chart was aborted: " + overrunOf(err)}, static)
+	case errors.As(err, &f) && f.Code == fault.Chart:
+		l.f.add(l.unreadableAt(Finding{Rule: "chart-unreadable", Message: f.Message, Fix: f.Hint}), static)
+	default:
+		return err
+	}
+	return nil
+}
+
+// altPlatform returns platform values that have nothing in common with the defaults.
 func otherPlatform() map[string]any {
 	return map[string]any{
 		"namespace": "zs-other", "hostname": "zs-other.example.net", "issuer": "https://id.zs-other.example.net/oidc",
@@ -247,125 +218,117 @@ func otherPlatform() map[string]any {
 	}
 }
 
-// render renders the chart in all the ways there are room for, and judges what comes out.
-func (l *linter) render(ctx context.Context) error {
-	platform := platformKeys()
-	room := max(l.o.MaxRenders-min(max(extraRenders, l.o.MaxRenders/3), maxReserve), 1)
+// checkScenarios checks as many scenarios as the budget allows. It returns the first successful render, the baseline.
+func (l *linter) render(ctx context.Context) (base *worker.Result, err error) {
 	files := l.valueFiles()
-	l.rows, l.more = l.space.rows(max(room-len(files), 1))
-	l.rows = append(l.rows, files...)
-	l.all = len(l.rows)
-	if l.o.MaxRenders > extraRenders {
-		l.all += extraRenders
-	}
-	var base *worker.Result
-	var baseGiven given
+	l.planScenarios(files)
 	for i := 0; i < len(l.rows); i++ {
-		r := l.rows[i]
 		if l.over >= maxOverruns {
 			l.more += len(l.rows) - i
 			l.rows = l.rows[:i]
 			break
 		}
 		l.coming = len(l.rows) - i - 1
-		g := l.space.give(r)
-		result, err := l.look(ctx, i, platform)
-		if err != nil {
-			return err
-		}
-		if result == nil {
-			if i == 0 && len(l.against) > 0 && l.o.MaxRenders > 1 && len(l.space.repairs) < maxRepairs && l.repaired(l.against) {
-				l.against, l.unmade = nil, nil
-				l.rows, l.more = l.space.rows(max(room-len(files), 1))
-				l.rows = append(l.rows, files...)
-				l.skip--
-				i--
-				continue
-			}
-			if i == 0 && len(g.missing) > 0 {
-				at := l.inSchema(g.missing[0])
-				l.unmade = append(l.unmade, Finding{
-					Rule: "not-rendered", File: schemaFile, Line: at.line, Column: at.column, Path: g.missing[0],
-					Message: "no value could be made up for " + strings.Join(g.missing, ", "),
-				})
-			}
-			continue
-		}
-		if base == nil {
-			base, baseGiven, l.base, l.rendered = result, g, i, true
+		result, err := l.look(ctx, i, l.platform)
+		switch {
+		case err != nil:
+			return nil, err
+		case result != nil && base == nil:
+			base, l.base, l.rendered = result, i, true
+		case result == nil && i == 0 && l.o.MaxRenders > 1 && len(l.space.repairs) < maxRepairs && l.space.repaired(l.against, l.chartFiles):
+			l.planScenarios(files)
+			l.against, l.skip, i = nil, 0, -1 // start over
 		}
 	}
 	if base == nil {
-		for _, one := range l.unmade {
-			l.f.add(one, static)
-		}
-		l.guard(nil, true, static, platform)
-		return nil
+		l.addNotRendered()
+		l.guard(nil, true, static, l.platform)
 	}
-	if l.over >= maxOverruns {
-		return nil
+	return base, nil
+}
+
+// planScenarios chooses the scenarios, reserving part of the budget for checkBaseline.
+func (l *linter) planScenarios(files []row) {
+	room := l.o.MaxRenders - min(max(extraRenders, l.o.MaxRenders/3), maxReserve)
+	l.rows, l.more = l.space.rows(max(room-len(files), 1))
+	l.rows = append(l.rows, files...)
+	l.all = min(len(l.rows)+extraRenders, l.o.MaxRenders)
+}
+
+// addScenario appends a scenario and returns its index.
+func (l *linter) addScenario(r row) int {
+	if r.narrows {
+		l.narrowed++
 	}
-	if err := l.helm(ctx, baseGiven, platform); err != nil {
-		return err
-	}
-	if l.o.MaxRenders > extraRenders {
-		if err := l.extra(ctx, base, baseGiven, platform); err != nil {
-			return err
-		}
-		if err := l.calledOtherwise(ctx, base, baseGiven, platform); err != nil {
-			return err
-		}
-	}
-	if l.before != nil {
-		if err := l.objectsBefore(ctx, base, platform); err != nil {
-			return err
-		}
-	}
-	if l.o.MaxRenders > extraRenders {
-		if err := l.narrow(ctx, platform, l.spare()/2); err != nil {
-			return err
-		}
-		if err := l.probes(ctx, platform); err != nil {
-			return err
-		}
-		if err := l.narrow(ctx, platform, 0); err != nil {
-			return err
+	l.rows = append(l.rows, r)
+	return len(l.rows) - 1
+}
+
+// checkBaseline runs the checks that need a successful render.
+func (l *linter) checkBaseline(ctx context.Context, base *worker.Result) error {
+	g := l.space.give(l.rows[l.base])
+	hasBudget := l.o.MaxRenders > extraRenders
+	for _, step := range []struct {
+		enabled bool
+		run     func() error
+	}{
+		{true, func() error { return l.helm(ctx, g, l.platform) }},
+		{hasBudget, func() error { return l.extra(ctx, g) }},
+		{hasBudget, func() error { return l.otherVersion(ctx, base, g, l.platform) }},
+		{hasBudget, func() error { return l.calledOtherwise(ctx, base, g, l.platform) }},
+		{l.before != nil, func() error { return l.objectsBefore(ctx, base, l.platform) }},
+		{hasBudget, func() error { return l.narrow(ctx, l.platform, l.spare()/2) }},
+		{hasBudget, func() error { return l.probes(ctx, l.platform) }},
+		{hasBudget, func() error { return l.narrow(ctx, l.platform, 0) }},
+	} {
+		if step.enabled {
+			if err := step.run(); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
 }
 
-// maxRepairs bounds the values that are given in the place of such as the schema refuses.
-const maxRepairs = 20
-
-// maxOverruns is after how many stopped renders a chart is not rendered again: each takes seconds.
-const maxOverruns = 2
-
-// extraRenders are those that there always are besides the sets of values: for another platform and as another version.
-// maxReserve is how many are kept back at most for those that look further into what was rendered.
 const (
-	extraRenders = 2
-	maxReserve   = 50
+	maxRepairs   = 20 // invalid defaults to replace with samples
+	maxOverruns  = 2  // aborted renders before giving up, since each takes seconds
+	extraRenders = 2  // for altPlatform and for another version
+	maxReserve   = 50 // renders reserved for checkBaseline
 )
 
-// one renders one set of values. There is no result when the values, or what comes of them, are refused.
-func (l *linter) one(ctx context.Context, a *chart.Archive, g given, platform map[string]any, number int) (*worker.Result, error) {
-	job := g.job(l.name(), platform)
-	result, err := l.o.Worker.Render(ctx, a, job)
+// overrunOf describes the resource limit that err reports, or returns "".
+func overrunOf(err error) string {
+	if over := (*worker.Overrun)(nil); errors.As(err, &over) {
+		return over.What
+	}
+	return ""
+}
+
+// runJob renders once and charges the budget. If the chart exceeds a limit, overrun is set instead of result.
+func (l *linter) runJob(ctx context.Context, a *chart.Archive, job worker.Job) (result *worker.Result, overrun string, err error) {
+	result, err = l.o.Worker.Render(ctx, a, job)
 	l.out.Renders++
 	if l.o.Progress != nil {
 		l.o.Progress(l.out.Renders, max(l.all, l.out.Renders))
 	}
-	var over *worker.Overrun
-	switch {
-	case ctx.Err() != nil:
-		return nil, ctx.Err()
-	case errors.As(err, &over):
+	if overrun = overrunOf(err); overrun != "" {
 		l.over++
-		l.f.add(Finding{Rule: "render-fails", Message: "rendering the chart was stopped: " + over.What}, number)
-		return nil, nil
+		err = nil
+	}
+	return result, overrun, cmp.Or(ctx.Err(), err)
+}
+
+// renderValues renders a value set. If validation or rendering fails, it records why and returns no result.
+func (l *linter) one(ctx context.Context, a *chart.Archive, g given, platform map[string]any, number int) (*worker.Result, error) {
+	job := g.job(l.name(), platform)
+	result, overrun, err := l.runJob(ctx, a, job)
+	switch {
 	case err != nil:
 		return nil, err
+	case overrun != "":
+		l.f.add(Finding{Rule: "render-fails", Message: "rendering was aborted: " + overrun}, number)
+		return nil, nil
 	case len(result.ValuesErrors) == 0:
 		return result, nil
 	}
@@ -374,7 +337,7 @@ func (l *linter) one(ctx context.Context, a *chart.Archive, g given, platform ma
 	if err != nil {
 		return nil, err
 	}
-	if len(valid.ValuesErrors) > 0 { // not what an admin may give
+	if len(valid.ValuesErrors) > 0 { // the values are invalid, so the templates are not at fault
 		if l.narrows != "" {
 			return nil, nil
 		}
@@ -396,76 +359,80 @@ func (l *linter) one(ctx context.Context, a *chart.Archive, g given, platform ma
 	return nil, nil
 }
 
-// refused tells why the schema refuses the first set of values: the chart's own are not right, or what was made up.
+// addInvalidDefaults reports the schema errors that the chart's own defaults cause.
 func (l *linter) refused(problems []string) {
-	var made []string
 	for _, problem := range problems {
 		path, what, _ := strings.Cut(problem, ": ")
 		keys := strings.Split(path, ".")
 		v, there := values.Get(l.space.defaults, keys)
 		if !there || strings.HasPrefix(what, "is required") {
-			made = append(made, problem)
 			continue
 		}
 		file, at := l.defaultAt(keys)
-		one := Finding{Rule: "default-refused", File: file, Line: at.line, Column: at.column, Path: path, Message: path + ": " + what}
+		one := Finding{Rule: "default-refused", File: file, Path: path, Message: problem}.at(at)
 		if v == nil {
-			one.Fix = "A key without a value is null: take it out of values.yaml, give it a value, or let the schema take null."
+			one.Fix = "A key without a value is null. Remove it from values.yaml, set a value, or allow null in the schema."
 		}
 		l.f.add(one, static)
 	}
-	if len(made) > 0 {
-		path, _, _ := strings.Cut(made[0], ": ")
-		file, at := l.declaredAt(path)
-		l.unmade = append(l.unmade, Finding{
-			Rule: "not-rendered", File: file, Line: at.line, Column: at.column,
-			Message: "the schema refuses the values that were made up: " + strings.Join(made[:min(len(made), 3)], "; "),
-		})
-	}
 }
 
-// repaired gives other values in the place of those that the schema refuses, so that what is behind is seen. It tells
-// whether there are any.
-func (l *linter) repaired(problems []string) bool {
-	n := len(l.space.repairs)
+// addNotRendered explains that no scenario rendered because the sample values are invalid.
+func (l *linter) addNotRendered() {
+	if missing := l.space.give(l.rows[0]).missing; len(missing) > 0 {
+		message := "cannot generate a sample value for " + strings.Join(missing, ", ")
+		l.f.add(Finding{Rule: "not-rendered", File: schemaFile, Path: missing[0], Message: message}.at(l.inSchema(missing[0])), static)
+		return
+	}
+	problems := slices.DeleteFunc(l.against, func(problem string) bool {
+		return slices.ContainsFunc(l.f.list, func(e *shown) bool { return e.Message == problem })
+	})
+	if len(problems) == 0 {
+		return
+	}
+	path, _, _ := strings.Cut(problems[0], ": ")
+	file, doc, n := l.declared(path)
+	if n == nil {
+		file = l.schemaOrChart()
+	}
+	message := "the schema rejects the sample values: " + strings.Join(problems[:min(len(problems), 3)], "; ")
+	l.f.add(Finding{Rule: "not-rendered", File: file, Message: message}.at(doc.place(n)), static)
+}
+
+// repair overrides invalid defaults with samples so that linting can continue. It reports whether it changed anything.
+func (s *space) repaired(problems []string, files *chartFiles) bool {
+	n := len(s.repairs)
 	for _, problem := range problems {
 		path, _, _ := strings.Cut(problem, ": ")
 		keys := strings.Split(path, ".")
-		if slices.ContainsFunc(l.space.repairs, func(a assign) bool { return slices.Equal(a.path, keys) }) {
+		if slices.ContainsFunc(s.repairs, func(a assign) bool { return slices.Equal(a.path, keys) }) {
 			continue
 		}
-		if in, known := l.space.schema.Input(path); known {
-			if v, ok := l.space.made.value(in); ok && !in.Unaddressable {
-				l.space.repairs = append(l.space.repairs, assign{keys, v})
+		if in, known := s.schema.Input(path); known {
+			if v, ok := s.made.value(in); ok && !in.Unaddressable {
+				s.repairs = append(s.repairs, assign{keys, v})
 			}
-			continue
-		}
-		if _, doc, declared := l.declared(path); declared != nil {
-			b := &builder{doc: doc, made: l.space.made}
+		} else if _, doc, declared := files.declared(path); declared != nil {
+			b := &builder{doc: doc, made: s.made}
 			if v, ok := b.value(b.apply(declared), "", path, 0); ok {
-				l.space.repairs = append(l.space.repairs, assign{keys, v})
+				s.repairs = append(s.repairs, assign{keys, v})
 			}
 		}
 	}
-	clear(l.space.accepted)
-	return len(l.space.repairs) > n
+	clear(s.accepted)
+	return len(s.repairs) > n
 }
 
-// fileRefused tells what in a file of ci/ the schema refuses, each value at its place.
+// addInvalidCIValues reports the schema errors of a file in ci/.
 func (l *linter) fileRefused(file string, problems []string) {
-	text, ok := l.src.Extra[file]
-	if !ok {
-		text = []byte(l.text[file])
-	}
-	doc := newYAMLDoc(text)
+	doc := newYAMLDoc(l.auxFiles(ciPattern)[file])
 	for _, problem := range problems {
 		path, _, _ := strings.Cut(problem, ": ")
-		at := doc.place(strings.Split(path, "."))
-		l.f.add(Finding{Rule: "ci-refused", File: file, Line: at.line, Column: at.column, Path: path, Message: problem}, static)
+		l.f.add(Finding{Rule: "ci-refused", File: file, Path: path, Message: problem}.at(doc.place(strings.Split(path, "."))), static)
 	}
 }
 
-// name is the addon's.
+// name returns the release name to render with.
 func (l *linter) name() string {
 	name := strings.ToLower(l.chart.Facts.Name)
 	if chart.CheckName(name) != nil {
@@ -474,23 +441,17 @@ func (l *linter) name() string {
 	return name
 }
 
-// valueFiles are the rows of ci/*values.yaml, in name order.
+// ciScenarios returns a scenario for each ci/*values.yaml, sorted by name.
 func (l *linter) valueFiles() []row {
-	texts := map[string]string{}
-	for name, text := range l.text {
-		texts[name] = text
-	}
-	for name, text := range l.src.Extra {
-		texts[name] = string(text)
-	}
+	texts := l.auxFiles(ciPattern)
 	var out []row
 	for _, name := range slices.Sorted(maps.Keys(texts)) {
-		if dir, file, ok := strings.Cut(name, "/"); !ok || dir != "ci" || !strings.HasSuffix(file, "values.yaml") || strings.Contains(file, "/") {
-			continue
-		}
-		tree, err := values.Decode([]byte(texts[name]))
+		tree, err := values.Decode(texts[name])
 		if err != nil {
-			l.f.add(Finding{Rule: "ci-refused", File: name, Line: brokenLine(texts[name]), Column: 1, Message: "the file cannot be read as values: " + err.Error(), Fix: "Correct the file: it is a mapping of values."}, static)
+			l.f.add(Finding{
+				Rule: "ci-refused", File: name, Line: brokenLine(string(texts[name])), Column: 1,
+				Message: "cannot parse the values file: " + err.Error(), Fix: "Make the file a valid YAML mapping.",
+			}, static)
 			continue
 		}
 		l.fileAlone(name, tree)
@@ -499,7 +460,7 @@ func (l *linter) valueFiles() []row {
 	return out
 }
 
-// fileAlone holds a file in ci/ against the schema as it is, but for secrets and generated values that are not in it.
+// validateCIFile validates a file in ci/ as written. It may omit secret and generated inputs.
 func (l *linter) fileAlone(file string, tree map[string]any) {
 	spec := values.CloneTree(tree)
 	delete(spec, v1alpha1.PlatformKey)
@@ -515,7 +476,7 @@ func (l *linter) fileAlone(file string, tree map[string]any) {
 		if !strings.HasPrefix(what, "is required") {
 			return false
 		}
-		if _, there := values.Get(spec, strings.Split(path, ".")); there { // a null
+		if _, there := values.Get(spec, strings.Split(path, ".")); there { // explicitly null
 			return false
 		}
 		in, known := l.space.schema.Input(path)
@@ -523,20 +484,20 @@ func (l *linter) fileAlone(file string, tree map[string]any) {
 	}))
 }
 
-// onlySecrets tells whether all that a group asks for is secret or generated.
+// onlySecrets reports whether every required input of a group is secret or generated.
 func (l *linter) onlySecrets(group string) bool {
 	return !slices.ContainsFunc(l.space.schema.Inputs(), func(in inputs.Input) bool {
 		return strings.HasPrefix(in.Path, group+".") && in.RequiredInGroup && !in.Secret && in.Generate == ""
 	})
 }
 
-// warnings are what a render says that changes each time.
+// addRenderWarnings reports output that differs between identical renders.
 func (l *linter) warnings(all []string, number int) {
 	for _, text := range all {
-		if strings.Contains(text, ": the template calls ") { // told with its column
+		if strings.Contains(text, ": the template calls ") { // the static check reports it with a column
 			continue
 		}
-		if l.chance && strings.Contains(text, "differs each time it is rendered") {
+		if l.orderOnly() && strings.Contains(text, "differs each time it is rendered") {
 			continue
 		}
 		one := Finding{Rule: "not-deterministic", Message: text}
@@ -553,7 +514,14 @@ func (l *linter) warnings(all []string, number int) {
 	}
 }
 
-// helm runs Helm's own lint on values that were accepted.
+// orderOnly reports whether map order is the only known source of nondeterminism. Two renders then differ only by
+// chance, and reporting that would make the findings unstable.
+func (l *linter) orderOnly() bool {
+	return slices.ContainsFunc(l.f.list, func(e *shown) bool { return e.Rule == "not-deterministic" && e.Object == "" && e.Line > 0 }) &&
+		!slices.ContainsFunc(l.f.list, func(e *shown) bool { return e.Rule == "random-function" || e.Rule == "reads-clock" })
+}
+
+// runHelmLint runs helm lint with values that are known to render.
 func (l *linter) helm(ctx context.Context, g given, platform map[string]any) error {
 	root, remove, err := render.UnpackForHelm(l.name(), l.files)
 	if err != nil {
@@ -561,48 +529,48 @@ func (l *linter) helm(ctx context.Context, g given, platform map[string]any) err
 	}
 	defer remove()
 	all, err := l.o.Worker.HelmLint(ctx, l.src.Archive, g.job(l.name(), platform), root)
-	var over *worker.Overrun
-	switch {
-	case ctx.Err() != nil:
+	if overrun := overrunOf(err); overrun != "" {
+		l.f.add(Finding{Rule: "helm-lint", Message: "helm lint was aborted: " + overrun}, static)
 		return ctx.Err()
-	case errors.As(err, &over):
-		l.f.add(Finding{Rule: "helm-lint", Message: "helm lint was stopped: " + over.What}, static)
-		return nil
-	case err != nil:
-		return err
 	}
 	for _, h := range all {
-		at := l.helmPlace(h.File, h.What)
-		l.f.add(Finding{Rule: "helm-lint", Severity: Severity(h.Severity), File: h.File, Line: at.line, Column: at.column, Message: h.What}, static)
+		l.f.add(Finding{Rule: "helm-lint", Severity: Severity(h.Severity), File: h.File, Message: h.What}.at(l.helmPlace(h.File, h.What)), static)
 	}
-	return nil
+	return cmp.Or(ctx.Err(), err)
 }
 
-// finish puts the report together.
-func (l *linter) finish() {
+// finish builds the report from the collected findings.
+func (l *linter) finish() *Report {
 	if l.space != nil {
 		l.out.Space = spaceText(l.out.Renders, len(l.rows)-l.narrowed, l.skip, l.more)
 	}
-	for _, one := range l.exceptions() {
-		l.f.add(one, static)
+	for _, e := range l.f.list {
+		file, packed := l.resolve(e.File)
+		if packed {
+			e.Message += " (in " + e.place() + ")"
+			e.Line, e.Column = 0, 0
+		}
+		e.File = file
 	}
-	for _, one := range l.f.sorted(l.space, l.rows) {
-		if l.f.ignored[one.key()] {
+	l.exceptions()
+	var all []shown
+	for _, e := range l.f.list {
+		all = append(all, *e)
+	}
+	for _, e := range merged(all, func(at []int) []string { return l.space.common(l.rows, at) }) {
+		if e.ignored {
 			l.out.Ignored++
 			continue
 		}
-		one.Object, one.Path, one.Message = unmade(one.Object), unmade(one.Path), unmade(one.Message)
-		l.out.Findings = append(l.out.Findings, one)
-	}
-}
-
-// setOf finds objects of one kind.
-func setOf(set manifest.Set, kind string) []manifest.Object {
-	var out []manifest.Object
-	for _, o := range set {
-		if o.ID().Kind == kind {
-			out = append(out, o)
+		e.With, e.First = l.space.shows(l.rows, e.rows)
+		for _, n := range e.rows {
+			if n >= 0 && !l.rows[n].narrows {
+				e.Renders++
+			}
 		}
+		e.Object, e.Path, e.Message = unmade(e.Object), unmade(e.Path), unmade(e.Message)
+		l.out.Findings = append(l.out.Findings, e.Finding)
 	}
-	return out
+	sortFindings(l.out.Findings)
+	return l.out
 }

@@ -34,11 +34,11 @@ func TestTheExamplesAreWithoutFindings(t *testing.T) {
 	}
 	before := sourceOf(t, examples+"example/1.2.0").Archive
 	if got := lines(check(t, pool, sourceOf(t, examples+"example/1.3.0"), lint.Options{Against: before})); got != "" {
-		t.Errorf("against the version before:\n%s", got)
+		t.Errorf("against the previous version:\n%s", got)
 	}
 }
 
-// faulty are the charts with something to be told of, one kind each.
+// faulty returns the example charts that violate a rule.
 func faulty(tb testing.TB) []string {
 	tb.Helper()
 	found, err := filepath.Glob(examples + "lint/*/Chart.yaml")
@@ -79,8 +79,8 @@ func TestAnUpgradeIsHeldAgainstTheVersionBefore(t *testing.T) {
 	report := check(t, pool, after, lint.Options{Against: before.Archive})
 	all := lines(report)
 	for _, f := range report.Findings {
-		if f.Rule == "input-newly-required" && f.Path == "password" && !strings.HasPrefix(f.Fix, "Do not require it") {
-			t.Errorf("a secret is led to a default: %s", f.Fix)
+		if f.Rule == "input-newly-required" && f.Path == "password" && !strings.HasPrefix(f.Fix, "Make it optional") {
+			t.Errorf("the fix suggests a default for a secret: %s", f.Fix)
 		}
 	}
 	golden(t, "against.txt", all)
@@ -90,14 +90,13 @@ func TestAnUpgradeIsHeldAgainstTheVersionBefore(t *testing.T) {
 	}
 	broken := sourceOf(t, examples+"lint/asks-for-more")
 	if got := lines(check(t, pool, broken, lint.Options{Against: before.Archive})); !strings.Contains(got, "input-removed") {
-		t.Errorf("of a chart that does not render:\n%s", got)
+		t.Errorf("chart that does not render:\n%s", got)
 	}
 	if _, err := lint.Check(t.Context(), after, lint.Options{Worker: pool, Against: sourceOf(t, examples+"lint/remote-schema").Archive}); fault.From(err) == nil || fault.From(err).Code != fault.Chart {
-		t.Errorf("against a chart that is none: %v", err)
+		t.Errorf("against an invalid chart: %v", err)
 	}
 }
 
-// TestEveryRuleIsShown keeps the table and the charts together: each rule for authors has a chart that breaks it.
 func TestEveryRuleIsShown(t *testing.T) {
 	t.Parallel()
 	var shown []byte
@@ -122,9 +121,9 @@ func TestRulesAreWhole(t *testing.T) {
 	for _, r := range lint.Catalogue() {
 		switch {
 		case seen[r.ID]:
-			t.Errorf("%s is there twice", r.ID)
+			t.Errorf("duplicate rule %s", r.ID)
 		case !kebab.MatchString(r.ID), r.Title == "", r.Why == "", r.Fix == "":
-			t.Errorf("%s lacks something", r.ID)
+			t.Errorf("%s has an invalid ID or an empty field", r.ID)
 		case r.Severity != lint.Error && r.Severity != lint.Warning && r.Severity != lint.Info:
 			t.Errorf("%s: severity %q", r.ID, r.Severity)
 		}
@@ -137,7 +136,7 @@ func TestRulesAreWhole(t *testing.T) {
 		t.Errorf("%d rules", len(seen))
 	}
 	if _, ok := lint.RuleByID("no-such-rule"); ok {
-		t.Error("a rule that is not there is found")
+		t.Error("found an unknown rule")
 	}
 }
 
@@ -152,7 +151,7 @@ func TestDocumentedRulesAreTheTables(t *testing.T) {
 	head, rest, ok := strings.Cut(string(text), begin)
 	old, tail, ok2 := strings.Cut(rest, end)
 	if !ok || !ok2 {
-		t.Fatal("the marks are missing")
+		t.Fatal("the begin and end markers are missing")
 	}
 	if *update {
 		if err := os.WriteFile(file, []byte(head+begin+lint.Markdown()+end+tail), 0o600); err != nil {
@@ -165,7 +164,6 @@ func TestDocumentedRulesAreTheTables(t *testing.T) {
 	}
 }
 
-// TestDocumentedRulesAreThePages: the settings page has a page for each rule, of the same words as zae addon explain.
 func TestDocumentedRulesAreThePages(t *testing.T) {
 	t.Parallel()
 	const file = "../../web/src/rules/catalogue.json"
@@ -191,7 +189,7 @@ func TestDocumentedRulesAreThePages(t *testing.T) {
 	}
 }
 
-// sentinels are the values that are made up, whatever their case.
+// sentinels matches sample values in any letter case.
 var sentinels = regexp.MustCompile(`(?i)zs[0-9a-f]{16}`)
 
 func TestNoReportHoldsAValueOrATemplate(t *testing.T) {
@@ -214,7 +212,7 @@ func TestNoReportHoldsAValueOrATemplate(t *testing.T) {
 			}
 		}
 		if found := sentinels.FindString(all.String()); found != "" {
-			t.Errorf("%s: a made-up value in the report: %s", dir, found)
+			t.Errorf("%s: sample value in the report: %s", dir, found)
 		}
 		for _, part := range []string{"{{", "}}", ".Values", "an address is needed", "changeit"} {
 			if strings.Contains(all.String(), part) && !strings.Contains(strings.Join(ruleTexts(), "\n"), part) {
@@ -248,9 +246,9 @@ func TestTheBoundOnRendersIsKeptAndSaid(t *testing.T) {
 			}
 		}})
 		if report.Renders != want.renders || seen != report.Renders {
-			t.Errorf("with %d: %d renders, %d told", most, report.Renders, seen)
+			t.Errorf("limit %d: %d renders, %d progress calls", most, report.Renders, seen)
 		}
-		if said := strings.Contains(report.Space, "are left out (--max-renders)"); said != want.said {
+		if said := strings.Contains(report.Space, "not checked (use --exhaustive or --max-renders)"); said != want.said {
 			t.Errorf("with %d: %s", most, report.Space)
 		}
 	}
@@ -293,17 +291,17 @@ func TestAChartThatNeedsTooMuchIsNotRenderedForEver(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	pool := workertest.Pool(t, worker.Options{Limits: worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute}}) // memory decides, not a slow machine
+	pool := workertest.Pool(t, worker.Options{Limits: worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute}}) // only the memory limit can trigger
 	report := check(t, pool, lint.Source{Label: "memory", Archive: archive}, lint.Options{})
-	if report.Renders != 2 || !strings.Contains(report.Space, "5 values and pairs of values are left out") {
+	if report.Renders != 2 || !strings.Contains(report.Space, "5 values and value pairs not checked") {
 		t.Errorf("%s", report.Space)
 	}
-	if n := len(report.Findings); n != 2 || report.Count(lint.Error) != 1 { // that, and an input that nothing reads
+	if n := len(report.Findings); n != 2 || report.Count(lint.Error) != 1 { // the overrun and input-unused
 		t.Errorf("findings:\n%s", lines(report))
 	}
 }
 
-// TestHelmsLintIsBounded: it renders under another release name, so a chart may keep its harm for it.
+// helm lint uses its own release name, so a chart can misbehave only there.
 func TestHelmsLintIsBounded(t *testing.T) {
 	t.Parallel()
 	files, err := chart.Files(sourceOf(t, examples+"tiny").Archive)
@@ -319,7 +317,7 @@ func TestHelmsLintIsBounded(t *testing.T) {
 	}
 	pool := workertest.Pool(t, worker.Options{Limits: worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute}})
 	report := check(t, pool, lint.Source{Label: "harm", Archive: archive}, lint.Options{})
-	if got := lines(report); got != "Chart.yaml:0:0 warning helm-lint helm lint was stopped: it needs more memory than it may have\n" {
+	if got := lines(report); got != "Chart.yaml:0:0 warning helm-lint helm lint was aborted: it needs more memory than it may have\n" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -350,7 +348,7 @@ func TestReportsInJSONAreDocuments(t *testing.T) {
 	}
 }
 
-// TestAnExceptionIsNeededUntilAllWasLookedAt: what was not rendered, or not compared, may need it.
+// An entry may be needed for a scenario that was not rendered or compared.
 func TestAnExceptionIsNeededUntilAllWasLookedAt(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
@@ -367,10 +365,10 @@ func TestAnExceptionIsNeededUntilAllWasLookedAt(t *testing.T) {
 	}
 	upgrade, before := sourceOf(t, examples+"lint/upgrade/2.0.0"), sourceOf(t, examples+"lint/upgrade/1.0.0").Archive
 	for want, got := range map[string]string{
-		"hook":               unused(upgrade, lint.Options{Against: before}),
-		"hook and no other":  unused(upgrade, lint.Options{}) + " and no other",
-		"":                   unused(upgrade, lint.Options{MaxRenders: 1}),
-		"nothing is told of": unused(sourceOf(t, examples+"lint/unreadable"), lint.Options{}) + "nothing is told of",
+		"hook":              unused(upgrade, lint.Options{Against: before}),
+		"hook and no other": unused(upgrade, lint.Options{}) + " and no other",
+		"":                  unused(upgrade, lint.Options{MaxRenders: 1}),
+		"none reported":     unused(sourceOf(t, examples+"lint/unreadable"), lint.Options{}) + "none reported",
 	} {
 		if got != want {
 			t.Errorf("%q, not %q", got, want)

@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"encoding/hex"
+	"fmt"
 	"regexp/syntax"
 	"slices"
 	"strconv"
@@ -14,20 +15,18 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// maker makes up values. Those of another salt are others, as far as the schema lets them.
+// sampler creates deterministic sample values that satisfy a schema.
 type maker struct {
-	schema *inputs.Schema
-	doc    *schemaDoc // the schema's text, nil for none
-	salt   string
-	word   string // what texts are made of, where it is not a sentinel
-	long   bool   // makes longer sentinels
-	// variant is which of the texts is made that a pattern takes.
-	variant int
-	// forms are the functions that templates hand texts to, by path.
-	forms map[string]string
+	schema  *inputs.Schema
+	doc     *schemaDoc        // nil if there is no schema
+	salt    string            // different salts give different samples
+	word    string            // if set, used in place of sentinels
+	long    bool              // use longer sentinels
+	variant int               // selects among the strings that match a pattern
+	forms   map[string]string // by path, the template function that parses the input
 }
 
-// sentinel is a text that is found again wherever it goes: letters and digits, of either case.
+// sentinel returns an alphanumeric string that is unique to path and recognizable in rendered output.
 func (m maker) sentinel(path string) string {
 	if m.word != "" {
 		return m.word
@@ -40,7 +39,7 @@ func (m maker) sentinel(path string) string {
 	return "Zs" + hex.EncodeToString(sum[:])[:n] + "Qx"
 }
 
-// letters is a sentinel for patterns that take nothing but letters, and digits one for those of digits.
+// letters returns a sentinel without digits.
 func (m maker) letters(path string) string {
 	return strings.ToLower(strings.Map(func(r rune) rune {
 		if r >= '0' && r <= '9' {
@@ -55,24 +54,12 @@ func (m maker) digits(path string) string {
 	return "7" + strconv.Itoa(100_000_000+int(binary.BigEndian.Uint32(sum[:]))%900_000_000)
 }
 
-// holdsMadeUp tells whether a sentinel is in a value.
+// containsSentinel reports whether any key or string in v contains a sentinel.
 func holdsMadeUp(v any) bool {
-	switch v := v.(type) {
-	case string:
-		return madeUp().MatchString(v)
-	case []any:
-		return slices.ContainsFunc(v, holdsMadeUp)
-	case map[string]any:
-		for key, item := range v {
-			if madeUp().MatchString(key) || holdsMadeUp(item) {
-				return true
-			}
-		}
-	}
-	return false
+	return madeUp().MatchString(fmt.Sprint(v))
 }
 
-// generated stands for what the operator would generate.
+// generated returns a stand-in for the value that the operator would generate.
 func (m maker) generated(in inputs.Input) string {
 	sum := sha256.Sum256([]byte("zae lint\x00" + m.salt + "\x00" + in.Path))
 	text, err := values.Generate(in.Generate, strings.NewReader(string(sum[:])))
@@ -82,7 +69,7 @@ func (m maker) generated(in inputs.Input) string {
 	return text
 }
 
-// value makes up a value that the schema takes at the input's path.
+// value returns a sample that the schema accepts for the input.
 func (m maker) value(in inputs.Input) (any, bool) {
 	for _, v := range m.candidates(in) {
 		if m.accepts(in, v) {
@@ -92,7 +79,7 @@ func (m maker) value(in inputs.Input) (any, bool) {
 	return nil, false
 }
 
-// accepts tells whether the schema has nothing against a value where it stands.
+// accepts reports whether v is valid for the input, ignoring errors about other inputs.
 func (m maker) accepts(in inputs.Input, v any) bool {
 	tree := map[string]any{}
 	values.Set(tree, strings.Split(in.Path, "."), v)
@@ -142,7 +129,7 @@ func (m maker) candidates(in inputs.Input) []any {
 	}
 }
 
-// listed are the values that the schema lists for a path, wherever it does: in alternatives and conditions, too.
+// enumerated returns every const and enum value for a path, including those in alternatives and conditions.
 func (m maker) listed(path []string) []any {
 	if m.doc == nil {
 		return nil
@@ -153,17 +140,15 @@ func (m maker) listed(path []string) []any {
 			if c := n.fields["const"]; c != nil {
 				out = append(out, c.value())
 			}
-			if e := n.fields["enum"]; e != nil {
-				for _, item := range e.items {
-					out = append(out, item.value())
-				}
+			for _, item := range n.itemsOf("enum") {
+				out = append(out, item.value())
 			}
 		}
 	}
 	return slices.DeleteFunc(out, func(v any) bool { return v == nil })
 }
 
-// described are values of each shape that the schema itself describes, and empty ones.
+// shapes returns a populated and an empty value for each shape that the schema describes.
 func (m maker) described(in inputs.Input) []any {
 	if m.doc == nil {
 		return nil
@@ -172,15 +157,14 @@ func (m maker) described(in inputs.Input) []any {
 	b := &builder{doc: m.doc, made: m}
 	out := b.candidates(nodes, in.Path)
 	for i := range nodes {
-		if len(nodes) > 1 && i < maxBranches { // those of alternatives
+		if len(nodes) > 1 && i < maxBranches { // declared in several alternatives
 			out = append(out, b.candidates(nodes[i:i+1], in.Path)...)
 		}
 	}
 	return out
 }
 
-// variants are values of a list or map that differ from the one that is made in full in one thing: another member of an
-// enum, a boolean the other way round, an optional part left out.
+// variants returns copies of a populated list or map that each change one enum, boolean or optional property.
 func (m maker) variants(in inputs.Input) []choice {
 	if m.doc == nil {
 		return nil
@@ -197,7 +181,7 @@ func (m maker) variants(in inputs.Input) []choice {
 		}
 		_, _ = full.value(applied, kinds[0], in.Path, 0)
 		for _, v := range *full.listed {
-			for _, once := range []bool{false, true} { // no two items may be the same
+			for _, once := range []bool{false, true} { // the schema may require unique items
 				one := &builder{doc: m.doc, made: m, full: true, branch: branch, variant: &v, once: once}
 				if value, ok := one.value(applied, kinds[0], in.Path, 0); ok && m.accepts(in, value) {
 					out = append(out, choice{v.label(), []assign{{path, value}}})
@@ -212,7 +196,7 @@ func (m maker) variants(in inputs.Input) []choice {
 	return out[:min(len(out), maxVariants)]
 }
 
-// takesNull tells whether the schema says that an input may be null.
+// nullable reports whether the schema explicitly allows null for the input.
 func (m maker) takesNull(in inputs.Input) bool {
 	if in.Secret || m.doc == nil || !m.accepts(in, nil) {
 		return false
@@ -237,12 +221,18 @@ func number(text, kind string) (any, bool) {
 	return f, err == nil && kind == inputs.TypeNumber
 }
 
-// texts are the strings to try, the most telling first.
+// formatSamples are valid strings for the formats that cannot contain a sentinel.
+var formatSamples = map[string]string{
+	"ipv4": "192.0.2.17", "ipv6": "2001:db8::17", "uuid": "5b3ce2a1-0d4f-4c57-9a51-000000000000",
+	"date-time": "2021-01-02T03:04:05Z", "date": "2021-01-02", "time": "03:04:05Z",
+}
+
+// stringCandidates returns the strings to try, most specific first.
 func (m maker) texts(in inputs.Input) []string {
 	s := m.sentinel(in.Path)
 	host := strings.ToLower(s) + ".example.org"
 	if !in.Secret {
-		s = strings.ToLower(s) // fit for a name
+		s = strings.ToLower(s) // valid in object names
 	}
 	var out []string
 	switch in.Format {
@@ -252,18 +242,9 @@ func (m maker) texts(in inputs.Input) []string {
 		out = append(out, s+"@example.org")
 	case "hostname", "idn-hostname":
 		out = append(out, host)
-	case "ipv4":
-		out = append(out, "192.0.2.17")
-	case "ipv6":
-		out = append(out, "2001:db8::17")
-	case "date-time":
-		out = append(out, "2021-01-02T03:04:05Z")
-	case "date":
-		out = append(out, "2021-01-02")
-	case "time":
-		out = append(out, "03:04:05Z")
-	case "uuid":
-		out = append(out, "5b3ce2a1-0d4f-4c57-9a51-"+strings.Repeat("0", 12))
+	}
+	if text, ok := formatSamples[in.Format]; ok {
+		out = append(out, text)
 	}
 	if function := m.forms[in.Path]; function != "" {
 		out = append(out, m.parsedText(function, in.Path))
@@ -284,7 +265,7 @@ func (m maker) texts(in inputs.Input) []string {
 	return out
 }
 
-// quantityFor is a quantity where the name of an input says that one is meant.
+// quantityFor returns a resource quantity if the input's name suggests one.
 func quantityFor(path string) string {
 	name := strings.ToLower(path[strings.LastIndexByte(path, '.')+1:])
 	for _, one := range []struct{ end, text string }{{"cpu", "100m"}, {"memory", "64Mi"}, {"size", "1Gi"}, {"storage", "1Gi"}, {"capacity", "1Gi"}} {
@@ -295,7 +276,7 @@ func quantityFor(path string) string {
 	return ""
 }
 
-// fit makes a text as long as the schema wants it.
+// fitLength pads or truncates text to the input's minLength and maxLength.
 func fit(text string, in inputs.Input) string {
 	if least, err := strconv.Atoi(in.MinLength.String()); err == nil && least > len(text) && least < 1<<16 {
 		text += strings.Repeat("x", least-len(text))
@@ -306,8 +287,7 @@ func fit(text string, in inputs.Input) string {
 	return text
 }
 
-// matching makes a text that a pattern takes, for the patterns that are plain enough. Those of another variant are
-// others, as far as the pattern lets them.
+// matching builds a string that matches a simple pattern. Different variants give different strings where possible.
 func matching(pattern string, variant int) (string, bool) {
 	re, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
@@ -358,10 +338,10 @@ func (m *matcher) match(re *syntax.Regexp) bool {
 	return true
 }
 
-// variants are the characters to pick from, for each variant.
+// preferredRunes lists the characters to pick from, per variant.
 var variants = []string{"a0A1-_.", "b2B3-_.", "c4C5-_."}
 
-// pick is a letter or digit of a class, if it has one.
+// pick chooses a character from a class, preferring letters and digits.
 func (m *matcher) pick(ranges []rune) rune {
 	for _, r := range variants[m.variant%len(variants)] {
 		for i := 0; i+1 < len(ranges); i += 2 {

@@ -16,17 +16,17 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-var update = flag.Bool("update", false, "write what is expected anew")
+var update = flag.Bool("update", false, "rewrite golden files and generated docs")
 
 func TestMain(m *testing.M) { workertest.Main(m) }
 
-// newPool is a pool in which only memory decides: a slow machine takes more processor time too, and no chart is to blame.
+// newPool returns a pool with generous time limits, so that machine load cannot cause findings.
 func newPool(tb testing.TB) *worker.Pool {
 	tb.Helper()
 	return workertest.Pool(tb, worker.Options{Max: 2, Limits: workertest.Patient()})
 }
 
-// sourceOf is a chart's directory as the command line hands it over.
+// sourceOf reads a chart directory as the CLI does.
 func sourceOf(tb testing.TB, dir string) lint.Source {
 	tb.Helper()
 	archive, err := chart.ReadLocal(dir)
@@ -55,7 +55,7 @@ func check(tb testing.TB, pool lint.Worker, src lint.Source, o lint.Options) *li
 	return report
 }
 
-// lines are the findings of a report. What a guardrail says is its own business: only where and with what is kept.
+// lines formats a report's findings. It omits guardrail messages, which package guard tests.
 func lines(r *lint.Report) string {
 	var b strings.Builder
 	for _, f := range r.Findings {
@@ -69,7 +69,7 @@ func lines(r *lint.Report) string {
 	return b.String()
 }
 
-// golden compares with a file of testdata.
+// golden compares got with a file in testdata.
 func golden(tb testing.TB, name, got string) {
 	tb.Helper()
 	file := filepath.Join("testdata", name)

@@ -11,22 +11,19 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// Where in a template a rendered line comes from is found by rendering once more with marks in the templates: a
-// character for each line that is a key or an item, which is told to nobody and taken out again. Whatever conditions,
-// loops and named templates do, the marks go along.
-
-// origin is a place in a template.
+// origin is a position in a template.
 type origin struct {
 	file string
 	at   position
-	// field tells that it is of the field that was looked for, or of one around it, and not just of the object.
+	// Field is set if the position is that of the requested field or a parent, not just of the object.
 	field bool
 }
 
-// marks are the places that were marked, by number.
+// markers map rendered lines back to templates. A unique character is inserted in each template line; it follows the
+// line through conditions, loops and includes, and is stripped from the output.
 type marks struct{ places []origin }
 
-// The characters that marks are: those for private use that no font and no chart has.
+// Markers come from the two Unicode private use planes, which charts do not use.
 const (
 	firstMark, lastMark   = 0xF0000, 0xFFFFD
 	secondMark, finalMark = 0x100000, 0x10FFFD
@@ -40,7 +37,7 @@ func markRune(n int) rune {
 	return rune(firstMark + n)
 }
 
-// of is the place that a character marks.
+// lookup returns the origin of a marker.
 func (m *marks) of(r rune) (origin, bool) {
 	n := -1
 	switch {
@@ -55,8 +52,8 @@ func (m *marks) of(r rune) (origin, bool) {
 	return m.places[n], true
 }
 
-// markFiles is a chart's files with marked templates; nil when there is nothing to mark. Named templates are only
-// marked if their texts are: a template that reads what another one renders as data may not find it then.
+// markFiles returns the files with markers in their templates, or nil if there is nothing to mark. Marking named
+// templates is optional because it breaks callers that parse their output.
 func markFiles(files []chart.File, named bool) ([]chart.File, *marks) {
 	m := &marks{}
 	out := slices.Clone(files)
@@ -76,23 +73,26 @@ func markFiles(files []chart.File, named bool) ([]chart.File, *marks) {
 	return out, m
 }
 
+// isTemplate reports whether a file is a template of the chart or a subchart.
 func isTemplate(file string) bool { return strings.Contains("/"+file, "/templates/") }
 
-// What is marked: where a line begins with a key, an item or a mapping in braces, and where its key is put together.
+// lineStart matches a key, list item or flow mapping; lineMid matches the end of a computed key.
 var (
 	lineStart = lazy.Regexp(`^(?:-(?:[ \t]|\r?$)|["']?[A-Za-z0-9_./$-]+["']?[ \t]*:(?:[ \t]|\r?$)|\{)`)
 	lineMid   = lazy.Regexp(`^[A-Za-z0-9_./-]*["']?[ \t]*:(?:[ \t]|\r?$)`)
 )
 
-// mark is a template's text with marks in it.
+// mark inserts markers into one template.
 func (m *marks) mark(file, text string, named bool) string {
 	var at []int
 	for name, tree := range parseText(text) {
 		if name != mainTree && !named {
 			continue
 		}
-		eachText(tree.Root, func(n *parse.TextNode) {
-			at = append(at, markable(text, int(n.Pos), len(n.Text), name == mainTree)...)
+		eachNode(tree.Root, func(n parse.Node) {
+			if n, ok := n.(*parse.TextNode); ok {
+				at = append(at, markable(text, int(n.Pos), len(n.Text), name == mainTree)...)
+			}
 		})
 	}
 	slices.Sort(at)
@@ -112,8 +112,7 @@ func (m *marks) mark(file, text string, named bool) string {
 	return b.String()
 }
 
-// markable are the places to mark in the part of a template that is text, and not action: each line that is not read
-// by another template, else those that look like YAML.
+// markable returns the offsets to mark in a text node: every line if all is set, otherwise those that look like YAML.
 func markable(text string, start, length int, all bool) []int {
 	end := min(start+length, len(text))
 	var out []int
@@ -136,46 +135,20 @@ func markable(text string, start, length int, all bool) []int {
 	return out
 }
 
-// eachText visits the texts between the actions of a template.
-func eachText(n parse.Node, visit func(*parse.TextNode)) {
-	branch := func(b *parse.BranchNode) {
-		eachText(b.List, visit)
-		if b.ElseList != nil {
-			eachText(b.ElseList, visit)
-		}
-	}
-	switch n := n.(type) {
-	case *parse.ListNode:
-		if n == nil {
-			return
-		}
-		for _, item := range n.Nodes {
-			eachText(item, visit)
-		}
-	case *parse.TextNode:
-		visit(n)
-	case *parse.IfNode:
-		branch(&n.BranchNode)
-	case *parse.RangeNode:
-		branch(&n.BranchNode)
-	case *parse.WithNode:
-		branch(&n.BranchNode)
-	}
-}
-
-// markedText is what a template renders, without the marks, and what they mark.
+// output is a template's rendered text with the origin of each line.
 type markedText struct {
 	text  string
-	lines [][]placedMark // by line, from 0
-	docs  []*yaml.Node   // once they were asked for
+	lines [][]placedMark // indexed by 0-based line
+	docs  []*yaml.Node   // parsed on first use
 }
 
-// placedMark is a mark in a rendered line, in front of the column, from 1.
+// placedMark is a marker found before a 1-based column.
 type placedMark struct {
 	column int
 	origin
 }
 
+// strip removes the markers from rendered text and records where they were.
 func (m *marks) read(text string) *markedText {
 	out := &markedText{}
 	var b strings.Builder
@@ -196,7 +169,7 @@ func (m *marks) read(text string) *markedText {
 	return out
 }
 
-// at is where a place of the rendered text comes from, if its line says so.
+// at returns the origin of a rendered position, if its line has a marker.
 func (t *markedText) at(line, column int) (origin, bool) {
 	if line < 1 || line > len(t.lines) || len(t.lines[line-1]) == 0 {
 		return origin{}, false
@@ -210,7 +183,7 @@ func (t *markedText) at(line, column int) (origin, bool) {
 	return found.origin, true
 }
 
-// above is where a rendered line comes from, or the nearest one above it that says so.
+// above returns the origin of the nearest marked line at or above line.
 func (t *markedText) above(line int) (origin, bool) {
 	for ; line > 0; line-- {
 		if o, ok := t.at(line, 0); ok {

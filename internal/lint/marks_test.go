@@ -7,10 +7,10 @@ import (
 	"unicode/utf8"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/worker"
 )
 
-// TestMarksChangeNothing: what marked templates render is, without the marks, what the templates render.
 func TestMarksChangeNothing(t *testing.T) {
 	t.Parallel()
 	dirs, err := filepath.Glob("../../examples/lint/*")
@@ -37,7 +37,11 @@ func TestMarksChangeNothing(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		space := spaceOf(t, string(c.Schema), loaded.Defaults)
+		schema, err := inputs.Parse(c.Schema)
+		if err != nil {
+			t.Fatal(err)
+		}
+		space := newSpace(schema, loaded, loaded.Defaults, nil, nil)
 		rows, _ := space.rows(10)
 		for _, named := range []bool{true, false} {
 			marked, m := markFiles(files, named)
@@ -60,9 +64,9 @@ func TestMarksChangeNothing(t *testing.T) {
 				for i, text := range plain.Texts {
 					read := m.read(with.Texts[i].Text)
 					if read.text != text.Text {
-						t.Errorf("%s: %s renders otherwise with marks", dir, text.File)
+						t.Errorf("%s: markers change the output of %s", dir, text.File)
 					}
-					found += placesIn(read)
+					found += utf8.RuneCountInString(with.Texts[i].Text) - utf8.RuneCountInString(read.text)
 				}
 			}
 		}
@@ -70,14 +74,6 @@ func TestMarksChangeNothing(t *testing.T) {
 	if compared < 100 || found < 2000 {
 		t.Errorf("%d renders compared, with %d marks", compared, found)
 	}
-}
-
-func placesIn(t *markedText) int {
-	n := 0
-	for _, line := range t.lines {
-		n += len(line)
-	}
-	return n
 }
 
 func TestMarksAreTakenOutAgain(t *testing.T) {
@@ -122,7 +118,7 @@ func TestTheFirstBrokenLineIsFound(t *testing.T) {
 	}
 }
 
-// FuzzPlaces: whatever is rendered, its places are looked for to an end.
+// FuzzLocate checks that locating a path in arbitrary output terminates.
 func FuzzPlaces(f *testing.F) {
 	f.Add("apiVersion: v1\nkind: List\nitems:\n- &a {kind: x, metadata: {name: y, a.b/c: [1, {d: e}]}}\n- *a\n", "metadata[a.b/c][1].d")
 	f.Add("a: \"b\nc: d", "a")

@@ -7,42 +7,39 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// One fault of a template shows in many renders, each time a little different: on another line of its output, in
-// an object of another name, at another place of a list. It is told once, as it shows first.
-
-// shown is a finding with the renders that show it.
+// entry is a finding with the scenarios that trigger it.
 type shown struct {
 	Finding
-	rows []int
+	rows     []int
+	template string // Helm's path of the template that rendered the object; File may be a helper that it includes
+	values   *given // values that reproduce a probe's finding
+	located  bool   // the position comes from a marked render
+	ignored  bool
 }
 
 var numbers = lazy.Regexp(`[0-9]+`)
 
-// spot is what findings share that may be one fault; empty for those that no render shows.
+// mergeKey is shared by findings that may have the same cause. It is empty for static findings.
 func (s *shown) spot() string {
 	inRender := slices.ContainsFunc(s.rows, func(n int) bool { return n != static })
-	if !inRender && s.render == 0 || !strings.Contains(s.File, "templates/") {
+	if !inRender && (s.values == nil || s.Object == "") || !strings.Contains(s.File, "templates/") {
 		return ""
 	}
 	message := numbers().ReplaceAllString(s.Message, "#")
 	if rule, known := RuleByID(s.Rule); known && rule.Guardrail {
-		message = "" // says what was found there, which may be this or that
+		message = "" // varies with the offending value
 	}
 	return strings.Join([]string{s.Rule, string(s.Severity), s.File, message}, "\x00")
 }
 
-// fieldOf is the kind and path of a finding, whatever the object's name and the place in lists.
+// fieldKey is the finding's kind and path, without object name and list indexes.
 func (s *shown) fieldOf() string {
 	kind, _, _ := strings.Cut(s.Object, "/")
 	return kind + " " + numbers().ReplaceAllString(s.Path, "#")
 }
 
-// placed tells whether two findings are at the same place of a template.
-func (s *shown) placed(other *shown) bool {
-	return s.Line > 0 && s.Line == other.Line && s.Column == other.Column
-}
-
-// merged are the findings with those that are one fault put together, in the order in which they came.
+// mergeEntries keeps the first finding for each cause. One template bug can appear under different object names, list
+// indexes or output lines in different renders.
 func merged(all []shown, common func(rows []int) []string) []shown {
 	var out []shown
 	spots := map[string][]int{}
@@ -66,10 +63,10 @@ func merged(all []shown, common func(rows []int) []string) []shown {
 	return out
 }
 
-// sameFault tells whether two findings of one spot are one fault: they are at one place of the template, or no
-// render shows both, and they show with the same inputs or one of them always does.
+// sameCause reports whether two findings with one mergeKey have the same cause: they share a template position, or they
+// never occur together and their triggers overlap.
 func sameFault(a, b *shown, common func(rows []int) []string) bool {
-	if a.placed(b) {
+	if a.Line > 0 && a.Line == b.Line && a.Column == b.Column {
 		return true
 	}
 	if a.Line != b.Line || a.Column != b.Column || a.fieldOf() != b.fieldOf() || slices.ContainsFunc(a.rows, func(n int) bool { return slices.Contains(b.rows, n) }) {

@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// TestAFaultIsToldOnce: findings of renders are put together when one fault of a template can be behind them, and
-// only then. Rows 1 to 3 give a, 4 and 5 give b, 6 gives both.
+// Scenarios 1 to 3 set a, 4 and 5 set b, and 6 sets both.
 func TestAFaultIsToldOnce(t *testing.T) {
 	t.Parallel()
 	common := func(rows []int) []string {
@@ -24,7 +23,7 @@ func TestAFaultIsToldOnce(t *testing.T) {
 		return out
 	}
 	of := func(rule, object, path, message string, line int, rows ...int) shown {
-		return shown{Finding{Rule: rule, File: "templates/x.yaml", Line: line, Object: object, Path: path, Message: message}, rows}
+		return shown{Finding: Finding{Rule: rule, File: "templates/x.yaml", Line: line, Object: object, Path: path, Message: message}, rows: rows}
 	}
 	for name, tc := range map[string]struct {
 		all  []shown

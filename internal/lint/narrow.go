@@ -5,20 +5,16 @@ import (
 	"slices"
 )
 
-// What a finding is told to show with is a set of values that was rendered and showed it: whoever gives just that sees
-// it. Sets are made to show much at once, so that a finding first comes from one that says more than it takes. What is
-// not needed is found out by rendering without it.
-
-// maxNarrowed bounds the renders that only look for what a finding needs.
+// maxMinimizeRenders limits the renders spent on minimizing.
 const maxNarrowed = 60
 
-// piece is one value of a row: a choice of a param, or one besides those.
+// setting is one non-default choice in a scenario.
 type piece struct {
-	param, pick int // param is -1 for one besides
+	param, pick int // param is -1 for an extra choice
 	choice      choice
 }
 
-// parts are what a row gives besides what must be given; nil for a file's.
+// settings returns a scenario's non-default choices, or nil for a values file.
 func (s *space) parts(r row) []piece {
 	if r.file != "" {
 		return nil
@@ -35,7 +31,7 @@ func (s *space) parts(r row) []piece {
 	return out
 }
 
-// rowOf is the row of some parts.
+// scenarioOf builds an auxiliary scenario from settings.
 func (s *space) rowOf(parts []piece) row {
 	r := row{picks: make([]int, len(s.params)), narrows: true}
 	for _, p := range parts {
@@ -48,7 +44,8 @@ func (s *space) rowOf(parts []piece) row {
 	return r
 }
 
-// narrow looks for the least of what is given that shows each finding, as long as more than some renders are left.
+// minimize reduces each finding to the fewest settings that trigger it, leaving keep renders unused. Every reduction is
+// rendered, so the reported inputs always reproduce the finding.
 func (l *linter) narrow(ctx context.Context, platform map[string]any, keep int) error {
 	n := &narrowing{linter: l, platform: platform, keep: keep, known: map[string]int{}}
 	for i, r := range l.rows {
@@ -57,25 +54,21 @@ func (l *linter) narrow(ctx context.Context, platform map[string]any, keep int) 
 		}
 	}
 	defer func() { l.narrows = "" }()
-	for i := 0; ; i++ { // what a render shows for the first time comes after the others
-		if i >= len(l.f.list) {
-			return nil
-		}
+	for i := 0; i < len(l.f.list); i++ { //nolint:intrange // minimizing can append findings
 		one := l.f.list[i]
-		key := one.key()
-		least, ok := l.space.least(l.rows, l.f.rows[key])
+		least, ok := l.space.least(l.rows, one.rows)
 		if !ok || slices.Contains(againstRules, one.Rule) {
 			continue
 		}
 		l.narrows = one.Rule
-		if err := n.shrink(ctx, key, l.space.parts(l.rows[least])); err != nil {
+		if err := n.shrink(ctx, one, l.space.parts(l.rows[least])); err != nil {
 			return err
 		}
 	}
+	return nil
 }
 
-// least is the row that says least of those that show a finding; false if it shows without anything, or whatever the
-// values are.
+// smallest returns the triggering scenario with the fewest settings. It returns false if no setting is needed.
 func (s *space) least(rows []row, at []int) (int, bool) {
 	best := -1
 	for _, n := range at {
@@ -95,11 +88,11 @@ type narrowing struct {
 	*linter
 	platform map[string]any
 	keep     int
-	known    map[string]int // by what is given, the row that rendered it
+	known    map[string]int // scenario index by value set key
 }
 
-// shrink leaves out of some parts what a finding shows without, in ever smaller pieces.
-func (n *narrowing) shrink(ctx context.Context, key string, parts []piece) error {
+// shrink drops ever smaller chunks of settings while the finding persists (delta debugging).
+func (n *narrowing) shrink(ctx context.Context, key *shown, parts []piece) error {
 	if len(parts) < 2 {
 		return nil
 	}
@@ -139,36 +132,33 @@ func (n *narrowing) shrink(ctx context.Context, key string, parts []piece) error
 	return nil
 }
 
-// common are the parts that all rows have that show a finding, as far as they can be the whole of it: what a row has
-// that rendered and does not show it, is not.
-func (n *narrowing) common(key string, parts []piece) []piece {
+// common returns the settings shared by all scenarios that trigger the finding.
+func (n *narrowing) common(key *shown, parts []piece) []piece {
 	return slices.DeleteFunc(slices.Clone(parts), func(p piece) bool {
-		return slices.ContainsFunc(n.f.rows[key], func(row int) bool {
+		return slices.ContainsFunc(key.rows, func(row int) bool {
 			return row >= 0 && row < len(n.rows) && !slices.Contains(n.space.says(n.rows[row]), p.choice.label)
 		})
 	})
 }
 
-// shows renders some parts, unless they were rendered before. Without renders left the answer is no.
-func (n *narrowing) shows(ctx context.Context, key string, parts []piece) (bool, error) {
+// reproduces reports whether the settings trigger the finding. It returns false once the budget is spent.
+func (n *narrowing) shows(ctx context.Context, key *shown, parts []piece) (bool, error) {
 	r := n.space.rowOf(parts)
 	values := n.space.give(r).key()
-	if n.narrows == "secret-derived" { // not every set was rendered with other secrets
+	if n.narrows == "secret-derived" { // not every scenario was rendered with different secrets
 		values += n.narrows
 	}
 	at, known := n.known[values]
 	if known {
-		return slices.Contains(n.f.rows[key], at), nil
+		return slices.Contains(key.rows, at), nil
 	}
 	if n.narrowed >= maxNarrowed || n.spare() <= n.keep || n.over >= maxOverruns {
 		return false, nil
 	}
-	n.narrowed++
-	n.rows = append(n.rows, r)
-	at = len(n.rows) - 1
+	at = n.addScenario(r)
 	if _, err := n.look(ctx, at, n.platform); err != nil {
 		return false, err
 	}
 	n.known[values] = at
-	return slices.Contains(n.f.rows[key], at), nil
+	return slices.Contains(key.rows, at), nil
 }

@@ -16,50 +16,49 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// guard runs the guardrails on what a render came to.
+// checkGuardrails runs the operator's guardrails on rendered objects.
 func (l *linter) guard(set manifest.Set, notRendered bool, number int, platform map[string]any) {
 	facts := l.facts(set, notRendered, platform)
 	all := guard.Check(facts)
 	for _, g := range guard.Notices(facts) {
-		if authorNotices[g.Rule] && g.Path != "spec.selector" { // which is told as service-without-pods
+		if authorNotices[g.Rule] && g.Path != "spec.selector" { // reported as service-without-pods
 			all = append(all, g)
 		}
 	}
 	for _, g := range all {
 		switch {
 		case l.quantity(g, set, number):
-			continue // told of the input
+			continue // reported against the input
 		case g.Rule == "service-selects-own-pods" && g.Name == l.primary():
-			continue // worse: told as service-without-pods
+			continue // reported as the more severe service-without-pods
 		case g.Rule == "valid-object" && strings.HasPrefix(g.What, "no volume"):
-			continue // told as missing-volume, with the name
+			continue // reported as missing-volume, with the name
 		}
 		l.guardrail(g, number)
 	}
 }
 
-// guardrail tells of one finding of the guardrails'.
+// addGuardrail records a guardrail violation.
 func (l *linter) guardrail(g guard.Finding, number int) {
 	one := Finding{Rule: g.Rule, Severity: severityOf(g.Level), File: g.Source, Path: g.Path, Message: g.What}
 	at := l.locate(g.Source, g.Path)
 	switch {
 	case g.Kind != guard.ChartKind:
 		one.Object = g.Kind + "/" + g.Name
-	case l.text[g.Path] != "": // a file that may not be there
+	case l.text[g.Path] != "": // a forbidden file
 		one.File = g.Path
 	default:
 		at = l.inYAML(chartFile, chartRules[g.Rule]...)
 	}
-	one.Line, one.Column = at.line, at.column
-	l.f.add(one, number)
+	l.f.add(one.at(at), number)
 }
 
-// authorNotices are the notices about what only the author of a chart can put right.
+// authorNotices are the plan notices that only the chart's author can fix.
 var authorNotices = map[string]bool{"resource-requests": true, "primary-readiness": true, "primary-reachable": true}
 
 const quantityFix = `Add "pattern": "^[0-9]+(\\.[0-9]+)?(m|[kMGTPE]|[KMGTPE]i)?$" to the input.`
 
-// quantity tells of a made-up text where a quantity belongs: the schema takes any.
+// blameQuantityInput reports an unconstrained string input whose sample ended up in a quantity field.
 func (l *linter) quantity(g guard.Finding, set manifest.Set, number int) bool {
 	if g.Rule != "wrong-type" || !strings.HasSuffix(g.What, "a quantity") || number < 0 && number != elsewhere {
 		return false
@@ -73,16 +72,14 @@ func (l *linter) quantity(g guard.Finding, set manifest.Set, number int) bool {
 				continue
 			}
 			if number == elsewhere {
-				return true // told of the platform with every default
+				return true // already reported for the default platform
 			}
-			for _, s := range l.slots(l.space.give(l.rows[number])) {
+			set := l.space.give(l.rows[number])
+			for _, s := range l.slots(set) {
 				if s.text == leaf.text && !s.secret {
 					l.probed["text-not-narrowed\x00"+s.path] = true
-					one := Finding{Rule: "text-not-narrowed", File: g.Source, Object: o.ID().String(), Path: g.Path, Fix: quantityFix, render: number + 1}
-					one.Message = s.path + ": the schema takes any text, and with one, the field is refused: " + g.What
-					at := l.locate(g.Source, g.Path)
-					one.Line, one.Column = at.line, at.column
-					l.f.add(one, static)
+					e := l.finding("text-not-narrowed", o, g.Path, s.path+": "+allowsAnyString+invalidField+g.What, static)
+					e.Fix, e.values = quantityFix, &set
 					return true
 				}
 			}
@@ -91,66 +88,55 @@ func (l *linter) quantity(g guard.Finding, set manifest.Set, number int) bool {
 	return false
 }
 
-// facts are what the guardrails look at.
 func (l *linter) facts(set manifest.Set, notRendered bool, platform map[string]any) guard.Facts {
-	f := engine.Facts(l.name(), text(platform, "namespace"), l.chart, set, platform, !notRendered)
+	namespace, _ := platform["namespace"].(string)
+	f := engine.Facts(l.name(), namespace, l.chart, set, platform, !notRendered)
 	f.MadeUp = madeUp().MatchString
 	return f
 }
 
-// primary is the name of the Service that serves the addon's manifest.
+// primary returns the name of the Service that serves the addon's manifest.
 func (l *linter) primary() string { return l.chart.Facts.Annotations[v1alpha1.ChartAnnotationPrimary] }
 
-func text(tree map[string]any, path ...string) string {
-	v, _ := values.Get(tree, path)
-	s, _ := v.(string)
-	return s
-}
+var lastKey = lazy.Regexp(`(?:([A-Za-z][A-Za-z0-9]*)(?:\[[0-9]+\])*|\[([^\]]+/[^\]]+)\])$`)
 
-var lastKey = lazy.Regexp(`([A-Za-z][A-Za-z0-9]*)(?:\[[0-9]+\])*$`)
-
-// locate is where a template writes a field: its last name is there exactly once as a key.
-func (l *linter) locate(file, path string) position {
+// locateField guesses where a template writes a field: at the path's last key, if that occurs exactly once.
+func (c *chartFiles) locate(file, path string) position {
 	m := lastKey().FindStringSubmatch(path)
-	source := l.text[file]
-	if m == nil || source == "" {
+	if m == nil {
 		return position{}
 	}
-	spot := file + "\x00" + m[1]
-	at, known := l.located[spot]
-	if !known {
-		key := regexp.MustCompile(`(?m)^[ \t]*(?:- +)?(` + regexp.QuoteMeta(m[1]) + `)[ \t]*:`)
-		if found := key.FindAllStringSubmatchIndex(source, 2); len(found) == 1 {
-			at = positionAt(source, found[0][2])
-		}
-		l.located[spot] = at
+	return c.findUnique(file, `(?m)^[ \t]*(?:- +)?["']?(`+regexp.QuoteMeta(m[1]+m[2])+`)["']?[ \t]*:`)
+}
+
+// addField records a finding about a field of an object.
+func (l *linter) finding(rule string, o manifest.Object, path, message string, number int) *shown {
+	return l.addLocated(Finding{Rule: rule, File: o.Source, Object: o.ID().String(), Path: path, Message: message}, number)
+}
+
+// addLocated records a finding at the likely position of its field.
+func (l *linter) addLocated(f Finding, number int) *shown {
+	return l.f.add(f.at(l.locate(f.File, f.Path)), number)
+}
+
+// checkReferences reports broken references between objects.
+func (l *linter) references(set manifest.Set, platform map[string]any, number int) {
+	for _, f := range checkRefs(set, platform, l.primary(), l.isLiteral) {
+		l.addLocated(f, number)
 	}
-	return at
 }
 
-// finding is one of an object, at a field.
-func (l *linter) finding(rule string, o manifest.Object, path, message string, number int) {
-	one := Finding{Rule: rule, File: o.Source, Object: o.ID().String(), Path: path, Message: message}
-	at := l.locate(o.Source, path)
-	one.Line, one.Column = at.line, at.column
-	l.f.add(one, number)
-}
-
-// leaf is a text of an object, or a key, with the field's path.
+// leaf is a scalar or a map key in an object.
 type leaf struct {
-	path string
-	text string
-	// key tells that it is one of the names at the path.
-	key bool
-	// data tells that it is a value of a Secret's data.
-	data bool
-	// checksum tells that it is an annotation that is there to change.
-	checksum bool
-	// other tells that it is no text, but a number or boolean that is written as one.
-	other bool
+	path     string
+	text     string
+	key      bool // text is a key of the map at path
+	data     bool // a value in a Secret's data or stringData
+	checksum bool // a checksum annotation
+	other    bool // a number or boolean
 }
 
-// leaves are all texts of an object, keys included, in a fixed order.
+// leaves returns an object's scalars, and the keys long enough to hold a secret, in a stable order.
 func leaves(o manifest.Object) []leaf {
 	var out []leaf
 	secret := o.ID().Kind == "Secret"
@@ -159,10 +145,7 @@ func leaves(o manifest.Object) []leaf {
 		switch v := v.(type) {
 		case map[string]any:
 			for _, key := range slices.Sorted(maps.Keys(v)) {
-				at := strings.TrimPrefix(path+"."+key, ".")
-				if strings.ContainsAny(key, "./ ") {
-					at = path + "[" + key + "]"
-				}
+				at := below(path, key)
 				if len(key) >= shortestSecret {
 					out = append(out, leaf{path: path, text: key, key: true})
 				}
@@ -184,7 +167,7 @@ func leaves(o manifest.Object) []leaf {
 	return out
 }
 
-// judgeObjects looks at what one set of values renders.
+// checkObjects runs the lint rules on one render.
 func (l *linter) judgeObjects(set manifest.Set, g given, platform map[string]any, number int) {
 	l.leaks(set, g, number)
 	l.references(set, platform, number)
@@ -197,7 +180,7 @@ func (l *linter) judgeObjects(set manifest.Set, g given, platform map[string]any
 	}
 }
 
-// annotations tells of Helm's.
+// checkHelmAnnotations reports helm.sh annotations, which have no effect without a Helm release.
 func (l *linter) annotations(o manifest.Object, number int) {
 	v, _ := values.Get(o.Tree, []string{"metadata", "annotations"})
 	all, _ := v.(map[string]any)
@@ -207,36 +190,29 @@ func (l *linter) annotations(o manifest.Object, number int) {
 			continue
 		}
 		path := "metadata.annotations[" + key + "]"
-		at := position{}
-		written := regexp.MustCompile(`(?m)^[ \t]*["']?(` + regexp.QuoteMeta(key) + `)["']?[ \t]*:`)
-		if found := written.FindAllStringSubmatchIndex(l.text[o.Source], 2); len(found) == 1 {
-			at = positionAt(l.text[o.Source], found[0][2])
+		_, isHook := all["helm.sh/hook"]
+		switch {
+		case name == "hook":
+			l.finding("hook", o, path, "the hook is applied as an ordinary object on every reconcile", number)
+		case isHook && (name == "hook-weight" || name == "hook-delete-policy"): // covered by the hook finding
+		default:
+			l.finding("helm-annotation", o, path, "the annotation has no effect in zae", number)
 		}
-		one := Finding{Rule: "helm-annotation", File: o.Source, Line: at.line, Column: at.column, Object: o.ID().String(), Path: path, Message: "the annotation " + key + " does nothing here"}
-		switch name {
-		case "hook":
-			one.Rule, one.Message = "hook", "the hook is applied as an ordinary object, on every reconcile"
-		case "hook-weight", "hook-delete-policy":
-			if _, hook := all["helm.sh/hook"]; hook {
-				continue // told with the hook
-			}
-		}
-		l.f.add(one, number)
 	}
 }
 
-// job tells of what keeps a Job from running twice.
+// checkJob reports settings that assume a Job runs only once.
 func (l *linter) job(o manifest.Object, number int) {
 	spec, _ := o.Tree["spec"].(map[string]any)
 	if _, ok := spec["ttlSecondsAfterFinished"]; ok {
-		l.finding("job-runs-again", o, "spec.ttlSecondsAfterFinished", "is taken out, so that a finished Job stays", number)
+		l.finding("job-runs-again", o, "spec.ttlSecondsAfterFinished", "is ignored; finished Jobs are kept", number)
 	}
 	if spec["backoffLimit"] == int64(0) {
-		l.finding("job-runs-again", o, "spec.backoffLimit", "is 0: one failure and the addon stays degraded until the Job changes", number)
+		l.finding("job-runs-again", o, "spec.backoffLimit", "is 0, so one failure leaves the addon degraded until the Job changes", number)
 	}
 }
 
-// images tells of images that may change unseen.
+// checkImages reports invalid and unpinned image references.
 func (l *linter) images(set manifest.Set, number int) {
 	for _, o := range set {
 		if kind := o.ID().Kind; kind != "Deployment" && kind != "Job" {
@@ -247,7 +223,7 @@ func (l *linter) images(set manifest.Set, number int) {
 				continue
 			}
 			if leaf.text != "" && !imageName().MatchString(leaf.text) && !madeUp().MatchString(leaf.text) {
-				l.refers("image-not-pinned", Error, o, spot{path: leaf.path}, number, "no image has such a name: it is [HOST/]PATH in lower case, with :TAG, or @sha256: and 64 digits")
+				l.finding("image-not-pinned", o, leaf.path, "invalid image reference: expected lowercase [HOST/]PATH with :TAG or @sha256:DIGEST", number).Severity = Error
 				continue
 			}
 			if strings.Contains(leaf.text, "@") {
@@ -258,13 +234,13 @@ func (l *linter) images(set manifest.Set, number int) {
 			case !tagged || tag == "":
 				l.finding("image-not-pinned", o, leaf.path, "the image has no tag", number)
 			case tag == "latest":
-				l.finding("image-not-pinned", o, leaf.path, "the image's tag is latest", number)
+				l.finding("image-not-pinned", o, leaf.path, "the image uses the latest tag", number)
 			}
 		}
 	}
 }
 
-// imageName is what a container runtime takes for the name of an image.
+// imageName matches a valid image reference.
 var imageName = lazy.Regexp(`^(?:(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])(?:\.(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9]))*(?::[0-9]+)?/|\[[a-fA-F0-9:]+\](?::[0-9]+)?/)?` +
 	`[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:/[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*)*(?::[a-zA-Z0-9_][a-zA-Z0-9._-]{0,127})?` +
 	`(?:@(?:sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128}))?$`)

@@ -11,19 +11,14 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// Sprig's keys and values are in another order each time. Whether that shows in the few renders that there are is
-// chance, so the templates are looked at.
-
-// ordered are the functions whose result is the same in whatever order they get a list.
+// orderInsensitive lists the functions whose result does not depend on the order of a list.
 var ordered = map[string]bool{
 	"sortAlpha": true, "len": true, "has": true, "empty": true, "not": true, "kindOf": true, "typeOf": true, "kindIs": true, "typeIs": true,
 	"and": true, "or": true, "ternary": true, "eq": true, "ne": true, "max": true, "min": true, "maxf": true, "minf": true, "add": true, "fail": true,
 }
 
-// shuffled finds calls of keys and values whose order goes on into what is rendered, in what may be rendered. It tells
-// whether there are such, and nothing else that makes renders differ.
-func shuffled(sources []render.Source, r *reads, f *found) bool {
-	random := slices.ContainsFunc(f.list, func(one Finding) bool { return one.Rule == "random-function" || one.Rule == "reads-clock" })
+// checkOrder reports calls of keys and values whose random order reaches the output.
+func shuffled(sources []render.Source, r *reads, add func(Finding)) bool {
 	some := false
 	for _, s := range sources {
 		if strings.HasSuffix(s.File, "NOTES.txt") {
@@ -39,25 +34,26 @@ func shuffled(sources []render.Source, r *reads, f *found) bool {
 			for _, one := range o.seen {
 				some = true
 				p := positionAt(s.Text, int(one.node.Position()))
-				f.add(Finding{
+				add(Finding{
 					Rule: "not-deterministic", Severity: one.severity, File: s.File, Line: p.line, Column: p.column,
-					Message: fmt.Sprintf("%s gives another order each time (line %d)", one.node.Ident, p.line),
-					Fix:     "Pipe it through sortAlpha, or range over the map itself, which goes by its keys in order.",
-				}, static)
+					Message: fmt.Sprintf("%s returns items in random order (line %d)", one.node.Ident, p.line),
+					Fix:     "Pipe the result through sortAlpha, or range over the map itself, which iterates in key order.",
+				})
 			}
 		}
 	}
-	return some && !random
+	return some
 }
 
-// order is at one template.
+// orderChecker follows the results of Sprig's keys and values through one template. Their order is random, and a few
+// renders would reveal that only by chance.
 type order struct {
-	// unsorted are the variables that hold what is in no order, with the call that made it.
+	// unsorted maps a variable to the call that produced its value.
 	unsorted map[string]parse.Node
 	seen     []disorder
 }
 
-// disorder is a call whose order is seen.
+// unorderedCall is a call whose order reaches the output.
 type disorder struct {
 	node     *parse.IdentifierNode
 	severity Severity
@@ -88,7 +84,7 @@ func (o *order) list(l *parse.ListNode) {
 	}
 }
 
-// anItem is an item of a YAML list.
+// listItem matches a YAML list item.
 var anItem = lazy.Regexp(`(?m)^[ \t]*- `)
 
 func (o *order) node(n parse.Node) {
@@ -104,22 +100,18 @@ func (o *order) node(n parse.Node) {
 			}
 			return
 		}
-		if call != nil {
-			o.tell(call, Error)
-		}
+		o.tell(call, Error)
 	case *parse.IfNode:
 		o.pipe(n.Pipe)
 		o.list(n.List)
 		o.list(n.ElseList)
 	case *parse.WithNode:
-		if call := o.pipe(n.Pipe); call != nil {
-			o.tell(call, Warning) // what becomes of the dot is not followed
-		}
+		o.tell(o.pipe(n.Pipe), Warning) // uses of dot are not tracked
 		o.list(n.List)
 		o.list(n.ElseList)
 	case *parse.RangeNode:
 		if call := o.pipe(n.Pipe); call != nil {
-			severity := Warning // members of a map may come in any order
+			severity := Warning // the order of map entries does not matter
 			if anItem().MatchString(n.List.String()) {
 				severity = Error
 			}
@@ -129,14 +121,12 @@ func (o *order) node(n parse.Node) {
 		o.list(n.ElseList)
 	case *parse.TemplateNode:
 		if n.Pipe != nil {
-			if call := o.pipe(n.Pipe); call != nil {
-				o.tell(call, Warning)
-			}
+			o.tell(o.pipe(n.Pipe), Warning)
 		}
 	}
 }
 
-// pipe is the call whose order the result of a pipe still has; nil for none.
+// pipe returns the call that determines the order of a pipeline's result, or nil.
 func (o *order) pipe(p *parse.PipeNode) parse.Node {
 	var last parse.Node
 	for _, c := range p.Cmds {
@@ -145,7 +135,7 @@ func (o *order) pipe(p *parse.PipeNode) parse.Node {
 	return last
 }
 
-// command is the same for a command that gets the result of another one.
+// command is like pipe, for one command and its piped argument.
 func (o *order) command(c *parse.CommandNode, piped parse.Node) parse.Node {
 	call := piped
 	for _, arg := range c.Args {
@@ -169,9 +159,7 @@ func (o *order) command(c *parse.CommandNode, piped parse.Node) parse.Node {
 	case id.Ident == "keys" || id.Ident == "values":
 		return id
 	case id.Ident == "include" || id.Ident == "tpl":
-		if call != nil {
-			o.tell(call, Warning) // what becomes of it there is not followed
-		}
+		o.tell(call, Warning) // not tracked into the callee
 		return nil
 	default:
 		return call

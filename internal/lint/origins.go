@@ -19,33 +19,38 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// maxOrigins bounds the renders that only look for where findings come from.
+// maxLocateRenders limits the renders spent on locating findings.
 const maxOrigins = 8
 
-// originate gives findings about rendered objects, and about text that is no object, their places in the templates.
+// locateFindings maps findings about rendered output to template lines by rendering again with markers.
 func (l *linter) originate(ctx context.Context) error {
 	left := maxOrigins
 	for _, named := range []bool{true, false} {
-		marked, m := l.marked(named)
-		if marked == nil {
-			return nil
+		batches := l.unlocated()
+		batches = batches[:min(len(batches), left)]
+		if len(batches) == 0 {
+			break
 		}
-		tried := map[int]bool{}
-		for {
-			open := l.unplaced(tried)
-			if len(open) == 0 || left == 0 {
-				break
+		left -= len(batches)
+		files, m := markFiles(l.files, named)
+		marked, err := chart.Repack(l.name(), files)
+		if m == nil || err != nil {
+			break // nothing to mark, or the markers exceed a size limit
+		}
+		for _, b := range batches {
+			result, err := l.o.Worker.Render(ctx, marked, b.job)
+			if overrunOf(err) != "" {
+				continue
 			}
-			row := mostWanted(open)
-			tried[row] = true
-			left--
-			texts, err := l.texts(ctx, marked, m, row)
 			if err != nil {
 				return err
 			}
-			for _, one := range open {
-				if one.row == row {
-					l.place(one.index, texts)
+			for _, text := range result.Texts {
+				output := m.read(text.Text)
+				for _, e := range b.entries {
+					if e.template == text.File {
+						l.place(e, output)
+					}
 				}
 			}
 		}
@@ -53,110 +58,56 @@ func (l *linter) originate(ctx context.Context) error {
 	return nil
 }
 
-// marked is the chart with marks in its templates; nil when there is nothing to mark, or no room for marks.
-func (l *linter) marked(named bool) (*chart.Archive, *marks) {
-	files, m := markFiles(l.files, named)
-	if m == nil {
-		return nil, nil
-	}
-	marked, err := chart.Repack(l.name(), files)
-	if err != nil { // over a limit
-		return nil, nil
-	}
-	return marked, m
+// locateBatch is a render and the findings that it reproduces.
+type locateBatch struct {
+	job     worker.Job
+	entries []*shown
 }
 
-// mostWanted is the render that shows most of the findings, of several the first.
-func mostWanted(open []wanted) int {
-	count := map[int]int{}
-	best := open[0].row
-	for _, one := range open {
-		count[one.row]++
-	}
-	for _, one := range open {
-		if count[one.row] > count[best] {
-			best = one.row
-		}
-	}
-	return best
-}
-
-// wanted is a finding that has no place yet, and a render that shows it.
-type wanted struct{ index, row int }
-
-// unplaced are the findings without a place of which a render that was not tried shows one.
-func (l *linter) unplaced(tried map[int]bool) []wanted {
-	var out []wanted
-	for i, f := range l.f.list {
-		if f.placed || f.Object == "" && !ofOutput(f.Message) {
+// unlocated groups the findings that still need a position by render, largest group first.
+func (l *linter) unlocated() []*locateBatch {
+	var out []*locateBatch
+	byKey := map[string]*locateBatch{}
+	for _, e := range l.f.list {
+		if e.located || e.Object == "" && !ofOutput(e.Message) || !isTemplate(e.template) {
 			continue
 		}
-		for _, row := range l.f.rows[f.key()] {
-			switch {
-			case f.given != nil:
-				row = ownRow - i
-			case row == static || row == 0:
-				row = l.base
-			}
-			if f.render > 0 {
-				row = f.render - 1
-			}
-			if !tried[row] {
-				out = append(out, wanted{i, row})
-				break
-			}
+		index, platform := e.rows[0], l.platform
+		if index == elsewhere {
+			platform = otherPlatform()
 		}
+		if index < 0 || index == 0 && e.Object != "" {
+			index = l.base
+		}
+		set := l.space.give(l.rows[index])
+		if e.values != nil {
+			set = *e.values
+		}
+		job := set.job(l.name(), platform)
+		job.Texts = true
+		key := job.Namespace + set.key()
+		if byKey[key] == nil {
+			byKey[key] = &locateBatch{job: job}
+			out = append(out, byKey[key])
+		}
+		byKey[key].entries = append(byKey[key].entries, e)
 	}
+	slices.SortStableFunc(out, func(a, b *locateBatch) int { return len(b.entries) - len(a.entries) })
 	return out
 }
 
-// ownRow less its index stands for the row of a finding that has values of its own.
-const ownRow = -1000
-
-// texts are what the marked templates render, by file. There are none when they do not render.
-func (l *linter) texts(ctx context.Context, marked *chart.Archive, m *marks, row int) (map[string]*markedText, error) {
-	platform := platformKeys()
-	if row == elsewhere {
-		row, platform = l.base, otherPlatform()
-	}
-	var g given
-	switch {
-	case row <= ownRow:
-		g = *l.f.list[ownRow-row].given
-	case row < 0 || row >= len(l.rows):
-		return nil, nil
-	default:
-		g = l.space.give(l.rows[row])
-	}
-	job := g.job(l.name(), platform)
-	job.Texts = true
-	result, err := l.o.Worker.Render(ctx, marked, job)
-	var over *worker.Overrun
-	if errors.As(err, &over) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	out := map[string]*markedText{}
-	for _, t := range result.Texts {
-		out[t.File] = m.read(t.Text)
-	}
-	return out, nil
-}
-
-// noObject is how the renderer tells of a document that is none.
+// notAnObject ends the renderer's error for a document that is not a mapping.
 const noObject = ": a document that is not an object"
 
-// noYAML is how it tells of a text that is no YAML.
+// invalidYAML ends the renderer's error for output that does not parse.
 const noYAML = ": not valid YAML"
 
-// ofOutput tells whether a message is about text that a template renders.
+// isOutputError reports whether a message is about a template's rendered text.
 func ofOutput(message string) bool {
 	return outputLine().MatchString(message) || strings.HasSuffix(message, noObject) || strings.HasSuffix(message, noYAML)
 }
 
-// brokenLine is the line from which on a text is no YAML: with the lines before it, it is. It is 0 for what is YAML.
+// brokenLine returns the first line at which text stops being valid YAML, or 0 if it is valid.
 func brokenLine(text string) int {
 	lines := strings.SplitAfter(text, "\n")
 	broken := func(n int) bool {
@@ -172,7 +123,7 @@ func brokenLine(text string) int {
 		return 0
 	}
 	n := sort.Search(len(lines), broken)
-	// What goes over several lines is broken until it ends.
+	// A multi-line string or flow collection is invalid until it is closed.
 	for ahead := n; ahead < min(n+maxAhead, len(lines)); ahead++ {
 		if !broken(ahead) {
 			n = ahead + 1
@@ -181,10 +132,10 @@ func brokenLine(text string) int {
 	return n
 }
 
-// maxAhead is how many lines a text or a list in brackets may go over without being taken for what is broken.
+// maxLookahead is how many lines to search for the end of a multi-line value.
 const maxAhead = 100
 
-// firstNoObject is the line of the first document that is not an object.
+// firstNonObject returns the line of the first document that is not a mapping.
 func firstNoObject(text string) int {
 	for _, doc := range documents(text) {
 		if doc.Kind != yaml.MappingNode && doc.Tag != "!!null" {
@@ -199,8 +150,8 @@ var (
 	firstSet   = lazy.Regexp(`, first set on line ([0-9]+)`)
 )
 
-// earlier says of a key that is there twice where it came first, if that is in the same file.
-func (t *markedText) earlier(text, file string) string {
+// firstSetIn translates the line in a duplicate-key error from the output to the template.
+func earlier(t *markedText, text, file string) string {
 	n, _ := strconv.Atoi(firstSet().FindStringSubmatch(text)[1])
 	if o, ok := t.above(n); ok && o.file == file {
 		return ", first set on line " + strconv.Itoa(o.at.line)
@@ -208,53 +159,41 @@ func (t *markedText) earlier(text, file string) string {
 	return ", first set above"
 }
 
-// place gives a finding its place, if the texts tell it.
-func (l *linter) place(i int, texts map[string]*markedText) {
-	f := l.f.list[i]
-	source := f.File
-	if f.source != "" {
-		source = f.source
-	}
-	t := texts[source]
-	if t == nil {
-		return
-	}
+// locateEntry sets a finding's position from the marked output of its template.
+func (l *linter) place(f *shown, t *markedText) {
 	var o origin
 	var found bool
 	if line := outputLine().FindStringSubmatch(f.Message); line != nil || strings.HasSuffix(f.Message, noYAML) {
-		if line == nil { // the parser cannot say where
+		if line == nil { // the parser reported no line
 			line = []string{": ", ""}
 		}
 		n, _ := strconv.Atoi(line[1])
-		if strings.HasSuffix(f.Message, noYAML) { // the parser says where what it is in began
+		if strings.HasSuffix(f.Message, noYAML) { // the parser reports the start of the enclosing block
 			n = cmp.Or(brokenLine(t.text), n)
 		}
 		if o, found = t.above(n); found {
-			f.Message = strings.Replace(f.Message, line[0], ": what it renders here: ", 1)
-			f.Message = firstSet().ReplaceAllStringFunc(f.Message, func(text string) string { return t.earlier(text, o.file) })
+			f.Message = strings.Replace(f.Message, line[0], ": rendered output: ", 1)
+			f.Message = firstSet().ReplaceAllStringFunc(f.Message, func(text string) string { return earlier(t, text, o.file) })
 		}
 	} else if strings.HasSuffix(f.Message, noObject) {
 		o, found = t.above(firstNoObject(t.text))
 	} else {
-		o, found = l.fieldOrigin(t, f.Object, cmp.Or(f.field, f.Path))
+		o, found = l.fieldOrigin(t, f.Path, func(id string) bool { return clean(id) == f.Object })
 		found = found && (o.field || f.Line == 0)
 	}
-	if !found {
-		return
+	if found {
+		f.located, f.File, f.Line, f.Column = true, o.file, o.at.line, o.at.column
 	}
-	f.placed, f.source = true, source
-	f.File, f.Line, f.Column = o.file, o.at.line, o.at.column
-	l.f.replace(i, f)
 }
 
-// fieldOrigin is where a field of an object comes from, or the nearest one around it.
-func (l *linter) fieldOrigin(t *markedText, object, path string) (origin, bool) {
+// fieldOrigin returns the origin of a field, or of its nearest parent, in the object whose Kind/name matches.
+func (c *chartFiles) fieldOrigin(t *markedText, path string, matches func(id string) bool) (origin, bool) {
 	if t.docs == nil {
 		t.docs = documents(t.text)
 	}
 	for _, doc := range t.docs {
 		kind, name := child(doc, "kind"), child(child(doc, "metadata"), "name")
-		if kind == nil || clean(kind.Value+"/"+valueOf(name)) != object {
+		if kind == nil || !matches(kind.Value+"/"+valueOf(name)) {
 			continue
 		}
 		trail, key := descend(doc, path)
@@ -262,7 +201,7 @@ func (l *linter) fieldOrigin(t *markedText, object, path string) (origin, bool) 
 		for i, n := range slices.Backward(trail) {
 			if o, ok := t.at(n.Line, n.Column); ok {
 				if i == len(trail)-1 {
-					o.at = l.columnOf(o, key)
+					o.at = c.columnOf(o, key)
 				}
 				o.field = i > 0 || path == ""
 				return o, true
@@ -272,9 +211,9 @@ func (l *linter) fieldOrigin(t *markedText, object, path string) (origin, bool) 
 	return origin{}, false
 }
 
-// columnOf is where in its line a key stands, if it stands there once.
-func (l *linter) columnOf(o origin, key string) position {
-	lines := strings.Split(l.text[o.file], "\n")
+// columnOf refines an origin to the key's column, if the key occurs once in that line.
+func (c *chartFiles) columnOf(o origin, key string) position {
+	lines := strings.Split(c.text[o.file], "\n")
 	if key == "" || o.at.line > len(lines) {
 		return o.at
 	}
@@ -285,17 +224,17 @@ func (l *linter) columnOf(o origin, key string) position {
 	return o.at
 }
 
-// maxDocuments bounds the objects that are looked at in one text, lists included.
+// maxDocuments limits the objects parsed from one template, including List items.
 const maxDocuments = 2000
 
-// documents are the objects in a rendered text, those of lists too, as far as it is YAML.
+// documents parses the objects in rendered text, expanding Lists, up to the first syntax error.
 func documents(text string) []*yaml.Node {
 	var out []*yaml.Node
 	left := maxDocuments
 	d := yaml.NewDecoder(strings.NewReader(text))
 	for left > 0 {
 		var n yaml.Node
-		if d.Decode(&n) != nil { // the end, or what is no YAML
+		if d.Decode(&n) != nil {
 			break
 		}
 		if len(n.Content) > 0 {
@@ -305,7 +244,7 @@ func documents(text string) []*yaml.Node {
 	return out
 }
 
-// expanded appends an object, or those of the list that it is. A list may hold itself.
+// appendObjects appends an object or the items of a List. The limit also stops Lists that contain themselves.
 func expanded(out []*yaml.Node, n *yaml.Node, left *int) []*yaml.Node {
 	if *left--; *left < 0 {
 		return out
@@ -320,7 +259,7 @@ func expanded(out []*yaml.Node, n *yaml.Node, left *int) []*yaml.Node {
 	return out
 }
 
-// entries are the keys of a mapping and their values; of anything else there are none.
+// entries returns the keys and values of a mapping node, and nothing for other nodes.
 func entries(n *yaml.Node) map[*yaml.Node]*yaml.Node {
 	if n != nil && n.Kind == yaml.AliasNode {
 		n = n.Alias
@@ -353,8 +292,7 @@ func valueOf(n *yaml.Node) string {
 	return n.Value
 }
 
-// descend follows a path as findings write it, as far as it leads: the nodes of keys and items on the way, and the
-// last key's name if the path ends there.
+// descend follows a field path as far as it exists. It returns the key and item nodes on the way, and the last key.
 func descend(n *yaml.Node, path string) (trail []*yaml.Node, key string) {
 	for path != "" {
 		var at, next *yaml.Node
@@ -370,7 +308,7 @@ func descend(n *yaml.Node, path string) (trail []*yaml.Node, key string) {
 			}
 			at, next, rest, key = n.Content[i], n.Content[i], after, ""
 		} else {
-			// Of keys that fit, the longest is meant: one may be the other's beginning.
+			// Prefer the longest key, since one can be a prefix of another.
 			all := entries(n)
 			for _, k := range slices.SortedFunc(maps.Keys(all), func(a, b *yaml.Node) int { return len(b.Value) - len(a.Value) }) {
 				if after, ok := stepped(path, k.Value); ok {
@@ -387,7 +325,7 @@ func descend(n *yaml.Node, path string) (trail []*yaml.Node, key string) {
 	return trail, key
 }
 
-// stepped is a path without its first key, if it begins with it.
+// cutKey removes key from the start of path.
 func stepped(path, key string) (rest string, ok bool) {
 	if rest, ok = strings.CutPrefix(path, "["+key+"]"); ok {
 		return rest, true

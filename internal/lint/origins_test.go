@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/lint"
 )
 
-// withFiles is a chart of the examples with other files besides.
+// withFiles returns an example chart with files added or replaced.
 func withFiles(t *testing.T, dir string, files map[string]string) *chart.Archive {
 	t.Helper()
 	all, err := chart.Files(sourceOf(t, examples+dir).Archive)
@@ -29,13 +29,13 @@ func withFiles(t *testing.T, dir string, files map[string]string) *chart.Archive
 	return archive
 }
 
-// job is a Job with more in its pod's spec, at an indent of 6.
+// job returns a Job with extra pod spec lines, which must be indented by 6.
 func job(pod string) string {
 	return "apiVersion: batch/v1\nkind: Job\nmetadata:\n  name: once\nspec:\n  template:\n    spec:\n      restartPolicy: Never\n" +
 		"      containers:\n        - name: once\n          image: once:1\n" + pod
 }
 
-// TestFindingsAreAtTheLinesOfTemplates: HERE is the place that the template has for what is found.
+// HERE marks the expected line.
 func TestFindingsAreAtTheLinesOfTemplates(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
@@ -87,7 +87,7 @@ func TestFindingsAreAtTheLinesOfTemplates(t *testing.T) {
 					}
 				}
 			}
-			if want == "" { // nothing says it: the nearest field around it does
+			if want == "" { // expect the nearest parent field
 				want = "templates/job.yaml:7"
 			}
 			var got []string
@@ -107,8 +107,7 @@ func TestFindingsAreAtTheLinesOfTemplates(t *testing.T) {
 	}
 }
 
-// TestFilesAreNamedAsTheyLie: Helm calls files of bundled charts by other names than the archive does. One place is told once,
-// also when the chart is there under two names.
+// Findings use archive paths, not Helm's, and are reported once even if a subchart has two aliases.
 func TestFilesAreNamedAsTheyLie(t *testing.T) {
 	t.Parallel()
 	const job = "apiVersion: batch/v1\nkind: Job\nmetadata:\n  name: {{ .Chart.Name }}\nspec:\n  template:\n    spec:\n      restartPolicy: Never\n      hostNetwork: true\n      containers: [{name: a, image: a:1}]\n"
@@ -138,7 +137,7 @@ func TestFilesAreNamedAsTheyLie(t *testing.T) {
 	}
 }
 
-// TestFindingsHaveAPlace: line and column are known, but for what is no longer there, or is a file as a whole.
+// Only findings about removed things or whole files may lack a position.
 func TestFindingsHaveAPlace(t *testing.T) {
 	t.Parallel()
 	without := map[string]bool{"claim-deleted": true, "input-removed": true, "helm-lint": true}

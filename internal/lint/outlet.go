@@ -11,32 +11,31 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// outlet is a field that a given text comes out in.
+// sink is a field that receives a string input.
 type outlet struct {
-	slot   slot
-	text   string // what was given instead
-	file   string // the template that renders the object
-	line   int    // of what it renders, from 0
-	object string
-	path   string
-	// whole tells that the field is the text and nothing else; encoded that it should be base64.
-	whole, encoded bool
+	slot    slot
+	text    string // the probe string
+	file    string // the template that renders the object
+	line    int    // 0-based, in the rendered output
+	object  string
+	path    string
+	whole   bool // the field contains nothing but the input
+	encoded bool // the field must be base64
 }
 
 func (o outlet) same(other outlet) bool {
 	return o.slot == other.slot && o.file == other.file && o.line == other.line
 }
 
-// textProbe compares what a set of values renders with what it renders when other texts are given.
+// quotingProbe compares a scenario's output with its output for strings that are special in YAML.
 type textProbe struct {
 	*linter
 	platform map[string]any
 	given    given
-	number   int
 	before   []render.Text
 }
 
-// class gives texts of a class, and answers with the fields that they do not come out in as they are.
+// run renders with one class of probe strings and returns the fields that do not preserve them.
 func (p *textProbe) class(ctx context.Context, slots []slot, number int) ([]outlet, error) {
 	others := p.awkward(p.given, slots, number)
 	if len(others) == 0 {
@@ -59,7 +58,7 @@ func (p *textProbe) class(ctx context.Context, slots []slot, number int) ([]outl
 	return out, nil
 }
 
-// refused tells of the inputs whose awkward texts the templates do not take, each tried by itself.
+// isolateFailure retries each probe string alone and reports the inputs that make rendering fail.
 func (p *textProbe) refused(ctx context.Context, slots []slot, others map[string]string, number int, problems []string) error {
 	if p.refusesValues(problems) {
 		return nil
@@ -67,7 +66,7 @@ func (p *textProbe) refused(ctx context.Context, slots []slot, others map[string
 	tried := 0
 	for _, s := range slots {
 		text, ok := others[s.text]
-		narrowed := number == anyClass && !strings.HasPrefix(text, anyStart) // the schema says something of it
+		narrowed := number == anyClass && !strings.HasPrefix(text, anyStart) // the schema already constrains it
 		if !ok || narrowed || p.probed[s.path] || tried == maxSuspicions || p.spare() < 1 {
 			continue
 		}
@@ -81,35 +80,32 @@ func (p *textProbe) refused(ctx context.Context, slots []slot, others map[string
 		}
 		if len(problems) > 0 && !p.refusesValues(problems) {
 			p.probed[s.path] = true
-			p.tellRefused("text-not-narrowed", s.path, "with quotes, a colon and a backslash in it", problems[0], alone)
+			p.tellRefused("text-not-narrowed", s.path, "the schema allows quotes, colons and backslashes", problems[0], alone)
 		}
 	}
 	return nil
 }
 
-// tellRefused tells that templates do not take a value that the schema takes, unless something is told already that says
-// it: of the input, or of the same fault in any set of values. g are values that show it.
+// addProbeFailure reports a schema-valid value that fails to render, unless the input or the error is already reported.
 func (l *linter) tellRefused(rule, path, how, problem string, g given) {
 	one := l.problem(problem)
-	if slices.ContainsFunc(l.f.list, func(f Finding) bool {
+	if slices.ContainsFunc(l.f.list, func(f *shown) bool {
 		return f.Rule == rule && f.Path == path || f.Rule == one.Rule && f.File == one.File && f.Message == one.Message
 	}) {
 		return
 	}
-	one.Rule, one.Path, one.given = rule, path, &g
-	one.Message = path + ": " + how + ", the chart says: " + problem
+	one.Rule, one.Path, one.Message = rule, path, path+": "+how+", but rendering then fails: "+problem
 	if one.File == "" {
 		at := l.inSchema(path)
 		one.File, one.Line, one.Column = schemaFile, at.line, at.column
 	}
-	l.f.add(one, static)
+	l.f.add(one, static).values = &g
 }
 
-// maxOutlets bounds the places of one rendered text that are looked at.
+// maxSinks limits the fields reported for one template.
 const maxOutlets = 200
 
-// differ are the fields of one template's objects in which a text is not what was given: another one, no text, or YAML
-// that is none.
+// corruptedSinks returns the fields in which a probe string changes value or type, or breaks the YAML.
 func differ(before render.Text, after string, slots []slot, others map[string]string) []outlet {
 	lines, now := strings.Split(before.Text, "\n"), strings.Split(after, "\n")
 	holds := func(line string) []slot {
@@ -142,7 +138,7 @@ func differ(before render.Text, after string, slots []slot, others map[string]st
 	return out
 }
 
-// document is the YAML document that a line is in: its first line, and the one behind its last.
+// documentRange returns the half-open line range of the YAML document that contains line i.
 func document(lines []string, i int) (start, end int) {
 	for start = i; start > 0 && !strings.HasPrefix(lines[start-1], "---"); start-- {
 	}
@@ -151,11 +147,11 @@ func document(lines []string, i int) (start, end int) {
 	return start, end
 }
 
-// maxResync is how far is looked for a line after one that has changed into others.
+// maxResync is how many lines align searches ahead for a match.
 const maxResync = 30
 
-// align finds for each line that something may have changed in what it has become, as far as it is clear. changes is where
-// in a line that is; below 0 for nowhere.
+// align maps each line of before that contains an input to the lines it became in after, where that is unambiguous.
+// changes returns the input's offset in a line, or -1.
 func align(before, after []string, changes func(string) int) map[int][]string {
 	holds := func(line string) bool { return changes(line) >= 0 }
 	sameStart := func(a, b string) bool {
@@ -170,7 +166,7 @@ func align(before, after []string, changes func(string) int) map[int][]string {
 			case before[i] == after[j]:
 				j++
 			case i+1 < len(before) && j+1 < len(after) && !holds(before[i+1]) && before[i+1] == after[j+1]:
-				j++ // one that depends on the text, such as a checksum
+				j++ // a line derived from the input, such as a checksum
 			default:
 				k := slices.Index(after[j:min(j+maxResync, len(after))], before[i])
 				if k >= 0 && strings.TrimSpace(before[i]) != "" {
@@ -186,7 +182,7 @@ func align(before, after []string, changes func(string) int) map[int][]string {
 				break
 			}
 		}
-		if next == len(after) && i+1 < len(before) && len(after)-j > 2 { // the end is not near
+		if next == len(after) && i+1 < len(before) && len(after)-j > 2 { // no match, and not at the end
 			continue
 		}
 		if sameStart(before[i], after[j]) {
@@ -197,17 +193,17 @@ func align(before, after []string, changes func(string) int) map[int][]string {
 	return out
 }
 
-// lineKey is the key or item that a line begins with.
+// lineKey matches the key or list marker that starts a line.
 var lineKey = lazy.Regexp(`^[ \t]*(?:- +)*(?:["']?[A-Za-z0-9_./$-]+["']?:)?`)
 
-// markedLine is a line of a document in which some texts come out, and what it has become with others.
+// probedLine is a document in which one line was rendered with probe strings.
 type markedLine struct {
-	was, is *strings.Replacer // the marks' texts before, and now
+	was, is *strings.Replacer // replace marks with the original and the probe strings
 	marks   []string
-	fields  []part // of the document with marks in the place of the texts
-	now     []part // of the document with what the line has become
-	valid   bool   // that is a document
-	line    string // what the line has become
+	fields  []part // parsed with marks in place of the inputs
+	now     []part // parsed with the probed line
+	valid   bool   // the probed document parses
+	line    string // the probed line
 }
 
 func newMarked(lines []string, at int, now []string, in []slot, others map[string]string) *markedLine {
@@ -224,13 +220,12 @@ func newMarked(lines []string, at int, now []string, in []slot, others map[strin
 	return m
 }
 
-// breaks tells whether the text of a mark breaks what is around it, or is another one when it is read. It finds out which
-// field that is.
+// corrupted fills in the field that receives the nth input and reports whether the probe string is damaged there.
 func (o *outlet) breaks(m *markedLine, n int) bool {
 	mark := m.marks[n]
 	i := slices.IndexFunc(m.fields, func(f part) bool { return strings.Contains(f.text, mark) })
 	if i < 0 {
-		return false // in a comment, or where it is no text
+		return false // for example, in a comment
 	}
 	was := m.fields[i]
 	o.object, o.path, o.whole = m.was.Replace(was.object), m.was.Replace(was.path), was.text == mark
@@ -238,7 +233,7 @@ func (o *outlet) breaks(m *markedLine, n int) bool {
 		return true
 	}
 	if slices.ContainsFunc(strings.Split(o.text, "\n"), func(line string) bool { return !strings.Contains(m.line, line) }) {
-		return false // the template makes something else of it, or escapes it
+		return false // the template transforms or escapes it
 	}
 	want := m.is.Replace(was.text)
 	if !m.valid || m.is.Replace(was.path) != was.path || was.key && len(want) < shortestSecret { // short keys are not among the leaves
@@ -251,14 +246,14 @@ func (o *outlet) breaks(m *markedLine, n int) bool {
 
 const base64Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/="
 
-// part is a leaf with its object.
+// objectLeaf is a leaf and the object that it belongs to.
 type part struct {
 	leaf
 	index  int // of the object in the document
 	object string
 }
 
-// parts are all fields of a rendered document; false if it is none.
+// parseLeaves returns the leaves of a rendered document, or false if it does not parse.
 func parts(lines []string) ([]part, bool) {
 	docs, err := manifest.Decode([]byte(strings.Join(lines, "\n")))
 	if err != nil {

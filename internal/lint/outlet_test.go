@@ -7,8 +7,6 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// TestATextIsHeldAgainstWhatWasGiven: what a template renders of one text is compared with what it renders of another
-// one, field by field. The templates stand here as what they make of a text.
 func TestATextIsHeldAgainstWhatWasGiven(t *testing.T) {
 	t.Parallel()
 	one := slot{path: "a", text: "Zs0123456789abcdefQx", input: "a"}
@@ -19,9 +17,9 @@ func TestATextIsHeldAgainstWhatWasGiven(t *testing.T) {
 	indented := func(text string) string { return strings.ReplaceAll(text, "\n", "\n    ") }
 	plain := func(text string) string { return text }
 	for name, tc := range map[string]struct {
-		line string // with TEXT where the text comes out
+		line string // TEXT stands for the input
 		made func(string) string
-		bad  []int // the classes that do not come out
+		bad  []int // the classes that are corrupted
 	}{
 		"plain":                  {"  A: TEXT\n", plain, []int{anyClass, typeClass, plainClass, lineClass}},
 		"plain, among others":    {"  A: http://TEXT/x\n", plain, []int{anyClass, plainClass, lineClass}},
@@ -88,7 +86,6 @@ func TestASecretInDataIsEncoded(t *testing.T) {
 	}
 }
 
-// TestLinesAreFoundAgain: what is around a text may change with it.
 func TestLinesAreFoundAgain(t *testing.T) {
 	t.Parallel()
 	changes := func(line string) int { return strings.Index(line, "TEXT") }

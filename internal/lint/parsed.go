@@ -9,37 +9,34 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
-// What templates take a text for is seen at the functions that they hand it to. Of a text that is something else some of
-// these fail, and others answer with the words of their error, or with nothing.
-
-// parsed is a text that a template takes for something.
+// parsedValue is a value that a template passes to a parsing function.
 type parsed struct {
-	path     []string // in the outermost chart's values
+	path     []string // in the root chart's values
 	function string
 	file     string
 	at       position
 }
 
-// form is what a text may have to be.
+// syntaxKind is the format that a parsing function expects.
 type form struct {
 	name string
-	bad  string // a text that is surely none
+	bad  string // a string that is invalid in this format
 	fix  string
 }
 
-// The forms of texts.
 var (
-	base64Form = form{"base64", "no base64: at all", `Add "pattern": "^[A-Za-z0-9+/]+={0,2}$" to the input; or ask for the text itself, and encode it.`}
+	base64Form = form{"base64", "no base64: at all", `Add "pattern": "^[A-Za-z0-9+/]+={0,2}$" to the input, or accept plain text and encode it in the template.`}
 	base32Form = form{"base32", "no base32: at all", `Add "pattern": "^[A-Z2-7]+=*$" to the input.`}
-	yamlForm   = form{"YAML", "{no YAML: [", `Declare the input as what is in it, an object or a list, instead of a text.`}
-	jsonForm   = form{"JSON", "{no JSON: [", `Declare the input as what is in it, an object or a list, instead of a text.`}
+	yamlForm   = form{"YAML", "{no YAML: [", `Declare the input as an object or array instead of a string.`}
+	jsonForm   = form{"JSON", "{no JSON: [", `Declare the input as an object or array instead of a string.`}
 	numberForm = form{"a number", "no number", `Declare the input as an integer or number, or add "pattern": "^[0-9]+$" to it.`}
-	dateForm   = form{"a date", "no date", `Add a "pattern" to the input, or "format": "date" if that is how it is written.`}
+	dateForm   = form{"a date", "no date", `Add a "pattern" or "format": "date" to the input.`}
 	semverForm = form{"a version", "no version", `Add "format": "semver" or a "pattern" to the input.`}
-	urlForm    = form{"an address", "http://[no address", `Add "format": "uri" to the input.`}
+	urlForm    = form{"a URL", "http://[no address", `Add "format": "uri" to the input.`}
 )
 
-// parsing are the functions that take a text for something, by what for: their last argument, or any for allArguments.
+// parsers are the template functions that parse a string. On bad input, some fail and others return the error text or
+// an empty value.
 var parsing = map[string]form{
 	"b64dec": base64Form, "buildCustomCert": base64Form, "b32dec": base32Form,
 	"fromYaml": yamlForm, "fromYamlArray": yamlForm, "fromJson": jsonForm, "fromJsonArray": jsonForm, "mustFromJson": jsonForm,
@@ -47,14 +44,15 @@ var parsing = map[string]form{
 	"toDate": dateForm, "mustToDate": dateForm, "semver": semverForm, "semverCompare": semverForm, "urlParse": urlForm,
 }
 
+// parsesAllArguments lists the parsers that parse more than their last argument.
 var allArguments = map[string]bool{"buildCustomCert": true, "semverCompare": true}
 
-// passing are the functions that answer with their last argument, a little changed.
+// passThrough lists the functions that return their last argument with minor changes.
 var passing = map[string]bool{
 	"trim": true, "trimAll": true, "trimPrefix": true, "trimSuffix": true, "nospace": true, "toString": true, "replace": true, "lower": true, "upper": true,
 }
 
-// parses notes what a function takes its arguments for.
+// recordParsed notes the values passed to a parsing function.
 func (w *walker) parses(name string, args []argument) {
 	if _, ok := parsing[name]; !ok || len(args) == 0 {
 		return
@@ -75,7 +73,7 @@ func (w *walker) parses(name string, args []argument) {
 	}
 }
 
-// forms are what templates take texts for, by path.
+// parsers returns, by value path, the first function that parses the value.
 func (r *reads) forms() map[string]string {
 	out := map[string]string{}
 	for _, p := range r.parsed {
@@ -86,7 +84,7 @@ func (r *reads) forms() map[string]string {
 	return out
 }
 
-// parsedText is a text that a function takes, and that is found again where it goes.
+// parsableSample returns a string that the function can parse, containing a sentinel where possible.
 func (m maker) parsedText(function, path string) string {
 	s := m.sentinel(path)
 	switch parsing[function] {
@@ -110,7 +108,7 @@ func (m maker) parsedText(function, path string) string {
 	}
 }
 
-// unnarrowed tells of texts that a template takes for something, and of which the schema takes any.
+// checkParsedInputs reports unconstrained string inputs that a template parses.
 func (s *subject) unnarrowed() {
 	m := maker{schema: s.schema}
 	told := map[string]bool{}
@@ -127,10 +125,10 @@ func (s *subject) unnarrowed() {
 		told[path+f.name] = true
 		one := Finding{
 			Rule: "text-not-narrowed", File: p.file, Path: path, Fix: f.fix,
-			Message: fmt.Sprintf("%s: %s takes it for %s, and the schema takes any text", path, p.function, f.name),
+			Message: fmt.Sprintf("%s: %s parses it as %s, but the schema allows any string", path, p.function, f.name),
 		}
 		if n := s.document.property(p.path); n != nil && n.fields["contentEncoding"] != nil {
-			one.Message += ", whatever contentEncoding says"
+			one.Message += " (contentEncoding is not validated)"
 		}
 		s.add(one, p.at)
 	}

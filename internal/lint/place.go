@@ -10,24 +10,24 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// The files of a chart that findings are about.
+// Well-known chart files.
 const (
 	chartFile  = "Chart.yaml"
 	valuesFile = "values.yaml"
 	schemaFile = "values.schema.json"
 )
 
-// position is a place in a text, from 1.
+// position is a 1-based line and column. The zero value means unknown.
 type position struct{ line, column int }
 
-// positionAt is the place of a byte of a text.
+// positionAt converts a byte offset to a position.
 func positionAt(text string, at int) position {
 	at = min(max(at, 0), len(text))
 	start := strings.LastIndexByte(text[:at], '\n') + 1
 	return position{1 + strings.Count(text[:at], "\n"), 1 + len([]rune(text[start:at]))}
 }
 
-// jsonNode is a value in a JSON document, with the place of its key, or of itself in a list.
+// jsonNode is a JSON value with the offset of its key, or its own offset in an array.
 type jsonNode struct {
 	at     int
 	scalar any
@@ -35,17 +35,6 @@ type jsonNode struct {
 	fields map[string]*jsonNode
 	items  []*jsonNode
 	list   bool
-}
-
-// parseJSON reads a document whose keys' places matter. It is nil for what is no JSON.
-func parseJSON(text []byte) *jsonNode {
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.UseNumber()
-	n, err := readJSON(d, text, 0)
-	if err != nil {
-		return nil
-	}
-	return n
 }
 
 func readJSON(d *json.Decoder, text []byte, at int) (*jsonNode, error) {
@@ -85,16 +74,24 @@ func readJSON(d *json.Decoder, text []byte, at int) (*jsonNode, error) {
 	return n, err
 }
 
-// schemaDoc finds places in values.schema.json.
+// schemaDoc is values.schema.json with positions.
 type schemaDoc struct {
 	text string
 	root *jsonNode
 }
 
+// parseSchema parses a schema. Root is nil if the text is not JSON.
 func newSchemaDoc(text []byte) *schemaDoc {
-	return &schemaDoc{string(text), parseJSON(text)}
+	d := json.NewDecoder(bytes.NewReader(text))
+	d.UseNumber()
+	root, err := readJSON(d, text, 0)
+	if err != nil {
+		root = nil
+	}
+	return &schemaDoc{string(text), root}
 }
 
+// position returns the position of a node, which may be nil.
 func (s *schemaDoc) place(n *jsonNode) position {
 	if n == nil {
 		return position{}
@@ -102,7 +99,7 @@ func (s *schemaDoc) place(n *jsonNode) position {
 	return positionAt(s.text, n.at)
 }
 
-// pointer finds what a place such as #/properties/a, as faults of schemas name it, is in the document.
+// pointer resolves a JSON pointer such as #/properties/a as far as it exists.
 func (s *schemaDoc) pointer(pointer string) *jsonNode {
 	n := s.root
 	rest, ok := strings.CutPrefix(pointer, "#")
@@ -128,10 +125,10 @@ func (s *schemaDoc) pointer(pointer string) *jsonNode {
 	return n
 }
 
-// inside are the keywords through which a schema applies others to the same value.
+// applicators are the keywords that apply subschemas to the same value.
 var inside = []string{"allOf", "anyOf", "oneOf", "if", "then", "else"}
 
-// around are a schema and those it applies to the same value, each once, as far as local references lead.
+// expand returns a schema and all subschemas that apply to the same value, following local references.
 func (s *schemaDoc) around(n *jsonNode) []*jsonNode { return s.gather(n, map[*jsonNode]bool{}, nil) }
 
 func (s *schemaDoc) gather(n *jsonNode, seen map[*jsonNode]bool, out []*jsonNode) []*jsonNode {
@@ -140,27 +137,19 @@ func (s *schemaDoc) gather(n *jsonNode, seen map[*jsonNode]bool, out []*jsonNode
 	}
 	seen[n] = true
 	out = append(out, n)
-	if ref := n.fields["$ref"]; ref != nil {
-		if to, ok := ref.scalar.(string); ok && strings.HasPrefix(to, "#") {
-			out = s.gather(s.pointer(to), seen, out)
-		}
+	if to, ok := n.fields["$ref"].text(); ok {
+		out = s.gather(s.pointer(to), seen, out)
 	}
 	for _, key := range inside {
-		sub := n.fields[key]
-		if sub == nil {
-			continue
-		}
-		if sub.items == nil {
-			out = s.gather(sub, seen, out)
-		}
-		for _, item := range sub.items {
+		out = s.gather(n.fields[key], seen, out)
+		for _, item := range n.itemsOf(key) {
 			out = s.gather(item, seen, out)
 		}
 	}
 	return out
 }
 
-// property finds where the schema declares a path, or nil.
+// property returns the first declaration of a path, or nil.
 func (s *schemaDoc) property(path []string) *jsonNode {
 	if all := s.properties(path); len(all) > 0 {
 		return all[0]
@@ -168,7 +157,7 @@ func (s *schemaDoc) property(path []string) *jsonNode {
 	return nil
 }
 
-// properties are all places where the schema declares a path, the first one first.
+// properties returns every declaration of a path.
 func (s *schemaDoc) properties(path []string) []*jsonNode {
 	at := s.around(s.root)
 	var last []*jsonNode
@@ -192,7 +181,7 @@ func (s *schemaDoc) properties(path []string) []*jsonNode {
 	return last
 }
 
-// each visits every value of the document, with the keys that lead there.
+// walk visits the node and its descendants with their paths.
 func (n *jsonNode) each(path []string, visit func(path []string, n *jsonNode)) {
 	if n == nil || len(path) > 200 {
 		return
@@ -206,9 +195,10 @@ func (n *jsonNode) each(path []string, visit func(path []string, n *jsonNode)) {
 	}
 }
 
-// yamlDoc finds places in a values file.
+// yamlDoc is a YAML file with positions.
 type yamlDoc struct{ root *yaml.Node }
 
+// parseYAML parses a file. An invalid file is treated as empty.
 func newYAMLDoc(text []byte) *yamlDoc {
 	var n yaml.Node
 	if yaml.Unmarshal(text, &n) != nil || len(n.Content) == 0 {
@@ -217,46 +207,25 @@ func newYAMLDoc(text []byte) *yamlDoc {
 	return &yamlDoc{n.Content[0]}
 }
 
-// place is where the key of a path stands, or of the nearest one around it.
+// position returns the position of a path's key, or of its nearest existing parent.
 func (y *yamlDoc) place(path []string) position {
-	n, at := y.root, position{}
-	for _, key := range path {
-		if n == nil || n.Kind != yaml.MappingNode {
-			return at
-		}
-		var next *yaml.Node
-		for i := 0; i+1 < len(n.Content); i += 2 {
-			if n.Content[i].Value == key {
-				at, next = position{n.Content[i].Line, n.Content[i].Column}, n.Content[i+1]
-			}
-		}
-		if next == nil {
-			return at
-		}
-		n = next
-	}
+	at, _ := y.find(path)
 	return at
 }
 
-// has tells whether a path is written in the file.
-func (y *yamlDoc) has(path []string) bool {
-	n := y.root
-	for _, key := range path {
-		if n == nil || n.Kind != yaml.MappingNode {
-			return false
-		}
-		var next *yaml.Node
-		for i := 0; i+1 < len(n.Content); i += 2 {
-			if n.Content[i].Value == key {
-				next = n.Content[i+1]
-			}
-		}
-		n = next
+// find is like Position, and also returns how many elements of the path exist.
+func (y *yamlDoc) find(path []string) (at position, depth int) {
+	if y.root == nil {
+		return at, 0
 	}
-	return n != nil
+	trail, _ := descend(y.root, "["+strings.Join(path, "][")+"]")
+	for _, n := range trail {
+		at = position{n.Line, n.Column}
+	}
+	return at, len(trail)
 }
 
-// keys visits every mapping key that is written in the file. Aliases are not followed.
+// walkKeys visits every mapping key. It does not follow aliases.
 func (y *yamlDoc) keys(visit func(key *yaml.Node, path []string)) { walkKeys(y.root, nil, visit) }
 
 func walkKeys(n *yaml.Node, path []string, visit func(*yaml.Node, []string)) {

@@ -14,14 +14,63 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// Where in a chart's files findings are that no rendered object shows.
+// chartFiles finds positions in the files of a chart.
+type chartFiles struct {
+	text      map[string]string // by file name
+	schemaDoc *schemaDoc
 
-// inYAML is where a key of a YAML file stands, or the nearest one around it.
-func (l *linter) inYAML(file string, keys ...string) position {
-	return newYAMLDoc([]byte(l.text[file])).place(keys)
+	subcharts []bundled
+	yaml      map[string]*yamlDoc
+	matches   map[[2]string]position
 }
 
-// chartRules are the keys of Chart.yaml that guardrails about the chart look at.
+// newChartFiles indexes the files of a chart.
+func newChartFiles(files []chart.File) *chartFiles {
+	c := &chartFiles{text: map[string]string{}, yaml: map[string]*yamlDoc{}, matches: map[[2]string]position{}}
+	for _, f := range files {
+		c.text[f.Name] = string(f.Data)
+	}
+	c.schemaDoc, c.subcharts = newSchemaDoc([]byte(strings.TrimPrefix(c.text[schemaFile], "\uFEFF"))), bundles(c.text, "", "")
+	return c
+}
+
+// document returns a parsed YAML file.
+func (c *chartFiles) document(file string) *yamlDoc {
+	if c.yaml[file] == nil {
+		c.yaml[file] = newYAMLDoc([]byte(c.text[file]))
+	}
+	return c.yaml[file]
+}
+
+// locateKey returns the position of a key in a YAML file, or of its nearest existing parent.
+func (c *chartFiles) inYAML(file string, keys ...string) position {
+	return c.document(file).place(keys)
+}
+
+// findUnique returns the position of the pattern's first group, if the pattern matches exactly once in the file.
+func (c *chartFiles) findUnique(file, pattern string) position {
+	key := [2]string{file, pattern}
+	at, ok := c.matches[key]
+	if !ok {
+		if found := regexp.MustCompile(pattern).FindAllStringSubmatchIndex(c.text[file], 2); len(found) == 1 {
+			at = positionAt(c.text[file], found[0][2])
+		}
+		c.matches[key] = at
+	}
+	return at
+}
+
+// isLiteral reports whether name is a file name or appears verbatim in a template, and so is safe to print.
+func (c *chartFiles) isLiteral(name string) bool {
+	for file, text := range c.text {
+		if path.Base(file) == name || isTemplate(file) && strings.Contains(text, name) {
+			return true
+		}
+	}
+	return false
+}
+
+// chartRules maps chart-level guardrails to the Chart.yaml key that they check.
 var chartRules = map[string][]string{
 	"chart-api-version": {"apiVersion"},
 	"chart-type":        {"type"},
@@ -30,7 +79,7 @@ var chartRules = map[string][]string{
 	"primary-service":   {"annotations", v1alpha1.ChartAnnotationPrimary},
 }
 
-// helmKeys are the keys of Chart.yaml, or of an object, that findings of Helm's lint are about, by how these begin.
+// helmKeys maps the prefix of a helm lint message to the key that it is about.
 var helmKeys = []struct{ begins, key string }{
 	{"the chart", "name"},
 	{"apiVersion", "apiVersion"},
@@ -49,18 +98,14 @@ var helmKeys = []struct{ begins, key string }{
 	{"a workload has no selector", "spec"},
 }
 
-// helmWords are what findings of Helm's lint find in a template in so many words.
-var helmWords = []struct{ begins, word string }{
-	{".Release.Time", ".Release.Time"},
-	{"crd-install", "crd-install"},
-	{"helm.sh/resource-policy", "helm.sh/resource-policy"},
-}
+// helmWords start a helm lint message and also appear in the offending template.
+var helmWords = []string{".Release.Time", "crd-install", "helm.sh/resource-policy"}
 
-// helmPlace is where a finding of Helm's lint is, which names files only.
+// locateHelmFinding guesses the position of a helm lint finding, which names only a file.
 func (l *linter) helmPlace(file, what string) position {
 	text := l.text[file]
 	for _, w := range helmWords {
-		if i := strings.Index(text, w.word); strings.HasPrefix(what, w.begins) && i >= 0 {
+		if i := strings.Index(text, w); strings.HasPrefix(what, w) && i >= 0 {
 			return positionAt(text, i)
 		}
 	}
@@ -83,18 +128,18 @@ func (l *linter) helmPlace(file, what string) position {
 
 var firstIndent = lazy.Regexp(`(?m)^[ \t]+\S`)
 
-// templateError is how the renderer tells where a template failed: columns are bytes there, from 0.
+// templateError matches the renderer's template errors, whose columns are 0-based byte offsets.
 var templateError = lazy.Regexp(`^template error (?:at|in) (.+?)(?::([0-9]+)(?::([0-9]+))?)?$`)
 
-// problem is a finding of a sentence of the renderer's, with its place.
+// renderFailure converts a render error to a finding.
 func (l *linter) problem(text string) Finding {
 	one := Finding{Rule: "render-fails", Message: text}
 	m := templateError().FindStringSubmatch(text)
 	if m == nil {
-		if file, _, ok := strings.Cut(text, ": "); ok && l.text[l.realFile(file)] != "" {
+		file, _, _ := strings.Cut(text, ": ")
+		if resolved, _ := l.resolve(file); l.text[resolved] != "" {
 			one.File = file
-			at := l.calledAt(file, text)
-			one.Line, one.Column = at.line, at.column
+			return one.at(l.calledAt(resolved, text))
 		}
 		return one
 	}
@@ -111,105 +156,61 @@ func (l *linter) problem(text string) Finding {
 	return one
 }
 
-// swallowedBy are the functions that answer with an error's text, as the renderer names them.
+// swallowedBy matches the renderer's error for functions that return their error as output.
 var swallowedBy = lazy.Regexp(`: an error of ([A-Za-z0-9]+)(?:(?:, | or )([A-Za-z0-9]+))?(?: or ([A-Za-z0-9]+))? was rendered`)
 
-// calledAt is where a template calls the one function that an error was rendered by, if it does so once.
+// locateSwallowedError finds the call that rendered an error, if there is only one candidate.
 func (l *linter) calledAt(file, text string) position {
 	m := swallowedBy().FindStringSubmatch(text)
 	if m == nil {
 		return position{}
 	}
-	body := l.text[l.realFile(file)]
-	call := regexp.MustCompile(`\b(?:` + strings.Join(slices.DeleteFunc(m[1:], func(s string) bool { return s == "" }), "|") + `)\b`)
-	if found := call.FindAllStringIndex(body, 2); len(found) == 1 {
-		return positionAt(body, found[0][0])
-	}
-	return position{}
+	return l.findUnique(file, `\b(`+strings.Join(slices.DeleteFunc(m[1:], func(s string) bool { return s == "" }), "|")+`)\b`)
 }
 
-// runeColumn is the column, in characters from 1, of a byte of a line.
+// runeColumn converts a byte offset in a line to a 1-based character column.
 func (l *linter) runeColumn(file string, line, at int) int {
-	lines := strings.Split(l.text[l.realFile(file)], "\n")
+	file, _ = l.resolve(file)
+	lines := strings.Split(l.text[file], "\n")
 	if line > len(lines) || at > len(lines[line-1]) {
 		return at + 1
 	}
 	return 1 + utf8.RuneCountInString(lines[line-1][:at])
 }
 
-// inSchema is where an input is declared, if it is.
-func (l *linter) inSchema(path string) position {
-	doc := newSchemaDoc(l.chart.Schema)
-	return doc.place(doc.named(doc.root, path))
+// locateInput returns the position of an input in the chart's schema.
+func (c *chartFiles) inSchema(path string) position {
+	return c.schemaDoc.place(c.schemaDoc.named(c.schemaDoc.root, path))
 }
 
-// declaredAt is the schema that declares an input, and where: a bundled chart may have one of its own.
-func (l *linter) declaredAt(path string) (file string, at position) {
-	file, doc, n := l.declared(path)
-	if n == nil {
-		return l.schemaOrChart(), position{}
+// declaration finds an input in the chart's schema or in a subchart's. The node is nil if neither declares it.
+func (c *chartFiles) declared(path string) (file string, doc *schemaDoc, n *jsonNode) {
+	if n := c.schemaDoc.named(c.schemaDoc.root, path); n != nil {
+		return schemaFile, c.schemaDoc, n
 	}
-	return file, doc.place(n)
+	key, rest, _ := strings.Cut(path, ".")
+	file, _ = c.resolve("charts/" + key + "/" + schemaFile)
+	doc = newSchemaDoc([]byte(c.text[file]))
+	return file, doc, doc.named(doc.root, rest)
 }
 
-// declared is the schema that declares an input, and the declaration; nil for none.
-func (l *linter) declared(path string) (file string, doc *schemaDoc, n *jsonNode) {
-	doc = newSchemaDoc(l.chart.Schema)
-	if n := doc.named(doc.root, path); n != nil {
-		return schemaFile, doc, n
-	}
-	key, below, _ := strings.Cut(path, ".")
-	for _, b := range bundles(l.text, "", "") {
-		file := b.file + "/" + schemaFile
-		if b.helm != "charts/"+key || l.text[file] == "" {
+// locateDefault finds a default in the values.yaml of the chart or a subchart, whichever has more of its path.
+func (c *chartFiles) defaultAt(path []string) (file string, at position) {
+	file = valuesFile
+	at, best := c.document(file).find(path)
+	for n := len(path) - 1; n > 0; n-- {
+		sub, packed := c.resolve("charts/" + strings.Join(path[:n], "/charts/") + "/" + valuesFile)
+		if packed || c.text[sub] == "" {
 			continue
 		}
-		doc := newSchemaDoc([]byte(l.text[file]))
-		if n := doc.named(doc.root, below); n != nil {
-			return file, doc, n
+		if pos, depth := c.document(sub).find(path[n:]); n+depth > best {
+			file, at, best = sub, pos, n+depth
 		}
 	}
-	return "", nil, nil
+	return file, at
 }
 
-// defaultAt is where a chart's own value stands: in values.yaml, or in that of a bundled chart.
-func (l *linter) defaultAt(path []string) (file string, at position) {
-	return defaultAt(l.text, path)
-}
-
-func defaultAt(text map[string]string, path []string) (file string, at position) {
-	type found struct {
-		file string
-		at   position
-		deep int
-	}
-	best := found{file: valuesFile}
-	look := func(file string, keys []string) {
-		doc := newYAMLDoc([]byte(text[file]))
-		deep := 0
-		for deep < len(keys) && doc.has(keys[:deep+1]) {
-			deep++
-		}
-		if deep = deep + len(path) - len(keys); deep > best.deep {
-			best = found{file, doc.place(keys), deep}
-		}
-	}
-	look(valuesFile, path)
-	for _, b := range bundles(text, "", "") {
-		var prefix []string
-		for _, name := range strings.Split(b.helm, "/") {
-			if name != "charts" {
-				prefix = append(prefix, name)
-			}
-		}
-		if n := len(prefix); n < len(path) && slices.Equal(prefix, path[:n]) && text[b.file+"/"+valuesFile] != "" {
-			look(b.file+"/"+valuesFile, path[n:])
-		}
-	}
-	return best.file, best.at
-}
-
-// named finds a property by its dotted path, also where names have dots in them.
+// named finds a property by dotted path, even if property names contain dots.
 func (s *schemaDoc) named(n *jsonNode, path string) *jsonNode {
 	for _, at := range s.around(n) {
 		properties := at.fields["properties"]
@@ -234,13 +235,13 @@ func (s *schemaDoc) named(n *jsonNode, path string) *jsonNode {
 	return nil
 }
 
-// How faults of loading name a place: the directories of bundled charts, a file, and a line or a key.
+// Patterns for the subchart directory, file, and line or key in a load error.
 var (
 	loadFile = lazy.Regexp(`^chart: (?:([^: ]+): )?([A-Za-z0-9_.-]+\.(?:yaml|json|tgz)): (?:line ([0-9]+): )?`)
 	loadKey  = lazy.Regexp(`chart\.metadata\.([A-Za-z]+)|: ([A-Za-z]+): `)
 )
 
-// unreadableAt gives a finding of a chart that cannot be loaded its place, as far as the fault names one.
+// locateLoadError sets a finding's position from the load error in its message.
 func (l *linter) unreadableAt(one Finding) Finding {
 	m := loadFile().FindStringSubmatch(one.Message)
 	if m == nil {

@@ -2,9 +2,9 @@ package lint
 
 import (
 	"context"
-	"errors"
 	"hash/fnv"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
@@ -13,24 +13,21 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// Probes put awkward values into sets of values that render well: texts that break YAML, and numbers without bounds.
-// They are made with as few sets as show all fields that any set showed.
-
-// view is which fields a set of values renders.
+// coverage is the set of fields that a scenario renders.
 type view struct {
 	row    int
 	fields map[uint64]bool
-	filled bool // it was tried with everything else given
+	filled bool // already probed with all optional inputs set
 }
 
 const (
-	maxViews      = 1_000_000 // fields that are remembered, in all views together
-	maxProbed     = 6         // sets of values that are probed
-	probesOfOne   = 10        // renders that the probes of one set need at most, but for those that look for who is at fault
-	maxSuspicions = 6         // inputs that are tried by themselves
+	maxViews      = 1_000_000 // fields remembered across all scenarios
+	maxProbed     = 6         // scenarios to probe
+	probesOfOne   = 10        // renders to probe one scenario, not counting retries
+	maxSuspicions = 6         // inputs to retry alone after a failure
 )
 
-// sees remembers which fields a set of values renders, if it renders one that none before has.
+// recordCoverage remembers a scenario's fields if any of them is new.
 func (l *linter) sees(set manifest.Set, number int) {
 	fields := fieldsOf(set)
 	found := false
@@ -45,27 +42,30 @@ func (l *linter) sees(set manifest.Set, number int) {
 	}
 }
 
-// fieldsOf are the fields of objects, by template and kind; which item of a list they are in does not matter.
+// fieldsOf hashes the objects' field paths by template and kind.
 func fieldsOf(set manifest.Set) map[uint64]bool {
 	out := map[uint64]bool{}
 	for _, o := range set {
 		kind := o.Source + "\x00" + o.ID().Kind
 		for _, leaf := range leaves(o) {
-			h := fnv.New64a()
-			_, _ = io.WriteString(h, kind+"\x00"+numbers().ReplaceAllString(leaf.path, "#"))
-			out[h.Sum64()] = true
+			out[fieldHash(kind, leaf.path)] = true
 		}
 	}
 	return out
 }
 
-// probes probes sets of values until each field was in one of them.
+// fieldHash hashes a field path within a scope, ignoring list indexes.
+func fieldHash(scope, path string) uint64 {
+	h := fnv.New64a()
+	_, _ = io.WriteString(h, scope+"\x00"+numbers().ReplaceAllString(path, "#"))
+	return h.Sum64()
+}
+
+// runProbes tries edge-case strings and numbers, in as few scenarios as cover every rendered field.
 func (l *linter) probes(ctx context.Context, platform map[string]any) error {
 	left := map[uint64]bool{}
 	for _, v := range l.views {
-		for sum := range v.fields {
-			left[sum] = true
-		}
+		maps.Copy(left, v.fields)
 	}
 	for n := 0; n < maxProbed && len(left) > 0 && l.spare() >= probesOfOne && l.over < maxOverruns; n++ {
 		best, most := 0, 0
@@ -99,14 +99,13 @@ func common(a, b map[uint64]bool) int {
 	return n
 }
 
-// probeView probes a set of values with everything else given, and the next time as it is: what is given may hide what it
-// is chosen for. The fields that were probed are the answer.
+// probeCoverage probes a scenario and returns the fields covered. The first call also sets all optional inputs; a
+// second call does not, because they can hide the fields that the scenario was chosen for.
 func (l *linter) probeView(ctx context.Context, i int, platform map[string]any) (map[uint64]bool, error) {
 	v := l.views[i]
 	if full, ok := l.space.fill(l.rows[v.row]); ok && !v.filled {
 		l.views[i].filled = true
-		l.rows = append(l.rows, full)
-		number := len(l.rows) - 1
+		number := l.addScenario(full)
 		result, err := l.look(ctx, number, platform)
 		if err != nil {
 			return nil, err
@@ -119,19 +118,19 @@ func (l *linter) probeView(ctx context.Context, i int, platform map[string]any) 
 	return v.fields, l.probe(ctx, v.row, platform)
 }
 
-// probe puts awkward values into a set that renders.
+// probe runs every probe on a scenario that renders.
 func (l *linter) probe(ctx context.Context, number int, platform map[string]any) error {
 	g := l.space.give(l.rows[number])
-	if err := l.probeTexts(ctx, g, number, platform); err != nil {
+	if err := l.probeTexts(ctx, g, platform); err != nil {
 		return err
 	}
-	if err := l.probeNumbers(ctx, g, number, platform); err != nil {
+	if err := l.probeNumbers(ctx, g, platform); err != nil {
 		return err
 	}
 	return l.probeBlanks(ctx, l.rows[number], platform)
 }
 
-// fill is a row that gives all texts, lists and maps besides, as far as the schema takes them; false if it is the same.
+// withOptionalInputs also sets every string, list and map that the schema allows. It returns false if nothing changes.
 func (s *space) fill(r row) (row, bool) {
 	if r.file != "" {
 		return r, false
@@ -151,7 +150,7 @@ func (s *space) fill(r row) (row, bool) {
 	return full, s.give(full).key() != key
 }
 
-// look renders a row and judges what comes out.
+// checkScenario renders a scenario and checks the result.
 func (l *linter) look(ctx context.Context, number int, platform map[string]any) (*worker.Result, error) {
 	g := l.space.give(l.rows[number])
 	result, err := l.one(ctx, l.src.Archive, g, platform, number)
@@ -169,31 +168,23 @@ func (l *linter) look(ctx context.Context, number int, platform map[string]any) 
 	return result, l.otherwise(ctx, result, g, platform, number)
 }
 
-// try renders values that are in no row. What it needs too much of, or what is wrong with them, is the second answer.
+// renderProbe renders values without recording findings, and returns either a result or the render errors.
 func (l *linter) try(ctx context.Context, g given, platform map[string]any, texts bool) (*worker.Result, []string, error) {
 	job := g.job(l.name(), platform)
 	job.Texts = texts
-	result, err := l.o.Worker.Render(ctx, l.src.Archive, job)
-	l.out.Renders++
-	if l.o.Progress != nil {
-		l.o.Progress(l.out.Renders, max(l.all, l.out.Renders))
-	}
-	var over *worker.Overrun
+	result, overrun, err := l.runJob(ctx, l.src.Archive, job)
 	switch {
-	case ctx.Err() != nil:
-		return nil, nil, ctx.Err()
-	case errors.As(err, &over):
-		l.over++
-		return nil, []string{"rendering the chart was stopped: " + over.What}, nil
 	case err != nil:
 		return nil, nil, err
+	case overrun != "":
+		return nil, []string{"rendering was aborted: " + overrun}, nil
 	case len(result.ValuesErrors) > 0:
 		return nil, result.ValuesErrors, nil
 	}
 	return result, nil, nil
 }
 
-// refusesValues tells whether what is wrong with values is that the schema refuses them.
+// isSchemaError reports whether the problems come from schema validation.
 func (l *linter) refusesValues(problems []string) bool {
 	return slices.ContainsFunc(problems, func(p string) bool {
 		path, _, _ := strings.Cut(p, ": ")

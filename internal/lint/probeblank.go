@@ -10,10 +10,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// What an empty text or a 0 switches on is seen by giving them, all at once where the templates take that. What these
-// values do to the fields that they are written into is found by other probes.
-
-// blanks are the empty texts and zeros that may be given over a set of values.
+// zeroChoices returns a choice for each input that has a value and may be "" or 0.
 func (l *linter) blanks(g given) []choice {
 	var out []choice
 	for _, in := range l.space.schema.Inputs() {
@@ -30,10 +27,7 @@ func (l *linter) blanks(g given) []choice {
 			continue
 		}
 		path := strings.Split(in.Path, ".")
-		now, there := values.Get(g.spec, path)
-		if !there {
-			now, there = values.Get(l.space.defaults, path)
-		}
+		now, there := l.space.effective(g, path)
 		if there && !sameValue(now, blank) && l.space.made.accepts(in, blank) {
 			out = append(out, choice{in.Path + "=" + label(blank), []assign{{path, blank}}})
 		}
@@ -41,7 +35,8 @@ func (l *linter) blanks(g given) []choice {
 	return out
 }
 
-// probeBlanks looks for what empty texts and zeros show.
+// probeZeroValues finds violations in template branches that "" or 0 enables. It sets all inputs at once and bisects if
+// rendering fails.
 func (l *linter) probeBlanks(ctx context.Context, r row, platform map[string]any) error {
 	all := slices.DeleteFunc(l.blanks(l.space.give(r)), func(c choice) bool { return l.probed["blank\x00"+c.label] })
 	if len(all) == 0 || l.space.tired {
@@ -77,9 +72,7 @@ func (l *linter) probeBlanks(ctx context.Context, r row, platform map[string]any
 				continue
 			}
 			if number < 0 {
-				l.rows = append(l.rows, with)
-				l.narrowed++
-				number = len(l.rows) - 1
+				number = l.addScenario(with)
 			}
 			l.guardrail(f, number)
 		}
@@ -88,7 +81,15 @@ func (l *linter) probeBlanks(ctx context.Context, r row, platform map[string]any
 	return together(all)
 }
 
-// without are picks without those that give what others do.
+// effective returns a plain value, falling back to the chart's default.
+func (s *space) effective(g given, path []string) (any, bool) {
+	if v, ok := values.Get(g.spec, path); ok {
+		return v, true
+	}
+	return values.Get(s.defaults, path)
+}
+
+// without resets the picks that set the same input as one of the choices.
 func (s *space) without(picks []int, others []choice) []int {
 	out := slices.Clone(picks)
 	for i, pick := range picks {
@@ -100,12 +101,12 @@ func (s *space) without(picks []int, others []choice) []int {
 	return out
 }
 
-// fieldRules are those that an empty text or a 0 breaks at its own field.
+// fieldRules are violated by "" or 0 in the field itself, which probeLimits covers.
 var fieldRules = map[string]bool{"valid-object": true, "valid-name": true, "wrong-type": true, "unique-list-entry": true}
 
-// isTold tells whether a guardrail's finding is among those there are, with whatever values.
+// isReported reports whether any scenario already triggered the violation.
 func (l *linter) isTold(g guard.Finding) bool {
-	return slices.ContainsFunc(l.f.list, func(f Finding) bool {
+	return slices.ContainsFunc(l.f.list, func(f *shown) bool {
 		return f.Rule == g.Rule && f.Path == clean(g.Path) && (f.File == g.Source || g.Source == "") && strings.HasPrefix(f.Object, g.Kind)
 	})
 }

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -15,29 +16,27 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// trial is an input with a value that is given for it to see what comes of it.
+// trial is a probe value for an input.
 type trial struct {
 	path  string
 	value any
-	// was is the text that is in objects without the trial; empty for a value that is looked for itself.
-	was string
-	// input is the one that has path in it, where it is not path itself.
-	input string
+	was   string // the sample that value replaces; if empty, the field is found by value
+	input string // the enclosing list or map input, if any
 }
 
-// The numbers that are tried where the schema has no bound: those beyond 32 bits, and below 0. Each input has its own.
+// Probe numbers exceed 32 bits or are negative. They are spaced so that each input gets its own.
 const (
 	farAbove = int64(3_000_000_019)
 	farBelow = int64(-1_000_003)
 	apart    = int64(1_000_000)
-	longest  = int64(1_000_000) // from which a float is written with an exponent
+	longest  = int64(1_000_000) // floats from here on print with an exponent
 )
 
-// oddText breaks no YAML, and is no name, no image and no quantity.
+// arbitraryString is safe in YAML but is not a valid name, image or quantity.
 const oddText = "An Odd Text"
 
-// probeNumbers gives numbers without bounds, and texts that are empty, and looks for what comes of it.
-func (l *linter) probeNumbers(ctx context.Context, g given, number int, platform map[string]any) error {
+// probeLimits tries extreme numbers and empty or arbitrary strings wherever the schema allows them.
+func (l *linter) probeNumbers(ctx context.Context, g given, platform map[string]any) error {
 	above, below := l.unbounded()
 	fractions := l.fractions()
 	empty, odd := l.oddTexts(g)
@@ -48,17 +47,19 @@ func (l *linter) probeNumbers(ctx context.Context, g given, number int, platform
 	if err != nil || len(problems) > 0 {
 		return err
 	}
-	before := l.refusals(base.Objects, platform)
-	p := &trialProbe{linter: l, given: g, platform: platform, base: base.Objects, before: before, number: number}
+	p := &trialProbe{linter: l, given: g, platform: platform, base: base.Objects, before: map[string]bool{}}
+	for _, f := range guard.Check(l.facts(base.Objects, false, platform)) {
+		p.before[refusalKey(f)] = true
+	}
 	for _, one := range []struct {
 		rule, how string
 		trials    []trial
 	}{
-		{"number-unbounded", "the schema takes any large number, and with one", above},
-		{"number-unbounded", "the schema takes any number below 0, and with one", below},
+		{"number-unbounded", "the schema allows very large numbers", above},
+		{"number-unbounded", "the schema allows negative numbers", below},
 		{"number-unbounded", fractionHow, fractions},
-		{"text-not-narrowed", "the schema takes any text, and with one", odd},
-		{"text-not-narrowed", "the schema takes an empty text, and with one", empty},
+		{"text-not-narrowed", allowsAnyString, odd},
+		{"text-not-narrowed", "the schema allows an empty string", empty},
 	} {
 		if err := p.try(ctx, one.rule, one.how, one.trials); err != nil {
 			return err
@@ -67,8 +68,7 @@ func (l *linter) probeNumbers(ctx context.Context, g given, number int, platform
 	return nil
 }
 
-// oddTexts are the texts that are tried as empty ones, and as odd ones: those that were made up, in lists and maps too, and
-// those that are not found again, such as a quantity.
+// stringTrials returns empty and arbitrary replacements for the strings in a value set, including nested ones.
 func (l *linter) oddTexts(g given) (empty, odd []trial) {
 	found := map[string]bool{}
 	for _, s := range l.slots(g) {
@@ -102,9 +102,13 @@ func (l *linter) oddTexts(g given) (empty, odd []trial) {
 	return empty, odd
 }
 
-const fractionHow = "the schema takes a fraction, and with one"
+const (
+	fractionHow     = "the schema allows fractions"
+	allowsAnyString = "the schema allows any string"
+	invalidField    = ", but the field does not: "
+)
 
-// fractions are the inputs that may be any number, each with one of its own that is no whole one.
+// fractionTrials returns a distinct fraction for each input that allows one.
 func (l *linter) fractions() []trial {
 	var out []trial
 	for i, in := range l.space.schema.Inputs() {
@@ -116,7 +120,7 @@ func (l *linter) fractions() []trial {
 			if err != nil {
 				continue
 			}
-			by := float64(i%100+100) / 512 // which floats hold as it is
+			by := float64(i%100+100) / 512 // exact as a float
 			if bound == in.Maximum {
 				by = -by
 			}
@@ -129,7 +133,7 @@ func (l *linter) fractions() []trial {
 	return out
 }
 
-// unbounded are the inputs that may be any large number, or any below 0, each with one of its own.
+// rangeTrials returns distinct large and negative numbers for the integer inputs that allow them.
 func (l *linter) unbounded() (above, below []trial) {
 	for i, in := range l.space.schema.Inputs() {
 		if in.Unaddressable || in.Enum != nil || in.Type != inputs.TypeInteger || len(above)+len(below) >= maxSlots {
@@ -150,8 +154,8 @@ func (l *linter) unbounded() (above, below []trial) {
 	return above, below
 }
 
-// trying are the values with other ones for some inputs.
-func (g given) trying(trials ...trial) given {
+// withTrials returns a copy of the values with the trials applied.
+func trying(g given, trials ...trial) given {
 	out := g
 	out.spec = values.CloneTree(g.spec)
 	for _, one := range trials {
@@ -161,28 +165,22 @@ func (g given) trying(trials ...trial) given {
 		}
 		keys := strings.Split(one.input, ".")
 		if whole, there := values.Get(out.spec, keys); there {
-			values.Set(out.spec, keys, swapped(whole, func(text string) string {
-				if other, ok := one.value.(string); ok && text == one.was {
-					return other
-				}
-				return text
-			}))
+			values.Set(out.spec, keys, swapped(whole, map[string]string{one.was: fmt.Sprint(one.value)}))
 		}
 	}
 	return out
 }
 
-// trialProbe tries values over a set that renders.
+// trialProbe applies trials to a value set that renders.
 type trialProbe struct {
 	*linter
 	given    given
 	platform map[string]any
 	base     manifest.Set
 	before   map[string]bool
-	number   int
 }
 
-// try gives all trials at once, and those that templates do not take each by itself.
+// run applies all trials at once, then one at a time if rendering fails.
 func (p *trialProbe) try(ctx context.Context, rule, how string, trials []trial) error {
 	if len(trials) == 0 || p.spare() < 1 {
 		return nil
@@ -210,10 +208,9 @@ func (p *trialProbe) try(ctx context.Context, rule, how string, trials []trial) 
 	return nil
 }
 
-// together renders with some trials, and tells of the fields that cannot hold them. What is wrong with the values as a
-// whole is the answer.
+// renderTrials reports the fields that the trials make invalid, and returns any render errors.
 func (p *trialProbe) together(ctx context.Context, rule, how string, trials []trial) ([]string, error) {
-	result, problems, err := p.linter.try(ctx, p.given.trying(trials...), p.platform, false)
+	result, problems, err := p.linter.try(ctx, trying(p.given, trials...), p.platform, false)
 	if err != nil || len(problems) > 0 {
 		return problems, err
 	}
@@ -231,29 +228,26 @@ func (p *trialProbe) together(ctx context.Context, rule, how string, trials []tr
 			continue
 		}
 		p.probed[rule+"\x00"+one.path] = true
-		found := Finding{Rule: rule, File: f.Source, Object: object, Path: f.Path, render: p.number + 1}
-		found.Message = one.path + ": " + how + ", the field is refused: " + f.What
+		found := Finding{Rule: rule, File: f.Source, Object: object, Path: f.Path, Message: one.path + ": " + how + invalidField + f.What}
 		switch {
 		case how == fractionHow:
-			found.Severity, found.Fix = Warning, "Declare the input as an integer, or pipe it through int where it is written."
+			found.Severity, found.Fix = Warning, "Declare the input as an integer, or pipe it through int."
 		case rule == "text-not-narrowed" && strings.HasSuffix(f.What, "a quantity"):
 			found.Fix = quantityFix
 		}
-		at := p.locate(f.Source, f.Path)
-		found.Line, found.Column = at.line, at.column
-		p.f.add(found, static)
+		p.addLocated(found, static).values = &p.given
 	}
 	return nil, nil
 }
 
-// isUnquoted tells whether a field was told of already as one that texts are written into as they are: an empty one is null.
+// isUnquoted reports whether the field already has a text-unquoted finding, which explains why "" became null.
 func (l *linter) isUnquoted(object, path string) bool {
-	return slices.ContainsFunc(l.f.list, func(f Finding) bool {
+	return slices.ContainsFunc(l.f.list, func(f *shown) bool {
 		return f.Rule == "text-unquoted" && f.Severity != Info && f.Object == clean(object) && f.Path == path
 	})
 }
 
-// blamed is the trial that is in the field of a finding, and the object.
+// blame returns the trial whose value is in the violating field, and the object.
 func blamed(set manifest.Set, f guard.Finding, trials []trial) (trial, string, bool) {
 	for _, o := range set {
 		if id := o.ID(); id.Kind != f.Kind || o.Source != f.Source {
@@ -264,7 +258,7 @@ func blamed(set manifest.Set, f guard.Finding, trials []trial) (trial, string, b
 				continue
 			}
 			for _, one := range trials {
-				if text := one.text(); leaf.text == text || one.was != "" && strings.Contains(leaf.text, text) {
+				if text := cmp.Or(one.was, fmt.Sprint(one.value)); leaf.text == text || one.was != "" && strings.Contains(leaf.text, text) {
 					return one, o.ID().String(), true
 				}
 			}
@@ -273,28 +267,12 @@ func blamed(set manifest.Set, f guard.Finding, trials []trial) (trial, string, b
 	return trial{}, "", false
 }
 
-// text is what a trial is found again by.
-func (t trial) text() string {
-	if t.was != "" {
-		return t.was
-	}
-	return fmt.Sprint(t.value)
-}
-
-// tell tells that templates do not take a trial.
+// addFailure reports a trial that fails to render, once per input.
 func (p *trialProbe) tell(rule string, t trial, how, problem string) {
 	if !p.probed[rule+"\x00"+t.path] {
 		p.probed[rule+"\x00"+t.path] = true
-		p.tellRefused(rule, t.path, how, problem, p.given.trying(t))
+		p.tellRefused(rule, t.path, how, problem, trying(p.given, t))
 	}
-}
-
-func (l *linter) refusals(set manifest.Set, platform map[string]any) map[string]bool {
-	out := map[string]bool{}
-	for _, f := range guard.Check(l.facts(set, false, platform)) {
-		out[refusalKey(f)] = true
-	}
-	return out
 }
 
 func refusalKey(f guard.Finding) string {
@@ -302,13 +280,13 @@ func refusalKey(f guard.Finding) string {
 }
 
 var (
-	// verbError is what printf writes where its verb does not fit.
+	// verbError matches printf's output for a mismatched verb.
 	verbError = lazy.Regexp(`%!(?:[a-zA-Z]\(|\(EXTRA |\(NOVERB\)|\(BADINDEX\))`)
-	// goMap is a map of made-up values as Go prints it.
+	// goMap matches a map of samples in Go syntax.
 	goMap = lazy.Regexp(`map\[[^\]]*(?:zae[0-9]|(?i:zs[0-9a-f]{8}))`)
 )
 
-// misprints tells of values that are written as Go prints them.
+// checkFormatting reports values that were rendered in Go's default format.
 func (l *linter) misprints(set manifest.Set, numbers []trial, number int) {
 	for _, o := range set {
 		for _, leaf := range leaves(o) {
@@ -316,13 +294,13 @@ func (l *linter) misprints(set manifest.Set, numbers []trial, number int) {
 			switch {
 			case leaf.key:
 			case verbError().MatchString(leaf.text) && !l.knows(leaf.text):
-				what = "a verb of printf does not fit its value"
+				what = "a printf verb does not match its argument"
 			case goMap().MatchString(leaf.text):
-				what = "a map is written as Go prints it"
+				what = "a map is rendered in Go syntax"
 			default:
 				i := slices.IndexFunc(numbers, func(one trial) bool { return exponent(leaf, one.value) })
 				if i >= 0 {
-					what = numbers[i].path + " is written with an exponent"
+					what = numbers[i].path + " is rendered in scientific notation"
 				}
 			}
 			if what != "" {
@@ -332,7 +310,7 @@ func (l *linter) misprints(set manifest.Set, numbers []trial, number int) {
 	}
 }
 
-// exponent tells whether a whole number is in a field as a float.
+// hasExponent reports whether the field contains the integer v in scientific notation.
 func exponent(f leaf, v any) bool {
 	n, ok := v.(int64)
 	if !ok || n < longest && n > -longest {
@@ -342,17 +320,14 @@ func exponent(f leaf, v any) bool {
 	return strings.Contains(text, "e+") && strings.Contains(f.text, text)
 }
 
-// wholeNumbers are the numbers in a set of values that are long enough to be written in two ways.
+// largeIntegers returns the inputs that would print with an exponent as floats.
 func (l *linter) wholeNumbers(g given) []trial {
 	var out []trial
 	for _, in := range l.space.schema.Inputs() {
 		if in.Unaddressable || in.Type != inputs.TypeInteger && in.Type != inputs.TypeNumber {
 			continue
 		}
-		v, there := values.Get(g.spec, strings.Split(in.Path, "."))
-		if !there {
-			v, there = values.Get(l.space.defaults, strings.Split(in.Path, "."))
-		}
+		v, there := l.space.effective(g, strings.Split(in.Path, "."))
 		if n, ok := v.(int64); ok && there && (n >= longest || n <= -longest) {
 			out = append(out, trial{path: in.Path, value: n})
 		}

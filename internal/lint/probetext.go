@@ -3,41 +3,40 @@ package lint
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"zaentrum.io/zae/internal/values"
 )
 
-// slot is a text that was made up and given.
+// slot is a sample string in a value set.
 type slot struct {
-	path   string // as findings name it
+	path   string // including list indexes
 	text   string
 	secret bool
-	input  string // the path of the input it is in
+	input  string // path of the enclosing input
 }
 
-// class is a kind of awkward text: what it is to break, texts of the kind, of which the first is taken that the schema
-// accepts, and how it is told that they break it.
+// stringClass is a kind of string that is special in YAML. The first one that the schema accepts is used.
 type class struct {
 	texts  []string
 	breaks string
 }
 
-// anyStart has everything in it but a second line.
+// specialChars contains every kind of special character except a newline.
 const anyStart = "Zs'\"x: #{\\y}"
 
-// The classes of awkward texts. Those of the first are of all kinds at once; it is found out which one it is with the
-// others, in their order.
+// stringClasses starts with a class that combines all others. The rest identify the cause once that one fails.
 var classes = []class{
-	{[]string{anyStart + "\n!Qx", anyStart + "!Qx"}, "with quotes, a colon, a backslash and a second line in it, it is not what comes out"},
-	{[]string{"yes", "0123", "1e3", "null", "true", "1.10", "0x1F", "12345678", "~"}, "written without quotes: a text such as %q becomes something else"},
-	{[]string{"one: two #three", "one: two", "one #two", "*one", "&one", "!one", "%one", "@one", "{one"}, "written without quotes: a text such as %q is cut short, or breaks the YAML around it"},
-	{[]string{"one'two\"three\\d", "one'two\"three", "one\\d", "one\"two", "one'two"}, "a text with quotes or a backslash in it breaks the quotes around it"},
-	{[]string{"first\nsecond: line", "first\nsecond"}, "a text of several lines breaks the YAML around it"},
+	{[]string{anyStart + "\n!Qx", anyStart + "!Qx"}, "a value with quotes, colons, backslashes or newlines is not preserved"},
+	{[]string{"yes", "0123", "1e3", "null", "true", "1.10", "0x1F", "12345678", "~"}, "not quoted: a value such as %q changes type"},
+	{[]string{"one: two #three", "one: two", "one #two", "*one", "&one", "!one", "%one", "@one", "{one"}, "not quoted: a value such as %q is truncated or breaks the YAML"},
+	{[]string{"one'two\"three\\d", "one'two\"three", "one\\d", "one\"two", "one'two"}, "not escaped: a value with quotes or backslashes breaks the YAML"},
+	{[]string{"first\nsecond: line", "first\nsecond"}, "a multi-line value breaks the YAML"},
 }
 
-// The classes by what they are about.
+// Indexes into stringClasses.
 const (
 	anyClass = iota
 	typeClass
@@ -47,11 +46,11 @@ const (
 )
 
 const (
-	minSlot  = 8 // letters of a text that is found again
+	minSlot  = 8 // shorter strings cannot be recognized in the output
 	maxSlots = 60
 )
 
-// slots are the texts of a set of values that were made up and are found again.
+// slots returns the sample strings that can be recognized in the output.
 func (l *linter) slots(g given) []slot {
 	var out []slot
 	add := func(input, path, text string, secret bool) {
@@ -84,7 +83,7 @@ func (l *linter) slots(g given) []slot {
 	return out
 }
 
-// givenTexts visits the texts in a value, with their paths.
+// walkStrings visits the strings in a value with their paths.
 func givenTexts(v any, path string, visit func(path, text string)) {
 	switch v := v.(type) {
 	case string:
@@ -94,18 +93,13 @@ func givenTexts(v any, path string, visit func(path, text string)) {
 			givenTexts(item, fmt.Sprintf("%s[%d]", path, i), visit)
 		}
 	case map[string]any:
-		for _, a := range flat(nil, v) {
-			at := path + "." + strings.Join(a.path, ".")
-			if text, ok := a.value.(string); ok {
-				visit(at, text)
-			} else if list, ok := a.value.([]any); ok {
-				givenTexts(list, at, visit)
-			}
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			givenTexts(v[key], path+"."+key, visit)
 		}
 	}
 }
 
-// knows tells whether a text stands in the chart itself.
+// chartContains reports whether any file of the chart contains text.
 func (l *linter) knows(text string) bool {
 	for _, file := range l.text {
 		if strings.Contains(file, text) {
@@ -115,47 +109,35 @@ func (l *linter) knows(text string) bool {
 	return false
 }
 
-// with are the values with other texts in the place of some.
-func (g given) with(others map[string]string) given {
-	other := func(text string) string {
-		if o, ok := others[text]; ok {
-			return o
-		}
-		return text
-	}
+// replace returns a copy of the values in which strings are replaced according to the map.
+func (g given) with(other map[string]string) given {
 	out := g
 	out.spec, _ = swapped(g.spec, other).(map[string]any)
 	out.from = nil
 	for _, from := range g.from {
-		from.Text = other(from.Text)
+		from.Text, _ = swapped(from.Text, other).(string)
 		from.Document, _ = swapped(from.Document, other).(map[string]any)
 		out.from = append(out.from, from)
 	}
 	return out
 }
 
-// awkward are the texts of a class for slots, by the slots' own, as far as the schema accepts some.
+// probeStrings maps each slot's sample to a string of the class that the schema accepts.
 func (l *linter) awkward(g given, slots []slot, number int) map[string]string {
+	texts := classes[number].texts
+	if number == anyClass {
+		texts = slices.Concat(texts, classes[plainClass].texts, classes[quoteClass].texts, classes[lineClass].texts, classes[typeClass].texts)
+	}
 	out := map[string]string{}
 	for _, s := range slots {
-		if text, ok := l.takesText(g, s, classes[number].texts); ok {
+		if text, ok := l.takesText(g, s, texts); ok {
 			out[s.text] = text
-		} else if number == anyClass {
-			for _, c := range classes[plainClass:] {
-				if text, ok := l.takesText(g, s, c.texts); ok {
-					out[s.text] = text
-					break
-				}
-			}
-			if text, ok := l.takesText(g, s, classes[typeClass].texts); ok && out[s.text] == "" {
-				out[s.text] = text
-			}
 		}
 	}
 	return out
 }
 
-// takesText is the first of some texts that the schema takes for a slot.
+// firstAccepted returns the first of the strings that the schema accepts for a slot.
 func (l *linter) takesText(g given, s slot, texts []string) (string, bool) {
 	in, known := l.space.schema.Input(s.input)
 	if !known {
@@ -167,14 +149,9 @@ func (l *linter) takesText(g given, s slot, texts []string) (string, bool) {
 			text = fit(text, in)
 		}
 		v := any(text)
-		if !whole { // the input is a list or map that has the text in it
+		if !whole { // the slot is inside a list or map
 			now, _ := g.get(s.input)
-			v = swapped(now, func(one string) string {
-				if one == s.text {
-					return text
-				}
-				return one
-			})
+			v = swapped(now, map[string]string{s.text: text})
 		}
 		if l.space.made.accepts(in, v) {
 			return text, true
@@ -183,7 +160,7 @@ func (l *linter) takesText(g given, s slot, texts []string) (string, bool) {
 	return "", false
 }
 
-// get is what is given for an input that is no secret of its own.
+// get returns the value of an input that is not itself a secret.
 func (g given) get(path string) (any, bool) {
 	keys := strings.Split(path, ".")
 	if v, ok := values.Get(g.spec, keys); ok {
@@ -197,8 +174,8 @@ func (g given) get(path string) (any, bool) {
 	return nil, false
 }
 
-// probeTexts looks for texts that do not come out as they are given.
-func (l *linter) probeTexts(ctx context.Context, g given, number int, platform map[string]any) error {
+// probeQuoting reports strings that the templates do not preserve.
+func (l *linter) probeTexts(ctx context.Context, g given, platform map[string]any) error {
 	slots := l.slots(g)
 	if len(slots) == 0 || l.space.tired {
 		return nil
@@ -207,7 +184,7 @@ func (l *linter) probeTexts(ctx context.Context, g given, number int, platform m
 	if err != nil || len(problems) > 0 {
 		return err
 	}
-	texts := &textProbe{linter: l, platform: platform, given: g, number: number, before: base.Texts}
+	texts := &textProbe{linter: l, platform: platform, given: g, before: base.Texts}
 	broken, err := texts.class(ctx, slots, anyClass)
 	if err != nil || len(broken) == 0 {
 		return err
@@ -215,7 +192,7 @@ func (l *linter) probeTexts(ctx context.Context, g given, number int, platform m
 	encoded := func(o outlet) bool { return o.encoded }
 	for _, o := range broken {
 		if encoded(o) {
-			l.tellText(o, anyClass, number)
+			l.tellText(o, anyClass, g)
 		}
 	}
 	broken = slices.DeleteFunc(broken, encoded)
@@ -231,20 +208,20 @@ func (l *linter) probeTexts(ctx context.Context, g given, number int, platform m
 			return err
 		}
 		for _, o := range found {
-			l.tellText(o, n, number)
+			l.tellText(o, n, g)
 		}
 		broken = slices.DeleteFunc(broken, func(b outlet) bool {
 			return slices.ContainsFunc(found, func(o outlet) bool { return o.same(b) })
 		})
 	}
 	for _, o := range broken {
-		l.tellText(o, anyClass, number)
+		l.tellText(o, anyClass, g)
 	}
 	return nil
 }
 
-// tellText tells of a text that does not come out as it is given, at the field that it is in.
-func (l *linter) tellText(o outlet, number int, row int) {
+// addQuotingFinding reports a field that does not preserve a class of strings.
+func (l *linter) tellText(o outlet, number int, g given) {
 	one := Finding{Rule: "text-unquoted", Object: o.object, File: o.file, Path: o.path, Message: o.slot.path + ": " + classes[number].breaks}
 	if strings.Contains(one.Message, "%q") {
 		one.Message = fmt.Sprintf(one.Message, o.text)
@@ -253,12 +230,10 @@ func (l *linter) tellText(o outlet, number int, row int) {
 	case o.slot.secret:
 		one.Rule = "secret-text"
 	case number == lineClass || number != typeClass && !o.whole:
-		one.Severity = Info // what is meant for it is hardly ever such a text
+		one.Severity = Info // realistic values are unlikely to trigger it
 	}
 	if o.encoded {
-		one.Message = o.slot.path + ": written into data as it is, and a text is seldom base64"
+		one.Message = o.slot.path + ": written to data without base64 encoding"
 	}
-	at := l.locate(o.file, o.path)
-	one.Line, one.Column, one.render = at.line, at.column, row+1
-	l.f.add(one, static)
+	l.addLocated(one, static).values = &g
 }

@@ -9,13 +9,9 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// What templates read is found by walking them with places instead of values: a dot, a variable or a result is
-// a set of paths it may stand for. Where that cannot be followed, everything counts as read, so that nothing is
-// said that is not so.
-
-// place is a path from what a template is called with: nothing for all of it, Values, Chart and so on below.
+// contextPath is a path from a template's root context, such as Values.image.tag. An empty path is the root.
 type place struct {
-	values []string // where the chart whose template it is gets its values
+	values []string // the subchart's prefix in the root chart's values
 	path   []string
 }
 
@@ -23,20 +19,19 @@ func (p place) same(other place) bool {
 	return slices.Equal(p.path, other.path) && slices.Equal(p.values, other.values)
 }
 
-// thing is what an expression may stand for.
+// symbol is the set of things that a template expression may evaluate to.
 type thing struct {
 	places []place
-	fields map[string]thing // of a dict that the template made
+	fields map[string]thing // entries of a dict built by the template
 	text   *string          // a constant
-	// made tells that it may also be something that the template has of its own, and maybe that the template goes on
-	// without it.
-	made, maybe bool
+	made   bool             // may also be a value defined by the template
+	maybe  bool             // the template has a fallback
 }
 
 func (t thing) field(name string) thing {
 	out := thing{maybe: t.maybe}
 	for _, p := range t.places {
-		if name == "AsMap" && len(p.path) == 1 && p.path[0] == "Values" { // a method: the same values
+		if name == "AsMap" && len(p.path) == 1 && p.path[0] == "Values" { // a method that returns the same values
 			out.places = append(out.places, p)
 			continue
 		}
@@ -71,7 +66,7 @@ func union(all ...thing) thing {
 	return out
 }
 
-// size is how many places a thing has, of its fields too.
+// size counts the symbol's paths, including those of its fields.
 func (t thing) size() int {
 	n := 1 + len(t.places)
 	for _, sub := range t.fields {
@@ -80,7 +75,7 @@ func (t thing) size() int {
 	return n
 }
 
-// id tells things apart, for templates that are called again.
+// id identifies a symbol, so that a template is not walked twice with the same argument.
 func (t thing) id() string {
 	var b strings.Builder
 	for _, p := range t.places {
@@ -95,36 +90,28 @@ func (t thing) id() string {
 const (
 	maxReadDepth = 40
 	maxCalls     = 20_000
-	maxSteps     = 2_000_000 // nodes looked at, in all templates as often as they are called
-	maxThing     = 400       // places that one expression may stand for
-	maxActions   = 20_000    // in one text: what is nested in each other is among them
+	maxSteps     = 2_000_000 // nodes visited in total
+	maxThing     = 400       // paths per symbol
 )
 
-// read is one path of values that a template reads.
+// read is one use of a value by a template.
 type read struct {
-	path  []string // in the outermost chart's values
-	whole bool     // with everything below it
-	file  string
-	at    position
-	inner bool // by a bundled chart
-	// tested tells that the template asks whether it is there, or has something else for it; or are the paths that it
-	// may come from as well, and made that it may come from the template.
-	tested bool
-	or     [][]string
-	made   bool
+	path   []string // in the root chart's values
+	whole  bool     // includes everything below path
+	file   string
+	at     position
+	inner  bool       // read by a subchart
+	tested bool       // guarded by a condition or a default
+	or     [][]string // other paths that the expression may refer to
+	made   bool       // the template may supply the value itself
 }
 
-// reads are what all templates of a chart read.
+// usage records which values a chart's templates read.
 type reads struct {
-	list []read
-	// all tells that some template may read anything.
-	all bool
-
-	// parsed are the texts that templates take for something.
+	list   []read
+	all    bool // some template may read any value
 	parsed []parsed
-
-	// set are the paths that templates write to, with what is below them.
-	set [][]string
+	set    [][]string // paths that templates write to
 
 	seen    map[string]bool
 	defines map[string][]define
@@ -140,14 +127,11 @@ type define struct {
 	src  render.Source
 }
 
-// readsOf walks the templates.
+// analyze evaluates templates symbolically. If an expression cannot be followed, every value counts as read, which
+// avoids false findings.
 func readsOf(sources []render.Source) *reads {
 	r := &reads{seen: map[string]bool{}, defines: map[string][]define{}, called: map[string]bool{}, visited: map[string]bool{}}
-	type body struct {
-		tree *parse.Tree
-		src  render.Source
-	}
-	var bodies []body
+	var bodies []define
 	for _, s := range sources {
 		trees := parseText(s.Text)
 		if trees == nil {
@@ -160,7 +144,7 @@ func readsOf(sources []render.Source) *reads {
 			}
 		}
 		if main := trees[mainTree]; main != nil && !s.Partial {
-			bodies = append(bodies, body{main, s})
+			bodies = append(bodies, define{main, s})
 		}
 	}
 	for _, b := range bodies {
@@ -171,9 +155,13 @@ func readsOf(sources []render.Source) *reads {
 	return r
 }
 
+// mainTree names the top level of a template file in the result of ParseTemplate.
 const mainTree = "zae:main"
 
-// parseText are the trees of a template and of those it defines; nil when it does not parse, or is too much.
+// maxActions limits the actions in one template, and with that their nesting depth.
+const maxActions = 20_000
+
+// parseTemplate returns the trees of a template and its defines, or nil if it is invalid or too large.
 func parseText(text string) map[string]*parse.Tree {
 	if strings.Count(text, "{{") > maxActions {
 		return nil
@@ -190,19 +178,16 @@ func parseText(text string) map[string]*parse.Tree {
 	return set
 }
 
-// reads tells whether a path is read: itself, with one around it, or in part.
+// reads reports whether any template reads the path, a part of it, or a whole parent.
 func (r *reads) reads(path []string) bool {
 	if r.all {
 		return true
 	}
 	return slices.ContainsFunc(r.list, func(one read) bool {
-		switch {
-		case len(one.path) > len(path):
-			return slices.Equal(one.path[:len(path)], path)
-		case len(one.path) == len(path):
-			return slices.Equal(one.path, path)
-		default:
-			return one.whole && slices.Equal(one.path, path[:len(one.path)])
-		}
+		return hasPrefix(one.path, path) || one.whole && hasPrefix(path, one.path)
 	})
+}
+
+func hasPrefix(path, prefix []string) bool {
+	return len(prefix) <= len(path) && slices.Equal(path[:len(prefix)], prefix)
 }

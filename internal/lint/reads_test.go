@@ -12,12 +12,11 @@ func tinyChart(dependencies string) string {
 	return "apiVersion: v2\nname: tiny\nversion: 1.0.0\nappVersion: \"1\"\nannotations:\n  zaentrum.io/addon: \"true\"\n  zaentrum.io/primary: tiny\n" + dependencies
 }
 
-// settings is a ConfigMap with what a template renders for each line.
+// settings returns a ConfigMap that embeds the template lines.
 func settings(lines ...string) string {
 	return "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Chart.Name }}-settings\ndata:\n  text: |-\n    x\n    " + strings.Join(lines, "\n    ") + "\n"
 }
 
-// TestWhatIsReadIsNoFinding: of inputs and values, only those are told of that nothing reads, or that are nowhere.
 func TestWhatIsReadIsNoFinding(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
@@ -121,7 +120,6 @@ func TestWhatIsReadIsNoFinding(t *testing.T) {
 	}
 }
 
-// TestMadeUpNamesAreNotTold: a name that is made of an input has a made-up value in it.
 func TestMadeUpNamesAreNotTold(t *testing.T) {
 	t.Parallel()
 	report := check(t, newPool(t), lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", map[string]string{

@@ -1,14 +1,14 @@
 package lint
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// probePorts looks for ports that probes and hooks name and their container does not have. The kubelet looks at no
-// other container.
+// checkProbePorts reports named ports that a probe or hook uses but its own container does not declare.
 func (c *referring) probePorts() {
 	for _, container := range c.containers() {
 		handlers := []spot{
@@ -19,16 +19,16 @@ func (c *referring) probePorts() {
 			for _, how := range []string{"httpGet", "tcpSocket"} {
 				port := h.at(how, "port")
 				if port.text() != "" && !slices.ContainsFunc(container.at("ports").items(), func(p spot) bool { return p.at("name").text() == port.text() }) {
-					c.tell("missing-port", port, "the container has no port %s", c.written(port.text(), "of this name"))
+					c.tell("missing-port", port, "the container has no port %s", c.written(port.text(), "with this name"))
 				}
 			}
 		}
 	}
 }
 
-// target is where a port of a Service leads.
+// target is the destination of a Service port.
 type target struct {
-	name     string // of a container's port; empty for a number
+	name     string // empty if the port is a number
 	number   int64
 	protocol string
 }
@@ -49,13 +49,10 @@ func targetOf(port spot) (target, spot) {
 }
 
 func protocol(port spot) string {
-	if p := port.at("protocol").text(); p != "" {
-		return p
-	}
-	return "TCP"
+	return cmp.Or(port.at("protocol").text(), "TCP")
 }
 
-// finds tells whether one of the containers has the port, and whether they have any.
+// declaredBy reports whether the workload declares the target port, and whether it declares any port.
 func (t target) finds(w workload) (found, any bool) {
 	for _, c := range w.serving() {
 		for _, p := range c.at("ports").items() {
@@ -68,53 +65,53 @@ func (t target) finds(w workload) (found, any bool) {
 	return found, any
 }
 
-// serviceTargets looks at where a Service leads: to pods at all, and to ports that they have.
-func (l *linter) serviceTargets(r *rendered, s manifest.Object, number int) {
+// checkService verifies that a Service selects pods and targets their ports.
+func (r *rendered) serviceTargets(s manifest.Object, primary string) {
 	spec := spotOf(s).at("spec")
 	selector := spec.at("selector")
 	pods := r.selected(selector.fields())
 	if len(pods) == 0 {
 		switch {
-		case s.ID().Name == l.primary():
-			l.refers("service-without-pods", "", s, selector, number, "the primary Service selects none of the chart's pods: it can never be reached")
+		case s.ID().Name == primary:
+			r.refers("service-without-pods", "", s, selector, "the primary Service selects none of the chart's pods, so the addon is unreachable")
 		case selector.blank():
-			l.refers("service-without-pods", Warning, s, selector, number, "the Service selects nothing, and nothing else in an addon says where it leads")
-		} // else a guardrail warns
+			r.refers("service-without-pods", Warning, s, selector, "the Service has no selector, and an addon cannot create endpoints for it")
+		} // a guardrail covers the remaining case
 		return
 	}
 	for _, port := range spec.at("ports").items() {
 		t, at := targetOf(port)
 		if t.name != "" {
-			l.namedTarget(s, pods, t, at, number)
-		} else if spec.at("clusterIP").text() != "None" { // there, what clients dial is the pod's port
-			l.numberedTarget(s, pods, t, at, number)
+			r.namedTarget(s, pods, t, at)
+		} else if spec.at("clusterIP").text() != "None" { // clients of a headless Service connect to the pod directly
+			r.numberedTarget(s, pods, t, at)
 		}
 	}
 }
 
-func (l *linter) namedTarget(s manifest.Object, pods []workload, t target, at spot, number int) {
+func (r *rendered) namedTarget(s manifest.Object, pods []workload, t target, at spot) {
 	if !slices.ContainsFunc(pods, func(w workload) bool { found, _ := t.finds(w); return found }) {
-		l.refers("missing-port", "", s, at, number, "no pod that the Service selects has a port %s for %s", l.written(t.name, "of this name"), t.protocol)
+		r.refers("missing-port", "", s, at, "no selected pod has a port %s for %s", r.written(t.name, "with this name"), t.protocol)
 	}
 }
 
-// numberedTarget goes by what containers declare: that is only information, so that it is hardly right, but may be.
-func (l *linter) numberedTarget(s manifest.Object, pods []workload, t target, at spot, number int) {
+// checkPortNumber only warns, because a container can listen on ports that it does not declare.
+func (r *rendered) numberedTarget(s manifest.Object, pods []workload, t target, at spot) {
 	var without []string
 	declared := false
 	for _, w := range pods {
 		found, any := t.finds(w)
 		declared = declared || any
 		if !found {
-			without = append(without, l.told(w.ID().Kind, w.ID().Name))
+			without = append(without, w.ID().String())
 		}
 	}
 	if !declared || len(without) == 0 {
 		return
 	}
 	if len(without) == len(pods) {
-		l.refers("port-differs", "", s, at, number, "the containers of %s declare other ports than this one (%s)", strings.Join(without, ", "), t.protocol)
+		r.refers("port-differs", "", s, at, "the containers of %s do not declare this port (%s)", strings.Join(without, ", "), t.protocol)
 		return
 	}
-	l.refers("port-differs", "", s, at, number, "the Service also selects pods of %s, which do not declare this port (%s)", strings.Join(without, ", "), t.protocol)
+	r.refers("port-differs", "", s, at, "the Service also selects pods of %s, which do not declare this port (%s)", strings.Join(without, ", "), t.protocol)
 }

@@ -1,22 +1,20 @@
 package lint
 
 import (
+	"cmp"
 	"fmt"
-	"path"
-	"strings"
 
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// What objects say of each other, and pods of themselves: every guardrail may be content with it, and yet no
-// container starts, or nobody reaches it.
-
-// references judges one set of objects.
-func (l *linter) references(set manifest.Set, platform map[string]any, number int) {
+// check returns the broken references among objects. Findings quote a name only if isLiteral accepts it, because any
+// other name may come from a value.
+func checkRefs(set manifest.Set, platform map[string]any, primary string, isLiteral func(string) bool) []Finding {
 	r := newRendered(set, platform)
+	r.isLiteral = isLiteral
 	for _, w := range r.pods {
-		c := &referring{linter: l, rendered: r, workload: w, row: number}
+		c := &referring{r, w}
 		c.keyReferences()
 		c.pullSecrets()
 		c.mounts()
@@ -25,67 +23,50 @@ func (l *linter) references(set manifest.Set, platform map[string]any, number in
 		c.claimReferences()
 	}
 	for _, s := range r.services {
-		l.serviceTargets(r, s, number)
+		r.serviceTargets(s, primary)
 	}
-	l.sharedClaims(r, number)
+	r.sharedClaims()
+	return r.findings
 }
 
-// referring is one workload at which references are looked at.
+// podChecker checks the references of one workload.
 type referring struct {
-	*linter
 	*rendered
 	workload
-	row int
 }
 
 func (c *referring) tell(rule string, at spot, format string, args ...any) {
-	c.refers(rule, "", c.Object, at, c.row, format, args...)
+	c.refers(rule, "", c.Object, at, format, args...)
 }
 
-// severe tells of something that matters more, or less, than its rule does elsewhere.
+// addWithSeverity overrides the rule's default severity.
 func (c *referring) severe(rule string, at spot, severity Severity, format string, args ...any) {
-	c.refers(rule, severity, c.Object, at, c.row, format, args...)
+	c.refers(rule, severity, c.Object, at, format, args...)
 }
 
-func (l *linter) refers(rule string, severity Severity, o manifest.Object, at spot, row int, format string, args ...any) {
-	place := l.locate(o.Source, at.path)
-	l.f.add(Finding{
-		Rule: rule, Severity: severity, File: o.Source, Line: place.line, Column: place.column,
+func (r *rendered) refers(rule string, severity Severity, o manifest.Object, at spot, format string, args ...any) {
+	rl, _ := RuleByID(rule)
+	r.findings = append(r.findings, Finding{
+		Rule: rule, Severity: cmp.Or(severity, rl.Severity), File: o.Source,
 		Object: o.ID().String(), Path: at.path, Message: fmt.Sprintf(format, args...),
-	}, row)
+	})
 }
 
-// written is a name as findings may say it: only when the chart's own files have it in so many words, since else it
-// is a value, or made of one. Otherwise it is what it is called instead.
-func (l *linter) written(name, otherwise string) string {
-	known, asked := l.words[name]
-	if !asked {
-		for file, text := range l.text {
-			known = known || path.Base(file) == name || isTemplate(file) && strings.Contains(text, name)
-		}
-		if l.words == nil {
-			l.words = map[string]bool{}
-		}
-		l.words[name] = known
-	}
-	if name == "" || !known {
+// printable returns name if it is safe to print, and the fallback otherwise.
+func (r *rendered) written(name, otherwise string) string {
+	if name == "" || !r.isLiteral(name) {
 		return otherwise
 	}
 	return name
 }
 
-// told is an object as findings about another one name it.
-func (l *linter) told(kind, name string) string {
-	return kind + "/" + unmade(name)
-}
-
-// unmade is a text without values that were made up, which mean nothing to anybody.
+// elideSentinels hides sample values, which mean nothing to the user.
 func unmade(text string) string { return madeUp().ReplaceAllString(text, "…") }
 
-// madeUp are values that were made up, wherever they are in a text and whatever their case.
+// sentinelPattern matches a sentinel in any letter case.
 var madeUp = lazy.Regexp(`(?i)zs[0-9a-f]{8,16}(?:qx)?`)
 
-// keyReferences looks for keys that a container's environment or a volume takes, and that are not there.
+// checkKeys reports Secret and ConfigMap keys that are referenced but do not exist.
 func (c *referring) keyReferences() {
 	for _, container := range c.containers() {
 		for _, e := range container.at("env").items() {
@@ -118,27 +99,26 @@ func (c *referring) itemKeys(kind string, source spot, name string) {
 	}
 }
 
-// key tells of a key that an object does not have. Nothing is known of objects that are not rendered: the guardrails
-// speak of those.
+// checkKey skips objects that the chart does not render; the guardrails cover those.
 func (c *referring) key(kind, name string, key spot) {
 	keys, known := c.keys[kind+"/"+name]
 	if !known || keys[key.text()] || key.text() == "" {
 		return
 	}
-	owner := c.told(kind, name)
+	owner := kind + "/" + name
 	if c.handed[kind+"/"+name] {
-		owner = "the platform's Secret for its events"
+		owner = "the platform's events TLS Secret"
 	}
-	c.tell("missing-key", key, "%s has no key %s", owner, c.written(key.text(), "of this name"))
+	c.tell("missing-key", key, "%s has no key %s", owner, c.written(key.text(), "with this name"))
 }
 
-// pullSecrets looks for Secrets that no image can be pulled with. The platform's can.
+// checkPullSecrets reports image pull Secrets of the wrong type.
 func (c *referring) pullSecrets() {
 	for _, e := range c.pod.at("imagePullSecrets").items() {
 		name := e.at("name")
 		secret, own := c.secrets[name.text()]
 		if own && secret.at("type").text() != "kubernetes.io/dockerconfigjson" {
-			c.tell("pull-secret-type", name, "%s is not of type kubernetes.io/dockerconfigjson, so nothing is pulled with it", c.told("Secret", name.text()))
+			c.tell("pull-secret-type", name, "Secret/%s is ignored because its type is not kubernetes.io/dockerconfigjson", name.text())
 		}
 	}
 }

@@ -6,12 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/worker"
 )
 
-// referencesIn are the rules that objects break by what they say of each other, each with its severity and path.
+// findingsIn returns the severity, rule and path of each broken reference in a manifest.
 func referencesIn(t *testing.T, text string) []string {
 	t.Helper()
 	docs, err := manifest.Decode([]byte(text))
@@ -26,17 +24,16 @@ func referencesIn(t *testing.T, text string) []string {
 		}
 		set = append(set, manifest.Object{Tree: tree})
 	}
-	l := &linter{f: newFound(), chart: &worker.Chart{Facts: v1alpha1.PlanChart{Annotations: map[string]string{v1alpha1.ChartAnnotationPrimary: "web"}}}}
-	l.references(set, otherPlatform(), static)
+	platform := map[string]any{"events": map[string]any{"tlsSecret": "zs-other-tls"}}
 	out := []string{}
-	for _, f := range l.f.list {
+	for _, f := range checkRefs(set, platform, "web", func(string) bool { return false }) {
 		out = append(out, fmt.Sprintf("%s %s %s", f.Severity, f.Rule, f.Path))
 	}
 	slices.Sort(out)
 	return out
 }
 
-// podOf is a Deployment with these lines in its spec, its pod's spec and its one container.
+// podOf returns a Deployment with extra lines in its spec, pod spec and container.
 func podOf(spec, pod, container string) string {
 	indent := func(text string, n int) string {
 		if text == "" {

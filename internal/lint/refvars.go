@@ -1,11 +1,12 @@
 package lint
 
 import (
+	"maps"
 	"slices"
 	"strings"
 )
 
-// variables looks for variables that a value refers to and that are not there: the text stays as it is.
+// checkVariables reports $(NAME) references that Kubernetes cannot expand.
 func (c *referring) variables() {
 	for _, container := range c.containers() {
 		env := container.at("env").items()
@@ -13,41 +14,37 @@ func (c *referring) variables() {
 		if !known {
 			continue
 		}
-		before := map[string]bool{}
-		for name := range all {
-			before[name] = true
-		}
+		before := maps.Clone(all)
 		for _, e := range env {
 			all[e.at("name").text()] = true
 		}
 		for _, e := range env {
 			for _, name := range variablesIn(e.at("value").text()) {
 				if !before[name] && (all[name] || !c.byService(name)) {
-					c.tell("missing-variable", e.at("value"), "refers to %s, which is not defined before it: it stays $(…)", c.written(name, "a variable"))
+					c.tell("missing-variable", e.at("value"), "refers to %s, which is not defined earlier and will not be expanded", c.written(name, "a variable"))
 				}
 			}
 			before[e.at("name").text()] = true
 		}
 		for _, part := range slices.Concat(container.at("command").items(), container.at("args").items()) {
 			for _, name := range variablesIn(part.text()) {
-				// A script has brackets of its own.
+				// In a shell script, $(...) is command substitution.
 				if !all[name] && !c.byService(name) && !strings.ContainsAny(part.text(), " \n\t;") {
-					c.tell("missing-variable", part, "refers to %s, which the container does not have: it stays $(…)", c.written(name, "a variable"))
+					c.tell("missing-variable", part, "refers to %s, which is not defined and will not be expanded", c.written(name, "a variable"))
 				}
 			}
 		}
 		for _, m := range container.at("volumeMounts").items() {
 			for _, name := range variablesIn(m.at("subPathExpr").text()) {
 				if !all[name] {
-					c.severe("missing-variable", m.at("subPathExpr"), Error, "refers to %s, which the container does not have: it does not start", c.written(name, "a variable"))
+					c.severe("missing-variable", m.at("subPathExpr"), Error, "refers to %s, which is not defined, so the container cannot start", c.written(name, "a variable"))
 				}
 			}
 		}
 	}
 }
 
-// fromWhole are the variables that a container takes from whole objects; known is false when one of these is not
-// the chart's.
+// envFromNames returns the variables set by envFrom. known is false if a source is not part of the chart.
 func (c *referring) fromWhole(container spot) (names map[string]bool, known bool) {
 	names = map[string]bool{}
 	for _, from := range container.at("envFrom").items() {
@@ -67,7 +64,7 @@ func (c *referring) fromWhole(container spot) (names map[string]bool, known bool
 	return names, true
 }
 
-// variablesIn are the names in $(NAME), as far as they look like those of variables. $$ stands for a dollar.
+// variablesIn returns the uppercase names referenced as $(NAME). $$ is an escaped dollar sign.
 func variablesIn(text string) []string {
 	var out []string
 	for {
@@ -92,7 +89,7 @@ func variablesIn(text string) []string {
 	}
 }
 
-// byService tells whether a variable is one that the kubelet makes of Services in the namespace.
+// isServiceLink reports whether the kubelet may set the variable for a Service.
 func (c *referring) byService(name string) bool {
 	if c.pod.at("enableServiceLinks").raw == false {
 		return strings.HasPrefix(name, "KUBERNETES_")

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"maps"
 	"math"
 	"path"
 	"slices"
@@ -9,8 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// mounts looks for mounts of volumes that the pod does not have, of files that a volume does not have, and for
-// volumes that nothing mounts.
+// checkMounts reports missing volumes, missing subPath files and unused volumes.
 func (c *referring) mounts() {
 	volumes, mounted := map[string]spot{}, map[string]bool{}
 	for _, v := range c.pod.at("volumes").items() {
@@ -25,7 +25,7 @@ func (c *referring) mounts() {
 				continue
 			}
 			if !there {
-				c.tell("missing-volume", name, "the pod has no volume %s", c.written(name.text(), "of this name"))
+				c.tell("missing-volume", name, "the pod has no volume %s", c.written(name.text(), "with this name"))
 				continue
 			}
 			c.subPath(volume, m.at("subPath"))
@@ -38,7 +38,7 @@ func (c *referring) mounts() {
 	}
 }
 
-// subPath looks for a file in volumes whose files are known. The kubelet makes a directory of one that is not there.
+// checkSubPath reports a subPath that the volume does not contain. The kubelet would mount an empty directory.
 func (c *referring) subPath(volume, sub spot) {
 	if sub.text() == "" {
 		return
@@ -51,10 +51,10 @@ func (c *referring) subPath(volume, sub spot) {
 	}) {
 		return
 	}
-	c.tell("missing-key", sub, "the volume %s has no file %s", c.written(volume.at("name").text(), "named here"), c.written(sub.text(), "of this name"))
+	c.tell("missing-key", sub, "the volume %s has no file %s", c.written(volume.at("name").text(), "named here"), c.written(sub.text(), "with this name"))
 }
 
-// filesOf are the files of a volume; known is false when they are not what the chart says.
+// filesOf lists a volume's files. known is false if the chart does not determine them.
 func (c *referring) filesOf(volume spot) (files []string, known bool) {
 	add := func(kind string, source spot, name string) bool {
 		keys, rendered := c.keys[kind+"/"+source.at(name).text()]
@@ -64,9 +64,7 @@ func (c *referring) filesOf(volume spot) (files []string, known bool) {
 		case !rendered:
 			return false
 		default:
-			for key := range keys {
-				files = append(files, key)
-			}
+			files = slices.AppendSeq(files, maps.Keys(keys))
 		}
 		return true
 	}
@@ -103,19 +101,16 @@ func paths(items spot) []string {
 	return out
 }
 
-// The access modes of a claim, as far as they bound who mounts it.
+// How widely a PVC can be shared.
 const (
 	manyNodes = iota
 	oneNode   // ReadWriteOnce: pods on one node
 	onePod    // ReadWriteOncePod
 )
 
-// access is how a claim that the chart renders may be mounted. Nothing is known of others.
+// access returns how widely a PVC can be shared. PVCs outside the chart are assumed to be unrestricted.
 func (r *rendered) access(name string) int {
-	claim, own := r.claims[name]
-	if !own {
-		return manyNodes
-	}
+	claim := r.claims[name]
 	modes := map[string]bool{}
 	for _, mode := range claim.at("spec", "accessModes").items() {
 		modes[mode.text()] = true
@@ -131,7 +126,7 @@ func (r *rendered) access(name string) int {
 	return manyNodes
 }
 
-// claimed are the places where the pod names claims.
+// claimNames returns the pod's claimName fields.
 func (w workload) claimed() []spot {
 	var out []spot
 	for _, v := range w.pod.at("volumes").items() {
@@ -142,7 +137,7 @@ func (w workload) claimed() []spot {
 	return out
 }
 
-// copies is how many pods there may be at a time.
+// replicas returns the field that sets the number of concurrent pods.
 func (w workload) copies() spot {
 	if w.ID().Kind == "Job" {
 		return spotOf(w.Object).at("spec", "parallelism")
@@ -150,7 +145,7 @@ func (w workload) copies() spot {
 	return spotOf(w.Object).at("spec", "replicas")
 }
 
-// claimReferences looks for claims that the pods of one workload cannot all mount.
+// checkPVCs reports PVCs that the pods of one workload cannot all mount.
 func (c *referring) claimReferences() {
 	for _, claim := range c.claimed() {
 		access := c.access(claim.text())
@@ -161,9 +156,9 @@ func (c *referring) claimReferences() {
 		named := c.written(claim.text(), "named here")
 		switch {
 		case copies.number(1) > 1 && access == onePod:
-			c.severe("claim-shared", copies, Error, "several pods mount the claim %s, which is for one pod", named)
+			c.severe("claim-shared", copies, Error, "multiple pods mount the ReadWriteOncePod PVC %s", named)
 		case copies.number(1) > 1 && !c.together():
-			c.tell("claim-shared", copies, "several pods mount the claim %s, which is for one node", named)
+			c.tell("claim-shared", copies, "multiple pods mount the ReadWriteOnce PVC %s", named)
 		}
 		if !c.surges() {
 			continue
@@ -172,13 +167,13 @@ func (c *referring) claimReferences() {
 		if access == onePod {
 			severity = Error
 		}
-		c.severe("claim-rollout", c.strategy(), severity, "a new pod waits for the claim %s, and the old one ends when the new one is ready", named)
+		c.severe("claim-rollout", c.strategy(), severity, "a rolling update can deadlock: the old pod holds the PVC %s until the new pod is ready", named)
 	}
 }
 
 func (c *referring) strategy() spot { return spotOf(c.Object).at("spec", "strategy") }
 
-// surges tells whether a rollout ends no old pod before a new one is ready.
+// surges reports whether a rollout keeps every old pod until a new one is ready.
 func (c *referring) surges() bool {
 	if t := c.strategy().at("type").text(); c.ID().Kind != "Deployment" || t != "" && t != "RollingUpdate" {
 		return false
@@ -189,7 +184,7 @@ func (c *referring) surges() bool {
 	return surge > 0 && unavailable == 0
 }
 
-// share is a number of pods, or a part of all of them, as a rollout counts: a quarter where nothing is said.
+// scaled resolves maxSurge or maxUnavailable to a number of pods.
 func share(s spot, replicas int, up bool) int {
 	v := intstr.FromString("25%")
 	switch raw := s.raw.(type) {
@@ -205,13 +200,13 @@ func share(s spot, replicas int, up bool) int {
 	return n
 }
 
-// together tells whether the pods say where they want to run beside others.
+// hasPodAffinity reports whether the pods have a required pod affinity.
 func (w workload) together() bool {
 	return !w.pod.at("affinity", "podAffinity", "requiredDuringSchedulingIgnoredDuringExecution").blank()
 }
 
-// sharedClaims looks for claims that several workloads mount, and only one can.
-func (l *linter) sharedClaims(r *rendered, number int) {
+// checkSharedPVCs reports exclusive PVCs that several workloads mount.
+func (r *rendered) sharedClaims() {
 	first := map[string]workload{}
 	for _, w := range r.pods {
 		if w.copies().number(1) == 0 {
@@ -224,13 +219,13 @@ func (l *linter) sharedClaims(r *rendered, number int) {
 				first[claim.text()] = w
 				continue
 			}
-			c := &referring{linter: l, rendered: r, workload: w, row: number}
+			c := &referring{r, w}
 			switch {
 			case other.ID() == w.ID() || access == manyNodes:
 			case access == onePod:
-				c.severe("claim-shared", claim, Error, "%s mounts the claim, too, which is for one pod", l.told(other.ID().Kind, other.ID().Name))
+				c.severe("claim-shared", claim, Error, "%s also mounts this ReadWriteOncePod PVC", other.ID())
 			case !w.together() && !other.together():
-				c.tell("claim-shared", claim, "%s mounts the claim, too, which is for one node", l.told(other.ID().Kind, other.ID().Name))
+				c.tell("claim-shared", claim, "%s also mounts this ReadWriteOnce PVC", other.ID())
 			}
 		}
 	}

@@ -1,20 +1,24 @@
 package lint
 
 import (
+	"maps"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// rendered is one set of objects as those see it that refer to each other.
+// objectIndex holds the objects of one render and the findings about them.
 type rendered struct {
-	// keys are those of Secrets and ConfigMaps, by Kind/name; of what the platform hands over, too.
+	// keys holds the keys of Secrets and ConfigMaps by Kind/name, including the platform's.
 	keys     map[string]map[string]bool
 	secrets  map[string]spot
 	claims   map[string]spot
 	services []manifest.Object
 	pods     []workload
-	// handed tells which of the Secrets are the platform's.
-	handed map[string]bool
+	handed   map[string]bool // Secrets provided by the platform
+
+	isLiteral func(string) bool
+	findings  []Finding
 }
 
 // workload is a Deployment or Job.
@@ -24,16 +28,10 @@ type workload struct {
 	labels map[string]any
 }
 
-// tlsKeys are the keys of zaentrum.events.tlsSecret (contract §1).
-var tlsKeys = []string{"user.crt", "user.key", "ca.crt"}
-
 func newRendered(set manifest.Set, platform map[string]any) *rendered {
 	r := &rendered{keys: map[string]map[string]bool{}, secrets: map[string]spot{}, claims: map[string]spot{}, handed: map[string]bool{}}
-	if name := text(platform, "events", "tlsSecret"); name != "" {
-		keys := map[string]bool{}
-		for _, key := range tlsKeys {
-			keys[key] = true
-		}
+	if name := (spot{raw: platform}).at("events", "tlsSecret").text(); name != "" {
+		keys := map[string]bool{"user.crt": true, "user.key": true, "ca.crt": true} // fixed by the addon contract
 		r.keys["Secret/"+name], r.handed["Secret/"+name] = keys, true
 	}
 	for _, o := range set {
@@ -55,12 +53,10 @@ func newRendered(set manifest.Set, platform map[string]any) *rendered {
 	return r
 }
 
-// podLabels are the labels of a workload's pods, with the one that the operator adds.
+// podLabels returns a workload's pod labels, including the one that the operator adds.
 func podLabels(root spot, id manifest.ID) map[string]any {
 	out := map[string]any{}
-	for key, v := range root.at("spec", "template", "metadata", "labels").fields() {
-		out[key] = v
-	}
+	maps.Copy(out, root.at("spec", "template", "metadata", "labels").fields())
 	if id.Kind == "Deployment" {
 		out[v1alpha1.LabelComponent] = id.Name
 	}
@@ -79,7 +75,7 @@ func keysOf(root spot, parts ...string) map[string]bool {
 	return out
 }
 
-// selected are the workloads whose pods fit a selector that says something.
+// selected returns the workloads that match a selector. An empty selector matches none.
 func (r *rendered) selected(selector map[string]any) []workload {
 	var out []workload
 	for _, w := range r.pods {
@@ -94,12 +90,12 @@ func (r *rendered) selected(selector map[string]any) []workload {
 	return out
 }
 
-// containers are those that run, the ones before the others first.
+// containers returns the init containers followed by the regular ones.
 func (w workload) containers() []spot {
 	return append(w.pod.at("initContainers").items(), w.pod.at("containers").items()...)
 }
 
-// serving are the containers that run as long as the pod does, whose ports Services find.
+// serving returns the sidecar and regular containers, whose ports a Service can target.
 func (w workload) serving() []spot {
 	var out []spot
 	for _, c := range w.pod.at("initContainers").items() {

@@ -15,65 +15,53 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// choice is one value of one input, or all that an alternative asks for. The first of a param is that nobody says
-// anything, or the alternative without which nothing is accepted.
+// choice is one value of an input, or the values that satisfy one schema alternative.
 type choice struct {
-	label string // such as worker.mode=host; empty for the first
+	label string // such as worker.mode=host; empty for the default
 	set   []assign
 }
 
-// param is an input that values are tried of, or a place where the schema has alternatives.
+// param is a dimension of the space: an input or a set of schema alternatives. Its first choice is the default.
 type param struct {
-	input   inputs.Input // none for alternatives
+	input   inputs.Input // zero for alternatives
 	choices []choice
-	// alone is how many of the last choices are tried by themselves only, and not in pairs.
-	alone int
+	alone   int // number of trailing choices that are not combined in pairs
 }
 
-// row is one set of values to render with.
+// scenario is one combination of inputs to render.
 type row struct {
-	picks []int    // for each param, the choice
-	also  []choice // besides
-	file  string
-	tree  map[string]any // of the file
-	// rendered tells that it did.
-	rendered bool
-	// narrows tells that it was only made to find out what a finding needs.
-	narrows bool
+	picks    []int          // choice index per param
+	also     []choice       // applied after Picks
+	file     string         // a values file in ci/, if any
+	tree     map[string]any // the file's values
+	rendered bool           // rendered successfully
+	narrows  bool           // exists only to reproduce a finding
 }
 
-// space is what may be given to a chart.
+// space is the set of inputs that a chart accepts.
 type space struct {
 	schema    *inputs.Schema
 	defaults  map[string]any
 	subcharts []string
 	made      maker
 	params    []param
-	// repairs are given where nobody says otherwise: the chart's own values that nothing is accepted with.
-	repairs []assign
-	// accepted are the rows of which it is known whether the schema takes them.
-	accepted map[string]bool
-	most     int  // of those
-	dropped  int  // values of inputs beyond maxParams
-	tired    bool // validating takes so long that rows are no longer tried
-	stopped  func() bool
+	repairs   []assign        // overrides for invalid defaults
+	accepted  map[string]bool // validation results by picks
+	most      int             // size limit of accepted
+	dropped   int             // values omitted because of maxParams or maxChoices
+	tired     bool            // validation is too expensive and is left to the worker
+	stopped   func() bool
 }
 
-// maxTried bounds the rows of which it is tried whether the schema takes them, before they are rendered, besides those of
-// single values.
-const maxTried = 500
-
-// maxChoices bounds the values that are tried of one input: more than there are renders.
-const maxChoices = 200
-
-// maxParams bounds the inputs that values are tried of, and maxPaired those of which pairs are looked at.
 const (
-	maxParams = 1000
-	maxPaired = 150
+	maxTried   = 500  // combinations to validate before rendering
+	maxChoices = 200  // values per input
+	maxParams  = 1000 // inputs to vary
+	maxPaired  = 150  // inputs to combine in pairs
 )
 
-// newSpace is what a schema lets be given over a chart's values, which are defaults with those of bundled charts. forms
-// are the functions that its templates hand texts to; stopped, which may be nil, tells that nobody waits any more.
+// newSpace builds a chart's input space. defaults includes subchart defaults, parsers maps value paths to the template
+// function that parses them, and stopped, which may be nil, reports cancellation.
 func newSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, forms map[string]string, stopped func() bool) *space {
 	s := &space{stopped: stopped, schema: schema, defaults: defaults, subcharts: c.Subcharts, accepted: map[string]bool{}, most: maxTried}
 	s.made = maker{schema: schema, salt: "first", forms: forms}
@@ -101,7 +89,7 @@ func newSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, fo
 	return s
 }
 
-// settle chooses an alternative at each fork where nothing is accepted without one.
+// chooseDefaultBranches makes one alternative the default wherever the schema requires one.
 func (s *space) settle(forks int) {
 	first := row{picks: make([]int, len(s.params))}
 	problems := len(s.problems(s.give(first)))
@@ -124,8 +112,7 @@ func (s *space) settle(forks int) {
 	}
 }
 
-// param are the values of an input that are tried: all members of an enum, both booleans, the bounds of a number, each
-// type of several, null, and that it is given at all.
+// param lists the values to try for an input: enum members, booleans, numeric limits, each type, null, or a sample.
 func (s *space) param(in inputs.Input) param {
 	p := param{input: in, choices: []choice{{}}}
 	path := strings.Split(in.Path, ".")
@@ -146,7 +133,7 @@ func (s *space) param(in inputs.Input) param {
 	case in.Type == inputs.TypeJSON:
 		shapes := map[string]bool{"null": true}
 		if in.Required && !there {
-			v, _ := s.made.value(in) // given anyhow
+			v, _ := s.made.value(in) // already in the baseline
 			shapes[shape(v)] = true
 		}
 		for _, v := range s.made.described(in) {
@@ -157,7 +144,7 @@ func (s *space) param(in inputs.Input) param {
 		}
 	case !in.Required || there:
 		if v, ok := s.made.value(in); ok {
-			add(in.Path+" given", v)
+			add(in.Path+" set", v)
 		}
 	}
 	if in.Enum == nil {
@@ -187,7 +174,7 @@ func (s *space) param(in inputs.Input) param {
 	return p
 }
 
-// switches are the booleans of values that no schema declares, the other way round.
+// addSwitches adds a param that flips each boolean in the defaults.
 func (s *space) switches(path []string, tree map[string]any) {
 	for _, key := range slices.Sorted(maps.Keys(tree)) {
 		at := slices.Concat(path, []string{key})
@@ -210,7 +197,7 @@ func (s *space) switches(path []string, tree map[string]any) {
 	}
 }
 
-// shape is the type of a value, and whether there is something in it.
+// shape describes a value's type and whether it is empty.
 func shape(v any) string {
 	switch v := v.(type) {
 	case []any:
@@ -228,7 +215,7 @@ func shape(v any) string {
 	}
 }
 
-// shapeText says of an input that may be of several types what is given for it.
+// shapeLabel describes a sample value without quoting it.
 func shapeText(v any) string {
 	switch shape(v) {
 	case "list false":
@@ -236,31 +223,22 @@ func shapeText(v any) string {
 	case "map false":
 		return "={}"
 	case "text":
-		return " as a text"
+		return " as a string"
 	case "number":
 		return " as a number"
 	case "boolean":
 		return "=" + label(v)
 	default:
-		return " given"
+		return " set"
 	}
 }
 
-// bounds are the numbers at the bounds of an input, or next to those that exclude themselves.
+// limits returns the smallest and largest values of a numeric input.
 func (s *space) bounds(in inputs.Input) []any {
-	var out []any
-	for _, v := range s.made.candidates(inputs.Input{
-		Path: in.Path, Type: in.Type, Minimum: in.Minimum, Maximum: in.Maximum,
-		ExclusiveMinimum: in.ExclusiveMinimum, ExclusiveMaximum: in.ExclusiveMaximum, MultipleOf: in.MultipleOf,
-	}) {
-		if bounded(in, v) {
-			out = append(out, v)
-		}
-	}
-	return out
+	return slices.DeleteFunc(s.made.candidates(in), func(v any) bool { return !bounded(in, v) })
 }
 
-// bounded keeps numbers to those that are bounds, or next to one.
+// isLimit reports whether v is an inclusive limit of the input or next to an exclusive one.
 func bounded(in inputs.Input, v any) bool {
 	text := label(v)
 	if text == in.Minimum.String() || text == in.Maximum.String() {
@@ -278,7 +256,7 @@ func bounded(in inputs.Input, v any) bool {
 	return false
 }
 
-// label is a value that the schema lists, as it is told.
+// label formats a value for a finding.
 func label(v any) string {
 	if text, ok := v.(string); ok && text != "" {
 		return clean(text)
@@ -290,9 +268,8 @@ func label(v any) string {
 	return clean(string(text))
 }
 
-// rows are the sets of values to render with: what must be given and nothing else; then each value of each
-// input, several in one set where there are more than sets; then pairs of values. No two come to the same values. more
-// is how many values and pairs there are that no row has, but for those that the schema refuses.
+// scenarios returns up to limit distinct scenarios: the baseline, then each value alone (or batched, if they do not
+// fit), then pairs. omitted counts the values and pairs that are not covered.
 func (s *space) rows(most int) (rows []row, more int) {
 	left := s.pairs()
 	same := map[string]bool{}
@@ -326,7 +303,7 @@ func (s *space) rows(most int) (rows []row, more int) {
 	}
 	for left.open > 0 && len(rows) < most {
 		i, j, picks := left.next()
-		if !s.takes(picks) { // what else is in the row may be in the way
+		if !s.takes(picks) { // another pick may conflict
 			alone := make([]int, len(picks))
 			alone[i], alone[j] = picks[i], picks[j]
 			if picks = alone; !s.takes(picks) {
@@ -339,7 +316,7 @@ func (s *space) rows(most int) (rows []row, more int) {
 	return rows, more + left.open + left.beyond + s.dropped
 }
 
-// packed is how many sets are kept for several values at once.
+// batchScenarios is the number of scenarios reserved for batches.
 const packed = 12
 
 // single is one value of one param.
@@ -363,7 +340,7 @@ func (s *space) picking(all ...single) []int {
 	return picks
 }
 
-// pack adds as many values at once as go together. How many do not come to be in any is the answer.
+// batch combines values into as few valid scenarios as possible and returns how many values did not fit.
 func (s *space) pack(left []single, add func(picks []int) bool) (out int) {
 	var together func(some []single)
 	together = func(some []single) {
@@ -393,7 +370,7 @@ func (s *space) pack(left []single, add func(picks []int) bool) (out int) {
 	return out
 }
 
-// takes tells whether the schema accepts a row.
+// accepts reports whether the schema accepts the picks.
 func (s *space) takes(picks []int) bool {
 	key := fmt.Sprint(picks)
 	ok, known := s.accepted[key]
@@ -405,13 +382,13 @@ func (s *space) takes(picks []int) bool {
 	return ok || !known && s.tired
 }
 
-// pairs are the pairs of values that no row has yet.
+// pairs tracks the value pairs that no scenario covers yet.
 type pairs struct {
-	sizes []int
-	left  [][]bool // by the numbers of two params, their values' pairs
-	open  int
-	// all is how many params there are, and beyond how many pairs those have that are not looked at.
-	all, beyond int
+	sizes  []int
+	left   [][]bool // indexed by param pair, then by choice pair
+	open   int
+	all    int // number of params
+	beyond int // pairs omitted because of maxPaired
 }
 
 func (s *space) pairs() *pairs {
@@ -430,11 +407,8 @@ func (s *space) pairs() *pairs {
 	p.left = make([][]bool, n*n)
 	for i := range n {
 		for j := i + 1; j < n; j++ {
-			p.left[i*n+j] = make([]bool, p.sizes[i]*p.sizes[j])
-			for k := range p.left[i*n+j] {
-				p.left[i*n+j][k] = true
-				p.open++
-			}
+			p.left[i*n+j] = slices.Repeat([]bool{true}, p.sizes[i]*p.sizes[j])
+			p.open += p.sizes[i] * p.sizes[j]
 		}
 	}
 	return p
@@ -458,7 +432,7 @@ func (p *pairs) cover(picks []int) {
 	}
 }
 
-// drop leaves out a pair that cannot be.
+// drop marks a pair as covered or impossible.
 func (p *pairs) drop(i, a, j, b int) {
 	if at := p.at(i, a, j, b); *at {
 		*at = false
@@ -466,8 +440,7 @@ func (p *pairs) drop(i, a, j, b int) {
 	}
 }
 
-// next is a row that has the first pair that is left, of the values of i and j, and as many others as it can find one
-// after the other.
+// next returns picks that cover the first open pair, of params i and j, and greedily as many others as possible.
 func (p *pairs) next() (i, j int, picks []int) {
 	n := len(p.sizes)
 	for i := range n {
@@ -508,12 +481,13 @@ func (p *pairs) best(picks []int, x int) int {
 	return best
 }
 
+// job returns the render job for the values.
 func (g given) job(name string, platform map[string]any) worker.Job {
 	namespace, _ := platform["namespace"].(string)
 	return worker.Job{Name: name, Namespace: namespace, Spec: g.spec, From: g.from, Generated: g.generated, Platform: platform}
 }
 
-// says are the inputs that a row gives besides what must be given.
+// labels describes how a scenario differs from the baseline.
 func (s *space) says(r row) []string {
 	var out []string
 	if r.file != "" {
@@ -530,8 +504,7 @@ func (s *space) says(r row) []string {
 	return out
 }
 
-// shows is what the row says that says least of those that show a finding: nothing when one of them says nothing, or
-// when it shows whatever the values are. others tells that it shows without that, too.
+// trigger returns the labels of the smallest scenario among at, and whether others trigger the finding without them.
 func (s *space) shows(rows []row, at []int) (with []string, others bool) {
 	if s == nil {
 		return nil, false
@@ -547,7 +520,7 @@ func (s *space) shows(rows []row, at []int) (with []string, others bool) {
 	return with, slices.ContainsFunc(at, func(n int) bool { return n >= 0 && !holdsAll(s.says(rows[n]), with) })
 }
 
-// common is what all rows that show a finding have in common.
+// common returns the labels that all scenarios among at share.
 func (s *space) common(rows []row, at []int) []string {
 	if s == nil {
 		return nil
@@ -571,18 +544,14 @@ func holdsAll(all, some []string) bool {
 	return !slices.ContainsFunc(some, func(one string) bool { return !slices.Contains(all, one) })
 }
 
-// tells what was rendered, for people.
+// coverageSummary describes what was rendered and what was left out.
 func spaceText(renders, rows, skipped, more int) string {
-	sets := "sets"
-	if rows == 1 {
-		sets = "set"
-	}
-	text := fmt.Sprintf("renders: %d, of %d %s of values", renders, rows, sets)
+	text := fmt.Sprintf("renders: %d, value sets: %d", renders, rows)
 	if skipped > 0 {
-		text += fmt.Sprintf(", %d of which the schema refuses", skipped)
+		text += fmt.Sprintf(" (%d rejected by the schema)", skipped)
 	}
 	if more > 0 {
-		text += fmt.Sprintf("; %d values and pairs of values are left out (--max-renders)", more)
+		text += fmt.Sprintf("; %d values and value pairs not checked (use --exhaustive or --max-renders)", more)
 	}
 	return text
 }

@@ -7,14 +7,13 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// spot is a place in an object's tree and what stands there. There is one also where nothing stands, so that checks
-// walk down without asking at every step.
+// node is a field of an object. Missing fields are nodes too, so lookups can be chained without checks.
 type spot struct {
 	path string
 	raw  any
 }
 
-// spotOf is the whole of an object.
+// rootOf returns the root node of an object.
 func spotOf(o manifest.Object) spot { return spot{raw: o.Tree} }
 
 func (s spot) at(keys ...string) spot {
@@ -25,7 +24,7 @@ func (s spot) at(keys ...string) spot {
 	return s
 }
 
-// below is the path one key further down, as findings write it.
+// fieldPath appends a key to a field path.
 func below(path, key string) string {
 	if strings.ContainsAny(key, "./ ") {
 		return path + "[" + key + "]"
@@ -33,7 +32,7 @@ func below(path, key string) string {
 	return strings.TrimPrefix(path+"."+key, ".")
 }
 
-// items are the elements of a list; of anything else there are none.
+// items returns the elements of a list, and nothing for other types.
 func (s spot) items() []spot {
 	list, _ := s.raw.([]any)
 	out := make([]spot, len(list))
@@ -43,19 +42,17 @@ func (s spot) items() []spot {
 	return out
 }
 
-// fields is the mapping that stands here, or nil.
 func (s spot) fields() map[string]any {
 	m, _ := s.raw.(map[string]any)
 	return m
 }
 
-// text is the string that stands here; anything else is the empty string.
 func (s spot) text() string {
 	text, _ := s.raw.(string)
 	return text
 }
 
-// number is the whole number that stands here, or one that is assumed where nothing stands.
+// number returns the node's integer value, or the fallback.
 func (s spot) number(assumed int64) int64 {
 	if n, ok := s.raw.(int64); ok {
 		return n
@@ -63,7 +60,7 @@ func (s spot) number(assumed int64) int64 {
 	return assumed
 }
 
-// blank tells whether nothing is said here: it is absent, null or empty.
+// empty reports whether the field is absent, null or empty.
 func (s spot) blank() bool {
 	switch v := s.raw.(type) {
 	case nil:

@@ -14,45 +14,62 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
 
-// subject is the chart that is looked at, with what is known of it before it is rendered.
+// checker runs the checks that need no rendering.
 type subject struct {
 	facts    *worker.Chart
-	files    map[string]string
+	files    *chartFiles
 	chart    *chart.Chart
-	schema   *inputs.Schema // nil when there is none or it cannot be used
+	schema   *inputs.Schema // nil if missing or invalid
 	document *schemaDoc
 	yaml     *yamlDoc
-	defaults map[string]any // as templates see them, those of bundled charts too
+	defaults map[string]any // including subchart defaults
 	inputs   []inputs.Input
 	groups   []inputs.Group
 	reads    *reads
-	f        *found
+	report   func(Finding)
 }
 
-// schemaLine is the line that a fault of a schema names.
+// newChecker analyzes a chart that a worker has already inspected. Findings are passed to add.
+func newSubject(facts *worker.Chart, loaded *chart.Chart, files *chartFiles, add func(Finding)) (s *subject, err error) {
+	s = &subject{
+		facts: facts, files: files, chart: loaded, document: files.schemaDoc, yaml: files.document(valuesFile),
+		defaults: render.Defaults(loaded), reads: readsOf(render.Sources(loaded)), report: add,
+	}
+	for _, path := range render.Switches(loaded) {
+		s.reads.list = append(s.reads.list, read{path: path, file: chartFile, inner: true})
+	}
+	if facts.SchemaError == "" {
+		s.schema, err = inputs.Parse(facts.Schema)
+		s.inputs, s.groups = s.schema.Inputs(), s.schema.Groups()
+	}
+	return s, err
+}
+
+// schemaLine matches the line number in a schema error.
 var schemaLine = lazy.Regexp(`^values\.schema\.json line ([0-9]+): `)
 
-// maxInputPath is the longest path of an input (contract §1).
+// maxInputPath is the addon contract's limit on the length of an input path.
 const maxInputPath = 250
 
-// judge finds what needs no rendering.
-func (s *subject) judge() {
-	if chart.CheckName(strings.ToLower(s.chart.Name)) != nil {
-		at := newYAMLDoc([]byte(s.files[chartFile])).place([]string{"name"})
-		s.add(Finding{Rule: "addon-name", File: chartFile, Message: "the chart's name is no name of an addon"}, at)
+// run runs all static checks and reports whether the schema is usable.
+func (s *subject) judge() bool {
+	calls(render.Sources(s.chart), s.reads, s.report)
+	shuffled(render.Sources(s.chart), s.reads, s.report)
+	switch name, at := strings.ToLower(s.chart.Name), s.files.inYAML(chartFile, "name"); {
+	case chart.CheckName(name) != nil:
+		s.add(Finding{Rule: "addon-name", Message: "the chart name is not a valid addon name"}, at)
+	case name != s.chart.Name:
+		s.add(Finding{Rule: "addon-name", Severity: Warning, Message: "the chart name has uppercase letters; the addon will be named " + name}, at)
 	}
-	if name := strings.ToLower(s.chart.Name); name != s.chart.Name && chart.CheckName(name) == nil {
-		at := newYAMLDoc([]byte(s.files[chartFile])).place([]string{"name"})
-		s.add(Finding{Rule: "addon-name", Severity: Warning, File: chartFile, Message: "the chart's name has capitals: the addon is called " + name}, at)
-	}
-	if _, there := s.chart.Helm().Values[v1alpha1.PlatformKey]; there || child(s.yaml.root, v1alpha1.PlatformKey) != nil {
+	if _, there := s.chart.Helm().Values[v1alpha1.PlatformKey]; there || s.yaml.place([]string{v1alpha1.PlatformKey}).line > 0 {
 		s.add(Finding{
 			Rule: "undeclared-default", Severity: Warning, File: valuesFile, Path: v1alpha1.PlatformKey,
-			Message: v1alpha1.PlatformKey + ": the platform's own block, of which a chart has none", Fix: "Take it out: the platform hands its values over.",
+			Message: v1alpha1.PlatformKey + ": this key is reserved for the platform", Fix: "Remove it; the operator supplies these values.",
 		}, s.yaml.place([]string{v1alpha1.PlatformKey}))
 	}
 	s.yaml11()
@@ -69,10 +86,10 @@ func (s *subject) judge() {
 			}
 		}
 		s.add(Finding{Rule: "schema-invalid", File: schemaFile, Message: s.facts.SchemaError}, at)
-		return
+		return false
 	}
 	if s.impossible() {
-		return
+		return false
 	}
 	s.schemaWarnings()
 	s.lostKeywords()
@@ -83,21 +100,16 @@ func (s *subject) judge() {
 	s.declared()
 	s.read()
 	s.unnarrowed()
+	return true
 }
 
-func (s *subject) add(one Finding, at position) {
-	one.Line, one.Column = at.line, at.column
-	s.f.add(one, static)
-}
+// add reports a finding at a position.
+func (s *subject) add(one Finding, at position) { s.report(one.at(at)) }
 
-func (s *subject) placeOf(in inputs.Input) position {
-	if in.Unaddressable {
-		return s.document.place(s.document.named(s.document.root, in.Path))
-	}
-	return s.document.place(s.document.property(strings.Split(in.Path, ".")))
-}
+// locate returns the position of an input in the schema.
+func (s *subject) placeOf(in inputs.Input) position { return s.files.inSchema(in.Path) }
 
-// schemaWarnings are what package inputs tells of the schema, each under a rule.
+// addSchemaWarnings assigns each warning from the schema parser to a rule.
 func (s *subject) schemaWarnings() {
 	for _, w := range s.facts.SchemaWarnings {
 		rule := "secret-lost"
@@ -109,17 +121,17 @@ func (s *subject) schemaWarnings() {
 		case strings.HasPrefix(w.What, "no dotted path"):
 			rule = "input-name"
 		case strings.HasPrefix(w.What, "the path is too long"):
-			continue // told of every input
+			continue // checkInput reports it
 		}
 		at := s.document.place(s.document.pointer(w.Place))
 		if !strings.HasPrefix(w.Place, "#") {
-			at = s.document.place(s.document.named(s.document.root, w.Place))
+			at = s.files.inSchema(w.Place)
 		}
 		s.add(Finding{Rule: rule, File: schemaFile, Path: w.Place, Message: w.What, Fix: sentence(w.Fix)}, at)
 	}
 }
 
-// sentence is a fix of package inputs as rules have theirs.
+// sentence capitalizes a hint and ends it with a period.
 func sentence(fix string) string {
 	if fix == "" {
 		return ""
@@ -127,7 +139,7 @@ func sentence(fix string) string {
 	return strings.ToUpper(fix[:1]) + strings.TrimSuffix(fix[1:], ".") + "."
 }
 
-// lostKeywords finds generators, and secrets, in places where they make no input.
+// checkMisplacedKeywords reports writeOnly and generator keywords that have no effect.
 func (s *subject) lostKeywords() {
 	known := map[*jsonNode]bool{}
 	for _, in := range s.inputs {
@@ -135,12 +147,12 @@ func (s *subject) lostKeywords() {
 			continue
 		}
 		path := strings.Split(in.Path, ".")
-		for i := range path { // writeOnly on an object around it counts, too
+		for i := range path { // writeOnly is inherited from parent objects
 			for _, n := range s.document.around(s.document.property(path[:i+1])) {
 				known[n] = true
 			}
 		}
-		if in.HoldsSecrets { // told already
+		if in.HoldsSecrets { // already reported as a schema warning
 			s.document.property(path).each(nil, func(_ []string, n *jsonNode) { known[n] = true })
 		}
 	}
@@ -152,31 +164,26 @@ func (s *subject) lostKeywords() {
 		for _, keyword := range []string{inputs.GenerateKeyword, "writeOnly"} {
 			if k := n.fields[keyword]; k != nil && k.fields == nil && k.items == nil && k.scalar != false {
 				place := "#/" + strings.Join(append(slices.Clone(path), keyword), "/")
-				s.add(Finding{Rule: "secret-lost", File: schemaFile, Path: place, Message: keyword + " makes no input here"}, s.document.place(k))
+				s.add(Finding{Rule: "secret-lost", File: schemaFile, Path: place, Message: keyword + " has no effect here"}, s.document.place(k))
 			}
 		}
 	})
 }
 
-// notSchemas are the keywords below which names stand, and not keywords.
+// nameMaps are the keywords whose keys are property names.
 var notSchemas = map[string]bool{"properties": true, "patternProperties": true, "dependencies": true}
 
-// input judges one input.
+// checkInput checks one input's name, default and use.
 func (s *subject) input(in inputs.Input) {
 	at := s.placeOf(in)
 	finding := func(rule, message string) {
 		s.add(Finding{Rule: rule, File: schemaFile, Path: in.Path, Message: in.Path + ": " + message}, at)
 	}
 	if len(in.Path) > maxInputPath {
-		finding("input-path", fmt.Sprintf("a path of %d characters", len(in.Path)))
+		finding("input-path", fmt.Sprintf("the path is too long (%d characters)", len(in.Path)))
 	}
-	for _, name := range strings.Split(in.Path, ".") {
-		if !in.Unaddressable && strings.ContainsFunc(name, func(r rune) bool {
-			return (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z') && r != '_' && r != '-'
-		}) {
-			finding("input-name", "a name with other characters than letters, digits, _ and -")
-			break
-		}
+	if !in.Unaddressable && !plainPath().MatchString(in.Path) {
+		finding("input-name", "the name may contain only letters, digits, _ and -")
 	}
 	if in.Unaddressable {
 		return
@@ -197,7 +204,7 @@ func (s *subject) input(in inputs.Input) {
 		free := in.Type == inputs.TypeString && in.Enum == nil && in.Pattern == "" && in.Format == "" && in.Generate == "" &&
 			(in.MinLength == "" || in.MinLength == "0")
 		if (in.Required || in.RequiredInGroup && !in.Conditional) && free {
-			one := Finding{Rule: "required-may-be-empty", File: schemaFile, Path: in.Path, Message: in.Path + ": is required, and an empty string will do"}
+			one := Finding{Rule: "required-may-be-empty", File: schemaFile, Path: in.Path, Message: in.Path + ": is required but may be an empty string"}
 			if in.Secret {
 				one.Fix = `Add "minLength": 1 or a pattern.`
 			}
@@ -205,13 +212,13 @@ func (s *subject) input(in inputs.Input) {
 		}
 	}
 	if in.Default != nil && !in.Secret && in.Generate == "" {
-		if !there { // a bundled chart may have one
+		if !there { // a subchart may have a default
 			chartValue, there = values.Get(s.defaults, path)
 			there = there && chartValue != nil
 		}
 		switch {
 		case !there && s.reads.reads(path):
-			finding("default-differs", "the schema has a default, values.yaml has none")
+			finding("default-differs", "the schema has a default, but values.yaml does not")
 		case there && !sameValue(in.Default, chartValue):
 			s.differs(in, path)
 		}
@@ -221,26 +228,28 @@ func (s *subject) input(in inputs.Input) {
 	}
 }
 
-// secretDefault tells of a value in values.yaml, or in that of a bundled chart, where none should be.
+var plainPath = lazy.Regexp(`^[A-Za-z0-9_.-]*$`)
+
+// checkSecretDefault reports a secret that has a value in the values.yaml of the chart or a subchart.
 func (s *subject) secretDefault(in inputs.Input, path []string) {
 	v, there := values.Get(s.defaults, path)
 	own, _ := values.Get(s.chart.Defaults, path)
-	if !there || v == nil || own == nil && v == "" { // a bundled chart's empty text is a placeholder
+	if !there || v == nil || own == nil && v == "" { // an empty string in a subchart is a placeholder
 		return
 	}
-	one := Finding{Rule: "secret-default", Path: in.Path, Message: in.Path + ": a secret input has a value here"}
+	one := Finding{Rule: "secret-default", Path: in.Path, Message: in.Path + ": a secret input must not have a default"}
 	if in.Generate != "" {
-		one.Message = in.Path + ": a generated input has a value here"
+		one.Message = in.Path + ": a generated input must not have a default"
 	}
 	at := s.yaml.place(path)
 	if one.File = valuesFile; own == nil {
-		one.File, at = defaultAt(s.files, path)
-		one.Fix = "Take it out of the bundled chart's values.yaml, or write null for it into that of the chart."
+		one.File, at = s.files.defaultAt(path)
+		one.Fix = "Remove it from the subchart's values.yaml, or set it to null in the parent's."
 	}
 	s.add(one, at)
 }
 
-// schemaDefault tells of a default of a secret in the schema, its own or that of an object around it.
+// checkSecretSchemaDefault reports a schema default for a secret, on the input or on a parent object.
 func (s *subject) schemaDefault(in inputs.Input, path []string) {
 	for i := range len(path) + 1 {
 		for _, declared := range s.document.properties(path[:i]) {
@@ -256,8 +265,8 @@ func (s *subject) schemaDefault(in inputs.Input, path []string) {
 					continue
 				}
 				s.add(Finding{
-					Rule: "secret-default", File: schemaFile, Path: in.Path, Message: in.Path + ": a secret input has a default here",
-					Fix: "Take it out of values.schema.json: whoever may read the chart reads it.",
+					Rule: "secret-default", File: schemaFile, Path: in.Path, Message: in.Path + ": a secret input must not have a default",
+					Fix: "Remove it from values.schema.json, where anyone with the chart can read it.",
 				}, s.document.place(at))
 				return
 			}
@@ -265,10 +274,10 @@ func (s *subject) schemaDefault(in inputs.Input, path []string) {
 	}
 }
 
-// samples is how many values are generated to see whether the schema takes them.
+// samples is the number of generated values to validate.
 const samples = 8
 
-// generator tells of generated values that the schema refuses.
+// checkGenerator reports a schema that rejects the generator's output.
 func (s *subject) generator(in inputs.Input, finding func(rule, message string)) {
 	refused := 0
 	for i := range samples {
@@ -280,55 +289,55 @@ func (s *subject) generator(in inputs.Input, finding func(rule, message string))
 	switch refused {
 	case 0:
 	case samples:
-		finding("generator-refused", "the schema refuses whatever "+in.Generate+" makes")
+		finding("generator-refused", "the schema rejects all values generated by "+in.Generate)
 	default:
-		finding("generator-refused", "the schema refuses some of what "+in.Generate+" makes")
+		finding("generator-refused", "the schema rejects some values generated by "+in.Generate)
 	}
 }
 
-// impossible tells of a schema that refuses any values: they are always a mapping.
+// rejectsObjects reports, and returns true for, a schema whose root does not accept an object.
 func (s *subject) impossible() bool {
 	root := s.document.root
 	if root == nil {
 		return false
 	}
-	b := &builder{doc: s.document, branch: -1}
-	nodes := b.apply(root)
+	nodes := s.document.resolve(-1, root)
 	kinds := types(nodes)
 	if root.scalar == false || keyword(nodes, "type") != nil && !slices.Contains(kinds, "object") {
 		s.add(Finding{
-			Rule: "schema-invalid", File: schemaFile, Message: "the schema refuses any values: they are always an object",
-			Fix: `Write "type": "object" at the root, and the inputs under "properties".`,
+			Rule: "schema-invalid", File: schemaFile, Message: "the schema root must accept an object",
+			Fix: `Set "type": "object" at the root and declare inputs under "properties".`,
 		}, s.document.place(root))
 		return true
 	}
 	return false
 }
 
-// differs tells of another default in values.yaml, or in that of a bundled chart.
+// addDefaultMismatch reports a schema default that differs from the chart's or a subchart's.
 func (s *subject) differs(in inputs.Input, path []string) {
 	if _, own := values.Get(s.chart.Defaults, path); own {
-		s.add(Finding{Rule: "default-differs", File: valuesFile, Path: in.Path, Message: in.Path + ": the schema has another default"}, s.yaml.place(path))
+		s.add(Finding{Rule: "default-differs", File: valuesFile, Path: in.Path, Message: in.Path + ": differs from the schema's default"}, s.yaml.place(path))
 		return
 	}
 	s.add(Finding{
-		Rule: "default-differs", File: schemaFile, Path: in.Path, Message: in.Path + ": a bundled chart has another default",
-		Fix: "Write the schema's default into values.yaml, or the bundled chart's into the schema.",
+		Rule: "default-differs", File: schemaFile, Path: in.Path, Message: in.Path + ": differs from the subchart's default",
+		Fix: "Copy the schema's default to values.yaml, or the subchart's default to the schema.",
 	}, s.placeOf(in))
 }
 
+// equal reports whether two values have the same JSON encoding.
 func sameValue(a, b any) bool {
 	left, err1 := json.Marshal(a)
 	right, err2 := json.Marshal(b)
 	return err1 == nil && err2 == nil && bytes.Equal(left, right)
 }
 
-// elsewhere tells whether a path belongs to the platform or to bundled charts.
+// isExternal reports whether a path belongs to the platform or to subcharts.
 func (s *subject) elsewhere(path []string) bool {
 	return len(path) > 0 && (path[0] == v1alpha1.PlatformKey || path[0] == "global" || slices.Contains(s.chart.Subcharts, path[0]))
 }
 
-// declares tells whether the schema knows a path, or takes whatever is there.
+// declares reports whether the schema declares a path or a free-form parent of it.
 func (s *subject) declares(path []string) bool {
 	dotted := strings.Join(path, ".")
 	for _, in := range s.inputs {
@@ -344,7 +353,7 @@ func (s *subject) declares(path []string) bool {
 	return false
 }
 
-// declared looks for values that the schema does not know.
+// checkUndeclaredDefaults reports keys of values.yaml that the schema does not declare.
 func (s *subject) declared() {
 	if s.facts.Schema == nil {
 		return
@@ -359,13 +368,13 @@ func (s *subject) declared() {
 			told[strings.Join(path, ".")] = true
 			s.add(Finding{
 				Rule: "undeclared-default", File: valuesFile, Path: strings.Join(path, "."),
-				Message: strings.Join(path, ".") + ": the schema does not declare it",
+				Message: strings.Join(path, ".") + ": not declared in the schema",
 			}, position{key.Line, key.Column})
 		}
 	})
 }
 
-// platformKeys are what the platform hands over.
+// defaultPlatform returns the values that a default platform passes under the zaentrum key.
 func platformKeys() map[string]any {
 	tree, err := values.Platform(values.DefaultPlatform())
 	if err != nil {
@@ -374,19 +383,19 @@ func platformKeys() map[string]any {
 	return tree
 }
 
-// read looks for values that are read and are nowhere.
+// checkReads reports values that templates read but nothing defines.
 func (s *subject) read() {
 	platform := platformKeys()
-	var first *read // of a value that somebody could be asked for
+	var first *read // first read of one of the chart's own values
 	for _, r := range s.reads.list {
-		if len(r.path) == 0 || r.inner || strings.HasSuffix(r.file, "NOTES.txt") { // which is not rendered here
+		if len(r.path) == 0 || r.inner || strings.HasSuffix(r.file, "NOTES.txt") { // notes are never rendered
 			continue
 		}
 		dotted := strings.Join(r.path, ".")
 		finding := Finding{File: r.file, Path: dotted}
 		if r.path[0] == v1alpha1.PlatformKey {
 			if !within(platform, r.path[1:]) {
-				finding.Rule, finding.Message = "unknown-platform-value", dotted+": the platform has no such value"
+				finding.Rule, finding.Message = "unknown-platform-value", dotted+": unknown platform value"
 				s.add(finding, r.at)
 			}
 			continue
@@ -398,32 +407,29 @@ func (s *subject) read() {
 			first = &r
 		}
 		if !s.excused(r) && !s.known(r.path) {
-			finding.Rule, finding.Message = "undeclared-value", dotted+": neither the schema nor values.yaml has it"
+			finding.Rule, finding.Message = "undeclared-value", dotted+": not defined in the schema or values.yaml"
 			s.add(finding, r.at)
 		}
 	}
 	if first != nil && s.facts.Schema == nil {
-		s.add(Finding{Rule: "no-schema", File: first.file, Message: "templates read values and there is no values.schema.json"}, first.at)
+		s.add(Finding{Rule: "no-schema", File: first.file, Message: "templates read values, but there is no values.schema.json"}, first.at)
 	}
 }
 
-// known tells whether somebody says that there is such a value.
+// known reports whether the schema or the defaults define a path.
 func (s *subject) known(path []string) bool { return s.declares(path) || within(s.defaults, path) }
 
-// excused tells whether a value need not be known where it is read: the template has made it, or it may come from
-// elsewhere; or the template does without it, and either there is no schema, so that nobody expects more of
-// values.yaml than examples, or the template is a bundled chart's, which has others to serve.
+// mayBeUndefined reports whether a read needs no definition because the value has another source. A guarded read also
+// qualifies in a chart without a schema, and in a subchart, which serves other parents too.
 func (s *subject) excused(r read) bool {
 	if r.made || r.tested && (s.facts.Schema == nil || strings.HasPrefix(r.file, "charts/")) {
 		return true
 	}
 	return slices.ContainsFunc(r.or, func(path []string) bool { return len(path) > 0 && (s.elsewhere(path) || s.known(path)) }) ||
-		slices.ContainsFunc(s.reads.set, func(path []string) bool {
-			return len(path) <= len(r.path) && slices.Equal(path, r.path[:len(path)])
-		})
+		slices.ContainsFunc(s.reads.set, func(path []string) bool { return hasPrefix(r.path, path) })
 }
 
-// within tells whether a tree has something at a path, or takes whatever is there: an empty map, a list.
+// defines reports whether tree has the path, or a free-form parent such as an empty map or a list.
 func within(tree map[string]any, path []string) bool {
 	at := tree
 	for i, key := range path {
@@ -434,14 +440,14 @@ func within(tree map[string]any, path []string) bool {
 		next, isMap := v.(map[string]any)
 		if !isMap {
 			_, isText := v.(string)
-			return i == len(path)-1 || !isText // lists and nulls say nothing about what is inside
+			return i == len(path)-1 || !isText // lists and nulls may contain anything
 		}
 		at = next
 	}
 	return true
 }
 
-// yaml11 looks for keys that YAML 1.1 takes for booleans.
+// checkYAML11Keys reports keys that YAML 1.1 parses as booleans.
 func (s *subject) yaml11() {
 	s.yaml.keys(func(key *yaml.Node, path []string) {
 		if key.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle) == 0 && yaml11(key.Value) {
@@ -459,9 +465,5 @@ func (s *subject) yaml11() {
 }
 
 func yaml11(word string) bool {
-	switch strings.ToLower(word) {
-	case "on", "off", "yes", "no", "y", "n":
-		return true
-	}
-	return false
+	return slices.Contains([]string{"on", "off", "yes", "no", "y", "n"}, strings.ToLower(word))
 }

@@ -11,20 +11,20 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// shortestSecret is the length from which a value is looked for: shorter ones are everywhere.
+// minSecretLength is the shortest secret to search for. Shorter ones would match by accident.
 const shortestSecret = 8
 
-// needle is a form of a secret that is looked for.
+// needle is one encoding of a secret.
 type needle struct{ form, text string }
 
-// needles are the forms of a secret. Letters are compared whatever their case.
+// needles returns the encodings of a secret, in lowercase.
 func needles(secret string) []needle {
 	out := []needle{{"", strings.ToLower(secret)}}
 	for _, v := range []string{secret, strings.ToLower(secret), strings.ToUpper(secret)} {
 		sum := sha256.Sum256([]byte(v))
 		out = append(out, needle{" as its SHA-256", hex.EncodeToString(sum[:])})
 		for shift := range 3 {
-			// Inside a longer text that is encoded, what is around changes the letters at both ends.
+			// Within a longer base64 string, the first and last characters depend on the neighboring bytes.
 			raw := strings.Repeat("\x00", shift) + v
 			encoded := base64.RawStdEncoding.EncodeToString([]byte(raw))
 			start := []int{0, 2, 3}[shift]
@@ -44,13 +44,13 @@ func needles(secret string) []needle {
 	return out
 }
 
-// leaks looks for secrets outside of the data of Secrets.
+// checkLeaks reports secrets that appear outside Secret data.
 func (l *linter) leaks(set manifest.Set, g given, number int) {
 	forms := map[string][]needle{}
 	for path, secret := range g.secrets {
 		if len(secret) >= shortestSecret {
 			forms[path] = needles(secret)
-			if decoded, err := base64.StdEncoding.DecodeString(secret); err == nil && madeUp().Match(decoded) { // as some templates want it
+			if decoded, err := base64.StdEncoding.DecodeString(secret); err == nil && madeUp().Match(decoded) { // the template may decode it
 				forms[path] = append(forms[path], needles(string(decoded))...)
 			}
 		}
@@ -68,7 +68,7 @@ func (l *linter) leaks(set manifest.Set, g given, number int) {
 			for _, path := range paths {
 				for _, n := range forms[path] {
 					if strings.Contains(low, n.text) {
-						l.finding("secret-leak", hidden(o, n), hiddenText(leaf.path, n), path+" is seen outside of a Secret's data"+n.form, number)
+						l.finding("secret-leak", hidden(o, n), hiddenText(leaf.path, n), path+" is exposed outside Secret data"+n.form, number)
 						break
 					}
 				}
@@ -77,18 +77,18 @@ func (l *linter) leaks(set manifest.Set, g given, number int) {
 	}
 }
 
-// hidden is an object whose name is not told when it is the secret.
+// redactName hides an object's name if it contains the secret.
 func hidden(o manifest.Object, n needle) manifest.Object {
 	id := o.ID()
 	if !strings.Contains(strings.ToLower(id.Name), n.text) {
 		return o
 	}
-	return manifest.Object{Source: o.Source, Tree: map[string]any{"apiVersion": id.APIVersion, "kind": id.Kind, "metadata": map[string]any{"name": "(made of the secret)"}}}
+	return manifest.Object{Source: o.Source, Tree: map[string]any{"apiVersion": id.APIVersion, "kind": id.Kind, "metadata": map[string]any{"name": "(derived from the secret)"}}}
 }
 
 func hiddenText(text string, n needle) string {
 	if strings.Contains(strings.ToLower(text), n.text) {
-		return "(made of the secret)"
+		return "(derived from the secret)"
 	}
 	return text
 }

@@ -12,8 +12,7 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// TestWhatTemplatesReadIsFollowed: what is read is known, and what is not read is, too. Each template reads a.b, or
-// all of a or everything; "a.c" is read only where the case says so.
+// Every template reads a.b. Only some also read a.c.
 func TestWhatTemplatesReadIsFollowed(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
@@ -94,13 +93,12 @@ func TestWhatGrowsWithoutEndIsGivenUp(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if r := readsOf([]render.Source{{File: "templates/x.yaml", Text: text}}); !r.all {
-				t.Error("was followed to the end")
+				t.Error("analysis did not give up")
 			}
 		})
 	}
 }
 
-// spaceOf is what a schema lets be given over a chart's own values.
 func spaceOf(t *testing.T, schema string, defaults map[string]any) *space {
 	t.Helper()
 	return newSpace(schemaOf(t, schema), &chart.Chart{Schema: []byte(schema), Defaults: defaults}, defaults, nil, nil)
@@ -115,8 +113,6 @@ func schemaOf(t *testing.T, schema string) *inputs.Schema {
 	return s
 }
 
-// TestEveryPairOfValuesIsThere: with room enough, any two values of two inputs are in one row, each value by itself
-// comes before, and the first row gives nothing.
 func TestEveryPairOfValuesIsThere(t *testing.T) {
 	t.Parallel()
 	s := spaceOf(t, `{"properties": {
@@ -154,7 +150,7 @@ func TestEveryPairOfValuesIsThere(t *testing.T) {
 		t.Errorf("%d rows of %d", len(rows), all)
 	}
 	if slices.Max(rows[0].picks) != 0 {
-		t.Error("the first row gives something")
+		t.Error("the first scenario is not the baseline")
 	}
 	few, more := s.rows(4)
 	if len(few) != 4 || more == 0 {
@@ -162,28 +158,26 @@ func TestEveryPairOfValuesIsThere(t *testing.T) {
 	}
 }
 
-// TestEachAlternativeIsARow: what the schema asks for on a condition is given, each alternative by itself, and no row is
-// one that the schema refuses.
 func TestEachAlternativeIsARow(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		schema string
 		rows   []string
 	}{
-		"one of": {`{"oneOf": [{"required": ["a"]}, {"required": ["b"]}], "properties": {"a": {"enum": ["x"]}, "b": {"type": "string"}}}`, []string{"", "b given"}},
+		"one of": {`{"oneOf": [{"required": ["a"]}, {"required": ["b"]}], "properties": {"a": {"enum": ["x"]}, "b": {"type": "string"}}}`, []string{"", "b set"}},
 		"one of in a group": {`{"required": ["g"], "properties": {"g": {"type": "object", "properties": {"a": {"type": "integer", "minimum": 3}, "b": {"type": "string"}},
-			"oneOf": [{"required": ["a"], "properties": {"b": false}}, {"required": ["b"], "properties": {"a": false}}]}}}`, []string{"", "g.b given"}},
+			"oneOf": [{"required": ["a"], "properties": {"b": false}}, {"required": ["b"], "properties": {"a": false}}]}}}`, []string{"", "g.b set"}},
 		"any of": {`{"anyOf": [{"required": ["a"]}, {"required": ["b"]}], "properties": {"a": {"type": "string"}, "b": {"type": "string"}}}`,
-			[]string{"", "b given", "b given"}},
+			[]string{"", "b set", "b set"}},
 		"a kind that is told by a constant": {`{"required": ["kind"], "properties": {"kind": {"type": "string"}}, "oneOf": [
 			{"properties": {"kind": {"const": "plain"}}}, {"required": ["path"], "properties": {"kind": {"const": "file"}, "path": {"type": "string"}}}]}`,
-			[]string{"", "kind=file, path given", "path given"}},
+			[]string{"", "kind=file, path set", "path set"}},
 		"a condition": {`{"properties": {"a": {"type": "string"}}, "if": {"properties": {"a": {"const": "on"}}, "required": ["a"]}, "then": {"required": ["b"], "properties": {"b": {"type": "integer", "minimum": 2}}}}`,
-			[]string{"", "a=on, b given", "a given", "b=2", "a=on, b given, a given, b=2"}},
+			[]string{"", "a=on, b set", "a set", "b=2", "a=on, b set, a set, b=2"}},
 		"a condition that cannot be said": {`{"properties": {"a": {"type": "boolean"}, "b": {"type": "string", "minLength": 2}}, "if": {"not": {"properties": {"a": {"const": false}}}}, "then": {"required": ["b"]}}`,
-			[]string{"", "a=false", "a=true", "b given", "a=false, b given"}},
-		"null":          {`{"properties": {"a": {"type": ["string", "null"], "minLength": 1}}}`, []string{"", "a given", "a=null"}},
-		"several types": {`{"properties": {"a": {"type": ["string", "integer", "array"], "items": {"type": "string"}}}}`, []string{"", "a as a text", "a as a number", "a given", "a=[]"}},
+			[]string{"", "a=false", "a=true", "b set", "a=false, b set"}},
+		"null":          {`{"properties": {"a": {"type": ["string", "null"], "minLength": 1}}}`, []string{"", "a set", "a=null"}},
+		"several types": {`{"properties": {"a": {"type": ["string", "integer", "array"], "items": {"type": "string"}}}}`, []string{"", "a as a string", "a as a number", "a set", "a=[]"}},
 		"what is in a list": {`{"required": ["a"], "properties": {"a": {"type": "array", "items": {"type": "object", "required": ["n"], "properties": {"n": {"type": "string"}}}}}}`,
 			[]string{"", "a=[]"}},
 		"a map of anything":         {`{"properties": {"a": {"type": "object"}}}`, []string{"", "a={}"}},
@@ -216,8 +210,7 @@ func TestSecretsInListsAreGivenAsSecrets(t *testing.T) {
 	if len(g.spec) > 0 || len(g.from) != 1 || g.from[0].Document == nil || len(g.secrets) != 2 || g.secrets["users[1].password"] == "" {
 		t.Errorf("%+v", g)
 	}
-	l := &linter{space: s}
-	other := l.otherSecrets(g)
+	other := s.otherSecrets(g)
 	for path, text := range g.secrets {
 		if other.secrets[path] == text || len(other.secrets[path]) == len(text) {
 			t.Errorf("%s is the same", path)
@@ -228,7 +221,6 @@ func TestSecretsInListsAreGivenAsSecrets(t *testing.T) {
 	}
 }
 
-// TestAFindingSaysWhatOneOfItsRendersSays: whoever gives just that sees it.
 func TestAFindingSaysWhatOneOfItsRendersSays(t *testing.T) {
 	t.Parallel()
 	s := spaceOf(t, `{"properties": {"a": {"enum": ["x", "y"]}, "b": {"type": "boolean"}}}`, nil)

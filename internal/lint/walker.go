@@ -10,21 +10,20 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-// walker is at one template.
+// walker symbolically evaluates one template.
 type walker struct {
 	*reads
-	src   render.Source
-	text  string
-	depth int
-	// tested are the places that the conditions around ask for, and asked are those that the one at hand does.
-	tested []place
-	asked  *[]place
+	src    render.Source
+	text   string
+	depth  int
+	tested []place  // paths tested by enclosing conditions
+	asked  *[]place // collects the paths of the condition being evaluated
 }
 
 func (w *walker) position(n parse.Node) position {
 	at := int(n.Position())
 	if f, ok := n.(*parse.FieldNode); ok && len(f.Ident) > 1 {
-		// The parser keeps the place of the second name.
+		// The parser records the position of the second identifier.
 		if first := "." + f.Ident[0]; at >= len(first) && at <= len(w.text) && w.text[at-len(first):at] == first {
 			at -= len(first)
 		}
@@ -32,8 +31,7 @@ func (w *walker) position(n parse.Node) position {
 	return positionAt(w.text, at)
 }
 
-// paths are where in the outermost chart's values a place is: values of a bundled chart that are global may be given
-// there, or to any chart around it.
+// valuePaths returns the matching paths in the root chart's values. A subchart's global can be set on any ancestor.
 func (p place) paths() [][]string {
 	if len(p.path) == 0 || p.path[0] != "Values" {
 		return nil
@@ -49,10 +47,10 @@ func (p place) paths() [][]string {
 	return append(out, own)
 }
 
-// globalKey is the key of values that bundled charts see, too.
+// globalKey holds the values that are shared with subcharts.
 const globalKey = "global"
 
-// use notes that a thing is read at a node.
+// use records that a symbol is read at a node.
 func (w *walker) use(t thing, whole bool, n parse.Node) {
 	for i, p := range t.places {
 		if len(p.path) == 0 {
@@ -72,7 +70,7 @@ func (w *walker) use(t thing, whole bool, n parse.Node) {
 			one.path = path
 			w.note(one, n)
 		}
-		if whole && len(p.path) == 1 && p.path[0] == "Values" { // what is global comes with it
+		if whole && len(p.path) == 1 && p.path[0] == "Values" { // includes the globals
 			for _, path := range (place{p.values, []string{"Values", globalKey}}).paths() {
 				one.path = path
 				w.note(one, n)
@@ -95,14 +93,14 @@ func (w *walker) note(one read, n parse.Node) {
 	}
 }
 
-// isTested tells whether a condition around asks for a place, or for one that it is in.
+// isTested reports whether an enclosing condition tests the path or a parent.
 func (w *walker) isTested(p place) bool {
 	return slices.ContainsFunc(w.tested, func(t place) bool {
-		return slices.Equal(t.values, p.values) && len(t.path) <= len(p.path) && slices.Equal(t.path, p.path[:len(t.path)])
+		return slices.Equal(t.values, p.values) && hasPrefix(p.path, t.path)
 	})
 }
 
-// asking runs a condition, and then a branch that knows what was asked for.
+// guarded evaluates a condition, then a branch in which the condition's paths count as tested.
 func (w *walker) asking(condition func(), branch func()) {
 	outer, before := w.asked, w.tested
 	var asked []place
@@ -169,7 +167,7 @@ func (w *walker) node(n parse.Node, dot thing, vars map[string]thing) {
 	}
 }
 
-// assigned keeps what branches assigned to variables from outside.
+// mergeAssignments propagates a branch's assignments to outer variables.
 func (w *walker) assigned(outer, inner map[string]thing) {
 	for name := range outer {
 		if outer[name].id() != inner[name].id() {
@@ -178,7 +176,7 @@ func (w *walker) assigned(outer, inner map[string]thing) {
 	}
 }
 
-// last is the node that a pipe's value is told by.
+// anchor returns the node at which to report a pipeline's value.
 func (w *walker) last(p *parse.PipeNode) parse.Node {
 	if len(p.Cmds) == 0 {
 		return p
@@ -186,7 +184,7 @@ func (w *walker) last(p *parse.PipeNode) parse.Node {
 	return first(p.Cmds[0].Args)
 }
 
-// first is the first argument that is a path, else the first one.
+// firstPath returns the first argument that is a path, or else the first argument.
 func first(args []parse.Node) parse.Node {
 	if i := slices.IndexFunc(args, told); i >= 0 {
 		return args[i]
@@ -194,7 +192,7 @@ func first(args []parse.Node) parse.Node {
 	return args[0]
 }
 
-// told tells whether a node is a path, which people find again.
+// isPath reports whether a node is a field, variable or chain.
 func told(n parse.Node) bool {
 	switch n.(type) {
 	case *parse.FieldNode, *parse.VariableNode, *parse.ChainNode:
@@ -205,7 +203,7 @@ func told(n parse.Node) bool {
 
 func (w *walker) pipe(p *parse.PipeNode, dot thing, vars map[string]thing) thing {
 	var v thing
-	var from parse.Node // what the value is told by
+	var from parse.Node // where to report the value
 	for i, cmd := range p.Cmds {
 		var piped *argument
 		if i > 0 {
@@ -232,7 +230,7 @@ func (w *walker) command(c *parse.CommandNode, dot thing, vars map[string]thing,
 		for _, arg := range c.Args[1:] {
 			v := w.operand(arg, dot, vars)
 			args = append(args, argument{v, arg})
-			if name.Ident == "and" { // what comes behind is only looked at when this is there
+			if name.Ident == "and" { // short-circuits, so earlier arguments guard later ones
 				w.tested = append(slices.Clip(w.tested), v.places...)
 			}
 		}
@@ -280,7 +278,6 @@ func chain(t thing, fields []string) thing {
 	return t
 }
 
-// argument is what a function is called with.
 type argument struct {
 	thing
 	node parse.Node
@@ -336,7 +333,7 @@ func (w *walker) function(name string, args []argument) thing {
 	return thing{}
 }
 
-// oneOf is one of the arguments; maybe tells that the template can do without some of them.
+// oneOf returns the union of the arguments. optional is set if the function tolerates missing ones.
 func (w *walker) oneOf(args []argument, maybe bool) thing {
 	all := make([]thing, len(args))
 	for i, a := range args {
@@ -350,7 +347,7 @@ func (w *walker) oneOf(args []argument, maybe bool) thing {
 	return out
 }
 
-// writes notes what a function that changes its first argument writes to.
+// recordWrite notes the target of a function that mutates its first argument.
 func (w *walker) writes(name string, args []argument) {
 	if len(args) == 0 {
 		return
@@ -412,7 +409,7 @@ func (w *walker) dig(args []argument) thing {
 	return out
 }
 
-// tpl runs a text as a template: one that is written in the template is walked, another may read anything.
+// tpl walks a literal template. A computed one may read anything in its context.
 func (w *walker) tpl(args []argument) thing {
 	if len(args) != 2 {
 		return thing{}
@@ -432,7 +429,7 @@ func (w *walker) tpl(args []argument) thing {
 	return thing{}
 }
 
-// call walks a named template with what it is called with.
+// call walks a named template with an argument.
 func (w *walker) call(name string, arg thing) {
 	w.called[name] = true
 	key := name + "\x00" + arg.id()
