@@ -15,7 +15,7 @@ import (
 )
 
 // contentEvents returns the note of each ContentChanged event, including repeats.
-func (h *house) reported(name string) []string {
+func (h *fixture) contentEvents(name string) []string {
 	h.Helper()
 	var list eventsv1.EventList
 	h.must(h.List(h.Context(), &list, client.InNamespace(h.namespace)))
@@ -37,10 +37,10 @@ func (h *house) reported(name string) []string {
 }
 
 // waitContentEvents waits for exactly n ContentChanged events that contain parts.
-func (h *house) expect(name string, n int, parts ...string) {
+func (h *fixture) waitContentEvents(name string, n int, parts ...string) {
 	h.Helper()
 	h.eventually(func() string {
-		notes := h.reported(name)
+		notes := h.contentEvents(name)
 		if len(notes) != n {
 			return fmt.Sprintf("%d events instead of %d: %q", len(notes), n, notes)
 		}
@@ -53,27 +53,10 @@ func (h *house) expect(name string, n int, parts ...string) {
 	})
 }
 
-// triggerReconcile enqueues the addon by changing an annotation.
-func (h *house) check(name string, times int) {
-	h.Helper()
-	for i := range times {
-		h.change(name, func(a *v1alpha1.ZaentrumAddon) {
-			metav1.SetMetaDataAnnotation(&a.ObjectMeta, "look", fmt.Sprintf("%s-%d", h.clock.now(), i))
-		})
-	}
-}
-
-func (h *house) addonNow(name string) *v1alpha1.ZaentrumAddon {
-	h.Helper()
-	a := &v1alpha1.ZaentrumAddon{}
-	h.must(h.Get(h.Context(), h.key(name), a))
-	return a
-}
-
 func TestMovedTag_HeldBackAfterReview(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("moving", "1.0.0", configMap("moving-a"))
+	h := newFixture(t)
+	h.pushChart("moving", "1.0.0", configMap("moving-a"))
 	a := h.addon("moving", "moving", "1.0.0")
 	a.Spec.Suspend = true
 	got := h.create(a, v1alpha1.PhasePlanned)
@@ -83,30 +66,30 @@ func TestMovedTag_HeldBackAfterReview(t *testing.T) {
 	}
 
 	// The tag moves between plan and install.
-	h.chart("moving", "1.0.0", configMap("moving-b"))
+	h.pushChart("moving", "1.0.0", configMap("moving-b"))
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-	got = h.phase("moving", v1alpha1.PhaseReady)
+	got = h.waitPhase("moving", v1alpha1.PhaseReady)
 	if got.Status.LastAppliedChart.Digest != first || !h.exists(&corev1.ConfigMap{}, "moving-a") || h.exists(&corev1.ConfigMap{}, "moving-b") {
 		t.Error("unreviewed content was installed")
 	}
-	h.wantMessage("moving", v1alpha1.PhaseReady, "published again")
-	if got = h.addonNow("moving"); !strings.Contains(strings.Join(got.Status.Plan.Warnings, "\n"), first) || !strings.Contains(got.Status.Conditions[0].Message, first) {
+	h.waitMessage("moving", v1alpha1.PhaseReady, "published again")
+	if got = h.getAddon("moving"); !strings.Contains(strings.Join(got.Status.Plan.Warnings, "\n"), first) || !strings.Contains(got.Status.Conditions[0].Message, first) {
 		t.Errorf("plan and condition do not name the content: %q, %q", got.Status.Plan.Warnings, got.Status.Conditions[0].Message)
 	}
-	h.expect("moving", 1, first, "published again", "keeping the reviewed content", "zae addon upgrade moving --version 1.0.0, or set spec.suspend")
+	h.waitContentEvents("moving", 1, first, "published again", "keeping the reviewed content", "zae addon upgrade moving --version 1.0.0, or set spec.suspend")
 
 	// Neither further reconciles nor a restart repeat the event.
-	h.check("moving", 5)
+	h.triggerReconcile("moving", 5)
 	h.stop()
 	h.start()
-	h.check("moving", 5)
-	h.chart("witness", "1.0.0", configMap("witness")) // a barrier: the earlier reconciles finish first
+	h.triggerReconcile("moving", 5)
+	h.pushChart("witness", "1.0.0", configMap("witness")) // a barrier: the earlier reconciles finish first
 	h.create(h.addon("witness", "witness", "1.0.0"), v1alpha1.PhaseReady)
-	h.expect("moving", 1)
+	h.waitContentEvents("moving", 1)
 
 	// The new content is applied once it has been planned.
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
-	again := h.phase("moving", v1alpha1.PhasePlanned)
+	again := h.waitPhase("moving", v1alpha1.PhasePlanned)
 	second := again.Status.Plan.Chart.Digest
 	if second == first || len(again.Status.Plan.Changes.Added) != 1 {
 		t.Errorf("the new content is not planned: %+v", again.Status.Plan)
@@ -123,29 +106,29 @@ func TestMovedTag_HeldBackAfterReview(t *testing.T) {
 	})
 
 	// Later moves are held back too.
-	if got = h.phase("moving", v1alpha1.PhaseReady); got.Status.Reviewed == nil || strings.Contains(got.Status.Message, "published again") {
+	if got = h.waitPhase("moving", v1alpha1.PhaseReady); got.Status.Reviewed == nil || strings.Contains(got.Status.Message, "published again") {
 		t.Errorf("reviewed: %v, message: %s", got.Status.Reviewed, got.Status.Message)
 	}
-	h.chart("moving", "1.0.0", configMap("moving-c"))
-	h.check("moving", 1)
-	h.wantMessage("moving", v1alpha1.PhaseReady, "keeping the reviewed content")
+	h.pushChart("moving", "1.0.0", configMap("moving-c"))
+	h.triggerReconcile("moving", 1)
+	h.waitMessage("moving", v1alpha1.PhaseReady, "keeping the reviewed content")
 	if h.exists(&corev1.ConfigMap{}, "moving-c") {
 		t.Error("unreviewed content was rolled out")
 	}
-	h.expect("moving", 2, second)
+	h.waitContentEvents("moving", 2, second)
 }
 
 func TestMovedTag_RolledOutWithoutReview(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("moving", "1.0.0", configMap("moving-a"))
+	h := newFixture(t)
+	h.pushChart("moving", "1.0.0", configMap("moving-a"))
 	got := h.create(h.addon("moving", "moving", "1.0.0"), v1alpha1.PhaseReady)
 	first := got.Status.LastAppliedChart.Digest
 	if got.Status.Reviewed != nil {
 		t.Error("never suspended, and noted as reviewed")
 	}
-	h.chart("moving", "1.0.0", configMap("moving-b"))
-	h.check("moving", 1)
+	h.pushChart("moving", "1.0.0", configMap("moving-b"))
+	h.triggerReconcile("moving", 1)
 	h.eventually(func() string {
 		if h.exists(&corev1.ConfigMap{}, "moving-a") || !h.exists(&corev1.ConfigMap{}, "moving-b") {
 			return "the new content is not applied"
@@ -153,30 +136,30 @@ func TestMovedTag_RolledOutWithoutReview(t *testing.T) {
 		return ""
 	})
 	h.eventually(func() string {
-		if got = h.addonNow("moving"); got.Status.LastAppliedChart.Digest == first {
+		if got = h.getAddon("moving"); got.Status.LastAppliedChart.Digest == first {
 			return "the status does not name the new content"
 		}
 		return ""
 	})
-	h.expect("moving", 1, first, got.Status.LastAppliedChart.Digest, "rolling out")
-	h.check("moving", 5)
-	h.expect("moving", 1)
+	h.waitContentEvents("moving", 1, first, got.Status.LastAppliedChart.Digest, "rolling out")
+	h.triggerReconcile("moving", 5)
+	h.waitContentEvents("moving", 1)
 
 	// After one plan while suspended, new content needs a review.
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
-	h.phase("moving", v1alpha1.PhasePlanned)
+	h.waitPhase("moving", v1alpha1.PhasePlanned)
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-	h.phase("moving", v1alpha1.PhaseReady)
-	h.chart("moving", "1.0.0", configMap("moving-c"))
-	h.check("moving", 1)
-	h.wantMessage("moving", v1alpha1.PhaseReady, "keeping the reviewed content")
+	h.waitPhase("moving", v1alpha1.PhaseReady)
+	h.pushChart("moving", "1.0.0", configMap("moving-c"))
+	h.triggerReconcile("moving", 1)
+	h.waitMessage("moving", v1alpha1.PhaseReady, "keeping the reviewed content")
 	if h.exists(&corev1.ConfigMap{}, "moving-c") {
 		t.Error("unreviewed content was rolled out")
 	}
-	h.expect("moving", 2)
+	h.waitContentEvents("moving", 2)
 
 	// A recreated addon follows the tag again.
-	h.must(h.Delete(t.Context(), h.addonNow("moving")))
+	h.must(h.Delete(t.Context(), h.getAddon("moving")))
 	h.eventually(func() string {
 		if err := h.Get(t.Context(), h.key("moving"), &v1alpha1.ZaentrumAddon{}); !apierrors.IsNotFound(err) {
 			return fmt.Sprintf("still there: %v", err)
@@ -188,34 +171,34 @@ func TestMovedTag_RolledOutWithoutReview(t *testing.T) {
 	if got.Status.Reviewed != nil || !h.exists(&corev1.ConfigMap{}, "moving-c") {
 		t.Errorf("reviewed: %v", got.Status.Reviewed)
 	}
-	h.expect("moving", 2)
+	h.waitContentEvents("moving", 2)
 }
 
 // planAndInstall creates the addon "moving" suspended, then resumes it.
-func (h *house) planAndInstall() {
+func (h *fixture) planAndInstall() {
 	h.Helper()
-	h.chart("moving", "1.0.0", configMap("moving-a"))
+	h.pushChart("moving", "1.0.0", configMap("moving-a"))
 	a := h.addon("moving", "moving", "1.0.0")
 	a.Spec.Suspend = true
 	h.create(a, v1alpha1.PhasePlanned)
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-	h.phase("moving", v1alpha1.PhaseReady)
+	h.waitPhase("moving", v1alpha1.PhaseReady)
 }
 
 func TestMovedTag_FailsIfReviewedArchiveIsLost(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.planAndInstall()
 	h.stop()
-	h.chart("moving", "1.0.0", configMap("moving-b"))
+	h.pushChart("moving", "1.0.0", configMap("moving-b"))
 	h.cacheDir = t.TempDir() // as with a new pod
 	h.start()
-	h.wantMessage("moving", v1alpha1.PhaseFailed, "no longer cached")
+	h.waitMessage("moving", v1alpha1.PhaseFailed, "no longer cached")
 	if !h.exists(&corev1.ConfigMap{}, "moving-a") || h.exists(&corev1.ConfigMap{}, "moving-b") {
 		t.Error("unreviewed content was rolled out")
 	}
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
-	if w := strings.Join(h.phase("moving", v1alpha1.PhasePlanned).Status.Plan.Warnings, "\n"); !strings.Contains(w, "this plan uses the new content") {
+	if w := strings.Join(h.waitPhase("moving", v1alpha1.PhasePlanned).Status.Plan.Warnings, "\n"); !strings.Contains(w, "this plan uses the new content") {
 		t.Errorf("warnings: %q", w)
 	}
 }
@@ -223,57 +206,57 @@ func TestMovedTag_FailsIfReviewedArchiveIsLost(t *testing.T) {
 // Each replica has its own cache. During an outage, an older cached archive must not be mistaken for new content.
 func TestMovedTag_IgnoresOlderCachedArchive(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("moving", "1.0.0", configMap("moving-a"))
+	h := newFixture(t)
+	h.pushChart("moving", "1.0.0", configMap("moving-a"))
 	h.create(h.addon("moving", "moving", "1.0.0"), v1alpha1.PhaseReady)
 	h.stop()
 	older := h.cacheDir
 	h.cacheDir = t.TempDir()
-	h.chart("moving", "1.0.0", configMap("moving-b"))
+	h.pushChart("moving", "1.0.0", configMap("moving-b"))
 	h.start()
-	h.expect("moving", 1, "rolling out")
-	newer := h.phase("moving", v1alpha1.PhaseReady).Status.LastAppliedChart.Digest
+	h.waitContentEvents("moving", 1, "rolling out")
+	newer := h.waitPhase("moving", v1alpha1.PhaseReady).Status.LastAppliedChart.Digest
 	h.stop()
 	h.registry.Close()
 	h.cacheDir = older
 	h.start()
-	h.wantMessage("moving", v1alpha1.PhaseFailed, "registry") // the deployed archive is not in this cache
-	if got := h.addonNow("moving").Status.LastAppliedChart.Digest; got != newer || !h.exists(&corev1.ConfigMap{}, "moving-b") || h.exists(&corev1.ConfigMap{}, "moving-a") {
+	h.waitMessage("moving", v1alpha1.PhaseFailed, "registry") // the deployed archive is not in this cache
+	if got := h.getAddon("moving").Status.LastAppliedChart.Digest; got != newer || !h.exists(&corev1.ConfigMap{}, "moving-b") || h.exists(&corev1.ConfigMap{}, "moving-a") {
 		t.Errorf("%s was rolled out in place of %s, which is newer", got, newer)
 	}
-	h.expect("moving", 1)
+	h.waitContentEvents("moving", 1)
 }
 
 func TestMovedTag_RemovingDigestKeepsContent(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.planAndInstall()
-	h.chart("moving", "1.0.0", configMap("moving-b"))
+	h.pushChart("moving", "1.0.0", configMap("moving-b"))
 	newer := h.create(h.addon("witness", "moving", "1.0.0"), v1alpha1.PhaseFailed).Status.Plan.Chart.Digest // fails on a name conflict, but reports the digest
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Digest = newer })
-	h.phase("moving", v1alpha1.PhaseReady)
+	h.waitPhase("moving", v1alpha1.PhaseReady)
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Digest = "" })
-	got := h.phase("moving", v1alpha1.PhaseReady)
+	got := h.waitPhase("moving", v1alpha1.PhaseReady)
 	if got.Status.LastAppliedChart.Digest != newer || !h.exists(&corev1.ConfigMap{}, "moving-b") || h.exists(&corev1.ConfigMap{}, "moving-a") {
 		t.Errorf("the deployed chart was replaced: %s", got.Status.Message)
 	}
 	// The digest now counts as reviewed.
-	h.chart("moving", "1.0.0", configMap("moving-c"))
-	h.check("moving", 1)
-	h.wantMessage("moving", v1alpha1.PhaseReady, "keeping the reviewed content")
+	h.pushChart("moving", "1.0.0", configMap("moving-c"))
+	h.triggerReconcile("moving", 1)
+	h.waitMessage("moving", v1alpha1.PhaseReady, "keeping the reviewed content")
 }
 
 func TestMovedTag_WarnsInPlan(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("moving", "1.0.0", configMap("moving-a"))
+	h := newFixture(t)
+	h.pushChart("moving", "1.0.0", configMap("moving-a"))
 	a := h.addon("moving", "moving", "1.0.0")
 	a.Spec.Suspend = true
 	first := h.create(a, v1alpha1.PhasePlanned).Status.Plan.Chart.Digest
-	h.chart("moving", "1.0.0", configMap("moving-b"))
-	h.check("moving", 1)
+	h.pushChart("moving", "1.0.0", configMap("moving-b"))
+	h.triggerReconcile("moving", 1)
 	wantMessage := func() string {
-		got := h.addonNow("moving")
+		got := h.getAddon("moving")
 		w := strings.Join(got.Status.Plan.Warnings, "\n")
 		if got.Status.Plan.Chart.Digest == first || !strings.Contains(w, first) || !strings.Contains(w, got.Status.Plan.Chart.Digest) || !strings.Contains(got.Status.Message, "published again") {
 			return fmt.Sprintf("planned is %s, warnings %q, message %s", got.Status.Plan.Chart.Digest, got.Status.Plan.Warnings, got.Status.Message)
@@ -281,31 +264,31 @@ func TestMovedTag_WarnsInPlan(t *testing.T) {
 		return ""
 	}
 	h.eventually(wantMessage)
-	h.expect("moving", 1, first, "this plan uses the new content")
+	h.waitContentEvents("moving", 1, first, "this plan uses the new content")
 	// The warning survives further reconciles.
-	h.check("moving", 3)
-	h.chart("witness", "1.0.0", configMap("witness"))
+	h.triggerReconcile("moving", 3)
+	h.pushChart("witness", "1.0.0", configMap("witness"))
 	h.create(h.addon("witness", "witness", "1.0.0"), v1alpha1.PhaseReady)
 	h.eventually(wantMessage) // a slow fetch can replace the message briefly
-	h.expect("moving", 1)
+	h.waitContentEvents("moving", 1)
 }
 
 func TestMovedTag_ReviewSurvivesFailedPlan(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("moving", "1.0.0", configMap("moving-a"))
+	h := newFixture(t)
+	h.pushChart("moving", "1.0.0", configMap("moving-a"))
 	a := h.addon("moving", "moving", "1.0.0")
 	a.Spec.Suspend = true
 	first := h.create(a, v1alpha1.PhasePlanned).Status.Plan.Chart.Digest
 	h.must(h.Delete(h.Context(), h.platform("platform")))
-	h.phase("moving", v1alpha1.PhaseFailed)
+	h.waitPhase("moving", v1alpha1.PhaseFailed)
 	h.change("moving", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-	h.phase("moving", v1alpha1.PhaseFailed)
-	h.chart("moving", "1.0.0", configMap("moving-evil"))
+	h.waitPhase("moving", v1alpha1.PhaseFailed)
+	h.pushChart("moving", "1.0.0", configMap("moving-evil"))
 	h.must(h.Create(h.Context(), h.platform("platform")))
-	got := h.phase("moving", v1alpha1.PhaseReady)
+	got := h.waitPhase("moving", v1alpha1.PhaseReady)
 	if got.Status.LastAppliedChart.Digest != first || h.exists(&corev1.ConfigMap{}, "moving-evil") {
 		t.Errorf("unreviewed content was installed: %s", got.Status.Message)
 	}
-	h.wantMessage("moving", v1alpha1.PhaseReady, "published again")
+	h.waitMessage("moving", v1alpha1.PhaseReady, "published again")
 }

@@ -17,10 +17,10 @@ import (
 
 func TestDrift_RevertsEdit(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.ready(h.example())
 	h.edit(&appsv1.Deployment{}, "example-worker", `{"spec":{"replicas":4,"template":{"spec":{"automountServiceAccountToken":null}}}}`)
-	h.corrected(1)
+	h.waitCorrections(1)
 	var event eventsv1.Event
 	h.eventually(func() string {
 		list := h.eventsOf("example", "DriftCorrected")
@@ -50,7 +50,7 @@ func TestDrift_RevertsEdit(t *testing.T) {
 
 func TestDrift_RestoresDeletedObject(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.ready(h.example())
 	if n := h.metric("zae_drift_corrections_total"); n != 0 {
 		t.Errorf("the install counted %v drift corrections", n)
@@ -58,7 +58,7 @@ func TestDrift_RestoresDeletedObject(t *testing.T) {
 	service := &corev1.Service{}
 	h.must(h.Get(t.Context(), h.key("example"), service))
 	h.must(h.Delete(t.Context(), service))
-	h.corrected(1)
+	h.waitCorrections(1)
 	h.eventually(func() string {
 		list := h.eventsOf("example", "DriftCorrected")
 		if len(list) != 1 || list[0].Note != "corrected drift: Service/example (deleted)" {
@@ -68,7 +68,7 @@ func TestDrift_RestoresDeletedObject(t *testing.T) {
 	})
 	// Objects that an upgrade adds are not drift.
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "1.3.0" })
-	h.phase("example", v1alpha1.PhaseInstalling)
+	h.waitPhase("example", v1alpha1.PhaseInstalling)
 	if n := h.metric("zae_drift_corrections_total"); n != 1 || !h.exists(&corev1.ConfigMap{}, "example-features") {
 		t.Errorf("after an upgrade %v objects were corrected", n)
 	}
@@ -77,14 +77,14 @@ func TestDrift_RestoresDeletedObject(t *testing.T) {
 // Another controller resets a field each time the operator corrects it.
 func TestDrift_RateLimitsCorrections(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.ready(h.example())
-	h.chart("witness", "1.0.0", configMap("witness"))
+	h.pushChart("witness", "1.0.0", configMap("witness"))
 	h.clock.stop()
 	const burst = 20
 	for i := range burst {
 		h.edit(&appsv1.Deployment{}, "example-worker", fmt.Sprintf(`{"spec":{"replicas":%d}}`, 10+i))
-		h.corrected(float64(i + 1))
+		h.waitCorrections(float64(i + 1))
 	}
 	h.edit(&appsv1.Deployment{}, "example-worker", `{"spec":{"replicas":9}}`)
 	// Other addons are reconciled while this one backs off.
@@ -103,20 +103,20 @@ func TestDrift_RateLimitsCorrections(t *testing.T) {
 	})
 	// A spec change is not delayed.
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
-	h.phase("example", v1alpha1.PhasePlanned)
+	h.waitPhase("example", v1alpha1.PhasePlanned)
 }
 
 func TestDrift_RateLimitsEvents(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.ready(h.example())
 	for i := range 5 {
 		h.edit(&appsv1.Deployment{}, "example-worker", fmt.Sprintf(`{"spec":{"replicas":%d}}`, 10+i))
-		h.corrected(float64(i + 1))
+		h.waitCorrections(float64(i + 1))
 	}
 	// Another object has its own first event.
 	h.edit(&corev1.Service{}, "example", `{"spec":{"selector":{"app":"other"}}}`)
-	h.corrected(6)
+	h.waitCorrections(6)
 	notes := func(want ...string) {
 		t.Helper()
 		h.eventually(func() string {
@@ -141,7 +141,7 @@ func TestDrift_RateLimitsEvents(t *testing.T) {
 	notes("Deployment/example-worker spec.replicas (by kubectl-edit)", "Service/example spec.selector (by kubectl-edit)")
 	h.clock.step(11 * time.Minute)
 	h.edit(&appsv1.Deployment{}, "example-worker", `{"spec":{"replicas":20}}`)
-	h.corrected(7)
+	h.waitCorrections(7)
 	notes("Deployment/example-worker", "Service/example", "Deployment/example-worker spec.replicas (by kubectl-edit), 4 more times since ")
 	if lines := h.lines("drift corrected"); len(lines) != 3 {
 		t.Errorf("the log has %d lines: %v", len(lines), lines)
@@ -149,8 +149,19 @@ func TestDrift_RateLimitsEvents(t *testing.T) {
 }
 
 // edit patches an object as kubectl edit would.
-func (h *house) edit(o client.Object, name, patch string) {
+func (h *fixture) edit(o client.Object, name, patch string) {
 	h.Helper()
 	h.must(h.Get(h.Context(), h.key(name), o))
 	h.must(h.Patch(h.Context(), o, client.RawPatch(types.MergePatchType, []byte(patch)), client.FieldOwner("kubectl-edit")))
+}
+
+// waitCorrections waits until the drift metric equals n.
+func (h *fixture) waitCorrections(n float64) {
+	h.Helper()
+	h.eventually(func() string {
+		if got := h.metric("zae_drift_corrections_total"); got != n {
+			return fmt.Sprintf("%v objects were corrected, not %v", got, n)
+		}
+		return ""
+	})
 }

@@ -19,7 +19,7 @@ import (
 
 func TestKeepValues_OrphansSecrets(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
 	keep := func(value string) {
 		h.change("example", func(a *v1alpha1.ZaentrumAddon) {
@@ -39,20 +39,20 @@ func TestKeepValues_OrphansSecrets(t *testing.T) {
 			return ""
 		})
 	}
-	h.finalizer("example", false)
+	h.waitFinalizer("example", false)
 	owned(1)
 	keep("true")
-	h.finalizer("example", true)
+	h.waitFinalizer("example", true)
 	owned(0)      // so that even a foreground deletion keeps them
 	keep("false") // leaves no trace
-	h.finalizer("example", false)
+	h.waitFinalizer("example", false)
 	owned(1)
 	declined := h.secret("zaentrum-addon-example-values-declined", "example", map[string]string{"database.url": canary})
 	keep("true")
-	h.finalizer("example", true)
-	a := h.phase("example", v1alpha1.PhaseInstalling)
+	h.waitFinalizer("example", true)
+	a := h.waitPhase("example", v1alpha1.PhaseInstalling)
 	h.must(h.Delete(t.Context(), a))
-	h.gone("example")
+	h.waitDeleted("example")
 	for _, name := range []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"} {
 		s := &corev1.Secret{}
 		h.must(h.Get(t.Context(), h.key(name), s))
@@ -68,7 +68,7 @@ func TestKeepValues_OrphansSecrets(t *testing.T) {
 
 func TestKeepValues_SkippedWithoutPlatform(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
@@ -76,7 +76,7 @@ func TestKeepValues_SkippedWithoutPlatform(t *testing.T) {
 	})
 	h.must(h.Delete(t.Context(), h.platform("platform")))
 	h.must(h.Delete(t.Context(), h.addon("example", "", "")))
-	h.gone("example")
+	h.waitDeleted("example")
 	s := &corev1.Secret{}
 	h.must(h.Get(t.Context(), h.key("zaentrum-addon-example-values-a"), s))
 	if s.Labels[v1alpha1.LabelKeep] == "true" {
@@ -86,16 +86,16 @@ func TestKeepValues_SkippedWithoutPlatform(t *testing.T) {
 
 func TestKeepValues_IsReversible(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.example()
 	a.Labels, a.Annotations = map[string]string{"mine": "yes"}, map[string]string{"mine": "yes"}
 	a.Finalizers = []string{"example.org/mine"}
 	a = h.create(a, v1alpha1.PhaseInstalling)
 	defer func() {
-		h.must(h.Patch(t.Context(), h.addonNow("example"), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))))
+		h.must(h.Patch(t.Context(), h.getAddon("example"), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))))
 	}()
 	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
-	h.adopted(a, secrets...)
+	h.waitAdopted(a, secrets...)
 	type shape struct {
 		Labels, Annotations map[string]string
 		Owners              []metav1.OwnerReference
@@ -103,10 +103,10 @@ func TestKeepValues_IsReversible(t *testing.T) {
 	}
 	check := func() map[string]shape {
 		out := map[string]shape{}
-		a := h.addonNow("example")
+		a := h.getAddon("example")
 		out["example"] = shape{a.Labels, a.Annotations, a.OwnerReferences, a.Finalizers}
 		for _, name := range secrets {
-			s := h.secretNow(name)
+			s := h.getSecret(name)
 			out[name] = shape{s.Labels, s.Annotations, s.OwnerReferences, s.Finalizers}
 		}
 		return out
@@ -115,10 +115,10 @@ func TestKeepValues_IsReversible(t *testing.T) {
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 	})
-	h.finalizer("example", true)
+	h.waitFinalizer("example", true)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { delete(a.Annotations, v1alpha1.AnnotationKeepValues) })
-	h.finalizer("example", false)
-	h.adopted(a, secrets...)
+	h.waitFinalizer("example", false)
+	h.waitAdopted(a, secrets...)
 	if after := check(); !equality.Semantic.DeepEqual(before, after) {
 		t.Errorf("before %+v\nafter  %+v", before, after)
 	}
@@ -127,13 +127,13 @@ func TestKeepValues_IsReversible(t *testing.T) {
 // A foreground deletion removes owned objects without waiting for the finalizer.
 func TestKeepValues_OrphansBeforeFinalizer(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.create(h.example(), v1alpha1.PhaseInstalling)
 	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
-	h.adopted(a, secrets...)
+	h.waitAdopted(a, secrets...)
 	var early []string
-	h.wire.hook(func(r *http.Request) *http.Response {
-		if writes(r) && below(r) == "zaentrumaddons/example" {
+	h.api.hook(func(r *http.Request) *http.Response {
+		if isWrite(r) && resourcePath(r) == "zaentrumaddons/example" {
 			for _, name := range secrets {
 				s := &corev1.Secret{}
 				if err := h.Get(r.Context(), h.key(name), s); err != nil || len(s.OwnerReferences) > 0 {
@@ -146,7 +146,7 @@ func TestKeepValues_OrphansBeforeFinalizer(t *testing.T) {
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 	})
-	h.finalizer("example", true)
+	h.waitFinalizer("example", true)
 	h.stop()
 	if len(early) > 0 {
 		t.Errorf("the finalizer was set while the addon owned its values: %q", early)
@@ -156,36 +156,36 @@ func TestKeepValues_OrphansBeforeFinalizer(t *testing.T) {
 // kubectl replace drops finalizers.
 func TestKeepValues_RestoresFinalizer(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("tidy", "1.0.0", configMap("tidy"))
+	h := newFixture(t)
+	h.pushChart("tidy", "1.0.0", configMap("tidy"))
 	a := h.addon("tidy", "tidy", "1.0.0")
 	a.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: "true"}
 	h.create(a, v1alpha1.PhaseReady)
-	h.finalizer("tidy", true)
+	h.waitFinalizer("tidy", true)
 	h.must(h.Patch(t.Context(), a, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))))
-	h.finalizer("tidy", true)
+	h.waitFinalizer("tidy", true)
 }
 
 // The name is too long for a label value.
 func TestKeepValues_LongAddonName(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.addon(strings.Repeat("a", 64), "tiny", "0.1.0")
 	a.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: "true"}
 	h.create(a, v1alpha1.PhaseFailed)
 	h.must(h.Delete(t.Context(), a))
-	h.gone(a.Name)
+	h.waitDeleted(a.Name)
 }
 
 // Even brief ownership is unsafe, because the operator could stop before removing it.
 func TestKeepValues_NeverOwnsGeneratedSecret(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.generating("gen", "1.0.0", "key")
+	h := newFixture(t)
+	h.pushGeneratingChart("gen", "1.0.0", "key")
 	var owners []metav1.OwnerReference
 	seen := false
-	h.wire.hook(func(r *http.Request) *http.Response {
-		if below(r) == "services/gen" && !seen { // the first request after the value is stored
+	h.api.hook(func(r *http.Request) *http.Response {
+		if resourcePath(r) == "services/gen" && !seen { // the first request after the value is stored
 			s := &corev1.Secret{}
 			if err := h.Get(r.Context(), h.key(v1alpha1.GeneratedSecretName("gen")), s); err == nil {
 				seen, owners = true, s.OwnerReferences
@@ -204,18 +204,18 @@ func TestKeepValues_NeverOwnsGeneratedSecret(t *testing.T) {
 
 func TestKeepValues_SkippedInTerminatingNamespace(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.create(h.example(), v1alpha1.PhaseInstalling)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 	})
-	h.finalizer("example", true)
+	h.waitFinalizer("example", true)
 	// No namespace controller runs here: its contents stay until the test deletes them.
 	h.must(h.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}))
 	h.must(h.Delete(t.Context(), a))
-	h.gone("example")
+	h.waitDeleted("example")
 	for _, name := range []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"} {
-		if h.secretNow(name).Labels[v1alpha1.LabelKeep] == "true" {
+		if h.getSecret(name).Labels[v1alpha1.LabelKeep] == "true" {
 			t.Errorf("%s was kept in a terminating namespace", name)
 		}
 	}
@@ -224,48 +224,48 @@ func TestKeepValues_SkippedInTerminatingNamespace(t *testing.T) {
 // By the time the addon itself is deleted, the operator's Role may be gone.
 func TestKeepValues_NamespaceDeletionRemovesFinalizer(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
-	h.chart("other", "1.0.0", configMap("other"))
+	h.pushChart("other", "1.0.0", configMap("other"))
 	h.create(h.addon("other", "other", "1.0.0"), v1alpha1.PhaseReady)
 	for _, name := range []string{"example", "other"} {
 		h.change(name, func(a *v1alpha1.ZaentrumAddon) {
 			metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 		})
-		h.finalizer(name, true)
+		h.waitFinalizer(name, true)
 	}
 	// No namespace controller runs here, so the addons remain.
 	h.must(h.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}))
 	for _, name := range []string{"example", "other"} {
-		h.finalizer(name, false)
-		if a := h.addonNow(name); a.DeletionTimestamp != nil || a.Annotations[v1alpha1.AnnotationKeepValues] != "true" {
+		h.waitFinalizer(name, false)
+		if a := h.getAddon(name); a.DeletionTimestamp != nil || a.Annotations[v1alpha1.AnnotationKeepValues] != "true" {
 			t.Errorf("%s: %v", name, a.ObjectMeta)
 		}
 	}
 	// A restart does not restore the finalizer.
 	h.stop()
 	h.start()
-	h.hadALookAt("other")
-	h.finalizer("other", false)
+	h.waitDriftCorrected("other")
+	h.waitFinalizer("other", false)
 }
 
 func TestKeepValues_RecreatedNamespace(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("tidy", "1.0.0", configMap("tidy"))
+	h := newFixture(t)
+	h.pushChart("tidy", "1.0.0", configMap("tidy"))
 	keep := func() *v1alpha1.ZaentrumAddon {
 		a := h.addon("tidy", "tidy", "1.0.0")
 		a.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: "true"}
 		return a
 	}
 	first := h.create(keep(), v1alpha1.PhaseReady)
-	h.finalizer("tidy", true)
+	h.waitFinalizer("tidy", true)
 	// Simulate the namespace controller.
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}
 	h.must(h.Delete(t.Context(), ns))
-	h.finalizer("tidy", false)
+	h.waitFinalizer("tidy", false)
 	h.must(h.Delete(t.Context(), first))
-	h.gone("tidy")
+	h.waitDeleted("tidy")
 	h.collect(first.UID, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "tidy"}}, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "tidy"}})
 	h.must(h.Get(t.Context(), client.ObjectKeyFromObject(ns), ns))
 	ns.Spec.Finalizers = nil
@@ -282,7 +282,7 @@ func TestKeepValues_RecreatedNamespace(t *testing.T) {
 		}
 		return ""
 	})
-	h.finalizer("tidy", true)
+	h.waitFinalizer("tidy", true)
 }
 
 func TestKeepValues_CoversReferencedSecrets(t *testing.T) {
@@ -290,14 +290,14 @@ func TestKeepValues_CoversReferencedSecrets(t *testing.T) {
 	for name, suspended := range map[string]bool{"as it runs": false, "while a change waits": true} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			h := newHouse(t)
+			h := newFixture(t)
 			a := h.create(h.example(), v1alpha1.PhaseInstalling)
-			h.adopted(a, "zaentrum-addon-example-values-a", "zaentrum-addon-example-generated")
+			h.waitAdopted(a, "zaentrum-addon-example-values-a", "zaentrum-addon-example-generated")
 			h.secret("zaentrum-addon-example-db", "example", map[string]string{"database.url": canary})
 			h.secret("zaentrum-addon-example-spare", "example", nil)
 			h.pointAt("zaentrum-addon-example-db")
-			h.adopted(a, "zaentrum-addon-example-db")
-			h.phase("example", v1alpha1.PhaseInstalling)
+			h.waitAdopted(a, "zaentrum-addon-example-db")
+			h.waitPhase("example", v1alpha1.PhaseInstalling)
 			h.stop()
 			// Make the same changes as the API, while the operator is stopped.
 			h.secret("zaentrum-addon-example-values-last", "example", map[string]string{"database.url": canary})
@@ -309,16 +309,27 @@ func TestKeepValues_CoversReferencedSecrets(t *testing.T) {
 			})
 			h.must(h.Delete(t.Context(), a))
 			h.start()
-			h.gone("example")
+			h.waitDeleted("example")
 			for name, want := range map[string]bool{"generated": true, "db": true, "values-last": true, "values-a": false, "spare": false} {
-				s := h.secretNow("zaentrum-addon-example-" + name)
+				s := h.getSecret("zaentrum-addon-example-" + name)
 				kept := s.Labels[v1alpha1.LabelKeep] == "true"
 				if kept != want || kept && (len(s.OwnerReferences) > 0 || s.Annotations[v1alpha1.AnnotationUnreferencedSince] != "") {
 					t.Errorf("%s: labels %v, annotations %v, owners %v", name, s.Labels, s.Annotations, s.OwnerReferences)
 				}
 			}
-			h.later(2*time.Hour, "example")
+			h.advance(2*time.Hour, "example")
 			h.wantSecret(true, "zaentrum-addon-example-db", "kept for two hours")
 		})
 	}
+}
+
+func (h *fixture) waitFinalizer(name string, want bool) {
+	h.Helper()
+	h.eventually(func() string {
+		a := h.getAddon(name)
+		if controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerValues) != want {
+			return fmt.Sprintf("finalizers: %v", a.Finalizers)
+		}
+		return ""
+	})
 }

@@ -101,7 +101,7 @@ func (c *clock) step(d time.Duration) {
 
 // fixture is one test's namespace, registry and operator. No other controller runs, so tests simulate rollouts and
 // garbage collection.
-type house struct {
+type fixture struct {
 	*testing.T
 	client.Client
 	namespace      string
@@ -112,8 +112,8 @@ type house struct {
 	log            *lockedBuffer
 	counting       *counting     // of the most recently started operator
 	as             string        // user to impersonate; empty for admin
-	patience       time.Duration // long by default, so that a slow machine does not affect the status
-	wire           *wire
+	fetchWait      time.Duration // long by default, so that a slow machine does not affect the status
+	api            *interceptor
 	metrics        *prometheus.Registry // of the most recently started operator
 	collector      string               // OTLP endpoint; empty disables tracing
 	elect          bool
@@ -146,16 +146,16 @@ func (l *lockedBuffer) String() string {
 const canary = "c4n4ry-value"
 
 // newFixture creates a namespace with a platform, applies options and starts an operator.
-func newHouse(t *testing.T, options ...func(*house)) *house {
+func newFixture(t *testing.T, options ...func(*fixture)) *fixture {
 	t.Helper()
 	config := clustertest.Config(t)
 	c, err := client.New(config, client.Options{Scheme: operator.Scheme()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := &house{
+	h := &fixture{
 		T: t, Client: c, registry: charttest.Serve(t), cacheDir: t.TempDir(), log: &lockedBuffer{},
-		clock: &clock{}, wire: &wire{}, patience: time.Minute,
+		clock: &clock{}, api: &interceptor{}, fetchWait: time.Minute,
 	}
 	blocked, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -175,8 +175,8 @@ func newHouse(t *testing.T, options ...func(*house)) *house {
 	}
 	h.start()
 	t.Cleanup(func() {
-		h.wire.hook(nil)
-		h.wire.lose(nil)
+		h.api.hook(nil)
+		h.api.lose(nil)
 		h.stop()
 		h.noCanary()
 		if t.Failed() {
@@ -186,26 +186,26 @@ func newHouse(t *testing.T, options ...func(*house)) *house {
 	return h
 }
 
-func withDefaultFetchWait(h *house) { h.patience = 0 }
+func withDefaultFetchWait(h *fixture) { h.fetchWait = 0 }
 
-func (h *house) platform(name string) *v1alpha1.Zaentrum {
+func (h *fixture) platform(name string) *v1alpha1.Zaentrum {
 	return &v1alpha1.Zaentrum{
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name},
 		Spec:       v1alpha1.ZaentrumSpec{Hostname: "media.example.org"},
 	}
 }
 
-func (h *house) start() {
+func (h *fixture) start() {
 	h.Helper()
-	h.stop = h.operator(h.cacheDir)
+	h.stop = h.startOperator(h.cacheDir)
 }
 
 // startOperator runs an operator until stop is called.
-func (h *house) operator(cacheDir string) (stop func()) {
+func (h *fixture) startOperator(cacheDir string) (stop func()) {
 	h.Helper()
 	config := clustertest.Config(h.T)
 	config.Impersonate.UserName = h.as
-	config.Wrap(h.wire.wrap)
+	config.Wrap(h.api.wrap)
 	ctx, cancel := context.WithCancel(context.Background())
 	fetcher, err := chart.NewFetcher(chart.FetcherOptions{
 		CacheDir: cacheDir, AllowLoopback: []string{h.registry.Host, h.slow}, RegistryConfig: h.registryConfig,
@@ -230,7 +230,7 @@ func (h *house) operator(cacheDir string) (stop func()) {
 				MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: logger, Now: h.clock.now,
 			},
 			Fetcher: counted, Worker: counted, Telemetry: reported, AllowRules: h.allowRules,
-			Resync: h.resync, FetchWait: h.patience, MaxRetryDelay: time.Second,
+			Resync: h.resync, FetchWait: h.fetchWait, MaxRetryDelay: time.Second,
 		})
 	}()
 	var once sync.Once
@@ -248,18 +248,18 @@ func (h *house) operator(cacheDir string) (stop func()) {
 	}
 }
 
-func (h *house) must(err error) {
+func (h *fixture) must(err error) {
 	h.Helper()
 	if err != nil {
 		h.Fatal(err)
 	}
 }
 
-func (h *house) key(name string) client.ObjectKey {
+func (h *fixture) key(name string) client.ObjectKey {
 	return client.ObjectKey{Namespace: h.namespace, Name: name}
 }
 
-func (h *house) addon(name, chart, version string) *v1alpha1.ZaentrumAddon {
+func (h *fixture) addon(name, chart, version string) *v1alpha1.ZaentrumAddon {
 	return &v1alpha1.ZaentrumAddon{
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name},
 		Spec: v1alpha1.ZaentrumAddonSpec{
@@ -269,7 +269,7 @@ func (h *house) addon(name, chart, version string) *v1alpha1.ZaentrumAddon {
 }
 
 // example creates the example addon's values Secret and returns the addon, not yet created.
-func (h *house) example() *v1alpha1.ZaentrumAddon {
+func (h *fixture) example() *v1alpha1.ZaentrumAddon {
 	h.Helper()
 	h.secret("zaentrum-addon-example-values-a", "example", map[string]string{"database.url": canary})
 	a := h.addon("example", "example", "1.2.0")
@@ -278,11 +278,11 @@ func (h *house) example() *v1alpha1.ZaentrumAddon {
 	return a
 }
 
-func (h *house) from(secret string) v1alpha1.ValuesSource {
+func (h *fixture) from(secret string) v1alpha1.ValuesSource {
 	return v1alpha1.ValuesSource{Kind: v1alpha1.ValuesFromSecret, Name: secret, ValuesKey: "database.url", TargetPath: "database.url"}
 }
 
-func (h *house) secret(name, addon string, text map[string]string) *corev1.Secret {
+func (h *fixture) secret(name, addon string, text map[string]string) *corev1.Secret {
 	h.Helper()
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name}, StringData: text}
 	if addon != "" {
@@ -293,14 +293,14 @@ func (h *house) secret(name, addon string, text map[string]string) *corev1.Secre
 }
 
 // create creates the addon and waits for phase.
-func (h *house) create(a *v1alpha1.ZaentrumAddon, phase v1alpha1.Phase) *v1alpha1.ZaentrumAddon {
+func (h *fixture) create(a *v1alpha1.ZaentrumAddon, phase v1alpha1.Phase) *v1alpha1.ZaentrumAddon {
 	h.Helper()
 	h.must(h.Create(h.Context(), a))
-	return h.phase(a.Name, phase)
+	return h.waitPhase(a.Name, phase)
 }
 
 // change patches the addon without optimistic locking.
-func (h *house) change(name string, change func(*v1alpha1.ZaentrumAddon)) {
+func (h *fixture) change(name string, change func(*v1alpha1.ZaentrumAddon)) {
 	h.Helper()
 	a := &v1alpha1.ZaentrumAddon{}
 	h.must(h.Get(h.Context(), h.key(name), a))
@@ -310,7 +310,7 @@ func (h *house) change(name string, change func(*v1alpha1.ZaentrumAddon)) {
 }
 
 // waitPhase waits until the addon's current generation is in phase.
-func (h *house) phase(name string, phase v1alpha1.Phase) *v1alpha1.ZaentrumAddon {
+func (h *fixture) waitPhase(name string, phase v1alpha1.Phase) *v1alpha1.ZaentrumAddon {
 	h.Helper()
 	a := &v1alpha1.ZaentrumAddon{}
 	h.eventually(func() string {
@@ -324,7 +324,7 @@ func (h *house) phase(name string, phase v1alpha1.Phase) *v1alpha1.ZaentrumAddon
 }
 
 // waitMessage waits until the addon is in phase with a message that contains text.
-func (h *house) wantMessage(name string, phase v1alpha1.Phase, text string) {
+func (h *fixture) waitMessage(name string, phase v1alpha1.Phase, text string) {
 	h.Helper()
 	h.eventually(func() string {
 		a := &v1alpha1.ZaentrumAddon{}
@@ -337,7 +337,7 @@ func (h *house) wantMessage(name string, phase v1alpha1.Phase, text string) {
 }
 
 // eventually polls until check returns "", and fails with its last result on timeout.
-func (h *house) eventually(check func() string) {
+func (h *fixture) eventually(check func() string) {
 	h.Helper()
 	deadline := time.Now().Add(90 * time.Second) // shorter than the TTL of an RBAC denial
 	for pause := 20 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
@@ -354,7 +354,7 @@ func (h *house) eventually(check func() string) {
 
 // collect simulates the garbage collector for a deleted owner. It runs until the test ends, because an operator with a
 // stale cache may recreate an object.
-func (h *house) collect(former types.UID, objects ...client.Object) {
+func (h *fixture) collect(former types.UID, objects ...client.Object) {
 	h.Helper()
 	ctx, stop := context.WithCancel(context.Background())
 	done := make(chan struct{})
@@ -382,7 +382,7 @@ func (h *house) collect(former types.UID, objects ...client.Object) {
 }
 
 // exists reports whether the object exists and is not terminating.
-func (h *house) exists(o client.Object, name string) bool {
+func (h *fixture) exists(o client.Object, name string) bool {
 	h.Helper()
 	err := h.Get(h.Context(), h.key(name), o)
 	if apierrors.IsNotFound(err) {
@@ -393,7 +393,7 @@ func (h *house) exists(o client.Object, name string) bool {
 }
 
 // noCanary searches logs, resources and events.
-func (h *house) noCanary() {
+func (h *fixture) noCanary() {
 	h.Helper()
 	texts := []string{h.log.String()}
 	var addons v1alpha1.ZaentrumAddonList
@@ -421,7 +421,7 @@ func configMap(name string) string {
 }
 
 // rollout sets the status of a completed rollout, as the Deployment controller would.
-func (h *house) rollout(name string, desired, ready int32) {
+func (h *fixture) rollout(name string, desired, ready int32) {
 	h.Helper()
 	d := &appsv1.Deployment{}
 	h.must(h.Get(h.Context(), h.key(name), d))
@@ -435,11 +435,11 @@ func (h *house) rollout(name string, desired, ready int32) {
 
 // waitReconciled waits for a full reconcile. It triggers two, because the start of the second proves that the first
 // has finished.
-func (h *house) waitReconciled(name string) {
+func (h *fixture) waitReconciled(name string) {
 	h.Helper()
 	for _, counter := range []*atomic.Int64{&h.counting.renders, &h.counting.fetches} {
 		before := counter.Load()
-		h.check(name, 1)
+		h.triggerReconcile(name, 1)
 		h.eventually(func() string {
 			if counter.Load() == before {
 				return "not reconciled"
@@ -450,3 +450,65 @@ func (h *house) waitReconciled(name string) {
 }
 
 func rawValues(text string) *runtime.RawExtension { return &runtime.RawExtension{Raw: []byte(text)} }
+
+func (h *fixture) waitDeleted(name string) {
+	h.Helper()
+	h.eventually(func() string {
+		a := &v1alpha1.ZaentrumAddon{}
+		err := h.Get(h.Context(), h.key(name), a)
+		if apierrors.IsNotFound(err) {
+			return ""
+		}
+		return fmt.Sprintf("%s is still there: %v, finalizers %v", name, err, a.Finalizers)
+	})
+}
+
+// pushChartWithSchema pushes a chart with a primary Service and one more template.
+func (h *fixture) pushChartWithSchema(name, version, schema, template string) {
+	h.Helper()
+	dir := h.TempDir()
+	for file, text := range map[string]string{
+		"Chart.yaml":          "apiVersion: v2\nname: " + name + "\nversion: " + version + "\nannotations:\n  zaentrum.io/addon: \"true\"\n  zaentrum.io/primary: " + name + "\n",
+		"values.schema.json":  schema,
+		"templates/svc.yaml":  "apiVersion: v1\nkind: Service\nmetadata:\n  name: " + name + "\nspec:\n  selector: {app: " + name + "}\n  ports: [{port: 80}]\n",
+		"templates/more.yaml": template,
+	} {
+		h.must(os.MkdirAll(filepath.Dir(filepath.Join(dir, file)), 0o755))
+		h.must(os.WriteFile(filepath.Join(dir, file), []byte(text), 0o600))
+	}
+	h.registry.Push(dir)
+}
+
+// pushChart pushes a chart with a primary Service, one more template and the secret input "s".
+func (h *fixture) pushChart(name, version, template string) {
+	h.Helper()
+	h.pushChartWithSchema(name, version, `{"type":"object","properties":{"s":{"type":"string","writeOnly":true}}}`, template)
+}
+
+// triggerReconcile enqueues the addon by changing an annotation.
+func (h *fixture) triggerReconcile(name string, times int) {
+	h.Helper()
+	for i := range times {
+		h.change(name, func(a *v1alpha1.ZaentrumAddon) {
+			metav1.SetMetaDataAnnotation(&a.ObjectMeta, "look", fmt.Sprintf("%s-%d", h.clock.now(), i))
+		})
+	}
+}
+
+func (h *fixture) getAddon(name string) *v1alpha1.ZaentrumAddon {
+	h.Helper()
+	a := &v1alpha1.ZaentrumAddon{}
+	h.must(h.Get(h.Context(), h.key(name), a))
+	return a
+}
+
+// waitQuotaEnforced waits until the API server's quota cache has caught up and rejects probe.
+func (h *fixture) waitQuotaEnforced(probe client.Object) {
+	h.Helper()
+	h.eventually(func() string {
+		if err := h.Create(h.Context(), probe.DeepCopyObject().(client.Object)); err == nil {
+			return "the quota is not enforced yet"
+		}
+		return ""
+	})
+}

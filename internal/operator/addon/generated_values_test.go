@@ -3,8 +3,6 @@ package addon_test
 import (
 	"fmt"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -12,119 +10,78 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-func (h *house) gone(name string) {
-	h.Helper()
-	h.eventually(func() string {
-		a := &v1alpha1.ZaentrumAddon{}
-		err := h.Get(h.Context(), h.key(name), a)
-		if apierrors.IsNotFound(err) {
-			return ""
-		}
-		return fmt.Sprintf("%s is still there: %v, finalizers %v", name, err, a.Finalizers)
-	})
-}
-
-func (h *house) finalizer(name string, want bool) {
-	h.Helper()
-	h.eventually(func() string {
-		a := h.addonNow(name)
-		if controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerValues) != want {
-			return fmt.Sprintf("finalizers: %v", a.Finalizers)
-		}
-		return ""
-	})
-}
-
 // pushGeneratingChart pushes a chart that renders its generated inputs into a Secret.
-func (h *house) generating(name, version string, inputs ...string) {
+func (h *fixture) pushGeneratingChart(name, version string, inputs ...string) {
 	h.Helper()
 	var properties, data []string
 	for _, in := range inputs {
 		properties = append(properties, fmt.Sprintf(`%q:{"type":"string","minLength":1,"writeOnly":true,"x-zaentrum-generate":"random-hex-32"}`, in))
 		data = append(data, fmt.Sprintf("%s: {{ .Values.%s | quote }}", in, in))
 	}
-	h.chartWith(name, version,
+	h.pushChartWithSchema(name, version,
 		`{"type":"object","required":["`+strings.Join(inputs, `","`)+`"],"properties":{"level":{"type":"integer"},`+strings.Join(properties, ",")+`}}`,
 		"apiVersion: v1\nkind: Secret\nmetadata:\n  name: "+name+"-env\nstringData: {"+strings.Join(data, ", ")+"}\n")
 }
 
-// pushChartWithSchema pushes a chart with a primary Service and one more template.
-func (h *house) chartWith(name, version, schema, template string) {
-	h.Helper()
-	dir := h.TempDir()
-	for file, text := range map[string]string{
-		"Chart.yaml":          "apiVersion: v2\nname: " + name + "\nversion: " + version + "\nannotations:\n  zaentrum.io/addon: \"true\"\n  zaentrum.io/primary: " + name + "\n",
-		"values.schema.json":  schema,
-		"templates/svc.yaml":  "apiVersion: v1\nkind: Service\nmetadata:\n  name: " + name + "\nspec:\n  selector: {app: " + name + "}\n  ports: [{port: 80}]\n",
-		"templates/more.yaml": template,
-	} {
-		h.must(os.MkdirAll(filepath.Dir(filepath.Join(dir, file)), 0o755))
-		h.must(os.WriteFile(filepath.Join(dir, file), []byte(text), 0o600))
-	}
-	h.registry.Push(dir)
-}
-
 // renderedData returns the data of the Secret from pushGeneratingChart.
-func (h *house) runs(name string) map[string][]byte {
+func (h *fixture) renderedData(name string) map[string][]byte {
 	h.Helper()
-	return h.secretNow(name + "-env").Data
+	return h.getSecret(name + "-env").Data
 }
 
-func (h *house) generated(name string) map[string][]byte {
+func (h *fixture) generated(name string) map[string][]byte {
 	h.Helper()
-	return h.secretNow(v1alpha1.GeneratedSecretName(name)).Data
+	return h.getSecret(v1alpha1.GeneratedSecretName(name)).Data
 }
 
 func TestGenerated_DeploysFirstPlannedValue(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.generating("gen", "1.0.0", "key")
+	h := newFixture(t)
+	h.pushGeneratingChart("gen", "1.0.0", "key")
 	a := h.addon("gen", "gen", "1.0.0")
 	a.Spec.Suspend = true
 	h.create(a, v1alpha1.PhasePlanned)
 	first := string(h.generated("gen")["key"])
 	for i := range 3 {
 		h.change("gen", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(fmt.Sprintf(`{"level":%d}`, i)) })
-		h.phase("gen", v1alpha1.PhasePlanned)
+		h.waitPhase("gen", v1alpha1.PhasePlanned)
 	}
 	h.stop()
 	h.start()
 	h.change("gen", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-	h.phase("gen", v1alpha1.PhaseReady)
-	if got := string(h.runs("gen")["key"]); got != first || len(first) != 64 {
+	h.waitPhase("gen", v1alpha1.PhaseReady)
+	if got := string(h.renderedData("gen")["key"]); got != first || len(first) != 64 {
 		t.Errorf("deployed %d characters, planned %d; equal: %t", len(got), len(first), got == first)
 	}
 }
 
 func TestGenerated_UpgradeAddsOnlyNewValues(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.generating("gen", "1.0.0", "key")
-	h.generating("gen", "2.0.0", "key", "second")
+	h := newFixture(t)
+	h.pushGeneratingChart("gen", "1.0.0", "key")
+	h.pushGeneratingChart("gen", "2.0.0", "key", "second")
 	h.create(h.addon("gen", "gen", "1.0.0"), v1alpha1.PhaseReady)
-	first := string(h.runs("gen")["key"])
+	first := string(h.renderedData("gen")["key"])
 	h.change("gen", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
-	h.phase("gen", v1alpha1.PhaseReady)
-	got, kept := h.runs("gen"), h.generated("gen")
+	h.waitPhase("gen", v1alpha1.PhaseReady)
+	got, kept := h.renderedData("gen"), h.generated("gen")
 	if string(got["key"]) != first || len(got["second"]) != 64 || string(got["second"]) != string(kept["second"]) || string(got["second"]) == first {
 		t.Error("want the existing value unchanged and a distinct new one")
 	}
 	h.change("gen", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "1.0.0" })
-	h.phase("gen", v1alpha1.PhaseReady)
+	h.waitPhase("gen", v1alpha1.PhaseReady)
 	h.change("gen", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
-	h.phase("gen", v1alpha1.PhaseReady)
-	if again := h.runs("gen"); string(again["second"]) != string(got["second"]) || string(again["key"]) != first {
+	h.waitPhase("gen", v1alpha1.PhaseReady)
+	if again := h.renderedData("gen"); string(again["second"]) != string(got["second"]) || string(again["key"]) != first {
 		t.Error("a value was regenerated after a downgrade and upgrade")
 	}
 }
@@ -132,30 +89,30 @@ func TestGenerated_UpgradeAddsOnlyNewValues(t *testing.T) {
 // Both operators run without leader election.
 func TestGenerated_ConcurrentOperatorsAgree(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	stop := h.operator(t.TempDir())
+	h := newFixture(t)
+	stop := h.startOperator(t.TempDir())
 	defer stop()
 	addons := tier.Pick(3, 8)
 	for i := range addons {
 		name := fmt.Sprintf("gen%d", i)
-		h.generating(name, "1.0.0", "key")
-		h.generating(name, "2.0.0", "key", "second", "third")
+		h.pushGeneratingChart(name, "1.0.0", "key")
+		h.pushGeneratingChart(name, "2.0.0", "key", "second", "third")
 		h.must(h.Create(t.Context(), h.addon(name, name, "1.0.0")))
 	}
 	first := map[string]string{}
 	for i := range addons {
 		name := fmt.Sprintf("gen%d", i)
-		h.phase(name, v1alpha1.PhaseReady)
+		h.waitPhase(name, v1alpha1.PhaseReady)
 		first[name] = string(h.generated(name)["key"])
 		h.change(name, func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
 	}
 	for i := range addons {
 		name := fmt.Sprintf("gen%d", i)
 		h.eventually(func() string {
-			if a := h.addonNow(name); a.Status.LastAppliedChart.Version != "2.0.0" || a.Status.Phase != v1alpha1.PhaseReady {
+			if a := h.getAddon(name); a.Status.LastAppliedChart.Version != "2.0.0" || a.Status.Phase != v1alpha1.PhaseReady {
 				return fmt.Sprintf("%s: %s: %s", name, a.Status.Phase, a.Status.Message)
 			}
-			runs, kept := h.runs(name), h.generated(name)
+			runs, kept := h.renderedData(name), h.generated(name)
 			for _, path := range []string{"key", "second", "third"} {
 				if string(runs[path]) != string(kept[path]) {
 					return fmt.Sprintf("%s: the deployed %s differs from the stored value", name, path)
@@ -171,20 +128,20 @@ func TestGenerated_ConcurrentOperatorsAgree(t *testing.T) {
 
 func TestGenerated_WaitsForPreviousSecret(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.generating("gen", "1.0.0", "key")
+	h := newFixture(t)
+	h.pushGeneratingChart("gen", "1.0.0", "key")
 	first := h.create(h.addon("gen", "gen", "1.0.0"), v1alpha1.PhaseReady)
-	former := h.secretNow(v1alpha1.GeneratedSecretName("gen"))
+	former := h.getSecret(v1alpha1.GeneratedSecretName("gen"))
 	h.must(h.Delete(t.Context(), first))
-	h.gone("gen")
+	h.waitDeleted("gen")
 	h.must(h.Create(t.Context(), h.addon("gen", "gen", "1.0.0"))) // the old Secret is not garbage collected yet
-	h.wantMessage("gen", "", "waiting for Secret zaentrum-addon-gen-generated")
-	if now := h.secretNow(former.Name); now.UID != former.UID || string(now.Data["key"]) != string(former.Data["key"]) {
+	h.waitMessage("gen", "", "waiting for Secret zaentrum-addon-gen-generated")
+	if now := h.getSecret(former.Name); now.UID != former.UID || string(now.Data["key"]) != string(former.Data["key"]) {
 		t.Error("the former Secret was replaced")
 	}
-	h.collect(first.UID, former, h.secretNow("gen-env"), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "gen"}})
-	h.phase("gen", v1alpha1.PhaseReady)
-	if got := h.generated("gen"); string(got["key"]) == string(former.Data["key"]) || string(h.runs("gen")["key"]) != string(got["key"]) {
+	h.collect(first.UID, former, h.getSecret("gen-env"), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "gen"}})
+	h.waitPhase("gen", v1alpha1.PhaseReady)
+	if got := h.generated("gen"); string(got["key"]) == string(former.Data["key"]) || string(h.renderedData("gen")["key"]) != string(got["key"]) {
 		t.Error("the new addon did not get a new value")
 	}
 }
@@ -192,15 +149,15 @@ func TestGenerated_WaitsForPreviousSecret(t *testing.T) {
 // The addon is recreated as soon as its finalizer is removed.
 func TestGenerated_ReusesKeptValues(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.generating("gen", "1.0.0", "key")
-	h.generating("gen", "2.0.0", "key", "second")
+	h := newFixture(t)
+	h.pushGeneratingChart("gen", "1.0.0", "key")
+	h.pushGeneratingChart("gen", "2.0.0", "key", "second")
 	a := h.create(h.addon("gen", "gen", "1.0.0"), v1alpha1.PhaseReady)
-	first := string(h.runs("gen")["key"])
+	first := string(h.renderedData("gen")["key"])
 	h.change("gen", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 	})
-	h.finalizer("gen", true)
+	h.waitFinalizer("gen", true)
 	h.must(h.Delete(t.Context(), a))
 	h.eventually(func() string {
 		err := h.Create(t.Context(), h.addon("gen", "gen", "2.0.0"))
@@ -210,38 +167,38 @@ func TestGenerated_ReusesKeptValues(t *testing.T) {
 		return ""
 	})
 	h.collect(a.UID, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "gen-env"}}, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "gen"}})
-	h.phase("gen", v1alpha1.PhaseReady)
-	if got := h.runs("gen"); string(got["key"]) != first || len(got["second"]) != 64 {
+	h.waitPhase("gen", v1alpha1.PhaseReady)
+	if got := h.renderedData("gen"); string(got["key"]) != first || len(got["second"]) != 64 {
 		t.Errorf("the kept value is used: %t, and the new one was made: %t", string(got["key"]) == first, len(got["second"]) == 64)
 	}
-	if s := h.secretNow(v1alpha1.GeneratedSecretName("gen")); s.Labels[v1alpha1.LabelKeep] != "true" || len(s.OwnerReferences) > 0 {
+	if s := h.getSecret(v1alpha1.GeneratedSecretName("gen")); s.Labels[v1alpha1.LabelKeep] != "true" || len(s.OwnerReferences) > 0 {
 		t.Errorf("labels %v, owners %v", s.Labels, s.OwnerReferences)
 	}
 }
 
 func TestGenerated_SurvivesLostResponse(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.generating("gen", "1.0.0", "key")
-	h.generating("gen", "2.0.0", "key", "second")
+	h := newFixture(t)
+	h.pushGeneratingChart("gen", "1.0.0", "key")
+	h.pushGeneratingChart("gen", "2.0.0", "key", "second")
 	lost := map[string]int{} // once each: creating the Secret, and extending it
-	h.wire.lose(func(r *http.Request) bool {
-		path := below(r)
-		if !writes(r) || path != "secrets" && path != "secrets/"+v1alpha1.GeneratedSecretName("gen") {
+	h.api.lose(func(r *http.Request) bool {
+		path := resourcePath(r)
+		if !isWrite(r) || path != "secrets" && path != "secrets/"+v1alpha1.GeneratedSecretName("gen") {
 			return false
 		}
 		lost[r.Method]++
 		return lost[r.Method] == 1
 	})
 	h.must(h.Create(t.Context(), h.addon("gen", "gen", "1.0.0")))
-	h.phase("gen", v1alpha1.PhaseReady)
-	first := string(h.runs("gen")["key"])
+	h.waitPhase("gen", v1alpha1.PhaseReady)
+	first := string(h.renderedData("gen")["key"])
 	h.change("gen", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
-	h.phase("gen", v1alpha1.PhaseReady)
-	if got, kept := h.runs("gen"), h.generated("gen"); string(got["key"]) != first || string(kept["key"]) != first || string(got["second"]) != string(kept["second"]) {
+	h.waitPhase("gen", v1alpha1.PhaseReady)
+	if got, kept := h.renderedData("gen"), h.generated("gen"); string(got["key"]) != first || string(kept["key"]) != first || string(got["second"]) != string(kept["second"]) {
 		t.Error("a value was made twice")
 	}
-	h.wire.lose(nil)
+	h.api.lose(nil)
 	if lost[http.MethodPost] == 0 || lost[http.MethodPatch] == 0 {
 		t.Errorf("these answers were lost: %v", lost)
 	}
@@ -258,11 +215,11 @@ func TestGenerated_NothingCreatedForDeletedAddon(t *testing.T) {
 	} {
 		t.Run(path, func(t *testing.T) {
 			t.Parallel()
-			h := newHouse(t)
-			h.chartWith("gone", "1.0.0", `{"type":"object","required":["key"],"properties":{"key":{"type":"string","writeOnly":true,"x-zaentrum-generate":"random-hex-32"}}}`, job)
+			h := newFixture(t)
+			h.pushChartWithSchema("gone", "1.0.0", `{"type":"object","required":["key"],"properties":{"key":{"type":"string","writeOnly":true,"x-zaentrum-generate":"random-hex-32"}}}`, job)
 			var once sync.Once
-			h.wire.hook(func(r *http.Request) *http.Response {
-				if below(r) == path { // the first read or dry run
+			h.api.hook(func(r *http.Request) *http.Response {
+				if resourcePath(r) == path { // the first read or dry run
 					once.Do(func() {
 						if err := h.Delete(r.Context(), h.addon("gone", "", "")); err != nil {
 							t.Error(err)
@@ -272,8 +229,8 @@ func TestGenerated_NothingCreatedForDeletedAddon(t *testing.T) {
 				return nil
 			})
 			h.must(h.Create(t.Context(), h.addon("gone", "gone", "1.0.0")))
-			h.gone("gone")
-			h.chart("witness", "1.0.0", configMap("witness"))
+			h.waitDeleted("gone")
+			h.pushChart("witness", "1.0.0", configMap("witness"))
 			h.create(h.addon("witness", "witness", "1.0.0"), v1alpha1.PhaseReady)
 			h.stop()
 			if h.exists(made, made.GetName()) {
@@ -285,7 +242,7 @@ func TestGenerated_NothingCreatedForDeletedAddon(t *testing.T) {
 
 func TestGenerated_StableAcrossUpgradeAndRestart(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
 	made := &corev1.Secret{}
 	h.must(h.Get(t.Context(), h.key("zaentrum-addon-example-generated"), made))
@@ -333,17 +290,17 @@ func TestGenerated_StableAcrossUpgradeAndRestart(t *testing.T) {
 
 func TestGenerated_RefusesUnlabeledSecret(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.secret("zaentrum-addon-example-generated", "", map[string]string{"config.key": "x"})
 	h.must(h.Create(t.Context(), h.example()))
-	if a := h.phase("example", v1alpha1.PhaseFailed); !strings.Contains(a.Status.Message, "zaentrum-addon-example-generated") {
+	if a := h.waitPhase("example", v1alpha1.PhaseFailed); !strings.Contains(a.Status.Message, "zaentrum-addon-example-generated") {
 		t.Errorf("message: %s", a.Status.Message)
 	}
 }
 
 func TestGenerated_ReportsStoreFailure(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "no-more"}}
 	quota.Spec.Hard = corev1.ResourceList{"count/secrets": resource.MustParse("1")}
 	quota.Status.Hard = quota.Spec.Hard
@@ -351,9 +308,9 @@ func TestGenerated_ReportsStoreFailure(t *testing.T) {
 	h.must(h.Create(h.Context(), quota))
 	quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: corev1.ResourceList{"count/secrets": resource.MustParse("1")}}
 	h.must(h.Status().Update(h.Context(), quota))
-	h.counts(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "probe-"}})
+	h.waitQuotaEnforced(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "probe-"}})
 	h.must(h.Create(h.Context(), a))
-	h.wantMessage("example", v1alpha1.PhaseFailed, "generated values: cannot write Secret zaentrum-addon-example-generated: Forbidden")
+	h.waitMessage("example", v1alpha1.PhaseFailed, "generated values: cannot write Secret zaentrum-addon-example-generated: Forbidden")
 	h.must(h.Delete(h.Context(), quota))
-	h.wantMessage("example", v1alpha1.PhaseInstalling, "")
+	h.waitMessage("example", v1alpha1.PhaseInstalling, "")
 }

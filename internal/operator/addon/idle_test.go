@@ -25,9 +25,9 @@ import (
 
 // Not parallel: it counts reconciles with a process-wide metric.
 func TestReconcile_IdleWritesNothing(t *testing.T) {
-	c := newCrew(t, clustertest.Config(t))
+	c := newRBACSuite(t, clustertest.Config(t))
 	c.registry.Push(filepath.Join("..", "..", "..", "examples", "refused", "violation"))
-	h := c.house(t)
+	h := c.newFixture(t)
 	l := c.operate(h, rest.CopyConfig(c.config), false, operator.Options{Namespaces: []string{h.namespace}})
 
 	states := map[string]v1alpha1.Phase{}
@@ -36,7 +36,7 @@ func TestReconcile_IdleWritesNothing(t *testing.T) {
 		a.Spec.Suspend = suspend
 		h.must(h.Create(t.Context(), a))
 		states[a.Name] = phase
-		h.phase(a.Name, phase)
+		h.waitPhase(a.Name, phase)
 	}
 	add(h.addon("planned", "tiny", "0.1.0"), true, v1alpha1.PhasePlanned)
 	add(h.addon("refused", "violation", "1.0.0"), true, v1alpha1.PhasePlanFailed)
@@ -48,23 +48,23 @@ func TestReconcile_IdleWritesNothing(t *testing.T) {
 	h.rollout("example", 1, 1)
 	h.stall("example-worker")
 	states["example"] = v1alpha1.PhaseDegraded
-	h.phase("example", v1alpha1.PhaseDegraded)
-	l.quiet(states)
+	h.waitPhase("example", v1alpha1.PhaseDegraded)
+	l.assertIdle(states)
 
 	h.must(h.Delete(t.Context(), h.platform("platform")))
 	for name := range states {
 		states[name] = v1alpha1.PhaseFailed
-		h.wantMessage(name, v1alpha1.PhaseFailed, "")
+		h.waitMessage(name, v1alpha1.PhaseFailed, "")
 	}
-	l.quiet(states)
+	l.assertIdle(states)
 }
 
 func TestReconcile_BackoffCappedAtResync(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t, func(h *house) { h.resync = 50 * time.Millisecond })
+	h := newFixture(t, func(h *fixture) { h.resync = 50 * time.Millisecond })
 	var tries atomic.Int64
-	h.wire.hook(func(r *http.Request) *http.Response {
-		if writes(r) && below(r) == "zaentrumaddons/tiny" { // its finalizer
+	h.api.hook(func(r *http.Request) *http.Response {
+		if isWrite(r) && resourcePath(r) == "zaentrumaddons/tiny" { // its finalizer
 			tries.Add(1)
 			return status(http.StatusInternalServerError, "InternalError")
 		}
@@ -82,9 +82,9 @@ func TestReconcile_BackoffCappedAtResync(t *testing.T) {
 }
 
 // assertIdle reconciles every addon repeatedly and expects no writes or events.
-func (l *limited) quiet(states map[string]v1alpha1.Phase) {
+func (l *rbacFixture) assertIdle(states map[string]v1alpha1.Phase) {
 	l.Helper()
-	l.lookAll(states, 3) // reach the steady state
+	l.reconcileAll(states, 3) // reach the steady state
 	// Events are sent asynchronously, after the status.
 	var before, reported []string
 	l.eventually(func() string {
@@ -100,7 +100,7 @@ func (l *limited) quiet(states map[string]v1alpha1.Phase) {
 		}
 		return ""
 	})
-	l.lookAll(states, 5)
+	l.reconcileAll(states, 5)
 	if after := l.writes(); len(after) > len(before) {
 		l.Errorf("reconciles in which nothing changed wrote: %q", after[len(before):])
 	}
@@ -110,7 +110,7 @@ func (l *limited) quiet(states map[string]v1alpha1.Phase) {
 }
 
 // stall sets the status of a rollout that exceeded its progress deadline.
-func (h *house) stall(name string) {
+func (h *fixture) stall(name string) {
 	h.Helper()
 	d := &appsv1.Deployment{}
 	h.must(h.Get(h.Context(), h.key(name), d))
@@ -122,7 +122,7 @@ func (h *house) stall(name string) {
 }
 
 // reconcileAll reconciles every addon repeatedly and then checks its phase.
-func (h *house) lookAll(states map[string]v1alpha1.Phase, times int) {
+func (h *fixture) reconcileAll(states map[string]v1alpha1.Phase, times int) {
 	h.Helper()
 	for i := range times {
 		done := reconciled(h.T)
@@ -139,7 +139,7 @@ func (h *house) lookAll(states map[string]v1alpha1.Phase, times int) {
 		})
 	}
 	for name, phase := range states {
-		h.phase(name, phase)
+		h.waitPhase(name, phase)
 	}
 }
 
@@ -167,7 +167,7 @@ func reconciled(t *testing.T) int {
 }
 
 // writes returns the mutating requests so far.
-func (l *limited) writes() []string {
+func (l *rbacFixture) writes() []string {
 	requests, _ := l.requests.all()
 	return slices.DeleteFunc(requests, func(requested string) bool {
 		return strings.HasPrefix(requested, "GET ") || strings.Contains(requested, "dryRun=") || strings.Contains(requested, "/leases")
@@ -175,7 +175,7 @@ func (l *limited) writes() []string {
 }
 
 // events lists the namespace's events with their counts.
-func (h *house) events() []string {
+func (h *fixture) events() []string {
 	h.Helper()
 	var list eventsv1.EventList
 	h.must(h.List(h.Context(), &list, client.InNamespace(h.namespace)))

@@ -9,7 +9,7 @@ import (
 )
 
 // interceptor records the operator's API requests and injects failures.
-type wire struct {
+type interceptor struct {
 	mu     sync.Mutex
 	seen   []request
 	before func(*http.Request) *http.Response
@@ -24,23 +24,23 @@ type request struct {
 }
 
 // hook calls before for each request. A non-nil response replaces the API server's.
-func (r *wire) hook(before func(*http.Request) *http.Response) {
+func (r *interceptor) hook(before func(*http.Request) *http.Response) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.before = before
 }
 
 // lose drops the response to each request for which lost returns true.
-func (r *wire) lose(lost func(*http.Request) bool) {
+func (r *interceptor) lose(lost func(*http.Request) bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.lost = lost
 }
 
-func (r *wire) wrap(next http.RoundTripper) http.RoundTripper {
+func (r *interceptor) wrap(next http.RoundTripper) http.RoundTripper {
 	return roundTripper(func(req *http.Request) (*http.Response, error) {
 		r.mu.Lock()
-		r.seen = append(r.seen, request{req.Method, below(req), req.URL.Query().Has("dryRun"), req.Header.Get("Accept")})
+		r.seen = append(r.seen, request{req.Method, resourcePath(req), req.URL.Query().Has("dryRun"), req.Header.Get("Accept")})
 		before := r.before
 		loses := r.lost != nil && r.lost(req)
 		r.mu.Unlock()
@@ -69,7 +69,7 @@ type roundTripper func(*http.Request) (*http.Response, error)
 func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
 // resourcePath returns the part of the path after the namespace.
-func below(r *http.Request) string {
+func resourcePath(r *http.Request) string {
 	_, rest, ok := strings.Cut(r.URL.Path, "/namespaces/")
 	if !ok {
 		return ""
@@ -78,12 +78,12 @@ func below(r *http.Request) string {
 	return rest
 }
 
-func writes(r *http.Request) bool {
+func isWrite(r *http.Request) bool {
 	return r.Method != http.MethodGet && !r.URL.Query().Has("dryRun")
 }
 
 // of returns the requests so far for a path such as secrets/x.
-func (r *wire) of(path string) []request {
+func (r *interceptor) of(path string) []request {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var out []request

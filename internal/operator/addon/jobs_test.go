@@ -33,14 +33,14 @@ spec:
 `
 
 // jobAddon installs an addon with a running Job, and returns a function that sets its values.
-func (h *house) jobAddon() (values func(string)) {
+func (h *fixture) jobAddon() (values func(string)) {
 	h.Helper()
-	h.chart("jobs", "1.0.0", setupJob)
-	h.chart("jobs", "1.0.1", setupJob)
+	h.pushChart("jobs", "1.0.0", setupJob)
+	h.pushChart("jobs", "1.0.1", setupJob)
 	a := h.addon("jobs", "jobs", "1.0.0")
 	a.Spec.Values = &runtime.RawExtension{Raw: []byte(`{"job":true,"tag":1}`)}
 	h.create(a, v1alpha1.PhaseReady)
-	h.job("Running", false)
+	h.waitJob("Running", false)
 	return func(values string) {
 		h.Helper()
 		h.change("jobs", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = &runtime.RawExtension{Raw: []byte(values)} })
@@ -48,7 +48,7 @@ func (h *house) jobAddon() (values func(string)) {
 }
 
 // waitJob waits for the Job's entry in the status. An empty state waits for no entry.
-func (h *house) job(state v1alpha1.JobState, deleted bool) v1alpha1.JobRun {
+func (h *fixture) waitJob(state v1alpha1.JobState, deleted bool) v1alpha1.JobRun {
 	h.Helper()
 	var found v1alpha1.JobRun
 	h.eventually(func() string {
@@ -67,7 +67,7 @@ func (h *house) job(state v1alpha1.JobState, deleted bool) v1alpha1.JobRun {
 }
 
 // jobUID returns the Job's UID, or "" if it does not exist.
-func (h *house) uid() string {
+func (h *fixture) jobUID() string {
 	h.Helper()
 	j := &batchv1.Job{}
 	if h.exists(j, "setup") {
@@ -77,21 +77,21 @@ func (h *house) uid() string {
 }
 
 // waitNewJob waits for a running Job with a different UID.
-func (h *house) anotherJob(but string) string {
+func (h *fixture) waitNewJob(but string) string {
 	h.Helper()
 	var uid string
 	h.eventually(func() string {
-		if uid = h.uid(); uid == "" || uid == but {
+		if uid = h.jobUID(); uid == "" || uid == but {
 			return "no Job was created"
 		}
 		return ""
 	})
-	h.job(v1alpha1.JobRunning, false)
+	h.waitJob(v1alpha1.JobRunning, false)
 	return uid
 }
 
 // finishJob sets the status that the Job controller would.
-func (h *house) finish(how batchv1.JobConditionType) string {
+func (h *fixture) finishJob(how batchv1.JobConditionType) string {
 	h.Helper()
 	j := &batchv1.Job{}
 	h.must(h.Get(h.Context(), h.key("setup"), j))
@@ -110,16 +110,16 @@ func (h *house) finish(how batchv1.JobConditionType) string {
 		j.Status.Conditions = append(j.Status.Conditions, batchv1.JobCondition{Type: c, Status: corev1.ConditionTrue, Reason: reason, Message: "of the controller", LastTransitionTime: now})
 	}
 	h.must(h.Status().Update(h.Context(), j))
-	h.job(v1alpha1.JobState(how), false)
+	h.waitJob(v1alpha1.JobState(how), false)
 	return string(j.UID)
 }
 
-func (h *house) deleteJob() {
+func (h *fixture) deleteJob() {
 	h.Helper()
 	h.must(h.Delete(h.Context(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "setup"}}, client.PropagationPolicy(metav1.DeletePropagationBackground)))
 }
 
-func (h *house) jobFinalizers(list ...string) {
+func (h *fixture) jobFinalizers(list ...string) {
 	h.Helper()
 	j := &batchv1.Job{}
 	h.must(h.Get(h.Context(), h.key("setup"), j))
@@ -140,23 +140,23 @@ func TestJob_DeletedAfterFinishingIsNotRerun(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			h := newHouse(t)
+			h := newFixture(t)
 			values := h.jobAddon()
-			first := h.finish(tc.how)
+			first := h.finishJob(tc.how)
 			h.deleteJob()
-			run := h.job(v1alpha1.JobState(tc.how), true)
+			run := h.waitJob(v1alpha1.JobState(tc.how), true)
 			if run.Name != "setup" || run.Run == "" || run.StartTime == nil || run.FinishTime == nil {
 				t.Errorf("got %+v", run)
 			}
-			h.wantMessage("jobs", tc.phase, tc.wantMessage)
+			h.waitMessage("jobs", tc.phase, tc.wantMessage)
 			still := func(when string) {
 				t.Helper()
 				h.waitReconciled("jobs")
-				if uid := h.uid(); uid != "" {
+				if uid := h.jobUID(); uid != "" {
 					t.Errorf("%s it runs again", when)
 				}
-				h.job(v1alpha1.JobState(tc.how), true)
-				h.wantMessage("jobs", tc.phase, tc.wantMessage)
+				h.waitJob(v1alpha1.JobState(tc.how), true)
+				h.waitMessage("jobs", tc.phase, tc.wantMessage)
 			}
 			still("after another reconcile")
 			h.stop()
@@ -175,32 +175,32 @@ func TestJob_DeletedAfterFinishingIsNotRerun(t *testing.T) {
 
 			// Plans neither list the Job as added nor forget its run.
 			h.change("jobs", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
-			a := h.phase("jobs", v1alpha1.PhasePlanned)
+			a := h.waitPhase("jobs", v1alpha1.PhasePlanned)
 			if added := a.Status.Plan.Changes.Added; len(added) > 0 {
 				t.Errorf("the plan adds %v", added)
 			}
 			values(`{"job":false,"tag":1}`)
-			h.phase("jobs", v1alpha1.PhasePlanned)
+			h.waitPhase("jobs", v1alpha1.PhasePlanned)
 			values(`{"job":true,"tag":1}`)
-			h.phase("jobs", v1alpha1.PhasePlanned)
+			h.waitPhase("jobs", v1alpha1.PhasePlanned)
 			h.change("jobs", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-			h.phase("jobs", tc.phase)
+			h.waitPhase("jobs", tc.phase)
 			still("after a plan without it")
 
 			h.change("jobs", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
 			values(`{"job":true,"tag":2}`)
-			p := h.phase("jobs", v1alpha1.PhasePlanned).Status.Plan
-			if want := "Job/setup runs again: it changes, and the one that ran was deleted"; len(p.Changes.Added) != 1 || !slices.Contains(p.Effects, want) {
+			p := h.waitPhase("jobs", v1alpha1.PhasePlanned).Status.Plan
+			if want := "Job/setup runs again: it changed since its last run was deleted"; len(p.Changes.Added) != 1 || !slices.Contains(p.Effects, want) {
 				t.Errorf("a Job that comes back: %v, %q", p.Changes.Added, p.Effects)
 			}
 			h.change("jobs", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-			second := h.anotherJob(first)
-			h.finish(batchv1.JobComplete)
+			second := h.waitNewJob(first)
+			h.finishJob(batchv1.JobComplete)
 			// A Job that is removed from the chart is forgotten, and runs again when it returns.
 			values(`{"job":false,"tag":2}`)
-			h.job("", false)
+			h.waitJob("", false)
 			values(`{"job":true,"tag":2}`)
-			h.anotherJob(second)
+			h.waitNewJob(second)
 		})
 	}
 }
@@ -208,80 +208,80 @@ func TestJob_DeletedAfterFinishingIsNotRerun(t *testing.T) {
 // Reverting a rejected change must not rerun the Job.
 func TestJob_RejectedChangeKeepsRun(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	values := h.jobAddon()
-	h.finish(batchv1.JobComplete)
+	h.finishJob(batchv1.JobComplete)
 	h.deleteJob()
-	h.job(v1alpha1.JobComplete, true)
-	h.wire.hook(func(r *http.Request) *http.Response {
-		if writes(r) && below(r) == "jobs/setup" { // the dry run still succeeds
+	h.waitJob(v1alpha1.JobComplete, true)
+	h.api.hook(func(r *http.Request) *http.Response {
+		if isWrite(r) && resourcePath(r) == "jobs/setup" { // the dry run still succeeds
 			return status(http.StatusForbidden, "Forbidden")
 		}
 		return nil
 	})
 	values(`{"job":true,"tag":2}`)
-	h.wantMessage("jobs", v1alpha1.PhaseFailed, "the API server rejected 1 object")
+	h.waitMessage("jobs", v1alpha1.PhaseFailed, "the API server rejected 1 object")
 	values(`{"job":true,"tag":1}`)
-	h.phase("jobs", v1alpha1.PhaseReady)
-	h.job(v1alpha1.JobComplete, true)
+	h.waitPhase("jobs", v1alpha1.PhaseReady)
+	h.waitJob(v1alpha1.JobComplete, true)
 }
 
 func TestJob_DeletedWhileRunningIsRerun(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.jobAddon()
-	first := h.uid()
+	first := h.jobUID()
 	h.deleteJob()
-	h.anotherJob(first)
+	h.waitNewJob(first)
 }
 
 func TestJob_FinishedAndTerminatingDoesNotBlock(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.jobAddon()
-	h.finish(batchv1.JobComplete)
+	h.finishJob(batchv1.JobComplete)
 	h.jobFinalizers("example.org/wait")
 	h.deleteJob()
 	h.waitReconciled("jobs")
-	h.wantMessage("jobs", v1alpha1.PhaseReady, "components are ready")
+	h.waitMessage("jobs", v1alpha1.PhaseReady, "components are ready")
 	h.jobFinalizers()
-	h.job(v1alpha1.JobComplete, true)
+	h.waitJob(v1alpha1.JobComplete, true)
 	h.waitReconciled("jobs")
-	if h.uid() != "" {
+	if h.jobUID() != "" {
 		t.Error("it runs again")
 	}
 }
 
 func TestJob_RunsForRecreatedAddon(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.jobAddon()
-	first := h.finish(batchv1.JobComplete)
-	former := h.addonNow("jobs")
+	first := h.finishJob(batchv1.JobComplete)
+	former := h.getAddon("jobs")
 	h.must(h.Delete(t.Context(), former))
 	h.deleteJob()
 	h.collect(former.UID, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "setup"}})
 	a := h.addon("jobs", "jobs", "1.0.0")
 	a.Spec.Values = &runtime.RawExtension{Raw: []byte(`{"job":true,"tag":1}`)}
 	h.create(a, v1alpha1.PhaseReady)
-	h.anotherJob(first)
+	h.waitNewJob(first)
 }
 
 func TestJob_ReportsWaitingForPrevious(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	values := h.jobAddon()
-	first := h.uid()
+	first := h.jobUID()
 	h.jobFinalizers("example.org/wait")
 	values(`{"job":true,"tag":2}`)
-	run := h.job(v1alpha1.JobWaiting, false)
+	run := h.waitJob(v1alpha1.JobWaiting, false)
 	if !strings.Contains(run.Reason, "waiting for the previous Job") {
 		t.Errorf("got %+v", run)
 	}
-	h.wantMessage("jobs", v1alpha1.PhaseInstalling, "waiting for the previous Job/setup to terminate")
-	if h.uid() != "" {
+	h.waitMessage("jobs", v1alpha1.PhaseInstalling, "waiting for the previous Job/setup to terminate")
+	if h.jobUID() != "" {
 		t.Error("two at once")
 	}
 	h.jobFinalizers()
-	h.anotherJob(first)
+	h.waitNewJob(first)
 }

@@ -15,8 +15,8 @@ const randomMap = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: random\nd
 
 func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("random", "1.0.0", randomMap)
+	h := newFixture(t)
+	h.pushChart("random", "1.0.0", randomMap)
 	a := h.create(h.addon("random", "random", "1.0.0"), v1alpha1.PhaseReady)
 	if w := strings.Join(a.Status.Plan.Warnings, "\n"); !strings.Contains(w, "ConfigMap/random data.x") {
 		t.Errorf("no warning: %s", w)
@@ -27,7 +27,7 @@ func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 		return c.Data["x"]
 	}
 	first := value()
-	h.check("random", 20)
+	h.triggerReconcile("random", 20)
 	h.waitReconciled("random")
 	if now := value(); now != first {
 		t.Error("it was applied again at once")
@@ -45,7 +45,7 @@ func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 	}
 	// A resync or a spec change renders new content.
 	h.clock.step(5 * time.Minute)
-	h.check("random", 1)
+	h.triggerReconcile("random", 1)
 	h.eventually(func() string {
 		if value() == first {
 			return "it was not applied again after a resync"
@@ -64,15 +64,15 @@ func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 
 func TestNondeterministic_NotReappliedWhileJobWaits(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("jobs", "1.0.0", randomMap+"---\n"+setupJob)
+	h := newFixture(t)
+	h.pushChart("jobs", "1.0.0", randomMap+"---\n"+setupJob)
 	a := h.addon("jobs", "jobs", "1.0.0")
 	a.Spec.Values = rawValues(`{"job":true,"tag":1}`)
 	h.create(a, v1alpha1.PhaseReady)
-	first := h.uid()
+	first := h.jobUID()
 	h.jobFinalizers("example.org/wait")
 	h.change("jobs", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(`{"job":true,"tag":2}`) })
-	h.job(v1alpha1.JobWaiting, false)
+	h.waitJob(v1alpha1.JobWaiting, false)
 	version := func() string {
 		var c corev1.ConfigMap
 		h.must(h.Get(t.Context(), h.key("random"), &c))
@@ -84,5 +84,5 @@ func TestNondeterministic_NotReappliedWhileJobWaits(t *testing.T) {
 		t.Error("the ConfigMap was reapplied while the Job waits")
 	}
 	h.jobFinalizers()
-	h.anotherJob(first)
+	h.waitNewJob(first)
 }

@@ -17,7 +17,7 @@ import (
 
 func TestPlan_ListsUpgradeChanges(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.example()
 	a.Spec.Suspend = true
 	a = h.create(a, v1alpha1.PhasePlanned)
@@ -29,14 +29,14 @@ func TestPlan_ListsUpgradeChanges(t *testing.T) {
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		a.Spec.Values = &runtime.RawExtension{Raw: []byte(`{"worker":{"replicas":1}}`)}
 	})
-	a = h.phase("example", v1alpha1.PhasePlanned)
+	a = h.waitPhase("example", v1alpha1.PhasePlanned)
 	again := append([]string{}, a.Status.Plan.Effects...)
 	h.stop()
 	h.start()
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		a.Spec.Values = &runtime.RawExtension{Raw: []byte(`{"worker":{"replicas":2}}`)}
 	})
-	a = h.phase("example", v1alpha1.PhasePlanned)
+	a = h.waitPhase("example", v1alpha1.PhasePlanned)
 	for _, effects := range [][]string{again, a.Status.Plan.Effects} {
 		if d := cmp.Diff([]string{"generates config.key"}, effects); d != "" {
 			t.Error(d)
@@ -44,7 +44,7 @@ func TestPlan_ListsUpgradeChanges(t *testing.T) {
 	}
 
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
-	h.phase("example", v1alpha1.PhaseInstalling)
+	h.waitPhase("example", v1alpha1.PhaseInstalling)
 	h.eventually(func() string {
 		h.must(h.Get(t.Context(), h.key("example"), a))
 		if p := a.Status.Plan; len(p.Effects)+len(p.Changes.Modified)+len(p.Changes.Added) > 0 {
@@ -59,7 +59,7 @@ func TestPlan_ListsUpgradeChanges(t *testing.T) {
 		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from("zaentrum-addon-example-values-b")}
 		a.Spec.Values = &runtime.RawExtension{Raw: []byte(`{"worker":{"replicas":3,"logLevel":"debug"}}`)}
 	})
-	p := h.phase("example", v1alpha1.PhasePlanned).Status.Plan
+	p := h.waitPhase("example", v1alpha1.PhasePlanned).Status.Plan
 	fields := map[string][]string{}
 	for _, m := range p.Changes.Modified {
 		fields[m.Ref().String()] = m.Fields
@@ -84,14 +84,14 @@ func TestPlan_ListsUpgradeChanges(t *testing.T) {
 		t.Error(d)
 	}
 
-	h.wantMessage("example", v1alpha1.PhasePlanned, fmt.Sprintf("%d changed", len(p.Changes.Modified)))
+	h.waitMessage("example", v1alpha1.PhasePlanned, fmt.Sprintf("%d changed", len(p.Changes.Modified)))
 }
 
 func TestPlan_BlockedByDryRun(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("picky", "1.0.0", deployment("picky", "a", "1"))
-	h.chart("picky", "2.0.0", deployment("picky", "b", "2")+"---\n"+configMap("picky-new")+"data: {s: {{ .Values.s | quote }}}\n")
+	h := newFixture(t)
+	h.pushChart("picky", "1.0.0", deployment("picky", "a", "1"))
+	h.pushChart("picky", "2.0.0", deployment("picky", "b", "2")+"---\n"+configMap("picky-new")+"data: {s: {{ .Values.s | quote }}}\n")
 	a := h.create(h.addon("picky", "picky", "1.0.0"), v1alpha1.PhaseInstalling)
 
 	h.secret("zaentrum-addon-picky-values-a", "picky", map[string]string{"s": canary})
@@ -102,7 +102,7 @@ func TestPlan_BlockedByDryRun(t *testing.T) {
 	refusal := []string{"Deployment/picky: spec.selector cannot be changed on the existing object"}
 	check := func(phase v1alpha1.Phase) {
 		t.Helper()
-		a = h.phase("picky", phase)
+		a = h.waitPhase("picky", phase)
 		if d := cmp.Diff(refusal, a.Status.Plan.Violations); d != "" || !strings.Contains(a.Status.Message, refusal[0]) {
 			t.Error(d, a.Status.Message)
 		}
@@ -122,14 +122,14 @@ func TestPlan_BlockedByDryRun(t *testing.T) {
 	h.must(h.Create(t.Context(), quota))
 	quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: quota.Spec.Hard}
 	h.must(h.Status().Update(t.Context(), quota))
-	h.chart("full", "1.0.0", configMap("full-a"))
-	h.counts(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "probe-"}})
+	h.pushChart("full", "1.0.0", configMap("full-a"))
+	h.waitQuotaEnforced(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "probe-"}})
 	a = h.create(h.addon("full", "full", "1.0.0"), v1alpha1.PhaseFailed)
 	if d := cmp.Diff([]string{"ConfigMap/full-a: not accepted by the cluster (Forbidden)"}, a.Status.Plan.Violations); d != "" || h.exists(&corev1.Service{}, "full") {
 		t.Error(d)
 	}
 	h.must(h.Delete(t.Context(), quota))
-	h.phase("full", v1alpha1.PhaseReady)
+	h.waitPhase("full", v1alpha1.PhaseReady)
 }
 
 func deployment(name, label, tag string) string {
@@ -139,10 +139,10 @@ func deployment(name, label, tag string) string {
 // Reverting a manual scale restarts no pods, so the plan lists no effects.
 func TestPlan_ListsDrift(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
-	h.phase("example", v1alpha1.PhasePlanned)
+	h.waitPhase("example", v1alpha1.PhasePlanned)
 	d := &appsv1.Deployment{}
 	h.must(h.Get(t.Context(), h.key("example-worker"), d))
 	*d.Spec.Replicas = 5

@@ -21,7 +21,7 @@ import (
 )
 
 // pod creates a pod as a ReplicaSet or Job controller would.
-func (h *house) pod(name, kind, controller string, uid types.UID, template corev1.PodTemplateSpec) *corev1.Pod {
+func (h *fixture) pod(name, kind, controller string, uid types.UID, template corev1.PodTemplateSpec) *corev1.Pod {
 	h.Helper()
 	p := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
@@ -39,7 +39,7 @@ func (h *house) pod(name, kind, controller string, uid types.UID, template corev
 }
 
 // setWaiting sets the container's waiting reason as the kubelet would. An empty reason means running.
-func (h *house) waits(p *corev1.Pod, reason, message string) {
+func (h *fixture) setWaiting(p *corev1.Pod, reason, message string) {
 	h.Helper()
 	c := corev1.ContainerStatus{Name: p.Spec.Containers[0].Name, Image: p.Spec.Containers[0].Image}
 	p.Status.Phase = corev1.PodPending
@@ -54,7 +54,7 @@ func (h *house) waits(p *corev1.Pod, reason, message string) {
 }
 
 // startRollout sets the status of a first rollout in progress.
-func (h *house) rolling(name string) *appsv1.Deployment {
+func (h *fixture) startRollout(name string) *appsv1.Deployment {
 	h.Helper()
 	d := &appsv1.Deployment{}
 	h.must(h.Get(h.Context(), h.key(name), d))
@@ -68,7 +68,7 @@ func (h *house) rolling(name string) *appsv1.Deployment {
 	return d
 }
 
-func (h *house) component(name string, phase v1alpha1.Phase, reason string) {
+func (h *fixture) waitComponent(name string, phase v1alpha1.Phase, reason string) {
 	h.Helper()
 	h.eventually(func() string {
 		a := &v1alpha1.ZaentrumAddon{}
@@ -84,33 +84,33 @@ const notFound = "ImagePullBackOff: image ghcr.io/example/example:4.1.0 not foun
 
 func TestPodWatch_ReportsPodFailures(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
-	d := h.rolling("example")
-	h.component("example", v1alpha1.PhaseInstalling, "0 of 1 pods available")
-	h.quiet("example-worker")
+	d := h.startRollout("example")
+	h.waitComponent("example", v1alpha1.PhaseInstalling, "0 of 1 pods available")
+	h.waitSteady("example-worker")
 	before := h.counting.renders.Load()
 
 	p := h.pod("example-1-a", "ReplicaSet", "example-1", "u", d.Spec.Template)
-	h.waits(p, "ErrImagePull", `failed to pull "`+canary+`": not found`)
-	h.component("example", v1alpha1.PhaseDegraded, notFound)
-	h.waits(p, "CreateContainerConfigError", "container has runAsNonRoot and image will run as root (pod: x, container: y)")
-	h.component("example", v1alpha1.PhaseDegraded, "CreateContainerConfigError: container primary: the image runs as root: build it with a non-root USER, or set runAsUser")
+	h.setWaiting(p, "ErrImagePull", `failed to pull "`+canary+`": not found`)
+	h.waitComponent("example", v1alpha1.PhaseDegraded, notFound)
+	h.setWaiting(p, "CreateContainerConfigError", "container has runAsNonRoot and image will run as root (pod: x, container: y)")
+	h.waitComponent("example", v1alpha1.PhaseDegraded, "CreateContainerConfigError: container primary: the image runs as root: build it with a non-root USER, or set runAsUser")
 
-	h.waits(p, "", "")
-	h.component("example", v1alpha1.PhaseInstalling, "0 of 1 pods available")
-	h.waits(p, "ErrImagePull", "not found")
-	h.component("example", v1alpha1.PhaseDegraded, notFound)
+	h.setWaiting(p, "", "")
+	h.waitComponent("example", v1alpha1.PhaseInstalling, "0 of 1 pods available")
+	h.setWaiting(p, "ErrImagePull", "not found")
+	h.waitComponent("example", v1alpha1.PhaseDegraded, notFound)
 	h.must(h.Delete(t.Context(), p, client.GracePeriodSeconds(0)))
-	h.component("example", v1alpha1.PhaseInstalling, "0 of 1 pods available")
+	h.waitComponent("example", v1alpha1.PhaseInstalling, "0 of 1 pods available")
 	if n := h.counting.renders.Load() - before; n > 0 {
 		t.Errorf("rendered %d times for pods", n)
 	}
 
 	// After a restart, pods are synced before the first reconcile, so the phase does not flap.
 	p = h.pod("example-1-b", "ReplicaSet", "example-1", "u", d.Spec.Template)
-	h.waits(p, "ErrImagePull", "not found")
-	h.component("example", v1alpha1.PhaseDegraded, notFound)
+	h.setWaiting(p, "ErrImagePull", "not found")
+	h.waitComponent("example", v1alpha1.PhaseDegraded, notFound)
 	const transitions = 6
 	h.eventually(func() string { // an event comes a moment after the status
 		if n := h.phaseEvents(); n != transitions {
@@ -119,22 +119,22 @@ func TestPodWatch_ReportsPodFailures(t *testing.T) {
 		return ""
 	})
 	h.stop()
-	h.wire.hook(func(r *http.Request) *http.Response {
+	h.api.hook(func(r *http.Request) *http.Response {
 		if strings.HasSuffix(r.URL.Path, "/pods") { // make pods sync last
 			time.Sleep(time.Second)
 		}
 		return nil
 	})
 	h.start()
-	h.quiet("example-worker")
-	h.component("example", v1alpha1.PhaseDegraded, notFound)
+	h.waitSteady("example-worker")
+	h.waitComponent("example", v1alpha1.PhaseDegraded, notFound)
 	if now := h.phaseEvents(); now != transitions {
 		t.Errorf("%d new phase events after a restart", now-transitions)
 	}
 }
 
 // phaseEvents counts the events for phase changes.
-func (h *house) phaseEvents() int32 {
+func (h *fixture) phaseEvents() int32 {
 	h.Helper()
 	var events corev1.EventList
 	h.must(h.List(h.Context(), &events, client.InNamespace(h.namespace)))
@@ -149,60 +149,60 @@ func (h *house) phaseEvents() int32 {
 
 func TestPodWatch_CoversSuspendedAddon(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
-	h.phase("example", v1alpha1.PhasePlanned)
-	d := h.rolling("example")
+	h.waitPhase("example", v1alpha1.PhasePlanned)
+	d := h.startRollout("example")
 	p := h.pod("example-1-a", "ReplicaSet", "example-1", "u", d.Spec.Template)
-	h.waits(p, "ErrImagePull", "not found")
-	h.component("example", v1alpha1.PhasePlanned, notFound)
-	h.waits(p, "", "")
-	h.component("example", v1alpha1.PhasePlanned, "0 of 1 pods available")
+	h.setWaiting(p, "ErrImagePull", "not found")
+	h.waitComponent("example", v1alpha1.PhasePlanned, notFound)
+	h.setWaiting(p, "", "")
+	h.waitComponent("example", v1alpha1.PhasePlanned, "0 of 1 pods available")
 }
 
 func TestPodWatch_DelaysNextJob(t *testing.T) {
 	t.Parallel()
-	for name, end := range map[string]func(*house, *corev1.Pod){
-		"gone": func(h *house, p *corev1.Pod) { h.must(h.Delete(h.Context(), p, client.GracePeriodSeconds(0))) },
-		"done": func(h *house, p *corev1.Pod) {
+	for name, end := range map[string]func(*fixture, *corev1.Pod){
+		"gone": func(h *fixture, p *corev1.Pod) { h.must(h.Delete(h.Context(), p, client.GracePeriodSeconds(0))) },
+		"done": func(h *fixture, p *corev1.Pod) {
 			p.Status.Phase = corev1.PodSucceeded
 			h.must(h.Status().Update(h.Context(), p))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			h := newHouse(t)
+			h := newFixture(t)
 			values := h.jobAddon()
 			j := &batchv1.Job{}
 			h.must(h.Get(t.Context(), h.key("setup"), j))
 			p := h.pod("setup-a", "Job", "setup", j.UID, j.Spec.Template)
 			// The pod watch can lag, and the operator only waits for pods it has seen. A reported failure proves that
 			// it has seen this one.
-			h.waits(p, "ErrImagePull", "")
+			h.setWaiting(p, "ErrImagePull", "")
 			h.eventually(func() string {
-				if h.job(v1alpha1.JobRunning, false).Reason == "" {
+				if h.waitJob(v1alpha1.JobRunning, false).Reason == "" {
 					return "the pod is not seen"
 				}
 				return ""
 			})
-			h.waits(p, "", "")
+			h.setWaiting(p, "", "")
 			values(`{"job":true,"tag":2}`)
-			h.job(v1alpha1.JobWaiting, false)
-			h.wantMessage("jobs", v1alpha1.PhaseInstalling, "waiting for the previous Job/setup to terminate")
+			h.waitJob(v1alpha1.JobWaiting, false)
+			h.waitMessage("jobs", v1alpha1.PhaseInstalling, "waiting for the previous Job/setup to terminate")
 			h.waitReconciled("jobs")
-			if h.uid() != "" {
+			if h.jobUID() != "" {
 				t.Error("two at once")
 			}
 			end(h, p)
-			h.anotherJob(string(j.UID))
+			h.waitNewJob(string(j.UID))
 		})
 	}
 }
 
 func TestPodWatch_OptionalPermission(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.stop()
 	rules := inFile[rbacv1.Role](t, "operator.yaml", "Role")[0].Rules
 	h.grant(withoutOwner(rules, granted{"watch", "pods"}))
@@ -210,20 +210,20 @@ func TestPodWatch_OptionalPermission(t *testing.T) {
 	h.as = "system:serviceaccount:" + h.namespace + ":zae-operator"
 	h.start()
 	h.create(h.example(), v1alpha1.PhaseInstalling)
-	d := h.rolling("example")
+	d := h.startRollout("example")
 	p := h.pod("example-1-a", "ReplicaSet", "example-1", "u", d.Spec.Template)
-	h.waits(p, "ErrImagePull", "not found")
-	h.component("example", v1alpha1.PhaseInstalling, "0 of 1 pods available")
+	h.setWaiting(p, "ErrImagePull", "not found")
+	h.waitComponent("example", v1alpha1.PhaseInstalling, "0 of 1 pods available")
 	d.Status.Conditions[0].Status, d.Status.Conditions[0].Reason = corev1.ConditionFalse, "ProgressDeadlineExceeded"
 	h.must(h.Status().Update(t.Context(), d))
-	h.component("example", v1alpha1.PhaseDegraded, "ProgressDeadlineExceeded: 0 of 1 pods available")
+	h.waitComponent("example", v1alpha1.PhaseDegraded, "ProgressDeadlineExceeded: 0 of 1 pods available")
 	const lacks = "missing RBAC permission"
 	if n := strings.Count(h.log.String(), lacks); n != 1 || !h.logged("watch pods in namespace "+h.namespace) {
 		t.Errorf("logged %d times", n)
 	}
 
 	h.grant(rules)
-	h.component("example", v1alpha1.PhaseDegraded, notFound)
+	h.waitComponent("example", v1alpha1.PhaseDegraded, notFound)
 	if n := strings.Count(h.log.String(), lacks); n != 1 {
 		t.Errorf("logged %d times", n)
 	}

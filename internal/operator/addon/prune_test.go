@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-func maps(value string, names ...string) string {
+func configMaps(value string, names ...string) string {
 	var out []string
 	for _, name := range names {
 		out = append(out, configMap(name)+"data: {a: "+value+"}\n")
@@ -25,26 +25,26 @@ func maps(value string, names ...string) string {
 
 func TestPrune_WaitsForCompleteApply(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("pr", "1.0.0", maps("one", "pr-a", "pr-b"))
-	h.chart("pr", "2.0.0", maps("two", "pr-b", "pr-c"))
+	h := newFixture(t)
+	h.pushChart("pr", "1.0.0", configMaps("one", "pr-a", "pr-b"))
+	h.pushChart("pr", "2.0.0", configMaps("two", "pr-b", "pr-c"))
 	h.create(h.addon("pr", "pr", "1.0.0"), v1alpha1.PhaseReady)
-	h.wire.hook(func(r *http.Request) *http.Response {
-		if writes(r) && below(r) == "configmaps/pr-c" {
+	h.api.hook(func(r *http.Request) *http.Response {
+		if isWrite(r) && resourcePath(r) == "configmaps/pr-c" {
 			return status(http.StatusInternalServerError, "InternalError")
 		}
 		return nil
 	})
 	h.change("pr", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
-	h.wantMessage("pr", v1alpha1.PhaseFailed, "ConfigMap/pr-c")
+	h.waitMessage("pr", v1alpha1.PhaseFailed, "ConfigMap/pr-c")
 	if !h.exists(&corev1.ConfigMap{}, "pr-a") {
 		t.Error("pruned while an object was not applied")
 	}
-	if got := h.addonNow("pr").Status.LastAppliedChart; got.Version != "1.0.0" {
+	if got := h.getAddon("pr").Status.LastAppliedChart; got.Version != "1.0.0" {
 		t.Errorf("lastAppliedChart is %s", got.Version)
 	}
-	h.wire.hook(nil)
-	h.phase("pr", v1alpha1.PhaseReady)
+	h.api.hook(nil)
+	h.waitPhase("pr", v1alpha1.PhaseReady)
 	if h.exists(&corev1.ConfigMap{}, "pr-a") || !h.exists(&corev1.ConfigMap{}, "pr-c") {
 		t.Error("the upgrade was not finished")
 	}
@@ -53,53 +53,53 @@ func TestPrune_WaitsForCompleteApply(t *testing.T) {
 func TestPrune_ReportsUndeletableObjects(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		hold, release func(h *house)
+		hold, release func(h *fixture)
 	}{
 		"a finalizer": {
-			func(h *house) {
+			func(h *fixture) {
 				h.must(h.Patch(h.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "pr-a"}},
 					client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":["example.org/hold"]}}`))))
 			},
-			func(h *house) {
+			func(h *fixture) {
 				h.must(h.Patch(h.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "pr-a"}},
 					client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))))
 			},
 		},
 		"a refusal": {
-			func(h *house) {
-				h.wire.hook(func(r *http.Request) *http.Response {
-					if r.Method == http.MethodDelete && below(r) == "configmaps/pr-a" {
+			func(h *fixture) {
+				h.api.hook(func(r *http.Request) *http.Response {
+					if r.Method == http.MethodDelete && resourcePath(r) == "configmaps/pr-a" {
 						return status(http.StatusForbidden, "Forbidden")
 					}
 					return nil
 				})
 			},
-			func(h *house) { h.wire.hook(nil) },
+			func(h *fixture) { h.api.hook(nil) },
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			h := newHouse(t)
-			h.chart("pr", "1.0.0", maps("one", "pr-a", "pr-b"))
-			h.chart("pr", "2.0.0", maps("two", "pr-b"))
+			h := newFixture(t)
+			h.pushChart("pr", "1.0.0", configMaps("one", "pr-a", "pr-b"))
+			h.pushChart("pr", "2.0.0", configMaps("two", "pr-b"))
 			h.create(h.addon("pr", "pr", "1.0.0"), v1alpha1.PhaseReady)
 			tc.hold(h)
 			h.change("pr", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
 			wantMessage := func() string {
-				a := h.addonNow("pr")
+				a := h.getAddon("pr")
 				if a.Status.ObservedGeneration != a.Generation || !strings.Contains(a.Status.Message, "ConfigMap/pr-a") {
 					return fmt.Sprintf("%s at generation %d of %d: %s", a.Status.Phase, a.Status.ObservedGeneration, a.Generation, a.Status.Message)
 				}
 				return ""
 			}
 			h.eventually(wantMessage)
-			h.check("pr", 3)
-			h.chart("witness", "1.0.0", configMap("witness"))
+			h.triggerReconcile("pr", 3)
+			h.pushChart("witness", "1.0.0", configMap("witness"))
 			h.create(h.addon("witness", "witness", "1.0.0"), v1alpha1.PhaseReady)
 			h.eventually(wantMessage) // a slow fetch can replace the message briefly
 			tc.release(h)
 			h.eventually(func() string {
-				a := h.addonNow("pr")
+				a := h.getAddon("pr")
 				if h.exists(&corev1.ConfigMap{}, "pr-a") || a.Status.Phase != v1alpha1.PhaseReady || strings.Contains(a.Status.Message, "pr-a") {
 					return fmt.Sprintf("%s: %s", a.Status.Phase, a.Status.Message)
 				}
@@ -112,11 +112,11 @@ func TestPrune_ReportsUndeletableObjects(t *testing.T) {
 // Another client creates an object between the operator's read and its write.
 func TestApply_ConcurrentCreateIsViolation(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("pr", "1.0.0", maps("ours", "pr-a", "pr-b", "pr-c"))
+	h := newFixture(t)
+	h.pushChart("pr", "1.0.0", configMaps("ours", "pr-a", "pr-b", "pr-c"))
 	var appeared atomic.Bool
-	h.wire.hook(func(r *http.Request) *http.Response {
-		if writes(r) && below(r) == "configmaps/pr-b" && appeared.CompareAndSwap(false, true) {
+	h.api.hook(func(r *http.Request) *http.Response {
+		if isWrite(r) && resourcePath(r) == "configmaps/pr-b" && appeared.CompareAndSwap(false, true) {
 			theirs := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "pr-b"}, Data: map[string]string{"a": "theirs"}}
 			if err := h.Create(r.Context(), theirs); err != nil {
 				t.Error(err)
@@ -134,6 +134,6 @@ func TestApply_ConcurrentCreateIsViolation(t *testing.T) {
 		t.Errorf("it was written to: %v", now)
 	}
 	h.must(h.Delete(t.Context(), now))
-	h.check("pr", 1)
-	h.phase("pr", v1alpha1.PhaseReady)
+	h.triggerReconcile("pr", 1)
+	h.waitPhase("pr", v1alpha1.PhaseReady)
 }

@@ -80,7 +80,7 @@ func inFile[T any](t *testing.T, file, kind string) []T {
 }
 
 // permissionsOf expands rules into single permissions.
-func rightsOf(rules []rbacv1.PolicyRule) []granted {
+func permissionsOf(rules []rbacv1.PolicyRule) []granted {
 	var out []granted
 	for _, rule := range rules {
 		for _, group := range rule.APIGroups {
@@ -116,7 +116,7 @@ func withoutOwner(rules []rbacv1.PolicyRule, less granted) []rbacv1.PolicyRule {
 }
 
 // serviceAccount creates a service account and returns its client config.
-func (c *crew) serviceAccount(h *house) *rest.Config {
+func (c *rbacSuite) serviceAccount(h *fixture) *rest.Config {
 	h.Helper()
 	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-operator"}}
 	h.must(h.Create(h.Context(), account))
@@ -202,22 +202,22 @@ func (r *requests) wasDenied(g granted) bool {
 }
 
 // rbacFixture is a fixture whose operator serves probes and has its requests recorded.
-type limited struct {
-	*house
+type rbacFixture struct {
+	*fixture
 	requests *requests
 	probes   atomic.Pointer[string] // address
 }
 
 // rbacSuite holds what the operators of one test share.
-type crew struct {
+type rbacSuite struct {
 	config   *rest.Config // admin credentials
 	registry *charttest.Registry
 	fetcher  *chart.Fetcher
 }
 
-func newCrew(t *testing.T, config *rest.Config) *crew {
+func newRBACSuite(t *testing.T, config *rest.Config) *rbacSuite {
 	t.Helper()
-	c := &crew{config: config, registry: charttest.Serve(t)}
+	c := &rbacSuite{config: config, registry: charttest.Serve(t)}
 	for _, dir := range []string{"example/1.2.0", "tiny"} {
 		c.registry.Push(filepath.Join("..", "..", "..", "examples", dir))
 	}
@@ -233,13 +233,13 @@ func newCrew(t *testing.T, config *rest.Config) *crew {
 	return c
 }
 
-func (c *crew) house(t *testing.T) *house {
+func (c *rbacSuite) newFixture(t *testing.T) *fixture {
 	t.Helper()
 	admin, err := client.New(c.config, client.Options{Scheme: operator.Scheme()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := &house{T: t, Client: admin, registry: c.registry, log: &lockedBuffer{}, clock: &clock{}}
+	h := &fixture{T: t, Client: admin, registry: c.registry, log: &lockedBuffer{}, clock: &clock{}}
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "rights-"}}
 	h.must(admin.Create(t.Context(), ns))
 	h.namespace = ns.Name
@@ -248,16 +248,16 @@ func (c *crew) house(t *testing.T) *house {
 }
 
 // operate runs an operator until the test ends.
-func (c *crew) operate(h *house, config *rest.Config, lists bool, options operator.Options) *limited {
+func (c *rbacSuite) operate(h *fixture, config *rest.Config, lists bool, options operator.Options) *rbacFixture {
 	h.Helper()
-	l := &limited{house: h, requests: &requests{lists: lists}}
+	l := &rbacFixture{fixture: h, requests: &requests{lists: lists}}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		l.requests.mu.Lock()
 		defer l.requests.mu.Unlock()
 		l.requests.next = next
 		return l.requests
 	})
-	probes := l.probesSomewhere()
+	probes := l.pickProbeAddr()
 	o := addon.Options{Options: options, Fetcher: c.fetcher, Worker: renderPool}
 	o.Config = config
 	o.MetricsAddr, o.SkipNameValidation, o.Now, o.FetchWait = "0", true, h.clock.now, time.Minute
@@ -275,7 +275,7 @@ func (c *crew) operate(h *house, config *rest.Config, lists bool, options operat
 			if err = addon.Run(ctx, o); !errors.Is(err, syscall.EADDRINUSE) {
 				break
 			}
-			probes = l.probesSomewhere()
+			probes = l.pickProbeAddr()
 		}
 		done <- err
 	}()
@@ -292,7 +292,7 @@ func (c *crew) operate(h *house, config *rest.Config, lists bool, options operat
 	return l
 }
 
-func (l *limited) probesSomewhere() string {
+func (l *rbacFixture) pickProbeAddr() string {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		l.Error(err)
@@ -305,7 +305,7 @@ func (l *limited) probesSomewhere() string {
 }
 
 // grant sets the Role's rules and waits until they take effect.
-func (h *house) grant(rules []rbacv1.PolicyRule) {
+func (h *fixture) grant(rules []rbacv1.PolicyRule) {
 	h.Helper()
 	role := &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-operator"}, Rules: rules}
 	err := h.Create(h.Context(), role)
@@ -315,22 +315,22 @@ func (h *house) grant(rules []rbacv1.PolicyRule) {
 	h.must(err)
 	before := h.rules
 	h.rules = rules
-	h.count(before)
+	h.waitRBAC(before)
 }
 
 // waitRBAC waits until the API server's authorizer has seen the change from before.
-func (h *house) count(before []rbacv1.PolicyRule) {
+func (h *fixture) waitRBAC(before []rbacv1.PolicyRule) {
 	h.Helper()
 	if h.account == "" || h.rules == nil {
 		return // needs both the Role and its binding
 	}
 	was, is := attributesOf(before, h.namespace), attributesOf(h.rules, h.namespace)
-	h.allows(true, slices.DeleteFunc(slices.Clone(is), func(a authorizationv1.ResourceAttributes) bool { return slices.Contains(was, a) }))
-	h.allows(false, slices.DeleteFunc(was, func(a authorizationv1.ResourceAttributes) bool { return slices.Contains(is, a) }))
+	h.waitAllowed(true, slices.DeleteFunc(slices.Clone(is), func(a authorizationv1.ResourceAttributes) bool { return slices.Contains(was, a) }))
+	h.waitAllowed(false, slices.DeleteFunc(was, func(a authorizationv1.ResourceAttributes) bool { return slices.Contains(is, a) }))
 }
 
 // waitAllowed waits until the last permission is allowed or denied. The rest of the role changes with it.
-func (h *house) allows(want bool, all []authorizationv1.ResourceAttributes) {
+func (h *fixture) waitAllowed(want bool, all []authorizationv1.ResourceAttributes) {
 	h.Helper()
 	if len(all) == 0 {
 		return
@@ -359,7 +359,7 @@ func attributesOf(rules []rbacv1.PolicyRule, namespace string) []authorizationv1
 }
 
 // ready returns the body of /readyz and whether it succeeded.
-func (l *limited) ready() (string, bool) {
+func (l *rbacFixture) ready() (string, bool) {
 	resp, err := http.Get("http://" + *l.probes.Load() + "/readyz") //nolint:noctx // a test's own server
 	if err != nil {
 		return err.Error(), false
@@ -371,7 +371,7 @@ func (l *limited) ready() (string, bool) {
 }
 
 // logged reports whether the log names a missing permission.
-func (h *house) logged(permission string) bool {
+func (h *fixture) logged(permission string) bool {
 	for line := range strings.Lines(h.log.String()) {
 		var entry struct{ Msg, Right string }
 		if json.Unmarshal([]byte(line), &entry) == nil && entry.Msg == "missing RBAC permission" && entry.Right == permission {
@@ -382,7 +382,7 @@ func (h *house) logged(permission string) bool {
 }
 
 // rbacCondition returns the message of the Planned condition if it reports a missing permission.
-func (h *house) condition(name string) string {
+func (h *fixture) rbacCondition(name string) string {
 	h.Helper()
 	a := &v1alpha1.ZaentrumAddon{}
 	if err := h.Get(h.Context(), h.key(name), a); apierrors.IsNotFound(err) {
@@ -398,7 +398,7 @@ func (h *house) condition(name string) string {
 }
 
 // rbacEvent returns the note of an event that reports a missing permission.
-func (h *house) event() string {
+func (h *fixture) rbacEvent() string {
 	h.Helper()
 	list := &unstructured.UnstructuredList{}
 	list.SetAPIVersion("events.k8s.io/v1")
@@ -414,7 +414,7 @@ func (h *house) event() string {
 }
 
 // leads reports whether the namespace's Lease has a holder.
-func (h *house) leads() bool {
+func (h *fixture) leads() bool {
 	h.Helper()
 	lease := &coordinationv1.Lease{}
 	err := h.Get(h.Context(), h.key(addon.LeaderElectionID), lease)
@@ -426,7 +426,7 @@ func (h *house) leads() bool {
 }
 
 // waitDoneOrReported waits until a step is done or a denial is reported, and returns true for the latter.
-func (h *house) waitOrTold(what string, reported func() bool, done func() bool) bool {
+func (h *fixture) waitDoneOrReported(what string, reported func() bool, done func() bool) bool {
 	h.Helper()
 	deadline := time.Now().Add(2 * time.Minute)
 	for {

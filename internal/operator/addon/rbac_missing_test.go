@@ -19,7 +19,7 @@ import (
 )
 
 // reportedIn lists the permissions whose absence is not reported in the addon's status, and where it is instead.
-var toldIn = map[granted]string{
+var reportedIn = map[granted]string{
 	{"list", "zaentrumaddons.zaentrum.io"}:         "readyz",
 	{"get", "zaentrumaddons.zaentrum.io"}:          "readyz",
 	{"patch", "zaentrumaddons.zaentrum.io/status"}: "event",
@@ -36,41 +36,41 @@ var toldIn = map[granted]string{
 // proves that the permission is needed, and the operator must report it.
 func TestRBAC_EachPermissionIsNeededAndReported(t *testing.T) {
 	t.Parallel()
-	c := newCrew(t, clustertest.Config(t))
+	c := newRBACSuite(t, clustertest.Config(t))
 	role := inFile[rbacv1.Role](t, "operator.yaml", "Role")[0]
 	sample := []granted{
 		{"list", "zaentrumaddons.zaentrum.io"}, {"patch", "zaentrumaddons.zaentrum.io/status"}, {"get", "namespaces"},
 		{"create", "events.events.k8s.io"}, {"create", "leases.coordination.k8s.io"},
 	}
-	for _, permission := range tier.Pick(sample, rightsOf(role.Rules)) {
+	for _, permission := range tier.Pick(sample, permissionsOf(role.Rules)) {
 		t.Run(strings.ReplaceAll(permission.String(), "/", "."), func(t *testing.T) {
 			t.Parallel()
-			h := c.house(t)
+			h := c.newFixture(t)
 			config := c.serviceAccount(h)
 			h.grant(withoutOwner(role.Rules, permission))
 			h.bind(h.namespace)
 			l := c.operate(h, config, permission.verb == "list", operator.Options{Namespaces: []string{h.namespace}, LeaderElection: true})
-			if !l.live(permission) {
+			if !l.runLifecycle(permission) {
 				t.Errorf("the lifecycle succeeded without permission to %s; is it needed?", permission)
 			}
-			l.mustTell(permission)
+			l.assertReported(permission)
 		})
 	}
 }
 
 // runLifecycle installs, changes and deletes an addon. It returns true as soon as permission is denied and reported.
-func (l *limited) live(permission granted) bool {
+func (l *rbacFixture) runLifecycle(permission granted) bool {
 	l.Helper()
 	text := permission.String() + " in namespace " + l.namespace
 	reported := func() bool {
 		if !l.requests.wasDenied(permission) {
 			return false
 		}
-		switch toldIn[permission] {
+		switch reportedIn[permission] {
 		case "":
-			return strings.Contains(l.condition("example"), text)
+			return strings.Contains(l.rbacCondition("example"), text)
 		case "event":
-			return strings.Contains(l.event(), text)
+			return strings.Contains(l.rbacEvent(), text)
 		case "readyz":
 			output, _ := l.ready()
 			return strings.Contains(output, text)
@@ -89,18 +89,18 @@ func (l *limited) live(permission granted) bool {
 	a := l.example()
 	a.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: "true"}
 	l.must(l.Create(l.Context(), a))
-	if l.waitOrTold("add", reported, phase("/example")) {
+	if l.waitDoneOrReported("add", reported, phase("/example")) {
 		return true
 	}
 	l.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		tiny := l.addon("example", "tiny", "0.1.0")
 		a.Spec.Chart, a.Spec.Values = tiny.Spec.Chart, nil
 	})
-	if l.waitOrTold("change", reported, phase("/tiny")) {
+	if l.waitDoneOrReported("change", reported, phase("/tiny")) {
 		return true
 	}
 	old := l.secret("zaentrum-addon-example-values-old", "example", map[string]string{"x": "unreferenced"})
-	if l.waitOrTold("tidy up", reported, func() bool {
+	if l.waitDoneOrReported("tidy up", reported, func() bool {
 		l.clock.step(6 * time.Minute)
 		if !l.exists(&corev1.Secret{}, old.Name) {
 			return true
@@ -111,13 +111,13 @@ func (l *limited) live(permission granted) bool {
 		return true
 	}
 	l.must(l.Delete(l.Context(), l.addon("example", "tiny", "0.1.0")))
-	return l.waitOrTold("remove", reported, func() bool {
+	return l.waitDoneOrReported("remove", reported, func() bool {
 		return apierrors.IsNotFound(l.Get(l.Context(), l.key("example"), &v1alpha1.ZaentrumAddon{}))
 	})
 }
 
 // poke triggers the Secret collector.
-func (h *house) poke(s *corev1.Secret) {
+func (h *fixture) poke(s *corev1.Secret) {
 	h.Helper()
 	before := s.DeepCopy()
 	metav1.SetMetaDataAnnotation(&s.ObjectMeta, "example.org/poke", time.Now().String())
@@ -125,7 +125,7 @@ func (h *house) poke(s *corev1.Secret) {
 }
 
 // assertReported expects a missing permission in the log and, unless it is optional, in /readyz.
-func (l *limited) mustTell(permission granted) {
+func (l *rbacFixture) assertReported(permission granted) {
 	l.Helper()
 	text := permission.String() + " in namespace " + l.namespace
 	if !l.logged(text) {

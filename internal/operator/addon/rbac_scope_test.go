@@ -18,35 +18,35 @@ import (
 )
 
 // bind binds the fixture's Role to the service account in namespace, and waits until that takes effect.
-func (h *house) bind(namespace string) {
+func (h *fixture) bind(namespace string) {
 	h.Helper()
 	binding := inFile[rbacv1.RoleBinding](h.T, "operator.yaml", "RoleBinding")[0]
 	binding.Namespace, binding.Subjects[0].Namespace = h.namespace, namespace
 	h.must(h.Create(h.Context(), &binding))
 	h.account = namespace
-	h.count(nil)
+	h.waitRBAC(nil)
 }
 
-func (h *house) installs() {
+func (h *fixture) installExample() {
 	h.Helper()
 	h.create(h.example(), v1alpha1.PhaseInstalling)
 }
 
 func TestRBAC_RecoversWhenGranted(t *testing.T) {
 	t.Parallel()
-	c := newCrew(t, clustertest.Config(t))
+	c := newRBACSuite(t, clustertest.Config(t))
 	role := inFile[rbacv1.Role](t, "operator.yaml", "Role")[0]
 	for _, permission := range []granted{{"watch", "jobs.batch"}, {"patch", "secrets"}} {
 		t.Run(permission.String(), func(t *testing.T) {
 			t.Parallel()
-			h := c.house(t)
+			h := c.newFixture(t)
 			config := c.serviceAccount(h)
 			h.bind(h.namespace)
 			h.grant(withoutOwner(role.Rules, permission))
 			l := c.operate(h, config, false, operator.Options{Namespaces: []string{h.namespace}})
 			h.must(h.Create(t.Context(), h.example()))
 			h.eventually(func() string {
-				if !strings.Contains(h.condition("example"), permission.String()) {
+				if !strings.Contains(h.rbacCondition("example"), permission.String()) {
 					return "the addon does not report the missing permission"
 				}
 				return ""
@@ -59,7 +59,7 @@ func TestRBAC_RecoversWhenGranted(t *testing.T) {
 				return ""
 			})
 			h.change("example", func(a *v1alpha1.ZaentrumAddon) { metav1.SetMetaDataAnnotation(&a.ObjectMeta, "example.org/again", "1") })
-			h.phase("example", v1alpha1.PhaseInstalling)
+			h.waitPhase("example", v1alpha1.PhaseInstalling)
 			if !strings.Contains(h.log.String(), "RBAC permission granted") {
 				t.Error("the granted permission was not logged")
 			}
@@ -70,21 +70,21 @@ func TestRBAC_RecoversWhenGranted(t *testing.T) {
 // With streaming lists the cache needs no list permission, but its absence is still reported.
 func TestRBAC_StreamingNeedsNoList(t *testing.T) {
 	t.Parallel()
-	c := newCrew(t, clustertest.Config(t))
-	h := c.house(t)
+	c := newRBACSuite(t, clustertest.Config(t))
+	h := c.newFixture(t)
 	config := c.serviceAccount(h)
 	h.bind(h.namespace)
 	permission := granted{"list", "configmaps"}
 	h.grant(withoutOwner(inFile[rbacv1.Role](t, "operator.yaml", "Role")[0].Rules, permission))
 	l := c.operate(h, config, false, operator.Options{Namespaces: []string{h.namespace}})
-	h.installs()
+	h.installExample()
 	h.eventually(func() string { // access reviews run in the background
 		if !h.logged(permission.String() + " in namespace " + h.namespace) {
 			return "the log does not report the missing permission"
 		}
 		return ""
 	})
-	l.mustTell(permission)
+	l.assertReported(permission)
 }
 
 func TestRBAC_ListsSecretsOnlyByLabel(t *testing.T) {
@@ -92,14 +92,14 @@ func TestRBAC_ListsSecretsOnlyByLabel(t *testing.T) {
 	for name, lists := range map[string]bool{"streams": false, "lists": true} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := newCrew(t, clustertest.Config(t))
-			h := c.house(t)
+			c := newRBACSuite(t, clustertest.Config(t))
+			h := c.newFixture(t)
 			config := c.serviceAccount(h)
 			h.bind(h.namespace)
 			h.grant(inFile[rbacv1.Role](t, "operator.yaml", "Role")[0].Rules)
 			foreign := h.secret("foreign", "", map[string]string{"x": "unrelated"})
 			l := c.operate(h, config, lists, operator.Options{Namespaces: []string{h.namespace}})
-			l.live(granted{})
+			l.runLifecycle(granted{})
 			if output, ready := l.ready(); !ready {
 				t.Error(output)
 			}
@@ -133,11 +133,11 @@ func TestRBAC_ListsSecretsOnlyByLabel(t *testing.T) {
 // Each namespace has its own Lease, and a missing permission in one does not affect the others.
 func TestShards_AreIndependent(t *testing.T) {
 	t.Parallel()
-	c := newCrew(t, clustertest.Config(t))
+	c := newRBACSuite(t, clustertest.Config(t))
 	rules := inFile[rbacv1.Role](t, "operator.yaml", "Role")[0].Rules
-	first, second, third := c.house(t), c.house(t), c.house(t)
+	first, second, third := c.newFixture(t), c.newFixture(t), c.newFixture(t)
 	config := c.serviceAccount(first)
-	for _, h := range []*house{first, second, third} {
+	for _, h := range []*fixture{first, second, third} {
 		h.bind(first.namespace)
 		h.grant(rules)
 	}
@@ -146,11 +146,11 @@ func TestShards_AreIndependent(t *testing.T) {
 	l := c.operate(first, config, false, operator.Options{
 		Namespaces: []string{first.namespace, second.namespace, third.namespace}, LeaderElection: true,
 	})
-	first.installs()
-	second.installs()
+	first.installExample()
+	second.installExample()
 	third.must(third.Create(t.Context(), third.example()))
 	third.eventually(func() string {
-		if !strings.Contains(third.condition("example"), permission.String()+" in namespace "+third.namespace) {
+		if !strings.Contains(third.rbacCondition("example"), permission.String()+" in namespace "+third.namespace) {
 			return "the addon does not report the missing permission"
 		}
 		return ""
@@ -159,21 +159,21 @@ func TestShards_AreIndependent(t *testing.T) {
 	if ready || strings.Contains(output, first.namespace) || strings.Contains(output, second.namespace) || !strings.Contains(output, permission.String()) {
 		t.Errorf("readyz says %t: %s", ready, output)
 	}
-	for _, h := range []*house{first, second, third} {
+	for _, h := range []*fixture{first, second, third} {
 		if !h.leads() {
 			t.Errorf("no leader in %s", h.namespace)
 		}
 	}
 	requests, _ := l.requests.all()
 	for _, requested := range requests {
-		if !strings.Contains(requested, "/namespaces/") && !kinds.MatchString(requested) {
+		if !strings.Contains(requested, "/namespaces/") && !discoveryRequest.MatchString(requested) {
 			t.Errorf("%s: outside of the namespaces", requested)
 		}
 	}
 }
 
 // discoveryRequest matches API discovery, which needs no permission.
-var kinds = regexp.MustCompile(`^GET /apis?(/[a-z0-9.]+){0,2}$`)
+var discoveryRequest = regexp.MustCompile(`^GET /apis?(/[a-z0-9.]+){0,2}$`)
 
 // This needs its own API server, because a cluster-wide operator would reconcile the other tests' addons.
 func TestShards_ClusterWide(t *testing.T) {
@@ -190,8 +190,8 @@ func TestShards_ClusterWide(t *testing.T) {
 		}
 	})
 	const file = "operator-all-namespaces.yaml"
-	c := newCrew(t, config)
-	own, first, second := c.house(t), c.house(t), c.house(t)
+	c := newRBACSuite(t, config)
+	own, first, second := c.newFixture(t), c.newFixture(t), c.newFixture(t)
 	role, clusterRole := inFile[rbacv1.Role](t, file, "Role")[0], inFile[rbacv1.ClusterRole](t, file, "ClusterRole")[0]
 	binding, clusterBinding := inFile[rbacv1.RoleBinding](t, file, "RoleBinding")[0], inFile[rbacv1.ClusterRoleBinding](t, file, "ClusterRoleBinding")[0]
 	role.Namespace, binding.Namespace = own.namespace, own.namespace
@@ -200,12 +200,12 @@ func TestShards_ClusterWide(t *testing.T) {
 		own.must(own.Create(t.Context(), o))
 	}
 	own.account = own.namespace
-	own.allows(true, attributesOf(role.Rules, own.namespace))
-	own.allows(true, attributesOf(clusterRole.Rules, ""))
+	own.waitAllowed(true, attributesOf(role.Rules, own.namespace))
+	own.waitAllowed(true, attributesOf(clusterRole.Rules, ""))
 	l := c.operate(own, c.serviceAccount(own), false, operator.Options{LeaderElection: true, LeaderElectionNamespace: own.namespace})
-	second.installs()
-	l.house, first.clock = first, own.clock
-	l.live(granted{})
+	second.installExample()
+	l.fixture, first.clock = first, own.clock
+	l.runLifecycle(granted{})
 	if _, denied := l.requests.all(); denied {
 		t.Error("something was denied")
 	}
@@ -220,10 +220,10 @@ func TestShards_ClusterWide(t *testing.T) {
 	permission := granted{"patch", "deployments.apps"}
 	clusterRole.Rules = withoutOwner(clusterRole.Rules, permission)
 	own.must(own.Update(t.Context(), &clusterRole))
-	own.allows(false, []authorizationv1.ResourceAttributes{{Verb: "patch", Group: "apps", Resource: "deployments"}})
+	own.waitAllowed(false, []authorizationv1.ResourceAttributes{{Verb: "patch", Group: "apps", Resource: "deployments"}})
 	second.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = nil })
 	second.eventually(func() string {
-		if !strings.Contains(second.condition("example"), permission.String()+" in all namespaces") {
+		if !strings.Contains(second.rbacCondition("example"), permission.String()+" in all namespaces") {
 			return "the addon does not report the missing permission"
 		}
 		return ""

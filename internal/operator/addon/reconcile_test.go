@@ -20,7 +20,7 @@ import (
 
 func TestReconcile_SuspendedOnlyPlans(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.example()
 	a.Spec.Suspend = true
 	a = h.create(a, v1alpha1.PhasePlanned)
@@ -40,7 +40,7 @@ func TestReconcile_SuspendedOnlyPlans(t *testing.T) {
 
 func TestReconcile_PhaseFollowsHealth(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.create(h.example(), v1alpha1.PhaseInstalling)
 	if a.Status.LastAppliedChart == nil || a.Status.LastAppliedChart.Version != "1.2.0" || a.Status.LastAppliedChart.Digest != a.Status.Plan.Chart.Digest {
 		t.Errorf("lastAppliedChart: %+v", a.Status.LastAppliedChart)
@@ -50,19 +50,19 @@ func TestReconcile_PhaseFollowsHealth(t *testing.T) {
 	}
 	h.rollout("example", 1, 1)
 	h.rollout("example-worker", 2, 2)
-	a = h.phase("example", v1alpha1.PhaseReady)
+	a = h.waitPhase("example", v1alpha1.PhaseReady)
 	for _, c := range a.Status.Components {
 		if c.Ready != c.Desired || c.Reason != "" {
 			t.Errorf("component: %+v", c)
 		}
 	}
 	h.rollout("example-worker", 2, 1)
-	h.phase("example", v1alpha1.PhaseDegraded)
+	h.waitPhase("example", v1alpha1.PhaseDegraded)
 	// Planning another version does not change the deployed objects.
 	h.rollout("example-worker", 2, 2)
-	h.phase("example", v1alpha1.PhaseReady)
+	h.waitPhase("example", v1alpha1.PhaseReady)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version, a.Spec.Suspend = "1.3.0", true })
-	a = h.phase("example", v1alpha1.PhasePlanned)
+	a = h.waitPhase("example", v1alpha1.PhasePlanned)
 	if a.Status.LastAppliedChart.Version != "1.2.0" || len(a.Status.Plan.Changes.Added) != 1 || len(a.Status.Plan.Changes.Removed) != 1 || len(a.Status.Plan.Changes.Images) == 0 {
 		t.Errorf("%+v, changes %+v", a.Status.LastAppliedChart, a.Status.Plan.Changes)
 	}
@@ -80,7 +80,7 @@ func TestReconcile_PhaseFollowsHealth(t *testing.T) {
 
 func TestReconcile_PlanFailures(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	for name, tc := range map[string]struct {
 		chart, version string
 		suspend        bool
@@ -113,30 +113,30 @@ func TestReconcile_PlanFailures(t *testing.T) {
 
 func TestReconcile_RequiresOneValidPlatform(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.addon("tiny", "tiny", "0.1.0")
 	a.Spec.Suspend = true
 	h.create(a, v1alpha1.PhasePlanned)
 
 	second := h.platform("second")
 	h.must(h.Create(t.Context(), second))
-	h.wantMessage("tiny", v1alpha1.PhaseFailed, "platform, second")
+	h.waitMessage("tiny", v1alpha1.PhaseFailed, "platform, second")
 	h.must(h.Delete(t.Context(), second))
-	h.phase("tiny", v1alpha1.PhasePlanned)
+	h.waitPhase("tiny", v1alpha1.PhasePlanned)
 
 	first := &v1alpha1.Zaentrum{}
 	h.must(h.Get(t.Context(), h.key("platform"), first))
 	before := first.DeepCopy()
 	first.Spec.Identity.Mode = v1alpha1.ModeExternal
 	h.must(h.Patch(t.Context(), first, client.MergeFrom(before)))
-	h.wantMessage("tiny", v1alpha1.PhaseFailed, "issuer")
+	h.waitMessage("tiny", v1alpha1.PhaseFailed, "issuer")
 	h.must(h.Delete(t.Context(), first))
-	h.wantMessage("tiny", v1alpha1.PhaseFailed, "no Zaentrum platform")
+	h.waitMessage("tiny", v1alpha1.PhaseFailed, "no Zaentrum platform")
 }
 
 func TestCRD_RejectsInvalidChartSource(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	for _, c := range []v1alpha1.ChartSource{
 		{Ref: "http://example.org/chart-1.0.0.tgz"},
 		{Ref: "oci://example.org/charts/example"},
@@ -159,18 +159,12 @@ func TestCRD_RejectsInvalidChartSource(t *testing.T) {
 	h.must(h.Create(t.Context(), a, client.DryRunAll))
 }
 
-// pushChart pushes a chart with a primary Service, one more template and the secret input "s".
-func (h *house) chart(name, version, template string) {
-	h.Helper()
-	h.chartWith(name, version, `{"type":"object","properties":{"s":{"type":"string","writeOnly":true}}}`, template)
-}
-
 func TestReconcile_ReportsHealthWithoutChart(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.ready(h.example())
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version, a.Spec.Suspend = "9.9.9", true })
-	h.phase("example", v1alpha1.PhasePlanFailed)
+	h.waitPhase("example", v1alpha1.PhasePlanFailed)
 	h.rollout("example-worker", 2, 1)
 	h.eventually(func() string {
 		a := &v1alpha1.ZaentrumAddon{}
@@ -185,33 +179,33 @@ func TestReconcile_ReportsHealthWithoutChart(t *testing.T) {
 func TestReconcile_ReportsManyRejections(t *testing.T) {
 	t.Parallel()
 	tier.Slow(t)
-	h := newHouse(t)
-	h.chart("many", "1.0.0", "{{ range until 450 }}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ printf \"cm-%04d-%s\" . (repeat 60 \"x\") }}\ndata: {\"bad key\": x}\n{{ end }}\n")
+	h := newFixture(t)
+	h.pushChart("many", "1.0.0", "{{ range until 450 }}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ printf \"cm-%04d-%s\" . (repeat 60 \"x\") }}\ndata: {\"bad key\": x}\n{{ end }}\n")
 	h.must(h.Create(t.Context(), h.addon("many", "many", "1.0.0")))
-	h.wantMessage("many", v1alpha1.PhaseFailed, "450 violations")
+	h.waitMessage("many", v1alpha1.PhaseFailed, "450 violations")
 }
 
 func TestReconcile_WaitsForPreviousAddonsObjects(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("again", "1.0.0", configMap("again-a"))
+	h := newFixture(t)
+	h.pushChart("again", "1.0.0", configMap("again-a"))
 	first := h.create(h.addon("again", "again", "1.0.0"), v1alpha1.PhaseReady)
 	h.must(h.Delete(t.Context(), first))
 	// The old objects remain until collect is called.
 	h.must(h.Create(t.Context(), h.addon("again", "again", "1.0.0")))
-	h.wantMessage("again", "", "waiting for the former")
+	h.waitMessage("again", "", "waiting for the previous")
 	h.collect(first.UID, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "again-a"}}, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "again"}})
-	h.phase("again", v1alpha1.PhaseReady)
+	h.waitPhase("again", v1alpha1.PhaseReady)
 }
 
 // Shutdown cancels fetches while their reconciles are still running.
 func TestShutdown_FailsNoAddon(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	var names []string
 	for i := range 8 {
 		names = append(names, fmt.Sprintf("addon%d", i))
-		h.chart(names[i], "1.0.0", configMap(names[i]))
+		h.pushChart(names[i], "1.0.0", configMap(names[i]))
 		h.create(h.addon(names[i], names[i], "1.0.0"), v1alpha1.PhaseReady)
 	}
 	for round := range tier.Pick(1, 5) {
@@ -230,13 +224,13 @@ func TestShutdown_FailsNoAddon(t *testing.T) {
 		})
 		h.stop()
 		for _, name := range names {
-			if got := h.addonNow(name).Status; got.Phase != v1alpha1.PhaseReady {
+			if got := h.getAddon(name).Status; got.Phase != v1alpha1.PhaseReady {
 				t.Errorf("%s is %s: %s", name, got.Phase, got.Message)
 			}
 		}
 		h.start()
 		for _, name := range names {
-			h.phase(name, v1alpha1.PhaseReady)
+			h.waitPhase(name, v1alpha1.PhaseReady)
 		}
 	}
 	if output := h.log.String(); strings.Contains(output, "Reconciler error") {
@@ -247,12 +241,12 @@ func TestShutdown_FailsNoAddon(t *testing.T) {
 // No watch event reports that a node has become less busy.
 func TestRender_RetriesAfterTimeout(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.counting.busy.Store(true)
 	a := h.create(h.example(), v1alpha1.PhaseFailed)
 	if !strings.Contains(a.Status.Message, "rendering the chart was stopped: it took longer than 30s") {
 		t.Errorf("message lacks the reason: %s", a.Status.Message)
 	}
 	h.counting.busy.Store(false)
-	h.phase("example", v1alpha1.PhaseInstalling)
+	h.waitPhase("example", v1alpha1.PhaseInstalling)
 }

@@ -13,7 +13,7 @@ import (
 
 func TestRegistry_OutageKeepsAddonReady(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.ready(h.example())
 	h.registry.Close()
 	h.stop()
@@ -34,11 +34,11 @@ func TestRegistry_OutageKeepsAddonReady(t *testing.T) {
 
 func TestRegistry_StandbyPrefetchesCharts(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t, func(h *house) { h.elect = true })
-	h.chart("tidy", "1.0.0", configMap("tidy"))
+	h := newFixture(t, func(h *fixture) { h.elect = true })
+	h.pushChart("tidy", "1.0.0", configMap("tidy"))
 	h.create(h.addon("tidy", "tidy", "1.0.0"), v1alpha1.PhaseReady)
 	first := h.stop
-	h.stop = h.operator(t.TempDir())
+	h.stop = h.startOperator(t.TempDir())
 	h.eventually(func() string {
 		if h.counting.fetched.Load() == 0 {
 			return "the standby replica fetched nothing"
@@ -47,22 +47,22 @@ func TestRegistry_StandbyPrefetchesCharts(t *testing.T) {
 	})
 	h.registry.Close()
 	first()
-	h.wantMessage("tidy", v1alpha1.PhaseReady, chart.AtHand)
+	h.waitMessage("tidy", v1alpha1.PhaseReady, chart.AtHand)
 }
 
 func TestRegistry_SlowDoesNotBlockOthers(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t, withDefaultFetchWait)
+	h := newFixture(t, withDefaultFetchWait)
 	for i := range 20 {
 		a := h.addon(fmt.Sprintf("slow%d", i), "", "1.0.0")
 		a.Spec.Chart.Ref = "oci://" + h.slow + "/charts/" + a.Name
 		h.must(h.Create(t.Context(), a))
 	}
-	h.wantMessage("slow0", "", "waiting for the registry")
+	h.waitMessage("slow0", "", "waiting for the registry")
 	a := h.addon("tiny", "tiny", "0.1.0")
 	a.Spec.Suspend = true
 	h.create(a, v1alpha1.PhasePlanned)
-	if got := h.addonNow("slow0").Status; got.Phase != "" {
+	if got := h.getAddon("slow0").Status; got.Phase != "" {
 		t.Errorf("planned only after the slow fetches had timed out: %s", got.Message)
 	}
 }

@@ -2,6 +2,7 @@ package addon_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -15,7 +16,7 @@ import (
 
 func TestSecretGC_GracePeriods(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.clock.stop()
 	h.create(h.example(), v1alpha1.PhaseInstalling)
 	old := &corev1.Secret{}
@@ -35,9 +36,9 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 		StringData: map[string]string{"database.url": canary},
 	}))
 	h.secret("zaentrum-addon-absent-values-a", "absent", map[string]string{"database.url": canary})
-	h.runsWith("zaentrum-addon-example-values-b")
-	h.hadALook("example")
-	h.hadALook("absent")
+	h.deployWith("zaentrum-addon-example-values-b")
+	h.waitCollected("example")
+	h.waitCollected("absent")
 
 	stamped := func(name string) string {
 		s := &corev1.Secret{}
@@ -49,7 +50,7 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 	}
 	noticed := h.clock.now()
 	h.clock.step(10 * time.Second)
-	h.later(0, "example", "absent")
+	h.advance(0, "example", "absent")
 	h.eventually(func() string {
 		if stamped("zaentrum-addon-example-values-a") == "" || stamped("zaentrum-addon-absent-values-a") == "" {
 			return "unreferenced Secrets are not annotated"
@@ -66,22 +67,22 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 	h.stop()
 	h.clock.step(9 * time.Minute)
 	h.start()
-	h.later(0, "example")
+	h.advance(0, "example")
 	if !h.exists(&corev1.Secret{}, "zaentrum-addon-example-values-a") {
 		t.Fatal("deleted before ten minutes")
 	}
-	h.later(2*time.Minute, "example")
+	h.advance(2*time.Minute, "example")
 	h.eventually(func() string {
 		if h.exists(&corev1.Secret{}, "zaentrum-addon-example-values-a") {
 			return "not deleted after ten minutes"
 		}
 		return ""
 	})
-	h.later(45*time.Minute, "absent")
+	h.advance(45*time.Minute, "absent")
 	if !h.exists(&corev1.Secret{}, "zaentrum-addon-absent-values-a") {
 		t.Fatal("deleted before an hour")
 	}
-	h.later(10*time.Minute, "absent")
+	h.advance(10*time.Minute, "absent")
 	h.eventually(func() string {
 		if h.exists(&corev1.Secret{}, "zaentrum-addon-absent-values-a") {
 			return "not deleted after an hour"
@@ -97,39 +98,39 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 
 func TestSecretGC_CountsFromLastReference(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.clock.stop()
 	a := h.create(h.example(), v1alpha1.PhaseInstalling)
 	const first, second = "zaentrum-addon-example-values-a", "zaentrum-addon-example-values-b"
 	h.secret(second, "example", map[string]string{"database.url": canary})
-	h.adopted(a, first)
-	h.later(time.Minute, "example")
+	h.waitAdopted(a, first)
+	h.advance(time.Minute, "example")
 
 	// A slow client references the Secret long after creating it.
-	h.later(8*time.Minute+30*time.Second, "example")
+	h.advance(8*time.Minute+30*time.Second, "example")
 	h.wantSecret(true, second, "nine and a half minutes without a reference")
-	h.runsWith(second)
-	h.adopted(a, second)
+	h.deployWith(second)
+	h.waitAdopted(a, second)
 	h.eventually(func() string {
-		if since := h.secretNow(second).Annotations[v1alpha1.AnnotationUnreferencedSince]; since != "" {
+		if since := h.getSecret(second).Annotations[v1alpha1.AnnotationUnreferencedSince]; since != "" {
 			return "it is referenced, and noted as unreferenced since " + since
 		}
 		return ""
 	})
-	h.later(time.Minute, "example")
+	h.advance(time.Minute, "example")
 	h.wantSecret(true, second, "referenced after nine and a half minutes")
 	h.wantSecret(true, first, "two minutes after nothing references it, hours after it was created")
 
 	// A brief reference restarts the grace period.
-	h.later(8*time.Minute, "example")
+	h.advance(8*time.Minute, "example")
 	h.wantSecret(true, first, "nine minutes")
-	h.runsWith(first)
-	h.later(0, "example")
-	h.runsWith(second)
-	h.later(0, "example")
-	h.later(9*time.Minute, "example")
+	h.deployWith(first)
+	h.advance(0, "example")
+	h.deployWith(second)
+	h.advance(0, "example")
+	h.advance(9*time.Minute, "example")
 	h.wantSecret(true, first, "nine minutes after it was used again")
-	h.later(2*time.Minute, "example")
+	h.advance(2*time.Minute, "example")
 	h.wantSecret(false, first, "eleven minutes after it was used again")
 	h.wantSecret(true, second, "used")
 }
@@ -137,68 +138,68 @@ func TestSecretGC_CountsFromLastReference(t *testing.T) {
 // A pending or failed change can be reverted, so the deployed revision's Secret must stay.
 func TestSecretGC_KeepsDeployedSecret(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.create(h.example(), v1alpha1.PhaseInstalling)
 	const runs, second, third = "zaentrum-addon-example-values-a", "zaentrum-addon-example-values-b", "zaentrum-addon-example-values-c"
-	h.adopted(a, runs)
+	h.waitAdopted(a, runs)
 	h.secret(second, "example", map[string]string{"database.url": canary})
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		a.Spec.Suspend = true
 		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(second)}
 	})
-	h.phase("example", v1alpha1.PhasePlanned)
+	h.waitPhase("example", v1alpha1.PhasePlanned)
 	h.secret(third, "example", map[string]string{"database.url": canary})
 	h.pointAt(third)
-	h.phase("example", v1alpha1.PhasePlanned)
-	h.later(time.Minute, "example")
-	h.later(24*time.Hour, "example")
+	h.waitPhase("example", v1alpha1.PhasePlanned)
+	h.advance(time.Minute, "example")
+	h.advance(24*time.Hour, "example")
 	h.wantSecret(true, runs, "a change has waited for a day")
 	h.wantSecret(false, second, "superseded by a later change")
 	h.wantSecret(true, third, "used by the pending change")
 
 	// The reference is removed, and later restored.
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.ValuesFrom = nil })
-	h.phase("example", v1alpha1.PhasePlanFailed)
-	h.later(time.Minute, "example")
-	h.later(time.Hour, "example")
+	h.waitPhase("example", v1alpha1.PhasePlanFailed)
+	h.advance(time.Minute, "example")
+	h.advance(time.Hour, "example")
 	h.wantSecret(true, runs, "removed from the spec")
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		a.Spec.Suspend = false
 		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(runs)}
 	})
-	h.phase("example", v1alpha1.PhaseInstalling)
+	h.waitPhase("example", v1alpha1.PhaseInstalling)
 
 	// Only a successful apply releases the Secret.
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.ValuesFrom = nil })
-	h.phase("example", v1alpha1.PhaseFailed)
-	h.later(time.Minute, "example")
-	h.later(time.Hour, "example")
+	h.waitPhase("example", v1alpha1.PhaseFailed)
+	h.advance(time.Minute, "example")
+	h.advance(time.Hour, "example")
 	h.wantSecret(true, runs, "a change failed")
 	const fourth = "zaentrum-addon-example-values-d"
 	h.secret(fourth, "example", map[string]string{"database.url": canary})
-	h.runsWith(fourth)
-	h.later(time.Minute, "example")
+	h.deployWith(fourth)
+	h.advance(time.Minute, "example")
 	h.wantSecret(true, runs, "just replaced")
-	h.later(11*time.Minute, "example")
+	h.advance(11*time.Minute, "example")
 	h.wantSecret(false, runs, "replaced")
 	h.wantSecret(true, fourth, "used")
 }
 
 func TestSecretGC_ToleratesClockJumps(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.clock.stop()
 	h.create(h.example(), v1alpha1.PhaseInstalling)
 	const other = "zaentrum-addon-example-values-b"
 	h.clock.step(24 * 365 * time.Hour)
 	h.secret(other, "example", map[string]string{"database.url": canary})
-	h.hadALook("example")
-	h.later(time.Minute, "example") // annotated with a time one year ahead
-	h.later(-24*365*time.Hour, "example")
+	h.waitCollected("example")
+	h.advance(time.Minute, "example") // annotated with a time one year ahead
+	h.advance(-24*365*time.Hour, "example")
 	h.wantSecret(true, other, "the clock went back a year")
-	h.later(9*time.Minute, "example")
+	h.advance(9*time.Minute, "example")
 	h.wantSecret(true, other, "nine minutes after the clock went back")
-	h.later(2*time.Minute, "example")
+	h.advance(2*time.Minute, "example")
 	h.wantSecret(false, other, "eleven minutes after the clock went back")
 
 	// Clock jumps do not stall the reconciler.
@@ -207,13 +208,13 @@ func TestSecretGC_ToleratesClockJumps(t *testing.T) {
 		h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 			a.Spec.Values = rawValues(fmt.Sprintf(`{"worker":{"replicas":%d}}`, i))
 		})
-		h.phase("example", v1alpha1.PhaseInstalling)
+		h.waitPhase("example", v1alpha1.PhaseInstalling)
 	}
 }
 
 func TestSecretGC_RequiresPrefixAndLabel(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	const db, spare = "zaentrum-addon-example-db", "zaentrum-addon-example-x"
 	h.secret(db, "example", map[string]string{"database.url": canary})
 	h.secret(spare, "example", nil)
@@ -231,28 +232,28 @@ func TestSecretGC_RequiresPrefixAndLabel(t *testing.T) {
 	a := h.addon("example", "example", "1.2.0")
 	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(db)}
 	a = h.create(a, v1alpha1.PhaseInstalling)
-	h.adopted(a, db)
+	h.waitAdopted(a, db)
 
-	h.later(time.Minute, "example")
-	h.later(11*time.Minute, "example")
+	h.advance(time.Minute, "example")
+	h.advance(11*time.Minute, "example")
 	h.wantSecret(false, spare, "eleven minutes without a reference")
 	h.wantSecret(true, db, "referenced")
 
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 	})
-	h.finalizer("example", true)
+	h.waitFinalizer("example", true)
 	h.must(h.Delete(t.Context(), a))
-	h.gone("example")
-	if s := h.secretNow(db); s.Labels[v1alpha1.LabelKeep] != "true" || len(s.OwnerReferences) > 0 {
+	h.waitDeleted("example")
+	if s := h.getSecret(db); s.Labels[v1alpha1.LabelKeep] != "true" || len(s.OwnerReferences) > 0 {
 		t.Errorf("not kept: labels %v, owners %v", s.Labels, s.OwnerReferences)
 	}
-	h.later(2*time.Hour, "example")
+	h.advance(2*time.Hour, "example")
 	for name, before := range foreign {
 		if name == "zaentrum-addon-example-two-db" {
 			continue // collected as an orphan of example-two
 		}
-		if now := h.secretNow(name); now.ResourceVersion != before.ResourceVersion {
+		if now := h.getSecret(name); now.ResourceVersion != before.ResourceVersion {
 			t.Errorf("%s was written to: labels %v, annotations %v, owners %v", name, now.Labels, now.Annotations, now.OwnerReferences)
 		}
 	}
@@ -260,7 +261,7 @@ func TestSecretGC_RequiresPrefixAndLabel(t *testing.T) {
 
 func TestSecretGC_IgnoresKeptSecret(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	const kept = "zaentrum-addon-example-values-kept"
 	h.must(h.Create(t.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
@@ -269,53 +270,53 @@ func TestSecretGC_IgnoresKeptSecret(t *testing.T) {
 		},
 		StringData: map[string]string{"database.url": canary},
 	}))
-	before := h.secretNow(kept)
+	before := h.getSecret(kept)
 	same := func(when string) {
 		t.Helper()
-		if now := h.secretNow(kept); now.ResourceVersion != before.ResourceVersion {
+		if now := h.getSecret(kept); now.ResourceVersion != before.ResourceVersion {
 			t.Errorf("%s: labels %v, annotations %v, owners %v", when, now.Labels, now.Annotations, now.OwnerReferences)
 		}
 	}
-	h.later(2*time.Hour, "example")
+	h.advance(2*time.Hour, "example")
 	same("without an addon")
 
 	a := h.addon("example", "example", "1.2.0")
 	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(kept)}
 	a = h.create(a, v1alpha1.PhaseInstalling)
-	h.hadALook("example")
+	h.waitCollected("example")
 	same("referenced")
 
 	h.secret("zaentrum-addon-example-values-b", "example", map[string]string{"database.url": canary})
 	h.pointAt("zaentrum-addon-example-values-b")
-	h.adopted(a, "zaentrum-addon-example-values-b")
-	h.later(2*time.Hour, "example")
+	h.waitAdopted(a, "zaentrum-addon-example-values-b")
+	h.advance(2*time.Hour, "example")
 	same("no longer referenced")
 
 	for _, keep := range []string{"true", "false", "true"} {
 		h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 			metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, keep)
 		})
-		h.finalizer("example", keep == "true")
+		h.waitFinalizer("example", keep == "true")
 		same("keep-values=" + keep)
 	}
 	h.must(h.Delete(t.Context(), a))
-	h.gone("example")
-	h.later(2*time.Hour, "example")
+	h.waitDeleted("example")
+	h.advance(2*time.Hour, "example")
 	same("the addon was removed with its values kept")
 }
 
 func TestSecretGC_OrphansNewlyKeptSecret(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	a := h.create(h.example(), v1alpha1.PhaseInstalling)
 	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
-	h.adopted(a, secrets...)
+	h.waitAdopted(a, secrets...)
 	for _, name := range secrets {
-		h.must(h.Patch(t.Context(), h.secretNow(name), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"zaentrum.io/keep":"true"}}}`))))
+		h.must(h.Patch(t.Context(), h.getSecret(name), client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"zaentrum.io/keep":"true"}}}`))))
 	}
 	free := func() string {
 		for _, name := range secrets {
-			if s := h.secretNow(name); len(s.OwnerReferences) > 0 {
+			if s := h.getSecret(name); len(s.OwnerReferences) > 0 {
 				return fmt.Sprintf("%s would go with the addon: %v", name, s.OwnerReferences)
 			}
 		}
@@ -323,16 +324,67 @@ func TestSecretGC_OrphansNewlyKeptSecret(t *testing.T) {
 	}
 	h.eventually(free)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = nil }) // a reconcile must not adopt them again
-	h.phase("example", v1alpha1.PhaseInstalling)
-	h.hadALook("example")
+	h.waitPhase("example", v1alpha1.PhaseInstalling)
+	h.waitCollected("example")
 	if problem := free(); problem != "" {
 		t.Error(problem)
 	}
 }
 
-func (h *house) wantSecret(there bool, name, when string) {
+func (h *fixture) wantSecret(there bool, name, when string) {
 	h.Helper()
 	if h.exists(&corev1.Secret{}, name) != there {
 		h.Errorf("%s: Secret %s is there: %t", when, name, !there)
 	}
+}
+
+// waitCollected waits for a full pass of the Secret collector at the current time. It has two expired Secrets deleted
+// in turn: the second deletion proves that the first pass has finished.
+func (h *fixture) waitCollected(addon string) {
+	h.Helper()
+	for i := range 2 {
+		name := fmt.Sprintf("%s%s-witness-%d-%d", v1alpha1.ReservedPrefix, addon, h.clock.now().UnixNano(), i)
+		h.must(h.Create(h.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+			Namespace: h.namespace, Name: name, Labels: map[string]string{v1alpha1.LabelAddon: addon},
+			Annotations: map[string]string{v1alpha1.AnnotationUnreferencedSince: h.clock.now().Add(-2 * time.Hour).UTC().Format(time.RFC3339)},
+		}}))
+		h.eventually(func() string {
+			if h.exists(&corev1.Secret{}, name) {
+				return "the collector has not run for " + addon
+			}
+			return ""
+		})
+	}
+}
+
+// advance steps the clock and waits for the Secret collector.
+func (h *fixture) advance(d time.Duration, addons ...string) {
+	h.Helper()
+	h.clock.step(d)
+	for _, addon := range addons {
+		h.waitCollected(addon)
+	}
+}
+
+// deployWith is pointAt, and waits until the change is deployed, which releases the previous Secret.
+func (h *fixture) deployWith(secret string) {
+	h.Helper()
+	h.pointAt(secret)
+	h.eventually(func() string {
+		a := &v1alpha1.ZaentrumAddon{}
+		h.must(h.Get(h.Context(), h.key("example"), a))
+		if len(a.Status.History) == 0 || !slices.Equal(a.Status.History[0].ValuesFrom, a.Spec.ValuesFrom) {
+			return "it does not run with " + secret
+		}
+		return ""
+	})
+	// The collector shares the reconciler's cache. Once a later change is reconciled, the cache has this status.
+	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
+		if a.Spec.Values == nil {
+			a.Spec.Values = rawValues(`{"worker":{"replicas":2}}`)
+		} else {
+			a.Spec.Values = nil
+		}
+	})
+	h.waitPhase("example", v1alpha1.PhaseInstalling)
 }

@@ -6,13 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
 // leakyTemplate puts a secret input into every name that it can.
-const tellingWorker = `apiVersion: apps/v1
+const leakyTemplate = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: "w-{{ .Values.s }}"}
 spec:
@@ -38,19 +36,19 @@ spec:
             - {name: "{{ repeat 450 "P" }}{{ .Values.s }}", value: "{{ .Values.n }}"}
 `
 
-func (h *house) valuesFrom(secret string) []v1alpha1.ValuesSource {
+func (h *fixture) valuesFrom(secret string) []v1alpha1.ValuesSource {
 	return []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: secret, ValuesKey: "s", TargetPath: "s"}}
 }
 
 func TestRedact_PreviousSecrets(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("old", "1.0.0", tellingWorker)
+	h := newFixture(t)
+	h.pushChart("old", "1.0.0", leakyTemplate)
 	h.secret("zaentrum-addon-old-values-a", "old", map[string]string{"s": "old-s3cret-word"})
 	h.secret("zaentrum-addon-old-values-b", "old", map[string]string{"s": "new-s3cret-word"})
 	leaks := func(when string) {
 		t.Helper()
-		if text := fmt.Sprintf("%+v %+v", h.addonNow("old").Status, h.addonNow("old").Status.Plan); strings.Contains(text, "s3cret") {
+		if text := fmt.Sprintf("%+v %+v", h.getAddon("old").Status, h.getAddon("old").Status.Plan); strings.Contains(text, "s3cret") {
 			at := strings.Index(text, "s3cret")
 			t.Errorf("%s: …%s…", when, text[max(0, at-100):min(len(text), at+30)])
 		}
@@ -60,7 +58,7 @@ func TestRedact_PreviousSecrets(t *testing.T) {
 	a.Spec.ValuesFrom = h.valuesFrom("zaentrum-addon-old-values-a")
 	h.must(h.Create(h.Context(), a))
 	h.eventually(func() string {
-		if h.addonNow("old").Status.LastAppliedChart == nil {
+		if h.getAddon("old").Status.LastAppliedChart == nil {
 			return "not applied"
 		}
 		return ""
@@ -71,17 +69,17 @@ func TestRedact_PreviousSecrets(t *testing.T) {
 		a.Spec.Values = rawValues(`{"n":2}`)
 		a.Spec.ValuesFrom = h.valuesFrom("zaentrum-addon-old-values-b")
 	})
-	if got := h.phase("old", v1alpha1.PhasePlanned); len(got.Status.Plan.Changes.Images) == 0 || len(got.Status.Plan.Changes.Modified) == 0 {
+	if got := h.waitPhase("old", v1alpha1.PhasePlanned); len(got.Status.Plan.Changes.Images) == 0 || len(got.Status.Plan.Changes.Modified) == 0 {
 		t.Errorf("no changes: %+v", got.Status.Plan.Changes)
 	}
 	leaks("planned with another")
 	h.must(h.Delete(h.Context(), h.platform("platform")))
-	h.phase("old", v1alpha1.PhaseFailed)
+	h.waitPhase("old", v1alpha1.PhaseFailed)
 	leaks("without a platform")
 }
 
 // derivingTemplate puts transformations of a secret input into every name that it can.
-const derivingWorker = `{{ $part := .Values.s | splitList ":" | last }}
+const derivingTemplate = `{{ $part := .Values.s | splitList ":" | last }}
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: "w-{{ $part }}"}
@@ -104,12 +102,12 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: "re
 
 func TestRedact_DerivedValues(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("made", "1.0.0", derivingWorker)
+	h := newFixture(t)
+	h.pushChart("made", "1.0.0", derivingTemplate)
 	h.secret("zaentrum-addon-made-values-a", "made", map[string]string{"s": "24681:pass:hunter77word"})
 	leaks := func(when string) {
 		t.Helper()
-		status := h.addonNow("made").Status
+		status := h.getAddon("made").Status
 		text := fmt.Sprintf("%+v %+v", status, status.Plan)
 		for _, made := range []string{"hunter77word", "HUNTER77WORD", "drow77retnuh", "68756e7465723737776f7264", "24681", fmt.Sprintf("%x", sha256.Sum256([]byte("hunter77word")))} {
 			if at := strings.Index(text, made); at >= 0 {
@@ -121,65 +119,54 @@ func TestRedact_DerivedValues(t *testing.T) {
 	a.Spec.Values = rawValues(`{"refused":true}`)
 	a.Spec.ValuesFrom = h.valuesFrom("zaentrum-addon-made-values-a")
 	h.must(h.Create(h.Context(), a))
-	if got := h.phase("made", v1alpha1.PhaseFailed); len(got.Status.Plan.Violations) != 1 {
+	if got := h.waitPhase("made", v1alpha1.PhaseFailed); len(got.Status.Plan.Violations) != 1 {
 		t.Errorf("violations: %v", got.Status.Plan.Violations)
 	}
 	leaks("refused")
 	h.change("made", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(`{"refused":false}`) })
 	h.eventually(func() string {
-		if now := h.addonNow("made"); now.Status.LastAppliedChart == nil || len(now.Status.Plan.Workloads) != 2 {
+		if now := h.getAddon("made"); now.Status.LastAppliedChart == nil || len(now.Status.Plan.Workloads) != 2 {
 			return "not applied"
 		}
 		return ""
 	})
 	leaks("applied")
 	h.change("made", func(a *v1alpha1.ZaentrumAddon) { a.Spec.ValuesFrom[0].ValuesKey = "nothing" })
-	h.phase("made", v1alpha1.PhaseFailed)
+	h.waitPhase("made", v1alpha1.PhaseFailed)
 	leaks("without a value")
 	h.must(h.Delete(h.Context(), h.platform("platform")))
-	h.wantMessage("made", v1alpha1.PhaseFailed, "no Zaentrum platform")
+	h.waitMessage("made", v1alpha1.PhaseFailed, "no Zaentrum platform")
 	leaks("without a platform")
-}
-
-// waitQuotaEnforced waits until the API server's quota cache has caught up and rejects probe.
-func (h *house) counts(probe client.Object) {
-	h.Helper()
-	h.eventually(func() string {
-		if err := h.Create(h.Context(), probe.DeepCopyObject().(client.Object)); err == nil {
-			return "the quota is not enforced yet"
-		}
-		return ""
-	})
 }
 
 func TestRedact_ChartURLQuery(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t, withDefaultFetchWait)
+	h := newFixture(t, withDefaultFetchWait)
 	a := h.addon("linked", "", "")
 	a.Spec.Chart = v1alpha1.ChartSource{Ref: "https://" + h.slow + "/linked.tgz?token=hunter2"}
 	h.must(h.Create(t.Context(), a))
-	h.wantMessage("linked", "", "waiting for the registry of https://"+h.slow+"/linked.tgz")
-	if got := h.addonNow("linked"); strings.Contains(fmt.Sprintf("%+v", got.Status), "hunter2") {
+	h.waitMessage("linked", "", "waiting for the registry of https://"+h.slow+"/linked.tgz")
+	if got := h.getAddon("linked"); strings.Contains(fmt.Sprintf("%+v", got.Status), "hunter2") {
 		t.Errorf("the query shows: %+v", got.Status)
 	}
 }
 
 func TestRedact_PodDiagnosis(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.chart("leaky", "1.0.0", "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: leaky}\nspec:\n  selector: {matchLabels: {app: leaky}}\n  template:\n"+
+	h := newFixture(t)
+	h.pushChart("leaky", "1.0.0", "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: leaky}\nspec:\n  selector: {matchLabels: {app: leaky}}\n  template:\n"+
 		"    metadata: {labels: {app: leaky}}\n    spec: {containers: [{name: \"{{ .Values.s }}\", image: \"x/{{ .Values.s }}:{{ .Values.s | b64enc }}\"}]}\n")
 	h.secret("zaentrum-addon-leaky-values-a", "leaky", map[string]string{"s": canary})
 	a := h.addon("leaky", "leaky", "1.0.0")
 	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: "zaentrum-addon-leaky-values-a", ValuesKey: "s", TargetPath: "s"}}
 	h.create(a, v1alpha1.PhaseInstalling)
-	d := h.rolling("leaky")
+	d := h.startRollout("leaky")
 	p := h.pod("leaky-1-a", "ReplicaSet", "leaky-1", "u", d.Spec.Template)
 	for reason, want := range map[string]string{
 		"ErrImagePull":               "ImagePullBackOff: image [redacted] cannot be pulled",
 		"CreateContainerConfigError": "CreateContainerConfigError: container [redacted]: invalid configuration: see the pod's events",
 	} {
-		h.waits(p, reason, "")
+		h.setWaiting(p, reason, "")
 		h.eventually(func() string {
 			a := &v1alpha1.ZaentrumAddon{}
 			h.must(h.Get(t.Context(), h.key("leaky"), a))
@@ -193,7 +180,7 @@ func TestRedact_PodDiagnosis(t *testing.T) {
 
 func TestRedact_RenderedNames(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	for i, template := range []string{
 		"apiVersion: v1\nkind: \"{{ .Values.s }}\"\nmetadata:\n  name: x\n",
 		"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: x\n\"{{ .Values.s }}\": b\n",
@@ -203,7 +190,7 @@ func TestRedact_RenderedNames(t *testing.T) {
 		"apiVersion: batch/v1\nkind: Job\nmetadata:\n  name: w\nspec:\n  template:\n    spec:\n      restartPolicy: Never\n      containers: [{name: c, image: \"x:{{ .Values.s }}\"}]\n      volumes: [{name: v, secret: {secretName: \"{{ .Values.s }}\"}}]\n",
 	} {
 		name := fmt.Sprintf("leak%d", i)
-		h.chart(name, "1.0.0", template)
+		h.pushChart(name, "1.0.0", template)
 		secret := "zaentrum-addon-" + name + "-values-a"
 		h.secret(secret, name, map[string]string{"s": canary})
 		a := h.addon(name, name, "1.0.0")

@@ -34,7 +34,7 @@ type counting struct {
 	// cutOff blocks fetches until they are canceled, then fails them with a registry error.
 	cutOff atomic.Bool
 	// gate, if set, blocks fetches until it is closed.
-	blocked atomic.Pointer[chan struct{}]
+	gate atomic.Pointer[chan struct{}]
 }
 
 func (c *counting) Render(ctx context.Context, a *chart.Archive, j worker.Job) (*worker.Result, error) {
@@ -59,7 +59,7 @@ func (c *counting) Look(ctx context.Context, src v1alpha1.ChartSource) (*chart.A
 func (c *counting) get(ctx context.Context, src v1alpha1.ChartSource, get func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error)) (*chart.Archive, error) {
 	c.fetches.Add(1)
 	defer c.fetched.Add(1)
-	if blocked := c.blocked.Load(); blocked != nil {
+	if blocked := c.gate.Load(); blocked != nil {
 		select {
 		case <-*blocked:
 		case <-ctx.Done():
@@ -73,7 +73,7 @@ func (c *counting) get(ctx context.Context, src v1alpha1.ChartSource, get func(c
 }
 
 // waitSteady waits until the addon that owns deployment is reconciled without rendering, and returns the render count.
-func (h *house) quiet(deployment string) int64 {
+func (h *fixture) waitSteady(deployment string) int64 {
 	h.Helper()
 	renders, fetches := h.counting.renders.Load(), h.counting.fetches.Load()
 	h.eventually(func() string {
@@ -91,7 +91,7 @@ func (h *house) quiet(deployment string) int64 {
 }
 
 // touch triggers a reconcile by changing an annotation that the operator does not manage.
-func (h *house) touch(deployment string) {
+func (h *fixture) touch(deployment string) {
 	h.Helper()
 	d := &appsv1.Deployment{}
 	h.must(h.Get(h.Context(), h.key(deployment), d))
@@ -105,20 +105,20 @@ func (h *house) touch(deployment string) {
 
 func TestSteadyState_RefreshesHealthWithoutRender(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
-	before := h.quiet("example")
+	before := h.waitSteady("example")
 
 	h.rollout("example", 1, 1)
 	h.rollout("example-worker", 2, 2)
-	h.phase("example", v1alpha1.PhaseReady)
+	h.waitPhase("example", v1alpha1.PhaseReady)
 	h.rollout("example-worker", 2, 1)
-	a := h.phase("example", v1alpha1.PhaseDegraded)
+	a := h.waitPhase("example", v1alpha1.PhaseDegraded)
 	if len(a.Status.Components) != 2 || a.Status.Components[1].Ready != 1 || a.Status.Plan == nil || len(a.Status.Plan.Objects) == 0 {
 		t.Errorf("status: %+v", a.Status)
 	}
 	h.rollout("example-worker", 2, 2)
-	h.phase("example", v1alpha1.PhaseReady)
+	h.waitPhase("example", v1alpha1.PhaseReady)
 	if n := h.counting.renders.Load() - before; n > 0 {
 		t.Errorf("rendered %d times, though nothing changed that is rendered", n)
 	}
@@ -126,24 +126,24 @@ func TestSteadyState_RefreshesHealthWithoutRender(t *testing.T) {
 
 func TestSteadyState_IgnoresSlowRegistry(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t, withDefaultFetchWait)
+	h := newFixture(t, withDefaultFetchWait)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
-	before := h.quiet("example")
+	before := h.waitSteady("example")
 	h.rollout("example", 1, 1)
 	h.rollout("example-worker", 2, 2)
-	was := h.phase("example", v1alpha1.PhaseReady)
+	was := h.waitPhase("example", v1alpha1.PhaseReady)
 	blocked := make(chan struct{})
-	h.counting.blocked.Store(&blocked)
+	h.counting.gate.Store(&blocked)
 	h.rollout("example-worker", 2, 1)
-	now := h.phase("example", v1alpha1.PhaseDegraded)
+	now := h.waitPhase("example", v1alpha1.PhaseDegraded)
 	if strings.Contains(now.Status.Message, "registry") || now.Status.Plan == nil || now.Status.Plan.Chart.Digest != was.Status.Plan.Chart.Digest {
 		t.Errorf("status: %+v", now.Status)
 	}
 	h.rollout("example-worker", 2, 2)
-	h.phase("example", v1alpha1.PhaseReady)
+	h.waitPhase("example", v1alpha1.PhaseReady)
 	close(blocked)
-	h.counting.blocked.Store(nil)
-	h.quiet("example")
+	h.counting.gate.Store(nil)
+	h.waitSteady("example")
 	if n := h.counting.renders.Load() - before; n > 0 {
 		t.Errorf("rendered %d times, though nothing changed that is rendered", n)
 	}
@@ -151,7 +151,7 @@ func TestSteadyState_IgnoresSlowRegistry(t *testing.T) {
 
 func TestSteadyState_RendersWhenInputChanges(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
 	for _, tc := range []struct {
 		what   string
@@ -185,7 +185,7 @@ func TestSteadyState_RendersWhenInputChanges(t *testing.T) {
 			h.must(h.Delete(t.Context(), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "example"}}))
 		}},
 	} {
-		before := h.quiet("example")
+		before := h.waitSteady("example")
 		tc.change()
 		h.eventually(func() string {
 			if h.counting.renders.Load() == before {
@@ -194,7 +194,7 @@ func TestSteadyState_RendersWhenInputChanges(t *testing.T) {
 			return ""
 		})
 	}
-	h.quiet("example")
+	h.waitSteady("example")
 	if !h.exists(&corev1.Service{}, "example") {
 		t.Error("the lost object is not there")
 	}

@@ -20,7 +20,7 @@ import (
 )
 
 // metric sums the series that match labels (name=value). For a histogram it returns the sample count.
-func (h *house) metric(name string, labels ...string) float64 {
+func (h *fixture) metric(name string, labels ...string) float64 {
 	h.Helper()
 	families, err := h.metrics.Gather()
 	h.must(err)
@@ -48,7 +48,7 @@ func hasLabels(m *dto.Metric, labels []string) bool {
 }
 
 // eventsOf returns an addon's events, oldest first. An empty reason matches all.
-func (h *house) eventsOf(addon, reason string) []eventsv1.Event {
+func (h *fixture) eventsOf(addon, reason string) []eventsv1.Event {
 	h.Helper()
 	var list eventsv1.EventList
 	h.must(h.List(h.Context(), &list, client.InNamespace(h.namespace)))
@@ -60,7 +60,7 @@ func (h *house) eventsOf(addon, reason string) []eventsv1.Event {
 }
 
 // lines returns the log entries with message.
-func (h *house) lines(message string) []map[string]any {
+func (h *fixture) lines(message string) []map[string]any {
 	h.Helper()
 	var out []map[string]any
 	for text := range strings.Lines(h.log.String()) {
@@ -75,33 +75,22 @@ func (h *house) lines(message string) []map[string]any {
 	return out
 }
 
-// waitCorrections waits until the drift metric equals n.
-func (h *house) corrected(n float64) {
-	h.Helper()
-	h.eventually(func() string {
-		if got := h.metric("zae_drift_corrections_total"); got != n {
-			return fmt.Sprintf("%v objects were corrected, not %v", got, n)
-		}
-		return ""
-	})
-}
-
 // ready brings the example addon to Ready.
-func (h *house) ready(a *v1alpha1.ZaentrumAddon) {
+func (h *fixture) ready(a *v1alpha1.ZaentrumAddon) {
 	h.Helper()
 	h.create(a, v1alpha1.PhaseInstalling)
 	h.rollout("example", 1, 1)
 	h.rollout("example-worker", 2, 2)
-	h.phase("example", v1alpha1.PhaseReady)
+	h.waitPhase("example", v1alpha1.PhaseReady)
 }
 
 func TestEvents_NotRepeatedAfterRestart(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.ready(h.example())
 	h.create(h.addon("violating", "violation", "1.0.0"), v1alpha1.PhaseFailed)
 	h.edit(&corev1.Service{}, "example", `{"spec":{"selector":{"app":"other"}}}`)
-	h.corrected(1)
+	h.waitCorrections(1)
 	var before []eventsv1.Event
 	h.eventually(func() string {
 		if before = append(h.eventsOf("example", ""), h.eventsOf("violating", "")...); len(before) != 4 {
@@ -135,7 +124,7 @@ func TestEvents_NotRepeatedAfterRestart(t *testing.T) {
 
 func TestMetrics_CountAddonsAndWork(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.ready(h.example())
 	h.create(h.addon("violating", "violation", "1.0.0"), v1alpha1.PhaseFailed)
 	a := h.addon("unset", "example", "1.2.0")
@@ -195,7 +184,7 @@ func TestMetrics_CountAddonsAndWork(t *testing.T) {
 
 func TestLog_PanicOmitsValue(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	bad := "bad"
 	h.counting.failing.Store(&bad)
 	h.must(h.Create(t.Context(), h.addon(bad, "tiny", "0.1.0")))
@@ -210,7 +199,7 @@ func TestLog_PanicOmitsValue(t *testing.T) {
 	// Other addons are unaffected, and this one is retried.
 	h.create(h.addon("tiny", "tiny", "0.1.0"), v1alpha1.PhaseInstalling)
 	h.counting.failing.Store(nil)
-	a := h.phase(bad, v1alpha1.PhaseFailed) // its object names conflict with tiny's
+	a := h.waitPhase(bad, v1alpha1.PhaseFailed) // its object names conflict with tiny's
 	const taken = ": exists and is not controlled by this addon, but by the addon tiny"
 	if v := a.Status.Plan.Violations; !slices.Equal(v, []string{"Service/tiny" + taken, "Deployment/tiny" + taken}) {
 		t.Errorf("violations: %q", v)
@@ -225,10 +214,10 @@ func TestLog_UsesDocumentedKeys(t *testing.T) {
 	}
 	_, table, _ := strings.Cut(string(text), "\n## Logs\n")
 	table, _, _ = strings.Cut(table, "\n## ")
-	h := newHouse(t)
+	h := newFixture(t)
 	h.ready(h.example())
 	h.edit(&appsv1.Deployment{}, "example-worker", `{"spec":{"replicas":4}}`)
-	h.corrected(1)
+	h.waitCorrections(1)
 	h.create(h.addon("violating", "violation", "1.0.0"), v1alpha1.PhaseFailed)
 	h.must(h.Delete(t.Context(), h.addon("violating", "violation", "1.0.0")))
 	h.eventually(func() string {
@@ -261,7 +250,7 @@ const traced = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
 func TestTracing_JoinsRequestTrace(t *testing.T) {
 	t.Parallel()
 	collector := otlptest.Serve(t)
-	h := newHouse(t, func(h *house) { h.collector = collector.URL })
+	h := newFixture(t, func(h *fixture) { h.collector = collector.URL })
 	a := h.example()
 	a.Annotations = map[string]string{v1alpha1.AnnotationTraceparent: traced, v1alpha1.AnnotationTracedGeneration: "1"}
 	h.ready(a)
@@ -278,7 +267,7 @@ func TestTracing_JoinsRequestTrace(t *testing.T) {
 	}
 	// The next generation is not part of that trace.
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend, a.Spec.Chart.Version = true, "1.3.0" })
-	h.phase("example", v1alpha1.PhasePlanned)
+	h.waitPhase("example", v1alpha1.PhasePlanned)
 	h.stop() // flushes spans
 
 	ids := map[string]string{} // span ID to name
@@ -318,10 +307,10 @@ func TestTracing_JoinsRequestTrace(t *testing.T) {
 func TestShutdown_ReportsInFlightWrite(t *testing.T) {
 	t.Parallel()
 	collector := otlptest.Serve(t)
-	h := newHouse(t, func(h *house) { h.collector = collector.URL })
+	h := newFixture(t, func(h *fixture) { h.collector = collector.URL })
 	under, ended := make(chan struct{}), make(chan struct{})
-	h.wire.hook(func(r *http.Request) *http.Response {
-		if r.Method != http.MethodPatch || below(r) != "zaentrumaddons/example/status" {
+	h.api.hook(func(r *http.Request) *http.Response {
+		if r.Method != http.MethodPatch || resourcePath(r) != "zaentrumaddons/example/status" {
 			return nil
 		}
 		close(under)
@@ -347,8 +336,8 @@ func TestShutdown_ReportsInFlightWrite(t *testing.T) {
 	})
 	close(ended)
 	<-over
-	h.wire.hook(nil)
-	h.phase("example", v1alpha1.PhasePlanned)
+	h.api.hook(nil)
+	h.waitPhase("example", v1alpha1.PhasePlanned)
 	reported := func(when string) {
 		t.Helper()
 		if lines := h.lines("phase changed"); len(lines) != 1 || lines[0]["phase"] != "Planned" {
@@ -381,7 +370,7 @@ func TestShutdown_ReportsInFlightWrite(t *testing.T) {
 func TestTracing_SkipsIdleReconcile(t *testing.T) {
 	t.Parallel()
 	collector := otlptest.Serve(t)
-	h := newHouse(t, func(h *house) { h.collector = collector.URL })
+	h := newFixture(t, func(h *fixture) { h.collector = collector.URL })
 	h.ready(h.example())
 	h.stop()
 	before := len(collector.Spans())

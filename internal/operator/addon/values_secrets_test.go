@@ -3,10 +3,8 @@ package addon_test
 import (
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
@@ -16,27 +14,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// waitCollected waits for a full pass of the Secret collector at the current time. It has two expired Secrets deleted
-// in turn: the second deletion proves that the first pass has finished.
-func (h *house) hadALook(addon string) {
-	h.Helper()
-	for i := range 2 {
-		name := fmt.Sprintf("%s%s-witness-%d-%d", v1alpha1.ReservedPrefix, addon, h.clock.now().UnixNano(), i)
-		h.must(h.Create(h.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
-			Namespace: h.namespace, Name: name, Labels: map[string]string{v1alpha1.LabelAddon: addon},
-			Annotations: map[string]string{v1alpha1.AnnotationUnreferencedSince: h.clock.now().Add(-2 * time.Hour).UTC().Format(time.RFC3339)},
-		}}))
-		h.eventually(func() string {
-			if h.exists(&corev1.Secret{}, name) {
-				return "the collector has not run for " + addon
-			}
-			return ""
-		})
-	}
-}
-
 // waitDriftCorrected edits a ConfigMap and waits until a reconcile reverts it.
-func (h *house) hadALookAt(name string) {
+func (h *fixture) waitDriftCorrected(name string) {
 	h.Helper()
 	edit := &corev1.ConfigMap{}
 	h.must(h.Get(h.Context(), h.key(name), edit))
@@ -52,16 +31,7 @@ func (h *house) hadALookAt(name string) {
 	})
 }
 
-// advance steps the clock and waits for the Secret collector.
-func (h *house) later(d time.Duration, addons ...string) {
-	h.Helper()
-	h.clock.step(d)
-	for _, addon := range addons {
-		h.hadALook(addon)
-	}
-}
-
-func (h *house) secretNow(name string) *corev1.Secret {
+func (h *fixture) getSecret(name string) *corev1.Secret {
 	h.Helper()
 	s := &corev1.Secret{}
 	h.must(h.Get(h.Context(), h.key(name), s))
@@ -69,39 +39,16 @@ func (h *house) secretNow(name string) *corev1.Secret {
 }
 
 // pointAt makes the example addon read its secret input from secret.
-func (h *house) pointAt(secret string) {
+func (h *fixture) pointAt(secret string) {
 	h.Helper()
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(secret)} })
 }
 
-// deployWith is pointAt, and waits until the change is deployed, which releases the previous Secret.
-func (h *house) runsWith(secret string) {
-	h.Helper()
-	h.pointAt(secret)
-	h.eventually(func() string {
-		a := &v1alpha1.ZaentrumAddon{}
-		h.must(h.Get(h.Context(), h.key("example"), a))
-		if len(a.Status.History) == 0 || !slices.Equal(a.Status.History[0].ValuesFrom, a.Spec.ValuesFrom) {
-			return "it does not run with " + secret
-		}
-		return ""
-	})
-	// The collector shares the reconciler's cache. Once a later change is reconciled, the cache has this status.
-	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
-		if a.Spec.Values == nil {
-			a.Spec.Values = rawValues(`{"worker":{"replicas":2}}`)
-		} else {
-			a.Spec.Values = nil
-		}
-	})
-	h.phase("example", v1alpha1.PhaseInstalling)
-}
-
-func (h *house) adopted(a *v1alpha1.ZaentrumAddon, secrets ...string) {
+func (h *fixture) waitAdopted(a *v1alpha1.ZaentrumAddon, secrets ...string) {
 	h.Helper()
 	h.eventually(func() string {
 		for _, name := range secrets {
-			s := h.secretNow(name)
+			s := h.getSecret(name)
 			if len(s.OwnerReferences) != 1 || s.OwnerReferences[0].UID != a.UID {
 				return fmt.Sprintf("%s: owners %v", name, s.OwnerReferences)
 			}
@@ -116,7 +63,7 @@ func (h *house) adopted(a *v1alpha1.ZaentrumAddon, secrets ...string) {
 // Only metadata may be read, and only if the name has the addon's prefix.
 func TestValuesFrom_NeverReadsForeignSecrets(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.secret("platform-admin", "example", map[string]string{"database.url": canary}) // the label alone is not enough
 	h.secret("zaentrum-addon-example-bare", "", map[string]string{"database.url": canary})
 	h.secret("zaentrum-addon-example-theirs", "other", map[string]string{"database.url": canary})
@@ -132,24 +79,24 @@ func TestValuesFrom_NeverReadsForeignSecrets(t *testing.T) {
 	if all := strings.Join(a.Status.Plan.ValuesErrors, "\n"); strings.Count(all, "refused: ") != 6 {
 		t.Errorf("values errors: %s", all)
 	}
-	if requested := h.wire.of("secrets/platform-admin"); len(requested) > 0 {
+	if requested := h.api.of("secrets/platform-admin"); len(requested) > 0 {
 		t.Errorf("requested a platform Secret: %v", requested)
 	}
 	for _, name := range []string{"zaentrum-addon-example-bare", "zaentrum-addon-example-theirs"} {
-		for _, r := range h.wire.of("secrets/" + name) {
+		for _, r := range h.api.of("secrets/" + name) {
 			if r.verb != http.MethodGet || !strings.Contains(r.accept, "PartialObjectMetadata") {
 				t.Errorf("%s: %+v", name, r)
 			}
 		}
 	}
-	if requested := h.wire.of("secrets/zaentrum-addon-example-bare"); len(requested) == 0 {
+	if requested := h.api.of("secrets/zaentrum-addon-example-bare"); len(requested) == 0 {
 		t.Error("this test sees no requests")
 	}
 }
 
 func TestValuesSecrets_ListedInStatus(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	type reported struct {
 		keys            string
 		kept, generated bool
@@ -184,8 +131,8 @@ func TestValuesSecrets_ListedInStatus(t *testing.T) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 		controllerutil.AddFinalizer(a, v1alpha1.FinalizerValues) // in one write, as the API does
 	})
-	h.must(h.Delete(t.Context(), h.phase("example", v1alpha1.PhaseInstalling)))
-	h.gone("example")
+	h.must(h.Delete(t.Context(), h.waitPhase("example", v1alpha1.PhaseInstalling)))
+	h.waitDeleted("example")
 	again := h.addon("example", "example", "1.2.0")
 	again.Spec.Suspend = true
 	h.must(h.Create(t.Context(), again))
@@ -203,7 +150,7 @@ func TestValuesSecrets_ListedInStatus(t *testing.T) {
 
 func TestValuesFrom_RefusesForeignObjects(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newFixture(t)
 	h.secret("platform-admin", "a0", map[string]string{"database.url": canary})
 	for i, tc := range []struct {
 		secret, label string
@@ -241,15 +188,15 @@ func TestValuesFrom_RefusesForeignObjects(t *testing.T) {
 // An admission policy can deny the patch.
 func TestValuesSecrets_ReportsAdoptionFailure(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	h.wire.hook(func(r *http.Request) *http.Response {
-		if writes(r) && below(r) == "secrets/zaentrum-addon-example-values-a" {
+	h := newFixture(t)
+	h.api.hook(func(r *http.Request) *http.Response {
+		if isWrite(r) && resourcePath(r) == "secrets/zaentrum-addon-example-values-a" {
 			return status(http.StatusForbidden, "Forbidden")
 		}
 		return nil
 	})
 	h.must(h.Create(t.Context(), h.example()))
-	h.wantMessage("example", v1alpha1.PhaseFailed, "cannot update the owners of values Secret zaentrum-addon-example-values-a: Forbidden")
-	h.wire.hook(nil)
-	h.wantMessage("example", v1alpha1.PhaseInstalling, "")
+	h.waitMessage("example", v1alpha1.PhaseFailed, "cannot update the owners of values Secret zaentrum-addon-example-values-a: Forbidden")
+	h.api.hook(nil)
+	h.waitMessage("example", v1alpha1.PhaseInstalling, "")
 }
