@@ -1,89 +1,64 @@
-// Package trace names a piece of work across processes, as W3C Trace Context does (https://www.w3.org/TR/trace-context/):
-// one id from the command line over the API to the operator's reconciles, in headers, logs, an annotation and spans.
-//
-// A context holds hexadecimal digits and nothing else, whatever was sent.
+// Package trace carries a W3C trace context from the CLI through the API to the operator. A parsed context holds only
+// IDs, so it is safe to log whatever the client sent.
 package trace
 
 import (
 	"context"
-	"encoding/hex"
 	"fmt"
 	"io"
-	"strings"
+
+	"go.opentelemetry.io/otel/propagation"
+	oteltrace "go.opentelemetry.io/otel/trace"
 )
 
 // Names of HTTP headers.
 const (
-	// HeaderParent of a request says what it is part of.
+	// HeaderParent carries the trace context of a request.
 	HeaderParent = "Traceparent"
-	// HeaderResponse of an answer says what the request was part of, in the form of HeaderParent.
+	// HeaderResponse returns the server's trace context, in the same format.
 	HeaderResponse = "Traceresponse"
 )
 
-// Context is a place in a trace. The zero value is none.
+// Context identifies a span. The zero value is invalid.
 type Context struct {
-	// Trace is the id of the whole, and Span of the part.
-	Trace [16]byte
-	Span  [8]byte
-	// Sampled tells that the caller keeps its part of the trace.
+	Trace   oteltrace.TraceID
+	Span    oteltrace.SpanID
 	Sampled bool
 }
 
-// length of a context of version 00: 2 digits of version, 32, 16 and 2 of flags, with dashes between them.
-const length = 2 + 1 + 32 + 1 + 16 + 1 + 2
-
-// Parse reads the value of a traceparent header. It is false for what is none. A later version than 00 is read as the
-// specification asks for: by the parts that 00 has.
+// Parse parses a traceparent header and reports whether it is valid.
 func Parse(text string) (Context, bool) {
-	if len(text) < length {
-		return Context{}, false
-	}
-	head, rest := text[:length], text[length:]
-	if strings.ToLower(head) != head || head[2] != '-' || head[35] != '-' || head[52] != '-' {
-		return Context{}, false
-	}
-	var version, flags [1]byte
-	var c Context
-	for _, part := range []struct {
-		into []byte
-		text string
-	}{{version[:], head[:2]}, {c.Trace[:], head[3:35]}, {c.Span[:], head[36:52]}, {flags[:], head[53:]}} {
-		if _, err := hex.Decode(part.into, []byte(part.text)); err != nil {
-			return Context{}, false
-		}
-	}
-	switch {
-	case version[0] == 0xff, version[0] == 0 && rest != "", rest != "" && rest[0] != '-', !c.Valid():
-		return Context{}, false
-	}
-	c.Sampled = flags[0]&1 != 0
-	return c, true
+	ctx := propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{"traceparent": text})
+	c := OfSpan(oteltrace.SpanFromContext(ctx))
+	return c, c.Valid()
 }
 
-// Valid tells whether c is a place in a trace.
-func (c Context) Valid() bool { return c.Trace != [16]byte{} && c.Span != [8]byte{} }
+// OfSpan returns the context of an OpenTelemetry span.
+func OfSpan(span oteltrace.Span) Context {
+	sc := span.SpanContext()
+	return Context{Trace: sc.TraceID(), Span: sc.SpanID(), Sampled: sc.IsSampled()}
+}
 
-// String is c as the value of a header; empty for none.
+// Valid reports whether both IDs are set.
+func (c Context) Valid() bool { return c.Trace.IsValid() && c.Span.IsValid() }
+
+// String formats c as a traceparent header, or returns "" if c is invalid.
 func (c Context) String() string {
 	if !c.Valid() {
 		return ""
 	}
-	flags := 0
-	if c.Sampled {
-		flags = 1
-	}
-	return fmt.Sprintf("00-%x-%x-%02x", c.Trace, c.Span, flags)
+	return fmt.Sprintf("00-%s-%s-%s", c.Trace, c.Span, oteltrace.TraceFlags(0).WithSampled(c.Sampled))
 }
 
-// ID is the id of the trace, 32 hexadecimal digits; empty for none.
+// ID returns the trace ID in hex, or "" if c is invalid.
 func (c Context) ID() string {
 	if !c.Valid() {
 		return ""
 	}
-	return hex.EncodeToString(c.Trace[:])
+	return c.Trace.String()
 }
 
-// New starts a trace, which is sampled.
+// New starts a sampled trace.
 func New(random io.Reader) (Context, error) {
 	c := Context{Sampled: true}
 	if _, err := io.ReadFull(random, c.Trace[:]); err != nil {
@@ -92,12 +67,12 @@ func New(random io.Reader) (Context, error) {
 	return c.Child(random)
 }
 
-// Child is another place in the same trace.
+// Child returns a new span in the same trace.
 func (c Context) Child(random io.Reader) (Context, error) {
 	if _, err := io.ReadFull(random, c.Span[:]); err != nil {
 		return Context{}, err
 	}
-	if !c.Valid() { // a source that gives zeros only
+	if !c.Valid() { // the reader returned only zeros
 		return Context{}, io.ErrNoProgress
 	}
 	return c, nil
@@ -105,10 +80,10 @@ func (c Context) Child(random io.Reader) (Context, error) {
 
 type key struct{}
 
-// With is a context that carries c.
+// With returns a copy of ctx that carries c.
 func With(ctx context.Context, c Context) context.Context { return context.WithValue(ctx, key{}, c) }
 
-// From is what a context carries; the zero Context when that is nothing.
+// From returns the Context that ctx carries, or the zero value.
 func From(ctx context.Context) Context {
 	c, _ := ctx.Value(key{}).(Context)
 	return c

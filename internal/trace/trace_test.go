@@ -4,19 +4,15 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
-	"encoding/hex"
 	"strings"
 	"testing"
-
-	"go.opentelemetry.io/otel/propagation"
-	oteltrace "go.opentelemetry.io/otel/trace"
 
 	"zaentrum.io/zae/internal/trace"
 )
 
 const example = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
 
-func TestAContextIsReadAsItIsWritten(t *testing.T) {
+func TestContext_RoundTrip(t *testing.T) {
 	t.Parallel()
 	c, ok := trace.Parse(example)
 	if !ok || c.String() != example || c.ID() != "4bf92f3577b34da6a3ce929d0e0e4736" || !c.Sampled {
@@ -38,11 +34,11 @@ func TestAContextIsReadAsItIsWritten(t *testing.T) {
 	}
 }
 
-func TestNoContextIsNone(t *testing.T) {
+func TestContext_ZeroIsInvalid(t *testing.T) {
 	t.Parallel()
 	var none trace.Context
 	if none.Valid() || none.String() != "" || none.ID() != "" || trace.From(t.Context()).Valid() {
-		t.Error("the zero value is something")
+		t.Error("the zero value is valid")
 	}
 	if c, err := trace.New(bytes.NewReader(make([]byte, 24))); err == nil {
 		t.Errorf("made %v of zeros", c)
@@ -52,40 +48,21 @@ func TestNoContextIsNone(t *testing.T) {
 	}
 }
 
-// odd are values that are no context of version 00, or nearly not.
-var odd = []string{
-	"", "00", example + "-", example + "x", strings.ToUpper(example), strings.Replace(example, "-", "_", 1),
-	"00-00000000000000000000000000000000-00f067aa0ba902b7-01", "00-4bf92f3577b34da6a3ce929d0e0e4736-0000000000000000-01",
-	"ff" + example[2:], "01" + example[2:], "01" + example[2:] + "-more", "01" + example[2:] + "more", "0x" + example[2:],
-	example[:53] + "00", example[:53] + "ff", example[:53] + "0g", " " + example, "00-4bf92f3577b34da6a3ce929d0e0e473-600f067aa0ba902b7-01",
-}
-
-// FuzzParse holds Parse against OpenTelemetry's reader of the same header, which takes a dash after a context of version
-// 00, and refuses one with flags that have no meaning yet.
-func FuzzParse(f *testing.F) {
-	f.Add(example)
-	for _, text := range odd {
-		f.Add(text)
+func TestParse_Validation(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{"01" + example[2:], "01" + example[2:] + "-more", example[:53] + "00", example[:53] + "03"} {
+		if c, ok := trace.Parse(text); !ok || c.ID() != example[3:35] || c.Sampled == strings.HasSuffix(text, "00") {
+			t.Errorf("Parse(%q) = %s, %t", text, c, ok)
+		}
 	}
-	f.Fuzz(func(t *testing.T, text string) {
-		c, ok := trace.Parse(text)
-		if !ok {
-			if theirs := otel(text); theirs.IsValid() && (text[:2] != "00" || len(text) == len(example)) {
-				t.Errorf("%q is not read, by OpenTelemetry %v", text, theirs)
-			}
-			return
+	for _, text := range []string{
+		"", "00", example + "x", " " + example, strings.ToUpper(example), strings.Replace(example, "-", "_", 1),
+		"00-00000000000000000000000000000000-00f067aa0ba902b7-01", "00-4bf92f3577b34da6a3ce929d0e0e4736-0000000000000000-01",
+		"ff" + example[2:], "01" + example[2:] + "more", "0x" + example[2:], example[:53] + "0g",
+		"00-4bf92f3577b34da6a3ce929d0e0e473-600f067aa0ba902b7-01",
+	} {
+		if c, ok := trace.Parse(text); ok || c != (trace.Context{}) {
+			t.Errorf("Parse(%q) = %s, want it rejected", text, c)
 		}
-		if len(text) < len(example) || text[3:35] != c.ID() {
-			t.Fatalf("%q has the id %s", text, c.ID())
-		}
-		theirs := otel(c.String())
-		if c.ID() != theirs.TraceID().String() || hex.EncodeToString(c.Span[:]) != theirs.SpanID().String() || c.Sampled != theirs.IsSampled() {
-			t.Errorf("%q is %s, by OpenTelemetry %v", text, c, theirs)
-		}
-	})
-}
-
-func otel(text string) oteltrace.SpanContext {
-	ctx := propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{"traceparent": text})
-	return oteltrace.SpanContextFromContext(ctx)
+	}
 }
