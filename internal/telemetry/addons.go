@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// phases are all there can be; none is that of an addon that was not reconciled yet.
+// phases are the values of the phase label. noPhase is for addons that have not been reconciled yet.
 var phases = []v1alpha1.Phase{
 	noPhase, v1alpha1.PhasePlanned, v1alpha1.PhasePlanFailed, v1alpha1.PhaseInstalling, v1alpha1.PhaseReady,
 	v1alpha1.PhaseDegraded, v1alpha1.PhaseFailed,
@@ -19,46 +19,46 @@ var phases = []v1alpha1.Phase{
 
 const noPhase v1alpha1.Phase = "None"
 
-// refusedByCluster stands, where rules are counted, for what no guardrail judged.
+// refusedByCluster is the rule label for objects that the API server rejects.
 const refusedByCluster = "cluster"
 
-// listTimeout bounds how long a scrape waits for the caches.
+// listTimeout limits how long a scrape waits for the cache.
 const listTimeout = time.Second
 
 var (
-	leading      = prometheus.NewDesc("zae_operator_leading", "1 for an operator that works in a namespace, 0 for one that stands by; of all namespaces when it is empty.", []string{"namespace"}, nil)
-	lacking      = prometheus.NewDesc("zae_operator_rights_lacking", "Rights that an operator lacks in a namespace and that addons cannot be kept without.", []string{"namespace"}, nil)
-	addonPhase   = prometheus.NewDesc("zae_addon_phase", "1 for the phase that an addon is in.", []string{"namespace", "name", "phase"}, nil)
-	addonPhases  = prometheus.NewDesc("zae_addons", "Addons, by phase.", []string{"phase"}, nil)
-	violations   = prometheus.NewDesc("zae_plan_violations", "Violations in current plans, by rule; those of rule cluster are what the cluster itself does not accept.", []string{"rule"}, nil)
-	valuesErrors = prometheus.NewDesc("zae_plan_values_errors", "Values errors in current plans.", nil, nil)
+	leading            = prometheus.NewDesc("zae_operator_leading", "1 if this replica is the leader for the namespace, otherwise 0. An empty namespace means cluster-wide.", []string{"namespace"}, nil)
+	missingPermissions = prometheus.NewDesc("zae_operator_rights_lacking", "Number of required RBAC permissions that the operator is missing.", []string{"namespace"}, nil)
+	addonPhase         = prometheus.NewDesc("zae_addon_phase", "1 for the current phase of each addon.", []string{"namespace", "name", "phase"}, nil)
+	addonPhases        = prometheus.NewDesc("zae_addons", "Addons, by phase.", []string{"phase"}, nil)
+	violations         = prometheus.NewDesc("zae_plan_violations", "Violations in current plans, by rule. Rejections by the API server have rule=cluster.", []string{"rule"}, nil)
+	valuesErrors       = prometheus.NewDesc("zae_plan_values_errors", "Values errors in current plans.", nil, nil)
 )
 
-// Addons are those of a namespace, or of all when it is empty. They are read when metrics are asked for, so that nothing is
-// kept that could differ from them: of an operator that leads, and only of one. They may be shared, and are not changed.
+// Addons is a shard's source of addon metrics. It is read on each scrape, so the metrics cannot go stale. Only the
+// leader lists addons, and the list is not modified.
 type Addons struct {
 	Namespace string
 	Leading   func() bool
-	// Lacking is how many rights are missing there, whether it leads or not.
-	Lacking func() int
-	List    func(context.Context) ([]v1alpha1.ZaentrumAddon, error)
+	// MissingPermissions returns the number of missing permissions.
+	MissingPermissions func() int
+	List               func(context.Context) ([]v1alpha1.ZaentrumAddon, error)
 }
 
-// Watch adds addons to what metrics tell of.
+// Watch adds a shard to the addon metrics.
 func (t *Operator) Watch(from Addons) {
 	t.addons.mu.Lock()
 	defer t.addons.mu.Unlock()
 	t.addons.from = append(t.addons.from, from)
 }
 
-// addons are the metrics of addons.
+// addons is the prometheus.Collector for addon metrics.
 type addons struct {
 	mu   sync.Mutex
 	from []Addons
 }
 
 func (a *addons) Describe(ch chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{leading, lacking, addonPhase, addonPhases, violations, valuesErrors} {
+	for _, d := range []*prometheus.Desc{leading, missingPermissions, addonPhase, addonPhases, violations, valuesErrors} {
 		ch <- d
 	}
 }
@@ -72,14 +72,14 @@ func (a *addons) Collect(ch chan<- prometheus.Metric) {
 	sum := &sums{phases: map[v1alpha1.Phase]int{}, rules: map[string]int{}}
 	read := false
 	for _, f := range from {
-		ch <- sample(lacking, prometheus.GaugeValue, float64(f.Lacking()), f.Namespace)
+		ch <- sample(missingPermissions, prometheus.GaugeValue, float64(f.MissingPermissions()), f.Namespace)
 		if !f.Leading() {
 			ch <- sample(leading, prometheus.GaugeValue, 0, f.Namespace)
 			continue
 		}
 		ch <- sample(leading, prometheus.GaugeValue, 1, f.Namespace)
 		list, err := f.List(ctx)
-		if err != nil { // the caches are not filled yet
+		if err != nil { // the cache has not synced yet
 			continue
 		}
 		read = true
@@ -93,7 +93,7 @@ func (a *addons) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
-// sums are over all addons.
+// sums aggregates over all shards.
 type sums struct {
 	phases       map[v1alpha1.Phase]int
 	rules        map[string]int
@@ -111,7 +111,7 @@ func (s *sums) add(a *v1alpha1.ZaentrumAddon) v1alpha1.Phase {
 		return phase
 	}
 	s.valuesErrors += len(p.ValuesErrors)
-	others := len(p.Violations) // those that are no findings are the cluster's
+	others := len(p.Violations) // a violation without a finding comes from the API server
 	for _, f := range p.Findings {
 		if f.Level == v1alpha1.FindingRefuses {
 			s.rules[f.ID]++

@@ -2,5 +2,5 @@ package telemetry
 
 import "context"
 
-// Flush sends what is left without an end.
+// Flush exports pending spans without shutting down.
 func Flush(ctx context.Context, t *Tracing) error { return t.provider.ForceFlush(ctx) }

@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// Keys of log lines that several parts write; docs/operating.md lists all.
+// Log keys shared by several packages.
 const (
 	KeyAddon      = "addon"
 	KeyNamespace  = "namespace"
@@ -24,8 +24,8 @@ const (
 	KeyError      = "error"
 )
 
-// NewLog writes one JSON object per line. It takes what the libraries log too: their errors get our key, and errors of the
-// API server are told without its words, which quote values.
+// NewLog returns a JSON logger that is also safe for libraries to use: it strips API server messages, which can quote
+// secret values.
 func NewLog(w io.Writer, debug bool) *slog.Logger {
 	level := slog.LevelInfo
 	if debug {
@@ -34,7 +34,7 @@ func NewLog(w io.Writer, debug bool) *slog.Logger {
 	return slog.New(&handler{slog.NewJSONHandler(w, &slog.HandlerOptions{Level: level, ReplaceAttr: plainLevel})})
 }
 
-// plainLevel names the levels between ours, which the libraries have, as the one of ours below.
+// plainLevel reports logr's verbosity levels as DEBUG.
 func plainLevel(groups []string, a slog.Attr) slog.Attr {
 	if level, ok := a.Value.Any().(slog.Level); ok && len(groups) == 0 && a.Key == slog.LevelKey && level < slog.LevelInfo {
 		return slog.String(slog.LevelKey, slog.LevelDebug.String())
@@ -42,18 +42,18 @@ func plainLevel(groups []string, a slog.Attr) slog.Attr {
 	return a
 }
 
-// handler makes lines fit to be shown.
+// handler sanitizes records and adds the trace ID that an error carries.
 type handler struct{ slog.Handler }
 
 func (h *handler) Handle(ctx context.Context, r slog.Record) error {
-	out := slog.NewRecord(r.Time, r.Level, fitMessage(r.Message), r.PC)
+	out := slog.NewRecord(r.Time, r.Level, sanitizeMessage(r.Message), r.PC)
 	id, has := "", false
 	r.Attrs(func(a slog.Attr) bool {
 		has = has || a.Key == KeyTrace
 		if t, ok := errors.AsType[*traced](errorOf(a)); ok {
 			id = t.id
 		}
-		out.AddAttrs(fit(a))
+		out.AddAttrs(sanitize(a))
 		return true
 	})
 	if id != "" && !has {
@@ -63,22 +63,21 @@ func (h *handler) Handle(ctx context.Context, r slog.Record) error {
 }
 
 func (h *handler) WithAttrs(attrs []slog.Attr) slog.Handler {
-	fitted := make([]slog.Attr, len(attrs))
+	sanitized := make([]slog.Attr, len(attrs))
 	for i, a := range attrs {
-		fitted[i] = fit(a)
+		sanitized[i] = sanitize(a)
 	}
-	return &handler{h.Handler.WithAttrs(fitted)}
+	return &handler{h.Handler.WithAttrs(sanitized)}
 }
 
 func (h *handler) WithGroup(name string) slog.Handler { return &handler{h.Handler.WithGroup(name)} }
 
-// unsolicited begins what net/http logs of a server that sends more than it is asked for. The rest is what it sent: whatever
-// an app or a registry likes, or what it was sent itself.
+// unsolicited starts a net/http log message that goes on to quote untrusted response data.
 const unsolicited = "Unsolicited response received on idle HTTP channel"
 
-func fitMessage(message string) string {
+func sanitizeMessage(message string) string {
 	if strings.HasPrefix(message, unsolicited) {
-		return "a server sent more than it was asked for"
+		return "received an unsolicited HTTP response"
 	}
 	return message
 }
@@ -88,8 +87,8 @@ func errorOf(a slog.Attr) error {
 	return err
 }
 
-// fit tells an error as a text of ours.
-func fit(a slog.Attr) slog.Attr {
+// sanitize replaces an error attribute with its safe text, under zae's key.
+func sanitize(a slog.Attr) slog.Attr {
 	err := errorOf(a)
 	if err == nil {
 		return a
@@ -101,55 +100,55 @@ func fit(a slog.Attr) slog.Attr {
 	return a
 }
 
-// ErrorText is the text of an error, without the words of the API server: of its answers it has the reason, the object and
-// the names of fields, or the right that is missing.
+// ErrorText returns err's message with any API server message replaced by a safe summary: the reason, resource and
+// field names, or the missing permission.
 func ErrorText(err error) string {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return err.Error()
 	}
-	all, theirs := err.Error(), ""
+	all, apiMessage := err.Error(), ""
 	if e, ok := status.(error); ok {
-		theirs = e.Error()
+		apiMessage = e.Error()
 	}
-	ours, found := strings.CutSuffix(all, theirs)
-	if !found || theirs == "" {
-		if !strings.Contains(all, theirs) || theirs == "" {
-			return all // a fault of ours, which has it as its cause
+	prefix, found := strings.CutSuffix(all, apiMessage)
+	if !found || apiMessage == "" {
+		if !strings.Contains(all, apiMessage) || apiMessage == "" {
+			return all // the API error is a cause that the message does not quote
 		}
-		ours = ""
+		prefix = ""
 	}
-	return ours + answer(err, status)
+	return prefix + summarizeStatus(err, status)
 }
 
-func answer(err error, status apierrors.APIStatus) string {
+func summarizeStatus(err error, status apierrors.APIStatus) string {
 	s := status.Status()
-	said := "the API server answered " + wordOf(string(s.Reason), fmt.Sprint(s.Code))
-	if right, ok := apply.Denied(err); ok {
-		return said + ": no right to " + right.String()
+	summary := "the API server returned " + wordOf(string(s.Reason), fmt.Sprint(s.Code))
+	if permission, ok := apply.Denied(err); ok {
+		return summary + ": missing permission to " + permission.String()
 	}
 	if s.Details == nil {
-		return said
+		return summary
 	}
 	if s.Details.Kind != "" {
-		said += " about " + wordOf(apply.ResourceName(s.Details.Group, s.Details.Kind), "an object")
+		summary += " for " + wordOf(apply.ResourceName(s.Details.Group, s.Details.Kind), "an object")
 	}
-	if s.Details.Group == v1alpha1.GroupVersion.Group { // other objects are charts', and named as they like
-		said += " " + wordOf(s.Details.Name, "")
+	if s.Details.Group == v1alpha1.GroupVersion.Group { // the name of a rendered object could contain a secret
+		summary += " " + wordOf(s.Details.Name, "")
 	}
 	var fields []string
 	for _, c := range s.Details.Causes {
-		if f := strings.Map(notKey(), c.Field); c.Field != "" {
+		if f := strings.Map(dropKeys(), c.Field); c.Field != "" {
 			fields = append(fields, wordOf(f, "a field"))
 		}
 	}
 	if len(fields) > 0 {
-		said += ": " + strings.Join(fields, ", ")
+		summary += ": " + strings.Join(fields, ", ")
 	}
-	return strings.TrimSpace(said)
+	return strings.TrimSpace(summary)
 }
 
-// plainWord is a name or a path, which no value hides in.
+// plainWord matches identifiers and field paths, but not free text.
 var plainWord = lazy.Regexp(`^[A-Za-z0-9_./\[\]-]{1,256}$`)
 
 func wordOf(s, otherwise string) string {
@@ -159,8 +158,8 @@ func wordOf(s, otherwise string) string {
 	return otherwise
 }
 
-// notKey drops what stands in brackets: the keys of a map or of a list's items may be anything.
-func notKey() func(rune) rune {
+// dropKeys returns a strings.Map function that empties brackets, because map and list keys can contain secrets.
+func dropKeys() func(rune) rune {
 	inside := false
 	return func(r rune) rune {
 		switch {

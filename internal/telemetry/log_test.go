@@ -12,7 +12,6 @@ import (
 	"net/http/httptest"
 	"os"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -28,7 +27,7 @@ import (
 
 const canary = "c4n4ry-value"
 
-// line is the one line that was written, without its time.
+// line decodes a single log line and removes its timestamp.
 func line(t *testing.T, text string) map[string]any {
 	t.Helper()
 	out := map[string]any{}
@@ -39,7 +38,7 @@ func line(t *testing.T, text string) map[string]any {
 	return out
 }
 
-func TestErrorsOfTheAPIServerAreToldWithoutItsWords(t *testing.T) {
+func TestLog_StripsAPIServerMessages(t *testing.T) {
 	t.Parallel()
 	addons := schema.GroupKind{Group: "zaentrum.io", Kind: "ZaentrumAddon"}
 	invalid := apierrors.NewInvalid(addons, "example", field.ErrorList{
@@ -51,14 +50,14 @@ func TestErrorsOfTheAPIServerAreToldWithoutItsWords(t *testing.T) {
 		err  error
 		want string
 	}{
-		"an object that is not valid": {invalid, "the API server answered Invalid about ZaentrumAddon.zaentrum.io example: status.plan.objects[].name, metadata.labels[]"},
-		"wrapped":                     {fmt.Errorf("status: %w", invalid), "status: the API server answered Invalid about ZaentrumAddon.zaentrum.io example: status.plan.objects[].name, metadata.labels[]"},
-		"in the middle of a text":     {fmt.Errorf("status: %w: after", invalid), "the API server answered Invalid about ZaentrumAddon.zaentrum.io example: status.plan.objects[].name, metadata.labels[]"},
-		"admission that quotes":       {apierrors.NewForbidden(pods, canary, errors.New("exceeded quota, requested "+canary)), "the API server answered Forbidden about deployments.apps"},
-		"a right that is missing": {apierrors.NewForbidden(pods, "x", errors.New(`User "system:serviceaccount:a:b" cannot patch resource "deployments" in API group "apps" in the namespace "zaentrum"`)),
-			"the API server answered Forbidden: no right to patch deployments.apps in namespace zaentrum"},
-		"one that is ours, because of one of theirs": {fault.New(fault.Cluster, "the cluster failed to list").Because(invalid), "the cluster failed to list"},
-		"any other": {errors.New("disk full"), "disk full"},
+		"an object that is not valid": {invalid, "the API server returned Invalid for ZaentrumAddon.zaentrum.io example: status.plan.objects[].name, metadata.labels[]"},
+		"wrapped":                     {fmt.Errorf("status: %w", invalid), "status: the API server returned Invalid for ZaentrumAddon.zaentrum.io example: status.plan.objects[].name, metadata.labels[]"},
+		"in the middle of a text":     {fmt.Errorf("status: %w: after", invalid), "the API server returned Invalid for ZaentrumAddon.zaentrum.io example: status.plan.objects[].name, metadata.labels[]"},
+		"admission that quotes":       {apierrors.NewForbidden(pods, canary, errors.New("exceeded quota, requested "+canary)), "the API server returned Forbidden for deployments.apps"},
+		"missing permission": {apierrors.NewForbidden(pods, "x", errors.New(`User "system:serviceaccount:a:b" cannot patch resource "deployments" in API group "apps" in the namespace "zaentrum"`)),
+			"the API server returned Forbidden: missing permission to patch deployments.apps in namespace zaentrum"},
+		"unquoted cause": {fault.New(fault.Cluster, "the cluster failed to list").Because(invalid), "the cluster failed to list"},
+		"any other":      {errors.New("disk full"), "disk full"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -75,7 +74,7 @@ func TestErrorsOfTheAPIServerAreToldWithoutItsWords(t *testing.T) {
 	}
 }
 
-func TestLinesOfLibrariesLookLikeOurs(t *testing.T) {
+func TestLog_NormalizesLibraryOutput(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
 	logger := logr.FromSlogHandler(telemetry.NewLog(&out, true).Handler())
@@ -84,8 +83,8 @@ func TestLinesOfLibrariesLookLikeOurs(t *testing.T) {
 		t.Error(d)
 	}
 	out.Reset()
-	logger.WithValues("addon", "example").Error(errors.New("away"), "Reconciler error")
-	if d := cmp.Diff(map[string]any{"level": "ERROR", "msg": "Reconciler error", "addon": "example", "error": "away"}, line(t, out.String())); d != "" {
+	logger.WithValues("addon", "example").Error(errors.New("unavailable"), "Reconciler error")
+	if d := cmp.Diff(map[string]any{"level": "ERROR", "msg": "Reconciler error", "addon": "example", "error": "unavailable"}, line(t, out.String())); d != "" {
 		t.Error(d)
 	}
 	out.Reset()
@@ -98,8 +97,8 @@ func TestLinesOfLibrariesLookLikeOurs(t *testing.T) {
 	}
 }
 
-// TestWhatAServerSendsUnaskedIsNotQuoted: net/http writes it to the standard library's log, which ends up in ours.
-func TestWhatAServerSendsUnaskedIsNotQuoted(t *testing.T) { //nolint:paralleltest // the standard library's log is everybody's
+// net/http quotes the response to the standard logger, which writes to ours.
+func TestLog_OmitsUnsolicitedResponse(t *testing.T) { // not parallel: replaces the default logger
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		conn, _, err := http.NewResponseController(w).Hijack()
 		if err != nil {
@@ -110,7 +109,7 @@ func TestWhatAServerSendsUnaskedIsNotQuoted(t *testing.T) { //nolint:paralleltes
 		_ = conn.Close()
 	}))
 	defer server.Close()
-	out := &lockedBuffer{}
+	out := &buffer{}
 	before, flags := slog.Default(), log.Flags()
 	slog.SetDefault(telemetry.NewLog(out, true))
 	defer func() {
@@ -129,24 +128,7 @@ func TestWhatAServerSendsUnaskedIsNotQuoted(t *testing.T) { //nolint:paralleltes
 	for deadline := time.Now().Add(time.Minute); out.String() == "" && time.Now().Before(deadline); {
 		time.Sleep(time.Millisecond)
 	}
-	if got := out.String(); !strings.Contains(got, "a server sent more than it was asked for") || strings.Contains(got, canary) {
+	if got := out.String(); !strings.Contains(got, "received an unsolicited HTTP response") || strings.Contains(got, canary) {
 		t.Errorf("got %q", got)
 	}
-}
-
-type lockedBuffer struct {
-	mu  sync.Mutex
-	buf bytes.Buffer
-}
-
-func (b *lockedBuffer) Write(p []byte) (int, error) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.buf.Write(p)
-}
-
-func (b *lockedBuffer) String() string {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.buf.String()
 }

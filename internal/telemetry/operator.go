@@ -14,34 +14,32 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// stepFetch is the time of one fetch of a chart, which the engine may not wait for.
+// stepFetch is measured outside the engine, because a fetch can outlive its reconcile.
 const stepFetch engine.Step = "fetch"
 
-// seconds are the buckets of times: from a look at a cache to the longest a fetch may take.
-var seconds = []float64{.001, .005, .02, .1, .5, 2, 10, 30}
+// stepBuckets range from a cache read to the fetch timeout.
+var stepBuckets = []float64{.001, .005, .02, .1, .5, 2, 10, 30}
 
-// OperatorOptions say what an Operator tells of, and to whom. All may be left out.
+// OperatorOptions configures an Operator. All fields are optional.
 type OperatorOptions struct {
-	// Registerer takes the metrics.
 	Registerer prometheus.Registerer
-	// Tracing takes the spans.
-	Tracing *Tracing
-	// Chart and Worker tell what fetching and rendering came to, whenever metrics are asked for.
+	Tracing    *Tracing
+	// Chart and Worker are called on each scrape.
 	Chart  func() chart.Stats
 	Worker func() worker.Stats
 }
 
-// Operator is what an operator tells of itself. It is safe for use by several goroutines.
+// Operator records the operator's metrics and spans. It is safe for concurrent use.
 type Operator struct {
 	tracing *Tracing
 	addons  *addons
 
-	steps                           *prometheus.HistogramVec
-	applied, pruned, reruns, drifts *prometheus.CounterVec
-	saved, looks, statusWrites      prometheus.Counter
+	steps                               *prometheus.HistogramVec
+	applied, pruned, reruns, drifts     *prometheus.CounterVec
+	saved, skippedRenders, statusWrites prometheus.Counter
 }
 
-// NewOperator registers the metrics. It fails when the registerer has them already: there is one Operator for each.
+// NewOperator registers the metrics. It fails if they are already registered.
 func NewOperator(o OperatorOptions) (*Operator, error) {
 	if o.Registerer == nil {
 		o.Registerer = prometheus.NewRegistry()
@@ -55,22 +53,22 @@ func NewOperator(o OperatorOptions) (*Operator, error) {
 	t := &Operator{
 		tracing: o.Tracing, addons: &addons{},
 		steps: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "zae_step_duration_seconds", Help: "Time of the parts of a reconcile, by part and result.", Buckets: seconds,
+			Name: "zae_step_duration_seconds", Help: "Duration of reconcile steps, by step and result.", Buckets: stepBuckets,
 		}, []string{"step", "result"}),
-		applied:      byKind("zae_objects_applied_total", "Objects created or changed, by kind."),
-		pruned:       byKind("zae_objects_pruned_total", "Objects deleted because the chart does not render them any more, by kind."),
-		reruns:       byKind("zae_objects_rerun_total", "Jobs deleted to run again, because they changed."),
-		drifts:       byKind("zae_drift_corrections_total", "Objects that somebody had changed or deleted, and that were put back, by kind."),
-		saved:        counter("zae_apply_requests_saved_total", "Objects for which no request was made, because they were as wanted."),
-		looks:        counter("zae_settled_looks_total", "Reconciles that needed no rendering, because nothing had changed since the last one."),
-		statusWrites: counter("zae_status_writes_total", "Writes of an addon's status."),
+		applied:        byKind("zae_objects_applied_total", "Objects created or changed, by kind."),
+		pruned:         byKind("zae_objects_pruned_total", "Objects deleted because the chart no longer renders them, by kind."),
+		reruns:         byKind("zae_objects_rerun_total", "Jobs recreated because they changed."),
+		drifts:         byKind("zae_drift_corrections_total", "Objects restored after an external change or deletion, by kind."),
+		saved:          counter("zae_apply_requests_saved_total", "Apply requests skipped because the object was up to date."),
+		skippedRenders: counter("zae_settled_looks_total", "Reconciles that skipped rendering because no input had changed."),
+		statusWrites:   counter("zae_status_writes_total", "Writes of an addon's status."),
 	}
 	for _, step := range append([]engine.Step{stepFetch}, engine.Steps...) {
 		for _, result := range []string{resultOK, resultFailed} {
 			t.steps.WithLabelValues(string(step), result)
 		}
 	}
-	collectors := []prometheus.Collector{t.steps, t.applied, t.pruned, t.reruns, t.drifts, t.saved, t.looks, t.statusWrites, t.addons}
+	collectors := []prometheus.Collector{t.steps, t.applied, t.pruned, t.reruns, t.drifts, t.saved, t.skippedRenders, t.statusWrites, t.addons}
 	if o.Chart != nil {
 		collectors = append(collectors, chartStats{o.Chart})
 	}
@@ -85,8 +83,8 @@ func NewOperator(o OperatorOptions) (*Operator, error) {
 	return t, nil
 }
 
-// Kinds are the kinds that there can be objects of. Their counters start at 0 instead of appearing one by one.
-func (t *Operator) Kinds(kinds ...string) {
+// InitKinds initializes the per-kind counters to 0, so that rate() sees their first increase.
+func (t *Operator) InitKinds(kinds ...string) {
 	for _, kind := range kinds {
 		for _, v := range []*prometheus.CounterVec{t.applied, t.pruned, t.drifts} {
 			v.WithLabelValues(kind)
@@ -100,27 +98,27 @@ const (
 	resultFailed = "failed"
 )
 
-// Step notes the time of a part of a reconcile. It is an engine's Watch.
+// Step starts timing a reconcile step.
 func (t *Operator) Step(ctx context.Context, step engine.Step) (end func(error)) {
 	start := time.Now()
 	return func(err error) {
 		now := time.Now()
 		if errors.Is(err, context.Canceled) {
-			return // the operator ends
+			return // shutting down
 		}
 		result := resultOK
 		if err != nil {
 			result = resultFailed
 		}
 		t.steps.WithLabelValues(string(step), result).Observe(now.Sub(start).Seconds())
-		passOf(ctx).step(string(step), start, now, err)
+		spanOf(ctx).step(string(step), start, now, err)
 	}
 }
 
-// Fetch notes the time of a fetch, which may end after the reconcile that started it.
+// Fetch starts timing a chart fetch, which may outlive its reconcile.
 func (t *Operator) Fetch(ctx context.Context) (end func(error)) { return t.Step(ctx, stepFetch) }
 
-// Applied notes what an apply did.
+// Applied records the result of an apply.
 func (t *Operator) Applied(ctx context.Context, r apply.Report) {
 	count(t.applied, r.Applied)
 	count(t.reruns, r.Rerun)
@@ -129,31 +127,31 @@ func (t *Operator) Applied(ctx context.Context, r apply.Report) {
 	}
 	t.saved.Add(float64(len(r.Unchanged)))
 	if len(r.Applied)+len(r.Rerun) > 0 {
-		passOf(ctx).did()
+		spanOf(ctx).markWritten()
 	}
 }
 
-// Recreated notes objects that somebody had deleted.
+// Recreated counts objects that were restored after an external deletion.
 func (t *Operator) Recreated(ids []manifest.ID) { count(t.drifts, ids) }
 
-// Pruned notes what was deleted because it is not wanted any more.
+// Pruned counts pruned objects.
 func (t *Operator) Pruned(ctx context.Context, ids []manifest.ID) {
 	count(t.pruned, ids)
 	if len(ids) > 0 {
-		passOf(ctx).did()
+		spanOf(ctx).markWritten()
 	}
 }
 
-// Settled notes a reconcile that needed no rendering, of an addon with that many objects.
-func (t *Operator) Settled(objects int) {
-	t.looks.Inc()
+// RenderSkipped counts a reconcile that skipped rendering, and its objects.
+func (t *Operator) RenderSkipped(objects int) {
+	t.skippedRenders.Inc()
 	t.saved.Add(float64(objects))
 }
 
-// StatusWritten notes a write of a status.
+// StatusWritten counts a status patch.
 func (t *Operator) StatusWritten(ctx context.Context) {
 	t.statusWrites.Inc()
-	passOf(ctx).did()
+	spanOf(ctx).markWritten()
 }
 
 func count(v *prometheus.CounterVec, ids []manifest.ID) {

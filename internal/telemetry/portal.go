@@ -9,7 +9,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// Portal is what an API tells of itself. It is safe for use by several goroutines.
+// Portal records the API's metrics. It is safe for concurrent use.
 type Portal struct {
 	serve         http.Handler
 	requests      *prometheus.CounterVec
@@ -22,52 +22,52 @@ type Portal struct {
 	registering   prometheus.Gauge
 }
 
-// What comes of a call to an app.
+// Results of a proxied request.
 const (
 	ProxyAnswered    = "answered"
 	ProxyUnreachable = "unreachable"
 	ProxyLate        = "late"
-	ProxyFailed      = "failed"  // by the app: it broke off, or its answer is none
-	ProxyAborted     = "aborted" // by the caller
+	ProxyFailed      = "failed"  // the app sent an incomplete or invalid response
+	ProxyAborted     = "aborted" // the client disconnected
 )
 
-// What comes of an attempt to register an addon.
+// Results of an addon registration.
 const (
 	RegistrationNew       = "registered"
 	RegistrationUnchanged = "unchanged"
 	RegistrationFailed    = "failed"
 )
 
-// NewPortal has a registry of its own, which it serves.
+// NewPortal returns a Portal with its own Prometheus registry.
 func NewPortal() *Portal {
 	registry := prometheus.NewRegistry()
 	p := &Portal{
 		serve: promhttp.HandlerFor(registry, promhttp.HandlerOpts{}),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "zae_portal_requests_total", Help: "Requests answered, by route and status.",
+			Name: "zae_portal_requests_total", Help: "HTTP requests, by route and status.",
 		}, []string{"route", "status"}),
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "zae_portal_request_seconds", Help: "Time to answer a request, by route.",
+			Name: "zae_portal_request_seconds", Help: "HTTP request duration, by route.",
 			Buckets: []float64{.005, .02, .1, .5, 2, 10, 30},
 		}, []string{"route"}),
 		registrations: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "zae_portal_registrations_total", Help: "Attempts to register a chart addon, by result.",
 		}, []string{"result"}),
 		streams: prometheus.NewGauge(prometheus.GaugeOpts{
-			Name: "zae_portal_event_streams", Help: "Event streams that are open.",
+			Name: "zae_portal_event_streams", Help: "Open event streams.",
 		}),
 		streamEnds: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "zae_portal_event_streams_ended_total", Help: "Event streams that ended, by what ended them.",
+			Name: "zae_portal_event_streams_ended_total", Help: "Closed event streams, by reason.",
 		}, []string{"reason"}),
 		proxied: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "zae_portal_proxied_total", Help: "Calls that were passed on to an app, by route and result.",
+			Name: "zae_portal_proxied_total", Help: "Requests proxied to apps, by route and result.",
 		}, []string{"route", "result"}),
 		proxying: prometheus.NewGaugeVec(prometheus.GaugeOpts{
-			Name: "zae_portal_proxying", Help: "Calls to apps that are open, streams and WebSockets among them, by route.",
+			Name: "zae_portal_proxying", Help: "Proxied requests in flight, including streams and WebSockets, by route.",
 		}, []string{"route"}),
 	}
 	p.registering = prometheus.NewGauge(prometheus.GaugeOpts{
-		Name: "zae_portal_registering", Help: "1 for the replica that registers chart addons, 0 for one that stands by.",
+		Name: "zae_portal_registering", Help: "1 if this replica is the leader for addon registration, otherwise 0.",
 	})
 	registry.MustRegister(p.registering, p.requests, p.seconds, p.registrations, p.streams, p.streamEnds, p.proxied, p.proxying)
 	for _, result := range []string{RegistrationNew, RegistrationUnchanged, RegistrationFailed} {
@@ -79,47 +79,47 @@ func NewPortal() *Portal {
 	return p
 }
 
-// Registering notes whether this replica is the one that registers addons.
-func (p *Portal) Registering(does bool) {
+// Registering records whether this replica is the registration leader.
+func (p *Portal) Registering(leader bool) {
 	p.registering.Set(0)
-	if does {
+	if leader {
 		p.registering.Set(1)
 	}
 }
 
-// Request notes an answered request. The route is a pattern, never an address.
+// Request records a completed request. route must be a pattern, not a URL.
 func (p *Portal) Request(route string, status int, took time.Duration) {
 	p.requests.WithLabelValues(route, strconv.Itoa(status)).Inc()
 	p.seconds.WithLabelValues(route).Observe(took.Seconds())
 }
 
-// Streamed notes the end of an event stream as an answered request: how long it was open says nothing about the server.
+// Streamed counts a closed event stream as a request, without skewing the latency histogram.
 func (p *Portal) Streamed(route string, status int) {
 	p.requests.WithLabelValues(route, strconv.Itoa(status)).Inc()
 }
 
-// Proxying notes that a call is passed on to an app, and answers with what notes that it is over.
-func (p *Portal) Proxying(route string) (over func()) {
+// Proxying counts a proxied request as in flight until done is called.
+func (p *Portal) Proxying(route string) (done func()) {
 	open := p.proxying.WithLabelValues(route)
 	open.Inc()
 	return open.Dec
 }
 
-// Proxied notes what came of a call that was passed on to an app.
+// Proxied records the result of a proxied request.
 func (p *Portal) Proxied(route, result string) { p.proxied.WithLabelValues(route, result).Inc() }
 
-// Registration notes what came of an attempt to register an addon.
+// Registration records the result of an addon registration.
 func (p *Portal) Registration(result string) { p.registrations.WithLabelValues(result).Inc() }
 
-// What ends an event stream.
+// Reasons for closing an event stream.
 const (
 	StreamEnded   = "ended"
-	StreamGone    = "gone" // the reader went
+	StreamGone    = "gone" // the client disconnected
 	StreamExpired = "expired"
 	StreamSlow    = "slow"
 )
 
-// StreamOpened notes an event stream; the function notes its end, and what ended it.
+// StreamOpened counts an event stream as open until ended is called.
 func (p *Portal) StreamOpened() (ended func(reason string)) {
 	p.streams.Inc()
 	return func(reason string) {
@@ -128,5 +128,5 @@ func (p *Portal) StreamOpened() (ended func(reason string)) {
 	}
 }
 
-// ServeHTTP answers with the metrics.
+// ServeHTTP serves the metrics.
 func (p *Portal) ServeHTTP(w http.ResponseWriter, r *http.Request) { p.serve.ServeHTTP(w, r) }

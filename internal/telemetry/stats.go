@@ -7,13 +7,12 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// sample is one value of a metric.
 func sample(d *prometheus.Desc, kind prometheus.ValueType, value float64, labels ...string) prometheus.Metric {
 	return prometheus.MustNewConstMetric(d, kind, value, labels...)
 }
 
 var (
-	fetches         = prometheus.NewDesc("zae_chart_fetches_total", "Fetches of charts, by what came of them.", []string{"result"}, nil)
+	fetches         = prometheus.NewDesc("zae_chart_fetches_total", "Chart fetches, by result.", []string{"result"}, nil)
 	downloadedBytes = prometheus.NewDesc("zae_chart_downloaded_bytes_total", "Size of the archives that were downloaded.", nil, nil)
 	cacheArchives   = prometheus.NewDesc("zae_chart_cache_archives", "Archives in the cache.", nil, nil)
 	cacheBytes      = prometheus.NewDesc("zae_chart_cache_bytes", "Size of the archives in the cache.", nil, nil)
@@ -39,13 +38,13 @@ func (c chartStats) Collect(ch chan<- prometheus.Metric) {
 }
 
 var (
-	renderJobs      = prometheus.NewDesc("zae_render_jobs_total", "Jobs that render workers did.", nil, nil)
-	renderOverruns  = prometheus.NewDesc("zae_render_overruns_total", "Jobs that needed too much, by bound.", []string{"bound"}, nil)
-	renderStarts    = prometheus.NewDesc("zae_render_worker_starts_total", "Processes of render workers that were started.", nil, nil)
-	renderProcesses = prometheus.NewDesc("zae_render_worker_processes", "Processes of render workers.", nil, nil)
-	renderBusy      = prometheus.NewDesc("zae_render_workers_busy", "Render workers that do a job.", nil, nil)
-	renderMax       = prometheus.NewDesc("zae_render_workers_max", "Render workers that may do jobs at the same time.", nil, nil)
-	renderWaiting   = prometheus.NewDesc("zae_render_jobs_waiting", "Jobs that wait for a render worker.", nil, nil)
+	renderJobs      = prometheus.NewDesc("zae_render_jobs_total", "Jobs completed by render workers.", nil, nil)
+	renderOverruns  = prometheus.NewDesc("zae_render_overruns_total", "Render jobs that exceeded a limit, by limit.", []string{"bound"}, nil)
+	renderStarts    = prometheus.NewDesc("zae_render_worker_starts_total", "Render worker processes started.", nil, nil)
+	renderProcesses = prometheus.NewDesc("zae_render_worker_processes", "Running render worker processes.", nil, nil)
+	renderBusy      = prometheus.NewDesc("zae_render_workers_busy", "Render workers that are running a job.", nil, nil)
+	renderMax       = prometheus.NewDesc("zae_render_workers_max", "Maximum number of concurrent render jobs.", nil, nil)
+	renderWaiting   = prometheus.NewDesc("zae_render_jobs_waiting", "Jobs waiting for a render worker.", nil, nil)
 )
 
 // workerStats are the metrics of a worker.Pool.

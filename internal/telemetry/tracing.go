@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"net/url"
 	"strings"
@@ -25,24 +24,21 @@ import (
 	"zaentrum.io/zae/internal/trace"
 )
 
-// Tracing sends spans to a collector, over OTLP and HTTP. A nil Tracing sends none, and costs nothing.
+// Tracing exports spans over OTLP/HTTP. A nil *Tracing is valid and exports nothing.
 type Tracing struct {
 	provider *sdktrace.TracerProvider
 	tracer   oteltrace.Tracer
 }
 
-// TracingOptions say where spans go.
+// TracingOptions configures a Tracing.
 type TracingOptions struct {
-	// Endpoint is the URL of a collector, to which /v1/traces is added. When it is empty, the environment says where, and
-	// all else (OTEL_EXPORTER_OTLP_…).
-	Endpoint string
-	// Service and Version name who sends.
+	// Endpoint is the collector's base URL. If empty, the OTEL_EXPORTER_OTLP_* variables are used.
+	Endpoint         string
 	Service, Version string
 	Log              *slog.Logger
 }
 
-// Asked tells whether spans are to be sent: an endpoint is given, here or in the environment, and the environment does
-// not forbid it.
+// Asked reports whether an endpoint is configured and the environment does not disable tracing.
 func Asked(endpoint string, env func(string) string) bool {
 	if strings.EqualFold(env("OTEL_SDK_DISABLED"), "true") || strings.EqualFold(env("OTEL_TRACES_EXPORTER"), "none") {
 		return false
@@ -50,19 +46,18 @@ func Asked(endpoint string, env func(string) string) bool {
 	return endpoint != "" || env("OTEL_EXPORTER_OTLP_ENDPOINT") != "" || env("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT") != ""
 }
 
-// NewTracing sets up tracing. It does not reach for the collector: spans that cannot be sent are lost, which is logged once,
-// and nothing waits for them. Close it to send what is left.
+// NewTracing sets up tracing without contacting the collector. Spans that cannot be exported are dropped.
 func NewTracing(ctx context.Context, o TracingOptions) (*Tracing, error) {
 	var options []otlptracehttp.Option
 	if o.Endpoint != "" {
 		u, err := url.Parse(o.Endpoint)
 		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
-			return nil, fault.New(fault.Usage, "the endpoint for traces is not like http://host:4318").
-				WithHint("headers, such as a key, are given in OTEL_EXPORTER_OTLP_HEADERS")
+			return nil, fault.New(fault.Usage, "invalid OTLP endpoint: expected a URL such as http://host:4318").
+				WithHint("set credentials in OTEL_EXPORTER_OTLP_HEADERS")
 		}
 		options = append(options, otlptracehttp.WithEndpointURL(u.JoinPath("v1", "traces").String()))
 	}
-	otel.SetLogger(logr.FromSlogHandler(o.Log.Handler())) // the exporter's own words, about what it reads in the environment
+	otel.SetLogger(logr.FromSlogHandler(o.Log.Handler())) // reports invalid OTEL_* variables
 	out := &sender{log: o.Log}
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(error) { out.lost() }))
 	exporter, err := otlptracehttp.New(ctx, options...)
@@ -70,30 +65,29 @@ func NewTracing(ctx context.Context, o TracingOptions) (*Tracing, error) {
 		return nil, fmt.Errorf("traces: %w", err)
 	}
 	out.SpanExporter = exporter
-	who, err := resource.New(ctx, resource.WithAttributes(
+	res, err := resource.New(ctx, resource.WithAttributes(
 		attribute.String("service.name", o.Service), attribute.String("service.version", o.Version),
 	), resource.WithFromEnv(), resource.WithTelemetrySDK())
-	if err != nil && !errors.Is(err, resource.ErrPartialResource) { // a part of the environment that cannot be read
+	if err != nil && !errors.Is(err, resource.ErrPartialResource) { // tolerate a malformed OTEL_RESOURCE_ATTRIBUTES
 		return nil, fmt.Errorf("traces: %w", err)
 	}
-	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(out), sdktrace.WithResource(who))
+	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(out), sdktrace.WithResource(res))
 	return &Tracing{provider: provider, tracer: provider.Tracer("zaentrum.io/zae")}, nil
 }
 
-// closeTimeout bounds how long the end of a program waits for spans to be sent.
 const closeTimeout = 5 * time.Second
 
-// Close sends what is left.
+// Close flushes pending spans.
 func (t *Tracing) Close() {
 	if t == nil {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
-	_ = t.provider.Shutdown(ctx) // what could not be sent has been told
+	_ = t.provider.Shutdown(ctx) // the exporter has already logged any failure
 }
 
-// within is a context in which spans are parts of a trace; of a new one when there is none.
+// within returns a context whose spans are children of parent, if it is valid.
 func (t *Tracing) within(ctx context.Context, parent trace.Context) context.Context {
 	if !parent.Valid() {
 		return ctx
@@ -108,15 +102,14 @@ func (t *Tracing) start(ctx context.Context, parent trace.Context, name string, 
 	return t.tracer.Start(t.within(ctx, parent), name, o...)
 }
 
-// Request begins the span of a request that is part of a trace, and answers with its own place in it, which is a new one
-// also where no spans are sent. Without a parent a trace begins.
+// Request starts a server span, in a new trace if parent is invalid. It returns a new trace context even if tracing is
+// disabled.
 func (t *Tracing) Request(ctx context.Context, parent trace.Context) (trace.Context, func(route string, status int)) {
 	if t == nil {
-		return begun(parent, rand.Reader), func(string, int) {}
+		return childOrNew(parent), func(string, int) {}
 	}
 	_, span := t.start(ctx, parent, "request", oteltrace.WithSpanKind(oteltrace.SpanKindServer))
-	sc := span.SpanContext()
-	return trace.Context{Trace: sc.TraceID(), Span: sc.SpanID(), Sampled: sc.IsSampled()}, func(route string, status int) {
+	return trace.OfSpan(span), func(route string, status int) {
 		span.SetName(route)
 		span.SetAttributes(attribute.String("http.route", route), attribute.Int("http.response.status_code", status))
 		if status >= 500 {
@@ -126,16 +119,14 @@ func (t *Tracing) Request(ctx context.Context, parent trace.Context) (trace.Cont
 	}
 }
 
-// Call begins the span of a call that goes out as a part of a request, and answers with its own place in the trace, for
-// whoever is called. It ends with the status that came back, 0 for none, and what came of it, which is no error when it is
-// ProxyAnswered or empty.
+// Call starts a client span and returns the context to propagate. End it with the HTTP status, or 0, and a result; any
+// result except "" and ProxyAnswered marks it as failed.
 func (t *Tracing) Call(parent trace.Context, name string) (trace.Context, func(status int, result string)) {
 	if t == nil || !parent.Valid() {
-		return begun(parent, rand.Reader), func(int, string) {}
+		return childOrNew(parent), func(int, string) {}
 	}
 	_, span := t.start(context.Background(), parent, name, oteltrace.WithSpanKind(oteltrace.SpanKindClient))
-	sc := span.SpanContext()
-	return trace.Context{Trace: sc.TraceID(), Span: sc.SpanID(), Sampled: sc.IsSampled()}, func(status int, result string) {
+	return trace.OfSpan(span), func(status int, result string) {
 		if status != 0 {
 			span.SetAttributes(attribute.Int("http.response.status_code", status))
 		}
@@ -147,41 +138,35 @@ func (t *Tracing) Call(parent trace.Context, name string) (trace.Context, func(s
 	}
 }
 
-// begun is a place in the parent's trace, or in a new one.
-func begun(parent trace.Context, random io.Reader) trace.Context {
-	var c trace.Context
-	var err error
+// childOrNew returns a span in parent's trace, or in a new one. Reading from crypto/rand cannot fail.
+func childOrNew(parent trace.Context) trace.Context {
+	start := trace.New
 	if parent.Valid() {
-		c, err = parent.Child(random)
-	} else {
-		c, err = trace.New(random)
+		start = parent.Child
 	}
-	if err != nil { // a request is worth more than its name
-		return trace.Context{}
-	}
+	c, _ := start(rand.Reader)
 	return c
 }
 
-// sender is an exporter that says once that spans are lost, and once that they are not any more. What the collector
-// answered is not repeated.
+// sender logs once when exports start failing and once when they recover. It never quotes the collector.
 type sender struct {
 	sdktrace.SpanExporter
-	log    *slog.Logger
-	silent atomic.Bool
+	log     *slog.Logger
+	failing atomic.Bool
 }
 
-// ExportSpans never fails: nobody could do anything about it.
+// ExportSpans handles errors itself, so that the SDK does not log each one.
 func (s *sender) ExportSpans(ctx context.Context, spans []sdktrace.ReadOnlySpan) error {
 	if err := s.SpanExporter.ExportSpans(ctx, spans); err != nil {
 		s.lost()
-	} else if s.silent.CompareAndSwap(true, false) {
-		s.log.Info("traces are sent again")
+	} else if s.failing.CompareAndSwap(true, false) {
+		s.log.Info("trace export recovered")
 	}
 	return nil
 }
 
 func (s *sender) lost() {
-	if s.silent.CompareAndSwap(false, true) {
-		s.log.Warn("traces cannot be sent to the collector, and are lost")
+	if s.failing.CompareAndSwap(false, true) {
+		s.log.Warn("trace export failed; spans are being dropped")
 	}
 }

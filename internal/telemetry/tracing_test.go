@@ -26,7 +26,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const parent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
 
-// buffer is a log that is written by several goroutines.
+// buffer is a bytes.Buffer that is safe for concurrent use.
 type buffer struct {
 	mu sync.Mutex
 	b  bytes.Buffer
@@ -44,7 +44,6 @@ func (b *buffer) String() string {
 	return b.b.String()
 }
 
-// tracing sends to a collector of the test.
 func tracing(t *testing.T, log *buffer) (*telemetry.Tracing, *otlptest.Collector) {
 	t.Helper()
 	collector := otlptest.Serve(t)
@@ -57,7 +56,7 @@ func tracing(t *testing.T, log *buffer) (*telemetry.Tracing, *otlptest.Collector
 	return tr, collector
 }
 
-func TestNothingIsSetUpUnlessItIsAskedFor(t *testing.T) {
+func TestTracing_DisabledByDefault(t *testing.T) {
 	for name, tc := range map[string]struct {
 		flag string
 		env  map[string]string
@@ -77,7 +76,7 @@ func TestNothingIsSetUpUnlessItIsAskedFor(t *testing.T) {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
-	// Without it, all of it can be called.
+	// A nil Tracing is usable.
 	var none *telemetry.Tracing
 	here, end := none.Request(t.Context(), trace.Context{})
 	end("GET /", 200)
@@ -87,7 +86,7 @@ func TestNothingIsSetUpUnlessItIsAskedFor(t *testing.T) {
 	}
 }
 
-func TestAnEndpointIsAnAddress(t *testing.T) {
+func TestTracing_RejectsInvalidEndpoint(t *testing.T) {
 	for _, endpoint := range []string{"collector:4318", "grpc://x:4317", "http://", "http://user:" + canary + "@x:4318", "http://x?key=" + canary, "://"} {
 		_, err := telemetry.NewTracing(t.Context(), telemetry.TracingOptions{Endpoint: endpoint, Log: telemetry.NewLog(&buffer{}, false)})
 		if fault.CodeOf(err) != fault.Usage || strings.Contains(err.Error(), canary) {
@@ -96,7 +95,7 @@ func TestAnEndpointIsAnAddress(t *testing.T) {
 	}
 }
 
-func TestARequestIsASpan(t *testing.T) {
+func TestTracing_RequestSpan(t *testing.T) {
 	tr, collector := tracing(t, &buffer{})
 	from, _ := trace.Parse(parent)
 	here, end := tr.Request(t.Context(), from)
@@ -123,7 +122,7 @@ func TestARequestIsASpan(t *testing.T) {
 	}
 }
 
-// addon is one of the trace parent.
+// addon returns an addon whose generation belongs to the parent trace.
 func addon() *v1alpha1.ZaentrumAddon {
 	return &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{
 		Name: "example", Namespace: "zaentrum", Generation: 3,
@@ -131,7 +130,7 @@ func addon() *v1alpha1.ZaentrumAddon {
 	}}
 }
 
-func TestAPassIsSentWhenItDidSomethingOrFailed(t *testing.T) {
+func TestReconcileSpan_ExportedOnWriteOrError(t *testing.T) {
 	tr, collector := tracing(t, &buffer{})
 	o, err := telemetry.NewOperator(telemetry.OperatorOptions{Tracing: tr})
 	if err != nil {
@@ -176,45 +175,45 @@ func TestAPassIsSentWhenItDidSomethingOrFailed(t *testing.T) {
 	}
 }
 
-func TestAnErrorKnowsItsTrace(t *testing.T) {
+func TestReconcileSpan_AddsTraceToError(t *testing.T) {
 	o, err := telemetry.NewOperator(telemetry.OperatorOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, pass := o.Begin(t.Context(), addon())
-	failed := pass.End("", errors.New("away"))
+	failed := pass.End("", errors.New("unavailable"))
 	var out buffer
 	telemetry.NewLog(&out, false).Error("Reconciler error", "err", failed)
-	if got := line(t, out.String()); got["trace"] != "4bf92f3577b34da6a3ce929d0e0e4736" || got["error"] != "away" {
+	if got := line(t, out.String()); got["trace"] != "4bf92f3577b34da6a3ce929d0e0e4736" || got["error"] != "unavailable" {
 		t.Errorf("got %v", got)
 	}
 	stranger := addon()
-	stranger.Generation++ // somebody else's change
+	stranger.Generation++ // an untraced change
 	ctx, pass := o.Begin(t.Context(), stranger)
 	if id := telemetry.TraceOf(ctx); id != "" {
 		t.Errorf("it is of trace %s", id)
 	}
-	if err := errors.New("away"); pass.End("", err) != err { //nolint:errorlint // the very error
-		t.Error("an error without a trace is another one")
+	if err := errors.New("unavailable"); pass.End("", err) != err { //nolint:errorlint // the very error
+		t.Error("an error without a trace was wrapped")
 	}
 }
 
 // A fetch may end long after the reconcile that started it.
-func TestAStepThatEndsLateIsSent(t *testing.T) {
+func TestReconcileSpan_ExportsLateStep(t *testing.T) {
 	tr, collector := tracing(t, &buffer{})
 	o, err := telemetry.NewOperator(telemetry.OperatorOptions{Tracing: tr})
 	if err != nil {
 		t.Fatal(err)
 	}
 	ctx, pass := o.Begin(t.Context(), addon())
-	told := o.Fetch(ctx)
+	endFirst := o.Fetch(ctx)
 	o.StatusWritten(ctx)
 	_ = pass.End(v1alpha1.PhaseInstalling, nil)
-	told(nil)
+	endFirst(nil)
 	ctx, pass = o.Begin(t.Context(), addon())
-	untold := o.Fetch(ctx)
+	endSecond := o.Fetch(ctx)
 	_ = pass.End(v1alpha1.PhaseInstalling, nil)
-	untold(nil)
+	endSecond(nil)
 	tr.Close()
 	fetches, reconciles := collector.Named("fetch"), collector.Named("reconcile")
 	if len(fetches) != 2 || len(reconciles) != 1 {
@@ -228,7 +227,7 @@ func TestAStepThatEndsLateIsSent(t *testing.T) {
 	}
 }
 
-func TestSpansThatAreLostAreToldOnce(t *testing.T) {
+func TestTracing_LogsExportFailureOnce(t *testing.T) {
 	var log buffer
 	tr, collector := tracing(t, &log)
 	collector.Answer(http.StatusBadRequest)
@@ -247,15 +246,15 @@ func TestSpansThatAreLostAreToldOnce(t *testing.T) {
 	collector.Answer(http.StatusOK)
 	send()
 	tr.Close()
-	if n := strings.Count(log.String(), "traces cannot be sent"); n != 1 {
-		t.Errorf("told %d times: %s", n, log.String())
+	if n := strings.Count(log.String(), "trace export failed"); n != 1 {
+		t.Errorf("logged %d times: %s", n, log.String())
 	}
-	if n := strings.Count(log.String(), "traces are sent again"); n != 1 || len(collector.Spans()) != 1 || collector.Exports() != 3 {
-		t.Errorf("told %d times, %d spans: %s", n, len(collector.Spans()), log.String())
+	if n := strings.Count(log.String(), "trace export recovered"); n != 1 || len(collector.Spans()) != 1 || collector.Exports() != 3 {
+		t.Errorf("logged %d times, %d spans: %s", n, len(collector.Spans()), log.String())
 	}
 }
 
-func TestARegistryTakesOneOperator(t *testing.T) {
+func TestNewOperator_RejectsDuplicateRegistration(t *testing.T) {
 	registry := prometheus.NewRegistry()
 	for i := range 2 {
 		if _, err := telemetry.NewOperator(telemetry.OperatorOptions{Registerer: registry}); (err == nil) != (i == 0) {

@@ -1,5 +1,4 @@
-// Package otlptest is a collector of spans for tests: an HTTP server that takes what an OTLP exporter sends, and keeps it. It
-// stands in for an OpenTelemetry Collector, of which it is only the receiving end.
+// Package otlptest provides a fake OTLP/HTTP collector that records spans for tests.
 package otlptest
 
 import (
@@ -17,9 +16,9 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Collector is a collector that runs.
+// Collector records the spans that it receives.
 type Collector struct {
-	// URL is its endpoint, to which /v1/traces is added.
+	// URL is the base URL, without /v1/traces.
 	URL string
 
 	t       testing.TB
@@ -29,7 +28,7 @@ type Collector struct {
 	status  int
 }
 
-// Span is a span as it was sent.
+// Span is a received span.
 type Span struct {
 	Service, Name        string
 	Trace, ID, Parent    string // hexadecimal; Parent is empty for a root
@@ -38,7 +37,7 @@ type Span struct {
 	StartNanos, EndNanos uint64
 }
 
-// Serve starts a collector, which ends with the test.
+// Serve runs a collector until the test ends.
 func Serve(t testing.TB) *Collector {
 	t.Helper()
 	c := &Collector{t: t, status: http.StatusOK}
@@ -48,14 +47,14 @@ func Serve(t testing.TB) *Collector {
 	return c
 }
 
-// Answer has the collector answer with a status from now on; another one than 200 loses what is sent.
+// Answer sets the response status. With any status except 200, spans are dropped.
 func (c *Collector) Answer(status int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.status = status
 }
 
-// ServeHTTP takes an export.
+// ServeHTTP handles an export request.
 func (c *Collector) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.Method != http.MethodPost || r.URL.Path != "/v1/traces" || r.Header.Get("Content-Type") != "application/x-protobuf" {
 		c.t.Errorf("not an export of traces: %s %s %s", r.Method, r.URL.Path, r.Header.Get("Content-Type"))
@@ -124,14 +123,14 @@ func texts(attributes []*common.KeyValue) map[string]string {
 	return out
 }
 
-// Spans are those that were sent until now.
+// Spans returns the spans received so far.
 func (c *Collector) Spans() []Span {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return append([]Span(nil), c.spans...)
 }
 
-// Named are those of a name.
+// Named returns the spans with a name.
 func (c *Collector) Named(name string) []Span {
 	var out []Span
 	for _, s := range c.Spans() {
@@ -142,7 +141,7 @@ func (c *Collector) Named(name string) []Span {
 	return out
 }
 
-// Exports is how often something was sent.
+// Exports returns the number of export requests.
 func (c *Collector) Exports() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()

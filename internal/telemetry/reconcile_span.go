@@ -14,39 +14,37 @@ import (
 	"zaentrum.io/zae/internal/trace"
 )
 
-// Pass is one reconcile of an addon, as a part of the trace that asked for it.
-type Pass struct {
+// ReconcileSpan traces one reconcile. It buffers the steps, so that idle reconciles export nothing.
+type ReconcileSpan struct {
 	tracing *Tracing
-	parent  trace.Context // none: nobody asked
+	parent  trace.Context // zero if the spec change was not traced
 	span    oteltrace.Span
 
-	mu    sync.Mutex
-	steps []step
-	wrote bool
-	// done tells that the reconcile is over, and told that its span is sent.
-	done, told bool
+	mu             sync.Mutex
+	steps          []step
+	wrote          bool
+	done, exported bool
 }
 
-// step is a part of a pass.
 type step struct {
 	name       string
 	start, end time.Time
 	err        error
 }
 
-type passKey struct{}
+type spanKey struct{}
 
-// passOf is the pass that a context belongs to; nil, which takes all that is told to it, for none.
-func passOf(ctx context.Context) *Pass {
-	p, _ := ctx.Value(passKey{}).(*Pass)
+// spanOf returns the span in ctx. The result may be nil, on which recording does nothing.
+func spanOf(ctx context.Context) *ReconcileSpan {
+	p, _ := ctx.Value(spanKey{}).(*ReconcileSpan)
 	return p
 }
 
-// Begin begins a reconcile, within the trace that the resource's generation came from.
-func (t *Operator) Begin(ctx context.Context, a *v1alpha1.ZaentrumAddon) (context.Context, *Pass) {
-	p := &Pass{tracing: t.tracing}
+// Begin starts a reconcile span in the trace that created the addon's current generation.
+func (t *Operator) Begin(ctx context.Context, a *v1alpha1.ZaentrumAddon) (context.Context, *ReconcileSpan) {
+	p := &ReconcileSpan{tracing: t.tracing}
 	p.parent, _ = trace.Parse(a.Traceparent())
-	ctx = context.WithValue(ctx, passKey{}, p)
+	ctx = context.WithValue(ctx, spanKey{}, p)
 	if p.tracing != nil {
 		ctx, p.span = p.tracing.start(ctx, p.parent, "reconcile", oteltrace.WithAttributes(
 			attribute.String("k8s.namespace.name", a.Namespace), attribute.String("zae.addon", a.Name), attribute.Int64("zae.generation", a.Generation),
@@ -55,10 +53,10 @@ func (t *Operator) Begin(ctx context.Context, a *v1alpha1.ZaentrumAddon) (contex
 	return ctx, p
 }
 
-// TraceOf is the id of the trace that a context's pass belongs to; empty for none.
-func TraceOf(ctx context.Context) string { return passOf(ctx).trace() }
+// TraceOf returns the trace ID of the reconcile in ctx, or "".
+func TraceOf(ctx context.Context) string { return spanOf(ctx).trace() }
 
-func (p *Pass) trace() string {
+func (p *ReconcileSpan) trace() string {
 	switch {
 	case p == nil:
 		return ""
@@ -70,7 +68,7 @@ func (p *Pass) trace() string {
 	return ""
 }
 
-func (p *Pass) did() {
+func (p *ReconcileSpan) markWritten() {
 	if p == nil {
 		return
 	}
@@ -79,8 +77,8 @@ func (p *Pass) did() {
 	p.wrote = true
 }
 
-// step notes a part of the pass. One that ends after the pass is sent by itself.
-func (p *Pass) step(name string, start, end time.Time, err error) {
+// step buffers a step, or exports it directly if the reconcile has already ended.
+func (p *ReconcileSpan) step(name string, start, end time.Time, err error) {
 	if p == nil || p.span == nil {
 		return
 	}
@@ -90,21 +88,20 @@ func (p *Pass) step(name string, start, end time.Time, err error) {
 	switch {
 	case !p.done:
 		p.steps = append(p.steps, s)
-	case p.told:
+	case p.exported:
 		p.send(oteltrace.ContextWithSpan(context.Background(), p.span), s)
 	default:
 		p.send(p.tracing.within(context.Background(), p.parent), s)
 	}
 }
 
-// End ends the pass with the phase that the addon is in, and answers with the error, which then knows its trace. A pass in
-// which nothing was done is not sent: an idle addon costs nothing.
-func (p *Pass) End(phase v1alpha1.Phase, err error) error {
+// End exports the span if the reconcile wrote something or failed. It returns err with the trace ID attached.
+func (p *ReconcileSpan) End(phase v1alpha1.Phase, err error) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.done = true
 	if p.span != nil && (p.wrote || err != nil) {
-		p.told = true
+		p.exported = true
 		for _, s := range p.steps {
 			p.send(oteltrace.ContextWithSpan(context.Background(), p.span), s)
 		}
@@ -119,13 +116,13 @@ func (p *Pass) End(phase v1alpha1.Phase, err error) error {
 	return err
 }
 
-func (p *Pass) send(ctx context.Context, s step) {
+func (p *ReconcileSpan) send(ctx context.Context, s step) {
 	_, span := p.tracing.tracer.Start(ctx, s.name, oteltrace.WithTimestamp(s.start))
 	fail(span, s.err)
 	span.End(oteltrace.WithTimestamp(s.end))
 }
 
-// fail marks a span as failed, by the kind of fault: a text may say too much.
+// fail records only the error's code, because its message could contain a secret.
 func fail(span oteltrace.Span, err error) {
 	if err != nil {
 		code := string(fault.CodeOf(err))
@@ -134,7 +131,7 @@ func fail(span oteltrace.Span, err error) {
 	}
 }
 
-// traced is an error that knows in which trace it came about.
+// traced is an error with a trace ID for the log.
 type traced struct {
 	error
 	id string
