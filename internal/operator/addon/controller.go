@@ -197,12 +197,12 @@ func newCluster(mgr ctrl.Manager, pods *podWatch) *apply.Cluster {
 // registerMetrics exports the shard's addons, which are read from the cache on each scrape.
 func registerMetrics(s *operator.Shard, t *telemetry.Operator) {
 	for _, gvk := range kinds {
-		t.Kinds(gvk.Kind)
+		t.InitKinds(gvk.Kind)
 	}
 	t.Watch(telemetry.Addons{
-		Namespace: s.Namespace,
-		Lacking:   func() int { return len(s.RBAC.Problems()) },
-		Leading:   s.IsLeader,
+		Namespace:          s.Namespace,
+		MissingPermissions: func() int { return len(s.RBAC.Problems()) },
+		Leading:            s.IsLeader,
 		List: func(ctx context.Context) ([]v1alpha1.ZaentrumAddon, error) {
 			var list v1alpha1.ZaentrumAddonList
 			err := s.Cache.List(ctx, &list, client.UnsafeDisableDeepCopy)

@@ -18,7 +18,17 @@ type resolvedChart struct {
 
 // resolveChart looks up the digest of the addon's chart without reading the archive.
 func (r *reconciler) resolveChart(ctx context.Context, a *v1alpha1.ZaentrumAddon) (resolvedChart, error) {
-	archive, err := r.charts.Look(ctx, a.Spec.Chart)
+	src := a.Spec.Chart
+	archive, err := r.charts.Look(ctx, src)
+	if fault.CodeOf(err) == fault.ChartMissing && !a.Spec.Suspend && src.Digest == "" && matchesSpec(a, a.Status.LastAppliedChart) {
+		// Retention policies, expired URLs and firewalls also cause 403 and 404, so keep maintaining a deployed addon.
+		// The fetcher serves a pinned digest from its cache.
+		src.Digest = plannedDigest(a)
+		stale := fmt.Sprintf("%s; %s, %s", err, chart.AtHand, src.Digest)
+		if _, err = r.charts.Look(ctx, src); err == nil {
+			return resolvedChart{src.Digest, stale}, nil
+		}
+	}
 	if err != nil {
 		return resolvedChart{}, err
 	}

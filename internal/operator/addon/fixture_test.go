@@ -2,6 +2,7 @@ package addon_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -120,6 +121,7 @@ type fixture struct {
 	resync         time.Duration
 	allowRules     guard.AllowList
 	registryConfig string
+	registryHost   string              // the registry, or a proxy in front of it
 	rules          []rbacv1.PolicyRule // currently granted to the service account
 	account        string              // namespace of the service account, once bound
 	stop           func()
@@ -208,7 +210,7 @@ func (h *fixture) startOperator(cacheDir string) (stop func()) {
 	config.Wrap(h.api.wrap)
 	ctx, cancel := context.WithCancel(context.Background())
 	fetcher, err := chart.NewFetcher(chart.FetcherOptions{
-		CacheDir: cacheDir, AllowLoopback: []string{h.registry.Host, h.slow}, RegistryConfig: h.registryConfig,
+		CacheDir: cacheDir, AllowLoopback: []string{cmp.Or(h.registryHost, h.registry.Host), h.slow}, RegistryConfig: h.registryConfig,
 	})
 	h.must(err)
 	counted := &counting{Worker: renderPool, Fetcher: fetcher}
@@ -263,7 +265,7 @@ func (h *fixture) addon(name, chart, version string) *v1alpha1.ZaentrumAddon {
 	return &v1alpha1.ZaentrumAddon{
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name},
 		Spec: v1alpha1.ZaentrumAddonSpec{
-			Chart: v1alpha1.ChartSource{Ref: "oci://" + h.registry.Host + "/charts/" + chart, Version: version},
+			Chart: v1alpha1.ChartSource{Ref: "oci://" + cmp.Or(h.registryHost, h.registry.Host) + "/charts/" + chart, Version: version},
 		},
 	}
 }

@@ -157,3 +157,22 @@ func TestPlan_ListsDrift(t *testing.T) {
 		return ""
 	})
 }
+
+func TestPlan_AllowedRuleOnlyWarns(t *testing.T) {
+	t.Parallel()
+	const rule = "no-other-controllers"
+	h := newFixture(t)
+	h.pushChart("mesh", "1.0.0", strings.Replace(deployment("mesh", "mesh", "1"),
+		"metadata: {labels:", "metadata: {annotations: {linkerd.io/inject: enabled}, labels:", 1))
+	wantFinding := func(a *v1alpha1.ZaentrumAddon, level v1alpha1.FindingLevel) {
+		t.Helper()
+		if !slices.ContainsFunc(a.Status.Plan.Findings, func(f v1alpha1.Finding) bool { return f.ID == rule && f.Level == level }) {
+			t.Errorf("findings are %+v, want %s at level %s", a.Status.Plan.Findings, rule, level)
+		}
+	}
+	wantFinding(h.create(h.addon("mesh", "mesh", "1.0.0"), v1alpha1.PhaseFailed), v1alpha1.FindingRefuses)
+	h.stop()
+	h.must(h.allowRules.Set(rule))
+	h.start()
+	wantFinding(h.waitPhase("mesh", v1alpha1.PhaseInstalling), v1alpha1.FindingWarns)
+}

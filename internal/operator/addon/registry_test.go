@@ -1,10 +1,19 @@
 package addon_test
 
 import (
+	"encoding/base64"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -65,4 +74,85 @@ func TestRegistry_SlowDoesNotBlockOthers(t *testing.T) {
 	if got := h.getAddon("slow0").Status; got.Phase != "" {
 		t.Errorf("planned only after the slow fetches had timed out: %s", got.Message)
 	}
+}
+
+// withRegistryProxy puts a proxy in front of the registry. It responds with the status that reject returns, unless
+// that is 0.
+func withRegistryProxy(reject func(*http.Request) int) func(*fixture) {
+	return func(h *fixture) {
+		proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: h.registry.Host})
+		proxy.Transport = &http.Transport{DisableKeepAlives: true}
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if code := reject(r); code != 0 {
+				w.Header().Set("WWW-Authenticate", `Basic realm="charts"`)
+				w.WriteHeader(code)
+				return
+			}
+			proxy.ServeHTTP(w, r)
+		}))
+		h.Cleanup(server.Close)
+		h.registryHost = server.Listener.Addr().String()
+	}
+}
+
+func TestRegistry_MissingChartIsMaintainedFromCache(t *testing.T) {
+	t.Parallel()
+	for _, code := range []int{http.StatusForbidden, http.StatusNotFound} {
+		t.Run(http.StatusText(code), func(t *testing.T) {
+			t.Parallel()
+			var failure atomic.Int64
+			h := newFixture(t, withRegistryProxy(func(*http.Request) int { return int(failure.Load()) }))
+			h.create(h.addon("tiny", "tiny", "0.1.0"), v1alpha1.PhaseInstalling)
+			h.rollout("tiny", 1, 1)
+			h.waitPhase("tiny", v1alpha1.PhaseReady)
+
+			failure.Store(int64(code))
+			h.must(h.Delete(t.Context(), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "tiny"}}))
+			h.waitCorrections(1)
+			h.waitMessage("tiny", v1alpha1.PhaseReady, chart.AtHand)
+			h.waitMessage("tiny", v1alpha1.PhaseReady, "not found")
+			h.waitSteady("tiny")
+			if events := h.eventsOf("tiny", "Failed"); len(events) > 0 || !h.exists(&corev1.Service{}, "tiny") {
+				t.Errorf("the addon was not maintained; Failed events: %v", events)
+			}
+
+			// A new addon cannot use the cached archive.
+			h.must(h.Create(t.Context(), h.addon("new", "tiny", "0.1.0")))
+			h.waitMessage("new", v1alpha1.PhaseFailed, "not found")
+
+			// The warning clears when the registry recovers.
+			failure.Store(0)
+			h.touch("tiny")
+			h.eventually(func() string {
+				return strings.TrimPrefix(h.getAddon("tiny").Status.Message, "1 of 1 components are ready")
+			})
+
+			// Without the archive the addon fails, and its objects stay.
+			h.stop()
+			failure.Store(int64(code))
+			h.cacheDir = t.TempDir()
+			h.start()
+			h.waitMessage("tiny", v1alpha1.PhaseFailed, "not found")
+			if !h.exists(&corev1.Service{}, "tiny") {
+				t.Error("the Service was deleted")
+			}
+		})
+	}
+}
+
+func TestRegistry_PrivateNeedsRegistryConfig(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t, withRegistryProxy(func(r *http.Request) int {
+		if _, password, _ := r.BasicAuth(); password != canary {
+			return http.StatusUnauthorized
+		}
+		return 0
+	}))
+	h.create(h.addon("tiny", "tiny", "0.1.0"), v1alpha1.PhaseFailed)
+	h.stop()
+	h.registryConfig = filepath.Join(t.TempDir(), "config.json")
+	auth := base64.StdEncoding.EncodeToString([]byte("admin:" + canary))
+	h.must(os.WriteFile(h.registryConfig, fmt.Appendf(nil, `{"auths":{%q:{"auth":%q}}}`, h.registryHost, auth), 0o600))
+	h.start()
+	h.waitPhase("tiny", v1alpha1.PhaseInstalling)
 }

@@ -231,3 +231,11 @@ func lost(whole, cut reflect.Value, path string) (int, []string) {
 	}
 	return n, problems
 }
+
+func TestLimitStatus_DropsOutlineBeforeSchema(t *testing.T) {
+	t.Parallel()
+	p := &v1alpha1.Plan{ValuesSchema: strings.Repeat("s", maxStatusBytes-1024), ValuesOutline: strings.Repeat("o", 2048)}
+	if limitStatus(&v1alpha1.ZaentrumAddonStatus{Plan: p}) || p.ValuesOutline != "" || p.ValuesSchema == "" {
+		t.Errorf("kept %d bytes of outline and %d of schema", len(p.ValuesOutline), len(p.ValuesSchema))
+	}
+}

@@ -2,11 +2,14 @@ package addon
 
 import (
 	"fmt"
+	"reflect"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"zaentrum.io/zae/api/v1alpha1"
 )
 
 func TestSummarizeSecrets_KeepsNewest(t *testing.T) {
@@ -29,5 +32,22 @@ func TestSummarizeSecrets_KeepsNewest(t *testing.T) {
 	}
 	if len(got) != 32 || got[0].Name != "zaentrum-addon-example-values-068" || got[31].Name != "zaentrum-addon-example-values-099" || keys != 256 || len(got[31].Keys) != 20 {
 		t.Errorf("%d Secrets from %s with %d keys", len(got), got[0].Name, keys)
+	}
+}
+
+// Redaction edits the computed status in place, which must not affect the status that it is compared with.
+func TestComputeStatus_SharesNoMemory(t *testing.T) {
+	t.Parallel()
+	a := &v1alpha1.ZaentrumAddon{}
+	fill(reflect.ValueOf(&a.Status).Elem(), "c4n4ry-value")
+	before := a.DeepCopy()
+	known := &secretSet{}
+	known.add("c4n4ry-value")
+	for _, o := range []*outcome{{waiting: "waiting"}, {phase: v1alpha1.PhaseReady, plan: a.Status.Plan}} {
+		status := computeStatus(a, o, a.Status.ValuesSecrets, metav1.Now())
+		known.redactStatus(&status)
+		if !reflect.DeepEqual(a, before) {
+			t.Errorf("outcome %+v modified the addon", o)
+		}
 	}
 }

@@ -91,7 +91,7 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if !slow && current != last.chart {
 		return 0, nil // the full reconcile fetches again and reports any error
 	}
-	r.telemetry.Settled(len(last.objects))
+	r.telemetry.RenderSkipped(len(last.objects))
 
 	o := last.outcome(a, r.engine.Health(owner(a), owned, a.Status.Jobs))
 	if slow {

@@ -1,0 +1,74 @@
+package addon_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// waitWatchedPod waits until the operator's pod cache has p, by making it report a transient failure.
+func (h *fixture) waitWatchedPod(addon string, p *corev1.Pod) {
+	h.Helper()
+	h.setWaiting(p, "ErrImagePull", "pull QPS exceeded")
+	h.waitMessage(addon, v1alpha1.PhaseInstalling, "rate limit exceeded")
+	h.setWaiting(p, "", "")
+}
+
+func TestHealth_TransientFailuresAndScalingAreNotDegraded(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("web", "1.0.0", deployment("web", "web", "1"))
+	h.create(h.addon("web", "web", "1.0.0"), v1alpha1.PhaseInstalling)
+	d := h.startRollout("web")
+	h.waitWatchedPod("web", h.pod("web-1-a", "ReplicaSet", "web-1", "u", d.Spec.Template))
+	h.rollout("web", 1, 1)
+	h.waitPhase("web", v1alpha1.PhaseReady)
+
+	// An autoscaler adds a replica. The Deployment keeps the condition of its completed rollout.
+	h.edit(d, "web", `{"spec":{"replicas":2}}`)
+	h.rollout("web", 2, 1)
+	h.waitMessage("web", v1alpha1.PhaseInstalling, "1 of 2 pods available")
+	h.rollout("web", 2, 2)
+	h.waitPhase("web", v1alpha1.PhaseReady)
+
+	// It scales down again, and the surplus pod is still running.
+	h.edit(d, "web", `{"spec":{"replicas":1}}`)
+	h.rollout("web", 2, 2)
+	h.eventually(func() string {
+		if s := h.getAddon("web").Status; s.Phase != v1alpha1.PhaseReady || s.Components[0].Desired != 1 {
+			return fmt.Sprintf("%s: %+v", s.Phase, s.Components)
+		}
+		return ""
+	})
+	h.stop() // flushes events
+	if events := h.eventsOf("web", "Degraded"); len(events) > 0 {
+		t.Errorf("reported as Degraded: %s", events[0].Note)
+	}
+}
+
+// Nothing changes in the cluster when the grace period ends, so the operator has to requeue for it.
+func TestHealth_JobWithoutPodsIsDegradedAfterGracePeriod(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.jobAddon()
+	h.clock.stop()
+	j := &batchv1.Job{}
+	h.must(h.Get(t.Context(), h.key("setup"), j))
+	j.Status.StartTime = new(metav1.NewTime(h.clock.now().Add(-29 * time.Second)))
+	h.must(h.Status().Update(t.Context(), j))
+	h.eventually(func() string { // with the clock stopped, each recheck schedules another
+		if h.metric("zae_settled_looks_total") < 4 {
+			return "health is not rechecked"
+		}
+		return ""
+	})
+	h.waitPhase("jobs", v1alpha1.PhaseReady)
+	h.clock.step(time.Second)
+	h.waitMessage("jobs", v1alpha1.PhaseDegraded, "Job/setup: FailedCreate")
+}
