@@ -72,7 +72,7 @@ func (h *handler) WithAttrs(attrs []slog.Attr) slog.Handler {
 
 func (h *handler) WithGroup(name string) slog.Handler { return &handler{h.Handler.WithGroup(name)} }
 
-// unsolicited starts a net/http log message that goes on to quote untrusted response data.
+// unsolicited starts a net/http log message that quotes untrusted response data.
 const unsolicited = "Unsolicited response received on idle HTTP channel"
 
 func sanitizeMessage(message string) string {

@@ -9,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -164,4 +165,34 @@ func (h *fixture) waitCorrections(n float64) {
 		}
 		return ""
 	})
+}
+
+func TestDrift_UnrepairableObjectDoesNotBlockOthers(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("app", "1.0.0", configMaps("desired", "a-frozen", "b-edited"))
+	h.create(h.addon("app", "app", "1.0.0"), v1alpha1.PhaseReady)
+	frozen, edited := &corev1.ConfigMap{}, &corev1.ConfigMap{}
+	h.edit(frozen, "a-frozen", `{"immutable":true,"data":{"a":"edited"}}`)
+	h.waitMessage("app", v1alpha1.PhaseFailed, "drift in the other objects is still corrected")
+
+	h.edit(edited, "b-edited", `{"data":{"a":"edited"}}`)
+	h.waitCorrections(1)
+	h.must(h.Delete(t.Context(), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "app"}}))
+	h.waitCorrections(2)
+	if !h.exists(&corev1.Service{}, "app") || !h.exists(edited, "b-edited") || edited.Data["a"] != "desired" {
+		t.Errorf("the other objects were not repaired: %v", edited.Data)
+	}
+	h.waitMessage("app", v1alpha1.PhaseFailed, "ConfigMap/a-frozen")
+	h.eventually(func() string {
+		failed, drift := h.eventsOf("app", "Failed"), h.eventsOf("app", "DriftCorrected")
+		if len(failed) != 1 || !strings.Contains(failed[0].Note, "ConfigMap/a-frozen") || len(drift) != 2 ||
+			!strings.Contains(drift[0].Note, "ConfigMap/b-edited") || !strings.Contains(drift[1].Note, "Service/app (deleted)") {
+			return fmt.Sprintf("events: %v, %v", failed, drift)
+		}
+		return ""
+	})
+
+	h.must(h.Delete(t.Context(), frozen))
+	h.waitPhase("app", v1alpha1.PhaseReady)
 }

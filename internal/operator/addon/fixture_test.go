@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	goruntime "runtime"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"sync"
@@ -53,6 +54,7 @@ func TestMain(m *testing.M) {
 	// These tests mostly wait, so run more of them than there are cores. -parallel still overrides this.
 	utilruntime.Must(flag.Set("test.parallel", strconv.Itoa(max(6, goruntime.GOMAXPROCS(0)))))
 	flag.Parse()
+	debug.SetGCPercent(400) // the heap is small, so the default collects constantly
 	ctrl.SetLogger(logr.Discard())
 	var err error
 	renderPool, err = worker.NewPool(worker.Options{Limits: workertest.Patient()})
@@ -67,8 +69,26 @@ func TestMain(m *testing.M) {
 
 func configure(env *envtest.Environment) {
 	env.CRDDirectoryPaths, env.ErrorIfCRDPathMissing = []string{"../../../deploy/crds"}, true
+	env.ControlPlane.GetAPIServer().Configure().Set("enable-priority-and-fairness", "false") // saves CPU
 	// This plugin requires extra permissions, and some distributions enable it.
 	env.ControlPlane.GetAPIServer().Configure().Append("enable-admission-plugins", "OwnerReferencesPermissionEnforcement")
+}
+
+var admin struct {
+	once   sync.Once
+	client client.Client
+	err    error
+}
+
+// adminClient is shared, so that API discovery runs once.
+func adminClient(t *testing.T) client.Client {
+	t.Helper()
+	config := clustertest.Config(t)
+	admin.once.Do(func() { admin.client, admin.err = client.New(config, client.Options{Scheme: operator.Scheme()}) })
+	if admin.err != nil {
+		t.Fatal(admin.err)
+	}
+	return admin.client
 }
 
 // clock follows real time, with an offset that tests can change.
@@ -121,6 +141,7 @@ type fixture struct {
 	resync         time.Duration
 	allowRules     guard.AllowList
 	registryConfig string
+	unpushed       map[string][]string // example directories by chart name
 	registryHost   string              // the registry, or a proxy in front of it
 	rules          []rbacv1.PolicyRule // currently granted to the service account
 	account        string              // namespace of the service account, once bound
@@ -150,11 +171,7 @@ const canary = "c4n4ry-value"
 // newFixture creates a namespace with a platform, applies options and starts an operator.
 func newFixture(t *testing.T, options ...func(*fixture)) *fixture {
 	t.Helper()
-	config := clustertest.Config(t)
-	c, err := client.New(config, client.Options{Scheme: operator.Scheme()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	c := adminClient(t)
 	h := &fixture{
 		T: t, Client: c, registry: charttest.Serve(t), cacheDir: t.TempDir(), log: &lockedBuffer{},
 		clock: &clock{}, api: &interceptor{}, fetchWait: time.Minute,
@@ -169,9 +186,7 @@ func newFixture(t *testing.T, options ...func(*fixture)) *fixture {
 	h.must(c.Create(t.Context(), ns))
 	h.namespace = ns.Name
 	h.must(c.Create(t.Context(), h.platform("platform")))
-	for _, dir := range []string{"example/1.2.0", "example/1.3.0", "tiny", "refused/violation"} {
-		h.registry.Push(filepath.Join("..", "..", "..", "examples", dir))
-	}
+	h.unpushed = map[string][]string{"example": {"example/1.2.0", "example/1.3.0"}, "tiny": {"tiny"}, "violation": {"refused/violation"}}
 	for _, option := range options {
 		option(h)
 	}
@@ -261,7 +276,12 @@ func (h *fixture) key(name string) client.ObjectKey {
 	return client.ObjectKey{Namespace: h.namespace, Name: name}
 }
 
+// addon returns an addon, not yet created. Example charts are pushed on first use.
 func (h *fixture) addon(name, chart, version string) *v1alpha1.ZaentrumAddon {
+	for _, dir := range h.unpushed[chart] {
+		h.registry.Push(filepath.Join("../../../examples", dir))
+	}
+	delete(h.unpushed, chart)
 	return &v1alpha1.ZaentrumAddon{
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name},
 		Spec: v1alpha1.ZaentrumAddonSpec{

@@ -21,7 +21,7 @@ const (
 
 // updateHistory adds the applied revision, unless it equals the latest. History alone never causes a status write.
 func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) []v1alpha1.Installation {
-	if len(history) > 0 && history[0].Generation == a.Generation && history[0].Chart == *o.applied {
+	if isDeployed(history, a.Generation, o.applied) {
 		return history
 	}
 	revision := v1alpha1.Installation{
@@ -46,6 +46,11 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 		kept[len(kept)-1] = rest[good] // keep a rollback target
 	}
 	return kept
+}
+
+// isDeployed reports whether the latest revision was applied from this generation and chart.
+func isDeployed(history []v1alpha1.Installation, generation int64, chart *v1alpha1.AppliedChart) bool {
+	return len(history) > 0 && history[0].Generation == generation && history[0].Chart == *chart
 }
 
 // sameInstallation compares chart and values. A revision with omitted values equals no other.

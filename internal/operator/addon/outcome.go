@@ -116,6 +116,9 @@ func previewOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 	o := planOutcome(a, c.Previewed)
 	if c.Blocked() {
+		if c.Refused() && isDeployed(a.Status.History, a.Generation, chartAt(a, c.Chart.Facts.Digest)) {
+			o.appendMessage("drift in the other objects is still corrected")
+		}
 		return o
 	}
 	if refused := c.Report.Refused; len(refused) > 0 {

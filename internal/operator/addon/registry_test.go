@@ -122,7 +122,7 @@ func TestRegistry_MissingChartIsMaintainedFromCache(t *testing.T) {
 
 			// The warning clears when the registry recovers.
 			failure.Store(0)
-			h.touch("tiny")
+			h.rollout("tiny", 1, 1) // waitSteady changed the Deployment's generation
 			h.eventually(func() string {
 				return strings.TrimPrefix(h.getAddon("tiny").Status.Message, "1 of 1 components are ready")
 			})
