@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 func allCommands(t *testing.T) []*cobra.Command {
@@ -235,7 +236,10 @@ func TestHelp_ExamplesRun(t *testing.T) {
 	dir := t.TempDir()
 	n := 0
 	for _, c := range allCommands(t) {
-		for _, example := range examplesOf(c) {
+		for i, example := range examplesOf(c) {
+			if i > 0 && !tier.All() {
+				break // the fast tier runs one example per command
+			}
 			script := exampleScript(example)
 			addon := "addon a.json"
 			if strings.HasPrefix(example, "zae addon add ") {
@@ -250,7 +254,7 @@ func TestHelp_ExamplesRun(t *testing.T) {
 			}
 		}
 	}
-	p := scripts()
+	p := scripts(t)
 	p.Dir = dir
 	testscript.Run(t, p)
 }

@@ -133,7 +133,7 @@ func (s *screen) follow(keyboard io.Writer, p *os.Process, dialogue string) erro
 				}
 			}
 		case "type":
-			time.Sleep(30 * time.Millisecond) // the echo is switched off right after a question is shown
+			time.Sleep(30 * time.Millisecond) // echo is disabled just after the prompt appears
 			if _, err := io.WriteString(keyboard, what+"\r"); err != nil {
 				return err
 			}

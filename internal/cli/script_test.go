@@ -25,6 +25,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/testutil/tier"
 	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/trace"
 )
@@ -91,14 +92,24 @@ type capturedOutput struct{ out, err bytes.Buffer }
 
 func TestScripts(t *testing.T) {
 	t.Parallel()
-	p := scripts()
+	p := scripts(t)
 	p.Dir, p.UpdateScripts = filepath.Join("testdata", "script"), *update
 	testscript.Run(t, p)
 }
 
-func scripts() testscript.Params {
+func scripts(t *testing.T) testscript.Params {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("scripts start many processes")
+	}
 	return testscript.Params{
 		RequireUniqueNames: true,
+		Condition: func(name string) (bool, error) {
+			if name != "slow" {
+				return false, fmt.Errorf("unknown condition %q", name)
+			}
+			return tier.All(), nil
+		},
 		Setup: func(e *testscript.Env) error {
 			p := newFakePortal()
 			e.Defer(p.close)
@@ -116,6 +127,10 @@ func scripts() testscript.Params {
 			e.Setenv("ZAE_TOKEN", fakeToken)
 			e.Setenv("XDG_CONFIG_HOME", filepath.Join(e.WorkDir, "config"))
 			e.Setenv("HOME", e.WorkDir)
+			if !tier.All() { // saves a third of the startup cost of each zae process
+				e.Setenv("GOMAXPROCS", "1")
+				e.Setenv("GOGC", "800")
+			}
 			e.Setenv("TERM", "xterm")
 			e.Setenv("LANG", "C.UTF-8")
 			e.Setenv("GOCOVERDIR", os.Getenv("GOCOVERDIR"))
@@ -301,7 +316,8 @@ func cmdMode(ts *testscript.TestScript, _ bool, args []string) {
 func environ(ts *testscript.TestScript) []string {
 	var env []string
 	for _, name := range slices.Concat([]string{
-		"PATH", "HOME", "XDG_CONFIG_HOME", "ZAE_URL", "ZAE_TOKEN", "TERM", "COLUMNS", "LANG", "LC_ALL", "NO_COLOR", "CI", "GITHUB_WORKSPACE", "GOCOVERDIR", "SECRET", "EDITOR", "VISUAL", "TMPDIR",
+		"PATH", "HOME", "XDG_CONFIG_HOME", "ZAE_URL", "ZAE_TOKEN", "TERM", "COLUMNS", "LANG", "LC_ALL", "NO_COLOR", "CI",
+		"GITHUB_WORKSPACE", "GOCOVERDIR", "GOMAXPROCS", "GOGC", "SECRET", "EDITOR", "VISUAL", "TMPDIR",
 	}, signInEnv) {
 		if v := ts.Getenv(name); v != "" {
 			env = append(env, name+"="+v)

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 // An external addon is deployed by other means and registered by its Service address. It has no chart or plan, and zae
@@ -53,7 +53,7 @@ func registerAddress(ctx context.Context, a *cmdutil.App, address string, o *add
 		return fault.New(fault.Usage, "--%s applies only to charts, and http:// is the address of a running addon", flag).
 			WithHint("a chart reference is oci://registry/path/chart or the https:// URL of an archive")
 	}
-	if _, err := capability.ParseAddress(address, ""); err != nil {
+	if _, err := appmanifest.ParseAddress(address, ""); err != nil {
 		_, what, _ := strings.Cut(fault.From(err).Message, ": ")
 		return fault.New(fault.Usage, "invalid addon address: %s", what).
 			WithHint("use a Service address such as http://my-addon:8080, or a chart reference (oci:// or https://)")

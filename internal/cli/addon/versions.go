@@ -87,6 +87,9 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 func listNewer(ctx context.Context, a *cmdutil.App, c *client.Client, name string, current apitype.Chart, loopback []string) ([]string, error) {
 	listed, err := c.Versions(ctx, name)
 	if err == nil {
+		if listed.Doc.Note != "" {
+			a.Err.Printf("note: %s\n", listed.Doc.Note)
+		}
 		return listed.Doc.Newer, nil
 	}
 	if ctx.Err() != nil {

@@ -14,7 +14,7 @@ import (
 
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/capability"
+	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 // logLines delivers log records on a channel.
@@ -66,7 +66,7 @@ func TestServeAPI_GracefulShutdown(t *testing.T) {
 	}
 	defer func() { _ = db.Close() }()
 	err = db.Register(t.Context(), store.Registration{
-		Source: store.SourceAddress, Manifest: &capability.Manifest{Service: "example"}, Place: capability.Place{ProxyURL: "http://example", Workload: "example"},
+		Source: store.SourceAddress, Manifest: &appmanifest.Manifest{Service: "example"}, Place: appmanifest.Place{ProxyURL: "http://example", Workload: "example"},
 	})
 	if err != nil {
 		t.Fatal(err)
