@@ -1,27 +1,25 @@
 components:
   schemas:
     Addon:
-      description: 'Addon is one addon in the list: a chart addon, or one installed
-        from an address.'
+      description: Addon is an entry in the addon list.
       properties:
         address:
-          description: Address is set for an addon installed from an address.
+          description: Set for addons registered by address.
           type: string
         changedAt:
-          description: ChangedAt is when what runs was installed; where nothing runs,
-            when the addon was made, and for one from an address, when its manifest
-            was registered.
+          description: When the addon was last installed or, if never, created. For
+            an address addon, when it was last registered.
           format: date-time
           type: string
         chart:
           $ref: '#/components/schemas/AddonListChart'
-          description: Chart is set for a chart addon.
+          description: Set for chart addons.
         components:
           items:
             $ref: '#/components/schemas/Component'
           type: array
         message:
-          description: Message is why the phase is PlanFailed, Degraded or Failed.
+          description: Why the phase is PlanFailed, Degraded or Failed.
           type: string
         name:
           type: string
@@ -50,7 +48,7 @@ components:
       - components
       type: object
     AddonChart:
-      description: AddonChart is the answer to GET /api/portal/addon-charts/{name}.
+      description: AddonChart is the response to GET /api/portal/addon-charts/{name}.
       properties:
         chart:
           $ref: '#/components/schemas/Chart'
@@ -59,25 +57,25 @@ components:
             $ref: '#/components/schemas/Component'
           type: array
         deleting:
-          description: Deleting tells that the resource is on its way out; every write
-            answers 409.
+          description: Whether the addon is being deleted. If so, writes fail with
+            409.
           type: boolean
         generation:
           type: integer
         groups:
-          description: Groups are the objects that they are in, in document order,
-            each before those inside it.
+          description: The objects that contain the inputs, in schema order, parents
+            first.
           items:
             $ref: '#/components/schemas/Group'
           type: array
         inputs:
-          description: Inputs are what the planned chart asks for, in document order;
-            absent when it has no schema, or none that can be read.
+          description: The planned chart's inputs, in schema order. Omitted if the
+            chart has no usable schema.
           items:
             $ref: '#/components/schemas/Input'
           type: array
         jobs:
-          description: Jobs are the last runs of the applied Jobs, by name.
+          description: The last run of each Job, sorted by name.
           items:
             $ref: '#/components/schemas/JobRun'
           type: array
@@ -106,15 +104,14 @@ components:
         registrationError:
           type: string
         secretKeys:
-          description: SecretKeys are the paths of the secret inputs that are set,
-            sorted; never their values.
+          description: The sorted paths of the secret inputs that are set.
           items:
             type: string
           type: array
         secretRefs:
           additionalProperties:
             $ref: '#/components/schemas/SecretRef'
-          description: SecretRefs say where each of them is read from.
+          description: The source of each secret input, by path.
           type: object
         suspended:
           type: boolean
@@ -135,13 +132,13 @@ components:
       - registered
       type: object
     AddonListChart:
-      description: AddonListChart is a chart addon's chart in the list.
+      description: AddonListChart is the chart of an entry in the addon list.
       properties:
         digest:
           type: string
         lastApplied:
           $ref: '#/components/schemas/AppliedChart'
-          description: LastApplied is what actually runs.
+          description: The deployed chart.
         ref:
           type: string
         version:
@@ -150,7 +147,7 @@ components:
       - ref
       type: object
     Addons:
-      description: Addons is the answer to GET /api/portal/addons.
+      description: Addons is the response to GET /api/portal/addons.
       properties:
         addons:
           items:
@@ -160,11 +157,11 @@ components:
       - addons
       type: object
     AddressAnswer:
-      description: 'AddressAnswer is the answer to POST /api/portal/addons: 202, or
-        200 to a dry run. It has the rows that were made, or would be.'
+      description: AddressAnswer is the response to POST /api/portal/addons. It shows
+        what was registered or, in a dry run, would be.
       properties:
         address:
-          description: Address is the one form in which the address is kept.
+          description: The normalized address.
           type: string
         app:
           $ref: '#/components/schemas/App'
@@ -177,7 +174,7 @@ components:
         name:
           type: string
         replaced:
-          description: Replaced tells whether the addon was registered before.
+          description: Whether the addon was already registered.
           type: boolean
         slots:
           items:
@@ -201,39 +198,37 @@ components:
       type: object
     AddressRequest:
       additionalProperties: false
-      description: AddressRequest is the body of POST /api/portal/addons, which adds
-        an addon from its address, or reads its manifest again.
+      description: AddressRequest is the body of POST /api/portal/addons, which registers
+        an addon by address or refreshes its manifest.
       properties:
         dryRun:
-          description: DryRun true answers what would be registered, or refuses what
-            would be refused, and writes nothing.
+          description: Validate the request and return what would be registered, without
+            changing anything.
           type: boolean
         proxyUrl:
-          description: 'ProxyURL is where the addon is: a Service inside the cluster,
-            as http://my-addon, http://my-addon:8080 or http://my-addon.its-namespace.svc.'
+          description: 'The URL of the addon''s Service: http://my-addon, http://my-addon:8080
+            or http://my-addon.its-namespace.svc.'
           type: string
         replaceAddress:
-          description: ReplaceAddress true moves an addon that is registered at another
+          description: Allow moving an addon that is already registered at a different
             address.
           type: boolean
         space:
-          description: Space is the key of the launchpad's section that the addon's
-            tiles go into, whatever its manifest says.
+          description: The key of the launchpad section for the addon's tiles. Overrides
+            the manifest.
           type: string
       required:
       - proxyUrl
       type: object
     App:
-      description: App is a registered app as the portal shows it. Where it is inside
-        the cluster is not told.
+      description: App is a registered app. Its in-cluster address is not exposed.
       properties:
         addon:
-          description: Addon is the addon that the app belongs to; absent for an app
-            registered by hand.
+          description: The addon that owns the app. Omitted for manually registered
+            apps.
           type: string
         baseUrl:
-          description: BaseURL is where the portal shows the app's console, a path
-            on the portal's origin.
+          description: The path of the app's console on the portal's origin.
           type: string
         description:
           type: string
@@ -242,7 +237,7 @@ components:
         key:
           type: string
         proxyKey:
-          description: 'ProxyKey is the app''s key in the portal proxy: /api/portal/apps/<proxyKey>/….'
+          description: The app's key in the proxy path /api/portal/apps/<proxyKey>/….
           type: string
         title:
           type: string
@@ -266,8 +261,7 @@ components:
       - ref
       type: object
     Apps:
-      description: 'Apps is the answer to GET /api/portal/apps: all registered apps,
-        by key.'
+      description: Apps is the response to GET /api/portal/apps, sorted by key.
       properties:
         apps:
           items:
@@ -277,22 +271,22 @@ components:
       - apps
       type: object
     Audit:
-      description: 'Audit is the answer to GET /api/portal/audit: entries from the
-        newest on.'
+      description: 'Audit is the response to GET /api/portal/audit: a page of entries,
+        newest first.'
       properties:
         entries:
           items:
             $ref: '#/components/schemas/AuditEntry'
           type: array
         next:
-          description: Next, as the parameter before, asks for the entries that come
-            next; absent when there are none.
+          description: Pass this as the before parameter to get the next page. Omitted
+            on the last page.
           type: integer
       required:
       - entries
       type: object
     AuditEntry:
-      description: AuditEntry is one write that somebody asked for.
+      description: AuditEntry records one write request.
       properties:
         addon:
           type: string
@@ -300,33 +294,32 @@ components:
           $ref: '#/components/schemas/AuditState'
         before:
           $ref: '#/components/schemas/AuditState'
-          description: Before is what there was, and After what there is since; absent
-            where there is none, or it was never looked at.
+          description: The state before the write. Omitted if the addon did not exist
+            or was not read.
         changed:
-          description: Changed are the paths of inputs that came, went or have another
-            value, sorted.
+          description: The sorted paths of the inputs that were added, removed or
+            changed.
           items:
             type: string
           type: array
         client:
           type: string
         code:
-          description: Code is the problem's, and Status that of the answer.
+          description: The error code, if the request failed.
           type: string
         id:
-          description: 'ID is the entry''s place: later ones have higher ones.'
+          description: Later entries have higher ids.
           type: integer
         outcome:
-          description: Outcome is done, replayed (done before, and answered again),
-            refused (nothing was changed), forbidden (asked for by somebody who may
-            not), dry-run (it was to change nothing), failed (it may have been done
-            in part), or begun (under way, or cut off in the middle).
+          description: One of done, replayed (an idempotent retry), refused (nothing
+            changed), forbidden, dry-run, failed (possibly applied in part) or begun
+            (in progress or interrupted).
           type: string
         status:
           type: integer
         subject:
-          description: 'Subject and Client are who asked: the token''s sub, and the
-            client that it was issued to. User is what people call them.'
+          description: The token's sub claim. Together with client, it identifies
+            the caller; user is a display name.
           type: string
         time:
           format: date-time
@@ -336,8 +329,7 @@ components:
         user:
           type: string
         verb:
-          description: Verb is the call, by its name in the OpenAPI document, and
-            Addon what it was about; absent when that was never known.
+          description: The OpenAPI operation id.
           type: string
       required:
       - id
@@ -348,23 +340,21 @@ components:
       - outcome
       type: object
     AuditState:
-      description: AuditState is an addon as the audit has it.
+      description: AuditState is an addon's state before or after a write.
       properties:
         address:
-          description: Address is that of an addon that was registered from one.
+          description: Set for addons registered by address.
           type: string
         chart:
           $ref: '#/components/schemas/Chart'
-          description: Chart is what a chart addon asks for; links without their query.
+          description: The desired chart. URL queries are removed.
         inputs:
-          description: Inputs are the paths of plain values, and SecretInputs those
-            of secret inputs, sorted; never their values.
+          description: The sorted paths of the plain values.
           items:
             type: string
           type: array
         keptValues:
-          description: KeptValues tells, of an addon that was deleted, that its values
-            Secrets stay.
+          description: Whether a deleted addon's values Secrets were kept.
           type: boolean
         secretInputs:
           items:
@@ -374,19 +364,18 @@ components:
           type: boolean
       type: object
     Availability:
-      description: Availability is the answer to GET /api/portal/addon-charts.
+      description: Availability is the response to GET /api/portal/addon-charts.
       properties:
         available:
           type: boolean
         note:
-          description: Note says why chart addons are not available; empty when they
-            are.
+          description: Why chart addons are unavailable. Omitted if they are available.
           type: string
       required:
       - available
       type: object
     Changes:
-      description: Changes are what the plan would change against what was last applied.
+      description: Changes are the differences between the plan and the deployed objects.
       properties:
         added:
           items:
@@ -397,8 +386,8 @@ components:
             $ref: '#/components/schemas/ImageChange'
           type: array
         modified:
-          description: Modified are the objects that exist and would be written to.
-            A Deployment among them rolls when its pods change, and a Job runs again.
+          description: Modified lists the existing objects that would be updated.
+            If its pod template changes, a Deployment rolls out and a Job runs again.
           items:
             $ref: '#/components/schemas/ModifiedObject'
           type: array
@@ -408,7 +397,7 @@ components:
           type: array
       type: object
     Chart:
-      description: Chart is the chart a resource asks for.
+      description: Chart is an addon's desired chart.
       properties:
         digest:
           type: string
@@ -420,31 +409,28 @@ components:
       - ref
       type: object
     ChartVersions:
-      description: 'ChartVersions is the answer to GET /api/portal/addon-charts/{name}/versions:
-        what the registry of an addon''s chart has of it.'
+      description: ChartVersions is the response to GET /api/portal/addon-charts/{name}/versions.
       properties:
         chart:
           $ref: '#/components/schemas/Chart'
-          description: Chart is what is asked for.
+          description: The desired chart.
         name:
           type: string
         newer:
-          description: Newer are those that are newer than what is asked for. Previews,
-            such as 2.0.0-rc.1, are among them only where one is asked for.
+          description: The versions newer than the desired one. Includes prereleases
+            only if the desired version is a prerelease.
           items:
             type: string
           type: array
         note:
-          description: 'Note says why there are no versions to tell: the chart is
-            an archive behind a link.'
+          description: Set if the chart is an archive URL, which has no versions,
+            or if the list is incomplete.
           type: string
         running:
-          description: Running is the version of this chart that runs; it is left
-            out when none does.
+          description: The deployed version of this chart, if any.
           type: string
         versions:
-          description: Versions are the versions that the registry has, the newest
-            first; of more than 500, the newest.
+          description: The versions in the registry, newest first. Limited to 500.
           items:
             type: string
           type: array
@@ -455,7 +441,7 @@ components:
       - newer
       type: object
     Check:
-      description: Check is how something is that portal-api depends on.
+      description: Check is the health of one of portal-api's dependencies.
       properties:
         note:
           type: string
@@ -465,8 +451,8 @@ components:
       - ok
       type: object
     Checks:
-      description: 'Checks is the answer to GET /api/portal/check: how the parts of
-        the instance are that an addon needs, in this order: charts, operator, registry.'
+      description: Checks is the response to GET /api/portal/check, in the order charts,
+        operator, registry.
       properties:
         checks:
           items:
@@ -487,7 +473,7 @@ components:
         ready:
           type: integer
         reason:
-          description: Reason says why the component is not ready; empty when it is.
+          description: Reason explains why the component is not ready.
           type: string
       required:
       - name
@@ -504,12 +490,11 @@ components:
         digest:
           type: string
         generation:
-          description: 'Generation is that of the addon as it was read, 0 when there
-            was none: what somebody else made of it since is not replaced. Absent,
-            anything is.'
+          description: If set, the request fails unless the addon is at this generation.
+            Use 0 to require that it does not exist.
           type: integer
         name:
-          description: Name defaults to the one taken from the chart reference.
+          description: Defaults to a name derived from the chart reference.
           type: string
         secretRefs:
           additionalProperties:
@@ -518,10 +503,11 @@ components:
         secretValues:
           additionalProperties:
             type: string
-          description: SecretValues are added to those already set, by dotted path.
+          description: Secret inputs by dotted path. They are added to those already
+            set.
           type: object
         values:
-          description: Values replace those the addon has.
+          description: Replaces the addon's plain values.
           type: object
         version:
           type: string
@@ -529,21 +515,19 @@ components:
       - chart
       type: object
     DeleteAnswer:
-      description: DeleteAnswer is the answer to DELETE /api/portal/addon-charts/{name},
-        with status 200.
+      description: DeleteAnswer is the response to deleting an addon.
       properties:
         keptValues:
           type: boolean
         name:
           type: string
         removed:
-          description: Removed are the keys of the registry rows that were removed.
+          description: The registration rows that were removed, as kind/key.
           items:
             type: string
           type: array
         resource:
-          description: Resource tells whether there was a ZaentrumAddon that is now
-            being deleted.
+          description: Whether a ZaentrumAddon existed and is now being deleted.
           type: boolean
       required:
       - name
@@ -552,7 +536,7 @@ components:
       - removed
       type: object
     Deleted:
-      description: Deleted is the data of the event that says that the addon is gone.
+      description: Deleted is the data of the event sent when an addon is deleted.
       properties:
         name:
           type: string
@@ -560,14 +544,14 @@ components:
       - name
       type: object
     Discovery:
-      description: Discovery is the answer to GET /api/portal/cli/discovery.
+      description: Discovery is the response to GET /api/portal/cli/discovery.
       properties:
         auth:
           $ref: '#/components/schemas/DiscoveryAuth'
         capabilityVersion:
           type: integer
         services:
-          description: Services are the manifests of registered addons.
+          description: The manifests of registered addons.
           items:
             type: object
           type: array
@@ -576,7 +560,7 @@ components:
       - services
       type: object
     DiscoveryAuth:
-      description: DiscoveryAuth says where to sign in.
+      description: DiscoveryAuth holds the CLI's sign-in settings.
       properties:
         clientId:
           type: string
@@ -587,9 +571,9 @@ components:
       - clientId
       type: object
     EventLog:
-      description: 'EventLog is the answer to GET /api/portal/addon-charts/{name}/event-log:
-        what the operator said of an addon in Kubernetes events, the oldest first.
-        A cluster keeps them for an hour, unless it is told otherwise.'
+      description: 'EventLog is the response to GET /api/portal/addon-charts/{name}/event-log:
+        the operator''s Kubernetes events for an addon, oldest first. By default,
+        a cluster keeps events for one hour.'
       properties:
         events:
           items:
@@ -602,23 +586,23 @@ components:
       - events
       type: object
     Finding:
-      description: Finding is one place where a guardrail is broken.
+      description: Finding is one guardrail violation or warning.
       properties:
         id:
-          description: ID is the rule's. It never changes.
+          description: ID is the stable identifier of the rule.
           type: string
         level:
           type: string
         object:
           $ref: '#/components/schemas/ObjectRef'
-          description: Object is where the rule is broken; the chart itself is of
-            kind Chart and has no name.
+          description: Object is the offending object. The chart itself has kind Chart
+            and no name.
         path:
           description: Path is the field, such as spec.template.spec.volumes[1]; empty
             for the object as a whole.
           type: string
         title:
-          description: Title is what must hold, in a few words.
+          description: Title is a short description of the rule.
           type: string
       required:
       - id
@@ -627,26 +611,24 @@ components:
       - title
       type: object
     Group:
-      description: Group is an object that inputs are in.
+      description: Group is an object that contains inputs.
       properties:
         description:
           type: string
         keys:
-          description: Keys are the keys along the path, when one of them is empty
-            or has a dot in it.
+          description: Keys is the exact path, set only if a key is empty or contains
+            a dot.
           items:
             type: string
           type: array
         open:
-          description: Open tells that the schema describes further keys, as a map,
-            that are no inputs of their own.
+          description: Open means that the group also has a schema for arbitrary keys.
           type: boolean
         path:
           description: Path is the dotted path in the values; Path is never empty.
           type: string
         required:
-          description: Required tells that the group is required in every object around
-            it.
+          description: Required means that the group and all its parents are required.
           type: boolean
         title:
           type: string
@@ -655,8 +637,8 @@ components:
       - required
       type: object
     History:
-      description: 'History is the answer to GET /api/portal/addon-charts/{name}/history:
-        what an addon was installed from, the newest first.'
+      description: History is the response to GET /api/portal/addon-charts/{name}/history,
+        newest first.
       properties:
         installs:
           items:
@@ -689,25 +671,22 @@ components:
       - to
       type: object
     Input:
-      description: Input is one thing that the planned chart asks for.
+      description: Input is a configurable value of the planned chart.
       properties:
         chartValue:
-          description: 'ChartValue is what the chart''s own values have for it: what
-            counts where nothing is given. Absent where they have nothing, where it
-            is long, and always of secret and generated inputs.'
+          description: The default from the chart's values. Omitted if it is missing
+            or long, and for secret and generated inputs.
         conditional:
-          description: Conditional tells that only some alternative of the schema
-            (anyOf, oneOf, if, dependencies) has the input. It is never Required;
-            validating says when it is needed.
+          description: Conditional means that the input appears only under anyOf,
+            oneOf, if or dependencies. It is never Required.
           type: boolean
         default:
-          description: Default is what the schema suggests. Nothing applies it but
-            the form; a secret has none.
+          description: Default is the schema's default, which only the form applies.
+            It is omitted for secrets.
         description:
           type: string
         enum:
-          description: Enum are all allowed values, when the schema lists them. Integers
-            are int64.
+          description: Enum lists the allowed values. Integers are int64.
           items: true
           type: array
         exclusiveMaximum:
@@ -715,34 +694,32 @@ components:
         exclusiveMinimum:
           type: number
         format:
-          description: Limits, for help and for judging an answer at once; Validate
-            is what counts.
+          description: Constraints, for help text and early feedback. Validate is
+            authoritative.
           type: string
         generate:
-          description: Generate is how the operator makes the value when none is given;
-            empty, GenerateBase64 or GenerateHex.
+          description: Generate names the generator that the operator uses when no
+            value is set.
           type: string
         group:
           description: Group is the path of the group the input is in; empty at the
             root.
           type: string
         holdsSecrets:
-          description: HoldsSecrets tells that parts of a TypeJSON input are writeOnly.
+          description: HoldsSecrets means that part of a TypeJSON input is writeOnly.
           type: boolean
         keys:
-          description: Keys are the keys along the path of such an input, for those
-            who make a values document.
+          description: Keys is the exact path of an unaddressable input.
           items:
             type: string
           type: array
         listOf:
-          description: 'ListOf tells that a TypeJSON input is a list, and of what:
-            one of the other types. Empty when its items are lists or objects themselves,
-            of several types, or of any.'
+          description: ListOf is the item type of a TypeJSON input that is a list
+            of one scalar type.
           type: string
         mapOf:
-          description: MapOf is the same of a map from any names to values of one
-            type.
+          description: MapOf is the value type of a TypeJSON input that is a map of
+            one scalar type.
           type: string
         maxLength:
           type: number
@@ -755,7 +732,7 @@ components:
         multipleOf:
           type: number
         order:
-          description: Order is the input's place in the chart's schema, from 0.
+          description: The zero-based position in the chart's schema.
           type: integer
         path:
           description: Path is the dotted path in the values.
@@ -763,27 +740,23 @@ components:
         pattern:
           type: string
         required:
-          description: 'Required tells that no installation goes without the input:
-            its own object requires it, and so it is with every object around it.'
+          description: Required means that the input and all its parents are required.
           type: boolean
         requiredInGroup:
-          description: 'RequiredInGroup tells that the object the input is in requires
-            it: it must be given as soon as that object is. The same as Required for
-            an input at the root.'
+          description: RequiredInGroup means that the input is required whenever its
+            parent is set.
           type: boolean
         requiredWhen:
-          description: 'RequiredWhen says in words when the input is required besides,
-            such as "when tls.enabled is true". Empty when it never is, and when the
-            schema''s condition (if, dependencies) is not a simple one: Validate tells
-            then.'
+          description: RequiredWhen describes a simple condition that makes the input
+            required, such as "when tls.enabled is true". Complex conditions are reported
+            only by Validate.
           type: string
         secret:
-          description: 'Secret tells that the value is never shown: writeOnly, on
-            the input or on an object around it.'
+          description: Secret means that the input or one of its parents is writeOnly.
           type: boolean
         state:
-          description: State is where its value comes from, as the plan has it; absent
-            when the plan does not tell.
+          description: Where the value comes from. Omitted if the plan does not record
+            it.
           type: string
         title:
           type: string
@@ -791,9 +764,8 @@ components:
           description: Type is one of the types above.
           type: string
         unaddressable:
-          description: 'Unaddressable tells that a key along the path is empty or
-            has a dot in it, so that no dotted path leads there: the input can only
-            be given in a values document.'
+          description: Unaddressable means that a key in the path is empty or contains
+            a dot, so Path is ambiguous.
           type: boolean
       required:
       - path
@@ -804,29 +776,29 @@ components:
       - order
       type: object
     Install:
-      description: Install is one installation that differs from the one before it
-        in chart, values or where secret inputs are read from.
+      description: Install is a revision that differs from the previous one in chart,
+        values or secret references.
       properties:
         chart:
           $ref: '#/components/schemas/AppliedChart'
-          description: Chart is what was applied; its digest is always the archive's.
+          description: The applied chart, with the digest of its archive.
         installedAt:
           format: date-time
           type: string
         ready:
-          description: Ready tells that the addon was Ready with it.
+          description: Whether this revision became Ready.
           type: boolean
         secretRefs:
           additionalProperties:
             $ref: '#/components/schemas/SecretRef'
-          description: SecretRefs say where each secret input was read from. A Secret
-            that nothing reads any more is deleted after ten minutes.
+          description: The source of each secret input. Unreferenced Secrets are deleted
+            after ten minutes.
           type: object
         values:
           type: object
         valuesLeftOut:
-          description: 'ValuesLeftOut tells that the values are not remembered: they
-            were too long, or had a secret among them.'
+          description: Whether the values were not recorded, because they were too
+            large or contained a secret.
           type: boolean
       required:
       - chart
@@ -837,33 +809,30 @@ components:
       type: object
     InstallRequest:
       additionalProperties: false
-      description: InstallRequest is the body of POST /api/portal/addon-charts/{name}/install,
-        which may be left out.
+      description: InstallRequest is the optional body of POST /api/portal/addon-charts/{name}/install.
       properties:
         generation:
-          description: 'Generation is the one whose plan was read: a plan of another
-            one is not installed. Absent, any is.'
+          description: If set, the request fails unless the addon is at this generation.
           type: integer
       type: object
     JobRun:
       description: JobRun is the last run of one applied Job.
       properties:
         deleted:
-          description: Deleted tells that somebody deleted the Job after it had finished.
+          description: Deleted is true if the Job was deleted after it finished.
           type: boolean
         finishTime:
-          description: FinishTime is when it was complete or had failed.
+          description: FinishTime is when the Job completed or failed.
           format: date-time
           type: string
         name:
           type: string
         reason:
-          description: Reason says why the Job failed, or what keeps it from running;
-            empty when there is nothing to say.
+          description: Reason explains why the Job failed or cannot run.
           type: string
         run:
-          description: Run is a digest of what the Job ran with. It runs again when
-            that changes.
+          description: Run is a digest of the Job's inputs. The Job runs again when
+            it changes.
           type: string
         startTime:
           description: StartTime is when the Job was created.
@@ -879,8 +848,7 @@ components:
       description: LoggedEvent is one Kubernetes event.
       properties:
         at:
-          description: At is when it happened last, and Since when it did first, where
-            that was often.
+          description: The last occurrence. For a repeated event, since is the first.
           format: date-time
           type: string
         count:
@@ -888,13 +856,13 @@ components:
         note:
           type: string
         reason:
-          description: 'Reason is one word: a phase, or what happened.'
+          description: A phase or another one-word reason.
           type: string
         since:
           format: date-time
           type: string
         type:
-          description: Type is Normal or Warning.
+          description: Normal or Warning.
           type: string
       required:
       - at
@@ -904,7 +872,7 @@ components:
       - note
       type: object
     ModifiedObject:
-      description: ModifiedObject is an object that exists and would be written to.
+      description: ModifiedObject is an existing object that would be updated.
       properties:
         fields:
           description: Fields are the paths of the fields that would change, sorted,
@@ -933,17 +901,16 @@ components:
       - name
       type: object
     PartCheck:
-      description: PartCheck is how one part of the instance is.
+      description: PartCheck is the result of checking one component.
       properties:
         about:
-          description: 'About is which one, where there are several: the host of a
-            registry.'
+          description: The host, for registry checks.
           type: string
         name:
-          description: Name is charts, operator or registry.
+          description: One of charts, operator or registry.
           type: string
         note:
-          description: Note says what was found, and from what that is known.
+          description: An explanation of the result.
           type: string
         state:
           type: string
@@ -953,13 +920,12 @@ components:
       - note
       type: object
     PartOfAddress:
-      description: PartOfAddress is one component of an addon, as its manifest has
-        it.
+      description: PartOfAddress is a component declared in an addon's manifest.
       properties:
         name:
           type: string
         role:
-          description: Role is primary, required or optional.
+          description: One of primary, required or optional.
           type: string
         summary:
           type: string
@@ -977,7 +943,7 @@ components:
     PatchRequest:
       additionalProperties: false
       description: PatchRequest is the body of PATCH /api/portal/addon-charts/{name}.
-        A nil field is left as it is.
+        Omitted fields are left unchanged.
       properties:
         chart:
           type: string
@@ -988,8 +954,7 @@ components:
         digest:
           type: string
         generation:
-          description: 'Generation is that of the addon as it was read: what somebody
-            else made of it since is not changed. Absent, anything is.'
+          description: If set, the request fails unless the addon is at this generation.
           type: integer
         secretRefs:
           additionalProperties:
@@ -1007,31 +972,30 @@ components:
           type: string
       type: object
     Plan:
-      description: Plan says what installing the addon as asked for would do, and
-        what stands in the way.
+      description: Plan describes what applying the spec would change, and any errors
+        that block it.
       properties:
         changes:
           $ref: '#/components/schemas/Changes'
-          description: Changes are against what was last applied.
+          description: Changes are the differences from the deployed objects.
         chart:
           $ref: '#/components/schemas/PlanChart'
         effects:
-          description: 'Effects say in words what installing would set off beyond
-            the changes themselves: Jobs that run again and why, Deployments whose
-            pods roll, claims that go with their data, values that are generated.'
+          description: 'Effects describe the side effects of applying the plan: Jobs
+            that run again, pods that restart, PVCs that are deleted with their data,
+            and values that are generated.'
           items:
             type: string
           type: array
         findings:
-          description: 'Findings are what the guardrails found, refusals and warnings,
-            in the order of Violations and Warnings, with the id of their rule. What
-            the cluster does not accept is not among them: no guardrail judged it.'
+          description: Findings are the guardrail violations and warnings with their
+            rule IDs, in the order of Violations and Warnings. Rejections by the API
+            server are not included.
           items:
             $ref: '#/components/schemas/Finding'
           type: array
         inputs:
-          description: Inputs tell where the value of each input of ValuesSchema comes
-            from, in document order.
+          description: Inputs lists the source of each input's value, in schema order.
           items:
             $ref: '#/components/schemas/PlanInput'
           type: array
@@ -1046,6 +1010,11 @@ components:
           items:
             type: string
           type: array
+        valuesOutline:
+          description: ValuesOutline lists the keys and types of the chart's default
+            values as JSON, without the values. It is omitted if the status is too
+            large.
+          type: string
         valuesSchema:
           description: ValuesSchema is the chart's values.schema.json as a string;
             empty when it has none.
@@ -1057,8 +1026,8 @@ components:
             type: string
           type: array
         warnings:
-          description: Warnings are what an admin should know and what forbids nothing,
-            such as a field that differs each time the chart is rendered.
+          description: Warnings are problems that do not block the plan, such as a
+            field that changes on every render.
           items:
             type: string
           type: array
@@ -1086,22 +1055,18 @@ components:
           type: string
         requested:
           $ref: '#/components/schemas/AppliedChart'
-          description: Requested is what the resource asked for when the plan was
-            made. What is applied later is what was planned then, also when the tag
-            has moved since.
+          description: Requested is spec.chart at the time of the plan. It lets the
+            operator apply the planned content even if the tag has moved since.
         version:
           type: string
       type: object
     PlanInput:
-      description: PlanInput is where the value of an input comes from, and what the
-        chart has for it.
+      description: PlanInput describes the source and the chart default of an input.
       properties:
         chartValue:
-          description: 'ChartValue is what the chart''s own values have for the input,
-            as JSON text, such as "true", "1" or "\"info\"": what counts where nothing
-            is given. It is absent where they have nothing or something long, where
-            a secret value stands in it, and always of secret and generated inputs.
-            What the schema suggests as default is no value of the chart.'
+          description: ChartValue is the input's default in values.yaml (not in the
+            schema), encoded as JSON. It is omitted if it is large or contains a secret,
+            and for secret and generated inputs.
           type: string
         path:
           description: Path is the dotted path of the input.
@@ -1116,23 +1081,22 @@ components:
       description: Problem is the body of every error.
       properties:
         code:
-          description: Code is stable and machine-readable; see package fault.
+          description: A stable, machine-readable error code.
           type: string
         detail:
           type: string
         hint:
-          description: Hint is the way out.
+          description: How to fix the problem.
           type: string
         note:
-          description: Note is the availability note; only with code unavailable.
+          description: Why chart addons are unavailable. Set only for the code unavailable.
           type: string
         status:
           type: integer
         title:
           type: string
         trace:
-          description: Trace is the id of the trace that the request was part of,
-            as the server's log has it.
+          description: The request's trace id, which also appears in the server log.
           type: string
         type:
           description: about:blank
@@ -1144,18 +1108,17 @@ components:
       - code
       type: object
     Readiness:
-      description: 'Readiness is the answer to GET /readyz for those who accept application/json:
-        200 when ready, else 503.'
+      description: Readiness is the JSON response to GET /readyz. The status is 200
+        if ready, otherwise 503.
       properties:
         checks:
           additionalProperties:
             $ref: '#/components/schemas/Check'
-          description: 'Checks are by what is depended upon: database, cluster and
-            issuer. Only the database decides about Ready.'
+          description: The database, cluster and issuer checks. Only the database
+            affects readiness.
           type: object
         development:
-          description: Development names settings in use that are for development
-            only.
+          description: Active settings that are meant for development only.
           items:
             type: string
           type: array
@@ -1166,8 +1129,8 @@ components:
       - checks
       type: object
     Resource:
-      description: 'Resource is the answer to GET /api/portal/addon-charts/{name}/resource:
-        the ZaentrumAddon as kubectl apply takes it, without what the cluster adds.'
+      description: 'Resource is the response to GET /api/portal/addon-charts/{name}/resource:
+        the ZaentrumAddon without server-set fields, ready for kubectl apply.'
       properties:
         apiVersion:
           type: string
@@ -1184,8 +1147,8 @@ components:
       - spec
       type: object
     ResourceMeta:
-      description: ResourceMeta is the name of a resource, and what somebody said
-        in annotations that the contract gives a meaning.
+      description: ResourceMeta holds the name, the namespace and the keep-values
+        annotation, if set.
       properties:
         annotations:
           additionalProperties:
@@ -1217,10 +1180,10 @@ components:
       type: object
     SecretRef:
       additionalProperties: false
-      description: SecretRef says where a secret input is read from.
+      description: SecretRef references the Secret key that holds a secret input.
       properties:
         key:
-          description: Key defaults to the input's dotted path.
+          description: Defaults to the input's dotted path.
           type: string
         name:
           type: string
@@ -1228,23 +1191,22 @@ components:
       - name
       type: object
     Setup:
-      description: 'Setup is the answer to GET /api/portal/addons/{name}/setup: what
-        is left to do before the addon is useful.'
+      description: 'Setup is the response to GET /api/portal/addons/{name}/setup:
+        the steps needed before the addon can be used.'
       properties:
         name:
           type: string
         note:
-          description: Note says why the addon's state is not known; empty when it
-            is.
+          description: Why the state is unknown.
           type: string
         sections:
-          description: Sections are those of the addon's manifest, in its order; of
-            a manifest without any, those that the addon told.
+          description: The sections declared in the manifest, in order. If it declares
+            none, those that the addon reports.
           items:
             $ref: '#/components/schemas/SetupSection'
           type: array
         state:
-          description: 'State is the addon''s own word for all of it: ready, degraded,
+          description: 'The overall state reported by the addon: ready, degraded,
             needs-setup or unknown.'
           type: string
       required:
@@ -1264,12 +1226,11 @@ components:
         state:
           type: string
         summary:
-          description: Summary is plain text of at most 300 characters, in the addon's
-            words.
+          description: Plain text from the addon, at most 300 characters.
           type: string
         target:
-          description: 'Target is where the section is worked on: a path on the portal''s
-            origin.'
+          description: The page for completing this section, as a path on the portal's
+            origin.
           type: string
         title:
           type: string
@@ -1281,7 +1242,8 @@ components:
       - state
       type: object
     Slot:
-      description: Slot is an entry in a named place of another user interface.
+      description: Slot is an entry that an app adds to an extension point in another
+        user interface.
       properties:
         app:
           type: string
@@ -1298,7 +1260,7 @@ components:
         slot:
           type: string
         url:
-          description: URL is absolute where the instance knows its public origin.
+          description: Absolute if the server has a public origin configured.
           type: string
       required:
       - key
@@ -1307,8 +1269,8 @@ components:
       - ord
       type: object
     Slots:
-      description: 'Slots is the answer to GET /api/portal/slots: the rows of one
-        slot, or of all, by slot, ord and key.'
+      description: Slots is the response to GET /api/portal/slots, sorted by slot,
+        ord and key.
       properties:
         slots:
           items:
@@ -1331,9 +1293,8 @@ components:
       - ord
       type: object
     StreamEnd:
-      description: StreamEnd is the data of the event that ends a stream of an addon
-        that is still there. A caller that wants to go on opens another one, with
-        the Last-Event-ID of the last event.
+      description: StreamEnd is the data of the event sent when the server closes
+        a stream. To resume, reconnect with Last-Event-ID.
       properties:
         reason:
           enum:
@@ -1359,10 +1320,9 @@ components:
           type: integer
         space:
           $ref: '#/components/schemas/Space'
-          description: Space is the section that the tile is in; absent for the launchpad's
-            own.
+          description: The tile's section. Omitted for the default section.
         target:
-          description: Target is a path on the portal's origin.
+          description: A path on the portal's origin.
           type: string
         title:
           type: string
@@ -1374,10 +1334,8 @@ components:
       - ord
       type: object
     Tiles:
-      description: 'Tiles is the answer to GET /api/portal/tiles: all tiles, in the
-        order in which the launchpad shows them: by their space''s ord and key, their
-        own ord, and their key. The launchpad''s own space, which has no key, is of
-        ord 0.'
+      description: Tiles is the response to GET /api/portal/tiles, sorted by the space's
+        ord and key, then the tile's. The default space has ord 0 and no key.
       properties:
         tiles:
           items:
@@ -1387,37 +1345,37 @@ components:
       - tiles
       type: object
     ValuesSecret:
-      description: ValuesSecret is a values Secret of an addon; never what is in it.
+      description: ValuesSecret describes one of an addon's values Secrets, without
+        its data.
       properties:
         createdAt:
-          description: CreatedAt is when it was made, RFC 3339; absent until the operator
-            has seen it.
+          description: The creation time. Omitted until the operator has seen the
+            Secret.
           format: date-time
           type: string
         generated:
-          description: Generated tells that it holds the generated values, which the
-            addon reads by itself.
+          description: Whether the Secret holds generated values, which the addon
+            uses automatically.
           type: boolean
         kept:
-          description: Kept tells that it outlives the addon; such a Secret may be
-            of an addon of this name before.
+          description: Whether the Secret outlives the addon. It may come from an
+            earlier addon with the same name.
           type: boolean
         keys:
-          description: 'Keys are the keys that it is known to have, sorted: dotted
-            paths of inputs.'
+          description: The known keys, sorted. Keys are dotted input paths.
           items:
             type: string
           type: array
         name:
           type: string
         referenced:
-          description: Referenced are the inputs that are read from it, sorted.
+          description: The sorted paths of the inputs that are read from the Secret.
           items:
             type: string
           type: array
         seen:
-          description: Seen tells that the operator has seen it; one that is referenced
-            and was not seen may not be there.
+          description: Whether the operator has seen the Secret. If not, it may not
+            exist.
           type: boolean
       required:
       - name
@@ -1428,13 +1386,13 @@ components:
       - seen
       type: object
     ValuesSecrets:
-      description: 'ValuesSecrets is the answer to GET /api/portal/addon-charts/{name}/values-secrets:
-        what secretRefs may name.'
+      description: ValuesSecrets is the response to GET /api/portal/addon-charts/{name}/values-secrets.
       properties:
         name:
           type: string
         secrets:
-          description: Secrets are by name. At most 32 are listed, the newest.
+          description: The Secrets that secretRefs may reference, sorted by name.
+            Limited to the 32 newest.
           items:
             $ref: '#/components/schemas/ValuesSecret'
           type: array
@@ -1443,9 +1401,9 @@ components:
       - secrets
       type: object
     ValuesSource:
-      description: 'ValuesSource reads values from one key of a Secret or ConfigMap
-        that belongs to the addon: named zaentrum-addon-<addon>-… and labelled zaentrum.io/addon:
-        <addon>. Anything else is refused unread.'
+      description: ValuesSource reads values from one key of a Secret or ConfigMap.
+        The object must be named zaentrum-addon-<addon>-… and labeled zaentrum.io/addon=<addon>;
+        any other is refused without being read.
       properties:
         kind:
           type: string
@@ -1466,8 +1424,8 @@ components:
       - name
       type: object
     Workload:
-      description: Workload is a Deployment or Job with its images and container ports,
-        each in template order and once.
+      description: Workload is a Deployment or Job with its distinct images and container
+        ports, in template order.
       properties:
         images:
           items:
@@ -1486,9 +1444,9 @@ components:
       - name
       type: object
     WriteAnswer:
-      description: WriteAnswer is the answer to every write but DELETE, with status
-        202. A client waits for the plan of its own write by waiting for observedGeneration
-        to reach Generation.
+      description: WriteAnswer is the response to a create, patch or install. The
+        plan reflects the write once the addon's observedGeneration reaches the returned
+        generation.
       properties:
         chart:
           $ref: '#/components/schemas/Chart'
@@ -1507,17 +1465,16 @@ components:
   securitySchemes:
     bearer:
       bearerFormat: JWT
-      description: An access token of the instance's issuer; see discover.
+      description: An access token from the issuer that the discover operation returns.
       scheme: bearer
       type: http
 info:
-  description: Calls to apps themselves, /api/portal/apps/{key}/… with any method,
-    are forwarded and are not described here. See docs/api.md for events, idempotency
-    and limits.
+  description: Requests to /api/portal/apps/{key}/… are proxied to the app and are
+    not described here. See docs/api.md for events, idempotency and limits.
   license:
     identifier: Apache-2.0
     name: Apache-2.0
-  summary: Chart addons of a zaentrum platform, and the registry of apps.
+  summary: Manage the addons and registered apps of a zaentrum platform.
   title: portal-api
   version: "1"
 openapi: 3.1.0
@@ -1531,7 +1488,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Availability'
-          description: Done.
+          description: OK.
         "401":
           content:
             application/problem+json:
@@ -1544,10 +1501,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -1565,7 +1522,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "500":
@@ -1611,21 +1568,21 @@ paths:
             not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Tells whether chart addons can be managed here, and if not, why.
+      summary: Check whether this server can manage chart addons.
       x-access: an admin's token
     post:
-      description: Values are replaced; secret inputs are added to those already set,
-        in a Secret of their own. The plan is that of this write once observedGeneration
-        reaches the generation that is answered.
+      description: Values are replaced. Secret inputs are stored in a new Secret and
+        added to those already set. The plan reflects this write once observedGeneration
+        reaches the returned generation.
       operationId: createAddonChart
       parameters:
-      - description: 'Stands for this request and no other: sent again with it, the
-          request happens once.'
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
         in: header
         name: Idempotency-Key
         schema:
@@ -1642,11 +1599,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/WriteAnswer'
-          description: Written; the operator goes on from here.
+          description: Accepted.
           headers:
             Idempotent-Replayed:
-              description: true when the answer is of an earlier request with the
-                same key.
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
               schema:
                 type: string
         "400":
@@ -1675,10 +1632,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -1696,7 +1653,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "409":
@@ -1714,11 +1671,11 @@ paths:
                     - name-taken
                   status:
                     const: 409
-          description: 'being-deleted: being deleted; conflict: changed meanwhile;
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
             in-flight: request in flight; name-taken: name taken'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "413":
@@ -1760,8 +1717,8 @@ paths:
                     - refused-by-cluster
                   status:
                     const: 422
-          description: 'key-reused: key stands for another request; refused-by-cluster:
-            refused by the cluster'
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
         "429":
           content:
             application/problem+json:
@@ -1777,7 +1734,7 @@ paths:
           description: 'rate-limited: too many requests'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "500":
@@ -1824,34 +1781,32 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Creates a chart addon, suspended, or updates the one of that name,
-        so that it is planned.
+      summary: Create or update a chart addon and suspend it for planning.
       x-access: an admin's token
   /api/portal/addon-charts/{name}:
     delete:
-      description: With a generation, another addon than the one that was read is
-        refused, as one that was installed or changed since.
+      description: Pass generation to fail if the addon was installed or changed since
+        you read it.
       operationId: deleteAddonChart
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
         schema:
           type: string
-      - description: true keeps the values Secrets and the generated values; false,
-          the default, does not.
+      - description: Set to true to keep the values Secrets and generated values.
+          Defaults to false.
         in: query
         name: keepValues
         schema:
           type: string
-      - description: The generation of the addon as the caller read it; without one,
-          any is deleted.
+      - description: Only delete the addon if it is at this generation.
         in: query
         name: generation
         schema:
@@ -1862,7 +1817,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/DeleteAnswer'
-          description: Done.
+          description: OK.
         "400":
           content:
             application/problem+json:
@@ -1889,10 +1844,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -1910,7 +1865,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -1939,10 +1894,10 @@ paths:
                     - conflict
                   status:
                     const: 409
-          description: 'being-deleted: being deleted; conflict: changed meanwhile'
+          description: 'being-deleted: being deleted; conflict: modified concurrently'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "413":
@@ -1986,7 +1941,7 @@ paths:
           description: 'rate-limited: too many requests'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "500":
@@ -2033,18 +1988,17 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Deletes a chart addon with everything that it applied, and its registry
-        rows.
+      summary: Delete a chart addon, its objects and its registration.
       x-access: an admin's token
     get:
       operationId: getAddonChart
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
@@ -2056,11 +2010,10 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/AddonChart'
-          description: Done.
+          description: OK.
           headers:
             ETag:
-              description: Stands for the plan as it is shown; If-Match of an install
-                takes it.
+              description: Identifies the plan. Pass it in If-Match when installing.
               schema:
                 type: string
         "401":
@@ -2075,10 +2028,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -2096,7 +2049,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -2156,27 +2109,27 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: 'Reads a chart addon: what it asks for, its plan, and what runs.'
+      summary: Get a chart addon's desired state, plan and deployed state.
       x-access: an admin's token
     patch:
-      description: 'A new chart, version or digest suspends the addon, so that it
-        is planned first, unless the body says "suspend": false. A new chart or version
-        drops the digest unless the body has one.'
+      description: 'Changing the chart, version or digest suspends the addon for planning,
+        unless the body sets "suspend": false. Changing the chart or version clears
+        the digest, unless the body sets one.'
       operationId: patchAddonChart
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
         schema:
           type: string
-      - description: 'Stands for this request and no other: sent again with it, the
-          request happens once.'
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
         in: header
         name: Idempotency-Key
         schema:
@@ -2193,11 +2146,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/WriteAnswer'
-          description: Written; the operator goes on from here.
+          description: Accepted.
           headers:
             Idempotent-Replayed:
-              description: true when the answer is of an earlier request with the
-                same key.
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
               schema:
                 type: string
         "400":
@@ -2226,10 +2179,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -2247,7 +2200,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -2277,11 +2230,11 @@ paths:
                     - in-flight
                   status:
                     const: 409
-          description: 'being-deleted: being deleted; conflict: changed meanwhile;
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
             in-flight: request in flight'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "413":
@@ -2323,8 +2276,8 @@ paths:
                     - refused-by-cluster
                   status:
                     const: 422
-          description: 'key-reused: key stands for another request; refused-by-cluster:
-            refused by the cluster'
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
         "429":
           content:
             application/problem+json:
@@ -2340,7 +2293,7 @@ paths:
           description: 'rate-limited: too many requests'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "500":
@@ -2387,19 +2340,19 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Changes what the body names of a chart addon, and leaves the rest.
+      summary: Update selected fields of a chart addon.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/event-log:
     get:
-      description: A cluster keeps events for an hour, unless it is told otherwise.
+      description: By default, a cluster keeps events for one hour.
       operationId: getAddonEventLog
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
@@ -2411,7 +2364,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/EventLog'
-          description: Done.
+          description: OK.
         "401":
           content:
             application/problem+json:
@@ -2424,10 +2377,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -2445,7 +2398,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -2505,25 +2458,25 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Lists what the operator said of an addon in Kubernetes events, the
-        oldest first.
+      summary: List the Kubernetes events the operator recorded for an addon, oldest
+        first.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/events:
     get:
       operationId: watchAddonChart
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
         schema:
           type: string
-      - description: The id of the last event of a stream that this one goes on from.
+      - description: The id of the last event received, to resume a stream.
         in: header
         name: Last-Event-ID
         schema:
@@ -2533,14 +2486,14 @@ paths:
           content:
             text/event-stream:
               schema:
-                description: Server-sent events. addon has an AddonChart, deleted
-                  a Deleted and end a StreamEnd as data; the latter two are the last
-                  of a stream.
+                description: Server-sent events. The data is an AddonChart for addon,
+                  Addons for addons, Deleted for deleted and StreamEnd for end. The
+                  stream closes after deleted or end.
                 type: string
-          description: Done.
+          description: OK.
           headers:
             X-Accel-Buffering:
-              description: 'no: proxies pass each event on at once.'
+              description: Always no, so that proxies do not buffer events.
               schema:
                 type: string
         "401":
@@ -2555,10 +2508,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -2576,7 +2529,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -2607,7 +2560,7 @@ paths:
           description: 'rate-limited: too many requests'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "500":
@@ -2655,22 +2608,20 @@ paths:
             sign-in not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: 'Streams a chart addon as server-sent events: as it is, and each time
-        that it changes.'
+      summary: Stream a chart addon's current state and changes as server-sent events.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/history:
     get:
-      description: The operator remembers the last 5 installations that differ in
-        chart, values or where secret inputs are read from. What is asked for is changed
-        back with a PATCH.
+      description: The operator keeps the last 5 revisions that differ in chart, values
+        or secret references. To roll back, send a revision's settings in a PATCH.
       operationId: getAddonHistory
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
@@ -2682,7 +2633,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/History'
-          description: Done.
+          description: OK.
         "401":
           content:
             application/problem+json:
@@ -2695,10 +2646,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -2716,7 +2667,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -2776,34 +2727,33 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: 'Lists what an addon was installed from, the newest first: what a rollback
-        goes back to.'
+      summary: List the revisions an addon can roll back to, newest first.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/install:
     post:
-      description: The body may be left out. With a generation, or an If-Match, another
-        plan than the one that was read is refused.
+      description: The body is optional. Pass generation or If-Match to fail if the
+        plan has changed since you read it.
       operationId: installAddonChart
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
         schema:
           type: string
-      - description: ETags that the plan was read with, one of which must still be
-          its, or * for any.
+      - description: Only install if the plan has one of these ETags. * matches any
+          plan.
         in: header
         name: If-Match
         schema:
           type: string
-      - description: 'Stands for this request and no other: sent again with it, the
-          request happens once.'
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
         in: header
         name: Idempotency-Key
         schema:
@@ -2820,11 +2770,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/WriteAnswer'
-          description: Written; the operator goes on from here.
+          description: Accepted.
           headers:
             Idempotent-Replayed:
-              description: true when the answer is of an earlier request with the
-                same key.
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
               schema:
                 type: string
         "400":
@@ -2853,10 +2803,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -2874,7 +2824,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -2906,12 +2856,12 @@ paths:
                     - plan-blocked
                   status:
                     const: 409
-          description: 'being-deleted: being deleted; conflict: changed meanwhile;
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
             in-flight: request in flight; no-current-plan: no current plan; plan-blocked:
             plan blocked'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "413":
@@ -2953,8 +2903,8 @@ paths:
                     - refused-by-cluster
                   status:
                     const: 422
-          description: 'key-reused: key stands for another request; refused-by-cluster:
-            refused by the cluster'
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
         "429":
           content:
             application/problem+json:
@@ -2970,7 +2920,7 @@ paths:
           description: 'rate-limited: too many requests'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "500":
@@ -3017,20 +2967,19 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Installs the current plan of a chart addon.
+      summary: Install a chart addon's current plan.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/resource:
     get:
-      description: It names the Secrets that secret inputs are read from, and never
-        what is in them.
+      description: Secret inputs appear as references, never as values.
       operationId: getAddonResource
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
@@ -3042,7 +2991,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Resource'
-          description: Done.
+          description: OK.
         "401":
           content:
             application/problem+json:
@@ -3055,10 +3004,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -3076,7 +3025,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -3136,22 +3085,21 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Reads the ZaentrumAddon of an addon as kubectl apply takes it, for
-        a deployment repository.
+      summary: Export an addon's ZaentrumAddon for kubectl apply or a GitOps repository.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/values-secrets:
     get:
-      description: The operator tells them when it plans the addon. Secrets that were
-        kept when an addon was removed are listed once there is an addon of that name
-        again, which may stay suspended.
+      description: Secret data is never returned. The operator records the list when
+        it plans the addon. Secrets kept from a removed addon appear once an addon
+        with the same name exists, even a suspended one.
       operationId: listValuesSecrets
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
@@ -3163,7 +3111,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ValuesSecrets'
-          description: Done.
+          description: OK.
         "401":
           content:
             application/problem+json:
@@ -3176,10 +3124,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -3197,7 +3145,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -3257,22 +3205,22 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Lists the values Secrets of an addon that secretRefs may name, by name,
-        keys and time; never what is in them.
+      summary: List the names, keys and creation times of an addon's values Secrets,
+        for use in secretRefs.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/versions:
     get:
-      description: portal-api asks the registry itself, anonymously, and keeps its
-        answer for a minute, and a failure for ten seconds. A chart that is an archive
-        behind a link has no versions, and a note says so.
+      description: portal-api queries the registry itself, and caches the result for
+        a minute or a failure for ten seconds. A chart referenced by archive URL has
+        no versions; the response has a note instead.
       operationId: getChartVersions
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
@@ -3284,7 +3232,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ChartVersions'
-          description: Done.
+          description: OK.
         "401":
           content:
             application/problem+json:
@@ -3297,10 +3245,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -3318,7 +3266,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -3393,13 +3341,12 @@ paths:
             not available; unavailable: chart addons not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Lists the versions that the registry has of an addon's chart, the newest
-        first, and which of them are newer.
+      summary: List the available versions of an addon's chart, newest first.
       x-access: an admin's token
   /api/portal/addons:
     get:
@@ -3410,7 +3357,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Addons'
-          description: Done.
+          description: OK.
         "401":
           content:
             application/problem+json:
@@ -3423,10 +3370,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -3444,7 +3391,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "500":
@@ -3490,18 +3437,18 @@ paths:
             not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Lists all addons, from charts and from addresses.
+      summary: List all addons, whether installed from a chart or registered by address.
       x-access: an admin's token
     post:
       operationId: addAddon
       parameters:
-      - description: 'Stands for this request and no other: sent again with it, the
-          request happens once.'
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
         in: header
         name: Idempotency-Key
         schema:
@@ -3518,11 +3465,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/AddressAnswer'
-          description: 'A dry run: what would be registered.'
+          description: 'Dry run: shows what would be registered.'
           headers:
             Idempotent-Replayed:
-              description: true when the answer is of an earlier request with the
-                same key.
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
               schema:
                 type: string
         "202":
@@ -3530,11 +3477,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/AddressAnswer'
-          description: Written; the operator goes on from here.
+          description: Accepted.
           headers:
             Idempotent-Replayed:
-              description: true when the answer is of an earlier request with the
-                same key.
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
               schema:
                 type: string
         "400":
@@ -3563,10 +3510,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -3584,7 +3531,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "409":
@@ -3601,11 +3548,11 @@ paths:
                     - name-taken
                   status:
                     const: 409
-          description: 'conflict: changed meanwhile; in-flight: request in flight;
+          description: 'conflict: modified concurrently; in-flight: request in flight;
             name-taken: name taken'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "413":
@@ -3647,8 +3594,7 @@ paths:
                     - manifest
                   status:
                     const: 422
-          description: 'key-reused: key stands for another request; manifest: manifest
-            unusable'
+          description: 'key-reused: idempotency key reused; manifest: manifest unusable'
         "429":
           content:
             application/problem+json:
@@ -3664,7 +3610,7 @@ paths:
           description: 'rate-limited: too many requests'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "500":
@@ -3712,19 +3658,18 @@ paths:
             failed; sign-in-unavailable: sign-in not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Registers an addon from its address, or reads its manifest again; a
-        dry run is answered 200.
+      summary: Register an addon by address, or refresh its manifest.
       x-access: an admin's token
   /api/portal/addons/{name}:
     delete:
       operationId: removeAddon
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
@@ -3736,7 +3681,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/DeleteAnswer'
-          description: Done.
+          description: OK.
         "400":
           content:
             application/problem+json:
@@ -3762,10 +3707,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -3783,7 +3728,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -3814,7 +3759,7 @@ paths:
           description: 'name-taken: name taken'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "429":
@@ -3832,7 +3777,7 @@ paths:
           description: 'rate-limited: too many requests'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "500":
@@ -3878,19 +3823,19 @@ paths:
             not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Removes an addon that was registered from its address; what runs there
-        is left alone.
+      summary: Unregister an addon that was added by address, leaving its workloads
+        running.
       x-access: an admin's token
   /api/portal/addons/{name}/setup:
     get:
       operationId: getSetup
       parameters:
-      - description: The addon.
+      - description: The addon name.
         in: path
         name: name
         required: true
@@ -3902,7 +3847,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Setup'
-          description: Done.
+          description: OK.
         "401":
           content:
             application/problem+json:
@@ -3915,10 +3860,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -3936,7 +3881,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "404":
@@ -3995,18 +3940,18 @@ paths:
             not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Reads the setup checklist of a registered addon.
+      summary: Get a registered addon's setup checklist.
       x-access: an admin's token
   /api/portal/addons/events:
     get:
       operationId: watchAddons
       parameters:
-      - description: The id of the last event of a stream that this one goes on from.
+      - description: The id of the last event received, to resume a stream.
         in: header
         name: Last-Event-ID
         schema:
@@ -4016,14 +3961,14 @@ paths:
           content:
             text/event-stream:
               schema:
-                description: Server-sent events. addon has an AddonChart, deleted
-                  a Deleted and end a StreamEnd as data; the latter two are the last
-                  of a stream.
+                description: Server-sent events. The data is an AddonChart for addon,
+                  Addons for addons, Deleted for deleted and StreamEnd for end. The
+                  stream closes after deleted or end.
                 type: string
-          description: Done.
+          description: OK.
           headers:
             X-Accel-Buffering:
-              description: 'no: proxies pass each event on at once.'
+              description: Always no, so that proxies do not buffer events.
               schema:
                 type: string
         "401":
@@ -4038,10 +3983,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -4059,7 +4004,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "429":
@@ -4077,7 +4022,7 @@ paths:
           description: 'rate-limited: too many requests'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
         "500":
@@ -4124,19 +4069,18 @@ paths:
             sign-in not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: 'Streams the list of all addons as server-sent events: as it is, and
-        when it changes, once a second at most.'
+      summary: Stream the addon list as server-sent events, at most once per second.
       x-access: an admin's token
   /api/portal/apps:
     get:
       operationId: listApps
       parameters:
-      - description: ETags of answers that the caller has.
+      - description: ETags of responses the client has cached.
         in: header
         name: If-None-Match
         schema:
@@ -4147,17 +4091,17 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Apps'
-          description: Done.
+          description: OK.
           headers:
             ETag:
-              description: Stands for the answer.
+              description: Identifies the response body.
               schema:
                 type: string
         "304":
-          description: The caller has this answer already.
+          description: The cached response is still current.
           headers:
             ETag:
-              description: Stands for the answer.
+              description: Identifies the response body.
               schema:
                 type: string
         "400":
@@ -4185,10 +4129,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "500":
@@ -4221,29 +4165,29 @@ paths:
             not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Lists all registered apps.
+      summary: List registered apps.
       x-access: any valid token
   /api/portal/audit:
     get:
       operationId: listAudit
       parameters:
-      - description: The addon that the entries are about; absent, all are listed.
+      - description: Only list entries for this addon.
         in: query
         name: addon
         schema:
           type: string
-      - description: 'The id that the entries come before: what next said.'
+      - description: Only list entries older than this id. Pass the previous page's
+          next value.
         in: query
         name: before
         schema:
           type: string
-      - description: How many entries there are at most, from 1 to 1000; 100 unless
-          given.
+      - description: Maximum number of entries, from 1 to 1000. Defaults to 100.
         in: query
         name: limit
         schema:
@@ -4254,7 +4198,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Audit'
-          description: Done.
+          description: OK.
         "400":
           content:
             application/problem+json:
@@ -4280,10 +4224,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -4301,7 +4245,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "500":
@@ -4347,18 +4291,18 @@ paths:
             not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Lists the writes that were asked for, from the newest on.
+      summary: List audited write requests, newest first.
       x-access: an admin's token
   /api/portal/check:
     get:
-      description: 'It asks the cluster alone: the operator is known by its Lease,
-        a registry by what the operator found when it looked last. What cannot be
-        known is unknown, and not taken to be right or wrong.'
+      description: 'Only the cluster is queried: the operator is checked through its
+        Lease, and a registry through the operator''s last pull. A check that cannot
+        be determined has the state unknown.'
       operationId: getCheck
       responses:
         "200":
@@ -4366,7 +4310,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Checks'
-          description: Done.
+          description: OK.
         "400":
           content:
             application/problem+json:
@@ -4392,10 +4336,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "403":
@@ -4413,7 +4357,7 @@ paths:
           description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "500":
@@ -4459,13 +4403,12 @@ paths:
             not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: 'Tells how the parts of the instance are that an addon needs: chart
-        addons, the operator, the registries of the addons.'
+      summary: Check chart addon support, the operator and the chart registries.
       x-access: an admin's token
   /api/portal/cli/discovery:
     get:
@@ -4476,7 +4419,7 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Discovery'
-          description: Done.
+          description: OK.
         "500":
           content:
             application/problem+json:
@@ -4505,11 +4448,11 @@ paths:
           description: 'database-failed: database failed'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security: []
-      summary: Tells where to sign in, and the manifests of registered addons.
+      summary: Get the sign-in settings and the manifests of registered addons.
   /api/portal/openapi.json:
     get:
       operationId: getOpenAPI
@@ -4519,7 +4462,7 @@ paths:
             application/json:
               schema:
                 type: object
-          description: Done.
+          description: OK.
         "500":
           content:
             application/problem+json:
@@ -4534,7 +4477,7 @@ paths:
                     const: 500
           description: 'internal: internal error'
       security: []
-      summary: This document, in JSON.
+      summary: Get this document as JSON.
   /api/portal/openapi.yaml:
     get:
       operationId: getOpenAPIYAML
@@ -4544,7 +4487,7 @@ paths:
             application/yaml:
               schema:
                 type: string
-          description: Done.
+          description: OK.
         "500":
           content:
             application/problem+json:
@@ -4559,17 +4502,17 @@ paths:
                     const: 500
           description: 'internal: internal error'
       security: []
-      summary: This document, in YAML.
+      summary: Get this document as YAML.
   /api/portal/slots:
     get:
       operationId: listSlots
       parameters:
-      - description: The name of one slot; absent, the rows of all are listed.
+      - description: Only list entries for this slot.
         in: query
         name: slot
         schema:
           type: string
-      - description: ETags of answers that the caller has.
+      - description: ETags of responses the client has cached.
         in: header
         name: If-None-Match
         schema:
@@ -4580,17 +4523,17 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Slots'
-          description: Done.
+          description: OK.
           headers:
             ETag:
-              description: Stands for the answer.
+              description: Identifies the response body.
               schema:
                 type: string
         "304":
-          description: The caller has this answer already.
+          description: The cached response is still current.
           headers:
             ETag:
-              description: Stands for the answer.
+              description: Identifies the response body.
               schema:
                 type: string
         "400":
@@ -4618,10 +4561,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "500":
@@ -4654,19 +4597,18 @@ paths:
             not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: 'Lists what apps put into slots of other user interfaces: into one
-        (slot), or into all.'
+      summary: List the entries that apps add to slots in other user interfaces.
       x-access: any valid token
   /api/portal/tiles:
     get:
       operationId: listTiles
       parameters:
-      - description: ETags of answers that the caller has.
+      - description: ETags of responses the client has cached.
         in: header
         name: If-None-Match
         schema:
@@ -4677,17 +4619,17 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Tiles'
-          description: Done.
+          description: OK.
           headers:
             ETag:
-              description: Stands for the answer.
+              description: Identifies the response body.
               schema:
                 type: string
         "304":
-          description: The caller has this answer already.
+          description: The cached response is still current.
           headers:
             ETag:
-              description: Stands for the answer.
+              description: Identifies the response body.
               schema:
                 type: string
         "400":
@@ -4715,10 +4657,10 @@ paths:
                     - no-bearer
                   status:
                     const: 401
-          description: 'no-bearer: no valid bearer'
+          description: 'no-bearer: missing or invalid token'
           headers:
             WWW-Authenticate:
-              description: How to get in (RFC 6750).
+              description: The authentication challenge (RFC 6750).
               schema:
                 type: string
         "500":
@@ -4751,12 +4693,12 @@ paths:
             not available'
           headers:
             Retry-After:
-              description: Seconds after which the same call may succeed.
+              description: Seconds to wait before retrying.
               schema:
                 type: string
       security:
       - bearer: []
-      summary: Lists the tiles of the launchpad, in its order.
+      summary: List launchpad tiles in display order.
       x-access: any valid token
   /healthz:
     get:
@@ -4767,9 +4709,9 @@ paths:
             text/plain:
               schema:
                 type: string
-          description: Done.
+          description: OK.
       security: []
-      summary: Tells that the process serves.
+      summary: Check liveness.
   /metrics:
     get:
       operationId: getMetrics
@@ -4779,7 +4721,7 @@ paths:
             text/plain:
               schema:
                 type: string
-          description: Done.
+          description: OK.
         "404":
           content:
             application/problem+json:
@@ -4794,12 +4736,12 @@ paths:
                     const: 404
           description: 'not-found: no such addon'
       security: []
-      summary: Metrics in Prometheus' text format, unless they are served elsewhere.
+      summary: Get Prometheus metrics, unless they are served on a separate address.
   /readyz:
     get:
       operationId: getReadiness
       parameters:
-      - description: Tells of the cluster and the issuer too, in the text.
+      - description: Include the cluster and issuer checks in the text response.
         in: query
         name: verbose
         schema:
@@ -4813,7 +4755,7 @@ paths:
             text/plain:
               schema:
                 type: string
-          description: Done.
+          description: OK.
         "503":
           content:
             application/json:
@@ -4822,10 +4764,9 @@ paths:
             text/plain:
               schema:
                 type: string
-          description: Requests cannot be served.
+          description: The server is not ready.
       security: []
-      summary: 'Tells whether requests can be served: in text, or in JSON when that
-        is what the caller accepts.'
+      summary: Check readiness, as text or as JSON depending on the Accept header.
 servers:
-- description: The instance.
+- description: This server.
   url: /

@@ -106,7 +106,7 @@ func TestClient_NonAPIResponseIsUnreachable(t *testing.T) {
 			w.(http.Flusher).Flush()
 			panic(http.ErrAbortHandler)
 		}, "truncated response"},
-		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "is unreachable"},
+		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "cannot be reached"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -155,7 +155,7 @@ func TestClient_ConnectionRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = New(Options{Instance: i}).List(t.Context())
-	wantFault(t, err, fault.Unreachable, "http://127.0.0.1:1 is unreachable", "refused")
+	wantFault(t, err, fault.Unreachable, "http://127.0.0.1:1 cannot be reached", "refused")
 }
 
 func TestClient_ReturnsCancelCause(t *testing.T) {

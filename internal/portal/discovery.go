@@ -34,7 +34,7 @@ func serveOpenAPIYAML(w http.ResponseWriter, _ *http.Request) {
 }
 
 // discovery serves GET /api/portal/cli/discovery. It is public, because the CLI uses it to find out where to sign in.
-func (s *Server) discovery(c *httpx.Call, _ httpx.NoBody) (apitype.Discovery, error) {
+func (s *Server) discovery(c *httpx.Call, _ httpx.Empty) (apitype.Discovery, error) {
 	out := apitype.Discovery{CapabilityVersion: 1, Services: []map[string]any{}}
 	if a := s.auth.Config; a.Issuer != "" {
 		out.Auth = &apitype.DiscoveryAuth{Issuer: a.Issuer, ClientID: a.ClientID}

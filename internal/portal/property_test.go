@@ -15,12 +15,11 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 var (
 	propertySeed = flag.Uint64("property.seed", 1, "seed for random requests")
-	propertyRuns = flag.Int("property.runs", tier.Pick(50, 150), "number of random requests per operation")
+	propertyRuns = flag.Int("property.runs", 150, "number of random requests per operation")
 )
 
 // generator builds random requests from the OpenAPI schemas.

@@ -733,7 +733,7 @@ func TestProxy_UnreachableApp(t *testing.T) {
 	for _, key := range []string{"example", "loop", "number", "metadata", "nowhere"} {
 		r := b.do("GET", apitype.PathApps+"/"+key+"/x", nil)
 		p := b.expectProblem(r, 503, "addon-unreachable")
-		if !strings.HasPrefix(p.Detail, "addon "+key+" is unreachable: ") || r.header.Get("Retry-After") == "" {
+		if !strings.HasPrefix(p.Detail, "addon "+key+" cannot be reached: ") || r.header.Get("Retry-After") == "" {
 			t.Errorf("%s %v", p.Detail, r.header)
 		}
 		if want := "resolves to a blocked address"; key != "example" && key != "nowhere" && !strings.Contains(p.Detail, want) {

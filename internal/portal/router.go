@@ -71,7 +71,7 @@ func (r route) problems() []fault.Code {
 func (r route) idempotent() bool { return r.method == http.MethodPost || r.method == http.MethodPatch }
 
 func bodyType[T any]() reflect.Type {
-	if t := reflect.TypeFor[T](); t != reflect.TypeFor[httpx.NoBody]() {
+	if t := reflect.TypeFor[T](); t != reflect.TypeFor[httpx.Empty]() {
 		return t
 	}
 	return nil

@@ -30,7 +30,7 @@ const (
 )
 
 // Check serves GET /api/portal/check from cluster state alone, without contacting the operator or any registry.
-func (s *Service) Check(c *httpx.Call, _ httpx.NoBody) (apitype.Checks, error) {
+func (s *Service) Check(c *httpx.Call, _ httpx.Empty) (apitype.Checks, error) {
 	out := apitype.Checks{Checks: []apitype.PartCheck{}}
 	if err := httpx.CheckQuery(c.Request); err != nil {
 		return out, err

@@ -18,7 +18,7 @@ import (
 )
 
 // Delete serves DELETE /api/portal/addon-charts/{name}.
-func (s *Service) Delete(c *httpx.Call, _ httpx.NoBody) (apitype.DeleteAnswer, error) {
+func (s *Service) Delete(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, error) {
 	out := apitype.DeleteAnswer{Name: c.Name, Removed: []string{}}
 	keep, err := keepValues(c)
 	if err != nil {

@@ -24,7 +24,7 @@ const (
 )
 
 // EventLog serves GET /api/portal/addon-charts/{name}/event-log.
-func (s *Service) EventLog(c *httpx.Call, _ httpx.NoBody) (apitype.EventLog, error) {
+func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, error) {
 	out := apitype.EventLog{Name: c.Name, Events: []apitype.LoggedEvent{}}
 	r, err := s.Cluster.Get(c.Ctx, c.Name)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 )
 
 // Get serves GET /api/portal/addon-charts/{name}.
-func (s *Service) Get(c *httpx.Call, _ httpx.NoBody) (apitype.AddonChart, error) {
+func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.AddonChart, error) {
 	r, err := s.Cluster.Get(c.Ctx, c.Name)
 	if err != nil {
 		return apitype.AddonChart{}, err
@@ -72,7 +72,7 @@ func nonNil[T any](list []T) []T {
 }
 
 // Resource serves GET /api/portal/addon-charts/{name}/resource.
-func (s *Service) Resource(c *httpx.Call, _ httpx.NoBody) (apitype.Resource, error) {
+func (s *Service) Resource(c *httpx.Call, _ httpx.Empty) (apitype.Resource, error) {
 	r, err := s.Cluster.Get(c.Ctx, c.Name)
 	if err != nil {
 		return apitype.Resource{}, err
@@ -91,7 +91,7 @@ func (s *Service) Resource(c *httpx.Call, _ httpx.NoBody) (apitype.Resource, err
 }
 
 // History serves GET /api/portal/addon-charts/{name}/history.
-func (s *Service) History(c *httpx.Call, _ httpx.NoBody) (apitype.History, error) {
+func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error) {
 	out := apitype.History{Name: c.Name, Installs: []apitype.Install{}}
 	r, err := s.Cluster.Get(c.Ctx, c.Name)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 )
 
 // List serves GET /api/portal/addons.
-func (s *Service) List(c *httpx.Call, _ httpx.NoBody) (apitype.Addons, error) { return s.All(c.Ctx) }
+func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Addons, error) { return s.All(c.Ctx) }
 
 // All returns both chart addons and addons registered by address. If chart addons are unavailable, the registered
 // ones are listed from the database.

@@ -21,7 +21,7 @@ type Service struct {
 }
 
 // Availability serves GET /api/portal/addon-charts.
-func (s *Service) Availability(c *httpx.Call, _ httpx.NoBody) (apitype.Availability, error) {
+func (s *Service) Availability(c *httpx.Call, _ httpx.Empty) (apitype.Availability, error) {
 	note, err := s.Cluster.Availability(c.Ctx)
 	return apitype.Availability{Available: note == "", Note: note}, err
 }

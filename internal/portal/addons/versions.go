@@ -27,7 +27,7 @@ const (
 const noteOneVersion = "the chart is an archive URL, so it has no other versions"
 
 // Versions serves GET /api/portal/addon-charts/{name}/versions.
-func (s *Service) Versions(c *httpx.Call, _ httpx.NoBody) (apitype.ChartVersions, error) {
+func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions, error) {
 	out := apitype.ChartVersions{Name: c.Name, Versions: []string{}, Newer: []string{}}
 	r, err := s.Cluster.Get(c.Ctx, c.Name)
 	if err != nil {

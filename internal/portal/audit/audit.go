@@ -188,7 +188,7 @@ func (n *Entry) SetAddon(addon string) { n.row.Addon = addon }
 func (n *Entry) SetDryRun() { n.dryRun = true }
 
 // List serves GET /api/portal/audit.
-func (a *Logger) List(c *httpx.Call, _ httpx.NoBody) (apitype.Audit, error) {
+func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 	out := apitype.Audit{Entries: []apitype.AuditEntry{}}
 	if err := httpx.CheckQuery(c.Request, "addon", "before", "limit"); err != nil {
 		return out, err

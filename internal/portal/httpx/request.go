@@ -42,8 +42,8 @@ type Call struct {
 	WriteCtx context.Context
 }
 
-// NoBody is the body type of endpoints that take none.
-type NoBody struct{}
+// Empty is the body type of endpoints that take none.
+type Empty struct{}
 
 // DecodeBody checks the size and content type of a request body and decodes it with DecodeStrict.
 func DecodeBody(w http.ResponseWriter, r *http.Request, into any) error {
@@ -58,7 +58,7 @@ func DecodeBody(w http.ResponseWriter, r *http.Request, into any) error {
 		return fault.New(fault.Malformed, "cannot read the request body")
 	}
 	switch into.(type) {
-	case *NoBody, *apitype.InstallRequest: // the body is optional
+	case *Empty, *apitype.InstallRequest: // the body is optional
 		if len(body) == 0 {
 			return nil
 		}

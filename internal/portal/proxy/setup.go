@@ -39,7 +39,7 @@ type setupStatus struct {
 }
 
 // Setup serves GET /api/portal/addons/{name}/setup.
-func (p *Proxy) Setup(c *httpx.Call, _ httpx.NoBody) (apitype.Setup, error) {
+func (p *Proxy) Setup(c *httpx.Call, _ httpx.Empty) (apitype.Setup, error) {
 	out := apitype.Setup{Name: c.Name, State: apitype.SetupUnknown, Sections: []apitype.SetupSection{}}
 	addon, err := p.Store.Addon(c.Ctx, c.Name)
 	if err != nil {

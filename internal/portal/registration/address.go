@@ -201,7 +201,7 @@ func (s *Service) space(ctx context.Context, m *appmanifest.Manifest, key string
 }
 
 // RemoveAddress serves DELETE /api/portal/addons/{name}.
-func (s *Service) RemoveAddress(c *httpx.Call, _ httpx.NoBody) (apitype.DeleteAnswer, error) {
+func (s *Service) RemoveAddress(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, error) {
 	out := apitype.DeleteAnswer{Name: c.Name, Removed: []string{}}
 	owner, err := s.Store.Owner(c.Ctx, c.Name)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 )
 
 // Apps serves GET /api/portal/apps.
-func (s *Service) Apps(c *httpx.Call, _ httpx.NoBody) (apitype.Apps, error) {
+func (s *Service) Apps(c *httpx.Call, _ httpx.Empty) (apitype.Apps, error) {
 	out := apitype.Apps{Apps: []apitype.App{}}
 	if err := httpx.CheckQuery(c.Request); err != nil {
 		return out, err
@@ -30,7 +30,7 @@ func apiApp(a store.App) apitype.App {
 }
 
 // Tiles serves GET /api/portal/tiles.
-func (s *Service) Tiles(c *httpx.Call, _ httpx.NoBody) (apitype.Tiles, error) {
+func (s *Service) Tiles(c *httpx.Call, _ httpx.Empty) (apitype.Tiles, error) {
 	out := apitype.Tiles{Tiles: []apitype.Tile{}}
 	if err := httpx.CheckQuery(c.Request); err != nil {
 		return out, err
@@ -54,7 +54,7 @@ func apiTile(t appmanifest.TileRow) apitype.Tile {
 }
 
 // Slots serves GET /api/portal/slots.
-func (s *Service) Slots(c *httpx.Call, _ httpx.NoBody) (apitype.Slots, error) {
+func (s *Service) Slots(c *httpx.Call, _ httpx.Empty) (apitype.Slots, error) {
 	out := apitype.Slots{Slots: []apitype.Slot{}}
 	if err := httpx.CheckQuery(c.Request, "slot"); err != nil {
 		return out, err
