@@ -87,8 +87,8 @@ func readyText(r apitype.Readiness) string {
 			fmt.Fprintf(&out, "%s: ok\n", name)
 		}
 	}
-	for _, reason := range r.Development {
-		fmt.Fprintf(&out, "development only: %s\n", reason)
+	for _, setting := range r.Development {
+		fmt.Fprintf(&out, "development only: %s\n", setting)
 	}
 	if r.Ready {
 		out.WriteString("ok\n")

@@ -206,12 +206,12 @@ func acceptsGzip(header http.Header) bool {
 		coding, weight, weighed := strings.Cut(item, ";")
 		_, value, _ := strings.Cut(weight, "=")
 		quality, err := strconv.ParseFloat(strings.TrimSpace(value), 64)
-		desired := !weighed || err == nil && quality > 0
+		accepted := !weighed || err == nil && quality > 0
 		switch strings.ToLower(strings.TrimSpace(coding)) {
 		case "gzip":
-			return desired
+			return accepted
 		case "*":
-			others = desired
+			others = accepted
 		}
 	}
 	return others

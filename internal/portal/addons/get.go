@@ -97,12 +97,12 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 	if err != nil {
 		return out, err
 	}
-	for _, old := range r.Addon.Status.History {
+	for _, revision := range r.Addon.Status.History {
 		item := apitype.Install{
-			Chart: old.Chart, ValuesLeftOut: old.ValuesLeftOut, SecretRefs: cluster.SecretRefs(old.ValuesFrom),
-			InstalledAt: old.InstalledAt, Ready: old.Ready,
+			Chart: revision.Chart, ValuesLeftOut: revision.ValuesLeftOut, SecretRefs: cluster.SecretRefs(revision.ValuesFrom),
+			InstalledAt: revision.InstalledAt, Ready: revision.Ready,
 		}
-		if item.Values, err = apiValues(c.Name, old.Values); err != nil {
+		if item.Values, err = apiValues(c.Name, revision.Values); err != nil {
 			return out, err
 		}
 		out.Installs = append(out.Installs, item)

@@ -18,7 +18,7 @@ import (
 // Install serves POST /api/portal/addon-charts/{name}/install. The update is conditional on the resourceVersion whose
 // plan was checked, so a plan produced in between is checked again.
 func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.WriteAnswer, error) {
-	desired, err := httpx.IfMatch(c.Request.Header)
+	etags, err := httpx.IfMatch(c.Request.Header)
 	if err != nil {
 		return apitype.WriteAnswer{}, err
 	}
@@ -37,7 +37,7 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 			if err := checkGeneration(addon, in.Generation); err != nil {
 				return err
 			}
-			if !desired.Matches(planETag(addon)) {
+			if !etags.Matches(planETag(addon)) {
 				return fault.New(fault.Conflict, "the plan of addon %s changed since it was read", addon.Name).
 					WithHint("review the new plan and install it with its ETag")
 			}

@@ -18,12 +18,12 @@ func (s *Service) Patch(c *httpx.Call, in apitype.PatchRequest) (apitype.WriteAn
 	if in.Generation != nil && *in.Generation < 1 {
 		return zero, httpx.Invalid("generation must be at least 1").WithHint("send the generation you last read")
 	}
-	w := mutation{name: c.Name, generation: in.Generation}
+	m := mutation{name: c.Name, generation: in.Generation}
 	var err error
-	if w.secrets, err = newSecretChanges(c.Name, in.SecretValues, in.SecretRefs, in.ClearSecrets); err != nil {
+	if m.secrets, err = newSecretChanges(c.Name, in.SecretValues, in.SecretRefs, in.ClearSecrets); err != nil {
 		return zero, err
 	}
-	w.change = func(spec *v1alpha1.ZaentrumAddonSpec) error {
+	m.change = func(spec *v1alpha1.ZaentrumAddonSpec) error {
 		source, err := patchedSource(spec.Chart, in)
 		if err != nil {
 			return err
@@ -43,20 +43,20 @@ func (s *Service) Patch(c *httpx.Call, in apitype.PatchRequest) (apitype.WriteAn
 		if err != nil {
 			return zero, err
 		}
-		w.validate = func(addon *v1alpha1.ZaentrumAddon) error {
+		m.validate = func(addon *v1alpha1.ZaentrumAddon) error {
 			source, err := patchedSource(addon.Spec.Chart, in)
 			if err != nil {
 				return err
 			}
 			return rejectPlainSecrets(addon, source.Ref, *in.Values)
 		}
-		change := w.change
-		w.change = func(spec *v1alpha1.ZaentrumAddonSpec) error {
+		change := m.change
+		m.change = func(spec *v1alpha1.ZaentrumAddonSpec) error {
 			spec.Values = tree
 			return change(spec)
 		}
 	}
-	return s.write(c, w)
+	return s.write(c, m)
 }
 
 // patchedSource returns the chart source after a patch. A new chart or version clears the digest unless the patch sets
@@ -72,10 +72,10 @@ func patchedSource(old v1alpha1.ChartSource, in apitype.PatchRequest) (v1alpha1.
 		if err != nil {
 			return old, err
 		}
-		old, err := chart.ParseReference(old.Ref)
+		oldRef, err := chart.ParseReference(old.Ref)
 		// The old version does not apply to a tagged reference or a different archive.
-		if parsed.Tag != "" || err != nil || parsed.Scheme != old.Scheme ||
-			parsed.Scheme == chart.SchemeHTTPS && parsed.String() != old.String() {
+		if parsed.Tag != "" || err != nil || parsed.Scheme != oldRef.Scheme ||
+			parsed.Scheme == chart.SchemeHTTPS && parsed.String() != oldRef.String() {
 			version = ""
 		}
 	}

@@ -94,19 +94,19 @@ type versionEntry struct {
 
 // get returns a chart's versions, newest first. The caller must not modify them.
 func (l *VersionCache) get(ctx context.Context, ref string) (versions []string, truncated bool, _ error) {
-	item := l.entry(ref)
-	item.mu.Lock()
-	defer item.mu.Unlock()
+	entry := l.entry(ref)
+	entry.mu.Lock()
+	defer entry.mu.Unlock()
 	ttl := versionsTTL
-	if item.err != nil {
+	if entry.err != nil {
 		ttl = versionsErrorTTL
 	}
-	if age := l.now().Sub(item.fetchedAt); !item.fetchedAt.IsZero() && age >= 0 && age < ttl {
-		return item.versions, item.truncated, item.err
+	if age := l.now().Sub(entry.fetchedAt); !entry.fetchedAt.IsZero() && age >= 0 && age < ttl {
+		return entry.versions, entry.truncated, entry.err
 	}
-	item.versions, item.truncated, item.err = l.fetcher.ListVersions(ctx, ref)
-	item.fetchedAt = l.now()
-	return item.versions, item.truncated, item.err
+	entry.versions, entry.truncated, entry.err = l.fetcher.ListVersions(ctx, ref)
+	entry.fetchedAt = l.now()
+	return entry.versions, entry.truncated, entry.err
 }
 
 func (l *VersionCache) entry(ref string) *versionEntry {

@@ -49,12 +49,12 @@ func checkGeneration(a *v1alpha1.ZaentrumAddon, generation *int64) error {
 
 // write validates a mutation, dry-runs it, creates its Secret and updates the addon. A failure at any step leaves
 // existing inputs intact, and the operator deletes the unreferenced Secret.
-func (s *Service) write(c *httpx.Call, w mutation) (apitype.WriteAnswer, error) {
+func (s *Service) write(c *httpx.Call, m mutation) (apitype.WriteAnswer, error) {
 	var zero apitype.WriteAnswer
 	ctx := c.WriteCtx
 	keyed := idempotency.From(ctx)
-	audit.From(ctx).SetAddon(w.name)
-	earlier, generation, err := keyed.EarlierWrite(ctx, s.Cluster, w.name)
+	audit.From(ctx).SetAddon(m.name)
+	earlier, generation, err := keyed.EarlierWrite(ctx, s.Cluster, m.name)
 	if err != nil {
 		return zero, err
 	}
@@ -63,8 +63,8 @@ func (s *Service) write(c *httpx.Call, w mutation) (apitype.WriteAnswer, error) 
 		response.Generation = generation
 		return response, nil
 	}
-	action := "write addon " + w.name
-	secret, stored := w.secrets.secret(s.Cluster.Namespace), false
+	action := "write addon " + m.name
+	secret, stored := m.secrets.secret(s.Cluster.Namespace), false
 	var first types.UID
 	for attempt := range maxAttempts {
 		if err := backoff(ctx, attempt); err != nil {
@@ -75,15 +75,15 @@ func (s *Service) write(c *httpx.Call, w mutation) (apitype.WriteAnswer, error) 
 			if err != nil {
 				return zero, err
 			}
-			secret.Name = v1alpha1.ValuesSecretPrefix(w.name) + suffix
+			secret.Name = v1alpha1.ValuesSecretPrefix(m.name) + suffix
 		}
-		r, changed, err := s.prepare(ctx, w, first, secret.Name)
+		r, changed, err := s.prepare(ctx, m, first, secret.Name)
 		if err != nil {
 			return zero, err
 		}
 		first = r.Object.GetUID()
 		if !changed && first != "" {
-			return w.finish(ctx, r)
+			return m.finish(ctx, r)
 		}
 		if len(secret.Data) > 0 && !stored {
 			err := s.Cluster.DryRun(ctx, r)
@@ -94,7 +94,7 @@ func (s *Service) write(c *httpx.Call, w mutation) (apitype.WriteAnswer, error) 
 			}
 			switch {
 			case err == nil:
-				stored, action = true, "write addon "+w.name
+				stored, action = true, "write addon "+m.name
 			case cluster.IsWriteConflict(err):
 				continue
 			default:
@@ -105,13 +105,13 @@ func (s *Service) write(c *httpx.Call, w mutation) (apitype.WriteAnswer, error) 
 		err = s.Cluster.Save(ctx, r)
 		switch {
 		case err == nil:
-			return w.finish(ctx, r)
+			return m.finish(ctx, r)
 		case cluster.IsWriteConflict(err):
 			continue
 		}
 		return zero, s.Cluster.Diagnose(ctx, err, action)
 	}
-	return zero, fault.New(fault.Conflict, "too many concurrent changes to addon %s", w.name)
+	return zero, fault.New(fault.Conflict, "too many concurrent changes to addon %s", m.name)
 }
 
 func backoff(ctx context.Context, attempt int) error {
@@ -128,33 +128,33 @@ func backoff(ctx context.Context, attempt int) error {
 
 // prepare reads the addon and applies the mutation in memory. first is the UID from an earlier attempt, if any, and
 // secret is the name of the request's Secret.
-func (s *Service) prepare(ctx context.Context, w mutation, first types.UID, secret string) (_ *cluster.Resource, changed bool, _ error) {
-	r, err := s.Cluster.Get(ctx, w.name)
+func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secret string) (_ *cluster.Resource, changed bool, _ error) {
+	r, err := s.Cluster.Get(ctx, m.name)
 	missing := fault.CodeOf(err) == fault.NotFound
 	switch {
 	case missing && first != "", err == nil && first != "" && r.Object.GetUID() != first:
-		return nil, false, fault.New(fault.Conflict, "addon %s was deleted during the request", w.name)
-	case missing && w.create:
-		r = cluster.NewResource(s.Cluster.Namespace, w.name)
+		return nil, false, fault.New(fault.Conflict, "addon %s was deleted during the request", m.name)
+	case missing && m.create:
+		r = cluster.NewResource(s.Cluster.Namespace, m.name)
 	case err != nil:
 		return nil, false, err
 	case r.Addon.DeletionTimestamp != nil:
-		return nil, false, fault.New(fault.Deleting, "addon %s is being deleted", w.name).WithHint("retry after the deletion finishes")
+		return nil, false, fault.New(fault.Deleting, "addon %s is being deleted", m.name).WithHint("retry after the deletion finishes")
 	}
 	audit.From(ctx).SetBefore(&r.Addon)
-	if err := checkGeneration(&r.Addon, w.generation); err != nil {
+	if err := checkGeneration(&r.Addon, m.generation); err != nil {
 		return nil, false, err
 	}
-	if w.validate != nil {
-		if err := w.validate(&r.Addon); err != nil {
+	if m.validate != nil {
+		if err := m.validate(&r.Addon); err != nil {
 			return nil, false, err
 		}
 	}
 	spec := *r.Addon.Spec.DeepCopy()
-	if err := w.change(&spec); err != nil {
+	if err := m.change(&spec); err != nil {
 		return nil, false, err
 	}
-	if spec.ValuesFrom, err = w.secrets.apply(spec.ValuesFrom, secret); err != nil {
+	if spec.ValuesFrom, err = m.secrets.apply(spec.ValuesFrom, secret); err != nil {
 		return nil, false, err
 	}
 	if changed, err = r.SetSpec(spec); changed {
@@ -165,11 +165,11 @@ func (s *Service) prepare(ctx context.Context, w mutation, first types.UID, secr
 }
 
 // finish audits the written addon and builds the response.
-func (w mutation) finish(ctx context.Context, r *cluster.Resource) (apitype.WriteAnswer, error) {
+func (m mutation) finish(ctx context.Context, r *cluster.Resource) (apitype.WriteAnswer, error) {
 	if err := r.Decode(); err != nil {
 		return apitype.WriteAnswer{}, err
 	}
-	audit.From(ctx).SetAfter(&r.Addon, w.secrets.paths())
+	audit.From(ctx).SetAfter(&r.Addon, m.secrets.paths())
 	return writeResponse(&r.Addon), nil
 }
 

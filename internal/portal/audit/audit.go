@@ -119,18 +119,18 @@ func (a *Logger) End(r *http.Request, n *Entry, status int, replayed bool, err e
 	a.writeLog(r.Context(), n)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), storeTimeout)
 	defer cancel()
-	raw, failed := json.Marshal(n.changes)
-	if failed == nil {
+	raw, storeErr := json.Marshal(n.changes)
+	if storeErr == nil {
 		e.Changes = raw
 		if n.stored {
-			failed = a.Store.EndAudit(ctx, *e)
+			storeErr = a.Store.EndAudit(ctx, *e)
 		} else {
-			_, failed = a.Store.AddAudit(ctx, *e)
+			_, storeErr = a.Store.AddAudit(ctx, *e)
 			a.trim(ctx)
 		}
 	}
-	if failed != nil {
-		a.logStoreError(ctx, n, failed)
+	if storeErr != nil {
+		a.logStoreError(ctx, n, storeErr)
 	}
 }
 
@@ -220,7 +220,7 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 			Outcome: string(e.Outcome), Code: e.Code, Status: e.Status, Trace: e.Trace,
 		}
 		if err := json.Unmarshal(e.Changes, &wire.AuditChanges); err != nil {
-			return out, fmt.Errorf("the changes of audit entry %d cannot be read", e.ID)
+			return out, fmt.Errorf("cannot decode the changes of audit entry %d", e.ID)
 		}
 		out.Entries = append(out.Entries, wire)
 	}

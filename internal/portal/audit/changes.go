@@ -12,44 +12,44 @@ import (
 )
 
 // SetBefore records the addon's state before the write. An addon without a UID does not exist yet.
-func (n *Entry) SetBefore(a *v1alpha1.ZaentrumAddon) {
-	n.changes.Before, n.before = nil, nil
+func (entry *Entry) SetBefore(a *v1alpha1.ZaentrumAddon) {
+	entry.changes.Before, entry.before = nil, nil
 	if a != nil && a.UID != "" {
-		n.changes.Before, n.before = stateWithoutValues(a), cluster.Values(a)
+		entry.changes.Before, entry.before = stateWithoutValues(a), cluster.Values(a)
 	}
 }
 
 // SetAfter records the addon's state after the write. The paths in secrets always count as changed.
-func (n *Entry) SetAfter(a *v1alpha1.ZaentrumAddon, secrets []string) {
-	n.changes.After = stateWithoutValues(a)
-	changed := append(changedPaths(n.before, cluster.Values(a)), secrets...)
-	if n.changes.Before != nil {
-		for _, path := range n.changes.Before.SecretInputs {
-			if !slices.Contains(n.changes.After.SecretInputs, path) {
+func (entry *Entry) SetAfter(a *v1alpha1.ZaentrumAddon, secrets []string) {
+	entry.changes.After = stateWithoutValues(a)
+	changed := append(changedPaths(entry.before, cluster.Values(a)), secrets...)
+	if entry.changes.Before != nil {
+		for _, path := range entry.changes.Before.SecretInputs {
+			if !slices.Contains(entry.changes.After.SecretInputs, path) {
 				changed = append(changed, path)
 			}
 		}
 	}
 	slices.Sort(changed)
-	n.changes.Changed = truncatePaths(slices.Compact(changed))
+	entry.changes.Changed = truncatePaths(slices.Compact(changed))
 }
 
 // SetDeleted records that the addon is being deleted, and whether its values are kept.
-func (n *Entry) SetDeleted(kept bool) {
+func (entry *Entry) SetDeleted(kept bool) {
 	if kept {
-		n.changes.After = &apitype.AuditState{KeptValues: true}
+		entry.changes.After = &apitype.AuditState{KeptValues: true}
 	}
 }
 
 // SetAddress records an addon's address before and after the write. Either may be empty.
-func (n *Entry) SetAddress(before, after string) {
+func (entry *Entry) SetAddress(before, after string) {
 	state := func(address string) *apitype.AuditState {
 		if address == "" {
 			return nil
 		}
 		return &apitype.AuditState{Address: address}
 	}
-	n.changes.Before, n.changes.After = state(before), state(after)
+	entry.changes.Before, entry.changes.After = state(before), state(after)
 }
 
 func stateWithoutValues(a *v1alpha1.ZaentrumAddon) *apitype.AuditState {
@@ -95,14 +95,14 @@ func changedPaths(before, after map[string]any) []string {
 		})
 		return out
 	}
-	old, is := text(before), text(after)
+	old, updated := text(before), text(after)
 	var paths []string
 	for path, value := range old {
-		if now, exists := is[path]; !exists || now != value {
+		if now, exists := updated[path]; !exists || now != value {
 			paths = append(paths, path)
 		}
 	}
-	for path := range is {
+	for path := range updated {
 		if _, exists := old[path]; !exists {
 			paths = append(paths, path)
 		}

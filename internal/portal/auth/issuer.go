@@ -110,8 +110,8 @@ func (i *issuer) checkValidity(token *oidc.IDToken, claims map[string]any) error
 	if !now.Before(token.Expiry.Add(leeway)) {
 		return invalidToken("the token has expired")
 	}
-	if values, ok := claims["nbf"]; ok {
-		from, ok := values.(float64)
+	if nbf, ok := claims["nbf"]; ok {
+		from, ok := nbf.(float64)
 		if !ok || from > float64(now.Add(leeway).Unix()) {
 			return invalidToken("the token is not valid yet")
 		}

@@ -50,7 +50,7 @@ func (p *Proxy) Setup(c *httpx.Call, _ httpx.Empty) (apitype.Setup, error) {
 	}
 	var manifest appmanifest.Manifest
 	if err := json.Unmarshal(addon.Manifest, &manifest); err != nil {
-		return out, errors.New("the manifest of addon " + addon.Key + " cannot be read")
+		return out, errors.New("cannot decode the manifest of addon " + addon.Key)
 	}
 	if manifest.Setup == nil {
 		return out, fault.New(fault.NotFound, "addon %s has no setup checklist", c.Name).WithHint("it needs no setup, or is set up in its own console")

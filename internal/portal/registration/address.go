@@ -210,12 +210,12 @@ func (s *Service) RemoveAddress(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAns
 	if owner == store.OwnedByChart {
 		return out, fault.New(fault.NameTaken, "%s is %s", c.Name, owner).WithHint("remove it with: zae addon remove %s", c.Name)
 	}
-	exists, err := s.Store.Addon(c.Ctx, c.Name)
+	existing, err := s.Store.Addon(c.Ctx, c.Name)
 	if err != nil {
 		return out, err
 	}
-	if exists != nil {
-		audit.From(c.WriteCtx).SetAddress(exists.Address, "")
+	if existing != nil {
+		audit.From(c.WriteCtx).SetAddress(existing.Address, "")
 	}
 	if out.Removed, err = s.Store.Remove(c.WriteCtx, c.Name, store.SourceAddress); err != nil {
 		return out, err
