@@ -1,17 +1,17 @@
-# What a release is made of (docs/releasing.md). `make snapshot` makes it of any commit, `make release` of a tag.
-# The same commit and Go make the same bytes: no time but the commit's, no name of who builds, or where.
+# Release configuration. `make snapshot` builds any commit; `make release` builds a tag.
+# Builds are reproducible: they use the commit time and contain no user names, host names or paths.
 version: 2
 project_name: zae
 
 before:
   hooks:
     - hack/page built
-    # Man pages and completions. Emptied first: a command that is gone leaves none.
+    # Regenerate man pages and completions from scratch, so removed commands leave no files.
     - rm -rf dist-docs
-    # With the binaries' settings, so that what it compiles is theirs.
+    # Use the same flags as the binaries, to share the build cache.
     - env CGO_ENABLED=0 SOURCE_DATE_EPOCH={{ .CommitTimestamp }} go run -trimpath ./hack/gendocs dist-docs
 
-# RELEASE_ONLY="linux_amd64 darwin_arm64" makes what is for those only: a test of every change has no time for all.
+# RELEASE_ONLY="linux_amd64 darwin_arm64" limits the targets, for faster checks.
 builds:
   - &linux
     id: linux_amd64
@@ -21,7 +21,7 @@ builds:
     main: ./cmd/zae
     env: [CGO_ENABLED=0]
     flags: [-trimpath, -buildvcs=false]
-    # The build id stays: macOS wants a UUID, and Go makes it of that.
+    # Keep the build ID: Go derives the UUID that macOS requires from it.
     ldflags: ["-s -w -X zaentrum.io/zae/internal/cli.Version={{ .Version }} -X zaentrum.io/zae/internal/cli.Commit={{ .FullCommit }}"]
     mod_timestamp: "{{ .CommitTimestamp }}"
     hooks:
@@ -31,21 +31,21 @@ builds:
     id: linux_arm64
     skip: '{{ and (isEnvSet "RELEASE_ONLY") (not (contains .Env.RELEASE_ONLY "linux_arm64")) }}'
     goarch: [arm64]
-  - &elsewhere
+  - &no_image
     <<: *linux
     id: darwin_amd64
     skip: '{{ and (isEnvSet "RELEASE_ONLY") (not (contains .Env.RELEASE_ONLY "darwin_amd64")) }}'
     goos: [darwin]
     hooks: {}
-  - <<: *elsewhere
+  - <<: *no_image
     id: darwin_arm64
     skip: '{{ and (isEnvSet "RELEASE_ONLY") (not (contains .Env.RELEASE_ONLY "darwin_arm64")) }}'
     goarch: [arm64]
-  - <<: *elsewhere
+  - <<: *no_image
     id: windows_amd64
     skip: '{{ and (isEnvSet "RELEASE_ONLY") (not (contains .Env.RELEASE_ONLY "windows_amd64")) }}'
     goos: [windows]
-  - <<: *elsewhere
+  - <<: *no_image
     id: windows_arm64
     skip: '{{ and (isEnvSet "RELEASE_ONLY") (not (contains .Env.RELEASE_ONLY "windows_arm64")) }}'
     goos: [windows]
@@ -77,13 +77,13 @@ nfpms:
   - package_name: zae
     vendor: zaentrum
     maintainer: zaentrum
-    description: Install and look after addons of a zaentrum platform.
+    description: Install and manage addons on a zaentrum platform.
     license: Apache-2.0
     formats: [deb, rpm, apk]
     mtime: "{{ .CommitDate }}"
     section: admin
     rpm:
-      buildhost: zae # instead of the name of the machine
+      buildhost: zae # the real host name would break reproducibility
     contents:
       - src: dist-docs/man/*.1
         dst: /usr/share/man/man1/
@@ -94,7 +94,7 @@ nfpms:
       - src: dist-docs/completions/zae.fish
         dst: /usr/share/fish/vendor_completions.d/zae.fish
         file_info: *file
-      # Debian has places of its own for these two.
+      # Debian uses different paths for zsh completions and the license.
       - { packager: deb, src: dist-docs/completions/_zae, dst: /usr/share/zsh/vendor-completions/_zae, file_info: *file }
       - { packager: rpm, src: dist-docs/completions/_zae, dst: /usr/share/zsh/site-functions/_zae, file_info: *file }
       - { packager: apk, src: dist-docs/completions/_zae, dst: /usr/share/zsh/site-functions/_zae, file_info: *file }
@@ -102,7 +102,7 @@ nfpms:
       - { packager: rpm, src: LICENSE, dst: /usr/share/licenses/zae/LICENSE, file_info: *file }
       - { packager: apk, src: LICENSE, dst: /usr/share/licenses/zae/LICENSE, file_info: *file }
 
-# One bill of materials of each binary, read from the binary itself.
+# One SBOM per binary, generated from its build info.
 sboms:
   - artifacts: binary
     cmd: cyclonedx-gomod
@@ -115,13 +115,13 @@ checksum:
   extra_files:
     - glob: dist/*.image.tar
 
-# Every kind of package takes this for a version, and sorts it before the next release.
+# Valid in every package format, and sorts before the next release.
 snapshot:
   version_template: "{{ incpatch .Version }}-pre{{ .CommitTimestamp }}"
 
 changelog:
   disable: true
 
-# The files of dist are uploaded by whoever releases.
+# The maintainer uploads the files in dist manually.
 release:
   disable: true

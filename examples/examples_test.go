@@ -1,4 +1,4 @@
-// Package examples_test checks the charts that stand here as examples, as far as that needs no renderer.
+// Package examples_test runs static checks on the example charts.
 package examples_test
 
 import (
@@ -31,7 +31,7 @@ func readTree(t *testing.T, file string) map[string]any {
 	return tree
 }
 
-// files are the files of a chart by name.
+// files returns a chart's file contents by path.
 func files(t *testing.T, dir string) map[string]string {
 	t.Helper()
 	out := map[string]string{}
@@ -50,7 +50,7 @@ func files(t *testing.T, dir string) map[string]string {
 	return out
 }
 
-func TestEveryChartIsAnAddonChart(t *testing.T) {
+func TestCharts_FollowAddonContract(t *testing.T) {
 	for _, dir := range charts {
 		t.Run(dir, func(t *testing.T) {
 			chart := readTree(t, path.Join(dir, "Chart.yaml"))
@@ -82,7 +82,7 @@ func TestEveryChartIsAnAddonChart(t *testing.T) {
 	}
 }
 
-func TestTheExampleAsksForItsInputs(t *testing.T) {
+func TestExample_Inputs(t *testing.T) {
 	for _, version := range []string{"1.2.0", "1.3.0"} {
 		t.Run(version, func(t *testing.T) {
 			dir := path.Join("example", version)
@@ -136,7 +136,7 @@ func TestTheExampleAsksForItsInputs(t *testing.T) {
 	}
 }
 
-func TestTheUpgradeAddsRemovesAndReplaces(t *testing.T) {
+func TestExample_UpgradeDiff(t *testing.T) {
 	before, after := files(t, "example/1.2.0"), files(t, "example/1.3.0")
 	var added, removed, changed []string
 	for name, text := range after {

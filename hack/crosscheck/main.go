@@ -1,6 +1,5 @@
-// Command compiles tells whether zae's source fits other systems than this one, without compiling it for them: for each of
-// them it checks the types of the command and of all that it imports, as that system has it. What it does not find is what
-// only a compiler or a linker does; make released builds for all of them.
+// Command crosscheck type-checks zae for other platforms, which is much faster than cross-compiling. It misses
+// errors that only the compiler or linker reports; make verify-release covers those.
 //
 //	go run ./hack/crosscheck darwin/arm64 windows/amd64
 package main
@@ -20,7 +19,7 @@ import (
 
 func main() {
 	if len(os.Args) < 2 {
-		fmt.Fprintln(os.Stderr, "usage: compiles SYSTEM/ARCHITECTURE …")
+		fmt.Fprintln(os.Stderr, "usage: crosscheck GOOS/GOARCH...")
 		os.Exit(2)
 	}
 	for _, target := range os.Args[1:] {
@@ -28,15 +27,15 @@ func main() {
 			fmt.Fprintf(os.Stderr, "for %s: %v\n", target, err)
 			os.Exit(1)
 		}
-		fmt.Printf("the source fits %s\n", target)
+		fmt.Printf("%s: ok\n", target)
 	}
 }
 
-// check loads the commands of a module, and what they import, for a target such as windows/amd64, and says what does not fit.
+// check type-checks a module's commands and their imports for a target such as windows/amd64.
 func check(dir, target string) error {
 	system, arch, ok := strings.Cut(target, "/")
 	if !ok {
-		return errors.New("a target is a system and an architecture, such as windows/amd64")
+		return errors.New("target must be GOOS/GOARCH, such as windows/amd64")
 	}
 	dir, err := filepath.Abs(dir)
 	if err != nil {
@@ -48,11 +47,11 @@ func check(dir, target string) error {
 		Mode: packages.NeedName | packages.NeedFiles | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedDeps |
 			packages.NeedTypes | packages.NeedSyntax | packages.NeedTypesSizes | packages.NeedModule,
 		Env: append(os.Environ(), "CGO_ENABLED=0", "GOOS="+system, "GOARCH="+arch),
-		// What functions do that are not ours takes most of the time, and others have compiled it.
+		// Skip function bodies in dependencies, which take most of the time.
 		ParseFile: func(set *token.FileSet, name string, source []byte) (*ast.File, error) {
 			file, err := parser.ParseFile(set, name, source, parser.SkipObjectResolution)
 			if err == nil && !ours(name) {
-				empty(file)
+				stripBodies(file)
 			}
 			return file, err
 		},
@@ -60,24 +59,23 @@ func check(dir, target string) error {
 	if err != nil {
 		return err
 	}
-	var wrong []string
+	var problems []string
 	for p := range packages.Postorder(loaded) {
 		for _, e := range p.Errors {
-			// Without its functions, a package does not use all that it imports.
+			// Stripping bodies causes unused-import errors in dependencies.
 			if e.Kind != packages.TypeError || p.Module != nil && p.Module.Main {
-				wrong = append(wrong, e.Error())
+				problems = append(problems, e.Error())
 			}
 		}
 	}
-	if len(wrong) == 0 {
+	if len(problems) == 0 {
 		return nil
 	}
 	const most = 20
-	return errors.New("\n  " + strings.Join(wrong[:min(len(wrong), most)], "\n  "))
+	return errors.New("\n  " + strings.Join(problems[:min(len(problems), most)], "\n  "))
 }
 
-// empty takes out what functions do.
-func empty(file *ast.File) {
+func stripBodies(file *ast.File) {
 	for _, d := range file.Decls {
 		if f, ok := d.(*ast.FuncDecl); ok {
 			f.Body = nil

@@ -7,8 +7,7 @@ import (
 	"testing"
 )
 
-// TestWhatFitsOneSystemAndNotAnother finds a fault in a file that only one system has, and none where that is left out.
-func TestWhatFitsOneSystemAndNotAnother(t *testing.T) {
+func TestCheck_FindsPlatformSpecificErrors(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	for name, text := range map[string]string{
@@ -32,9 +31,9 @@ func TestWhatFitsOneSystemAndNotAnother(t *testing.T) {
 		t.Errorf("windows has no Getpgrp: %v", err)
 	}
 	if err := check(dir, "js/wasm"); err == nil {
-		t.Error("a system without any file of a package fits")
+		t.Error("accepted a platform for which a package has no files")
 	}
 	if err := check(dir, "windows"); err == nil {
-		t.Error("half a target is taken")
+		t.Error("accepted a target without an architecture")
 	}
 }

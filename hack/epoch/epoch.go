@@ -1,4 +1,4 @@
-// Package epoch has the time of what a release is made of: the commit's, and no clock's.
+// Package epoch provides the timestamp for reproducible builds.
 package epoch
 
 import (
@@ -7,11 +7,11 @@ import (
 	"time"
 )
 
-// Parse reads the text of SOURCE_DATE_EPOCH, seconds since 1970, as reproducible-builds.org specifies it.
+// Parse parses a SOURCE_DATE_EPOCH value (Unix seconds).
 func Parse(text string) (time.Time, error) {
 	seconds, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
-		return time.Time{}, errors.New("SOURCE_DATE_EPOCH must be the commit's time in seconds, or each run writes other bytes")
+		return time.Time{}, errors.New("SOURCE_DATE_EPOCH must be set to the commit time in Unix seconds for a reproducible build")
 	}
 	return time.Unix(seconds, 0).UTC(), nil
 }

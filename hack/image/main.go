@@ -1,6 +1,5 @@
-// Command image puts a binary of zae for Linux into a container image: the binary, the certificate authorities that Mozilla
-// trusts, a directory for temporary files, and nothing else. The archive is one that docker load, podman load, ctr image
-// import and crane push take. The same binary and time make the same bytes.
+// Command image builds a reproducible container image with a Linux zae binary, Mozilla's CA certificates and /tmp.
+// The archive works with docker load, podman load, ctr image import and crane push.
 //
 //	SOURCE_DATE_EPOCH=$(git log -1 --format=%ct) go run ./hack/image bin/zae bin/zae.image.tar 1.2.3
 package main
@@ -36,9 +35,9 @@ func main() {
 	}
 }
 
-// write makes an archive with the image zae:VERSION.
+// write creates an archive with the image zae:VERSION.
 func write(binary, archive, version, date string) error {
-	made, err := epoch.Parse(date)
+	created, err := epoch.Parse(date)
 	if err != nil {
 		return err
 	}
@@ -50,14 +49,14 @@ func write(binary, archive, version, date string) error {
 	if err != nil {
 		return err
 	}
-	image, err := imageOf(program, version, made)
+	image, err := buildImage(program, version, created)
 	if err != nil {
 		return fmt.Errorf("%s: %w", binary, err)
 	}
 	return tarball.WriteToFile(archive, tag, image)
 }
 
-func imageOf(program []byte, version string, made time.Time) (v1.Image, error) {
+func buildImage(program []byte, version string, created time.Time) (v1.Image, error) {
 	info, err := buildinfo.Read(bytes.NewReader(program))
 	if err != nil {
 		return nil, err
@@ -67,18 +66,18 @@ func imageOf(program []byte, version string, made time.Time) (v1.Image, error) {
 		settings[s.Key] = s.Value
 	}
 	if settings["GOOS"] != "linux" || settings["CGO_ENABLED"] != "0" {
-		return nil, fmt.Errorf("it is for %s with CGO_ENABLED=%s, and an image needs one for linux that is static", settings["GOOS"], settings["CGO_ENABLED"])
+		return nil, fmt.Errorf("a static linux binary is required, got GOOS=%s CGO_ENABLED=%s", settings["GOOS"], settings["CGO_ENABLED"])
 	}
-	// What changes with each release is in a layer of its own.
+	// The binary gets its own layer because it changes with every release.
 	var layers []mutate.Addendum
 	for _, l := range []struct {
 		what  string
 		files []file
 	}{
-		{"certificate authorities", []file{{"etc/ssl/certs/ca-certificates.crt", 0o644, authorities()}, {"tmp/", 0o1777, nil}}},
+		{"certificate authorities", []file{{"etc/ssl/certs/ca-certificates.crt", 0o644, caBundle()}, {"tmp/", 0o1777, nil}}},
 		{"zae " + version, []file{{"usr/bin/zae", 0o755, program}}},
 	} {
-		packed, err := pack(l.files, made)
+		packed, err := pack(l.files, created)
 		if err != nil {
 			return nil, err
 		}
@@ -86,7 +85,7 @@ func imageOf(program []byte, version string, made time.Time) (v1.Image, error) {
 		if err != nil {
 			return nil, err
 		}
-		layers = append(layers, mutate.Addendum{Layer: layer, History: v1.History{Created: v1.Time{Time: made}, CreatedBy: l.what}})
+		layers = append(layers, mutate.Addendum{Layer: layer, History: v1.History{Created: v1.Time{Time: created}, CreatedBy: l.what}})
 	}
 	image, err := mutate.Append(empty.Image, layers...)
 	if err != nil {
@@ -97,10 +96,10 @@ func imageOf(program []byte, version string, made time.Time) (v1.Image, error) {
 		return nil, err
 	}
 	config = config.DeepCopy()
-	config.OS, config.Architecture, config.Created = "linux", settings["GOARCH"], v1.Time{Time: made}
+	config.OS, config.Architecture, config.Created = "linux", settings["GOARCH"], v1.Time{Time: created}
 	config.Config = v1.Config{
 		Entrypoint: []string{"/usr/bin/zae"},
-		User:       "65532:65532", // as deploy/ has it
+		User:       "65532:65532", // matches deploy/
 		Env:        []string{"PATH=/usr/bin"},
 		WorkingDir: "/",
 		Labels: map[string]string{
@@ -112,30 +111,30 @@ func imageOf(program []byte, version string, made time.Time) (v1.Image, error) {
 	return mutate.ConfigFile(image, config)
 }
 
-// authorities are the certificates that Mozilla trusts for servers, as Go has them, in PEM. Those that are trusted with
-// constraints are left out, as a file of certificates cannot say so.
-func authorities() []byte {
+// caBundle returns Mozilla's root certificates as PEM. Constrained roots are omitted because PEM cannot express their
+// constraints.
+func caBundle() []byte {
 	var out bytes.Buffer
 	for root := range bundle.Roots() {
 		if root.Constraint == nil {
-			_ = pem.Encode(&out, &pem.Block{Type: "CERTIFICATE", Bytes: root.Certificate}) // a buffer takes all
+			_ = pem.Encode(&out, &pem.Block{Type: "CERTIFICATE", Bytes: root.Certificate}) // writing to a buffer cannot fail
 		}
 	}
 	return out.Bytes()
 }
 
-// file is one of a layer, and a directory where its name ends so. All are root's.
+// file is a root-owned layer entry. A trailing slash makes it a directory.
 type file struct {
 	name string
 	mode int64
 	body []byte
 }
 
-func pack(files []file, made time.Time) ([]byte, error) {
+func pack(files []file, created time.Time) ([]byte, error) {
 	var out bytes.Buffer
 	w := tar.NewWriter(&out)
 	for _, f := range files {
-		if err := w.WriteHeader(&tar.Header{Name: f.name, Mode: f.mode, Size: int64(len(f.body)), ModTime: made, Format: tar.FormatPAX}); err != nil {
+		if err := w.WriteHeader(&tar.Header{Name: f.name, Mode: f.mode, Size: int64(len(f.body)), ModTime: created, Format: tar.FormatPAX}); err != nil {
 			return nil, err
 		}
 		if _, err := w.Write(f.body); err != nil {

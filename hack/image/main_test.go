@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// What an image holds is looked at by hack/verifyrelease, with the program of a release.
-func TestWhatIsNoProgramForAnImageIsRefused(t *testing.T) {
+// hack/verifyrelease checks the contents of real images.
+func TestWrite_RejectsInvalidInput(t *testing.T) {
 	t.Parallel()
 	own, err := os.Executable()
 	if err != nil {

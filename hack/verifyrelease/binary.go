@@ -10,41 +10,41 @@ import (
 	"runtime"
 )
 
-// program looks at a binary's headers, at what Go noted in it, and for what must or must not be in it.
-func (r *release) program(where string, t target, b []byte) {
-	if err := header(t, b); err != nil {
-		r.finding("%s: the binary: %v", where, err)
+// checkBinary verifies a binary's headers, build info and version, and that it contains no build paths.
+func (r *release) checkBinary(where string, t target, b []byte) {
+	if err := checkHeader(t, b); err != nil {
+		r.errorf("%s: the binary: %v", where, err)
 		return
 	}
 	info, err := buildinfo.Read(bytes.NewReader(b))
 	if err != nil {
-		r.finding("%s: the binary: %v", where, err)
+		r.errorf("%s: the binary: %v", where, err)
 		return
 	}
-	noted := map[string]string{}
+	settings := map[string]string{}
 	for _, s := range info.Settings {
-		noted[s.Key] = s.Value
+		settings[s.Key] = s.Value
 	}
 	for key, value := range map[string]string{"GOOS": t.os, "GOARCH": t.arch, "CGO_ENABLED": "0", "-trimpath": "true"} {
-		if noted[key] != value {
-			r.finding("%s: the binary was built with %s=%s", where, key, noted[key])
+		if settings[key] != value {
+			r.errorf("%s: the binary was built with %s=%s", where, key, settings[key])
 		}
 	}
 	if info.GoVersion != runtime.Version() {
-		r.finding("%s: the binary was built with %s, not with %s", where, info.GoVersion, runtime.Version())
+		r.errorf("%s: the binary was built with %s, not with %s", where, info.GoVersion, runtime.Version())
 	}
 	if !bytes.Contains(b, []byte(r.version)) || !bytes.Contains(b, []byte(r.commit)) {
-		r.finding("%s: the binary does not know its version or its commit", where)
+		r.errorf("%s: the binary does not contain the version and commit", where)
 	}
 	for _, dir := range []string{abs(r.source) + "/internal/", abs(r.goroot) + "/src/"} {
 		if bytes.Contains(b, []byte(dir)) {
-			r.finding("%s: the binary names %s, where it was built", where, dir)
+			r.errorf("%s: the binary contains the build path %s", where, dir)
 		}
 	}
 }
 
-// header holds the format and the machine of a binary against what they should be.
-func header(t target, b []byte) error {
+// checkHeader verifies the executable format and architecture.
+func checkHeader(t target, b []byte) error {
 	in := bytes.NewReader(b)
 	switch t.os {
 	case "linux":
@@ -69,7 +69,7 @@ func header(t target, b []byte) error {
 			return fmt.Errorf("is a %v for %v", f.Type, f.Cpu)
 		}
 		if !hasUUID(f) {
-			return fmt.Errorf("has no UUID, without which macOS 26 does not start it")
+			return fmt.Errorf("has no UUID, which macOS 26 requires")
 		}
 	case "windows":
 		f, err := pe.NewFile(in)

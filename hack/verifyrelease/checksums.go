@@ -32,7 +32,7 @@ func digestOf(path string) (digest, error) {
 	return digest(hex.EncodeToString(h.Sum(nil))), nil
 }
 
-// digests are those of the files in a directory, by name.
+// digests hashes the files in a directory.
 func digests(dir string) (map[string]digest, error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -47,14 +47,14 @@ func digests(dir string) (map[string]digest, error) {
 	return all, nil
 }
 
-// notPublished is what goreleaser keeps for itself, by name.
+// notPublished lists goreleaser's internal files.
 var notPublished = []string{"artifacts.json", "config.yaml", "metadata.json"}
 
-// names finds files that should be there and are not, and the reverse.
-func (r *release) names() {
+// checkFileList reports missing and unexpected files.
+func (r *release) checkFileList() {
 	entries, err := os.ReadDir(r.dir)
 	if err != nil {
-		r.finding("%v", err)
+		r.errorf("%v", err)
 		return
 	}
 	want := append(r.files(), "checksums.txt")
@@ -64,65 +64,65 @@ func (r *release) names() {
 		case at >= 0 && e.Type().IsRegular():
 			want = slices.Delete(want, at, at+1)
 		case !e.IsDir() && !slices.Contains(notPublished, e.Name()):
-			r.finding("%s is no part of a release", e.Name())
+			r.errorf("%s is not part of a release", e.Name())
 		}
 	}
 	for _, name := range want {
-		r.finding("%s is missing", name)
+		r.errorf("%s is missing", name)
 	}
 }
 
-// checksums holds checksums.txt against the files: each that is published is listed once, and as it is.
-func (r *release) checksums() {
+// checkChecksums verifies that checksums.txt lists each published file once, with the right digest.
+func (r *release) checkChecksums() {
 	text, err := os.ReadFile(filepath.Join(r.dir, "checksums.txt"))
 	if err != nil {
-		return // names has said so
+		return // reported by checkFileList
 	}
 	listed := map[string]bool{}
 	for line := range strings.Lines(string(text)) {
-		told, name, ok := strings.Cut(strings.TrimSuffix(line, "\n"), "  ")
+		reported, name, ok := strings.Cut(strings.TrimSuffix(line, "\n"), "  ")
 		if !ok || !slices.Contains(r.files(), name) || listed[name] {
-			r.finding("checksums.txt: %q is not of a file that is published, or is there twice", line)
+			r.errorf("checksums.txt: %q is an unknown file or is duplicated", line)
 			continue
 		}
 		listed[name] = true
-		if is, err := digestOf(filepath.Join(r.dir, name)); err == nil && is != digest(told) {
-			r.finding("checksums.txt: %s is %s", name, is) // names has said so when there is none
+		if is, err := digestOf(filepath.Join(r.dir, name)); err == nil && is != digest(reported) {
+			r.errorf("checksums.txt: %s is %s", name, is)
 		}
 	}
 	for _, name := range r.files() {
 		if !listed[name] {
-			r.finding("checksums.txt does not list %s", name)
+			r.errorf("checksums.txt does not list %s", name)
 		}
 	}
 }
 
-// same compares with another making of the same: what is published, and the binaries.
-func (r *release) same(other string) {
-	first, err := everyFile(r.dir)
+// checkReproducible compares the release with a second build.
+func (r *release) checkReproducible(other string) {
+	first, err := digestTree(r.dir)
 	if err != nil {
-		r.finding("%v", err)
+		r.errorf("%v", err)
 		return
 	}
-	second, err := everyFile(other)
+	second, err := digestTree(other)
 	if err != nil {
-		r.finding("%v", err)
+		r.errorf("%v", err)
 		return
 	}
 	if one, two := abs(r.dir), abs(other); one == two {
-		r.finding("%s is compared with itself", one)
+		r.errorf("%s is compared with itself", one)
 	}
 	for _, name := range slices.Sorted(maps.Keys(first)) {
 		switch again, ok := second[name]; {
 		case !ok:
-			r.finding("not reproducible: %s was not made the second time", name)
+			r.errorf("not reproducible: %s is missing from the second build", name)
 		case again != first[name]:
-			r.finding("not reproducible: %s has other bytes the second time", name)
+			r.errorf("not reproducible: %s differs between builds", name)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(second)) {
 		if _, ok := first[name]; !ok {
-			r.finding("not reproducible: %s was made only the second time", name)
+			r.errorf("not reproducible: %s exists only in the second build", name)
 		}
 	}
 }
@@ -138,8 +138,8 @@ func abs(path string) string {
 	return p
 }
 
-// everyFile has the digests of the files below a directory, but of what goreleaser keeps for itself.
-func everyFile(dir string) (map[string]digest, error) {
+// digestTree hashes all files under dir except goreleaser's internal ones.
+func digestTree(dir string) (map[string]digest, error) {
 	all := map[string]digest{}
 	err := filepath.WalkDir(dir, func(path string, e os.DirEntry, err error) error {
 		if err != nil || e.IsDir() {

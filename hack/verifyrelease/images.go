@@ -14,9 +14,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 )
 
-// images looks into the container image for each architecture of Linux, and starts the program in that of the machine with
-// nothing around it but what the image holds.
-func (r *release) images(ctx context.Context, temp string) {
+// checkImages verifies each container image and runs the one for the host architecture.
+func (r *release) checkImages(ctx context.Context, temp string) {
 	for _, t := range r.targets {
 		if t.os != "linux" {
 			continue
@@ -24,51 +23,51 @@ func (r *release) images(ctx context.Context, temp string) {
 		name := r.image(t)
 		path := filepath.Join(r.dir, name)
 		if _, err := os.Stat(path); err != nil {
-			continue // names has said so
+			continue // reported by checkFileList
 		}
 		image, err := tarball.ImageFromPath(path, nil)
 		if err != nil {
-			r.finding("%s: %v", name, err)
+			r.errorf("%s: %v", name, err)
 			continue
 		}
-		if err := r.configured(t, image); err != nil {
-			r.finding("%s: %v", name, err)
+		if err := r.checkImageConfig(t, image); err != nil {
+			r.errorf("%s: %v", name, err)
 		}
-		have, err := layered(image)
+		have, err := imageFiles(image)
 		if err != nil {
-			r.finding("%s: %v", name, err)
+			r.errorf("%s: %v", name, err)
 			continue
 		}
 		const authorities = "etc/ssl/certs/ca-certificates.crt"
-		if n, err := certificates(have[authorities].body); n < 100 || err != nil {
-			r.finding("%s: %d certificate authorities: %v", name, n, err)
+		if n, err := countCertificates(have[authorities].body); n < 100 || err != nil {
+			r.errorf("%s: %d certificate authorities: %v", name, n, err)
 		}
-		r.holds(name, have, map[string]want{
+		r.checkTree(name, have, map[string]want{
 			"usr/bin/zae": {r.binary[t], 0o755}, authorities: {sum(have[authorities].body), 0o644},
 		})
 		if t.arch == runtime.GOARCH && runtime.GOOS == "linux" {
-			r.alone(ctx, name, filepath.Join(temp, "image"), have)
+			r.runInChroot(ctx, name, filepath.Join(temp, "image"), have)
 		}
 	}
 }
 
-// configured holds what is set for a container against what deploy/ relies on.
-func (r *release) configured(t target, image v1.Image) error {
+// checkImageConfig verifies the settings that deploy/ relies on.
+func (r *release) checkImageConfig(t target, image v1.Image) error {
 	c, err := image.ConfigFile()
 	if err != nil {
 		return err
 	}
 	if c.OS != t.os || c.Architecture != t.arch || !c.Created.Equal(r.time) {
-		return fmt.Errorf("it is for %s/%s, of %s", c.OS, c.Architecture, c.Created)
+		return fmt.Errorf("unexpected platform or creation time: %s/%s, %s", c.OS, c.Architecture, c.Created)
 	}
 	if !slices.Equal(c.Config.Entrypoint, []string{"/usr/bin/zae"}) || c.Config.User != "65532:65532" {
-		return fmt.Errorf("it starts %q as %s", c.Config.Entrypoint, c.Config.User)
+		return fmt.Errorf("unexpected entrypoint %q or user %s", c.Config.Entrypoint, c.Config.User)
 	}
 	return nil
 }
 
-// layered are the files of an image, each of which is in one layer only.
-func layered(image v1.Image) (tree, error) {
+// imageFiles returns an image's files. It fails if a file is in more than one layer.
+func imageFiles(image v1.Image) (tree, error) {
 	layers, err := image.Layers()
 	if err != nil {
 		return nil, err
@@ -94,8 +93,7 @@ func layered(image v1.Image) (tree, error) {
 	return all, nil
 }
 
-// certificates counts those in a file that names some.
-func certificates(text []byte) (n int, err error) {
+func countCertificates(text []byte) (n int, err error) {
 	for {
 		block, rest := pem.Decode(text)
 		if block == nil {
@@ -108,18 +106,18 @@ func certificates(text []byte) (n int, err error) {
 	}
 }
 
-// alone runs the program where there is nothing but the image's files, as its user.
-func (r *release) alone(ctx context.Context, name, root string, files tree) {
+// runInChroot runs the binary as the image's user, with only the image's files.
+func (r *release) runInChroot(ctx context.Context, name, root string, files tree) {
 	for path, f := range files {
 		path = filepath.Join(root, path)
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			r.finding("%v", err)
+			r.errorf("%v", err)
 			return
 		}
 		if err := os.WriteFile(path, f.body, f.mode); err != nil {
-			r.finding("%v", err)
+			r.errorf("%v", err)
 			return
 		}
 	}
-	r.says(ctx, name+", alone,", "chroot", "--userspec=65532:65532", root, "/usr/bin/zae")
+	r.checkVersion(ctx, name+" (chroot)", "chroot", "--userspec=65532:65532", root, "/usr/bin/zae")
 }

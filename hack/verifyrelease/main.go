@@ -1,10 +1,9 @@
-// Command released proves of what goreleaser made that it is what a release promises (docs/releasing.md): a binary for each
-// system and architecture, in archives and packages that hold all that belongs to it, with bills of materials and checksums
-// that are true, installable, and the same bytes when it is made again elsewhere. It says what is not so, and fails.
+// Command verifyrelease checks goreleaser's output: the contents of archives, packages and images, SBOMs, checksums,
+// package installation, and that a second build is byte-identical.
 //
 //	go run ./hack/verifyrelease [-only 'linux_amd64 darwin_arm64'] dist OTHER/dist
 //
-// With -only, a release that was made for those only (RELEASE_ONLY).
+// Use -only for a release built with RELEASE_ONLY.
 package main
 
 import (
@@ -24,11 +23,11 @@ import (
 )
 
 func main() {
-	only := flag.String("only", "", "the `targets` that the release is for, instead of all")
+	only := flag.String("only", "", "space-separated `targets` to verify (default all)")
 	flag.Parse()
-	wanted, err := chosen(*only)
+	wanted, err := parseTargets(*only)
 	if err != nil || flag.NArg() != 2 {
-		fmt.Fprintln(os.Stderr, "usage: released [-only 'TARGET …'] DIST OTHER-DIST")
+		fmt.Fprintln(os.Stderr, "usage: verifyrelease [-only 'TARGET...'] DIST OTHER-DIST")
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err)
 		}
@@ -38,65 +37,63 @@ func main() {
 	err = check(ctx, ".", wanted, flag.Arg(0), flag.Arg(1))
 	stop()
 	if err != nil {
-		fmt.Fprintln(os.Stderr, "released:", err)
+		fmt.Fprintln(os.Stderr, "verifyrelease:", err)
 		os.Exit(1)
 	}
 }
 
-// target is a system and an architecture that a release is for.
 type target struct{ os, arch string }
 
 func (t target) String() string { return t.os + "_" + t.arch }
 
-var all = []target{
+var allTargets = []target{
 	{"darwin", "amd64"}, {"darwin", "arm64"},
 	{"linux", "amd64"}, {"linux", "arm64"},
 	{"windows", "amd64"}, {"windows", "arm64"},
 }
 
-// chosen are the targets that are wanted: all, or those whose names are in only.
-func chosen(only string) ([]target, error) {
+// parseTargets returns the named targets, or all of them if only is empty.
+func parseTargets(only string) ([]target, error) {
 	names := strings.Fields(only)
 	if len(names) == 0 {
-		return all, nil
+		return allTargets, nil
 	}
 	var out []target
-	for _, t := range all {
+	for _, t := range allTargets {
 		if at := slices.Index(names, t.String()); at >= 0 {
 			out, names = append(out, t), slices.Delete(names, at, at+1)
 		}
 	}
 	if len(names) > 0 {
-		return nil, fmt.Errorf("no release is for %q", names)
+		return nil, fmt.Errorf("unknown targets %q", names)
 	}
 	return out, nil
 }
 
-// packages are the kinds of packages for Linux, by the endings of their names.
-var packages = []string{"apk", "deb", "rpm"}
+var packageFormats = []string{"apk", "deb", "rpm"}
 
-// release is what was made, and what it was made of.
+// release holds the expected contents of a release and the problems found so far.
 type release struct {
-	targets []target
-	source  string // the checkout
-	goroot  string
-	dir     string
-	version string
-	commit  string
-	time    time.Time // of the commit: no file is of another
-	docs    map[string]digest
-	pages   map[string]digest // man pages
-	shells  map[string]digest // completions
-	page    map[string][]byte // the settings page, which is inside the binaries
-	binary  map[target]digest
-	found   []string
+	targets     []target
+	source      string // the checkout
+	goroot      string
+	dir         string
+	version     string
+	commit      string
+	time        time.Time // commit time, which every file must have
+	docs        map[string]digest
+	manPages    map[string]digest // man pages
+	completions map[string]digest // completions
+	page        map[string][]byte // embedded settings page
+	binary      map[target]digest
+	problems    []string
 }
 
-func (r *release) finding(format string, a ...any) {
-	r.found = append(r.found, fmt.Sprintf(format, a...))
+func (r *release) errorf(format string, a ...any) {
+	r.problems = append(r.problems, fmt.Sprintf(format, a...))
 }
 
-// check says what is wrong with the release for some targets in dist, made from the checkout source, and made again as other.
+// check verifies the release in dist against the checkout in source and a second build in other.
 func check(ctx context.Context, source string, targets []target, dist, other string) error {
 	r, err := open(ctx, source, dist)
 	if err != nil {
@@ -109,37 +106,37 @@ func check(ctx context.Context, source string, targets []target, dist, other str
 	}
 	defer os.RemoveAll(temp)
 
-	r.names()
-	r.checksums()
-	r.archives(ctx, temp)
-	r.packages(ctx)
-	r.images(ctx, temp)
-	r.install(ctx, temp)
-	r.same(other)
-	if len(r.found) > 0 {
-		slices.Sort(r.found)
-		return errors.New("\n  " + strings.Join(r.found, "\n  "))
+	r.checkFileList()
+	r.checkChecksums()
+	r.checkArchives(ctx, temp)
+	r.checkPackages(ctx)
+	r.checkImages(ctx, temp)
+	r.checkInstall(ctx, temp)
+	r.checkReproducible(other)
+	if len(r.problems) > 0 {
+		slices.Sort(r.problems)
+		return errors.New("\n  " + strings.Join(r.problems, "\n  "))
 	}
 	names := make([]string, len(targets))
 	for i, t := range targets {
 		names[i] = t.String()
 	}
-	fmt.Printf("%s of %.12s for %s: archives, packages and images, each with all that belongs to it and a bill of materials; installed; checksums are true; made twice, and the same\n",
+	fmt.Printf("verified %s (%.12s) for %s: archives, packages, images, SBOMs, checksums and reproducibility\n",
 		r.version, r.commit, strings.Join(names, ", "))
 	return nil
 }
 
-// open reads what the release says of itself, and the files that belong beside its binaries.
+// open reads the release metadata and the files that ship with the binaries.
 func open(ctx context.Context, source, dist string) (*release, error) {
 	text, err := os.ReadFile(filepath.Join(dist, "metadata.json"))
 	if err != nil {
-		return nil, fmt.Errorf("there is no release (make snapshot): %w", err)
+		return nil, fmt.Errorf("no release found (run make snapshot): %w", err)
 	}
-	var told struct{ Version, Commit string }
-	if err := json.Unmarshal(text, &told); err != nil {
+	var reported struct{ Version, Commit string }
+	if err := json.Unmarshal(text, &reported); err != nil {
 		return nil, fmt.Errorf("metadata.json: %w", err)
 	}
-	r := &release{source: source, dir: dist, version: told.Version, commit: told.Commit, binary: map[target]digest{}}
+	r := &release{source: source, dir: dist, version: reported.Version, commit: reported.Commit, binary: map[target]digest{}}
 	if r.goroot, err = run(ctx, "go", "env", "GOROOT"); err != nil {
 		return nil, err
 	}
@@ -151,11 +148,11 @@ func open(ctx context.Context, source, dist string) (*release, error) {
 	commit, seconds, _ := strings.Cut(strings.TrimSpace(head), " ")
 	stamp, err := strconv.ParseInt(seconds, 10, 64)
 	if err != nil {
-		return nil, fmt.Errorf("the time of the commit: %w", err)
+		return nil, fmt.Errorf("parse commit time: %w", err)
 	}
 	r.time = time.Unix(stamp, 0).UTC()
 	if r.commit != commit {
-		return nil, fmt.Errorf("the release is of commit %s, and the checkout of %s: make it again", r.commit, commit)
+		return nil, fmt.Errorf("release was built from commit %s, but the checkout is at %s; rebuild it", r.commit, commit)
 	}
 	r.docs = map[string]digest{}
 	for _, name := range []string{"README.md", "CHANGELOG.md", "LICENSE"} {
@@ -163,20 +160,20 @@ func open(ctx context.Context, source, dist string) (*release, error) {
 			return nil, err
 		}
 	}
-	if r.pages, err = digests(filepath.Join(source, "dist-docs", "man")); err != nil {
+	if r.manPages, err = digests(filepath.Join(source, "dist-docs", "man")); err != nil {
 		return nil, err
 	}
-	if r.shells, err = digests(filepath.Join(source, "dist-docs", "completions")); err != nil {
+	if r.completions, err = digests(filepath.Join(source, "dist-docs", "completions")); err != nil {
 		return nil, err
 	}
 	if r.page, err = page(source); err != nil {
 		return nil, err
 	}
-	if _, ok := r.pages["zae.1"]; !ok || len(r.pages) < 20 {
-		r.finding("%d man pages, zae.1 among them: %t", len(r.pages), ok)
+	if _, ok := r.manPages["zae.1"]; !ok || len(r.manPages) < 20 {
+		r.errorf("%d man pages, zae.1 among them: %t", len(r.manPages), ok)
 	}
-	if len(r.shells) != 4 {
-		r.finding("completions of %d shells", len(r.shells))
+	if len(r.completions) != 4 {
+		r.errorf("found completions for %d shells, want 4", len(r.completions))
 	}
 	return r, nil
 }
@@ -191,13 +188,13 @@ func (r *release) archive(t target) string {
 
 func (r *release) bom(t target) string { return "zae_" + r.version + "_" + t.String() + ".cdx.json" }
 
-func (r *release) pack(t target, kind string) string {
+func (r *release) packageName(t target, kind string) string {
 	return "zae_" + r.version + "_" + t.String() + "." + kind
 }
 
 func (r *release) image(t target) string { return "zae_" + r.version + "_" + t.String() + ".image.tar" }
 
-// files are what is published, beside the checksums.
+// files lists the published files, except checksums.txt.
 func (r *release) files() []string {
 	var names []string
 	for _, t := range r.targets {
@@ -206,21 +203,21 @@ func (r *release) files() []string {
 			continue
 		}
 		names = append(names, r.image(t))
-		for _, kind := range packages {
-			names = append(names, r.pack(t, kind))
+		for _, kind := range packageFormats {
+			names = append(names, r.packageName(t, kind))
 		}
 	}
 	return names
 }
 
-// run is the standard output of a program; what it says on standard error is in the error.
+// run returns a command's stdout. Errors include its stderr.
 func run(ctx context.Context, name string, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, name, args...)
-	var said strings.Builder
-	cmd.Stderr = &said
+	var output strings.Builder
+	cmd.Stderr = &output
 	out, err := cmd.Output()
 	if err != nil {
-		return "", fmt.Errorf("%s %s: %w: %s", name, strings.Join(args, " "), err, strings.TrimSpace(said.String()))
+		return "", fmt.Errorf("%s %s: %w: %s", name, strings.Join(args, " "), err, strings.TrimSpace(output.String()))
 	}
 	return string(out), nil
 }

@@ -5,6 +5,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"compress/gzip"
+	"crypto/rand"
 	"debug/buildinfo"
 	"encoding/base64"
 	"fmt"
@@ -19,8 +20,7 @@ import (
 
 var noon = time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC)
 
-// TestAReleaseThatIsWrong breaks a release in one way each, and names what has to be found.
-func TestAReleaseThatIsWrong(t *testing.T) {
+func TestRelease_DetectsDefects(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		breaks func(t *testing.T, first, second string)
@@ -40,27 +40,27 @@ func TestAReleaseThatIsWrong(t *testing.T) {
 		"a file is listed twice": {func(t *testing.T, first, _ string) {
 			text := read(t, first, "checksums.txt")
 			write(t, first, "checksums.txt", text+text[:strings.Index(text, "\n")+1])
-		}, "or is there twice"},
+		}, "or is duplicated"},
 		"a file too many": {func(t *testing.T, first, _ string) {
 			write(t, first, "notes.txt", "")
-		}, "notes.txt is no part of a release"},
-		"a package is another the second time": {func(t *testing.T, _, second string) {
+		}, "notes.txt is not part of a release"},
+		"a package differs between builds": {func(t *testing.T, _, second string) {
 			write(t, second, "zae_1.0.0_linux_arm64.rpm", "other")
-		}, "not reproducible: zae_1.0.0_linux_arm64.rpm has other bytes"},
-		"a binary is another the second time": {func(t *testing.T, _, second string) {
+		}, "not reproducible: zae_1.0.0_linux_arm64.rpm differs between builds"},
+		"a binary differs between builds": {func(t *testing.T, _, second string) {
 			write(t, filepath.Join(second, "zae_linux_amd64_v1"), "zae", "other")
-		}, "not reproducible: zae_linux_amd64_v1/zae has other bytes"},
+		}, "not reproducible: zae_linux_amd64_v1/zae differs between builds"},
 		"a file is made only the first time": {func(t *testing.T, _, second string) {
 			remove(t, second, "zae_1.0.0_windows_amd64.zip")
-		}, "zae_1.0.0_windows_amd64.zip was not made the second time"},
+		}, "zae_1.0.0_windows_amd64.zip is missing from the second build"},
 		"a file is made only the second time": {func(t *testing.T, _, second string) {
 			write(t, second, "more", "")
-		}, "more was made only the second time"},
+		}, "more exists only in the second build"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			first, second := t.TempDir(), t.TempDir()
-			r := &release{targets: all, dir: first, version: "1.0.0"}
+			r := &release{targets: allTargets, dir: first, version: "1.0.0"}
 			for _, dir := range []string{first, second} {
 				var sums strings.Builder
 				for _, name := range r.files() {
@@ -75,25 +75,24 @@ func TestAReleaseThatIsWrong(t *testing.T) {
 				write(t, filepath.Join(dir, "zae_linux_amd64_v1"), "zae", "program")
 			}
 			tc.breaks(t, first, second)
-			r.names()
-			r.checksums()
-			r.same(second)
-			found := strings.Join(r.found, "\n")
+			r.checkFileList()
+			r.checkChecksums()
+			r.checkReproducible(second)
+			found := strings.Join(r.problems, "\n")
 			if tc.finds == "" && found != "" || !strings.Contains(found, tc.finds) {
-				t.Errorf("found %q, not %q", found, tc.finds)
+				t.Errorf("found %q, want %q", found, tc.finds)
 			}
 		})
 	}
 	r := &release{dir: t.TempDir()}
-	if r.same(r.dir); len(r.found) != 1 {
-		t.Errorf("compared with itself: %q", r.found)
+	if r.checkReproducible(r.dir); len(r.problems) != 1 {
+		t.Errorf("compared with itself: %q", r.problems)
 	}
 }
 
-// TestAReleaseForSome wants what is for those, and nothing else.
-func TestAReleaseForSome(t *testing.T) {
+func TestRelease_SelectedTargets(t *testing.T) {
 	t.Parallel()
-	targets, err := chosen("linux_arm64")
+	targets, err := parseTargets("linux_arm64")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,23 +100,22 @@ func TestAReleaseForSome(t *testing.T) {
 	for _, name := range append(r.files(), "checksums.txt", "zae_1.0.0_linux_amd64.deb") {
 		write(t, r.dir, name, "")
 	}
-	r.names()
-	if len(r.files()) != 6 || len(r.found) != 1 || r.found[0] != "zae_1.0.0_linux_amd64.deb is no part of a release" {
-		t.Errorf("%v\n%v", r.files(), r.found)
+	r.checkFileList()
+	if len(r.files()) != 6 || len(r.problems) != 1 || r.problems[0] != "zae_1.0.0_linux_amd64.deb is not part of a release" {
+		t.Errorf("%v\n%v", r.files(), r.problems)
 	}
-	if targets, err := chosen(""); err != nil || len(targets) != 6 {
+	if targets, err := parseTargets(""); err != nil || len(targets) != 6 {
 		t.Errorf("%v, %v", targets, err)
 	}
-	if targets, err := chosen("windows_amd64 darwin_arm64"); err != nil || fmt.Sprint(targets) != "[darwin_arm64 windows_amd64]" {
+	if targets, err := parseTargets("windows_amd64 darwin_arm64"); err != nil || fmt.Sprint(targets) != "[darwin_arm64 windows_amd64]" {
 		t.Errorf("%v, %v", targets, err)
 	}
-	if _, err := chosen("darwin_arm64 linux"); err == nil {
-		t.Error("half a target is taken")
+	if _, err := parseTargets("darwin_arm64 linux"); err == nil {
+		t.Error("accepted a target without an architecture")
 	}
 }
 
-// TestWhatAnArchiveHolds finds what is missing, other, or too much in an archive, and what must not be in one.
-func TestWhatAnArchiveHolds(t *testing.T) {
+func TestCheckTree(t *testing.T) {
 	t.Parallel()
 	plain := func(name, body string) tar.Header {
 		return tar.Header{Name: name, Mode: 0o644, Size: int64(len(body)), ModTime: noon, Uname: "root", Gname: "root"}
@@ -126,15 +124,15 @@ func TestWhatAnArchiveHolds(t *testing.T) {
 		change func(*tar.Header)
 		finds  string
 	}{
-		"as it should be":   {func(*tar.Header) {}, ""},
-		"another mode":      {func(h *tar.Header) { h.Mode = 0o664 }, "has mode"},
-		"another time":      {func(h *tar.Header) { h.ModTime = noon.Add(time.Second) }, "not of the commit's time"},
-		"another name":      {func(h *tar.Header) { h.Name = "README" }, "README does not belong there"},
-		"missing":           {func(h *tar.Header) { h.Name = "README" }, "README.md is missing"},
-		"the builder's":     {func(h *tar.Header) { h.Uid = 1000 }, "not of root"},
-		"the builder's too": {func(h *tar.Header) { h.Uname = "ann" }, "not of root"},
-		"outside":           {func(h *tar.Header) { h.Name = "../README.md" }, "leads out"},
-		"a link":            {func(h *tar.Header) { h.Typeflag, h.Size, h.Linkname = tar.TypeSymlink, 0, "/etc/passwd" }, "no plain file"},
+		"valid":              {func(*tar.Header) {}, ""},
+		"another mode":       {func(h *tar.Header) { h.Mode = 0o664 }, "has mode"},
+		"another time":       {func(h *tar.Header) { h.ModTime = noon.Add(time.Second) }, "not the commit time"},
+		"another name":       {func(h *tar.Header) { h.Name = "README" }, "README is unexpected"},
+		"missing":            {func(h *tar.Header) { h.Name = "README" }, "README.md is missing"},
+		"non-root UID":       {func(h *tar.Header) { h.Uid = 1000 }, "not root"},
+		"non-root user name": {func(h *tar.Header) { h.Uname = "ann" }, "not root"},
+		"outside":            {func(h *tar.Header) { h.Name = "../README.md" }, "escapes"},
+		"a link":             {func(h *tar.Header) { h.Typeflag, h.Size, h.Linkname = tar.TypeSymlink, 0, "/etc/passwd" }, "not a regular file"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -156,20 +154,20 @@ func TestWhatAnArchiveHolds(t *testing.T) {
 			r := &release{time: noon}
 			have, err := fromTar(&b)
 			if err != nil {
-				r.finding("%v", err)
+				r.errorf("%v", err)
 			} else {
-				r.holds("x.tar.gz", have, map[string]want{"README.md": {sum([]byte("text")), 0o644}})
+				r.checkTree("x.tar.gz", have, map[string]want{"README.md": {sum([]byte("text")), 0o644}})
 			}
-			found := strings.Join(r.found, "\n")
+			found := strings.Join(r.problems, "\n")
 			if tc.finds == "" && found != "" || !strings.Contains(found, tc.finds) {
-				t.Errorf("found %q, not %q", found, tc.finds)
+				t.Errorf("found %q, want %q", found, tc.finds)
 			}
 		})
 	}
 	r := &release{time: noon}
-	r.holds("x", tree{"a": {mode: 0o644, time: noon, body: []byte("other")}}, map[string]want{"a": {sum([]byte("text")), 0o644}})
-	if len(r.found) != 1 || !strings.Contains(r.found[0], "is not what was built") {
-		t.Errorf("other bytes: %q", r.found)
+	r.checkTree("x", tree{"a": {mode: 0o644, time: noon, body: []byte("other")}}, map[string]want{"a": {sum([]byte("text")), 0o644}})
+	if len(r.problems) != 1 || !strings.Contains(r.problems[0], "is not what was built") {
+		t.Errorf("other bytes: %q", r.problems)
 	}
 }
 
@@ -195,12 +193,11 @@ func TestZip(t *testing.T) {
 	}
 	damaged := bytes.Replace(b.Bytes(), []byte("program"), []byte("profane"), 1)
 	if _, err := fromZip(damaged); err == nil {
-		t.Error("a damaged file is read")
+		t.Error("accepted a corrupt file")
 	}
 }
 
-// ownProgram is the test's own program.
-func ownProgram(t *testing.T) []byte {
+func testBinary(t *testing.T) []byte {
 	t.Helper()
 	own, err := os.Executable()
 	if err != nil {
@@ -213,28 +210,26 @@ func ownProgram(t *testing.T) []byte {
 	return b
 }
 
-// TestHeader has the test's own program, which is for this system and for no other.
 func TestHeader(t *testing.T) {
 	t.Parallel()
-	b := ownProgram(t)
-	for _, to := range all {
-		err := header(to, b)
+	b := testBinary(t)
+	for _, to := range allTargets {
+		err := checkHeader(to, b)
 		is := to.os == runtime.GOOS && to.arch == runtime.GOARCH
 		if is && err != nil && !strings.Contains(err.Error(), "dynamic linker") { // with the race detector it needs one
 			t.Errorf("%v: %v", to, err)
 		}
 		if !is && err == nil {
-			t.Errorf("a program of %s/%s is taken for one of %v", runtime.GOOS, runtime.GOARCH, to)
+			t.Errorf("accepted a %s/%s binary for %v", runtime.GOOS, runtime.GOARCH, to)
 		}
 	}
-	r := &release{version: "1.0.0-never", commit: "0123", source: ".", goroot: "."}
-	r.program("x", target{runtime.GOOS, runtime.GOARCH}, b)
-	if len(r.found) == 0 {
-		t.Error("a test's program is taken for a release")
+	r := &release{version: "1.0.0", commit: rand.Text(), source: ".", goroot: "."} // a literal would be in the binary
+	r.checkBinary("x", target{runtime.GOOS, runtime.GOARCH}, b)
+	if len(r.problems) == 0 {
+		t.Error("accepted a test binary as a release")
 	}
 }
 
-// TestAPKParts cuts a package where its first stream ends, however long the streams are.
 func TestAPKParts(t *testing.T) {
 	t.Parallel()
 	for _, size := range []int{0, 1, 5000, 100_000} {
@@ -244,15 +239,14 @@ func TestAPKParts(t *testing.T) {
 			t.Errorf("%d: cut at %d of %d: %v", size, len(control), len(first), err)
 		}
 		if _, _, err := apkParts(first); err == nil {
-			t.Errorf("%d: a package of one stream is taken", size)
+			t.Errorf("%d: accepted a package with a single stream", size)
 		}
 	}
 }
 
-// TestMaterials holds bills of materials of the test's own program against it.
-func TestMaterials(t *testing.T) {
+func TestCheckSBOM(t *testing.T) {
 	t.Parallel()
-	b := ownProgram(t)
+	b := testBinary(t)
 	info, err := buildinfo.Read(bytes.NewReader(b))
 	if err != nil {
 		t.Fatal(err)
@@ -270,30 +264,29 @@ func TestMaterials(t *testing.T) {
 	all := strings.Join(modules, ",")
 	for name, tc := range map[string]struct{ text, finds string }{
 		"true":           {fmt.Sprintf(head, info.Main.Path, all), ""},
-		"no library":     {fmt.Sprintf(head, info.Main.Path, strings.Join(modules[1:], ",")), "does not name Go's own library"},
-		"one too few":    {fmt.Sprintf(head, info.Main.Path, std), "does not name github.com/google/go-containerregistry"},
-		"another sum":    {fmt.Sprintf(head, info.Main.Path, strings.Replace(all, `"content":"`, `"content":"00`, 1)), "has another sum of"},
+		"no library":     {fmt.Sprintf(head, info.Main.Path, strings.Join(modules[1:], ",")), "does not list the standard library"},
+		"one too few":    {fmt.Sprintf(head, info.Main.Path, std), "does not list github.com/google/go-containerregistry"},
+		"another sum":    {fmt.Sprintf(head, info.Main.Path, strings.Replace(all, `"content":"`, `"content":"00`, 1)), "has a different checksum for"},
 		"one too many":   {fmt.Sprintf(head, info.Main.Path, all+`,{"name":"example.org/more","version":"v1.0.0"}`), "names example.org/more v1.0.0, which is not in the binary"},
 		"twice":          {fmt.Sprintf(head, info.Main.Path, all+","+std), "has a module twice"},
-		"another's":      {fmt.Sprintf(head, "example.org/other", all), "is of example.org/other"},
-		"no bill at all": {"{}", "is no bill of materials"},
+		"another's":      {fmt.Sprintf(head, "example.org/other", all), "describes example.org/other"},
+		"no bill at all": {"{}", "is not a CycloneDX SBOM"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			to := target{runtime.GOOS, runtime.GOARCH}
 			r := &release{dir: t.TempDir(), version: "1.0.0"}
 			write(t, r.dir, r.bom(to), tc.text)
-			r.materials(to, b)
-			found := strings.Join(r.found, "\n")
+			r.checkSBOM(to, b)
+			found := strings.Join(r.problems, "\n")
 			if tc.finds == "" && found != "" || !strings.Contains(found, tc.finds) {
-				t.Errorf("found %q, not %q", found, tc.finds)
+				t.Errorf("found %q, want %q", found, tc.finds)
 			}
 		})
 	}
 }
 
-// TestThePageIsInABinary finds a page that was not built, and files of it that are not in a binary.
-func TestThePageIsInABinary(t *testing.T) {
+func TestCheckEmbeddedPage(t *testing.T) {
 	t.Parallel()
 	source := t.TempDir()
 	dir := filepath.Join(source, "web", "dist", "assets")
@@ -324,10 +317,10 @@ func TestThePageIsInABinary(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := &release{page: tc.page}
-			r.shows("x", []byte(tc.binary))
-			found := strings.Join(r.found, "\n")
+			r.checkEmbeddedPage("x", []byte(tc.binary))
+			found := strings.Join(r.problems, "\n")
 			if tc.finds == "" && found != "" || !strings.Contains(found, tc.finds) {
-				t.Errorf("found %q, not %q", found, tc.finds)
+				t.Errorf("found %q, want %q", found, tc.finds)
 			}
 		})
 	}

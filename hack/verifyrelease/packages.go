@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"bytes"
 	"compress/gzip"
 	"context"
@@ -15,30 +14,30 @@ import (
 	"strings"
 )
 
-// packages looks into each package for Linux: what it says of itself, and its files.
-func (r *release) packages(ctx context.Context) {
+// checkPackages verifies the metadata and files of each Linux package.
+func (r *release) checkPackages(ctx context.Context) {
 	for _, t := range r.targets {
 		if t.os != "linux" {
 			continue
 		}
-		for _, kind := range packages {
-			name := r.pack(t, kind)
+		for _, kind := range packageFormats {
+			name := r.packageName(t, kind)
 			path := filepath.Join(r.dir, name)
 			if _, err := os.Stat(path); err != nil {
-				continue // names has said so
+				continue // reported by checkFileList
 			}
 			have, err := map[string]func(context.Context, target, string) (tree, error){"apk": r.apk, "deb": r.deb, "rpm": r.rpm}[kind](ctx, t, path)
 			if err != nil {
-				r.finding("%s: %v", name, err)
+				r.errorf("%s: %v", name, err)
 				continue
 			}
-			r.holds(name, have, r.inPackage(kind, r.binary[t]))
+			r.checkTree(name, have, r.packageFiles(kind, r.binary[t]))
 		}
 	}
 }
 
-// inPackage says where a distribution looks for what belongs to a program.
-func (r *release) inPackage(kind string, binary digest) map[string]want {
+// packageFiles returns the expected files, in the distribution's standard locations.
+func (r *release) packageFiles(kind string, binary digest) map[string]want {
 	zsh, license := "usr/share/zsh/site-functions/_zae", "usr/share/licenses/zae/LICENSE"
 	if kind == "deb" {
 		zsh, license = "usr/share/zsh/vendor-completions/_zae", "usr/share/doc/zae/copyright"
@@ -46,27 +45,27 @@ func (r *release) inPackage(kind string, binary digest) map[string]want {
 	all := map[string]want{
 		"usr/bin/zae": {binary, 0o755},
 		license:       {r.docs["LICENSE"], 0o644},
-		zsh:           {r.shells["_zae"], 0o644},
-		"usr/share/bash-completion/completions/zae":    {r.shells["zae.bash"], 0o644},
-		"usr/share/fish/vendor_completions.d/zae.fish": {r.shells["zae.fish"], 0o644},
+		zsh:           {r.completions["_zae"], 0o644},
+		"usr/share/bash-completion/completions/zae":    {r.completions["zae.bash"], 0o644},
+		"usr/share/fish/vendor_completions.d/zae.fish": {r.completions["zae.fish"], 0o644},
 	}
-	for name, d := range r.pages {
+	for name, d := range r.manPages {
 		all["usr/share/man/man1/"+name] = want{d, 0o644}
 	}
 	return all
 }
 
-// packaged is the version as deb and rpm write it: what comes before a release is marked with ~, and sorts before it.
-func (r *release) packaged() string { return strings.Replace(r.version, "-", "~", 1) }
+// packageVersion returns the deb and rpm version, in which ~ makes a prerelease sort before the release.
+func (r *release) packageVersion() string { return strings.Replace(r.version, "-", "~", 1) }
 
 func (r *release) deb(ctx context.Context, t target, path string) (tree, error) {
-	for field, value := range map[string]string{"Package": "zae", "Version": r.packaged(), "Architecture": t.arch} {
+	for field, value := range map[string]string{"Package": "zae", "Version": r.packageVersion(), "Architecture": t.arch} {
 		out, err := run(ctx, "dpkg-deb", "--field", path, field)
 		if err != nil {
 			return nil, err
 		}
 		if is := strings.TrimSpace(out); is != value {
-			r.finding("%s: %s is %q", filepath.Base(path), field, is)
+			r.errorf("%s: %s is %q", filepath.Base(path), field, is)
 		}
 	}
 	out, err := run(ctx, "dpkg-deb", "--fsys-tarfile", path)
@@ -76,19 +75,19 @@ func (r *release) deb(ctx context.Context, t target, path string) (tree, error) 
 	return fromTar(strings.NewReader(out))
 }
 
-// rpmArch are the names that rpm and apk have for architectures.
+// rpmArch maps GOARCH to rpm and apk architecture names.
 var rpmArch = map[string]string{"amd64": "x86_64", "arm64": "aarch64"}
 
 func (r *release) rpm(ctx context.Context, t target, path string) (tree, error) {
-	if _, err := run(ctx, "rpm", "-K", "--nosignature", path); err != nil { // its reason is on standard output
-		return nil, fmt.Errorf("the digests within are not those of what is within: %w", err)
+	if _, err := run(ctx, "rpm", "-K", "--nosignature", path); err != nil { // rpm prints the details to stdout
+		return nil, fmt.Errorf("digest verification failed: %w", err)
 	}
-	told, err := run(ctx, "rpm", "-qp", "--qf", "%{NAME} %{VERSION} %{ARCH} %{LICENSE} %{BUILDHOST} %{BUILDTIME}", path)
+	reported, err := run(ctx, "rpm", "-qp", "--qf", "%{NAME} %{VERSION} %{ARCH} %{LICENSE} %{BUILDHOST} %{BUILDTIME}", path)
 	if err != nil {
 		return nil, err
 	}
-	if want := fmt.Sprintf("zae %s %s Apache-2.0 zae %d", r.packaged(), rpmArch[t.arch], r.time.Unix()); told != want {
-		r.finding("%s says that it is %q, not %q", filepath.Base(path), told, want)
+	if want := fmt.Sprintf("zae %s %s Apache-2.0 zae %d", r.packageVersion(), rpmArch[t.arch], r.time.Unix()); reported != want {
+		r.errorf("%s has metadata %q, want %q", filepath.Base(path), reported, want)
 	}
 	in, err := os.Open(path)
 	if err != nil {
@@ -104,7 +103,7 @@ func (r *release) rpm(ctx context.Context, t target, path string) (tree, error) 
 	return fromTar(bytes.NewReader(out))
 }
 
-// apkVersion is what Alpine takes for a version.
+// apkVersion matches valid Alpine versions.
 var apkVersion = regexp.MustCompile(`^[0-9]+(\.[0-9]+)*(_(alpha|beta|pre|rc)[0-9]*)*(-r[0-9]+)?$`)
 
 func (r *release) apk(_ context.Context, t target, path string) (tree, error) {
@@ -124,19 +123,19 @@ func (r *release) apk(_ context.Context, t target, path string) (tree, error) {
 	if err != nil {
 		return nil, err
 	}
-	told := map[string]string{}
+	reported := map[string]string{}
 	for line := range strings.Lines(string(controls[".PKGINFO"].body)) {
 		if key, value, ok := strings.Cut(strings.TrimSpace(line), " = "); ok {
-			told[key] = value
+			reported[key] = value
 		}
 	}
 	for key, value := range map[string]string{"pkgname": "zae", "arch": rpmArch[t.arch], "license": "Apache-2.0", "datahash": string(sum(data))} {
-		if told[key] != value {
-			r.finding("%s: %s is %q, not %q", filepath.Base(path), key, told[key], value)
+		if reported[key] != value {
+			r.errorf("%s: %s is %q, want %q", filepath.Base(path), key, reported[key], value)
 		}
 	}
-	if v := told["pkgver"]; !apkVersion.MatchString(v) || strings.NewReplacer("_", "-").Replace(v) != r.version {
-		r.finding("%s: pkgver is %q", filepath.Base(path), v)
+	if v := reported["pkgver"]; !apkVersion.MatchString(v) || strings.NewReplacer("_", "-").Replace(v) != r.version {
+		r.errorf("%s: pkgver is %q", filepath.Base(path), v)
 	}
 	files, err := gunzip(data)
 	if err != nil {
@@ -145,10 +144,9 @@ func (r *release) apk(_ context.Context, t target, path string) (tree, error) {
 	return fromTar(files)
 }
 
-// apkParts are the two gzip streams of an unsigned package: what it says of itself, and its files.
+// apkParts splits an unsigned package into its control and data gzip streams.
 func apkParts(b []byte) (control, data []byte, err error) {
-	in := bufio.NewReader(bytes.NewReader(b))
-	source := &counter{in: in}
+	source := bytes.NewReader(b) // gzip does not read ahead on an io.ByteReader
 	first, err := gzip.NewReader(source)
 	if err != nil {
 		return nil, nil, err
@@ -157,30 +155,11 @@ func apkParts(b []byte) (control, data []byte, err error) {
 	if _, err := io.Copy(io.Discard, first); err != nil {
 		return nil, nil, err
 	}
-	if source.n >= len(b) {
-		return nil, nil, errors.New("it has no files")
+	if source.Len() == 0 {
+		return nil, nil, errors.New("package has no data stream")
 	}
-	return b[:source.n], b[source.n:], nil
-}
-
-// counter counts what is taken from a reader: gzip takes no byte too many from one that can give single bytes.
-type counter struct {
-	in *bufio.Reader
-	n  int
-}
-
-func (c *counter) Read(p []byte) (int, error) {
-	n, err := c.in.Read(p)
-	c.n += n
-	return n, err
-}
-
-func (c *counter) ReadByte() (byte, error) {
-	b, err := c.in.ReadByte()
-	if err == nil {
-		c.n++
-	}
-	return b, err
+	n := len(b) - source.Len()
+	return b[:n], b[n:], nil
 }
 
 func gunzip(b []byte) (io.Reader, error) {

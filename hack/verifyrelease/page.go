@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// page reads the settings page that was built for the binaries: its files, by path.
+// page returns the files of the built settings page by path.
 func page(source string) (map[string][]byte, error) {
 	dir := filepath.Join(source, "web", "dist")
 	all := map[string][]byte{}
@@ -26,14 +26,14 @@ func page(source string) (map[string][]byte, error) {
 	return all, err
 }
 
-// shows finds files of the page that are not in a binary, in which they are as they are.
-func (r *release) shows(where string, binary []byte) {
+// checkEmbeddedPage verifies that the binary contains every file of the page verbatim.
+func (r *release) checkEmbeddedPage(where string, binary []byte) {
 	if len(r.page["index.html"]) == 0 {
-		r.finding("%s: the settings page was not built (make page)", where)
+		r.errorf("%s: the settings page was not built (make page)", where)
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.page)) {
 		if !bytes.Contains(binary, r.page[name]) {
-			r.finding("%s: the binary has no %s of the settings page", where, name)
+			r.errorf("%s: the binary has no %s of the settings page", where, name)
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// component is a module, as a bill of materials in CycloneDX's format has it.
+// component is a module in a CycloneDX SBOM.
 type component struct {
 	Name    string
 	Version string
@@ -28,13 +28,12 @@ func (c component) sha256() string {
 	return ""
 }
 
-// materials holds the bill of materials of a binary against what Go noted in it (go version -m): the same modules, versions and
-// sums, no more and no less.
-func (r *release) materials(t target, binary []byte) {
+// checkSBOM verifies that the SBOM lists exactly the modules, versions and checksums in the binary's build info.
+func (r *release) checkSBOM(t target, binary []byte) {
 	name := r.bom(t)
 	text, err := os.ReadFile(filepath.Join(r.dir, name))
 	if err != nil {
-		return // names has said so
+		return // reported by checkFileList
 	}
 	var bom struct {
 		BOMFormat  string `json:"bomFormat"`
@@ -42,43 +41,43 @@ func (r *release) materials(t target, binary []byte) {
 		Components []component
 	}
 	if err := json.Unmarshal(text, &bom); err != nil || bom.BOMFormat != "CycloneDX" {
-		r.finding("%s is no bill of materials: %v", name, err)
+		r.errorf("%s is not a CycloneDX SBOM: %v", name, err)
 		return
 	}
 	info, err := buildinfo.Read(bytes.NewReader(binary))
 	if err != nil {
-		return // program has said so
+		return // reported by checkBinary
 	}
 	if c := bom.Metadata.Component; c.Name != info.Main.Path || strings.TrimPrefix(c.Version, "v") != r.version {
-		r.finding("%s is of %s %s", name, c.Name, c.Version)
+		r.errorf("%s describes %s %s", name, c.Name, c.Version)
 	}
-	told := map[string]component{}
+	reported := map[string]component{}
 	for _, c := range bom.Components {
-		told[c.Name+" "+c.Version] = c
+		reported[c.Name+" "+c.Version] = c
 	}
-	if len(told) != len(bom.Components) {
-		r.finding("%s has a module twice", name)
+	if len(reported) != len(bom.Components) {
+		r.errorf("%s has a module twice", name)
 	}
 	std := "std " + info.GoVersion
-	if _, ok := told[std]; !ok {
-		r.finding("%s does not name Go's own library, %s", name, info.GoVersion)
+	if _, ok := reported[std]; !ok {
+		r.errorf("%s does not list the standard library, %s", name, info.GoVersion)
 	}
-	delete(told, std)
+	delete(reported, std)
 	for _, m := range info.Deps {
 		if m.Replace != nil {
 			m = m.Replace
 		}
-		c, ok := told[m.Path+" "+m.Version]
+		c, ok := reported[m.Path+" "+m.Version]
 		if !ok {
-			r.finding("%s does not name %s %s, which is in the binary", name, m.Path, m.Version)
+			r.errorf("%s does not list %s %s, which is in the binary", name, m.Path, m.Version)
 			continue
 		}
 		if h, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(m.Sum, "h1:")); err != nil || c.sha256() != hex.EncodeToString(h) {
-			r.finding("%s has another sum of %s than the binary", name, m.Path)
+			r.errorf("%s has a different checksum for %s than the binary", name, m.Path)
 		}
-		delete(told, m.Path+" "+m.Version)
+		delete(reported, m.Path+" "+m.Version)
 	}
-	for module := range told {
-		r.finding("%s names %s, which is not in the binary", name, module)
+	for module := range reported {
+		r.errorf("%s names %s, which is not in the binary", name, module)
 	}
 }

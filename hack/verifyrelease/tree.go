@@ -20,10 +20,10 @@ type entry struct {
 	body []byte
 }
 
-// tree is what an archive or a package holds, by path.
+// tree maps paths to the files of an archive or package.
 type tree map[string]entry
 
-// fromTar reads an archive whose files must be root's: names and numbers of who built it are of no use elsewhere.
+// fromTar reads an archive. Files must be owned by root, since the builder's IDs are meaningless elsewhere.
 func fromTar(r io.Reader) (tree, error) {
 	all := tree{}
 	for in := tar.NewReader(r); ; {
@@ -35,23 +35,23 @@ func fromTar(r io.Reader) (tree, error) {
 			return nil, err
 		}
 		if h.Uid != 0 || h.Gid != 0 || h.Uname != "" && h.Uname != "root" || h.Gname != "" && h.Gname != "root" {
-			return nil, fmt.Errorf("%s is of %d:%d %s:%s, not of root", h.Name, h.Uid, h.Gid, h.Uname, h.Gname)
+			return nil, fmt.Errorf("%s is owned by %d:%d %s:%s, not root", h.Name, h.Uid, h.Gid, h.Uname, h.Gname)
 		}
 		name := path.Clean(strings.TrimPrefix(h.Name, "/"))
 		switch {
 		case !fs.ValidPath(name):
-			return nil, fmt.Errorf("%q leads out of the archive", h.Name)
+			return nil, fmt.Errorf("%q escapes the archive", h.Name)
 		case h.Typeflag == tar.TypeDir:
 			continue
 		case h.Typeflag != tar.TypeReg:
-			return nil, fmt.Errorf("%s is no plain file", name)
+			return nil, fmt.Errorf("%s is not a regular file", name)
 		}
 		body, err := io.ReadAll(in)
 		if err != nil {
 			return nil, err
 		}
 		if _, twice := all[name]; twice {
-			return nil, fmt.Errorf("%s is there twice", name)
+			return nil, fmt.Errorf("%s is duplicated", name)
 		}
 		all[name] = entry{mode: h.FileInfo().Mode(), time: h.ModTime, body: body}
 	}
@@ -65,16 +65,16 @@ func fromZip(b []byte) (tree, error) {
 	all := tree{}
 	for _, f := range in.File {
 		if !fs.ValidPath(f.Name) || !f.Mode().IsRegular() {
-			return nil, fmt.Errorf("%q is no plain file, or leads out of the archive", f.Name)
+			return nil, fmt.Errorf("%q is not a regular file, or escapes the archive", f.Name)
 		}
 		if _, twice := all[f.Name]; twice {
-			return nil, fmt.Errorf("%s is there twice", f.Name)
+			return nil, fmt.Errorf("%s is duplicated", f.Name)
 		}
 		r, err := f.Open()
 		if err != nil {
 			return nil, err
 		}
-		body, err := io.ReadAll(r) // to the end: only there the checksum is compared
+		body, err := io.ReadAll(r) // the checksum is verified at EOF
 		if err := errors.Join(err, r.Close()); err != nil {
 			return nil, fmt.Errorf("%s: %w", f.Name, err)
 		}
@@ -83,33 +83,33 @@ func fromZip(b []byte) (tree, error) {
 	return all, nil
 }
 
-// want is what a file has to be.
+// want describes an expected file.
 type want struct {
 	sum  digest
 	mode fs.FileMode
 }
 
-// holds finds what a tree lacks, what it has besides, and what is other than it should be.
-func (r *release) holds(where string, have tree, wanted map[string]want) {
+// checkTree reports missing, unexpected and mismatched files.
+func (r *release) checkTree(where string, have tree, wanted map[string]want) {
 	for name, w := range wanted {
 		f, ok := have[name]
 		if !ok {
-			r.finding("%s: %s is missing", where, name)
+			r.errorf("%s: %s is missing", where, name)
 			continue
 		}
 		if is := sum(f.body); is != w.sum {
-			r.finding("%s: %s is not what was built: %s, not %s", where, name, is, w.sum)
+			r.errorf("%s: %s is not what was built: %s, not %s", where, name, is, w.sum)
 		}
 		if f.mode != w.mode {
-			r.finding("%s: %s has mode %v", where, name, f.mode)
+			r.errorf("%s: %s has mode %v", where, name, f.mode)
 		}
 		if !f.time.Equal(r.time) {
-			r.finding("%s: %s is of %s, not of the commit's time", where, name, f.time.UTC())
+			r.errorf("%s: %s has mtime %s, not the commit time", where, name, f.time.UTC())
 		}
 	}
 	for name := range have {
 		if _, ok := wanted[name]; !ok {
-			r.finding("%s: %s does not belong there", where, name)
+			r.errorf("%s: %s is unexpected", where, name)
 		}
 	}
 }

@@ -1,5 +1,5 @@
-# What an install starts from. Secret and generated inputs (database.url, config.key) have no place here,
-# and the key zaentrum is the platform's.
+# Default values. Do not set secret or generated inputs (database.url, config.key) here.
+# The zaentrum key is reserved for the platform.
 worker:
   replicas: 1
   logLevel: info

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 )
 
-// Options say what the primary is and has.
+// Options configures the handler.
 type Options struct {
 	Service, Version string
 	DatabaseURL      string // secret
@@ -30,7 +30,7 @@ type Manifest struct {
 	Setup      Setup       `json:"setup"`
 }
 
-// Command is something that zae can call.
+// Command describes an endpoint that the CLI can call.
 type Command struct {
 	Name    string `json:"name"`
 	Summary string `json:"summary"`
@@ -39,19 +39,19 @@ type Command struct {
 	Role    string `json:"role"`
 }
 
-// Check is an address that answers 200 when all is well.
+// Check describes a health endpoint that returns 200 when healthy.
 type Check struct {
 	Name string `json:"name"`
 	Path string `json:"path"`
 }
 
-// UI is what the portal shows.
+// UI describes how the addon appears in the portal.
 type UI struct {
 	App     App  `json:"app"`
 	Console bool `json:"console"`
 }
 
-// App is how the addon introduces itself.
+// App holds the addon's display metadata.
 type App struct {
 	Title       string `json:"title"`
 	Description string `json:"description"`
@@ -67,7 +67,7 @@ type Component struct {
 	Topics   []string `json:"topics,omitempty"`
 }
 
-// Setup says where the setup status is and what it is about.
+// Setup declares the setup status endpoint and its sections.
 type Setup struct {
 	Path     string    `json:"path"`
 	Sections []Section `json:"sections"`
@@ -83,7 +83,7 @@ type Section struct {
 	Ord         int    `json:"ord"`
 }
 
-// Status is the answer of the setup status endpoint.
+// Status is the response of the setup status endpoint.
 type Status struct {
 	State    string          `json:"state"`
 	Sections []SectionStatus `json:"sections"`
@@ -96,7 +96,7 @@ type SectionStatus struct {
 	Summary string `json:"summary"`
 }
 
-// States of a section and of the whole.
+// Setup states.
 const (
 	stateReady      = "ready"
 	stateDegraded   = "degraded"
@@ -118,11 +118,11 @@ func NewHandler(o Options) http.Handler {
 		_, _ = w.Write([]byte("ok\n"))
 	})
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) { writeConsole(w, o) })
-	return headers(mux)
+	return securityHeaders(mux)
 }
 
-// headers keeps the console to itself: no foreign script, style or form.
-func headers(next http.Handler) http.Handler {
+// securityHeaders blocks scripts, external styles and forms.
+func securityHeaders(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'")
@@ -174,24 +174,24 @@ func status(o Options) Status {
 	}
 	switch {
 	case o.DatabaseURL == "":
-		add("database", stateNeedsSetup, "no connection URL is given")
+		add("database", stateNeedsSetup, "no connection URL is set")
 	case !validDatabase(o.DatabaseURL):
 		add("database", stateNeedsSetup, "the connection URL is not a postgres:// address")
 	default:
-		add("database", stateReady, "a connection URL is given")
+		add("database", stateReady, "a connection URL is set")
 	}
 	if o.ConfigKey == "" {
-		add("encryption", stateNeedsSetup, "no encryption key is given")
+		add("encryption", stateNeedsSetup, "no encryption key is set")
 	} else {
-		add("encryption", stateReady, "an encryption key is given")
+		add("encryption", stateReady, "an encryption key is set")
 	}
 	switch {
 	case o.Data == "":
-		add("storage", stateReady, "nothing is kept on disk")
+		add("storage", stateReady, "no data directory is configured")
 	case !writable(o.Data):
-		add("storage", stateDegraded, "the data directory cannot be written to")
+		add("storage", stateDegraded, "the data directory is not writable")
 	default:
-		add("storage", stateReady, "the data directory can be written to")
+		add("storage", stateReady, "the data directory is writable")
 	}
 	return s
 }

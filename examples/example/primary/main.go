@@ -1,6 +1,5 @@
-// Command primary is the primary of the example addon: it serves the addon's manifest, its setup status and
-// a small console. It shows what the platform expects of a primary and is what tests and demonstrations run;
-// it does no work of its own and trusts no header.
+// Command primary serves the example addon's manifest, setup status and console. It demonstrates what the platform
+// expects of a primary component. It does no real work and trusts no request header.
 package main
 
 import (
@@ -66,7 +65,7 @@ func run(ctx context.Context, args []string, getenv func(string) string, stderr 
 	}
 }
 
-// serve answers until ctx ends, then lets requests finish.
+// serve runs the server until ctx is cancelled, then shuts down gracefully.
 func serve(ctx context.Context, addr string, handler http.Handler, log *slog.Logger) error {
 	var listen net.ListenConfig
 	l, err := listen.Listen(ctx, "tcp", addr)
@@ -100,7 +99,7 @@ func serve(ctx context.Context, addr string, handler http.Handler, log *slog.Log
 	return nil
 }
 
-// migrateDatabase stands where an addon would bring its tables up to date. Running it again changes nothing.
+// migrateDatabase is where a real addon would run its idempotent migrations.
 func migrateDatabase(address string, log *slog.Logger) error {
 	if !validDatabase(address) {
 		return errors.New("DATABASE_URL is not a postgres:// address")
@@ -109,13 +108,14 @@ func migrateDatabase(address string, log *slog.Logger) error {
 	return nil
 }
 
-// validDatabase tells whether the address can be one. It never says what is wrong with it: it holds a password.
+// validDatabase reports whether address is a PostgreSQL URL. Parse errors are dropped because they may quote the
+// password.
 func validDatabase(address string) bool {
 	u, err := url.Parse(address)
 	return err == nil && (u.Scheme == "postgres" || u.Scheme == "postgresql") && u.Host != ""
 }
 
-// checkManifest is what helm test runs: the manifest is there and names the service.
+// checkManifest implements helm test: it verifies that the manifest is served and names the service.
 func checkManifest(ctx context.Context, address, service string) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
@@ -129,14 +129,14 @@ func checkManifest(ctx context.Context, address, service string) error {
 	}
 	defer func() { _ = resp.Body.Close() }()
 	if resp.StatusCode != http.StatusOK {
-		return fmt.Errorf("%s answers %s", address, resp.Status)
+		return fmt.Errorf("%s returned %s", address, resp.Status)
 	}
 	var m Manifest
 	if err := json.NewDecoder(io.LimitReader(resp.Body, 256<<10)).Decode(&m); err != nil {
 		return fmt.Errorf("%s is not a manifest", address)
 	}
 	if m.Service != service {
-		return fmt.Errorf("%s names another service than %s", address, service)
+		return fmt.Errorf("manifest at %s is not for service %s", address, service)
 	}
 	return nil
 }

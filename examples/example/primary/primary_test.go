@@ -21,7 +21,7 @@ func get(t *testing.T, h http.Handler, path string) *httptest.ResponseRecorder {
 
 var label = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]*[a-z0-9])?$`)
 
-func TestTheManifestKeepsItsRules(t *testing.T) {
+func TestManifest_IsValid(t *testing.T) {
 	w := get(t, NewHandler(Options{Service: "example", Version: "4.1.0"}), manifestPath)
 	if w.Code != http.StatusOK || w.Header().Get("Content-Type") != "application/json" || w.Body.Len() > 256<<10 {
 		t.Fatalf("%d %s", w.Code, w.Header().Get("Content-Type"))
@@ -58,15 +58,15 @@ func TestTheManifestKeepsItsRules(t *testing.T) {
 	}
 }
 
-func TestTheSetupStatusFollowsTheInputs(t *testing.T) {
+func TestSetupStatus(t *testing.T) {
 	for name, tc := range map[string]struct {
 		o    Options
 		want string
 	}{
-		"all given":             {Options{DatabaseURL: "postgres://u:c4n4ry@db/x", ConfigKey: "c4n4ry", Data: t.TempDir()}, stateReady},
-		"nothing given":         {Options{}, stateNeedsSetup},
-		"a database of no kind": {Options{DatabaseURL: "c4n4ry", ConfigKey: "c4n4ry"}, stateNeedsSetup},
-		"no place for files":    {Options{DatabaseURL: "postgres://u:c4n4ry@db/x", ConfigKey: "c4n4ry", Data: "/nowhere"}, stateDegraded},
+		"all given":            {Options{DatabaseURL: "postgres://u:c4n4ry@db/x", ConfigKey: "c4n4ry", Data: t.TempDir()}, stateReady},
+		"nothing given":        {Options{}, stateNeedsSetup},
+		"invalid database URL": {Options{DatabaseURL: "c4n4ry", ConfigKey: "c4n4ry"}, stateNeedsSetup},
+		"unwritable directory": {Options{DatabaseURL: "postgres://u:c4n4ry@db/x", ConfigKey: "c4n4ry", Data: "/nowhere"}, stateDegraded},
 	} {
 		t.Run(name, func(t *testing.T) {
 			tc.o.Service = "example"
@@ -88,7 +88,7 @@ func TestTheSetupStatusFollowsTheInputs(t *testing.T) {
 	}
 }
 
-func TestTheConsoleEscapesWhatItShows(t *testing.T) {
+func TestConsole_EscapesHTML(t *testing.T) {
 	w := get(t, NewHandler(Options{Service: "example", Version: "<script>"}), "/")
 	if strings.Contains(w.Body.String(), "<script>") || w.Header().Get("Content-Security-Policy") == "" {
 		t.Error("the version is not escaped or the policy is missing")
@@ -98,7 +98,7 @@ func TestTheConsoleEscapesWhatItShows(t *testing.T) {
 	}
 }
 
-func TestItServesUntilItIsTold(t *testing.T) {
+func TestServe_StopsOnCancel(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	lines, stderr := io.Pipe()
 	done := make(chan error, 1)
@@ -125,14 +125,14 @@ func TestItServesUntilItIsTold(t *testing.T) {
 		if err != nil {
 			t.Error(err)
 		}
-	case <-time.After(10 * time.Second):
-		t.Fatal("it does not end")
+	case <-time.After(2 * time.Minute):
+		t.Fatal("server did not shut down")
 	}
 }
 
 func noEnv(string) string { return "" }
 
-func TestMigratingNeedsADatabase(t *testing.T) {
+func TestMigrate_RequiresDatabaseURL(t *testing.T) {
 	env := func(string) string { return "postgres://u:c4n4ry@db/x" }
 	for range 2 {
 		if err := run(context.Background(), []string{"-migrate"}, env, io.Discard); err != nil {

@@ -1,4 +1,4 @@
-{{/* What every pod of the addon has: an account without a token, and how it may pull its image. */}}
+{{/* Common pod settings: a service account without a token, and image pull secrets. */}}
 {{- define "example.pod" -}}
 serviceAccountName: example
 automountServiceAccountToken: false
@@ -16,14 +16,14 @@ hostAliases:
 {{- end }}
 {{- end -}}
 
-{{/* Who every pod of the addon runs as: nobody in particular. */}}
+{{/* Pod security context: run as an unprivileged user. */}}
 {{- define "example.user" -}}
 runAsNonRoot: true
 seccompProfile:
   type: RuntimeDefault
 {{- end -}}
 
-{{/* What every container of the addon has. */}}
+{{/* Common container settings. */}}
 {{- define "example.container" -}}
 securityContext:
   allowPrivilegeEscalation: false
@@ -32,7 +32,7 @@ securityContext:
     drop: ["ALL"]
 {{- end -}}
 
-{{/* What the primary and the worker learn about the platform. */}}
+{{/* Platform settings for the primary and the worker. */}}
 {{- define "example.platform" -}}
 - name: OIDC_ISSUER
   value: {{ .Values.zaentrum.issuer | quote }}
@@ -42,7 +42,7 @@ securityContext:
   value: {{ .Values.zaentrum.events.topicPrefix | quote }}
 {{- end -}}
 
-{{/* The inputs that are secret. */}}
+{{/* Secret inputs. */}}
 {{- define "example.secrets" -}}
 - name: DATABASE_URL
   valueFrom:

@@ -4,7 +4,7 @@ metadata:
   name: example
 spec:
   replicas: 1
-  # The claim is mounted by one pod at a time.
+  # Only one pod can mount the PVC at a time.
   strategy:
     type: Recreate
   selector:
@@ -18,7 +18,7 @@ spec:
       {{- include "example.pod" . | nindent 6 }}
       securityContext:
         {{- include "example.user" . | nindent 8 }}
-        # So that the claim can be written to.
+        # Makes the PVC writable.
         fsGroup: 65532
       containers:
         - name: primary

@@ -1,4 +1,4 @@
-# For helm lint and helm template, which have no operator to say what the platform is.
+# Platform values for helm lint and helm template. In a cluster, the operator sets them.
 database:
   url: postgres://example:example@postgres:5432/example
 config:

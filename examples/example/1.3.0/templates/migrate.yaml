@@ -1,4 +1,4 @@
-# Brings the database to the schema of this version. It is safe to run again: a step already done is skipped.
+# Migrates the database schema. Safe to rerun: completed steps are skipped.
 apiVersion: batch/v1
 kind: Job
 metadata:

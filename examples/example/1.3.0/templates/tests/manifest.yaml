@@ -1,4 +1,4 @@
-# For helm test. The operator leaves test hooks out.
+# For helm test. The operator skips test hooks.
 apiVersion: v1
 kind: Pod
 metadata:
