@@ -1,10 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import type { Plugin } from 'vite'
 
-/**
- * budget fails a build whose first view needs more compressed script than this many bytes. The first view is the entry with
- * all that it imports before anything is shown; pages that are loaded when they are gone to are not of it.
- */
+/** Fails the build if the gzipped entry chunk and its static imports exceed a size in bytes. */
 export function budget(most: number): Plugin {
   return {
     name: 'budget',
@@ -20,7 +17,7 @@ export function budget(most: number): Plugin {
         size += gzipSync(file.code).length
         waiting.push(...file.imports)
       }
-      const text = `the first view needs ${(size / 1024).toFixed(1)} KiB of compressed script, of ${(most / 1024).toFixed(0)}`
+      const text = `initial JavaScript: ${(size / 1024).toFixed(1)} KiB gzipped (limit ${(most / 1024).toFixed(0)} KiB)`
       if (size > most) this.error(text)
       this.info(text)
     },

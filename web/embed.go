@@ -1,7 +1,6 @@
-// Package web is the settings page, as it was built before this binary was.
+// Package web embeds the built settings page.
 //
-// The page is made of the files of this directory (TypeScript, React, Vite) and built into dist, which is not kept
-// in the repository: a binary that was built without it says so where the page would be.
+// Vite builds the page into dist, which is not committed. A binary built without it serves a notice instead.
 package web
 
 import (
@@ -9,12 +8,12 @@ import (
 	"io/fs"
 )
 
-// dist holds nothing but .keep when the page was not built.
+// dist contains only .keep if the page was not built.
 //
 //go:embed all:dist
 var dist embed.FS
 
-// Files are the files of the page, index.html among them; false when the binary was built without the page.
+// Files returns the page's files, or false if the binary was built without them.
 func Files() (fs.FS, bool) {
 	files, err := fs.Sub(dist, "dist")
 	if err != nil {

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import ts from 'typescript-eslint'
 
 export default ts.config(
-  { ignores: ['dist/', 'node_modules/'] },
+  { ignores: ['dist/', 'node_modules/', 'src/api/schema.gen.ts'] },
   js.configs.recommended,
   ...ts.configs.strictTypeChecked,
   a11y.flatConfigs.strict,
@@ -18,13 +18,12 @@ export default ts.config(
       parserOptions: { projectService: true, tsconfigRootDir: dirname(fileURLToPath(import.meta.url)) },
     },
     rules: {
-      // Markup and code that come as text would get round the page's policy, and charts bring text.
-      // Keys of documents are what a chart calls its inputs: toString and __proto__, too.
+      // Chart text is untrusted: never render it as markup, and expect keys such as toString and __proto__.
       'no-restricted-syntax': [
         'error',
-        { selector: 'JSXAttribute[name.name="dangerouslySetInnerHTML"]', message: 'text is only text' },
-        { selector: 'MemberExpression[computed=true][property.type!="Literal"][object.property.name=/^(secretRefs|secretValues|values|annotations)$/]', message: 'own() of api/json.ts looks at what a document has, and at nothing that every object has' },
-        { selector: 'MemberExpression[computed=true][property.type!="Literal"][object.name=/^(secretRefs|secretValues|values|refs)$/]', message: 'own() of api/json.ts looks at what a document has, and at nothing that every object has' },
+        { selector: 'JSXAttribute[name.name="dangerouslySetInnerHTML"]', message: 'Render untrusted content as text' },
+        { selector: 'MemberExpression[computed=true][property.type!="Literal"][object.property.name=/^(secretRefs|secretValues|values|annotations)$/]', message: 'Use getOwn() from api/json.ts to avoid inherited properties' },
+        { selector: 'MemberExpression[computed=true][property.type!="Literal"][object.name=/^(secretRefs|secretValues|values|refs)$/]', message: 'Use getOwn() from api/json.ts to avoid inherited properties' },
       ],
       'no-console': 'error',
       'no-eval': 'error',

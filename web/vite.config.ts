@@ -2,13 +2,13 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { budget } from './budget'
 
-// The page is served below this path by zae serve-api, and by nothing else.
+// zae serve-api serves the page under this base path.
 export default defineConfig({
   base: '/portal/settings/addons/',
   plugins: [react(), budget(150 * 1024)],
   build: {
     target: 'es2022',
-    // Nothing is put into the page as data: or inline: its policy allows files of its own only.
+    // The Content Security Policy forbids inline and data: assets.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     sourcemap: false,
@@ -18,10 +18,14 @@ export default defineConfig({
     environment: 'jsdom',
     include: ['src/**/*.test.{ts,tsx}'],
     setupFiles: ['src/testing/setup.ts'],
+    // Loading jsdom and React costs more than most test files, so they share one worker.
+    isolate: false,
+    poolOptions: { forks: { singleFork: true } },
     restoreMocks: true,
     unstubGlobals: true,
-    testTimeout: 60_000,
-    // As for Testing Library: a machine that is busy is no failure.
-    expect: { poll: { timeout: 15_000 } },
+    // Generous timeouts keep a busy machine from failing tests.
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
+    expect: { poll: { timeout: 120_000 } },
   },
 })

@@ -5,7 +5,7 @@ import { chromium, type Browser, type BrowserContext, type Locator, type Page } 
 import { afterAll, afterEach, beforeAll, expect } from 'vitest'
 import { eventually, world } from './world'
 
-/** visits gives the tests of a file a browser, and ends each visit with its test: nothing broke, and the secret shows nowhere. */
+/** Launches a browser for a test file. After each test, checks its sessions for errors and leaked secrets. */
 export function visits(): (options?: Parameters<Browser['newContext']>[0]) => Promise<Visitor> {
   let browser: Browser
   let here: Visitor[] = []
@@ -30,7 +30,7 @@ export function visits(): (options?: Parameters<Browser['newContext']>[0]) => Pr
   }
 }
 
-/** launch starts a Chromium that talks to nobody but to what the tests open. */
+/** Starts Chromium with background networking disabled. */
 async function launch(): Promise<Browser> {
   return chromium.launch({
     executablePath: world.chromium,
@@ -42,26 +42,23 @@ async function launch(): Promise<Browser> {
   })
 }
 
-/** States of which there is a picture in the dark, too. */
-const inTheDark = new Set(['list-many', 'plan', 'plan-refused', 'ready', 'upgrade-plan', 'values-changed', 'phone-list', 'phone-values'])
-
-/** forms are the shapes in which a secret could show: as it is, as JSON, in an address, and inside base64 at each alignment. */
+/** The encodings in which a secret could leak: raw, JSON, URL, and base64 at each alignment. */
 function forms(secret: string): string[] {
   const out = [secret, JSON.stringify(secret).slice(1, -1), encodeURIComponent(secret), new URLSearchParams({ s: secret }).toString().slice(2)]
   for (let pad = 0; pad < 3; pad++) {
     const text = Buffer.from('x'.repeat(pad) + secret).toString('base64')
-    // The ends mix with what stands around the secret.
+    // Trim the ends, which depend on the surrounding bytes.
     out.push(text.slice(4, -4), text.replaceAll('+', '-').replaceAll('/', '_').slice(4, -4))
   }
   return out
 }
 
-/** Visitor is a person with a browser of their own, and everything that their browser said and asked for. */
+/** An isolated browser context that records its console output and requests. */
 export class Visitor {
   readonly said: string[] = []
   readonly broken: string[] = []
   readonly addresses: string[] = []
-  /** What the console may say: a refusal that a test is about is an error there. */
+  /** Console errors to ignore. The browser logs one for every failed request. */
   readonly expected: RegExp[] = [/Failed to load resource/]
 
   private constructor(
@@ -82,7 +79,7 @@ export class Visitor {
     return new Visitor(context, await context.newPage())
   }
 
-  /** signIn opens an address of the page, and signs in at the provider as one of its users. */
+  /** Opens a page and signs in at the provider. */
   async signIn(user = 'admin', path = ''): Promise<void> {
     await this.page.goto(world.url + path)
     const here = this.page.getByRole('button', { name: /^sign in/i }).filter({ hasNotText: 'Sign in as' })
@@ -93,7 +90,7 @@ export class Visitor {
     await this.page.waitForURL((url) => url.href.startsWith(world.url) && !url.searchParams.has('code'))
   }
 
-  /** everything is all that a script of the page, an extension or somebody at the screen could read. */
+  /** Collects everything that a script, an extension or an onlooker could read. */
   async everything(): Promise<string> {
     const inside = await this.page.evaluate(async () => {
       const values = [...document.querySelectorAll<HTMLInputElement>('input, textarea, select')].map((e) => e.value)
@@ -106,29 +103,29 @@ export class Visitor {
     return [inside, ...this.said, ...this.broken, ...this.addresses].join('\n')
   }
 
-  /** keepsSecret searches everything for the canary. */
+  /** Fails if the canary appears anywhere. */
   async keepsSecret(): Promise<void> {
     const text = await this.everything()
-    // It is looked for where it must be found, too: a search that finds nothing anywhere proves nothing.
+    // Positive control: the search must be able to find the canary.
     expect(forms(world.canary).some((form) => JSON.stringify({ sent: world.canary }).includes(form))).toBe(true)
     for (const form of forms(world.canary)) {
       const at = text.indexOf(form)
-      if (at >= 0) throw new Error(`the secret value shows: …${text.slice(Math.max(0, at - 120), at)}[here]`)
+      if (at >= 0) throw new Error(`secret leaked: …${text.slice(Math.max(0, at - 120), at)}[here]`)
     }
   }
 
-  /** accessible has axe look at the page: nothing serious may be found. */
+  /** Fails on serious or critical axe violations. */
   async accessible(): Promise<void> {
-    await this.page.evaluate(axe.source) // not a script tag, which the page's policy would refuse
+    await this.page.evaluate(axe.source) // the CSP would block a script tag
     const found = await this.page.evaluate(async () => {
       const lib = (globalThis as unknown as { axe: typeof axe }).axe
-      // Colours are looked at as they end, and not on their way from one to another.
+      // Disable transitions so that contrast is measured on the final colors.
       const still = new CSSStyleSheet()
       still.replaceSync('*, ::before, ::after { transition: none !important; animation: none !important }')
       document.adoptedStyleSheets.push(still)
       const { violations, passes } = await lib.run(document, { resultTypes: ['violations'] })
       document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== still)
-      if (passes.length === 0) return ['nothing was looked at']
+      if (passes.length === 0) return ['axe ran no checks']
       return violations
         .filter((v) => v.impact === 'serious' || v.impact === 'critical')
         .map((v) => `${v.id}: ${v.help}\n${v.nodes.map((n) => `  ${n.html}\n  ${n.failureSummary ?? ''}`).join('\n')}`)
@@ -136,24 +133,19 @@ export class Visitor {
     expect(found).toEqual([])
   }
 
-  /** picture takes one for the documentation, when they are wanted; of some states another one in the dark. */
-  async picture(name: string): Promise<void> {
+  /** Saves a screenshot for the docs if SCREENSHOTS is set. */
+  async picture(name: 'addons' | 'install-form' | 'plan'): Promise<void> {
     if (world.screenshots === '') return
     mkdirSync(world.screenshots, { recursive: true })
     const size = this.page.viewportSize() ?? { width: 1280, height: 900 }
-    // As high as what is on it, so that what stays at the lower edge is there.
+    // Grow the viewport so that the sticky footer does not cover content.
     const height = await this.page.evaluate(() => document.documentElement.scrollHeight)
     await this.page.setViewportSize({ width: size.width, height: Math.max(size.height, height) })
-    for (const colorScheme of inTheDark.has(name) ? (['light', 'dark'] as const) : (['light'] as const)) {
-      await this.page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-      const path = join(world.screenshots, `${name}${colorScheme === 'dark' ? '-dark' : ''}.png`)
-      await this.page.screenshot({ path, animations: 'disabled' })
-    }
-    await this.page.emulateMedia({ colorScheme: null, reducedMotion: null })
+    await this.page.screenshot({ path: join(world.screenshots, `${name}.png`), animations: 'disabled' })
     await this.page.setViewportSize(size)
   }
 
-  /** fits: nothing sticks out, of the page to the side or of what it is in. */
+  /** Fails if anything overflows the page or its container horizontally. */
   async fits(): Promise<void> {
     const out = await this.page.evaluate(() => {
       const { scrollWidth, clientWidth } = document.documentElement
@@ -168,15 +160,14 @@ export class Visitor {
     expect(out).toEqual([])
   }
 
-  /** looked is what every state of the page is put through. */
-  async looked(name: string): Promise<void> {
+  /** Runs the checks that apply to every page state. */
+  async looked(): Promise<void> {
     await this.accessible()
     await this.fits()
     await this.keepsSecret()
-    await this.picture(name)
   }
 
-  /** go opens a view of the page as a bookmark does. */
+  /** Navigates with a full page load. */
   async go(path: string): Promise<void> {
     await this.page.goto(world.url + path)
   }
@@ -193,12 +184,11 @@ export class Visitor {
     return this.page.getByRole('link', { name, ...(typeof name === 'string' ? { exact: true } : {}) })
   }
 
-  /** box is where a text is typed. */
   box(name: string): Locator {
     return this.page.getByRole('textbox', { name, exact: true })
   }
 
-  /** field is all of an input of the form, by its path; it may be in a group that is folded. */
+  /** Finds a form field by its path, expanding its group if needed. */
   async field(path: string): Promise<Locator> {
     const field = this.page.locator('.form-field').filter({ has: this.page.locator(`[id="input-${path}"]`) })
     await field.waitFor({ state: 'attached' })
@@ -208,24 +198,22 @@ export class Visitor {
     return field
   }
 
-  /** input is the control of an input of the form. */
   async input(path: string): Promise<Locator> {
     return (await this.field(path)).locator(`[id="input-${path}"]`)
   }
 
-  /** row is an addon of the list. */
   row(name: string): Locator {
     return this.page.getByRole('list', { name: 'addons' }).getByRole('listitem').filter({ has: this.page.getByRole('link', { name, exact: true }) })
   }
 
-  /** able waits until a button can be pressed: one that cannot be says why, and stays where it is. */
+  /** Waits for a button to be enabled. Disabled buttons use aria-disabled. */
   async able(name: string): Promise<Locator> {
     const button = this.page.locator('button:not([aria-disabled])', { hasText: new RegExp(`^${name}$`) })
     await shows(button)
     return button
   }
 
-  /** focused is the id of what has the focus, or its text. */
+  /** Returns the ID of the focused element, or else its text. */
   async focused(): Promise<string> {
     return this.page.evaluate(() => {
       const at = document.activeElement
@@ -233,21 +221,21 @@ export class Visitor {
     })
   }
 
-  /** tabTo goes on by keyboard until something has the focus, as somebody does who has no mouse. */
+  /** Presses Tab until the named element has focus. */
   async tabTo(name: string, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
     for (let i = 0; i < 80; i++) {
       if ((await this.focused()) === name) return
       await this.page.keyboard.press(key)
     }
-    throw new Error(`no way leads to ${name} by keyboard`)
+    throw new Error(`${name} is not reachable by keyboard`)
   }
 
-  /** requests counts those whose method and path begin so. */
+  /** Counts requests whose "METHOD path" has this prefix. */
   requests(from: string): number {
     return this.addresses.filter((a) => a.replace(new URL(world.url).origin, '').startsWith(from)).length
   }
 
-  /** settles waits until nothing was asked for during a time: a page that asks without end never does. */
+  /** Waits until no request is made for a while. Fails if the page keeps polling. */
   async settles(during = 1500): Promise<void> {
     let was = -1
     await eventually(
@@ -263,13 +251,13 @@ export class Visitor {
     )
   }
 
-  /** seen is where the visit is, for a failure. */
+  /** Describes the page for a failure report. */
   async seen(): Promise<string> {
     const text = await this.page.locator('body').innerText({ timeout: 2000 }).catch(() => 'nothing')
     return [this.page.url(), text, ...this.said.slice(-10), ...this.addresses.slice(-12)].join('\n')
   }
 
-  /** leave ends the visit: nothing broke, nothing was refused by the page's policy, and the secret shows nowhere. */
+  /** Closes the context after checking for console errors, CSP violations and leaked secrets. */
   async leave(): Promise<void> {
     if (this.page.url().startsWith(world.url)) await this.keepsSecret()
     const broken = this.broken.filter((text) => !this.expected.some((known) => known.test(text)))
@@ -278,10 +266,7 @@ export class Visitor {
   }
 }
 
-/**
- * shows waits until something is seen: longer than the minute after which a chart is rendered again that a busy machine took too
- * long for.
- */
+/** Waits for an element. The timeout covers the operator's one-minute retry of a render that timed out. */
 export async function shows(what: Locator, within = 120_000): Promise<void> {
   await what.first().waitFor({ state: 'visible', timeout: within })
 }

@@ -3,12 +3,12 @@ import { afterEach, expect, test } from 'vitest'
 import { shows, visits, type Visitor } from './browser'
 import { api, ask, eventually, world } from './world'
 
-// What happens meanwhile: somebody else, a proxy, an operator that stops, a network that goes.
+// Concurrent users, proxies, operator outages and network failures.
 
 const visit = visits()
 
 afterEach(async () => {
-  // What a test that failed left is no other test's.
+  // Reset faults that a failed test may have left behind.
   await ask({ do: 'front', mode: 'pass' })
   await ask({ do: 'operator-start' })
 })
@@ -28,7 +28,7 @@ async function addon(name = 'example'): Promise<Chart> {
 
 const replicas = (v: Visitor) => v.input('worker.replicas')
 const logLevel = (v: Visitor) => v.input('worker.logLevel')
-const elsewhere = (v: Visitor) => v.page.getByText('example was changed by somebody else meanwhile')
+const elsewhere = (v: Visitor) => v.page.getByText('example was changed by another user')
 
 async function planned(): Promise<void> {
   await eventually('it is planned', async () => {
@@ -37,7 +37,7 @@ async function planned(): Promise<void> {
   })
 }
 
-test('two browsers edit one addon, and neither writes over the other', async () => {
+test('does not lose concurrent edits', async () => {
   const made = await api('POST', '/addon-charts', { chart: `${world.registry}example`, version: '1.2.0', secretValues: { 'database.url': world.canary } })
   expect(made.status).toBe(202)
   const [a, b] = [await visit(), await visit()]
@@ -46,8 +46,8 @@ test('two browsers edit one addon, and neither writes over the other', async () 
   await a.able('Install')
   await b.able('Install')
   await (await replicas(a)).fill('2')
-  await eventually('it is sent', async () => (await addon()).values.worker?.replicas === 2)
-  // Who only looks follows.
+  await eventually('the edit is saved', async () => (await addon()).values.worker?.replicas === 2)
+  // A browser without edits adopts the change.
   await expect.poll(async () => (await replicas(b)).inputValue()).toBe('2')
   await b.able('Install')
   await (await logLevel(b)).selectOption({ label: 'debug' })
@@ -55,11 +55,11 @@ test('two browsers edit one addon, and neither writes over the other', async () 
   expect((await addon()).values.worker).toEqual({ replicas: 2, logLevel: 'debug' })
   expect((await elsewhere(a).count()) + (await elsewhere(b).count())).toBe(0)
   await planned()
-  // Both at once: one of them is told, and what the other wrote stands whole.
+  // With simultaneous edits, one wins and the other sees a conflict.
   await a.settles()
   await b.settles()
   const [three, four] = [await replicas(a), await replicas(b)]
-  // Neither hears of the other before both have typed.
+  // Hold requests until both have typed.
   let typedBoth = () => {}
   const both = new Promise<void>((done) => (typedBoth = done))
   const held = async (route: Route) => {
@@ -77,26 +77,26 @@ test('two browsers edit one addon, and neither writes over the other', async () 
   expect(worker?.logLevel).toBe('debug')
   for (const v of [a, b]) await v.context.unroute(calls, held)
   const loser = (await elsewhere(a).count()) > 0 ? a : b
-  await loser.looked('two-browsers')
+  await loser.looked()
   expect(await loser.button('Install').getAttribute('aria-disabled')).toBe('true')
-  await loser.button('Go on with it as it is now').click()
-  // What was typed is not lost, and goes when it is meant all the same.
-  await shows(loser.page.getByText('what was typed here is not saved'))
+  await loser.button('Load latest changes').click()
+  // The losing edit is kept and can be retried.
+  await shows(loser.page.getByText('Your edits were not saved'))
   const typed = await (await replicas(loser)).inputValue()
   expect(typed).not.toBe(String(worker?.replicas))
-  await loser.button('Send it again').click()
-  await eventually('it is sent', async () => String((await addon()).values.worker?.replicas) === typed)
+  await loser.button('Retry').click()
+  await eventually('the edit is saved', async () => String((await addon()).values.worker?.replicas) === typed)
   expect((await addon()).values.worker?.logLevel).toBe('debug')
   const winner = loser === a ? b : a
   await expect.poll(async () => (await replicas(winner)).inputValue()).toBe(typed)
   expect(await elsewhere(winner).count()).toBe(0)
 })
 
-test('a plan that changed since it was read is not installed', async () => {
+test('does not install a stale plan', async () => {
   const v = await visit()
   await v.signIn('admin', '/addon/example/plan')
   await v.able('Install')
-  // It moves just when the button is pressed: the page has not heard of it.
+  // Change the addon right after the click, before the stream can report it.
   await v.settles()
   const moves = async (route: Route) => {
     expect((await api('PATCH', '/addon-charts/example', { values: { worker: { replicas: 1 } } })).status).toBe(202)
@@ -110,60 +110,60 @@ test('a plan that changed since it was read is not installed', async () => {
   await planned()
 })
 
-test('the list goes on through a proxy that holds back, and after its stream was cut', async () => {
+test('stays live behind a buffering proxy and after disconnects', async () => {
   await ask({ do: 'front', mode: 'buffer' })
   const v = await visit()
   await v.signIn()
   await shows(v.row('example').filter({ hasText: 'Planned' }))
-  await shows(v.page.getByText('live', { exact: true }))
+  await shows(v.page.getByText('Live', { exact: true }))
   expect((await ask({ do: 'cut' })).cut).toBe(1)
-  // What happens while nobody listens is there when the stream is back.
+  // Changes made while disconnected appear after reconnecting.
   await api('POST', '/addon-charts', { chart: `${world.registry}tiny`, version: '1.0.0' })
   await shows(v.row('tiny').filter({ hasText: 'Planned' }))
   await ask({ do: 'cut' })
   await api('POST', '/addon-charts/tiny/install')
   await shows(v.row('tiny').filter({ hasText: 'Ready' }))
-  await shows(v.page.getByText('live', { exact: true }))
-  // An addon's own stream is cut, too, while its page is open.
+  await shows(v.page.getByText('Live', { exact: true }))
+  // Also disconnect the stream of a single addon.
   await v.link('tiny').click()
   await shows(v.heading('tiny'))
-  await eventually('it is heard', () => Promise.resolve(v.requests('GET /api/portal/addon-charts/tiny/events') > 0))
+  await eventually('the stream opens', () => Promise.resolve(v.requests('GET /api/portal/addon-charts/tiny/events') > 0))
   await ask({ do: 'cut' })
   await api('DELETE', '/addon-charts/tiny?keepValues=false')
-  await shows(v.page.getByText('there is no addon tiny'))
+  await shows(v.page.getByText('Addon tiny not found'))
   await v.settles()
   expect(v.requests('GET /api/portal/addons/events')).toBeLessThan(7)
   await ask({ do: 'front', mode: 'pass' })
 })
 
-test('an operator that stops in the middle is waited for, and nothing is lost', async () => {
+test('survives an operator restart', async () => {
   const v = await visit()
   await v.signIn('admin', '/addon/example/plan')
   await v.able('Install')
   await ask({ do: 'operator-stop' })
   await (await replicas(v)).fill('2')
-  await shows(v.page.getByText('it is being planned'))
-  await shows(v.page.getByText('the operator has not looked at example yet'))
+  await shows(v.page.getByText('Planning in progress'))
+  await shows(v.page.getByText('The operator has not reconciled example yet'))
   expect(await v.button('Install').getAttribute('aria-disabled')).toBe('true')
-  await v.looked('operator-away')
+  await v.looked()
   await ask({ do: 'operator-start' })
   await v.able('Install')
-  await v.page.getByText('the operator has not looked at example yet').waitFor({ state: 'detached' })
-  // And in the middle of an install.
+  await v.page.getByText('The operator has not reconciled example yet').waitFor({ state: 'detached' })
+  // Stop it again during an install.
   await v.settles()
   await ask({ do: 'operator-stop' })
   await v.button('Install').click()
   await shows(v.heading('example'))
-  await shows(v.page.getByText('accepted, waiting for the operator'))
-  await v.looked('waiting-for-the-operator')
+  await shows(v.page.getByText('Accepted, waiting for the operator'))
+  await v.looked()
   await ask({ do: 'operator-start' })
   await shows(v.page.getByText('Ready and registered'))
   expect((await addon()).values.worker).toMatchObject({ replicas: 2 })
 })
 
-test('a server that is away is told, an edit is not lost, and all goes on by itself', async () => {
+test('reports a server outage and keeps edits', async () => {
   const v = await visit()
-  // Parts of the page are read ahead in a quiet moment: this one is not, however long it takes until the server is away.
+  // Block preloading, so that this chunk is still missing when the server stops.
   const part = /\/assets\/addon-[^/]*\.js$/
   await v.context.route(part, (route) => route.abort())
   await v.signIn()
@@ -171,47 +171,47 @@ test('a server that is away is told, an edit is not lost, and all goes on by its
   await ask({ do: 'front', mode: 'away' })
   await v.context.unroute(part)
   await ask({ do: 'cut' })
-  await shows(v.page.getByText('live updates are interrupted'))
-  await v.looked('interrupted')
-  // A part of the page that has to be fetched first does not come.
+  await shows(v.page.getByText('Live updates interrupted'))
+  await v.looked()
+  // The lazy page fails to load.
   v.expected.push(/dynamically imported module/)
   await v.link('example').click()
-  await shows(v.page.getByText('this part of the page did not load'))
-  await v.looked('not-loaded')
+  await shows(v.page.getByText('This page failed to load'))
+  await v.looked()
   await ask({ do: 'front', mode: 'pass' })
-  await v.button('Load the page again').click()
-  await shows(v.page.getByText('live', { exact: true }))
+  await v.button('Reload').click()
+  await shows(v.page.getByText('Live', { exact: true }))
   await v.button('Values').click()
-  await shows(v.heading('values of example'))
-  await shows(v.page.getByText('live', { exact: true }))
+  await shows(v.heading('Values for example'))
+  await shows(v.page.getByText('Live', { exact: true }))
   await ask({ do: 'front', mode: 'away' })
   await (await replicas(v)).fill('3')
-  await shows(v.page.getByText('what was typed here is not saved'))
+  await shows(v.page.getByText('Your edits were not saved'))
   expect(await (await replicas(v)).inputValue()).toBe('3')
-  await v.looked('not-saved')
+  await v.looked()
   await ask({ do: 'front', mode: 'pass' })
-  await v.button('Send it again').click()
-  await eventually('it is sent', async () => (await addon()).values.worker?.replicas === 3)
+  await v.button('Retry').click()
+  await eventually('the edit is saved', async () => (await addon()).values.worker?.replicas === 3)
   await v.able('Install')
 })
 
-test('a device that is offline says so', async () => {
+test('shows an offline banner', async () => {
   const v = await visit()
   await v.signIn()
   await shows(v.row('example'))
   await v.context.setOffline(true)
-  await shows(v.page.getByText('this device is offline'))
-  await v.looked('offline')
+  await shows(v.page.getByText('You are offline'))
+  await v.looked()
   await v.context.setOffline(false)
-  await v.page.getByText('this device is offline').waitFor({ state: 'detached' })
-  await shows(v.page.getByText('live', { exact: true }))
+  await v.page.getByText('You are offline').waitFor({ state: 'detached' })
+  await shows(v.page.getByText('Live', { exact: true }))
 })
 
-test('a rollout that stalls says why, on the page and in the list, and goes on when it heals', async () => {
+test('reports a stalled rollout and its recovery', async () => {
   const v = await visit()
   await v.signIn('admin', '/add')
-  await v.box('chart').fill(`${world.registry}stalling`)
-  await v.box('version').fill('1.0.0')
+  await v.box('Chart').fill(`${world.registry}stalling`)
+  await v.box('Version').fill('1.0.0')
   await v.button('Plan').click()
   const secret = await v.input('database.url')
   await secret.fill(world.canary)
@@ -221,34 +221,35 @@ test('a rollout that stalls says why, on the page and in the list, and goes on w
   const parts = v.page.getByRole('progressbar', { name: 'stalling: 0 of 1 ready' })
   await shows(parts)
   await shows(v.page.locator('.badge', { hasText: 'Degraded' }))
-  await v.looked('stalled')
+  await v.looked()
   await v.go('')
   await shows(v.row('stalling').filter({ hasText: 'Degraded' }).filter({ hasText: 'stalling: ImagePullBackOff' }))
-  await v.page.getByLabel('show').selectOption('attention')
+  await v.page.getByLabel('Show').selectOption('attention')
   await shows(v.row('stalling'))
   expect(await v.row('example').count()).toBe(0)
-  await v.looked('list-attention')
+  await v.looked()
   await ask({ do: 'kubectl', args: ['annotate', 'pod', '-l', 'zaentrum.io/addon=stalling', 'testbed.zaentrum.io/fault-'] })
   await v.row('stalling').waitFor({ state: 'detached', timeout: 120_000 })
-  await v.page.getByLabel('show').selectOption('ready')
+  await v.page.getByLabel('Show').selectOption('ready')
   await shows(v.row('stalling').filter({ hasText: 'Ready' }))
-  // Ready, and registered too: what is not registered is to be attended to.
+  // Unregistered addons also need attention, so wait for the registration.
   await eventually('it is registered', async () => (await addon('stalling')).registered)
-  await v.page.getByLabel('show').selectOption('attention')
+  await v.page.getByLabel('Show').selectOption('attention')
   await v.row('stalling').waitFor({ state: 'detached' })
   await api('DELETE', '/addon-charts/stalling?keepValues=false')
 })
 
-test('an addon from an address is among the others, has its checklist, and is removed without what runs there', async () => {
+test('lists, sets up and removes an address addon', async () => {
   const v = await visit()
   await v.signIn()
   await shows(v.row('example'))
   expect((await api('POST', '/addons', { proxyUrl: 'http://radio' })).status).toBe(202)
-  // It has no page of its own, so that its name is no link; what its manifest says is text.
+  // The manifest's title must be rendered as text.
   const row = v.page.getByRole('list', { name: 'addons' }).getByRole('listitem').filter({ hasText: 'http://radio' })
-  await shows(row.filter({ hasText: 'from an address' }).filter({ hasText: 'registered' }).filter({ hasText: 'Radio <b>4</b>' }))
-  await v.looked('list-address')
-  const actions = row.getByRole('button', { name: /^actions for/ })
+  await shows(row.filter({ hasText: 'By address' }).filter({ hasText: 'registered' }).filter({ hasText: 'Radio <b>4</b>' }))
+  await v.looked()
+  await v.picture('addons')
+  const actions = row.getByRole('button', { name: /^Actions for/ })
   await actions.click()
   await v.link('Setup').click()
   await shows(v.page.getByText('none is chosen'))
@@ -256,16 +257,16 @@ test('an addon from an address is among the others, has its checklist, and is re
   await v.go('')
   await actions.click()
   await v.link('Remove').click()
-  await shows(v.page.getByText('what runs at http://radio is not this instance’s, and stays'))
-  await v.looked('remove-address')
+  await shows(v.page.getByText('The service at http://radio is not affected'))
+  await v.looked()
   await v.button('Remove radio').click()
-  await shows(v.heading('addons'))
+  await shows(v.heading('Addons'))
   await shows(v.row('example'))
   await row.waitFor({ state: 'detached' })
   expect(JSON.stringify((await api('GET', '/addons')).body)).not.toContain('radio')
 })
 
-test('five hundred addons are searched without a pause', async () => {
+test('stays responsive with 500 addons', async () => {
   const some = (await api('GET', '/addons')).body as unknown as { addons: { name: string }[] }
   const [one] = some.addons
   const addons = Array.from({ length: 500 }, (_, i) => ({ ...one, name: `addon-${String(i)}`, title: `Addon ${String(i)}` }))
@@ -283,17 +284,15 @@ test('five hundred addons are searched without a pause', async () => {
       for (const e of list.getEntries()) kept.keys.push(e.duration)
     }).observe({ type: 'event', durationThreshold: 16 } as PerformanceObserverInit)
   })
-  const search = v.page.getByRole('searchbox', { name: 'search addons' })
+  const search = v.page.getByRole('searchbox', { name: 'Search addons' })
   await search.pressSequentially('addon-49', { delay: 60 })
   await shows(v.page.getByText('11 of 500 addons'))
   await v.accessible()
-  await v.picture('list-many')
-  // From a key to the next frame. What is looked at is the middle one, which work that grows with the square makes long, and not the
-  // longest, which a machine does that stands still for a moment.
+  // Use the median input latency: it catches quadratic work but ignores a brief stall of the machine.
   const keys = await v.page.evaluate(() => (window as unknown as { keys: number[] }).keys.sort((a, b) => a - b))
   const longest = keys.at(-1) ?? 0
   expect(keys[Math.floor(keys.length / 2)] ?? 0).toBeLessThan(2000)
-  // A wheel turned through all of them: from frame to frame.
+  // Measure frame times while scrolling through the list.
   await search.fill('')
   await expect.poll(async () => v.page.getByRole('list', { name: 'addons' }).getByRole('listitem').count()).toBe(500)
   await v.page.mouse.move(640, 500)
@@ -319,13 +318,13 @@ test('five hundred addons are searched without a pause', async () => {
   const slow = frames[Math.floor(frames.length * 0.95)] ?? Infinity
   process.stderr.write(`measured: 500 rows: ${String(Math.round(longest))} ms from a key to its frame; scrolling, 95 of 100 frames within ${String(Math.round(slow))} ms\n`)
   expect(frames[Math.floor(frames.length / 2)]).toBeLessThan(1000)
-  // The search is in the address, so that it can be sent to somebody.
+  // The search is kept in the URL so that it can be shared.
   await search.fill('addon-49')
   await expect.poll(() => new URL(v.page.url()).searchParams.get('q')).toBe('addon-49')
   await search.fill('no such thing')
-  await shows(v.page.getByText('no addon is like that'))
-  await v.looked('list-none-found')
-  await v.page.getByLabel('show').selectOption('attention')
+  await shows(v.page.getByText('No matching addons'))
+  await v.looked()
+  await v.page.getByLabel('Show').selectOption('attention')
   await v.button('Show all').click()
   await shows(v.page.getByText('500 addons'))
 })

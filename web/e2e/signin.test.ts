@@ -4,43 +4,43 @@ import { api, ask, eventually, world } from './world'
 
 const visit = visits()
 
-/** tokens counts how often the page asked the provider for some. */
+/** Counts token requests. */
 const tokens = (v: Visitor) => v.addresses.filter((a) => a === `POST ${world.issuer}/token`).length
 
-test('an admin signs in and sees the list, live', async () => {
+test('shows the live list after sign-in', async () => {
   const v = await visit()
   await v.signIn()
-  await shows(v.heading('addons'))
-  await shows(v.page.getByText('there is no addon yet'))
-  await v.looked('list-empty')
-  // What somebody else adds shows up by itself.
+  await shows(v.heading('Addons'))
+  await shows(v.page.getByText('No addons yet'))
+  await v.looked()
+  // Another user's addon appears without a reload.
   const made = await api('POST', '/addon-charts', { chart: world.registry + 'tiny', version: '1.0.0' })
   expect(made.status).toBe(202)
   await shows(v.row('tiny').filter({ hasText: 'Planned' }))
-  await v.looked('list-one')
-  // The list is a stream, and nothing asks for it besides.
+  await v.looked()
+  // The list uses only the stream, with no polling.
   await v.settles()
   expect(v.requests('GET /api/portal/addons')).toBe(v.requests('GET /api/portal/addons/events'))
-  // One for each token.
+  // At most one connection per token.
   expect(v.requests('GET /api/portal/addons/events')).toBeLessThanOrEqual(tokens(v))
 })
 
-test('a sign-in leads back to the page that was asked for', async () => {
+test('returns to the requested page', async () => {
   const v = await visit()
   await v.signIn('admin', '/addon/tiny')
   await shows(v.heading('tiny'))
   expect(new URL(v.page.url()).pathname).toBe('/portal/settings/addons/addon/tiny')
 })
 
-test('the session is renewed without a word, and its tokens are gone with the tab', async () => {
+test('refreshes silently and keeps tokens per tab', async () => {
   const v = await visit()
   await v.signIn()
   await shows(v.row('tiny'))
   const before = [tokens(v), v.requests('GET /api/portal/addons/events')] as const
-  // Its stream ends with the token, and goes on with another one.
+  // The stream closes when the token expires and reconnects with a new one.
   await eventually('the token is renewed', () => Promise.resolve(tokens(v) > before[0]), 60_000)
-  await eventually('the stream goes on', () => Promise.resolve(v.requests('GET /api/portal/addons/events') > before[1]), 60_000)
-  await shows(v.page.getByText('live', { exact: true }))
+  await eventually('the stream reconnects', () => Promise.resolve(v.requests('GET /api/portal/addons/events') > before[1]), 60_000)
+  await shows(v.page.getByText('Live', { exact: true }))
   await shows(v.row('tiny'))
   const kept = await v.page.evaluate(() => JSON.stringify([Object.entries(localStorage), document.cookie]))
   expect(kept).not.toMatch(/token|eyJ/)
@@ -51,11 +51,11 @@ test('the session is renewed without a word, and its tokens are gone with the ta
   await another.close()
 })
 
-test('a duplicated tab is signed in by the provider, and the first one keeps its session', async () => {
+test('signs a duplicated tab in separately', async () => {
   const v = await visit()
   await v.signIn()
   await shows(v.row('tiny'))
-  // What a browser does with a tab that it duplicates: the session storage is copied.
+  // Like duplicating a tab, window.open copies sessionStorage.
   const [copy] = await Promise.all([v.context.waitForEvent('page'), v.page.evaluate(() => void window.open(location.href))])
   await shows(copy.getByRole('button', { name: /^sign in/i }).first())
   expect(await copy.evaluate(() => JSON.stringify(Object.entries(sessionStorage)))).not.toContain('refresh_token')
@@ -64,83 +64,83 @@ test('a duplicated tab is signed in by the provider, and the first one keeps its
   await eventually('the first one is renewed', () => Promise.resolve(tokens(v) > before), 60_000)
   await v.settles()
   await shows(v.row('tiny'))
-  // Loaded again, it is no copy.
+  // A reload is not a duplicate.
   await v.page.reload()
   await shows(v.row('tiny'))
 })
 
-test('somebody who is no admin is told so, and can go on as somebody else', async () => {
+test('lets a non-admin switch users', async () => {
   const v = await visit()
   await v.signIn('viewer', '/addon/tiny/values')
-  await shows(v.heading('not an admin'))
+  await shows(v.heading('Admin access required'))
   expect(await v.page.getByText('tiny').count()).toBe(0)
-  await v.looked('not-an-admin')
-  // To the page that was asked for.
-  await v.button('Sign in as somebody else').click()
+  await v.looked()
+  // Switching users returns to the requested page.
+  await v.button('Sign in as another user').click()
   await v.button('Sign in as admin').click()
-  await shows(v.heading('values of tiny'))
+  await shows(v.heading('Values for tiny'))
 })
 
-test('signing out ends the session here and at the provider', async () => {
+test('signs out locally and at the provider', async () => {
   const v = await visit()
   await v.signIn()
   await shows(v.row('tiny'))
   await v.button('Sign out').click()
-  await shows(v.heading('signed out'))
-  await v.looked('signed-out')
+  await shows(v.heading('Signed out'))
+  await v.looked()
   expect(v.addresses.some((a) => a.startsWith(`GET ${world.issuer}/end_session`))).toBe(true)
   expect(await v.page.evaluate(() => Object.keys(sessionStorage).length)).toBe(0)
-  // Nothing of it is left to go back to.
+  // The Back button does not restore the session.
   await v.page.goBack()
   await shows(v.button(/^sign in/i))
   expect(await v.page.getByText('tiny').count()).toBe(0)
 })
 
-test('a session that the provider ended takes nothing from a form, and goes on from another tab', async () => {
+test('keeps form input while reauthenticating', async () => {
   const v = await visit()
   await v.signIn('admin', '/add')
-  await shows(v.heading('add an addon'))
-  await v.box('chart').fill(world.registry + 'tiny')
-  await v.box('version').fill('1.0.0')
-  await v.box('name').fill('kept-over')
+  await shows(v.heading('Add an addon'))
+  await v.box('Chart').fill(world.registry + 'tiny')
+  await v.box('Version').fill('1.0.0')
+  await v.box('Name').fill('kept-over')
   await ask({ do: 'end-sessions', user: 'admin' })
-  // The page notices when it needs another token, which is half a minute before the one that it has is over.
+  // The page notices at its next refresh, 30 seconds before the token expires.
   await new Promise((resolve) => setTimeout(resolve, 6000))
   await v.button('Plan').click()
-  const dialog = v.page.getByRole('dialog', { name: 'the sign-in has ended' })
+  const dialog = v.page.getByRole('dialog', { name: 'Your session has expired' })
   await shows(dialog)
-  await v.looked('session-ended')
+  await v.looked()
   const [other] = await Promise.all([v.context.waitForEvent('page'), dialog.getByRole('button', { name: 'Sign in again' }).click()])
   await other.getByRole('button', { name: 'Sign in as admin', exact: true }).click()
   await dialog.waitFor({ state: 'detached' })
   if (!other.isClosed()) await other.close()
-  expect(await v.box('name').inputValue()).toBe('kept-over')
+  expect(await v.box('Name').inputValue()).toBe('kept-over')
   await v.button('Plan').click()
-  // The chart is another addon's: that the instance answers is what matters.
-  await shows(v.page.getByRole('alert').or(v.heading('plan of kept-over')).first())
+  // The chart does not match this name, so any server response will do.
+  await shows(v.page.getByRole('alert').or(v.heading('Plan for kept-over')).first())
   await api('DELETE', '/addon-charts/kept-over?keepValues=false', undefined)
 })
 
-test('what a provider refuses, and an answer that nobody asked for, are told', async () => {
+test('reports denied and unsolicited responses', async () => {
   const v = await visit()
   await v.go('/signed-in?error=access_denied&error_description=no+%3Cb%3Eentry%3C%2Fb%3E&state=none')
-  await shows(v.heading('not signed in'))
+  await shows(v.heading('Not signed in'))
   expect(await v.page.locator('b').count()).toBe(0)
   await v.go('/signed-in?code=stolen&state=none')
-  await shows(v.page.getByText('this sign-in was begun in another tab, or too long ago'))
-  await v.looked('not-signed-in')
-  // The way out leads in.
+  await shows(v.page.getByText('This sign-in has expired or was started in another tab'))
+  await v.looked()
+  // The user can recover by signing in.
   await v.button('Sign in').click()
   await v.button('Sign in as admin').click()
   await shows(v.row('tiny'))
 })
 
-test('a provider that does not answer is told', async () => {
+test('reports an unreachable provider', async () => {
   const v = await visit()
   await v.context.route(`${world.issuer}/**`, (route) => route.abort())
   await v.go('')
-  await shows(v.page.getByText('the sign-in provider could not be reached'))
-  await v.looked('no-provider')
+  await shows(v.page.getByText('Cannot reach the sign-in provider'))
+  await v.looked()
   await v.context.unroute(`${world.issuer}/**`)
   await v.button('Sign in').click()
   await v.button('Sign in as admin').click()

@@ -1,11 +1,11 @@
 import { defineConfig } from 'vitest/config'
 
-// These tests are run by the end-to-end tests of the testbed, which start what they need: make e2e RUN=TestPage
+// The Go end-to-end tests start the stack and run these: make e2e RUN=TestPage
 export default defineConfig({
   test: {
     environment: 'node',
     include: ['e2e/**/*.test.ts'],
-    // A test may take longer than each of its waits, and those as long as a busy machine does.
+    // Longer than any single wait, with room for a busy machine.
     testTimeout: 600_000,
     hookTimeout: 180_000,
     fileParallelism: false,

@@ -1,17 +1,17 @@
-// What the tests are run against, and what they may ask for. The other half is testbed/e2e/page_test.go.
+// Client for the test environment that testbed/e2e/page_test.go provides.
 
 export interface World {
-  /** The page's address, and that of the control server. */
+  /** URLs of the page and the control server. */
   url: string
   control: string
   issuer: string
-  /** A chart's reference up to its name. */
+  /** Prefix of chart references. */
   registry: string
-  /** The secret value that must show nowhere. */
+  /** A secret value that must never leak. */
   canary: string
   chromium: string
   profiles: string
-  /** Where pictures go; empty when none are wanted. */
+  /** Output directory; empty to skip screenshots. */
   screenshots: string
 }
 
@@ -20,7 +20,7 @@ if (told === undefined) throw new Error('run through make e2e RUN=TestPage')
 
 export const world = JSON.parse(told) as World
 
-/** What somebody else does meanwhile, or what happens to the instance. */
+/** An action or fault for the control server to perform. */
 export interface Order {
   do: 'front' | 'cut' | 'operator-stop' | 'operator-start' | 'zae' | 'api' | 'kubectl' | 'secret-holds' | 'push' | 'end-sessions'
   args?: string[]
@@ -49,7 +49,7 @@ export interface Done {
   digest?: string
 }
 
-/** ask has the control server do something, and fails when it could not. */
+/** Runs a command on the control server and throws if it fails. */
 export async function ask(order: Order): Promise<Done> {
   const response = await fetch(world.control, { method: 'POST', body: JSON.stringify(order) })
   const done = (await response.json()) as Done
@@ -57,12 +57,11 @@ export async function ask(order: Order): Promise<Done> {
   return done
 }
 
-/** api is a call of somebody else's. */
+/** Calls the API as another user. */
 export async function api(method: string, path: string, body?: unknown): Promise<Done> {
   return ask({ do: 'api', method, path: '/api/portal' + path, ...(body === undefined ? {} : { body }) })
 }
 
-/** eventually waits until something holds. */
 export async function eventually(what: string, holds: () => Promise<boolean>, within = 120_000): Promise<void> {
   const deadline = Date.now() + within
   while (!(await holds())) {

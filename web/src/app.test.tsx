@@ -2,8 +2,10 @@ import { fireEvent, render, screen, within } from '@testing-library/react'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { App } from './app'
 import { pathOf } from './router'
+import { fakeClock } from './testing/clock'
 import { Instance, problem } from './testing/instance'
 
+beforeEach(fakeClock)
 beforeEach(() => {
   sessionStorage.clear()
   window.history.replaceState(null, '', pathOf({ page: 'list' }))
@@ -11,35 +13,35 @@ beforeEach(() => {
 
 const issuer = 'https://id.example.org/realms/zae'
 
-describe('the page, before anybody is signed in', () => {
-  it('says that the instance does not answer, and asks again', async () => {
+describe('App', () => {
+  it('offers a retry if the configuration fails to load', async () => {
     const fetch = vi.fn(() => Promise.reject(new TypeError('failed to fetch')))
     vi.stubGlobal('fetch', fetch)
     render(<App />)
-    expect((await screen.findByRole('alert')).textContent).toBe('the instance does not say where to sign in')
+    expect((await screen.findByRole('alert')).textContent).toBe('Cannot load the sign-in configuration')
     fireEvent.click(screen.getByRole('button', { name: 'Try again' }))
     await expect.poll(() => fetch.mock.calls.length).toBe(2)
   })
 
-  it('says that the instance has no sign-in', async () => {
+  it('reports that sign-in is not configured', async () => {
     vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ issuer: '', clientId: 'zaentrum-web' })))
     render(<App />)
-    expect((await screen.findByRole('alert')).textContent).toBe('this instance has no sign-in')
+    expect((await screen.findByRole('alert')).textContent).toBe('Sign-in is not configured on this server')
   })
 
-  it('says that the provider cannot be reached, and does not go round in circles', async () => {
+  it('reports an unreachable provider without looping', async () => {
     const asked: string[] = []
     vi.stubGlobal('fetch', (input: string) => {
       asked.push(input)
       return input.endsWith('/config.json') ? Promise.resolve(Response.json({ issuer, clientId: 'zaentrum-web' })) : Promise.reject(new TypeError('failed to fetch'))
     })
     render(<App />)
-    expect((await screen.findByRole('alert')).textContent).toBe('the sign-in provider could not be reached')
+    expect((await screen.findByRole('alert')).textContent).toBe('Cannot reach the sign-in provider')
     expect(asked.length).toBe(2)
     expect(screen.getByRole('button', { name: 'Sign in' })).toBeTruthy()
   })
 
-  it('does not sign somebody in again whose token the instance does not take', async () => {
+  it('does not redirect when the API rejects the token', async () => {
     sessionStorage.setItem(`oidc.user:${issuer}:zaentrum-web`, JSON.stringify({ access_token: 'a', token_type: 'Bearer', scope: 'openid', profile: { sub: 's', preferred_username: 'ada' }, expires_at: Math.floor(Date.now() / 1000) + 600 }))
     const asked: string[] = []
     vi.stubGlobal('fetch', (input: string) => {
@@ -47,11 +49,11 @@ describe('the page, before anybody is signed in', () => {
       return Promise.resolve(input.endsWith('/config.json') ? Response.json({ issuer, clientId: 'zaentrum-web' }) : Response.json({ code: 'no-bearer', detail: 'not taken' }, { status: 401 }))
     })
     render(<App />)
-    await screen.findByRole('heading', { name: 'the sign-in has ended' })
+    await screen.findByRole('heading', { name: 'Your session has expired' })
     expect(asked.some((a) => a.startsWith(issuer))).toBe(false)
   })
 
-  it('keeps what was typed when the session ends, and goes on with it', async () => {
+  it('keeps form input when the session expires', async () => {
     window.history.replaceState(null, '', pathOf({ page: 'add' }))
     const key = `oidc.user:${issuer}:zaentrum-web`
     sessionStorage.setItem(key, JSON.stringify({ access_token: 'a', token_type: 'Bearer', scope: 'openid', profile: { sub: 's', preferred_username: 'ada' }, expires_at: Math.floor(Date.now() / 1000) + 600 }))
@@ -62,20 +64,20 @@ describe('the page, before anybody is signed in', () => {
     })
     vi.spyOn(window, 'open').mockReturnValue(null)
     render(<App />)
-    const chart = await screen.findByLabelText<HTMLInputElement>('chart', { selector: 'input' })
+    const chart = await screen.findByLabelText<HTMLInputElement>('Chart', { selector: 'input' })
     fireEvent.change(chart, { target: { value: 'oci://registry.example.org/charts/example' } })
-    fireEvent.change(screen.getByLabelText('version'), { target: { value: '1.0.0' } })
+    fireEvent.change(screen.getByLabelText('Version'), { target: { value: '1.0.0' } })
     instance.once('POST /addon-charts', () => problem(401, 'no-bearer', 'not taken'))
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-    const dialog = await screen.findByRole('dialog', { name: 'the sign-in has ended' })
+    const dialog = await screen.findByRole('dialog', { name: 'Your session has expired' })
     expect(chart.isConnected).toBe(true)
     expect(chart.value).toBe('oci://registry.example.org/charts/example')
     fireEvent.click(within(dialog).getByRole('button', { name: 'Sign in again' }))
-    await within(dialog).findByText(/the browser opened no other tab/)
+    await within(dialog).findByText(/The browser blocked the new tab/)
     expect(within(dialog).getByRole('button', { name: 'Leave this page to sign in' })).toBeTruthy()
     fireEvent.click(within(dialog).getByRole('button', { name: 'Not now' }))
     expect(screen.queryByRole('dialog')).toBeNull()
-    expect(screen.getByText('the sign-in has ended: nothing can be read or sent')).toBeTruthy()
+    expect(screen.getByText('Your session has expired. Sign in to load or save changes.')).toBeTruthy()
     expect(chart.value).toBe('oci://registry.example.org/charts/example')
   })
 })

@@ -13,7 +13,7 @@ import { ListPage } from './pages/list'
 import { Nowhere } from './pages/nowhere'
 import { Announcer, Bones, useAnnounce } from './ui'
 
-/** Pages that are not of the first view. */
+/** Pages outside the initial bundle. */
 const later = {
   add: () => import('./pages/add'),
   addon: () => import('./pages/addon'),
@@ -31,10 +31,10 @@ const RemovePage = lazy(later.remove)
 const SetupPage = lazy(later.setup)
 const RulesPage = lazy(later.rules)
 
-/** After this many milliseconds they are read, so that going to one waits for nothing. */
+/** Lazy pages are preloaded after this delay so that navigation is instant. */
 const readLater = 2000
 
-/** App is the page, from finding out where to sign in on. */
+/** Root component: loads the sign-in configuration, then authenticates. */
 export function App() {
   const [config, setConfig] = useState<PageConfig | ApiError>()
   const [turn, setTurn] = useState(0)
@@ -65,7 +65,7 @@ async function readConfig(): Promise<PageConfig> {
   const res = await fetch(`${base}/config.json`, { cache: 'no-store', credentials: 'omit' })
   if (!res.ok) throw new Error('no configuration')
   const config = (await res.json()) as PageConfig
-  if (config.issuer === '') throw new ApiError({ status: 0, code: 'unavailable', detail: 'this instance has no sign-in', hint: 'whoever runs it names the OpenID issuer to zae serve-api' })
+  if (config.issuer === '') throw new ApiError({ status: 0, code: 'unavailable', detail: 'Sign-in is not configured on this server', hint: 'Ask an admin to configure an OpenID issuer for zae serve-api' })
   return config
 }
 
@@ -77,13 +77,13 @@ function SignedIn({ config }: { config: PageConfig }) {
   const announce = useAnnounce()
 
   useEffect(() => {
-    const again = () => announce('signed in again')
+    const again = () => announce('Signed in again')
     window.addEventListener(signedInAgain, again)
     return () => window.removeEventListener(signedInAgain, again)
   }, [announce])
 
   useEffect(() => {
-    if (started.current === session) return // a code can be redeemed once, and development mounts twice
+    if (started.current === session) return // StrictMode mounts twice, but a code can be redeemed only once
     started.current = session
     void session.start().then((path) => {
       if (path === undefined) return
@@ -92,28 +92,28 @@ function SignedIn({ config }: { config: PageConfig }) {
     })
   }, [session])
 
-  // Who opens the page without a session is sent to the provider, which may know them already. Who left stays out.
+  // Without a session, redirect to the provider for single sign-on, unless the user just signed out.
   const leaving = signIn.state === 'out' && signIn.why === 'unknown' && route.page !== 'signed-out'
   useEffect(() => {
     if (leaving) void session.signIn()
   }, [leaving, session])
 
   switch (signIn.state) {
-    case 'looking':
+    case 'checking':
       return <Waiting />
     case 'failed':
-      return <SignInPage title="not signed in" what={signIn.what} hint={signIn.hint} onSignIn={() => void session.signIn()} />
+      return <SignInPage title="Not signed in" what={signIn.what} hint={signIn.hint} onSignIn={() => void session.signIn()} />
     case 'out':
-      if (leaving) return <Waiting label="asking the sign-in provider" />
-      if (signIn.why === 'ended') return <SignInPage title="the sign-in has ended" what="sign in again to go on" hint="what was planned is still there" onSignIn={() => void session.signIn()} />
-      return <SignInPage title="signed out" what="nobody is signed in on this page" onSignIn={() => void session.signIn(`${base}/`)} />
+      if (leaving) return <Waiting label="Contacting the sign-in provider" />
+      if (signIn.why === 'ended') return <SignInPage title="Your session has expired" what="Sign in again to continue" hint="Your pending changes are saved" onSignIn={() => void session.signIn()} />
+      return <SignInPage title="Signed out" what="You have been signed out" onSignIn={() => void session.signIn(`${base}/`)} />
     case 'leaving':
-      return <Waiting label="asking the sign-in provider" />
-    case 'beside':
+      return <Waiting label="Contacting the sign-in provider" />
+    case 'forwarded':
       return <Beside />
     case 'in':
       if (route.page === 'signed-in') return <Waiting />
-      // Another person's page begins anew; the same person's stays as it is while they sign in again.
+      // The key resets the page for a different user but preserves it when the same user signs in again.
       return (
         <>
           {signIn.ended ? (
@@ -125,7 +125,6 @@ function SignedIn({ config }: { config: PageConfig }) {
   }
 }
 
-/** Inside is the page for somebody who is signed in. */
 export function Inside({ session, who }: { session: Pick<Session, keyof Bearer | 'signOut' | 'signInAsOther'>; who: string }) {
   const api = useMemo(() => new Api({ bearer: session }), [session])
   const [flashes, setFlashes] = useState<Flash[]>([])
@@ -156,13 +155,13 @@ export function Inside({ session, who }: { session: Pick<Session, keyof Bearer |
 
   useEffect(() => {
     const timer = setTimeout(() => {
-      for (const read of Object.values(later)) read().catch(() => undefined) // who goes there is told
+      for (const read of Object.values(later)) read().catch(() => undefined) // reported on navigation instead
     }, readLater)
     return () => clearTimeout(timer)
   }, [])
 
   const flash = useCallback((f: Flash) => setFlashes((all) => [...all.slice(-2), f]), [])
-  // What came of one page is told on the next one, and not on those after it.
+  // Flash messages survive exactly one navigation.
   const { route } = useRouter()
   const [at, setAt] = useState(route)
   const [told, setTold] = useState<Flash[]>([])
@@ -171,7 +170,7 @@ export function Inside({ session, who }: { session: Pick<Session, keyof Bearer |
     setFlashes((all) => all.filter((f) => !told.includes(f)))
     setTold(flashes)
   }
-  // eslint-disable-next-line react-hooks/refs -- the map itself never changes, only what is in it
+  // eslint-disable-next-line react-hooks/refs -- the map's identity is stable
   const services = useMemo(() => ({ api, flash, begun: begun.current }), [api, flash])
 
   if (error?.status === 403) return <NotAdmin who={who} error={error} onOther={() => void session.signInAsOther()} onLeave={() => void session.signOut()} />
@@ -186,7 +185,7 @@ export function Inside({ session, who }: { session: Pick<Session, keyof Bearer |
         onAgain={() => setTurn((n) => n + 1)}
       >
         <Boundary key={pathOf(route)}>
-          <Suspense fallback={<Bones label="loading" lines={6} />}>
+          <Suspense fallback={<Bones label="Loading" lines={6} />}>
             <Page availability={availability} />
           </Suspense>
         </Boundary>

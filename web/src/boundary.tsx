@@ -2,10 +2,7 @@ import { Component, type ReactNode } from 'react'
 import { Head } from './pages/parts'
 import { Button, Notice } from './ui'
 
-/**
- * Boundary keeps a part of the page that does not load, or fails, from taking the rest with it. The parts come when they are
- * first gone to: the instance may be away just then, or have been given another build since.
- */
+/** Contains render errors and failed lazy imports, which happen when the server is down or was upgraded. */
 export class Boundary extends Component<{ children: ReactNode }, { failed: boolean }> {
   override state = { failed: false }
 
@@ -17,12 +14,12 @@ export class Boundary extends Component<{ children: ReactNode }, { failed: boole
     if (!this.state.failed) return this.props.children
     return (
       <>
-        <Head title="not loaded" pageKey="not-loaded" back={{ to: { page: 'list' }, text: 'addons' }} />
-        <Notice kind="bad" live title="this part of the page did not load">
-          <p className="soft">the instance may be away, or has another build of the page by now</p>
+        <Head title="Something went wrong" pageKey="not-loaded" back={{ to: { page: 'list' }, text: 'Addons' }} />
+        <Notice kind="bad" live title="This page failed to load">
+          <p className="soft">The server may be unavailable, or may have been upgraded.</p>
           <div className="row">
             <Button small icon="again" onClick={() => window.location.reload()}>
-              Load the page again
+              Reload
             </Button>
           </div>
         </Notice>

@@ -4,7 +4,7 @@ import { base, Link, pathOf, routeOf, RouterProvider, useRouter, type Route } fr
 
 beforeEach(() => window.history.replaceState(null, '', `${base}/`))
 
-describe('an address', () => {
+describe('routes', () => {
   it.each<Route>([
     { page: 'list' },
     { page: 'add' },
@@ -18,15 +18,15 @@ describe('an address', () => {
     { page: 'rule', id: 'no-host-path' },
     { page: 'signed-in' },
     { page: 'signed-out' },
-  ])('of $page leads back to it', (route) => {
+  ])('round-trips $page', (route) => {
     expect(routeOf(pathOf(route))).toEqual(route)
   })
 
-  it.each(['/', '/portal/settings/addonsx', `${base}/nothing`, `${base}/addon/a/b`, `${base}/addon/a/plan/b`, `${base}/add/x`, `${base}/rules/a/b`, `${base}/addon/%zz`])('that is none, %s, leads nowhere', (path) => {
-    expect(routeOf(path)).toEqual({ page: 'nowhere' })
+  it.each(['/', '/portal/settings/addonsx', `${base}/nothing`, `${base}/addon/a/b`, `${base}/addon/a/plan/b`, `${base}/add/x`, `${base}/rules/a/b`, `${base}/addon/%zz`])('treats %s as not found', (path) => {
+    expect(routeOf(path)).toEqual({ page: 'not-found' })
   })
 
-  it('keeps a name with a slash in one part', () => {
+  it('escapes names', () => {
     expect(routeOf(pathOf({ page: 'addon', name: 'a/b?c' }))).toEqual({ page: 'addon', name: 'a/b?c' })
   })
 })
@@ -35,7 +35,7 @@ function Where() {
   return <p>{useRouter().route.page}</p>
 }
 
-describe('a link', () => {
+describe('Link', () => {
   const page = () =>
     render(
       <RouterProvider>
@@ -44,7 +44,7 @@ describe('a link', () => {
       </RouterProvider>,
     )
 
-  it('goes without loading the page, and back', async () => {
+  it('navigates without a reload', async () => {
     page()
     fireEvent.click(screen.getByRole('link'))
     expect(screen.getByText('rules', { selector: 'p' })).toBeTruthy()
@@ -56,7 +56,7 @@ describe('a link', () => {
     expect(screen.getByText('list')).toBeTruthy()
   })
 
-  it('with a key held down is left to the browser', () => {
+  it('leaves modified clicks to the browser', () => {
     page()
     const link = screen.getByRole('link')
     let left = false

@@ -1,6 +1,5 @@
 import { createContext, useCallback, useContext, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore, type AnchorHTMLAttributes, type MouseEvent, type ReactNode } from 'react'
 
-/** The path that the page is served below. */
 export const base = '/portal/settings/addons'
 
 export type Route =
@@ -11,13 +10,12 @@ export type Route =
   | { page: 'rule'; id: string }
   | { page: 'signed-in' }
   | { page: 'signed-out' }
-  | { page: 'nowhere' }
+  | { page: 'not-found' }
 
 const parts = new Set(['plan', 'upgrade', 'values', 'remove', 'setup'])
 
-/** routeOf reads an address of the page. */
 export function routeOf(pathname: string): Route {
-  if (pathname !== base && !pathname.startsWith(`${base}/`)) return { page: 'nowhere' }
+  if (pathname !== base && !pathname.startsWith(`${base}/`)) return { page: 'not-found' }
   let words: string[]
   try {
     words = pathname
@@ -26,26 +24,25 @@ export function routeOf(pathname: string): Route {
       .filter((w) => w !== '')
       .map(decodeURIComponent)
   } catch {
-    return { page: 'nowhere' }
+    return { page: 'not-found' }
   }
   const [first, second, third, ...more] = words
-  if (more.length > 0) return { page: 'nowhere' }
+  if (more.length > 0) return { page: 'not-found' }
   if (first === undefined || first === 'index.html') return { page: 'list' }
   if (first === 'addon' && second !== undefined) {
     if (third === undefined) return { page: 'addon', name: second }
-    return parts.has(third) ? { page: third as 'plan', name: second } : { page: 'nowhere' }
+    return parts.has(third) ? { page: third as 'plan', name: second } : { page: 'not-found' }
   }
-  if (third !== undefined) return { page: 'nowhere' }
+  if (third !== undefined) return { page: 'not-found' }
   if (first === 'rules') return second === undefined ? { page: 'rules' } : { page: 'rule', id: second }
   if (second === undefined && (first === 'add' || first === 'signed-in' || first === 'signed-out')) return { page: first }
-  return { page: 'nowhere' }
+  return { page: 'not-found' }
 }
 
-/** pathOf is the address of a route; routeOf reads it back. */
 export function pathOf(route: Route): string {
   switch (route.page) {
     case 'list':
-    case 'nowhere':
+    case 'not-found':
       return `${base}/`
     case 'addon':
       return `${base}/addon/${encodeURIComponent(route.name)}`
@@ -64,13 +61,13 @@ export function pathOf(route: Route): string {
 
 interface How {
   replace?: boolean
-  /** It is a way back: the page is where it was left. */
+  /** Treat as back navigation and restore the scroll position. */
   back?: boolean
 }
 
 interface Router {
   route: Route
-  /** Goes to another page; with replace, the way back leads to where the one before it came from. */
+  /** With `replace`, no history entry is added. */
   go: (to: Route, how?: How) => void
 }
 
@@ -78,20 +75,19 @@ const Context = createContext<Router | undefined>(undefined)
 
 const moved = 'zae:moved'
 
-/** Whether the page that is shown was gone back to. */
 let returned = false
 
 window.addEventListener('popstate', () => {
   returned = true
 })
 
-/** cameFrom is the page that led to the one that is shown, as long as that is known. */
+/** The previous route, if known. */
 export function cameFrom(): Route | undefined {
   const state = window.history.state as { from?: unknown } | null
   return typeof state?.from === 'string' ? routeOf(state.from) : undefined
 }
 
-/** cameBack tells whether the page that is shown was gone back to, so that it may be where it was left. */
+/** Whether the current page was reached by back navigation. */
 export const cameBack = () => returned
 
 function subscribe(changed: () => void) {
@@ -119,13 +115,13 @@ export function RouterProvider({ children }: { children: ReactNode }) {
 
 export function useRouter(): Router {
   const router = useContext(Context)
-  if (!router) throw new Error('there is no router around this')
+  if (!router) throw new Error('useRouter must be used inside RouterProvider')
   return router
 }
 
 /**
- * useHere gives what tells whether the page that asks is still the one that is shown: who went on is not called back. A part of
- * a page asks by the page's address, since it may be gone before the page is.
+ * Returns a function that reports whether the user is still on this page, so that slow requests do not navigate
+ * them back. It compares URLs because a component may unmount before its page does.
  */
 export function useHere(): () => boolean {
   const [at] = useState(() => window.location.pathname)
@@ -134,12 +130,12 @@ export function useHere(): () => boolean {
 
 interface LinkProps extends Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'href'> {
   to: Route
-  /** It is a way back. */
+  /** Treat as back navigation. */
   back?: boolean
   children: ReactNode
 }
 
-/** Link leads to another page without loading this one again; with a key held down, the browser does what it always does. */
+/** Client-side link. Clicks with a modifier key keep the browser's default behavior. */
 export function Link({ to, back, onClick, children, ...rest }: LinkProps) {
   const { go } = useRouter()
   const press = (e: MouseEvent<HTMLAnchorElement>) => {
@@ -155,12 +151,12 @@ export function Link({ to, back, onClick, children, ...rest }: LinkProps) {
   )
 }
 
-/** usePage names the page in the browser, and puts focus on its heading when it is another one than before. */
+/** Sets the document title, and focuses the heading when `key` changes. */
 export function usePage(title: string, heading: React.RefObject<HTMLElement | null>, key: string) {
   useEffect(() => {
-    document.title = `${title} · addons`
+    document.title = `${title} · Addons`
   }, [title])
-  // Before the page is seen, and before a list is brought to where it was left.
+  // Runs before paint and before the list restores its scroll position.
   useLayoutEffect(() => {
     window.scrollTo(0, 0)
     heading.current?.focus({ preventScroll: true })

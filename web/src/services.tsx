@@ -2,17 +2,16 @@ import { createContext, useContext } from 'react'
 import type { Api } from './api/client'
 import type { Begun } from './flow/putback'
 
-/** A line that is shown on the next page: what came of what was done on the one before. */
+/** A result message that is shown on the next page. */
 export interface Flash {
   kind: 'info' | 'good' | 'warn' | 'bad'
   text: string
   hint?: string | undefined
 }
 
-/** What every part of the page may use. */
 export interface Services {
   api: Api
-  /** Changes that were begun here and are not installed, by addon. They go with the page. */
+  /** Pending changes started in this tab, by addon name. Lost on reload. */
   begun: Map<string, Begun>
   flash: (flash: Flash) => void
 }
@@ -21,6 +20,6 @@ export const ServicesContext = createContext<Services | undefined>(undefined)
 
 export function useServices(): Services {
   const services = useContext(ServicesContext)
-  if (!services) throw new Error('there are no services around this')
+  if (!services) throw new Error('useServices must be used inside ServicesContext')
   return services
 }

@@ -15,7 +15,7 @@ interface Props {
   children: ReactNode
 }
 
-/** Shell is what is around every page: where one is, who one is, and whether there is a network. */
+/** The layout around every page: header, offline banner and flash messages. */
 export function Shell({ who, onLeave, flashes, onDismiss, error, onAgain, children }: Props) {
   const main = useRef<HTMLElement>(null)
   return (
@@ -28,23 +28,23 @@ export function Shell({ who, onLeave, flashes, onDismiss, error, onAgain, childr
           main.current?.focus()
         }}
       >
-        to the content
+        Skip to content
       </a>
       <header className="top">
-        <div className="top-inside">
+        <div className="top-inner">
           <Link to={{ page: 'list' }} className="brand">
             <Icon name="puzzle" />
-            <span className="brand-where">settings</span>
-            <span aria-hidden="true" className="faint brand-where">
+            <span className="brand-section">Settings</span>
+            <span aria-hidden="true" className="faint brand-section">
               /
             </span>
-            <span>addons</span>
+            <span>Addons</span>
           </Link>
           <nav aria-label="settings" className="row tight">
             <Link to={{ page: 'rules' }} className="top-link">
-              rules
+              Rules
             </Link>
-            <span className="who" title={who}>
+            <span className="user-name" title={who}>
               {who}
             </span>
             <Button small onClick={onLeave}>
@@ -72,7 +72,6 @@ export function Shell({ who, onLeave, flashes, onDismiss, error, onAgain, childr
   )
 }
 
-/** Offline is told on top of everything: what is shown may be old, and nothing can be sent. */
 function Offline() {
   const [online, setOnline] = useState(() => navigator.onLine)
   useEffect(() => {
@@ -85,8 +84,8 @@ function Offline() {
     }
   }, [])
   return (
-    <div role="status" className={online ? 'hidden-text' : 'offline'}>
-      {online ? '' : 'this device is offline: what is shown may be old, and goes on by itself when there is a network again'}
+    <div role="status" className={online ? 'sr-only' : 'offline'}>
+      {online ? '' : 'You are offline. This page may be out of date and will update when you reconnect.'}
     </div>
   )
 }

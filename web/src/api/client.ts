@@ -7,7 +7,6 @@ import type {
   Audit,
   Availability,
   ChartVersions,
-  Checks,
   CreateRequest,
   DeleteAnswer,
   EventLog,
@@ -18,29 +17,28 @@ import type {
   WriteAnswer,
 } from './types'
 
-/** Bearer is where the token of the one who is signed in comes from. */
 export interface Bearer {
-  /** The token as it is; undefined when nobody is signed in. */
+  /** The current token, or undefined if signed out. */
   token: () => string | undefined
   /**
-   * Another token than the one that was refused, or than one that is about to end; undefined when there is none to be had.
-   * It fails with no-provider when that cannot be told now.
+   * Replaces a rejected or expiring token. Resolves to undefined if the session has ended, and rejects with
+   * no-provider if the provider is unreachable.
    */
   renew: (refused?: string) => Promise<string | undefined>
-  /** The instance takes no token that can be had. */
+  /** Called when the server accepts no available token. */
   ended: () => void
 }
 
 export interface Options {
   bearer: Bearer
   fetch?: typeof fetch
-  /** A text that stands for one write and no other. */
+  /** Generates an idempotency key. */
   newKey?: () => string
-  /** Waits before a write whose answer was lost is sent again. */
+  /** Waits between retries. */
   sleep?: (ms: number) => Promise<void>
 }
 
-/** With its tag, a plan can be named when it is installed. */
+/** A response with its ETag, which pins an install to the plan that was read. */
 export interface Tagged<T> {
   doc: T
   etag: string | undefined
@@ -52,28 +50,27 @@ interface Call {
   body?: unknown
   headers?: Record<string, string>
   signal?: AbortSignal | undefined
-  /** The answer is read as it comes, for as long as it comes. */
+  /** Disables buffering and the request timeout. */
   stream?: boolean
 }
 
 const root = '/api/portal'
 
-/** A body of so many characters may be sent by a page that goes away: browsers take 64 KiB, and a character has up to three bytes. */
+/** Longest keepalive body, in characters. Browsers allow 64 KiB, and a character takes up to three bytes. */
 const maxKeptAlive = 20_000
-/** So long a call may take, its answer included, in milliseconds; the instance answers sooner, or never. A stream has its own measure. */
+/** Covers reading the response body, too. */
 export const patience = 30_000
 
-/** How often a write whose answer was lost is sent again, with the same key, and what is waited before. */
+/** Delay before each retry of a write whose response was lost. */
 const lostPauses = [400, 1600]
 
 const charts = (name: string) => `${root}/addon-charts/${encodeURIComponent(name)}`
 const registered = (name: string) => `${root}/addons/${encodeURIComponent(name)}`
 
-/** streamOf is the path of an addon's event stream, and streamOfAll that of the list's. */
 export const streamOf = (name: string) => `${charts(name)}/events`
 export const streamOfAll = `${root}/addons/events`
 
-/** Api makes the calls of docs/api.md, and no others. */
+/** Client for the API in docs/api.md. */
 export class Api {
   private readonly bearer: Bearer
   private readonly fetch: typeof fetch
@@ -90,7 +87,6 @@ export class Api {
   availability = (signal?: AbortSignal) => this.read<Availability>(`${root}/addon-charts`, signal)
   addons = (signal?: AbortSignal) => this.read<Addons>(`${root}/addons`, signal)
   apps = (signal?: AbortSignal) => this.read<Apps>(`${root}/apps`, signal)
-  check = (signal?: AbortSignal) => this.read<Checks>(`${root}/check`, signal)
   audit = (limit: number, addon?: string, signal?: AbortSignal) =>
     this.read<Audit>(`${root}/audit?limit=${limit}${addon ? `&addon=${encodeURIComponent(addon)}` : ''}`, signal)
   eventLog = (name: string, signal?: AbortSignal) => this.read<EventLog>(`${charts(name)}/event-log`, signal)
@@ -99,23 +95,22 @@ export class Api {
   valuesSecrets = (name: string, signal?: AbortSignal) => this.read<ValuesSecrets>(`${charts(name)}/values-secrets`, signal)
   setup = (name: string, signal?: AbortSignal) => this.read<Setup>(`${registered(name)}/setup`, signal)
 
-  /** addon reads an addon, with the tag of its plan. */
   async addon(name: string, signal?: AbortSignal): Promise<Tagged<AddonChart>> {
     const res = await this.send({ method: 'GET', path: charts(name), signal })
     return { doc: await document<AddonChart>(res), etag: res.headers.get('ETag') ?? undefined }
   }
 
-  /** create adds an addon, under a key with which the same may be sent again when no answer came: it is added once. */
+  /** Adds an addon. Pass the same key to retry safely. */
   create = (body: CreateRequest, key = this.newKey()) => this.write<WriteAnswer>({ method: 'POST', path: `${root}/addon-charts`, body }, key)
   patch = (name: string, body: PatchRequest) => this.write<WriteAnswer>({ method: 'PATCH', path: charts(name), body })
 
-  /** install installs the plan of a generation, and with a tag that very plan. */
+  /** Installs the plan of a generation. With an ETag, fails if the plan has changed. */
   install(name: string, generation: number, etag: string | undefined) {
     const headers: Record<string, string> = etag ? { 'If-Match': etag } : {}
     return this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/install`, body: { generation }, headers })
   }
 
-  /** remove deletes an addon of a generation, and no other. It needs no key: the second time, there is nothing left to delete. */
+  /** Deletes the addon if it is still at this generation. DELETE is idempotent, so it needs no key. */
   async remove(name: string, keepValues: boolean, generation: number): Promise<DeleteAnswer> {
     return document<DeleteAnswer>(await this.send({ method: 'DELETE', path: `${charts(name)}?keepValues=${keepValues}&generation=${generation}` }))
   }
@@ -124,19 +119,19 @@ export class Api {
     return document<DeleteAnswer>(await this.send({ method: 'DELETE', path: registered(name) }))
   }
 
-  /** stream opens an event stream. The answer is a success, and its body is still to be read. */
+  /** Opens an event stream. The caller reads the body. */
   stream(path: string, lastEventId: string | undefined, signal: AbortSignal): Promise<Response> {
     const headers: Record<string, string> = { Accept: 'text/event-stream' }
     if (lastEventId) headers['Last-Event-ID'] = lastEventId
     return this.send({ method: 'GET', path, headers, signal, stream: true })
   }
 
-  /** renew asks for another token; it tells whether there may be one. */
+  /** Refreshes the token. Returns false only if the session has ended. */
   async renew(): Promise<boolean> {
     try {
       return (await this.bearer.renew()) !== undefined
     } catch {
-      return true // who cannot be asked has not said no: the next call finds out
+      return true // the provider is unreachable, so the session may still be valid
     }
   }
 
@@ -144,10 +139,10 @@ export class Api {
     return document<T>(await this.send({ method: 'GET', path, signal }))
   }
 
-  /** write sends a write under a key, and again under the same one when its answer was lost. */
+  /** Sends a write, retrying with the same idempotency key if the response is lost. */
   private async write<T>(call: Call, key = this.newKey()): Promise<T> {
     const keyed = { ...call, headers: { ...call.headers, 'Idempotency-Key': key } }
-    let sent = false // one that may have been done
+    let sent = false // an earlier attempt may have succeeded
     for (let turn = 0; ; turn++) {
       const pause = lostPauses[turn]
       try {
@@ -181,7 +176,7 @@ export class Api {
 
   private signedOut(): ApiError {
     this.bearer.ended()
-    return new ApiError({ status: 401, code: 'no-bearer', detail: 'the sign-in has ended', hint: 'sign in again' })
+    return new ApiError({ status: 401, code: 'no-bearer', detail: 'Your session has expired', hint: 'Sign in again' })
   }
 
   private async once(call: Call, token: string): Promise<Response> {
@@ -190,7 +185,7 @@ export class Api {
     if (call.body !== undefined) {
       headers['Content-Type'] = 'application/json'
       init.body = stringify(call.body)
-      // What was typed last is sent while the page is left.
+      // Lets the last edit complete while the page unloads.
       if (call.method === 'PATCH' && init.body.length <= maxKeptAlive) init.keepalive = true
     }
     if (call.stream) {
@@ -205,7 +200,7 @@ export class Api {
     init.signal = limit.signal
     try {
       const res = await this.answer(call, init)
-      const text = await res.text() // all of it, within the bound
+      const text = await res.text() // read the body before the timeout is cleared
       return new Response(text === '' ? null : text, { status: res.status, statusText: res.statusText, headers: res.headers })
     } catch (err) {
       if (call.signal?.aborted) throw err
@@ -236,11 +231,11 @@ async function document<T>(res: Response): Promise<T> {
   try {
     return parse(text) as T
   } catch {
-    throw new ApiError({ status: res.status, code: 'foreign', detail: 'the answer is no JSON', hint: 'something between this page and the instance answers in its place' })
+    throw new ApiError({ status: res.status, code: 'foreign', detail: 'The response is not valid JSON', hint: 'A proxy may be responding instead of the server' })
   }
 }
 
-/** randomKey is a key for one write, also on a page that came over plain http, where there is no randomUUID. */
+/** Avoids crypto.randomUUID, which is unavailable over plain http. */
 export function randomKey(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16))
   return Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('')

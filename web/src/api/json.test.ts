@@ -1,25 +1,25 @@
 import { expect, it } from 'vitest'
 import { own, parse, same, stringify } from './json'
 
-it('whole numbers of 64 bits come out as they went in, at any depth', () => {
+it('round-trips 64-bit integers', () => {
   const text = '{"a":9223372036854775807,"b":[-9007199254740993,1.5,{"c":"9223372036854775807","d\\"":18014398509481985}],"e":[],"f":{}}'
   expect(stringify(parse(text))).toBe(text)
 })
 
-it('other documents are read as JSON.parse reads them', () => {
+it('matches JSON.parse otherwise', () => {
   const text = '{"long":"1234567890123456789", "n": 1e3, "t": true, "u": null, "s": "\\u00e9\\\\", "safe": 4503599627370496}'
   expect(parse(text)).toEqual(JSON.parse(text))
 })
 
-it('what is no JSON is refused', () => {
+it('rejects invalid JSON', () => {
   expect(() => parse('{"a":12345678901234567890')).toThrow()
 })
 
-it('fields that are undefined are left out', () => {
+it('omits undefined properties', () => {
   expect(stringify({ a: undefined, b: [undefined], c: null })).toBe('{"b":[null],"c":null}')
 })
 
-it('what every object has is in no document', () => {
+it('ignores inherited properties', () => {
   const doc = parse('{"__proto__": "a", "toString": "b"}') as Record<string, string>
   expect([own(doc, '__proto__'), own(doc, 'toString'), own(doc, 'constructor')]).toEqual(['a', 'b', undefined])
   expect(own({}, '__proto__')).toBeUndefined()
@@ -27,7 +27,7 @@ it('what every object has is in no document', () => {
   expect(stringify({ a: Object, b: [Object] })).toBe('{"b":[null]}')
 })
 
-it('documents are the same whatever the order of their fields', () => {
+it('ignores key order when comparing', () => {
   expect(same({ a: 1, b: { c: [1, 2] } }, { b: { c: [1, 2] }, a: 1 })).toBe(true)
   expect(same({ a: [1, 2] }, { a: [2, 1] })).toBe(false)
   expect(same({ a: undefined }, {})).toBe(true)

@@ -1,16 +1,15 @@
-// JSON whose whole numbers stay what they are: values go back to the API as they came, and 64 bits hold more than a
-// number of JavaScript does. Such a number is a bigint here.
+// JSON that preserves 64-bit integers, so values round-trip unchanged. Unsafe integers are parsed as bigint.
 
-/** Long enough that a whole number may not be held exactly. */
+/** Integers with this many digits may be unsafe. */
 const long = /[0-9]{16}/
 
-/** parse reads a JSON document; it fails as JSON.parse does. */
+/** Like JSON.parse, with bigint support. */
 export function parse(text: string): unknown {
   const plain: unknown = JSON.parse(text)
   return long.test(text) ? exact(text) : plain
 }
 
-/** exact reads a document that JSON.parse has read before, so that it is known to be one. */
+/** Assumes that JSON.parse has already validated the text. */
 function exact(text: string): unknown {
   let at = 0
   const space = () => {
@@ -73,14 +72,14 @@ function exact(text: string): unknown {
   return value()
 }
 
-/** own is what a document has at a key, and nothing that every object has, such as constructor: keys are what a chart calls them. */
+/** Reads an own property. Charts choose the keys, so "constructor" must not resolve through the prototype. */
 export function own<T>(doc: Readonly<Record<string, T>>, key: string): T | undefined {
   return Object.hasOwn(doc, key) ? doc[key] : undefined
 }
 
 const isNone = (v: unknown) => v === undefined || typeof v === 'function' || typeof v === 'symbol'
 
-/** stringify writes what parse reads. Like JSON.stringify, it leaves out what is undefined, and what is no data. */
+/** Like JSON.stringify, with bigint support. */
 export function stringify(value: unknown): string {
   if (typeof value === 'bigint') return value.toString()
   if (Array.isArray(value)) return `[${value.map((v) => (isNone(v) ? 'null' : stringify(v))).join(',')}]`
@@ -91,7 +90,7 @@ export function stringify(value: unknown): string {
   return JSON.stringify(value)
 }
 
-/** same tells whether two documents say the same, whatever the order of their fields. */
+/** Ignores key order and undefined properties. */
 export function same(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false

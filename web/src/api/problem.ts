@@ -1,8 +1,8 @@
 import type { Problem } from './types'
 
 /**
- * The problem codes of the API that the page acts upon (docs/api.md), and three of its own: unreachable is an instance that
- * did not answer, no-provider a sign-in provider that did not, foreign an answer in another language than the API's.
+ * API error codes (docs/api.md), plus three client-side ones: unreachable (no response), no-provider (no response
+ * from the sign-in provider) and foreign (a response that did not come from the API).
  */
 export type Code =
   | 'invalid'
@@ -23,14 +23,14 @@ export type Code =
   | 'foreign'
   | (string & {})
 
-/** ApiError is an answer that is an error, or no answer. Its text never has a value of an input in it. */
+/** A failed request. The message never contains input values. */
 export class ApiError extends Error {
   readonly status: number
   readonly code: Code
   readonly hint: string | undefined
   readonly note: string | undefined
   readonly trace: string | undefined
-  /** Seconds after which the same call may succeed. */
+  /** In seconds. */
   readonly retryAfter: number | undefined
 
   constructor(p: { status: number; code: Code; detail: string; hint?: string; note?: string; trace?: string; retryAfter?: number }) {
@@ -44,29 +44,27 @@ export class ApiError extends Error {
     this.retryAfter = p.retryAfter
   }
 
-  /** unsure tells whether a write that failed like this may have happened all the same. */
+  /** Whether the write may have succeeded despite this error. */
   get unsure(): boolean {
     return this.code === 'unreachable' || this.code === 'foreign' || this.code === 'internal' || this.code === 'cluster-failed'
   }
 }
 
-/** unreachable is what there is instead of an answer, at once or after so many milliseconds. */
 export function unreachable(after?: number): ApiError {
-  const detail = after === undefined ? 'the instance did not answer' : `the instance did not answer within ${after / 1000} seconds`
-  return new ApiError({ status: 0, code: 'unreachable', detail, hint: 'see whether this device is online, then try again' })
+  const detail = after === undefined ? 'The server did not respond' : `The server did not respond within ${after / 1000} seconds`
+  return new ApiError({ status: 0, code: 'unreachable', detail, hint: 'Check your network connection and try again' })
 }
 
-/** providerAway is why a call was not made: its token had to be renewed, and who renews it did not answer. */
+/** The request was not sent because the token could not be refreshed. */
 export function providerAway(): ApiError {
   return new ApiError({
     status: 0,
     code: 'no-provider',
-    detail: 'the sign-in could not be renewed, since the sign-in provider did not answer',
-    hint: 'nothing was sent; try again in a moment, or sign out and in again if it stays like this',
+    detail: 'Cannot refresh your session: the sign-in provider did not respond',
+    hint: 'Nothing was sent. Try again, or sign out and back in if the problem persists.',
   })
 }
 
-/** problemOf reads an answer that is no success. */
 export async function problemOf(res: Response): Promise<ApiError> {
   const after = Number(res.headers.get('Retry-After') ?? '')
   const retryAfter = Number.isFinite(after) && after > 0 ? after : undefined
@@ -82,8 +80,8 @@ export async function problemOf(res: Response): Promise<ApiError> {
     return new ApiError({
       status: res.status,
       code: 'foreign',
-      detail: `the instance answered ${res.status}, and not as the API does`,
-      hint: 'a proxy before it may be down; try again',
+      detail: `Unexpected response from the server (HTTP ${res.status})`,
+      hint: 'A proxy in front of the server may be down. Try again.',
       retryAfter,
     })
   }
@@ -98,8 +96,7 @@ export async function problemOf(res: Response): Promise<ApiError> {
   })
 }
 
-/** asApiError is an error as the API would tell it. */
 export function asApiError(err: unknown): ApiError {
   if (err instanceof ApiError) return err
-  return new ApiError({ status: 0, code: 'foreign', detail: 'something on this page failed', hint: 'load it again' })
+  return new ApiError({ status: 0, code: 'foreign', detail: 'An unexpected error occurred', hint: 'Reload the page' })
 }

@@ -1,2 +1,2 @@
-/** signedInAgain is told to the window when the page goes on after its session had ended: what waited for that goes on, too. */
+/** Window event fired after reauthentication, so that suspended work can resume. */
 export const signedInAgain = 'zae:signed-in-again'

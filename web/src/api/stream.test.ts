@@ -57,8 +57,8 @@ const settle = () => vi.advanceTimersByTimeAsync(0)
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-describe('a stream', () => {
-  it('is live from its first word on', async () => {
+describe('openStream', () => {
+  it('goes live on the first byte', async () => {
     const w = watch()
     await settle()
     expect(w.states).toEqual([])
@@ -69,7 +69,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('that was cut is opened again, with the id of the last event', async () => {
+  it('reconnects with the last event ID', async () => {
     const w = watch()
     await settle()
     w.last().say(addon('a', 1) + addon('b', 2))
@@ -85,7 +85,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('that falls silent is taken for dead after 45 seconds, and not before', async () => {
+  it('reconnects after 45 idle seconds', async () => {
     const w = watch()
     await settle()
     w.last().say(addon('a', 1))
@@ -98,7 +98,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('behind a proxy that holds everything back is read plainly meanwhile', async () => {
+  it('falls back to GET behind a buffering proxy', async () => {
     const w = watch(() => 'hang')
     await vi.advanceTimersByTimeAsync(firstWord + 1)
     expect(w.mute()).toBe(1)
@@ -106,7 +106,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('that cannot be opened is tried ever more rarely', async () => {
+  it('backs off exponentially', async () => {
     const w = watch(() => new ApiError({ status: 502, code: 'cluster-failed', detail: 'x' }))
     await vi.advanceTimersByTimeAsync(10 * 60_000)
     const first = w.opened()
@@ -116,7 +116,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('waits as long as it is told to', async () => {
+  it('honors Retry-After', async () => {
     const w = watch(() => new ApiError({ status: 429, code: 'rate-limited', detail: 'x', retryAfter: 20 }))
     await vi.advanceTimersByTimeAsync(19_000)
     expect(w.opened()).toBe(1)
@@ -125,7 +125,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('goes on at once when the network is back', async () => {
+  it('reconnects immediately when back online', async () => {
     const w = watch((n) => (n < 5 ? new ApiError({ status: 0, code: 'unreachable', detail: 'x' }) : 'stream'))
     await vi.advanceTimersByTimeAsync(17_000) // after 0, 1, 3, 7 and 15 seconds; the next one is due at 31
     expect(w.opened()).toBe(5)
@@ -135,7 +135,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('that waits for the sign-in provider goes on when that is back', async () => {
+  it('resumes after a provider outage', async () => {
     const w = watch((n) => (n < 3 ? providerAway() : 'stream'))
     await vi.advanceTimersByTimeAsync(10_000)
     expect(w.opened()).toBe(4)
@@ -145,7 +145,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('whose bearer expired asks for another one first', async () => {
+  it('refreshes an expired token', async () => {
     const renew = vi.fn(() => Promise.resolve(true))
     const w = watch(() => 'stream', renew)
     await settle()
@@ -156,7 +156,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('ends when there is no other bearer', async () => {
+  it('stops if the refresh fails', async () => {
     const w = watch(
       () => 'stream',
       () => Promise.resolve(false),
@@ -169,7 +169,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('goes on where it was when somebody is signed in again', async () => {
+  it('resumes after reauthentication', async () => {
     const w = watch((n) => (n === 1 ? new ApiError({ status: 401, code: 'no-bearer', detail: 'x' }) : 'stream'))
     await settle()
     w.last().say(addon('a', 1))
@@ -183,7 +183,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('of something that is gone is not opened again', async () => {
+  it('stops after a deletion', async () => {
     const w = watch()
     await settle()
     w.last().say('event: deleted\ndata: {"name":"example"}\n\n')
@@ -198,7 +198,7 @@ describe('a stream', () => {
     [404, 'absent'],
     [403, 'refused'],
     [401, 'ended'],
-  ] as const)('that is answered %i is %s', async (status, state) => {
+  ] as const)('maps status %i to %s', async (status, state) => {
     const w = watch(() => new ApiError({ status, code: 'x', detail: 'x' }))
     await vi.advanceTimersByTimeAsync(60_000)
     expect(w.states).toEqual([state])
@@ -206,7 +206,7 @@ describe('a stream', () => {
     w.close()
   })
 
-  it('says nothing any more once it is closed', async () => {
+  it('emits nothing after close', async () => {
     const w = watch()
     await settle()
     w.last().say(addon('a', 1))
@@ -218,13 +218,13 @@ describe('a stream', () => {
   })
 })
 
-describe('a stream of a page that nobody looks at', () => {
+describe('hidden tabs', () => {
   const look = (how: 'visible' | 'hidden') => {
     vi.spyOn(document, 'visibilityState', 'get').mockReturnValue(how)
     document.dispatchEvent(new Event('visibilitychange'))
   }
 
-  it('is closed after a while, says so, and goes on where it was when somebody does', async () => {
+  it('pauses, then resumes when visible', async () => {
     const w = watch()
     await settle()
     w.last().say(addon('a', 1))
@@ -247,7 +247,7 @@ describe('a stream of a page that nobody looks at', () => {
     w.close()
   })
 
-  it('stays open when somebody looks again soon', async () => {
+  it('stays connected if hidden briefly', async () => {
     const w = watch()
     await settle()
     w.last().say(addon('a', 1))
@@ -259,7 +259,7 @@ describe('a stream of a page that nobody looks at', () => {
     w.close()
   })
 
-  it('that broke off is not tried again meanwhile, and one that was opened unseen is closed, too', async () => {
+  it('does not retry while paused', async () => {
     look('hidden')
     const w = watch(() => new ApiError({ status: 502, code: 'cluster-failed', detail: 'x' }))
     await vi.advanceTimersByTimeAsync(unseen + 1)
@@ -273,8 +273,8 @@ describe('a stream of a page that nobody looks at', () => {
   })
 })
 
-describe('the text of a stream', () => {
-  it('may come in pieces of any size, with any end of line', () => {
+describe('event parser', () => {
+  it('accepts any chunk size and line ending', () => {
     const text = ': hello\r\nevent: addon\r\nid: x\r\ndata: {"a":\r\ndata: 1}\r\n\r\nevent: end\ndata:{}\n\n'
     for (let size = 1; size < text.length; size++) {
       const parser = new Parser()

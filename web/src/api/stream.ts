@@ -2,45 +2,46 @@ import { ApiError } from './problem'
 import { parse } from './json'
 import { signedInAgain } from './signed'
 
-/** One event of a stream, with its data read. */
 export interface StreamEvent {
   kind: string
   data: unknown
 }
 
-/**
- * How a stream is. connecting: nothing was heard yet. live: it is open and heard from. lost: it broke off or fell silent,
- * and is being opened again. paused: nobody looks at the page, and what is shown may be old; it is opened again when somebody
- * does. absent: the instance has no such stream. refused: it may not be read. over: what it is about is gone. ended: nobody is
- * signed in any more; it goes on when somebody is.
- */
-export type StreamState = 'connecting' | 'live' | 'lost' | 'paused' | 'absent' | 'refused' | 'over' | 'ended'
+export type StreamState =
+  | 'connecting'
+  | 'live'
+  | 'lost' // disconnected or timed out; reconnecting
+  | 'paused' // the tab is hidden
+  | 'absent' // 404 or 405
+  | 'refused' // 403
+  | 'over' // the watched addon was deleted
+  | 'ended' // the session expired; resumes after sign-in
 
 export interface StreamOptions {
-  /** Opens the stream; fails with an ApiError that is no success. */
+  /** Opens the stream, or rejects with an ApiError. */
   open: (lastEventId: string | undefined, signal: AbortSignal) => Promise<Response>
-  /** Asks for another token, when the stream ended because of the one it has. */
+  /** Refreshes the token after the server reports that it expired. */
   renew: () => Promise<boolean>
   onEvent: (event: StreamEvent) => void
   onState: (state: StreamState) => void
-  /** Called when a stream broke without an event, as behind a proxy that holds everything back: time to read plainly. */
+  /** Called when a connection ends without any event (e.g. behind a buffering proxy), to fall back to a GET. */
   onMute?: () => void
   random?: () => number
 }
 
-/** A heartbeat comes every 15 seconds; who hears nothing for three of them opens another stream. */
+/** Three missed heartbeats. */
 export const silence = 45_000
-/** How long a stream may take to say its first word: a proxy that holds back what is not complete says nothing at all. */
+/** Detects buffering proxies, which never deliver the first byte. */
 export const firstWord = 15_000
 /**
- * A page that nobody looks at keeps its stream so long, in milliseconds. Over HTTP/1.1 a browser opens six connections to an instance, and
- * with a stream in each of six tabs nothing else gets through.
+ * Hidden tabs disconnect after this long. Browsers allow six HTTP/1.1 connections per host, so six open streams
+ * would block all other requests.
  */
 export const unseen = 30_000
 const firstPause = 500
 const longestPause = 30_000
 
-/** openStream reads a stream, and opens it again where it broke off, until what is returned is called. */
+/** Reads a stream and reconnects as needed, until the returned function is called. */
 export function openStream(o: StreamOptions): () => void {
   const reader = new Reader(o)
   void reader.run()
@@ -53,9 +54,8 @@ class Reader {
   private lastId: string | undefined
   private current: AbortController | undefined
   private wake: (() => void) | undefined
-  /** Ends waiting for somebody to sign in. */
+  /** Stops waiting for sign-in. */
   private release: (() => void) | undefined
-  /** Set while nobody looks; resume ends it. */
   private paused = false
   private resume: (() => void) | undefined
   private hiding: ReturnType<typeof setTimeout> | undefined
@@ -78,10 +78,10 @@ class Reader {
     clearTimeout(this.hiding)
   }
 
-  /** The network is back: there is nothing to wait for. */
+  /** Skips the backoff. */
   private readonly hurry = () => this.wake?.()
 
-  /** Timers of a page in the background are late, so silence is looked for when it is seen again. */
+  /** Background tabs throttle timers, so the idle timeout is rechecked when the tab becomes visible. */
   private readonly seen = () => {
     clearTimeout(this.hiding)
     if (document.visibilityState === 'hidden') {
@@ -94,7 +94,6 @@ class Reader {
     this.wake?.()
   }
 
-  /** Nobody has looked for a while. */
   private readonly pause = () => {
     this.paused = true
     this.current?.abort()
@@ -139,7 +138,6 @@ class Reader {
     }
   }
 
-  /** signedOut waits until somebody is signed in again. */
   private async signedOut() {
     this.tell('ended')
     await new Promise<void>((done) => {
@@ -154,7 +152,6 @@ class Reader {
     this.tell('connecting')
   }
 
-  /** unwatched waits until somebody looks at the page. */
   private async unwatched() {
     this.tell('paused')
     await new Promise<void>((done) => {
@@ -174,20 +171,17 @@ class Reader {
 
   private sleep(ms: number): Promise<void> {
     return new Promise((done) => {
-      const timer = setTimeout(go, ms)
+      const timer = setTimeout(() => finish(), ms)
       const finish = () => {
         clearTimeout(timer)
         this.wake = undefined
         done()
       }
-      function go() {
-        finish()
-      }
       this.wake = finish
     })
   }
 
-  /** once reads one stream to its end. */
+  /** Reads one connection until it ends. */
   private async once(): Promise<{ news: boolean; final?: StreamState; expired?: boolean; after?: number }> {
     const abort = new AbortController()
     this.current = abort
@@ -223,7 +217,7 @@ class Reader {
         }
       }
     } catch (err) {
-      if (!(err instanceof ApiError)) return { news } // broken, silent or closed
+      if (!(err instanceof ApiError)) return { news } // disconnected, timed out or closed
       switch (err.status) {
         case 401:
           return { news, final: 'ended' }
@@ -249,7 +243,7 @@ interface Raw {
   data: string
 }
 
-/** Parser takes the text of a stream in pieces of any size, and gives the events that are complete. */
+/** Incremental parser for server-sent events. */
 export class Parser {
   private rest = ''
   private kind = ''

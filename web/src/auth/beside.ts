@@ -1,21 +1,21 @@
 import { InMemoryWebStorage, UserManager, WebStorageStateStore, type INavigator, type User, type UserManagerSettings } from 'oidc-client-ts'
 
-/** Tabs of this page tell each other of answers of the provider here. A code is of no use without its verifier, which stays where it is. */
+/** Carries authorization responses between tabs. A code is useless without its verifier, which is never shared. */
 const channelName = 'zae.sign-in'
 
-/** How long a tab with an answer that it did not ask for waits for the one that did. */
+/** How long the callback tab waits for the original tab to accept a response. */
 export const handOverPatience = 3000
 
 interface Message {
-  /** The address that the provider sent a browser back to. */
+  /** The callback URL, including the authorization response. */
   back?: string
-  /** The state of an answer that a tab has taken. */
+  /** Acknowledges the response with this OAuth state. */
   taken?: string
 }
 
 /**
- * Beside signs in again in another tab, so that nothing on this page is lost. The provider sends that tab back to this page's
- * origin with a code, which the tab hands to this one: what makes a token of the code is in this tab's memory and nowhere else.
+ * Reauthenticates in a new tab so that this page keeps its state. The new tab forwards the authorization code to
+ * this one, which alone holds the PKCE verifier.
  */
 export class Beside {
   private readonly manager: UserManager
@@ -39,7 +39,7 @@ export class Beside {
     this.manager = new UserManager({ ...settings, stateStore: new WebStorageStateStore({ store: new InMemoryWebStorage() }) }, through)
   }
 
-  /** ask opens the provider in another tab. It is called by a press of a button, or the browser opens none. */
+  /** Must be called from a click handler, or the browser blocks the tab. */
   async ask(): Promise<'open' | 'blocked' | 'failed'> {
     if (typeof BroadcastChannel === 'undefined') return 'blocked'
     const tab = window.open('about:blank', '_blank')
@@ -72,7 +72,6 @@ export class Beside {
     this.done(user)
   }
 
-  /** close waits for no answer any more. */
   close() {
     this.asked.clear()
     this.channel?.close()
@@ -80,7 +79,7 @@ export class Beside {
   }
 }
 
-/** handOver gives an answer of the provider to the tab that asked; false when there is none. */
+/** Forwards an authorization response to the tab that requested it. Resolves to false if no tab accepts it. */
 export function handOver(back: string): Promise<boolean> {
   const state = stateOf(back)
   if (state === undefined || typeof BroadcastChannel === 'undefined') return Promise.resolve(false)

@@ -5,8 +5,8 @@ import type { Ended } from './session'
 
 function Alone({ title, children, busy }: { title: string; children: ReactNode; busy?: boolean }) {
   return (
-    <main className="alone" aria-busy={busy}>
-      <div className="card alone-card">
+    <main className="auth-page" aria-busy={busy}>
+      <div className="card auth-card">
         <div className="card-body stack">
           <span className="mark" aria-hidden="true">
             <Icon name="puzzle" />
@@ -19,10 +19,9 @@ function Alone({ title, children, busy }: { title: string; children: ReactNode; 
   )
 }
 
-/** Waiting is what there is before it is known who is there. */
-export function Waiting({ label = 'looking who is signed in' }: { label?: string }) {
+export function Waiting({ label = 'Checking your session' }: { label?: string }) {
   return (
-    <Alone title="addons" busy>
+    <Alone title="Addons" busy>
       <p className="soft" role="status">
         {label}
       </p>
@@ -44,21 +43,21 @@ export function SignInPage({ title, what, hint, onSignIn }: { title: string; wha
   )
 }
 
-/** Beside is a tab that was opened to sign in, and is done. */
+/** Shown in the sign-in tab if it cannot close itself. */
 export function Beside() {
   return (
-    <Alone title="go on in the other tab">
-      <p role="status">the sign-in goes on in the tab that asked for it; this one can be closed</p>
+    <Alone title="Continue in the other tab">
+      <p role="status">Sign-in continues in the original tab. You can close this one.</p>
     </Alone>
   )
 }
 
-/** SignInAgain lies over a page whose session has ended, so that nothing on it is lost. */
+/** Overlays the page when the session expires, so unsaved edits are kept. */
 export function SignInAgain({ ended, onBeside, onHere, onLater }: { ended: Ended; onBeside: () => void; onHere: () => void; onLater: () => void }) {
   if (!ended.asking) {
     return (
       <div className="offline row" role="status">
-        <span>the sign-in has ended: nothing can be read or sent</span>
+        <span>Your session has expired. Sign in to load or save changes.</span>
         <Button small onClick={onBeside}>
           Sign in again
         </Button>
@@ -67,7 +66,7 @@ export function SignInAgain({ ended, onBeside, onHere, onLater }: { ended: Ended
   }
   return (
     <Dialog
-      title="the sign-in has ended"
+      title="Your session has expired"
       onClose={onLater}
       foot={
         <>
@@ -79,7 +78,7 @@ export function SignInAgain({ ended, onBeside, onHere, onLater }: { ended: Ended
         </>
       }
     >
-      <p>sign in again to go on: that is done in another tab, and this page stays as it is, with what was typed</p>
+      <p>Sign in again to continue. A new tab will open, so your edits on this page are kept.</p>
       <p role="status" className="soft">
         {ended.tab ? besides[ended.tab] : ''}
       </p>
@@ -88,23 +87,22 @@ export function SignInAgain({ ended, onBeside, onHere, onLater }: { ended: Ended
 }
 
 const besides: Record<NonNullable<Ended['tab']>, string> = {
-  open: 'a tab to sign in is open; this page goes on by itself when that is done',
-  blocked: 'the browser opened no other tab. Allow this page to open one, or leave this page to sign in: what was typed here and not sent is lost then',
-  failed: 'that was no sign-in, or the sign-in provider could not be reached; try again',
+  open: 'Finish signing in on the new tab. This page will resume automatically.',
+  blocked: 'The browser blocked the new tab. Allow pop-ups, or leave this page to sign in and lose unsaved edits.',
+  failed: 'Sign-in failed, or the provider is unreachable. Try again.',
 }
 
-/** NotAdmin is for somebody whom the instance knows, and who may not do this. */
 export function NotAdmin({ who, error, onOther, onLeave }: { who: string; error: ApiError; onOther: () => void; onLeave: () => void }) {
   return (
-    <Alone title="not an admin">
+    <Alone title="Admin access required">
       <p>
-        you are signed in as <strong>{who}</strong>, who may not manage addons
+        You are signed in as <strong>{who}</strong>, who does not have permission to manage addons.
       </p>
       <p className="soft">{error.message}</p>
       {error.hint ? <p className="soft">{error.hint}</p> : null}
       <div className="row">
         <Button look="primary" onClick={onOther}>
-          Sign in as somebody else
+          Sign in as another user
         </Button>
         <Button onClick={onLeave}>Sign out</Button>
       </div>
@@ -112,12 +110,12 @@ export function NotAdmin({ who, error, onOther, onLeave }: { who: string; error:
   )
 }
 
-/** Broken is when not even the way to sign in is known, or there is none. */
+/** Shown when the sign-in configuration is missing or cannot be loaded. */
 export function Broken({ error, onAgain }: { error: ApiError; onAgain: () => void }) {
   return (
-    <Alone title="not ready">
-      <p role="alert">{error.code === 'unavailable' ? error.message : 'the instance does not say where to sign in'}</p>
-      <p className="soft">{error.hint ?? 'see whether this device is online, then try again'}</p>
+    <Alone title="Sign-in unavailable">
+      <p role="alert">{error.code === 'unavailable' ? error.message : 'Cannot load the sign-in configuration'}</p>
+      <p className="soft">{error.hint ?? 'Check your network connection and try again'}</p>
       <div className="row">
         <Button look="primary" icon="again" onClick={onAgain}>
           Try again

@@ -12,7 +12,7 @@ function stored(seconds: number, more: Record<string, unknown> = {}) {
   sessionStorage.setItem(key, JSON.stringify(user))
 }
 
-/** provider answers discovery, and the token endpoint as it is told to. */
+/** Stubs discovery and the token endpoint. Returns a counter of token requests. */
 function provider(token: () => Response) {
   const asked: string[] = []
   vi.stubGlobal('fetch', (input: string) => {
@@ -25,21 +25,29 @@ function provider(token: () => Response) {
   return () => asked.filter((a) => a.endsWith('/token')).length
 }
 
-// A session listens to its document for as long as that is there; here one document has them all.
+// Sessions never remove their listeners, and all tests share one document.
 let heard: MockInstance<typeof window.addEventListener>
 afterEach(() => {
+  vi.useRealTimers()
   for (const [kind, listener] of heard.mock.calls) if (kind.startsWith('page')) window.removeEventListener(kind, listener)
 })
 
+/** Advances the clock until an operation that is expected to time out has finished. */
+async function runOutClock(operation: Promise<unknown>) {
+  const ticker = setInterval(() => vi.advanceTimersByTime(1000), 5)
+  await operation.finally(() => clearInterval(ticker))
+}
+
 beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] })
   heard = vi.spyOn(window, 'addEventListener')
   window.history.replaceState(null, '', `${base}/add`)
   sessionStorage.clear()
   localStorage.clear()
 })
 
-describe('a session', () => {
-  it('that is held in the tab goes on', async () => {
+describe('Session', () => {
+  it('restores a stored session', async () => {
     stored(600)
     const session = new Session(config)
     await session.start(here)
@@ -48,14 +56,14 @@ describe('a session', () => {
     expect(localStorage.length).toBe(0)
   })
 
-  it('that there is none of asks the provider', async () => {
+  it('starts signed out without one', async () => {
     const session = new Session(config)
     await session.start(here)
     expect(session.now()).toEqual({ state: 'out', why: 'unknown' })
     expect(session.token()).toBeUndefined()
   })
 
-  it('is renewed once, however many want to know, and without a word', async () => {
+  it('shares one refresh between callers', async () => {
     stored(600)
     const renewals = provider(() => Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }))
     const session = new Session(config)
@@ -66,16 +74,15 @@ describe('a session', () => {
     expect(session.now()).toEqual({ state: 'in', who: 'ada', sub: 's' })
   })
 
-  it('whose token is about to expire has none until it is renewed', async () => {
+  it('withholds a token that is about to expire', async () => {
     stored(600)
     const session = new Session(config)
     await session.start(here)
-    vi.useFakeTimers({ now: Date.now() + 580_000 })
+    vi.setSystemTime(Date.now() + 580_000)
     expect(session.token()).toBeUndefined()
-    vi.useRealTimers()
   })
 
-  it('that the provider ended is over', async () => {
+  it('expires on invalid_grant', async () => {
     stored(600)
     provider(() => Response.json({ error: 'invalid_grant' }, { status: 400 }))
     const session = new Session(config)
@@ -87,7 +94,7 @@ describe('a session', () => {
     expect(sessionStorage.getItem(key)).toBeNull()
   })
 
-  it('goes on with the token that it has while the provider is not there', async () => {
+  it('keeps a valid token during a provider outage', async () => {
     stored(600)
     provider(() => {
       throw new TypeError('failed to fetch')
@@ -98,27 +105,26 @@ describe('a session', () => {
   })
 
   it.each<[string, () => Response]>([
-    ['that is not there', () => { throw new TypeError('failed to fetch') }],
-    ['that is broken', () => new Response('<html>', { status: 503, headers: { 'Content-Type': 'text/html' } })],
-    ['that is broken and says so', () => Response.json({ error: 'server_error' }, { status: 500 })],
-    ['that is busy', () => Response.json({ error: 'temporarily_unavailable' }, { status: 503 })],
-    ['that is asked too often', () => Response.json({ error: 'too_many_requests' }, { status: 429 })],
-  ])('outlives its token at a provider %s, and goes on when it is back', async (_, answer) => {
+    ['outage', () => { throw new TypeError('failed to fetch') }],
+    ['error page', () => new Response('<html>', { status: 503, headers: { 'Content-Type': 'text/html' } })],
+    ['server_error', () => Response.json({ error: 'server_error' }, { status: 500 })],
+    ['overload', () => Response.json({ error: 'temporarily_unavailable' }, { status: 503 })],
+    ['rate limit', () => Response.json({ error: 'too_many_requests' }, { status: 429 })],
+  ])('recovers from a provider %s', async (_, answer) => {
     stored(600)
     let back = false
     provider(() => (back ? Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }) : answer()))
     const session = new Session(config)
     await session.start(here)
-    vi.useFakeTimers({ now: Date.now() + 700_000, toFake: ['Date'] })
+    vi.setSystemTime(Date.now() + 700_000)
     await expect(session.renew()).rejects.toMatchObject({ code: 'no-provider' })
     expect(session.now()).toMatchObject({ state: 'in' })
     expect(sessionStorage.getItem(key)).toContain('again')
     back = true
     expect(await session.renew()).toBe('second')
-    vi.useRealTimers()
   })
 
-  it('that is opened with an ended token while the provider is away goes on, too', async () => {
+  it('restores an expired token during a provider outage', async () => {
     stored(-5)
     provider(() => {
       throw new TypeError('failed to fetch')
@@ -129,7 +135,7 @@ describe('a session', () => {
     expect(sessionStorage.getItem(key)).toContain('again')
   })
 
-  it.each(['invalid_grant', 'invalid_client', 'unauthorized_client', 'login_required'])('is over with %s', async (error) => {
+  it.each(['invalid_grant', 'invalid_client', 'unauthorized_client', 'login_required'])('ends on %s', async (error) => {
     stored(600)
     provider(() => Response.json({ error }, { status: 400 }))
     const session = new Session(config)
@@ -138,7 +144,7 @@ describe('a session', () => {
     expect(sessionStorage.getItem(key)).toBeNull()
   })
 
-  it('does not offer a token again that was refused', async () => {
+  it('never returns a rejected token', async () => {
     stored(600)
     provider(() => {
       throw new TypeError('failed to fetch')
@@ -149,22 +155,22 @@ describe('a session', () => {
     expect(await session.renew('another')).toBe('first')
   })
 
-  it('that the provider refuses says why, in text', async () => {
+  it('reports the provider’s error', async () => {
     const session = new Session(config)
     const state = 'f00'
     sessionStorage.setItem(`oidc.${state}`, JSON.stringify({ id: state, created: Math.floor(Date.now() / 1000), request_type: 'si:r', code_verifier: 'v', authority: config.issuer, client_id: config.clientId, redirect_uri: `${here}signed-in`, scope: 'openid profile', response_mode: 'query' }))
     const path = await session.start(`${here}signed-in?error=access_denied&error_description=no+entry&state=${state}`)
-    expect(session.now()).toMatchObject({ state: 'failed', what: 'the sign-in was refused: no entry' })
+    expect(session.now()).toMatchObject({ state: 'failed', what: 'Sign-in was denied: no entry' })
     expect(path).toBe(`${base}/`)
   })
 
-  it('that was begun in another tab says so', async () => {
+  it('reports a sign-in from another tab', async () => {
     const session = new Session(config)
-    await session.start(`${here}signed-in?code=c&state=unknown`)
-    expect(session.now()).toMatchObject({ state: 'failed', what: 'this sign-in was begun in another tab, or too long ago' })
+    await runOutClock(session.start(`${here}signed-in?code=c&state=unknown`))
+    expect(session.now()).toMatchObject({ state: 'failed', what: 'This sign-in has expired or was started in another tab' })
   })
 
-  it('that was left stays out', async () => {
+  it('stays signed out after logout', async () => {
     stored(600)
     const session = new Session(config)
     await session.start(`${here}signed-out`)
@@ -173,7 +179,7 @@ describe('a session', () => {
   })
 })
 
-describe('signing in again in another tab', () => {
+describe('reauthentication in a new tab', () => {
   const signInAddress = (tab: { location: { replace: ReturnType<typeof vi.fn> } }) => new URL(String(tab.location.replace.mock.lastCall?.[0]))
   const opens = () => {
     const tab = { opener: 'this', location: { replace: vi.fn() }, close: vi.fn() }
@@ -181,7 +187,7 @@ describe('signing in again in another tab', () => {
     vi.spyOn(window, 'close').mockReturnValue()
     return tab
   }
-  /** tokens is a provider's answer with an ID token; the page reads it and leaves its signature to the transport. */
+  /** A token response with an unsigned ID token. The client relies on TLS instead of checking the signature. */
   const tokens = (sub: string) => {
     const part = (doc: unknown) => btoa(JSON.stringify(doc)).replaceAll('=', '')
     const now = Math.floor(Date.now() / 1000)
@@ -196,7 +202,7 @@ describe('signing in again in another tab', () => {
     return session
   }
 
-  it('goes on with the token that the other tab’s code stands for, and neither tab leaves', async () => {
+  it('redeems the forwarded code', async () => {
     const asked = provider(() => tokens('s'))
     const tab = opens()
     const session = await endedSession()
@@ -206,11 +212,11 @@ describe('signing in again in another tab', () => {
     expect(session.now()).toMatchObject({ state: 'in', ended: { asking: true, tab: 'open' } })
     expect(tab.opener).toBeNull()
     const state = signInAddress(tab).searchParams.get('state') ?? ''
-    // What makes a token of the code is not where the other tab, a copy of this one, could have it.
+    // The verifier must not be in sessionStorage, which the new tab inherits.
     expect(JSON.stringify(sessionStorage)).not.toContain(state)
     const other = new Session(config)
     expect(await other.start(`${here}signed-in?code=c&state=${state}`)).toBe(`${base}/signed-in`)
-    expect(other.now()).toEqual({ state: 'beside' })
+    expect(other.now()).toEqual({ state: 'forwarded' })
     await expect.poll(() => session.now()).toEqual({ state: 'in', who: 's', sub: 's' })
     expect(session.token()).toBe('of-s')
     expect(other.token()).toBeUndefined()
@@ -218,7 +224,7 @@ describe('signing in again in another tab', () => {
     window.removeEventListener(signedInAgain, again)
   })
 
-  it('as somebody else is somebody else’s page', async () => {
+  it('switches to a different user', async () => {
     provider(() => tokens('eve'))
     const tab = opens()
     const session = await endedSession()
@@ -227,7 +233,7 @@ describe('signing in again in another tab', () => {
     await expect.poll(() => session.now()).toEqual({ state: 'in', who: 'eve', sub: 'eve' })
   })
 
-  it('that is refused says so, and can be tried again', async () => {
+  it('reports a denial', async () => {
     provider(() => Response.json({ error: 'invalid_grant' }, { status: 400 }))
     const tab = opens()
     const session = await endedSession()
@@ -236,19 +242,19 @@ describe('signing in again in another tab', () => {
     await expect.poll(() => session.now()).toMatchObject({ ended: { asking: true, tab: 'failed' } })
   })
 
-  it('with an answer that nobody asked for changes nothing', async () => {
+  it('ignores unsolicited responses', async () => {
     const asked = provider(() => tokens('eve'))
     opens()
     const session = await endedSession()
     await session.signInBeside()
     const other = new Session(config)
-    await other.start(`${here}signed-in?code=c&state=made-up`)
-    expect(other.now()).toMatchObject({ state: 'failed', what: 'this sign-in was begun in another tab, or too long ago' })
+    await runOutClock(other.start(`${here}signed-in?code=c&state=made-up`))
+    expect(other.now()).toMatchObject({ state: 'failed', what: 'This sign-in has expired or was started in another tab' })
     expect(session.now()).toMatchObject({ ended: { asking: true } })
     expect(asked()).toBe(0)
   })
 
-  it('that the browser does not allow says so, and can be put off', async () => {
+  it('reports a blocked tab and can be dismissed', async () => {
     vi.spyOn(window, 'open').mockReturnValue(null)
     const session = await endedSession()
     await session.signInBeside()
@@ -260,8 +266,8 @@ describe('signing in again in another tab', () => {
   })
 })
 
-describe('a tab that is a copy of another one', () => {
-  /** locks are a browser's, as far as a tab needs them. Who finds one held is told of. */
+describe('duplicated tabs', () => {
+  /** Fakes Web Locks. Calls `waited` when a lock is contended. */
   const locks = (waited = () => {}) => {
     const held = new Set<string>()
     const request = (name: string, { signal }: { signal: AbortSignal }, hold: () => Promise<void>) =>
@@ -286,15 +292,15 @@ describe('a tab that is a copy of another one', () => {
   }
   afterEach(() => void Reflect.deleteProperty(navigator, 'locks'))
 
-  it('leaves the other’s refresh token alone, and is signed in by the provider', async () => {
+  it('does not use the original’s refresh token', async () => {
     locks()
     stored(600)
     const asked = provider(() => Response.json({ error: 'invalid_grant' }, { status: 400 }))
     const first = new Session(config)
     await first.start(here)
-    // The copy has the same storage, and here it is the same one: what the first holds in memory is what counts.
+    // Both sessions share storage here, so the first one's in-memory token is what matters.
     const copy = new Session(config)
-    await copy.start(here)
+    await runOutClock(copy.start(here))
     expect(copy.now()).toEqual({ state: 'out', why: 'unknown' })
     expect(copy.token()).toBeUndefined()
     expect(sessionStorage.getItem(key)).toBeNull()
@@ -303,7 +309,7 @@ describe('a tab that is a copy of another one', () => {
     expect(asked()).toBe(0)
   })
 
-  it('is none when the tab is loaded again', async () => {
+  it('does not treat a reload as a duplicate', async () => {
     locks(() => window.dispatchEvent(new Event('pagehide')))
     stored(600)
     const before = new Session(config)
@@ -314,7 +320,7 @@ describe('a tab that is a copy of another one', () => {
   })
 })
 
-describe('a session that the provider ended while nothing is typed', () => {
+describe('silent sign-in', () => {
   const lapse = async (path: string) => {
     window.history.replaceState(null, '', path)
     stored(600)
@@ -327,25 +333,25 @@ describe('a session that the provider ended while nothing is typed', () => {
   }
   const asking = () => Object.keys(sessionStorage).filter((k) => /^oidc\.[0-9a-f]{32}$/.test(k)).map((k) => JSON.parse(sessionStorage.getItem(k) ?? '') as { data: unknown })
 
-  it('asks the provider once, without a word, and comes back to the same page', async () => {
+  it('runs once and returns to the same page', async () => {
     const session = await lapse(`${base}/addon/example`)
-    expect(session.now()).toEqual({ state: 'looking' })
+    expect(session.now()).toEqual({ state: 'checking' })
     await expect.poll(() => asking().map((s) => s.data)).toEqual([{ path: `${base}/addon/example`, quiet: true }])
     const state = Object.keys(sessionStorage).find((k) => /^oidc\.[0-9a-f]{32}$/.test(k))?.slice(5)
     const back = new Session(config)
     expect(await back.start(`${here}signed-in?error=login_required&state=${state}`)).toBe(`${base}/addon/example`)
     expect(back.now()).toEqual({ state: 'out', why: 'ended' })
-    // Not again right away.
+    // Silent sign-in is rate-limited.
     expect((await lapse(`${base}/`)).now()).toMatchObject({ state: 'in', ended: { asking: true } })
   })
 
-  it('stays where something may have been typed', async () => {
+  it('is skipped on pages with input', async () => {
     expect((await lapse(`${base}/add`)).now()).toMatchObject({ state: 'in', ended: { asking: true } })
     expect(asking()).toEqual([])
   })
 })
 
-describe('a session that was left', () => {
+describe('sign-out', () => {
   const shown = () => window.dispatchEvent(Object.assign(new Event('pageshow'), { persisted: true }))
   const begun = async () => {
     stored(600, { id_token: 'who.it.was' })
@@ -355,7 +361,7 @@ describe('a session that was left', () => {
     return { session, reload }
   }
 
-  it('is gone here before the provider is asked', async () => {
+  it('clears tokens before contacting the provider', async () => {
     let token: string | undefined = 'unasked'
     let kept: string | null = 'unasked'
     const { session } = await begun()
@@ -372,16 +378,16 @@ describe('a session that was left', () => {
     expect(session.now()).toEqual({ state: 'out', why: 'left' })
   })
 
-  it('is not there again when the browser shows the page that it kept', async () => {
+  it('is not undone by the back/forward cache', async () => {
     const { session, reload } = await begun()
     sessionStorage.clear() // the next document of this tab has signed out
     shown()
     expect(session.token()).toBeUndefined()
-    expect(session.now()).toEqual({ state: 'looking' })
+    expect(session.now()).toEqual({ state: 'checking' })
     expect(reload).toHaveBeenCalledTimes(1)
   })
 
-  it('goes on in a kept page whose session is still this tab’s', async () => {
+  it('keeps a cached page whose session is current', async () => {
     const { session, reload } = await begun()
     shown()
     await Promise.resolve()
@@ -389,7 +395,7 @@ describe('a session that was left', () => {
     expect(reload).not.toHaveBeenCalled()
   })
 
-  it('and begun again as somebody else is that one’s', async () => {
+  it('reloads a cached page after a user switch', async () => {
     const { session, reload } = await begun()
     stored(600, { access_token: 'eve' })
     shown()

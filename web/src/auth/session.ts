@@ -7,83 +7,75 @@ import type { PageConfig } from '../api/types'
 import { pathOf, routeOf, type Route } from '../router'
 import { Tab } from './tab'
 
-/** Who uses the page: nobody yet, somebody, or nobody because of something that can be said. */
 export type SignIn =
-  | { state: 'looking' }
-  /** sub is the provider's name for them. With ended, their session is over: the page stays as it is, and they are asked to sign in again. */
+  | { state: 'checking' }
+  /** `ended` is set if the session has expired. The page stays mounted while the user signs in again. */
   | { state: 'in'; who: string; sub: string; ended?: Ended }
-  /**
-   * Nobody, and nothing went wrong. unknown: the provider is to be asked. left: the person signed out. ended: the session is over,
-   * and the provider, asked without a word, knows of no other.
-   */
+  /** unknown: the provider has not been checked. left: the user signed out. ended: silent sign-in failed. */
   | { state: 'out'; why: 'unknown' | 'left' | 'ended' }
-  /** On the way to the provider, with nothing left here. */
+  /** Redirecting to the provider. */
   | { state: 'leaving' }
-  /** This tab brought an answer of the provider to the tab that asked. */
-  | { state: 'beside' }
+  /** This tab forwarded an authorization response to another tab. */
+  | { state: 'forwarded' }
   | { state: 'failed'; what: string; hint: string }
 
-/** How it is with a session that has ended while the page was in use. */
+/** State of the prompt shown when a session expires during use. */
 export interface Ended {
-  /** Whether the person is asked now; who puts it off is asked again by the next call. */
+  /** Whether the dialog is open. After it is dismissed, the next request reopens it. */
   asking: boolean
-  /** The other tab to sign in: open, not allowed by the browser, or of no use. */
+  /** State of the sign-in tab. */
   tab?: 'open' | 'blocked' | 'failed'
 }
 
-/** What came of asking for another token. away: nobody can tell now. */
-type Renewal = 'renewed' | 'over' | 'away'
+/** over: the session has ended. unavailable: the provider could not be reached. */
+type Renewal = 'renewed' | 'over' | 'unavailable'
 
-/** State that comes back from the provider: the page that was asked for. */
+/** Application state that survives the redirect to the provider. */
 interface Returning {
   path: string
-  /** The provider was asked without a word, and has not been seen by anybody. */
+  /** The request used prompt=none. */
   quiet?: boolean
 }
 
-/** returning is what a sign-in comes back to: the page that was asked for, or the list when that is a part of signing in. */
+/** Returns to the requested page, or to the list if that page is itself part of the sign-in flow. */
 function returning(path: string): Returning {
   const { page } = routeOf(path)
   return { path: page === 'signed-in' || page === 'signed-out' ? pathOf({ page: 'list' }) : path }
 }
 
-/** A bearer is renewed when it has less than this many seconds left. */
+/** Tokens are refreshed this long before they expire. */
 const early = 30
 
-/** The provider is asked without a word at most this often, in milliseconds: a session that ends at once does not send the browser to and fro. */
+/** Rate-limits silent sign-ins, to prevent a redirect loop when sessions expire immediately. */
 const quietEvery = 60_000
 const quietKey = 'zae.asked'
 
-/** The pages on which nothing is typed that leaving them would lose. */
-const withoutInput = new Set<Route['page']>(['list', 'addon', 'setup', 'rules', 'rule', 'nowhere'])
+/** Pages that can redirect without losing user input. */
+const withoutInput = new Set<Route['page']>(['list', 'addon', 'setup', 'rules', 'rule', 'not-found'])
 
-/** The provider has so many seconds to answer. */
 const providerPatience = 10
 
 /**
- * What a provider says of a session that is over (RFC 6749, section 5.2; OpenID Connect Core, section 3.1.2.6). Anything else is
- * trouble on the way or at the provider, and passes: the refresh token is good for another try.
+ * Errors that end a session (RFC 6749 §5.2, OpenID Connect Core §3.1.2.6). All others are treated as transient and
+ * leave the refresh token in place.
  */
 const over = new Set([
   'invalid_grant', 'invalid_client', 'unauthorized_client', 'unsupported_grant_type', 'invalid_scope', 'access_denied',
   'login_required', 'interaction_required', 'consent_required', 'account_selection_required',
 ])
 
-/**
- * Session is the sign-in at the platform's OpenID provider: authorization code with PKCE, a token kept in this tab's
- * session and nowhere else, renewed with its refresh token.
- */
+/** OpenID Connect session (authorization code with PKCE). Tokens are kept only in this tab's sessionStorage. */
 export class Session implements Bearer {
   private readonly manager: UserManager
   private readonly beside: Beside
   private readonly store = storage()
   private readonly tab = new Tab(this.store)
-  /** The provider said that the session is over; nobody else can say that. */
+  /** The provider itself ended the session, as opposed to the API rejecting a token. */
   private lapsed = false
   private user: User | null = null
   private renewing: Promise<Renewal> | undefined
   private listeners = new Set<() => void>()
-  private current: SignIn = { state: 'looking' }
+  private current: SignIn = { state: 'checking' }
 
   constructor(
     config: PageConfig,
@@ -97,13 +89,13 @@ export class Session implements Bearer {
       post_logout_redirect_uri: origin + pathOf({ page: 'signed-out' }),
       response_type: 'code',
       scope: 'openid profile',
-      automaticSilentRenew: false, // renewed here, by who needs the token, so that one tab asks once
+      automaticSilentRenew: false, // refreshed on demand, one request at a time
       monitorSession: false,
       requestTimeoutInSeconds: providerPatience,
       silentRequestTimeoutInSeconds: providerPatience,
       loadUserInfo: false,
       revokeTokensOnSignout: false,
-      // This tab's session, also for what is remembered while the provider is asked: nothing outlives it.
+      // Redirect state also goes in sessionStorage, so nothing outlives the tab.
       userStore: new WebStorageStateStore({ store: this.store }),
       stateStore: new WebStorageStateStore({ store: this.store }),
     }
@@ -116,7 +108,6 @@ export class Session implements Bearer {
     return () => this.listeners.delete(changed)
   }
 
-  /** now is the sign-in as it is. */
   now = (): SignIn => this.current
 
   private tell(next: SignIn) {
@@ -124,7 +115,7 @@ export class Session implements Bearer {
     for (const changed of this.listeners) changed()
   }
 
-  /** start finds out who is signed in. It gives the path to go on with, when the provider sent the browser back. */
+  /** Restores the session or completes a sign-in. After a redirect, returns the path to navigate to. */
   async start(href: string = window.location.href): Promise<string | undefined> {
     window.addEventListener('pagehide', () => this.tab.leave())
     window.addEventListener('pageshow', this.shown)
@@ -140,19 +131,19 @@ export class Session implements Bearer {
         await this.tab.anew()
         this.take(user)
         const path = (user.state as Returning | undefined)?.path
-        return path !== undefined && routeOf(path).page !== 'nowhere' ? path : pathOf({ page: 'list' })
+        return path !== undefined && routeOf(path).page !== 'not-found' ? path : pathOf({ page: 'list' })
       }
       const user = await this.manager.getUser()
       if (user && (!user.expired || user.refresh_token)) {
         if (!(await this.tab.claim())) {
-          // A copy of another tab: what it has is the other one's. The provider knows who is there.
+          // This is a duplicated tab. The tokens belong to the original, so get new ones from the provider.
           await this.manager.removeUser()
           await this.tab.anew()
           this.tell({ state: 'out', why: 'unknown' })
           return undefined
         }
         this.user = user
-        // A provider that cannot be asked has ended nothing: the page goes on, and its calls say what they wait for.
+        // Stay signed in if the provider is unreachable. Individual requests report the outage.
         if ((user.expires_in ?? 0) > early || (await this.ask()) !== 'over') {
           this.take(this.user)
           return undefined
@@ -161,9 +152,9 @@ export class Session implements Bearer {
       this.tell({ state: 'out', why: 'unknown' })
     } catch (err) {
       if (unasked(err) && (await handOver(href))) {
-        this.tell({ state: 'beside' })
+        this.tell({ state: 'forwarded' })
         window.close()
-        return pathOf({ page: 'signed-in' }) // without the answer
+        return pathOf({ page: 'signed-in' }) // drops the code from the URL
       }
       const back = err instanceof ErrorResponse ? (err.state as Returning | undefined) : undefined
       if (back?.quiet) {
@@ -176,7 +167,6 @@ export class Session implements Bearer {
     return undefined
   }
 
-  /** forget leaves nothing of the session in this tab. */
   private async forget() {
     this.user = null
     this.beside.close()
@@ -190,7 +180,6 @@ export class Session implements Bearer {
     this.tell({ state: 'in', who: nameOf(user), sub: user.profile.sub })
   }
 
-  /** goOn is told what came of signing in again in another tab. */
   private readonly goOn = (user: User | undefined) => {
     if (!user) {
       this.asking({ asking: true, tab: 'failed' })
@@ -204,17 +193,15 @@ export class Session implements Bearer {
     if (this.current.state === 'in' && !this.user) this.tell({ ...this.current, ended })
   }
 
-  /** signInBeside signs in again in another tab, and leaves this one as it is. */
   signInBeside = async () => {
     this.asking({ asking: true, tab: await this.beside.ask() })
   }
 
-  /** later puts signing in again off. */
   later = () => {
     if (this.current.state === 'in' && this.current.ended) this.asking({ ...this.current.ended, asking: false })
   }
 
-  /** signIn leaves for the provider, which sends the browser back to the page that was asked for. */
+  /** Redirects to the provider, which returns to `path`. */
   signIn = async (path: string = window.location.pathname) => {
     try {
       await this.manager.signinRedirect({ state: returning(path) })
@@ -223,7 +210,7 @@ export class Session implements Bearer {
     }
   }
 
-  /** signOut ends the session here and at the provider. Here first: from then on nothing is read or written with it. */
+  /** Clears the local session first, so that no further request uses it, then signs out at the provider. */
   signOut = async () => {
     const held = this.user
     this.user = null
@@ -232,19 +219,16 @@ export class Session implements Bearer {
     try {
       await this.manager.signoutRedirect(held?.id_token ? { id_token_hint: held.id_token } : {})
     } catch {
-      // A provider that ends no sessions, or does not answer: what is here is gone in any case.
+      // The provider is unreachable or has no logout endpoint. The local session is already cleared.
       this.tell({ state: 'out', why: 'left' })
     }
   }
 
-  /**
-   * shown looks at a page that the browser kept whole and shows again, as with its Back. Who signed out meanwhile, signed in anew or
-   * went to the provider has left another session behind than the page still has.
-   */
+  /** Reloads a page restored from the back/forward cache if the session changed in the meantime. */
   private readonly shown = (e: PageTransitionEvent) => {
     if (!e.persisted) return
     const { current } = this
-    if (current.state === 'in' && !this.user) return // over, and says so
+    if (current.state === 'in' && !this.user) return // already shown as expired
     if (current.state === 'in' && this.user?.access_token === this.storedToken()) {
       void this.tab.claim().then((own) => {
         if (!own) this.loadAgain()
@@ -263,11 +247,11 @@ export class Session implements Bearer {
 
   private loadAgain() {
     this.user = null
-    this.tell({ state: 'looking' })
+    this.tell({ state: 'checking' })
     this.reload()
   }
 
-  /** signInAsOther drops the token that was not enough, to sign in as somebody else and come back to the same page. */
+  /** Forces a login prompt, then returns to the current page. */
   signInAsOther = async () => {
     this.user = null
     this.tell({ state: 'leaving' })
@@ -284,19 +268,19 @@ export class Session implements Bearer {
     return this.user.access_token
   }
 
-  /** renew gives another token than the one that was refused. It fails when only a provider that is away could. */
+  /** Returns a token other than the rejected one. Throws if that requires the provider and it is unreachable. */
   renew = async (refused?: string): Promise<string | undefined> => {
     const fresh = this.token()
-    if (refused !== undefined && fresh !== undefined && fresh !== refused) return fresh // renewed meanwhile
+    if (refused !== undefined && fresh !== undefined && fresh !== refused) return fresh // already refreshed
     const came = await this.ask()
     const held = this.user
-    // A token holds for as long as it holds, whatever the provider is up to.
+    // An unexpired token is still usable if the refresh failed.
     if (held && !held.expired && held.access_token !== refused) return held.access_token
-    if (came === 'away') throw providerAway()
+    if (came === 'unavailable') throw providerAway()
     return undefined
   }
 
-  /** ask asks the provider once, however many want to know. */
+  /** Concurrent callers share one request. */
   private ask(): Promise<Renewal> {
     this.renewing ??= this.askOnce().finally(() => {
       this.renewing = undefined
@@ -316,7 +300,7 @@ export class Session implements Bearer {
       if (user) this.user = user
       return user ? 'renewed' : 'over'
     } catch (err) {
-      if (!(err instanceof ErrorResponse) || !over.has(err.error ?? '')) return 'away'
+      if (!(err instanceof ErrorResponse) || !over.has(err.error ?? '')) return 'unavailable'
       if (this.user === held) {
         await this.manager.removeUser()
         this.user = null
@@ -344,9 +328,9 @@ export class Session implements Bearer {
     return true
   }
 
-  /** askQuietly asks the provider whether it has another session of the same browser. It shows nothing, and nobody has to do anything. */
+  /** Tries to sign in without interaction, in case the provider has another session for this browser. */
   private async askQuietly(path: string, was: SignIn) {
-    this.tell({ state: 'looking' })
+    this.tell({ state: 'checking' })
     try {
       await this.manager.signinRedirect({ prompt: 'none', state: { path, quiet: true } satisfies Returning })
     } catch {
@@ -371,22 +355,22 @@ function nameOf(user: User): string {
   return username ?? name ?? email ?? sub
 }
 
-/** failure is what there is to say of a sign-in that did not come about. The provider's own words are text only. */
+/** Describes a failed sign-in. The provider's message is untrusted and rendered only as text. */
 function failure(err: unknown): SignIn {
   if (err instanceof ErrorResponse) {
     return {
       state: 'failed',
-      what: `the sign-in was refused: ${err.error_description ?? err.error ?? 'the provider gave no reason'}`,
-      hint: err.error === 'access_denied' ? 'sign in again, as somebody who may' : 'sign in again; if it stays like this, whoever runs the provider has to look at the client of this page',
+      what: `Sign-in was denied: ${err.error_description ?? err.error ?? 'no reason provided'}`,
+      hint: err.error === 'access_denied' ? 'Sign in with an account that has access' : 'Sign in again. If the problem persists, ask an admin to check the client settings at the provider.',
     }
   }
   if (unasked(err)) {
-    return { state: 'failed', what: 'this sign-in was begun in another tab, or too long ago', hint: 'sign in again' }
+    return { state: 'failed', what: 'This sign-in has expired or was started in another tab', hint: 'Sign in again' }
   }
-  return { state: 'failed', what: 'the sign-in provider could not be reached', hint: 'see whether this device is online and trusts the provider’s certificate, then sign in again' }
+  return { state: 'failed', what: 'Cannot reach the sign-in provider', hint: 'Check your network connection and that this device trusts the provider’s certificate, then sign in again' }
 }
 
-/** unasked tells of an answer that this tab did not ask for. */
+/** Whether the authorization response belongs to a request that this tab did not make. */
 function unasked(err: unknown): boolean {
   return err instanceof Error && (err.message.includes('No matching state') || err.message.includes('No state'))
 }

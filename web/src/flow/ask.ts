@@ -4,19 +4,19 @@ import type { AddonChart, PatchRequest } from '../api/types'
 import { changedSince } from './change'
 import { landed, type Begun } from './putback'
 
-/** What came of asking for a change: it is being planned, somebody else changed the addon since, or why it is not. */
-export type Asked = 'planned' | 'elsewhere' | ApiError
+/** conflict: another user changed the addon first. */
+export type Asked = 'planned' | 'conflict' | ApiError
 
 /**
- * askFor has a change of an addon planned. It is laid over the generation that was looked at, and over no other; given up, it
- * goes back to what there was before all that was begun here.
+ * Suspends and patches an addon so that the operator plans the change, provided that its generation is unchanged.
+ * Records the state before this tab's first change, for reverting.
  */
 export async function askFor(api: Api, begun: Map<string, Begun>, looked: AddonChart, patchOf: (now: AddonChart) => PatchRequest): Promise<Asked> {
   const { name, generation } = looked
   let sent: { now: AddonChart; patch: PatchRequest; start: AddonChart | undefined } | undefined
   try {
     const { doc: now } = await api.addon(name)
-    if (now.generation !== generation) return 'elsewhere'
+    if (now.generation !== generation) return 'conflict'
     const patch: PatchRequest = { ...patchOf(now), suspend: true, generation }
     const earlier = begun.get(name)
     const start = earlier && earlier.own === generation ? earlier.before : now
@@ -27,13 +27,13 @@ export async function askFor(api: Api, begun: Map<string, Begun>, looked: AddonC
     return 'planned'
   } catch (err) {
     const problem = asApiError(err)
-    // All answers may be lost of a change that was made.
+    // The write may have succeeded even though every response was lost.
     const after = sent && problem.unsure ? await api.addon(name).catch(() => undefined) : undefined
     if (sent && after && landed(sent.now, sent.patch, after.doc)) {
       begun.set(name, { before: sent.start, own: after.doc.generation })
       return 'planned'
     }
     if (!problem.unsure) begun.delete(name)
-    return (await changedSince(api, name, generation, problem)) === undefined ? problem : 'elsewhere'
+    return (await changedSince(api, name, generation, problem)) === undefined ? problem : 'conflict'
   }
 }

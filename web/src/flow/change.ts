@@ -4,33 +4,31 @@ import { ApiError, asApiError } from '../api/problem'
 import type { AddonChart, Change, Install, PatchRequest } from '../api/types'
 import { landed, putBack, restore, targetOf, writeBack, type Begun, type Earlier, type Verdict } from './putback'
 
-/** Where a change is: what the page shows of it besides the addon itself. */
 export interface ChangeState {
-  /** A write is on its way, or one waits for it. */
+  /** A write is in flight or queued. */
   writing: boolean
-  /** The install was sent. */
   installing: boolean
-  /** The plan changed between being read and being installed: it is shown again, and nothing was installed. */
+  /** The plan changed after it was displayed, so the user must review it again. */
   moved: boolean
-  /** Somebody else changed the addon: its generation. Nothing of it was overwritten. */
+  /** The addon's generation after a conflicting change by another user. */
   elsewhere: number | undefined
   error: ApiError | undefined
-  /** The generation that the last write made: an addon of an earlier one is not what is being changed any more. */
+  /** The generation produced by our last write. Older documents are stale. */
   own: number
-  /** Values that were sent and are not in an answer yet, so that the next edit is laid over them. */
+  /** Optimistic values that the server has not returned yet. The next edit builds on them. */
   values: AddonChart['values'] | undefined
 }
 
 const still: ChangeState = { writing: false, installing: false, moved: false, elsewhere: undefined, error: undefined, own: 0, values: undefined }
 
 /**
- * Changing takes the edits of one addon to the API, one write at a time: what is edited meanwhile goes together with the
- * next. Before each write it looks whether somebody else changed the addon, and then writes nothing.
+ * Sends an addon's edits to the API one write at a time, merging edits that arrive in between. Before each write
+ * it rereads the addon and stops if another user has changed it.
  */
 export class Changing {
   private static readonly all = new WeakMap<Map<string, Begun>, Map<string, Changing>>()
 
-  /** of is what takes the edits of an addon. A page that comes while a write of the one before is on its way goes on with that. */
+  /** Reuses the addon's previous controller if it still has a write in flight. */
   static of(api: Api, name: string, begun: Map<string, Begun>): Changing {
     const all = Changing.all.get(begun) ?? new Map<string, Changing>()
     Changing.all.set(begun, all)
@@ -45,18 +43,17 @@ export class Changing {
   private readonly listeners = new Set<() => void>()
   private pending: Change | undefined
   private running: Promise<void> | undefined
-  /** The addon as it was looked at last. */
+  /** The addon as last read. */
   private last: AddonChart | undefined
-  /** A write that may have been made though no answer said so, and what it was laid over. */
+  /** A write with an unknown outcome, and the document it was based on. */
   private perhaps: { over: AddonChart; change: Change } | undefined
-  /** The change that waits for a look at the addon. */
+  /** The change waiting for the pre-write read. */
   private looking: Change | undefined
-  /** The page goes away. */
   private leaving = false
-  /** The addon as the edits are based on; its generation is the one that is expected. */
+  /** The document that edits are based on. */
   private base: AddonChart | undefined
   private wrote: Begun | undefined
-  /** Paths of secrets that were sent. Their values are not kept. */
+  /** Notified with the paths, never the values, of saved secrets. */
   private sentListeners = new Set<(paths: string[]) => void>()
 
   constructor(
@@ -87,42 +84,39 @@ export class Changing {
     for (const changed of this.listeners) changed()
   }
 
-  /** The generation that the addon should be of, when nobody else changes it. */
+  /** The addon's generation, assuming that no other user has changed it. */
   private expected(): number {
     return this.wrote && this.wrote.own !== 0 ? this.wrote.own : (this.base?.generation ?? 0)
   }
 
-  /** begin takes the addon that edits are based on, where there is none yet. */
+  /** Sets the base document if there is none yet. */
   begin(doc: AddonChart) {
     if (!this.base) this.seen(doc)
   }
 
-  /**
-   * seen takes the addon as it is now. The first one is what edits are based on. What somebody else makes of it is only
-   * followed where nothing here is lost by it: it is told whether it was.
-   */
-  seen(doc: AddonChart, untouched = false): 'follows' | undefined {
+  /** Handles a server update. Returns 'adopted' if it adopted another user's change, which requires `untouched`. */
+  seen(doc: AddonChart, untouched = false): 'adopted' | undefined {
     if (this.isOld(doc)) return undefined
     if (!this.base) {
-      // A change that was begun before and changed by somebody else since is theirs now.
+      // Another user has changed the addon since, so our earlier change is no longer ours to revert.
       if (this.wrote && this.wrote.own !== 0 && doc.generation !== this.wrote.own) this.forget()
       this.base = doc
       return undefined
     }
-    if (this.running) return undefined // it may be our own write, whose answer is still to come
+    if (this.running) return undefined // may be our own in-flight write
     if (this.isOurs(doc)) return undefined
     if (doc.generation > this.expected()) {
       if (untouched && !this.state.installing && this.state.elsewhere === undefined) {
         this.accept(doc)
         this.set({ moved: doc.suspended })
-        return 'follows'
+        return 'adopted'
       }
       this.set({ elsewhere: doc.generation })
     } else if (this.state.values && doc.generation === this.expected()) this.set({ values: undefined })
     return undefined
   }
 
-  /** isOurs takes an addon for our own when it is just what a write made of it that no answer came to. */
+  /** Confirms the write with an unknown outcome if `doc` matches its expected result. */
   private isOurs(doc: AddonChart): boolean {
     const { perhaps } = this
     if (!perhaps || !landed(perhaps.over, { ...perhaps.change, suspend: true }, doc)) return false
@@ -131,7 +125,6 @@ export class Changing {
     return true
   }
 
-  /** taken is what follows from a write that was made. */
   private taken(generation: number, change: Change) {
     this.perhaps = undefined
     this.keep(generation)
@@ -139,12 +132,12 @@ export class Changing {
     if (paths.length > 0) for (const sent of this.sentListeners) sent(paths)
   }
 
-  /** theirs says that a call was refused because somebody else changed the addon, and how it is now. */
+  /** Records that another user moved the addon to this generation. */
   theirs(generation: number) {
     this.set({ elsewhere: generation })
   }
 
-  /** isOld tells that an addon is as it was before the last write here: what shows it is behind. */
+  /** Whether `doc` predates our last write. */
   isOld(doc: AddonChart): boolean {
     return doc.generation < this.state.own
   }
@@ -154,7 +147,7 @@ export class Changing {
     this.begun.delete(this.name)
   }
 
-  /** accept goes on from the addon as somebody else left it. What was not sent is not sent by itself. */
+  /** Adopts another user's changes as the new base. Unsent edits are not retried automatically. */
   accept(doc: AddonChart) {
     this.forget()
     this.base = doc
@@ -162,12 +155,11 @@ export class Changing {
     this.set({ ...still })
   }
 
-  /** over lets go of an error that does not hold any more. */
   over() {
     if (this.state.error) this.set({ error: undefined })
   }
 
-  /** edit sends a change, now or together with those that wait. */
+  /** Sends a change, or queues it behind the in-flight write. */
   edit = (change: Change) => {
     this.pending = merge(this.pending, change)
     this.set({ writing: true, error: undefined, moved: false, ...(change.values ? { values: change.values } : {}) })
@@ -189,17 +181,17 @@ export class Changing {
     }
   }
 
-  /** unseen waits until nothing is on its way any more, and gives why the last write failed when no page shows it. */
+  /** Waits for in-flight writes and returns their error if no mounted page displays it. */
   async unseen(): Promise<ApiError | undefined> {
     if (!this.running) return undefined
     await this.running
     if (this.listeners.size > 0) return undefined
-    return this.state.elsewhere === undefined ? this.state.error : new ApiError({ status: 0, code: 'conflict', detail: 'somebody else changed it meanwhile' })
+    return this.state.elsewhere === undefined ? this.state.error : new ApiError({ status: 0, code: 'conflict', detail: 'Another user changed the addon' })
   }
 
   /**
-   * leave sends what send gives and what waits, for a page that goes away: nobody would see the answer of a look before.
-   * A write that is on its way is not waited for, and what waits for it is lost; who leaves was warned of that.
+   * Flushes edits on page unload, skipping the pre-write read because its response would come too late. Edits
+   * queued behind an in-flight write are lost; the beforeunload prompt warns about that.
    */
   leave(send: () => void) {
     this.leaving = true
@@ -212,19 +204,19 @@ export class Changing {
     if (!change) return
     const sent = this.put(change, this.expected()).then(() => undefined)
     const before = this.running
-    // It may be looked at again all the same.
+    // The page may be restored from the back/forward cache.
     this.running = Promise.all([before, sent]).then(() => {
       this.running = undefined
       this.set({ writing: false })
     })
   }
 
-  /** write sends one change; it tells whether others may follow. */
+  /** Checks for conflicts, then sends the change. Returns whether later writes may proceed. */
   private async write(change: Change): Promise<boolean> {
     this.looking = change
     try {
       const { doc } = await this.api.addon(this.name)
-      if (this.looking !== change) return true // it was sent by leave
+      if (this.looking !== change) return true // already sent on unload
       this.looking = undefined
       if (doc.generation !== this.expected() && !this.isOurs(doc)) {
         this.set({ elsewhere: doc.generation, values: undefined })
@@ -240,7 +232,7 @@ export class Changing {
     return this.put(change, this.expected())
   }
 
-  /** put sends one change over a generation; it tells whether it was taken. */
+  /** Patches the addon if it is at the expected generation. Returns whether that succeeded. */
   private async put(change: Change, over: number): Promise<boolean> {
     try {
       this.wrote ??= { before: this.base, own: 0 }
@@ -254,7 +246,7 @@ export class Changing {
       const before = this.last?.generation === over ? this.last : undefined
       if (before && (error.unsure || error.code === 'conflict')) {
         this.perhaps = { over: before, change }
-        const now = await this.api.addon(this.name).catch(() => undefined) // it is looked for again later
+        const now = await this.api.addon(this.name).catch(() => undefined) // checked again on the next update
         if (now && this.isOurs(now.doc)) return true
         if (now && now.doc.generation === over && !error.unsure) this.perhaps = undefined
       }
@@ -276,7 +268,7 @@ export class Changing {
     this.set({ own })
   }
 
-  /** install installs the plan that is shown, and no other. It tells whether it was accepted. */
+  /** Installs exactly the displayed plan. Returns whether the server accepted it. */
   async install(shown: AddonChart): Promise<boolean> {
     if (this.state.installing || this.running) return false
     this.set({ installing: true, error: undefined, moved: false })
@@ -303,22 +295,19 @@ export class Changing {
     }
   }
 
-  /** canPutBack is what a change that was begun here is put back to; undefined when none was. */
+  /** The addon before this tab's first write, if there was one. */
   canPutBack(): AddonChart | undefined {
     return this.wrote?.before
   }
 
-  /**
-   * cancel puts back what runs, however many changes were planned over it. shown is the addon as it was when the answer
-   * was yes. It tells what came of it, and what was put back.
-   */
+  /** Reverts all pending changes. `shown` is the addon that the user saw when confirming. */
   async cancel(shown: AddonChart, installs: Install[]): Promise<Cancelled> {
     await this.running
     try {
       const { doc } = await this.api.addon(this.name)
       const before = this.wrote?.before
       const target = targetOf(doc, before, installs)
-      if (!target) return { came: 'not-known' }
+      if (!target) return { came: 'no-target' }
       const { to } = target
       const verdict = to === before ? putBack(doc, { before, own: this.wrote?.own ?? 0 }) : this.backFrom(doc, shown, to)
       if (verdict.do === 'write') {
@@ -328,33 +317,32 @@ export class Changing {
           const now = asApiError(err).unsure ? await this.api.addon(this.name).catch(() => undefined) : undefined
           if (now && landed(doc, verdict.patch, now.doc)) {
             this.forget()
-            return { came: 'put-back', to }
+            return { came: 'reverted', to }
           }
           if ((await changedSince(this.api, this.name, doc.generation, asApiError(err))) === undefined) throw err
           this.forget()
-          return { came: 'somebody-else' }
+          return { came: 'conflict' }
         }
       }
       this.forget()
-      if (verdict.do === 'write') return { came: 'put-back', to }
-      return verdict.why === 'as-it-was' ? { came: verdict.why, to } : { came: verdict.why }
+      if (verdict.do === 'write') return { came: 'reverted', to }
+      return verdict.why === 'unchanged' ? { came: verdict.why, to } : { came: verdict.why }
     } catch (err) {
       return { came: asApiError(err) }
     }
   }
 
-  /** backFrom is what leads to what runs from an addon that is still as it was shown, or as our last write left it. */
+  /** Reverts only if the addon is still as displayed, or as our last write left it. */
   private backFrom(doc: AddonChart, shown: AddonChart, to: Earlier): Verdict {
-    if (doc.generation !== shown.generation && doc.generation !== this.wrote?.own) return { do: 'nothing', why: 'somebody-else' }
+    if (doc.generation !== shown.generation && doc.generation !== this.wrote?.own) return { do: 'nothing', why: 'conflict' }
     if (!doc.suspended) return { do: 'nothing', why: 'installed' }
     return { do: 'write', patch: restore(doc, to) }
   }
 }
 
-/** What came of giving up a change. */
-export type Cancelled = { came: 'put-back' | 'as-it-was'; to: Earlier } | { came: 'installed' | 'somebody-else' | 'not-known' | ApiError; to?: undefined }
+export type Cancelled = { came: 'reverted' | 'unchanged'; to: Earlier } | { came: 'installed' | 'conflict' | 'no-target' | ApiError; to?: undefined }
 
-/** changedSince is the generation of an addon that somebody else changed under a write; undefined when the write failed otherwise. */
+/** Returns the addon's current generation if the write failed because of a concurrent change. */
 export async function changedSince(api: Api, name: string, over: number, error: ApiError): Promise<number | undefined> {
   if (error.code !== 'conflict' || over === 0) return undefined
   try {
@@ -365,13 +353,13 @@ export async function changedSince(api: Api, name: string, over: number, error: 
   }
 }
 
-/** merge lays one edit over another that was not sent yet. */
+/** Merges `b` into the unsent change `a`. */
 export function merge(a: Change | undefined, b: Change): Change {
   if (!a) return b
   const out: Change = {}
   const values = b.values ?? a.values
   if (values) out.values = values
-  // A path is in one of the three: what came last.
+  // Each path ends up in only one of the three secret fields; the later edit wins.
   const last = new Set([...Object.keys(b.secretValues ?? {}), ...Object.keys(b.secretRefs ?? {}), ...(b.clearSecrets ?? [])])
   const left = <T>(fields: Record<string, T> | undefined) => Object.entries(fields ?? {}).filter(([path]) => !last.has(path))
   const secretValues = Object.fromEntries([...left(a.secretValues), ...Object.entries(b.secretValues ?? {})])

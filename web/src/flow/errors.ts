@@ -1,13 +1,12 @@
 import type { AddonChart, Plan } from '../api/types'
 import { legible } from '../ui/words'
 
-/** A values error as it is shown: at its field, or without one. */
 export interface ValuesError {
   path: string
   message: string
 }
 
-/** errorsOf takes the values errors of a plan apart: "database.url: is required". Without a path they are of the whole. */
+/** Splits errors such as "database.url: is required". The path is empty for errors about the whole document. */
 export function errorsOf(plan: Plan | undefined): ValuesError[] {
   return (plan?.valuesErrors ?? []).map(legible).map((text) => {
     const at = text.indexOf(': ')
@@ -16,20 +15,17 @@ export function errorsOf(plan: Plan | undefined): ValuesError[] {
   })
 }
 
-/** refusals counts what stands in the way of a plan. */
+/** Counts the problems that block a plan. */
 export function refusals(plan: Plan | undefined): number {
   return (plan?.violations ?? []).length + (plan?.valuesErrors ?? []).length
 }
 
-/** chartFailed tells that a plan failed for its chart: it is not there, or cannot be read, and no input helps. */
+/** Whether the plan failed because the chart is missing or unreadable, which no input can fix. */
 export function chartFailed(doc: Pick<AddonChart, 'phase' | 'plan'>): boolean {
   return (doc.phase === 'PlanFailed' || doc.phase === 'Failed') && refusals(doc.plan) === 0
 }
 
-/**
- * neededInputs counts the inputs that a first plan still asks for, when there is nothing else in its way: that is how every
- * chart with required inputs begins, and no failure.
- */
+/** Counts missing inputs if they are all that blocks a first install. That is a normal state, not a failure. */
 export function neededInputs(doc: Pick<AddonChart, 'lastAppliedChart' | 'plan'>): number {
   const errors = errorsOf(doc.plan)
   if (doc.lastAppliedChart || errors.length !== refusals(doc.plan)) return 0

@@ -8,13 +8,13 @@ import { defaultName, isOlder, readReference } from './reference'
 import { byKind, inOrder, counted, rowsOf } from './rows'
 import { mergeAddons } from './watch'
 
-describe('a chart reference', () => {
+describe('chart references', () => {
   it.each([
     ['oci://ghcr.io/example/charts/example:1.2.0', '', { ref: 'oci://ghcr.io/example/charts/example', version: '1.2.0' }],
     ['oci://localhost:5000/example', '1.0.0', { ref: 'oci://localhost:5000/example', version: '1.0.0' }],
     [' oci://r/a ', ' 1.0.0 ', { ref: 'oci://r/a', version: '1.0.0' }],
     ['https://example.org/charts/Example-1.2.0.tgz', '', { ref: 'https://example.org/charts/Example-1.2.0.tgz', version: '' }],
-  ])('%s %s is taken', (ref, version, want) => {
+  ])('accepts %s %s', (ref, version, want) => {
     expect(readReference(ref, version)).toEqual(want)
   })
 
@@ -29,7 +29,7 @@ describe('a chart reference', () => {
     ['oci://user:word@r/a', '1.0.0', 'ref'],
     ['http://example.org/a.tgz', '', 'ref'],
     ['oci://r/a b', '1', 'ref'],
-  ])('%s %s is refused at its field', (ref, version, field) => {
+  ])('rejects %s %s', (ref, version, field) => {
     expect(readReference(ref, version)).toMatchObject({ field })
   })
 
@@ -41,12 +41,12 @@ describe('a chart reference', () => {
     ['https://example.org/my%2Fchart-1.tgz', 'chart-1'],
     ['oci://r/Under_score', ''],
     ['%zz', ''],
-  ])('%s names the addon %s', (ref, name) => {
+  ])('derives from %s the name %s', (ref, name) => {
     expect(defaultName(ref)).toBe(name)
   })
 })
 
-describe('a plan', () => {
+describe('plans', () => {
   const plan: Plan = {
     objects: [
       { kind: 'Secret', name: 'env' },
@@ -70,20 +70,20 @@ describe('a plan', () => {
     violations: ['ConfigMap/no: is immutable'],
   }
 
-  it('has a row per object, as the command line has', () => {
+  it('has one row per object', () => {
     expect(rowsOf(plan).map((r) => [r.op, `${r.object.kind}/${r.object.name}`, r.because, r.waitsFor])).toEqual([
       ['update', 'Secret/env', 'database-url', ''],
       ['update', 'Deployment/a', 'image 1 → 2, replicas, a, b and 5 more', 'rollout'],
       ['add', 'Deployment/new', 'new', 'rollout'],
       ['re-run', 'Job/migrate', 'values or pod template changed', 'completion'],
       ['keep', 'Service/a', '', ''],
-      ['refused', 'ConfigMap/no', 'the cluster does not accept the change', ''],
-      ['delete', 'PersistentVolumeClaim/data', 'no longer in the chart: its data may go with it', 'gone'],
+      ['refused', 'ConfigMap/no', 'rejected by the cluster', ''],
+      ['delete', 'PersistentVolumeClaim/data', 'no longer in the chart; its data may be deleted', 'deletion'],
     ])
     expect(counted(rowsOf(plan))).toEqual({ add: 1, update: 2, 're-run': 1, delete: 1, keep: 1, refused: 1 })
   })
 
-  it('has its values errors at their fields', () => {
+  it('splits values errors by path', () => {
     expect(errorsOf({ valuesErrors: ['database.url: is required', 'list[0].a: must be a string', 'template error at a/b.yaml:1:2', 'the values: are wrong'] })).toEqual([
       { path: 'database.url', message: 'is required' },
       { path: 'list[0].a', message: 'must be a string' },
@@ -93,7 +93,7 @@ describe('a plan', () => {
   })
 })
 
-describe('what goes with an addon', () => {
+describe('removal impact', () => {
   const doc: AddonChart = {
     name: 'a',
     chart: { ref: 'oci://r/a' },
@@ -121,49 +121,49 @@ describe('what goes with an addon', () => {
     },
   }
 
-  it('is claims with their data, generated keys and secret inputs', () => {
+  it('includes PVCs, generated values and secrets', () => {
     const loss = lossOf(doc, false)
     expect(loss).toMatchObject({ claims: [{ name: 'data' }], objects: [{ name: 'a' }], generated: ['key'], secrets: ['db.url'], ran: true })
     expect(losesData(loss)).toBe(true)
   })
 
-  it('is no data when the values are kept and there is no claim', () => {
+  it('loses no data with kept values and no PVC', () => {
     const noClaim = { ...doc, plan: { ...doc.plan, objects: [{ kind: 'Deployment', name: 'a' }] } }
     expect(losesData(lossOf(noClaim, true))).toBe(false)
     expect(losesData(lossOf(noClaim, false))).toBe(true)
     expect(losesData(lossOf(doc, true))).toBe(true)
   })
 
-  it('is not what was kept of an earlier addon of its name', () => {
+  it('excludes Secrets kept from a previous install', () => {
     const noClaim = { ...doc, secretKeys: ['db.url', 'token'], secretRefs: { 'db.url': { name: 'old', key: 'db.url' }, token: { name: 'new', key: 'token' } }, plan: { ...doc.plan, objects: [] } }
     const secret = (name: string, kept: boolean, generated = false) => ({ name, keys: [], kept, generated, referenced: [], seen: true })
-    const loss = lossOf(noClaim, false, [secret('old', true), secret('new', false), secret('the-generated', true, true), secret('nobody-reads-it', true)])
+    const loss = lossOf(noClaim, false, [secret('old', true), secret('new', false), secret('the-generated', true, true), secret('unreferenced', true)])
     expect(loss).toMatchObject({ secrets: ['token'], generated: [], outlives: ['old', 'the-generated'] })
     expect(losesData(loss)).toBe(false)
   })
 
-  it('is no data of one that was only planned', () => {
+  it('loses no data if never installed', () => {
     const planned: AddonChart = { ...doc, suspended: true }
     delete planned.lastAppliedChart
     expect(losesData(lossOf(planned, false))).toBe(false)
   })
 
-  it('of a planned change is what is there: not what it would add, and what it would remove', () => {
+  it('lists deployed objects, not planned ones', () => {
     const changed = { ...doc, suspended: true, plan: { ...doc.plan, changes: { added: [{ kind: 'PersistentVolumeClaim', name: 'data' }], removed: [{ kind: 'ConfigMap', name: 'old' }] } } }
     expect(lossOf(changed, false)).toMatchObject({ claims: [], objects: [{ name: 'a' }, { name: 'old' }] })
   })
 
-  it('may be generated values where the plan does not tell', () => {
+  it('assumes generated values without a plan', () => {
     const blind: AddonChart = { ...doc }
     delete blind.plan
     expect(losesData(lossOf(blind, false))).toBe(true)
   })
 })
 
-describe('the list', () => {
+describe('addon list', () => {
   const row = (name: string, more: Partial<Addon> = {}): Addon => ({ name, suspended: false, registered: false, components: [], phase: 'Installing', ...more })
 
-  it('keeps rows that stay the same, and says what changed of others', () => {
+  it('preserves unchanged rows and describes changes', () => {
     const was = mergeAddons(undefined, { addons: [row('a'), row('b'), row('c')] }, 1)
     const is = mergeAddons(was, { addons: [row('a'), row('b', { phase: 'Ready' }), row('d')] }, 2)
     expect(is.addons[0]).toBe(was.addons[0])
@@ -172,13 +172,13 @@ describe('the list', () => {
     expect(mergeAddons(is, { addons: [row('a'), row('b', { phase: 'Ready' }), row('d')] }, 3)).toBe(is)
   })
 
-  it('says what changed in the order of what matters', () => {
+  it('describes the most important change', () => {
     expect(seenChange(row('a'), row('a', { registered: true }))).toBe('registered')
     expect(seenChange(row('a'), row('a', { registrationError: 'x' }))).toBe('registration failed')
     expect(seenChange(row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 0, desired: 1 }] }), row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 1, desired: 1 }] }))).toBe('1/1 ready')
   })
 
-  it('knows the last write that did something', () => {
+  it('finds the last successful write', () => {
     const entry = (more: Partial<AuditEntry>): AuditEntry => ({ id: 1, time: '2031-01-01T00:00:00Z', subject: 's', client: 'c', verb: 'patchAddonChart', outcome: 'done', addon: 'a', ...more })
     const writes = lastWrites([
       entry({ outcome: 'refused' }),
@@ -190,32 +190,32 @@ describe('the list', () => {
     expect(writes.get('b')?.text).toBe('3 inputs changed')
   })
 
-  describe('tells what was installed from what was only planned', () => {
+  describe('installed and pending changes', () => {
     const chart = (version: string) => ({ ref: 'r', version })
     const entry = (verb: string, before: AuditEntry['before'], after: AuditEntry['after'], changed: string[] = []): AuditEntry => ({ id: 1, time: '2031-01-01T00:00:00Z', subject: 's', client: 'c', outcome: 'done', addon: 'a', verb, changed, ...(before ? { before } : {}), ...(after ? { after } : {}) })
     const runs = { chart: chart('1'), suspended: false }
     const waits = (version: string) => ({ chart: chart(version), suspended: true })
     const said = (...entries: AuditEntry[]) => lastWrites(entries).get('a')?.text
 
-    it('an upgrade is told by its versions, however many steps it took', () => {
+    it('summarizes a multi-step upgrade', () => {
       expect(said(entry('installAddonChart', waits('2'), { chart: chart('2') }), entry('patchAddonChart', waits('1'), waits('2')), entry('patchAddonChart', runs, waits('1'), ['x']))).toBe('1 → 2')
       expect(said(entry('installAddonChart', waits('1'), runs), entry('patchAddonChart', runs, waits('1'), ['x']))).toBe('x changed')
     })
 
-    it('the first install names its version', () => {
+    it('names the version of a first install', () => {
       expect(said(entry('installAddonChart', waits('1'), runs), entry('createAddonChart', undefined, waits('1')))).toBe('installed 1')
     })
 
-    it('an edit that waits is planned', () => {
+    it('marks pending edits as planned', () => {
       expect(said(entry('patchAddonChart', runs, waits('9')))).toBe('planned: 1 → 9')
       expect(said(entry('patchAddonChart', runs, waits('1'), ['x']))).toBe('planned: x changed')
     })
 
-    it('what is put back never ran', () => {
-      expect(said(entry('patchAddonChart', waits('9'), runs), entry('patchAddonChart', runs, waits('9')))).toBe('put back to 1')
+    it('recognizes a revert', () => {
+      expect(said(entry('patchAddonChart', waits('9'), runs), entry('patchAddonChart', runs, waits('9')))).toBe('reverted to 1')
     })
 
-    it('and so does what is seen', () => {
+    it('describes live transitions', () => {
       const at = (more: Partial<Addon>): Addon => ({ name: 'a', suspended: false, registered: true, phase: 'Ready', components: [], chart: { ...chart('1'), lastApplied: chart('1') }, ...more })
       const planned = at({ phase: 'Planned', suspended: true, chart: { ...chart('2'), lastApplied: chart('1') } })
       expect(seenChange(at({}), planned)).toBe('change planned')
@@ -226,17 +226,17 @@ describe('the list', () => {
   })
 })
 
-it('objects are by kind, and by name as people count', () => {
+it('sorts objects by kind and natural name order', () => {
   const o = (kind: string, name: string) => ({ kind, name })
   const list = [o('Secret', 'n-10'), o('Job', 'b'), o('Secret', 'n-2'), o('Job', 'a')]
   expect(inOrder(list, (x) => x).map((x) => x.name)).toEqual(['n-2', 'n-10', 'a', 'b'])
   expect(byKind(list)).toBe('2 Secret, 2 Job')
 })
 
-it('a button that cannot be pressed does not look pressable when it is pointed at', () => {
+it('gives disabled buttons no hover style', () => {
   const css = readFileSync('src/ui/parts.css', 'utf8')
   const hover = css.indexOf(".button[aria-disabled='true']:hover")
-  // The last of the rules that are as specific wins.
+  // Among equally specific rules, the last one wins.
   expect(hover).toBeGreaterThan(Math.max(...['.button.primary:hover', '.button.quiet:hover', '.button:hover'].map((rule) => css.indexOf(rule))))
 })
 
@@ -255,6 +255,6 @@ it.each([
   expect(isOlder(a, b)).toBe(want)
 })
 
-it('an http:// address says where an addon from an address is added', () => {
+it('explains how to register an http:// address', () => {
   expect(readReference('http://my-addon', '')).toMatchObject({ field: 'ref', wrong: expect.stringContaining('POST /api/portal/addons') as string })
 })

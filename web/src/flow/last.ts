@@ -1,14 +1,13 @@
 import type { Addon, AddonChart, AuditEntry, Chart } from '../api/types'
 
-/** What changed last of an addon: in words, and when. */
 export interface LastChange {
   text: string
   at: number
 }
 
 /**
- * lastWrites says of each addon what the last write did that did something, from entries that begin with the newest. What
- * is only planned is called so; an install is told by what it brought, against what ran before all that was planned.
+ * Summarizes each addon's last successful write from audit entries, newest first. An install is compared with the
+ * previously deployed revision.
  */
 export function lastWrites(entries: AuditEntry[]): Map<string, LastChange> {
   const of = new Map<string, AuditEntry[]>()
@@ -47,12 +46,12 @@ function wordsOf(e: AuditEntry, all: AuditEntry[]): string {
   }
   const was = e.before?.chart
   if (e.after?.suspended) return `planned: ${difference(ran ?? was, is, changed, 'a change')}`
-  // What was planned is not any more, and nothing was installed.
-  if (e.before?.suspended) return `put back to ${is?.version ?? 'what ran'}`
+  // Resuming without an install is a revert.
+  if (e.before?.suspended) return `reverted to ${is?.version ?? 'the deployed version'}`
   return difference(was, is, e.changed ?? [], 'changed')
 }
 
-/** over is what ran before the changes that were only planned, null for nothing, and which inputs they changed. */
+/** Finds the chart deployed before the pending changes (null if none), and the inputs they changed. */
 function over(all: AuditEntry[]): { ran: Chart | null | undefined; changed: string[] } {
   const changed = new Set<string>()
   for (const [i, e] of all.entries()) {
@@ -66,45 +65,42 @@ function over(all: AuditEntry[]): { ran: Chart | null | undefined; changed: stri
 
 function difference(was: Chart | undefined, is: Chart | undefined, changed: string[], otherwise: string): string {
   if (was?.version !== is?.version && was?.version && is?.version) return `${was.version} → ${is.version}`
-  if (was?.ref !== is?.ref) return 'another chart'
+  if (was?.ref !== is?.ref) return 'chart changed'
   if (changed.length > 2) return `${changed.length} inputs changed`
   return changed.length > 0 ? `${changed.join(', ')} changed` : otherwise
 }
 
-/** seenChange says what changed between two looks at an addon; empty for nothing that is worth a word. */
+/** Describes the difference between two snapshots of an addon, or returns '' if it is insignificant. */
 export function seenChange(was: Addon, is: Addon): string {
   const from = was.chart?.lastApplied?.version ?? ''
   const to = is.chart?.lastApplied?.version ?? ''
   if (from !== to && to !== '') return from ? `${from} → ${to}` : `${to} applied`
   if ((was.phase ?? '') !== (is.phase ?? '')) {
     if (runsAs(is)) return is.phase === 'Planned' ? 'change planned' : 'change refused'
-    // What ran all the time did not come from being planned.
+    // The addon kept running, so "Planned → Ready" would be misleading.
     if (from !== '' && (was.phase === 'Planned' || was.phase === 'PlanFailed')) return is.phase === 'Ready' ? 'Ready again' : is.phase || 'waiting'
     return `${was.phase || 'new'} → ${is.phase || 'waiting'}`
   }
-  if (was.registered !== is.registered) return is.registered ? 'registered' : 'not registered any more'
+  if (was.registered !== is.registered) return is.registered ? 'registered' : 'no longer registered'
   if (readyOf(was) !== readyOf(is)) return `${readyOf(is)} ready`
   if ((was.registrationError ?? '') !== (is.registrationError ?? '') && is.registrationError) return 'registration failed'
   return ''
 }
 
-/** toldChange is what the list says of the last change, for an addon that nobody changed through this instance lately. */
+/** Fallback for addons without recent audit entries. */
 export function toldChange(addon: Addon): LastChange | undefined {
   const at = Date.parse(addon.changedAt ?? '')
   if (Number.isNaN(at)) return undefined
   return { text: addon.address !== undefined ? 'registered' : addon.chart?.lastApplied ? 'installed' : 'added', at }
 }
 
-/** readyOf is how many of its components are ready: "2/3". */
+/** Formats ready and total components, such as "2/3". */
 export function readyOf(addon: Pick<Addon, 'components'>): string {
   const ready = addon.components.filter((c) => c.ready >= c.desired && !c.reason).length
   return `${ready}/${addon.components.length}`
 }
 
-/**
- * runsAs is how an installed addon is while a change of it waits, when its phase tells of the change; undefined when its
- * phase tells of what runs.
- */
+/** The health of the deployed revision while the phase describes a pending change; otherwise undefined. */
 export function runsAs(addon: Addon | AddonChart): 'Ready' | 'Degraded' | undefined {
   const applied = 'values' in addon ? addon.lastAppliedChart : addon.chart?.lastApplied
   if (!addon.suspended || !applied || (addon.phase !== 'Planned' && addon.phase !== 'PlanFailed')) return undefined

@@ -1,22 +1,22 @@
 import { own } from '../api/json'
 import type { AddonChart, ObjectRef, ValuesSecret } from '../api/types'
 
-/** What goes with an addon that is removed: the same as zae addon remove lists. */
+/** What removing an addon deletes. Matches the list that zae addon remove prints. */
 export interface Loss {
-  /** Objects that are there, but for claims. */
+  /** Deployed objects other than PVCs. */
   objects: ObjectRef[]
   claims: ObjectRef[]
-  /** Secret inputs that are set, and go with it. */
+  /** Paths of secret inputs. */
   secrets: string[]
-  /** Inputs that the operator generated, and that go with it. */
+  /** Paths of generated values. */
   generated: string[]
-  /** Secrets of such inputs that stay in any case, as those that were kept of an earlier addon of this name do. */
+  /** Secrets that are kept regardless, such as those from a previous install. */
   outlives: string[]
-  /** The plan does not tell what was generated. */
+  /** The plan does not show which values were generated. */
   unknown: boolean
-  /** Secret inputs and generated values stay. */
+  /** The user chose to keep secrets and generated values. */
   kept: boolean
-  /** Something was applied, so that there may be data. */
+  /** The addon was installed, so it may have data. */
   ran: boolean
 }
 
@@ -42,7 +42,7 @@ export function lossOf(doc: AddonChart, keep: boolean, known: ValuesSecret[] = [
   if (!loss.ran) return loss
   let objects = plan.objects ?? []
   if (doc.suspended) {
-    // A plan that is not installed: what it would add is not there, and what it would remove is.
+    // Undo the pending plan's additions and removals to get the deployed objects.
     const added = plan.changes?.added ?? []
     objects = objects.filter((o) => !added.some((a) => a.kind === o.kind && a.name === o.name))
     objects = [...objects, ...(plan.changes?.removed ?? [])]
@@ -51,7 +51,7 @@ export function lossOf(doc: AddonChart, keep: boolean, known: ValuesSecret[] = [
   return loss
 }
 
-/** losesData tells whether something goes that nobody can give again. */
+/** Whether removal deletes anything unrecoverable. */
 export function losesData(l: Loss): boolean {
   return l.ran && (l.claims.length > 0 || (!l.kept && (l.generated.length > 0 || l.unknown)))
 }

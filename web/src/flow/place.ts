@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState, type MouseEvent } from 'react'
 import { cameBack } from '../router'
 
-/** Where a list was left: what it showed, how far down it was, and which row was pressed at which height. */
+/** The list's filter, scroll offset and clicked row when the user navigated away. */
 interface Place {
   search: string
   y: number
@@ -10,18 +10,18 @@ interface Place {
 
 let left: Place | undefined
 
-/** leftSearch is what the list showed when it was left, for who comes back by a link, which has no query. */
+/** The current query string, or the saved one when returning through a back link. */
 export function leftSearch(): string {
   return window.location.search || (cameBack() ? (left?.search ?? '') : '')
 }
 
 /**
- * usePlace brings a list to where it was left, once its rows are there, when it was gone back to. It gives what notes
- * the row that is pressed: rows above it may be of another height by then.
+ * Restores the scroll position on back navigation. The returned click handler records an anchor row, because the
+ * rows above it may change height.
  */
 export function usePlace(there: boolean): (e: MouseEvent) => void {
   const [from] = useState(() => (cameBack() ? left : undefined))
-  // Before anything of it is seen, or can be pressed.
+  // Restore before the first paint.
   useLayoutEffect(() => {
     if (!there) return
     if (from) {

@@ -3,36 +3,36 @@ import { own, same } from '../api/json'
 import { ApiError, asApiError } from '../api/problem'
 import type { AddonChart, Install, PatchRequest, SecretRef, ValuesSecret } from '../api/types'
 
-// What becomes of a change that is not installed: the same rules as the command line's (internal/cli/settle.go).
+// Reverting a pending change follows the same rules as the CLI.
 
-/** A change that this page began: what there was before it, and which generation its last write made. */
+/** A change that was started in this tab and is not installed yet. */
 export interface Begun {
-  /** The addon before the first write; undefined when there was none. */
+  /** The addon before the first write; undefined for a new addon. */
   before: AddonChart | undefined
-  /** The generation that the last write made; 0 when it is not known whether there was one. */
+  /** The generation produced by our last write; 0 if the outcome is unknown. */
   own: number
 }
 
-/** What is put back to: a document, or what the history has of one. */
+/** A spec to revert to, from an earlier read or from the history. */
 export type Earlier = Pick<AddonChart, 'chart' | 'values' | 'secretRefs' | 'suspended'>
 
 export type Verdict =
   | { do: 'write'; patch: PatchRequest }
-  /** as-it-was: the write did not happen, or changed nothing. installed: the install was accepted after all. */
-  | { do: 'nothing'; why: 'as-it-was' | 'installed' | 'somebody-else' }
+  /** unchanged: the write had no effect. installed: the install was already accepted. */
+  | { do: 'nothing'; why: 'unchanged' | 'installed' | 'conflict' }
 
-/** putBack decides what to do about a change that is given up, from how the addon is now. */
+/** Decides how to discard a pending change. */
 export function putBack(now: AddonChart, begun: { before: AddonChart; own: number; asking?: boolean }): Verdict {
   const { before, own, asking } = begun
-  if (now.generation === before.generation && now.suspended === before.suspended) return { do: 'nothing', why: 'as-it-was' }
+  if (now.generation === before.generation && now.suspended === before.suspended) return { do: 'nothing', why: 'unchanged' }
   if (asking && !now.suspended) return { do: 'nothing', why: 'installed' }
-  // Not known to be ours, but one step on and suspended, as our write would have left it.
+  // With an unknown outcome, assume that the write was ours if the addon is suspended and one generation ahead.
   const perhapsOurs = own === 0 && now.generation === before.generation + 1 && now.suspended
-  if (!perhapsOurs && now.generation !== own) return { do: 'nothing', why: 'somebody-else' }
+  if (!perhapsOurs && now.generation !== own) return { do: 'nothing', why: 'conflict' }
   return { do: 'write', patch: restore(now, before) }
 }
 
-/** restore is the patch that leads from what is now to what was before. */
+/** Builds the patch that turns `now` into `before`. */
 export function restore(now: AddonChart, before: Earlier): PatchRequest {
   const patch: PatchRequest = { suspend: before.suspended }
   const is = now.chart
@@ -43,7 +43,7 @@ export function restore(now: AddonChart, before: Earlier): PatchRequest {
     if (was.version || is.version) patch.version = was.version ?? ''
   }
   if (!same(now.values, before.values)) patch.values = before.values
-  // Secret inputs go back by reference: no write ever changes a values Secret.
+  // Values Secrets are immutable, so restoring the references restores the secrets.
   const refs: [string, SecretRef][] = []
   const clear: string[] = []
   for (const [path, ref] of Object.entries(now.secretRefs)) {
@@ -60,8 +60,8 @@ export function restore(now: AddonChart, before: Earlier): PatchRequest {
 }
 
 /**
- * landed tells whether an addon is just what a patch makes of it, one write on: a write whose answers were all lost, and that
- * was made all the same. A secret is told by having another Secret.
+ * Whether `now` is exactly the result of applying `patch` to `before`. Detects writes whose responses were lost. A
+ * secret counts as written if it references a different Secret.
  */
 export function landed(before: AddonChart, patch: PatchRequest, now: AddonChart): boolean {
   if (now.generation !== before.generation + 1 || now.suspended !== (patch.suspend ?? before.suspended)) return false
@@ -81,12 +81,9 @@ export function landed(before: AddonChart, patch: PatchRequest, now: AddonChart)
   })
 }
 
-/**
- * planAgain is the patch that asks for what was installed then, as the command line's rollback does, with what cannot be had
- * again. known are the addon's values Secrets.
- */
+/** Builds a rollback patch like the CLI does, and lists what cannot be restored from the `known` Secrets. */
 export function planAgain(now: AddonChart, then: Install, known: ValuesSecret[]): { patch: PatchRequest; lost: string[] } {
-  const lost = then.valuesLeftOut ? ['its plain values are not remembered: those of now stay'] : []
+  const lost = then.valuesLeftOut ? ['Its values were not recorded, so the current values are kept'] : []
   const refs: [string, SecretRef][] = []
   for (const [path, ref] of Object.entries(then.secretRefs).sort(([a], [b]) => (a < b ? -1 : 1))) {
     const is = own(now.secretRefs, path)
@@ -95,13 +92,13 @@ export function planAgain(now: AddonChart, then: Install, known: ValuesSecret[])
       continue
     }
     if (is) refs.push([path, is])
-    lost.push(`the Secret that ${path} was read from is gone: ${is ? 'it stays as it is set now' : 'give it again if the plan misses it'}`)
+    lost.push(`The Secret for ${path} no longer exists; ${is ? 'the current value is kept' : 'set it again if the plan requires it'}`)
   }
   const to = { chart: then.chart, values: then.valuesLeftOut ? now.values : then.values, secretRefs: Object.fromEntries(refs), suspended: true }
   return { patch: restore(now, to), lost }
 }
 
-/** NotPutBack is why a change could not be put back, with the secret input that is to be given anew, where one is. */
+/** A failed revert, with the path of the secret that must be set again. */
 export class NotPutBack extends ApiError {
   constructor(
     cause: ApiError,
@@ -111,10 +108,7 @@ export class NotPutBack extends ApiError {
   }
 }
 
-/**
- * writeBack sends what leads back to before. A secret input that would be read from a Secret that is gone is not put back: the
- * addon would be without it from its next start on.
- */
+/** Sends a revert patch. Refuses to reference a deleted Secret, which would break the addon's next start. */
 export async function writeBack(api: Api, name: string, patch: PatchRequest, generation: number): Promise<void> {
   const refs = Object.entries(patch.secretRefs ?? {})
   const [first] = refs
@@ -122,12 +116,12 @@ export async function writeBack(api: Api, name: string, patch: PatchRequest, gen
     await api.patch(name, { ...patch, generation })
     return
   }
-  const kept = await api.valuesSecrets(name).catch(() => undefined) // without the list, the instance tells
+  const kept = await api.valuesSecrets(name).catch(() => undefined) // the server checks this too
   const gone = kept && refs.find(([path, ref]) => !kept.secrets.some((s) => s.name === ref.name && (!s.seen || s.keys.includes(ref.key || path))))
   if (gone) {
     const [path, ref] = gone
-    const detail = `the Secret ${ref.name}, which ${path} was read from, is not there any more`
-    throw new NotPutBack(new ApiError({ status: 0, code: 'conflict', detail, hint: `give ${path} anew, and install that` }), path)
+    const detail = `Secret ${ref.name}, which held ${path}, no longer exists`
+    throw new NotPutBack(new ApiError({ status: 0, code: 'conflict', detail, hint: `Set ${path} again, then install` }), path)
   }
   try {
     await api.patch(name, { ...patch, generation })
@@ -141,32 +135,25 @@ function sameRef(path: string, a: SecretRef, b: SecretRef): boolean {
   return a.name === b.name && (a.key || path) === (b.key || path)
 }
 
-/**
- * earlierFrom is what runs, as the history has it, for an addon whose change was begun somewhere else. Undefined when
- * nothing runs, or its values are not remembered.
- */
+/** Finds the deployed spec in the history. Undefined if nothing is deployed or its values were not recorded. */
 export function earlierFrom(now: AddonChart, installs: Install[]): Earlier | undefined {
   const runs = now.lastAppliedChart
   const last = installs[0]
   if (!runs || !last || last.valuesLeftOut) return undefined
   if (last.chart.ref !== runs.ref || (last.chart.digest ?? '') !== (runs.digest ?? '')) return undefined
-  // A digest is asked for only where another archive would come: of one version, it may have moved since.
+  // Pin the digest unless the version is known to still resolve to it.
   const chart = { ...last.chart }
   if (now.chart.ref === chart.ref && now.chart.version === chart.version && !now.chart.digest && now.plan?.chart?.digest === chart.digest) delete chart.digest
   return { chart, values: last.values, secretRefs: last.secretRefs, suspended: false }
 }
 
-/** What a change that is given up goes back to. */
 export interface Target {
   to: Earlier
-  /** It is what runs. Otherwise it is a change that was planned before this one, and stays planned. */
+  /** True if the target is the deployed revision, false if it is an earlier pending change. */
   runs: boolean
 }
 
-/**
- * targetOf is what runs where that can be known: what was there when the change was begun here, unless that was only a
- * change itself, or what the history has. Undefined when neither is known.
- */
+/** Prefers the deployed revision, from this tab or the history, and falls back to an earlier pending change. */
 export function targetOf(now: AddonChart, before: AddonChart | undefined, installs: Install[]): Target | undefined {
   if (before && !before.suspended) return { to: before, runs: true }
   const runs = earlierFrom(now, installs)
@@ -174,13 +161,12 @@ export function targetOf(now: AddonChart, before: AddonChart | undefined, instal
   return before ? { to: before, runs: false } : undefined
 }
 
-/** asksHistory tells whether only the history knows what an addon's change goes back to. */
+/** Whether the revert target can only be found in the history. */
 export function asksHistory(doc: AddonChart, before: AddonChart | undefined): boolean {
   return doc.suspended && doc.lastAppliedChart !== undefined && (before === undefined || before.suspended)
 }
 
-/** beforeText names what an addon was before, as the command line does. */
 export function beforeText(before: Earlier): string {
-  const text = before.chart.version || 'the chart it had'
+  const text = before.chart.version || 'the previous chart'
   return before.suspended ? `${text}, suspended` : text
 }

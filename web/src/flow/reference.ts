@@ -1,6 +1,6 @@
-// Chart references, judged before anything is sent as the command line does (decisions §2). The API judges them again.
+// Client-side validation of chart references, matching the CLI. The API validates them again.
 
-/** shownReference is a reference without its query, in which there may be a key to it: as the server shows it elsewhere. */
+/** Hides the query string, which may contain credentials. */
 export function shownReference(ref: string): string {
   const at = ref.search(/[?#]/)
   return at < 0 ? ref : `${ref.slice(0, at)}?…`
@@ -11,29 +11,29 @@ export interface Source {
   version: string
 }
 
-/** readReference takes the tag of an oci reference for its version; it says what is wrong with one that is none. */
+/** Validates a reference. The tag of an OCI reference becomes the version. */
 export function readReference(text: string, version: string): Source | { wrong: string; field: 'ref' | 'version' } {
   const ref = text.trim()
   const asked = version.trim()
-  if (ref === '') return { wrong: 'give the chart: oci://registry/path/chart, or an https:// link to a chart archive', field: 'ref' }
-  if (ref.length > 2048) return { wrong: 'a reference has at most 2,048 characters', field: 'ref' }
-  if (/\s/.test(ref)) return { wrong: 'a reference has no spaces', field: 'ref' }
-  if (/^[a-z+]+:\/\/[^/]*@/.test(ref)) return { wrong: 'a reference has no credentials: it is shown to everybody who may see the addon', field: 'ref' }
-  if (asked !== '' && !/^\w[\w.+-]{0,127}$/.test(asked)) return { wrong: 'a version has letters, digits, _ . + and -, at most 128: it is one version, and no range of them', field: 'version' }
+  if (ref === '') return { wrong: 'Enter oci://registry/path/chart or the https:// URL of a chart archive', field: 'ref' }
+  if (ref.length > 2048) return { wrong: 'Reference must be at most 2,048 characters long', field: 'ref' }
+  if (/\s/.test(ref)) return { wrong: 'Reference must not contain spaces', field: 'ref' }
+  if (/^[a-z+]+:\/\/[^/]*@/.test(ref)) return { wrong: 'Reference must not contain credentials: anyone who can view the addon can see it', field: 'ref' }
+  if (asked !== '' && !/^\w[\w.+-]{0,127}$/.test(asked)) return { wrong: 'Use an exact version (up to 128 letters, digits and _ . + -). Ranges are not supported.', field: 'version' }
   if (ref.startsWith('https://')) return { ref, version: asked }
-  if (ref.startsWith('http://')) return { wrong: 'an http:// address is that of an addon which runs already, and not of a chart: the API registers it (POST /api/portal/addons, “Addons from an address” in docs/api.md). A chart comes from oci:// or https://', field: 'ref' }
-  if (!ref.startsWith('oci://')) return { wrong: 'a reference starts with oci:// or https://', field: 'ref' }
-  if (ref.includes('@')) return { wrong: 'the digest of a chart goes into the field below', field: 'ref' }
+  if (ref.startsWith('http://')) return { wrong: 'Charts must use oci:// or https://. To register an addon that already runs at an http:// address, use POST /api/portal/addons (see docs/api.md).', field: 'ref' }
+  if (!ref.startsWith('oci://')) return { wrong: 'Reference must start with oci:// or https://', field: 'ref' }
+  if (ref.includes('@')) return { wrong: 'Enter the digest in the Digest field', field: 'ref' }
   const tag = /^(oci:\/\/[^/]+\/.*?):([^/:]+)$/.exec(ref)
   if (tag?.[1] !== undefined && tag[2] !== undefined) {
-    if (asked !== '' && asked !== tag[2]) return { wrong: `the reference says ${tag[2]}: give one version`, field: 'version' }
+    if (asked !== '' && asked !== tag[2]) return { wrong: `Version conflicts with tag ${tag[2]} in the reference`, field: 'version' }
     return { ref: tag[1], version: tag[2] }
   }
-  if (asked === '') return { wrong: 'an oci:// chart needs a version', field: 'version' }
+  if (asked === '') return { wrong: 'Version is required for oci:// charts', field: 'version' }
   return { ref, version: asked }
 }
 
-/** defaultName is the addon's name when nobody names it; empty when the reference gives no usable one. */
+/** Derives an addon name from a reference, or returns '' if the result is invalid. */
 export function defaultName(ref: string): string {
   let path: string
   try {
@@ -50,13 +50,13 @@ export function defaultName(ref: string): string {
   return nameProblem(name) === '' ? name : ''
 }
 
-/** nameProblem says what is wrong with an addon's name; empty when nothing is. */
+/** Returns an error message, or '' if the name is valid. */
 export function nameProblem(name: string): string {
-  if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name)) return 'a name has lower-case letters, digits and -, and starts and ends without -'
-  return name.length > 40 ? 'a name has at most 40 characters' : ''
+  if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name)) return 'Name must contain only lowercase letters, digits and hyphens, and must not start or end with a hyphen'
+  return name.length > 40 ? 'Name must be at most 40 characters long' : ''
 }
 
-/** isOlder tells whether a version comes before another; false when one of them is not a semantic version. */
+/** Compares semantic versions. Returns false if either is invalid. */
 export function isOlder(version: string | undefined, than: string | undefined): boolean {
   const a = semantic(version)
   const b = semantic(than)
@@ -72,7 +72,7 @@ export function isOlder(version: string | undefined, than: string | undefined): 
     if (word === other) continue
     const numbers = [word, other].map((w) => /^\d+$/.test(w))
     if (numbers[0] && numbers[1]) return Number(word) < Number(other)
-    if (numbers[0] !== numbers[1]) return numbers[0] === true // a number comes before a word
+    if (numbers[0] !== numbers[1]) return numbers[0] === true // numeric identifiers sort first
     return word < other
   }
   return a.pre.length < b.pre.length

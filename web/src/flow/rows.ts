@@ -1,6 +1,6 @@
 import type { Changes, ModifiedObject, ObjectRef, Plan } from '../api/types'
 
-/** What would become of an object: the words of the command line's plan. */
+/** The same operation names as in the CLI's plan. */
 export type Op = 'add' | 'update' | 're-run' | 'delete' | 'keep' | 'refused'
 
 export interface Row {
@@ -10,14 +10,13 @@ export interface Row {
   waitsFor: string
 }
 
-/** How many changed fields of an object are shown. */
 const shownFields = 3
 
 const is = (a: ObjectRef) => (b: ObjectRef) => a.kind === b.kind && a.name === b.name
 
 export const nameOf = (o: ObjectRef) => `${o.kind}/${o.name}`
 
-/** rowsOf has a row per object of a plan, those that stay as they are among them. */
+/** Returns one row per object, including unchanged ones. */
 export function rowsOf(plan: Plan): Row[] {
   const changes = plan.changes ?? {}
   const rows = (plan.objects ?? []).map((object): Row => {
@@ -26,7 +25,7 @@ export function rowsOf(plan: Plan): Row[] {
     const row = (op: Op, why: string, waits = waitsFor(object)): Row => ({ op, object, because: why, waitsFor: waits })
     if ((changes.added ?? []).some(is(object))) return row('add', 'new')
     if (modified && because === '' && (plan.violations ?? []).some((v) => v.startsWith(`${nameOf(object)}: `))) {
-      return row('refused', 'the cluster does not accept the change', '')
+      return row('refused', 'rejected by the cluster', '')
     }
     if (!modified && because === '') return row('keep', '', '')
     if (runsAgain(plan, modified, object)) return row('re-run', because || 'values or pod template changed')
@@ -34,13 +33,12 @@ export function rowsOf(plan: Plan): Row[] {
     return row('update', because || 'values or chart changed')
   })
   const removed = (changes.removed ?? []).map((object): Row => {
-    const because = object.kind === 'PersistentVolumeClaim' ? 'no longer in the chart: its data may go with it' : 'no longer in the chart'
-    return { op: 'delete', object, because, waitsFor: 'gone' }
+    const because = object.kind === 'PersistentVolumeClaim' ? 'no longer in the chart; its data may be deleted' : 'no longer in the chart'
+    return { op: 'delete', object, because, waitsFor: 'deletion' }
   })
   return [...rows, ...removed]
 }
 
-/** counted counts rows by what would become of them. */
 export function counted(rows: Row[]): Record<Op, number> {
   const n: Record<Op, number> = { add: 0, update: 0, 're-run': 0, delete: 0, keep: 0, refused: 0 }
   for (const r of rows) n[r.op]++
@@ -90,7 +88,7 @@ function imagesOf(changes: Changes, o: ObjectRef): string[] {
   })
 }
 
-/** splitImage takes the tag or digest off an image. */
+/** Splits an image into its repository and its tag or digest. */
 function splitImage(image: string): [string, string] | undefined {
   const at = image.indexOf('@')
   if (at >= 0) return [image.slice(0, at), image.slice(at + 1)]
@@ -101,13 +99,13 @@ function splitImage(image: string): [string, string] | undefined {
 
 const names = new Intl.Collator('en', { numeric: true })
 
-/** inOrder has objects by kind, in the order in which kinds come, and by name as people count: number-2 before number-10. */
+/** Groups by kind in order of appearance, then sorts names naturally (number-2 before number-10). */
 export function inOrder<T>(list: T[], objectOf: (one: T) => ObjectRef): T[] {
   const kinds = [...new Set(list.map((one) => objectOf(one).kind))]
   return [...list].sort((a, b) => kinds.indexOf(objectOf(a).kind) - kinds.indexOf(objectOf(b).kind) || names.compare(objectOf(a).name, objectOf(b).name))
 }
 
-/** byKind counts objects in words: "2 Deployment, 1 Secret". */
+/** Formats counts such as "2 Deployment, 1 Secret". */
 export function byKind(objects: ObjectRef[]): string {
   const n = new Map<string, number>()
   for (const o of objects) n.set(o.kind, (n.get(o.kind) ?? 0) + 1)

@@ -7,15 +7,14 @@ import type { Addon, AddonChart, Addons } from '../api/types'
 import { useServices } from '../services'
 import { seenChange, type LastChange } from './last'
 
-/** Something that is watched: what is known of it, and how fresh that is. */
 export interface Watched<T> {
   doc: T | undefined
   stream: StreamState
-  /** Why there is no document, or the last reading of it failed. */
+  /** The error of the last read. */
   error: ApiError | undefined
-  /** What it is about is not there any more. */
+  /** The resource was deleted or never existed. */
   gone: boolean
-  /** Reads it once; and follows it again, when it was gone and there is one again. */
+  /** Reads once, and restarts the watch if the resource was recreated. */
   refresh: () => void
 }
 
@@ -24,7 +23,7 @@ interface Source<R, T> {
   /** The kind of event that carries the document. */
   kind: string
   read: (signal: AbortSignal) => Promise<R>
-  /** Makes one document of what was known and what came, so that what is the same stays the same object. */
+  /** Merges an update, preserving the identity of unchanged objects. */
   merge: (was: T | undefined, is: R) => T
 }
 
@@ -67,7 +66,7 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
       },
     )
   }, [read, take, gone])
-  // The stream outlives what refreshing it depends on.
+  // A ref, so that a new refresh callback does not reconnect the stream.
   const mute = useRef(refresh)
   useEffect(() => {
     mute.current = refresh
@@ -79,7 +78,7 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
       renew: () => api.renew(),
       onEvent: (event) => {
         if (event.kind === kind) {
-          reading.current?.abort() // what is being read plainly may be older
+          reading.current?.abort() // an in-flight GET may be older than this event
           take(event.data as R)
         } else if (event.kind === 'deleted') setGone(true)
       },
@@ -95,7 +94,7 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
     }
   }, [api, path, kind, take, turn])
 
-  // One of the same name may have been made since; whoever comes back to the page sees that one.
+  // When the tab becomes visible, check whether the resource was recreated.
   useEffect(() => {
     if (!gone) return
     const look = () => {
@@ -108,7 +107,7 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
   return gone ? { doc: undefined, stream: 'over', error, gone, refresh } : { doc, stream, error, gone, refresh }
 }
 
-/** useAddon watches one chart addon. */
+/** Watches one chart addon. */
 export function useAddon(name: string): Watched<AddonChart> {
   const { api } = useServices()
   const read = useCallback((signal: AbortSignal) => api.addon(name, signal).then((t) => t.doc), [api, name])
@@ -119,14 +118,14 @@ function latest(_: AddonChart | undefined, is: AddonChart): AddonChart {
   return is
 }
 
-/** The list, with what changed while the page looked on. */
+/** The addon list, with the changes observed since the page loaded. */
 export interface SeenAddons extends Addons {
   seen: ReadonlyMap<string, LastChange>
-  /** What changed with the last look, in words. */
+  /** Descriptions of the latest update, for screen readers. */
   news: string[]
 }
 
-/** useAddons watches the list. A row that stays the same stays the same object, so that only others are drawn again. */
+/** Watches the list. Unchanged addons keep their identity, so their rows do not re-render. */
 export function useAddons(): Watched<SeenAddons> {
   const { api } = useServices()
   const read = useCallback((signal: AbortSignal) => api.addons(signal), [api])
@@ -135,7 +134,6 @@ export function useAddons(): Watched<SeenAddons> {
 
 const mergeNow = (was: SeenAddons | undefined, is: Addons) => mergeAddons(was, is, Date.now())
 
-/** mergeAddons lays the list as it is over the list as it was. */
 export function mergeAddons(was: SeenAddons | undefined, is: Addons, now: number): SeenAddons {
   if (!was) return { addons: is.addons, seen: new Map(), news: [] }
   const known = new Map<string, Addon>(was.addons.map((a) => [a.name, a]))
@@ -153,7 +151,7 @@ export function mergeAddons(was: SeenAddons | undefined, is: Addons, now: number
   return { addons, seen: changes.size > 0 ? new Map([...was.seen, ...changes]) : was.seen, news }
 }
 
-/** useLasting tells whether something has lasted for so many seconds. */
+/** Returns true once a condition has held for the given number of seconds. */
 export function useLasting(lasts: boolean, seconds: number): boolean {
   const [long, setLong] = useState(false)
   useEffect(() => {
@@ -167,7 +165,7 @@ export function useLasting(lasts: boolean, seconds: number): boolean {
   return lasts && long
 }
 
-/** useRead reads something once, and again when asked. */
+/** Fetches on mount, whenever `read` changes, and on demand. */
 export function useRead<T>(read: ((signal: AbortSignal) => Promise<T>) | undefined): { doc: T | undefined; error: ApiError | undefined; again: () => void } {
   const [result, setResult] = useState<{ doc?: T; error?: ApiError }>({})
   const [turn, setTurn] = useState(0)

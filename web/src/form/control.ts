@@ -4,9 +4,9 @@ import type { Field, Kind } from './fields'
 import { fits, judge, pretty, shown, typed, typedEntry, type Result } from './judge'
 import { isObject } from './tree'
 
-// What a control shows of a value, and what it makes of what is typed.
+// Conversions between values and the contents of form controls.
 
-/** controlOf is what a value is edited with: as JSON, when the field's own control cannot show it. */
+/** Picks the control for a value, falling back to JSON if the field's own control cannot represent it. */
 export function controlOf(field: Field, value: unknown): Kind {
   const { kind, input } = field
   if (value === undefined) return kind
@@ -26,17 +26,15 @@ export function controlOf(field: Field, value: unknown): Kind {
   }
 }
 
-/** textOf is a value as a control for text has it. */
 export function textOf(control: Kind, value: unknown): string {
   if (value === undefined) return ''
   if (control === 'json') return pretty(value)
   return typeof value === 'string' ? value : stringify(value)
 }
 
-/** fromText is what a field's text means in a control. */
 export function fromText(field: Field, control: Kind, text: string): Result {
   if (control === 'json' && field.kind !== 'json') {
-    // In place of a control that cannot show it: JSON, of whatever type the field has.
+    // JSON fallback: parse any JSON, then validate it against the field's type.
     if (text.trim() === '') return { cleared: true }
     const read = typed({ ...field.input, type: 'json', enum: [] }, text)
     if (!('value' in read)) return read
@@ -47,12 +45,11 @@ export function fromText(field: Field, control: Kind, text: string): Result {
   return control === 'number' ? asTyped(read) : read
 }
 
-/** asTyped leaves out what type something has that was typed: all of it is text. */
+/** Drops the ", not a string" suffix, which is confusing for text that the user typed. */
 function asTyped(read: Result): Result {
   return 'problem' in read ? { problem: read.problem.replace(/, not an? \w+$/, '') } : read
 }
 
-/** emptyText is the result of giving a text that is empty. */
 export function emptyText(field: Field): Result {
   const problem = judge(field.input, '')
   return problem ? { problem } : { value: '' }
@@ -63,18 +60,18 @@ export interface Option {
   value: unknown
 }
 
-/** optionsOf are an enum's values as they are shown, told apart where a string and something else look the same. */
+/** Labels enum values, using JSON where two would look alike, such as 1 and "1". */
 export function optionsOf(values: unknown[]): Option[] {
   const plain = values.map(shown)
   return values.map((value, i) => ({ value, text: plain.filter((p) => p === plain[i]).length > 1 ? escaped(stringify(value)) : (plain[i] ?? '') }))
 }
 
-/** A row of a list or a map. Its id only tells rows apart. */
+/** A row of a list or map editor. The id is only a React key. */
 export interface Row {
   id: number
   name: string
   text: string
-  /** It came from the values, or something was typed: an empty text counts. */
+  /** False for a newly added row that has not been edited. Such rows are ignored. */
   given: boolean
 }
 
@@ -83,16 +80,16 @@ export function rowsOf(control: 'list' | 'map', value: unknown): Row[] {
   return entries.map(([name, v], id) => ({ id, name, text: typeof v === 'string' ? v : stringify(v), given: true }))
 }
 
-/** fromRows is what rows mean. A list without rows is an empty one; a map adds nothing to the chart's then. */
+/** Parses rows. No rows means an empty list, or an unset map, since maps merge with the chart's defaults. */
 export function fromRows(field: Field, control: 'list' | 'map', rows: Row[]): Result {
   const type = (control === 'list' ? field.input.listOf : field.input.mapOf) ?? 'string'
   const entries: [string, unknown][] = []
   const names = new Set<string>()
   for (const [i, row] of rows.entries()) {
-    if (!row.given) continue // added, and nothing typed yet
+    if (!row.given) continue
     const where = control === 'list' ? `item ${i + 1}` : `entry ${i + 1}`
     if (control === 'map' && row.name === '') return { problem: `${where} has no name` }
-    if (names.has(row.name) && control === 'map') return { problem: `${where} has the name of another one` }
+    if (names.has(row.name) && control === 'map') return { problem: `${where} has a duplicate name` }
     names.add(row.name)
     if (row.text === '' && type !== 'string') return { problem: `${where} is empty: fill it in or remove it` }
     const one = type === 'string' ? { value: row.text } : asTyped(typedEntry(type, row.text))

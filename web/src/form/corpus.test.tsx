@@ -9,7 +9,7 @@ import { InstallForm } from '.'
 import { readForm, type Field } from './fields'
 import { isObject } from './tree'
 
-// What the form makes of answers is what the command line makes of them (internal/cli, TestAnswersComeOutAsOnTheSettingsPage).
+// The CLI's tests run the same cases, so that the form and the prompts produce the same values.
 
 interface Edit {
   at: string | string[]
@@ -62,17 +62,17 @@ it.each(cases)('$name, case $i', ({ name, one }) => {
   expect(stringify(sorted(values))).toBe(stringify(sorted(one.problem ? doc.values : one.values)))
 })
 
-/** asShown is a problem without what only says how the schema has it. */
+/** Strips the suffixes that the form omits. */
 const asShown = (problem: string) => problem.replace(/ \([A-Za-z]+\)$/, '').replace(/(?<=must be an? (?:number|integer)), not an? \w+$/, '')
 
 const control = ({ id }: Field) => document.getElementById(id) as HTMLElement
 
 function problemOf(field: Field): string {
   const said = control(field).closest('.form-field')?.querySelector('.field-error')
-  return said?.textContent.replace(/^it /, '') ?? ''
+  return said?.textContent.replace(/^Value /, '') ?? ''
 }
 
-/** answer does what somebody would do in the field. */
+/** Performs an edit through the DOM. */
 function answer(field: Field, edit: Edit) {
   const el = control(field)
   if (edit.clear) {
@@ -82,7 +82,7 @@ function answer(field: Field, edit: Edit) {
     if (el instanceof HTMLSelectElement) fireEvent.change(el, { target: { value: String(edit.choose) } })
     else if (el instanceof HTMLInputElement && el.type === 'checkbox') {
       const on = edit.choose === 0
-      if (el.checked === on) fireEvent.click(el) // it is only as the chart has it
+      if (el.checked === on) fireEvent.click(el) // toggle twice to set the default explicitly
       fireEvent.click(el)
     }
     else throw new Error('there is nothing to choose')
@@ -90,7 +90,7 @@ function answer(field: Field, edit: Edit) {
   else fireEvent.change(el, { target: { value: edit.type } })
 }
 
-/** fill makes the rows of a list or a map what they are to be. */
+/** Replaces the rows of a list or map. */
 function fill(field: Field, value: unknown[] | Values) {
   const box = control(field).closest('.form-field') as HTMLElement
   for (let remove; (remove = box.querySelector('.form-row button')); ) fireEvent.click(remove)
@@ -101,13 +101,13 @@ function fill(field: Field, value: unknown[] | Values) {
     if (second && first) fireEvent.change(first, { target: { value: name } })
     const at = second ?? first
     if (!at) throw new Error('there is no row')
-    // An item that is empty is one that something was typed into.
+    // An empty item counts only after it has been edited.
     if (text === '') fireEvent.change(at, { target: { value: 'x' } })
     fireEvent.change(at, { target: { value: text } })
   }
 }
 
-/** sorted has its fields in one order, so that documents can be compared with all digits of their numbers. */
+/** Sorts keys, so that documents can be compared as exact JSON. */
 function sorted(v: unknown): unknown {
   if (Array.isArray(v)) return v.map(sorted)
   return isObject(v) ? Object.fromEntries(Object.entries(v).sort(([a], [b]) => (a < b ? -1 : 1)).map(([k, item]) => [k, sorted(item)])) : v

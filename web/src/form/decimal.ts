@@ -1,6 +1,6 @@
-// Numbers as they are written, so that limits hold for those that JavaScript's own arithmetic rounds.
+// Exact decimal arithmetic, so that floating-point rounding does not affect schema limits.
 
-/** Decimal is units times ten to the power of exponent. */
+/** units × 10^exponent */
 interface Decimal {
   units: bigint
   exponent: number
@@ -8,7 +8,7 @@ interface Decimal {
 
 const written = /^(-?)([0-9]+)(?:\.([0-9]+))?(?:[eE]([+-]?[0-9]+))?$/
 
-/** A power of ten beyond which no number of JSON is one that can be held. */
+/** Beyond the range of a float64. */
 const maxExponent = 400
 
 function decimal(n: number | bigint): Decimal | undefined {
@@ -25,30 +25,27 @@ function read(text: string): Decimal | undefined {
   return { units: sign ? -units : units, exponent }
 }
 
-/**
- * isExact tells whether a number of JSON is still the same one once it was read: a whole number always is, and another one
- * when it is written with the same digits again.
- */
+/** Whether a JSON number survives parsing without loss of precision. Integers always do. */
 export function isExact(text: string): boolean {
   const n = Number(text)
   if (/^-?[0-9]+$/.test(text)) return true
   const digits = text.replace(/[eE].*$/, '')
-  if (!/[1-9]/.test(digits)) return true // however zero is written
+  if (!/[1-9]/.test(digits)) return true // any spelling of zero
   const a = read(text)
   const b = read(n.toString())
-  if (!a || !b || n === 0) return false // too large, or too near to zero
+  if (!a || !b || n === 0) return false // overflow or underflow
   const [p, q] = aligned(a, b)
   return p === q
 }
 
-/** aligned are the units of two numbers at the smaller of their exponents. */
+/** Scales both numbers to the smaller exponent. */
 function aligned(a: Decimal, b: Decimal): [bigint, bigint] {
   const exponent = Math.min(a.exponent, b.exponent)
   const units = (d: Decimal) => d.units * 10n ** BigInt(d.exponent - exponent)
   return [units(a), units(b)]
 }
 
-/** compare is negative when a is less than b, and positive when it is more. */
+/** Returns -1, 0 or 1. */
 export function compare(a: number | bigint, b: number | bigint): number {
   const x = decimal(a)
   const y = decimal(b)
@@ -57,7 +54,7 @@ export function compare(a: number | bigint, b: number | bigint): number {
   return p < q ? -1 : p > q ? 1 : 0
 }
 
-/** isMultiple tells whether a is a whole number of times of. What cannot be told is taken to be one. */
+/** Returns true if the result cannot be determined. */
 export function isMultiple(a: number | bigint, of: number | bigint): boolean {
   const x = decimal(a)
   const y = decimal(of)

@@ -19,7 +19,7 @@ beforeEach(() => {
 const base = (values: Values, saved = values): Base => ({ form, values, saved, onChange: (c) => sent.push(c), tell: (_, problem) => told.push(problem) })
 const type = (e: Editing, path: string, text: string) => e.edit(`input-${path}`, path.split('.'), 'text', text, { value: text })
 
-it('what is typed in a row is sent once', () => {
+it('debounces edits', () => {
   const e = new Editing()
   e.rebase(base({ other: 1 }))
   for (const text of ['h', 'he', 'hey']) {
@@ -31,7 +31,7 @@ it('what is typed in a row is sent once', () => {
   expect(sent).toEqual([{ values: { other: 1, a: { b: 'hey' } } }])
 })
 
-it('leaving the field sends at once, and what is as it was is not sent', () => {
+it('flushes on blur and skips no-op edits', () => {
   const e = new Editing()
   e.rebase(base({ c: 'x' }))
   e.enter('input-c')
@@ -44,7 +44,7 @@ it('leaving the field sends at once, and what is as it was is not sent', () => {
   expect(sent).toEqual([{ values: { c: 'y' } }])
 })
 
-it('an edit is kept until the API has it, and longer while somebody is at it', () => {
+it('keeps an edit until it is saved and blurred', () => {
   const e = new Editing()
   e.rebase(base({}))
   e.enter('input-c')
@@ -58,7 +58,7 @@ it('an edit is kept until the API has it, and longer while somebody is at it', (
   expect(e.now().size).toBe(0)
 })
 
-it('an edit goes with what others did meanwhile', () => {
+it('rebases onto concurrent changes', () => {
   const e = new Editing()
   e.rebase(base({ c: 'x', z: 1 }))
   type(e, 'a.b', 'mine')
@@ -67,7 +67,7 @@ it('an edit goes with what others did meanwhile', () => {
   expect(sent).toEqual([{ values: { c: 'theirs', z: 2, a: { b: 'mine' } } }])
 })
 
-it('what is wrong is told once, keeps nothing else from being sent, and is sent with nothing', () => {
+it('announces an invalid edit once and never sends it', () => {
   const e = new Editing()
   e.rebase(base({}))
   e.edit('input-c', ['c'], 'text', '!', { problem: 'is wrong' })
@@ -78,7 +78,7 @@ it('what is wrong is told once, keeps nothing else from being sent, and is sent 
   expect(sent.every((c) => !('c' in (c.values ?? {})))).toBe(true)
 })
 
-it('nothing is sent once the form is gone', () => {
+it('sends nothing after unmount', () => {
   const e = new Editing()
   e.rebase(base({}))
   type(e, 'c', 'x')
@@ -87,7 +87,7 @@ it('nothing is sent once the form is gone', () => {
   expect(sent).toEqual([])
 })
 
-it('a plain value that is moved goes with its secret in one change', () => {
+it('converts a value to a secret in one change', () => {
   const e = new Editing()
   e.rebase(base({ a: { b: 'plain' }, c: 'x' }))
   type(e, 'c', 'y')
@@ -96,7 +96,7 @@ it('a plain value that is moved goes with its secret in one change', () => {
   expect(sent).toEqual([{ values: { c: 'y' }, secretValues: { 'a.b': 'plain' } }])
 })
 
-it('what no field is of can be edited, and fields keep what they have', () => {
+it('edits extra values without affecting fields', () => {
   const values = { a: { b: 'x', more: 1 }, z: [1] }
   expect(restOf(form, values)).toEqual({ a: { more: 1 }, z: [1] })
   const result = fromRest(form, '{"z": [2]}')
@@ -107,6 +107,6 @@ it('what no field is of can be edited, and fields keep what they have', () => {
   expect(lay(form, values, edits)).toEqual({ z: [2], a: { b: 'x' }, c: 'y' })
   expect(fromRest(form, '')).toEqual({ value: {} })
   expect(fromRest(form, '[]')).toEqual({ problem: 'must be an object: {"key": value}' })
-  expect(restProblem(form, { a: { b: 1 } })).toBe('holds a.b, which has a field of its own')
+  expect(restProblem(form, { a: { b: 1 } })).toBe('must not contain a.b, which has its own field')
   expect(restProblem(form, { zaentrum: {} })).toContain('platform')
 })

@@ -4,39 +4,37 @@ import type { Form, Kind } from './fields'
 import type { Result } from './judge'
 import { at, isObject, put, take, type Keys } from './tree'
 
-/** An edit of one field that is not known to be saved. */
+/** A local edit of one field. */
 export interface Edit {
   keys: Keys
-  /** What it is edited with, so that this does not change under the hands. */
+  /** Fixed for the duration of the edit, so that the control does not change while the user types. */
   control: Kind
-  /** What the control shows. */
   draft: unknown
   result: Result
-  /** It is old enough for its problem to be told. */
+  /** The debounce has elapsed, so validation errors may be shown. */
   told: boolean
-  /** It was saved. Whatever is set now, it is not this edit that is missing. */
+  /** The server saved this edit, so a different value now is a later change, not a failed write. */
   saved?: boolean
 }
 
 export type Edits = ReadonlyMap<string, Edit>
 
-/** rest is the id of the edit of everything that no field is of; its value replaces it as a whole. */
+/** ID of the editor for values that have no field. Its edit replaces all of them. */
 export const rest = 'inputs-rest'
 
-/** restOf are the values that no field is of. */
+/** Returns the values that no field covers. */
 export function restOf(form: Form, values: Values): Values {
   return form.fields.reduce((left, field) => take(left, field.keys), values)
 }
 
-/** restProblem is what is wrong with what is given for values that no field is of. */
 export function restProblem(form: Form, value: unknown): string | undefined {
   if (!isObject(value)) return 'must be an object: {"key": value}'
-  if (Object.hasOwn(value, 'zaentrum')) return 'holds the key zaentrum, which is the platform’s own and cannot be set: take it out'
+  if (Object.hasOwn(value, 'zaentrum')) return 'must not contain the key zaentrum, which is reserved for the platform'
   const field = form.fields.find((f) => at(value, f.keys) !== undefined)
-  return field ? `holds ${field.input.path}, which has a field of its own` : undefined
+  return field ? `must not contain ${field.input.path}, which has its own field` : undefined
 }
 
-/** lay lays edits over values. What no edit is of stays as it is. */
+/** Applies the valid edits and preserves all other values. */
 export function lay(form: Form, values: Values, edits: Edits): Values {
   let out = values
   const whole = edits.get(rest)?.result
@@ -55,22 +53,18 @@ export function lay(form: Form, values: Values, edits: Edits): Values {
   return out
 }
 
-/** What edits are laid over, and where they go. */
 export interface Base {
   form: Form
-  /** As the page has them: with what was sent and is not answered yet. */
+  /** Includes optimistic updates. */
   values: Values
-  /** As the API last told them. */
+  /** As last returned by the API. */
   saved: Values
   onChange: (change: Change) => void
-  /** tell says a problem aloud. */
+  /** Announces a validation error to screen readers. */
   tell: (id: string, problem: string) => void
 }
 
-/**
- * Editing holds the edits of a form until the API has them. They are sent a moment after the last one, and when their field
- * is left. What could not be sent stays, and goes with the next.
- */
+/** Holds edits until they are saved. Sends them after a debounce or on blur; failed edits go with the next write. */
 export class Editing {
   private edits: Edits = new Map()
   private readonly listeners = new Set<() => void>()
@@ -94,7 +88,7 @@ export class Editing {
     for (const changed of this.listeners) changed()
   }
 
-  /** rebase takes what there is now. Edits that are saved are let go of, but for the one that somebody is at. */
+  /** Updates the base values and drops saved edits, except in the focused field. */
   rebase(base: Base) {
     this.base = base
     this.settle()
@@ -115,14 +109,14 @@ export class Editing {
 
   edit(id: string, keys: Keys, control: Kind, draft: unknown, result: Result) {
     const next = new Map(this.edits)
-    next.delete(id) // what came last is laid last
+    next.delete(id) // move to the end, so the latest edit is applied last
     next.set(id, { keys, control, draft, result, told: false })
     this.set(next)
     clearTimeout(this.timer)
     this.timer = setTimeout(() => this.flush(), this.pause)
   }
 
-  /** enter and leave say which field somebody is at. */
+  /** Tracks the focused field. */
   enter(id: string) {
     this.inside = id
   }
@@ -133,7 +127,7 @@ export class Editing {
     this.settle()
   }
 
-  /** flush sends what is not sent. It tells whether nothing is wrong. */
+  /** Sends pending edits. Returns whether all of them are valid. */
   flush = (): boolean => {
     clearTimeout(this.timer)
     this.timer = undefined
@@ -146,7 +140,7 @@ export class Editing {
     return ![...this.edits.values()].some((e) => 'problem' in e.result)
   }
 
-  /** move takes a plain value out of the values and sends it as a secret, in one change. */
+  /** Removes a plain value and sets it as a secret in a single change. */
   move(path: string, keys: Keys, secret: string | undefined) {
     const { base } = this
     if (!base) return
@@ -156,13 +150,13 @@ export class Editing {
     base.onChange(secret ? { values, secretValues: { [path]: secret } } : { values })
   }
 
-  /** drop lets go of all edits: the fields show what is set. */
+  /** Discards all edits. */
   drop = () => {
     this.stop()
     this.set(new Map())
   }
 
-  /** stop forgets the pause: nothing is sent once the form is gone. */
+  /** Cancels the debounce, so that nothing is sent after unmount. */
   stop() {
     clearTimeout(this.timer)
     this.timer = undefined

@@ -3,21 +3,21 @@ import { Button } from '../ui'
 import { fromRows, rowsOf, type Row } from './control'
 import type { Wiring } from './frame'
 import { hasLines, OneLine } from './lines'
-import type { PlainProps } from './plain'
+import type { PlainProps } from './plain-field-props'
 
-/** Entries are the rows of a list, or of a map with names. */
+/** Row editor for a list or a map. */
 export function Entries({ field, control, value, edit, error, disabled, wiring, onEdit }: PlainProps & { control: 'list' | 'map'; wiring: Wiring }) {
   const box = useRef<HTMLDivElement>(null)
   const rows: Row[] = Array.isArray(edit?.draft) ? (edit.draft as Row[]) : rowsOf(control, value)
   const type = (control === 'list' ? field.input.listOf : field.input.mapOf) ?? 'string'
   const noun = control === 'list' ? 'item' : 'entry'
   const change = (next: Row[]) => {
-    // A row that was only added is nothing, and makes no empty list of none.
+    // Adding a blank row must not turn an unset value into an empty list.
     const nothing = value === undefined && next.every((r) => !r.given)
     onEdit(field, control, next, nothing ? { cleared: true } : fromRows(field, control, next))
   }
   const put = (id: number, part: Partial<Row>) => change(rows.map((r) => (r.id === id ? { ...r, given: true, ...part } : r)))
-  /** said is what ties a row to what is said of it below all of them. */
+  /** Links an invalid row to the error message below the editor. */
   const said = (row: Row, i: number) => {
     const wrong = (error ?? '').split('; ').some((e) => e.startsWith(`${noun} ${i + 1} `) || (control === 'map' && row.name !== '' && e.startsWith(`entry ${row.name} `)))
     return wrong ? { 'aria-invalid': true as const, 'aria-describedby': wiring['aria-describedby'].split(' ')[0] } : {}
@@ -31,7 +31,7 @@ export function Entries({ field, control, value, edit, error, disabled, wiring, 
     change(rows.filter((_, i) => i !== at))
     focusRow(Math.min(at, rows.length - 2))
   }
-  /** focusRow goes to a row once it is there; without rows, to what adds one. */
+  /** Focuses a row after it renders, or the Add button if there is none. */
   const focusRow = (at: number, what = 'input, select, textarea') =>
     requestAnimationFrame(() => {
       const row = box.current?.querySelectorAll('.form-row')[at]
@@ -42,7 +42,7 @@ export function Entries({ field, control, value, edit, error, disabled, wiring, 
       {rows.map((row, i) => (
         <div className="form-row" key={row.id}>
           {control === 'map' ? (
-            <input {...said(row, i)} type="text" className="control mono" aria-label={`name of ${noun} ${i + 1}`} placeholder="name" value={row.name} readOnly={disabled} autoComplete="off" spellCheck={false} onChange={(e) => put(row.id, { name: e.target.value })} />
+            <input {...said(row, i)} type="text" className="control mono" aria-label={`name of ${noun} ${i + 1}`} placeholder="Name" value={row.name} readOnly={disabled} autoComplete="off" spellCheck={false} onChange={(e) => put(row.id, { name: e.target.value })} />
           ) : null}
           {type === 'boolean' ? (
             <select {...said(row, i)} className="control" aria-label={`${noun} ${i + 1}`} value={row.text} disabled={disabled} onChange={(e) => put(row.id, { text: e.target.value })}>
@@ -75,7 +75,7 @@ export function Entries({ field, control, value, edit, error, disabled, wiring, 
               }}
             />
           )}
-          <Button look="quiet" small icon="close" whyNot={disabled ? 'not now' : undefined} showWhy={false} aria-label={`remove ${noun} ${i + 1}`} onClick={() => remove(i)}>
+          <Button look="quiet" small icon="close" whyNot={disabled ? 'Editing is disabled' : undefined} showWhy={false} aria-label={`Remove ${noun} ${i + 1}`} onClick={() => remove(i)}>
             {''}
           </Button>
         </div>

@@ -2,28 +2,28 @@ import type { Group, Input } from '../api/types'
 import { fieldId, keyText, legible } from '../ui/words'
 import type { Keys } from './tree'
 
-/** What a field is edited with. None is one that cannot be given here at all, and says why. */
+/** The type of control. 'none' marks an input that cannot be set in the form. */
 export type Kind = 'text' | 'number' | 'check' | 'select' | 'list' | 'map' | 'json' | 'secret' | 'none'
 
 export interface Field {
   input: Input
   keys: Keys
-  /** The control's id, which errors lead to; no two fields have the same. */
+  /** Unique DOM ID, which error messages link to. */
   id: string
   kind: Kind
   label: string
-  /** Why it cannot be given, for kind none. */
+  /** The reason for kind 'none'. */
   why?: string
 }
 
-/** Section is a group of fields, or the root with those that are in none. Its parts are in document order. */
+/** A group of fields, or the form's root. Parts are in schema order. */
 export interface Section {
   keys: Keys
   id: string
   title: string
   description?: string
   required: boolean
-  /** There may be further keys in it. */
+  /** The schema allows additional properties. */
   open: boolean
   parts: Part[]
 }
@@ -36,7 +36,6 @@ export interface Form {
   fields: Field[]
 }
 
-/** readForm makes the form of what the API says that a chart asks for. */
 export function readForm(inputs: Input[], groups: Group[]): Form {
   const ids = new Set<string>()
   const id = (wanted: string) => {
@@ -65,7 +64,7 @@ export function readForm(inputs: Input[], groups: Group[]): Form {
     sectionOf(keys.slice(0, -1)).parts.push({ section })
     return section
   }
-  // One that dots lead to keeps the plain id, whichever comes first: that is the one that an error names.
+  // Errors use dotted paths, so reserve the plain IDs for inputs that a dotted path can address.
   const addressed = new Set(inputs.filter((i) => !i.keys).map((i) => i.path))
   for (const path of addressed) ids.add(fieldId(path))
   const fields = [...inputs]
@@ -87,7 +86,7 @@ export function readForm(inputs: Input[], groups: Group[]): Form {
   return { root, fields }
 }
 
-/** titleOf is a title as it is shown; one in which nothing is seen is none. */
+/** Treats a title without visible characters as missing. */
 function titleOf(title: string | undefined): string | undefined {
   const text = legible(title ?? '')
   return text.replace(/[\p{Cc}\p{Cf}\ufffd\s]/gu, '') === '' ? undefined : text
@@ -114,28 +113,25 @@ function kindOf(i: Input): Kind {
   }
 }
 
-/** A path that can be the key of a Secret, and that the API takes. */
+/** Paths that are valid Secret keys. */
 const secretPath = /^[-._a-zA-Z0-9]{1,250}$/
 
-/** whyNone is why an input cannot be given here: a secret one is text that a path leads to. */
+/** Secrets can only be set if they are strings with an addressable path. */
 function whyNone(i: Input): string | undefined {
   if (!i.secret) return undefined
-  if (i.unaddressable || !secretPath.test(i.path)) return 'the chart has it where no secret input can be given'
-  if (i.type !== 'string') return 'a secret input is always text, and the chart asks for something else here'
+  if (i.unaddressable || !secretPath.test(i.path)) return 'Secrets are not supported at this path'
+  if (i.type !== 'string') return 'Secrets must be strings, but the chart expects another type'
   return undefined
 }
 
-/**
- * fieldAt is the field that a path of an error is of: "mounts[0].path" is of mounts. Undefined when it is of none, or of
- * the whole.
- */
+/** Finds the field that contains an error path: "mounts[0].path" belongs to mounts. */
 export function fieldAt(form: Form, path: string): Field | undefined {
   let best: Field | undefined
   for (const field of form.fields) {
     const own = field.input.path
     const inside = path.length > own.length && path.startsWith(own) && (path[own.length] === '.' || path[own.length] === '[')
     if (path !== own && !inside) continue
-    // Of two with one path, dots lead to the one without keys of its own.
+    // If two fields share a path, prefer the one whose keys contain no dots.
     if (!best || own.length > best.input.path.length || (own === best.input.path && !field.input.keys)) best = field
   }
   return best

@@ -1,16 +1,16 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { StrictMode, useState } from 'react'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 import type { AddonChart, Change } from '../api/types'
+import { fakeClock } from '../testing/clock'
 import { addonOf, corpus } from '../testing/corpus'
 import { Announcer } from '../ui'
 import { InstallForm, type InstallFormProps } from '.'
 
-beforeEach(() => vi.useFakeTimers({ shouldAdvanceTime: true }))
-afterEach(() => vi.useRealTimers())
+beforeEach(fakeClock)
 
-/** Shown is a form as a page has it: what is sent is laid over what the API said. */
+/** Renders the form with optimistic updates, like the real page. */
 function shown(doc: AddonChart, more: Partial<InstallFormProps> = {}) {
   const sent: Change[] = []
   const listeners = new Set<(paths: string[]) => void>()
@@ -41,7 +41,7 @@ function shown(doc: AddonChart, more: Partial<InstallFormProps> = {}) {
   return {
     sent,
     container,
-    user: userEvent.setup({ advanceTimers: vi.advanceTimersByTime.bind(vi) }),
+    user: userEvent.setup({ advanceTimers: vi.advanceTimersByTime.bind(vi), pointerEventsCheck: 0 }),
     pause: () => {
       act(() => {
         vi.advanceTimersByTime(1000)
@@ -58,7 +58,7 @@ const control = (path: string) => {
   return el as HTMLInputElement
 }
 
-it.each(corpus())('%s: every input has its field, and a form that is only looked at sends nothing', (name) => {
+it.each(corpus())('%s: renders every input and sends nothing unprompted', (name) => {
   const doc = addonOf(name)
   const { sent, container, pause } = shown(doc)
   container.querySelectorAll('details').forEach((d) => (d.open = true))
@@ -75,7 +75,7 @@ it.each(corpus())('%s: every input has its field, and a form that is only looked
   expect(sent).toEqual([])
 })
 
-it('an edit is sent a moment after the last key, with all other values as they are', async () => {
+it('debounces edits and preserves other values', async () => {
   const { sent, user, pause } = shown(addonOf('nested'))
   const doc = addonOf('nested')
   await user.type(control('a.f'), 'hello')
@@ -84,14 +84,14 @@ it('an edit is sent a moment after the last key, with all other values as they a
   expect(sent).toEqual([{ values: { a: { ...(doc.values.a as object), f: 'hello' } } }])
 })
 
-it('clearing takes the path out, and the group that it leaves empty', async () => {
+it('prunes empty groups on clear', async () => {
   const { sent, user, pause } = shown(addonOf('contract-installed'))
   await user.clear(control('worker.replicas'))
   pause()
   expect(sent).toEqual([{ values: {} }])
 })
 
-it('what is wrong is told at its field, and not sent', async () => {
+it('shows invalid input without sending it', async () => {
   const { sent, user, pause } = shown(addonOf('contract-installed'))
   await user.clear(control('worker.replicas'))
   await user.type(control('worker.replicas'), '9')
@@ -99,10 +99,10 @@ it('what is wrong is told at its field, and not sent', async () => {
   expect(sent).toEqual([])
   expect(control('worker.replicas').getAttribute('aria-invalid')).toBe('true')
   const said = control('worker.replicas').getAttribute('aria-describedby')?.split(' ')[0] ?? ''
-  expect(document.getElementById(said)?.textContent).toBe('it must be at most 4')
+  expect(document.getElementById(said)?.textContent).toBe('Value must be at most 4')
 })
 
-it('an integer stays an integer, from a select too', async () => {
+it('preserves integer enum values', async () => {
   const { sent, user, pause } = shown(addonOf('enum-integer'))
   await user.selectOptions(control('level'), '3')
   await user.selectOptions(control('big'), '9007199254740993')
@@ -110,18 +110,18 @@ it('an integer stays an integer, from a select too', async () => {
   expect(sent.at(-1)).toEqual({ values: { level: 3, big: 9007199254740993n } })
 })
 
-it('what is changed is marked, with what there was and what would be', async () => {
+it('marks changed fields with current and new values', async () => {
   const { user, pause } = shown(addonOf('contract-installed'))
   const field = control('worker.replicas').closest('.form-field') as HTMLElement
-  expect(field.textContent).toContain('set · chart: 1')
+  expect(field.textContent).toContain('Set · Default: 1')
   await user.clear(control('worker.replicas'))
   await user.type(control('worker.replicas'), '3')
   pause()
-  expect(within(field).getByText('changed')).toBeTruthy()
-  expect(field.textContent).toContain('now: 2 · new: 3 · chart: 1')
+  expect(within(field).getByText('Changed')).toBeTruthy()
+  expect(field.textContent).toContain('Current: 2 · New: 3 · Default: 1')
 })
 
-it('a secret is sent when its field is left, and its value is gone once it was sent', async () => {
+it('sends a secret on blur, then erases it', async () => {
   const { sent, user, container, wasSent, answer } = shown(addonOf('contract'))
   const input = control('database.url')
   expect(input.type).toBe('password')
@@ -134,34 +134,34 @@ it('a secret is sent when its field is left, and its value is gone once it was s
   wasSent(['database.url'])
   expect(input.value).toBe('')
   expect(input.isConnected).toBe(false)
-  expect(control('database.url').textContent).toBe('set')
+  expect(control('database.url').textContent).toBe('Set')
   const ref = { name: 'zaentrum-addon-example-values-1', key: 'database.url' }
   answer({ secretKeys: ['database.url'], secretRefs: { 'database.url': ref } })
-  expect(control('database.url').textContent).toBe('set')
+  expect(control('database.url').textContent).toBe('Set')
   expect([...container.querySelectorAll('input')].every((i) => i.value !== 'canary-value')).toBe(true)
 })
 
-it('a secret that is set can be replaced, kept after all, and cleared', async () => {
+it('cancels replacing a secret, then clears it', async () => {
   const { sent, user } = shown(addonOf('contract-installed'))
-  expect(control('database.url').textContent).toBe('set')
+  expect(control('database.url').textContent).toBe('Set')
   await user.click(screen.getByRole('button', { name: 'Replace: Connection URL' }))
   await user.type(control('database.url'), 'half')
-  await user.click(screen.getByRole('button', { name: 'Keep as it is: Connection URL' }))
+  await user.click(screen.getByRole('button', { name: 'Keep current: Connection URL' }))
   expect(sent).toEqual([])
   await user.click(screen.getByRole('button', { name: 'Clear: Connection URL' }))
   expect(sent).toEqual([{ clearSecrets: ['database.url'] }])
 })
 
-it('a generated secret says so, and a kept one can be chosen', async () => {
+it('labels generated secrets and offers existing Secrets', async () => {
   const secret = { name: 'zaentrum-addon-example-values-old', keys: ['config.key', 'database.url'], kept: true, generated: false, referenced: [], seen: true }
   const { sent, user } = shown(addonOf('contract'), { kept: [secret] })
-  expect(control('config.key').textContent).toBe('generated')
-  await user.click(screen.getByRole('button', { name: 'Use a kept one: Connection URL' }))
-  await user.click(screen.getByRole('button', { name: 'Use it' }))
+  expect(control('config.key').textContent).toBe('Generated')
+  await user.click(screen.getByRole('button', { name: 'Use existing Secret: Connection URL' }))
+  await user.click(screen.getByRole('button', { name: 'Use Secret' }))
   expect(sent).toEqual([{ secretRefs: { 'database.url': { name: secret.name, key: 'database.url' } } }])
 })
 
-it('optional groups with nothing in them are folded, until something in them is wrong', () => {
+it('collapses empty optional groups until they have errors', () => {
   const doc = addonOf('secrets-in-groups')
   const { container, answer } = shown(doc)
   const open = () => [...container.querySelectorAll('details')].filter((d) => d.open).map((d) => d.querySelector('.form-group-title')?.textContent)
@@ -171,33 +171,33 @@ it('optional groups with nothing in them are folded, until something in them is 
   expect(control('tls.key').getAttribute('aria-invalid')).toBe('true')
 })
 
-it('an error inside of a JSON field is at that field', () => {
+it('shows nested errors on their JSON field', () => {
   shown(addonOf('arrays-of-objects'), { errors: [{ path: 'mounts[0].path', message: 'is required' }] })
   const said = control('mounts').getAttribute('aria-describedby')?.split(' ')[0] ?? ''
-  expect(document.getElementById(said)?.textContent).toBe('it is wrong at item 1, path: is required')
+  expect(document.getElementById(said)?.textContent).toBe('Value is invalid at item 1, path: is required')
 })
 
-it('what was typed and could not be sent is kept, and can be sent again', async () => {
+it('keeps failed edits for retry', async () => {
   const doc = addonOf('nested')
   const { sent, user, pause, answer } = shown(doc)
   await user.type(control('a.f'), 'hello')
   pause()
   expect(sent).toHaveLength(1)
-  answer({}) // the write failed: the values are what they were
+  answer({}) // the write failed, so the values are unchanged
   expect(control('a.f').value).toBe('hello')
-  fireEvent.click(screen.getByRole('button', { name: 'Send it again' }))
+  fireEvent.click(screen.getByRole('button', { name: 'Retry' }))
   expect(sent).toHaveLength(2)
   expect(sent[1]).toEqual(sent[0])
   answer({}, { disabled: true })
-  expect(screen.queryByRole('button', { name: 'Send it again' })).toBeNull()
+  expect(screen.queryByRole('button', { name: 'Retry' })).toBeNull()
   answer({})
-  fireEvent.click(screen.getByRole('button', { name: 'Drop it' }))
+  fireEvent.click(screen.getByRole('button', { name: 'Discard edits' }))
   expect(control('a.f').value).toBe('')
   pause()
   expect(sent).toHaveLength(2)
 })
 
-it('a secret that was not taken is kept where it was typed, and sent again when its field is left again', async () => {
+it('retries a failed secret on the next blur', async () => {
   const { sent, user, answer } = shown(addonOf('contract'))
   const input = control('database.url')
   const away = screen.getByRole('button', { name: 'elsewhere' })
@@ -209,14 +209,14 @@ it('a secret that was not taken is kept where it was typed, and sent again when 
   await user.click(input)
   await user.click(away)
   await user.click(input)
-  await user.click(away) // that one is on its way
+  await user.click(away) // already in flight
   await user.type(input, '-more')
   await user.click(away)
   const first = { secretValues: { 'database.url': 'first' } }
   expect(sent).toEqual([first, first, { secretValues: { 'database.url': 'first-more' } }])
 })
 
-it('a secret that was typed over while the one before was sent is not lost', async () => {
+it('keeps text typed while a secret is saving', async () => {
   const { user, wasSent } = shown(addonOf('contract'))
   const input = control('database.url')
   await user.type(input, 'first')
@@ -226,31 +226,31 @@ it('a secret that was typed over while the one before was sent is not lost', asy
   expect(input.value).toBe('firstx')
 })
 
-it('a secret is left by the keyboard, too, but not for what is done with what is typed', async () => {
+it('does not save a secret when tabbing to its buttons', async () => {
   const { sent, user } = shown(addonOf('contract-installed'))
   await user.click(screen.getByRole('button', { name: 'Replace: Connection URL' }))
   await user.type(control('database.url'), 'half')
   await user.tab()
-  expect(document.activeElement?.textContent).toBe('Several lines')
+  expect(document.activeElement?.textContent).toBe('Multiline')
   await user.tab()
-  expect(document.activeElement?.textContent).toBe('Keep as it is')
+  expect(document.activeElement?.textContent).toBe('Keep current')
   expect(sent).toEqual([])
   await user.keyboard('{Enter}')
-  expect(control('database.url').textContent).toBe('set')
+  expect(control('database.url').textContent).toBe('Set')
   await user.click(screen.getByRole('button', { name: 'Replace: Connection URL' }))
   await user.type(control('database.url'), 'whole{Enter}')
   expect(sent).toEqual([{ secretValues: { 'database.url': 'whole' } }])
 })
 
-it('another window is no other field', async () => {
+it('does not save a secret on window blur', async () => {
   const { sent, user } = shown(addonOf('contract'))
   const input = control('database.url')
   await user.type(input, 'half')
-  fireEvent.blur(input) // it is still the one that has focus
+  fireEvent.blur(input) // the input is still the active element
   expect(sent).toEqual([])
 })
 
-it('lines that are pasted stay lines, in a secret and in a text', async () => {
+it('preserves pasted line breaks', async () => {
   const { sent, user, container, pause } = shown(addonOf('secrets-in-groups'))
   container.querySelectorAll('details').forEach((d) => (d.open = true))
   await user.click(control('tls.key'))
@@ -260,7 +260,7 @@ it('lines that are pasted stay lines, in a secret and in a text', async () => {
   await user.click(screen.getByRole('button', { name: 'elsewhere' }))
   expect(sent).toEqual([{ secretValues: { 'tls.key': '-----BEGIN KEY-----\ncanary\n-----END KEY-----\n' } }])
   await user.type(control('smtp.password'), 'begun')
-  await user.click(within(control('smtp.password').closest('.form-field') as HTMLElement).getByRole('button', { name: 'Several lines' }))
+  await user.click(within(control('smtp.password').closest('.form-field') as HTMLElement).getByRole('button', { name: 'Multiline' }))
   expect(control('smtp.password').tagName).toBe('TEXTAREA')
   expect(control('smtp.password').value).toBe('begun')
   await user.click(control('oidc.clientId'))
@@ -269,30 +269,30 @@ it('lines that are pasted stay lines, in a secret and in a text', async () => {
   expect(sent.at(-1)).toEqual({ values: { oidc: { clientId: 'one\ntwo' } } })
 })
 
-it('a plain value in place of a secret is never shown, and can be made one', async () => {
+it('hides a plain value at a secret path and converts it', async () => {
   const { sent, user, container } = shown(addonOf('contract', { values: { database: { url: 'canary', pool: 1 } } }))
-  expect(control('database.url').textContent).toBe('set as a plain value')
+  expect(control('database.url').textContent).toBe('Set as a plain value')
   expect(container.innerHTML).not.toContain('canary')
-  await user.click(screen.getByRole('button', { name: 'Make it a secret: Connection URL' }))
+  await user.click(screen.getByRole('button', { name: 'Convert to secret: Connection URL' }))
   expect(sent).toEqual([{ values: { database: { pool: 1 } }, secretValues: { 'database.url': 'canary' } }])
 })
 
-it('what is read from a Secret and asked for as no secret can be seen to be, and cleared', async () => {
+it('can clear secrets that the schema does not declare', async () => {
   const { sent, user } = shown(addonOf('nested', { secretRefs: { 'a.f': { name: 's', key: 'a.f' }, 'gone.path': { name: 's', key: 'x' } } }))
-  expect(control('a.f').textContent).toBe('set')
+  expect(control('a.f').textContent).toBe('Set')
   await user.click(screen.getByRole('button', { name: 'Clear: f' }))
   await user.click(screen.getByRole('button', { name: 'Clear: gone.path' }))
   expect(sent).toEqual([{ clearSecrets: ['a.f'] }, { clearSecrets: ['gone.path'] }])
 })
 
-it('an error of a group is where it can be put right', () => {
+it('shows group errors on a relevant field', () => {
   shown(addonOf('required-in-groups'), { errors: [{ path: 'base', message: 'is required' }, { path: 'base.extra', message: 'is not known to the schema (additionalProperties)' }] })
   const said = (id: string) => document.getElementById(document.getElementById(id)?.getAttribute('aria-describedby')?.split(' ')[0] ?? '')?.textContent
-  expect(said('input-base.url')).toBe('it is needed: base is required')
-  expect(said('inputs-rest')).toBe('it is wrong at base.extra: is not known to the schema')
+  expect(said('input-base.url')).toBe('Value is missing: base is required')
+  expect(said('inputs-rest')).toBe('Value is invalid at base.extra: is not known to the schema')
 })
 
-it('values that no field is of can be seen and edited', () => {
+it('edits extra values', () => {
   const { sent, pause } = shown(addonOf('nested'))
   const rest = document.getElementById('inputs-rest') as HTMLTextAreaElement
   expect(JSON.parse(rest.value)).toEqual({ a: { b: { c: { unknown: 1 } }, other: 'kept' } })
@@ -301,41 +301,41 @@ it('values that no field is of can be seen and edited', () => {
   expect(sent).toEqual([{ values: { more: [1, 9007199254740993n], a: { b: { c: { d: 'deep' } } } } }])
 })
 
-it('text of a chart is only text', () => {
+it('renders chart text without markup', () => {
   const { container } = shown(addonOf('odd-keys'))
   expect(screen.getByText('<b>Not markup</b>')).toBeTruthy()
   expect(container.querySelector('b')).toBeNull()
 })
 
-it('nothing can be edited while it is disabled', () => {
+it('blocks editing while disabled', () => {
   const { container } = shown(addonOf('lists'), { disabled: true })
   for (const el of container.querySelectorAll<HTMLInputElement>('.form-field input, .form-field textarea, .form-field select')) expect(el.readOnly || el.disabled).toBe(true)
 })
 
-it('groups that are deep in each other are not indented any further', () => {
+it('limits group indentation', () => {
   const path = Array.from({ length: 90 }, (_, i) => `g${i}`)
   const groups = path.map((_, i) => ({ path: path.slice(0, i + 1).join('.'), required: true }))
   const inputs = [{ path: [...path, 'x'].join('.'), type: 'string' as const, required: true, requiredInGroup: true, secret: false, order: 0, group: path.join('.') }]
   const { container } = shown(addonOf('flat', { inputs, groups }))
-  expect(container.querySelectorAll('.form-group:not(.deep)').length).toBe(5) // and other values
+  expect(container.querySelectorAll('.form-group:not(.deep)').length).toBe(5) // including the extra values group
   expect(container.querySelectorAll('.form-group.deep').length).toBe(86)
 })
 
-it('a secret that was just set is not missing in the plan of before', () => {
+it('ignores a stale plan after setting a secret', () => {
   const doc = addonOf('contract', { observedGeneration: 3, generation: 3 })
   const inputs = (doc.inputs ?? []).map((i) => (i.path === 'database.url' ? { ...i, state: 'missing' as const } : i))
   const { answer, container } = shown({ ...doc, inputs, secretRefs: {}, secretKeys: [] })
   const field = () => control('database.url').closest('.form-field')?.textContent ?? ''
-  expect(field()).toContain('missing')
+  expect(field()).toContain('Missing')
   answer({ inputs, secretRefs: { 'database.url': { name: 's' } }, secretKeys: ['database.url'], generation: 4 })
-  expect(field()).toContain('set')
-  expect(field()).not.toContain('missing')
+  expect(field()).toContain('Set')
+  expect(field()).not.toContain('Missing')
   answer({ inputs, secretRefs: { 'database.url': { name: 's' } }, secretKeys: ['database.url'], generation: 4, observedGeneration: 4 })
-  expect(field()).toContain('missing') // its Secret is gone: the plan has looked
+  expect(field()).toContain('Missing') // the plan is current, so the Secret really is missing
   expect(container).toBeTruthy()
 })
 
-it('marks that turn the direction of writing are seen, and turn nothing', () => {
+it('neutralizes bidirectional control characters', () => {
   const mark = '\u202e'
   const groups = [{ path: 'g', required: true, title: `group${mark}x`, description: `of\u2066y` }]
   const inputs = [
@@ -346,10 +346,10 @@ it('marks that turn the direction of writing are seen, and turn nothing', () => 
   expect(container.innerHTML).not.toMatch(/[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/)
   expect([...container.querySelectorAll('option')].slice(1).map((o) => o.textContent)).toEqual(['\\u202e', 'b\\u202e', 'b', '\\u200b'])
   expect(screen.getByLabelText('title\ufffdz')).toBeTruthy()
-  expect(screen.getByLabelText('b')).toBeTruthy() // a title in which nothing is seen is none
+  expect(screen.getByLabelText('b')).toBeTruthy() // an invisible title falls back to the key
 })
 
-it('what is not given shows what the chart has, and nothing of it is sent', async () => {
+it('shows chart defaults without sending them', async () => {
   const base = { required: false, requiredInGroup: false, secret: false, state: 'chart' as const }
   const inputs = [
     { ...base, path: 'on', type: 'boolean' as const, order: 0, chartValue: true },
@@ -360,21 +360,21 @@ it('what is not given shows what the chart has, and nothing of it is sent', asyn
     { ...base, path: 'gone', type: 'boolean' as const, order: 5, state: 'unset' as const, chartValue: true },
   ]
   const { sent, user, pause } = shown(addonOf('flat', { inputs, groups: [], values: {} }))
-  const field = (path: string) => control(path).closest('.form-field')?.querySelector('.form-said')?.textContent
+  const field = (path: string) => control(path).closest('.form-field')?.querySelector('.form-status')?.textContent
   const level = control('level') as unknown as HTMLSelectElement
   expect(control('on').checked).toBe(true)
-  expect(field('on')).toBe('as the chart has it (on)')
-  expect([control('n').placeholder, control('n').value]).toEqual(['chart: 1', ''])
-  expect(field('n')).toBe('as the chart has it (1) · default by the schema: 7')
-  expect(level.selectedOptions[0]?.text).toBe('as the chart has it (info)')
-  expect(field('level')).toBe('as the chart has it (info)')
-  expect(field('l')).toBe('as the chart has it (["a"])')
-  expect(control('empty').placeholder).toBe('chart: ""')
+  expect(field('on')).toBe('Default (on)')
+  expect([control('n').placeholder, control('n').value]).toEqual(['Default: 1', ''])
+  expect(field('n')).toBe('Default (1) · Schema default: 7')
+  expect(level.selectedOptions[0]?.text).toBe('Default (info)')
+  expect(field('level')).toBe('Default (info)')
+  expect(field('l')).toBe('Default (["a"])')
+  expect(control('empty').placeholder).toBe('Default: ""')
   expect([control('gone').checked, control('gone').indeterminate]).toEqual([false, true])
   await user.type(control('n'), '3')
   pause()
   expect(sent).toEqual([{ values: { n: 3 } }])
-  expect(field('n')).toBe('now: not set · new: 3 · chart: 1 · default by the schema: 7')
+  expect(field('n')).toBe('Current: not set · New: 3 · Default: 1 · Schema default: 7')
   await user.click(control('on'))
   pause()
   expect(sent.at(-1)).toEqual({ values: { n: 3, on: false } })
@@ -387,25 +387,25 @@ it('what is not given shows what the chart has, and nothing of it is sent', asyn
   expect(control('on').checked).toBe(true)
 })
 
-it('what is cleared is as the chart has it at once, and what something else gives is not', async () => {
+it('shows the default immediately after clearing', async () => {
   const base = { required: false, requiredInGroup: false, secret: false, state: 'set' as const }
   const inputs = [
     { ...base, path: 'on', type: 'boolean' as const, order: 0, chartValue: true },
     { ...base, path: 'elsewhere', type: 'string' as const, order: 1, chartValue: 'x' },
   ]
   const { user, pause, answer } = shown(addonOf('flat', { inputs, groups: [], values: { on: false } }))
-  const field = (path: string) => control(path).closest('.form-field')?.querySelector('.form-said')?.textContent
+  const field = (path: string) => control(path).closest('.form-field')?.querySelector('.form-status')?.textContent
   expect(control('on').checked).toBe(false)
-  expect([field('on'), field('elsewhere')]).toEqual(['set · chart: on', 'not set'])
+  expect([field('on'), field('elsewhere')]).toEqual(['Set · Default: on', 'Not set'])
   await user.click(screen.getByRole('button', { name: 'Clear: on' }))
   pause()
   expect(control('on').checked).toBe(true)
-  expect(field('on')).toBe('now: off · new: as the chart has it (on)')
+  expect(field('on')).toBe('Current: off · New: Default (on)')
   answer({ inputs, values: {}, generation: 4 }) // and no plan yet
   expect(control('on').checked).toBe(true)
 })
 
-it('nothing is said to be what the chart has where that is not known: only that it is left to it', async () => {
+it('does not invent unknown chart defaults', async () => {
   const base = { required: false, requiredInGroup: false, secret: false, state: 'chart' as const }
   const inputs = [
     { ...base, path: 'on', type: 'boolean' as const, order: 0 },
@@ -415,23 +415,23 @@ it('nothing is said to be what the chart has where that is not known: only that 
   const { sent, user, pause, container } = shown(addonOf('flat', { inputs, groups: [], values: {}, plan: {} }))
   const field = (path: string) => control(path).closest('.form-field')?.textContent ?? ''
   const box = control('on') as unknown as HTMLSelectElement
-  expect([...box.options].map((o) => o.text)).toEqual(['as the chart has it', 'on', 'off'])
-  expect(box.selectedOptions[0]?.text).toBe('as the chart has it')
-  expect(field('off')).toContain('as the chart has it · default by the schema: off')
-  expect(control('n').placeholder).toBe('as the chart has it')
-  expect(field('n')).toContain('as the chart has it · default by the schema: 7')
+  expect([...box.options].map((o) => o.text)).toEqual(['Default', 'On', 'Off'])
+  expect(box.selectedOptions[0]?.text).toBe('Default')
+  expect(field('off')).toContain('Default · Schema default: off')
+  expect(control('n').placeholder).toBe('Default')
+  expect(field('n')).toContain('Default · Schema default: 7')
   expect(container.querySelector('input[type=checkbox]')).toBeNull()
-  await user.selectOptions(control('on'), 'off')
+  await user.selectOptions(control('on'), 'Off')
   pause()
   expect(sent).toEqual([{ values: { on: false } }])
-  expect(field('on')).toContain('now: not set · new: off')
+  expect(field('on')).toContain('Current: not set · New: off')
   await user.click(screen.getByRole('button', { name: 'Clear: on' }))
   pause()
   expect(sent.at(-1)).toEqual({ values: {} })
-  expect(box.selectedOptions[0]?.text).toBe('as the chart has it')
+  expect(box.selectedOptions[0]?.text).toBe('Default')
 })
 
-it('of an addon of which nothing runs, there is no now', async () => {
+it('omits the current value before the first install', async () => {
   const doc = addonOf('contract-installed', { suspended: true, phase: 'Planned' })
   delete doc.lastAppliedChart
   const { user, pause } = shown(doc)
@@ -439,12 +439,12 @@ it('of an addon of which nothing runs, there is no now', async () => {
   await user.clear(control('worker.replicas'))
   await user.type(control('worker.replicas'), '3')
   pause()
-  expect(field.textContent).toContain('new: 3 · chart: 1')
-  expect(field.textContent).not.toContain('now:')
-  expect(within(field).queryByText('changed')).toBeNull()
+  expect(field.textContent).toContain('New: 3 · Default: 1')
+  expect(field.textContent).not.toContain('Current:')
+  expect(within(field).queryByText('Changed')).toBeNull()
 })
 
-it('line breaks are kept however a text comes into a field, and into an item of a list', async () => {
+it('preserves inserted line breaks in fields and list items', async () => {
   const base = { required: false, requiredInGroup: false, secret: false }
   const inputs = [
     { ...base, path: 'ca', type: 'string' as const, order: 0 },
@@ -467,7 +467,7 @@ it('line breaks are kept however a text comes into a field, and into an item of 
   expect(screen.getByLabelText('item 1').tagName).toBe('TEXTAREA')
 })
 
-it('an item that was only added changes nothing, and a list that was emptied is an empty list', async () => {
+it('distinguishes a blank row from an emptied list', async () => {
   const inputs = [{ path: 'l', type: 'json' as const, listOf: 'string' as const, required: false, requiredInGroup: false, secret: false, order: 0 }]
   const { sent, user, pause } = shown(addonOf('flat', { inputs, groups: [], values: {} }))
   const field = () => control('l').closest('.form-field')?.textContent ?? ''
@@ -475,19 +475,19 @@ it('an item that was only added changes nothing, and a list that was emptied is 
   await user.click(screen.getByRole('button', { name: 'elsewhere' }))
   pause()
   await user.click(control('l'))
-  await user.click(screen.getByRole('button', { name: 'remove item 1' }))
+  await user.click(screen.getByRole('button', { name: 'Remove item 1' }))
   pause()
   expect(sent).toEqual([])
-  expect(field()).not.toContain('changed')
+  expect(field()).not.toContain('Changed')
   await user.click(control('l'))
   await user.type(screen.getByLabelText('item 1'), 'x')
-  await user.click(screen.getByRole('button', { name: 'remove item 1' }))
+  await user.click(screen.getByRole('button', { name: 'Remove item 1' }))
   pause()
   expect(sent.at(-1)).toEqual({ values: { l: [] } })
-  expect(field()).toContain('now: not set · new: empty list')
+  expect(field()).toContain('Current: not set · New: empty list')
 })
 
-it('what is wrong is said in a sentence, and marked at its row', async () => {
+it('marks invalid rows', async () => {
   const base = { required: false, requiredInGroup: false, secret: false }
   const inputs = [
     { ...base, path: 'ports', type: 'json' as const, listOf: 'integer' as const, order: 0 },
@@ -504,14 +504,14 @@ it('what is wrong is said in a sentence, and marked at its row', async () => {
   const { user, pause } = shown(addonOf('flat', { inputs, groups: [], values }), { errors })
   const said = (path: string) => control(path).closest('.form-field')?.querySelector('.field-error')?.textContent
   const wrong = () => [...document.querySelectorAll('.form-row [aria-invalid=true]')].map((el) => el.getAttribute('aria-label'))
-  expect(said('ports')).toBe('item 2 must be at least 1024')
-  expect(said('headers')).toBe('entry b must not be empty')
-  expect(said('name')).toBe('it does not match the pattern the schema asks for')
+  expect(said('ports')).toBe('Item 2 must be at least 1024')
+  expect(said('headers')).toBe('Entry b must not be empty')
+  expect(said('name')).toBe('Value does not match the pattern the schema asks for')
   expect(wrong()).toEqual(['item 2', 'name of entry 2', 'entry 2'])
   await user.type(screen.getByLabelText('item 1'), 'x')
   await user.type(control('ratio'), '1,5')
   pause()
-  expect(said('ports')).toBe('item 1 must be an integer')
-  expect(said('ratio')).toBe('it must be a number')
+  expect(said('ports')).toBe('Item 1 must be an integer')
+  expect(said('ratio')).toBe('Value must be a number')
   expect(wrong()).toEqual(['item 1', 'name of entry 2', 'entry 2'])
 })

@@ -2,7 +2,7 @@ import { useId, type ReactNode } from 'react'
 import { Badge, Icon } from '../ui'
 import { sentence } from './words'
 
-/** What ties a control to its label and to what is said of it. */
+/** Attributes that link a control to its label and descriptions. */
 export interface Wiring {
   id: string
   'aria-describedby': string
@@ -12,31 +12,30 @@ export interface Wiring {
 export interface FrameProps {
   id: string
   label: string
-  /** Where it is in the values, as the command line names it. */
+  /** The dotted values path, as used with --set. */
   path: string
   required: string
   changed: boolean
   missing?: boolean
-  /** What is wrong; it takes the place of the status, so that nothing moves. */
+  /** Replaces the status line, to avoid layout shift. */
   error: string | undefined
   status: string
   help?: string | undefined
   limits?: string
-  /** What can be done with the field besides editing it. */
   actions?: ReactNode
-  /** Of several controls: the label is that of them all. */
+  /** The label describes a group of controls. */
   group?: boolean
   children: (wiring: Wiring) => ReactNode
 }
 
-/** Frame is what is around the control of every input. */
+/** Renders the label, status, help and actions around a control. */
 export function Frame({ id, label, path, required, changed, missing, error, status, help, limits, actions, group, children }: FrameProps) {
   const own = useId()
   const labelId = `${own}-label`
   const saidId = `${own}-said`
   const requiredId = `${own}-required`
   const helpId = `${own}-help`
-  const about = [help, limits].filter((t) => t).join(help?.endsWith('.') ? ' ' : '; ')
+  const about = [help, limits].filter((t) => t).join(help?.endsWith('.') ? ' ' : '. ')
   const described = [saidId, required ? requiredId : '', about ? helpId : ''].filter((one) => one !== '').join(' ')
   const wiring: Wiring = { id, 'aria-describedby': described, 'aria-invalid': error ? true : undefined }
   const marks = (
@@ -47,8 +46,8 @@ export function Frame({ id, label, path, required, changed, missing, error, stat
           {required}
         </span>
       ) : null}
-      {changed ? <Badge tone="warn" plain>changed</Badge> : null}
-      {missing && !error ? <Badge tone="bad">missing</Badge> : null}
+      {changed ? <Badge tone="warn" plain>Changed</Badge> : null}
+      {missing && !error ? <Badge tone="bad">Missing</Badge> : null}
     </>
   )
   return (
@@ -64,7 +63,7 @@ export function Frame({ id, label, path, required, changed, missing, error, stat
         {marks}
       </div>
       <div className="form-control">{children(wiring)}</div>
-      <p className={error ? 'form-said field-error' : 'form-said field-help'} id={saidId}>
+      <p className={error ? 'form-status field-error' : 'form-status field-help'} id={saidId}>
         {error ? <Icon name="bad" /> : null}
         <span>{error ? sentence(error) : status}</span>
       </p>
@@ -82,12 +81,11 @@ interface ActionProps {
   text: string
   label: string
   disabled?: boolean | undefined
-  /** The path of the secret that is not left when focus comes here. */
+  /** Path of a secret field that must not save when focus moves to this button. */
   stays?: string
   onPress: () => void
 }
 
-/** Action is a small thing that can be done with a field. */
 export function Action({ text, label, disabled, stays, onPress }: ActionProps) {
   return (
     <button
@@ -96,7 +94,7 @@ export function Action({ text, label, disabled, stays, onPress }: ActionProps) {
       aria-label={`${text}: ${label}`}
       disabled={disabled}
       data-stays={stays}
-      // The field is not left for it: what was typed is not sent before.
+      // Keep focus in the field, because blur would save the typed text first.
       onMouseDown={(e) => e.preventDefault()}
       onClick={onPress}
     >

@@ -15,34 +15,32 @@ import { Unsaved, type Unsent } from './unsaved'
 import { placeText, sentence } from './words'
 import './form.css'
 
-/** What the form compares with: what runs. */
+/** The deployed values, which edits are compared with. */
 export interface Before {
   values: Values
   secretRefs: Record<string, SecretRef>
 }
 
 export interface InstallFormProps {
-  /** The addon as the API told it last. */
   doc: AddonChart
-  /** Its values, with those that were sent and are in no answer yet. */
+  /** The addon's values, including optimistic updates. */
   values: Values
-  /** What the plan says is wrong, by path. */
+  /** Values errors from the plan. */
   errors: { path: string; message: string }[]
-  /** The values Secrets of the addon, for secret inputs to be read from. */
+  /** Existing Secrets that secret inputs can reference. */
   kept?: ValuesSecret[]
-  /** What runs. Without it, an addon is compared with what it was when it was not suspended last. */
+  /** Defaults to the last unsuspended state that the form saw. */
   before?: Before | undefined
-  /** Nothing can be edited now. */
   disabled?: boolean
-  /** A write is on its way, or waits for one. */
+  /** A write is in flight or queued. */
   busy?: boolean
-  /** Why the last write failed; what could not be sent says it at its field. */
+  /** The error of the last write, shown on unsaved fields. */
   failure?: string | undefined
-  /** Is told what is typed and not saved, and sends it when it is asked to. */
+  /** Lets the parent observe and flush unsaved edits. */
   unsaved?: Unsaved
-  /** Tells which secrets were sent, so that they are let go of. */
+  /** Reports saved secrets, so that their fields can be cleared. */
   onSent?: Subscribe
-  /** Takes an edit. Values are always all of them. */
+  /** Receives each change. `values` is always the complete document. */
   onChange: (change: Change) => void
 }
 
@@ -50,10 +48,7 @@ const noInputs: Input[] = []
 const noGroups: Group[] = []
 const noKept: ValuesSecret[] = []
 
-/**
- * InstallForm is the form of what a chart asks for. Each edit of a plain value is told a moment after the last one, with all
- * values there are then; a secret is told when its field is left.
- */
+/** The form for a chart's inputs. Plain values are saved after a debounce, secrets on blur. */
 export function InstallForm(props: InstallFormProps) {
   const { doc, values, errors, kept = noKept, disabled = false, busy = false, failure, onSent, onChange } = props
   const announce = useAnnounce()
@@ -65,19 +60,18 @@ export function InstallForm(props: InstallFormProps) {
   const failed = useSyncExternalStore(unsaved.subscribe, unsaved.now) === 'failed'
   const before = useBefore(doc, props.before)
   const tell = useCallback(
-    (id: string, problem: string) => announce(`${form.fields.find((f) => f.id === id)?.label ?? 'other values'}: ${sentence(problem)}`),
+    (id: string, problem: string) => announce(`${form.fields.find((f) => f.id === id)?.label ?? 'Extra values'}: ${sentence(problem)}`),
     [announce, form],
   )
-  // Before anybody can type in what is shown.
+  // A layout effect runs before the user can type.
   useLayoutEffect(() => {
     editing.rebase({ form, values, saved: doc.values, onChange, tell })
   }, [editing, form, values, doc.values, onChange, tell])
   useEffect(() => unsaved.join('values', { send: editing.flush, drop: editing.drop }), [unsaved, editing])
   useEffect(() => () => editing.stop(), [editing])
-  // A form that goes away is left with all its fields, and nobody is told of that: before they are taken out, for a secret
-  // is in its field alone.
+  // Unmounting fires no blur event. Flush before the DOM is removed, because a typed secret exists only there.
   useLayoutEffect(() => () => void unsaved.send(), [unsaved])
-  // Of the edits as they are after what there is now was taken: what was saved before is not missing now.
+  // Read the edits after the rebase above, so that saved ones are not reported as unsaved.
   useEffect(() => unsaved.say('values', unsentOf(form, values, editing.now(), busy)), [unsaved, form, values, editing, edits, busy])
 
   const onEdit = useCallback((field: Field, control: Kind, draft: unknown, result: Result) => editing.edit(field.id, field.keys, control, draft, result), [editing])
@@ -86,23 +80,23 @@ export function InstallForm(props: InstallFormProps) {
   const onMove = useCallback((field: Field, secret: string | undefined) => editing.move(field.input.path, field.keys, secret), [editing])
   const byField = useMemo(() => errorsByField(form, errors), [form, errors])
 
-  if (!doc.plan && form.fields.length === 0) return null // what it asks for is not known yet
+  if (!doc.plan && form.fields.length === 0) return null // the inputs are not known yet
   const now = lay(form, values, edits)
   const parts: Parts = { doc, values, now, edits, before, kept, disabled, busy, failure, unsaved, byField, onSent, onEdit, onEnter, onLeave, onChange, onMove, onDone: editing.flush }
   const changed = before ? form.fields.filter((f) => isChanged(f, now, doc, before)).length : 0
   const unasked = strays(form, doc)
   const others = Object.keys(restOf(form, values)).length > 0 || unasked.length > 0
   return (
-    <Card title="inputs" aside={<span className="small faint">{changed > 0 ? `${count(changed, 'input')} changed` : ''}</span>}>
+    <Card title="Inputs" aside={<span className="small faint">{changed > 0 ? `${count(changed, 'input')} changed` : ''}</span>}>
       <div className="form stack">
         {failed && !busy && !disabled ? (
-          <Notice kind="warn" live title="what was typed here is not saved">
+          <Notice kind="warn" live title="Your edits were not saved">
             <div className="row">
               <Button small onClick={unsaved.send}>
-                Send it again
+                Retry
               </Button>
               <Button small look="quiet" onClick={unsaved.drop}>
-                Drop it
+                Discard edits
               </Button>
             </div>
           </Notice>
@@ -110,7 +104,7 @@ export function InstallForm(props: InstallFormProps) {
         <PartsOf section={form.root} {...parts} />
         <details className="form-group" open={others || form.fields.length === 0}>
           <summary>
-            <span className="form-group-title">{form.fields.length === 0 ? 'values' : 'other values'}</span>
+            <span className="form-group-title">{form.fields.length === 0 ? 'Values' : 'Extra values'}</span>
           </summary>
           <div className="form-group-body stack">
             {unasked.map((path) => (
@@ -119,7 +113,7 @@ export function InstallForm(props: InstallFormProps) {
                 id={fieldId(path)}
                 label={path}
                 path={path}
-                why={form.fields.length > 0 ? 'a secret input that the chart does not ask for' : 'a secret input; the chart describes no inputs'}
+                why={form.fields.length > 0 ? 'This secret is not in the chart’s schema' : 'A secret; the chart declares no inputs'}
                 error={undefined}
                 set
                 disabled={disabled}
@@ -143,14 +137,13 @@ export function InstallForm(props: InstallFormProps) {
   )
 }
 
-/** unsentOf is what there is of edits that no write has taken along. */
 function unsentOf(form: Form, values: Values, edits: Edits, busy: boolean): Unsent {
   const told = new Map([...edits].filter(([, e]) => e.told))
   if (!busy && told.size > 0 && !same(lay(form, values, told), values)) return 'failed'
   return [...edits.values()].some((e) => !e.told || 'problem' in e.result) ? 'typed' : 'nothing'
 }
 
-/** useForm reads the form anew only when the chart asks for something else: an answer comes every few seconds. */
+/** Rebuilds the form only when the schema changes, not on every status update. */
 function useForm(doc: AddonChart): Form {
   const [asked, setAsked] = useState({ inputs: doc.inputs ?? noInputs, groups: doc.groups ?? noGroups })
   const inputs = doc.inputs ?? noInputs
@@ -164,7 +157,7 @@ function useForm(doc: AddonChart): Form {
 }
 
 function sameInputs(a: Input[], b: Input[]): boolean {
-  // Where values come from changes with every edit, and makes no other form.
+  // Input state changes with every edit but does not affect the form's structure.
   const bare = (i: Input) => ({ ...i, state: undefined })
   return a === b || (a.length === b.length && a.every((one, i) => same(bare(one), bare(b[i] ?? one))))
 }
@@ -179,11 +172,11 @@ function useBefore(doc: AddonChart, given: Before | undefined): Before | undefin
 function errorsByField(form: Form, errors: { path: string; message: string }[]): Map<string, string> {
   const out = new Map<string, string>()
   for (const { path, message } of errors) {
-    if (path === '') continue // of the whole, and said above
+    if (path === '') continue // shown only in the error summary
     const field = fieldAt(form, path)
     const inGroup = field ? undefined : fieldOfGroup(form, path)
     const inside = field ? path.slice(field.input.path.length).replace(/^\./, '') : path
-    const text = inGroup ? (message === 'is required' ? 'is needed: ' : 'is wrong: ') + `${path} ${message}` : inside ? insideText(field, inside, message) : message
+    const text = inGroup ? (message === 'is required' ? 'is missing: ' : 'is invalid: ') + `${path} ${message}` : inside ? insideText(field, inside, message) : message
     const id = field?.id ?? inGroup?.id ?? rest
     const others = out.get(id)
     out.set(id, others ? `${others}; ${text}` : text)
@@ -191,15 +184,15 @@ function errorsByField(form: Form, errors: { path: string; message: string }[]):
   return out
 }
 
-/** insideText says what is wrong with something in a field: at its row, where it has rows. */
+/** Describes an error nested inside a field, naming the row if there is one. */
 function insideText(field: Field | undefined, inside: string, message: string): string {
   const item = field?.kind === 'list' ? /^\[(\d+)\]$/.exec(inside) : undefined
   if (item) return `item ${Number(item[1]) + 1} ${message}`
   if (field?.kind === 'map' && !inside.startsWith('[')) return `entry ${inside} ${message}`
-  return `is wrong at ${field ? placeText(inside) : inside}: ${message}`
+  return `is invalid at ${field ? placeText(inside) : inside}: ${message}`
 }
 
-/** fieldOfGroup is the field to begin with where an error is of a group. */
+/** Picks the field on which to show a group's error. */
 function fieldOfGroup(form: Form, path: string): Field | undefined {
   const fields = form.fields.filter((f) => f.kind !== 'none' && f.input.path.startsWith(`${path}.`))
   return fields.find((f) => f.input.requiredInGroup) ?? fields[0]
@@ -245,7 +238,7 @@ function OneField({ field, group, doc, values, edits, before, kept, disabled, bu
   const { input } = field
   const state = (doc.inputs ?? noInputs).find((i) => i.order === input.order && i.path === input.path)?.state
   const ref = input.keys ? undefined : own(doc.secretRefs, input.path)
-  // A plan of before it was set does not know of it yet.
+  // The plan may predate setting this secret.
   const late = ref !== undefined && state === 'missing' && doc.observedGeneration < doc.generation
   const shared = { field, group, state: late ? ('set' as const) : state, disabled, error: late ? undefined : byField.get(field.id), compared: before !== undefined }
   const fresh = doc.lastAppliedChart === undefined
@@ -264,7 +257,7 @@ function OneField({ field, group, doc, values, edits, before, kept, disabled, bu
       />
     )
   }
-  // One that is read from a Secret is never shown, whatever the chart says of it.
+  // A value stored in a Secret is never shown, even if the schema does not mark it as secret.
   if (field.kind === 'secret' || ref) {
     return (
       <SecretField
@@ -282,7 +275,7 @@ function OneField({ field, group, doc, values, edits, before, kept, disabled, bu
       />
     )
   }
-  // What is given no more is left to the chart, also before a plan says so.
+  // Show the chart default as soon as a value is cleared, without waiting for the next plan.
   const left = state === 'set' && input.chartValue !== undefined && (at(doc.values, field.keys) !== undefined || doc.observedGeneration < doc.generation)
   return (
     <PlainField
@@ -310,13 +303,13 @@ interface UntoldProps {
   why: string
   help?: string | undefined
   error?: string | undefined
-  /** It is read from a Secret all the same. */
+  /** The addon has a Secret reference at this path. */
   set: boolean
   disabled: boolean
   onChange: (change: Change) => void
 }
 
-/** Untold is something that cannot be given here, and can only be cleared when it is set. */
+/** An input that the form can clear but not set. */
 function Untold({ id, label, path, why, help, error, set, disabled, onChange }: UntoldProps) {
   const clear = <Action text="Clear" label={label} disabled={disabled} onPress={() => onChange({ clearSecrets: [path] })} />
   return (
@@ -324,14 +317,14 @@ function Untold({ id, label, path, why, help, error, set, disabled, onChange }: 
       {(wiring) => (
         <p {...wiring} aria-invalid={undefined} tabIndex={-1} className="form-secret">
           <Icon name={set ? 'key' : 'info'} />
-          <span>{set ? 'set' : 'it cannot be given here'}</span>
+          <span>{set ? 'Set' : 'Cannot be set here'}</span>
         </p>
       )}
     </Frame>
   )
 }
 
-/** strays are the paths of secret inputs that are set and that the chart does not ask for. */
+/** Returns the paths of secrets that are set but not in the schema. */
 function strays(form: Form, doc: AddonChart): string[] {
   const asked = new Set(form.fields.filter((f) => !f.input.keys).map((f) => f.input.path))
   return Object.keys(doc.secretRefs)
@@ -339,10 +332,10 @@ function strays(form: Form, doc: AddonChart): string[] {
     .sort()
 }
 
-/** Groups that are deeper are not indented any more: they would be left without room. */
+/** Deeper groups are not indented, or they would run out of width. */
 const maxIndent = 4
 
-/** Fold is a group. One that is optional and has nothing in it is folded, until somebody opens it or something in it is wrong. */
+/** A collapsible group. Optional empty groups start collapsed and expand when they contain an error. */
 function Fold({ section, ...parts }: Parts & { section: Section }) {
   const { doc, values, now, before, byField } = parts
   const fields = fieldsIn(section)
@@ -361,17 +354,17 @@ function Fold({ section, ...parts }: Parts & { section: Section }) {
         <span className="form-group-title">{section.title}</span>
         {changed ? (
           <Badge tone="warn" plain>
-            changed
+            Changed
           </Badge>
         ) : null}
         {wrong > 0 ? <Badge tone="bad">{count(wrong, 'problem')}</Badge> : null}
-        {!section.required && !given && wrong === 0 ? <span className="field-mark">optional, nothing is set</span> : null}
+        {!section.required && !given && wrong === 0 ? <span className="field-mark">Optional, not set</span> : null}
       </summary>
       <div className="form-group-body stack" role="group" aria-label={section.title}>
         {section.description ? <p className="field-help">{section.description}</p> : null}
         {there !== undefined && !isObject(there) ? (
           <p className="small warn-text form-note">
-            <Icon name="warn" /> <span>something else is set in place of this group; a value that is given here replaces it</span>
+            <Icon name="warn" /> <span>The current value is not an object. Setting a field in this group replaces it.</span>
           </p>
         ) : null}
         <PartsOf section={section} {...parts} />

@@ -16,7 +16,7 @@ const fieldOf = (over: Partial<Input>) => {
   return field
 }
 
-it('numbers are compared as they are written', () => {
+it('compares numbers exactly', () => {
   expect(compare(9007199254740993n, 9007199254740992)).toBeGreaterThan(0)
   expect(compare(0.1, 1e-1)).toBe(0)
   expect(compare(-1e300, -Infinity)).toBeGreaterThan(0)
@@ -30,39 +30,39 @@ it.each([
   '"x"',
   '0',
   '{"a":{}}',
-])('%s is JSON for scan, as it is for JSON.parse', (text) => {
+])('scan accepts %s like JSON.parse', (text) => {
   JSON.parse(text)
   expect(scan(text).whole).toBe(true)
 })
 
-it.each(['', '{', '[1,]', '{"a":1,}', '{a:1}', "'x'", '01', '1.', '.5', '+1', 'nul', 'trueish', '"\n"', '"\\x"', '{"a" 1}', '[1 2]', '1 2', '[}', '{]', 'NaN', '{"a":1}}', '\u00a01'])('%j is none for either', (text) => {
+it.each(['', '{', '[1,]', '{"a":1,}', '{a:1}', "'x'", '01', '1.', '.5', '+1', 'nul', 'trueish', '"\n"', '"\\x"', '{"a" 1}', '[1 2]', '1 2', '[}', '{]', 'NaN', '{"a":1}}', '\u00a01'])('scan rejects %j like JSON.parse', (text) => {
   expect(() => parse(text)).toThrow()
   expect(scan(text).whole).toBe(false)
 })
 
-it('a key that is there twice is found at any depth, and in one object alone', () => {
+it('finds duplicate keys per object', () => {
   expect(scan('[{"a":1},{"a":{"a":2}}]').twice).toBeUndefined()
   expect(scan('{"x":[{"\\u0061":1,"b":2,"a":3}]}').twice).toBe('a')
 })
 
-it('JSON is told to be none by its place alone', () => {
-  expect(typed(input({}), '{"a": canary}')).toEqual({ problem: 'is no JSON: it goes wrong at line 1, column 7' })
-  expect(typed(input({}), '{"a": 1, "a": 2}')).toEqual({ problem: 'has the key a twice' })
+it('reports JSON errors without quoting values', () => {
+  expect(typed(input({}), '{"a": canary}')).toEqual({ problem: 'is not valid JSON: syntax error at line 1, column 7' })
+  expect(typed(input({}), '{"a": 1, "a": 2}')).toEqual({ problem: 'has duplicate key a' })
   expect(typed(input({}), '[1e400]')).toEqual({ problem: 'cannot be held in JSON' })
-  expect(typed(input({}), '[0.1,\n 9007199254740993.0]')).toEqual({ problem: 'has a number that cannot be held exactly, at line 2, column 2' })
+  expect(typed(input({}), '[0.1,\n 9007199254740993.0]')).toEqual({ problem: 'has a number that would lose precision at line 2, column 2' })
   for (const text of ['9007199254740993.0', '1e-400', '0.10000000000000000001']) {
-    expect(typed(input({ type: 'number' }), text)).toEqual({ problem: 'cannot be held exactly: it would become another number' })
-    expect(typedEntry('number', text)).toEqual({ problem: 'cannot be held exactly: it would become another number' })
+    expect(typed(input({ type: 'number' }), text)).toEqual({ problem: 'would lose precision' })
+    expect(typedEntry('number', text)).toEqual({ problem: 'would lose precision' })
   }
-  expect(typed(input({}), '['.repeat(20_000) + ']'.repeat(20_000))).toEqual({ problem: 'is nested too deep: values have at most 100 levels' })
+  expect(typed(input({}), '['.repeat(20_000) + ']'.repeat(20_000))).toEqual({ problem: 'must not be nested more than 100 levels deep' })
 })
 
-it('JSON that is written for reading is the same document', () => {
+it('round-trips formatted JSON', () => {
   const text = '{"big":9223372036854775807,"list":[[],{},[1,"two\\n",null]],"\\"":true,"n":1.5e-7}'
   expect(stringify(parse(pretty(parse(text))))).toBe(stringify(parse(text)))
 })
 
-it('values that a control cannot show are shown as JSON', () => {
+it('falls back to the JSON editor', () => {
   expect(controlOf(fieldOf({ type: 'string' }), 5)).toBe('json')
   expect(controlOf(fieldOf({ type: 'string' }), null)).toBe('json')
   expect(controlOf(fieldOf({ type: 'integer' }), '5')).toBe('json')
@@ -76,13 +76,13 @@ it('values that a control cannot show are shown as JSON', () => {
   expect(fromText(fieldOf({ type: 'string' }), 'json', ' ')).toEqual({ cleared: true })
 })
 
-it('a text is what it is, spaces and all', () => {
+it('preserves whitespace in strings', () => {
   expect(fromText(fieldOf({ type: 'string' }), 'text', ' 5 ')).toEqual({ value: ' 5 ' })
   expect(fromText(fieldOf({ type: 'integer' }), 'number', ' 5 ')).toEqual({ value: 5 })
   expect(textOf('number', 9007199254740993n)).toBe('9007199254740993')
 })
 
-it('the rows of a list and a map are what they came from', () => {
+it('round-trips list and map rows', () => {
   const list = fieldOf({ listOf: 'integer' })
   expect(fromRows(list, 'list', rowsOf('list', [1, 9007199254740993n]))).toEqual({ value: [1, 9007199254740993n] })
   expect(fromRows(list, 'list', [])).toEqual({ value: [] })
@@ -91,16 +91,16 @@ it('the rows of a list and a map are what they came from', () => {
   expect(fromRows(map, 'map', rowsOf('map', { a: '', 'b.c': 'x', ['__proto__']: 'y' }))).toEqual({ value: Object.fromEntries([['a', ''], ['b.c', 'x'], ['__proto__', 'y']]) })
   expect(fromRows(map, 'map', [])).toEqual({ cleared: true })
   const row = { id: 0, name: 'a', text: 'x', given: true }
-  expect(fromRows(map, 'map', [row, { ...row, id: 1 }])).toEqual({ problem: 'entry 2 has the name of another one' })
+  expect(fromRows(map, 'map', [row, { ...row, id: 1 }])).toEqual({ problem: 'entry 2 has a duplicate name' })
   expect(fromRows(map, 'map', [{ ...row, name: '' }])).toEqual({ problem: 'entry 1 has no name' })
   expect(fromRows(map, 'map', [row, { id: 1, name: '', text: '', given: false }])).toEqual({ value: { a: 'x' } })
 })
 
-it('options that look alike are told apart', () => {
+it('disambiguates similar options', () => {
   expect(optionsOf([1, '1', 'auto', '', null]).map((o) => o.text)).toEqual(['1', '"1"', 'auto', '""', 'null'])
 })
 
-it('a path of an error leads to the field that it is in', () => {
+it('maps error paths to fields', () => {
   const form = readForm([input({ path: 'a.b', keys: ['a.b'], unaddressable: true }), input({ path: 'a.b', order: 1 }), input({ path: 'a.bc', order: 2 }), input({ path: 'l', order: 3 })], [])
   expect(fieldAt(form, 'a.b')?.keys).toEqual(['a', 'b'])
   expect(fieldAt(form, 'a.bc')?.input.order).toBe(2)
@@ -109,7 +109,7 @@ it('a path of an error leads to the field that it is in', () => {
   expect(form.fields.map((f) => f.id)).toEqual(['input-a.b~2', 'input-a.b', 'input-a.bc', 'input-l'])
 })
 
-it('keys of any name are only keys', () => {
+it('is safe from prototype pollution', () => {
   const tree = put({}, ['__proto__', 'x'], 1)
   expect(at(tree, ['__proto__', 'x'])).toBe(1)
   expect(at({}, ['__proto__', 'x'])).toBeUndefined()
@@ -118,7 +118,7 @@ it('keys of any name are only keys', () => {
   expect(({} as Record<string, unknown>).x).toBeUndefined()
 })
 
-it('a tree that is edited leaves the one before it alone', () => {
+it('does not mutate values', () => {
   const tree = { a: { b: { c: 1 }, d: {} }, e: 2 }
   const text = JSON.stringify(tree)
   expect(take(tree, ['a', 'b', 'c'])).toEqual({ a: { d: {} }, e: 2 })
@@ -128,7 +128,7 @@ it('a tree that is edited leaves the one before it alone', () => {
   expect(JSON.stringify(tree)).toBe(text)
 })
 
-it('Secrets to read from are those with the input’s own key first, and never the generated ones', () => {
+it('lists matching Secret keys first and skips generated Secrets', () => {
   const secret = { kept: false, generated: false, referenced: [], seen: true }
   const secrets = [
     { ...secret, name: 's-1', keys: ['other', 'a'] },
@@ -138,7 +138,7 @@ it('Secrets to read from are those with the input’s own key first, and never t
   expect(choicesOf(secrets, 'a', { name: 's-2' }).map((c) => `${c.name}/${c.key}`)).toEqual(['s-1/a', 's-1/other'])
 })
 
-it('the newest Secret is the first', () => {
+it('lists the newest Secret first', () => {
   const made = (name: string, createdAt: string) => ({ name, keys: ['a'], createdAt, kept: true, generated: false, referenced: [], seen: true })
   const secrets = [made('old', '2026-01-01T00:00:00Z'), made('new', '2026-03-01T00:00:00Z'), made('mid', '2026-02-01T00:00:00Z')]
   expect(choicesOf(secrets, 'a', undefined).map((c) => c.name)).toEqual(['new', 'mid', 'old'])

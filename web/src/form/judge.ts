@@ -5,37 +5,37 @@ import { compare, isMultiple } from './decimal'
 import { maxDepth, placeOf, scan, whyNoJson } from './scan'
 import { isObject } from './tree'
 
-// What is typed is read and judged as the command line does it (zae addon add): what holds for the input alone. Patterns and
-// formats only the plan judges, as a chart's pattern may be made to never come to an end.
+// Validates single inputs like the CLI does. Patterns and formats are left to the server, because a chart's regular
+// expression could hang the browser.
 
-/** What came of typing: a value, nothing any more, or what is wrong. No problem repeats what was typed. */
+/** The outcome of parsing a field. Error messages never repeat the typed value. */
 export type Result = { value: unknown } | { cleared: true } | { problem: string }
 
-/** typed reads what was typed for an input and judges it. A string stays a string, whatever it looks like. */
+/** Parses and validates a field's text. String inputs are never coerced. */
 export function typed(input: Input, text: string): Result {
   if (text === '') return { cleared: true }
   return read(input.type === 'json' ? undefined : input.type, text, (value) => judge(input, value), input.keys?.length ?? (input.path === '' ? 0 : input.path.split('.').length))
 }
 
-/** typedEntry does the same for one entry of a list or a map. */
-export function typedEntry(type: Exclude<InputType, 'json'>, text: string): Result {
+/** Parses one entry of a list or map. */
+export function typedEntry(type: InputType, text: string): Result {
   return read(type, text, (value) => judgeType(type, value))
 }
 
-/** read reads a text that is to be a value so many levels down. */
+/** `level` is the input's nesting depth within the values. */
 function read(type: InputType | undefined, text: string, problemOf: (value: unknown) => string | undefined, level = 0): Result {
   let value: unknown = text
   if (type !== 'string') {
     const json = type === undefined ? text : text.trim()
     const { whole, twice, inexact, depth } = scan(json)
     if (type === undefined) {
-      if (!whole) return { problem: `is no JSON: ${whyNoJson(text)}` }
-      if (twice !== undefined) return { problem: `has the key ${shown(twice)} twice` }
+      if (!whole) return { problem: `is not valid JSON: ${whyNoJson(text)}` }
+      if (twice !== undefined) return { problem: `has duplicate key ${shown(twice)}` }
     }
-    if (depth + level > maxDepth) return { problem: `is nested too deep: values have at most ${maxDepth} levels` }
+    if (depth + level > maxDepth) return { problem: `must not be nested more than ${maxDepth} levels deep` }
     value = jsonOrText(json)
     if (holdsInfinity(value)) return { problem: 'cannot be held in JSON' }
-    if (whole && inexact !== undefined) return { problem: type === undefined ? `has a number that cannot be held exactly, at ${placeOf(text, inexact)}` : 'cannot be held exactly: it would become another number' }
+    if (whole && inexact !== undefined) return { problem: type === undefined ? `has a number that would lose precision at ${placeOf(text, inexact)}` : 'would lose precision' }
   }
   const problem = problemOf(value)
   return problem ? { problem } : { value }
@@ -55,12 +55,12 @@ function holdsInfinity(v: unknown): boolean {
   return typeof v === 'number' && !Number.isFinite(v)
 }
 
-/** judge tells what is wrong with a value as far as the input's own limits go; undefined when nothing is. */
+/** Returns the first constraint that the value violates, if any. */
 export function judge(input: Input, value: unknown): string | undefined {
   const found: string[] = []
   const wrongType = input.type === 'json' ? undefined : judgeType(input.type, value)
   if (wrongType) found.push(wrongType)
-  if (input.enum && input.enum.length > 0 && !input.enum.some((e) => same(e, value))) found.push('is none of the values the schema lists (enum)')
+  if (input.enum && input.enum.length > 0 && !input.enum.some((e) => same(e, value))) found.push('must be one of the allowed values (enum)')
   if (typeof value === 'string') found.push(...judgeLength(input, Array.from(value).length))
   if (isNumber(value)) found.push(...judgeNumber(input, value))
   return found.sort()[0]
@@ -69,7 +69,7 @@ export function judge(input: Input, value: unknown): string | undefined {
 function judgeLength({ minLength: min, maxLength: max }: Input, length: number): string[] {
   const found = []
   if (min !== undefined && compare(length, min) < 0) found.push(compare(min, 1) === 0 ? 'must not be empty' : `must be at least ${min} characters long`)
-  if (max !== undefined && compare(length, max) > 0) found.push(`must be at most ${count(Number(max), 'character')} long`)
+  if (max !== undefined && compare(length, max) > 0) found.push(`must be at most ${count(max, 'character')} long`)
   return found
 }
 
@@ -84,14 +84,13 @@ function judgeNumber(input: Input, value: number | bigint): string[] {
   return found
 }
 
-function judgeType(type: Exclude<InputType, 'json'>, value: unknown): string | undefined {
+function judgeType(type: InputType, value: unknown): string | undefined {
   return fits(type, value) ? undefined : `must be ${article(type)}, not ${article(typeOf(value))}`
 }
 
 export const isNumber = (v: unknown): v is number | bigint => typeof v === 'number' || typeof v === 'bigint'
 
-/** fits tells whether a value is of a type. */
-export function fits(type: Exclude<InputType, 'json'>, value: unknown): boolean {
+export function fits(type: InputType, value: unknown): boolean {
   switch (type) {
     case 'integer':
       return typeof value === 'bigint' || Number.isInteger(value)
@@ -102,20 +101,18 @@ export function fits(type: Exclude<InputType, 'json'>, value: unknown): boolean 
   }
 }
 
-/** typeOf is the JSON type of a value. */
 export function typeOf(value: unknown): string {
   if (value === null) return 'null'
   if (Array.isArray(value)) return 'array'
   return isNumber(value) ? 'number' : typeof value
 }
 
-/** article is a type as it is said. */
 export function article(type: string): string {
   if (type === 'null') return type
   return /^[aio]/.test(type) ? `an ${type}` : `a ${type}`
 }
 
-/** pretty writes a document for reading, its numbers as they are. */
+/** Formats indented JSON with bigint support. */
 export function pretty(value: unknown, indent = ''): string {
   const deeper = indent + '  '
   const list = (open: string, lines: string[], close: string) => (lines.length === 0 ? open + close : `${open}\n${lines.map((l) => deeper + l).join(',\n')}\n${indent}${close}`)
@@ -126,7 +123,7 @@ export function pretty(value: unknown, indent = ''): string {
 
 const maxShown = 60
 
-/** shown is a value in a line of text: strings as they are, unless they are not seen. */
+/** Formats a value on one line. Strings are quoted only if they are empty or have surrounding whitespace. */
 export function shown(value: unknown): string {
   const text = typeof value === 'string' && value.trim() === value && value !== '' ? value.replace(/\s+/g, ' ') : stringify(value)
   return escaped(text.length > maxShown ? `${Array.from(text).slice(0, maxShown - 1).join('')}…` : text)

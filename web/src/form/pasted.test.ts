@@ -14,11 +14,11 @@ function taken(doc: unknown, inputs?: Input[]): Pasted {
 
 function refused(doc: unknown): string {
   const read = readPasted(typeof doc === 'string' ? doc : JSON.stringify(doc))
-  if (!('problem' in read)) throw new Error('it was taken')
+  if (!('problem' in read)) throw new Error('expected an error')
   return read.problem
 }
 
-it('a request is taken as it is', () => {
+it('imports a request', () => {
   const doc = { name: 'other', chart: ref, version: '1.2.0', digest: 'sha256:00', values: { worker: { replicas: 2 } }, secretValues: { 'database.url': 'x' }, secretRefs: { 'config.key': { name: 'zaentrum-addon-other-values-a' } } }
   expect(taken(doc)).toEqual({
     name: 'other',
@@ -33,12 +33,12 @@ it('a request is taken as it is', () => {
   })
 })
 
-it('what the API answers says what it asks for', () => {
+it('imports an API response', () => {
   const doc = addonOf('contract-installed')
   expect(taken(doc)).toEqual({ name: 'example', ref: doc.chart.ref, version: '1.2.0', values: doc.values, secretValues: {}, secretRefs: doc.secretRefs, moved: [], left: [] })
 })
 
-it('an input may be called as something that every object has', () => {
+it('accepts paths named like built-in properties', () => {
   const doc = `{"kind": "ZaentrumAddon", "metadata": {"name": "example"}, "spec": {"chart": {"ref": "${ref}"}, "valuesFrom": [
     {"kind": "Secret", "name": "s", "targetPath": "__proto__"}, {"kind": "Secret", "name": "s", "targetPath": "constructor"}]}}`
   expect(Object.entries(taken(doc).secretRefs)).toEqual([
@@ -47,7 +47,7 @@ it('an input may be called as something that every object has', () => {
   ])
 })
 
-it('so does the resource', () => {
+it('imports a ZaentrumAddon', () => {
   const doc = {
     apiVersion: 'zaentrum.io/v1alpha1',
     kind: 'ZaentrumAddon',
@@ -59,13 +59,13 @@ it('so does the resource', () => {
   expect(refused(other)).toContain('spec.valuesFrom[0]')
 })
 
-it('values alone are values, whatever their keys are called', () => {
+it('imports bare values with any keys', () => {
   expect(taken({ name: 'x', chart: 'big', version: 3 })).toMatchObject({ values: { name: 'x', chart: 'big', version: 3 } })
   expect(taken({ values: { a: 1 } })).toMatchObject({ values: { a: 1 } })
   expect(taken({ values: { a: 1 }, more: 1 })).toMatchObject({ values: { values: { a: 1 }, more: 1 } })
 })
 
-it('numbers that stay what they are are taken', () => {
+it('accepts exact numbers', () => {
   expect(taken('{"a": [0.1, 1e3, 1.50, -2.5e-7, 0.0, 0e999, 1E22, 123456789012345]}').values).toEqual({ a: [0.1, 1000, 1.5, -2.5e-7, 0, 0, 1e22, 123456789012345] })
   expect(taken({ a: JSON.parse('['.repeat(99) + ']'.repeat(99)) as unknown }).values).toBeTruthy()
 })
@@ -74,7 +74,7 @@ it('long integers keep their digits', () => {
   expect(taken('{"big": 9007199254740993}').values).toEqual({ big: 9007199254740993n })
 })
 
-it('plain values that look like secrets are moved, and the rest stays', () => {
+it('extracts suspected secrets', () => {
   const doc = { chart: ref, version: '1.2.0', values: { database: { url: 'postgres://me:pass@db/x', pool: 3 }, smtp: { password: 'hunter22', host: 'mail' }, tls: { cert: 'x', privateKey: 'y' }, secretName: 'kept' } }
   const read = taken(doc)
   expect(read.moved).toEqual(['database.url', 'smtp.password', 'tls.privateKey'])
@@ -82,7 +82,7 @@ it('plain values that look like secrets are moved, and the rest stays', () => {
   expect(read.values).toEqual({ database: { pool: 3 }, smtp: { host: 'mail' }, tls: { cert: 'x' }, secretName: 'kept' })
 })
 
-it('what the chart says of an input counts more than what it looks like', () => {
+it('prefers the schema to heuristics', () => {
   const inputs = [
     { path: 'a.password', secret: false },
     { path: 'a.greeting', secret: true },
@@ -90,41 +90,42 @@ it('what the chart says of an input counts more than what it looks like', () => 
   expect(taken({ a: { password: 'x', greeting: 'y' } }, inputs)).toMatchObject({ values: { a: { password: 'x' } }, secretValues: { 'a.greeting': 'y' }, moved: ['a.greeting'] })
 })
 
-it('a secret that can be none where it is stays, and is named', () => {
+it('reports secrets that cannot be extracted', () => {
   const read = taken({ users: [{ name: 'a', password: 'x' }], 'odd.key': { password: 'y' }, pin: { secret: 5 } })
   expect(read.left).toEqual(['users[0].password', 'odd.key.password', 'pin.secret'])
   expect(read.values).toEqual({ users: [{ name: 'a', password: 'x' }], 'odd.key': { password: 'y' }, pin: { secret: 5 } })
 })
 
-it('a password is found however short its name is', () => {
+it('detects short secret names', () => {
   const read = taken('{"values":{"smtp":{"pass":"visible-pass"},"tls":{"key":"x"},"passwords":["y"],"pin":1234}}')
   expect(read.secretValues).toEqual({ 'smtp.pass': 'visible-pass', 'tls.key': 'x' })
   expect(read.left).toEqual(['passwords[0]', 'pin'])
 })
 
 it.each([
-  ['', 'there is nothing in it'],
-  ['[]', 'it is no JSON object'],
-  ['{"a": canary}', 'it is no JSON document: it goes wrong at line 1, column 7'],
-  ['{\n  "a": {"b": 1,}\n}', 'it is no JSON document: it goes wrong at line 2, column 16'],
-  ['{"a": "canary', 'it is no JSON document: it goes wrong at line 1, column 7'],
-  ['{"a": 1', 'it is no JSON document: it ends too early, at line 1, column 8'],
-  ['{"a": {"b": 1, "b": 2}}', 'the key "b" is in an object twice'],
-  [{ chart: ref, secretValue: { a: 'canary' } }, 'there is no field "secretValue" in such a document'],
-  [{ chart: ref, values: [] }, 'values is no object'],
-  [{ chart: ref, version: 1.2 }, 'version is no text'],
-  [{ chart: ref, secretValues: { 'canary value': 'x' } }, 'secretValues: a key is no path of an input, such as database.url'],
-  [{ chart: ref, secretValues: { a: 1 } }, 'secretValues: a is no text: write it in quotes'],
-  [{ chart: ref, secretValues: { a: '' } }, 'secretValues: a is empty: leave it out'],
+  ['', 'The document is empty'],
+  ['[]', 'The document must be a JSON object'],
+  ['{"a": canary}', 'Invalid JSON at line 1, column 7'],
+  ['{\n  "a": {"b": 1,}\n}', 'Invalid JSON at line 2, column 16'],
+  ['{"a": "canary', 'Invalid JSON at line 1, column 7'],
+  ['{"a": 1', 'Invalid JSON at line 1, column 8: unexpected end of input'],
+  ['password: canary', 'Invalid JSON at line 1, column 1 (YAML is not supported)'],
+  ['{"a": {"b": 1, "b": 2}}', 'Duplicate key "b"'],
+  [{ chart: ref, secretValue: { a: 'canary' } }, 'Unknown field "secretValue"'],
+  [{ chart: ref, values: [] }, 'values must be an object'],
+  [{ chart: ref, version: 1.2 }, 'version must be a string'],
+  [{ chart: ref, secretValues: { 'canary value': 'x' } }, 'secretValues: keys must be input paths, such as database.url'],
+  [{ chart: ref, secretValues: { a: 1 } }, 'secretValues: a must be a quoted string'],
+  [{ chart: ref, secretValues: { a: '' } }, 'secretValues: a must not be empty'],
   [{ chart: ref, secretValues: { a: 'x' }, secretRefs: { a: { name: 'y' } } }, 'a is in both secretValues and secretRefs'],
-  [{ chart: ref, secretValues: { 'a.b': 'x' }, values: { a: { b: 'x' } } }, 'a.b is given as a secret and as a plain value: leave it out of values'],
-  ['{"a": 1,\n "b": 1e400}', 'the number at line 2, column 7 cannot be held exactly'],
-  ['{"a": [9007199254740993.0]}', 'the number at line 1, column 8 cannot be held exactly'],
-  ['{"a": 1e-400}', 'the number at line 1, column 7 cannot be held exactly'],
-  ['{"a": ' + '['.repeat(100) + ']'.repeat(100) + '}', 'values are nested deeper than 100 levels'],
-  ['{"a":'.repeat(20_000) + '1' + '}'.repeat(20_000), 'it is nested deeper than 100 levels'],
-  [{ zaentrum: {} }, 'values: the key zaentrum is the platform’s own and cannot be set'],
-])('%j is refused, and nothing of it is repeated', (doc, problem) => {
+  [{ chart: ref, secretValues: { 'a.b': 'x' }, values: { a: { b: 'x' } } }, 'a.b is set as both a secret and a plain value; remove it from values'],
+  ['{"a": 1,\n "b": 1e400}', 'The number at line 2, column 7 would lose precision'],
+  ['{"a": [9007199254740993.0]}', 'The number at line 1, column 8 would lose precision'],
+  ['{"a": 1e-400}', 'The number at line 1, column 7 would lose precision'],
+  ['{"a": ' + '['.repeat(100) + ']'.repeat(100) + '}', 'Values are nested more than 100 levels deep'],
+  ['{"a":'.repeat(20_000) + '1' + '}'.repeat(20_000), 'The document is nested more than 100 levels deep'],
+  [{ zaentrum: {} }, 'values: the key zaentrum is reserved for the platform'],
+])('rejects invalid document %# without echoing values', (doc, problem) => {
   expect(refused(doc)).toBe(problem)
   expect(refused(doc)).not.toContain('canary')
 })
@@ -173,4 +174,4 @@ it.each([
   ['license', 'Apache-2.0'],
   ['webhookPort', '9443'],
   ['pinned', 'yes'],
-])('%s does not', (key, value) => expect(looksSecret(['group', key], value)).toBe(false))
+])('%s does not look like a secret', (key, value) => expect(looksSecret(['group', key], value)).toBe(false))

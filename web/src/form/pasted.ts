@@ -1,51 +1,48 @@
-import { parse } from '../api/json'
+import { parse, same } from '../api/json'
 import type { Input, SecretRef, Values } from '../api/types'
 import { inputKeys } from './fields'
 import { isNumber } from './judge'
 import { looksSecret } from './looks'
-import { depthOf, maxDepth, placeOf, scan, whyNoJson } from './scan'
+import { depthOf, maxDepth, placeOf, scan } from './scan'
 import { at, isObject, take, type Keys } from './tree'
 
-/** What a pasted document says. */
 export interface Pasted {
-  /** The chart; undefined for a document of values alone. */
+  /** Undefined if the document contains only values. */
   ref?: string
   version?: string
   digest?: string
   name?: string
-  /** Without what was moved. */
+  /** Excludes detected secrets. */
   values: Values
   secretValues: Record<string, string>
   secretRefs: Record<string, SecretRef>
-  /** Paths of what was a plain value and is a secret one now, in document order. */
+  /** Paths moved from values to secretValues, in document order. */
   moved: string[]
-  /** Paths of what looks like a secret and cannot be a secret input where it is. */
+  /** Paths of suspected secrets that cannot be moved. */
   left: string[]
 }
 
-/** A request may hold 1 MiB. */
-const maxLength = 1 << 20
+const maxLength = 1 << 20 // the API's request size limit
 
-/** The fields of a request, and of what the API answers: its other fields say how the addon is, not what it asks for. */
+/** Fields to import. API responses also have the status fields below, which are ignored. */
 const requestFields = new Set(['name', 'chart', 'ref', 'version', 'digest', 'values', 'secretValues', 'secretRefs'])
 const answerFields = new Set([
   ...['suspended', 'deleting', 'phase', 'message', 'generation', 'observedGeneration', 'plan', 'inputs', 'groups', 'components', 'jobs', 'lastAppliedChart'],
   ...['secretKeys', 'registered', 'registrationError'],
 ])
 
-/** The levels of a document that values are in: what an answer has beside them is no deeper. */
+/** Extra nesting allowed for the document that wraps the values. */
 const aroundValues = 20
 
-/** A path that can be the key of a Secret, as the API takes it. */
+/** Paths that the API accepts as Secret keys. */
 const secretPath = /^[-_a-zA-Z0-9]+(?:\.[-_a-zA-Z0-9]+)*$/
 
-/** Refusal is a document that cannot be taken. What it says repeats no value. */
+/** The message must not contain any value. */
 class Refusal extends Error {}
 
 /**
- * readPasted reads a document of a reference and values: the body of a request, what the API answers, the resource, or values
- * alone. Plain values that are secrets are moved to secret inputs: those that the chart's inputs make secret when they are
- * known, and otherwise those that look like it.
+ * Parses an API request or response, a ZaentrumAddon, or bare values. Moves secrets out of the plain values, using
+ * the chart's inputs if known and heuristics otherwise.
  */
 export function readPasted(text: string, inputs?: Input[]): Pasted | { problem: string } {
   try {
@@ -59,18 +56,21 @@ export function readPasted(text: string, inputs?: Input[]): Pasted | { problem: 
 type Document = Omit<Pasted, 'moved' | 'left'>
 
 function read(text: string): Document {
-  if (text.trim() === '') throw new Refusal('there is nothing in it')
-  if (new TextEncoder().encode(text).length > maxLength) throw new Refusal('it is larger than 1024 KiB')
-  const { whole, twice, inexact, depth } = scan(text)
-  if (!whole) throw new Refusal(`it is no JSON document: ${whyNoJson(text)}`)
-  if (twice !== undefined) throw new Refusal(`the key ${JSON.stringify(twice)} is in an object twice`)
-  if (inexact !== undefined) throw new Refusal(`the number at ${placeOf(text, inexact)} cannot be held exactly`)
-  if (depth > maxDepth + aroundValues) throw new Refusal(`it is nested deeper than ${maxDepth} levels`)
+  if (text.trim() === '') throw new Refusal('The document is empty')
+  if (new TextEncoder().encode(text).length > maxLength) throw new Refusal('The document is larger than 1024 KiB')
+  const { whole, end, twice, inexact, depth } = scan(text)
+  if (!whole) {
+    const note = /^\s*[{[]/.test(text) ? '' : ' (YAML is not supported)'
+    throw new Refusal(`Invalid JSON at ${placeOf(text, end)}${end >= text.trimEnd().length ? ': unexpected end of input' : note}`)
+  }
+  if (twice !== undefined) throw new Refusal(`Duplicate key ${JSON.stringify(twice)}`)
+  if (inexact !== undefined) throw new Refusal(`The number at ${placeOf(text, inexact)} would lose precision`)
+  if (depth > maxDepth + aroundValues) throw new Refusal(`The document is nested more than ${maxDepth} levels deep`)
   const doc = parse(text)
-  if (!isObject(doc)) throw new Refusal('it is no JSON object')
+  if (!isObject(doc)) throw new Refusal('The document must be a JSON object')
   const out = doc.kind === 'ZaentrumAddon' ? fromResource(doc) : isRequest(doc) ? fromRequest(doc) : { values: doc, secretValues: {}, secretRefs: {} }
-  if (Object.hasOwn(out.values, 'zaentrum')) throw new Refusal('values: the key zaentrum is the platform’s own and cannot be set')
-  if (depthOf(out.values) > maxDepth) throw new Refusal(`values are nested deeper than ${maxDepth} levels`)
+  if (Object.hasOwn(out.values, 'zaentrum')) throw new Refusal('values: the key zaentrum is reserved for the platform')
+  if (depthOf(out.values) > maxDepth) throw new Refusal(`Values are nested more than ${maxDepth} levels deep`)
   return out
 }
 
@@ -86,8 +86,8 @@ const isReference = (v: unknown) => typeof v === 'string' && /^(?:oci|https):\/\
 function fromRequest(doc: Values): Document {
   const answer = isObject(doc.chart)
   const unknown = Object.keys(doc).find((key) => !requestFields.has(key) && !(answer && answerFields.has(key)))
-  if (unknown !== undefined) throw new Refusal(`there is no field ${JSON.stringify(unknown)} in such a document`)
-  if (doc.chart !== undefined && doc.ref !== undefined) throw new Refusal('it has both chart and ref: give the chart once')
+  if (unknown !== undefined) throw new Refusal(`Unknown field ${JSON.stringify(unknown)}`)
+  if (doc.chart !== undefined && doc.ref !== undefined) throw new Refusal('Set either chart or ref, not both')
   const chart = isObject(doc.chart) ? doc.chart : { ref: doc.chart ?? doc.ref, version: doc.version, digest: doc.digest }
   return {
     ...texts({ ref: chart.ref, version: chart.version, digest: chart.digest, name: doc.name }),
@@ -101,11 +101,11 @@ function fromResource(doc: Values): Document {
   const spec = object('spec', doc.spec)
   const chart = object('spec.chart', spec.chart)
   const from = spec.valuesFrom ?? []
-  if (!Array.isArray(from)) throw new Refusal('spec.valuesFrom is no list')
+  if (!Array.isArray(from)) throw new Refusal('spec.valuesFrom must be a list')
   const secretRefs: [string, unknown][] = []
   for (const [i, source] of from.entries()) {
     if (!isObject(source) || source.kind !== 'Secret' || typeof source.targetPath !== 'string') {
-      throw new Refusal(`spec.valuesFrom[${i}] is no single key of a Secret: only the resource itself can have it`)
+      throw new Refusal(`spec.valuesFrom[${i}] must reference a single Secret key; set other sources directly on the resource`)
     }
     secretRefs.push([source.targetPath, { name: source.name, key: source.valuesKey ?? 'values.yaml' }])
   }
@@ -121,7 +121,7 @@ function texts(fields: Record<'ref' | 'version' | 'digest' | 'name', unknown>): 
   const out: Pick<Document, 'ref' | 'version' | 'digest' | 'name'> = {}
   for (const [name, value] of Object.entries(fields)) {
     if (value === undefined || value === null || value === '') continue
-    if (typeof value !== 'string') throw new Refusal(`${name === 'ref' ? 'chart' : name} is no text`)
+    if (typeof value !== 'string') throw new Refusal(`${name === 'ref' ? 'chart' : name} must be a string`)
     out[name as keyof typeof out] = value
   }
   return out
@@ -129,15 +129,15 @@ function texts(fields: Record<'ref' | 'version' | 'digest' | 'name', unknown>): 
 
 function object(name: string, v: unknown): Values {
   if (v === undefined || v === null) return {}
-  if (!isObject(v)) throw new Refusal(`${name} is no object`)
+  if (!isObject(v)) throw new Refusal(`${name} must be an object`)
   return v
 }
 
 function secrets(v: unknown): Record<string, string> {
   const out: [string, string][] = Object.entries(object('secretValues', v)).map(([path, value]) => {
     checkPath('secretValues', path)
-    if (typeof value !== 'string') throw new Refusal(`secretValues: ${path} is no text: write it in quotes`)
-    if (value === '') throw new Refusal(`secretValues: ${path} is empty: leave it out`)
+    if (typeof value !== 'string') throw new Refusal(`secretValues: ${path} must be a quoted string`)
+    if (value === '') throw new Refusal(`secretValues: ${path} must not be empty`)
     return [path, value]
   })
   return Object.fromEntries(out)
@@ -152,20 +152,19 @@ function references(v: unknown): Record<string, SecretRef> {
   return Object.fromEntries(out)
 }
 
-/** checkPath refuses a path that is none, and does not repeat it: it may be a value in the wrong place. */
+/** An invalid path is not echoed, because it may be a misplaced secret. */
 function checkPath(field: string, path: string) {
-  if (path.length > 250 || !secretPath.test(path)) throw new Refusal(`${field}: a key is no path of an input, such as database.url`)
-  if (path.split('.')[0] === 'zaentrum') throw new Refusal(`${field}: ${path} is the platform’s`)
+  if (path.length > 250 || !secretPath.test(path)) throw new Refusal(`${field}: keys must be input paths, such as database.url`)
+  if (path.split('.')[0] === 'zaentrum') throw new Refusal(`${field}: ${path} is reserved for the platform`)
 }
 
-/** separate moves the secrets among the plain values to where secrets are. */
 function separate(doc: Document, inputs: Input[] | undefined): Pasted {
   const out: Pasted = { ...doc, secretValues: { ...doc.secretValues }, moved: [], left: [] }
   for (const path of Object.keys(doc.secretValues)) {
     if (Object.hasOwn(doc.secretRefs, path)) throw new Refusal(`${path} is in both secretValues and secretRefs`)
   }
   for (const path of [...Object.keys(doc.secretValues), ...Object.keys(doc.secretRefs)]) {
-    if (at(doc.values, path.split('.')) !== undefined) throw new Refusal(`${path} is given as a secret and as a plain value: leave it out of values`)
+    if (at(doc.values, path.split('.')) !== undefined) throw new Refusal(`${path} is set as both a secret and a plain value; remove it from values`)
   }
   for (const { keys, value, inList } of leaves(doc.values, [], inputs)) {
     const path = keys.join('.')
@@ -182,12 +181,11 @@ function separate(doc: Document, inputs: Input[] | undefined): Pasted {
 
 interface Leaf {
   keys: Keys
-  /** Undefined for a number: it is not what was written any more once it is a text, and stays. */
+  /** Undefined for numbers, which stay in place because a secret would turn them into strings. */
   value: string | undefined
   inList: boolean
 }
 
-/** leaves are the texts and numbers that are secrets. */
 function leaves(v: unknown, keys: Keys, inputs: Input[] | undefined, inList = false): Leaf[] {
   if (Array.isArray(v)) return v.flatMap((item, i) => leaves(item, [...keys.slice(0, -1), `${keys.at(-1) ?? ''}[${i}]`], inputs, true))
   if (isObject(v)) return Object.entries(v).flatMap(([key, item]) => leaves(item, [...keys, key], inputs, inList))
@@ -195,5 +193,3 @@ function leaves(v: unknown, keys: Keys, inputs: Input[] | undefined, inList = fa
   const input = inputs?.find((i) => same(inputKeys(i), keys))
   return (input ? input.secret : looksSecret(keys, String(v))) ? [{ keys, value: typeof v === 'string' ? v : undefined, inList }] : []
 }
-
-const same = (a: Keys, b: Keys) => a.length === b.length && a.every((key, i) => key === b[i])

@@ -1,47 +1,17 @@
 import { memo, useState, type KeyboardEvent } from 'react'
 import { same, stringify } from '../api/json'
-import type { InputState } from '../api/types'
 import { useLasting } from '../flow/watch'
 import { Icon } from '../ui'
 import { controlOf, emptyText, fromText, optionsOf, textOf, type Option } from './control'
-import type { Edit } from './editing'
 import { Entries } from './entries'
-import type { Field, Kind } from './fields'
+import type { Kind } from './fields'
 import { Action, Frame, type Wiring } from './frame'
 import { judge, shown, type Result } from './judge'
 import { hasLines, OneLine } from './lines'
+import type { PlainProps } from './plain-field-props'
 import { asTheChart, bySchema, chartHas, limitsText, requiredText, statusText, unsavedText } from './words'
 
-export interface PlainProps {
-  field: Field
-  /** The group it is in, as it is called. */
-  group: string
-  /** What is set; undefined when nothing is. */
-  value: unknown
-  /** What the instance told of it last. */
-  saved: unknown
-  /** What it is compared with; undefined when there is nothing to compare with, or nothing was set. */
-  before: unknown
-  compared: boolean
-  /** Nothing of the addon runs yet: there is no now. */
-  fresh: boolean
-  edit: Edit | undefined
-  /** A write is on its way. */
-  busy: boolean
-  /** Why the last write failed. */
-  failure: string | undefined
-  /** What the plan says is wrong. */
-  error: string | undefined
-  state: InputState | undefined
-  disabled: boolean
-  onEdit: (field: Field, control: Kind, draft: unknown, result: Result) => void
-  onEnter: (id: string) => void
-  onLeave: (id: string) => void
-  /** Sends what was typed at once. */
-  onDone: () => boolean
-}
-
-/** PlainField is a field whose value may be seen. */
+/** A field for a non-secret input. */
 export const PlainField = memo(function PlainField(props: PlainProps) {
   const { field, group, before, compared, fresh, edit, busy, failure, state, disabled, onEdit, onEnter, onLeave, onDone } = props
   const { input, id } = field
@@ -49,24 +19,24 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
   const value = edit ? ('value' in edit.result ? edit.result.value : 'cleared' in edit.result ? undefined : props.value) : props.value
   const given = value !== undefined || (edit !== undefined && 'problem' in edit.result)
   const changed = compared && !same(value, before)
-  // What was handed over and is not among what is set, nor on its way, was not taken.
+  // A flushed edit that is neither in the values nor in flight has failed.
   const handed = edit?.told === true && !('problem' in edit.result) && !same(value, props.value)
   const failed = handed && !busy
   const slow = useLasting(busy && edit?.told === true && !('problem' in edit.result) && !same(value, props.saved), 1)
   const wrong = edit ? (edit.told && 'problem' in edit.result ? edit.result.problem : undefined) : props.error
-  const error = failed ? unsavedText(failure, 'send it again') : wrong
+  const error = failed ? unsavedText(failure, 'Select Retry to save it') : wrong
   const settle = (result: Result, draft: unknown, as: Kind = field.kind) => {
     onEdit(field, as, draft, result)
-    // Once it is there: it may be another control.
+    // Wait for the render, which may replace the control.
     requestAnimationFrame(() => document.getElementById(id)?.focus())
   }
   const suggests = !given && input.default !== undefined && (state === 'default' || state === 'missing') && judge(input, input.default) === undefined
   const mayBeEmpty = control === 'text' && !given && (state === 'chart' || state === 'default' || state === 'missing') && 'value' in emptyText(field)
   const actions = (
     <>
-      {failed ? <Action text="Send it again" label={field.label} disabled={disabled} onPress={onDone} /> : null}
-      {mayBeEmpty ? <Action text="Give an empty text" label={field.label} disabled={disabled} onPress={() => settle({ value: '' }, '')} /> : null}
-      {suggests ? <Action text="Use the suggestion" label={field.label} disabled={disabled} onPress={() => settle({ value: input.default }, undefined, controlOf(field, input.default))} /> : null}
+      {failed ? <Action text="Retry" label={field.label} disabled={disabled} onPress={onDone} /> : null}
+      {mayBeEmpty ? <Action text="Set to empty string" label={field.label} disabled={disabled} onPress={() => settle({ value: '' }, '')} /> : null}
+      {suggests ? <Action text="Use suggested value" label={field.label} disabled={disabled} onPress={() => settle({ value: input.default }, undefined, controlOf(field, input.default))} /> : null}
       {given ? <Action text="Clear" label={field.label} disabled={disabled} onPress={() => settle({ cleared: true }, undefined)} /> : null}
     </>
   )
@@ -114,12 +84,12 @@ function Control(props: ControlProps) {
   }
 }
 
-/** Line is a field for a text or a number; of a text with line breaks it has as many lines as that. */
+/** A string or number input that becomes a textarea for multiline strings. */
 function Line({ field, control, value, edit, state, disabled, wiring, onEdit, onDone }: ControlProps) {
   const { input } = field
   const draft = typeof edit?.draft === 'string' ? edit.draft : textOf(control, value)
   const [wide, setWide] = useState(false)
-  // A field of one line would take line breaks out.
+  // An <input> would strip line breaks.
   const lines = control === 'text' && (wide || hasLines(draft) || (typeof input.default === 'string' && hasLines(input.default)))
   const change = (text: string) => onEdit(field, control, text, fromText(field, control, text))
   const common = {
@@ -145,7 +115,7 @@ function Line({ field, control, value, edit, state, disabled, wiring, onEdit, on
           ? (text) => {
               setWide(true)
               change(text)
-              // It is another control from now on.
+              // Refocus after the textarea replaces the input.
               requestAnimationFrame(() => document.getElementById(wiring.id)?.focus())
             }
           : undefined
@@ -154,11 +124,11 @@ function Line({ field, control, value, edit, state, disabled, wiring, onEdit, on
   )
 }
 
-/** The select's own values: an option's place in the list, and these. */
+/** Special <option> values. All other options use their index. */
 const unset = ''
 const foreign = 'foreign'
 
-/** Switch is on or off: as it is given, else as the chart has it. It is neither where something else takes the chart's away. */
+/** Shows the value or the chart default. Indeterminate if another source overrides the default. */
 function Switch({ field, control, value, state, disabled, wiring, onEdit }: ControlProps) {
   const on = value ?? (state === 'chart' ? field.input.chartValue : undefined)
   return (
@@ -173,22 +143,22 @@ function Switch({ field, control, value, state, disabled, wiring, onEdit }: Cont
         }}
         onChange={(e) => onEdit(field, control, undefined, { value: e.target.checked })}
       />
-      <span aria-hidden="true">{on === undefined ? 'not set' : on ? 'on' : 'off'}</span>
+      <span aria-hidden="true">{on === undefined ? 'Not set' : on ? 'On' : 'Off'}</span>
     </div>
   )
 }
 
-/** On and off are chosen from, as is neither, where it is not known what the chart has. */
+/** Booleans use a select when the chart default is unknown. */
 const switches: Option[] = [
-  { text: 'on', value: true },
-  { text: 'off', value: false },
+  { text: 'On', value: true },
+  { text: 'Off', value: false },
 ]
 
 function Choice({ field, control, value, state, disabled, wiring, onEdit }: ControlProps) {
   const { input } = field
   const options = control === 'check' ? switches : optionsOf(input.enum ?? [])
   const chosen = options.findIndex((o) => same(o.value, value))
-  const none = state === 'chart' ? asTheChart(field) : state === 'generated' ? 'generated' : 'not set'
+  const none = state === 'chart' ? asTheChart(field) : state === 'Generated' ? 'generated' : 'Not set'
   return (
     <select
       {...wiring}
@@ -204,7 +174,7 @@ function Choice({ field, control, value, state, disabled, wiring, onEdit }: Cont
       <option value={unset}>{none}</option>
       {value !== undefined && chosen < 0 ? (
         <option value={foreign} disabled>
-          {shown(value)}, which the chart does not list
+          {shown(value)} (not an allowed value)
         </option>
       ) : null}
       {options.map((o, i) => (
@@ -232,9 +202,9 @@ function Json({ field, control, value, edit, state, disabled, wiring, onEdit }: 
             requestAnimationFrame(() => document.getElementById(wiring.id)?.focus())
           }}
         >
-          Show what is set
+          Show value
         </button>
-        <span className="small soft">parts of it are secret</span>
+        <span className="small soft">Contains secrets</span>
       </div>
     )
   }
@@ -255,12 +225,12 @@ function Json({ field, control, value, edit, state, disabled, wiring, onEdit }: 
       />
       {replaced ? (
         <p className="small warn-text form-note">
-          <Icon name="warn" /> <span>what is set is not what the chart asks for here, and is shown as JSON; clear it to begin anew</span>
+          <Icon name="warn" /> <span>The current value has the wrong type and is shown as JSON. Clear it to start over.</span>
         </p>
       ) : null}
       {field.input.holdsSecrets ? (
         <p className="small warn-text form-note">
-          <Icon name="warn" /> <span>parts of it are secret, and no plan is taken with them in here</span>
+          <Icon name="warn" /> <span>Parts of this value are secret. The plan is refused if you set them here.</span>
         </p>
       ) : null}
     </>

@@ -18,7 +18,6 @@ interface Props {
 
 const noInput = { path: '', type: 'json' as const, required: false, requiredInGroup: false, secret: false, order: 0 }
 
-/** fromRest is what is typed for values that no field is of. */
 export function fromRest(form: Form, text: string): Result {
   if (text.trim() === '') return { value: {} }
   const read = typed(noInput, text)
@@ -27,7 +26,7 @@ export function fromRest(form: Form, text: string): Result {
   return problem ? { problem } : read
 }
 
-/** Rest is what no field is of, as JSON, so that nothing that is set is out of sight. */
+/** JSON editor for values that have no field, so that every value is visible. */
 export function Rest({ form, values, edit, error, disabled, onEdit, onEnter, onLeave }: Props) {
   const others = restOf(form, values)
   const keys = Object.keys(others)
@@ -39,13 +38,13 @@ export function Rest({ form, values, edit, error, disabled, onEdit, onEnter, onL
     <div role="presentation" onFocus={() => onEnter(rest)} onBlur={() => onLeave(rest)}>
       <Frame
         id={rest}
-        label="as JSON"
-        path="as JSON"
+        label="JSON"
+        path="JSON"
         required=""
         changed={false}
         error={problem ?? refused ?? error}
-        status={keys.length === 0 ? 'none' : `set: ${keys.map((k) => stringify(k)).join(', ')}`}
-        help={alone ? 'the chart describes no inputs' : 'values that no field above is of; they are kept as they are'}
+        status={keys.length === 0 ? 'None' : `Set: ${keys.map((k) => stringify(k)).join(', ')}`}
+        help={alone ? 'The chart declares no inputs' : 'Extra values not covered by the form'}
       >
         {(wiring) => (
           <textarea

@@ -1,26 +1,24 @@
 import { isObject } from './tree'
 import { isExact } from './decimal'
 
-// What JSON.parse does not say of a text, or says in words that repeat it.
+// Finds problems that JSON.parse ignores, or reports by quoting the input, which may contain secrets.
 
-/** Scanned is how far a text is JSON. */
 interface Scanned {
-  /** It is one document, and nothing else. */
+  /** The text is exactly one JSON document. */
   whole: boolean
-  /** Where it stops being one. */
+  /** Offset at which scanning stopped. */
   end: number
-  /** A key that one of its objects has twice: of the two values, all but the last would be lost. */
+  /** The first duplicate key. JSON.parse would silently keep the last value. */
   twice: string | undefined
-  /** Where a number is that would become another one. */
+  /** Offset of the first number that would lose precision. */
   inexact: number | undefined
-  /** How many lists and objects are within each other. */
+  /** Maximum nesting depth. */
   depth: number
 }
 
-/** The API takes values of so many levels. */
+/** The API's nesting limit for values. */
 export const maxDepth = 100
 
-/** depthOf is how many lists and objects are within each other. */
 export function depthOf(v: unknown): number {
   if (!Array.isArray(v) && !isObject(v)) return 0
   return 1 + Math.max(0, ...Object.values(v).map(depthOf))
@@ -33,7 +31,7 @@ const space = /[ \t\r\n]*/y
 type Expected = 'value' | 'first item' | 'key' | 'first key' | 'colon' | 'next' | 'end'
 
 export function scan(text: string): Scanned {
-  /** The keys of the objects around; undefined for a list. */
+  /** One entry per open container: the keys of an object, or undefined for an array. */
   const around: (Set<string> | undefined)[] = []
   let expected: Expected = 'value'
   let twice: string | undefined
@@ -63,7 +61,7 @@ export function scan(text: string): Scanned {
   }
 }
 
-/** step is what is expected behind a word; undefined when the word is not. */
+/** Returns the next state, or undefined if the token is unexpected. */
 function step(expected: Expected, word: string, around: (Set<string> | undefined)[]): Expected | undefined {
   const after = (): Expected => (around.length === 0 ? 'end' : 'next')
   const inObject = around.at(-1) !== undefined
@@ -102,14 +100,14 @@ function step(expected: Expected, word: string, around: (Set<string> | undefined
   }
 }
 
-/** whyNoJson says where a text stops being JSON, and nothing of what is in it. */
+/** Describes a syntax error without quoting the text. */
 export function whyNoJson(text: string): string {
   const { end } = scan(text)
   const place = placeOf(text, end)
-  return end >= text.trimEnd().length ? `it ends too early, at ${place}` : `it goes wrong at ${place}`
+  return end >= text.trimEnd().length ? `unexpected end of input at ${place}` : `syntax error at ${place}`
 }
 
-/** placeOf says where something is in a text, as editors count. */
+/** Formats an offset as a 1-based line and column. */
 export function placeOf(text: string, at: number): string {
   const lines = text.slice(0, at).split('\n')
   return `line ${lines.length}, column ${Array.from(lines.at(-1) ?? '').length + 1}`

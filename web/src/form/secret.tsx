@@ -7,56 +7,53 @@ import { typed } from './judge'
 import type { Unsaved } from './unsaved'
 import { limitsText, requiredText, unsavedText } from './words'
 
-/** Subscribe calls a listener with the paths of secrets that were sent, until it is told to stop. */
+/** Subscribes to the paths of saved secrets. Returns a function that unsubscribes. */
 export type Subscribe = (sent: (paths: string[]) => void) => () => void
 
 export interface SecretProps {
   field: Field
   group: string
   state: InputState | undefined
-  /** Where it is read from; undefined when it is not set. */
+  /** Undefined if the secret is not set. */
   ref_: SecretRef | undefined
-  /** The same, of what runs. */
+  /** The reference in the deployed revision. */
   before: SecretRef | undefined
   compared: boolean
-  /** A plain value that is set in its place, which no plan is taken with. */
+  /** A plain value at this path, which blocks the plan. */
   plain: unknown
-  /** The Secrets that it can be read from. */
+  /** Existing Secrets that the input can reference. */
   kept: ValuesSecret[]
   error: string | undefined
   disabled: boolean
-  /** A write is on its way. */
+  /** A write is in flight. */
   busy: boolean
   /** Why the last write failed. */
   failure: string | undefined
   unsaved: Unsaved
   onSent: Subscribe | undefined
   onChange: (change: Change) => void
-  /** Takes the plain value out, and makes it a secret when it is a text. */
+  /** Removes the plain value and, if `secret` is passed, stores it as a secret. */
   onMove: (field: Field, secret: string | undefined) => void
 }
 
-/** What was asked for and is not answered yet; sent is a value that the instance has, and that no answer tells of yet. */
+/** The operation in flight. 'sent' means saved but not yet visible in the addon. */
 type Asked = 'value' | 'sent' | 'clear' | 'kept' | undefined
 
-/**
- * SecretField is a field whose value is never shown. What is typed is in the page's field alone, and only until it was sent,
- * which is when the field is left.
- */
+/** A write-only field. The typed text exists only in the DOM element, until it is saved on blur. */
 export const SecretField = memo(function SecretField(props: SecretProps) {
   const { field, group, state, ref_: ref, before, compared, plain, kept, disabled, busy, failure, unsaved, onSent, onChange, onMove } = props
   const { input, id } = field
   const path = input.path
   const control = useRef<HTMLInputElement | HTMLTextAreaElement>(null)
   const handed = useRef('')
-  /** Where it was read from when a value was handed over: an answer may be faster than the word that it was sent. */
+  /** The reference at submit time. The stream may deliver the new one before the write returns. */
   const from = useRef('')
   const [replacing, setReplacing] = useState(false)
   const [choosing, setChoosing] = useState(false)
   const [wide, setWide] = useState(false)
   const [problem, setProblem] = useState<string>()
   const [asked, setAsked] = useState<Asked>()
-  /** What is in the field was sent, and not taken. */
+  /** The last attempt to save the text failed. */
   const [failed, setFailed] = useState(false)
   const set = ref !== undefined
   const source = ref ? `${ref.name}/${ref.key ?? path}` : ''
@@ -76,7 +73,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
     () =>
       onSent?.((paths) => {
         if (!paths.includes(path)) return
-        // What was typed since is another value, and goes on its own way.
+        // Keep any text typed since the write began.
         if (control.current && control.current.value !== handed.current) {
           setAsked(undefined)
           return
@@ -89,7 +86,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       }),
     [onSent, path, source],
   )
-  // The write has ended, however it did; or the addon has another Secret for it.
+  // Reset when the write finishes or the reference changes.
   const [was, setWas] = useState({ busy, source })
   if (busy !== was.busy || source !== was.source) {
     setWas({ busy, source })
@@ -98,11 +95,11 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
   }
 
   useEffect(() => {
-    // What is in the field still was not taken: it goes again when the field is left again.
+    // Text that is still in the field was not saved, so let the next blur retry it.
     if (!busy) handed.current = ''
   }, [busy])
 
-  /** leave sends what was typed; false when it is wrong. */
+  /** Sends the typed text. Returns false if it is invalid. */
   const leave = (): boolean => {
     const text = control.current?.value ?? ''
     if (text === '' || text === handed.current) return true
@@ -136,7 +133,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
     <>
       {replacing ? (
         <Action
-          text="Keep as it is"
+          text="Keep current"
           label={field.label}
           stays={path}
           onPress={() => {
@@ -157,10 +154,10 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           }}
         />
       ) : null}
-      {choices.length > 0 && !choosing ? <Action text="Use a kept one" label={field.label} disabled={disabled} onPress={() => setChoosing(true)} /> : null}
+      {choices.length > 0 && !choosing ? <Action text="Use existing Secret" label={field.label} disabled={disabled} onPress={() => setChoosing(true)} /> : null}
       {moved && before !== undefined ? (
         <Action
-          text="Put back"
+          text="Revert"
           label={field.label}
           disabled={disabled}
           onPress={() => {
@@ -190,7 +187,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
     <div
       role="presentation"
       onBlur={(e) => {
-        // Another window is no other field, and some buttons are for what is being typed.
+        // Do not save when the window loses focus, or when focus moves to one of this field's editing buttons.
         if (e.target === document.activeElement || (e.relatedTarget instanceof HTMLElement && e.relatedTarget.dataset.stays === path)) return
         leave()
       }}
@@ -202,7 +199,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
         required={requiredText(field, group)}
         changed={moved}
         missing={state === 'missing' && asked !== 'sent'}
-        error={problem ?? (failed ? unsavedText(failure, `leave the field again to send it, or ${set ? 'keep it as it is' : 'press Escape to drop it'}`) : asked ? undefined : props.error)}
+        error={problem ?? (failed ? unsavedText(failure, `Leave the field again to retry, or ${set ? 'select Keep current' : 'press Escape to discard it'}`) : asked ? undefined : props.error)}
         status={statusOf({ asked, set, state, moved, before })}
         help={input.description}
         limits={limitsText(field)}
@@ -231,16 +228,16 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           ) : (
             <p {...wiring} aria-invalid={undefined} tabIndex={-1} className="form-secret">
               <Icon name={plain === undefined ? 'key' : 'warn'} />
-              <span>{plain !== undefined ? 'set as a plain value' : set || asked === 'sent' ? 'set' : 'generated'}</span>
+              <span>{plain !== undefined ? 'Set as a plain value' : set || asked === 'sent' ? 'Set' : 'Generated'}</span>
             </p>
           )
         }
       </Frame>
       {plain !== undefined ? (
         <div className="row tight form-note">
-          <span className="small warn-text">everybody who may read the addon reads it there, and no plan is taken with it</span>
-          {typeof plain === 'string' && plain !== '' ? <Action text="Make it a secret" label={field.label} disabled={disabled} onPress={() => onMove(field, plain)} /> : null}
-          <Action text="Take it out" label={field.label} disabled={disabled} onPress={() => onMove(field, undefined)} />
+          <span className="small warn-text">Anyone who can view the addon can read this value, so the plan is refused.</span>
+          {typeof plain === 'string' && plain !== '' ? <Action text="Convert to secret" label={field.label} disabled={disabled} onPress={() => onMove(field, plain)} /> : null}
+          <Action text="Remove value" label={field.label} disabled={disabled} onPress={() => onMove(field, undefined)} />
         </div>
       ) : null}
       {choosing ? (
@@ -277,10 +274,7 @@ interface TypedProps {
   onAway: () => void
 }
 
-/**
- * Typed is where a secret is typed. The page holds its value in no other place: it is no attribute, no state, and nothing of
- * it is drawn.
- */
+/** Uncontrolled, so the secret never appears in React state or in an attribute. */
 function Typed({ wiring, wide, stays, disabled, controlRef, onWide, onInput, onAway }: TypedProps) {
   const kept = useRef('')
   const common = {
@@ -291,7 +285,7 @@ function Typed({ wiring, wide, stays, disabled, controlRef, onWide, onInput, onA
     autoCorrect: 'off',
     onInput,
   }
-  /** swap goes on with what is typed in the other kind of control. */
+  /** Switches between input and textarea, keeping the text. */
   const swap = (to: boolean, text: string) => {
     kept.current = text
     onWide(to)
@@ -303,13 +297,13 @@ function Typed({ wiring, wide, stays, disabled, controlRef, onWide, onInput, onA
       if (kept.current !== '') {
         el.value = kept.current
         el.focus()
-        // Not at once: what is put in may be taken out and put in again.
+        // Deferred because StrictMode attaches refs twice.
         queueMicrotask(() => {
           kept.current = ''
         })
       }
       return () => {
-        // What is taken out of the page takes no value along.
+        // Do not leave the secret in a detached element.
         el.value = ''
         controlRef.current = null
       }
@@ -332,7 +326,7 @@ function Typed({ wiring, wide, stays, disabled, controlRef, onWide, onInput, onA
         onKeyDown={keys}
         onPaste={(e) => {
           const text = e.clipboardData.getData('text')
-          // A field of one line would take the line breaks out of a key in PEM.
+          // An <input> would strip the line breaks from a PEM key.
           if (disabled || !/[\r\n]./s.test(text)) return
           e.preventDefault()
           const { value, selectionStart, selectionEnd } = e.currentTarget
@@ -347,7 +341,7 @@ function Typed({ wiring, wide, stays, disabled, controlRef, onWide, onInput, onA
         onMouseDown={(e) => e.preventDefault()}
         onClick={() => swap(true, controlRef.current?.value ?? '')}
       >
-        Several lines
+        Multiline
       </button>
     </div>
   )
@@ -355,11 +349,10 @@ function Typed({ wiring, wide, stays, disabled, controlRef, onWide, onInput, onA
 
 interface Choice extends SecretRef {
   key: string
-  /** What tells its Secret from others. */
   of: ValuesSecret
 }
 
-/** choicesOf are the places that a secret can be read from: those under its own path first, and of those the newest. */
+/** Lists the Secret keys that an input can reference: matching keys first, then newest first. */
 export function choicesOf(secrets: ValuesSecret[], path: string, now: SecretRef | undefined): Choice[] {
   const all = secrets
     .filter((s) => !s.generated)
@@ -371,11 +364,11 @@ export function choicesOf(secrets: ValuesSecret[], path: string, now: SecretRef 
 
 const madeAt = (s: ValuesSecret) => Date.parse(s.createdAt ?? '') || 0
 
-/** choiceText tells a choice from others. The Secret's name, which says nothing, comes last, where there may be no room. */
+/** The generated Secret name is the least useful part, so it goes last, where it may be truncated. */
 function choiceText({ name, key, of }: Choice, path: string): string {
   const made = madeAt(of)
   const has = of.keys.length > 1 || key !== path ? `has ${of.keys.join(', ')}` : ''
-  const texts = [made ? new Date(made).toLocaleString() : '', key === path ? '' : `its ${key}`, has, of.kept ? 'kept' : '', name]
+  const texts = [made ? new Date(made).toLocaleString() : '', key === path ? '' : `key ${key}`, has, of.kept ? 'kept' : '', name]
   return texts.filter((t) => t !== '').join(' · ')
 }
 
@@ -400,9 +393,9 @@ function Kept({ label, path, choices, disabled, onChoose, onAway }: KeptProps) {
   useEffect(() => select.current?.focus(), [])
   const c = choices[chosen]
   return (
-    <div className="form-kept stack tight">
+    <div className="form-secret-picker stack tight">
       <label htmlFor={id} className="small soft">
-        the Secret of this addon that {label} is read from, the newest first
+        Secret to read {label} from (newest first)
       </label>
       <select id={id} ref={select} className="control" aria-describedby={`${id}-name`} value={chosen} disabled={disabled} onChange={(e) => setChosen(Number(e.target.value))}>
         {choices.map((one, i) => (
@@ -416,10 +409,10 @@ function Kept({ label, path, choices, disabled, onChoose, onAway }: KeptProps) {
       </p>
       <div className="form-row">
         <button type="button" className="button small" disabled={disabled} onClick={() => (c ? onChoose({ name: c.name, key: c.key }) : undefined)}>
-          Use it
+          Use Secret
         </button>
         <button type="button" className="button quiet small" onClick={onAway}>
-          No
+          Back
         </button>
       </div>
     </div>
@@ -429,16 +422,16 @@ function Kept({ label, path, choices, disabled, onChoose, onAway }: KeptProps) {
 function statusOf({ asked, set, state, moved, before }: { asked: Asked; set: boolean; state: InputState | undefined; moved: boolean; before: SecretRef | undefined }): string {
   switch (asked) {
     case 'value':
-      return 'being sent'
+      return 'Saving'
     case 'sent':
-      return 'sent, and never shown again'
+      return 'Saved; the value is never shown'
     case 'clear':
-      return 'being cleared'
+      return 'Clearing'
     case 'kept':
-      return 'being chosen'
+      return 'Saving'
     default:
   }
-  const now = set ? 'set, and never shown' : state === 'generated' ? 'the instance generates it once, and keeps it' : 'not set; it is sent when you leave the field, and never shown again'
+  const now = set ? 'Set; the value is never shown' : state === 'generated' ? 'Generated once and then kept' : 'Not set; saved when you leave the field and hidden afterwards'
   if (!moved) return now
-  return set ? (before === undefined ? 'now: not set · new: set' : 'now: set · new: set to another one') : 'now: set · new: not set'
+  return set ? (before === undefined ? 'Current: not set · New: set' : 'Current: set · New: replaced') : 'Current: set · New: not set'
 }

@@ -1,13 +1,13 @@
 import type { Values } from '../api/types'
 
-/** The keys along a path in values. Keys may be anything, dots and the names of JavaScript's own properties included. */
+/** A path into the values. Keys may contain dots or be named like built-in properties. */
 export type Keys = readonly string[]
 
 export function isObject(v: unknown): v is Values {
   return typeof v === 'object' && v !== null && !Array.isArray(v)
 }
 
-/** at is what is at a path; undefined when there is nothing, or something that is no object is in the way. */
+/** Returns the value at a path, or undefined. */
 export function at(tree: unknown, keys: Keys): unknown {
   let here = tree
   for (const key of keys) {
@@ -17,7 +17,7 @@ export function at(tree: unknown, keys: Keys): unknown {
   return here
 }
 
-/** put is a copy with a value at a path. Whatever is in the way and is no object is replaced by one. */
+/** Returns a copy with the value set. Non-objects along the path are replaced. */
 export function put(tree: unknown, keys: Keys, value: unknown): Values {
   const [key, ...rest] = keys
   const own = isObject(tree) ? tree : {}
@@ -26,10 +26,7 @@ export function put(tree: unknown, keys: Keys, value: unknown): Values {
   return withKey(own, key, rest.length === 0 ? value : put(below, rest, value))
 }
 
-/**
- * take is a copy without what is at a path, and then without the objects along it that this left empty, so that clearing
- * the only field of a group clears the group. It is the tree itself when nothing is there.
- */
+/** Returns a copy without the path, pruning parents that become empty. Returns `tree` if the path is absent. */
 export function take(tree: Values, keys: Keys): Values {
   const [key, ...rest] = keys
   if (key === undefined || !Object.hasOwn(tree, key)) return tree
@@ -41,7 +38,7 @@ export function take(tree: Values, keys: Keys): Values {
   return Object.keys(left).length === 0 ? withoutKey(tree, key) : withKey(tree, key, left)
 }
 
-// An assignment to a key such as __proto__ would not make a property: entries do.
+// These use Object.fromEntries because assigning to __proto__ would not create a property.
 
 function withKey(tree: Values, key: string, value: unknown): Values {
   if (Object.hasOwn(tree, key)) return Object.fromEntries(Object.entries(tree).map(([k, v]) => [k, k === key ? value : v]))

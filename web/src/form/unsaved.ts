@@ -1,15 +1,13 @@
-/** Unsent is what there is of what was typed and is not saved: nothing, something that is still to be sent, or that could not be. */
+/** typed: there are edits to send. failed: sending them failed. */
 export type Unsent = 'nothing' | 'typed' | 'failed'
 
-/** Part is a part of a form that somebody types in. */
 export interface Part {
-  /** Sends what was typed and is not sent. It tells whether nothing of it is wrong; what is wrong stays. */
+  /** Sends the valid edits and keeps the invalid ones. Returns whether all were valid. */
   send: () => boolean
-  /** Lets go of it. */
   drop: () => void
 }
 
-/** Unsaved knows what is typed in a form and not saved, for those who go on from the form, and for the page that is left. */
+/** Tracks unsaved edits across a form, so the page can flush them before installing or navigating. */
 export class Unsaved {
   private readonly parts = new Map<string, Part>()
   private readonly states = new Map<string, Unsent>()
@@ -27,7 +25,7 @@ export class Unsaved {
     return all.includes('failed') ? 'failed' : all.includes('typed') ? 'typed' : 'nothing'
   }
 
-  /** join adds a part, until what it gives back is called. */
+  /** Returns a function that unregisters the editor. */
   join(id: string, part: Part): () => void {
     this.parts.set(id, part)
     return () => {
@@ -36,7 +34,6 @@ export class Unsaved {
     }
   }
 
-  /** say tells how a part is. */
   say(id: string, state: Unsent) {
     const before = this.now()
     if (state === 'nothing') this.states.delete(id)
@@ -44,10 +41,10 @@ export class Unsaved {
     if (this.now() !== before) for (const changed of this.listeners) changed()
   }
 
-  /** send sends what is not sent. It tells whether nothing is wrong. */
+  /** Sends all edits. Returns whether all were valid. */
   send = (): boolean => [...this.parts.values()].map((p) => p.send()).every((fine) => fine)
 
-  /** again sends only what could not be sent: who is typing is not done yet. */
+  /** Resends only failed edits, not those that the user is still typing. */
   again = (): boolean => [...this.parts].filter(([id]) => this.states.get(id) === 'failed').map(([, p]) => p.send()).every((fine) => fine)
 
   drop = () => {

@@ -1,28 +1,28 @@
 import { same } from '../api/json'
 import type { InputState } from '../api/types'
+import { capitalize } from '../ui/words'
 import type { Field } from './fields'
 import { shown } from './judge'
 
-// What is said of a field.
 
-/** sentence is what is wrong as it is said of a field: without the schema's keyword, which says nothing to who fills it in. */
+/** Turns a validation error into a sentence, without the JSON Schema keyword. */
 export function sentence(problem: string): string {
   const text = problem.replace(/ \([A-Za-z]+\)(?=$|;)/g, '')
-  return /^(?:item|entry) /.test(text) ? text : `it ${text}`
+  return capitalize(/^(?:item|entry) /.test(text) ? text : `value ${text}`)
 }
 
-/** placeText names what is in a field as its rows are counted: "[0].path" is "item 1, path". */
+/** Formats "[0].path" as "item 1, path". */
 export function placeText(inside: string): string {
   return (inside.match(/\[\d+\]|[^.[\]]+/g) ?? [inside]).map((step) => (step.startsWith('[') ? `item ${Number(step.slice(1, -1)) + 1}` : step)).join(', ')
 }
 
-/** limitsText says what an input may be, as far as one line can. */
+/** Summarizes an input's type and constraints. */
 export function limitsText({ input: i }: Field): string {
   const out: string[] = []
   const of = i.listOf ?? i.mapOf
   if (i.listOf) out.push(`a list of ${plural(i.listOf)}`)
-  else if (i.mapOf) out.push(`names with ${plural(i.mapOf)}`)
-  else if (i.type === 'integer') out.push('a whole number')
+  else if (i.mapOf) out.push(`a map of ${plural(i.mapOf)}`)
+  else if (i.type === 'integer') out.push('an integer')
   else if (i.type === 'number') out.push('a number')
   else if (i.type === 'json' && !i.enum && !i.secret) out.push('as JSON')
   if (!of) {
@@ -36,50 +36,49 @@ export function limitsText({ input: i }: Field): string {
     if (i.format) out.push(`in the format ${shown(i.format)}`)
     if (i.pattern) out.push(`matching ${shown(i.pattern)}`)
   }
-  return out.join(', ')
+  return capitalize(out.join(', '))
 }
 
 function plural(type: string): string {
   switch (type) {
     case 'string':
-      return 'texts'
+      return 'strings'
     case 'integer':
-      return 'whole numbers'
+      return 'integers'
     case 'boolean':
-      return 'true or false'
+      return 'booleans'
     default:
       return 'numbers'
   }
 }
 
-/** requiredText says when an input must be given; empty when it need not. */
+/** Describes when an input is required, or returns '' if it is optional. */
 export function requiredText({ input: i }: Field, groupTitle: string): string {
-  if (i.required) return 'required'
-  if (i.requiredWhen) return `required ${i.requiredWhen}`
-  if (i.requiredInGroup && !i.conditional) return groupTitle ? `required with ${groupTitle}` : 'required'
-  return i.conditional ? 'only with some choices' : ''
+  if (i.required) return 'Required'
+  if (i.requiredWhen) return `Required ${i.requiredWhen}`
+  if (i.requiredInGroup && !i.conditional) return groupTitle ? `Required with ${groupTitle}` : 'Required'
+  return i.conditional ? 'Depends on other inputs' : ''
 }
 
 interface Told {
   value: unknown
-  /** What runs now; undefined for not set. */
+  /** The deployed value, if any. */
   before: unknown
   changed: boolean
-  /** Nothing runs yet. */
+  /** The addon has never been installed. */
   fresh: boolean
-  /** It is on its way, for longer than one waits for. */
+  /** The save is taking long enough to show progress. */
   slow: boolean
   state: InputState | undefined
 }
 
-/** asTheChart is what is said of an input that is left to the chart, with what the chart has there when that is known. */
+/** Labels an unset input with the chart default, if known. */
 export function asTheChart(field: Field): string {
-  return field.input.chartValue === undefined ? 'as the chart has it' : `as the chart has it (${saidOf(field, field.input.chartValue)})`
+  return field.input.chartValue === undefined ? 'Default' : `Default (${saidOf(field, field.input.chartValue)})`
 }
 
-/** chartHas is the same in a few words, for a field that is empty. */
 export function chartHas(field: Field): string {
-  return field.input.chartValue === undefined ? asTheChart(field) : `chart: ${saidOf(field, field.input.chartValue)}`
+  return field.input.chartValue === undefined ? asTheChart(field) : `Default: ${saidOf(field, field.input.chartValue)}`
 }
 
 function saidOf({ kind }: Field, v: unknown): string {
@@ -87,10 +86,10 @@ function saidOf({ kind }: Field, v: unknown): string {
   return Array.isArray(v) && v.length === 0 ? 'empty list' : shown(v)
 }
 
-/** What a default of the schema is called: the chart may have another value. */
-export const bySchema = 'default by the schema'
+/** The schema's default may differ from the one in values.yaml. */
+export const bySchema = 'Schema default'
 
-/** statusText says what the schema proposes, what there is now, and what would be. */
+/** Builds the status line: current value, new value and defaults. */
 export function statusText(field: Field, { value, before, changed, fresh, slow, state }: Told): string {
   const i = field.input
   const said = (v: unknown) => {
@@ -98,22 +97,21 @@ export function statusText(field: Field, { value, before, changed, fresh, slow, 
     if (i.holdsSecrets) return 'set'
     return saidOf(field, v)
   }
-  const parts: string[] = slow ? ['being sent'] : []
+  const parts: string[] = slow ? ['Saving'] : []
   const given = value !== undefined
-  if (changed) parts.push(`now: ${said(before)}`, `new: ${!given && state === 'chart' ? asTheChart(field) : said(value)}`)
-  else if (!given) parts.push(state === 'chart' ? asTheChart(field) : state === 'generated' ? 'generated by the instance' : 'not set')
-  else if (value === '') parts.push('set to an empty text')
-  else if (value === null) parts.push('set to null, which takes the chart’s own value away')
-  else if (fresh) parts.push(`new: ${said(value)}`)
-  else parts.push(Array.isArray(value) && value.length === 0 ? 'set to an empty list' : 'set')
+  if (changed) parts.push(`Current: ${said(before)}`, `New: ${!given && state === 'chart' ? asTheChart(field) : said(value)}`)
+  else if (!given) parts.push(state === 'chart' ? asTheChart(field) : state === 'generated' ? 'Generated automatically' : 'Not set')
+  else if (value === '') parts.push('Set to an empty string')
+  else if (value === null) parts.push('Set to null, which removes the chart default')
+  else if (fresh) parts.push(`New: ${said(value)}`)
+  else parts.push(Array.isArray(value) && value.length === 0 ? 'Set to an empty list' : 'Set')
   const chart = i.chartValue
   if (chart !== undefined && given) parts.push(chartHas(field))
-  // What the schema proposes is no news where it is what the chart has.
+  // Omit the schema default if it equals the chart default.
   if (i.default !== undefined && (chart === undefined || !same(i.default, chart)) && state !== 'generated') parts.push(`${bySchema}: ${said(i.default)}`)
-  return parts.join(' · ')
+  return parts.map(capitalize).join(' · ')
 }
 
-/** unsavedText says of what was sent and not taken that it is still in the field, and how it goes on. */
 export function unsavedText(failure: string | undefined, how: string): string {
-  return `is not saved: ${failure ?? 'it was not taken'}; ${how}`
+  return `was not saved: ${failure ?? 'Request failed'}. ${how}.`
 }

@@ -1,45 +1,47 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { Install } from '../api/types'
+import { fakeClock } from '../testing/clock'
 import { Instance, json, problem } from '../testing/instance'
 import { arrived, visit } from '../testing/visit'
 import { consolePath } from './setup'
 
 let instance: Instance
 
+beforeEach(fakeClock)
 beforeEach(() => {
   instance = new Instance()
 })
 
-describe('an addon that is being installed', () => {
+describe('install progress', () => {
   const component = (name: string, ready: number, reason?: string) => ({ name, kind: 'Deployment', ready, desired: 1, ...(reason ? { reason } : {}) })
 
-  it('is followed component by component, until it is Ready and registered', async () => {
+  it('follows components until Ready and registered', async () => {
     instance.put('example', { phase: 'Installing', registered: false, components: [component('example', 0), component('worker', 0, 'ImagePullBackOff: not found')], jobs: [{ name: 'migrate', state: 'Running' }] })
     instance.always('GET /addon-charts/example/event-log', () => json({ name: 'example', events: [{ at: new Date().toISOString(), count: 2, type: 'Warning', reason: 'NotReady', note: 'worker cannot pull its image' }] }))
     visit(instance, { page: 'addon', name: 'example' })
     await arrived('example')
-    expect(await screen.findByText('applied, waiting for 2 components')).toBeTruthy()
+    expect(await screen.findByText('Applied, waiting for 2 components')).toBeTruthy()
     expect(screen.getByText('ImagePullBackOff: not found')).toBeTruthy()
     expect(screen.getByRole('progressbar', { name: 'worker: 0 of 1 ready' })).toBeTruthy()
-    expect(screen.getByText('job migrate')).toBeTruthy()
+    expect(screen.getByText('Job migrate')).toBeTruthy()
     expect(await screen.findByText('worker cannot pull its image', { exact: false })).toBeTruthy()
-    expect(screen.queryByRole('link', { name: 'Open its console' })).toBeNull()
+    expect(screen.queryByRole('link', { name: 'Open console' })).toBeNull()
     act(() => instance.put('example', { phase: 'Ready', components: [component('example', 1), component('worker', 1)], jobs: [{ name: 'migrate', state: 'Complete' }] }))
-    expect(await screen.findByText('Ready, waiting for the registration')).toBeTruthy()
+    expect(await screen.findByText('Ready, waiting for registration')).toBeTruthy()
     act(() => instance.put('example', { registered: true }))
-    const console = await screen.findByRole('link', { name: 'Open its console' })
+    const console = await screen.findByRole('link', { name: 'Open console' })
     expect(console.getAttribute('href')).toBe('/apps/example/')
     await waitFor(() => expect([...document.querySelectorAll('[aria-live="polite"]')].map((e) => e.textContent).join()).toContain('example: Ready and registered'))
   })
 
-  it('that rolls out over what runs is busy, and nothing is wrong', async () => {
+  it('shows a rollout as progress', async () => {
     instance.put('example', { phase: 'Installing', registered: true, components: [{ name: 'example', kind: 'Deployment', ready: 1, desired: 1, reason: 'the rollout has not started' }] })
     visit(instance, { page: 'addon', name: 'example' })
     const reason = await screen.findByText('the rollout has not started')
     const line = reason.closest('li') as HTMLElement
     expect(line.querySelector('.warn-text')).toBeNull()
-    expect(within(line).getByText('rolling out')).toBeTruthy()
+    expect(within(line).getByText('Rolling out')).toBeTruthy()
     expect(within(line).getByRole('progressbar').hasAttribute('value')).toBe(false)
     act(() => instance.put('example', { phase: 'Degraded', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }))
     expect((await screen.findByText('ImagePullBackOff', { selector: 'span' })).className).toContain('warn-text')
@@ -47,31 +49,31 @@ describe('an addon that is being installed', () => {
     await waitFor(() => expect(screen.getAllByText('Ready').map((e) => e.className)).toEqual(['badge good', 'badge good']))
   })
 
-  it('that runs, with a change planned, is what runs and what is planned', async () => {
+  it('shows deployed health next to a pending change', async () => {
     instance.put('example', { suspended: true, phase: 'Planned' })
     visit(instance, { page: 'addon', name: 'example' })
     expect((await screen.findAllByText('Ready'))[0]?.className).toBe('badge good')
-    expect(screen.getAllByText('change planned').length).toBeGreaterThan(0)
+    expect(screen.getAllByText('Change planned').length).toBeGreaterThan(0)
     act(() => instance.put('example', { phase: 'PlanFailed', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }))
     expect((await screen.findAllByText('Degraded'))[0]?.className).toBe('badge warn')
-    expect(screen.getAllByText('change refused')[0]?.className).toBe('badge bad')
+    expect(screen.getAllByText('Change refused')[0]?.className).toBe('badge bad')
   })
 
-  it('that runs and is refused by the registry says why', async () => {
+  it('shows registration errors', async () => {
     instance.put('example', { registered: false, registrationError: 'the manifest names the service other' })
     visit(instance, { page: 'addon', name: 'example' })
     expect((await screen.findAllByText(/the manifest names the service other/)).length).toBeGreaterThan(0)
     expect(screen.queryByRole('link', { name: 'Setup' })).toBeNull()
   })
 
-  it('that the operator does not look at says so', async () => {
+  it('shows an unobserved generation', async () => {
     instance.put('example', { generation: 2, observedGeneration: 1 })
     visit(instance, { page: 'addon', name: 'example' })
-    expect(await screen.findByText('accepted, waiting for the operator')).toBeTruthy()
+    expect(await screen.findByText('Accepted, waiting for the operator')).toBeTruthy()
   })
 })
 
-describe('earlier installations', () => {
+describe('previous revisions', () => {
   const ref = 'oci://registry.example.org/charts/example'
   const at = (digest: string) => `sha256:${digest.repeat(64)}`
   const installed = (version: string, digest: string, more: Partial<Install> = {}): Install => ({
@@ -79,110 +81,110 @@ describe('earlier installations', () => {
   })
   const had = (...installs: Install[]) => instance.always('GET /addon-charts/example/history', () => json({ name: 'example', installs }))
 
-  it('can be planned again, and put back', async () => {
+  it('plans and discards a rollback', async () => {
     instance.put('example', { values: { size: 2 }, secretRefs: { 'database.url': { name: 's-2', key: 'database.url' } } })
     had(installed('1.0.0', 'a'), installed('0.9.0', 'b', { values: { size: 1 }, secretRefs: { 'database.url': { name: 's-1', key: 'database.url' } } }), installed('0.8.0', 'c', { ready: false }))
     instance.always('GET /addon-charts/example/values-secrets', () => json({ name: 'example', secrets: [] }))
     visit(instance, { page: 'addon', name: 'example' })
-    const card = within(await screen.findByRole('region', { name: 'earlier installations' }))
-    expect(card.getAllByRole('button').map((b) => b.getAttribute('aria-label'))).toEqual(['Plan this again: 0.9.0', 'Plan this again: 0.8.0'])
-    expect(card.getAllByText('was not Ready').length).toBe(1)
-    fireEvent.click(card.getByRole('button', { name: 'Plan this again: 0.9.0' }))
-    await arrived('plan of example')
+    const card = within(await screen.findByRole('region', { name: 'Previous revisions' }))
+    expect(card.getAllByRole('button').map((b) => b.getAttribute('aria-label'))).toEqual(['Plan rollback: 0.9.0', 'Plan rollback: 0.8.0'])
+    expect(card.getAllByText('never became Ready').length).toBe(1)
+    fireEvent.click(card.getByRole('button', { name: 'Plan rollback: 0.9.0' }))
+    await arrived('Plan for example')
     expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { suspend: true, generation: 1, chart: ref, version: '0.9.0', digest: at('b'), values: { size: 1 } }]])
-    expect(await screen.findByText('the Secret that database.url was read from is gone: it stays as it is set now')).toBeTruthy()
-    fireEvent.click(screen.getByRole('button', { name: 'Cancel and put back' }))
-    fireEvent.click(await screen.findByRole('button', { name: 'Put back' }))
+    expect(await screen.findByText('The Secret for database.url no longer exists; the current value is kept')).toBeTruthy()
+    fireEvent.click(screen.getByRole('button', { name: 'Discard changes' }))
+    fireEvent.click(await screen.findByRole('button', { name: 'Revert' }))
     await waitFor(() => expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: { size: 2 } }))
   })
 
-  it('are not planned over what somebody else did', async () => {
+  it('does not overwrite a concurrent change', async () => {
     instance.put('example')
     had(installed('1.0.0', 'a'), installed('0.9.0', 'b'))
     visit(instance, { page: 'addon', name: 'example' })
-    const again = await screen.findByRole('button', { name: 'Plan this again: 0.9.0' })
-    instance.charts.set('example', { ...instance.at('example'), generation: 2 }) // and the page has not heard of it
+    const again = await screen.findByRole('button', { name: 'Plan rollback: 0.9.0' })
+    instance.charts.set('example', { ...instance.at('example'), generation: 2 }) // without a stream event
     fireEvent.click(again)
-    expect(await screen.findByText('example was changed by somebody else meanwhile, and is left as it is')).toBeTruthy()
+    expect(await screen.findByText('example was changed by another user, so your request was not applied')).toBeTruthy()
     expect(instance.writes()).toEqual([])
   })
 
-  it('are none where there was one alone', async () => {
+  it('is hidden with a single revision', async () => {
     instance.put('example')
     had(installed('1.0.0', 'a'))
     visit(instance, { page: 'addon', name: 'example' })
     await waitFor(() => expect(instance.asked.some((a) => a.path.endsWith('/history'))).toBe(true))
-    expect(screen.queryByText('earlier installations')).toBeNull()
+    expect(screen.queryByText('Previous revisions')).toBeNull()
   })
 })
 
-it('an addon that is removed meanwhile says so', async () => {
+it('reports a live deletion', async () => {
   instance.put('example')
   visit(instance, { page: 'addon', name: 'example' })
   await arrived('example')
   await screen.findByText('Ready and registered', { selector: '.head-sub' })
   act(() => instance.drop('example'))
-  await screen.findByText('there is no addon example')
+  await screen.findByText('Addon example not found')
 })
 
-it.each(['addon', 'plan', 'values'] as const)('the %s page of an addon that was removed says nothing of how it was', async (page) => {
+it.each(['addon', 'plan', 'values'] as const)('clears the status on the %s page after deletion', async (page) => {
   instance.put('example', { phase: 'Planned', suspended: true })
   visit(instance, { page, name: 'example' })
-  expect((await screen.findAllByText('change planned')).length).toBeGreaterThan(0)
-  await screen.findByText('live')
+  expect((await screen.findAllByText('Change planned')).length).toBeGreaterThan(0)
+  await screen.findByText('Live')
   act(() => instance.drop('example'))
-  await screen.findByText('there is no addon example')
-  for (const badge of ['change planned', 'Ready', 'live', 'connecting', 'live updates are interrupted']) expect(screen.queryByText(badge)).toBeNull()
+  await screen.findByText('Addon example not found')
+  for (const badge of ['Change planned', 'Ready', 'Live', 'Connecting', 'Live updates interrupted']) expect(screen.queryByText(badge)).toBeNull()
 })
 
-it('an addon that is made again is followed again', async () => {
+it('watches a recreated addon', async () => {
   visit(instance, { page: 'addon', name: 'example' })
-  const again = await screen.findByRole('button', { name: 'Look again' })
-  expect(screen.queryByText('connecting')).toBeNull()
+  const again = await screen.findByRole('button', { name: 'Check again' })
+  expect(screen.queryByText('Connecting')).toBeNull()
   fireEvent.click(again)
   instance.put('example', { phase: 'Installing', registered: false })
   document.dispatchEvent(new Event('visibilitychange'))
   expect((await screen.findAllByText('Installing')).length).toBeGreaterThan(0)
-  await screen.findByText('live')
+  await screen.findByText('Live')
   act(() => instance.put('example', { phase: 'Ready', registered: true }))
   expect((await screen.findAllByText('Ready and registered')).length).toBeGreaterThan(0)
 })
 
-it.each(['/apps/example/', '/apps/example/a%20b?x=y#z', '/äpp/'])('%s leads somewhere on this origin', (path) => {
+it.each(['/apps/example/', '/apps/example/a%20b?x=y#z', '/äpp/'])('accepts console path %s', (path) => {
   expect(consolePath(path)).toBe(path)
 })
 
 it.each(['//evil.example.org/', '/\t/evil.example.org/', '/\n/evil.example.org/', '/\\evil.example.org/', '/a\\b', '\t//evil.example.org/', 'https://evil.example.org/', 'apps/example', '', '/a b', '/a\u0000', '/\u202egro', '/\u00a0', 'javascript:alert(1)'])(
-  '%j is no path',
+  'rejects console path %j',
   (path) => {
     expect(consolePath(path)).toBeUndefined()
   },
 )
 
-describe('an addon from an address', () => {
-  it('has a page of what is known of it', async () => {
+describe('address addons', () => {
+  it('shows details', async () => {
     instance.addresses = [{ name: 'far', title: 'Far away', address: 'http://far', suspended: false, registered: true, components: [] }]
     instance.always('GET /apps', () => json({ apps: [{ key: 'far', addon: 'far', proxyKey: 'far', baseUrl: '/apps/far/', title: 'Far' }] }))
     visit(instance, { page: 'list' })
     fireEvent.click(await screen.findByRole('link', { name: 'Far away' }))
     await screen.findByText('http://far')
     await arrived('Far away')
-    expect((await screen.findByRole('link', { name: 'Open its console' })).getAttribute('href')).toBe('/apps/far/')
+    expect((await screen.findByRole('link', { name: 'Open console' })).getAttribute('href')).toBe('/apps/far/')
     expect(screen.getByRole('link', { name: 'Setup' })).toBeTruthy()
-    expect(screen.queryByText(/there is no addon/)).toBeNull()
+    expect(screen.queryByText(/not found/)).toBeNull()
     fireEvent.click(screen.getByRole('button', { name: 'Remove' }))
-    await arrived('remove far')
+    await arrived('Remove far')
   })
 
-  it('that is not registered says why, and has no console', async () => {
-    instance.addresses = [{ name: 'far', address: 'http://far', suspended: false, registered: false, registrationError: 'nobody answers', components: [] }]
+  it('shows a registration error and no links', async () => {
+    instance.addresses = [{ name: 'far', address: 'http://far', suspended: false, registered: false, registrationError: 'connection refused', components: [] }]
     visit(instance, { page: 'addon', name: 'far' })
-    expect((await screen.findByText('nobody answers')).className).toContain('bad-text')
+    expect((await screen.findByText('connection refused')).className).toContain('bad-text')
     expect(screen.queryByRole('link', { name: 'Setup' })).toBeNull()
   })
 })
 
-describe('removing', () => {
+describe('removal', () => {
   const plan = {
     valuesSchema: '{}',
     inputs: [{ path: 'config.key', state: 'generated' as const }],
@@ -192,58 +194,58 @@ describe('removing', () => {
     ],
   }
 
-  it('does not call lost what is kept in any case', async () => {
+  it('excludes kept Secrets', async () => {
     const secret = { name: 'zaentrum-addon-example-generated', keys: ['config.key'], kept: true, generated: true, referenced: [], seen: true }
     instance.always('GET /addon-charts/example/values-secrets', () => Response.json({ name: 'example', secrets: [secret] }))
     instance.put('example', { plan: { ...plan, objects: [{ kind: 'Deployment', name: 'example' }] } })
     visit(instance, { page: 'remove', name: 'example' })
-    await arrived('remove example')
-    expect((await screen.findByText('zaentrum-addon-example-generated')).closest('p')?.textContent).toContain('not what is to be kept in any case')
-    expect(screen.queryByText(/cannot be read afterwards/)).toBeNull()
-    expect(screen.queryByLabelText(/Type example/)).toBeNull()
+    await arrived('Remove example')
+    expect((await screen.findByText('zaentrum-addon-example-generated')).closest('p')?.textContent).toContain('Kept from a previous install')
+    expect(screen.queryByText(/becomes unreadable/)).toBeNull()
+    expect(screen.queryByLabelText(/Type "example"/)).toBeNull()
   })
 
-  it('lists what will be lost, and asks for the name where data goes', async () => {
+  it('lists deletions and requires the name', async () => {
     instance.put('example', { plan, secretKeys: ['database.url'], secretRefs: { 'database.url': { name: 'zaentrum-addon-example-values-1' } } })
     visit(instance, { page: 'remove', name: 'example' })
-    await arrived('remove example')
+    await arrived('Remove example')
     const list = (await screen.findByText('PersistentVolumeClaim/data')).closest('ul') as HTMLElement
-    expect(list.textContent).toContain('its data may go with it')
-    expect(list.textContent).toContain('secret inputs: database.url')
-    expect(list.textContent).toContain('generated values: config.key: data encrypted with them cannot be read afterwards')
+    expect(list.textContent).toContain('its data may be deleted')
+    expect(list.textContent).toContain('Secret inputs: database.url')
+    expect(list.textContent).toContain('Generated values: config.key (data encrypted with them becomes unreadable)')
     fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
-    fireEvent.change(screen.getByLabelText(/Type example/), { target: { value: 'exampl' } })
+    fireEvent.change(screen.getByLabelText(/Type "example"/), { target: { value: 'exampl' } })
     fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
     expect(instance.writes()).toEqual([])
-    fireEvent.click(screen.getByLabelText('keep values'))
+    fireEvent.click(screen.getByLabelText('Keep values'))
     expect(list.textContent).not.toContain('config.key')
-    expect(list.textContent).toContain('they are kept')
-    fireEvent.change(screen.getByLabelText(/Type example/), { target: { value: 'example' } })
+    expect(screen.getByText('Kept: secrets and generated values')).toBeTruthy()
+    fireEvent.change(screen.getByLabelText(/Type "example"/), { target: { value: 'example' } })
     fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
-    await arrived('addons')
-    expect(screen.getByText('example was removed; its secret inputs and generated values are kept')).toBeTruthy()
+    await arrived('Addons')
+    expect(screen.getByText('example was removed; its secrets and generated values were kept')).toBeTruthy()
     expect(instance.writes()).toEqual([['DELETE /addon-charts/example?keepValues=true&generation=1', undefined]])
-    // It is told on this page, and not on the next one.
-    fireEvent.click(screen.getByRole('link', { name: 'rules' }))
-    await arrived('rules')
+    // The flash message survives only one navigation.
+    fireEvent.click(screen.getByRole('link', { name: 'Rules' }))
+    await arrived('Rules')
     expect(screen.queryByText(/example was removed/)).toBeNull()
   })
 
-  it('of one that somebody else changed meanwhile deletes nothing, and shows what it is now', async () => {
+  it('deletes nothing after a concurrent change', async () => {
     instance.put('example', { plan })
     visit(instance, { page: 'remove', name: 'example' })
-    const typed = await screen.findByLabelText<HTMLInputElement>(/Type example/)
+    const typed = await screen.findByLabelText<HTMLInputElement>(/Type "example"/)
     fireEvent.change(typed, { target: { value: 'example' } })
     const now = { ...instance.at('example'), generation: 2, observedGeneration: 2, plan: { ...plan, objects: [...plan.objects, { kind: 'PersistentVolumeClaim', name: 'more' }] } }
-    instance.charts.set('example', now) // and nobody is told yet
+    instance.charts.set('example', now) // without a stream event
     fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
-    expect(await screen.findByText('example was changed by somebody else meanwhile')).toBeTruthy()
+    expect(await screen.findByText('example was changed by another user')).toBeTruthy()
     expect(await screen.findByText('PersistentVolumeClaim/more')).toBeTruthy()
     expect(typed.value).toBe('')
     expect(instance.at('example')).toBe(now)
   })
 
-  it('that is refused says why, and can be tried again', async () => {
+  it('can be retried after an error', async () => {
     instance.put('example')
     visit(instance, { page: 'remove', name: 'example' })
     const remove = await screen.findByRole('button', { name: 'Remove example' })
@@ -251,21 +253,21 @@ describe('removing', () => {
     fireEvent.click(remove)
     expect((await screen.findByRole('alert')).textContent).toContain('the cluster did not answer')
     fireEvent.click(remove)
-    await arrived('addons')
+    await arrived('Addons')
   })
 
-  it('of an addon from an address leaves what runs there', async () => {
+  it('only unregisters an address addon', async () => {
     instance.addresses = [{ name: 'far', address: 'http://far', suspended: false, registered: true, components: [] }]
     visit(instance, { page: 'remove', name: 'far' })
-    expect(await screen.findByText(/what runs at http:\/\/far/)).toBeTruthy()
+    expect(await screen.findByText(/The service at http:\/\/far/)).toBeTruthy()
     fireEvent.click(screen.getByRole('button', { name: 'Remove far' }))
-    await arrived('addons')
+    await arrived('Addons')
     expect(instance.writes()).toEqual([['DELETE /addons/far', undefined]])
   })
 })
 
-describe('the setup checklist', () => {
-  it('has the addon’s own words, and leads nowhere but to this origin', async () => {
+describe('setup checklist', () => {
+  it('links only to the same origin', async () => {
     instance.put('example')
     const section = (key: string, target: string) => ({ key, title: `do ${key}`, required: key === 'a', target, state: 'needs-setup' as const })
     instance.always('GET /addons/example/setup', () => json({ name: 'example', state: 'needs-setup', sections: [section('a', '/apps/example/setup'), section('b', 'https://evil.example.org/'), section('c', '//evil.example.org/')] }))
@@ -275,18 +277,18 @@ describe('the setup checklist', () => {
     const items = within(link.closest('ul') as HTMLElement)
     expect(items.getAllByRole('link').length).toBe(1)
     expect(items.getByText('do c')).toBeTruthy()
-    expect(items.getAllByText('required').length).toBe(1)
+    expect(items.getAllByText('Required').length).toBe(1)
   })
 
-  it('of an addon that has none says so', async () => {
+  it('reports a missing checklist', async () => {
     instance.once('GET /addons/example/setup', () => problem(404, 'not-found', 'example declares no checklist'))
     visit(instance, { page: 'setup', name: 'example' })
     expect(await screen.findByText('example has no checklist')).toBeTruthy()
   })
 })
 
-describe('a rule', () => {
-  it('has a page of the words that zae addon explain has', async () => {
+describe('rules', () => {
+  it('explains a rule', async () => {
     visit(instance, { page: 'rules' })
     fireEvent.click(await screen.findByRole('link', { name: 'no-host-path' }))
     await arrived('no-host-path')
@@ -294,8 +296,8 @@ describe('a rule', () => {
     expect(screen.getByText(/the operator refuses the plan/)).toBeTruthy()
   })
 
-  it('that is none says so', async () => {
+  it('reports an unknown rule', async () => {
     visit(instance, { page: 'rule', id: 'no-such-rule' })
-    expect(await screen.findByText('there is no rule no-such-rule')).toBeTruthy()
+    expect(await screen.findByText('Rule no-such-rule not found')).toBeTruthy()
   })
 })

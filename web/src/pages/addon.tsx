@@ -14,7 +14,7 @@ import { Freshness, Head, OperatorAway, PhaseBadge, Problem } from './parts'
 import { shortDigest } from './plan'
 import { consolePath } from './setup'
 
-/** AddonPage is one addon as it is: how far it is while it is being installed, and how it does from then on. */
+/** Shows an addon's install progress and live status. */
 export default function AddonPage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   const { go } = useRouter()
@@ -27,7 +27,7 @@ export default function AddonPage({ name }: { name: string }) {
     said.current = text
   }, [text, name, announce])
 
-  const back = { to: { page: 'list' } as const, text: 'addons' }
+  const back = { to: { page: 'list' } as const, text: 'Addons' }
   if (gone) return <NoChart name={name} onAgain={refresh} />
   const planned = doc ? doc.suspended && !doc.lastAppliedChart : false
   return (
@@ -48,7 +48,7 @@ export default function AddonPage({ name }: { name: string }) {
           <>
             {doc.suspended ? (
               <Button look="primary" onClick={() => go({ page: 'plan', name })}>
-                {refusals(doc.plan) > 0 ? 'See the plan' : 'Review and install'}
+                {refusals(doc.plan) > 0 ? 'View plan' : 'Review and install'}
               </Button>
             ) : null}
             <Button onClick={() => go({ page: 'upgrade', name })}>{planned ? 'Change chart or version' : 'Upgrade'}</Button>
@@ -62,8 +62,8 @@ export default function AddonPage({ name }: { name: string }) {
         <>
           <OperatorAway doc={doc} />
           {doc.suspended && doc.lastAppliedChart ? (
-            <Notice title="a change is planned, and not installed">
-              <p className="soft">what runs keeps running; the plan waits until somebody installs it or puts it back</p>
+            <Notice title="A change is pending">
+              <p className="soft">The deployed version keeps running until the change is installed.</p>
             </Notice>
           ) : null}
           <div className="columns">
@@ -79,11 +79,11 @@ export default function AddonPage({ name }: { name: string }) {
         </>
       ) : error ? null : (
         <div className="columns">
-          <Card title="progress">
-            <Bones label={`loading ${name}`} lines={6} />
+          <Card title="Progress">
+            <Bones label={`Loading ${name}`} lines={6} />
           </Card>
-          <Card title="about">
-            <Bones label={`loading what ${name} is`} lines={4} />
+          <Card title="About">
+            <Bones label={`Loading details for ${name}`} lines={4} />
           </Card>
         </div>
       )}
@@ -91,7 +91,7 @@ export default function AddonPage({ name }: { name: string }) {
   )
 }
 
-/** NoChart is the page of an addon that no chart is of: one from an address, or none at all. */
+/** Shown when no chart addon has this name: it is either registered by address or does not exist. */
 function NoChart({ name, onAgain }: { name: string; onAgain: () => void }) {
   const { doc, stream, error, refresh } = useAddons()
   const addon = doc?.addons.find((a) => a.name === name && a.address !== undefined)
@@ -101,7 +101,7 @@ function NoChart({ name, onAgain }: { name: string; onAgain: () => void }) {
       <Head
         title={addon?.title || name}
         pageKey={`addon/${name}`}
-        back={{ to: { page: 'list' }, text: 'addons' }}
+        back={{ to: { page: 'list' }, text: 'Addons' }}
         badge={
           addon ? (
             <>
@@ -110,25 +110,25 @@ function NoChart({ name, onAgain }: { name: string; onAgain: () => void }) {
             </>
           ) : null
         }
-        sub={addon ? 'an addon from an address: it runs without this instance, which only shows it' : undefined}
+        sub={addon ? 'Registered by address. This server lists the addon but does not manage it.' : undefined}
       >
         {addon ? <Button onClick={() => go({ page: 'remove', name })}>Remove</Button> : null}
       </Head>
       {addon ? (
         <Address addon={addon} />
       ) : doc ? (
-        <Notice kind="warn" live title={`there is no addon ${name}`}>
-          <p className="soft">it was removed, or never added</p>
+        <Notice kind="warn" live title={`Addon ${name} not found`}>
+          <p className="soft">It may have been removed.</p>
           <div className="row">
             <Button small icon="again" onClick={onAgain}>
-              Look again
+              Check again
             </Button>
           </div>
         </Notice>
       ) : error ? (
         <Problem error={error} onAgain={refresh} />
       ) : (
-        <Bones label={`loading ${name}`} />
+        <Bones label={`Loading ${name}`} />
       )}
     </>
   )
@@ -138,21 +138,21 @@ function Address({ addon }: { addon: Addon }) {
   const foot = useConsole(addon)
   return (
     <div className="narrow">
-      <Card title="about" foot={foot}>
+      <Card title="About" foot={foot}>
         <dl className="facts">
-          <dt>name</dt>
+          <dt>Name</dt>
           <dd>{addon.name}</dd>
-          <dt>address</dt>
+          <dt>Address</dt>
           <dd className="mono small">{addon.address}</dd>
-          <dt>registration</dt>
-          <dd>{addon.registrationError ? <span className="bad-text">{addon.registrationError}</span> : addon.registered ? 'registered' : 'not registered'}</dd>
+          <dt>Registration</dt>
+          <dd>{addon.registrationError ? <span className="bad-text">{addon.registrationError}</span> : addon.registered ? 'Registered' : 'Not registered'}</dd>
         </dl>
       </Card>
     </div>
   )
 }
 
-/** useConsole gives the links of a registered addon: its console, and what is left to set up. */
+/** Renders the console and setup links of a registered addon. */
 function useConsole({ name, registered }: Pick<Addon, 'name' | 'registered'>) {
   const { api } = useServices()
   const apps = useRead(registered ? api.apps : undefined)
@@ -164,7 +164,7 @@ function useConsole({ name, registered }: Pick<Addon, 'name' | 'registered'>) {
       {console ? (
         <a className="button" href={console}>
           <Icon name="open" />
-          Open its console
+          Open console
         </a>
       ) : null}
       <Link className="button" to={{ page: 'setup', name }}>
@@ -174,21 +174,21 @@ function useConsole({ name, registered }: Pick<Addon, 'name' | 'registered'>) {
   )
 }
 
-/** addonText is how far an addon is, in the command line's words. */
+/** Summarizes an addon's status in one line. */
 export function addonText(doc: AddonChart): string {
-  if (doc.deleting) return 'being removed'
-  if (doc.observedGeneration < doc.generation) return 'accepted, waiting for the operator'
+  if (doc.deleting) return 'Removing'
+  if (doc.observedGeneration < doc.generation) return 'Accepted, waiting for the operator'
   const waiting = doc.components.filter((c) => c.ready < c.desired || c.reason).length
   switch (doc.phase) {
     case '':
-      return 'waiting for the operator'
+      return 'Waiting for the operator'
     case 'Installing':
-      return waiting > 0 ? `applied, waiting for ${count(waiting, 'component')}` : 'Installing'
+      return waiting > 0 ? `Applied, waiting for ${count(waiting, 'component')}` : 'Installing'
     case 'Ready':
       if (doc.registered) return 'Ready and registered'
-      return doc.registrationError ? `Ready, not registered: ${doc.registrationError}` : 'Ready, waiting for the registration'
+      return doc.registrationError ? `Ready, not registered: ${doc.registrationError}` : 'Ready, waiting for registration'
     case 'Planned':
-      return doc.lastAppliedChart ? 'planned, and what runs keeps running' : 'planned, and nothing of it runs'
+      return doc.lastAppliedChart ? 'Change planned; the deployed version is still running' : 'Planned but not installed'
     case 'PlanFailed':
       if (neededInputs(doc) > 0) return `${count(neededInputs(doc), 'input')} needed to plan`
       return doc.message || doc.phase
@@ -197,17 +197,17 @@ export function addonText(doc: AddonChart): string {
   }
 }
 
-/** Progress is a row per component and Job until everything is ready and registered, with what keeps it. */
+/** Shows a row for each component and Job, and one for the registration. */
 function Progress({ doc }: { doc: AddonChart }) {
   const done = doc.phase === 'Ready' && doc.registered
   if (doc.components.length === 0 && doc.jobs.length === 0 && !doc.lastAppliedChart && doc.suspended) return null
   const observed = doc.observedGeneration >= doc.generation
   return (
-    <Card title={done ? 'components' : 'progress'} aside={done ? <Badge tone="good">Ready and registered</Badge> : observed ? <PhaseBadge addon={doc} /> : <Badge tone="busy">accepted</Badge>}>
+    <Card title={done ? 'Components' : 'Progress'} aside={done ? <Badge tone="good">Ready and registered</Badge> : observed ? <PhaseBadge addon={doc} /> : <Badge tone="busy">Accepted</Badge>}>
       <ul className="progress">
         {doc.components.map((c) => {
           const ready = c.ready >= c.desired && !c.reason
-          // While it is being installed a reason is how far it is: what goes wrong for good makes it Degraded.
+          // While Installing, a reason describes progress. Real failures change the phase to Degraded.
           const goesOn = !ready && (doc.phase === 'Installing' || !observed)
           const wrong = c.reason !== undefined && c.reason !== '' && !goesOn
           return (
@@ -220,10 +220,10 @@ function Progress({ doc }: { doc: AddonChart }) {
                 {c.reason ? <span className={wrong ? 'small warn-text' : 'small soft'}>{c.reason}</span> : null}
               </div>
               <span className="small faint">
-                {goesOn && c.ready >= c.desired ? 'rolling out' : `${c.ready}/${c.desired} ready`}
+                {goesOn && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}
               </span>
               {goesOn && c.ready >= c.desired ? (
-                // The pods that are ready are those of before.
+                // The ready pods belong to the previous revision.
                 <progress className="meter" aria-label={`${c.name}: rolling out`} />
               ) : (
                 <progress className={ready ? 'meter full' : 'meter'} value={c.desired === 0 ? 1 : Math.min(c.ready, c.desired)} max={c.desired || 1} aria-label={`${c.name}: ${c.ready} of ${c.desired} ready`} />
@@ -237,7 +237,7 @@ function Progress({ doc }: { doc: AddonChart }) {
               <Icon name={j.state === 'Complete' ? 'good' : j.state === 'Failed' ? 'bad' : 'clock'} />
             </span>
             <div className="stack tight">
-              <span>job {j.name}</span>
+              <span>Job {j.name}</span>
               {j.reason ? <span className={`small ${j.state === 'Failed' ? 'bad-text' : 'soft'}`}>{j.reason}</span> : null}
             </div>
             <span className="small faint">{j.state}</span>
@@ -249,10 +249,10 @@ function Progress({ doc }: { doc: AddonChart }) {
               <Icon name={doc.registered ? 'good' : doc.registrationError ? 'bad' : 'clock'} />
             </span>
             <div className="stack tight">
-              <span>registration</span>
+              <span>Registration</span>
               {doc.registrationError ? <span className="small bad-text">{doc.registrationError}</span> : null}
             </div>
-            <span className="small faint">{doc.registered ? 'registered' : doc.registrationError ? 'refused' : doc.phase === 'Ready' ? 'in a moment' : 'once it is Ready'}</span>
+            <span className="small faint">{doc.registered ? 'Registered' : doc.registrationError ? 'Refused' : doc.phase === 'Ready' ? 'In progress' : 'Waiting for Ready'}</span>
           </li>
         )}
       </ul>
@@ -264,33 +264,33 @@ function Facts({ doc }: { doc: AddonChart }) {
   const foot = useConsole(doc)
   const runs = doc.lastAppliedChart
   return (
-    <Card title="about" foot={foot}>
+    <Card title="About" foot={foot}>
       <dl className="facts">
-        <dt>name</dt>
+        <dt>Name</dt>
         <dd>{doc.name}</dd>
-        <dt>chart</dt>
+        <dt>Chart</dt>
         <dd className="mono small">{shownReference(doc.chart.ref)}</dd>
-        <dt>runs</dt>
+        <dt>Deployed</dt>
         <dd>
           {runs ? (
             <>
-              {runs.version || 'the chart of that link'} <code className="small faint">{shortDigest(runs.digest)}</code>
+              {runs.version || 'Archive URL'} <code className="small faint">{shortDigest(runs.digest)}</code>
             </>
           ) : (
-            'nothing yet'
+            'Not installed'
           )}
         </dd>
         {runs && runs.version !== doc.chart.version ? (
           <>
-            <dt>asked for</dt>
+            <dt>Desired</dt>
             <dd>{doc.chart.version}</dd>
           </>
         ) : null}
-        <dt>secret inputs</dt>
-        <dd>{doc.secretKeys.length > 0 ? `${doc.secretKeys.join(', ')} set` : 'none set'}</dd>
+        <dt>Secret inputs</dt>
+        <dd>{doc.secretKeys.length > 0 ? `${doc.secretKeys.join(', ')} set` : 'None set'}</dd>
         {doc.message && doc.message !== addonText(doc) ? (
           <>
-            <dt>message</dt>
+            <dt>Message</dt>
             <dd>{doc.message}</dd>
           </>
         ) : null}
@@ -299,10 +299,10 @@ function Facts({ doc }: { doc: AddonChart }) {
   )
 }
 
-/** How long after a change of the addon the event log is read again; what changes in between is read with it. */
+/** Debounce for reloading events after the addon changes. */
 const eventsPause = 1500
 
-/** Events are what the operator said, read again when the addon changes, and never on a clock. */
+/** Shows the addon's events. They are reloaded when it changes, not polled. */
 function Events({ doc }: { doc: AddonChart }) {
   const { api } = useServices()
   const { name } = doc
@@ -316,7 +316,7 @@ function Events({ doc }: { doc: AddonChart }) {
       () => {
         load(abort.signal).then(
           (log) => setEvents(log.events),
-          () => undefined, // the events are an extra: the page is whole without them
+          () => undefined, // the page works without events
         )
       },
       first.current ? 0 : eventsPause,
@@ -328,11 +328,11 @@ function Events({ doc }: { doc: AddonChart }) {
     }
   }, [load, doc])
   return (
-    <Card title="events">
+    <Card title="Events">
       {events === undefined ? (
-        <Bones label="loading events" lines={2} />
+        <Bones label="Loading events" lines={2} />
       ) : events.length === 0 ? (
-        <p className="soft small">none of the last hour</p>
+        <p className="soft small">No events in the last hour</p>
       ) : (
         <ul className="events">
           {[...events].reverse().map((e, i) => (
@@ -352,7 +352,7 @@ function Events({ doc }: { doc: AddonChart }) {
   )
 }
 
-/** Earlier are the installations before the last one. Each can be planned again; what runs keeps running until that is installed. */
+/** Lists previous revisions, each with a button that plans a rollback. */
 function Earlier({ doc }: { doc: AddonChart }) {
   const { api, begun, flash } = useServices()
   const { go } = useRouter()
@@ -361,9 +361,9 @@ function Earlier({ doc }: { doc: AddonChart }) {
   const [error, setError] = useState<ApiError>()
   const [asking, setAsking] = useState(false)
   const { name } = doc
-  // The operator remembers an installation when it tells of it.
+  // The operator updates the history together with the status.
   const told = `${doc.observedGeneration} ${doc.phase}`
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- it is another history then
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- reload when the status changes
   const { doc: history } = useRead(useCallback((signal: AbortSignal) => api.history(name, signal), [api, name, told]))
   const earlier = history?.installs.slice(1) ?? []
   if (earlier.length === 0) return null
@@ -383,24 +383,24 @@ function Earlier({ doc }: { doc: AddonChart }) {
     )
     setAsking(false)
     if (came === 'planned') {
-      if (lost.length > 0) flash({ kind: 'warn', text: `not all of that installation of ${name} can be had again`, hint: lost.join('; ') })
+      if (lost.length > 0) flash({ kind: 'warn', text: `This revision of ${name} cannot be fully restored`, hint: lost.join('; ') })
       if (here()) go({ page: 'plan', name })
-      else flash({ kind: 'good', text: `the change of ${name} is planned` })
+      else flash({ kind: 'good', text: `The change to ${name} is being planned` })
       return
     }
-    const theirs = { status: 0, code: 'conflict', detail: `${name} was changed by somebody else meanwhile, and is left as it is` }
-    const why = came === 'elsewhere' ? new ApiError(theirs) : came
+    const theirs = { status: 0, code: 'conflict', detail: `${name} was changed by another user, so your request was not applied` }
+    const why = came === 'conflict' ? new ApiError(theirs) : came
     if (here()) setError(why)
-    else flash({ kind: 'bad', text: `the change of ${name} was not planned: ${why.message}`, hint: why.hint })
+    else flash({ kind: 'bad', text: `Could not plan the change to ${name}: ${why.message}`, hint: why.hint })
   }
 
   return (
-    <Card title="earlier installations">
+    <Card title="Previous revisions">
       {error ? <Problem error={error} /> : null}
       <ul className="events">
         {earlier.map((then) => {
-          const version = then.chart.version || 'the chart of a link'
-          const whyNot = doc.deleting ? 'it is being removed' : asking ? 'one moment' : undefined
+          const version = then.chart.version || 'Archive URL'
+          const whyNot = doc.deleting ? 'The addon is being removed' : asking ? 'Please wait' : undefined
           return (
             <li key={`${then.installedAt} ${then.chart.digest ?? ''}`}>
               <span className="faint">
@@ -409,10 +409,10 @@ function Earlier({ doc }: { doc: AddonChart }) {
               <div className="row spread">
                 <span>
                   {version} <code className="small faint">{shortDigest(then.chart.digest)}</code>
-                  {then.ready ? null : <span className="warn-text"> was not Ready</span>}
+                  {then.ready ? null : <span className="warn-text"> never became Ready</span>}
                 </span>
-                <Button small aria-label={`Plan this again: ${version}`} whyNot={whyNot} showWhy={false} onClick={() => void again(then)}>
-                  Plan this again
+                <Button small aria-label={`Plan rollback: ${version}`} whyNot={whyNot} showWhy={false} onClick={() => void again(then)}>
+                  Plan rollback
                 </Button>
               </div>
             </li>

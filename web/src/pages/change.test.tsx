@@ -1,6 +1,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
-import { beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Input, Plan } from '../api/types'
+import { fakeClock } from '../testing/clock'
 import { Instance, problem } from '../testing/instance'
 import { arrived, everywhere, visit } from '../testing/visit'
 
@@ -30,12 +31,13 @@ const clean: Plan = {
 
 let instance: Instance
 
+beforeEach(fakeClock)
 beforeEach(() => {
   instance = new Instance()
   instance.put('example', { inputs, groups })
 })
 
-/** planned has a change of example that waits for a yes. */
+/** Sets up a pending change. */
 function planned(plan: Plan = clean) {
   instance.put('example', { suspended: true, generation: 5, observedGeneration: 5, chart: { ref: 'oci://registry.example.org/charts/example', version: '1.3.0' } })
   instance.plans('example', plan)
@@ -45,93 +47,107 @@ const install = () => screen.getByRole('button', { name: 'Install' })
 const why = () => document.getElementById(install().getAttribute('aria-describedby') ?? '')?.textContent
 const ready = () => waitFor(() => expect(install().getAttribute('aria-disabled')).toBeNull())
 
-describe('a plan', () => {
-  it('shows what somebody has to know who says yes or no', async () => {
+describe('plan', () => {
+  it('shows workloads, changes, effects and warnings', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await arrived('plan of example')
+    await arrived('Plan for example')
     await ready()
-    const workloads = screen.getByRole('region', { name: 'images and ports' })
+    const workloads = screen.getByRole('region', { name: 'Images and ports' })
     expect(within(workloads).getByText('ghcr.io/example/example:4.2.0')).toBeTruthy()
     expect(within(workloads).getByText('8080')).toBeTruthy()
-    const changes = within(screen.getByRole('region', { name: 'objects that change' }))
+    const changes = within(screen.getByRole('region', { name: 'Objects that change' }))
     expect(changes.getByText('image 4.1.0 → 4.2.0, replicas')).toBeTruthy()
-    expect(screen.getByText('plan: 0 add, 1 update, 0 delete, 1 keep, 0 refused')).toBeTruthy()
+    expect(screen.getByText('Plan: 0 add, 1 update, 0 delete, 1 keep, 0 refused')).toBeTruthy()
     expect(screen.getByText('Deployment/example rolls: 1 pod')).toBeTruthy()
     const warning = within(screen.getByRole('list', { name: 'warnings' })).getByRole('link')
     expect(warning.getAttribute('href')).toBe('/portal/settings/addons/rules/resource-limits')
   })
 
-  it('has the workloads first, and folds what is many: its kinds are said, and what goes is seen', async () => {
+  it('shows one warning per rule with its objects', async () => {
+    const finding = (id: string, name: string) => ({ id, level: 'warn', object: { kind: 'Job', name }, path: 'spec', title: `title of ${id}` })
+    const warnings = ['output is not deterministic', 'Job/a: no limits (spec)', 'Job/a: no probe (spec)', 'Job/b: no limits (spec)']
+    planned({ ...clean, warnings, findings: [finding('limits', 'a'), finding('probes', 'a'), finding('limits', 'b')] })
+    visit(instance, { page: 'plan', name: 'example' })
+    const list = await screen.findByRole('list', { name: 'warnings' })
+    expect([...list.children].map((li) => [li.firstChild?.textContent, li.querySelector('a')?.textContent])).toEqual([
+      ['output is not deterministic', undefined],
+      ['Job/a, Job/b: title of limits', 'limits'],
+      ['Job/a: no probe (spec)', 'probes'],
+    ])
+    expect([...list.querySelectorAll('details p')].map((p) => p.textContent)).toEqual([warnings[1], warnings[3]])
+  })
+
+  it('collapses long tables but not deletions', async () => {
     const many = Array.from({ length: 13 }, (_, i) => ({ kind: 'Secret', name: `number-${13 - i}` }))
     planned({ ...clean, objects: [...many, { kind: 'Deployment', name: 'example' }], changes: { added: many, removed: [{ kind: 'Service', name: 'old' }] } })
     visit(instance, { page: 'plan', name: 'example' })
     const summary = await screen.findByText('13 other objects that change: 13 Secret')
     expect((summary.parentElement as HTMLDetailsElement).open).toBe(false)
-    expect(screen.getByRole('region', { name: 'objects that change' }).textContent).toContain('Service/old')
+    expect(screen.getByRole('region', { name: 'Objects that change' }).textContent).toContain('Service/old')
     const names = [...(summary.parentElement?.querySelectorAll('.cell-object') ?? [])].map((e) => e.textContent)
     expect(names.slice(0, 3)).toEqual(['Secret/number-1', 'Secret/number-2', 'Secret/number-3'])
     expect(names.at(-1)).toBe('Secret/number-13')
-    expect(screen.getByRole('region', { name: 'images and ports' }).compareDocumentPosition(summary) & Node.DOCUMENT_POSITION_FOLLOWING).toBeTruthy()
+    expect(screen.getByRole('region', { name: 'Images and ports' }).compareDocumentPosition(summary) & Node.DOCUMENT_POSITION_FOLLOWING).toBeTruthy()
   })
 
-  it('names the column in each cell, for screens on which rows are stacks', async () => {
+  it('labels cells for narrow screens', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     for (const table of document.querySelectorAll('table')) {
       const columns = [...table.querySelectorAll('th')].map((e) => e.textContent)
-      for (const row of table.querySelectorAll('tbody tr')) expect([...row.querySelectorAll('td')].map((e) => e.dataset.of)).toEqual(columns)
+      for (const row of table.querySelectorAll('tbody tr')) expect([...row.querySelectorAll('td')].map((e) => e.dataset.label)).toEqual(columns)
     }
   })
 
-  it('that is refused promises nothing in green', async () => {
+  it('does not color refused operations', async () => {
     planned({ ...clean, changes: { added: [{ kind: 'Secret', name: 'example-env' }] }, violations: ['the cluster has no room'] })
     visit(instance, { page: 'plan', name: 'example' })
-    expect((await screen.findByText('add', { selector: '.op' })).className).toBe('op op-not')
+    expect((await screen.findByText('add', { selector: '.op' })).className).toBe('op op-inactive')
   })
 
-  it('of a new addon that lacks inputs is no failure; one that is wrong otherwise is', async () => {
+  it('does not present missing first-install inputs as a failure', async () => {
     planned({ ...clean, valuesErrors: ['database.url: is required', 'worker.replicas: is required'] })
     delete instance.at('example').lastAppliedChart
     visit(instance, { page: 'plan', name: 'example' })
     const notice = (await screen.findByText('2 inputs needed to plan')).closest('.notice')
     expect(notice?.className).toBe('notice info')
-    expect(screen.getByText('inputs needed')).toBeTruthy()
+    expect(screen.getByText('Inputs needed')).toBeTruthy()
     expect(screen.queryByText('PlanFailed')).toBeNull()
     act(() => instance.plans('example', { ...clean, valuesErrors: ['database.url: is required', 'worker.replicas: is more than 4'] }))
-    expect((await screen.findByText('the plan is refused (2)')).closest('.notice')?.className).toBe('notice bad')
+    expect((await screen.findByText('The plan is refused (2)')).closest('.notice')?.className).toBe('notice bad')
     expect(screen.getByText('PlanFailed')).toBeTruthy()
   })
 
-  it('with a violation leads to its rule, and cannot be installed', async () => {
+  it('links violations to rules and blocks Install', async () => {
     planned({ ...clean, violations: ['Deployment/example: spec.template.spec.hostNetwork: the host’s network is not an addon’s'], findings: [{ id: 'no-host-network', level: 'refuse', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.hostNetwork', title: 'x' }] })
     visit(instance, { page: 'plan', name: 'example' })
-    const blockers = await screen.findByRole('list', { name: 'what stands in the way' })
-    expect(why()).toBe('the plan is refused (1)')
+    const blockers = await screen.findByRole('list', { name: 'blocking problems' })
+    expect(why()).toBe('The plan is refused (1)')
     fireEvent.click(install())
     fireEvent.click(within(blockers).getByRole('link', { name: 'no-host-network' }))
     await arrived('no-host-network')
-    expect(document.querySelector('.back')?.textContent).toBe('plan of example')
+    expect(document.querySelector('.back')?.textContent).toBe('Plan for example')
     fireEvent.click(document.querySelector('.back') as HTMLElement)
-    await arrived('plan of example')
+    await arrived('Plan for example')
     expect(instance.writes()).toEqual([])
   })
 
-  it('with a values error leads to its field, and says what is missing', async () => {
+  it('links values errors to fields', async () => {
     planned({ ...clean, valuesErrors: ['database.url: is required'] })
     visit(instance, { page: 'plan', name: 'example' })
-    const blockers = await screen.findByRole('list', { name: 'what stands in the way' })
+    const blockers = await screen.findByRole('list', { name: 'blocking problems' })
     expect(why()).toBe('1 input missing')
     fireEvent.click(within(blockers).getByRole('link', { name: 'database.url' }))
     expect(document.activeElement?.id).toBe('input-database.url')
     expect(document.activeElement?.getAttribute('aria-invalid')).toBe('true')
   })
 
-  it('is installed as it was read, and the page goes on to its progress', async () => {
+  it('installs the displayed plan and shows progress', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
     fireEvent.click(install())
     await arrived('example')
@@ -141,21 +157,21 @@ describe('a plan', () => {
     expect(sent?.headers.get('Idempotency-Key')).toMatch(/^[0-9a-f]{32}$/)
   })
 
-  it('that changed between being read and the yes is shown again, and not installed', async () => {
+  it('does not install a plan that changed', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
     instance.charts.set('example', { ...instance.at('example'), plan: { ...clean, effects: ['another one'] } })
     fireEvent.click(install())
-    expect(await screen.findByText('the plan changed since it was shown; this is the plan now')).toBeTruthy()
+    expect(await screen.findByText('The plan has changed. Review it again before installing.')).toBeTruthy()
     expect(instance.writes()).toEqual([])
   })
 
-  it('whose install is refused says why', async () => {
+  it('shows install errors', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
     instance.once('POST /addon-charts/example/install', () => problem(409, 'plan-blocked', 'the plan of example is refused', { hint: 'look at it again' }))
     fireEvent.click(install())
@@ -164,14 +180,14 @@ describe('a plan', () => {
     expect(alert.textContent).toContain('look at it again')
   })
 
-  it('that deletes something asks first, and no is the first answer', async () => {
+  it('confirms deletions, defaulting to No', async () => {
     planned({ ...clean, changes: { removed: [{ kind: 'PersistentVolumeClaim', name: 'data' }] } })
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
     fireEvent.click(install())
-    const dialog = screen.getByRole('dialog', { name: 'install this plan of example?' })
-    expect(dialog.textContent).toContain('PersistentVolumeClaim/data: its data may go with it')
+    const dialog = screen.getByRole('dialog', { name: 'Install this plan for example?' })
+    expect(dialog.textContent).toContain('PersistentVolumeClaim/data: its data may be deleted')
     expect(within(dialog).getAllByRole('button').map((b) => b.textContent)).toEqual(['No', 'Install'])
     fireEvent.click(within(dialog).getByRole('button', { name: 'No' }))
     expect(instance.writes()).toEqual([])
@@ -182,8 +198,8 @@ describe('a plan', () => {
   })
 })
 
-describe('an edit', () => {
-  it('is planned again, and nothing is installed before its plan is there', async () => {
+describe('editing', () => {
+  it('blocks Install until the new plan arrives', async () => {
     visit(instance, { page: 'values', name: 'example' })
     const replicas = await screen.findByLabelText('Replicas')
     expect(screen.queryByRole('button', { name: 'Install' })).toBeNull()
@@ -192,7 +208,7 @@ describe('an edit', () => {
     fireEvent.blur(replicas)
     await waitFor(() => expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { values: { worker: { replicas: 3 } }, suspend: true, generation: 1 }]]))
     await screen.findByRole('button', { name: 'Install' })
-    await waitFor(() => expect(why()).toBe('it is being planned'))
+    await waitFor(() => expect(why()).toBe('Planning in progress'))
     act(() => instance.plans('example', clean))
     await ready()
     fireEvent.click(install())
@@ -200,7 +216,7 @@ describe('an edit', () => {
     expect(instance.at('example')).toMatchObject({ suspended: false, generation: 3, values: { worker: { replicas: 3 } } })
   })
 
-  it('goes alone: what is edited meanwhile waits, and is sent together', async () => {
+  it('merges edits made during a write', async () => {
     visit(instance, { page: 'values', name: 'example' })
     const replicas = await screen.findByLabelText('Replicas')
     let go: (() => void) | undefined
@@ -220,35 +236,35 @@ describe('an edit', () => {
     expect(instance.writes().length).toBe(2)
   })
 
-  it('of a secret is sent when its field is left, and is nowhere on the page from then on', async () => {
+  it('sends a secret on blur and erases it', async () => {
     visit(instance, { page: 'values', name: 'example' })
     const url = await screen.findByLabelText<HTMLInputElement>('Connection URL')
     expect(url.type).toBe('password')
     expect(url.autocomplete).toBe('new-password')
     fireEvent.focus(url)
     fireEvent.change(url, { target: { value: secret } })
-    await new Promise((done) => setTimeout(done, 900)) // longer than the pause after an edit
+    await act(() => vi.advanceTimersByTimeAsync(900)) // longer than the debounce
     expect(instance.writes()).toEqual([])
     fireEvent.blur(url)
     await waitFor(() => expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { secretValues: { 'database.url': secret }, suspend: true, generation: 1 }]]))
     await waitFor(() => expect(everywhere()).not.toContain('canary-93'))
   })
 
-  it('is not sent over what somebody else did', async () => {
+  it('detects a conflict before writing', async () => {
     visit(instance, { page: 'values', name: 'example' })
     const replicas = await screen.findByLabelText('Replicas')
     instance.charts.set('example', { ...instance.at('example'), generation: 9, values: { worker: { replicas: 1 } } })
     fireEvent.focus(replicas)
     fireEvent.change(replicas, { target: { value: '3' } })
     fireEvent.blur(replicas)
-    expect(await screen.findByText('example was changed by somebody else meanwhile')).toBeTruthy()
+    expect(await screen.findByText('example was changed by another user')).toBeTruthy()
     expect(instance.writes()).toEqual([])
     act(() => instance.tell('example'))
-    fireEvent.click(screen.getByRole('button', { name: 'Go on with it as it is now' }))
-    await waitFor(() => expect(screen.queryByText('example was changed by somebody else meanwhile')).toBeNull())
+    fireEvent.click(screen.getByRole('button', { name: 'Load latest changes' }))
+    await waitFor(() => expect(screen.queryByText('example was changed by another user')).toBeNull())
   })
 
-  it('under which somebody else changes the addon is a conflict, and theirs stays', async () => {
+  it('detects a conflict while writing', async () => {
     visit(instance, { page: 'values', name: 'example' })
     const replicas = await screen.findByLabelText('Replicas')
     instance.once('PATCH /addon-charts/example', () => {
@@ -258,11 +274,11 @@ describe('an edit', () => {
     fireEvent.focus(replicas)
     fireEvent.change(replicas, { target: { value: '3' } })
     fireEvent.blur(replicas)
-    expect(await screen.findByText('example was changed by somebody else meanwhile')).toBeTruthy()
+    expect(await screen.findByText('example was changed by another user')).toBeTruthy()
     expect(instance.at('example').values).toEqual({ worker: { replicas: 4 } })
   })
 
-  it('whose answers were all lost is one’s own', async () => {
+  it('recognizes its own write after lost responses', async () => {
     visit(instance, { page: 'values', name: 'example' })
     const url = await screen.findByLabelText<HTMLInputElement>('Connection URL')
     const lost = () => Promise.reject(new TypeError('lost'))
@@ -276,13 +292,13 @@ describe('an edit', () => {
     fireEvent.change(url, { target: { value: secret } })
     fireEvent.blur(url)
     await waitFor(() => expect(everywhere()).not.toContain('canary-93'))
-    expect(screen.queryByText('example was changed by somebody else meanwhile')).toBeNull()
+    expect(screen.queryByText('example was changed by another user')).toBeNull()
     expect(screen.queryByRole('alert')).toBeNull()
     act(() => instance.plans('example', clean))
     await ready()
   })
 
-  it('that is refused says why, and can be made again', async () => {
+  it('retries a rejected write', async () => {
     visit(instance, { page: 'values', name: 'example' })
     const replicas = await screen.findByLabelText('Replicas')
     instance.once('PATCH /addon-charts/example', () => problem(422, 'cluster-refused', 'the cluster refused the addon', { hint: 'see its quota' }))
@@ -290,11 +306,11 @@ describe('an edit', () => {
     fireEvent.change(replicas, { target: { value: '3' } })
     fireEvent.blur(replicas)
     expect((await screen.findByRole('alert')).textContent).toContain('see its quota')
-    fireEvent.click(await screen.findByRole('button', { name: 'Send it again' }))
+    fireEvent.click(await screen.findByRole('button', { name: 'Retry' }))
     await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: 3 } }))
   })
 
-  it('that no plan can hold is not sent, and what was planned without it is not installed by a slip', async () => {
+  it('blocks Install while a field is invalid', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
     const replicas = await screen.findByLabelText('Replicas')
@@ -309,18 +325,18 @@ describe('an edit', () => {
   })
 })
 
-describe('what was typed and is not saved', () => {
+describe('unsaved edits', () => {
   const type = (control: HTMLElement, value: string) => {
     act(() => control.focus())
     fireEvent.change(control, { target: { value } })
   }
   const refuse = () => instance.once('PATCH /addon-charts/example', () => problem(422, 'cluster-refused', 'the cluster refused the addon'))
-  /** The stream breaks off, and is there again. */
+  /** Disconnects the stream and waits for it to reconnect. */
   const back = async () => {
-    await screen.findByText('live')
+    await screen.findByText('Live')
     instance.cut()
-    await waitFor(() => expect(screen.queryByText('live')).toBeNull())
-    await waitFor(() => expect(screen.queryByText('live')).toBeTruthy())
+    await waitFor(() => expect(screen.queryByText('Live')).toBeNull())
+    await waitFor(() => expect(screen.queryByText('Live')).toBeTruthy())
   }
   const opened = async () => {
     planned()
@@ -330,28 +346,28 @@ describe('what was typed and is not saved', () => {
     return replicas
   }
 
-  it('keeps a plan without it from being installed after its write failed', async () => {
+  it('block Install after a failed write', async () => {
     const replicas = await opened()
     refuse()
     type(replicas, '3')
     act(() => replicas.blur())
-    await waitFor(() => expect(why()).toBe('what was typed is not saved'))
+    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
     fireEvent.click(install())
     expect(instance.writes().length).toBe(1)
-    fireEvent.click(screen.getByRole('button', { name: 'Drop it' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Discard edits' }))
     await ready()
   })
 
-  it('is told at its field, and sent again once when the instance is there again', async () => {
+  it('are retried once on reconnect', async () => {
     const replicas = await opened()
-    // Nobody answers the look before the write, which is no write.
+    // Fail the pre-write read, so that nothing is written.
     const lost = () => Promise.reject(new TypeError('lost'))
     instance.once('GET /addon-charts/example', lost)
     type(replicas, '3')
     act(() => replicas.blur())
     const field = replicas.closest('.form-field')
-    await waitFor(() => expect(field?.textContent).toContain('it is not saved: the instance did not answer'))
-    expect(screen.getByRole('button', { name: 'Send it again: Replicas' })).toBeTruthy()
+    await waitFor(() => expect(field?.textContent).toContain('Value was not saved: The server did not respond'))
+    expect(screen.getByRole('button', { name: 'Retry: Replicas' })).toBeTruthy()
     expect(instance.writes()).toEqual([])
     await back()
     await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: 3 } }))
@@ -359,22 +375,22 @@ describe('what was typed and is not saved', () => {
     expect(instance.writes().length).toBe(1)
   })
 
-  it('is sent again by nobody where it was refused', async () => {
+  it('are not retried after a rejection', async () => {
     const replicas = await opened()
     refuse()
     type(replicas, '3')
     act(() => replicas.blur())
     const field = replicas.closest('.form-field')
-    await waitFor(() => expect(field?.textContent).toContain('it is not saved: the cluster refused the addon; send it again'))
+    await waitFor(() => expect(field?.textContent).toContain('Value was not saved: the cluster refused the addon. Select Retry to save it.'))
     await back()
     expect(field?.textContent).toContain('not saved')
     expect(instance.writes().length).toBe(1)
-    fireEvent.click(screen.getByRole('button', { name: 'Send it again: Replicas' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Retry: Replicas' }))
     await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: 3 } }))
     await waitFor(() => expect(field?.textContent).not.toContain('not saved'))
   })
 
-  it('is gone with its reason when it is typed back', async () => {
+  it('clear their error when undone', async () => {
     const replicas = await opened()
     refuse()
     type(replicas, '3')
@@ -385,57 +401,57 @@ describe('what was typed and is not saved', () => {
     await waitFor(() => expect(screen.queryByRole('alert')).toBeNull())
   })
 
-  it('is said to be on its way when that takes a while', async () => {
+  it('show progress when saving is slow', async () => {
     const replicas = await opened()
     let answer: (r: Response) => void = () => undefined
     instance.once('PATCH /addon-charts/example', () => new Promise((done) => (answer = done)))
     type(replicas, '3')
     act(() => replicas.blur())
     const field = replicas.closest('.form-field')
-    expect(field?.textContent).not.toContain('being sent')
-    await waitFor(() => expect(field?.textContent).toContain('being sent'))
+    expect(field?.textContent).not.toContain('Saving')
+    await waitFor(() => expect(field?.textContent).toContain('Saving'))
     act(() => answer(problem(422, 'cluster-refused', 'the cluster refused the addon')))
     await waitFor(() => expect(field?.textContent).toContain('not saved'))
   })
 
-  it('is told at the field of a secret, which goes when it is sent again', async () => {
+  it('can be retried for secrets', async () => {
     await opened()
     const url = screen.getByLabelText<HTMLInputElement>('Connection URL')
     refuse()
     type(url, secret)
     act(() => url.blur())
-    await waitFor(() => expect(why()).toBe('what was typed is not saved'))
-    expect(screen.getByText('it is not saved: the cluster refused the addon; leave the field again to send it, or press Escape to drop it')).toBeTruthy()
+    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
+    expect(screen.getByText('Value was not saved: the cluster refused the addon. Leave the field again to retry, or press Escape to discard it.')).toBeTruthy()
     fireEvent.click(install())
     expect(instance.writes().length).toBe(1)
-    fireEvent.click(screen.getByRole('button', { name: 'Send it again' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Retry' }))
     await waitFor(() => expect(instance.at('example').secretKeys).toEqual(['database.url']))
     await waitFor(() => expect(everywhere()).not.toContain('canary-93'))
     act(() => instance.plans('example', clean))
     await ready()
   })
 
-  it('of a secret can be dropped', async () => {
+  it('can be discarded for secrets', async () => {
     await opened()
     const url = screen.getByLabelText<HTMLInputElement>('Connection URL')
     refuse()
     type(url, secret)
     act(() => url.blur())
-    await waitFor(() => expect(why()).toBe('what was typed is not saved'))
-    fireEvent.click(screen.getByRole('button', { name: 'Drop it' }))
+    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
+    fireEvent.click(screen.getByRole('button', { name: 'Discard edits' }))
     expect(url.value).toBe('')
     await ready()
   })
 
-  it('stays so when somebody goes on with what somebody else made of the addon', async () => {
+  it('survive loading another user’s changes', async () => {
     const replicas = await opened()
     instance.charts.set('example', { ...instance.at('example'), generation: 9, observedGeneration: 9 })
     type(replicas, '3')
     act(() => replicas.blur())
-    await screen.findByText('example was changed by somebody else meanwhile')
+    await screen.findByText('example was changed by another user')
     act(() => instance.tell('example'))
-    fireEvent.click(screen.getByRole('button', { name: 'Go on with it as it is now' }))
-    await waitFor(() => expect(why()).toBe('what was typed is not saved'))
+    fireEvent.click(screen.getByRole('button', { name: 'Load latest changes' }))
+    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
     fireEvent.click(install())
     expect(instance.writes()).toEqual([])
   })
@@ -443,12 +459,12 @@ describe('what was typed and is not saved', () => {
   it.each([
     ['Replicas', '3', { values: { worker: { replicas: 3 } } }],
     ['Connection URL', secret, { secretValues: { 'database.url': secret } }],
-  ])('is sent first, and planned: %s', async (label, value, change) => {
+  ])('are sent before installing: %s', async (label, value, change) => {
     await opened()
     type(screen.getByLabelText(label), value)
     fireEvent.click(install())
     await waitFor(() => expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { ...change, suspend: true, generation: 5 }]]))
-    await waitFor(() => expect(why()).toBe('it is being planned'))
+    await waitFor(() => expect(why()).toBe('Planning in progress'))
     act(() => instance.plans('example', clean))
     await ready()
     fireEvent.click(install())
@@ -459,26 +475,26 @@ describe('what was typed and is not saved', () => {
   it.each([
     ['Replicas', '3', { values: { worker: { replicas: 3 } } }],
     ['Connection URL', secret, { secretValues: { 'database.url': secret } }],
-  ])('is sent when somebody goes back: %s', async (label, value, change) => {
+  ])('are sent on back navigation: %s', async (label, value, change) => {
     await opened()
     type(screen.getByLabelText(label), value)
     window.history.pushState(null, '', '/portal/settings/addons/')
     act(() => void window.dispatchEvent(new PopStateEvent('popstate')))
-    await arrived('addons')
+    await arrived('Addons')
     await waitFor(() => expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { ...change, suspend: true, generation: 5 }]]))
     expect(everywhere()).not.toContain('canary-93')
   })
 
-  it('and was sent by going back is told on the next page when it was not taken', async () => {
+  it('report failures on the next page', async () => {
     await opened()
     refuse()
     type(screen.getByLabelText('Replicas'), '3')
     window.history.pushState(null, '', '/portal/settings/addons/')
     act(() => void window.dispatchEvent(new PopStateEvent('popstate')))
-    expect(await screen.findByText('what was typed last for example is not saved: the cluster refused the addon')).toBeTruthy()
+    expect(await screen.findByText('Your last edit to example was not saved: the cluster refused the addon')).toBeTruthy()
   })
 
-  it('is warned of before the page is left, and sent while it is', async () => {
+  it('warn before unload and flush on pagehide', async () => {
     await opened()
     const leaves = () => {
       const e = new Event('beforeunload', { cancelable: true })
@@ -496,7 +512,7 @@ describe('what was typed and is not saved', () => {
       return instance.answers(asked)
     })
     act(() => void window.dispatchEvent(new Event('pagehide')))
-    // At once, and without a look before: nobody would be there to see it.
+    // Sent synchronously, without the pre-write read.
     expect(instance.asked.slice(asked).map((a) => [a.method, a.body])).toEqual([['PATCH', { values: { worker: { replicas: 3 } }, secretValues: { 'database.url': secret }, suspend: true, generation: 5 }]])
     await waitFor(() => expect(instance.at('example').generation).toBe(6))
     expect(kept).toBe(true)
@@ -504,23 +520,23 @@ describe('what was typed and is not saved', () => {
     expect(instance.writes().length).toBe(1)
   })
 
-  it('and is given up is not sent afterwards', async () => {
+  it('are not sent after discarding', async () => {
     await opened()
     const replicas = screen.getByLabelText('Replicas')
     refuse()
     type(replicas, '3')
     act(() => replicas.blur())
-    await waitFor(() => expect(why()).toBe('what was typed is not saved'))
-    fireEvent.click(screen.getByRole('button', { name: 'Cancel and put back' }))
-    await screen.findByText(/goes back to the change that was planned before this one/)
-    fireEvent.click(within(screen.getByRole('dialog', { name: 'put example back?' })).getByRole('button', { name: 'Put back' }))
+    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
+    fireEvent.click(screen.getByRole('button', { name: 'Discard changes' }))
+    await screen.findByText(/reverts to the previous pending change/)
+    fireEvent.click(within(screen.getByRole('dialog', { name: 'Discard changes to example?' })).getByRole('button', { name: 'Revert' }))
     await arrived('example')
-    await screen.findByText(/example is as it was/)
+    await screen.findByText(/example is unchanged/)
     expect(instance.writes().length).toBe(1)
-    expect(screen.queryByText(/is not saved/)).toBeNull()
+    expect(screen.queryByText(/not saved|unsaved/)).toBeNull()
   })
 
-  it('and is wrong is led to', async () => {
+  it('are validated on Install', async () => {
     const replicas = await opened()
     type(replicas, '9')
     act(() => replicas.focus())
@@ -530,24 +546,24 @@ describe('what was typed and is not saved', () => {
   })
 })
 
-describe('an upgrade', () => {
+describe('upgrade', () => {
   const upgrade = async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
-    const version = await screen.findByLabelText('version')
+    const version = await screen.findByLabelText('Version')
     fireEvent.change(version, { target: { value: '1.3.0' } })
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-    await arrived('plan of example')
+    await arrived('Plan for example')
     act(() => instance.plans('example', clean))
     await ready()
   }
   const putBack = async () => {
-    fireEvent.click(screen.getByRole('button', { name: 'Cancel and put back' }))
-    const button = within(screen.getByRole('dialog', { name: 'put example back?' })).getByRole('button', { name: 'Put back' })
-    await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull()) // what ran may have to be found out first
+    fireEvent.click(screen.getByRole('button', { name: 'Discard changes' }))
+    const button = within(screen.getByRole('dialog', { name: 'Discard changes to example?' })).getByRole('button', { name: 'Revert' })
+    await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull()) // the history may still be loading
     fireEvent.click(button)
   }
 
-  it('is planned while what runs goes on, and installed', async () => {
+  it('plans and installs', async () => {
     await upgrade()
     expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { suspend: true, generation: 1, version: '1.3.0' }]])
     fireEvent.click(install())
@@ -555,80 +571,80 @@ describe('an upgrade', () => {
     expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.3.0' } })
   })
 
-  describe('and the versions that the registry has', () => {
+  describe('newer versions', () => {
     const versions = 'GET /addon-charts/example/versions'
     const opened = async () => {
       visit(instance, { page: 'upgrade', name: 'example' })
-      return screen.findByLabelText<HTMLSelectElement>('newer versions')
+      return screen.findByLabelText<HTMLSelectElement>('Newer versions')
     }
 
-    it('newer ones are offered, and any other may be typed', async () => {
+    it('can be selected or typed', async () => {
       instance.always(versions, () => Response.json({ name: 'example', chart: instance.at('example').chart, versions: ['1.10.0', '1.2.0', '1.0.0'], newer: ['1.10.0', '1.2.0'] }))
       const newer = await opened()
-      await waitFor(() => expect([...newer.options].map((o) => o.text)).toEqual(['2 versions to choose from', '1.10.0', '1.2.0']))
-      const version = screen.getByLabelText<HTMLInputElement>('version')
+      await waitFor(() => expect([...newer.options].map((o) => o.text)).toEqual(['2 versions available', '1.10.0', '1.2.0']))
+      const version = screen.getByLabelText<HTMLInputElement>('Version')
       fireEvent.change(newer, { target: { value: '1.10.0' } })
       expect([version.value, newer.value]).toEqual(['1.10.0', '1.10.0'])
       fireEvent.change(version, { target: { value: '1.1.0' } })
       expect(newer.value).toBe('')
       fireEvent.change(newer, { target: { value: '1.2.0' } })
       fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-      await arrived('plan of example')
+      await arrived('Plan for example')
       expect(instance.at('example').chart.version).toBe('1.2.0')
     })
 
-    it('are none, which is said', async () => {
+    it('reports that there are none', async () => {
       const newer = await opened()
-      expect(await screen.findByText('the registry has no version that is newer than 1.0.0')).toBeTruthy()
+      expect(await screen.findByText('No versions newer than 1.0.0')).toBeTruthy()
       expect(newer.disabled).toBe(true)
     })
 
-    it('are not known, and why is said', async () => {
+    it('reports registry errors', async () => {
       instance.always(versions, () => problem(502, 'registry', 'the registry r cannot be reached', { hint: 'name the version that is wanted' }))
       const newer = await opened()
       expect(await screen.findByText('the registry r cannot be reached. name the version that is wanted')).toBeTruthy()
       expect(newer.disabled).toBe(true)
     })
 
-    it('are of no use for another chart', async () => {
+    it('are hidden for a different chart', async () => {
       await opened()
-      fireEvent.change(screen.getByLabelText('chart', { selector: 'input' }), { target: { value: 'oci://registry.example.org/charts/other' } })
-      expect(screen.queryByLabelText('newer versions')).toBeNull()
+      fireEvent.change(screen.getByLabelText('Chart', { selector: 'input' }), { target: { value: 'oci://registry.example.org/charts/other' } })
+      expect(screen.queryByLabelText('Newer versions')).toBeNull()
     })
   })
 
-  it('to an older version is called a downgrade, before and in its plan', async () => {
+  it('warns about a downgrade', async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
-    const version = await screen.findByLabelText<HTMLInputElement>('version')
+    const version = await screen.findByLabelText<HTMLInputElement>('Version')
     expect(version.value).toBe('')
     expect(screen.getByText('oci://registry.example.org/charts/example')).toBeTruthy()
     fireEvent.change(version, { target: { value: '1.0.1' } })
     expect(screen.queryByText(/downgrade/)).toBeNull()
     fireEvent.change(version, { target: { value: '0.9.0' } })
-    expect(screen.getByText(/0.9.0 is older than 1.0.0, which runs: this is a downgrade/)).toBeTruthy()
+    expect(screen.getByText(/This is a downgrade: 0.9.0 is older than the deployed version, 1.0.0/)).toBeTruthy()
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-    await arrived('plan of example')
+    await arrived('Plan for example')
     act(() => instance.plans('example', { ...clean, chart: { name: 'example', version: '0.9.0' } }))
-    expect(await screen.findByText('a downgrade')).toBeTruthy()
+    expect(await screen.findByText('(downgrade)')).toBeTruthy()
   })
 
-  it('that is cancelled is put back', async () => {
+  it('reverts on discard', async () => {
     await upgrade()
     await putBack()
-    expect(await screen.findByText('example was put back to 1.0.0; nothing was installed')).toBeTruthy()
+    expect(await screen.findByText('example was reverted to 1.0.0; nothing was installed')).toBeTruthy()
     expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: {} })
   })
 
-  it('that somebody else changed meanwhile is left as it is', async () => {
+  it('does not revert another user’s change', async () => {
     await upgrade()
     instance.charts.set('example', { ...instance.at('example'), generation: 7, chart: { ref: 'oci://registry.example.org/charts/example', version: '2.0.0' } })
     await putBack()
-    expect(await screen.findByText('example was changed by somebody else meanwhile, and is left as it is')).toBeTruthy()
+    expect(await screen.findByText('example was changed by another user, so your request was not applied')).toBeTruthy()
     expect(instance.writes().length).toBe(1)
     expect(instance.at('example').chart.version).toBe('2.0.0')
   })
 
-  it('that was begun elsewhere is compared with what runs, after each edit of it', async () => {
+  it('compares edits with the deployed revision', async () => {
     planned()
     const runs = { ref: 'oci://registry.example.org/charts/example', version: '1.0.0', digest: `sha256:${'a'.repeat(64)}` }
     instance.put('example', { values: { worker: { replicas: 2 } } })
@@ -636,29 +652,29 @@ describe('an upgrade', () => {
     visit(instance, { page: 'values', name: 'example' })
     const replicas = await screen.findByLabelText('Replicas')
     const field = replicas.closest('.form-field')
-    await waitFor(() => expect(field?.textContent).toContain('now: 1 · new: 2'))
+    await waitFor(() => expect(field?.textContent).toContain('Current: 1 · New: 2'))
     for (const n of ['3', '4']) {
       fireEvent.focus(replicas)
       fireEvent.change(replicas, { target: { value: n } })
       fireEvent.blur(replicas)
       await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: Number(n) } }))
-      await waitFor(() => expect(field?.textContent).toContain(`now: 1 · new: ${n}`))
+      await waitFor(() => expect(field?.textContent).toContain(`Current: 1 · New: ${n}`))
     }
   })
 
-  it('that another browser began is put back to what the history says', async () => {
+  it('reverts from the history', async () => {
     planned()
     const runs = { ref: 'oci://registry.example.org/charts/example', version: '1.0.0', digest: `sha256:${'a'.repeat(64)}` }
     instance.always('GET /addon-charts/example/history', () => Response.json({ name: 'example', installs: [{ chart: runs, values: { worker: { replicas: 2 } }, secretRefs: {}, installedAt: '2026-01-01T00:00:00Z', ready: true }] }))
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
     await putBack()
-    expect(await screen.findByText(/example was put back to 1.0.0/)).toBeTruthy()
+    expect(await screen.findByText(/example was reverted to 1.0.0/)).toBeTruthy()
     expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: { worker: { replicas: 2 } } })
   })
 
-  describe('whose secret input was read from a Secret', () => {
+  describe('reverting a secret', () => {
     const kept = { name: 'zaentrum-addon-example-values-0', keys: ['database.url'], kept: false, generated: false, referenced: [], seen: true }
     const list = (secrets: (typeof kept)[]) => instance.always('GET /addon-charts/example/values-secrets', () => Response.json({ name: 'example', secrets }))
     const replaced = async () => {
@@ -674,68 +690,68 @@ describe('an upgrade', () => {
       await screen.findByRole('button', { name: 'Install' })
       await ready()
     }
-    const dialog = () => screen.getByRole('dialog', { name: 'put example back?' })
+    const dialog = () => screen.getByRole('dialog', { name: 'Discard changes to example?' })
 
-    it('that is there is put back', async () => {
+    it('restores an existing Secret', async () => {
       list([kept])
       await replaced()
       await putBack()
-      expect(await screen.findByText(/example was put back/)).toBeTruthy()
+      expect(await screen.findByText(/example was reverted/)).toBeTruthy()
       expect(instance.at('example').secretRefs).toEqual({ 'database.url': { name: kept.name, key: 'database.url' } })
     })
 
     it.each([
       ['is gone', []],
       ['has no such key any more', [{ ...kept, keys: ['other'] }]],
-    ])('that %s is not put back without it, and leads to giving it anew', async (_, secrets) => {
+    ])('asks for a new value if the Secret %s', async (_, secrets) => {
       list(secrets)
       await replaced()
       await putBack()
-      expect(await within(dialog()).findByText(`the Secret ${kept.name}, which database.url was read from, is not there any more`)).toBeTruthy()
-      expect(screen.queryByText(/was put back/)).toBeNull()
+      expect(await within(dialog()).findByText(`Secret ${kept.name}, which held database.url, no longer exists`)).toBeTruthy()
+      expect(screen.queryByText(/was reverted/)).toBeNull()
       expect(instance.writes().length).toBe(1)
-      fireEvent.click(within(dialog()).getByRole('button', { name: 'Give it anew' }))
+      fireEvent.click(within(dialog()).getByRole('button', { name: 'Set the secret' }))
       await waitFor(() => expect(document.activeElement?.id).toBe('input-database.url'))
       expect(screen.queryByRole('dialog')).toBeNull()
     })
 
-    it('that the instance finds gone is not said to be put back', async () => {
+    it('reports a server-side failure', async () => {
       list([kept])
       await replaced()
       instance.once('PATCH /addon-charts/example', () => problem(409, 'conflict', 'a Secret is gone'))
       await putBack()
       expect(await within(dialog()).findByText('a Secret is gone')).toBeTruthy()
-      expect(within(dialog()).getByRole('button', { name: 'Give it anew' })).toBeTruthy()
-      expect(screen.queryByText(/was put back/)).toBeNull()
+      expect(within(dialog()).getByRole('button', { name: 'Set the secret' })).toBeTruthy()
+      expect(screen.queryByText(/was reverted/)).toBeNull()
     })
   })
 
-  describe('over a change that was planned before', () => {
+  describe('on top of a pending change', () => {
     const runs = { ref: 'oci://registry.example.org/charts/example', version: '1.0.0', digest: `sha256:${'a'.repeat(64)}` }
     const history = (more = {}) =>
       instance.always('GET /addon-charts/example/history', () => Response.json({ name: 'example', installs: [{ chart: runs, values: { worker: { replicas: 1 } }, secretRefs: {}, installedAt: '2026-01-01T00:00:00Z', ready: true, ...more }] }))
     const overAnother = async () => {
       instance.put('example', { suspended: true, phase: 'Planned', generation: 5, observedGeneration: 5, values: { worker: { replicas: 4 } } })
       visit(instance, { page: 'upgrade', name: 'example' })
-      expect(await screen.findByText('a change of example is planned already, and not installed')).toBeTruthy()
-      fireEvent.change(await screen.findByLabelText('version'), { target: { value: '9.9.9' } })
+      expect(await screen.findByText('example already has a pending change')).toBeTruthy()
+      fireEvent.change(await screen.findByLabelText('Version'), { target: { value: '9.9.9' } })
       fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-      await arrived('plan of example')
+      await arrived('Plan for example')
       act(() => instance.put('example', { phase: 'PlanFailed', message: 'no chart 9.9.9', observedGeneration: instance.at('example').generation }))
-      fireEvent.click(await screen.findByRole('button', { name: 'Cancel and put back' }))
-      return screen.getByRole('dialog', { name: 'put example back?' })
+      fireEvent.click(await screen.findByRole('button', { name: 'Discard changes' }))
+      return screen.getByRole('dialog', { name: 'Discard changes to example?' })
     }
 
-    it('is put back to what runs, past both, and is not suspended', async () => {
+    it('reverts both changes', async () => {
       history()
       const dialog = await overAnother()
-      expect(await within(dialog).findByText(/go back to what runs now, 1.0.0/)).toBeTruthy()
-      fireEvent.click(within(dialog).getByRole('button', { name: 'Put back' }))
-      expect(await screen.findByText('example was put back to 1.0.0; nothing was installed')).toBeTruthy()
+      expect(await within(dialog).findByText(/revert to the deployed revision \(1.0.0\)/)).toBeTruthy()
+      fireEvent.click(within(dialog).getByRole('button', { name: 'Revert' }))
+      expect(await screen.findByText('example was reverted to 1.0.0; nothing was installed')).toBeTruthy()
       expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: { worker: { replicas: 1 } } })
     })
 
-    it('is put back to what runs after several edits, too', async () => {
+    it('reverts several edits', async () => {
       history()
       instance.put('example', { suspended: true, phase: 'Planned', generation: 5, observedGeneration: 5, values: { worker: { replicas: 4 } } })
       visit(instance, { page: 'plan', name: 'example' })
@@ -749,117 +765,117 @@ describe('an upgrade', () => {
         await ready()
       }
       await putBack()
-      expect(await screen.findByText('example was put back to 1.0.0; nothing was installed')).toBeTruthy()
+      expect(await screen.findByText('example was reverted to 1.0.0; nothing was installed')).toBeTruthy()
       expect(instance.at('example')).toMatchObject({ suspended: false, values: { worker: { replicas: 1 } } })
     })
 
-    it('says what it is put back to where what runs is not remembered, and does that', async () => {
+    it('falls back to the pending change without recorded values', async () => {
       history({ valuesLeftOut: true })
       const dialog = await overAnother()
-      expect(await within(dialog).findByText(/goes back to the change that was planned before this one, 1.0.0, suspended, and that stays planned/)).toBeTruthy()
-      fireEvent.click(within(dialog).getByRole('button', { name: 'Put back' }))
-      expect(await screen.findByText('example was put back to 1.0.0, suspended; nothing was installed')).toBeTruthy()
+      expect(await within(dialog).findByText(/reverts to the previous pending change \(1.0.0, suspended\)/)).toBeTruthy()
+      fireEvent.click(within(dialog).getByRole('button', { name: 'Revert' }))
+      expect(await screen.findByText('example was reverted to 1.0.0, suspended; nothing was installed')).toBeTruthy()
       expect(instance.at('example')).toMatchObject({ suspended: true, chart: { version: '1.0.0' }, values: { worker: { replicas: 4 } } })
     })
 
-    it('promises nothing where nothing is known', async () => {
+    it('disables Revert without a target', async () => {
       history({ valuesLeftOut: true })
       planned()
       visit(instance, { page: 'plan', name: 'example' })
-      fireEvent.click(await screen.findByRole('button', { name: 'Cancel and put back' }))
-      const dialog = screen.getByRole('dialog', { name: 'put example back?' })
-      expect(await within(dialog).findByText(/the values that example runs with are not remembered/)).toBeTruthy()
-      fireEvent.click(within(dialog).getByRole('button', { name: 'Put back' }))
+      fireEvent.click(await screen.findByRole('button', { name: 'Discard changes' }))
+      const dialog = screen.getByRole('dialog', { name: 'Discard changes to example?' })
+      expect(await within(dialog).findByText(/The deployed values of example were not recorded/)).toBeTruthy()
+      fireEvent.click(within(dialog).getByRole('button', { name: 'Revert' }))
       expect(instance.writes()).toEqual([])
     })
   })
 
-  it('of a reference that cannot be one is refused at its field', async () => {
+  it('rejects an invalid digest', async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
-    fireEvent.change(await screen.findByLabelText('digest'), { target: { value: 'sha256:12' } })
+    fireEvent.change(await screen.findByLabelText('Digest'), { target: { value: 'sha256:12' } })
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
     await waitFor(() => expect(document.activeElement?.id).toBe('up-digest'))
     expect(instance.writes()).toEqual([])
   })
 })
 
-describe('an addon that was only planned', () => {
-  it('is deleted when it is cancelled', async () => {
+describe('cancelling a new addon', () => {
+  it('deletes it', async () => {
     instance.put('new', { suspended: true, registered: false, components: [], inputs, groups })
     instance.charts.set('new', { ...instance.at('new') })
     delete instance.at('new').lastAppliedChart
     instance.plans('new', clean)
     visit(instance, { page: 'plan', name: 'new' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     fireEvent.click(screen.getByRole('button', { name: 'Cancel' }))
-    fireEvent.click(within(screen.getByRole('dialog', { name: 'cancel new?' })).getByRole('button', { name: 'Cancel new' }))
-    await arrived('addons')
-    expect(screen.getByText('new was cancelled; nothing of it ran')).toBeTruthy()
+    fireEvent.click(within(screen.getByRole('dialog', { name: 'Cancel new?' })).getByRole('button', { name: 'Cancel new' }))
+    await arrived('Addons')
+    expect(screen.getByText('new was cancelled; nothing was installed')).toBeTruthy()
     expect(instance.writes()).toEqual([['DELETE /addon-charts/new?keepValues=false&generation=1', undefined]])
   })
 
-  it('and that somebody else has installed meanwhile is left as it is', async () => {
+  it('keeps it if another user installed it', async () => {
     instance.put('new', { suspended: true, registered: false, components: [], inputs, groups })
     delete instance.at('new').lastAppliedChart
     instance.plans('new', clean)
     visit(instance, { page: 'plan', name: 'new' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     fireEvent.click(screen.getByRole('button', { name: 'Cancel' }))
     const installed = { ...instance.at('new'), suspended: false, generation: 2, observedGeneration: 2, phase: 'Ready' as const, lastAppliedChart: instance.at('example').chart }
-    instance.charts.set('new', installed) // and nobody is told yet
-    fireEvent.click(within(screen.getByRole('dialog', { name: 'cancel new?' })).getByRole('button', { name: 'Cancel new' }))
-    expect(await screen.findByText('new was changed by somebody else meanwhile')).toBeTruthy()
+    instance.charts.set('new', installed) // without a stream event
+    fireEvent.click(within(screen.getByRole('dialog', { name: 'Cancel new?' })).getByRole('button', { name: 'Cancel new' }))
+    expect(await screen.findByText('new was changed by another user')).toBeTruthy()
     expect(instance.at('new')).toEqual(installed)
     expect(screen.queryByText(/was cancelled/)).toBeNull()
   })
 
-  it('and whose change shows while it is asked about is not asked about any more', async () => {
+  it('closes the dialog on a concurrent change', async () => {
     instance.put('new', { suspended: true, registered: false, components: [], inputs, groups })
     delete instance.at('new').lastAppliedChart
     instance.plans('new', clean)
     visit(instance, { page: 'plan', name: 'new' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     fireEvent.click(screen.getByRole('button', { name: 'Cancel' }))
     act(() => instance.put('new', { suspended: false, generation: 2, observedGeneration: 2, phase: 'Ready', lastAppliedChart: instance.at('example').chart }))
-    expect(await screen.findByText('new was changed by somebody else meanwhile')).toBeTruthy()
+    expect(await screen.findByText('new was changed by another user')).toBeTruthy()
     expect(screen.queryByRole('dialog')).toBeNull()
     expect(instance.writes()).toEqual([])
   })
 })
 
-describe('a chart that is not there', () => {
+describe('missing chart', () => {
   const message = 'chart oci://registry.example.org/charts/example 9.9.9 not found: check reference and version'
   const mistyped = (parts = {}) => {
     instance.put('example', { suspended: true, phase: 'PlanFailed', message, chart: { ref: 'oci://registry.example.org/charts/example', version: '9.9.9' }, ...parts })
     delete instance.at('example').plan
   }
 
-  it('of a new addon is no dead end: another version is planned from there', async () => {
+  it('lets a new addon change its version', async () => {
     mistyped({ components: [], registered: false })
     delete instance.at('example').lastAppliedChart
     visit(instance, { page: 'plan', name: 'example' })
     fireEvent.click(await screen.findByRole('link', { name: 'Change chart or version' }))
-    await arrived('chart of example')
-    fireEvent.change(await screen.findByLabelText('version'), { target: { value: '1.0.0' } })
+    await arrived('Chart for example')
+    fireEvent.change(await screen.findByLabelText('Version'), { target: { value: '1.0.0' } })
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-    await arrived('plan of example')
+    await arrived('Plan for example')
     expect(instance.at('example')).toMatchObject({ suspended: true, chart: { version: '1.0.0' } })
   })
 
-  it('of one that runs is none either, and why stands there once', async () => {
+  it('shows the error once for a deployed addon', async () => {
     mistyped()
     visit(instance, { page: 'plan', name: 'example' })
     expect((await screen.findByRole('link', { name: 'Change chart or version' })).getAttribute('href')).toBe('/portal/settings/addons/addon/example/upgrade')
     expect(screen.getAllByText(message).length).toBe(1)
-    expect(why()).toBe('there is no plan')
+    expect(why()).toBe('No plan available')
   })
 
-  it('is said once on the page of the addon, with the way out', async () => {
+  it('shows the error once on the addon page', async () => {
     mistyped({ components: [], registered: false })
     delete instance.at('example').lastAppliedChart
     visit(instance, { page: 'addon', name: 'example' })
     fireEvent.click(await screen.findByRole('button', { name: 'Change chart or version' }))
-    await arrived('chart of example')
+    await arrived('Chart for example')
     act(() => window.history.back())
     await arrived('example')
     await screen.findByRole('button', { name: 'Change chart or version' })
@@ -867,24 +883,24 @@ describe('a chart that is not there', () => {
   })
 })
 
-it('what shows an addon may be behind its last write: the plan before is not installed for the one after', async () => {
+it('blocks Install while the stream lags the last write', async () => {
   planned()
   visit(instance, { page: 'plan', name: 'example' })
   const replicas = await screen.findByLabelText('Replicas')
   await ready()
   const old = instance.at('example')
-  instance.tell = () => undefined // nobody is told of the write
+  instance.tell = () => undefined // suppress stream events
   fireEvent.focus(replicas)
   fireEvent.change(replicas, { target: { value: '3' } })
   fireEvent.blur(replicas)
   await waitFor(() => expect(instance.at('example').generation).toBe(6))
   act(() => instance.say('/addon-charts/example/events', 'addon', old))
-  await waitFor(() => expect(why()).toBe('it is being planned'))
+  await waitFor(() => expect(why()).toBe('Planning in progress'))
   fireEvent.click(install())
   expect(instance.writes().length).toBe(1)
 })
 
-describe('who went on', () => {
+describe('after navigating away', () => {
   const elsewhere = () => {
     window.history.pushState(null, '', '/portal/settings/addons/rules')
     act(() => void window.dispatchEvent(new PopStateEvent('popstate')))
@@ -895,71 +911,71 @@ describe('who went on', () => {
     return () => act(() => release())
   }
 
-  it('is not called back by an install', async () => {
+  it('an install does not redirect', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
     const release = held('POST /addon-charts/example/install', () => Response.json({ name: 'example', generation: 6, observedGeneration: 5, chart: {} }))
     fireEvent.click(install())
     await waitFor(() => expect(instance.writes().length).toBe(1))
     elsewhere()
-    await arrived('rules')
+    await arrived('Rules')
     release()
-    await new Promise((done) => setTimeout(done, 100))
+    await act(() => vi.advanceTimersByTimeAsync(100))
     expect(window.location.pathname).toBe('/portal/settings/addons/rules')
   })
 
-  it('is not called back by an upgrade, and is told when it failed', async () => {
+  it('a failed upgrade is reported without redirecting', async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
-    fireEvent.change(await screen.findByLabelText('version'), { target: { value: '1.3.0' } })
+    fireEvent.change(await screen.findByLabelText('Version'), { target: { value: '1.3.0' } })
     const release = held('PATCH /addon-charts/example', () => problem(422, 'cluster-refused', 'the cluster refused the addon'))
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
     await waitFor(() => expect(instance.writes().length).toBe(1))
     elsewhere()
-    await arrived('rules')
+    await arrived('Rules')
     release()
-    expect(await screen.findByText('the change of example was not planned: the cluster refused the addon')).toBeTruthy()
+    expect(await screen.findByText('Could not plan the change to example: the cluster refused the addon')).toBeTruthy()
     expect(window.location.pathname).toBe('/portal/settings/addons/rules')
   })
 
-  it('is not called back by what was added, and is told when it was not', async () => {
+  it('a failed add is reported without redirecting', async () => {
     visit(instance, { page: 'add' })
-    fireEvent.change(await screen.findByLabelText('chart', { selector: 'input' }), { target: { value: 'oci://registry.example.org/charts/more' } })
-    fireEvent.change(screen.getByLabelText('version'), { target: { value: '1.0.0' } })
+    fireEvent.change(await screen.findByLabelText('Chart', { selector: 'input' }), { target: { value: 'oci://registry.example.org/charts/more' } })
+    fireEvent.change(screen.getByLabelText('Version'), { target: { value: '1.0.0' } })
     const release = held('POST /addon-charts', () => problem(409, 'conflict', 'there is one already'))
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
     await waitFor(() => expect(instance.writes().length).toBe(1))
     elsewhere()
-    await arrived('rules')
+    await arrived('Rules')
     release()
-    expect(await screen.findByText('there is an addon more already: nothing was added')).toBeTruthy()
+    expect(await screen.findByText('Addon more already exists; nothing was added')).toBeTruthy()
     expect(window.location.pathname).toBe('/portal/settings/addons/rules')
   })
 })
 
-describe('the query of a chart’s link', () => {
+describe('chart URL query string', () => {
   const link = 'https://charts.example.org/example-1.0.0.tgz?sig=canary-94'
   beforeEach(() => {
     instance.put('example', { chart: { ref: link }, lastAppliedChart: { ref: link, digest: `sha256:${'a'.repeat(64)}` } })
   })
 
-  it.each(['list', 'addon', 'plan', 'upgrade'] as const)('is not on the page: %s', async (page) => {
+  it.each(['list', 'addon', 'plan', 'upgrade'] as const)('is hidden on the %s page', async (page) => {
     visit(instance, page === 'list' ? { page } : { page, name: 'example' })
     await screen.findAllByText((_, el) => el?.textContent.includes('example-1.0.0.tgz?…') ?? false)
     expect(everywhere()).not.toContain('canary-94')
   })
 
-  it('stays when the link is planned again as it is shown', async () => {
+  it('is preserved if the URL is unchanged', async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
     fireEvent.click(await screen.findByRole('button', { name: 'Plan' }))
     await waitFor(() => expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { suspend: true, generation: 1 }]]))
   })
 
-  it('goes with the link when another one is given', async () => {
+  it('must be entered in full for a new URL', async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
     const other = 'https://charts.example.org/example-2.0.0.tgz?sig=x'
-    const field = await screen.findByLabelText('chart', { selector: 'input' })
+    const field = await screen.findByLabelText('Chart', { selector: 'input' })
     fireEvent.change(field, { target: { value: 'https://charts.example.org/example-2.0.0.tgz?…' } })
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
     await waitFor(() => expect(field.getAttribute('aria-invalid')).toBe('true'))
@@ -970,7 +986,7 @@ describe('the query of a chart’s link', () => {
   })
 })
 
-it('an addon that is added again says what was kept of it, and tells its Secrets apart', async () => {
+it('offers Secrets kept from a previous install', async () => {
   instance.put('again', { suspended: true, phase: 'Planned', inputs, groups })
   const { lastAppliedChart, ...doc } = instance.at('again')
   expect(lastAppliedChart).toBeTruthy()
@@ -979,16 +995,16 @@ it('an addon that is added again says what was kept of it, and tells its Secrets
   const secrets = [made('a', '2026-01-01T00:00:00Z', ['database.url']), made('b', '2026-02-01T00:00:00Z', ['database.url', 'mail.password'])]
   instance.always('GET /addon-charts/again/values-secrets', () => Response.json({ name: 'again', secrets }))
   visit(instance, { page: 'plan', name: 'again' })
-  expect(await screen.findByText('values of an earlier again were kept')).toBeTruthy()
-  fireEvent.click(screen.getByRole('button', { name: 'Use a kept one: Connection URL' }))
-  const options = [...screen.getByLabelText<HTMLSelectElement>(/^the Secret of this addon/).options].map((o) => o.text)
+  expect(await screen.findByText('Secrets were kept from a previous install of again')).toBeTruthy()
+  fireEvent.click(screen.getByRole('button', { name: 'Use existing Secret: Connection URL' }))
+  const options = [...screen.getByLabelText<HTMLSelectElement>(/^Secret to read/).options].map((o) => o.text)
   expect(options[0]).toBe(`${new Date('2026-02-01T00:00:00Z').toLocaleString()} · has database.url, mail.password · kept · zaentrum-addon-again-values-b`)
   expect(options[1]).toBe(`${new Date('2026-01-01T00:00:00Z').toLocaleString()} · kept · zaentrum-addon-again-values-a`)
-  fireEvent.click(screen.getByRole('button', { name: 'Use it' }))
-  await waitFor(() => expect(screen.queryByText('values of an earlier again were kept')).toBeNull())
+  fireEvent.click(screen.getByRole('button', { name: 'Use Secret' }))
+  await waitFor(() => expect(screen.queryByText('Secrets were kept from a previous install of again')).toBeNull())
 })
 
-describe('what somebody else makes of the addon', () => {
+describe('concurrent changes', () => {
   const theirs = (replicas: number) => {
     const doc = instance.at('example')
     act(() => instance.put('example', { values: { worker: { replicas } }, suspended: true, generation: doc.generation + 1, observedGeneration: doc.generation + 1 }))
@@ -1000,14 +1016,14 @@ describe('what somebody else makes of the addon', () => {
     await ready()
     return replicas
   }
-  const elsewhere = () => screen.queryByText('example was changed by somebody else meanwhile')
+  const elsewhere = () => screen.queryByText('example was changed by another user')
 
-  it('is followed where nothing was typed, and after what was typed is saved', async () => {
+  it('are adopted without unsaved edits', async () => {
     const replicas = await opened()
     theirs(2)
     await waitFor(() => expect(replicas.value).toBe('2'))
     expect(elsewhere()).toBeNull()
-    expect(await screen.findByText('the plan changed since it was shown; this is the plan now')).toBeTruthy()
+    expect(await screen.findByText('The plan has changed. Review it again before installing.')).toBeTruthy()
     await ready()
     act(() => replicas.focus())
     fireEvent.change(replicas, { target: { value: '3' } })
@@ -1022,7 +1038,7 @@ describe('what somebody else makes of the addon', () => {
     expect(instance.writes().map(([, body]) => (body as { generation: number }).generation)).toEqual([6])
   })
 
-  it('is not written over by what was typed', async () => {
+  it('are not overwritten by unsaved edits', async () => {
     const replicas = await opened()
     act(() => replicas.focus())
     fireEvent.change(replicas, { target: { value: '3' } })
@@ -1034,9 +1050,9 @@ describe('what somebody else makes of the addon', () => {
     expect(instance.writes()).toEqual([])
   })
 
-  it('is not followed under a question', async () => {
+  it('are not adopted while a dialog is open', async () => {
     await opened()
-    fireEvent.click(screen.getByRole('button', { name: 'Cancel and put back' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Discard changes' }))
     theirs(2)
     await waitFor(() => expect(elsewhere()).toBeTruthy())
     expect(screen.queryByRole('dialog')).toBeNull()

@@ -15,10 +15,10 @@ import { Inputs } from './inputs'
 import { Freshness, Head, OperatorAway, PhaseBadge, Problem } from './parts'
 import { lead, PlanView } from './plan'
 
-/** ChangePage is an addon's plan with its inputs: what would be, what is asked for, and the yes or no. */
+/** Shows an addon's plan next to its inputs, and lets the user install or discard it. */
 export default function ChangePage({ name, mode }: { name: string; mode: 'plan' | 'values' }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
-  const title = mode === 'values' ? `values of ${name}` : `plan of ${name}`
+  const title = mode === 'values' ? `Values for ${name}` : `Plan for ${name}`
   const head = (
     <Head
       title={title}
@@ -36,8 +36,8 @@ export default function ChangePage({ name, mode }: { name: string; mode: 'plan' 
     return (
       <>
         {head}
-        <Notice kind="warn" live title={`there is no addon ${name}`}>
-          <p className="soft">it was removed, or never added</p>
+        <Notice kind="warn" live title={`Addon ${name} not found`}>
+          <p className="soft">It may have been removed.</p>
         </Notice>
       </>
     )
@@ -63,17 +63,17 @@ function Loading() {
   return (
     <div className="card">
       <div className="card-body">
-        <Bones label="loading the plan" lines={8} />
+        <Bones label="Loading the plan" lines={8} />
       </div>
     </div>
   )
 }
 
-const lookFirst = 'somebody else changed it: look at it as it is now first'
+const lookFirst = 'Another user changed the addon. Load their changes first.'
 
 const wrongInput = '.form [aria-invalid="true"]'
 
-/** What is asked before it is done, of the addon as it was when it was asked. */
+/** The open confirmation dialog, with the addon as it was when the dialog opened. */
 type Asking = { what: 'install' | 'cancel'; doc: AddonChart } | undefined
 
 function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'values'; connected: boolean }) {
@@ -91,12 +91,12 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
   const [problem, setProblem] = useState<ApiError>()
   const busy = state.writing || state.installing || canceling
 
-  // Before anybody can type in what is shown.
+  // A layout effect runs before the user can type.
   useLayoutEffect(() => changing.begin(doc), [changing, doc])
   useEffect(() => {
-    // Nothing was typed, and nothing is asked about the addon as it was.
+    // Adopt other users' changes only if there are no unsaved edits and no open dialog.
     const untouched = unsaved.now() === 'nothing' && asking === undefined && !canceling
-    if (changing.seen(doc, untouched) === 'follows') announce(`somebody else changed ${name}: this is how it is now`)
+    if (changing.seen(doc, untouched) === 'adopted') announce(`Another user changed ${name}. Showing the latest version.`)
   }, [changing, unsaved, doc, state.writing, asking, canceling, announce, name])
 
   useEffect(() => {
@@ -111,18 +111,18 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
       window.removeEventListener('pagehide', leave)
     }
   }, [changing, unsaved])
-  // What is sent while this is left for another page is told there when it fails.
+  // If a write fails after navigation, report it on the next page.
   useEffect(
     () => () => {
       void changing.unseen().then((err) => {
-        if (err && !here()) flash({ kind: 'bad', text: `what was typed last for ${name} is not saved: ${err.message}`, hint: err.hint })
+        if (err && !here()) flash({ kind: 'bad', text: `Your last edit to ${name} was not saved: ${err.message}`, hint: err.hint })
       })
     },
     [changing, here, flash, name],
   )
 
   useReconnected(connected, changing, unsaved)
-  // What was dropped, or typed back to what it was, failed no more.
+  // Clear the error once the failed edit is discarded or undone.
   const failed = unsent === 'failed'
   useEffect(() => {
     if (!failed) return
@@ -131,7 +131,7 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
     }
   }, [failed, changing])
 
-  // What shows an addon may be behind its last write for a moment. For longer, it is another addon of that name.
+  // The stream may briefly lag our last write. If it stays behind, the addon was recreated.
   const another = useLasting(changing.isOld(doc), 10)
   useEffect(() => {
     if (another) changing.accept(doc)
@@ -143,8 +143,8 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
   const refused = refusals(doc.plan)
   useEffect(() => {
     if (!current || !doc.suspended) return
-    if (refused > 0) announce(`the plan is refused, ${count(refused, 'reason')}`)
-    else if (doc.phase === 'Planned') announce('planned: it can be installed')
+    if (refused > 0) announce(`The plan is refused, ${count(refused, 'reason')}`)
+    else if (doc.phase === 'Planned') announce('The plan is ready to install')
   }, [current, refused, doc.suspended, doc.phase, doc.observedGeneration, announce])
 
   const runs = doc.lastAppliedChart !== undefined
@@ -158,7 +158,7 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
       if (here()) go({ page: 'addon', name })
     } else if (!here()) {
       const { error } = changing.now()
-      flash({ kind: 'warn', text: `${name} was not installed: ${error?.message ?? 'its plan changed meanwhile'}`, hint: error?.hint })
+      flash({ kind: 'warn', text: `${name} was not installed: ${error?.message ?? 'the plan has changed'}`, hint: error?.hint })
     }
   }, [changing, unsaved, doc, announce, go, here, flash, name])
 
@@ -166,15 +166,15 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
   const destroys = (rows?.delete ?? 0) > 0
   const leadTo = (wrong: HTMLElement | null) => {
     if (wrong) lead(wrong)
-    announce('this input is wrong, and the plan is without it')
+    announce('Fix this input before installing')
   }
   const decide = () => {
-    // What is wrong in the form was not sent, and the plan is without it.
+    // Invalid fields were never sent, so the plan does not include them.
     const wrong = document.querySelector<HTMLElement>(wrongInput)
     if (wrong) return leadTo(wrong)
-    // Nor is what was typed a moment ago: it has a plan of its own, which is to be read first.
+    // Pending edits produce a new plan, which the user must review first.
     const fine = unsaved.send()
-    if (changing.now().writing) announce('what was typed is sent first: read the plan with it')
+    if (changing.now().writing) announce('Saving your edits. Review the updated plan before installing.')
     else if (!fine) requestAnimationFrame(() => leadTo(document.querySelector<HTMLElement>(wrongInput)))
     else if (destroys) setAsking({ what: 'install', doc })
     else void install()
@@ -190,11 +190,11 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
     const done = await cancel(asked)
     setCanceling(false)
     if (!done) {
-      // The dialog says why, where it is still there.
-      if (!here()) flash({ kind: 'warn', text: `${name} was not ${asked.lastAppliedChart ? 'put back' : 'cancelled'}: look at it again` })
+      // If the page is still open, the dialog shows the error.
+      if (!here()) flash({ kind: 'warn', text: `${name} was not ${asked.lastAppliedChart ? 'reverted' : 'cancelled'}. Check its status.` })
       return
     }
-    unsaved.drop() // what was given up is not sent when the form goes
+    unsaved.drop() // otherwise unmounting would send the discarded edits
     setAsking(undefined)
     flash(done)
     if (here()) go(asked.lastAppliedChart ? { page: 'addon', name } : { page: 'list' })
@@ -204,7 +204,7 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
   const fieldOf = useCallback(
     (path: string) => {
       if (path === '') return undefined
-      const field = fieldAt(form, path) ?? form.fields.find((f) => f.input.path.startsWith(`${path}.`)) // or the first one of a group
+      const field = fieldAt(form, path) ?? form.fields.find((f) => f.input.path.startsWith(`${path}.`)) // or a group's first field
       return field?.id ?? rest
     },
     [form],
@@ -214,11 +214,11 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
     setAsking(undefined)
     setProblem(undefined)
   }
-  /** The field of the secret without which it could not be put back. */
+  /** The field of the missing secret that blocked the revert. */
   const lost = problem instanceof NotPutBack ? fieldOf(problem.secret) : undefined
   const anew = () => {
     stay()
-    // Once the dialog has given focus back.
+    // Wait until the dialog has restored focus.
     requestAnimationFrame(() => {
       const control = document.getElementById(lost ?? '')
       if (control) lead(control)
@@ -228,29 +228,29 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
   return (
     <>
       {state.elsewhere !== undefined ? (
-        <Notice kind="warn" live title={`${name} was changed by somebody else meanwhile`}>
-          <p>it is at generation {state.elsewhere} now. Nothing of it was overwritten; what was typed here and not sent stays here: it goes when you send it again.</p>
+        <Notice kind="warn" live title={`${name} was changed by another user`}>
+          <p>It is now at generation {state.elsewhere}. Nothing was overwritten. Your unsaved edits are kept so you can retry them.</p>
           <div className="row">
             <Button
               small
               onClick={() => {
                 changing.accept(doc)
-                announce('this is the plan as it is now')
+                announce('Showing the latest plan')
               }}
             >
-              Go on with it as it is now
+              Load latest changes
             </Button>
           </div>
         </Notice>
       ) : null}
-      {state.moved ? <Notice kind="warn" live title="the plan changed since it was shown; this is the plan now" /> : null}
+      {state.moved ? <Notice kind="warn" live title="The plan has changed. Review it again before installing." /> : null}
       {state.error ? <Problem error={state.error} /> : null}
       <OperatorAway doc={doc} />
       {!doc.suspended && mode === 'plan' ? (
-        <Notice title={`${name} is not suspended: its plan is installed already`}>
+        <Notice title={`The plan for ${name} is already installed`}>
           <div className="row">
             <Button small onClick={() => go({ page: 'addon', name })}>
-              See how it is
+              View status
             </Button>
           </div>
         </Notice>
@@ -260,25 +260,25 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
           {doc.suspended || mode === 'plan' ? <PlanPart doc={doc} planned={planned} fieldOf={fieldOf} /> : <Unchanged doc={doc} />}
         </div>
         <div className="stack wide">
-          <Inputs doc={doc} values={state.values ?? doc.values} changing={changing} before={back.target?.runs ? back.target.to : undefined} unsaved={unsaved} failure={state.error?.message ?? (state.elsewhere === undefined ? undefined : 'somebody else changed the addon meanwhile')} busy={state.writing} disabled={doc.deleting === true || state.installing || state.elsewhere !== undefined} />
+          <Inputs doc={doc} values={state.values ?? doc.values} changing={changing} before={back.target?.runs ? back.target.to : undefined} unsaved={unsaved} failure={state.error?.message ?? (state.elsewhere === undefined ? undefined : 'Another user changed the addon')} busy={state.writing} disabled={doc.deleting === true || state.installing || state.elsewhere !== undefined} />
         </div>
       </div>
       {doc.suspended ? (
-        <div className="bar" role="group" aria-label="decide">
-          <Button look="primary" whyNot={busy && !whyNot ? 'one moment' : whyNot} showWhy={false} onClick={decide}>
+        <div className="bar" role="group" aria-label="plan actions">
+          <Button look="primary" whyNot={busy && !whyNot ? 'Please wait' : whyNot} showWhy={false} onClick={decide}>
             Install
           </Button>
-          <Button whyNot={busy ? 'one moment' : state.elsewhere === undefined ? undefined : lookFirst} showWhy={false} onClick={() => setAsking({ what: 'cancel', doc })}>
-            {deletes ? 'Cancel' : 'Cancel and put back'}
+          <Button whyNot={busy ? 'Please wait' : state.elsewhere === undefined ? undefined : lookFirst} showWhy={false} onClick={() => setAsking({ what: 'cancel', doc })}>
+            {deletes ? 'Cancel' : 'Discard changes'}
           </Button>
-          <p className="bar-why small soft" aria-live="polite">
-            {state.installing ? 'asking for the install' : (whyNot ?? 'nothing runs differently until it is installed')}
+          <p className="bar-status small soft" aria-live="polite">
+            {state.installing ? 'Starting the install' : (whyNot ?? 'Nothing changes until you install')}
           </p>
         </div>
       ) : null}
       {asking?.what === 'install' && state.elsewhere === undefined ? (
         <Dialog
-          title={`install this plan of ${name}?`}
+          title={`Install this plan for ${name}?`}
           onClose={() => setAsking(undefined)}
           foot={
             <>
@@ -289,12 +289,12 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
             </>
           }
         >
-          <p>it deletes {count(rows?.delete ?? 0, 'object')}:</p>
+          <p>This deletes {count(rows?.delete ?? 0, 'object')}:</p>
           <ul className="mono small list-plain">
             {(doc.plan?.changes?.removed ?? []).map((o) => (
               <li key={`${o.kind}/${o.name}`}>
                 {o.kind}/{o.name}
-                {o.kind === 'PersistentVolumeClaim' ? ': its data may go with it' : ''}
+                {o.kind === 'PersistentVolumeClaim' ? ': its data may be deleted' : ''}
               </li>
             ))}
           </ul>
@@ -302,25 +302,25 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
       ) : null}
       {asking?.what === 'cancel' && state.elsewhere === undefined ? (
         <Dialog
-          title={deletes ? `cancel ${name}?` : `put ${name} back?`}
+          title={deletes ? `Cancel ${name}?` : `Discard changes to ${name}?`}
           onClose={stay}
           foot={
             <>
               <Button onClick={stay}>No</Button>
-              {lost === undefined ? null : <Button onClick={anew}>Give it anew</Button>}
+              {lost === undefined ? null : <Button onClick={anew}>Set the secret</Button>}
               <Button
                 look={deletes ? 'danger' : 'primary'}
-                whyNot={canceling ? 'one moment' : deletes || back.target ? undefined : back.looking ? 'finding out what runs' : 'it is not known what to put back'}
+                whyNot={canceling ? 'Please wait' : deletes || back.target ? undefined : back.looking ? 'Loading the deployed revision' : 'No known revision to revert to'}
                 showWhy={false}
                 onClick={() => void gives()}
               >
-                {deletes ? `Cancel ${name}` : 'Put back'}
+                {deletes ? `Cancel ${name}` : 'Revert'}
               </Button>
             </>
           }
         >
-          {problem ? <Problem error={problem} title={deletes ? `could not cancel ${name}` : `could not put ${name} back`} /> : null}
-          {deletes ? <p>nothing of it runs. What was planned is deleted, with the secret inputs that were given for it.</p> : <GoesBack doc={doc} target={back.target} looking={back.looking} error={back.error} />}
+          {problem ? <Problem error={problem} title={deletes ? `Could not cancel ${name}` : `Could not revert ${name}`} /> : null}
+          {deletes ? <p>This addon was never installed. Its plan and the secrets you entered will be deleted.</p> : <GoesBack doc={doc} target={back.target} looking={back.looking} error={back.error} />}
         </Dialog>
       ) : null}
     </>
@@ -332,19 +332,18 @@ const none: Install[] = []
 interface Back {
   target: Target | undefined
   installs: Install[]
-  /** The history is being read. */
   looking: boolean
   error: ApiError | undefined
 }
 
-/** useTarget is what the change goes back to when it is given up. What began here is known; of the rest the history tells. */
+/** Finds the revert target, loading the history if the change was not started in this tab. */
 function useTarget(doc: AddonChart, changing: Changing): Back {
   const { api } = useServices()
   const { name } = doc
   const before = changing.canPutBack()
   const asks = asksHistory(doc, before)
   const runs = doc.lastAppliedChart?.digest
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- what runs is another one after an install
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- reload after an install
   const { doc: history, error } = useRead(useMemo(() => (asks ? (signal: AbortSignal) => api.history(name, signal) : undefined), [api, name, asks, runs]))
   const looking = asks && !history && !error
   const installs = history?.installs ?? none
@@ -352,43 +351,39 @@ function useTarget(doc: AddonChart, changing: Changing): Back {
   return { target, installs, looking, error }
 }
 
-/** GoesBack says to what exactly. */
 function GoesBack({ doc, target, looking, error }: Omit<Back, 'installs'> & { doc: AddonChart }) {
   const { name } = doc
-  const runs = doc.lastAppliedChart?.version ?? 'as it was'
+  const runs = doc.lastAppliedChart?.version ?? 'unknown version'
   if (target?.runs) {
     const asked = target.to.chart.version ?? runs
     return asked === runs ? (
-      <p>the chart, values and secret inputs go back to what runs now, {runs}. Nothing was installed, and nothing restarts.</p>
+      <p>The chart, values and secrets revert to the deployed revision ({runs}). Nothing restarts.</p>
     ) : (
       <p>
-        the chart, values and secret inputs go back to what was asked for before, {asked}, of which {runs} runs. Nothing of this change was installed.
+        The chart, values and secrets revert to the previous desired version, {asked} (deployed: {runs}). This change was never installed.
       </p>
     )
   }
-  if (looking) return <p>finding out what {name} runs with</p>
-  const unknown = error ? `the history of ${name} cannot be read: ${error.message}.` : `the values that ${name} runs with are not remembered: they were too long, or had a secret among them.`
-  if (!target) return <p>{unknown} Change it to what it should be, and install that.</p>
+  if (looking) return <p>Loading the deployed revision of {name}</p>
+  const unknown = error ? `Cannot read the history of ${name}: ${error.message}.` : `The deployed values of ${name} were not recorded because they were too large or contained a secret.`
+  if (!target) return <p>{unknown} Set the values you want and install them instead.</p>
   return (
     <p>
-      {unknown} So it goes back to the change that was planned before this one, {beforeText(target.to)}, and that stays planned. What runs, {runs}, keeps running.
+      {unknown} The addon reverts to the previous pending change ({beforeText(target.to)}). The deployed revision ({runs}) keeps running.
     </p>
   )
 }
 
-/**
- * useReconnected sends what could not be sent again when the instance is there again: once, until something was saved. An
- * error that only says that it was not there is let go of.
- */
+/** After a reconnect, clears connection errors and retries failed edits, at most once per successful write. */
 function useReconnected(connected: boolean, changing: Changing, unsaved: Unsaved) {
-  /** The generation of what was saved last when it was sent again. */
+  /** Our generation at the time of the last retry. */
   const tried = useRef<number>(undefined)
   const was = useRef(connected)
   useEffect(() => {
     const back = connected && !was.current
     was.current = connected
     const { writing, elsewhere, error, own } = changing.now()
-    // What was refused would be refused again, and what somebody else changed is to be looked at first.
+    // Rejected writes would fail again, and conflicts need the user's review.
     const away = error?.code === 'unreachable' || error?.code === 'no-provider'
     if (!back || writing || elsewhere !== undefined || !away) return
     if (unsaved.now() !== 'failed') changing.over()
@@ -404,7 +399,7 @@ function PlanPart({ doc, planned, fieldOf }: { doc: AddonChart; planned: boolean
     return (
       <>
         <p className="soft" role="status">
-          {doc.name} is there, and the operator plans it
+          Waiting for the operator to plan {doc.name}
         </p>
         <Loading />
       </>
@@ -415,37 +410,37 @@ function PlanPart({ doc, planned, fieldOf }: { doc: AddonChart; planned: boolean
 
 function Unchanged({ doc }: { doc: AddonChart }) {
   return (
-    <Notice title="nothing is changed yet">
-      <p>what is edited here is planned first, and {doc.name} goes on as it is until the plan is installed</p>
+    <Notice title="No changes yet">
+      <p>Edit a value to see a plan. {doc.name} is not affected until you install it.</p>
     </Notice>
   )
 }
 
-/** whyNotInstalled is what keeps a plan from being installed; undefined when nothing does. */
+/** Returns why the Install button is disabled, if it is. */
 export function whyNotInstalled(doc: AddonChart, now: { current: boolean; writing: boolean; elsewhere: number | undefined; unsent: boolean }): string | undefined {
-  if (doc.deleting) return 'it is being removed'
+  if (doc.deleting) return 'The addon is being removed'
   if (now.elsewhere !== undefined) return lookFirst
-  if (now.writing) return 'your edit is being sent'
-  if (now.unsent) return 'what was typed is not saved'
-  if (!now.current) return 'it is being planned'
-  // The reason stands above, with the plan or in its place.
-  if (!doc.plan) return 'there is no plan'
-  if (doc.phase === 'Failed') return 'the plan is not applied'
+  if (now.writing) return 'Saving your edits'
+  if (now.unsent) return 'You have unsaved edits'
+  if (!now.current) return 'Planning in progress'
+  // The plan view shows the details.
+  if (!doc.plan) return 'No plan available'
+  if (doc.phase === 'Failed') return 'The plan could not be applied'
   const errors = errorsOf(doc.plan)
   const refused = refusals(doc.plan)
-  if (refused === 0) return doc.phase === 'PlanFailed' ? 'the plan is refused' : undefined
+  if (refused === 0) return doc.phase === 'PlanFailed' ? 'The plan is refused' : undefined
   if (errors.length === refused) return errors.every((e) => e.message.startsWith('is required')) ? `${count(errors.length, 'input')} missing` : count(errors.length, 'values error')
-  return `the plan is refused (${refused})`
+  return `The plan is refused (${refused})`
 }
 
-/** useCancel gives what ends a change without installing it. What it gives back is what came of it. */
+/** Returns a function that discards the pending change and resolves to a flash message on success. */
 function useCancel(changing: Changing, installs: Install[], failed: (err: ApiError) => void) {
   const { api, begun } = useServices()
   return async (now: AddonChart) => {
     const { name } = now
     try {
       if (!now.lastAppliedChart) {
-        // As it is shown, or as the last write here made it, which what is shown may be behind.
+        // The displayed addon may lag our last write.
         const generation = Math.max(now.generation, changing.now().own)
         try {
           await api.remove(name, false, generation)
@@ -456,11 +451,11 @@ function useCancel(changing: Changing, installs: Install[], failed: (err: ApiErr
           return undefined
         }
         begun.delete(name)
-        return { kind: 'good' as const, text: `${name} was cancelled; nothing of it ran` }
+        return { kind: 'good' as const, text: `${name} was cancelled; nothing was installed` }
       }
       return told(name, await changing.cancel(now, installs), failed)
     } catch (err) {
-      failed(err instanceof ApiError ? err : new ApiError({ status: 0, code: 'foreign', detail: 'something on this page failed' }))
+      failed(asApiError(err))
       return undefined
     }
   }
@@ -468,16 +463,16 @@ function useCancel(changing: Changing, installs: Install[], failed: (err: ApiErr
 
 function told(name: string, { came, to }: Cancelled, failed: (err: ApiError) => void) {
   switch (came) {
-    case 'put-back':
-      return { kind: 'good' as const, text: `${name} was put back to ${beforeText(to)}; nothing was installed` }
-    case 'as-it-was':
-      return { kind: 'good' as const, text: `${name} is as it was, ${beforeText(to)}; nothing was installed` }
+    case 'reverted':
+      return { kind: 'good' as const, text: `${name} was reverted to ${beforeText(to)}; nothing was installed` }
+    case 'unchanged':
+      return { kind: 'good' as const, text: `${name} is unchanged (${beforeText(to)}); nothing was installed` }
     case 'installed':
-      return { kind: 'info' as const, text: `the install was accepted: ${name} is being installed` }
-    case 'somebody-else':
-      return { kind: 'warn' as const, text: `${name} was changed by somebody else meanwhile, and is left as it is` }
-    case 'not-known':
-      failed(new ApiError({ status: 0, code: 'conflict', detail: `the values that ${name} runs with are not remembered`, hint: 'change it to what it should be, and install that' }))
+      return { kind: 'info' as const, text: `${name} is already being installed` }
+    case 'conflict':
+      return { kind: 'warn' as const, text: `${name} was changed by another user, so your request was not applied` }
+    case 'no-target':
+      failed(new ApiError({ status: 0, code: 'conflict', detail: `The deployed values of ${name} were not recorded`, hint: 'Set the values you want and install them instead' }))
       return undefined
     default:
       failed(came)

@@ -12,19 +12,19 @@ const none: ValuesSecret[] = []
 
 interface Props {
   doc: AddonChart
-  /** With what was sent and is in no answer yet. */
+  /** Includes optimistic updates. */
   values: AddonChart['values']
   changing: Changing
   unsaved: Unsaved
   /** Why the last write failed. */
   failure: string | undefined
-  /** What runs, as far as it is known. */
+  /** The deployed spec, if known. */
   before: Earlier | undefined
   busy: boolean
   disabled: boolean
 }
 
-/** Inputs is the form of what the chart asks for, beside what runs, with the Secrets that its inputs may be read from. */
+/** Connects the install form to the API. */
 export function Inputs({ doc, values, changing, before, unsaved, failure, busy, disabled }: Props) {
   const { api } = useServices()
   const { name } = doc
@@ -40,15 +40,15 @@ export function Inputs({ doc, values, changing, before, unsaved, failure, busy, 
   )
 }
 
-/** FromBefore says of an addon that is added anew what was kept of the one of its name before it, and is not used. */
+/** Points out unused secrets that were kept from a previous install with the same name. */
 function FromBefore({ doc, secrets }: { doc: AddonChart; secrets: ValuesSecret[] }) {
   const there = new Set(secrets.filter((s) => s.kept && !s.generated).flatMap((s) => s.keys))
   const left = (doc.inputs ?? []).filter((i) => i.secret && !i.keys && there.has(i.path) && !Object.hasOwn(doc.secretRefs, i.path)).map((i) => i.path)
   if (left.length === 0) return null
   return (
-    <Notice title={`values of an earlier ${doc.name} were kept`}>
+    <Notice title={`Secrets were kept from a previous install of ${doc.name}`}>
       <p>
-        <code>{left.join(', ')}</code> can be read from them: choose Use a kept one there
+        To reuse <code>{left.join(', ')}</code>, select Use existing Secret on the field.
       </p>
     </Notice>
   )

@@ -1,10 +1,12 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { fakeClock } from '../testing/clock'
 import { Instance, json, problem } from '../testing/instance'
 import { arrived, visit } from '../testing/visit'
 
 let instance: Instance
 
+beforeEach(fakeClock)
 beforeEach(() => {
   instance = new Instance()
 })
@@ -12,15 +14,15 @@ beforeEach(() => {
 const row = (name: string) => screen.getByRole('link', { name }).closest('li') as HTMLElement
 const spoken = () => [...document.querySelectorAll('[aria-live="polite"]')].map((e) => e.textContent).join(' ')
 
-describe('the list', () => {
-  it('has chart and address addons together: version, phase, components, registration, what changed last', async () => {
+describe('addon list', () => {
+  it('shows chart and address addons', async () => {
     instance.put('alpha')
     instance.put('beta', { phase: 'Degraded', chart: { ref: 'oci://registry.example.org/charts/beta', version: '1.1.0' }, components: [{ name: 'beta-worker', kind: 'Deployment', ready: 0, desired: 2, reason: 'ImagePullBackOff: not found' }, { name: 'beta', kind: 'Deployment', ready: 1, desired: 1 }] })
     instance.put('gamma', { registered: false, registrationError: 'the manifest names another service' })
     instance.addresses = [{ name: 'delta', address: 'http://delta', suspended: false, registered: true, components: [] }]
     instance.audit = { entries: [{ id: 1, time: new Date(Date.now() - 120_000).toISOString(), subject: 's', client: 'c', user: 'ada', verb: 'installAddonChart', addon: 'alpha', outcome: 'done' }] }
     visit(instance, { page: 'list' })
-    await arrived('addons')
+    await arrived('Addons')
     await screen.findByRole('link', { name: 'alpha' })
     expect(row('alpha').textContent).toContain('Ready')
     expect(row('alpha').textContent).toContain('1/1 ready')
@@ -30,13 +32,13 @@ describe('the list', () => {
     expect(row('beta').textContent).toContain('1/2 ready')
     expect(row('beta').textContent).toContain('1.0.0 → 1.1.0')
     expect(row('beta').textContent).toContain('beta-worker: ImagePullBackOff: not found')
-    expect(row('gamma').textContent).toContain('not registered: the manifest names another service')
-    expect(screen.getByText('from an address')).toBeTruthy()
-    // One stream, and nothing besides.
+    expect(row('gamma').textContent).toContain('Not registered: the manifest names another service')
+    expect(screen.getByText('By address')).toBeTruthy()
+    // No polling.
     expect(instance.asked.map((a) => `${a.method} ${a.path}`).sort()).toEqual(['GET /addon-charts', 'GET /addons/events', 'GET /audit'])
   })
 
-  it('says of every addon when it changed last, whoever did that', async () => {
+  it('shows the last change without an audit entry', async () => {
     instance.put('alpha')
     instance.put('beta')
     instance.addresses = [{ name: 'delta', address: 'http://delta', suspended: false, registered: true, components: [] }]
@@ -52,7 +54,7 @@ describe('the list', () => {
     expect(row('delta').textContent).toContain('registered3 d ago')
   })
 
-  it('is live, and says aloud what changed', async () => {
+  it('updates live and announces changes', async () => {
     instance.put('alpha')
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'alpha' })
@@ -66,7 +68,7 @@ describe('the list', () => {
     await waitFor(() => expect(screen.queryByRole('link', { name: 'alpha' })).toBeNull())
   })
 
-  it('finds by name, reference and state, and keeps what was asked in the address', async () => {
+  it('filters and keeps the filter in the URL', async () => {
     instance.put('alpha')
     instance.put('beta', { phase: 'Failed' })
     instance.put('gamma', { suspended: true, phase: 'Planned' })
@@ -86,7 +88,7 @@ describe('the list', () => {
     await waitFor(() => expect(screen.getAllByRole('link', { name: /alpha|beta|gamma/ }).length).toBe(3))
   })
 
-  it('says why an addon failed, and finds it by that', async () => {
+  it('shows and searches failure reasons', async () => {
     const message = 'chart oci://registry.example.org/charts/beta 9.9.9 not found: check reference and version'
     instance.put('alpha')
     instance.put('beta', { phase: 'PlanFailed', suspended: true, message, components: [] })
@@ -100,10 +102,10 @@ describe('the list', () => {
     expect(screen.getByRole('link', { name: 'beta' })).toBeTruthy()
   })
 
-  it('of 500 addons touches one row when one addon changes', async () => {
+  it('updates only the changed row out of 500', async () => {
     for (let i = 0; i < 500; i++) instance.put(`addon-${String(i).padStart(3, '0')}`)
     visit(instance, { page: 'list' })
-    // Not by its role, for which all 500 rows are read each time.
+    // Role queries are too slow for 500 rows.
     const one = (name: string) => document.querySelector(`[data-name="${name}"]`)
     await waitFor(() => expect(one('addon-499')).toBeTruthy())
     const touched = new Set<Element | null>()
@@ -117,14 +119,14 @@ describe('the list', () => {
     expect([...touched]).toEqual([one('addon-250')])
   })
 
-  it('that is empty says what an addon is, and how to add one', async () => {
+  it('shows an empty state', async () => {
     visit(instance, { page: 'list' })
-    await screen.findByRole('heading', { name: 'there is no addon yet' })
+    await screen.findByRole('heading', { name: 'No addons yet' })
     fireEvent.click(screen.getByRole('button', { name: 'Add an addon' }))
-    await arrived('add an addon')
+    await arrived('Add an addon')
   })
 
-  it('that cannot be read says why, and is read again when asked', async () => {
+  it('retries after a load error', async () => {
     instance.once('GET /addons/events', () => problem(404, 'not-found', 'there is no such call'))
     instance.once('GET /addons', () => problem(502, 'cluster-failed', 'the cluster did not answer', { trace: 'abc' }))
     instance.put('alpha')
@@ -134,10 +136,10 @@ describe('the list', () => {
     expect(alert.textContent).toContain('abc')
     fireEvent.click(within(alert).getByRole('button', { name: 'Try again' }))
     await screen.findByRole('link', { name: 'alpha' })
-    expect(screen.getByText('not live')).toBeTruthy()
+    expect(screen.getByText('Not live')).toBeTruthy()
   })
 
-  it('whose stream is cut goes on by itself', async () => {
+  it('reconnects automatically', async () => {
     instance.put('alpha')
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'alpha' })
@@ -146,14 +148,14 @@ describe('the list', () => {
     await screen.findByRole('link', { name: 'beta' })
   })
 
-  it('says where no charts can be installed', async () => {
+  it('reports that charts cannot be installed', async () => {
     instance.availability = { available: false, note: 'it runs outside of a cluster' }
     visit(instance, { page: 'list' })
     expect(await screen.findByText('it runs outside of a cluster')).toBeTruthy()
   })
 })
 
-describe('a list that is gone back to', () => {
+describe('scroll restoration', () => {
   const scrolled = (y: number) => {
     Object.defineProperty(window, 'scrollY', { value: y, configurable: true })
     window.dispatchEvent(new Event('scroll'))
@@ -178,7 +180,7 @@ describe('a list that is gone back to', () => {
   it.each([
     ['by the browser', () => act(() => window.history.back())],
     ['by the link', () => fireEvent.click(document.querySelector('.back') as HTMLElement)],
-  ])('%s is where it was left', async (_, back) => {
+  ])('restores the position on going back %s', async (_, back) => {
     const scrollTo = to()
     await leave()
     scrollTo.mockClear()
@@ -189,7 +191,7 @@ describe('a list that is gone back to', () => {
     expect(window.location.search).toBe('?q=a')
   })
 
-  it('is at its top when it is gone to anew', async () => {
+  it('starts at the top on forward navigation', async () => {
     const scrollTo = to()
     await leave()
     fireEvent.click(document.querySelector('.brand') as HTMLElement)
@@ -199,14 +201,14 @@ describe('a list that is gone back to', () => {
   })
 })
 
-describe('the actions of a row', () => {
+describe('row actions', () => {
   const actions = async (name: string) => {
-    fireEvent.click(await screen.findByRole('button', { name: `actions for ${name}` }))
-    const menu = document.getElementById(screen.getByRole('button', { name: `actions for ${name}` }).getAttribute('aria-controls') ?? '')
+    fireEvent.click(await screen.findByRole('button', { name: `Actions for ${name}` }))
+    const menu = document.getElementById(screen.getByRole('button', { name: `Actions for ${name}` }).getAttribute('aria-controls') ?? '')
     return within(menu as HTMLElement).getAllByRole('link').map((a) => a.textContent)
   }
 
-  it('are those that its state allows', async () => {
+  it('depend on the addon’s state', async () => {
     instance.put('runs')
     instance.put('changed', { suspended: true, phase: 'Planned' })
     instance.put('planned', { suspended: true, phase: 'Planned', registered: false })
@@ -222,7 +224,7 @@ describe('the actions of a row', () => {
   it('open upwards at the bottom of the screen', async () => {
     instance.put('runs')
     visit(instance, { page: 'list' })
-    const button = await screen.findByRole('button', { name: 'actions for runs' })
+    const button = await screen.findByRole('button', { name: 'Actions for runs' })
     button.getBoundingClientRect = () => new DOMRect(0, window.innerHeight - 40, 80, 30)
     await actions('runs')
     expect(document.querySelector('.menu')?.className).toBe('menu up')
@@ -232,49 +234,49 @@ describe('the actions of a row', () => {
     expect(document.querySelector('.menu')?.className).toBe('menu')
   })
 
-  it('close with Escape, and focus goes back', async () => {
+  it('close on Escape and restore focus', async () => {
     instance.put('runs')
     visit(instance, { page: 'list' })
     await actions('runs')
     fireEvent.keyDown(document, { key: 'Escape' })
-    const button = screen.getByRole('button', { name: 'actions for runs' })
+    const button = screen.getByRole('button', { name: 'Actions for runs' })
     expect(button.getAttribute('aria-expanded')).toBe('false')
     expect(document.activeElement).toBe(button)
   })
 
-  it('lead to their page', async () => {
+  it('navigate to their page', async () => {
     instance.put('runs')
     visit(instance, { page: 'list' })
     await actions('runs')
     fireEvent.click(screen.getByRole('link', { name: 'Remove' }))
-    await arrived('remove runs')
+    await arrived('Remove runs')
   })
 })
 
-it('who is no admin is told so, and sees nothing', async () => {
+it('denies access to non-admins', async () => {
   instance.put('alpha')
   const no = () => problem(403, 'forbidden', 'this needs the role zaentrum-admin')
   instance.always('GET ', no)
   const { session } = visit(instance, { page: 'list' })
-  await screen.findByRole('heading', { level: 1, name: 'not an admin' })
+  await screen.findByRole('heading', { level: 1, name: 'Admin access required' })
   expect(screen.getByText('this needs the role zaentrum-admin')).toBeTruthy()
   expect(screen.queryByText('alpha')).toBeNull()
-  fireEvent.click(screen.getByRole('button', { name: 'Sign in as somebody else' }))
+  fireEvent.click(screen.getByRole('button', { name: 'Sign in as another user' }))
   expect(session.signInAsOther).toHaveBeenCalled()
 })
 
-it('a device without a network is told about, and that it goes on by itself', async () => {
+it('shows an offline banner', async () => {
   visit(instance, { page: 'list' })
-  await arrived('addons')
+  await arrived('Addons')
   Object.defineProperty(navigator, 'onLine', { value: false, configurable: true })
   act(() => void window.dispatchEvent(new Event('offline')))
-  expect(screen.getByText(/this device is offline/)).toBeTruthy()
+  expect(screen.getByText(/You are offline/)).toBeTruthy()
   Object.defineProperty(navigator, 'onLine', { value: true, configurable: true })
   act(() => void window.dispatchEvent(new Event('online')))
-  expect(screen.queryByText(/this device is offline/)).toBeNull()
+  expect(screen.queryByText(/You are offline/)).toBeNull()
 })
 
-it('what a chart says is only text', async () => {
+it('renders chart text without markup', async () => {
   instance.always('GET /addons/events', () => new Response(`event: addons\ndata: ${JSON.stringify({ addons: [{ name: 'a', title: '<img src=x onerror=alert(1)>', chart: { ref: 'oci://r/a' }, suspended: false, registered: true, phase: 'Ready', components: [] }] })}\n\n`, { headers: { 'Content-Type': 'text/event-stream' } }))
   instance.always('GET /addons', () => json({ addons: [] }))
   visit(instance, { page: 'list' })

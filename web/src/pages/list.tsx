@@ -13,10 +13,10 @@ import './list.css'
 
 type Show = 'all' | 'attention' | 'planned' | 'ready'
 
-/** How many entries of the audit are read to say what changed last. */
+/** Number of audit entries to read for the "Last change" column. */
 const auditEntries = 500
 
-/** ListPage is every addon of the instance, as it is right now. */
+/** Shows a live list of all addons. */
 export function ListPage({ availability }: { availability: Availability | undefined }) {
   const { api } = useServices()
   const { doc, stream, error, refresh } = useAddons()
@@ -54,40 +54,40 @@ export function ListPage({ availability }: { availability: Availability | undefi
 
   return (
     <>
-      <Head title="addons" pageKey="list" badge={<Freshness stream={stream} onRefresh={refresh} />}>
+      <Head title="Addons" pageKey="list" badge={<Freshness stream={stream} onRefresh={refresh} />}>
         <Button look="primary" icon="plus" onClick={() => go({ page: 'add' })}>
           Add
         </Button>
       </Head>
       {availability && !availability.available ? (
-        <Notice kind="warn" title="this instance cannot install charts">
+        <Notice kind="warn" title="This server cannot install charts">
           <p>{availability.note}</p>
         </Notice>
       ) : null}
       {error && stream !== 'live' ? <Problem error={error} onAgain={refresh} /> : null}
       <div className="list-bar">
         <div className="search">
-          <label htmlFor={search} className="hidden-text">
-            search addons
+          <label htmlFor={search} className="sr-only">
+            Search addons
           </label>
           <Icon name="search" />
-          <input id={search} type="search" className="control" placeholder="search by name, chart, address or reason" value={query} onChange={(e) => setQuery(e.target.value)} autoComplete="off" spellCheck={false} />
+          <input id={search} type="search" className="control" placeholder="Search by name, chart, address or reason" value={query} onChange={(e) => setQuery(e.target.value)} autoComplete="off" spellCheck={false} />
         </div>
         <div className="show">
-          <Select label={<span className="hidden-text">show</span>} value={show} onChange={(e) => setShow(showOf(e.target.value))}>
-            <option value="all">all</option>
-            <option value="attention">needs attention</option>
-            <option value="planned">planned</option>
-            <option value="ready">ready</option>
+          <Select label={<span className="sr-only">Show</span>} value={show} onChange={(e) => setShow(showOf(e.target.value))}>
+            <option value="all">All</option>
+            <option value="attention">Needs attention</option>
+            <option value="planned">Planned</option>
+            <option value="ready">Ready</option>
           </Select>
         </div>
-        <span className="small faint found">{doc ? found || count(all, 'addon') : ''}</span>
+        <span className="small faint result-count">{doc ? found || count(all, 'addon') : ''}</span>
       </div>
       {doc === undefined ? (
         error ? null : (
           <div className="card list-card">
             <div className="card-body">
-              <Bones label="loading the list of addons" lines={6} />
+              <Bones label="Loading the list of addons" lines={6} />
             </div>
           </div>
         )
@@ -97,8 +97,8 @@ export function ListPage({ availability }: { availability: Availability | undefi
             <span className="mark" aria-hidden="true">
               <Icon name="puzzle" />
             </span>
-            <h2>there is no addon yet</h2>
-            <p className="soft">an addon is a chart that the platform installs and runs beside itself</p>
+            <h2>No addons yet</h2>
+            <p className="soft">An addon is a Helm chart that the platform installs and manages.</p>
             <Button look="primary" icon="plus" onClick={() => go({ page: 'add' })}>
               Add an addon
             </Button>
@@ -107,7 +107,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
       ) : shown.length === 0 ? (
         <div className="card empty">
           <div className="card-body stack">
-            <h2>no addon is like that</h2>
+            <h2>No matching addons</h2>
             <Button
               onClick={() => {
                 setQuery('')
@@ -121,10 +121,10 @@ export function ListPage({ availability }: { availability: Availability | undefi
       ) : (
         <div className="card list-card">
           <div className="list-head small faint" aria-hidden="true">
-            <span>addon</span>
-            <span>state</span>
-            <span>components</span>
-            <span>changed last</span>
+            <span>Addon</span>
+            <span>State</span>
+            <span>Components</span>
+            <span>Last change</span>
             <span />
           </div>
           <ul className="list" aria-label="addons" onClickCapture={press}>
@@ -150,15 +150,15 @@ function matches(a: Addon, query: string): boolean {
     .every((word) => text.includes(word))
 }
 
-/** reasonsOf is what is wrong with an addon, the weightiest first. */
+/** Lists an addon's problems, most important first. */
 function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | 'soft' }[] {
   const troubled = a.components.find((c) => c.reason)
   const message = failing(a) ? (a.message ?? '') : ''
   return [
     ...(message ? [{ text: message, look: a.phase === 'Degraded' ? ('warn-text' as const) : ('bad-text' as const) }] : []),
-    // The message of what is Degraded repeats its component. While it is being installed this is how far it is.
+    // Skip a reason that the message already includes. While Installing, it is progress, not a warning.
     ...(troubled?.reason && !message.includes(troubled.reason) ? [{ text: `${troubled.name}: ${troubled.reason}`, look: a.phase === 'Installing' ? ('soft' as const) : ('warn-text' as const) }] : []),
-    ...(a.registrationError ? [{ text: `not registered: ${a.registrationError}`, look: 'bad-text' as const }] : []),
+    ...(a.registrationError ? [{ text: `Not registered: ${a.registrationError}`, look: 'bad-text' as const }] : []),
   ]
 }
 
@@ -182,7 +182,7 @@ function latest(a: LastChange | undefined, b: LastChange | undefined): LastChang
   return a.at > b.at ? a : b
 }
 
-/** AddonRow is drawn again only when its addon changed, or what is said of it. */
+/** Memoized so that an update re-renders only the affected row. */
 const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: LastChange | undefined }) {
   const to: Route = { page: 'addon', name: addon.name }
   const title = legible(addon.title || addon.name)
@@ -193,7 +193,7 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
     <li className="list-row" data-name={addon.name}>
       <div className="cell-name">
         <Link to={to}>{title}</Link>
-        <span className="small faint mono cut" title={where}>
+        <span className="small faint mono truncate" title={where}>
           {addon.title && addon.title !== addon.name ? `${addon.name} · ` : ''}
           {where}
         </span>
@@ -202,17 +202,17 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
         <PhaseBadge addon={addon} />
         <Version addon={addon} />
       </div>
-      <div className="cell-parts small">
+      <div className="cell-components small">
         {addon.components.length > 0 ? (
           <span>
-            <span className="phone-only faint">components </span>
+            <span className="phone-only faint">Components </span>
             {readyOf(addon)} ready
           </span>
         ) : reasons.length === 0 ? (
           <span className="faint wide-only">–</span>
         ) : null}
         {reasons.map((r) => (
-          <span key={r.text} className={`${r.look} cut-2`} title={r.text}>
+          <span key={r.text} className={`${r.look} truncate-2`} title={r.text}>
             {r.text}
           </span>
         ))}
@@ -224,7 +224,7 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
 })
 
 function Version({ addon }: { addon: Addon }) {
-  if (!addon.chart) return <span className="small faint">from an address</span>
+  if (!addon.chart) return <span className="small faint">By address</span>
   const runs = addon.chart.lastApplied?.version
   const asked = addon.chart.version
   if (runs && asked && runs !== asked) {
@@ -241,7 +241,7 @@ function Last({ change }: { change: LastChange }) {
   const now = useNow(30_000)
   return (
     <>
-      <span className="cut">{change.text}</span>
+      <span className="truncate">{change.text}</span>
       <time className="faint" dateTime={new Date(change.at).toISOString()}>
         {ago(change.at, now)}
       </time>
@@ -249,10 +249,10 @@ function Last({ change }: { change: LastChange }) {
   )
 }
 
-/** About how high an entry of a menu is, its frame included. */
+/** Approximate height of a menu item, in pixels. */
 const entryHeight = 44
 
-/** Actions is a list of links that opens; it is made when it does, for 500 rows would have 3,000 of them. */
+/** The menu renders only while open, because 500 rows would otherwise need 3,000 links. */
 function Actions({ addon }: { addon: Addon }) {
   const [open, setOpen] = useState<'up' | 'down' | undefined>()
   const { go } = useRouter()
@@ -291,7 +291,7 @@ function Actions({ addon }: { addon: Addon }) {
         ...(addon.registered ? [{ text: 'Setup', to: { page: 'setup', name } as const }] : []),
         { text: 'Remove', to: { page: 'remove', name } },
       ]
-  // At the bottom of the screen it opens upwards, where there is room for it.
+  // Open upwards if there is no room below.
   const press = () => {
     const at = button.current?.getBoundingClientRect()
     const high = entries.length * entryHeight
@@ -301,7 +301,7 @@ function Actions({ addon }: { addon: Addon }) {
     <div className="cell-actions" ref={box}>
       <button ref={button} type="button" className="button quiet small" aria-expanded={open !== undefined} aria-controls={open ? list : undefined} onClick={press}>
         <span aria-hidden="true">Actions</span>
-        <span className="hidden-text">actions for {name}</span>
+        <span className="sr-only">Actions for {name}</span>
         <Icon name="down" />
       </button>
       {open ? (

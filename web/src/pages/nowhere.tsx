@@ -4,9 +4,9 @@ import { Head } from './parts'
 export function Nowhere() {
   return (
     <>
-      <Head title="there is no such page" pageKey="nowhere" />
+      <Head title="Page not found" pageKey="not-found" />
       <p>
-        <Link to={{ page: 'list' }}>to the list of addons</Link>
+        <Link to={{ page: 'list' }}>Back to addons</Link>
       </p>
     </>
   )

@@ -8,7 +8,7 @@ import { runsAs } from '../flow/last'
 import { useLasting } from '../flow/watch'
 import { Badge, Button, Icon, Notice, useAnnounce, type Tone } from '../ui'
 
-/** Head is a page's heading, with the way back above it and what can be done beside it. Focus goes there on arrival. */
+/** Page title with a back link and actions. It receives focus on navigation. */
 export function Head({ title, back, badge, children, sub, pageKey }: { title: string; back?: { to: Route; text: string }; badge?: ReactNode; children?: ReactNode; sub?: ReactNode; pageKey: string }) {
   const heading = useRef<HTMLHeadingElement>(null)
   usePage(title, heading, pageKey)
@@ -34,14 +34,14 @@ export function Head({ title, back, badge, children, sub, pageKey }: { title: st
   )
 }
 
-/** Problem is an error of the API as a person reads it: what, and the way out. What was only asked for wrongly is in no log worth a look. */
+/** Shows an API error and its hint. The trace ID is omitted for invalid requests and conflicts. */
 export function Problem({ error, title, onAgain }: { error: ApiError; title?: string; onAgain?: (() => void) | undefined }) {
   return (
     <Notice kind="bad" live title={title ?? error.message}>
       {title ? <p>{error.message}</p> : null}
       {error.hint ? <p className="soft">{error.hint}</p> : null}
       {error.note ? <p className="soft">{error.note}</p> : null}
-      {error.trace && error.status !== 400 && error.status !== 409 ? <p className="small faint">the server’s log has it under {error.trace}</p> : null}
+      {error.trace && error.status !== 400 && error.status !== 409 ? <p className="small faint">Trace ID: {error.trace}</p> : null}
       {onAgain ? (
         <div className="row">
           <Button small icon="again" onClick={onAgain}>
@@ -63,25 +63,25 @@ const tones: Record<Phase, Tone> = {
   Failed: 'bad',
 }
 
-/** PhaseBadge is the phase of an addon in its own word; while a change of it waits, how what runs is, and that there is a change. */
+/** Shows the addon's phase. With a pending change, shows both the deployed health and the state of the change. */
 export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
-  if ('deleting' in addon && addon.deleting) return <Badge tone="busy">being removed</Badge>
-  if ('address' in addon && addon.address !== undefined) return <Badge tone={addon.registered ? 'good' : 'neutral'}>{addon.registered ? 'registered' : 'not registered'}</Badge>
+  if ('deleting' in addon && addon.deleting) return <Badge tone="busy">Removing</Badge>
+  if ('address' in addon && addon.address !== undefined) return <Badge tone={addon.registered ? 'good' : 'neutral'}>{addon.registered ? 'Registered' : 'Not registered'}</Badge>
   const phase = addon.phase ?? ''
   const runs = runsAs(addon)
   if (runs) {
     return (
       <span className="row tight">
         <Badge tone={tones[runs]}>{runs}</Badge>
-        {phase === 'Planned' ? <Badge>change planned</Badge> : <Badge tone="bad">change refused</Badge>}
+        {phase === 'Planned' ? <Badge>Change planned</Badge> : <Badge tone="bad">Change refused</Badge>}
       </span>
     )
   }
-  if ('plan' in addon && phase === 'PlanFailed' && neededInputs(addon) > 0) return <Badge>inputs needed</Badge>
-  return <Badge tone={tones[phase]}>{phase || 'waiting for the operator'}</Badge>
+  if ('plan' in addon && phase === 'PlanFailed' && neededInputs(addon) > 0) return <Badge>Inputs needed</Badge>
+  return <Badge tone={tones[phase]}>{phase || 'Waiting for the operator'}</Badge>
 }
 
-/** Freshness says when what is shown may be old, and holds its place when it is not. */
+/** Shows whether the page is receiving live updates. */
 export function Freshness({ stream, onRefresh }: { stream: StreamState; onRefresh: () => void }) {
   const long = useLasting(stream === 'lost' || stream === 'connecting', 3)
   const announce = useAnnounce()
@@ -89,24 +89,24 @@ export function Freshness({ stream, onRefresh }: { stream: StreamState; onRefres
   useEffect(() => {
     if (long && stream === 'lost') {
       lost.current = true
-      announce('live updates are interrupted')
+      announce('Live updates interrupted')
     } else if (stream === 'live' && lost.current) {
       lost.current = false
-      announce('live updates go on')
+      announce('Live updates resumed')
     }
   }, [long, stream, announce])
-  if (stream === 'over') return null // there is nothing that could be fresh
+  if (stream === 'over') return null // the addon was deleted
   if (stream === 'live') {
     return (
-      <span className="fresh">
-        <Badge tone="good">live</Badge>
+      <span className="stream-status">
+        <Badge tone="good">Live</Badge>
       </span>
     )
   }
   if (stream === 'absent' || stream === 'refused' || stream === 'ended' || long) {
     return (
-      <span className="fresh row tight">
-        <Badge tone="warn">{stream === 'absent' ? 'not live' : 'live updates are interrupted'}</Badge>
+      <span className="stream-status row tight">
+        <Badge tone="warn">{stream === 'absent' ? 'Not live' : 'Live updates interrupted'}</Badge>
         <Button small look="quiet" icon="again" onClick={onRefresh}>
           Refresh
         </Button>
@@ -114,23 +114,23 @@ export function Freshness({ stream, onRefresh }: { stream: StreamState; onRefres
     )
   }
   return (
-    <span className="fresh">
-      <Badge>{stream === 'paused' ? 'paused' : 'connecting'}</Badge>
+    <span className="stream-status">
+      <Badge>{stream === 'paused' ? 'Paused' : 'Connecting'}</Badge>
     </span>
   )
 }
 
-/** OperatorAway says that nobody has looked at what was asked for. */
+/** Warns when the operator is slow to observe the latest generation. */
 export function OperatorAway({ doc }: { doc: AddonChart }) {
   const away = useLasting(doc.observedGeneration < doc.generation && !doc.deleting, 15)
   if (!away) return null
   return (
-    <Notice kind="warn" live title={`the operator has not looked at ${doc.name} yet`}>
+    <Notice kind="warn" live title={`The operator has not reconciled ${doc.name} yet`}>
       <p>
-        it was asked for generation {doc.generation}, and has seen {doc.observedGeneration}. Nothing is lost: it goes on when the operator is back.
+        The addon is at generation {doc.generation}, but the operator last observed {doc.observedGeneration}. It will catch up when the operator is available.
       </p>
       <p className="soft">
-        to see how the parts are: <code>zae check</code>
+        To diagnose this, run <code>zae check</code>
       </p>
     </Notice>
   )

@@ -5,7 +5,7 @@ import { Button, Card, count, Notice, TextArea, useAnnounce } from '../ui'
 
 const areaId = 'add-paste'
 
-/** Paste takes a document of a reference and values. Its text is let go of once it was read, for there may be secrets in it. */
+/** Imports a chart reference and values from JSON. The text is then cleared, since it may contain secrets. */
 export function Paste({ onTaken }: { onTaken: (pasted: Pasted) => void }) {
   const [problem, setProblem] = useState('')
   const announce = useAnnounce()
@@ -22,17 +22,17 @@ export function Paste({ onTaken }: { onTaken: (pasted: Pasted) => void }) {
     area.value = ''
     setProblem('')
     const moved = pasted.moved.length > 0 ? `, and ${count(pasted.moved.length, 'secret')} moved to secret inputs` : ''
-    announce(`the document was read${moved}`)
+    announce(`Document imported${moved}`)
     onTaken(pasted)
     document.getElementById('add-ref')?.focus()
   }
 
   return (
-    <Card title="or paste a document" foot={<Button onClick={read}>Read it</Button>}>
+    <Card title="Or paste a document" foot={<Button onClick={read}>Import</Button>}>
       <TextArea
         id={areaId}
-        label="document"
-        help="chart and values as JSON: the body of a request, an answer of the API, the resource, or values alone. Secrets in it are noticed, and sent as secret inputs."
+        label="Document"
+        help="JSON: an API request or response, a ZaentrumAddon resource, or only values. Detected secrets are sent as secret inputs."
         error={problem || undefined}
         onPaste={() => requestAnimationFrame(read)}
       />
@@ -40,30 +40,30 @@ export function Paste({ onTaken }: { onTaken: (pasted: Pasted) => void }) {
   )
 }
 
-/** How many paths are named at once; the others are behind a fold. */
+/** Paths beyond this count are collapsed. */
 const shownPaths = 12
 
-/** Taken says what a document brings along besides the chart: paths, and never a value. */
+/** Lists the imported paths, never their values. */
 export function Taken({ pasted, onDrop, children }: { pasted: Pasted; onDrop: () => void; children: ReactNode }) {
   const values = pathsOf(pasted.values).filter((path) => !pasted.left.includes(path))
   const given = Object.keys(pasted.secretValues).filter((path) => !pasted.moved.includes(path))
   const refs = Object.entries(pasted.secretRefs)
   return (
-    <Notice title="from the document">
+    <Notice title="From the document">
       <ul className="list-plain small" aria-label="from the document">
         {values.length > 0 ? (
           <li>
-            values: <Paths of={values} />
+            Values: <Paths of={values} />
           </li>
         ) : null}
         {given.length > 0 ? (
           <li>
-            secret inputs: <Paths of={given} />
+            Secret inputs: <Paths of={given} />
           </li>
         ) : null}
         {pasted.moved.length > 0 ? (
           <li>
-            moved to secret inputs: <Paths of={pasted.moved} />
+            Moved to secret inputs: <Paths of={pasted.moved} />
           </li>
         ) : null}
         {refs.map(([path, ref]) => (
@@ -73,15 +73,15 @@ export function Taken({ pasted, onDrop, children }: { pasted: Pasted; onDrop: ()
         ))}
         {pasted.left.length > 0 ? (
           <li className="warn-text">
-            these look like secrets and stay plain values, which everybody who may see the addon can read: <Paths of={pasted.left} />
+            These look like secrets but will be stored as plain values, visible to anyone who can view the addon: <Paths of={pasted.left} />
           </li>
         ) : null}
-        {values.length + given.length + pasted.moved.length + refs.length + pasted.left.length === 0 ? <li>no values</li> : null}
+        {values.length + given.length + pasted.moved.length + refs.length + pasted.left.length === 0 ? <li>No values</li> : null}
       </ul>
       {children}
       <div className="row">
         <Button small onClick={onDrop}>
-          Leave its values out
+          Discard imported values
         </Button>
       </div>
     </Notice>
@@ -103,7 +103,7 @@ function Paths({ of }: { of: string[] }) {
   )
 }
 
-/** pathsOf are the paths of what is set, in document order; a list is one value. */
+/** Returns leaf paths in document order. A list counts as one leaf. */
 function pathsOf(values: Values, before = ''): string[] {
   return Object.entries(values).flatMap(([key, value]) => {
     const path = before + key

@@ -10,13 +10,13 @@ import { useServices } from '../services'
 import { Bones, Button, Card, Checkbox, Notice, TextInput } from '../ui'
 import { Freshness, Head, Problem } from './parts'
 
-/** RemovePage lists what goes before it goes, and asks for the name where data goes with it. */
+/** Lists what will be deleted. If that includes data, the user must type the addon's name. */
 export default function RemovePage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   const { api, flash } = useServices()
   const { go } = useRouter()
   const [asked, setAsked] = useState<string>()
-  // An addon from an address has no resource; the list knows it.
+  // Addons registered by address have no resource and appear only in the list.
   const list = useRead(useCallback((signal: AbortSignal) => api.addons(signal), [api]))
   const row = list.doc?.addons.find((a) => a.name === name)
   const planned = doc !== undefined && doc.suspended && !doc.lastAppliedChart
@@ -30,15 +30,15 @@ export default function RemovePage({ name }: { name: string }) {
   let body: ReactNode
   if (doc && !gone) body = <RemoveChart doc={doc} planned={planned} onAsked={setAsked} onChanged={refresh} />
   else if (row && row.address !== undefined) body = <RemoveAddress addon={row} />
-  else if (gone && list.doc && asked === undefined) body = <Notice kind="warn" live title={`there is no addon ${name}`} />
+  else if (gone && list.doc && asked === undefined) body = <Notice kind="warn" live title={`Addon ${name} not found`} />
   else if (error && !gone) body = <Problem error={error} onAgain={refresh} />
-  else body = <Bones label="loading" />
+  else body = <Bones label="Loading" />
   return (
     <>
       <Head
-        title={planned ? `cancel ${name}` : `remove ${name}`}
+        title={planned ? `Cancel ${name}` : `Remove ${name}`}
         pageKey={`remove/${name}`}
-        back={{ to: doc && !gone ? { page: 'addon', name } : { page: 'list' }, text: doc && !gone ? name : 'addons' }}
+        back={{ to: doc && !gone ? { page: 'addon', name } : { page: 'list' }, text: doc && !gone ? name : 'Addons' }}
         badge={doc && !gone ? <Freshness stream={stream} onRefresh={refresh} /> : null}
       />
       {body}
@@ -57,7 +57,7 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
   const [elsewhere, setElsewhere] = useState(false)
   const [sending, setSending] = useState(false)
   const { name } = doc
-  // Without the list nothing is known to stay.
+  // If this request fails, assume that nothing is kept.
   const secrets = useRead(useCallback((signal: AbortSignal) => api.valuesSecrets(name, signal), [api, name]))
   const loss = lossOf(doc, keep, secrets.doc?.secrets)
   const data = losesData(loss)
@@ -67,7 +67,7 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
     e.preventDefault()
     if (sending || deleting) return
     if (data && typed.trim() !== name) {
-      setWrong('that is not the addon’s name')
+      setWrong('The name does not match')
       document.getElementById('remove-name')?.focus()
       return
     }
@@ -75,7 +75,7 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
     setError(undefined)
     setElsewhere(false)
     setSending(true)
-    onAsked(planned ? `${name} was cancelled; nothing of it ran` : keep ? `${name} was removed; its secret inputs and generated values are kept` : `${name} was removed`)
+    onAsked(planned ? `${name} was cancelled; nothing was installed` : keep ? `${name} was removed; its secrets and generated values were kept` : `${name} was removed`)
     try {
       await api.remove(name, keep, doc.generation)
       begun.delete(name)
@@ -85,7 +85,7 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
       if (!here()) flash({ kind: 'bad', text: `${name} was not removed: ${problem.message}`, hint: problem.hint })
       if ((await changedSince(api, name, doc.generation, problem)) === undefined) setError(problem)
       else {
-        // What goes with it may be something else now, and the name is to be given for that.
+        // The list of deletions may have changed, so require confirmation again.
         setElsewhere(true)
         setTyped('')
         onChanged()
@@ -98,23 +98,23 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
     <>
       {error ? <Problem error={error} /> : null}
       {elsewhere ? (
-        <Notice kind="warn" live title={`${name} was changed by somebody else meanwhile`}>
-          <p>nothing was deleted. Below is what goes with it as it is now, at generation {doc.generation}.</p>
+        <Notice kind="warn" live title={`${name} was changed by another user`}>
+          <p>Nothing was deleted. The list below now reflects generation {doc.generation}.</p>
         </Notice>
       ) : null}
       {deleting || sending ? (
         <Notice live title={`${name} is being removed`}>
-          <p className="soft">the page goes on when everything of it is gone</p>
+          <p className="soft">You will return to the list when removal finishes.</p>
         </Notice>
       ) : null}
       <form onSubmit={(e) => void submit(e)} noValidate className="narrow">
         <Card
-          title={`${planned ? 'cancelling' : 'removing'} ${[name, doc.chart.version ?? ''].join(' ').trim()} deletes`}
+          title={`${planned ? 'Cancelling' : 'Removing'} ${[name, doc.chart.version ?? ''].join(' ').trim()} deletes`}
           foot={
             <div className="stack">
-              {data ? <TextInput id="remove-name" label={`data goes. Type ${name} to remove it`} value={typed} onChange={(e) => setTyped(e.target.value)} error={wrong || undefined} /> : null}
+              {data ? <TextInput id="remove-name" label={`This permanently deletes data. Type "${name}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} error={wrong || undefined} /> : null}
               <div className="row">
-                <Button type="submit" look="danger" whyNot={deleting || sending ? 'it is being removed' : data && typed.trim() !== name ? 'type its name first' : undefined} showWhy={data}>
+                <Button type="submit" look="danger" whyNot={deleting || sending ? 'The addon is being removed' : data && typed.trim() !== name ? 'Type the name to confirm' : undefined} showWhy={data}>
                   {planned ? `Cancel ${name}` : `Remove ${name}`}
                 </Button>
                 <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
@@ -126,7 +126,7 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
             <ul className="list-plain loss">
               {loss.claims.map((o) => (
                 <li key={nameOf(o)} className="bad-text">
-                  <span className="mono">{nameOf(o)}</span>: its data may go with it
+                  <span className="mono">{nameOf(o)}</span>: its data may be deleted
                 </li>
               ))}
               {loss.objects.map((o) => (
@@ -134,24 +134,24 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
                   {nameOf(o)}
                 </li>
               ))}
-              {loss.kept ? <li className="good-text">nothing of its secret inputs and generated values: they are kept</li> : null}
-              {!loss.kept && loss.secrets.length > 0 ? <li>secret inputs: {loss.secrets.join(', ')}</li> : null}
+              {!loss.kept && loss.secrets.length > 0 ? <li>Secret inputs: {loss.secrets.join(', ')}</li> : null}
               {!loss.kept && loss.generated.length > 0 ? (
                 <li className={loss.ran ? 'bad-text' : undefined}>
-                  generated values: {loss.generated.join(', ')}
-                  {loss.ran ? ': data encrypted with them cannot be read afterwards' : ': nothing ran with them'}
+                  Generated values: {loss.generated.join(', ')}
+                  {loss.ran ? ' (data encrypted with them becomes unreadable)' : ' (never used)'}
                 </li>
               ) : null}
-              {!loss.kept && loss.generated.length === 0 && loss.unknown && loss.ran ? <li className="bad-text">generated values, if there are any; data encrypted with them cannot be read afterwards</li> : null}
-              <li>registry rows: app, tiles and slots</li>
+              {!loss.kept && loss.generated.length === 0 && loss.unknown && loss.ran ? <li className="bad-text">Any generated values (data encrypted with them becomes unreadable)</li> : null}
+              <li>Portal registration: app, tiles and slots</li>
             </ul>
+            {loss.kept ? <p className="good-text">Kept: secrets and generated values</p> : null}
             {!loss.kept && loss.outlives.length > 0 ? (
               <p className="good-text">
-                not what is to be kept in any case: <span className="mono">{loss.outlives.join(', ')}</span>
+                Kept from a previous install: <span className="mono">{loss.outlives.join(', ')}</span>
               </p>
             ) : null}
             {keep || loss.secrets.length + loss.generated.length > 0 || loss.unknown ? (
-              <Checkbox id="remove-keep" label="keep values" help="secret inputs and generated values stay, for a later addon of this name" checked={keep} onChange={(e) => setKeep(e.target.checked)} />
+              <Checkbox id="remove-keep" label="Keep values" help="Keep secrets and generated values for a later install with the same name" checked={keep} onChange={(e) => setKeep(e.target.checked)} />
             ) : null}
           </div>
         </Card>
@@ -182,10 +182,10 @@ function RemoveAddress({ addon }: { addon: Addon }) {
     <div className="narrow stack">
       {error ? <Problem error={error} /> : null}
       <Card
-        title={`removing ${addon.name} deletes`}
+        title={`Removing ${addon.name} deletes`}
         foot={
           <div className="row">
-            <Button look="danger" whyNot={sending ? 'it is being removed' : undefined} onClick={() => void remove()}>
+            <Button look="danger" whyNot={sending ? 'The addon is being removed' : undefined} onClick={() => void remove()}>
               Remove {addon.name}
             </Button>
             <Button onClick={() => go({ page: 'list' })}>Back</Button>
@@ -193,8 +193,8 @@ function RemoveAddress({ addon }: { addon: Addon }) {
         }
       >
         <ul className="list-plain">
-          <li>registry rows: app, tiles and slots</li>
-          <li className="soft">what runs at {addon.address} is not this instance’s, and stays</li>
+          <li>Portal registration: app, tiles and slots</li>
+          <li className="soft">The service at {addon.address} is not affected</li>
         </ul>
       </Card>
     </div>

@@ -17,16 +17,16 @@ interface Rule {
 
 const rules: Rule[] = catalogue
 
-/** RulesPage says of one rule, or of all that a plan may name, what zae addon explain says. */
+/** The web equivalent of zae addon explain. */
 export default function RulesPage({ id }: { id: string | undefined }) {
   return id === undefined ? <All /> : <One key={id} id={id} />
 }
 
-/** wayBack leads to the plan that named the rule, or to all rules. */
+/** Links back to the referring plan, or else to the rule list. */
 function wayBack(): { to: Route; text: string } {
   const from = cameFrom()
-  if (from?.page === 'plan' || from?.page === 'values') return { to: from, text: from.page === 'plan' ? `plan of ${from.name}` : `values of ${from.name}` }
-  return { to: { page: 'rules' }, text: 'rules' }
+  if (from?.page === 'plan' || from?.page === 'values') return { to: from, text: from.page === 'plan' ? `Plan for ${from.name}` : `Values for ${from.name}` }
+  return { to: { page: 'rules' }, text: 'Rules' }
 }
 
 function One({ id }: { id: string }) {
@@ -35,8 +35,8 @@ function One({ id }: { id: string }) {
   if (!rule) {
     return (
       <>
-        <Head title="rules" pageKey={`rules/${id}`} back={back} />
-        <Notice kind="warn" title={`there is no rule ${id}`} />
+        <Head title="Rules" pageKey={`rules/${id}`} back={back} />
+        <Notice kind="warn" title={`Rule ${id} not found`} />
       </>
     )
   }
@@ -46,28 +46,28 @@ function One({ id }: { id: string }) {
       <div className="narrow">
         <Card>
           <dl className="facts">
-            <dt>what must hold</dt>
+            <dt>Requirement</dt>
             <dd>{rule.title}</dd>
-            <dt>why</dt>
+            <dt>Why</dt>
             <dd>{rule.why}</dd>
-            <dt>the way out</dt>
+            <dt>How to fix</dt>
             <dd>{rule.fix}</dd>
           </dl>
         </Card>
       </div>
       <p className="soft">{meaning(rule)}</p>
       <p className="small faint">
-        the same from a terminal: <code>zae addon explain {rule.id}</code>
+        From a terminal: <code>zae addon explain {rule.id}</code>
       </p>
     </>
   )
 }
 
 function meaning(rule: Rule): string {
-  if (rule.notice) return 'this is a notice: plans tell it to the admin who reads them; it refuses nothing'
-  if (rule.guardrail && rule.fixed) return 'this is a guardrail: the operator refuses the plan. The chart’s author can put it right.'
-  if (rule.guardrail) return 'this is a guardrail that warns: the operator says so in the plan, and refuses nothing'
-  return 'this is for authors: only zae addon lint tells of it'
+  if (rule.notice) return 'This notice appears in plans but does not block installation.'
+  if (rule.guardrail && rule.fixed) return 'If a chart violates this guardrail, the operator refuses the plan. The chart author must fix it.'
+  if (rule.guardrail) return 'This guardrail adds a warning to the plan but does not block installation.'
+  return 'This rule is for chart authors. Only zae addon lint reports it.'
 }
 
 function Severity({ rule }: { rule: Rule }) {
@@ -79,9 +79,9 @@ function All() {
   const notices = rules.filter((r) => r.notice)
   return (
     <>
-      <Head title="rules" pageKey="rules" back={{ to: { page: 'list' }, text: 'addons' }} sub="what the operator judges a chart by before it applies anything" />
-      <List title="guardrails" of={guardrails} />
-      {notices.length > 0 ? <List title="notices" of={notices} /> : null}
+      <Head title="Rules" pageKey="rules" back={{ to: { page: 'list' }, text: 'Addons' }} sub="The operator checks every chart against these rules before applying it." />
+      <List title="Guardrails" of={guardrails} />
+      {notices.length > 0 ? <List title="Notices" of={notices} /> : null}
     </>
   )
 }

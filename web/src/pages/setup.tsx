@@ -1,39 +1,38 @@
 import { useCallback } from 'react'
-import type { SetupState } from '../api/types'
 import { useRead } from '../flow/watch'
 import { useServices } from '../services'
 import { Badge, Bones, Button, Card, Icon, Notice, type Tone } from '../ui'
 import { Head, Problem } from './parts'
 
-const tones: Record<SetupState, Tone> = { ready: 'good', degraded: 'warn', 'needs-setup': 'warn', unknown: 'neutral' }
-const words: Record<SetupState, string> = { ready: 'ready', degraded: 'degraded', 'needs-setup': 'needs setup', unknown: 'unknown' }
+const tones: Record<string, Tone> = { ready: 'good', degraded: 'warn', 'needs-setup': 'warn', unknown: 'neutral' }
+const words: Record<string, string> = { ready: 'Ready', degraded: 'Degraded', 'needs-setup': 'Needs setup', unknown: 'Unknown' }
 
-/** SetupPage is what is left to do before an addon is useful, in the addon's own words. */
+/** Shows the setup checklist that the addon reports. */
 export default function SetupPage({ name }: { name: string }) {
   const { api } = useServices()
   const { doc, error, again } = useRead(useCallback((signal: AbortSignal) => api.setup(name, signal), [api, name]))
   return (
     <>
       <Head
-        title={`setup of ${name}`}
+        title={`Set up ${name}`}
         pageKey={`setup/${name}`}
-        back={{ to: { page: 'list' }, text: 'addons' }}
+        back={{ to: { page: 'list' }, text: 'Addons' }}
         badge={doc ? <Badge tone={tones[doc.state]}>{words[doc.state]}</Badge> : null}
       >
         <Button small icon="again" onClick={again}>
-          Look again
+          Check again
         </Button>
       </Head>
       {error ? error.status === 404 ? <Notice title={`${name} has no checklist`} /> : <Problem error={error} onAgain={again} /> : null}
       {doc?.note ? (
-        <Notice kind="warn" title="its state is not known">
+        <Notice kind="warn" title="Setup status unknown">
           <p>{doc.note}</p>
         </Notice>
       ) : null}
       {doc ? (
-        <Card title="checklist">
+        <Card title="Checklist">
           {doc.sections.length === 0 ? (
-            <p className="soft">there is nothing to set up</p>
+            <p className="soft">Nothing to set up</p>
           ) : (
             <ul className="progress">
               {doc.sections.map((s) => (
@@ -47,7 +46,7 @@ export default function SetupPage({ name }: { name: string }) {
                     {s.description ? <span className="small faint">{s.description}</span> : null}
                   </div>
                   <div className="row tight">
-                    {s.required ? <span className="field-mark">required</span> : null}
+                    {s.required ? <span className="field-mark">Required</span> : null}
                     <Badge tone={tones[s.state]}>{words[s.state]}</Badge>
                   </div>
                 </li>
@@ -56,15 +55,15 @@ export default function SetupPage({ name }: { name: string }) {
           )}
         </Card>
       ) : error ? null : (
-        <Bones label="asking the addon" />
+        <Bones label="Loading the checklist" />
       )}
     </>
   )
 }
 
 /**
- * consolePath lets through only what leads somewhere on this origin. A browser drops tabs and ends of lines from an address, and takes
- * \ for /, before it reads it: what has such marks in it, or a space or a control or format character, is no path.
+ * Accepts only same-origin paths. Browsers strip tabs and newlines from URLs and treat \ as /, so backslashes,
+ * whitespace and control characters are rejected.
  */
 export function consolePath(path: string): string | undefined {
   if (!/^\/(?!\/)[^\\\p{C}\p{Z}]*$/u.test(path)) return undefined

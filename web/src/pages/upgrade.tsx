@@ -10,21 +10,21 @@ import { Bones, Button, Card, count, Notice, Select, TextInput } from '../ui'
 import { Freshness, Head, Problem } from './parts'
 import { shortDigest } from './plan'
 
-/** UpgradePage asks for another version, or another chart, and has it planned. What runs keeps running. */
+/** Plans a change of chart or version without affecting the deployed revision. */
 export default function UpgradePage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   return (
     <>
       <Head
-        title={doc && !doc.lastAppliedChart ? `chart of ${name}` : `upgrade ${name}`}
+        title={doc && !doc.lastAppliedChart ? `Chart for ${name}` : `Upgrade ${name}`}
         pageKey={`upgrade/${name}`}
         back={{ to: { page: 'addon', name }, text: name }}
         badge={<Freshness stream={stream} onRefresh={refresh} />}
-        sub={doc && !doc.lastAppliedChart ? 'the instance plans it again; nothing of it runs before you install it' : 'the instance plans the change first; what runs keeps running until you install it'}
+        sub={doc && !doc.lastAppliedChart ? 'You will review a plan before anything is installed.' : 'The deployed version keeps running until you review and install the plan.'}
       />
-      {gone ? <Notice kind="warn" live title={`there is no addon ${name}`} /> : null}
+      {gone ? <Notice kind="warn" live title={`Addon ${name} not found`} /> : null}
       {error && !gone ? <Problem error={error} onAgain={refresh} /> : null}
-      {doc && !gone ? <Ask key={doc.name} doc={doc} /> : gone || error ? null : <Bones label="loading" />}
+      {doc && !gone ? <Ask key={doc.name} doc={doc} /> : gone || error ? null : <Bones label="Loading" />}
     </>
   )
 }
@@ -35,7 +35,7 @@ function Ask({ doc }: { doc: AddonChart }) {
   const { api, begun, flash } = useServices()
   const { go } = useRouter()
   const here = useHere()
-  // The query of a link is not shown; left as it is shown, the link is the one that it was.
+  // The query string is redacted. If the field is left unchanged, the original URL is used.
   const [shown, setRef] = useState(shownReference(doc.chart.ref))
   const [version, setVersion] = useState('')
   const [digest, setDigest] = useState('')
@@ -43,7 +43,7 @@ function Ask({ doc }: { doc: AddonChart }) {
   const [error, setError] = useState<ApiError>()
   const [elsewhere, setElsewhere] = useState(false)
   const [sending, setSending] = useState(false)
-  // What was there when the page was opened, or looked at since; a change is laid over nothing else.
+  // The addon as the user last reviewed it. Only this generation is patched.
   const [before, setBefore] = useState(doc)
   const form = useRef<HTMLFormElement>(null)
   const name = doc.name
@@ -52,7 +52,7 @@ function Ask({ doc }: { doc: AddonChart }) {
 
   const changed = () => {
     setElsewhere(true)
-    if (!here()) flash({ kind: 'warn', text: `${name} was changed by somebody else meanwhile, and is left as it is` })
+    if (!here()) flash({ kind: 'warn', text: `${name} was changed by another user, so your request was not applied` })
   }
 
   const submit = async (e: SyntheticEvent) => {
@@ -62,8 +62,8 @@ function Ask({ doc }: { doc: AddonChart }) {
     const found: Wrong = {}
     const source = readReference(ref, version || (ref.trim() === before.chart.ref ? (before.chart.version ?? '') : ''))
     if ('wrong' in source) found[source.field] = source.wrong
-    else if (source.ref.endsWith('?…')) found.ref = 'the part behind ? is not shown: give the whole link'
-    if (digest.trim() && !/^sha256:[0-9a-f]{64}$/.test(digest.trim())) found.digest = 'a digest is sha256: and 64 digits from 0 to f'
+    else if (source.ref.endsWith('?…')) found.ref = 'The query string is hidden. Enter the full URL.'
+    if (digest.trim() && !/^sha256:[0-9a-f]{64}$/.test(digest.trim())) found.digest = 'Digest must be sha256: followed by 64 lowercase hex digits'
     setWrong(found)
     if ('wrong' in source || Object.keys(found).length > 0) {
       requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus())
@@ -76,12 +76,12 @@ function Ask({ doc }: { doc: AddonChart }) {
       ...(digest.trim() ? { digest: digest.trim() } : {}),
     }))
     setSending(false)
-    if (came === 'elsewhere') changed()
+    if (came === 'conflict') changed()
     else if (came === 'planned') {
       if (here()) go({ page: 'plan', name })
-      else flash({ kind: 'good', text: `the change of ${name} is planned` })
+      else flash({ kind: 'good', text: `The change to ${name} is being planned` })
     } else if (here()) setError(came)
-    else flash({ kind: 'bad', text: `the change of ${name} was not planned: ${came.message}`, hint: came.hint })
+    else flash({ kind: 'bad', text: `Could not plan the change to ${name}: ${came.message}`, hint: came.hint })
   }
 
   const applied = doc.lastAppliedChart
@@ -90,18 +90,18 @@ function Ask({ doc }: { doc: AddonChart }) {
   return (
     <>
       {doc.suspended && applied ? (
-        <Notice title={`a change of ${name} is planned already, and not installed`}>
+        <Notice title={`${name} already has a pending change`}>
           <p>
-            it asks for {doc.chart.version ?? shownReference(doc.chart.ref)}. What you plan here comes on top of it, inputs included; <q>Cancel and put back</q> leads back to what runs, past both.
+            It requests {doc.chart.version ?? shownReference(doc.chart.ref)}. Your change builds on it, including its inputs. <q>Discard changes</q> reverts both.
           </p>
           <div className="row">
-            <Link to={{ page: 'plan', name }}>See what is planned</Link>
+            <Link to={{ page: 'plan', name }}>View pending change</Link>
           </div>
         </Notice>
       ) : null}
       {moved || elsewhere ? (
-        <Notice kind="warn" live title={`${name} was changed by somebody else meanwhile`}>
-          <p>it asks for {doc.chart.version ?? 'another chart'} now, at generation {doc.generation}. Nothing was sent.</p>
+        <Notice kind="warn" live title={`${name} was changed by another user`}>
+          <p>It now requests {doc.chart.version ?? 'a different chart'} (generation {doc.generation}). Your change was not sent.</p>
           <div className="row">
             <Button
               small
@@ -110,7 +110,7 @@ function Ask({ doc }: { doc: AddonChart }) {
                 setElsewhere(false)
               }}
             >
-              Go on from there
+              Load latest changes
             </Button>
           </div>
         </Notice>
@@ -118,10 +118,10 @@ function Ask({ doc }: { doc: AddonChart }) {
       {error ? <Problem error={error} /> : null}
       <form ref={form} onSubmit={(e) => void submit(e)} noValidate className="narrow">
         <Card
-          title="chart"
+          title="Chart"
           foot={
             <div className="row">
-              <Button type="submit" look="primary" whyNot={doc.deleting ? 'it is being removed' : moved ? 'somebody else changed it' : sending ? 'asking the instance to plan it' : undefined}>
+              <Button type="submit" look="primary" whyNot={doc.deleting ? 'The addon is being removed' : moved ? 'Another user changed the addon' : sending ? 'Requesting a plan' : undefined}>
                 Plan
               </Button>
               <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
@@ -130,38 +130,38 @@ function Ask({ doc }: { doc: AddonChart }) {
         >
           <div className="stack">
             <dl className="facts">
-              <dt>runs</dt>
+              <dt>Deployed</dt>
               <dd>
                 {applied ? (
                   <>
                     {applied.version || shownReference(applied.ref)} <code className="small faint">{shortDigest(applied.digest)}</code>
                   </>
                 ) : (
-                  'nothing yet'
+                  'Not installed'
                 )}
               </dd>
               {applied && applied.version === doc.chart.version ? null : (
                 <>
-                  <dt>asked for</dt>
+                  <dt>Desired</dt>
                   <dd>{doc.chart.version ?? shownReference(doc.chart.ref)}</dd>
                 </>
               )}
-              <dt>chart</dt>
+              <dt>Chart</dt>
               <dd className="mono small">{shownReference(doc.chart.ref)}</dd>
             </dl>
-            <TextInput id="up-version" label="version" help={`empty plans ${doc.chart.version ?? 'the same link'} again, with what its registry has by now`} value={version} onChange={(e) => setVersion(e.target.value)} error={wrong.version} />
+            <TextInput id="up-version" label="Version" help={`Leave empty to pull ${doc.chart.version ?? 'the same URL'} again`} value={version} onChange={(e) => setVersion(e.target.value)} error={wrong.version} />
             {ref === before.chart.ref ? (
               <Newer key={`${ref} ${before.chart.version ?? ''}`} name={name} asked={before.chart} chosen={version.trim()} onChoose={setVersion} />
             ) : null}
             {older ? (
               <p className="warn-text" role="status">
-                {asks} is older than {applied.version}, which runs: this is a downgrade. Data of the newer version may not be readable by it.
+                This is a downgrade: {asks} is older than the deployed version, {applied.version}, and may not be able to read its data.
               </p>
             ) : null}
-            <TextInput id="up-digest" label="digest" help="sha256:… that the archive must have; a new version drops the one before" value={digest} onChange={(e) => setDigest(e.target.value)} error={wrong.digest} />
+            <TextInput id="up-digest" label="Digest" help="Optional sha256:… digest to verify the chart archive. Changing the version clears the previous digest." value={digest} onChange={(e) => setDigest(e.target.value)} error={wrong.digest} />
             <details>
-              <summary>another chart</summary>
-              <TextInput id="up-ref" label="chart" help="oci://registry/path/chart, or an https:// link to a chart archive" value={shown} onChange={(e) => setRef(e.target.value)} error={wrong.ref} />
+              <summary>Use a different chart</summary>
+              <TextInput id="up-ref" label="Chart" help="oci://registry/path/chart or the https:// URL of a chart archive" value={shown} onChange={(e) => setRef(e.target.value)} error={wrong.ref} />
             </details>
           </div>
         </Card>
@@ -170,22 +170,22 @@ function Ask({ doc }: { doc: AddonChart }) {
   )
 }
 
-/** Newer are the newer versions that the registry has, to choose one from; or why there is none. Any other may be typed. */
+/** Offers the newer versions in the registry, or explains why there are none. */
 function Newer({ name, asked, chosen, onChoose }: { name: string; asked: Chart; chosen: string; onChoose: (version: string) => void }) {
   const { api } = useServices()
   const { doc, error } = useRead(useCallback((signal: AbortSignal) => api.versions(name, signal), [api, name]))
   const newer = doc?.newer ?? []
   const [text, help] = error
-    ? ['not known', [error.message, error.hint].filter(Boolean).join('. ')]
+    ? ['Unavailable', [error.message, error.hint].filter(Boolean).join('. ')]
     : !doc
-      ? ['one moment', 'the instance asks the registry of the chart']
+      ? ['Please wait', 'Fetching versions from the registry']
       : doc.note
-        ? ['none to choose from', doc.note]
+        ? ['None available', doc.note]
         : newer.length === 0
-          ? ['none', `the registry has no version that is newer than ${asked.version ?? 'this one'}`]
-          : [`${count(newer.length, 'version')} to choose from`, `what the registry has that is newer than ${asked.version ?? 'this one'}`]
+          ? ['None', `No versions newer than ${asked.version ?? 'this one'}`]
+          : [`${count(newer.length, 'version')} available`, `Versions newer than ${asked.version ?? 'this one'}`]
   return (
-    <Select label="newer versions" help={help} disabled={newer.length === 0} value={newer.includes(chosen) ? chosen : ''} onChange={(e) => onChoose(e.target.value)}>
+    <Select label="Newer versions" help={help} disabled={newer.length === 0} value={newer.includes(chosen) ? chosen : ''} onChange={(e) => onChoose(e.target.value)}>
       <option value="">{text}</option>
       {newer.map((v) => (
         <option key={v}>{v}</option>

@@ -4,7 +4,7 @@ import type { AddonChart, Group, Input } from '../api/types'
 
 const dir = 'corpus'
 
-/** What the API says of a schema of the corpus; the Go test of internal/portal holds it to be true. */
+/** The API response for a corpus schema. The portal's Go tests keep it up to date. */
 export type Answer = Pick<AddonChart, 'values' | 'secretKeys' | 'secretRefs'> & { inputs?: Input[]; groups?: Group[] }
 
 export const corpus = () =>
@@ -17,7 +17,7 @@ export function answerOf(name: string): Answer {
   return parse(readFileSync(`${dir}/${name}/api.json`, 'utf8')) as Answer
 }
 
-/** addonOf is the whole answer of an addon that runs, with what the corpus says of its inputs. */
+/** Builds a deployed addon from a corpus entry. */
 export function addonOf(name: string, over: Partial<AddonChart> = {}): AddonChart {
   return {
     name: 'example',

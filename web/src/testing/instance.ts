@@ -1,7 +1,6 @@
 import { parse } from '../api/json'
 import type { Addon, AddonChart, Audit, Availability, CreateRequest, PatchRequest, Plan, SecretRef } from '../api/types'
 
-/** What was asked of the instance. */
 export interface Asked {
   method: string
   path: string
@@ -18,21 +17,21 @@ interface Open {
   out: ReadableStreamDefaultController<Uint8Array>
 }
 
-/** Instance stands in for the API in tests of the pages: it keeps addons as the contract says, and plans when it is told to. */
+/** In-memory API for page tests. Tests play the operator by calling setPlan. */
 export class Instance {
   availability: Availability = { available: true }
   readonly charts = new Map<string, AddonChart>()
   addresses: Addon[] = []
   audit: Audit = { entries: [] }
   readonly asked: Asked[] = []
-  /** Answers in place of the instance, for paths that begin so: "PATCH /addon-charts". Each is used once unless it stays. */
+  /** Response overrides, matched by a prefix such as "PATCH /addon-charts". */
   private readonly instead: { at: string; answer: (asked: Asked) => Answer; stays: boolean }[] = []
   private open: Open[] = []
-  /** Keys of writes that were done. */
+  /** Idempotency keys of completed creates. */
   private readonly created = new Set<string>()
   private suffix = 0
 
-  /** writes are the calls that are no reading. */
+  /** Returns all non-GET requests. */
   writes() {
     return this.asked.filter((a) => a.method !== 'GET').map((a) => [`${a.method} ${a.path}${a.query}`, a.body])
   }
@@ -45,7 +44,7 @@ export class Instance {
     this.instead.push({ at, answer, stays: true })
   }
 
-  /** put has an addon as it is said to be, and tells who watches. */
+  /** Creates or updates an addon and notifies watchers. */
   put(name: string, parts: Partial<AddonChart> = {}) {
     const was = this.charts.get(name)
     const base: AddonChart = was ?? {
@@ -70,7 +69,7 @@ export class Instance {
     this.tell(name)
   }
 
-  /** plans is the operator, having looked at what is asked for. */
+  /** Publishes a plan for the current generation. */
   plans(name: string, plan: Plan, parts: Partial<AddonChart> = {}) {
     const doc = this.at(name)
     const refused = (plan.violations ?? []).length + (plan.valuesErrors ?? []).length > 0
@@ -83,7 +82,7 @@ export class Instance {
     return doc
   }
 
-  /** drop removes an addon, and tells who watches. */
+  /** Deletes an addon and notifies watchers. */
   drop(name: string) {
     this.charts.delete(name)
     this.say(`/addon-charts/${name}/events`, 'deleted', { name })
@@ -95,7 +94,7 @@ export class Instance {
     this.say('/addons/events', 'addons', this.list())
   }
 
-  /** cut ends every stream that is open. */
+  /** Closes all streams. */
   cut() {
     for (const { out } of this.open) out.close()
     this.open = []
@@ -162,7 +161,6 @@ export class Instance {
     return new Response(body, { headers: { 'Content-Type': 'text/event-stream' } })
   }
 
-  /** answers is what the instance answers to a call. */
   answers(asked: Asked): Response {
     const { method, path } = asked
     switch (`${method} ${path}`) {
@@ -235,7 +233,7 @@ export class Instance {
     return this.wrote(name)
   }
 
-  /** stored is where the secrets of a write are: in a Secret of its own. */
+  /** Each write stores its secrets in a new Secret. */
   private stored(name: string, values: Record<string, string> | undefined): Record<string, SecretRef> {
     const paths = Object.keys(values ?? {})
     if (paths.length === 0) return {}
@@ -272,7 +270,7 @@ export class Instance {
     return this.wrote(doc.name)
   }
 
-  /** wrote answers a write; who watches is told a moment later. */
+  /** Responds first and notifies watchers afterwards. */
   private wrote(name: string): Response {
     const { generation, observedGeneration, chart } = this.at(name)
     setTimeout(() => {

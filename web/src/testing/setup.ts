@@ -1,11 +1,12 @@
 import { cleanup, configure } from '@testing-library/react'
 import { afterEach } from 'vitest'
 
-configure({ asyncUtilTimeout: 15_000 })
+// The default error serializes the whole DOM on every failed poll.
+configure({ asyncUtilTimeout: 15_000, getElementError: (message) => new Error(message ?? undefined) })
 
 afterEach(cleanup)
 
-// What the test's browser lacks: it has no screen to scroll, and nothing to lay over it.
+// jsdom implements neither scrolling nor modal dialogs.
 window.scrollTo = () => undefined
 window.scrollBy = () => undefined
 window.CSS = { escape: (text: string) => text } as typeof CSS

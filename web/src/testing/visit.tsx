@@ -5,7 +5,7 @@ import { pathOf, RouterProvider, type Route } from '../router'
 import { Announcer } from '../ui'
 import type { Instance } from './instance'
 
-/** visit opens the page at an address, as an admin who is signed in. */
+/** Renders a route as a signed-in admin. */
 export function visit(instance: Instance, to: Route) {
   window.history.replaceState(null, '', pathOf(to))
   vi.stubGlobal('fetch', instance.fetch)
@@ -26,7 +26,7 @@ export function visit(instance: Instance, to: Route) {
   return { ...shown, session }
 }
 
-/** arrived waits until the page with a heading is there, and has focus on it. */
+/** Waits until the page's heading has focus. */
 export async function arrived(title: string | RegExp) {
   const heading = await screen.findByRole('heading', { level: 1, name: title })
   await waitFor(() => {
@@ -34,7 +34,7 @@ export async function arrived(title: string | RegExp) {
   })
 }
 
-/** everywhere is all text that the page holds, typed or written. */
+/** Returns all text in the DOM, inputs, URL and storage, for leak checks. */
 export function everywhere(): string {
   const typed = [...document.querySelectorAll<HTMLInputElement>('input, textarea')].map((e) => e.value)
   return [document.documentElement.outerHTML, ...typed, window.location.href, ...kept(sessionStorage), ...kept(localStorage)].join('\n')

@@ -4,15 +4,12 @@ type Announce = (text: string) => void
 
 const Context = createContext<Announce>(() => undefined)
 
-/** useAnnounce gives what says a change aloud to those who do not see it. */
+/** Returns a function that announces text to screen readers. */
 export function useAnnounce(): Announce {
   return useContext(Context)
 }
 
-/**
- * Announcer holds the page's one polite live region. What is said twice in a row is said once; of what comes within half
- * a second, the last is said.
- */
+/** Provides the page's polite live region. Announcements are debounced and repeats are skipped. */
 export function Announcer({ children }: { children: ReactNode }) {
   const [text, setText] = useState('')
   const timer = useRef<number | undefined>(undefined)
@@ -24,7 +21,7 @@ export function Announcer({ children }: { children: ReactNode }) {
   return (
     <Context value={announce}>
       {children}
-      <div className="hidden-text" role="status" aria-live="polite">
+      <div className="sr-only" role="status" aria-live="polite">
         {text}
       </div>
     </Context>

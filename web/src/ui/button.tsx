@@ -5,14 +5,13 @@ interface Props extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled'
   look?: 'plain' | 'primary' | 'danger' | 'quiet'
   small?: boolean
   icon?: IconName
-  /** Why it cannot be pressed now. It stays reachable by keyboard, and the reason is read with it. */
+  /** Disables the button. It stays focusable, and screen readers announce this reason. */
   whyNot?: string | undefined
-  /** Shows the reason beside it; otherwise it is only read, for a page that shows it elsewhere. */
+  /** If false, the reason is available only to screen readers. */
   showWhy?: boolean
   children: ReactNode
 }
 
-/** Button is never dead without a word: what keeps it from being pressed is said. */
 export function Button({ look = 'plain', small, icon, whyNot, showWhy = true, children, onClick, className, ...rest }: Props) {
   const why = useId()
   const press = (e: MouseEvent<HTMLButtonElement>) => {
@@ -30,7 +29,7 @@ export function Button({ look = 'plain', small, icon, whyNot, showWhy = true, ch
         {children}
       </button>
       {whyNot ? (
-        <span id={why} className={showWhy ? 'small soft' : 'hidden-text'}>
+        <span id={why} className={showWhy ? 'small soft' : 'sr-only'}>
           {whyNot}
         </span>
       ) : null}

@@ -2,7 +2,7 @@ import { useId, type ReactNode } from 'react'
 
 interface Props {
   title?: ReactNode
-  /** What stands at the end of the line with the title. */
+  /** Shown at the end of the title row. */
   aside?: ReactNode
   foot?: ReactNode
   className?: string
@@ -10,7 +10,6 @@ interface Props {
   children?: ReactNode
 }
 
-/** Card is a part of a page that has a heading of its own. */
 export function Card({ title, aside, foot, className, id, children }: Props) {
   const heading = useId()
   return (

@@ -3,12 +3,12 @@ import { useEffect, useId, useRef, type ReactNode } from 'react'
 interface Props {
   title: string
   children: ReactNode
-  /** The buttons, the way out first. */
+  /** The buttons, with the cancel button first. */
   foot: ReactNode
   onClose: () => void
 }
 
-/** Dialog asks something before anything else goes on. Escape is the way out, and focus goes back to where it was. */
+/** A modal dialog. Escape closes it and restores focus. */
 export function Dialog({ title, children, foot, onClose }: Props) {
   const heading = useId()
   const ref = useRef<HTMLDialogElement>(null)

@@ -3,11 +3,11 @@ import { Icon } from './icon'
 
 export interface FieldProps {
   label: ReactNode
-  /** Small words beside the label: required, changed, generated. */
+  /** Tags next to the label, such as "Required". */
   marks?: ReactNode
   help?: ReactNode
   error?: ReactNode
-  /** The control's id, for links that lead to it. */
+  /** The control's DOM ID. */
   id?: string
 }
 
@@ -17,7 +17,7 @@ interface Wiring {
   'aria-invalid': true | undefined
 }
 
-/** Field is a control with its label, its help and what is wrong with it, tied together for those who do not see them. */
+/** Links a control to its label, help and error for screen readers. */
 export function Field({ label, marks, help, error, id, children }: FieldProps & { children: (wiring: Wiring) => ReactNode }) {
   const own = useId()
   const control = id ?? own
@@ -74,7 +74,6 @@ export function Select({ label, marks, help, error, id, children, ...rest }: Fie
   )
 }
 
-/** Checkbox has its label after it. */
 export function Checkbox({ label, marks, help, error, id, ...rest }: FieldProps & Omit<InputHTMLAttributes<HTMLInputElement>, 'id' | 'type'>) {
   const own = useId()
   const control = id ?? own

@@ -1,4 +1,4 @@
-/** Strokes on a grid of 24. None says anything that the text beside it does not. */
+/** Decorative icons on a 24×24 grid. */
 const paths = {
   plus: 'M12 5v14M5 12h14',
   search: 'M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14M20 20l-4-4',

@@ -9,11 +9,10 @@ interface Props {
   kind?: Kind
   title?: ReactNode
   children?: ReactNode
-  /** Says it aloud when it appears; not for what is there from the start. */
+  /** Announces the notice when it appears. Omit for notices present on page load. */
   live?: boolean
 }
 
-/** Notice is something to know before going on. */
 export function Notice({ kind = 'info', title, children, live }: Props) {
   return (
     <div className={`notice ${kind}`} role={live ? (kind === 'bad' ? 'alert' : 'status') : undefined}>

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
 
-/** ago says how long ago something was, as the command line does on a terminal. */
+/** Formats a relative time like the CLI does. */
 export function ago(at: number, now: number): string {
   const s = Math.max(0, Math.round((now - at) / 1000))
   if (s < 5) return 'just now'
@@ -10,7 +10,7 @@ export function ago(at: number, now: number): string {
   return `${Math.round(s / 86400)} d ago`
 }
 
-/** One clock of a pace for all who look at it: a list of 500 rows has one timer. */
+/** Shared by all subscribers with the same interval, so 500 rows need only one timer. */
 class Clock {
   private readonly listeners = new Set<() => void>()
   private timer: ReturnType<typeof setInterval> | undefined
@@ -27,7 +27,7 @@ class Clock {
     }
   }
 
-  /** The time of the last tick, or about now when nobody has looked since. */
+  /** The time of the last tick, refreshed if the clock was idle. */
   now = () => {
     if (Date.now() - this.time >= this.every) this.time = Date.now()
     return this.time
@@ -49,13 +49,13 @@ function clockOf(every: number): Clock {
   return clock
 }
 
-/** useNow is the time, told again every so many milliseconds. */
+/** Returns the current time, updated at an interval in milliseconds. */
 export function useNow(every: number): number {
   const clock = clockOf(every)
   return useSyncExternalStore(clock.subscribe, clock.now)
 }
 
-/** Ago is a time as how long ago it was, with the time itself for who points at it. */
+/** A relative time with the absolute time as its tooltip. */
 export function Ago({ at, now }: { at: string; now: number }) {
   const time = Date.parse(at)
   if (Number.isNaN(time)) return null

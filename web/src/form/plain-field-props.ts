@@ -1,0 +1,34 @@
+import type { InputState } from '../api/types'
+import type { Edit } from './editing'
+import type { Field, Kind } from './fields'
+import type { Result } from './judge'
+
+/** Shared by PlainField and its controls. */
+export interface PlainProps {
+  field: Field
+  /** The title of the enclosing group. */
+  group: string
+  /** Includes optimistic updates; undefined if unset. */
+  value: unknown
+  /** As last returned by the API. */
+  saved: unknown
+  /** The deployed value. Meaningful only if `compared` is true. */
+  before: unknown
+  compared: boolean
+  /** The addon has never been installed. */
+  fresh: boolean
+  edit: Edit | undefined
+  /** A write is in flight. */
+  busy: boolean
+  /** Why the last write failed. */
+  failure: string | undefined
+  /** The plan's error for this field. */
+  error: string | undefined
+  state: InputState | undefined
+  disabled: boolean
+  onEdit: (field: Field, control: Kind, draft: unknown, result: Result) => void
+  onEnter: (id: string) => void
+  onLeave: (id: string) => void
+  /** Sends pending edits immediately. */
+  onDone: () => boolean
+}
