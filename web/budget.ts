@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib'
 import type { Plugin } from 'vite'
 
 /** Fails the build if the gzipped entry chunk and its static imports exceed a size in bytes. */
-export function budget(most: number): Plugin {
+export function budget(maxBytes: number): Plugin {
   return {
     name: 'budget',
     apply: 'build',
@@ -17,8 +17,8 @@ export function budget(most: number): Plugin {
         size += gzipSync(file.code).length
         waiting.push(...file.imports)
       }
-      const text = `initial JavaScript: ${(size / 1024).toFixed(1)} KiB gzipped (limit ${(most / 1024).toFixed(0)} KiB)`
-      if (size > most) this.error(text)
+      const text = `initial JavaScript: ${(size / 1024).toFixed(1)} KiB gzipped (limit ${(maxBytes / 1024).toFixed(0)} KiB)`
+      if (size > maxBytes) this.error(text)
       this.info(text)
     },
   }

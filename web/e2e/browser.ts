@@ -3,29 +3,29 @@ import { join } from 'node:path'
 import axe from 'axe-core'
 import { chromium, type Browser, type BrowserContext, type Locator, type Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect } from 'vitest'
-import { eventually, world } from './world'
+import { eventually, testbed } from './world'
 
 /** Launches a browser for a test file. After each test, checks its sessions for errors and leaked secrets. */
-export function visits(): (options?: Parameters<Browser['newContext']>[0]) => Promise<Visitor> {
+export function browserFixture(): (options?: Parameters<Browser['newContext']>[0]) => Promise<Visitor> {
   let browser: Browser
-  let here: Visitor[] = []
+  let visitors: Visitor[] = []
   beforeAll(async () => {
     browser = await launch()
   })
   afterEach(async ({ task }) => {
-    const all = here
-    here = []
+    const all = visitors
+    visitors = []
     if (task.result?.state === 'fail') {
-      for (const v of all) process.stderr.write(`${task.name}: ${await v.seen()}\n`)
+      for (const v of all) process.stderr.write(`${task.name}: ${await v.describe()}\n`)
       for (const v of all) await v.context.close()
       return
     }
-    for (const v of all) await v.leave()
+    for (const v of all) await v.close()
   })
   afterAll(async () => browser.close())
   return async (options) => {
-    const v = await Visitor.come(browser, options)
-    here.push(v)
+    const v = await Visitor.create(browser, options)
+    visitors.push(v)
     return v
   }
 }
@@ -33,7 +33,7 @@ export function visits(): (options?: Parameters<Browser['newContext']>[0]) => Pr
 /** Starts Chromium with background networking disabled. */
 async function launch(): Promise<Browser> {
   return chromium.launch({
-    executablePath: world.chromium,
+    executablePath: testbed.chromium,
     timeout: 120_000,
     args: [
       '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
@@ -43,7 +43,7 @@ async function launch(): Promise<Browser> {
 }
 
 /** The encodings in which a secret could leak: raw, JSON, URL, and base64 at each alignment. */
-function forms(secret: string): string[] {
+function encodings(secret: string): string[] {
   const out = [secret, JSON.stringify(secret).slice(1, -1), encodeURIComponent(secret), new URLSearchParams({ s: secret }).toString().slice(2)]
   for (let pad = 0; pad < 3; pad++) {
     const text = Buffer.from('x'.repeat(pad) + secret).toString('base64')
@@ -55,9 +55,9 @@ function forms(secret: string): string[] {
 
 /** An isolated browser context that records its console output and requests. */
 export class Visitor {
-  readonly said: string[] = []
-  readonly broken: string[] = []
-  readonly addresses: string[] = []
+  readonly consoleLog: string[] = []
+  readonly errors: string[] = []
+  readonly requestLog: string[] = []
   /** Console errors to ignore. The browser logs one for every failed request. */
   readonly expected: RegExp[] = [/Failed to load resource/]
 
@@ -66,14 +66,14 @@ export class Visitor {
     readonly page: Page,
   ) {
     page.on('console', (message) => {
-      this.said.push(`${message.type()}: ${message.text()}`)
-      if (message.type() === 'error') this.broken.push(message.text())
+      this.consoleLog.push(`${message.type()}: ${message.text()}`)
+      if (message.type() === 'error') this.errors.push(message.text())
     })
-    page.on('pageerror', (error) => this.broken.push(String(error)))
-    context.on('request', (request) => this.addresses.push(`${request.method()} ${request.url()}`))
+    page.on('pageerror', (error) => this.errors.push(String(error)))
+    context.on('request', (request) => this.requestLog.push(`${request.method()} ${request.url()}`))
   }
 
-  static async come(browser: Browser, options: Parameters<Browser['newContext']>[0] = {}): Promise<Visitor> {
+  static async create(browser: Browser, options: Parameters<Browser['newContext']>[0] = {}): Promise<Visitor> {
     const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, locale: 'en-GB', ...options })
     context.setDefaultTimeout(60_000)
     return new Visitor(context, await context.newPage())
@@ -81,17 +81,17 @@ export class Visitor {
 
   /** Opens a page and signs in at the provider. */
   async signIn(user = 'admin', path = ''): Promise<void> {
-    await this.page.goto(world.url + path)
-    const here = this.page.getByRole('button', { name: /^sign in/i }).filter({ hasNotText: 'Sign in as' })
+    await this.page.goto(testbed.url + path)
+    const visitors = this.page.getByRole('button', { name: /^sign in/i }).filter({ hasNotText: 'Sign in as' })
     const there = this.page.getByRole('button', { name: `Sign in as ${user}`, exact: true })
-    await here.or(there).first().waitFor()
-    if (!(await there.isVisible())) await here.first().click()
+    await visitors.or(there).first().waitFor()
+    if (!(await there.isVisible())) await visitors.first().click()
     await there.click()
-    await this.page.waitForURL((url) => url.href.startsWith(world.url) && !url.searchParams.has('code'))
+    await this.page.waitForURL((url) => url.href.startsWith(testbed.url) && !url.searchParams.has('code'))
   }
 
   /** Collects everything that a script, an extension or an onlooker could read. */
-  async everything(): Promise<string> {
+  async readableText(): Promise<string> {
     const inside = await this.page.evaluate(async () => {
       const values = [...document.querySelectorAll<HTMLInputElement>('input, textarea, select')].map((e) => e.value)
       const databases = 'databases' in indexedDB ? (await indexedDB.databases()).map((d) => d.name) : []
@@ -100,22 +100,22 @@ export class Visitor {
         history.state, document.title, databases, await caches.keys(), performance.getEntries().map((e) => e.name),
       ])
     })
-    return [inside, ...this.said, ...this.broken, ...this.addresses].join('\n')
+    return [inside, ...this.consoleLog, ...this.errors, ...this.requestLog].join('\n')
   }
 
   /** Fails if the canary appears anywhere. */
-  async keepsSecret(): Promise<void> {
-    const text = await this.everything()
+  async expectNoLeak(): Promise<void> {
+    const text = await this.readableText()
     // Positive control: the search must be able to find the canary.
-    expect(forms(world.canary).some((form) => JSON.stringify({ sent: world.canary }).includes(form))).toBe(true)
-    for (const form of forms(world.canary)) {
+    expect(encodings(testbed.canary).some((form) => JSON.stringify({ sent: testbed.canary }).includes(form))).toBe(true)
+    for (const form of encodings(testbed.canary)) {
       const at = text.indexOf(form)
       if (at >= 0) throw new Error(`secret leaked: …${text.slice(Math.max(0, at - 120), at)}[here]`)
     }
   }
 
   /** Fails on serious or critical axe violations. */
-  async accessible(): Promise<void> {
+  async expectAccessible(): Promise<void> {
     await this.page.evaluate(axe.source) // the CSP would block a script tag
     const found = await this.page.evaluate(async () => {
       const lib = (globalThis as unknown as { axe: typeof axe }).axe
@@ -134,19 +134,19 @@ export class Visitor {
   }
 
   /** Saves a screenshot for the docs if SCREENSHOTS is set. */
-  async picture(name: 'addons' | 'install-form' | 'plan'): Promise<void> {
-    if (world.screenshots === '') return
-    mkdirSync(world.screenshots, { recursive: true })
+  async screenshot(name: 'addons' | 'install-form' | 'plan'): Promise<void> {
+    if (testbed.screenshots === '') return
+    mkdirSync(testbed.screenshots, { recursive: true })
     const size = this.page.viewportSize() ?? { width: 1280, height: 900 }
     // Grow the viewport so that the sticky footer does not cover content.
     const height = await this.page.evaluate(() => document.documentElement.scrollHeight)
     await this.page.setViewportSize({ width: size.width, height: Math.max(size.height, height) })
-    await this.page.screenshot({ path: join(world.screenshots, `${name}.png`), animations: 'disabled' })
+    await this.page.screenshot({ path: join(testbed.screenshots, `${name}.png`), animations: 'disabled' })
     await this.page.setViewportSize(size)
   }
 
   /** Fails if anything overflows the page or its container horizontally. */
-  async fits(): Promise<void> {
+  async expectNoOverflow(): Promise<void> {
     const out = await this.page.evaluate(() => {
       const { scrollWidth, clientWidth } = document.documentElement
       const found = scrollWidth > clientWidth ? [`${String(scrollWidth)} px in ${String(clientWidth)}`] : []
@@ -161,15 +161,15 @@ export class Visitor {
   }
 
   /** Runs the checks that apply to every page state. */
-  async looked(): Promise<void> {
-    await this.accessible()
-    await this.fits()
-    await this.keepsSecret()
+  async checkPage(): Promise<void> {
+    await this.expectAccessible()
+    await this.expectNoOverflow()
+    await this.expectNoLeak()
   }
 
   /** Navigates with a full page load. */
   async go(path: string): Promise<void> {
-    await this.page.goto(world.url + path)
+    await this.page.goto(testbed.url + path)
   }
 
   heading(name: string | RegExp): Locator {
@@ -184,7 +184,7 @@ export class Visitor {
     return this.page.getByRole('link', { name, ...(typeof name === 'string' ? { exact: true } : {}) })
   }
 
-  box(name: string): Locator {
+  textbox(name: string): Locator {
     return this.page.getByRole('textbox', { name, exact: true })
   }
 
@@ -194,7 +194,7 @@ export class Visitor {
     await field.waitFor({ state: 'attached' })
     const folded = this.page.locator('details:not([open])').filter({ has: field })
     if ((await folded.count()) > 0) await folded.locator('summary').first().click()
-    await shows(field)
+    await waitVisible(field)
     return field
   }
 
@@ -207,9 +207,9 @@ export class Visitor {
   }
 
   /** Waits for a button to be enabled. Disabled buttons use aria-disabled. */
-  async able(name: string): Promise<Locator> {
+  async enabledButton(name: string): Promise<Locator> {
     const button = this.page.locator('button:not([aria-disabled])', { hasText: new RegExp(`^${name}$`) })
-    await shows(button)
+    await waitVisible(button)
     return button
   }
 
@@ -232,41 +232,41 @@ export class Visitor {
 
   /** Counts requests whose "METHOD path" has this prefix. */
   requests(from: string): number {
-    return this.addresses.filter((a) => a.replace(new URL(world.url).origin, '').startsWith(from)).length
+    return this.requestLog.filter((a) => a.replace(new URL(testbed.url).origin, '').startsWith(from)).length
   }
 
   /** Waits until no request is made for a while. Fails if the page keeps polling. */
-  async settles(during = 1500): Promise<void> {
+  async waitForIdle(during = 1500): Promise<void> {
     let was = -1
     await eventually(
       'no request',
       async () => {
-        const is = this.addresses.length
+        const is = this.requestLog.length
         if (is === was) return true
         was = is
         await new Promise((resolve) => setTimeout(resolve, during))
-        return this.addresses.length === is
+        return this.requestLog.length === is
       },
       60_000,
     )
   }
 
   /** Describes the page for a failure report. */
-  async seen(): Promise<string> {
+  async describe(): Promise<string> {
     const text = await this.page.locator('body').innerText({ timeout: 2000 }).catch(() => 'nothing')
-    return [this.page.url(), text, ...this.said.slice(-10), ...this.addresses.slice(-12)].join('\n')
+    return [this.page.url(), text, ...this.consoleLog.slice(-10), ...this.requestLog.slice(-12)].join('\n')
   }
 
   /** Closes the context after checking for console errors, CSP violations and leaked secrets. */
-  async leave(): Promise<void> {
-    if (this.page.url().startsWith(world.url)) await this.keepsSecret()
-    const broken = this.broken.filter((text) => !this.expected.some((known) => known.test(text)))
+  async close(): Promise<void> {
+    if (this.page.url().startsWith(testbed.url)) await this.expectNoLeak()
+    const broken = this.errors.filter((text) => !this.expected.some((known) => known.test(text)))
     await this.context.close()
     expect(broken).toEqual([])
   }
 }
 
 /** Waits for an element. The timeout covers the operator's one-minute retry of a render that timed out. */
-export async function shows(what: Locator, within = 120_000): Promise<void> {
+export async function waitVisible(what: Locator, within = 120_000): Promise<void> {
   await what.first().waitFor({ state: 'visible', timeout: within })
 }

@@ -1,6 +1,6 @@
 // Client for the test environment that testbed/e2e/page_test.go provides.
 
-export interface World {
+export interface Testbed {
   /** URLs of the page and the control server. */
   url: string
   control: string
@@ -15,13 +15,13 @@ export interface World {
   screenshots: string
 }
 
-const told = process.env.ZAE_E2E
-if (told === undefined) throw new Error('run through make e2e RUN=TestPage')
+const config = process.env.ZAE_E2E
+if (config === undefined) throw new Error('run through make e2e RUN=TestPage')
 
-export const world = JSON.parse(told) as World
+export const testbed = JSON.parse(config) as Testbed
 
 /** An action or fault for the control server to perform. */
-export interface Order {
+export interface Command {
   do: 'front' | 'cut' | 'operator-stop' | 'operator-start' | 'zae' | 'api' | 'kubectl' | 'secret-holds' | 'push' | 'end-sessions'
   args?: string[]
   method?: string
@@ -35,7 +35,7 @@ export interface Order {
   yaml?: string
 }
 
-export interface Done {
+export interface CommandResult {
   error?: string
   cut?: number
   exit?: number
@@ -50,16 +50,16 @@ export interface Done {
 }
 
 /** Runs a command on the control server and throws if it fails. */
-export async function ask(order: Order): Promise<Done> {
-  const response = await fetch(world.control, { method: 'POST', body: JSON.stringify(order) })
-  const done = (await response.json()) as Done
-  if (done.error !== undefined) throw new Error(`${order.do}: ${done.error}`)
+export async function control(command: Command): Promise<CommandResult> {
+  const response = await fetch(testbed.control, { method: 'POST', body: JSON.stringify(command) })
+  const done = (await response.json()) as CommandResult
+  if (done.error !== undefined) throw new Error(`${command.do}: ${done.error}`)
   return done
 }
 
 /** Calls the API as another user. */
-export async function api(method: string, path: string, body?: unknown): Promise<Done> {
-  return ask({ do: 'api', method, path: '/api/portal' + path, ...(body === undefined ? {} : { body }) })
+export async function api(method: string, path: string, body?: unknown): Promise<CommandResult> {
+  return control({ do: 'api', method, path: '/api/portal' + path, ...(body === undefined ? {} : { body }) })
 }
 
 export async function eventually(what: string, holds: () => Promise<boolean>, within = 120_000): Promise<void> {

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { App } from './app'
 import { pathOf } from './router'
 import { fakeClock } from './testing/clock'
-import { Instance, problem } from './testing/instance'
+import { FakeServer, problem } from './testing/instance'
 
 beforeEach(fakeClock)
 beforeEach(() => {
@@ -57,7 +57,7 @@ describe('App', () => {
     window.history.replaceState(null, '', pathOf({ page: 'add' }))
     const key = `oidc.user:${issuer}:zaentrum-web`
     sessionStorage.setItem(key, JSON.stringify({ access_token: 'a', token_type: 'Bearer', scope: 'openid', profile: { sub: 's', preferred_username: 'ada' }, expires_at: Math.floor(Date.now() / 1000) + 600 }))
-    const instance = new Instance()
+    const instance = new FakeServer()
     vi.stubGlobal('fetch', (input: string, init?: RequestInit) => {
       if (input.endsWith('/config.json')) return Promise.resolve(Response.json({ issuer, clientId: 'zaentrum-web' }))
       return instance.fetch(input, init)

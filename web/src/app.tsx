@@ -1,20 +1,20 @@
 import { lazy, Suspense, useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
-import { Api, type Bearer } from './api/client'
+import { Api, type TokenSource } from './api/client'
 import { ApiError, asApiError } from './api/problem'
 import { signedInAgain } from './api/signed'
 import type { Availability, PageConfig } from './api/types'
 import { Session } from './auth/session'
-import { Beside, Broken, NotAdmin, SignInAgain, SignInPage, Waiting } from './auth/pages'
-import { Boundary } from './boundary'
+import { ForwardedPage, ConfigError, NotAdmin, SessionExpiredDialog, SignInPage, Waiting } from './auth/pages'
+import { ErrorBoundary } from './boundary'
 import { base, pathOf, RouterProvider, useRouter } from './router'
 import { ServicesContext, type Flash, type Services } from './services'
 import { Shell } from './shell'
 import { ListPage } from './pages/list'
-import { Nowhere } from './pages/nowhere'
-import { Announcer, Bones, useAnnounce } from './ui'
+import { NotFoundPage } from './pages/nowhere'
+import { Announcer, Skeleton, useAnnounce } from './ui'
 
 /** Pages outside the initial bundle. */
-const later = {
+const lazyPages = {
   add: () => import('./pages/add'),
   addon: () => import('./pages/addon'),
   change: () => import('./pages/change'),
@@ -23,39 +23,39 @@ const later = {
   setup: () => import('./pages/setup'),
   rules: () => import('./pages/rules'),
 }
-const AddPage = lazy(later.add)
-const AddonPage = lazy(later.addon)
-const ChangePage = lazy(later.change)
-const UpgradePage = lazy(later.upgrade)
-const RemovePage = lazy(later.remove)
-const SetupPage = lazy(later.setup)
-const RulesPage = lazy(later.rules)
+const AddPage = lazy(lazyPages.add)
+const AddonPage = lazy(lazyPages.addon)
+const ChangePage = lazy(lazyPages.change)
+const UpgradePage = lazy(lazyPages.upgrade)
+const RemovePage = lazy(lazyPages.remove)
+const SetupPage = lazy(lazyPages.setup)
+const RulesPage = lazy(lazyPages.rules)
 
 /** Lazy pages are preloaded after this delay so that navigation is instant. */
-const readLater = 2000
+const preloadDelayMs = 2000
 
 /** Root component: loads the sign-in configuration, then authenticates. */
 export function App() {
   const [config, setConfig] = useState<PageConfig | ApiError>()
-  const [turn, setTurn] = useState(0)
+  const [attempt, setAttempt] = useState(0)
   useEffect(() => {
-    let gone = false
+    let unmounted = false
     readConfig().then(
       (c) => {
-        if (!gone) setConfig(c)
+        if (!unmounted) setConfig(c)
       },
       (err: unknown) => {
-        if (!gone) setConfig(asApiError(err))
+        if (!unmounted) setConfig(asApiError(err))
       },
     )
     return () => {
-      gone = true
+      unmounted = true
     }
-  }, [turn])
+  }, [attempt])
   return (
     <Announcer>
       <RouterProvider>
-        {config === undefined ? <Waiting /> : config instanceof Error ? <Broken error={config} onAgain={() => setTurn((n) => n + 1)} /> : <SignedIn config={config} />}
+        {config === undefined ? <Waiting /> : config instanceof Error ? <ConfigError error={config} onRetry={() => setAttempt((n) => n + 1)} /> : <AuthGate config={config} />}
       </RouterProvider>
     </Announcer>
   )
@@ -69,9 +69,9 @@ async function readConfig(): Promise<PageConfig> {
   return config
 }
 
-function SignedIn({ config }: { config: PageConfig }) {
+function AuthGate({ config }: { config: PageConfig }) {
   const session = useMemo(() => new Session(config), [config])
-  const signIn = useSyncExternalStore(session.subscribe, session.now)
+  const signIn = useSyncExternalStore(session.subscribe, session.getSnapshot)
   const started = useRef<Session>(undefined)
   const { route } = useRouter()
   const announce = useAnnounce()
@@ -110,28 +110,28 @@ function SignedIn({ config }: { config: PageConfig }) {
     case 'leaving':
       return <Waiting label="Contacting the sign-in provider" />
     case 'forwarded':
-      return <Beside />
+      return <ForwardedPage />
     case 'in':
       if (route.page === 'signed-in') return <Waiting />
       // The key resets the page for a different user but preserves it when the same user signs in again.
       return (
         <>
           {signIn.ended ? (
-            <SignInAgain ended={signIn.ended} onBeside={() => void session.signInBeside()} onHere={() => void session.signIn()} onLater={session.later} />
+            <SessionExpiredDialog ended={signIn.ended} onNewTab={() => void session.signInWithNewTab()} onRedirect={() => void session.signIn()} onDismiss={session.dismissPrompt} />
           ) : null}
-          <Inside key={signIn.sub} session={session} who={signIn.who} />
+          <AuthenticatedApp key={signIn.sub} session={session} userName={signIn.userName} />
         </>
       )
   }
 }
 
-export function Inside({ session, who }: { session: Pick<Session, keyof Bearer | 'signOut' | 'signInAsOther'>; who: string }) {
+export function AuthenticatedApp({ session, userName }: { session: Pick<Session, keyof TokenSource | 'signOut' | 'signInAsOther'>; userName: string }) {
   const api = useMemo(() => new Api({ bearer: session }), [session])
   const [flashes, setFlashes] = useState<Flash[]>([])
   const [availability, setAvailability] = useState<Availability>()
   const [error, setError] = useState<ApiError>()
-  const [turn, setTurn] = useState(0)
-  const begun = useRef<Services['begun']>(new Map())
+  const [attempt, setAttempt] = useState(0)
+  const pendingChanges = useRef<Services['pendingChanges']>(new Map())
 
   useEffect(() => {
     const abort = new AbortController()
@@ -145,50 +145,50 @@ export function Inside({ session, who }: { session: Pick<Session, keyof Bearer |
       },
     )
     return () => abort.abort()
-  }, [api, turn])
+  }, [api, attempt])
 
   useEffect(() => {
-    const again = () => setTurn((n) => n + 1)
+    const again = () => setAttempt((n) => n + 1)
     window.addEventListener(signedInAgain, again)
     return () => window.removeEventListener(signedInAgain, again)
   }, [])
 
   useEffect(() => {
     const timer = setTimeout(() => {
-      for (const read of Object.values(later)) read().catch(() => undefined) // reported on navigation instead
-    }, readLater)
+      for (const read of Object.values(lazyPages)) read().catch(() => undefined) // reported on navigation instead
+    }, preloadDelayMs)
     return () => clearTimeout(timer)
   }, [])
 
   const flash = useCallback((f: Flash) => setFlashes((all) => [...all.slice(-2), f]), [])
   // Flash messages survive exactly one navigation.
   const { route } = useRouter()
-  const [at, setAt] = useState(route)
-  const [told, setTold] = useState<Flash[]>([])
-  if (at !== route) {
-    setAt(route)
-    setFlashes((all) => all.filter((f) => !told.includes(f)))
-    setTold(flashes)
+  const [lastRoute, setLastRoute] = useState(route)
+  const [shownFlashes, setShownFlashes] = useState<Flash[]>([])
+  if (lastRoute !== route) {
+    setLastRoute(route)
+    setFlashes((all) => all.filter((f) => !shownFlashes.includes(f)))
+    setShownFlashes(flashes)
   }
   // eslint-disable-next-line react-hooks/refs -- the map's identity is stable
-  const services = useMemo(() => ({ api, flash, begun: begun.current }), [api, flash])
+  const services = useMemo(() => ({ api, flash, pendingChanges: pendingChanges.current }), [api, flash])
 
-  if (error?.status === 403) return <NotAdmin who={who} error={error} onOther={() => void session.signInAsOther()} onLeave={() => void session.signOut()} />
+  if (error?.status === 403) return <NotAdmin userName={userName} error={error} onOther={() => void session.signInAsOther()} onSignOut={() => void session.signOut()} />
   return (
     <ServicesContext value={services}>
       <Shell
-        who={who}
-        onLeave={() => void session.signOut()}
+        userName={userName}
+        onSignOut={() => void session.signOut()}
         flashes={flashes}
         onDismiss={(f) => setFlashes((all) => all.filter((x) => x !== f))}
         error={error}
-        onAgain={() => setTurn((n) => n + 1)}
+        onRetry={() => setAttempt((n) => n + 1)}
       >
-        <Boundary key={pathOf(route)}>
-          <Suspense fallback={<Bones label="Loading" lines={6} />}>
+        <ErrorBoundary key={pathOf(route)}>
+          <Suspense fallback={<Skeleton label="Loading" lines={6} />}>
             <Page availability={availability} />
           </Suspense>
-        </Boundary>
+        </ErrorBoundary>
       </Shell>
     </ServicesContext>
   )
@@ -217,6 +217,6 @@ function Page({ availability }: { availability: Availability | undefined }) {
     case 'rule':
       return <RulesPage id={route.id} />
     default:
-      return <Nowhere />
+      return <NotFoundPage />
   }
 }

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react'
 import { lazy, Suspense } from 'react'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { Boundary } from './boundary'
+import { ErrorBoundary } from './boundary'
 import { RouterProvider } from './router'
 import { fakeClock } from './testing/clock'
 import { Announcer } from './ui'
@@ -14,9 +14,9 @@ it('reports a failed lazy import and resets on navigation', async () => {
   const page = (of: string, what: React.ReactNode) => (
     <Announcer>
       <RouterProvider>
-        <Boundary key={of}>
+        <ErrorBoundary key={of}>
           <Suspense>{what}</Suspense>
-        </Boundary>
+        </ErrorBoundary>
       </RouterProvider>
     </Announcer>
   )

@@ -1,9 +1,9 @@
 import { Component, type ReactNode } from 'react'
-import { Head } from './pages/parts'
+import { PageHeader } from './pages/parts'
 import { Button, Notice } from './ui'
 
 /** Contains render errors and failed lazy imports, which happen when the server is down or was upgraded. */
-export class Boundary extends Component<{ children: ReactNode }, { failed: boolean }> {
+export class ErrorBoundary extends Component<{ children: ReactNode }, { failed: boolean }> {
   override state = { failed: false }
 
   static getDerivedStateFromError() {
@@ -14,7 +14,7 @@ export class Boundary extends Component<{ children: ReactNode }, { failed: boole
     if (!this.state.failed) return this.props.children
     return (
       <>
-        <Head title="Something went wrong" pageKey="not-loaded" back={{ to: { page: 'list' }, text: 'Addons' }} />
+        <PageHeader title="Something went wrong" pageKey="not-loaded" back={{ to: { page: 'list' }, text: 'Addons' }} />
         <Notice kind="bad" live title="This page failed to load">
           <p className="soft">The server may be unavailable, or may have been upgraded.</p>
           <div className="row">

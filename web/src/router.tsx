@@ -16,9 +16,9 @@ const parts = new Set(['plan', 'upgrade', 'values', 'remove', 'setup'])
 
 export function routeOf(pathname: string): Route {
   if (pathname !== base && !pathname.startsWith(`${base}/`)) return { page: 'not-found' }
-  let words: string[]
+  let segments: string[]
   try {
-    words = pathname
+    segments = pathname
       .slice(base.length)
       .split('/')
       .filter((w) => w !== '')
@@ -26,7 +26,7 @@ export function routeOf(pathname: string): Route {
   } catch {
     return { page: 'not-found' }
   }
-  const [first, second, third, ...more] = words
+  const [first, second, third, ...more] = segments
   if (more.length > 0) return { page: 'not-found' }
   if (first === undefined || first === 'index.html') return { page: 'list' }
   if (first === 'addon' && second !== undefined) {
@@ -59,7 +59,7 @@ export function pathOf(route: Route): string {
   }
 }
 
-interface How {
+interface NavigateOptions {
   replace?: boolean
   /** Treat as back navigation and restore the scroll position. */
   back?: boolean
@@ -68,12 +68,12 @@ interface How {
 interface Router {
   route: Route
   /** With `replace`, no history entry is added. */
-  go: (to: Route, how?: How) => void
+  go: (to: Route, options?: NavigateOptions) => void
 }
 
 const Context = createContext<Router | undefined>(undefined)
 
-const moved = 'zae:moved'
+const navigateEvent = 'zae:moved'
 
 let returned = false
 
@@ -82,32 +82,32 @@ window.addEventListener('popstate', () => {
 })
 
 /** The previous route, if known. */
-export function cameFrom(): Route | undefined {
+export function previousRoute(): Route | undefined {
   const state = window.history.state as { from?: unknown } | null
   return typeof state?.from === 'string' ? routeOf(state.from) : undefined
 }
 
 /** Whether the current page was reached by back navigation. */
-export const cameBack = () => returned
+export const isBackNavigation = () => returned
 
 function subscribe(changed: () => void) {
   window.addEventListener('popstate', changed)
-  window.addEventListener(moved, changed)
+  window.addEventListener(navigateEvent, changed)
   return () => {
     window.removeEventListener('popstate', changed)
-    window.removeEventListener(moved, changed)
+    window.removeEventListener(navigateEvent, changed)
   }
 }
 
 export function RouterProvider({ children }: { children: ReactNode }) {
   const pathname = useSyncExternalStore(subscribe, () => window.location.pathname)
   const route = useMemo(() => routeOf(pathname), [pathname])
-  const go = useCallback((to: Route, how?: How) => {
-    returned = how?.back === true
+  const go = useCallback((to: Route, options?: NavigateOptions) => {
+    returned = options?.back === true
     const path = pathOf(to)
-    if (how?.replace) window.history.replaceState(null, '', path)
+    if (options?.replace) window.history.replaceState(null, '', path)
     else if (path !== window.location.pathname) window.history.pushState({ from: window.location.pathname }, '', path)
-    window.dispatchEvent(new Event(moved))
+    window.dispatchEvent(new Event(navigateEvent))
   }, [])
   const router = useMemo(() => ({ route, go }), [route, go])
   return <Context value={router}>{children}</Context>
@@ -123,7 +123,7 @@ export function useRouter(): Router {
  * Returns a function that reports whether the user is still on this page, so that slow requests do not navigate
  * them back. It compares URLs because a component may unmount before its page does.
  */
-export function useHere(): () => boolean {
+export function useIsCurrentPage(): () => boolean {
   const [at] = useState(() => window.location.pathname)
   return useCallback(() => window.location.pathname === at, [at])
 }

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react'
 import type { Api } from './api/client'
-import type { Begun } from './flow/putback'
+import type { PendingChange } from './flow/putback'
 
 /** A result message that is shown on the next page. */
 export interface Flash {
@@ -12,7 +12,7 @@ export interface Flash {
 export interface Services {
   api: Api
   /** Pending changes started in this tab, by addon name. Lost on reload. */
-  begun: Map<string, Begun>
+  pendingChanges: Map<string, PendingChange>
   flash: (flash: Flash) => void
 }
 

@@ -3,20 +3,20 @@ import type { ApiError } from './api/problem'
 import { Link } from './router'
 import type { Flash } from './services'
 import { Button, Icon, Notice } from './ui'
-import { Problem } from './pages/parts'
+import { ErrorNotice } from './pages/parts'
 
 interface Props {
-  who: string
-  onLeave: () => void
+  userName: string
+  onSignOut: () => void
   flashes: Flash[]
   onDismiss: (f: Flash) => void
   error: ApiError | undefined
-  onAgain: () => void
+  onRetry: () => void
   children: ReactNode
 }
 
 /** The layout around every page: header, offline banner and flash messages. */
-export function Shell({ who, onLeave, flashes, onDismiss, error, onAgain, children }: Props) {
+export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry, children }: Props) {
   const main = useRef<HTMLElement>(null)
   return (
     <>
@@ -44,10 +44,10 @@ export function Shell({ who, onLeave, flashes, onDismiss, error, onAgain, childr
             <Link to={{ page: 'rules' }} className="top-link">
               Rules
             </Link>
-            <span className="user-name" title={who}>
-              {who}
+            <span className="user-name" title={userName}>
+              {userName}
             </span>
-            <Button small onClick={onLeave}>
+            <Button small onClick={onSignOut}>
               Sign out
             </Button>
           </nav>
@@ -65,7 +65,7 @@ export function Shell({ who, onLeave, flashes, onDismiss, error, onAgain, childr
             </button>
           </div>
         ))}
-        {error ? <Problem error={error} onAgain={onAgain} /> : null}
+        {error ? <ErrorNotice error={error} onRetry={onRetry} /> : null}
         {children}
       </main>
     </>
@@ -75,12 +75,12 @@ export function Shell({ who, onLeave, flashes, onDismiss, error, onAgain, childr
 function Offline() {
   const [online, setOnline] = useState(() => navigator.onLine)
   useEffect(() => {
-    const look = () => setOnline(navigator.onLine)
-    window.addEventListener('online', look)
-    window.addEventListener('offline', look)
+    const update = () => setOnline(navigator.onLine)
+    window.addEventListener('online', update)
+    window.addEventListener('offline', update)
     return () => {
-      window.removeEventListener('online', look)
-      window.removeEventListener('offline', look)
+      window.removeEventListener('online', update)
+      window.removeEventListener('offline', update)
     }
   }, [])
   return (

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Api, patience, type Bearer } from './client'
-import { asApiError, providerAway, type ApiError } from './problem'
+import { Api, requestTimeoutMs, type TokenSource } from './client'
+import { asApiError, providerUnavailable, type ApiError } from './problem'
 
 interface Sent {
   method: string
@@ -10,7 +10,7 @@ interface Sent {
 }
 
 /** Returns canned responses in order and records the requests. */
-function instance(answers: (Response | 'nothing')[], bearer: Partial<Bearer> = {}) {
+function instance(answers: (Response | 'nothing')[], bearer: Partial<TokenSource> = {}) {
   const sent: Sent[] = []
   const ended: string[] = []
   let keys = 0
@@ -76,9 +76,9 @@ describe('requests', () => {
   })
 
   it('keeps the session when the provider is unavailable', async () => {
-    const { api, sent, ended } = instance([], { token: () => undefined, renew: () => Promise.reject(providerAway()) })
+    const { api, sent, ended } = instance([], { token: () => undefined, renew: () => Promise.reject(providerUnavailable()) })
     const err = await refused(api.patch('example', { suspend: true }))
-    expect([err.code, err.unsure]).toEqual(['no-provider', false])
+    expect([err.code, err.maybeApplied]).toEqual(['no-provider', false])
     expect(await api.renew()).toBe(true)
     expect([sent, ended]).toEqual([[], []])
   })
@@ -107,9 +107,9 @@ describe('writes', () => {
   })
 
   it('reports an unknown outcome if the retry cannot be sent', async () => {
-    let turn = 0
-    const { api, ended } = instance(['nothing'], { token: () => (turn++ === 0 ? 'one' : undefined), renew: () => Promise.reject(providerAway()) })
-    expect((await refused(api.patch('example', { suspend: true }))).unsure).toBe(true)
+    let attempt = 0
+    const { api, ended } = instance(['nothing'], { token: () => (attempt++ === 0 ? 'one' : undefined), renew: () => Promise.reject(providerUnavailable()) })
+    expect((await refused(api.patch('example', { suspend: true }))).maybeApplied).toBe(true)
     expect(ended).toEqual([])
   })
 
@@ -172,19 +172,19 @@ describe('timeouts', () => {
 
   it.each(['no headers', 'no body'] as const)('tries a write three times on %s', async (how) => {
     const { api, keys } = silent(how)
-    const came = refused(api.patch('example', { suspend: true }))
-    await vi.advanceTimersByTimeAsync(patience - 1)
+    const outcome = refused(api.patch('example', { suspend: true }))
+    await vi.advanceTimersByTimeAsync(requestTimeoutMs - 1)
     expect(keys).toEqual(['key'])
-    await vi.advanceTimersByTimeAsync(2 * patience + 3000)
-    expect(await came).toMatchObject({ code: 'unreachable', message: 'The server did not respond within 30 seconds', unsure: true })
+    await vi.advanceTimersByTimeAsync(2 * requestTimeoutMs + 3000)
+    expect(await outcome).toMatchObject({ code: 'unreachable', message: 'The server did not respond within 30 seconds', unsure: true })
     expect(keys).toEqual(['key', 'key', 'key'])
   })
 
   it('times out and cancels reads', async () => {
     const { api } = silent('no headers')
-    const came = refused(api.addons())
-    await vi.advanceTimersByTimeAsync(patience)
-    expect((await came).code).toBe('unreachable')
+    const outcome = refused(api.addons())
+    await vi.advanceTimersByTimeAsync(requestTimeoutMs)
+    expect((await outcome).code).toBe('unreachable')
     const abort = new AbortController()
     const left = api.addons(abort.signal).catch((err: unknown) => err)
     await vi.advanceTimersByTimeAsync(0)
@@ -199,7 +199,7 @@ describe('timeouts', () => {
     const res = await api.stream('/x', undefined, abort.signal)
     let ended = false
     void res.text().then(() => (ended = true), () => (ended = true))
-    await vi.advanceTimersByTimeAsync(10 * patience)
+    await vi.advanceTimersByTimeAsync(10 * requestTimeoutMs)
     expect(ended).toBe(false)
     abort.abort()
   })

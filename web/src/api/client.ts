@@ -1,5 +1,5 @@
 import { parse, stringify } from './json'
-import { ApiError, asApiError, problemOf, unreachable } from './problem'
+import { ApiError, asApiError, errorFromResponse, unreachable } from './problem'
 import type {
   AddonChart,
   Addons,
@@ -17,7 +17,7 @@ import type {
   WriteAnswer,
 } from './types'
 
-export interface Bearer {
+export interface TokenSource {
   /** The current token, or undefined if signed out. */
   token: () => string | undefined
   /**
@@ -30,7 +30,7 @@ export interface Bearer {
 }
 
 export interface Options {
-  bearer: Bearer
+  bearer: TokenSource
   fetch?: typeof fetch
   /** Generates an idempotency key. */
   newKey?: () => string
@@ -39,12 +39,12 @@ export interface Options {
 }
 
 /** A response with its ETag, which pins an install to the plan that was read. */
-export interface Tagged<T> {
+export interface WithETag<T> {
   doc: T
   etag: string | undefined
 }
 
-interface Call {
+interface ApiRequest {
   method: 'GET' | 'POST' | 'PATCH' | 'DELETE'
   path: string
   body?: unknown
@@ -57,22 +57,22 @@ interface Call {
 const root = '/api/portal'
 
 /** Longest keepalive body, in characters. Browsers allow 64 KiB, and a character takes up to three bytes. */
-const maxKeptAlive = 20_000
+const maxKeepaliveLength = 20_000
 /** Covers reading the response body, too. */
-export const patience = 30_000
+export const requestTimeoutMs = 30_000
 
 /** Delay before each retry of a write whose response was lost. */
-const lostPauses = [400, 1600]
+const retryDelaysMs = [400, 1600]
 
 const charts = (name: string) => `${root}/addon-charts/${encodeURIComponent(name)}`
 const registered = (name: string) => `${root}/addons/${encodeURIComponent(name)}`
 
-export const streamOf = (name: string) => `${charts(name)}/events`
-export const streamOfAll = `${root}/addons/events`
+export const addonStreamPath = (name: string) => `${charts(name)}/events`
+export const listStreamPath = `${root}/addons/events`
 
 /** Client for the API in docs/api.md. */
 export class Api {
-  private readonly bearer: Bearer
+  private readonly bearer: TokenSource
   private readonly fetch: typeof fetch
   private readonly newKey: () => string
   private readonly sleep: (ms: number) => Promise<void>
@@ -95,9 +95,9 @@ export class Api {
   valuesSecrets = (name: string, signal?: AbortSignal) => this.read<ValuesSecrets>(`${charts(name)}/values-secrets`, signal)
   setup = (name: string, signal?: AbortSignal) => this.read<Setup>(`${registered(name)}/setup`, signal)
 
-  async addon(name: string, signal?: AbortSignal): Promise<Tagged<AddonChart>> {
+  async addon(name: string, signal?: AbortSignal): Promise<WithETag<AddonChart>> {
     const res = await this.send({ method: 'GET', path: charts(name), signal })
-    return { doc: await document<AddonChart>(res), etag: res.headers.get('ETag') ?? undefined }
+    return { doc: await readJson<AddonChart>(res), etag: res.headers.get('ETag') ?? undefined }
   }
 
   /** Adds an addon. Pass the same key to retry safely. */
@@ -112,11 +112,11 @@ export class Api {
 
   /** Deletes the addon if it is still at this generation. DELETE is idempotent, so it needs no key. */
   async remove(name: string, keepValues: boolean, generation: number): Promise<DeleteAnswer> {
-    return document<DeleteAnswer>(await this.send({ method: 'DELETE', path: `${charts(name)}?keepValues=${keepValues}&generation=${generation}` }))
+    return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: `${charts(name)}?keepValues=${keepValues}&generation=${generation}` }))
   }
 
   async removeAddress(name: string): Promise<DeleteAnswer> {
-    return document<DeleteAnswer>(await this.send({ method: 'DELETE', path: registered(name) }))
+    return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: registered(name) }))
   }
 
   /** Opens an event stream. The caller reads the body. */
@@ -136,41 +136,41 @@ export class Api {
   }
 
   private async read<T>(path: string, signal?: AbortSignal): Promise<T> {
-    return document<T>(await this.send({ method: 'GET', path, signal }))
+    return readJson<T>(await this.send({ method: 'GET', path, signal }))
   }
 
   /** Sends a write, retrying with the same idempotency key if the response is lost. */
-  private async write<T>(call: Call, key = this.newKey()): Promise<T> {
+  private async write<T>(call: ApiRequest, key = this.newKey()): Promise<T> {
     const keyed = { ...call, headers: { ...call.headers, 'Idempotency-Key': key } }
     let sent = false // an earlier attempt may have succeeded
-    for (let turn = 0; ; turn++) {
-      const pause = lostPauses[turn]
+    for (let attempt = 0; ; attempt++) {
+      const delay = retryDelaysMs[attempt]
       try {
-        return await document<T>(await this.send(keyed))
+        return await readJson<T>(await this.send(keyed))
       } catch (err) {
         const { code, status } = asApiError(err)
         const lost = code === 'unreachable' || code === 'in-flight' || status === 502 || status === 504
-        if (pause === undefined || (!lost && !(sent && code === 'no-provider'))) throw sent && code === 'no-provider' ? unreachable() : err
+        if (delay === undefined || (!lost && !(sent && code === 'no-provider'))) throw sent && code === 'no-provider' ? unreachable() : err
         sent ||= lost
       }
-      await this.sleep(pause)
+      await this.sleep(delay)
     }
   }
 
-  private async send(call: Call): Promise<Response> {
+  private async send(call: ApiRequest): Promise<Response> {
     const token = this.bearer.token() ?? (await this.bearer.renew())
     if (token === undefined) throw this.signedOut()
-    let res = await this.once(call, token)
+    let res = await this.attempt(call, token)
     if (res.status === 401) {
       const other = await this.bearer.renew(token)
       if (other === undefined) throw this.signedOut()
-      res = await this.once(call, other)
+      res = await this.attempt(call, other)
       if (res.status === 401) {
         this.bearer.ended()
-        throw await problemOf(res)
+        throw await errorFromResponse(res)
       }
     }
-    if (!res.ok) throw await problemOf(res)
+    if (!res.ok) throw await errorFromResponse(res)
     return res
   }
 
@@ -179,39 +179,39 @@ export class Api {
     return new ApiError({ status: 401, code: 'no-bearer', detail: 'Your session has expired', hint: 'Sign in again' })
   }
 
-  private async once(call: Call, token: string): Promise<Response> {
+  private async attempt(call: ApiRequest, token: string): Promise<Response> {
     const headers: Record<string, string> = { Accept: 'application/json, application/problem+json', ...call.headers, Authorization: `Bearer ${token}` }
     const init: RequestInit = { method: call.method, headers, cache: 'no-store', credentials: 'omit', redirect: 'error' }
     if (call.body !== undefined) {
       headers['Content-Type'] = 'application/json'
       init.body = stringify(call.body)
       // Lets the last edit complete while the page unloads.
-      if (call.method === 'PATCH' && init.body.length <= maxKeptAlive) init.keepalive = true
+      if (call.method === 'PATCH' && init.body.length <= maxKeepaliveLength) init.keepalive = true
     }
     if (call.stream) {
       if (call.signal) init.signal = call.signal
-      return this.answer(call, init)
+      return this.fetchOrThrow(call, init)
     }
     const limit = new AbortController()
     const stop = () => limit.abort()
     if (call.signal?.aborted) stop()
     call.signal?.addEventListener('abort', stop)
-    const timer = setTimeout(stop, patience)
+    const timer = setTimeout(stop, requestTimeoutMs)
     init.signal = limit.signal
     try {
-      const res = await this.answer(call, init)
+      const res = await this.fetchOrThrow(call, init)
       const text = await res.text() // read the body before the timeout is cleared
       return new Response(text === '' ? null : text, { status: res.status, statusText: res.statusText, headers: res.headers })
     } catch (err) {
       if (call.signal?.aborted) throw err
-      throw unreachable(limit.signal.aborted ? patience : undefined)
+      throw unreachable(limit.signal.aborted ? requestTimeoutMs : undefined)
     } finally {
       clearTimeout(timer)
       call.signal?.removeEventListener('abort', stop)
     }
   }
 
-  private async answer(call: Call, init: RequestInit): Promise<Response> {
+  private async fetchOrThrow(call: ApiRequest, init: RequestInit): Promise<Response> {
     try {
       return await this.fetch(call.path, init)
     } catch (err) {
@@ -221,7 +221,7 @@ export class Api {
   }
 }
 
-async function document<T>(res: Response): Promise<T> {
+async function readJson<T>(res: Response): Promise<T> {
   let text: string
   try {
     text = await res.text()

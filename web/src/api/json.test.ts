@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { own, parse, same, stringify } from './json'
+import { getOwn, parse, deepEqual, stringify } from './json'
 
 it('round-trips 64-bit integers', () => {
   const text = '{"a":9223372036854775807,"b":[-9007199254740993,1.5,{"c":"9223372036854775807","d\\"":18014398509481985}],"e":[],"f":{}}'
@@ -21,16 +21,16 @@ it('omits undefined properties', () => {
 
 it('ignores inherited properties', () => {
   const doc = parse('{"__proto__": "a", "toString": "b"}') as Record<string, string>
-  expect([own(doc, '__proto__'), own(doc, 'toString'), own(doc, 'constructor')]).toEqual(['a', 'b', undefined])
-  expect(own({}, '__proto__')).toBeUndefined()
+  expect([getOwn(doc, '__proto__'), getOwn(doc, 'toString'), getOwn(doc, 'constructor')]).toEqual(['a', 'b', undefined])
+  expect(getOwn({}, '__proto__')).toBeUndefined()
   expect(stringify(doc)).toBe('{"__proto__":"a","toString":"b"}')
   expect(stringify({ a: Object, b: [Object] })).toBe('{"b":[null]}')
 })
 
 it('ignores key order when comparing', () => {
-  expect(same({ a: 1, b: { c: [1, 2] } }, { b: { c: [1, 2] }, a: 1 })).toBe(true)
-  expect(same({ a: [1, 2] }, { a: [2, 1] })).toBe(false)
-  expect(same({ a: undefined }, {})).toBe(true)
-  expect(same({ a: null }, {})).toBe(false)
-  expect(same([], {})).toBe(false)
+  expect(deepEqual({ a: 1, b: { c: [1, 2] } }, { b: { c: [1, 2] }, a: 1 })).toBe(true)
+  expect(deepEqual({ a: [1, 2] }, { a: [2, 1] })).toBe(false)
+  expect(deepEqual({ a: undefined }, {})).toBe(true)
+  expect(deepEqual({ a: null }, {})).toBe(false)
+  expect(deepEqual([], {})).toBe(false)
 })

@@ -45,7 +45,7 @@ export class ApiError extends Error {
   }
 
   /** Whether the write may have succeeded despite this error. */
-  get unsure(): boolean {
+  get maybeApplied(): boolean {
     return this.code === 'unreachable' || this.code === 'foreign' || this.code === 'internal' || this.code === 'cluster-failed'
   }
 }
@@ -56,7 +56,7 @@ export function unreachable(after?: number): ApiError {
 }
 
 /** The request was not sent because the token could not be refreshed. */
-export function providerAway(): ApiError {
+export function providerUnavailable(): ApiError {
   return new ApiError({
     status: 0,
     code: 'no-provider',
@@ -65,7 +65,7 @@ export function providerAway(): ApiError {
   })
 }
 
-export async function problemOf(res: Response): Promise<ApiError> {
+export async function errorFromResponse(res: Response): Promise<ApiError> {
   const after = Number(res.headers.get('Retry-After') ?? '')
   const retryAfter = Number.isFinite(after) && after > 0 ? after : undefined
   let body: Partial<Problem> = {}

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { ApiError, providerAway } from './problem'
+import { ApiError, providerUnavailable } from './problem'
 import { signedInAgain } from './signed'
-import { firstWord, openStream, Parser, silence, type StreamEvent, type StreamState, unseen } from './stream'
+import { firstByteTimeoutMs, openStream, Parser, idleTimeoutMs, type StreamEvent, type StreamState, hiddenTimeoutMs } from './stream'
 
 /** A stream that the test writes to. */
-class Wire {
+class FakeConnection {
   private out!: ReadableStreamDefaultController<Uint8Array>
   closed = false
   readonly body = new ReadableStream<Uint8Array>({ start: (c) => void (this.out = c), cancel: () => void (this.closed = true) })
@@ -17,7 +17,7 @@ class Wire {
     })
   }
 
-  say(text: string) {
+  send(text: string) {
     this.out.enqueue(new TextEncoder().encode(text))
   }
 
@@ -28,27 +28,27 @@ class Wire {
 }
 
 function watch(answer: (n: number) => 'stream' | 'hang' | ApiError = () => 'stream', renew = () => Promise.resolve(true)) {
-  const wires: Wire[] = []
+  const wires: FakeConnection[] = []
   const events: StreamEvent[] = []
   const states: StreamState[] = []
-  let mute = 0
+  let fallbacks = 0
   let opened = 0
   const close = openStream({
     open: (lastId, signal) => {
       const how = answer(opened++)
       if (how instanceof ApiError) return Promise.reject(how)
       if (how === 'hang') return new Promise((_, fail) => signal.addEventListener('abort', () => fail(new DOMException('aborted', 'AbortError'))))
-      const wire = new Wire(lastId, signal)
+      const wire = new FakeConnection(lastId, signal)
       wires.push(wire)
       return Promise.resolve(new Response(wire.body, { headers: { 'Content-Type': 'text/event-stream' } }))
     },
     renew,
     onEvent: (e) => events.push(e),
     onState: (s) => states.push(s),
-    onMute: () => mute++,
+    onNoEvents: () => fallbacks++,
     random: () => 1,
   })
-  return { wires, events, states, close, opened: () => opened, mute: () => mute, last: () => wires[wires.length - 1] as Wire }
+  return { wires, events, states, close, opened: () => opened, fallbacks: () => fallbacks, last: () => wires[wires.length - 1] as FakeConnection }
 }
 
 const addon = (id: string, generation: number) => `event: addon\nid: ${id}\ndata: {"generation":${generation}}\n\n`
@@ -62,7 +62,7 @@ describe('openStream', () => {
     const w = watch()
     await settle()
     expect(w.states).toEqual([])
-    w.last().say('retry: 1000\n\n' + addon('a', 1))
+    w.last().send('retry: 1000\n\n' + addon('a', 1))
     await settle()
     expect(w.states).toEqual(['live'])
     expect(w.events).toEqual([{ kind: 'addon', data: { generation: 1 } }])
@@ -72,14 +72,14 @@ describe('openStream', () => {
   it('reconnects with the last event ID', async () => {
     const w = watch()
     await settle()
-    w.last().say(addon('a', 1) + addon('b', 2))
+    w.last().send(addon('a', 1) + addon('b', 2))
     await settle()
     w.last().end()
     await settle()
     expect(w.states).toEqual(['live', 'lost'])
     await vi.advanceTimersByTimeAsync(600)
     expect(w.wires.map((x) => x.lastId)).toEqual([undefined, 'b'])
-    w.last().say(addon('c', 3))
+    w.last().send(addon('c', 3))
     await settle()
     expect(w.states).toEqual(['live', 'lost', 'live'])
     w.close()
@@ -88,10 +88,10 @@ describe('openStream', () => {
   it('reconnects after 45 idle seconds', async () => {
     const w = watch()
     await settle()
-    w.last().say(addon('a', 1))
-    await vi.advanceTimersByTimeAsync(silence - 1000)
-    w.last().say(': still here\n\n')
-    await vi.advanceTimersByTimeAsync(silence - 1000)
+    w.last().send(addon('a', 1))
+    await vi.advanceTimersByTimeAsync(idleTimeoutMs - 1000)
+    w.last().send(': still here\n\n')
+    await vi.advanceTimersByTimeAsync(idleTimeoutMs - 1000)
     expect(w.opened()).toBe(1)
     await vi.advanceTimersByTimeAsync(2000)
     expect(w.opened()).toBe(2)
@@ -100,8 +100,8 @@ describe('openStream', () => {
 
   it('falls back to GET behind a buffering proxy', async () => {
     const w = watch(() => 'hang')
-    await vi.advanceTimersByTimeAsync(firstWord + 1)
-    expect(w.mute()).toBe(1)
+    await vi.advanceTimersByTimeAsync(firstByteTimeoutMs + 1)
+    expect(w.fallbacks()).toBe(1)
     expect(w.states).toEqual(['lost'])
     w.close()
   })
@@ -136,10 +136,10 @@ describe('openStream', () => {
   })
 
   it('resumes after a provider outage', async () => {
-    const w = watch((n) => (n < 3 ? providerAway() : 'stream'))
+    const w = watch((n) => (n < 3 ? providerUnavailable() : 'stream'))
     await vi.advanceTimersByTimeAsync(10_000)
     expect(w.opened()).toBe(4)
-    w.last().say(addon('a', 1))
+    w.last().send(addon('a', 1))
     await settle()
     expect(w.states).toEqual(['lost', 'live'])
     w.close()
@@ -149,7 +149,7 @@ describe('openStream', () => {
     const renew = vi.fn(() => Promise.resolve(true))
     const w = watch(() => 'stream', renew)
     await settle()
-    w.last().say(addon('a', 1) + 'event: end\ndata: {"reason":"expired"}\n\n')
+    w.last().send(addon('a', 1) + 'event: end\ndata: {"reason":"expired"}\n\n')
     await vi.advanceTimersByTimeAsync(1000)
     expect(renew).toHaveBeenCalledTimes(1)
     expect(w.opened()).toBe(2)
@@ -162,7 +162,7 @@ describe('openStream', () => {
       () => Promise.resolve(false),
     )
     await settle()
-    w.last().say('event: end\ndata: {"reason":"expired"}\n\n')
+    w.last().send('event: end\ndata: {"reason":"expired"}\n\n')
     await vi.advanceTimersByTimeAsync(60_000)
     expect(w.states.at(-1)).toBe('ended')
     expect(w.opened()).toBe(1)
@@ -172,7 +172,7 @@ describe('openStream', () => {
   it('resumes after reauthentication', async () => {
     const w = watch((n) => (n === 1 ? new ApiError({ status: 401, code: 'no-bearer', detail: 'x' }) : 'stream'))
     await settle()
-    w.last().say(addon('a', 1))
+    w.last().send(addon('a', 1))
     await settle()
     w.last().end()
     await vi.advanceTimersByTimeAsync(60_000)
@@ -186,7 +186,7 @@ describe('openStream', () => {
   it('stops after a deletion', async () => {
     const w = watch()
     await settle()
-    w.last().say('event: deleted\ndata: {"name":"example"}\n\n')
+    w.last().send('event: deleted\ndata: {"name":"example"}\n\n')
     await vi.advanceTimersByTimeAsync(60_000)
     expect(w.states.at(-1)).toBe('over')
     expect(w.opened()).toBe(1)
@@ -209,7 +209,7 @@ describe('openStream', () => {
   it('emits nothing after close', async () => {
     const w = watch()
     await settle()
-    w.last().say(addon('a', 1))
+    w.last().send(addon('a', 1))
     await settle()
     w.close()
     await vi.advanceTimersByTimeAsync(120_000)
@@ -219,7 +219,7 @@ describe('openStream', () => {
 })
 
 describe('hidden tabs', () => {
-  const look = (how: 'visible' | 'hidden') => {
+  const setVisibility = (how: 'visible' | 'hidden') => {
     vi.spyOn(document, 'visibilityState', 'get').mockReturnValue(how)
     document.dispatchEvent(new Event('visibilitychange'))
   }
@@ -227,21 +227,21 @@ describe('hidden tabs', () => {
   it('pauses, then resumes when visible', async () => {
     const w = watch()
     await settle()
-    w.last().say(addon('a', 1))
+    w.last().send(addon('a', 1))
     await settle()
-    look('hidden')
-    await vi.advanceTimersByTimeAsync(unseen - 1000)
+    setVisibility('hidden')
+    await vi.advanceTimersByTimeAsync(hiddenTimeoutMs - 1000)
     expect(w.last().closed).toBe(false)
     await vi.advanceTimersByTimeAsync(1001)
     expect(w.last().closed).toBe(true)
     expect(w.states.at(-1)).toBe('paused')
     await vi.advanceTimersByTimeAsync(10 * 60_000)
-    expect([w.opened(), w.mute()]).toEqual([1, 0])
-    look('visible')
+    expect([w.opened(), w.fallbacks()]).toEqual([1, 0])
+    setVisibility('visible')
     await settle()
     expect(w.states.at(-1)).toBe('connecting')
     expect(w.wires.map((x) => x.lastId)).toEqual([undefined, 'a'])
-    w.last().say(addon('b', 2))
+    w.last().send(addon('b', 2))
     await settle()
     expect(w.states).toEqual(['live', 'paused', 'connecting', 'live'])
     w.close()
@@ -250,23 +250,23 @@ describe('hidden tabs', () => {
   it('stays connected if hidden briefly', async () => {
     const w = watch()
     await settle()
-    w.last().say(addon('a', 1))
-    look('hidden')
-    await vi.advanceTimersByTimeAsync(unseen - 1000)
-    look('visible')
+    w.last().send(addon('a', 1))
+    setVisibility('hidden')
+    await vi.advanceTimersByTimeAsync(hiddenTimeoutMs - 1000)
+    setVisibility('visible')
     await vi.advanceTimersByTimeAsync(10_000)
     expect([w.opened(), w.last().closed, w.states.at(-1)]).toEqual([1, false, 'live'])
     w.close()
   })
 
   it('does not retry while paused', async () => {
-    look('hidden')
+    setVisibility('hidden')
     const w = watch(() => new ApiError({ status: 502, code: 'cluster-failed', detail: 'x' }))
-    await vi.advanceTimersByTimeAsync(unseen + 1)
+    await vi.advanceTimersByTimeAsync(hiddenTimeoutMs + 1)
     const tried = w.opened()
     await vi.advanceTimersByTimeAsync(10 * 60_000)
     expect([w.opened(), w.states.at(-1)]).toEqual([tried, 'paused'])
-    look('visible')
+    setVisibility('visible')
     await settle()
     expect(w.opened()).toBe(tried + 1)
     w.close()

@@ -25,21 +25,21 @@ export interface StreamOptions {
   onEvent: (event: StreamEvent) => void
   onState: (state: StreamState) => void
   /** Called when a connection ends without any event (e.g. behind a buffering proxy), to fall back to a GET. */
-  onMute?: () => void
+  onNoEvents?: () => void
   random?: () => number
 }
 
 /** Three missed heartbeats. */
-export const silence = 45_000
+export const idleTimeoutMs = 45_000
 /** Detects buffering proxies, which never deliver the first byte. */
-export const firstWord = 15_000
+export const firstByteTimeoutMs = 15_000
 /**
  * Hidden tabs disconnect after this long. Browsers allow six HTTP/1.1 connections per host, so six open streams
  * would block all other requests.
  */
-export const unseen = 30_000
-const firstPause = 500
-const longestPause = 30_000
+export const hiddenTimeoutMs = 30_000
+const minBackoffMs = 500
+const maxBackoffMs = 30_000
 
 /** Reads a stream and reconnects as needed, until the returned function is called. */
 export function openStream(o: StreamOptions): () => void {
@@ -58,39 +58,39 @@ class Reader {
   private release: (() => void) | undefined
   private paused = false
   private resume: (() => void) | undefined
-  private hiding: ReturnType<typeof setTimeout> | undefined
-  private heardAt = 0
+  private hiddenTimer: ReturnType<typeof setTimeout> | undefined
+  private lastDataAt = 0
 
   constructor(private readonly o: StreamOptions) {
-    window.addEventListener('online', this.hurry)
-    document.addEventListener('visibilitychange', this.seen)
-    this.seen()
+    window.addEventListener('online', this.onOnline)
+    document.addEventListener('visibilitychange', this.onVisibilityChange)
+    this.onVisibilityChange()
   }
 
   close() {
     this.closed = true
-    window.removeEventListener('online', this.hurry)
-    document.removeEventListener('visibilitychange', this.seen)
+    window.removeEventListener('online', this.onOnline)
+    document.removeEventListener('visibilitychange', this.onVisibilityChange)
     this.current?.abort()
     this.wake?.()
     this.release?.()
     this.resume?.()
-    clearTimeout(this.hiding)
+    clearTimeout(this.hiddenTimer)
   }
 
   /** Skips the backoff. */
-  private readonly hurry = () => this.wake?.()
+  private readonly onOnline = () => this.wake?.()
 
   /** Background tabs throttle timers, so the idle timeout is rechecked when the tab becomes visible. */
-  private readonly seen = () => {
-    clearTimeout(this.hiding)
+  private readonly onVisibilityChange = () => {
+    clearTimeout(this.hiddenTimer)
     if (document.visibilityState === 'hidden') {
-      this.hiding = setTimeout(this.pause, unseen)
+      this.hiddenTimer = setTimeout(this.pause, hiddenTimeoutMs)
       return
     }
     this.paused = false
     this.resume?.()
-    if (this.state === 'live' && Date.now() - this.heardAt > silence) this.current?.abort()
+    if (this.state === 'live' && Date.now() - this.lastDataAt > idleTimeoutMs) this.current?.abort()
     this.wake?.()
   }
 
@@ -100,7 +100,7 @@ class Reader {
     this.wake?.()
   }
 
-  private tell(state: StreamState) {
+  private setState(state: StreamState) {
     if (this.closed || this.state === state) return
     this.state = state
     this.o.onState(state)
@@ -110,36 +110,36 @@ class Reader {
     let failures = 0
     while (!this.closed) {
       if (this.isPaused()) {
-        await this.unwatched()
+        await this.waitUntilVisible()
         failures = 0
         continue
       }
-      const end = await this.once()
+      const end = await this.connect()
       if (this.isClosed()) return
       if (end.final === 'ended') {
-        await this.signedOut()
+        await this.waitForSignIn()
         continue
       }
       if (this.isPaused() && !end.final) continue
       if (end.final) {
-        this.tell(end.final)
+        this.setState(end.final)
         return
       }
-      this.tell('lost')
-      failures = end.news ? 0 : failures + 1
-      if (!end.news) this.o.onMute?.()
+      this.setState('lost')
+      failures = end.gotEvent ? 0 : failures + 1
+      if (!end.gotEvent) this.o.onNoEvents?.()
       if (end.expired && !(await this.o.renew())) {
-        await this.signedOut()
+        await this.waitForSignIn()
         continue
       }
       const random = this.o.random ?? Math.random
-      const pause = Math.min(firstPause * 2 ** failures, longestPause)
-      await this.sleep(Math.max(pause * (0.5 + random() / 2), (end.after ?? 0) * 1000))
+      const pause = Math.min(minBackoffMs * 2 ** failures, maxBackoffMs)
+      await this.sleep(Math.max(pause * (0.5 + random() / 2), (end.retryAfter ?? 0) * 1000))
     }
   }
 
-  private async signedOut() {
-    this.tell('ended')
+  private async waitForSignIn() {
+    this.setState('ended')
     await new Promise<void>((done) => {
       const go = () => {
         window.removeEventListener(signedInAgain, go)
@@ -149,16 +149,16 @@ class Reader {
       this.release = go
       window.addEventListener(signedInAgain, go)
     })
-    this.tell('connecting')
+    this.setState('connecting')
   }
 
-  private async unwatched() {
-    this.tell('paused')
+  private async waitUntilVisible() {
+    this.setState('paused')
     await new Promise<void>((done) => {
       this.resume = done
     })
     this.resume = undefined
-    this.tell('connecting')
+    this.setState('connecting')
   }
 
   private isPaused(): boolean {
@@ -182,52 +182,52 @@ class Reader {
   }
 
   /** Reads one connection until it ends. */
-  private async once(): Promise<{ news: boolean; final?: StreamState; expired?: boolean; after?: number }> {
+  private async connect(): Promise<{ gotEvent: boolean; final?: StreamState; expired?: boolean; retryAfter?: number }> {
     const abort = new AbortController()
     this.current = abort
-    let watchdog = setTimeout(() => abort.abort(), firstWord)
-    const heard = () => {
-      this.heardAt = Date.now()
+    let watchdog = setTimeout(() => abort.abort(), firstByteTimeoutMs)
+    const onData = () => {
+      this.lastDataAt = Date.now()
       clearTimeout(watchdog)
-      watchdog = setTimeout(() => abort.abort(), silence)
+      watchdog = setTimeout(() => abort.abort(), idleTimeoutMs)
     }
-    let news = false
+    let gotEvent = false
     try {
       const res = await this.o.open(this.lastId, abort.signal)
       if (!(res.headers.get('Content-Type') ?? '').startsWith('text/event-stream') || !res.body) {
         abort.abort()
-        return { news }
+        return { gotEvent }
       }
       const parser = new Parser()
       const body = res.body.getReader()
       const text = new TextDecoder()
       for (;;) {
         const { value, done } = await body.read()
-        if (done) return { news }
-        heard()
-        if (!this.closed) this.tell('live')
+        if (done) return { gotEvent }
+        onData()
+        if (!this.closed) this.setState('live')
         for (const e of parser.feed(text.decode(value, { stream: true }))) {
-          if (this.closed) return { news }
+          if (this.closed) return { gotEvent }
           if (e.id !== undefined) this.lastId = e.id
-          news = true
+          gotEvent = true
           const data = parse(e.data)
           this.o.onEvent({ kind: e.kind, data })
-          if (e.kind === 'deleted') return { news, final: 'over' }
-          if (e.kind === 'end') return { news, expired: (data as { reason?: string }).reason === 'expired' }
+          if (e.kind === 'deleted') return { gotEvent, final: 'over' }
+          if (e.kind === 'end') return { gotEvent, expired: (data as { reason?: string }).reason === 'expired' }
         }
       }
     } catch (err) {
-      if (!(err instanceof ApiError)) return { news } // disconnected, timed out or closed
+      if (!(err instanceof ApiError)) return { gotEvent } // disconnected, timed out or closed
       switch (err.status) {
         case 401:
-          return { news, final: 'ended' }
+          return { gotEvent, final: 'ended' }
         case 403:
-          return { news, final: 'refused' }
+          return { gotEvent, final: 'refused' }
         case 404:
         case 405:
-          return { news, final: 'absent' }
+          return { gotEvent, final: 'absent' }
         default:
-          return err.retryAfter === undefined ? { news } : { news, after: err.retryAfter }
+          return err.retryAfter === undefined ? { gotEvent } : { gotEvent, retryAfter: err.retryAfter }
       }
     } finally {
       clearTimeout(watchdog)
@@ -237,7 +237,7 @@ class Reader {
   }
 }
 
-interface Raw {
+interface RawEvent {
   kind: string
   id: string | undefined
   data: string
@@ -245,25 +245,25 @@ interface Raw {
 
 /** Incremental parser for server-sent events. */
 export class Parser {
-  private rest = ''
+  private buffer = ''
   private kind = ''
   private id: string | undefined
   private data: string[] = []
 
-  feed(piece: string): Raw[] {
-    const out: Raw[] = []
-    this.rest += piece
+  feed(chunk: string): RawEvent[] {
+    const out: RawEvent[] = []
+    this.buffer += chunk
     for (;;) {
-      const end = /\r\n|\n|\r(?!$)/.exec(this.rest) // a \r at the very end may be half of \r\n
+      const end = /\r\n|\n|\r(?!$)/.exec(this.buffer) // a \r at the very end may be half of \r\n
       if (!end) return out
-      const line = this.rest.slice(0, end.index)
-      this.rest = this.rest.slice(end.index + end[0].length)
+      const line = this.buffer.slice(0, end.index)
+      this.buffer = this.buffer.slice(end.index + end[0].length)
       const event = this.line(line)
       if (event) out.push(event)
     }
   }
 
-  private line(line: string): Raw | undefined {
+  private line(line: string): RawEvent | undefined {
     if (line === '') {
       const event = this.data.length > 0 ? { kind: this.kind || 'message', id: this.id, data: this.data.join('\n') } : undefined
       this.kind = ''

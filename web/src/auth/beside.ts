@@ -4,7 +4,7 @@ import { InMemoryWebStorage, UserManager, WebStorageStateStore, type INavigator,
 const channelName = 'zae.sign-in'
 
 /** How long the callback tab waits for the original tab to accept a response. */
-export const handOverPatience = 3000
+export const forwardTimeoutMs = 3000
 
 interface Message {
   /** The callback URL, including the authorization response. */
@@ -17,18 +17,18 @@ interface Message {
  * Reauthenticates in a new tab so that this page keeps its state. The new tab forwards the authorization code to
  * this one, which alone holds the PKCE verifier.
  */
-export class Beside {
+export class NewTabSignIn {
   private readonly manager: UserManager
-  private readonly asked = new Set<string>()
+  private readonly pendingStates = new Set<string>()
   private channel: BroadcastChannel | undefined
   private tab: Window | undefined
 
   constructor(settings: UserManagerSettings, private readonly done: (user: User | undefined) => void) {
-    const through: INavigator = {
+    const tabNavigator: INavigator = {
       prepare: () =>
         Promise.resolve({
           navigate: ({ url, state }) => {
-            if (state) this.asked.add(state)
+            if (state) this.pendingStates.add(state)
             this.tab?.location.replace(url)
             return Promise.resolve({ url })
           },
@@ -36,11 +36,11 @@ export class Beside {
         }),
       callback: () => Promise.resolve(),
     }
-    this.manager = new UserManager({ ...settings, stateStore: new WebStorageStateStore({ store: new InMemoryWebStorage() }) }, through)
+    this.manager = new UserManager({ ...settings, stateStore: new WebStorageStateStore({ store: new InMemoryWebStorage() }) }, tabNavigator)
   }
 
   /** Must be called from a click handler, or the browser blocks the tab. */
-  async ask(): Promise<'open' | 'blocked' | 'failed'> {
+  async open(): Promise<'open' | 'blocked' | 'failed'> {
     if (typeof BroadcastChannel === 'undefined') return 'blocked'
     const tab = window.open('about:blank', '_blank')
     if (!tab) return 'blocked'
@@ -48,7 +48,7 @@ export class Beside {
     this.tab = tab
     if (!this.channel) {
       this.channel = new BroadcastChannel(channelName)
-      this.channel.onmessage = (e) => void this.hear(e.data as Message)
+      this.channel.onmessage = (e) => void this.onMessage(e.data as Message)
     }
     try {
       await this.manager.signinRedirect()
@@ -58,9 +58,9 @@ export class Beside {
     }
   }
 
-  private async hear(message: Message) {
+  private async onMessage(message: Message) {
     const state = message.back === undefined ? undefined : stateOf(message.back)
-    if (message.back === undefined || state === undefined || !this.asked.delete(state)) return
+    if (message.back === undefined || state === undefined || !this.pendingStates.delete(state)) return
     this.channel?.postMessage({ taken: state } satisfies Message)
     let user: User | undefined
     try {
@@ -73,14 +73,14 @@ export class Beside {
   }
 
   close() {
-    this.asked.clear()
+    this.pendingStates.clear()
     this.channel?.close()
     this.channel = undefined
   }
 }
 
 /** Forwards an authorization response to the tab that requested it. Resolves to false if no tab accepts it. */
-export function handOver(back: string): Promise<boolean> {
+export function forwardResponse(back: string): Promise<boolean> {
   const state = stateOf(back)
   if (state === undefined || typeof BroadcastChannel === 'undefined') return Promise.resolve(false)
   return new Promise((done) => {
@@ -90,7 +90,7 @@ export function handOver(back: string): Promise<boolean> {
       channel.close()
       done(taken)
     }
-    const timer = setTimeout(() => end(false), handOverPatience)
+    const timer = setTimeout(() => end(false), forwardTimeoutMs)
     channel.onmessage = (e) => {
       if ((e.data as Message).taken === state) end(true)
     }

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import type { ApiError } from '../api/problem'
 import { Button, Dialog, Icon } from '../ui'
-import type { Ended } from './session'
+import type { ExpiryPrompt } from './session'
 
-function Alone({ title, children, busy }: { title: string; children: ReactNode; busy?: boolean }) {
+function AuthCard({ title, children, busy }: { title: string; children: ReactNode; busy?: boolean }) {
   return (
     <main className="auth-page" aria-busy={busy}>
       <div className="card auth-card">
@@ -21,44 +21,44 @@ function Alone({ title, children, busy }: { title: string; children: ReactNode; 
 
 export function Waiting({ label = 'Checking your session' }: { label?: string }) {
   return (
-    <Alone title="Addons" busy>
+    <AuthCard title="Addons" busy>
       <p className="soft" role="status">
         {label}
       </p>
-    </Alone>
+    </AuthCard>
   )
 }
 
 export function SignInPage({ title, what, hint, onSignIn }: { title: string; what: string; hint?: string; onSignIn: () => void }) {
   return (
-    <Alone title={title}>
+    <AuthCard title={title}>
       <p role="alert">{what}</p>
       {hint ? <p className="soft">{hint}</p> : null}
       <div className="row">
-        <Button look="primary" onClick={onSignIn}>
+        <Button variant="primary" onClick={onSignIn}>
           Sign in
         </Button>
       </div>
-    </Alone>
+    </AuthCard>
   )
 }
 
 /** Shown in the sign-in tab if it cannot close itself. */
-export function Beside() {
+export function ForwardedPage() {
   return (
-    <Alone title="Continue in the other tab">
+    <AuthCard title="Continue in the other tab">
       <p role="status">Sign-in continues in the original tab. You can close this one.</p>
-    </Alone>
+    </AuthCard>
   )
 }
 
 /** Overlays the page when the session expires, so unsaved edits are kept. */
-export function SignInAgain({ ended, onBeside, onHere, onLater }: { ended: Ended; onBeside: () => void; onHere: () => void; onLater: () => void }) {
+export function SessionExpiredDialog({ ended, onNewTab, onRedirect, onDismiss }: { ended: ExpiryPrompt; onNewTab: () => void; onRedirect: () => void; onDismiss: () => void }) {
   if (!ended.asking) {
     return (
       <div className="offline row" role="status">
         <span>Your session has expired. Sign in to load or save changes.</span>
-        <Button small onClick={onBeside}>
+        <Button small onClick={onNewTab}>
           Sign in again
         </Button>
       </div>
@@ -67,12 +67,12 @@ export function SignInAgain({ ended, onBeside, onHere, onLater }: { ended: Ended
   return (
     <Dialog
       title="Your session has expired"
-      onClose={onLater}
+      onClose={onDismiss}
       foot={
         <>
-          <Button onClick={onLater}>Not now</Button>
-          {ended.tab ? <Button onClick={onHere}>Leave this page to sign in</Button> : null}
-          <Button look="primary" icon="open" onClick={onBeside}>
+          <Button onClick={onDismiss}>Not now</Button>
+          {ended.tab ? <Button onClick={onRedirect}>Leave this page to sign in</Button> : null}
+          <Button variant="primary" icon="open" onClick={onNewTab}>
             Sign in again
           </Button>
         </>
@@ -80,47 +80,47 @@ export function SignInAgain({ ended, onBeside, onHere, onLater }: { ended: Ended
     >
       <p>Sign in again to continue. A new tab will open, so your edits on this page are kept.</p>
       <p role="status" className="soft">
-        {ended.tab ? besides[ended.tab] : ''}
+        {ended.tab ? tabMessages[ended.tab] : ''}
       </p>
     </Dialog>
   )
 }
 
-const besides: Record<NonNullable<Ended['tab']>, string> = {
+const tabMessages: Record<NonNullable<ExpiryPrompt['tab']>, string> = {
   open: 'Finish signing in on the new tab. This page will resume automatically.',
   blocked: 'The browser blocked the new tab. Allow pop-ups, or leave this page to sign in and lose unsaved edits.',
   failed: 'Sign-in failed, or the provider is unreachable. Try again.',
 }
 
-export function NotAdmin({ who, error, onOther, onLeave }: { who: string; error: ApiError; onOther: () => void; onLeave: () => void }) {
+export function NotAdmin({ userName, error, onOther, onSignOut }: { userName: string; error: ApiError; onOther: () => void; onSignOut: () => void }) {
   return (
-    <Alone title="Admin access required">
+    <AuthCard title="Admin access required">
       <p>
-        You are signed in as <strong>{who}</strong>, who does not have permission to manage addons.
+        You are signed in as <strong>{userName}</strong>, who does not have permission to manage addons.
       </p>
       <p className="soft">{error.message}</p>
       {error.hint ? <p className="soft">{error.hint}</p> : null}
       <div className="row">
-        <Button look="primary" onClick={onOther}>
+        <Button variant="primary" onClick={onOther}>
           Sign in as another user
         </Button>
-        <Button onClick={onLeave}>Sign out</Button>
+        <Button onClick={onSignOut}>Sign out</Button>
       </div>
-    </Alone>
+    </AuthCard>
   )
 }
 
 /** Shown when the sign-in configuration is missing or cannot be loaded. */
-export function Broken({ error, onAgain }: { error: ApiError; onAgain: () => void }) {
+export function ConfigError({ error, onRetry }: { error: ApiError; onRetry: () => void }) {
   return (
-    <Alone title="Sign-in unavailable">
+    <AuthCard title="Sign-in unavailable">
       <p role="alert">{error.code === 'unavailable' ? error.message : 'Cannot load the sign-in configuration'}</p>
       <p className="soft">{error.hint ?? 'Check your network connection and try again'}</p>
       <div className="row">
-        <Button look="primary" icon="again" onClick={onAgain}>
+        <Button variant="primary" icon="again" onClick={onRetry}>
           Try again
         </Button>
       </div>
-    </Alone>
+    </AuthCard>
   )
 }

@@ -5,7 +5,7 @@ import { Session } from './session'
 
 const config = { issuer: 'https://id.example.org/realms/zae', clientId: 'zaentrum-web' }
 const key = `oidc.user:${config.issuer}:${config.clientId}`
-const here = `${window.location.origin}${base}/`
+const pageUrl = `${window.location.origin}${base}/`
 
 function stored(seconds: number, more: Record<string, unknown> = {}) {
   const user = { access_token: 'first', refresh_token: 'again', token_type: 'Bearer', scope: 'openid profile', profile: { sub: 's', preferred_username: 'ada', iss: config.issuer, aud: config.clientId }, expires_at: Math.floor(Date.now() / 1000) + seconds, ...more }
@@ -50,16 +50,16 @@ describe('Session', () => {
   it('restores a stored session', async () => {
     stored(600)
     const session = new Session(config)
-    await session.start(here)
-    expect(session.now()).toEqual({ state: 'in', who: 'ada', sub: 's' })
+    await session.start(pageUrl)
+    expect(session.getSnapshot()).toEqual({ state: 'in', userName: 'ada', sub: 's' })
     expect(session.token()).toBe('first')
     expect(localStorage.length).toBe(0)
   })
 
   it('starts signed out without one', async () => {
     const session = new Session(config)
-    await session.start(here)
-    expect(session.now()).toEqual({ state: 'out', why: 'unknown' })
+    await session.start(pageUrl)
+    expect(session.getSnapshot()).toEqual({ state: 'out', why: 'unknown' })
     expect(session.token()).toBeUndefined()
   })
 
@@ -67,17 +67,17 @@ describe('Session', () => {
     stored(600)
     const renewals = provider(() => Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }))
     const session = new Session(config)
-    await session.start(here)
+    await session.start(pageUrl)
     expect(await Promise.all([session.renew(), session.renew(), session.renew()])).toEqual(['second', 'second', 'second'])
     expect(renewals()).toBe(1)
     expect(session.token()).toBe('second')
-    expect(session.now()).toEqual({ state: 'in', who: 'ada', sub: 's' })
+    expect(session.getSnapshot()).toEqual({ state: 'in', userName: 'ada', sub: 's' })
   })
 
   it('withholds a token that is about to expire', async () => {
     stored(600)
     const session = new Session(config)
-    await session.start(here)
+    await session.start(pageUrl)
     vi.setSystemTime(Date.now() + 580_000)
     expect(session.token()).toBeUndefined()
   })
@@ -86,10 +86,10 @@ describe('Session', () => {
     stored(600)
     provider(() => Response.json({ error: 'invalid_grant' }, { status: 400 }))
     const session = new Session(config)
-    await session.start(here)
+    await session.start(pageUrl)
     expect(await session.renew()).toBeUndefined()
     session.ended()
-    expect(session.now()).toEqual({ state: 'in', who: 'ada', sub: 's', ended: { asking: true } })
+    expect(session.getSnapshot()).toEqual({ state: 'in', userName: 'ada', sub: 's', ended: { asking: true } })
     expect(session.token()).toBeUndefined()
     expect(sessionStorage.getItem(key)).toBeNull()
   })
@@ -100,7 +100,7 @@ describe('Session', () => {
       throw new TypeError('failed to fetch')
     })
     const session = new Session(config)
-    await session.start(here)
+    await session.start(pageUrl)
     expect(await session.renew()).toBe('first')
   })
 
@@ -115,10 +115,10 @@ describe('Session', () => {
     let back = false
     provider(() => (back ? Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }) : answer()))
     const session = new Session(config)
-    await session.start(here)
+    await session.start(pageUrl)
     vi.setSystemTime(Date.now() + 700_000)
     await expect(session.renew()).rejects.toMatchObject({ code: 'no-provider' })
-    expect(session.now()).toMatchObject({ state: 'in' })
+    expect(session.getSnapshot()).toMatchObject({ state: 'in' })
     expect(sessionStorage.getItem(key)).toContain('again')
     back = true
     expect(await session.renew()).toBe('second')
@@ -130,8 +130,8 @@ describe('Session', () => {
       throw new TypeError('failed to fetch')
     })
     const session = new Session(config)
-    await session.start(here)
-    expect(session.now()).toMatchObject({ state: 'in', who: 'ada' })
+    await session.start(pageUrl)
+    expect(session.getSnapshot()).toMatchObject({ state: 'in', userName: 'ada' })
     expect(sessionStorage.getItem(key)).toContain('again')
   })
 
@@ -139,7 +139,7 @@ describe('Session', () => {
     stored(600)
     provider(() => Response.json({ error }, { status: 400 }))
     const session = new Session(config)
-    await session.start(here)
+    await session.start(pageUrl)
     expect(await session.renew()).toBeUndefined()
     expect(sessionStorage.getItem(key)).toBeNull()
   })
@@ -150,7 +150,7 @@ describe('Session', () => {
       throw new TypeError('failed to fetch')
     })
     const session = new Session(config)
-    await session.start(here)
+    await session.start(pageUrl)
     await expect(session.renew('first')).rejects.toMatchObject({ code: 'no-provider' })
     expect(await session.renew('another')).toBe('first')
   })
@@ -158,23 +158,23 @@ describe('Session', () => {
   it('reports the provider’s error', async () => {
     const session = new Session(config)
     const state = 'f00'
-    sessionStorage.setItem(`oidc.${state}`, JSON.stringify({ id: state, created: Math.floor(Date.now() / 1000), request_type: 'si:r', code_verifier: 'v', authority: config.issuer, client_id: config.clientId, redirect_uri: `${here}signed-in`, scope: 'openid profile', response_mode: 'query' }))
-    const path = await session.start(`${here}signed-in?error=access_denied&error_description=no+entry&state=${state}`)
-    expect(session.now()).toMatchObject({ state: 'failed', what: 'Sign-in was denied: no entry' })
+    sessionStorage.setItem(`oidc.${state}`, JSON.stringify({ id: state, created: Math.floor(Date.now() / 1000), request_type: 'si:r', code_verifier: 'v', authority: config.issuer, client_id: config.clientId, redirect_uri: `${pageUrl}signed-in`, scope: 'openid profile', response_mode: 'query' }))
+    const path = await session.start(`${pageUrl}signed-in?error=access_denied&error_description=no+entry&state=${state}`)
+    expect(session.getSnapshot()).toMatchObject({ state: 'failed', what: 'Sign-in was denied: no entry' })
     expect(path).toBe(`${base}/`)
   })
 
   it('reports a sign-in from another tab', async () => {
     const session = new Session(config)
-    await runOutClock(session.start(`${here}signed-in?code=c&state=unknown`))
-    expect(session.now()).toMatchObject({ state: 'failed', what: 'This sign-in has expired or was started in another tab' })
+    await runOutClock(session.start(`${pageUrl}signed-in?code=c&state=unknown`))
+    expect(session.getSnapshot()).toMatchObject({ state: 'failed', what: 'This sign-in has expired or was started in another tab' })
   })
 
   it('stays signed out after logout', async () => {
     stored(600)
     const session = new Session(config)
-    await session.start(`${here}signed-out`)
-    expect(session.now()).toEqual({ state: 'out', why: 'left' })
+    await session.start(`${pageUrl}signed-out`)
+    expect(session.getSnapshot()).toEqual({ state: 'out', why: 'left' })
     expect(sessionStorage.getItem(key)).toBeNull()
   })
 })
@@ -197,7 +197,7 @@ describe('reauthentication in a new tab', () => {
   const endedSession = async () => {
     stored(600)
     const session = new Session(config)
-    await session.start(here)
+    await session.start(pageUrl)
     session.ended()
     return session
   }
@@ -208,16 +208,16 @@ describe('reauthentication in a new tab', () => {
     const session = await endedSession()
     const again = vi.fn()
     window.addEventListener(signedInAgain, again)
-    await session.signInBeside()
-    expect(session.now()).toMatchObject({ state: 'in', ended: { asking: true, tab: 'open' } })
+    await session.signInWithNewTab()
+    expect(session.getSnapshot()).toMatchObject({ state: 'in', ended: { asking: true, tab: 'open' } })
     expect(tab.opener).toBeNull()
     const state = signInAddress(tab).searchParams.get('state') ?? ''
     // The verifier must not be in sessionStorage, which the new tab inherits.
     expect(JSON.stringify(sessionStorage)).not.toContain(state)
     const other = new Session(config)
-    expect(await other.start(`${here}signed-in?code=c&state=${state}`)).toBe(`${base}/signed-in`)
-    expect(other.now()).toEqual({ state: 'forwarded' })
-    await expect.poll(() => session.now()).toEqual({ state: 'in', who: 's', sub: 's' })
+    expect(await other.start(`${pageUrl}signed-in?code=c&state=${state}`)).toBe(`${base}/signed-in`)
+    expect(other.getSnapshot()).toEqual({ state: 'forwarded' })
+    await expect.poll(() => session.getSnapshot()).toEqual({ state: 'in', userName: 's', sub: 's' })
     expect(session.token()).toBe('of-s')
     expect(other.token()).toBeUndefined()
     expect([asked(), again.mock.calls.length]).toEqual([1, 1])
@@ -228,41 +228,41 @@ describe('reauthentication in a new tab', () => {
     provider(() => tokens('eve'))
     const tab = opens()
     const session = await endedSession()
-    await session.signInBeside()
-    await new Session(config).start(`${here}signed-in?code=c&state=${signInAddress(tab).searchParams.get('state')}`)
-    await expect.poll(() => session.now()).toEqual({ state: 'in', who: 'eve', sub: 'eve' })
+    await session.signInWithNewTab()
+    await new Session(config).start(`${pageUrl}signed-in?code=c&state=${signInAddress(tab).searchParams.get('state')}`)
+    await expect.poll(() => session.getSnapshot()).toEqual({ state: 'in', userName: 'eve', sub: 'eve' })
   })
 
   it('reports a denial', async () => {
     provider(() => Response.json({ error: 'invalid_grant' }, { status: 400 }))
     const tab = opens()
     const session = await endedSession()
-    await session.signInBeside()
-    await new Session(config).start(`${here}signed-in?error=access_denied&state=${signInAddress(tab).searchParams.get('state')}`)
-    await expect.poll(() => session.now()).toMatchObject({ ended: { asking: true, tab: 'failed' } })
+    await session.signInWithNewTab()
+    await new Session(config).start(`${pageUrl}signed-in?error=access_denied&state=${signInAddress(tab).searchParams.get('state')}`)
+    await expect.poll(() => session.getSnapshot()).toMatchObject({ ended: { asking: true, tab: 'failed' } })
   })
 
   it('ignores unsolicited responses', async () => {
     const asked = provider(() => tokens('eve'))
     opens()
     const session = await endedSession()
-    await session.signInBeside()
+    await session.signInWithNewTab()
     const other = new Session(config)
-    await runOutClock(other.start(`${here}signed-in?code=c&state=made-up`))
-    expect(other.now()).toMatchObject({ state: 'failed', what: 'This sign-in has expired or was started in another tab' })
-    expect(session.now()).toMatchObject({ ended: { asking: true } })
+    await runOutClock(other.start(`${pageUrl}signed-in?code=c&state=made-up`))
+    expect(other.getSnapshot()).toMatchObject({ state: 'failed', what: 'This sign-in has expired or was started in another tab' })
+    expect(session.getSnapshot()).toMatchObject({ ended: { asking: true } })
     expect(asked()).toBe(0)
   })
 
   it('reports a blocked tab and can be dismissed', async () => {
     vi.spyOn(window, 'open').mockReturnValue(null)
     const session = await endedSession()
-    await session.signInBeside()
-    expect(session.now()).toMatchObject({ ended: { asking: true, tab: 'blocked' } })
-    session.later()
-    expect(session.now()).toMatchObject({ ended: { asking: false } })
+    await session.signInWithNewTab()
+    expect(session.getSnapshot()).toMatchObject({ ended: { asking: true, tab: 'blocked' } })
+    session.dismissPrompt()
+    expect(session.getSnapshot()).toMatchObject({ ended: { asking: false } })
     session.ended()
-    expect(session.now()).toMatchObject({ ended: { asking: true } })
+    expect(session.getSnapshot()).toMatchObject({ ended: { asking: true } })
   })
 })
 
@@ -297,14 +297,14 @@ describe('duplicated tabs', () => {
     stored(600)
     const asked = provider(() => Response.json({ error: 'invalid_grant' }, { status: 400 }))
     const first = new Session(config)
-    await first.start(here)
+    await first.start(pageUrl)
     // Both sessions share storage here, so the first one's in-memory token is what matters.
     const copy = new Session(config)
-    await runOutClock(copy.start(here))
-    expect(copy.now()).toEqual({ state: 'out', why: 'unknown' })
+    await runOutClock(copy.start(pageUrl))
+    expect(copy.getSnapshot()).toEqual({ state: 'out', why: 'unknown' })
     expect(copy.token()).toBeUndefined()
     expect(sessionStorage.getItem(key)).toBeNull()
-    expect(first.now()).toMatchObject({ state: 'in' })
+    expect(first.getSnapshot()).toMatchObject({ state: 'in' })
     expect(first.token()).toBe('first')
     expect(asked()).toBe(0)
   })
@@ -313,10 +313,10 @@ describe('duplicated tabs', () => {
     locks(() => window.dispatchEvent(new Event('pagehide')))
     stored(600)
     const before = new Session(config)
-    await before.start(here)
+    await before.start(pageUrl)
     const after = new Session(config)
-    await after.start(here)
-    expect(after.now()).toMatchObject({ state: 'in', who: 'ada' })
+    await after.start(pageUrl)
+    expect(after.getSnapshot()).toMatchObject({ state: 'in', userName: 'ada' })
   })
 })
 
@@ -326,7 +326,7 @@ describe('silent sign-in', () => {
     stored(600)
     provider(() => Response.json({ error: 'invalid_grant' }, { status: 400 }))
     const session = new Session(config)
-    await session.start(here)
+    await session.start(pageUrl)
     await session.renew('first')
     session.ended()
     return session
@@ -335,36 +335,36 @@ describe('silent sign-in', () => {
 
   it('runs once and returns to the same page', async () => {
     const session = await lapse(`${base}/addon/example`)
-    expect(session.now()).toEqual({ state: 'checking' })
+    expect(session.getSnapshot()).toEqual({ state: 'checking' })
     await expect.poll(() => asking().map((s) => s.data)).toEqual([{ path: `${base}/addon/example`, quiet: true }])
     const state = Object.keys(sessionStorage).find((k) => /^oidc\.[0-9a-f]{32}$/.test(k))?.slice(5)
     const back = new Session(config)
-    expect(await back.start(`${here}signed-in?error=login_required&state=${state}`)).toBe(`${base}/addon/example`)
-    expect(back.now()).toEqual({ state: 'out', why: 'ended' })
+    expect(await back.start(`${pageUrl}signed-in?error=login_required&state=${state}`)).toBe(`${base}/addon/example`)
+    expect(back.getSnapshot()).toEqual({ state: 'out', why: 'ended' })
     // Silent sign-in is rate-limited.
-    expect((await lapse(`${base}/`)).now()).toMatchObject({ state: 'in', ended: { asking: true } })
+    expect((await lapse(`${base}/`)).getSnapshot()).toMatchObject({ state: 'in', ended: { asking: true } })
   })
 
   it('is skipped on pages with input', async () => {
-    expect((await lapse(`${base}/add`)).now()).toMatchObject({ state: 'in', ended: { asking: true } })
+    expect((await lapse(`${base}/add`)).getSnapshot()).toMatchObject({ state: 'in', ended: { asking: true } })
     expect(asking()).toEqual([])
   })
 })
 
 describe('sign-out', () => {
   const shown = () => window.dispatchEvent(Object.assign(new Event('pageshow'), { persisted: true }))
-  const begun = async () => {
+  const startSession = async () => {
     stored(600, { id_token: 'who.it.was' })
     const reload = vi.fn()
     const session = new Session(config, window.location.origin, reload)
-    await session.start(here)
+    await session.start(pageUrl)
     return { session, reload }
   }
 
   it('clears tokens before contacting the provider', async () => {
     let token: string | undefined = 'unasked'
     let kept: string | null = 'unasked'
-    const { session } = await begun()
+    const { session } = await startSession()
     vi.stubGlobal('fetch', () => {
       token = session.token()
       kept = JSON.stringify(Object.entries(sessionStorage))
@@ -372,23 +372,23 @@ describe('sign-out', () => {
     })
     const left = session.signOut()
     expect(session.token()).toBeUndefined()
-    expect(session.now()).toEqual({ state: 'leaving' })
+    expect(session.getSnapshot()).toEqual({ state: 'leaving' })
     await left
     expect([token, kept]).toEqual([undefined, '[]'])
-    expect(session.now()).toEqual({ state: 'out', why: 'left' })
+    expect(session.getSnapshot()).toEqual({ state: 'out', why: 'left' })
   })
 
   it('is not undone by the back/forward cache', async () => {
-    const { session, reload } = await begun()
+    const { session, reload } = await startSession()
     sessionStorage.clear() // the next document of this tab has signed out
     shown()
     expect(session.token()).toBeUndefined()
-    expect(session.now()).toEqual({ state: 'checking' })
+    expect(session.getSnapshot()).toEqual({ state: 'checking' })
     expect(reload).toHaveBeenCalledTimes(1)
   })
 
   it('keeps a cached page whose session is current', async () => {
-    const { session, reload } = await begun()
+    const { session, reload } = await startSession()
     shown()
     await Promise.resolve()
     expect(session.token()).toBe('first')
@@ -396,7 +396,7 @@ describe('sign-out', () => {
   })
 
   it('reloads a cached page after a user switch', async () => {
-    const { session, reload } = await begun()
+    const { session, reload } = await startSession()
     stored(600, { access_token: 'eve' })
     shown()
     expect(session.token()).toBeUndefined()

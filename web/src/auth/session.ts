@@ -1,16 +1,16 @@
 import { ErrorResponse, InMemoryWebStorage, UserManager, WebStorageStateStore, type User, type UserManagerSettings } from 'oidc-client-ts'
-import { Beside, handOver } from './beside'
-import type { Bearer } from '../api/client'
-import { providerAway } from '../api/problem'
+import { NewTabSignIn, forwardResponse } from './beside'
+import type { TokenSource } from '../api/client'
+import { providerUnavailable } from '../api/problem'
 import { signedInAgain } from '../api/signed'
 import type { PageConfig } from '../api/types'
 import { pathOf, routeOf, type Route } from '../router'
-import { Tab } from './tab'
+import { TabLock } from './tab'
 
-export type SignIn =
+export type AuthState =
   | { state: 'checking' }
   /** `ended` is set if the session has expired. The page stays mounted while the user signs in again. */
-  | { state: 'in'; who: string; sub: string; ended?: Ended }
+  | { state: 'in'; userName: string; sub: string; ended?: ExpiryPrompt }
   /** unknown: the provider has not been checked. left: the user signed out. ended: silent sign-in failed. */
   | { state: 'out'; why: 'unknown' | 'left' | 'ended' }
   /** Redirecting to the provider. */
@@ -20,7 +20,7 @@ export type SignIn =
   | { state: 'failed'; what: string; hint: string }
 
 /** State of the prompt shown when a session expires during use. */
-export interface Ended {
+export interface ExpiryPrompt {
   /** Whether the dialog is open. After it is dismissed, the next request reopens it. */
   asking: boolean
   /** State of the sign-in tab. */
@@ -28,54 +28,54 @@ export interface Ended {
 }
 
 /** over: the session has ended. unavailable: the provider could not be reached. */
-type Renewal = 'renewed' | 'over' | 'unavailable'
+type RefreshResult = 'renewed' | 'over' | 'unavailable'
 
 /** Application state that survives the redirect to the provider. */
-interface Returning {
+interface RedirectState {
   path: string
   /** The request used prompt=none. */
   quiet?: boolean
 }
 
 /** Returns to the requested page, or to the list if that page is itself part of the sign-in flow. */
-function returning(path: string): Returning {
+function redirectState(path: string): RedirectState {
   const { page } = routeOf(path)
   return { path: page === 'signed-in' || page === 'signed-out' ? pathOf({ page: 'list' }) : path }
 }
 
 /** Tokens are refreshed this long before they expire. */
-const early = 30
+const refreshMarginSeconds = 30
 
 /** Rate-limits silent sign-ins, to prevent a redirect loop when sessions expire immediately. */
-const quietEvery = 60_000
-const quietKey = 'zae.asked'
+const silentIntervalMs = 60_000
+const lastSilentKey = 'zae.asked'
 
 /** Pages that can redirect without losing user input. */
 const withoutInput = new Set<Route['page']>(['list', 'addon', 'setup', 'rules', 'rule', 'not-found'])
 
-const providerPatience = 10
+const providerTimeoutSeconds = 10
 
 /**
  * Errors that end a session (RFC 6749 §5.2, OpenID Connect Core §3.1.2.6). All others are treated as transient and
  * leave the refresh token in place.
  */
-const over = new Set([
+const fatalErrors = new Set([
   'invalid_grant', 'invalid_client', 'unauthorized_client', 'unsupported_grant_type', 'invalid_scope', 'access_denied',
   'login_required', 'interaction_required', 'consent_required', 'account_selection_required',
 ])
 
 /** OpenID Connect session (authorization code with PKCE). Tokens are kept only in this tab's sessionStorage. */
-export class Session implements Bearer {
+export class Session implements TokenSource {
   private readonly manager: UserManager
-  private readonly beside: Beside
+  private readonly newTab: NewTabSignIn
   private readonly store = storage()
-  private readonly tab = new Tab(this.store)
+  private readonly tab = new TabLock(this.store)
   /** The provider itself ended the session, as opposed to the API rejecting a token. */
-  private lapsed = false
+  private endedByProvider = false
   private user: User | null = null
-  private renewing: Promise<Renewal> | undefined
+  private renewing: Promise<RefreshResult> | undefined
   private listeners = new Set<() => void>()
-  private current: SignIn = { state: 'checking' }
+  private current: AuthState = { state: 'checking' }
 
   constructor(
     config: PageConfig,
@@ -91,8 +91,8 @@ export class Session implements Bearer {
       scope: 'openid profile',
       automaticSilentRenew: false, // refreshed on demand, one request at a time
       monitorSession: false,
-      requestTimeoutInSeconds: providerPatience,
-      silentRequestTimeoutInSeconds: providerPatience,
+      requestTimeoutInSeconds: providerTimeoutSeconds,
+      silentRequestTimeoutInSeconds: providerTimeoutSeconds,
       loadUserInfo: false,
       revokeTokensOnSignout: false,
       // Redirect state also goes in sessionStorage, so nothing outlives the tab.
@@ -100,7 +100,7 @@ export class Session implements Bearer {
       stateStore: new WebStorageStateStore({ store: this.store }),
     }
     this.manager = new UserManager(settings)
-    this.beside = new Beside(settings, this.goOn)
+    this.newTab = new NewTabSignIn(settings, this.onReauthenticated)
   }
 
   subscribe = (changed: () => void) => {
@@ -108,29 +108,29 @@ export class Session implements Bearer {
     return () => this.listeners.delete(changed)
   }
 
-  now = (): SignIn => this.current
+  getSnapshot = (): AuthState => this.current
 
-  private tell(next: SignIn) {
+  private setState(next: AuthState) {
     this.current = next
     for (const changed of this.listeners) changed()
   }
 
   /** Restores the session or completes a sign-in. After a redirect, returns the path to navigate to. */
   async start(href: string = window.location.href): Promise<string | undefined> {
-    window.addEventListener('pagehide', () => this.tab.leave())
-    window.addEventListener('pageshow', this.shown)
+    window.addEventListener('pagehide', () => this.tab.release())
+    window.addEventListener('pageshow', this.onPageShow)
     const route = routeOf(new URL(href).pathname)
     if (route.page === 'signed-out') {
       await this.forget()
-      this.tell({ state: 'out', why: 'left' })
+      this.setState({ state: 'out', why: 'left' })
       return undefined
     }
     try {
       if (route.page === 'signed-in') {
         const user = await this.manager.signinRedirectCallback(href)
-        await this.tab.anew()
-        this.take(user)
-        const path = (user.state as Returning | undefined)?.path
+        await this.tab.assignNewId()
+        this.setUser(user)
+        const path = (user.state as RedirectState | undefined)?.path
         return path !== undefined && routeOf(path).page !== 'not-found' ? path : pathOf({ page: 'list' })
       }
       const user = await this.manager.getUser()
@@ -138,30 +138,30 @@ export class Session implements Bearer {
         if (!(await this.tab.claim())) {
           // This is a duplicated tab. The tokens belong to the original, so get new ones from the provider.
           await this.manager.removeUser()
-          await this.tab.anew()
-          this.tell({ state: 'out', why: 'unknown' })
+          await this.tab.assignNewId()
+          this.setState({ state: 'out', why: 'unknown' })
           return undefined
         }
         this.user = user
         // Stay signed in if the provider is unreachable. Individual requests report the outage.
-        if ((user.expires_in ?? 0) > early || (await this.ask()) !== 'over') {
-          this.take(this.user)
+        if ((user.expires_in ?? 0) > refreshMarginSeconds || (await this.refresh()) !== 'over') {
+          this.setUser(this.user)
           return undefined
         }
       }
-      this.tell({ state: 'out', why: 'unknown' })
+      this.setState({ state: 'out', why: 'unknown' })
     } catch (err) {
-      if (unasked(err) && (await handOver(href))) {
-        this.tell({ state: 'forwarded' })
+      if (isUnsolicited(err) && (await forwardResponse(href))) {
+        this.setState({ state: 'forwarded' })
         window.close()
         return pathOf({ page: 'signed-in' }) // drops the code from the URL
       }
-      const back = err instanceof ErrorResponse ? (err.state as Returning | undefined) : undefined
+      const back = err instanceof ErrorResponse ? (err.state as RedirectState | undefined) : undefined
       if (back?.quiet) {
-        this.tell({ state: 'out', why: 'ended' })
+        this.setState({ state: 'out', why: 'ended' })
         return pathOf(routeOf(back.path))
       }
-      this.tell(failure(err))
+      this.setState(failure(err))
       return route.page === 'signed-in' ? pathOf({ page: 'list' }) : undefined
     }
     return undefined
@@ -169,44 +169,44 @@ export class Session implements Bearer {
 
   private async forget() {
     this.user = null
-    this.beside.close()
+    this.newTab.close()
     this.tab.forget()
-    this.store.removeItem(quietKey)
+    this.store.removeItem(lastSilentKey)
     await this.manager.removeUser()
   }
 
-  private take(user: User) {
+  private setUser(user: User) {
     this.user = user
-    this.tell({ state: 'in', who: nameOf(user), sub: user.profile.sub })
+    this.setState({ state: 'in', userName: nameOf(user), sub: user.profile.sub })
   }
 
-  private readonly goOn = (user: User | undefined) => {
+  private readonly onReauthenticated = (user: User | undefined) => {
     if (!user) {
-      this.asking({ asking: true, tab: 'failed' })
+      this.setPrompt({ asking: true, tab: 'failed' })
       return
     }
-    this.take(user)
+    this.setUser(user)
     window.dispatchEvent(new Event(signedInAgain))
   }
 
-  private asking(ended: Ended) {
-    if (this.current.state === 'in' && !this.user) this.tell({ ...this.current, ended })
+  private setPrompt(ended: ExpiryPrompt) {
+    if (this.current.state === 'in' && !this.user) this.setState({ ...this.current, ended })
   }
 
-  signInBeside = async () => {
-    this.asking({ asking: true, tab: await this.beside.ask() })
+  signInWithNewTab = async () => {
+    this.setPrompt({ asking: true, tab: await this.newTab.open() })
   }
 
-  later = () => {
-    if (this.current.state === 'in' && this.current.ended) this.asking({ ...this.current.ended, asking: false })
+  dismissPrompt = () => {
+    if (this.current.state === 'in' && this.current.ended) this.setPrompt({ ...this.current.ended, asking: false })
   }
 
   /** Redirects to the provider, which returns to `path`. */
   signIn = async (path: string = window.location.pathname) => {
     try {
-      await this.manager.signinRedirect({ state: returning(path) })
+      await this.manager.signinRedirect({ state: redirectState(path) })
     } catch (err) {
-      this.tell(failure(err))
+      this.setState(failure(err))
     }
   }
 
@@ -214,26 +214,26 @@ export class Session implements Bearer {
   signOut = async () => {
     const held = this.user
     this.user = null
-    this.tell({ state: 'leaving' })
+    this.setState({ state: 'leaving' })
     await this.forget()
     try {
       await this.manager.signoutRedirect(held?.id_token ? { id_token_hint: held.id_token } : {})
     } catch {
       // The provider is unreachable or has no logout endpoint. The local session is already cleared.
-      this.tell({ state: 'out', why: 'left' })
+      this.setState({ state: 'out', why: 'left' })
     }
   }
 
   /** Reloads a page restored from the back/forward cache if the session changed in the meantime. */
-  private readonly shown = (e: PageTransitionEvent) => {
+  private readonly onPageShow = (e: PageTransitionEvent) => {
     if (!e.persisted) return
     const { current } = this
     if (current.state === 'in' && !this.user) return // already shown as expired
     if (current.state === 'in' && this.user?.access_token === this.storedToken()) {
       void this.tab.claim().then((own) => {
-        if (!own) this.loadAgain()
+        if (!own) this.resetAndReload()
       })
-    } else this.loadAgain()
+    } else this.resetAndReload()
   }
 
   private storedToken(): string | undefined {
@@ -245,50 +245,50 @@ export class Session implements Bearer {
     }
   }
 
-  private loadAgain() {
+  private resetAndReload() {
     this.user = null
-    this.tell({ state: 'checking' })
+    this.setState({ state: 'checking' })
     this.reload()
   }
 
   /** Forces a login prompt, then returns to the current page. */
   signInAsOther = async () => {
     this.user = null
-    this.tell({ state: 'leaving' })
+    this.setState({ state: 'leaving' })
     await this.manager.removeUser()
     try {
-      await this.manager.signinRedirect({ state: returning(window.location.pathname), prompt: 'login' })
+      await this.manager.signinRedirect({ state: redirectState(window.location.pathname), prompt: 'login' })
     } catch (err) {
-      this.tell(failure(err))
+      this.setState(failure(err))
     }
   }
 
   token = (): string | undefined => {
-    if (!this.user || (this.user.expires_in ?? Infinity) <= early) return undefined
+    if (!this.user || (this.user.expires_in ?? Infinity) <= refreshMarginSeconds) return undefined
     return this.user.access_token
   }
 
   /** Returns a token other than the rejected one. Throws if that requires the provider and it is unreachable. */
-  renew = async (refused?: string): Promise<string | undefined> => {
+  renew = async (rejectedToken?: string): Promise<string | undefined> => {
     const fresh = this.token()
-    if (refused !== undefined && fresh !== undefined && fresh !== refused) return fresh // already refreshed
-    const came = await this.ask()
+    if (rejectedToken !== undefined && fresh !== undefined && fresh !== rejectedToken) return fresh // already refreshed
+    const outcome = await this.refresh()
     const held = this.user
     // An unexpired token is still usable if the refresh failed.
-    if (held && !held.expired && held.access_token !== refused) return held.access_token
-    if (came === 'unavailable') throw providerAway()
+    if (held && !held.expired && held.access_token !== rejectedToken) return held.access_token
+    if (outcome === 'unavailable') throw providerUnavailable()
     return undefined
   }
 
   /** Concurrent callers share one request. */
-  private ask(): Promise<Renewal> {
-    this.renewing ??= this.askOnce().finally(() => {
+  private refresh(): Promise<RefreshResult> {
+    this.renewing ??= this.requestRefresh().finally(() => {
       this.renewing = undefined
     })
     return this.renewing
   }
 
-  private async askOnce(): Promise<Renewal> {
+  private async requestRefresh(): Promise<RefreshResult> {
     const held = this.user
     if (!held?.refresh_token) return 'over'
     try {
@@ -300,11 +300,11 @@ export class Session implements Bearer {
       if (user) this.user = user
       return user ? 'renewed' : 'over'
     } catch (err) {
-      if (!(err instanceof ErrorResponse) || !over.has(err.error ?? '')) return 'unavailable'
+      if (!(err instanceof ErrorResponse) || !fatalErrors.has(err.error ?? '')) return 'unavailable'
       if (this.user === held) {
         await this.manager.removeUser()
         this.user = null
-        this.lapsed = true
+        this.endedByProvider = true
       }
       return 'over'
     }
@@ -317,25 +317,25 @@ export class Session implements Bearer {
     void this.manager.removeUser()
     if (current.ended?.asking) return
     const path = window.location.pathname
-    if (this.lapsed && !current.ended && withoutInput.has(routeOf(path).page) && this.quietNow()) void this.askQuietly(path, current)
-    else this.asking({ ...current.ended, asking: true })
+    if (this.endedByProvider && !current.ended && withoutInput.has(routeOf(path).page) && this.maySignInSilently()) void this.signInSilently(path, current)
+    else this.setPrompt({ ...current.ended, asking: true })
   }
 
-  private quietNow(): boolean {
-    const last = Number(this.store.getItem(quietKey) ?? 0)
-    if (Date.now() - last < quietEvery) return false
-    this.store.setItem(quietKey, String(Date.now()))
+  private maySignInSilently(): boolean {
+    const last = Number(this.store.getItem(lastSilentKey) ?? 0)
+    if (Date.now() - last < silentIntervalMs) return false
+    this.store.setItem(lastSilentKey, String(Date.now()))
     return true
   }
 
   /** Tries to sign in without interaction, in case the provider has another session for this browser. */
-  private async askQuietly(path: string, was: SignIn) {
-    this.tell({ state: 'checking' })
+  private async signInSilently(path: string, was: AuthState) {
+    this.setState({ state: 'checking' })
     try {
-      await this.manager.signinRedirect({ prompt: 'none', state: { path, quiet: true } satisfies Returning })
+      await this.manager.signinRedirect({ prompt: 'none', state: { path, quiet: true } satisfies RedirectState })
     } catch {
-      this.tell(was)
-      this.asking({ asking: true })
+      this.setState(was)
+      this.setPrompt({ asking: true })
     }
   }
 }
@@ -356,7 +356,7 @@ function nameOf(user: User): string {
 }
 
 /** Describes a failed sign-in. The provider's message is untrusted and rendered only as text. */
-function failure(err: unknown): SignIn {
+function failure(err: unknown): AuthState {
   if (err instanceof ErrorResponse) {
     return {
       state: 'failed',
@@ -364,13 +364,13 @@ function failure(err: unknown): SignIn {
       hint: err.error === 'access_denied' ? 'Sign in with an account that has access' : 'Sign in again. If the problem persists, ask an admin to check the client settings at the provider.',
     }
   }
-  if (unasked(err)) {
+  if (isUnsolicited(err)) {
     return { state: 'failed', what: 'This sign-in has expired or was started in another tab', hint: 'Sign in again' }
   }
   return { state: 'failed', what: 'Cannot reach the sign-in provider', hint: 'Check your network connection and that this device trusts the provider’s certificate, then sign in again' }
 }
 
 /** Whether the authorization response belongs to a request that this tab did not make. */
-function unasked(err: unknown): boolean {
+function isUnsolicited(err: unknown): boolean {
   return err instanceof Error && (err.message.includes('No matching state') || err.message.includes('No state'))
 }

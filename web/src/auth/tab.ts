@@ -1,13 +1,13 @@
 const key = 'zae.tab'
 
 /** Long enough for an unloading document to release the lock on a busy device. Only duplicates wait it out. */
-const patience = 3000
+const lockTimeoutMs = 3000
 
 /**
  * Detects duplicated tabs. Duplicating copies sessionStorage, including the single-use refresh token. Each tab
  * holds a Web Lock on its stored ID, so a tab that finds the lock taken is a duplicate.
  */
-export class Tab {
+export class TabLock {
   private free: (() => void) | undefined
 
   constructor(private readonly store: Storage) {}
@@ -16,24 +16,24 @@ export class Tab {
   claim(): Promise<boolean> {
     if (this.free) return Promise.resolve(true)
     const name = this.store.getItem(key)
-    return name === null ? this.anew() : this.hold(name)
+    return name === null ? this.assignNewId() : this.hold(name)
   }
 
-  anew(): Promise<boolean> {
-    this.leave()
+  assignNewId(): Promise<boolean> {
+    this.release()
     const name = Array.from(crypto.getRandomValues(new Uint8Array(12)), (b) => b.toString(16).padStart(2, '0')).join('')
     this.store.setItem(key, name)
     return this.hold(name)
   }
 
   /** Releases the lock for this tab's next document. */
-  leave() {
+  release() {
     this.free?.()
     this.free = undefined
   }
 
   forget() {
-    this.leave()
+    this.release()
     this.store.removeItem(key)
   }
 
@@ -43,7 +43,7 @@ export class Tab {
     if (!locks) return Promise.resolve(true)
     return new Promise((done) => {
       const wait = new AbortController()
-      const timer = setTimeout(() => wait.abort(), patience)
+      const timer = setTimeout(() => wait.abort(), lockTimeoutMs)
       const held = () =>
         new Promise<void>((free) => {
           clearTimeout(timer)

@@ -1,42 +1,42 @@
 import type { Api } from '../api/client'
-import { same } from '../api/json'
+import { deepEqual } from '../api/json'
 import { ApiError, asApiError } from '../api/problem'
 import type { AddonChart, Change, Install, PatchRequest } from '../api/types'
-import { landed, putBack, restore, targetOf, writeBack, type Begun, type Earlier, type Verdict } from './putback'
+import { wasApplied, decideRevert, revertPatch, revertTarget, sendRevert, type PendingChange, type AddonSpec, type RevertDecision } from './putback'
 
 export interface ChangeState {
   /** A write is in flight or queued. */
   writing: boolean
   installing: boolean
   /** The plan changed after it was displayed, so the user must review it again. */
-  moved: boolean
+  planChanged: boolean
   /** The addon's generation after a conflicting change by another user. */
-  elsewhere: number | undefined
+  conflict: number | undefined
   error: ApiError | undefined
   /** The generation produced by our last write. Older documents are stale. */
-  own: number
+  ownGeneration: number
   /** Optimistic values that the server has not returned yet. The next edit builds on them. */
   values: AddonChart['values'] | undefined
 }
 
-const still: ChangeState = { writing: false, installing: false, moved: false, elsewhere: undefined, error: undefined, own: 0, values: undefined }
+const initialState: ChangeState = { writing: false, installing: false, planChanged: false, conflict: undefined, error: undefined, ownGeneration: 0, values: undefined }
 
 /**
  * Sends an addon's edits to the API one write at a time, merging edits that arrive in between. Before each write
  * it rereads the addon and stops if another user has changed it.
  */
-export class Changing {
-  private static readonly all = new WeakMap<Map<string, Begun>, Map<string, Changing>>()
+export class ChangeController {
+  private static readonly all = new WeakMap<Map<string, PendingChange>, Map<string, ChangeController>>()
 
   /** Reuses the addon's previous controller if it still has a write in flight. */
-  static of(api: Api, name: string, begun: Map<string, Begun>): Changing {
-    const all = Changing.all.get(begun) ?? new Map<string, Changing>()
-    Changing.all.set(begun, all)
+  static of(api: Api, name: string, pendingChanges: Map<string, PendingChange>): ChangeController {
+    const all = ChangeController.all.get(pendingChanges) ?? new Map<string, ChangeController>()
+    ChangeController.all.set(pendingChanges, all)
     const known = all.get(name)
     if (known?.running) return known
-    const changing = new Changing(api, name, begun)
-    all.set(name, changing)
-    return changing
+    const controller = new ChangeController(api, name, pendingChanges)
+    all.set(name, controller)
+    return controller
   }
 
   private state: ChangeState
@@ -46,23 +46,23 @@ export class Changing {
   /** The addon as last read. */
   private last: AddonChart | undefined
   /** A write with an unknown outcome, and the document it was based on. */
-  private perhaps: { over: AddonChart; change: Change } | undefined
+  private unconfirmed: { basedOn: AddonChart; change: Change } | undefined
   /** The change waiting for the pre-write read. */
-  private looking: Change | undefined
-  private leaving = false
+  private checking: Change | undefined
+  private unloading = false
   /** The document that edits are based on. */
   private base: AddonChart | undefined
-  private wrote: Begun | undefined
+  private record: PendingChange | undefined
   /** Notified with the paths, never the values, of saved secrets. */
   private sentListeners = new Set<(paths: string[]) => void>()
 
   constructor(
     private readonly api: Api,
     private readonly name: string,
-    private readonly begun: Map<string, Begun>,
+    private readonly pendingChanges: Map<string, PendingChange>,
   ) {
-    this.wrote = begun.get(name)
-    this.state = { ...still, own: this.wrote?.own ?? 0 }
+    this.record = pendingChanges.get(name)
+    this.state = { ...initialState, ownGeneration: this.record?.ownGeneration ?? 0 }
   }
 
   subscribe = (changed: () => void) => {
@@ -70,7 +70,7 @@ export class Changing {
     return () => this.listeners.delete(changed)
   }
 
-  now = (): ChangeState => this.state
+  getSnapshot = (): ChangeState => this.state
 
   onSent = (sent: (paths: string[]) => void) => {
     this.sentListeners.add(sent)
@@ -86,84 +86,84 @@ export class Changing {
 
   /** The addon's generation, assuming that no other user has changed it. */
   private expected(): number {
-    return this.wrote && this.wrote.own !== 0 ? this.wrote.own : (this.base?.generation ?? 0)
+    return this.record && this.record.ownGeneration !== 0 ? this.record.ownGeneration : (this.base?.generation ?? 0)
   }
 
   /** Sets the base document if there is none yet. */
   begin(doc: AddonChart) {
-    if (!this.base) this.seen(doc)
+    if (!this.base) this.observe(doc)
   }
 
   /** Handles a server update. Returns 'adopted' if it adopted another user's change, which requires `untouched`. */
-  seen(doc: AddonChart, untouched = false): 'adopted' | undefined {
-    if (this.isOld(doc)) return undefined
+  observe(doc: AddonChart, untouched = false): 'adopted' | undefined {
+    if (this.isStale(doc)) return undefined
     if (!this.base) {
       // Another user has changed the addon since, so our earlier change is no longer ours to revert.
-      if (this.wrote && this.wrote.own !== 0 && doc.generation !== this.wrote.own) this.forget()
+      if (this.record && this.record.ownGeneration !== 0 && doc.generation !== this.record.ownGeneration) this.forget()
       this.base = doc
       return undefined
     }
     if (this.running) return undefined // may be our own in-flight write
-    if (this.isOurs(doc)) return undefined
+    if (this.confirmWrite(doc)) return undefined
     if (doc.generation > this.expected()) {
-      if (untouched && !this.state.installing && this.state.elsewhere === undefined) {
+      if (untouched && !this.state.installing && this.state.conflict === undefined) {
         this.accept(doc)
-        this.set({ moved: doc.suspended })
+        this.set({ planChanged: doc.suspended })
         return 'adopted'
       }
-      this.set({ elsewhere: doc.generation })
+      this.set({ conflict: doc.generation })
     } else if (this.state.values && doc.generation === this.expected()) this.set({ values: undefined })
     return undefined
   }
 
   /** Confirms the write with an unknown outcome if `doc` matches its expected result. */
-  private isOurs(doc: AddonChart): boolean {
-    const { perhaps } = this
-    if (!perhaps || !landed(perhaps.over, { ...perhaps.change, suspend: true }, doc)) return false
-    this.taken(doc.generation, perhaps.change)
-    this.set({ error: undefined, elsewhere: undefined })
+  private confirmWrite(doc: AddonChart): boolean {
+    const { unconfirmed } = this
+    if (!unconfirmed || !wasApplied(unconfirmed.basedOn, { ...unconfirmed.change, suspend: true }, doc)) return false
+    this.recordWrite(doc.generation, unconfirmed.change)
+    this.set({ error: undefined, conflict: undefined })
     return true
   }
 
-  private taken(generation: number, change: Change) {
-    this.perhaps = undefined
-    this.keep(generation)
+  private recordWrite(generation: number, change: Change) {
+    this.unconfirmed = undefined
+    this.setOwnGeneration(generation)
     const paths = Object.keys(change.secretValues ?? {})
     if (paths.length > 0) for (const sent of this.sentListeners) sent(paths)
   }
 
   /** Records that another user moved the addon to this generation. */
-  theirs(generation: number) {
-    this.set({ elsewhere: generation })
+  markConflict(generation: number) {
+    this.set({ conflict: generation })
   }
 
   /** Whether `doc` predates our last write. */
-  isOld(doc: AddonChart): boolean {
-    return doc.generation < this.state.own
+  isStale(doc: AddonChart): boolean {
+    return doc.generation < this.state.ownGeneration
   }
 
   private forget() {
-    this.wrote = undefined
-    this.begun.delete(this.name)
+    this.record = undefined
+    this.pendingChanges.delete(this.name)
   }
 
   /** Adopts another user's changes as the new base. Unsent edits are not retried automatically. */
   accept(doc: AddonChart) {
     this.forget()
     this.base = doc
-    this.pending = this.perhaps = undefined
-    this.set({ ...still })
+    this.pending = this.unconfirmed = undefined
+    this.set({ ...initialState })
   }
 
-  over() {
+  clearError() {
     if (this.state.error) this.set({ error: undefined })
   }
 
   /** Sends a change, or queues it behind the in-flight write. */
   edit = (change: Change) => {
     this.pending = merge(this.pending, change)
-    this.set({ writing: true, error: undefined, moved: false, ...(change.values ? { values: change.values } : {}) })
-    if (this.leaving) return
+    this.set({ writing: true, error: undefined, planChanged: false, ...(change.values ? { values: change.values } : {}) })
+    if (this.unloading) return
     this.running ??= this.run().finally(() => {
       this.running = undefined
       this.set({ writing: false })
@@ -182,25 +182,25 @@ export class Changing {
   }
 
   /** Waits for in-flight writes and returns their error if no mounted page displays it. */
-  async unseen(): Promise<ApiError | undefined> {
+  async unreportedError(): Promise<ApiError | undefined> {
     if (!this.running) return undefined
     await this.running
     if (this.listeners.size > 0) return undefined
-    return this.state.elsewhere === undefined ? this.state.error : new ApiError({ status: 0, code: 'conflict', detail: 'Another user changed the addon' })
+    return this.state.conflict === undefined ? this.state.error : new ApiError({ status: 0, code: 'conflict', detail: 'Another user changed the addon' })
   }
 
   /**
    * Flushes edits on page unload, skipping the pre-write read because its response would come too late. Edits
    * queued behind an in-flight write are lost; the beforeunload prompt warns about that.
    */
-  leave(send: () => void) {
-    this.leaving = true
+  flushOnUnload(send: () => void) {
+    this.unloading = true
     send()
-    this.leaving = false
-    const looking = this.looking
-    if (this.running && !looking) return
-    const change = looking && this.pending ? merge(looking, this.pending) : (looking ?? this.pending)
-    this.pending = this.looking = undefined
+    this.unloading = false
+    const checking = this.checking
+    if (this.running && !checking) return
+    const change = checking && this.pending ? merge(checking, this.pending) : (checking ?? this.pending)
+    this.pending = this.checking = undefined
     if (!change) return
     const sent = this.put(change, this.expected()).then(() => undefined)
     const before = this.running
@@ -213,19 +213,19 @@ export class Changing {
 
   /** Checks for conflicts, then sends the change. Returns whether later writes may proceed. */
   private async write(change: Change): Promise<boolean> {
-    this.looking = change
+    this.checking = change
     try {
       const { doc } = await this.api.addon(this.name)
-      if (this.looking !== change) return true // already sent on unload
-      this.looking = undefined
-      if (doc.generation !== this.expected() && !this.isOurs(doc)) {
-        this.set({ elsewhere: doc.generation, values: undefined })
+      if (this.checking !== change) return true // already sent on unload
+      this.checking = undefined
+      if (doc.generation !== this.expected() && !this.confirmWrite(doc)) {
+        this.set({ conflict: doc.generation, values: undefined })
         return false
       }
       this.last = doc
     } catch (err) {
-      if (this.looking !== change) return true
-      this.looking = undefined
+      if (this.checking !== change) return true
+      this.checking = undefined
       this.set({ error: asApiError(err), values: undefined })
       return false
     }
@@ -233,53 +233,53 @@ export class Changing {
   }
 
   /** Patches the addon if it is at the expected generation. Returns whether that succeeded. */
-  private async put(change: Change, over: number): Promise<boolean> {
+  private async put(change: Change, basedOn: number): Promise<boolean> {
     try {
-      this.wrote ??= { before: this.base, own: 0 }
-      this.begun.set(this.name, this.wrote)
-      const patch: PatchRequest = { ...change, suspend: true, generation: over }
+      this.record ??= { before: this.base, ownGeneration: 0 }
+      this.pendingChanges.set(this.name, this.record)
+      const patch: PatchRequest = { ...change, suspend: true, generation: basedOn }
       const answer = await this.api.patch(this.name, patch)
-      this.taken(answer.generation, change)
+      this.recordWrite(answer.generation, change)
       return true
     } catch (err) {
       const error = asApiError(err)
-      const before = this.last?.generation === over ? this.last : undefined
-      if (before && (error.unsure || error.code === 'conflict')) {
-        this.perhaps = { over: before, change }
+      const before = this.last?.generation === basedOn ? this.last : undefined
+      if (before && (error.maybeApplied || error.code === 'conflict')) {
+        this.unconfirmed = { basedOn: before, change }
         const now = await this.api.addon(this.name).catch(() => undefined) // checked again on the next update
-        if (now && this.isOurs(now.doc)) return true
-        if (now && now.doc.generation === over && !error.unsure) this.perhaps = undefined
+        if (now && this.confirmWrite(now.doc)) return true
+        if (now && now.doc.generation === basedOn && !error.maybeApplied) this.unconfirmed = undefined
       }
-      const theirs = await changedSince(this.api, this.name, over, error)
+      const theirs = await conflictingGeneration(this.api, this.name, basedOn, error)
       if (theirs !== undefined) {
-        this.set({ elsewhere: theirs, values: undefined })
+        this.set({ conflict: theirs, values: undefined })
         return false
       }
-      if (error.unsure && this.wrote) this.wrote = { ...this.wrote, own: 0 }
-      if (this.wrote) this.begun.set(this.name, this.wrote)
+      if (error.maybeApplied && this.record) this.record = { ...this.record, ownGeneration: 0 }
+      if (this.record) this.pendingChanges.set(this.name, this.record)
       this.set({ error, values: undefined })
       return false
     }
   }
 
-  private keep(own: number) {
-    this.wrote = { before: this.wrote?.before, own }
-    this.begun.set(this.name, this.wrote)
-    this.set({ own })
+  private setOwnGeneration(ownGeneration: number) {
+    this.record = { before: this.record?.before, ownGeneration }
+    this.pendingChanges.set(this.name, this.record)
+    this.set({ ownGeneration })
   }
 
   /** Installs exactly the displayed plan. Returns whether the server accepted it. */
   async install(shown: AddonChart): Promise<boolean> {
     if (this.state.installing || this.running) return false
-    this.set({ installing: true, error: undefined, moved: false })
+    this.set({ installing: true, error: undefined, planChanged: false })
     try {
       const { doc, etag } = await this.api.addon(this.name)
       if (doc.generation !== shown.generation) {
-        this.set({ elsewhere: doc.generation })
+        this.set({ conflict: doc.generation })
         return false
       }
-      if (!same(doc.plan, shown.plan)) {
-        this.set({ moved: true })
+      if (!deepEqual(doc.plan, shown.plan)) {
+        this.set({ planChanged: true })
         return false
       }
       await this.api.install(this.name, shown.generation, etag)
@@ -287,7 +287,7 @@ export class Changing {
       return true
     } catch (err) {
       const error = asApiError(err)
-      if (error.code === 'conflict') this.set({ moved: true })
+      if (error.code === 'conflict') this.set({ planChanged: true })
       else this.set({ error })
       return false
     } finally {
@@ -296,58 +296,58 @@ export class Changing {
   }
 
   /** The addon before this tab's first write, if there was one. */
-  canPutBack(): AddonChart | undefined {
-    return this.wrote?.before
+  original(): AddonChart | undefined {
+    return this.record?.before
   }
 
   /** Reverts all pending changes. `shown` is the addon that the user saw when confirming. */
-  async cancel(shown: AddonChart, installs: Install[]): Promise<Cancelled> {
+  async cancel(shown: AddonChart, installs: Install[]): Promise<CancelResult> {
     await this.running
     try {
       const { doc } = await this.api.addon(this.name)
-      const before = this.wrote?.before
-      const target = targetOf(doc, before, installs)
-      if (!target) return { came: 'no-target' }
+      const before = this.record?.before
+      const target = revertTarget(doc, before, installs)
+      if (!target) return { outcome: 'no-target' }
       const { to } = target
-      const verdict = to === before ? putBack(doc, { before, own: this.wrote?.own ?? 0 }) : this.backFrom(doc, shown, to)
+      const verdict = to === before ? decideRevert(doc, { before, ownGeneration: this.record?.ownGeneration ?? 0 }) : this.decideFromHistory(doc, shown, to)
       if (verdict.do === 'write') {
         try {
-          await writeBack(this.api, this.name, verdict.patch, doc.generation)
+          await sendRevert(this.api, this.name, verdict.patch, doc.generation)
         } catch (err) {
-          const now = asApiError(err).unsure ? await this.api.addon(this.name).catch(() => undefined) : undefined
-          if (now && landed(doc, verdict.patch, now.doc)) {
+          const now = asApiError(err).maybeApplied ? await this.api.addon(this.name).catch(() => undefined) : undefined
+          if (now && wasApplied(doc, verdict.patch, now.doc)) {
             this.forget()
-            return { came: 'reverted', to }
+            return { outcome: 'reverted', to }
           }
-          if ((await changedSince(this.api, this.name, doc.generation, asApiError(err))) === undefined) throw err
+          if ((await conflictingGeneration(this.api, this.name, doc.generation, asApiError(err))) === undefined) throw err
           this.forget()
-          return { came: 'conflict' }
+          return { outcome: 'conflict' }
         }
       }
       this.forget()
-      if (verdict.do === 'write') return { came: 'reverted', to }
-      return verdict.why === 'unchanged' ? { came: verdict.why, to } : { came: verdict.why }
+      if (verdict.do === 'write') return { outcome: 'reverted', to }
+      return verdict.why === 'unchanged' ? { outcome: verdict.why, to } : { outcome: verdict.why }
     } catch (err) {
-      return { came: asApiError(err) }
+      return { outcome: asApiError(err) }
     }
   }
 
   /** Reverts only if the addon is still as displayed, or as our last write left it. */
-  private backFrom(doc: AddonChart, shown: AddonChart, to: Earlier): Verdict {
-    if (doc.generation !== shown.generation && doc.generation !== this.wrote?.own) return { do: 'nothing', why: 'conflict' }
+  private decideFromHistory(doc: AddonChart, shown: AddonChart, to: AddonSpec): RevertDecision {
+    if (doc.generation !== shown.generation && doc.generation !== this.record?.ownGeneration) return { do: 'nothing', why: 'conflict' }
     if (!doc.suspended) return { do: 'nothing', why: 'installed' }
-    return { do: 'write', patch: restore(doc, to) }
+    return { do: 'write', patch: revertPatch(doc, to) }
   }
 }
 
-export type Cancelled = { came: 'reverted' | 'unchanged'; to: Earlier } | { came: 'installed' | 'conflict' | 'no-target' | ApiError; to?: undefined }
+export type CancelResult = { outcome: 'reverted' | 'unchanged'; to: AddonSpec } | { outcome: 'installed' | 'conflict' | 'no-target' | ApiError; to?: undefined }
 
 /** Returns the addon's current generation if the write failed because of a concurrent change. */
-export async function changedSince(api: Api, name: string, over: number, error: ApiError): Promise<number | undefined> {
-  if (error.code !== 'conflict' || over === 0) return undefined
+export async function conflictingGeneration(api: Api, name: string, basedOn: number, error: ApiError): Promise<number | undefined> {
+  if (error.code !== 'conflict' || basedOn === 0) return undefined
   try {
     const { doc } = await api.addon(name)
-    return doc.generation === over ? undefined : doc.generation
+    return doc.generation === basedOn ? undefined : doc.generation
   } catch {
     return undefined
   }

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Addon, AddonChart, AuditEntry, Plan } from '../api/types'
-import { errorsOf } from './errors'
-import { lastWrites, seenChange } from './last'
-import { losesData, lossOf } from './loss'
-import { defaultName, isOlder, readReference } from './reference'
-import { byKind, inOrder, counted, rowsOf } from './rows'
+import { parseValuesErrors } from './errors'
+import { lastWrites, describeTransition } from './last'
+import { losesData, removalImpact } from './loss'
+import { defaultName, isOlder, parseReference } from './reference'
+import { summarizeKinds, sortObjects, countByOp, planRows } from './rows'
 import { mergeAddons } from './watch'
 
 describe('chart references', () => {
@@ -15,7 +15,7 @@ describe('chart references', () => {
     [' oci://r/a ', ' 1.0.0 ', { ref: 'oci://r/a', version: '1.0.0' }],
     ['https://example.org/charts/Example-1.2.0.tgz', '', { ref: 'https://example.org/charts/Example-1.2.0.tgz', version: '' }],
   ])('accepts %s %s', (ref, version, want) => {
-    expect(readReference(ref, version)).toEqual(want)
+    expect(parseReference(ref, version)).toEqual(want)
   })
 
   it.each([
@@ -30,7 +30,7 @@ describe('chart references', () => {
     ['http://example.org/a.tgz', '', 'ref'],
     ['oci://r/a b', '1', 'ref'],
   ])('rejects %s %s', (ref, version, field) => {
-    expect(readReference(ref, version)).toMatchObject({ field })
+    expect(parseReference(ref, version)).toMatchObject({ field })
   })
 
   it.each([
@@ -71,7 +71,7 @@ describe('plans', () => {
   }
 
   it('has one row per object', () => {
-    expect(rowsOf(plan).map((r) => [r.op, `${r.object.kind}/${r.object.name}`, r.because, r.waitsFor])).toEqual([
+    expect(planRows(plan).map((r) => [r.op, `${r.object.kind}/${r.object.name}`, r.reason, r.waitsFor])).toEqual([
       ['update', 'Secret/env', 'database-url', ''],
       ['update', 'Deployment/a', 'image 1 → 2, replicas, a, b and 5 more', 'rollout'],
       ['add', 'Deployment/new', 'new', 'rollout'],
@@ -80,11 +80,11 @@ describe('plans', () => {
       ['refused', 'ConfigMap/no', 'rejected by the cluster', ''],
       ['delete', 'PersistentVolumeClaim/data', 'no longer in the chart; its data may be deleted', 'deletion'],
     ])
-    expect(counted(rowsOf(plan))).toEqual({ add: 1, update: 2, 're-run': 1, delete: 1, keep: 1, refused: 1 })
+    expect(countByOp(planRows(plan))).toEqual({ add: 1, update: 2, 're-run': 1, delete: 1, keep: 1, refused: 1 })
   })
 
   it('splits values errors by path', () => {
-    expect(errorsOf({ valuesErrors: ['database.url: is required', 'list[0].a: must be a string', 'template error at a/b.yaml:1:2', 'the values: are wrong'] })).toEqual([
+    expect(parseValuesErrors({ valuesErrors: ['database.url: is required', 'list[0].a: must be a string', 'template error at a/b.yaml:1:2', 'the values: are wrong'] })).toEqual([
       { path: 'database.url', message: 'is required' },
       { path: 'list[0].a', message: 'must be a string' },
       { path: '', message: 'template error at a/b.yaml:1:2' },
@@ -122,41 +122,41 @@ describe('removal impact', () => {
   }
 
   it('includes PVCs, generated values and secrets', () => {
-    const loss = lossOf(doc, false)
+    const loss = removalImpact(doc, false)
     expect(loss).toMatchObject({ claims: [{ name: 'data' }], objects: [{ name: 'a' }], generated: ['key'], secrets: ['db.url'], ran: true })
     expect(losesData(loss)).toBe(true)
   })
 
   it('loses no data with kept values and no PVC', () => {
     const noClaim = { ...doc, plan: { ...doc.plan, objects: [{ kind: 'Deployment', name: 'a' }] } }
-    expect(losesData(lossOf(noClaim, true))).toBe(false)
-    expect(losesData(lossOf(noClaim, false))).toBe(true)
-    expect(losesData(lossOf(doc, true))).toBe(true)
+    expect(losesData(removalImpact(noClaim, true))).toBe(false)
+    expect(losesData(removalImpact(noClaim, false))).toBe(true)
+    expect(losesData(removalImpact(doc, true))).toBe(true)
   })
 
   it('excludes Secrets kept from a previous install', () => {
     const noClaim = { ...doc, secretKeys: ['db.url', 'token'], secretRefs: { 'db.url': { name: 'old', key: 'db.url' }, token: { name: 'new', key: 'token' } }, plan: { ...doc.plan, objects: [] } }
     const secret = (name: string, kept: boolean, generated = false) => ({ name, keys: [], kept, generated, referenced: [], seen: true })
-    const loss = lossOf(noClaim, false, [secret('old', true), secret('new', false), secret('the-generated', true, true), secret('unreferenced', true)])
-    expect(loss).toMatchObject({ secrets: ['token'], generated: [], outlives: ['old', 'the-generated'] })
+    const loss = removalImpact(noClaim, false, [secret('old', true), secret('new', false), secret('the-generated', true, true), secret('unreferenced', true)])
+    expect(loss).toMatchObject({ secrets: ['token'], generated: [], retained: ['old', 'the-generated'] })
     expect(losesData(loss)).toBe(false)
   })
 
   it('loses no data if never installed', () => {
     const planned: AddonChart = { ...doc, suspended: true }
     delete planned.lastAppliedChart
-    expect(losesData(lossOf(planned, false))).toBe(false)
+    expect(losesData(removalImpact(planned, false))).toBe(false)
   })
 
   it('lists deployed objects, not planned ones', () => {
     const changed = { ...doc, suspended: true, plan: { ...doc.plan, changes: { added: [{ kind: 'PersistentVolumeClaim', name: 'data' }], removed: [{ kind: 'ConfigMap', name: 'old' }] } } }
-    expect(lossOf(changed, false)).toMatchObject({ claims: [], objects: [{ name: 'a' }, { name: 'old' }] })
+    expect(removalImpact(changed, false)).toMatchObject({ claims: [], objects: [{ name: 'a' }, { name: 'old' }] })
   })
 
   it('assumes generated values without a plan', () => {
     const blind: AddonChart = { ...doc }
     delete blind.plan
-    expect(losesData(lossOf(blind, false))).toBe(true)
+    expect(losesData(removalImpact(blind, false))).toBe(true)
   })
 })
 
@@ -173,9 +173,9 @@ describe('addon list', () => {
   })
 
   it('describes the most important change', () => {
-    expect(seenChange(row('a'), row('a', { registered: true }))).toBe('registered')
-    expect(seenChange(row('a'), row('a', { registrationError: 'x' }))).toBe('registration failed')
-    expect(seenChange(row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 0, desired: 1 }] }), row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 1, desired: 1 }] }))).toBe('1/1 ready')
+    expect(describeTransition(row('a'), row('a', { registered: true }))).toBe('registered')
+    expect(describeTransition(row('a'), row('a', { registrationError: 'x' }))).toBe('registration failed')
+    expect(describeTransition(row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 0, desired: 1 }] }), row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 1, desired: 1 }] }))).toBe('1/1 ready')
   })
 
   it('finds the last successful write', () => {
@@ -218,10 +218,10 @@ describe('addon list', () => {
     it('describes live transitions', () => {
       const at = (more: Partial<Addon>): Addon => ({ name: 'a', suspended: false, registered: true, phase: 'Ready', components: [], chart: { ...chart('1'), lastApplied: chart('1') }, ...more })
       const planned = at({ phase: 'Planned', suspended: true, chart: { ...chart('2'), lastApplied: chart('1') } })
-      expect(seenChange(at({}), planned)).toBe('change planned')
-      expect(seenChange(at({}), { ...planned, phase: 'PlanFailed' })).toBe('change refused')
-      expect(seenChange(planned, at({ phase: 'Installing', chart: { ...chart('2'), lastApplied: chart('2') } }))).toBe('1 → 2')
-      expect(seenChange(planned, at({}))).toBe('Ready again')
+      expect(describeTransition(at({}), planned)).toBe('change planned')
+      expect(describeTransition(at({}), { ...planned, phase: 'PlanFailed' })).toBe('change refused')
+      expect(describeTransition(planned, at({ phase: 'Installing', chart: { ...chart('2'), lastApplied: chart('2') } }))).toBe('1 → 2')
+      expect(describeTransition(planned, at({}))).toBe('Ready again')
     })
   })
 })
@@ -229,8 +229,8 @@ describe('addon list', () => {
 it('sorts objects by kind and natural name order', () => {
   const o = (kind: string, name: string) => ({ kind, name })
   const list = [o('Secret', 'n-10'), o('Job', 'b'), o('Secret', 'n-2'), o('Job', 'a')]
-  expect(inOrder(list, (x) => x).map((x) => x.name)).toEqual(['n-2', 'n-10', 'a', 'b'])
-  expect(byKind(list)).toBe('2 Secret, 2 Job')
+  expect(sortObjects(list, (x) => x).map((x) => x.name)).toEqual(['n-2', 'n-10', 'a', 'b'])
+  expect(summarizeKinds(list)).toBe('2 Secret, 2 Job')
 })
 
 it('gives disabled buttons no hover style', () => {
@@ -256,5 +256,5 @@ it.each([
 })
 
 it('explains how to register an http:// address', () => {
-  expect(readReference('http://my-addon', '')).toMatchObject({ field: 'ref', wrong: expect.stringContaining('POST /api/portal/addons') as string })
+  expect(parseReference('http://my-addon', '')).toMatchObject({ field: 'ref', invalid: expect.stringContaining('POST /api/portal/addons') as string })
 })

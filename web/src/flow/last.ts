@@ -21,7 +21,7 @@ export function lastWrites(entries: AuditEntry[]): Map<string, LastChange> {
   for (const [name, all] of of) {
     const [last] = all
     if (!last) continue
-    const what = wordsOf(last, all)
+    const what = describeWrite(last, all)
     out.set(name, { text: last.user ? `${what} by ${last.user}` : what, at: Date.parse(last.time) })
   }
   return out
@@ -29,7 +29,7 @@ export function lastWrites(entries: AuditEntry[]): Map<string, LastChange> {
 
 const verbs = new Set(['createAddonChart', 'addAddon', 'installAddonChart', 'deleteAddonChart', 'removeAddon', 'patchAddonChart'])
 
-function wordsOf(e: AuditEntry, all: AuditEntry[]): string {
+function describeWrite(e: AuditEntry, all: AuditEntry[]): string {
   switch (e.verb) {
     case 'createAddonChart':
     case 'addAddon':
@@ -38,70 +38,70 @@ function wordsOf(e: AuditEntry, all: AuditEntry[]): string {
     case 'removeAddon':
       return 'removed'
   }
-  const { ran, changed } = over(all)
-  const is = e.after?.chart ?? all.find((x) => x.after?.chart)?.after?.chart
+  const { deployed, changed } = findBaseline(all)
+  const next = e.after?.chart ?? all.find((x) => x.after?.chart)?.after?.chart
   if (e.verb === 'installAddonChart') {
-    if (ran === null) return `installed ${is?.version ?? ''}`.trim()
-    return ran && is ? difference(ran, is, changed, 'installed') : 'installed'
+    if (deployed === null) return `installed ${next?.version ?? ''}`.trim()
+    return deployed && next ? difference(deployed, next, changed, 'installed') : 'installed'
   }
-  const was = e.before?.chart
-  if (e.after?.suspended) return `planned: ${difference(ran ?? was, is, changed, 'a change')}`
+  const prev = e.before?.chart
+  if (e.after?.suspended) return `planned: ${difference(deployed ?? prev, next, changed, 'a change')}`
   // Resuming without an install is a revert.
-  if (e.before?.suspended) return `reverted to ${is?.version ?? 'the deployed version'}`
-  return difference(was, is, e.changed ?? [], 'changed')
+  if (e.before?.suspended) return `reverted to ${next?.version ?? 'the deployed version'}`
+  return difference(prev, next, e.changed ?? [], 'changed')
 }
 
 /** Finds the chart deployed before the pending changes (null if none), and the inputs they changed. */
-function over(all: AuditEntry[]): { ran: Chart | null | undefined; changed: string[] } {
+function findBaseline(all: AuditEntry[]): { deployed: Chart | null | undefined; changed: string[] } {
   const changed = new Set<string>()
   for (const [i, e] of all.entries()) {
-    if (i > 0 && e.verb === 'installAddonChart') return { ran: e.after?.chart, changed: [...changed] }
+    if (i > 0 && e.verb === 'installAddonChart') return { deployed: e.after?.chart, changed: [...changed] }
     for (const path of e.changed ?? []) changed.add(path)
-    if (e.before && !e.before.suspended) return { ran: e.before.chart, changed: [...changed] }
-    if (e.verb === 'createAddonChart' && !e.before) return { ran: null, changed: [...changed] }
+    if (e.before && !e.before.suspended) return { deployed: e.before.chart, changed: [...changed] }
+    if (e.verb === 'createAddonChart' && !e.before) return { deployed: null, changed: [...changed] }
   }
-  return { ran: undefined, changed: [...changed] }
+  return { deployed: undefined, changed: [...changed] }
 }
 
-function difference(was: Chart | undefined, is: Chart | undefined, changed: string[], otherwise: string): string {
-  if (was?.version !== is?.version && was?.version && is?.version) return `${was.version} → ${is.version}`
-  if (was?.ref !== is?.ref) return 'chart changed'
+function difference(prev: Chart | undefined, next: Chart | undefined, changed: string[], otherwise: string): string {
+  if (prev?.version !== next?.version && prev?.version && next?.version) return `${prev.version} → ${next.version}`
+  if (prev?.ref !== next?.ref) return 'chart changed'
   if (changed.length > 2) return `${changed.length} inputs changed`
   return changed.length > 0 ? `${changed.join(', ')} changed` : otherwise
 }
 
 /** Describes the difference between two snapshots of an addon, or returns '' if it is insignificant. */
-export function seenChange(was: Addon, is: Addon): string {
-  const from = was.chart?.lastApplied?.version ?? ''
-  const to = is.chart?.lastApplied?.version ?? ''
+export function describeTransition(prev: Addon, next: Addon): string {
+  const from = prev.chart?.lastApplied?.version ?? ''
+  const to = next.chart?.lastApplied?.version ?? ''
   if (from !== to && to !== '') return from ? `${from} → ${to}` : `${to} applied`
-  if ((was.phase ?? '') !== (is.phase ?? '')) {
-    if (runsAs(is)) return is.phase === 'Planned' ? 'change planned' : 'change refused'
+  if ((prev.phase ?? '') !== (next.phase ?? '')) {
+    if (deployedHealth(next)) return next.phase === 'Planned' ? 'change planned' : 'change refused'
     // The addon kept running, so "Planned → Ready" would be misleading.
-    if (from !== '' && (was.phase === 'Planned' || was.phase === 'PlanFailed')) return is.phase === 'Ready' ? 'Ready again' : is.phase || 'waiting'
-    return `${was.phase || 'new'} → ${is.phase || 'waiting'}`
+    if (from !== '' && (prev.phase === 'Planned' || prev.phase === 'PlanFailed')) return next.phase === 'Ready' ? 'Ready again' : next.phase || 'waiting'
+    return `${prev.phase || 'new'} → ${next.phase || 'waiting'}`
   }
-  if (was.registered !== is.registered) return is.registered ? 'registered' : 'no longer registered'
-  if (readyOf(was) !== readyOf(is)) return `${readyOf(is)} ready`
-  if ((was.registrationError ?? '') !== (is.registrationError ?? '') && is.registrationError) return 'registration failed'
+  if (prev.registered !== next.registered) return next.registered ? 'registered' : 'no longer registered'
+  if (readyCount(prev) !== readyCount(next)) return `${readyCount(next)} ready`
+  if ((prev.registrationError ?? '') !== (next.registrationError ?? '') && next.registrationError) return 'registration failed'
   return ''
 }
 
 /** Fallback for addons without recent audit entries. */
-export function toldChange(addon: Addon): LastChange | undefined {
+export function changeFromStatus(addon: Addon): LastChange | undefined {
   const at = Date.parse(addon.changedAt ?? '')
   if (Number.isNaN(at)) return undefined
   return { text: addon.address !== undefined ? 'registered' : addon.chart?.lastApplied ? 'installed' : 'added', at }
 }
 
 /** Formats ready and total components, such as "2/3". */
-export function readyOf(addon: Pick<Addon, 'components'>): string {
+export function readyCount(addon: Pick<Addon, 'components'>): string {
   const ready = addon.components.filter((c) => c.ready >= c.desired && !c.reason).length
   return `${ready}/${addon.components.length}`
 }
 
 /** The health of the deployed revision while the phase describes a pending change; otherwise undefined. */
-export function runsAs(addon: Addon | AddonChart): 'Ready' | 'Degraded' | undefined {
+export function deployedHealth(addon: Addon | AddonChart): 'Ready' | 'Degraded' | undefined {
   const applied = 'values' in addon ? addon.lastAppliedChart : addon.chart?.lastApplied
   if (!addon.suspended || !applied || (addon.phase !== 'Planned' && addon.phase !== 'PlanFailed')) return undefined
   return addon.components.every((c) => c.ready >= c.desired && !c.reason) ? 'Ready' : 'Degraded'

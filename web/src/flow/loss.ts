@@ -1,8 +1,8 @@
-import { own } from '../api/json'
+import { getOwn } from '../api/json'
 import type { AddonChart, ObjectRef, ValuesSecret } from '../api/types'
 
 /** What removing an addon deletes. Matches the list that zae addon remove prints. */
-export interface Loss {
+export interface RemovalImpact {
   /** Deployed objects other than PVCs. */
   objects: ObjectRef[]
   claims: ObjectRef[]
@@ -11,7 +11,7 @@ export interface Loss {
   /** Paths of generated values. */
   generated: string[]
   /** Secrets that are kept regardless, such as those from a previous install. */
-  outlives: string[]
+  retained: string[]
   /** The plan does not show which values were generated. */
   unknown: boolean
   /** The user chose to keep secrets and generated values. */
@@ -20,16 +20,16 @@ export interface Loss {
   ran: boolean
 }
 
-export function lossOf(doc: AddonChart, keep: boolean, known: ValuesSecret[] = []): Loss {
+export function removalImpact(doc: AddonChart, keep: boolean, known: ValuesSecret[] = []): RemovalImpact {
   const kept = known.filter((s) => s.kept)
   const generatedStay = kept.some((s) => s.generated)
   const read = Object.values(doc.secretRefs).map((ref) => ref.name)
-  const loss: Loss = {
+  const loss: RemovalImpact = {
     objects: [],
     claims: [],
-    secrets: doc.secretKeys.filter((path) => !kept.some((s) => s.name === own(doc.secretRefs, path)?.name)),
+    secrets: doc.secretKeys.filter((path) => !kept.some((s) => s.name === getOwn(doc.secretRefs, path)?.name)),
     generated: [],
-    outlives: kept.filter((s) => s.generated || read.includes(s.name)).map((s) => s.name),
+    retained: kept.filter((s) => s.generated || read.includes(s.name)).map((s) => s.name),
     unknown: false,
     kept: keep,
     ran: doc.lastAppliedChart !== undefined || !doc.suspended,
@@ -52,6 +52,6 @@ export function lossOf(doc: AddonChart, keep: boolean, known: ValuesSecret[] = [
 }
 
 /** Whether removal deletes anything unrecoverable. */
-export function losesData(l: Loss): boolean {
+export function losesData(l: RemovalImpact): boolean {
   return l.ran && (l.claims.length > 0 || (!l.kept && (l.generated.length > 0 || l.unknown)))
 }

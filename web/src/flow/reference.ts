@@ -1,7 +1,7 @@
 // Client-side validation of chart references, matching the CLI. The API validates them again.
 
 /** Hides the query string, which may contain credentials. */
-export function shownReference(ref: string): string {
+export function redactReference(ref: string): string {
   const at = ref.search(/[?#]/)
   return at < 0 ? ref : `${ref.slice(0, at)}?…`
 }
@@ -12,25 +12,25 @@ export interface Source {
 }
 
 /** Validates a reference. The tag of an OCI reference becomes the version. */
-export function readReference(text: string, version: string): Source | { wrong: string; field: 'ref' | 'version' } {
+export function parseReference(text: string, version: string): Source | { invalid: string; field: 'ref' | 'version' } {
   const ref = text.trim()
-  const asked = version.trim()
-  if (ref === '') return { wrong: 'Enter oci://registry/path/chart or the https:// URL of a chart archive', field: 'ref' }
-  if (ref.length > 2048) return { wrong: 'Reference must be at most 2,048 characters long', field: 'ref' }
-  if (/\s/.test(ref)) return { wrong: 'Reference must not contain spaces', field: 'ref' }
-  if (/^[a-z+]+:\/\/[^/]*@/.test(ref)) return { wrong: 'Reference must not contain credentials: anyone who can view the addon can see it', field: 'ref' }
-  if (asked !== '' && !/^\w[\w.+-]{0,127}$/.test(asked)) return { wrong: 'Use an exact version (up to 128 letters, digits and _ . + -). Ranges are not supported.', field: 'version' }
-  if (ref.startsWith('https://')) return { ref, version: asked }
-  if (ref.startsWith('http://')) return { wrong: 'Charts must use oci:// or https://. To register an addon that already runs at an http:// address, use POST /api/portal/addons (see docs/api.md).', field: 'ref' }
-  if (!ref.startsWith('oci://')) return { wrong: 'Reference must start with oci:// or https://', field: 'ref' }
-  if (ref.includes('@')) return { wrong: 'Enter the digest in the Digest field', field: 'ref' }
+  const requested = version.trim()
+  if (ref === '') return { invalid: 'Enter oci://registry/path/chart or the https:// URL of a chart archive', field: 'ref' }
+  if (ref.length > 2048) return { invalid: 'Reference must be at most 2,048 characters long', field: 'ref' }
+  if (/\s/.test(ref)) return { invalid: 'Reference must not contain spaces', field: 'ref' }
+  if (/^[a-z+]+:\/\/[^/]*@/.test(ref)) return { invalid: 'Reference must not contain credentials: anyone who can view the addon can see it', field: 'ref' }
+  if (requested !== '' && !/^\w[\w.+-]{0,127}$/.test(requested)) return { invalid: 'Use an exact version (up to 128 letters, digits and _ . + -). Ranges are not supported.', field: 'version' }
+  if (ref.startsWith('https://')) return { ref, version: requested }
+  if (ref.startsWith('http://')) return { invalid: 'Charts must use oci:// or https://. To register an addon that already runs at an http:// address, use POST /api/portal/addons (see docs/api.md).', field: 'ref' }
+  if (!ref.startsWith('oci://')) return { invalid: 'Reference must start with oci:// or https://', field: 'ref' }
+  if (ref.includes('@')) return { invalid: 'Enter the digest in the Digest field', field: 'ref' }
   const tag = /^(oci:\/\/[^/]+\/.*?):([^/:]+)$/.exec(ref)
   if (tag?.[1] !== undefined && tag[2] !== undefined) {
-    if (asked !== '' && asked !== tag[2]) return { wrong: `Version conflicts with tag ${tag[2]} in the reference`, field: 'version' }
+    if (requested !== '' && requested !== tag[2]) return { invalid: `Version conflicts with tag ${tag[2]} in the reference`, field: 'version' }
     return { ref: tag[1], version: tag[2] }
   }
-  if (asked === '') return { wrong: 'Version is required for oci:// charts', field: 'version' }
-  return { ref, version: asked }
+  if (requested === '') return { invalid: 'Version is required for oci:// charts', field: 'version' }
+  return { ref, version: requested }
 }
 
 /** Derives an addon name from a reference, or returns '' if the result is invalid. */
@@ -47,19 +47,19 @@ export function defaultName(ref: string): string {
     .replace(/\.(tgz|tar\.gz)$/i, '')
     .replace(/-v?\d+\.\d+\.\d+([-+][0-9A-Za-z.+-]+)?$/, '')
     .toLowerCase()
-  return nameProblem(name) === '' ? name : ''
+  return validateName(name) === '' ? name : ''
 }
 
 /** Returns an error message, or '' if the name is valid. */
-export function nameProblem(name: string): string {
+export function validateName(name: string): string {
   if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name)) return 'Name must contain only lowercase letters, digits and hyphens, and must not start or end with a hyphen'
   return name.length > 40 ? 'Name must be at most 40 characters long' : ''
 }
 
 /** Compares semantic versions. Returns false if either is invalid. */
 export function isOlder(version: string | undefined, than: string | undefined): boolean {
-  const a = semantic(version)
-  const b = semantic(than)
+  const a = parseSemver(version)
+  const b = parseSemver(than)
   if (!a || !b) return false
   for (const [i, n] of a.numbers.entries()) {
     const other = b.numbers[i] ?? 0
@@ -78,7 +78,7 @@ export function isOlder(version: string | undefined, than: string | undefined): 
   return a.pre.length < b.pre.length
 }
 
-function semantic(version: string | undefined): { numbers: number[]; pre: string[] } | undefined {
+function parseSemver(version: string | undefined): { numbers: number[]; pre: string[] } | undefined {
   const parts = /^v?(\d+)\.(\d+)\.(\d+)(?:-([0-9A-Za-z.-]+))?(?:\+.*)?$/.exec(version ?? '')
   return parts ? { numbers: parts.slice(1, 4).map(Number), pre: parts[4]?.split('.') ?? [] } : undefined
 }

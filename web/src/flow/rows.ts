@@ -6,46 +6,46 @@ export type Op = 'add' | 'update' | 're-run' | 'delete' | 'keep' | 'refused'
 export interface Row {
   op: Op
   object: ObjectRef
-  because: string
+  reason: string
   waitsFor: string
 }
 
-const shownFields = 3
+const maxFields = 3
 
-const is = (a: ObjectRef) => (b: ObjectRef) => a.kind === b.kind && a.name === b.name
+const sameObject = (a: ObjectRef) => (b: ObjectRef) => a.kind === b.kind && a.name === b.name
 
 export const nameOf = (o: ObjectRef) => `${o.kind}/${o.name}`
 
 /** Returns one row per object, including unchanged ones. */
-export function rowsOf(plan: Plan): Row[] {
+export function planRows(plan: Plan): Row[] {
   const changes = plan.changes ?? {}
   const rows = (plan.objects ?? []).map((object): Row => {
-    const modified = (changes.modified ?? []).find(is(object))
-    const because = [...imagesOf(changes, object), ...fieldsOf(changes, modified)].join(', ')
-    const row = (op: Op, why: string, waits = waitsFor(object)): Row => ({ op, object, because: why, waitsFor: waits })
-    if ((changes.added ?? []).some(is(object))) return row('add', 'new')
-    if (modified && because === '' && (plan.violations ?? []).some((v) => v.startsWith(`${nameOf(object)}: `))) {
+    const modified = (changes.modified ?? []).find(sameObject(object))
+    const reason = [...imagesOf(changes, object), ...fieldsOf(changes, modified)].join(', ')
+    const row = (op: Op, why: string, waits = waitsFor(object)): Row => ({ op, object, reason: why, waitsFor: waits })
+    if ((changes.added ?? []).some(sameObject(object))) return row('add', 'new')
+    if (modified && reason === '' && (plan.violations ?? []).some((v) => v.startsWith(`${nameOf(object)}: `))) {
       return row('refused', 'rejected by the cluster', '')
     }
-    if (!modified && because === '') return row('keep', '', '')
-    if (runsAgain(plan, modified, object)) return row('re-run', because || 'values or pod template changed')
-    if (object.kind === 'Job') return row('update', because, '')
-    return row('update', because || 'values or chart changed')
+    if (!modified && reason === '') return row('keep', '', '')
+    if (jobReruns(plan, modified, object)) return row('re-run', reason || 'values or pod template changed')
+    if (object.kind === 'Job') return row('update', reason, '')
+    return row('update', reason || 'values or chart changed')
   })
   const removed = (changes.removed ?? []).map((object): Row => {
-    const because = object.kind === 'PersistentVolumeClaim' ? 'no longer in the chart; its data may be deleted' : 'no longer in the chart'
-    return { op: 'delete', object, because, waitsFor: 'deletion' }
+    const reason = object.kind === 'PersistentVolumeClaim' ? 'no longer in the chart; its data may be deleted' : 'no longer in the chart'
+    return { op: 'delete', object, reason, waitsFor: 'deletion' }
   })
   return [...rows, ...removed]
 }
 
-export function counted(rows: Row[]): Record<Op, number> {
+export function countByOp(rows: Row[]): Record<Op, number> {
   const n: Record<Op, number> = { add: 0, update: 0, 're-run': 0, delete: 0, keep: 0, refused: 0 }
   for (const r of rows) n[r.op]++
   return n
 }
 
-function runsAgain(plan: Plan, m: ModifiedObject | undefined, o: ObjectRef): boolean {
+function jobReruns(plan: Plan, m: ModifiedObject | undefined, o: ObjectRef): boolean {
   if (o.kind !== 'Job') return false
   return (m?.fields ?? []).length === 0 || (plan.effects ?? []).some((e) => e.startsWith(`${nameOf(o)} runs again`))
 }
@@ -64,7 +64,7 @@ function fieldsOf(changes: Changes, m: ModifiedObject | undefined): string[] {
     const left = /^… and (\d+) more$/.exec(f)
     if (left) more += Number(left[1])
     else if (images && f.startsWith('spec.template.spec.') && f.endsWith('].image')) continue
-    else if (out.length < shownFields) out.push(shortField(f))
+    else if (out.length < maxFields) out.push(shortField(f))
     else more++
   }
   if (more === 0) return out
@@ -81,7 +81,7 @@ function shortField(path: string): string {
 }
 
 function imagesOf(changes: Changes, o: ObjectRef): string[] {
-  return (changes.images ?? []).filter(is(o)).map(({ from, to }) => {
+  return (changes.images ?? []).filter(sameObject(o)).map(({ from, to }) => {
     const a = splitImage(from)
     const b = splitImage(to)
     return a && b && a[0] === b[0] ? `image ${a[1]} → ${b[1]}` : `image ${from} → ${to}`
@@ -100,13 +100,13 @@ function splitImage(image: string): [string, string] | undefined {
 const names = new Intl.Collator('en', { numeric: true })
 
 /** Groups by kind in order of appearance, then sorts names naturally (number-2 before number-10). */
-export function inOrder<T>(list: T[], objectOf: (one: T) => ObjectRef): T[] {
+export function sortObjects<T>(list: T[], objectOf: (one: T) => ObjectRef): T[] {
   const kinds = [...new Set(list.map((one) => objectOf(one).kind))]
   return [...list].sort((a, b) => kinds.indexOf(objectOf(a).kind) - kinds.indexOf(objectOf(b).kind) || names.compare(objectOf(a).name, objectOf(b).name))
 }
 
 /** Formats counts such as "2 Deployment, 1 Secret". */
-export function byKind(objects: ObjectRef[]): string {
+export function summarizeKinds(objects: ObjectRef[]): string {
   const n = new Map<string, number>()
   for (const o of objects) n.set(o.kind, (n.get(o.kind) ?? 0) + 1)
   return [...n].map(([kind, many]) => `${many} ${kind}`).join(', ')

@@ -1,11 +1,11 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { streamOf, streamOfAll } from '../api/client'
-import { same } from '../api/json'
+import { addonStreamPath, listStreamPath } from '../api/client'
+import { deepEqual } from '../api/json'
 import { asApiError, type ApiError } from '../api/problem'
 import { openStream, type StreamState } from '../api/stream'
 import type { Addon, AddonChart, Addons } from '../api/types'
 import { useServices } from '../services'
-import { seenChange, type LastChange } from './last'
+import { describeTransition, type LastChange } from './last'
 
 export interface Watched<T> {
   doc: T | undefined
@@ -24,7 +24,7 @@ interface Source<R, T> {
   kind: string
   read: (signal: AbortSignal) => Promise<R>
   /** Merges an update, preserving the identity of unchanged objects. */
-  merge: (was: T | undefined, is: R) => T
+  merge: (prev: T | undefined, next: R) => T
 }
 
 function useWatched<R, T>(source: Source<R, T>): Watched<T> {
@@ -33,14 +33,14 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
   const [stream, setStream] = useState<StreamState>('connecting')
   const [error, setError] = useState<ApiError>()
   const [gone, setGone] = useState(false)
-  const [turn, setTurn] = useState(0)
+  const [attempt, setAttempt] = useState(0)
   const reading = useRef<AbortController | undefined>(undefined)
   const { path, kind, read, merge } = source
 
-  const take = useCallback(
-    (is: R) => {
+  const update = useCallback(
+    (next: R) => {
       setError(undefined)
-      setDoc((was) => merge(was, is))
+      setDoc((prev) => merge(prev, next))
     },
     [merge],
   )
@@ -50,12 +50,12 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
     const abort = new AbortController()
     reading.current = abort
     read(abort.signal).then(
-      (is) => {
+      (next) => {
         if (abort.signal.aborted) return
-        take(is)
+        update(next)
         if (gone) {
           setGone(false)
-          setTurn((n) => n + 1)
+          setAttempt((n) => n + 1)
         }
       },
       (err: unknown) => {
@@ -65,11 +65,11 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
         if (problem.status === 404) setGone(true)
       },
     )
-  }, [read, take, gone])
+  }, [read, update, gone])
   // A ref, so that a new refresh callback does not reconnect the stream.
-  const mute = useRef(refresh)
+  const refreshRef = useRef(refresh)
   useEffect(() => {
-    mute.current = refresh
+    refreshRef.current = refresh
   }, [refresh])
 
   useEffect(() => {
@@ -79,29 +79,29 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
       onEvent: (event) => {
         if (event.kind === kind) {
           reading.current?.abort() // an in-flight GET may be older than this event
-          take(event.data as R)
+          update(event.data as R)
         } else if (event.kind === 'deleted') setGone(true)
       },
       onState: (state) => {
         setStream(state)
-        if (state === 'absent' || state === 'refused') mute.current()
+        if (state === 'absent' || state === 'refused') refreshRef.current()
       },
-      onMute: () => mute.current(),
+      onNoEvents: () => refreshRef.current(),
     })
     return () => {
       close()
       reading.current?.abort()
     }
-  }, [api, path, kind, take, turn])
+  }, [api, path, kind, update, attempt])
 
   // When the tab becomes visible, check whether the resource was recreated.
   useEffect(() => {
     if (!gone) return
-    const look = () => {
+    const onVisibilityChange = () => {
       if (document.visibilityState === 'visible') refresh()
     }
-    document.addEventListener('visibilitychange', look)
-    return () => document.removeEventListener('visibilitychange', look)
+    document.addEventListener('visibilitychange', onVisibilityChange)
+    return () => document.removeEventListener('visibilitychange', onVisibilityChange)
   }, [gone, refresh])
 
   return gone ? { doc: undefined, stream: 'over', error, gone, refresh } : { doc, stream, error, gone, refresh }
@@ -111,64 +111,64 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
 export function useAddon(name: string): Watched<AddonChart> {
   const { api } = useServices()
   const read = useCallback((signal: AbortSignal) => api.addon(name, signal).then((t) => t.doc), [api, name])
-  return useWatched({ path: streamOf(name), kind: 'addon', read, merge: latest })
+  return useWatched({ path: addonStreamPath(name), kind: 'addon', read, merge: latest })
 }
 
-function latest(_: AddonChart | undefined, is: AddonChart): AddonChart {
-  return is
+function latest(_: AddonChart | undefined, next: AddonChart): AddonChart {
+  return next
 }
 
 /** The addon list, with the changes observed since the page loaded. */
-export interface SeenAddons extends Addons {
+export interface AddonList extends Addons {
   seen: ReadonlyMap<string, LastChange>
   /** Descriptions of the latest update, for screen readers. */
   news: string[]
 }
 
 /** Watches the list. Unchanged addons keep their identity, so their rows do not re-render. */
-export function useAddons(): Watched<SeenAddons> {
+export function useAddons(): Watched<AddonList> {
   const { api } = useServices()
   const read = useCallback((signal: AbortSignal) => api.addons(signal), [api])
-  return useWatched<Addons, SeenAddons>({ path: streamOfAll, kind: 'addons', read, merge: mergeNow })
+  return useWatched<Addons, AddonList>({ path: listStreamPath, kind: 'addons', read, merge: mergeNow })
 }
 
-const mergeNow = (was: SeenAddons | undefined, is: Addons) => mergeAddons(was, is, Date.now())
+const mergeNow = (prev: AddonList | undefined, next: Addons) => mergeAddons(prev, next, Date.now())
 
-export function mergeAddons(was: SeenAddons | undefined, is: Addons, now: number): SeenAddons {
-  if (!was) return { addons: is.addons, seen: new Map(), news: [] }
-  const known = new Map<string, Addon>(was.addons.map((a) => [a.name, a]))
+export function mergeAddons(prev: AddonList | undefined, next: Addons, now: number): AddonList {
+  if (!prev) return { addons: next.addons, seen: new Map(), news: [] }
+  const known = new Map<string, Addon>(prev.addons.map((a) => [a.name, a]))
   const changes = new Map<string, LastChange>()
-  const addons = is.addons.map((a) => {
+  const addons = next.addons.map((a) => {
     const old = known.get(a.name)
-    if (old && same(old, a)) return old
-    const text = old ? seenChange(old, a) : 'added'
+    if (old && deepEqual(old, a)) return old
+    const text = old ? describeTransition(old, a) : 'added'
     if (text !== '') changes.set(a.name, { text, at: now })
     return a
   })
-  if (addons.length === was.addons.length && addons.every((a, i) => a === was.addons[i])) return was
-  const gone = was.addons.filter((a) => !is.addons.some((b) => b.name === a.name)).map((a) => `${a.name}: removed`)
+  if (addons.length === prev.addons.length && addons.every((a, i) => a === prev.addons[i])) return prev
+  const gone = prev.addons.filter((a) => !next.addons.some((b) => b.name === a.name)).map((a) => `${a.name}: removed`)
   const news = [...[...changes].map(([name, c]) => `${name}: ${c.text}`), ...gone]
-  return { addons, seen: changes.size > 0 ? new Map([...was.seen, ...changes]) : was.seen, news }
+  return { addons, seen: changes.size > 0 ? new Map([...prev.seen, ...changes]) : prev.seen, news }
 }
 
 /** Returns true once a condition has held for the given number of seconds. */
-export function useLasting(lasts: boolean, seconds: number): boolean {
+export function useDelayedFlag(condition: boolean, seconds: number): boolean {
   const [long, setLong] = useState(false)
   useEffect(() => {
-    if (!lasts) return
+    if (!condition) return
     const timer = setTimeout(() => setLong(true), seconds * 1000)
     return () => {
       clearTimeout(timer)
       setLong(false)
     }
-  }, [lasts, seconds])
-  return lasts && long
+  }, [condition, seconds])
+  return condition && long
 }
 
 /** Fetches on mount, whenever `read` changes, and on demand. */
-export function useRead<T>(read: ((signal: AbortSignal) => Promise<T>) | undefined): { doc: T | undefined; error: ApiError | undefined; again: () => void } {
+export function useFetch<T>(read: ((signal: AbortSignal) => Promise<T>) | undefined): { doc: T | undefined; error: ApiError | undefined; reload: () => void } {
   const [result, setResult] = useState<{ doc?: T; error?: ApiError }>({})
-  const [turn, setTurn] = useState(0)
+  const [attempt, setAttempt] = useState(0)
   useEffect(() => {
     if (!read) return
     const abort = new AbortController()
@@ -177,11 +177,11 @@ export function useRead<T>(read: ((signal: AbortSignal) => Promise<T>) | undefin
         if (!abort.signal.aborted) setResult({ doc })
       },
       (err: unknown) => {
-        if (!abort.signal.aborted) setResult((was) => ({ ...was, error: asApiError(err) }))
+        if (!abort.signal.aborted) setResult((prev) => ({ ...prev, error: asApiError(err) }))
       },
     )
     return () => abort.abort()
-  }, [read, turn])
-  const again = useCallback(() => setTurn((n) => n + 1), [])
-  return { doc: result.doc, error: result.error, again }
+  }, [read, attempt])
+  const reload = useCallback(() => setAttempt((n) => n + 1), [])
+  return { doc: result.doc, error: result.error, reload }
 }

@@ -1,57 +1,57 @@
 import { stringify } from '../api/json'
-import { escaped } from '../ui/words'
-import type { Field, Kind } from './fields'
-import { fits, judge, pretty, shown, typed, typedEntry, type Result } from './judge'
+import { escapeInvisible } from '../ui/words'
+import type { Field, ControlKind } from './fields'
+import { hasType, validate, formatJson, formatValue, parseInput, parseEntry, type ParseResult } from './judge'
 import { isObject } from './tree'
 
 // Conversions between values and the contents of form controls.
 
 /** Picks the control for a value, falling back to JSON if the field's own control cannot represent it. */
-export function controlOf(field: Field, value: unknown): Kind {
+export function controlOf(field: Field, value: unknown): ControlKind {
   const { kind, input } = field
   if (value === undefined) return kind
   switch (kind) {
     case 'text':
       return typeof value === 'string' ? kind : 'json'
     case 'number':
-      return fits('number', value) ? kind : 'json'
+      return hasType('number', value) ? kind : 'json'
     case 'check':
       return typeof value === 'boolean' ? kind : 'json'
     case 'list':
-      return Array.isArray(value) && input.listOf && value.every((v) => fits(input.listOf ?? 'string', v)) ? kind : 'json'
+      return Array.isArray(value) && input.listOf && value.every((v) => hasType(input.listOf ?? 'string', v)) ? kind : 'json'
     case 'map':
-      return isObject(value) && input.mapOf && Object.values(value).every((v) => fits(input.mapOf ?? 'string', v)) ? kind : 'json'
+      return isObject(value) && input.mapOf && Object.values(value).every((v) => hasType(input.mapOf ?? 'string', v)) ? kind : 'json'
     default:
       return kind
   }
 }
 
-export function textOf(control: Kind, value: unknown): string {
+export function textOf(control: ControlKind, value: unknown): string {
   if (value === undefined) return ''
-  if (control === 'json') return pretty(value)
+  if (control === 'json') return formatJson(value)
   return typeof value === 'string' ? value : stringify(value)
 }
 
-export function fromText(field: Field, control: Kind, text: string): Result {
+export function fromText(field: Field, control: ControlKind, text: string): ParseResult {
   if (control === 'json' && field.kind !== 'json') {
     // JSON fallback: parse any JSON, then validate it against the field's type.
     if (text.trim() === '') return { cleared: true }
-    const read = typed({ ...field.input, type: 'json', enum: [] }, text)
+    const read = parseInput({ ...field.input, type: 'json', enum: [] }, text)
     if (!('value' in read)) return read
-    const problem = judge(field.input, read.value)
+    const problem = validate(field.input, read.value)
     return problem ? { problem } : read
   }
-  const read = typed(field.input, control === 'json' && text.trim() === '' ? '' : text)
-  return control === 'number' ? asTyped(read) : read
+  const read = parseInput(field.input, control === 'json' && text.trim() === '' ? '' : text)
+  return control === 'number' ? withoutActualType(read) : read
 }
 
 /** Drops the ", not a string" suffix, which is confusing for text that the user typed. */
-function asTyped(read: Result): Result {
+function withoutActualType(read: ParseResult): ParseResult {
   return 'problem' in read ? { problem: read.problem.replace(/, not an? \w+$/, '') } : read
 }
 
-export function emptyText(field: Field): Result {
-  const problem = judge(field.input, '')
+export function emptyText(field: Field): ParseResult {
+  const problem = validate(field.input, '')
   return problem ? { problem } : { value: '' }
 }
 
@@ -62,8 +62,8 @@ export interface Option {
 
 /** Labels enum values, using JSON where two would look alike, such as 1 and "1". */
 export function optionsOf(values: unknown[]): Option[] {
-  const plain = values.map(shown)
-  return values.map((value, i) => ({ value, text: plain.filter((p) => p === plain[i]).length > 1 ? escaped(stringify(value)) : (plain[i] ?? '') }))
+  const plain = values.map(formatValue)
+  return values.map((value, i) => ({ value, text: plain.filter((p) => p === plain[i]).length > 1 ? escapeInvisible(stringify(value)) : (plain[i] ?? '') }))
 }
 
 /** A row of a list or map editor. The id is only a React key. */
@@ -81,7 +81,7 @@ export function rowsOf(control: 'list' | 'map', value: unknown): Row[] {
 }
 
 /** Parses rows. No rows means an empty list, or an unset map, since maps merge with the chart's defaults. */
-export function fromRows(field: Field, control: 'list' | 'map', rows: Row[]): Result {
+export function fromRows(field: Field, control: 'list' | 'map', rows: Row[]): ParseResult {
   const type = (control === 'list' ? field.input.listOf : field.input.mapOf) ?? 'string'
   const entries: [string, unknown][] = []
   const names = new Set<string>()
@@ -92,12 +92,12 @@ export function fromRows(field: Field, control: 'list' | 'map', rows: Row[]): Re
     if (names.has(row.name) && control === 'map') return { problem: `${where} has a duplicate name` }
     names.add(row.name)
     if (row.text === '' && type !== 'string') return { problem: `${where} is empty: fill it in or remove it` }
-    const one = type === 'string' ? { value: row.text } : asTyped(typedEntry(type, row.text))
+    const one = type === 'string' ? { value: row.text } : withoutActualType(parseEntry(type, row.text))
     if ('problem' in one) return { problem: `${where} ${one.problem}` }
     if ('value' in one) entries.push([row.name, one.value])
   }
   if (control === 'list') {
-    const problem = judge(field.input, entries.map(([, v]) => v))
+    const problem = validate(field.input, entries.map(([, v]) => v))
     return problem ? { problem } : { value: entries.map(([, v]) => v) }
   }
   return entries.length === 0 ? { cleared: true } : { value: Object.fromEntries(entries) }

@@ -6,7 +6,7 @@ import { parse, stringify } from '../api/json'
 import type { Values } from '../api/types'
 import { addonOf, corpus } from '../testing/corpus'
 import { InstallForm } from '.'
-import { readForm, type Field } from './fields'
+import { buildForm, type Field } from './fields'
 import { isObject } from './tree'
 
 // The CLI's tests run the same cases, so that the form and the prompts produce the same values.
@@ -48,7 +48,7 @@ it.each(cases)('$name, case $i', ({ name, one }) => {
     )
   }
   render(<Page />)
-  const { fields } = readForm(doc.inputs ?? [], doc.groups ?? [])
+  const { fields } = buildForm(doc.inputs ?? [], doc.groups ?? [])
   let problem = ''
   for (const edit of one.edits) {
     const keys = typeof edit.at === 'string' ? edit.at.split('.') : edit.at

@@ -1,26 +1,26 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import type { Change, Input, Values } from '../api/types'
-import { Editing, lay, rest, restOf, restProblem, type Base } from './editing'
-import { readForm } from './fields'
-import { fromRest } from './rest'
+import { EditBuffer, applyEdits, extraValuesId, extraValues, validateExtraValues, type EditContext } from './editing'
+import { buildForm } from './fields'
+import { parseExtraValues } from './rest'
 
 const input = (path: string, order: number): Input => ({ path, order, type: 'string', required: false, requiredInGroup: false, secret: false })
-const form = readForm([input('a.b', 0), input('c', 1)], [])
+const form = buildForm([input('a.b', 0), input('c', 1)], [])
 
 let sent: Change[]
-let told: string[]
+let announced: string[]
 beforeEach(() => {
   vi.useFakeTimers()
   sent = []
-  told = []
+  announced = []
   return () => vi.useRealTimers()
 })
 
-const base = (values: Values, saved = values): Base => ({ form, values, saved, onChange: (c) => sent.push(c), tell: (_, problem) => told.push(problem) })
-const type = (e: Editing, path: string, text: string) => e.edit(`input-${path}`, path.split('.'), 'text', text, { value: text })
+const base = (values: Values, saved = values): EditContext => ({ form, values, saved, onChange: (c) => sent.push(c), announceError: (_, problem) => announced.push(problem) })
+const type = (e: EditBuffer, path: string, text: string) => e.edit(`input-${path}`, path.split('.'), 'text', text, { value: text })
 
 it('debounces edits', () => {
-  const e = new Editing()
+  const e = new EditBuffer()
   e.rebase(base({ other: 1 }))
   for (const text of ['h', 'he', 'hey']) {
     type(e, 'a.b', text)
@@ -32,7 +32,7 @@ it('debounces edits', () => {
 })
 
 it('flushes on blur and skips no-op edits', () => {
-  const e = new Editing()
+  const e = new EditBuffer()
   e.rebase(base({ c: 'x' }))
   e.enter('input-c')
   type(e, 'c', 'y')
@@ -45,21 +45,21 @@ it('flushes on blur and skips no-op edits', () => {
 })
 
 it('keeps an edit until it is saved and blurred', () => {
-  const e = new Editing()
+  const e = new EditBuffer()
   e.rebase(base({}))
   e.enter('input-c')
   type(e, 'c', 'y')
   e.flush()
   e.rebase(base({ c: 'y' }, {})) // sent
-  expect(e.now().size).toBe(1)
+  expect(e.getSnapshot().size).toBe(1)
   e.rebase(base({ c: 'y' })) // answered
-  expect(e.now().size).toBe(1)
+  expect(e.getSnapshot().size).toBe(1)
   e.leave('input-c')
-  expect(e.now().size).toBe(0)
+  expect(e.getSnapshot().size).toBe(0)
 })
 
 it('rebases onto concurrent changes', () => {
-  const e = new Editing()
+  const e = new EditBuffer()
   e.rebase(base({ c: 'x', z: 1 }))
   type(e, 'a.b', 'mine')
   e.rebase(base({ c: 'theirs', z: 2 }))
@@ -68,18 +68,18 @@ it('rebases onto concurrent changes', () => {
 })
 
 it('announces an invalid edit once and never sends it', () => {
-  const e = new Editing()
+  const e = new EditBuffer()
   e.rebase(base({}))
   e.edit('input-c', ['c'], 'text', '!', { problem: 'is wrong' })
   type(e, 'a.b', 'x')
   e.flush()
   e.flush()
-  expect(told).toEqual(['is wrong'])
+  expect(announced).toEqual(['is wrong'])
   expect(sent.every((c) => !('c' in (c.values ?? {})))).toBe(true)
 })
 
 it('sends nothing after unmount', () => {
-  const e = new Editing()
+  const e = new EditBuffer()
   e.rebase(base({}))
   type(e, 'c', 'x')
   e.stop()
@@ -88,25 +88,25 @@ it('sends nothing after unmount', () => {
 })
 
 it('converts a value to a secret in one change', () => {
-  const e = new Editing()
+  const e = new EditBuffer()
   e.rebase(base({ a: { b: 'plain' }, c: 'x' }))
   type(e, 'c', 'y')
-  e.move('a.b', ['a', 'b'], 'plain')
+  e.moveToSecret('a.b', ['a', 'b'], 'plain')
   vi.advanceTimersByTime(5000)
   expect(sent).toEqual([{ values: { c: 'y' }, secretValues: { 'a.b': 'plain' } }])
 })
 
 it('edits extra values without affecting fields', () => {
   const values = { a: { b: 'x', more: 1 }, z: [1] }
-  expect(restOf(form, values)).toEqual({ a: { more: 1 }, z: [1] })
-  const result = fromRest(form, '{"z": [2]}')
+  expect(extraValues(form, values)).toEqual({ a: { more: 1 }, z: [1] })
+  const result = parseExtraValues(form, '{"z": [2]}')
   const edits = new Map([
-    [rest, { keys: [], control: 'json' as const, draft: '', result, told: false }],
-    ['input-c', { keys: ['c'], control: 'text' as const, draft: '', result: { value: 'y' }, told: false }],
+    [extraValuesId, { keys: [], control: 'json' as const, draft: '', result, flushed: false }],
+    ['input-c', { keys: ['c'], control: 'text' as const, draft: '', result: { value: 'y' }, flushed: false }],
   ])
-  expect(lay(form, values, edits)).toEqual({ z: [2], a: { b: 'x' }, c: 'y' })
-  expect(fromRest(form, '')).toEqual({ value: {} })
-  expect(fromRest(form, '[]')).toEqual({ problem: 'must be an object: {"key": value}' })
-  expect(restProblem(form, { a: { b: 1 } })).toBe('must not contain a.b, which has its own field')
-  expect(restProblem(form, { zaentrum: {} })).toContain('platform')
+  expect(applyEdits(form, values, edits)).toEqual({ z: [2], a: { b: 'x' }, c: 'y' })
+  expect(parseExtraValues(form, '')).toEqual({ value: {} })
+  expect(parseExtraValues(form, '[]')).toEqual({ problem: 'must be an object: {"key": value}' })
+  expect(validateExtraValues(form, { a: { b: 1 } })).toBe('must not contain a.b, which has its own field')
+  expect(validateExtraValues(form, { zaentrum: {} })).toContain('platform')
 })

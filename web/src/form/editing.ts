@@ -1,18 +1,18 @@
-import { same } from '../api/json'
+import { deepEqual } from '../api/json'
 import type { Change, Values } from '../api/types'
-import type { Form, Kind } from './fields'
-import type { Result } from './judge'
-import { at, isObject, put, take, type Keys } from './tree'
+import type { Form, ControlKind } from './fields'
+import type { ParseResult } from './judge'
+import { getIn, isObject, setIn, deleteIn, type Keys } from './tree'
 
 /** A local edit of one field. */
 export interface Edit {
   keys: Keys
   /** Fixed for the duration of the edit, so that the control does not change while the user types. */
-  control: Kind
+  control: ControlKind
   draft: unknown
-  result: Result
+  result: ParseResult
   /** The debounce has elapsed, so validation errors may be shown. */
-  told: boolean
+  flushed: boolean
   /** The server saved this edit, so a different value now is a later change, not a failed write. */
   saved?: boolean
 }
@@ -20,40 +20,40 @@ export interface Edit {
 export type Edits = ReadonlyMap<string, Edit>
 
 /** ID of the editor for values that have no field. Its edit replaces all of them. */
-export const rest = 'inputs-rest'
+export const extraValuesId = 'inputs-rest'
 
 /** Returns the values that no field covers. */
-export function restOf(form: Form, values: Values): Values {
-  return form.fields.reduce((left, field) => take(left, field.keys), values)
+export function extraValues(form: Form, values: Values): Values {
+  return form.fields.reduce((left, field) => deleteIn(left, field.keys), values)
 }
 
-export function restProblem(form: Form, value: unknown): string | undefined {
+export function validateExtraValues(form: Form, value: unknown): string | undefined {
   if (!isObject(value)) return 'must be an object: {"key": value}'
   if (Object.hasOwn(value, 'zaentrum')) return 'must not contain the key zaentrum, which is reserved for the platform'
-  const field = form.fields.find((f) => at(value, f.keys) !== undefined)
+  const field = form.fields.find((f) => getIn(value, f.keys) !== undefined)
   return field ? `must not contain ${field.input.path}, which has its own field` : undefined
 }
 
 /** Applies the valid edits and preserves all other values. */
-export function lay(form: Form, values: Values, edits: Edits): Values {
+export function applyEdits(form: Form, values: Values, edits: Edits): Values {
   let out = values
-  const whole = edits.get(rest)?.result
+  const whole = edits.get(extraValuesId)?.result
   if (whole && !('problem' in whole)) {
     let base: Values = 'value' in whole && isObject(whole.value) ? whole.value : {}
     for (const { keys } of form.fields) {
-      const there = at(values, keys)
-      if (there !== undefined) base = put(base, keys, there)
+      const there = getIn(values, keys)
+      if (there !== undefined) base = setIn(base, keys, there)
     }
     out = base
   }
   for (const [id, { keys, result }] of edits) {
-    if (id === rest || 'problem' in result) continue
-    out = 'value' in result ? put(out, keys, result.value) : take(out, keys)
+    if (id === extraValuesId || 'problem' in result) continue
+    out = 'value' in result ? setIn(out, keys, result.value) : deleteIn(out, keys)
   }
   return out
 }
 
-export interface Base {
+export interface EditContext {
   form: Form
   /** Includes optimistic updates. */
   values: Values
@@ -61,18 +61,18 @@ export interface Base {
   saved: Values
   onChange: (change: Change) => void
   /** Announces a validation error to screen readers. */
-  tell: (id: string, problem: string) => void
+  announceError: (id: string, problem: string) => void
 }
 
 /** Holds edits until they are saved. Sends them after a debounce or on blur; failed edits go with the next write. */
-export class Editing {
+export class EditBuffer {
   private edits: Edits = new Map()
   private readonly listeners = new Set<() => void>()
-  private base: Base | undefined
+  private base: EditContext | undefined
   private timer: ReturnType<typeof setTimeout> | undefined
-  private inside: string | undefined
+  private focusedId: string | undefined
 
-  constructor(private readonly pause = 700) {}
+  constructor(private readonly debounceMs = 700) {}
 
   subscribe = (changed: () => void) => {
     this.listeners.add(changed)
@@ -81,7 +81,7 @@ export class Editing {
     }
   }
 
-  now = (): Edits => this.edits
+  getSnapshot = (): Edits => this.edits
 
   private set(next: Edits) {
     this.edits = next
@@ -89,42 +89,42 @@ export class Editing {
   }
 
   /** Updates the base values and drops saved edits, except in the focused field. */
-  rebase(base: Base) {
+  rebase(base: EditContext) {
     this.base = base
-    this.settle()
+    this.pruneSaved()
   }
 
-  private settle() {
+  private pruneSaved() {
     const { base } = this
     if (!base) return
     let changed = false
     const left = new Map<string, Edit>()
     for (const [id, edit] of this.edits) {
       const saved = isSaved(base, id, edit)
-      if (saved ? id === this.inside : !edit.saved) left.set(id, saved ? { ...edit, saved } : edit)
+      if (saved ? id === this.focusedId : !edit.saved) left.set(id, saved ? { ...edit, saved } : edit)
       changed ||= left.get(id)?.saved !== edit.saved || !left.has(id)
     }
     if (changed) this.set(left)
   }
 
-  edit(id: string, keys: Keys, control: Kind, draft: unknown, result: Result) {
+  edit(id: string, keys: Keys, control: ControlKind, draft: unknown, result: ParseResult) {
     const next = new Map(this.edits)
     next.delete(id) // move to the end, so the latest edit is applied last
-    next.set(id, { keys, control, draft, result, told: false })
+    next.set(id, { keys, control, draft, result, flushed: false })
     this.set(next)
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => this.flush(), this.pause)
+    this.timer = setTimeout(() => this.flush(), this.debounceMs)
   }
 
   /** Tracks the focused field. */
   enter(id: string) {
-    this.inside = id
+    this.focusedId = id
   }
 
   leave(id: string) {
-    if (this.inside === id) this.inside = undefined
+    if (this.focusedId === id) this.focusedId = undefined
     if (this.timer !== undefined) this.flush()
-    this.settle()
+    this.pruneSaved()
   }
 
   /** Sends pending edits. Returns whether all of them are valid. */
@@ -133,20 +133,20 @@ export class Editing {
     this.timer = undefined
     const { base } = this
     if (!base) return true
-    for (const [id, { result, told }] of this.edits) if (!told && 'problem' in result) base.tell(id, result.problem)
-    if ([...this.edits.values()].some((e) => !e.told)) this.set(new Map([...this.edits].map(([id, e]) => [id, { ...e, told: true }])))
-    const next = lay(base.form, base.values, this.edits)
-    if (!same(next, base.values)) base.onChange({ values: next })
+    for (const [id, { result, flushed }] of this.edits) if (!flushed && 'problem' in result) base.announceError(id, result.problem)
+    if ([...this.edits.values()].some((e) => !e.flushed)) this.set(new Map([...this.edits].map(([id, e]) => [id, { ...e, flushed: true }])))
+    const next = applyEdits(base.form, base.values, this.edits)
+    if (!deepEqual(next, base.values)) base.onChange({ values: next })
     return ![...this.edits.values()].some((e) => 'problem' in e.result)
   }
 
   /** Removes a plain value and sets it as a secret in a single change. */
-  move(path: string, keys: Keys, secret: string | undefined) {
+  moveToSecret(path: string, keys: Keys, secret: string | undefined) {
     const { base } = this
     if (!base) return
     clearTimeout(this.timer)
     this.timer = undefined
-    const values = take(lay(base.form, base.values, this.edits), keys)
+    const values = deleteIn(applyEdits(base.form, base.values, this.edits), keys)
     base.onChange(secret ? { values, secretValues: { [path]: secret } } : { values })
   }
 
@@ -163,8 +163,8 @@ export class Editing {
   }
 }
 
-function isSaved(base: Base, id: string, { keys, result }: Edit): boolean {
+function isSaved(base: EditContext, id: string, { keys, result }: Edit): boolean {
   if ('problem' in result) return false
   const value = 'value' in result ? result.value : undefined
-  return id === rest ? same(restOf(base.form, base.saved), value ?? {}) : same(at(base.saved, keys), value)
+  return id === extraValuesId ? deepEqual(extraValues(base.form, base.saved), value ?? {}) : deepEqual(getIn(base.saved, keys), value)
 }

@@ -1,12 +1,12 @@
 import { useRef } from 'react'
 import { Button } from '../ui'
 import { fromRows, rowsOf, type Row } from './control'
-import type { Wiring } from './frame'
-import { hasLines, OneLine } from './lines'
+import type { ControlAttributes } from './frame'
+import { isMultiline, SingleLineInput } from './lines'
 import type { PlainProps } from './plain-field-props'
 
 /** Row editor for a list or a map. */
-export function Entries({ field, control, value, edit, error, disabled, wiring, onEdit }: PlainProps & { control: 'list' | 'map'; wiring: Wiring }) {
+export function RowEditor({ field, control, value, edit, error, disabled, wiring, onEdit }: PlainProps & { control: 'list' | 'map'; wiring: ControlAttributes }) {
   const box = useRef<HTMLDivElement>(null)
   const rows: Row[] = Array.isArray(edit?.draft) ? (edit.draft as Row[]) : rowsOf(control, value)
   const type = (control === 'list' ? field.input.listOf : field.input.mapOf) ?? 'string'
@@ -18,9 +18,9 @@ export function Entries({ field, control, value, edit, error, disabled, wiring, 
   }
   const put = (id: number, part: Partial<Row>) => change(rows.map((r) => (r.id === id ? { ...r, given: true, ...part } : r)))
   /** Links an invalid row to the error message below the editor. */
-  const said = (row: Row, i: number) => {
-    const wrong = (error ?? '').split('; ').some((e) => e.startsWith(`${noun} ${i + 1} `) || (control === 'map' && row.name !== '' && e.startsWith(`entry ${row.name} `)))
-    return wrong ? { 'aria-invalid': true as const, 'aria-describedby': wiring['aria-describedby'].split(' ')[0] } : {}
+  const errorAttributes = (row: Row, i: number) => {
+    const invalid = (error ?? '').split('; ').some((e) => e.startsWith(`${noun} ${i + 1} `) || (control === 'map' && row.name !== '' && e.startsWith(`entry ${row.name} `)))
+    return invalid ? { 'aria-invalid': true as const, 'aria-describedby': wiring['aria-describedby'].split(' ')[0] } : {}
   }
   const add = () => {
     const id = Math.max(-1, ...rows.map((r) => r.id)) + 1
@@ -42,18 +42,18 @@ export function Entries({ field, control, value, edit, error, disabled, wiring, 
       {rows.map((row, i) => (
         <div className="form-row" key={row.id}>
           {control === 'map' ? (
-            <input {...said(row, i)} type="text" className="control mono" aria-label={`name of ${noun} ${i + 1}`} placeholder="Name" value={row.name} readOnly={disabled} autoComplete="off" spellCheck={false} onChange={(e) => put(row.id, { name: e.target.value })} />
+            <input {...errorAttributes(row, i)} type="text" className="control mono" aria-label={`name of ${noun} ${i + 1}`} placeholder="Name" value={row.name} readOnly={disabled} autoComplete="off" spellCheck={false} onChange={(e) => put(row.id, { name: e.target.value })} />
           ) : null}
           {type === 'boolean' ? (
-            <select {...said(row, i)} className="control" aria-label={`${noun} ${i + 1}`} value={row.text} disabled={disabled} onChange={(e) => put(row.id, { text: e.target.value })}>
+            <select {...errorAttributes(row, i)} className="control" aria-label={`${noun} ${i + 1}`} value={row.text} disabled={disabled} onChange={(e) => put(row.id, { text: e.target.value })}>
               <option value="true">true</option>
               <option value="false">false</option>
             </select>
-          ) : hasLines(row.text) ? (
-            <textarea {...said(row, i)} className="control" aria-label={`${noun} ${i + 1}`} value={row.text} readOnly={disabled} autoComplete="off" spellCheck={false} rows={3} onChange={(e) => put(row.id, { text: e.target.value })} />
+          ) : isMultiline(row.text) ? (
+            <textarea {...errorAttributes(row, i)} className="control" aria-label={`${noun} ${i + 1}`} value={row.text} readOnly={disabled} autoComplete="off" spellCheck={false} rows={3} onChange={(e) => put(row.id, { text: e.target.value })} />
           ) : (
-            <OneLine
-              {...said(row, i)}
+            <SingleLineInput
+              {...errorAttributes(row, i)}
               inputMode={type === 'string' ? undefined : type === 'integer' ? 'numeric' : 'decimal'}
               className="control"
               aria-label={`${noun} ${i + 1}`}
@@ -62,7 +62,7 @@ export function Entries({ field, control, value, edit, error, disabled, wiring, 
               autoComplete="off"
               spellCheck={false}
               onChange={(e) => put(row.id, { text: e.target.value })}
-              onLines={
+              onMultiline={
                 type === 'string'
                   ? (text) => {
                       put(row.id, { text })
@@ -75,7 +75,7 @@ export function Entries({ field, control, value, edit, error, disabled, wiring, 
               }}
             />
           )}
-          <Button look="quiet" small icon="close" whyNot={disabled ? 'Editing is disabled' : undefined} showWhy={false} aria-label={`Remove ${noun} ${i + 1}`} onClick={() => remove(i)}>
+          <Button variant="quiet" small icon="close" disabledReason={disabled ? 'Editing is disabled' : undefined} showReason={false} aria-label={`Remove ${noun} ${i + 1}`} onClick={() => remove(i)}>
             {''}
           </Button>
         </div>

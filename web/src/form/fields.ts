@@ -1,16 +1,16 @@
 import type { Group, Input } from '../api/types'
-import { fieldId, keyText, legible } from '../ui/words'
+import { fieldId, keyText, sanitize } from '../ui/words'
 import type { Keys } from './tree'
 
 /** The type of control. 'none' marks an input that cannot be set in the form. */
-export type Kind = 'text' | 'number' | 'check' | 'select' | 'list' | 'map' | 'json' | 'secret' | 'none'
+export type ControlKind = 'text' | 'number' | 'check' | 'select' | 'list' | 'map' | 'json' | 'secret' | 'none'
 
 export interface Field {
   input: Input
   keys: Keys
   /** Unique DOM ID, which error messages link to. */
   id: string
-  kind: Kind
+  kind: ControlKind
   label: string
   /** The reason for kind 'none'. */
   why?: string
@@ -36,7 +36,7 @@ export interface Form {
   fields: Field[]
 }
 
-export function readForm(inputs: Input[], groups: Group[]): Form {
+export function buildForm(inputs: Input[], groups: Group[]): Form {
   const ids = new Set<string>()
   const id = (wanted: string) => {
     let one = wanted
@@ -58,7 +58,7 @@ export function readForm(inputs: Input[], groups: Group[]): Form {
       required: g?.required ?? false,
       open: g?.open ?? false,
       parts: [],
-      ...(g?.description ? { description: legible(g.description) } : {}),
+      ...(g?.description ? { description: sanitize(g.description) } : {}),
     }
     sections.set(name(keys), section)
     sectionOf(keys.slice(0, -1)).parts.push({ section })
@@ -69,10 +69,10 @@ export function readForm(inputs: Input[], groups: Group[]): Form {
   for (const path of addressed) ids.add(fieldId(path))
   const fields = [...inputs]
     .sort((a, b) => a.order - b.order)
-    .map((asked): Field => {
-      const input = asked.description ? { ...asked, description: legible(asked.description) } : asked
+    .map((raw): Field => {
+      const input = raw.description ? { ...raw, description: sanitize(raw.description) } : raw
       const keys = inputKeys(input)
-      const why = whyNone(input)
+      const why = unsupportedReason(input)
       return {
         input,
         keys,
@@ -88,7 +88,7 @@ export function readForm(inputs: Input[], groups: Group[]): Form {
 
 /** Treats a title without visible characters as missing. */
 function titleOf(title: string | undefined): string | undefined {
-  const text = legible(title ?? '')
+  const text = sanitize(title ?? '')
   return text.replace(/[\p{Cc}\p{Cf}\ufffd\s]/gu, '') === '' ? undefined : text
 }
 
@@ -97,7 +97,7 @@ const name = (keys: Keys) => JSON.stringify(keys)
 export const inputKeys = (i: Input): Keys => i.keys ?? i.path.split('.')
 const groupKeys = (g: Group): Keys => g.keys ?? g.path.split('.')
 
-function kindOf(i: Input): Kind {
+function kindOf(i: Input): ControlKind {
   if (i.secret) return 'secret'
   if (i.enum && i.enum.length > 0) return 'select'
   switch (i.type) {
@@ -117,7 +117,7 @@ function kindOf(i: Input): Kind {
 const secretPath = /^[-._a-zA-Z0-9]{1,250}$/
 
 /** Secrets can only be set if they are strings with an addressable path. */
-function whyNone(i: Input): string | undefined {
+function unsupportedReason(i: Input): string | undefined {
   if (!i.secret) return undefined
   if (i.unaddressable || !secretPath.test(i.path)) return 'Secrets are not supported at this path'
   if (i.type !== 'string') return 'Secrets must be strings, but the chart expects another type'

@@ -11,7 +11,7 @@ import { InstallForm, type InstallFormProps } from '.'
 beforeEach(fakeClock)
 
 /** Renders the form with optimistic updates, like the real page. */
-function shown(doc: AddonChart, more: Partial<InstallFormProps> = {}) {
+function renderForm(doc: AddonChart, more: Partial<InstallFormProps> = {}) {
   const sent: Change[] = []
   const listeners = new Set<(paths: string[]) => void>()
   let set: (next: { doc: AddonChart; values?: AddonChart['values'] | undefined; more?: Partial<InstallFormProps> }) => void = () => undefined
@@ -42,7 +42,7 @@ function shown(doc: AddonChart, more: Partial<InstallFormProps> = {}) {
     sent,
     container,
     user: userEvent.setup({ advanceTimers: vi.advanceTimersByTime.bind(vi), pointerEventsCheck: 0 }),
-    pause: () => {
+    debounce: () => {
       act(() => {
         vi.advanceTimersByTime(1000)
       })
@@ -60,7 +60,7 @@ const control = (path: string) => {
 
 it.each(corpus())('%s: renders every input and sends nothing unprompted', (name) => {
   const doc = addonOf(name)
-  const { sent, container, pause } = shown(doc)
+  const { sent, container, debounce } = renderForm(doc)
   container.querySelectorAll('details').forEach((d) => (d.open = true))
   for (const { path, keys } of doc.inputs ?? []) {
     if (!keys) expect(control(path)).toBeTruthy()
@@ -71,58 +71,58 @@ it.each(corpus())('%s: renders every input and sends nothing unprompted', (name)
     act(() => el.focus())
     act(() => el.blur())
   }
-  pause()
+  debounce()
   expect(sent).toEqual([])
 })
 
 it('debounces edits and preserves other values', async () => {
-  const { sent, user, pause } = shown(addonOf('nested'))
+  const { sent, user, debounce } = renderForm(addonOf('nested'))
   const doc = addonOf('nested')
   await user.type(control('a.f'), 'hello')
   expect(sent).toEqual([])
-  pause()
+  debounce()
   expect(sent).toEqual([{ values: { a: { ...(doc.values.a as object), f: 'hello' } } }])
 })
 
 it('prunes empty groups on clear', async () => {
-  const { sent, user, pause } = shown(addonOf('contract-installed'))
+  const { sent, user, debounce } = renderForm(addonOf('contract-installed'))
   await user.clear(control('worker.replicas'))
-  pause()
+  debounce()
   expect(sent).toEqual([{ values: {} }])
 })
 
 it('shows invalid input without sending it', async () => {
-  const { sent, user, pause } = shown(addonOf('contract-installed'))
+  const { sent, user, debounce } = renderForm(addonOf('contract-installed'))
   await user.clear(control('worker.replicas'))
   await user.type(control('worker.replicas'), '9')
-  pause()
+  debounce()
   expect(sent).toEqual([])
   expect(control('worker.replicas').getAttribute('aria-invalid')).toBe('true')
-  const said = control('worker.replicas').getAttribute('aria-describedby')?.split(' ')[0] ?? ''
-  expect(document.getElementById(said)?.textContent).toBe('Value must be at most 4')
+  const message = control('worker.replicas').getAttribute('aria-describedby')?.split(' ')[0] ?? ''
+  expect(document.getElementById(message)?.textContent).toBe('Value must be at most 4')
 })
 
 it('preserves integer enum values', async () => {
-  const { sent, user, pause } = shown(addonOf('enum-integer'))
+  const { sent, user, debounce } = renderForm(addonOf('enum-integer'))
   await user.selectOptions(control('level'), '3')
   await user.selectOptions(control('big'), '9007199254740993')
-  pause()
+  debounce()
   expect(sent.at(-1)).toEqual({ values: { level: 3, big: 9007199254740993n } })
 })
 
 it('marks changed fields with current and new values', async () => {
-  const { user, pause } = shown(addonOf('contract-installed'))
+  const { user, debounce } = renderForm(addonOf('contract-installed'))
   const field = control('worker.replicas').closest('.form-field') as HTMLElement
   expect(field.textContent).toContain('Set · Default: 1')
   await user.clear(control('worker.replicas'))
   await user.type(control('worker.replicas'), '3')
-  pause()
+  debounce()
   expect(within(field).getByText('Changed')).toBeTruthy()
   expect(field.textContent).toContain('Current: 2 · New: 3 · Default: 1')
 })
 
 it('sends a secret on blur, then erases it', async () => {
-  const { sent, user, container, wasSent, answer } = shown(addonOf('contract'))
+  const { sent, user, container, wasSent, answer } = renderForm(addonOf('contract'))
   const input = control('database.url')
   expect(input.type).toBe('password')
   expect(input.autocomplete).toBe('new-password')
@@ -142,7 +142,7 @@ it('sends a secret on blur, then erases it', async () => {
 })
 
 it('cancels replacing a secret, then clears it', async () => {
-  const { sent, user } = shown(addonOf('contract-installed'))
+  const { sent, user } = renderForm(addonOf('contract-installed'))
   expect(control('database.url').textContent).toBe('Set')
   await user.click(screen.getByRole('button', { name: 'Replace: Connection URL' }))
   await user.type(control('database.url'), 'half')
@@ -154,7 +154,7 @@ it('cancels replacing a secret, then clears it', async () => {
 
 it('labels generated secrets and offers existing Secrets', async () => {
   const secret = { name: 'zaentrum-addon-example-values-old', keys: ['config.key', 'database.url'], kept: true, generated: false, referenced: [], seen: true }
-  const { sent, user } = shown(addonOf('contract'), { kept: [secret] })
+  const { sent, user } = renderForm(addonOf('contract'), { kept: [secret] })
   expect(control('config.key').textContent).toBe('Generated')
   await user.click(screen.getByRole('button', { name: 'Use existing Secret: Connection URL' }))
   await user.click(screen.getByRole('button', { name: 'Use Secret' }))
@@ -163,7 +163,7 @@ it('labels generated secrets and offers existing Secrets', async () => {
 
 it('collapses empty optional groups until they have errors', () => {
   const doc = addonOf('secrets-in-groups')
-  const { container, answer } = shown(doc)
+  const { container, answer } = renderForm(doc)
   const open = () => [...container.querySelectorAll('details')].filter((d) => d.open).map((d) => d.querySelector('.form-group-title')?.textContent)
   expect(open()).toEqual(['Mail', 'vault'])
   answer({}, { errors: [{ path: 'tls.key', message: 'is required' }] })
@@ -172,16 +172,16 @@ it('collapses empty optional groups until they have errors', () => {
 })
 
 it('shows nested errors on their JSON field', () => {
-  shown(addonOf('arrays-of-objects'), { errors: [{ path: 'mounts[0].path', message: 'is required' }] })
-  const said = control('mounts').getAttribute('aria-describedby')?.split(' ')[0] ?? ''
-  expect(document.getElementById(said)?.textContent).toBe('Value is invalid at item 1, path: is required')
+  renderForm(addonOf('arrays-of-objects'), { errors: [{ path: 'mounts[0].path', message: 'is required' }] })
+  const message = control('mounts').getAttribute('aria-describedby')?.split(' ')[0] ?? ''
+  expect(document.getElementById(message)?.textContent).toBe('Value is invalid at item 1, path: is required')
 })
 
 it('keeps failed edits for retry', async () => {
   const doc = addonOf('nested')
-  const { sent, user, pause, answer } = shown(doc)
+  const { sent, user, debounce, answer } = renderForm(doc)
   await user.type(control('a.f'), 'hello')
-  pause()
+  debounce()
   expect(sent).toHaveLength(1)
   answer({}) // the write failed, so the values are unchanged
   expect(control('a.f').value).toBe('hello')
@@ -193,12 +193,12 @@ it('keeps failed edits for retry', async () => {
   answer({})
   fireEvent.click(screen.getByRole('button', { name: 'Discard edits' }))
   expect(control('a.f').value).toBe('')
-  pause()
+  debounce()
   expect(sent).toHaveLength(2)
 })
 
 it('retries a failed secret on the next blur', async () => {
-  const { sent, user, answer } = shown(addonOf('contract'))
+  const { sent, user, answer } = renderForm(addonOf('contract'))
   const input = control('database.url')
   const away = screen.getByRole('button', { name: 'elsewhere' })
   await user.type(input, 'first')
@@ -217,7 +217,7 @@ it('retries a failed secret on the next blur', async () => {
 })
 
 it('keeps text typed while a secret is saving', async () => {
-  const { user, wasSent } = shown(addonOf('contract'))
+  const { user, wasSent } = renderForm(addonOf('contract'))
   const input = control('database.url')
   await user.type(input, 'first')
   await user.click(screen.getByRole('button', { name: 'elsewhere' }))
@@ -227,7 +227,7 @@ it('keeps text typed while a secret is saving', async () => {
 })
 
 it('does not save a secret when tabbing to its buttons', async () => {
-  const { sent, user } = shown(addonOf('contract-installed'))
+  const { sent, user } = renderForm(addonOf('contract-installed'))
   await user.click(screen.getByRole('button', { name: 'Replace: Connection URL' }))
   await user.type(control('database.url'), 'half')
   await user.tab()
@@ -243,7 +243,7 @@ it('does not save a secret when tabbing to its buttons', async () => {
 })
 
 it('does not save a secret on window blur', async () => {
-  const { sent, user } = shown(addonOf('contract'))
+  const { sent, user } = renderForm(addonOf('contract'))
   const input = control('database.url')
   await user.type(input, 'half')
   fireEvent.blur(input) // the input is still the active element
@@ -251,7 +251,7 @@ it('does not save a secret on window blur', async () => {
 })
 
 it('preserves pasted line breaks', async () => {
-  const { sent, user, container, pause } = shown(addonOf('secrets-in-groups'))
+  const { sent, user, container, debounce } = renderForm(addonOf('secrets-in-groups'))
   container.querySelectorAll('details').forEach((d) => (d.open = true))
   await user.click(control('tls.key'))
   await user.paste('-----BEGIN KEY-----\r\ncanary\r\n-----END KEY-----\n')
@@ -265,12 +265,12 @@ it('preserves pasted line breaks', async () => {
   expect(control('smtp.password').value).toBe('begun')
   await user.click(control('oidc.clientId'))
   await user.paste('one\ntwo')
-  pause()
+  debounce()
   expect(sent.at(-1)).toEqual({ values: { oidc: { clientId: 'one\ntwo' } } })
 })
 
 it('hides a plain value at a secret path and converts it', async () => {
-  const { sent, user, container } = shown(addonOf('contract', { values: { database: { url: 'canary', pool: 1 } } }))
+  const { sent, user, container } = renderForm(addonOf('contract', { values: { database: { url: 'canary', pool: 1 } } }))
   expect(control('database.url').textContent).toBe('Set as a plain value')
   expect(container.innerHTML).not.toContain('canary')
   await user.click(screen.getByRole('button', { name: 'Convert to secret: Connection URL' }))
@@ -278,7 +278,7 @@ it('hides a plain value at a secret path and converts it', async () => {
 })
 
 it('can clear secrets that the schema does not declare', async () => {
-  const { sent, user } = shown(addonOf('nested', { secretRefs: { 'a.f': { name: 's', key: 'a.f' }, 'gone.path': { name: 's', key: 'x' } } }))
+  const { sent, user } = renderForm(addonOf('nested', { secretRefs: { 'a.f': { name: 's', key: 'a.f' }, 'gone.path': { name: 's', key: 'x' } } }))
   expect(control('a.f').textContent).toBe('Set')
   await user.click(screen.getByRole('button', { name: 'Clear: f' }))
   await user.click(screen.getByRole('button', { name: 'Clear: gone.path' }))
@@ -286,29 +286,29 @@ it('can clear secrets that the schema does not declare', async () => {
 })
 
 it('shows group errors on a relevant field', () => {
-  shown(addonOf('required-in-groups'), { errors: [{ path: 'base', message: 'is required' }, { path: 'base.extra', message: 'is not known to the schema (additionalProperties)' }] })
-  const said = (id: string) => document.getElementById(document.getElementById(id)?.getAttribute('aria-describedby')?.split(' ')[0] ?? '')?.textContent
-  expect(said('input-base.url')).toBe('Value is missing: base is required')
-  expect(said('inputs-rest')).toBe('Value is invalid at base.extra: is not known to the schema')
+  renderForm(addonOf('required-in-groups'), { errors: [{ path: 'base', message: 'is required' }, { path: 'base.extra', message: 'is not in the schema (additionalProperties)' }] })
+  const message = (id: string) => document.getElementById(document.getElementById(id)?.getAttribute('aria-describedby')?.split(' ')[0] ?? '')?.textContent
+  expect(message('input-base.url')).toBe('Value is missing: base is required')
+  expect(message('inputs-rest')).toBe('Value is invalid at base.extra: is not in the schema')
 })
 
 it('edits extra values', () => {
-  const { sent, pause } = shown(addonOf('nested'))
+  const { sent, debounce } = renderForm(addonOf('nested'))
   const rest = document.getElementById('inputs-rest') as HTMLTextAreaElement
   expect(JSON.parse(rest.value)).toEqual({ a: { b: { c: { unknown: 1 } }, other: 'kept' } })
   fireEvent.change(rest, { target: { value: '{"more": [1, 9007199254740993]}' } })
-  pause()
+  debounce()
   expect(sent).toEqual([{ values: { more: [1, 9007199254740993n], a: { b: { c: { d: 'deep' } } } } }])
 })
 
 it('renders chart text without markup', () => {
-  const { container } = shown(addonOf('odd-keys'))
+  const { container } = renderForm(addonOf('odd-keys'))
   expect(screen.getByText('<b>Not markup</b>')).toBeTruthy()
   expect(container.querySelector('b')).toBeNull()
 })
 
 it('blocks editing while disabled', () => {
-  const { container } = shown(addonOf('lists'), { disabled: true })
+  const { container } = renderForm(addonOf('lists'), { disabled: true })
   for (const el of container.querySelectorAll<HTMLInputElement>('.form-field input, .form-field textarea, .form-field select')) expect(el.readOnly || el.disabled).toBe(true)
 })
 
@@ -316,7 +316,7 @@ it('limits group indentation', () => {
   const path = Array.from({ length: 90 }, (_, i) => `g${i}`)
   const groups = path.map((_, i) => ({ path: path.slice(0, i + 1).join('.'), required: true }))
   const inputs = [{ path: [...path, 'x'].join('.'), type: 'string' as const, required: true, requiredInGroup: true, secret: false, order: 0, group: path.join('.') }]
-  const { container } = shown(addonOf('flat', { inputs, groups }))
+  const { container } = renderForm(addonOf('flat', { inputs, groups }))
   expect(container.querySelectorAll('.form-group:not(.deep)').length).toBe(5) // including the extra values group
   expect(container.querySelectorAll('.form-group.deep').length).toBe(86)
 })
@@ -324,7 +324,7 @@ it('limits group indentation', () => {
 it('ignores a stale plan after setting a secret', () => {
   const doc = addonOf('contract', { observedGeneration: 3, generation: 3 })
   const inputs = (doc.inputs ?? []).map((i) => (i.path === 'database.url' ? { ...i, state: 'missing' as const } : i))
-  const { answer, container } = shown({ ...doc, inputs, secretRefs: {}, secretKeys: [] })
+  const { answer, container } = renderForm({ ...doc, inputs, secretRefs: {}, secretKeys: [] })
   const field = () => control('database.url').closest('.form-field')?.textContent ?? ''
   expect(field()).toContain('Missing')
   answer({ inputs, secretRefs: { 'database.url': { name: 's' } }, secretKeys: ['database.url'], generation: 4 })
@@ -342,7 +342,7 @@ it('neutralizes bidirectional control characters', () => {
     { path: 'g.a', type: 'string' as const, title: `title${mark}z`, description: `what\u200fever`, enum: [mark, `b${mark}`, 'b', '\u200b'], required: false, requiredInGroup: false, secret: false, order: 0, group: 'g' },
     { path: 'g.b', type: 'string' as const, title: mark, default: `c${mark}`, required: false, requiredInGroup: false, secret: false, order: 1, group: 'g' },
   ]
-  const { container } = shown(addonOf('flat', { inputs, groups, values: {} }))
+  const { container } = renderForm(addonOf('flat', { inputs, groups, values: {} }))
   expect(container.innerHTML).not.toMatch(/[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/)
   expect([...container.querySelectorAll('option')].slice(1).map((o) => o.textContent)).toEqual(['\\u202e', 'b\\u202e', 'b', '\\u200b'])
   expect(screen.getByLabelText('title\ufffdz')).toBeTruthy()
@@ -359,7 +359,7 @@ it('shows chart defaults without sending them', async () => {
     { ...base, path: 'empty', type: 'string' as const, order: 4, chartValue: '' },
     { ...base, path: 'gone', type: 'boolean' as const, order: 5, state: 'unset' as const, chartValue: true },
   ]
-  const { sent, user, pause } = shown(addonOf('flat', { inputs, groups: [], values: {} }))
+  const { sent, user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values: {} }))
   const field = (path: string) => control(path).closest('.form-field')?.querySelector('.form-status')?.textContent
   const level = control('level') as unknown as HTMLSelectElement
   expect(control('on').checked).toBe(true)
@@ -372,17 +372,17 @@ it('shows chart defaults without sending them', async () => {
   expect(control('empty').placeholder).toBe('Default: ""')
   expect([control('gone').checked, control('gone').indeterminate]).toEqual([false, true])
   await user.type(control('n'), '3')
-  pause()
+  debounce()
   expect(sent).toEqual([{ values: { n: 3 } }])
   expect(field('n')).toBe('Current: not set · New: 3 · Default: 1 · Schema default: 7')
   await user.click(control('on'))
-  pause()
+  debounce()
   expect(sent.at(-1)).toEqual({ values: { n: 3, on: false } })
   await user.click(control('on'))
-  pause()
+  debounce()
   expect(sent.at(-1)).toEqual({ values: { n: 3, on: true } })
   await user.click(screen.getByRole('button', { name: 'Clear: on' }))
-  pause()
+  debounce()
   expect(sent.at(-1)).toEqual({ values: { n: 3 } })
   expect(control('on').checked).toBe(true)
 })
@@ -393,12 +393,12 @@ it('shows the default immediately after clearing', async () => {
     { ...base, path: 'on', type: 'boolean' as const, order: 0, chartValue: true },
     { ...base, path: 'elsewhere', type: 'string' as const, order: 1, chartValue: 'x' },
   ]
-  const { user, pause, answer } = shown(addonOf('flat', { inputs, groups: [], values: { on: false } }))
+  const { user, debounce, answer } = renderForm(addonOf('flat', { inputs, groups: [], values: { on: false } }))
   const field = (path: string) => control(path).closest('.form-field')?.querySelector('.form-status')?.textContent
   expect(control('on').checked).toBe(false)
   expect([field('on'), field('elsewhere')]).toEqual(['Set · Default: on', 'Not set'])
   await user.click(screen.getByRole('button', { name: 'Clear: on' }))
-  pause()
+  debounce()
   expect(control('on').checked).toBe(true)
   expect(field('on')).toBe('Current: off · New: Default (on)')
   answer({ inputs, values: {}, generation: 4 }) // and no plan yet
@@ -412,7 +412,7 @@ it('does not invent unknown chart defaults', async () => {
     { ...base, path: 'off', type: 'boolean' as const, order: 1, default: false },
     { ...base, path: 'n', type: 'integer' as const, order: 2, default: 7 },
   ]
-  const { sent, user, pause, container } = shown(addonOf('flat', { inputs, groups: [], values: {}, plan: {} }))
+  const { sent, user, debounce, container } = renderForm(addonOf('flat', { inputs, groups: [], values: {}, plan: {} }))
   const field = (path: string) => control(path).closest('.form-field')?.textContent ?? ''
   const box = control('on') as unknown as HTMLSelectElement
   expect([...box.options].map((o) => o.text)).toEqual(['Default', 'On', 'Off'])
@@ -422,11 +422,11 @@ it('does not invent unknown chart defaults', async () => {
   expect(field('n')).toContain('Default · Schema default: 7')
   expect(container.querySelector('input[type=checkbox]')).toBeNull()
   await user.selectOptions(control('on'), 'Off')
-  pause()
+  debounce()
   expect(sent).toEqual([{ values: { on: false } }])
   expect(field('on')).toContain('Current: not set · New: off')
   await user.click(screen.getByRole('button', { name: 'Clear: on' }))
-  pause()
+  debounce()
   expect(sent.at(-1)).toEqual({ values: {} })
   expect(box.selectedOptions[0]?.text).toBe('Default')
 })
@@ -434,11 +434,11 @@ it('does not invent unknown chart defaults', async () => {
 it('omits the current value before the first install', async () => {
   const doc = addonOf('contract-installed', { suspended: true, phase: 'Planned' })
   delete doc.lastAppliedChart
-  const { user, pause } = shown(doc)
+  const { user, debounce } = renderForm(doc)
   const field = control('worker.replicas').closest('.form-field') as HTMLElement
   await user.clear(control('worker.replicas'))
   await user.type(control('worker.replicas'), '3')
-  pause()
+  debounce()
   expect(field.textContent).toContain('New: 3 · Default: 1')
   expect(field.textContent).not.toContain('Current:')
   expect(within(field).queryByText('Changed')).toBeNull()
@@ -450,39 +450,39 @@ it('preserves inserted line breaks in fields and list items', async () => {
     { ...base, path: 'ca', type: 'string' as const, order: 0 },
     { ...base, path: 'cas', type: 'json' as const, listOf: 'string' as const, order: 1 },
   ]
-  const { sent, user, pause } = shown(addonOf('flat', { inputs, groups: [], values: {} }))
+  const { sent, user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values: {} }))
   const pem = '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n'
   const put = new InputEvent('beforeinput', { data: pem, inputType: 'insertText', cancelable: true, bubbles: true })
   act(() => void control('ca').dispatchEvent(put))
   expect(put.defaultPrevented).toBe(true)
   expect(control('ca').tagName).toBe('TEXTAREA')
-  pause()
+  debounce()
   expect(sent.at(-1)).toEqual({ values: { ca: pem } })
   expect(control('ca').value).toBe(pem)
   await user.click(control('cas'))
   await user.click(screen.getByLabelText('item 1'))
   await user.paste(pem)
-  pause()
+  debounce()
   expect(sent.at(-1)).toEqual({ values: { ca: pem, cas: [pem] } })
   expect(screen.getByLabelText('item 1').tagName).toBe('TEXTAREA')
 })
 
 it('distinguishes a blank row from an emptied list', async () => {
   const inputs = [{ path: 'l', type: 'json' as const, listOf: 'string' as const, required: false, requiredInGroup: false, secret: false, order: 0 }]
-  const { sent, user, pause } = shown(addonOf('flat', { inputs, groups: [], values: {} }))
+  const { sent, user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values: {} }))
   const field = () => control('l').closest('.form-field')?.textContent ?? ''
   await user.click(control('l'))
   await user.click(screen.getByRole('button', { name: 'elsewhere' }))
-  pause()
+  debounce()
   await user.click(control('l'))
   await user.click(screen.getByRole('button', { name: 'Remove item 1' }))
-  pause()
+  debounce()
   expect(sent).toEqual([])
   expect(field()).not.toContain('Changed')
   await user.click(control('l'))
   await user.type(screen.getByLabelText('item 1'), 'x')
   await user.click(screen.getByRole('button', { name: 'Remove item 1' }))
-  pause()
+  debounce()
   expect(sent.at(-1)).toEqual({ values: { l: [] } })
   expect(field()).toContain('Current: not set · New: empty list')
 })
@@ -499,19 +499,19 @@ it('marks invalid rows', async () => {
   const errors = [
     { path: 'ports[1]', message: 'must be at least 1024' },
     { path: 'headers.b', message: 'must not be empty' },
-    { path: 'name', message: 'does not match the pattern the schema asks for (pattern)' },
+    { path: 'name', message: 'does not match the required pattern (pattern)' },
   ]
-  const { user, pause } = shown(addonOf('flat', { inputs, groups: [], values }), { errors })
-  const said = (path: string) => control(path).closest('.form-field')?.querySelector('.field-error')?.textContent
-  const wrong = () => [...document.querySelectorAll('.form-row [aria-invalid=true]')].map((el) => el.getAttribute('aria-label'))
-  expect(said('ports')).toBe('Item 2 must be at least 1024')
-  expect(said('headers')).toBe('Entry b must not be empty')
-  expect(said('name')).toBe('Value does not match the pattern the schema asks for')
-  expect(wrong()).toEqual(['item 2', 'name of entry 2', 'entry 2'])
+  const { user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values }), { errors })
+  const message = (path: string) => control(path).closest('.form-field')?.querySelector('.field-error')?.textContent
+  const invalid = () => [...document.querySelectorAll('.form-row [aria-invalid=true]')].map((el) => el.getAttribute('aria-label'))
+  expect(message('ports')).toBe('Item 2 must be at least 1024')
+  expect(message('headers')).toBe('Entry b must not be empty')
+  expect(message('name')).toBe('Value does not match the required pattern')
+  expect(invalid()).toEqual(['item 2', 'name of entry 2', 'entry 2'])
   await user.type(screen.getByLabelText('item 1'), 'x')
   await user.type(control('ratio'), '1,5')
-  pause()
-  expect(said('ports')).toBe('Item 1 must be an integer')
-  expect(said('ratio')).toBe('Value must be a number')
-  expect(wrong()).toEqual(['item 1', 'name of entry 2', 'entry 2'])
+  debounce()
+  expect(message('ports')).toBe('Item 1 must be an integer')
+  expect(message('ratio')).toBe('Value must be a number')
+  expect(invalid()).toEqual(['item 1', 'name of entry 2', 'entry 2'])
 })

@@ -1,15 +1,15 @@
 import { useId, type ReactNode } from 'react'
 import { Badge, Icon } from '../ui'
-import { sentence } from './words'
+import { formatError } from './words'
 
 /** Attributes that link a control to its label and descriptions. */
-export interface Wiring {
+export interface ControlAttributes {
   id: string
   'aria-describedby': string
   'aria-invalid': true | undefined
 }
 
-export interface FrameProps {
+export interface FieldLayoutProps {
   id: string
   label: string
   /** The dotted values path, as used with --set. */
@@ -25,19 +25,19 @@ export interface FrameProps {
   actions?: ReactNode
   /** The label describes a group of controls. */
   group?: boolean
-  children: (wiring: Wiring) => ReactNode
+  children: (wiring: ControlAttributes) => ReactNode
 }
 
 /** Renders the label, status, help and actions around a control. */
-export function Frame({ id, label, path, required, changed, missing, error, status, help, limits, actions, group, children }: FrameProps) {
+export function FieldLayout({ id, label, path, required, changed, missing, error, status, help, limits, actions, group, children }: FieldLayoutProps) {
   const own = useId()
   const labelId = `${own}-label`
-  const saidId = `${own}-said`
+  const statusId = `${own}-said`
   const requiredId = `${own}-required`
   const helpId = `${own}-help`
   const about = [help, limits].filter((t) => t).join(help?.endsWith('.') ? ' ' : '. ')
-  const described = [saidId, required ? requiredId : '', about ? helpId : ''].filter((one) => one !== '').join(' ')
-  const wiring: Wiring = { id, 'aria-describedby': described, 'aria-invalid': error ? true : undefined }
+  const described = [statusId, required ? requiredId : '', about ? helpId : ''].filter((one) => one !== '').join(' ')
+  const wiring: ControlAttributes = { id, 'aria-describedby': described, 'aria-invalid': error ? true : undefined }
   const marks = (
     <>
       {path !== label ? <code className="field-mark">{path}</code> : null}
@@ -63,9 +63,9 @@ export function Frame({ id, label, path, required, changed, missing, error, stat
         {marks}
       </div>
       <div className="form-control">{children(wiring)}</div>
-      <p className={error ? 'form-status field-error' : 'form-status field-help'} id={saidId}>
+      <p className={error ? 'form-status field-error' : 'form-status field-help'} id={statusId}>
         {error ? <Icon name="bad" /> : null}
-        <span>{error ? sentence(error) : status}</span>
+        <span>{error ? formatError(error) : status}</span>
       </p>
       {about ? (
         <p className="field-help" id={helpId}>

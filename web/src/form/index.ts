@@ -1,4 +1,4 @@
-export { fieldAt, readForm } from './fields'
-export { InstallForm, type Before, type InstallFormProps } from './install-form'
-export { Unsaved } from './unsaved'
-export { readPasted, type Pasted } from './pasted'
+export { fieldAt, buildForm } from './fields'
+export { InstallForm, type DeployedValues, type InstallFormProps } from './install-form'
+export { UnsavedTracker } from './unsaved'
+export { parsePasted, type Pasted } from './pasted'

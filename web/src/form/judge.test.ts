@@ -3,15 +3,15 @@ import { parse, stringify } from '../api/json'
 import type { Input } from '../api/types'
 import { controlOf, fromRows, fromText, optionsOf, rowsOf, textOf } from './control'
 import { compare, isMultiple } from './decimal'
-import { fieldAt, readForm } from './fields'
-import { pretty, typed, typedEntry } from './judge'
+import { fieldAt, buildForm } from './fields'
+import { formatJson, parseInput, parseEntry } from './judge'
 import { scan } from './scan'
-import { choicesOf } from './secret'
-import { at, put, take } from './tree'
+import { secretChoices } from './secret'
+import { getIn, setIn, deleteIn } from './tree'
 
 const input = (over: Partial<Input>): Input => ({ path: 'x', type: 'json', required: false, requiredInGroup: false, secret: false, order: 0, ...over })
 const fieldOf = (over: Partial<Input>) => {
-  const [field] = readForm([input(over)], []).fields
+  const [field] = buildForm([input(over)], []).fields
   if (!field) throw new Error('no field')
   return field
 }
@@ -41,25 +41,25 @@ it.each(['', '{', '[1,]', '{"a":1,}', '{a:1}', "'x'", '01', '1.', '.5', '+1', 'n
 })
 
 it('finds duplicate keys per object', () => {
-  expect(scan('[{"a":1},{"a":{"a":2}}]').twice).toBeUndefined()
-  expect(scan('{"x":[{"\\u0061":1,"b":2,"a":3}]}').twice).toBe('a')
+  expect(scan('[{"a":1},{"a":{"a":2}}]').duplicateKey).toBeUndefined()
+  expect(scan('{"x":[{"\\u0061":1,"b":2,"a":3}]}').duplicateKey).toBe('a')
 })
 
 it('reports JSON errors without quoting values', () => {
-  expect(typed(input({}), '{"a": canary}')).toEqual({ problem: 'is not valid JSON: syntax error at line 1, column 7' })
-  expect(typed(input({}), '{"a": 1, "a": 2}')).toEqual({ problem: 'has duplicate key a' })
-  expect(typed(input({}), '[1e400]')).toEqual({ problem: 'cannot be held in JSON' })
-  expect(typed(input({}), '[0.1,\n 9007199254740993.0]')).toEqual({ problem: 'has a number that would lose precision at line 2, column 2' })
+  expect(parseInput(input({}), '{"a": canary}')).toEqual({ problem: 'is not valid JSON: syntax error at line 1, column 7' })
+  expect(parseInput(input({}), '{"a": 1, "a": 2}')).toEqual({ problem: 'has duplicate key a' })
+  expect(parseInput(input({}), '[1e400]')).toEqual({ problem: 'cannot be held in JSON' })
+  expect(parseInput(input({}), '[0.1,\n 9007199254740993.0]')).toEqual({ problem: 'has a number that would lose precision at line 2, column 2' })
   for (const text of ['9007199254740993.0', '1e-400', '0.10000000000000000001']) {
-    expect(typed(input({ type: 'number' }), text)).toEqual({ problem: 'would lose precision' })
-    expect(typedEntry('number', text)).toEqual({ problem: 'would lose precision' })
+    expect(parseInput(input({ type: 'number' }), text)).toEqual({ problem: 'would lose precision' })
+    expect(parseEntry('number', text)).toEqual({ problem: 'would lose precision' })
   }
-  expect(typed(input({}), '['.repeat(20_000) + ']'.repeat(20_000))).toEqual({ problem: 'must not be nested more than 100 levels deep' })
+  expect(parseInput(input({}), '['.repeat(20_000) + ']'.repeat(20_000))).toEqual({ problem: 'must not be nested more than 100 levels deep' })
 })
 
 it('round-trips formatted JSON', () => {
   const text = '{"big":9223372036854775807,"list":[[],{},[1,"two\\n",null]],"\\"":true,"n":1.5e-7}'
-  expect(stringify(parse(pretty(parse(text))))).toBe(stringify(parse(text)))
+  expect(stringify(parse(formatJson(parse(text))))).toBe(stringify(parse(text)))
 })
 
 it('falls back to the JSON editor', () => {
@@ -101,7 +101,7 @@ it('disambiguates similar options', () => {
 })
 
 it('maps error paths to fields', () => {
-  const form = readForm([input({ path: 'a.b', keys: ['a.b'], unaddressable: true }), input({ path: 'a.b', order: 1 }), input({ path: 'a.bc', order: 2 }), input({ path: 'l', order: 3 })], [])
+  const form = buildForm([input({ path: 'a.b', keys: ['a.b'], unaddressable: true }), input({ path: 'a.b', order: 1 }), input({ path: 'a.bc', order: 2 }), input({ path: 'l', order: 3 })], [])
   expect(fieldAt(form, 'a.b')?.keys).toEqual(['a', 'b'])
   expect(fieldAt(form, 'a.bc')?.input.order).toBe(2)
   expect(fieldAt(form, 'l[0].x')?.input.order).toBe(3)
@@ -110,21 +110,21 @@ it('maps error paths to fields', () => {
 })
 
 it('is safe from prototype pollution', () => {
-  const tree = put({}, ['__proto__', 'x'], 1)
-  expect(at(tree, ['__proto__', 'x'])).toBe(1)
-  expect(at({}, ['__proto__', 'x'])).toBeUndefined()
-  expect(at({}, ['constructor', 'name'])).toBeUndefined()
-  expect(Object.keys(take(tree, ['__proto__', 'x']))).toEqual([])
+  const tree = setIn({}, ['__proto__', 'x'], 1)
+  expect(getIn(tree, ['__proto__', 'x'])).toBe(1)
+  expect(getIn({}, ['__proto__', 'x'])).toBeUndefined()
+  expect(getIn({}, ['constructor', 'name'])).toBeUndefined()
+  expect(Object.keys(deleteIn(tree, ['__proto__', 'x']))).toEqual([])
   expect(({} as Record<string, unknown>).x).toBeUndefined()
 })
 
 it('does not mutate values', () => {
   const tree = { a: { b: { c: 1 }, d: {} }, e: 2 }
   const text = JSON.stringify(tree)
-  expect(take(tree, ['a', 'b', 'c'])).toEqual({ a: { d: {} }, e: 2 })
-  expect(take(tree, ['a', 'x'])).toBe(tree)
-  expect(take(tree, ['e', 'x'])).toBe(tree)
-  expect(put(tree, ['e', 'f'], 3)).toEqual({ a: { b: { c: 1 }, d: {} }, e: { f: 3 } })
+  expect(deleteIn(tree, ['a', 'b', 'c'])).toEqual({ a: { d: {} }, e: 2 })
+  expect(deleteIn(tree, ['a', 'x'])).toBe(tree)
+  expect(deleteIn(tree, ['e', 'x'])).toBe(tree)
+  expect(setIn(tree, ['e', 'f'], 3)).toEqual({ a: { b: { c: 1 }, d: {} }, e: { f: 3 } })
   expect(JSON.stringify(tree)).toBe(text)
 })
 
@@ -135,11 +135,11 @@ it('lists matching Secret keys first and skips generated Secrets', () => {
     { ...secret, name: 's-2', keys: ['a'] },
     { ...secret, name: 's-generated', keys: ['a'], generated: true },
   ]
-  expect(choicesOf(secrets, 'a', { name: 's-2' }).map((c) => `${c.name}/${c.key}`)).toEqual(['s-1/a', 's-1/other'])
+  expect(secretChoices(secrets, 'a', { name: 's-2' }).map((c) => `${c.name}/${c.key}`)).toEqual(['s-1/a', 's-1/other'])
 })
 
 it('lists the newest Secret first', () => {
   const made = (name: string, createdAt: string) => ({ name, keys: ['a'], createdAt, kept: true, generated: false, referenced: [], seen: true })
   const secrets = [made('old', '2026-01-01T00:00:00Z'), made('new', '2026-03-01T00:00:00Z'), made('mid', '2026-02-01T00:00:00Z')]
-  expect(choicesOf(secrets, 'a', undefined).map((c) => c.name)).toEqual(['new', 'mid', 'old'])
+  expect(secretChoices(secrets, 'a', undefined).map((c) => c.name)).toEqual(['new', 'mid', 'old'])
 })

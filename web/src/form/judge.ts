@@ -1,41 +1,41 @@
-import { parse, same, stringify } from '../api/json'
+import { parse, deepEqual, stringify } from '../api/json'
 import type { Input, InputType } from '../api/types'
-import { count, escaped } from '../ui/words'
+import { count, escapeInvisible } from '../ui/words'
 import { compare, isMultiple } from './decimal'
-import { maxDepth, placeOf, scan, whyNoJson } from './scan'
+import { maxDepth, formatPosition, scan, describeSyntaxError } from './scan'
 import { isObject } from './tree'
 
 // Validates single inputs like the CLI does. Patterns and formats are left to the server, because a chart's regular
 // expression could hang the browser.
 
 /** The outcome of parsing a field. Error messages never repeat the typed value. */
-export type Result = { value: unknown } | { cleared: true } | { problem: string }
+export type ParseResult = { value: unknown } | { cleared: true } | { problem: string }
 
 /** Parses and validates a field's text. String inputs are never coerced. */
-export function typed(input: Input, text: string): Result {
+export function parseInput(input: Input, text: string): ParseResult {
   if (text === '') return { cleared: true }
-  return read(input.type === 'json' ? undefined : input.type, text, (value) => judge(input, value), input.keys?.length ?? (input.path === '' ? 0 : input.path.split('.').length))
+  return read(input.type === 'json' ? undefined : input.type, text, (value) => validate(input, value), input.keys?.length ?? (input.path === '' ? 0 : input.path.split('.').length))
 }
 
 /** Parses one entry of a list or map. */
-export function typedEntry(type: InputType, text: string): Result {
-  return read(type, text, (value) => judgeType(type, value))
+export function parseEntry(type: InputType, text: string): ParseResult {
+  return read(type, text, (value) => validateType(type, value))
 }
 
 /** `level` is the input's nesting depth within the values. */
-function read(type: InputType | undefined, text: string, problemOf: (value: unknown) => string | undefined, level = 0): Result {
+function read(type: InputType | undefined, text: string, problemOf: (value: unknown) => string | undefined, level = 0): ParseResult {
   let value: unknown = text
   if (type !== 'string') {
     const json = type === undefined ? text : text.trim()
-    const { whole, twice, inexact, depth } = scan(json)
+    const { whole, duplicateKey, inexact, depth } = scan(json)
     if (type === undefined) {
-      if (!whole) return { problem: `is not valid JSON: ${whyNoJson(text)}` }
-      if (twice !== undefined) return { problem: `has duplicate key ${shown(twice)}` }
+      if (!whole) return { problem: `is not valid JSON: ${describeSyntaxError(text)}` }
+      if (duplicateKey !== undefined) return { problem: `has duplicate key ${formatValue(duplicateKey)}` }
     }
     if (depth + level > maxDepth) return { problem: `must not be nested more than ${maxDepth} levels deep` }
     value = jsonOrText(json)
     if (holdsInfinity(value)) return { problem: 'cannot be held in JSON' }
-    if (whole && inexact !== undefined) return { problem: type === undefined ? `has a number that would lose precision at ${placeOf(text, inexact)}` : 'would lose precision' }
+    if (whole && inexact !== undefined) return { problem: type === undefined ? `has a number that would lose precision at ${formatPosition(text, inexact)}` : 'would lose precision' }
   }
   const problem = problemOf(value)
   return problem ? { problem } : { value }
@@ -56,24 +56,24 @@ function holdsInfinity(v: unknown): boolean {
 }
 
 /** Returns the first constraint that the value violates, if any. */
-export function judge(input: Input, value: unknown): string | undefined {
+export function validate(input: Input, value: unknown): string | undefined {
   const found: string[] = []
-  const wrongType = input.type === 'json' ? undefined : judgeType(input.type, value)
+  const wrongType = input.type === 'json' ? undefined : validateType(input.type, value)
   if (wrongType) found.push(wrongType)
-  if (input.enum && input.enum.length > 0 && !input.enum.some((e) => same(e, value))) found.push('must be one of the allowed values (enum)')
-  if (typeof value === 'string') found.push(...judgeLength(input, Array.from(value).length))
-  if (isNumber(value)) found.push(...judgeNumber(input, value))
+  if (input.enum && input.enum.length > 0 && !input.enum.some((e) => deepEqual(e, value))) found.push('must be one of the allowed values (enum)')
+  if (typeof value === 'string') found.push(...validateLength(input, Array.from(value).length))
+  if (isNumber(value)) found.push(...validateNumber(input, value))
   return found.sort()[0]
 }
 
-function judgeLength({ minLength: min, maxLength: max }: Input, length: number): string[] {
+function validateLength({ minLength: min, maxLength: max }: Input, length: number): string[] {
   const found = []
   if (min !== undefined && compare(length, min) < 0) found.push(compare(min, 1) === 0 ? 'must not be empty' : `must be at least ${min} characters long`)
   if (max !== undefined && compare(length, max) > 0) found.push(`must be at most ${count(max, 'character')} long`)
   return found
 }
 
-function judgeNumber(input: Input, value: number | bigint): string[] {
+function validateNumber(input: Input, value: number | bigint): string[] {
   const { minimum, maximum, exclusiveMinimum, exclusiveMaximum, multipleOf } = input
   const found = []
   if (minimum !== undefined && compare(value, minimum) < 0) found.push(`must be at least ${minimum}`)
@@ -84,13 +84,13 @@ function judgeNumber(input: Input, value: number | bigint): string[] {
   return found
 }
 
-function judgeType(type: InputType, value: unknown): string | undefined {
-  return fits(type, value) ? undefined : `must be ${article(type)}, not ${article(typeOf(value))}`
+function validateType(type: InputType, value: unknown): string | undefined {
+  return hasType(type, value) ? undefined : `must be ${withArticle(type)}, not ${withArticle(typeOf(value))}`
 }
 
 export const isNumber = (v: unknown): v is number | bigint => typeof v === 'number' || typeof v === 'bigint'
 
-export function fits(type: InputType, value: unknown): boolean {
+export function hasType(type: InputType, value: unknown): boolean {
   switch (type) {
     case 'integer':
       return typeof value === 'bigint' || Number.isInteger(value)
@@ -107,24 +107,24 @@ export function typeOf(value: unknown): string {
   return isNumber(value) ? 'number' : typeof value
 }
 
-export function article(type: string): string {
+export function withArticle(type: string): string {
   if (type === 'null') return type
   return /^[aio]/.test(type) ? `an ${type}` : `a ${type}`
 }
 
 /** Formats indented JSON with bigint support. */
-export function pretty(value: unknown, indent = ''): string {
+export function formatJson(value: unknown, indent = ''): string {
   const deeper = indent + '  '
   const list = (open: string, lines: string[], close: string) => (lines.length === 0 ? open + close : `${open}\n${lines.map((l) => deeper + l).join(',\n')}\n${indent}${close}`)
-  if (Array.isArray(value)) return list('[', value.map((v) => pretty(v, deeper)), ']')
-  if (isObject(value)) return list('{', Object.entries(value).map(([k, v]) => `${JSON.stringify(k)}: ${pretty(v, deeper)}`), '}')
+  if (Array.isArray(value)) return list('[', value.map((v) => formatJson(v, deeper)), ']')
+  if (isObject(value)) return list('{', Object.entries(value).map(([k, v]) => `${JSON.stringify(k)}: ${formatJson(v, deeper)}`), '}')
   return stringify(value)
 }
 
 const maxShown = 60
 
 /** Formats a value on one line. Strings are quoted only if they are empty or have surrounding whitespace. */
-export function shown(value: unknown): string {
+export function formatValue(value: unknown): string {
   const text = typeof value === 'string' && value.trim() === value && value !== '' ? value.replace(/\s+/g, ' ') : stringify(value)
-  return escaped(text.length > maxShown ? `${Array.from(text).slice(0, maxShown - 1).join('')}…` : text)
+  return escapeInvisible(text.length > maxShown ? `${Array.from(text).slice(0, maxShown - 1).join('')}…` : text)
 }

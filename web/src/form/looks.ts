@@ -4,14 +4,14 @@ import type { Keys } from './tree'
 // false negative is checked against the schema during planning.
 
 /** Words that indicate a secret anywhere in a key. */
-const named =
+const secretWords =
   /\b(?:passwords?|passwd|pass|(?:db|user|admin|root|smtp|mail)pass|passphrase|pwd|secrets?|tokens?|credentials?|(?:api|private|secret|access|account|auth|encryption|jwt|licen[cs]e|master|session|shared|signing|storage) ?keys?|dsn|connection ?string)\b/
 
 /** Words that indicate a secret only at the end of a key. */
-const ending = /\b(?:jwt|bearer|salt|pin)$/
+const secretSuffixes = /\b(?:jwt|bearer|salt|pin)$/
 
 /** Ambiguous words, each with a test for the value. */
-const either: [RegExp, (value: string) => boolean][] = [
+const ambiguousWords: [RegExp, (value: string) => boolean][] = [
   [/\bauth$/, (v) => !/^(?:none|off|on|true|false|yes|no|enabled|disabled|required|optional|any|all|basic|bearer|digest|form|header|ldap|ntlm|kerberos|oauth2?|oidc|openid|saml|sso|mtls|tls|plain|login|cram-?md5|scram-.*|xoauth2|proxy|internal|external|anonymous|default|token|password|jwt|local|native)$/i.test(v)],
   [/\blicen[cs]e$/, (v) => !/^(?:0bsd|a?gpl|lgpl|apache|artistic|bsd|bsl|cc0|cc-by|epl|eupl|isc|mit|mpl|unlicense|wtfpl|zlib|proprietary|commercial|community|enterprise|trial|free|none|basic)\b/i.test(v)],
   [/\bkey$/, (v) => isRandom(v)],
@@ -21,14 +21,14 @@ const either: [RegExp, (value: string) => boolean][] = [
 const webhook = /\bweb ?hooks?(?: ?ur[il]s?)?\b/
 
 /** Groups in which a field named "key" is always a secret. */
-const keyed = /\b(?:aes|api|auth|cipher|credentials?|crypto|encryption|hmac|jwt|licen[cs]e|master|private|secrets?|session|signing|ssl|tls)$/
+const keyGroups = /\b(?:aes|api|auth|cipher|credentials?|crypto|encryption|hmac|jwt|licen[cs]e|master|private|secrets?|session|signing|ssl|tls)$/
 
 /** Words that indicate metadata about a secret, such as its location or lifetime. */
-const about =
+const metadataWords =
   /\b(?:name|names|file|path|dir|ref|refs|key ?ref|id|ttl|expiry|expiration|lifetime|duration|timeout|length|size|type|kind|policy|audience|issuer|algorithm|header|enabled|existing|url|uri|endpoint|host|port|user|username|count|limit|max|min|namespace|mount|class)\b/
 
 /** Values that are secrets under any key. */
-const shapes = [
+const secretFormats = [
   /-----BEGIN [A-Z ]*PRIVATE KEY-----/,
   /^[a-z][a-z0-9+.-]*:\/\/[^/\s:@]*:[^/\s@]+@/i, // URL with a password
   /^eyJ[\w-]{8,}\.[\w-]+\.[\w-]*$/, // a JSON web token
@@ -39,14 +39,14 @@ const shapes = [
 ]
 
 export function looksSecret(keys: Keys, value: string): boolean {
-  if (shapes.some((shape) => shape.test(value))) return true
+  if (secretFormats.some((shape) => shape.test(value))) return true
   // List items use the list's name.
   const words = wordsOf((keys.at(-1) ?? '').replace(/(?:\[\d+\])+$/, ''))
   if (webhook.test(words)) return /^https?:\/\/[^/]+\/./i.test(value)
-  if (about.test(words)) return false
-  if (named.test(words) || ending.test(words)) return true
-  if (words === 'key' && keyed.test(wordsOf(keys.at(-2) ?? ''))) return true
-  return either.some(([word, means]) => word.test(words) && means(value))
+  if (metadataWords.test(words)) return false
+  if (secretWords.test(words) || secretSuffixes.test(words)) return true
+  if (words === 'key' && keyGroups.test(wordsOf(keys.at(-2) ?? ''))) return true
+  return ambiguousWords.some(([word, means]) => word.test(words) && means(value))
 }
 
 /** Normalizes "clientSecret" and "client_secret" to "client secret". */

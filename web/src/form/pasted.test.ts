@@ -2,25 +2,25 @@ import { expect, it } from 'vitest'
 import type { Input } from '../api/types'
 import { addonOf } from '../testing/corpus'
 import { looksSecret } from './looks'
-import { readPasted, type Pasted } from './pasted'
+import { parsePasted, type Pasted } from './pasted'
 
 const ref = 'oci://ghcr.io/example/charts/example'
 
-function taken(doc: unknown, inputs?: Input[]): Pasted {
-  const read = readPasted(typeof doc === 'string' ? doc : JSON.stringify(doc), inputs)
+function parseOk(doc: unknown, inputs?: Input[]): Pasted {
+  const read = parsePasted(typeof doc === 'string' ? doc : JSON.stringify(doc), inputs)
   if ('problem' in read) throw new Error(read.problem)
   return read
 }
 
-function refused(doc: unknown): string {
-  const read = readPasted(typeof doc === 'string' ? doc : JSON.stringify(doc))
+function parseError(doc: unknown): string {
+  const read = parsePasted(typeof doc === 'string' ? doc : JSON.stringify(doc))
   if (!('problem' in read)) throw new Error('expected an error')
   return read.problem
 }
 
 it('imports a request', () => {
   const doc = { name: 'other', chart: ref, version: '1.2.0', digest: 'sha256:00', values: { worker: { replicas: 2 } }, secretValues: { 'database.url': 'x' }, secretRefs: { 'config.key': { name: 'zaentrum-addon-other-values-a' } } }
-  expect(taken(doc)).toEqual({
+  expect(parseOk(doc)).toEqual({
     name: 'other',
     ref,
     version: '1.2.0',
@@ -35,13 +35,13 @@ it('imports a request', () => {
 
 it('imports an API response', () => {
   const doc = addonOf('contract-installed')
-  expect(taken(doc)).toEqual({ name: 'example', ref: doc.chart.ref, version: '1.2.0', values: doc.values, secretValues: {}, secretRefs: doc.secretRefs, moved: [], left: [] })
+  expect(parseOk(doc)).toEqual({ name: 'example', ref: doc.chart.ref, version: '1.2.0', values: doc.values, secretValues: {}, secretRefs: doc.secretRefs, moved: [], left: [] })
 })
 
 it('accepts paths named like built-in properties', () => {
   const doc = `{"kind": "ZaentrumAddon", "metadata": {"name": "example"}, "spec": {"chart": {"ref": "${ref}"}, "valuesFrom": [
     {"kind": "Secret", "name": "s", "targetPath": "__proto__"}, {"kind": "Secret", "name": "s", "targetPath": "constructor"}]}}`
-  expect(Object.entries(taken(doc).secretRefs)).toEqual([
+  expect(Object.entries(parseOk(doc).secretRefs)).toEqual([
     ['__proto__', { name: 's', key: 'values.yaml' }],
     ['constructor', { name: 's', key: 'values.yaml' }],
   ])
@@ -54,29 +54,29 @@ it('imports a ZaentrumAddon', () => {
     metadata: { name: 'example' },
     spec: { chart: { ref, version: '1.2.0' }, values: { a: 1 }, valuesFrom: [{ kind: 'Secret', name: 'zaentrum-addon-example-values', valuesKey: 'k', targetPath: 'database.url' }] },
   }
-  expect(taken(doc)).toMatchObject({ name: 'example', ref, version: '1.2.0', values: { a: 1 }, secretRefs: { 'database.url': { name: 'zaentrum-addon-example-values', key: 'k' } } })
+  expect(parseOk(doc)).toMatchObject({ name: 'example', ref, version: '1.2.0', values: { a: 1 }, secretRefs: { 'database.url': { name: 'zaentrum-addon-example-values', key: 'k' } } })
   const other = { ...doc, spec: { ...doc.spec, valuesFrom: [{ kind: 'ConfigMap', name: 'zaentrum-addon-example-x' }] } }
-  expect(refused(other)).toContain('spec.valuesFrom[0]')
+  expect(parseError(other)).toContain('spec.valuesFrom[0]')
 })
 
 it('imports bare values with any keys', () => {
-  expect(taken({ name: 'x', chart: 'big', version: 3 })).toMatchObject({ values: { name: 'x', chart: 'big', version: 3 } })
-  expect(taken({ values: { a: 1 } })).toMatchObject({ values: { a: 1 } })
-  expect(taken({ values: { a: 1 }, more: 1 })).toMatchObject({ values: { values: { a: 1 }, more: 1 } })
+  expect(parseOk({ name: 'x', chart: 'big', version: 3 })).toMatchObject({ values: { name: 'x', chart: 'big', version: 3 } })
+  expect(parseOk({ values: { a: 1 } })).toMatchObject({ values: { a: 1 } })
+  expect(parseOk({ values: { a: 1 }, more: 1 })).toMatchObject({ values: { values: { a: 1 }, more: 1 } })
 })
 
 it('accepts exact numbers', () => {
-  expect(taken('{"a": [0.1, 1e3, 1.50, -2.5e-7, 0.0, 0e999, 1E22, 123456789012345]}').values).toEqual({ a: [0.1, 1000, 1.5, -2.5e-7, 0, 0, 1e22, 123456789012345] })
-  expect(taken({ a: JSON.parse('['.repeat(99) + ']'.repeat(99)) as unknown }).values).toBeTruthy()
+  expect(parseOk('{"a": [0.1, 1e3, 1.50, -2.5e-7, 0.0, 0e999, 1E22, 123456789012345]}').values).toEqual({ a: [0.1, 1000, 1.5, -2.5e-7, 0, 0, 1e22, 123456789012345] })
+  expect(parseOk({ a: JSON.parse('['.repeat(99) + ']'.repeat(99)) as unknown }).values).toBeTruthy()
 })
 
 it('long integers keep their digits', () => {
-  expect(taken('{"big": 9007199254740993}').values).toEqual({ big: 9007199254740993n })
+  expect(parseOk('{"big": 9007199254740993}').values).toEqual({ big: 9007199254740993n })
 })
 
 it('extracts suspected secrets', () => {
   const doc = { chart: ref, version: '1.2.0', values: { database: { url: 'postgres://me:pass@db/x', pool: 3 }, smtp: { password: 'hunter22', host: 'mail' }, tls: { cert: 'x', privateKey: 'y' }, secretName: 'kept' } }
-  const read = taken(doc)
+  const read = parseOk(doc)
   expect(read.moved).toEqual(['database.url', 'smtp.password', 'tls.privateKey'])
   expect(read.secretValues).toEqual({ 'database.url': 'postgres://me:pass@db/x', 'smtp.password': 'hunter22', 'tls.privateKey': 'y' })
   expect(read.values).toEqual({ database: { pool: 3 }, smtp: { host: 'mail' }, tls: { cert: 'x' }, secretName: 'kept' })
@@ -87,17 +87,17 @@ it('prefers the schema to heuristics', () => {
     { path: 'a.password', secret: false },
     { path: 'a.greeting', secret: true },
   ].map((i, order) => ({ ...i, order, type: 'string' as const, required: false, requiredInGroup: false }))
-  expect(taken({ a: { password: 'x', greeting: 'y' } }, inputs)).toMatchObject({ values: { a: { password: 'x' } }, secretValues: { 'a.greeting': 'y' }, moved: ['a.greeting'] })
+  expect(parseOk({ a: { password: 'x', greeting: 'y' } }, inputs)).toMatchObject({ values: { a: { password: 'x' } }, secretValues: { 'a.greeting': 'y' }, moved: ['a.greeting'] })
 })
 
 it('reports secrets that cannot be extracted', () => {
-  const read = taken({ users: [{ name: 'a', password: 'x' }], 'odd.key': { password: 'y' }, pin: { secret: 5 } })
+  const read = parseOk({ users: [{ name: 'a', password: 'x' }], 'odd.key': { password: 'y' }, pin: { secret: 5 } })
   expect(read.left).toEqual(['users[0].password', 'odd.key.password', 'pin.secret'])
   expect(read.values).toEqual({ users: [{ name: 'a', password: 'x' }], 'odd.key': { password: 'y' }, pin: { secret: 5 } })
 })
 
 it('detects short secret names', () => {
-  const read = taken('{"values":{"smtp":{"pass":"visible-pass"},"tls":{"key":"x"},"passwords":["y"],"pin":1234}}')
+  const read = parseOk('{"values":{"smtp":{"pass":"visible-pass"},"tls":{"key":"x"},"passwords":["y"],"pin":1234}}')
   expect(read.secretValues).toEqual({ 'smtp.pass': 'visible-pass', 'tls.key': 'x' })
   expect(read.left).toEqual(['passwords[0]', 'pin'])
 })
@@ -126,8 +126,8 @@ it.each([
   ['{"a":'.repeat(20_000) + '1' + '}'.repeat(20_000), 'The document is nested more than 100 levels deep'],
   [{ zaentrum: {} }, 'values: the key zaentrum is reserved for the platform'],
 ])('rejects invalid document %# without echoing values', (doc, problem) => {
-  expect(refused(doc)).toBe(problem)
-  expect(refused(doc)).not.toContain('canary')
+  expect(parseError(doc)).toBe(problem)
+  expect(parseError(doc)).not.toContain('canary')
 })
 
 it.each([

@@ -1,10 +1,10 @@
-import { parse, same } from '../api/json'
+import { parse, deepEqual } from '../api/json'
 import type { Input, SecretRef, Values } from '../api/types'
 import { inputKeys } from './fields'
 import { isNumber } from './judge'
 import { looksSecret } from './looks'
-import { depthOf, maxDepth, placeOf, scan } from './scan'
-import { at, isObject, take, type Keys } from './tree'
+import { depthOf, maxDepth, formatPosition, scan } from './scan'
+import { getIn, isObject, deleteIn, type Keys } from './tree'
 
 export interface Pasted {
   /** Undefined if the document contains only values. */
@@ -26,29 +26,29 @@ const maxLength = 1 << 20 // the API's request size limit
 
 /** Fields to import. API responses also have the status fields below, which are ignored. */
 const requestFields = new Set(['name', 'chart', 'ref', 'version', 'digest', 'values', 'secretValues', 'secretRefs'])
-const answerFields = new Set([
+const statusFields = new Set([
   ...['suspended', 'deleting', 'phase', 'message', 'generation', 'observedGeneration', 'plan', 'inputs', 'groups', 'components', 'jobs', 'lastAppliedChart'],
   ...['secretKeys', 'registered', 'registrationError'],
 ])
 
 /** Extra nesting allowed for the document that wraps the values. */
-const aroundValues = 20
+const wrapperDepth = 20
 
 /** Paths that the API accepts as Secret keys. */
 const secretPath = /^[-_a-zA-Z0-9]+(?:\.[-_a-zA-Z0-9]+)*$/
 
 /** The message must not contain any value. */
-class Refusal extends Error {}
+class ImportError extends Error {}
 
 /**
  * Parses an API request or response, a ZaentrumAddon, or bare values. Moves secrets out of the plain values, using
  * the chart's inputs if known and heuristics otherwise.
  */
-export function readPasted(text: string, inputs?: Input[]): Pasted | { problem: string } {
+export function parsePasted(text: string, inputs?: Input[]): Pasted | { problem: string } {
   try {
-    return separate(read(text), inputs)
+    return extractSecrets(read(text), inputs)
   } catch (err) {
-    if (err instanceof Refusal) return { problem: err.message }
+    if (err instanceof ImportError) return { problem: err.message }
     throw err
   }
 }
@@ -56,21 +56,21 @@ export function readPasted(text: string, inputs?: Input[]): Pasted | { problem: 
 type Document = Omit<Pasted, 'moved' | 'left'>
 
 function read(text: string): Document {
-  if (text.trim() === '') throw new Refusal('The document is empty')
-  if (new TextEncoder().encode(text).length > maxLength) throw new Refusal('The document is larger than 1024 KiB')
-  const { whole, end, twice, inexact, depth } = scan(text)
+  if (text.trim() === '') throw new ImportError('The document is empty')
+  if (new TextEncoder().encode(text).length > maxLength) throw new ImportError('The document is larger than 1024 KiB')
+  const { whole, end, duplicateKey, inexact, depth } = scan(text)
   if (!whole) {
     const note = /^\s*[{[]/.test(text) ? '' : ' (YAML is not supported)'
-    throw new Refusal(`Invalid JSON at ${placeOf(text, end)}${end >= text.trimEnd().length ? ': unexpected end of input' : note}`)
+    throw new ImportError(`Invalid JSON at ${formatPosition(text, end)}${end >= text.trimEnd().length ? ': unexpected end of input' : note}`)
   }
-  if (twice !== undefined) throw new Refusal(`Duplicate key ${JSON.stringify(twice)}`)
-  if (inexact !== undefined) throw new Refusal(`The number at ${placeOf(text, inexact)} would lose precision`)
-  if (depth > maxDepth + aroundValues) throw new Refusal(`The document is nested more than ${maxDepth} levels deep`)
+  if (duplicateKey !== undefined) throw new ImportError(`Duplicate key ${JSON.stringify(duplicateKey)}`)
+  if (inexact !== undefined) throw new ImportError(`The number at ${formatPosition(text, inexact)} would lose precision`)
+  if (depth > maxDepth + wrapperDepth) throw new ImportError(`The document is nested more than ${maxDepth} levels deep`)
   const doc = parse(text)
-  if (!isObject(doc)) throw new Refusal('The document must be a JSON object')
+  if (!isObject(doc)) throw new ImportError('The document must be a JSON object')
   const out = doc.kind === 'ZaentrumAddon' ? fromResource(doc) : isRequest(doc) ? fromRequest(doc) : { values: doc, secretValues: {}, secretRefs: {} }
-  if (Object.hasOwn(out.values, 'zaentrum')) throw new Refusal('values: the key zaentrum is reserved for the platform')
-  if (depthOf(out.values) > maxDepth) throw new Refusal(`Values are nested more than ${maxDepth} levels deep`)
+  if (Object.hasOwn(out.values, 'zaentrum')) throw new ImportError('values: the key zaentrum is reserved for the platform')
+  if (depthOf(out.values) > maxDepth) throw new ImportError(`Values are nested more than ${maxDepth} levels deep`)
   return out
 }
 
@@ -85,12 +85,12 @@ const isReference = (v: unknown) => typeof v === 'string' && /^(?:oci|https):\/\
 
 function fromRequest(doc: Values): Document {
   const answer = isObject(doc.chart)
-  const unknown = Object.keys(doc).find((key) => !requestFields.has(key) && !(answer && answerFields.has(key)))
-  if (unknown !== undefined) throw new Refusal(`Unknown field ${JSON.stringify(unknown)}`)
-  if (doc.chart !== undefined && doc.ref !== undefined) throw new Refusal('Set either chart or ref, not both')
+  const unknown = Object.keys(doc).find((key) => !requestFields.has(key) && !(answer && statusFields.has(key)))
+  if (unknown !== undefined) throw new ImportError(`Unknown field ${JSON.stringify(unknown)}`)
+  if (doc.chart !== undefined && doc.ref !== undefined) throw new ImportError('Set either chart or ref, not both')
   const chart = isObject(doc.chart) ? doc.chart : { ref: doc.chart ?? doc.ref, version: doc.version, digest: doc.digest }
   return {
-    ...texts({ ref: chart.ref, version: chart.version, digest: chart.digest, name: doc.name }),
+    ...stringFields({ ref: chart.ref, version: chart.version, digest: chart.digest, name: doc.name }),
     values: object('values', doc.values),
     secretValues: secrets(doc.secretValues),
     secretRefs: references(doc.secretRefs),
@@ -101,27 +101,27 @@ function fromResource(doc: Values): Document {
   const spec = object('spec', doc.spec)
   const chart = object('spec.chart', spec.chart)
   const from = spec.valuesFrom ?? []
-  if (!Array.isArray(from)) throw new Refusal('spec.valuesFrom must be a list')
+  if (!Array.isArray(from)) throw new ImportError('spec.valuesFrom must be a list')
   const secretRefs: [string, unknown][] = []
   for (const [i, source] of from.entries()) {
     if (!isObject(source) || source.kind !== 'Secret' || typeof source.targetPath !== 'string') {
-      throw new Refusal(`spec.valuesFrom[${i}] must reference a single Secret key; set other sources directly on the resource`)
+      throw new ImportError(`spec.valuesFrom[${i}] must reference a single Secret key; set other sources directly on the resource`)
     }
     secretRefs.push([source.targetPath, { name: source.name, key: source.valuesKey ?? 'values.yaml' }])
   }
   return {
-    ...texts({ ref: chart.ref, version: chart.version, digest: chart.digest, name: object('metadata', doc.metadata).name }),
+    ...stringFields({ ref: chart.ref, version: chart.version, digest: chart.digest, name: object('metadata', doc.metadata).name }),
     values: object('spec.values', spec.values),
     secretValues: {},
     secretRefs: references(Object.fromEntries(secretRefs)),
   }
 }
 
-function texts(fields: Record<'ref' | 'version' | 'digest' | 'name', unknown>): Pick<Document, 'ref' | 'version' | 'digest' | 'name'> {
+function stringFields(fields: Record<'ref' | 'version' | 'digest' | 'name', unknown>): Pick<Document, 'ref' | 'version' | 'digest' | 'name'> {
   const out: Pick<Document, 'ref' | 'version' | 'digest' | 'name'> = {}
   for (const [name, value] of Object.entries(fields)) {
     if (value === undefined || value === null || value === '') continue
-    if (typeof value !== 'string') throw new Refusal(`${name === 'ref' ? 'chart' : name} must be a string`)
+    if (typeof value !== 'string') throw new ImportError(`${name === 'ref' ? 'chart' : name} must be a string`)
     out[name as keyof typeof out] = value
   }
   return out
@@ -129,15 +129,15 @@ function texts(fields: Record<'ref' | 'version' | 'digest' | 'name', unknown>): 
 
 function object(name: string, v: unknown): Values {
   if (v === undefined || v === null) return {}
-  if (!isObject(v)) throw new Refusal(`${name} must be an object`)
+  if (!isObject(v)) throw new ImportError(`${name} must be an object`)
   return v
 }
 
 function secrets(v: unknown): Record<string, string> {
   const out: [string, string][] = Object.entries(object('secretValues', v)).map(([path, value]) => {
     checkPath('secretValues', path)
-    if (typeof value !== 'string') throw new Refusal(`secretValues: ${path} must be a quoted string`)
-    if (value === '') throw new Refusal(`secretValues: ${path} must not be empty`)
+    if (typeof value !== 'string') throw new ImportError(`secretValues: ${path} must be a quoted string`)
+    if (value === '') throw new ImportError(`secretValues: ${path} must not be empty`)
     return [path, value]
   })
   return Object.fromEntries(out)
@@ -146,7 +146,7 @@ function secrets(v: unknown): Record<string, string> {
 function references(v: unknown): Record<string, SecretRef> {
   const out: [string, SecretRef][] = Object.entries(object('secretRefs', v)).map(([path, ref]) => {
     checkPath('secretRefs', path)
-    if (!isObject(ref) || typeof ref.name !== 'string' || (ref.key !== undefined && typeof ref.key !== 'string')) throw new Refusal(`secretRefs: ${path} does not name a Secret`)
+    if (!isObject(ref) || typeof ref.name !== 'string' || (ref.key !== undefined && typeof ref.key !== 'string')) throw new ImportError(`secretRefs: ${path} does not name a Secret`)
     return [path, ref.key === undefined ? { name: ref.name } : { name: ref.name, key: ref.key }]
   })
   return Object.fromEntries(out)
@@ -154,25 +154,25 @@ function references(v: unknown): Record<string, SecretRef> {
 
 /** An invalid path is not echoed, because it may be a misplaced secret. */
 function checkPath(field: string, path: string) {
-  if (path.length > 250 || !secretPath.test(path)) throw new Refusal(`${field}: keys must be input paths, such as database.url`)
-  if (path.split('.')[0] === 'zaentrum') throw new Refusal(`${field}: ${path} is reserved for the platform`)
+  if (path.length > 250 || !secretPath.test(path)) throw new ImportError(`${field}: keys must be input paths, such as database.url`)
+  if (path.split('.')[0] === 'zaentrum') throw new ImportError(`${field}: ${path} is reserved for the platform`)
 }
 
-function separate(doc: Document, inputs: Input[] | undefined): Pasted {
+function extractSecrets(doc: Document, inputs: Input[] | undefined): Pasted {
   const out: Pasted = { ...doc, secretValues: { ...doc.secretValues }, moved: [], left: [] }
   for (const path of Object.keys(doc.secretValues)) {
-    if (Object.hasOwn(doc.secretRefs, path)) throw new Refusal(`${path} is in both secretValues and secretRefs`)
+    if (Object.hasOwn(doc.secretRefs, path)) throw new ImportError(`${path} is in both secretValues and secretRefs`)
   }
   for (const path of [...Object.keys(doc.secretValues), ...Object.keys(doc.secretRefs)]) {
-    if (at(doc.values, path.split('.')) !== undefined) throw new Refusal(`${path} is set as both a secret and a plain value; remove it from values`)
+    if (getIn(doc.values, path.split('.')) !== undefined) throw new ImportError(`${path} is set as both a secret and a plain value; remove it from values`)
   }
-  for (const { keys, value, inList } of leaves(doc.values, [], inputs)) {
+  for (const { keys, value, inList } of findSecrets(doc.values, [], inputs)) {
     const path = keys.join('.')
     if (value === undefined || inList || path.length > 250 || keys.some((key) => key === '' || key.includes('.')) || !secretPath.test(path)) {
       out.left.push(path)
       continue
     }
-    out.values = take(out.values, keys)
+    out.values = deleteIn(out.values, keys)
     out.secretValues = Object.fromEntries([...Object.entries(out.secretValues), [path, value]])
     out.moved.push(path)
   }
@@ -186,10 +186,10 @@ interface Leaf {
   inList: boolean
 }
 
-function leaves(v: unknown, keys: Keys, inputs: Input[] | undefined, inList = false): Leaf[] {
-  if (Array.isArray(v)) return v.flatMap((item, i) => leaves(item, [...keys.slice(0, -1), `${keys.at(-1) ?? ''}[${i}]`], inputs, true))
-  if (isObject(v)) return Object.entries(v).flatMap(([key, item]) => leaves(item, [...keys, key], inputs, inList))
+function findSecrets(v: unknown, keys: Keys, inputs: Input[] | undefined, inList = false): Leaf[] {
+  if (Array.isArray(v)) return v.flatMap((item, i) => findSecrets(item, [...keys.slice(0, -1), `${keys.at(-1) ?? ''}[${i}]`], inputs, true))
+  if (isObject(v)) return Object.entries(v).flatMap(([key, item]) => findSecrets(item, [...keys, key], inputs, inList))
   if ((typeof v !== 'string' && !isNumber(v)) || v === '') return []
-  const input = inputs?.find((i) => same(inputKeys(i), keys))
+  const input = inputs?.find((i) => deepEqual(inputKeys(i), keys))
   return (input ? input.secret : looksSecret(keys, String(v))) ? [{ keys, value: typeof v === 'string' ? v : undefined, inList }] : []
 }

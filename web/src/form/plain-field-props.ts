@@ -1,7 +1,7 @@
 import type { InputState } from '../api/types'
 import type { Edit } from './editing'
-import type { Field, Kind } from './fields'
-import type { Result } from './judge'
+import type { Field, ControlKind } from './fields'
+import type { ParseResult } from './judge'
 
 /** Shared by PlainField and its controls. */
 export interface PlainProps {
@@ -26,7 +26,7 @@ export interface PlainProps {
   error: string | undefined
   state: InputState | undefined
   disabled: boolean
-  onEdit: (field: Field, control: Kind, draft: unknown, result: Result) => void
+  onEdit: (field: Field, control: ControlKind, draft: unknown, result: ParseResult) => void
   onEnter: (id: string) => void
   onLeave: (id: string) => void
   /** Sends pending edits immediately. */

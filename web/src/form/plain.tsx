@@ -1,15 +1,15 @@
 import { memo, useState, type KeyboardEvent } from 'react'
-import { same, stringify } from '../api/json'
-import { useLasting } from '../flow/watch'
+import { deepEqual, stringify } from '../api/json'
+import { useDelayedFlag } from '../flow/watch'
 import { Icon } from '../ui'
 import { controlOf, emptyText, fromText, optionsOf, textOf, type Option } from './control'
-import { Entries } from './entries'
-import type { Kind } from './fields'
-import { Action, Frame, type Wiring } from './frame'
-import { judge, shown, type Result } from './judge'
-import { hasLines, OneLine } from './lines'
+import { RowEditor } from './entries'
+import type { ControlKind } from './fields'
+import { Action, FieldLayout, type ControlAttributes } from './frame'
+import { validate, formatValue, type ParseResult } from './judge'
+import { isMultiline, SingleLineInput } from './lines'
 import type { PlainProps } from './plain-field-props'
-import { asTheChart, bySchema, chartHas, limitsText, requiredText, statusText, unsavedText } from './words'
+import { defaultLabel, schemaDefaultLabel, defaultHint, limitsText, requiredText, statusText, unsavedText } from './words'
 
 /** A field for a non-secret input. */
 export const PlainField = memo(function PlainField(props: PlainProps) {
@@ -17,27 +17,27 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
   const { input, id } = field
   const control = edit?.control ?? controlOf(field, props.value)
   const value = edit ? ('value' in edit.result ? edit.result.value : 'cleared' in edit.result ? undefined : props.value) : props.value
-  const given = value !== undefined || (edit !== undefined && 'problem' in edit.result)
-  const changed = compared && !same(value, before)
+  const isSet = value !== undefined || (edit !== undefined && 'problem' in edit.result)
+  const changed = compared && !deepEqual(value, before)
   // A flushed edit that is neither in the values nor in flight has failed.
-  const handed = edit?.told === true && !('problem' in edit.result) && !same(value, props.value)
-  const failed = handed && !busy
-  const slow = useLasting(busy && edit?.told === true && !('problem' in edit.result) && !same(value, props.saved), 1)
-  const wrong = edit ? (edit.told && 'problem' in edit.result ? edit.result.problem : undefined) : props.error
-  const error = failed ? unsavedText(failure, 'Select Retry to save it') : wrong
-  const settle = (result: Result, draft: unknown, as: Kind = field.kind) => {
+  const submitted = edit?.flushed === true && !('problem' in edit.result) && !deepEqual(value, props.value)
+  const failed = submitted && !busy
+  const slow = useDelayedFlag(busy && edit?.flushed === true && !('problem' in edit.result) && !deepEqual(value, props.saved), 1)
+  const invalid = edit ? (edit.flushed && 'problem' in edit.result ? edit.result.problem : undefined) : props.error
+  const error = failed ? unsavedText(failure, 'Select Retry to save it') : invalid
+  const applyAndFocus = (result: ParseResult, draft: unknown, as: ControlKind = field.kind) => {
     onEdit(field, as, draft, result)
     // Wait for the render, which may replace the control.
     requestAnimationFrame(() => document.getElementById(id)?.focus())
   }
-  const suggests = !given && input.default !== undefined && (state === 'default' || state === 'missing') && judge(input, input.default) === undefined
-  const mayBeEmpty = control === 'text' && !given && (state === 'chart' || state === 'default' || state === 'missing') && 'value' in emptyText(field)
+  const suggests = !isSet && input.default !== undefined && (state === 'default' || state === 'missing') && validate(input, input.default) === undefined
+  const mayBeEmpty = control === 'text' && !isSet && (state === 'chart' || state === 'default' || state === 'missing') && 'value' in emptyText(field)
   const actions = (
     <>
       {failed ? <Action text="Retry" label={field.label} disabled={disabled} onPress={onDone} /> : null}
-      {mayBeEmpty ? <Action text="Set to empty string" label={field.label} disabled={disabled} onPress={() => settle({ value: '' }, '')} /> : null}
-      {suggests ? <Action text="Use suggested value" label={field.label} disabled={disabled} onPress={() => settle({ value: input.default }, undefined, controlOf(field, input.default))} /> : null}
-      {given ? <Action text="Clear" label={field.label} disabled={disabled} onPress={() => settle({ cleared: true }, undefined)} /> : null}
+      {mayBeEmpty ? <Action text="Set to empty string" label={field.label} disabled={disabled} onPress={() => applyAndFocus({ value: '' }, '')} /> : null}
+      {suggests ? <Action text="Use suggested value" label={field.label} disabled={disabled} onPress={() => applyAndFocus({ value: input.default }, undefined, controlOf(field, input.default))} /> : null}
+      {isSet ? <Action text="Clear" label={field.label} disabled={disabled} onPress={() => applyAndFocus({ cleared: true }, undefined)} /> : null}
     </>
   )
   const composite = control === 'list' || control === 'map'
@@ -49,13 +49,13 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
         if (!e.currentTarget.contains(e.relatedTarget)) onLeave(id)
       }}
     >
-      <Frame
+      <FieldLayout
         id={id}
         label={field.label}
         path={input.path}
         required={requiredText(field, group)}
         changed={changed}
-        missing={state === 'missing' && !given}
+        missing={state === 'missing' && !isSet}
         error={error}
         status={statusText(field, { value, before, changed, fresh, slow, state })}
         help={input.description}
@@ -63,34 +63,34 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
         actions={actions}
         group={composite}
       >
-        {(wiring) => (composite ? <Entries {...props} error={error} control={control} value={value} wiring={wiring} /> : <Control {...props} control={control} value={value} wiring={wiring} />)}
-      </Frame>
+        {(wiring) => (composite ? <RowEditor {...props} error={error} control={control} value={value} wiring={wiring} /> : <Control {...props} control={control} value={value} wiring={wiring} />)}
+      </FieldLayout>
     </div>
   )
 })
 
-type ControlProps = PlainProps & { control: Kind; wiring: Wiring }
+type ControlProps = PlainProps & { control: ControlKind; wiring: ControlAttributes }
 
 function Control(props: ControlProps) {
   switch (props.control) {
     case 'check':
-      return typeof props.field.input.chartValue === 'boolean' ? <Switch {...props} /> : <Choice {...props} />
+      return typeof props.field.input.chartValue === 'boolean' ? <Switch {...props} /> : <SelectControl {...props} />
     case 'select':
-      return <Choice {...props} />
+      return <SelectControl {...props} />
     case 'json':
-      return <Json {...props} />
+      return <JsonControl {...props} />
     default:
-      return <Line {...props} />
+      return <TextControl {...props} />
   }
 }
 
 /** A string or number input that becomes a textarea for multiline strings. */
-function Line({ field, control, value, edit, state, disabled, wiring, onEdit, onDone }: ControlProps) {
+function TextControl({ field, control, value, edit, state, disabled, wiring, onEdit, onDone }: ControlProps) {
   const { input } = field
   const draft = typeof edit?.draft === 'string' ? edit.draft : textOf(control, value)
-  const [wide, setWide] = useState(false)
+  const [multiline, setMultiline] = useState(false)
   // An <input> would strip line breaks.
-  const lines = control === 'text' && (wide || hasLines(draft) || (typeof input.default === 'string' && hasLines(input.default)))
+  const lines = control === 'text' && (multiline || isMultiline(draft) || (typeof input.default === 'string' && isMultiline(input.default)))
   const change = (text: string) => onEdit(field, control, text, fromText(field, control, text))
   const common = {
     ...wiring,
@@ -99,21 +99,21 @@ function Line({ field, control, value, edit, state, disabled, wiring, onEdit, on
     autoComplete: 'off',
     spellCheck: false,
     readOnly: disabled,
-    placeholder: state === 'chart' && value === undefined ? chartHas(field) : undefined,
+    placeholder: state === 'chart' && value === undefined ? defaultHint(field) : undefined,
   }
   if (lines) return <textarea {...common} rows={Math.min(12, draft.split('\n').length + 1)} onChange={(e) => change(e.target.value)} />
   return (
-    <OneLine
+    <SingleLineInput
       {...common}
       inputMode={control === 'number' ? (input.type === 'integer' ? 'numeric' : 'decimal') : undefined}
       onChange={(e) => change(e.target.value)}
       onKeyDown={(e: KeyboardEvent) => {
         if (e.key === 'Enter') onDone()
       }}
-      onLines={
+      onMultiline={
         control === 'text'
           ? (text) => {
-              setWide(true)
+              setMultiline(true)
               change(text)
               // Refocus after the textarea replaces the input.
               requestAnimationFrame(() => document.getElementById(wiring.id)?.focus())
@@ -126,7 +126,7 @@ function Line({ field, control, value, edit, state, disabled, wiring, onEdit, on
 
 /** Special <option> values. All other options use their index. */
 const unset = ''
-const foreign = 'foreign'
+const unlisted = 'foreign'
 
 /** Shows the value or the chart default. Indeterminate if another source overrides the default. */
 function Switch({ field, control, value, state, disabled, wiring, onEdit }: ControlProps) {
@@ -154,17 +154,17 @@ const switches: Option[] = [
   { text: 'Off', value: false },
 ]
 
-function Choice({ field, control, value, state, disabled, wiring, onEdit }: ControlProps) {
+function SelectControl({ field, control, value, state, disabled, wiring, onEdit }: ControlProps) {
   const { input } = field
   const options = control === 'check' ? switches : optionsOf(input.enum ?? [])
-  const chosen = options.findIndex((o) => same(o.value, value))
-  const none = state === 'chart' ? asTheChart(field) : state === 'Generated' ? 'generated' : 'Not set'
+  const chosen = options.findIndex((o) => deepEqual(o.value, value))
+  const none = state === 'chart' ? defaultLabel(field) : state === 'Generated' ? 'generated' : 'Not set'
   return (
     <select
       {...wiring}
       className="control"
       disabled={disabled}
-      value={value === undefined ? unset : chosen < 0 ? foreign : String(chosen)}
+      value={value === undefined ? unset : chosen < 0 ? unlisted : String(chosen)}
       onChange={(e) => {
         const option = options[Number(e.target.value)]
         if (e.target.value === unset) onEdit(field, control, undefined, { cleared: true })
@@ -173,8 +173,8 @@ function Choice({ field, control, value, state, disabled, wiring, onEdit }: Cont
     >
       <option value={unset}>{none}</option>
       {value !== undefined && chosen < 0 ? (
-        <option value={foreign} disabled>
-          {shown(value)} (not an allowed value)
+        <option value={unlisted} disabled>
+          {formatValue(value)} (not an allowed value)
         </option>
       ) : null}
       {options.map((o, i) => (
@@ -186,7 +186,7 @@ function Choice({ field, control, value, state, disabled, wiring, onEdit }: Cont
   )
 }
 
-function Json({ field, control, value, edit, state, disabled, wiring, onEdit }: ControlProps) {
+function JsonControl({ field, control, value, edit, state, disabled, wiring, onEdit }: ControlProps) {
   const [opened, setOpened] = useState(false)
   if (field.input.holdsSecrets && value !== undefined && edit === undefined && !opened) {
     return (
@@ -220,7 +220,7 @@ function Json({ field, control, value, edit, state, disabled, wiring, onEdit }: 
         spellCheck={false}
         readOnly={disabled}
         rows={Math.min(16, Math.max(3, draft.split('\n').length))}
-        placeholder={state === 'chart' ? chartHas(field) : field.input.default === undefined ? undefined : `${bySchema}: ${stringify(field.input.default)}`}
+        placeholder={state === 'chart' ? defaultHint(field) : field.input.default === undefined ? undefined : `${schemaDefaultLabel}: ${stringify(field.input.default)}`}
         onChange={(e) => onEdit(field, control, e.target.value, fromText(field, control, e.target.value))}
       />
       {replaced ? (

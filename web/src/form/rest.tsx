@@ -1,9 +1,9 @@
 import { stringify } from '../api/json'
 import type { Values } from '../api/types'
-import { rest, restOf, restProblem, type Edit } from './editing'
+import { extraValuesId, extraValues, validateExtraValues, type Edit } from './editing'
 import type { Form } from './fields'
-import { Frame } from './frame'
-import { pretty, typed, type Result } from './judge'
+import { FieldLayout } from './frame'
+import { formatJson, parseInput, type ParseResult } from './judge'
 
 interface Props {
   form: Form
@@ -11,40 +11,40 @@ interface Props {
   edit: Edit | undefined
   error: string | undefined
   disabled: boolean
-  onEdit: (draft: string, result: Result) => void
+  onEdit: (draft: string, result: ParseResult) => void
   onEnter: (id: string) => void
   onLeave: (id: string) => void
 }
 
 const noInput = { path: '', type: 'json' as const, required: false, requiredInGroup: false, secret: false, order: 0 }
 
-export function fromRest(form: Form, text: string): Result {
+export function parseExtraValues(form: Form, text: string): ParseResult {
   if (text.trim() === '') return { value: {} }
-  const read = typed(noInput, text)
+  const read = parseInput(noInput, text)
   if (!('value' in read)) return read
-  const problem = restProblem(form, read.value)
+  const problem = validateExtraValues(form, read.value)
   return problem ? { problem } : read
 }
 
 /** JSON editor for values that have no field, so that every value is visible. */
-export function Rest({ form, values, edit, error, disabled, onEdit, onEnter, onLeave }: Props) {
-  const others = restOf(form, values)
+export function ExtraValues({ form, values, edit, error, disabled, onEdit, onEnter, onLeave }: Props) {
+  const others = extraValues(form, values)
   const keys = Object.keys(others)
-  const text = typeof edit?.draft === 'string' ? edit.draft : keys.length === 0 ? '' : pretty(others)
-  const problem = edit?.told && 'problem' in edit.result ? edit.result.problem : undefined
-  const refused = edit === undefined && keys.length > 0 ? restProblem(form, others) : undefined
-  const alone = form.fields.length === 0
+  const text = typeof edit?.draft === 'string' ? edit.draft : keys.length === 0 ? '' : formatJson(others)
+  const problem = edit?.flushed && 'problem' in edit.result ? edit.result.problem : undefined
+  const refused = edit === undefined && keys.length > 0 ? validateExtraValues(form, others) : undefined
+  const noFields = form.fields.length === 0
   return (
-    <div role="presentation" onFocus={() => onEnter(rest)} onBlur={() => onLeave(rest)}>
-      <Frame
-        id={rest}
+    <div role="presentation" onFocus={() => onEnter(extraValuesId)} onBlur={() => onLeave(extraValuesId)}>
+      <FieldLayout
+        id={extraValuesId}
         label="JSON"
         path="JSON"
         required=""
         changed={false}
         error={problem ?? refused ?? error}
         status={keys.length === 0 ? 'None' : `Set: ${keys.map((k) => stringify(k)).join(', ')}`}
-        help={alone ? 'The chart declares no inputs' : 'Extra values not covered by the form'}
+        help={noFields ? 'The chart declares no inputs' : 'Extra values not covered by the form'}
       >
         {(wiring) => (
           <textarea
@@ -55,10 +55,10 @@ export function Rest({ form, values, edit, error, disabled, onEdit, onEnter, onL
             autoComplete="off"
             spellCheck={false}
             readOnly={disabled}
-            onChange={(e) => onEdit(e.target.value, fromRest(form, e.target.value))}
+            onChange={(e) => onEdit(e.target.value, parseExtraValues(form, e.target.value))}
           />
         )}
-      </Frame>
+      </FieldLayout>
     </div>
   )
 }

@@ -3,13 +3,13 @@ import { isExact } from './decimal'
 
 // Finds problems that JSON.parse ignores, or reports by quoting the input, which may contain secrets.
 
-interface Scanned {
+interface ScanResult {
   /** The text is exactly one JSON document. */
   whole: boolean
   /** Offset at which scanning stopped. */
   end: number
   /** The first duplicate key. JSON.parse would silently keep the last value. */
-  twice: string | undefined
+  duplicateKey: string | undefined
   /** Offset of the first number that would lose precision. */
   inexact: number | undefined
   /** Maximum nesting depth. */
@@ -30,11 +30,11 @@ const space = /[ \t\r\n]*/y
 
 type Expected = 'value' | 'first item' | 'key' | 'first key' | 'colon' | 'next' | 'end'
 
-export function scan(text: string): Scanned {
+export function scan(text: string): ScanResult {
   /** One entry per open container: the keys of an object, or undefined for an array. */
-  const around: (Set<string> | undefined)[] = []
+  const stack: (Set<string> | undefined)[] = []
   let expected: Expected = 'value'
-  let twice: string | undefined
+  let duplicateKey: string | undefined
   let inexact: number | undefined
   let depth = 0
   let at = 0
@@ -45,15 +45,15 @@ export function scan(text: string): Scanned {
   for (;;) {
     at += next(space)?.length ?? 0
     const word = next(token)
-    if (word === undefined) return { whole: expected === 'end' && at === text.length, end: at, twice, inexact, depth }
-    const then = step(expected, word, around)
-    if (then === undefined) return { whole: false, end: at, twice, inexact, depth }
-    depth = Math.max(depth, around.length)
+    if (word === undefined) return { whole: expected === 'end' && at === text.length, end: at, duplicateKey, inexact, depth }
+    const then = step(expected, word, stack)
+    if (then === undefined) return { whole: false, end: at, duplicateKey, inexact, depth }
+    depth = Math.max(depth, stack.length)
     if (/^[-0-9]/.test(word) && !isExact(word)) inexact ??= at
     if (then === 'colon') {
       const key = JSON.parse(word) as string
-      const keys = around.at(-1)
-      if (keys?.has(key)) twice ??= key
+      const keys = stack.at(-1)
+      if (keys?.has(key)) duplicateKey ??= key
       keys?.add(key)
     }
     expected = then
@@ -62,29 +62,29 @@ export function scan(text: string): Scanned {
 }
 
 /** Returns the next state, or undefined if the token is unexpected. */
-function step(expected: Expected, word: string, around: (Set<string> | undefined)[]): Expected | undefined {
-  const after = (): Expected => (around.length === 0 ? 'end' : 'next')
-  const inObject = around.at(-1) !== undefined
+function step(expected: Expected, word: string, stack: (Set<string> | undefined)[]): Expected | undefined {
+  const after = (): Expected => (stack.length === 0 ? 'end' : 'next')
+  const inObject = stack.at(-1) !== undefined
   switch (expected) {
     case 'first item':
     case 'value':
       if (word === '{') {
-        around.push(new Set())
+        stack.push(new Set())
         return 'first key'
       }
       if (word === '[') {
-        around.push(undefined)
+        stack.push(undefined)
         return 'first item'
       }
       if (word === ']' && expected === 'first item') {
-        around.pop()
+        stack.pop()
         return after()
       }
       return /^["\-0-9tfn]/.test(word) ? after() : undefined
     case 'first key':
     case 'key':
       if (word === '}' && expected === 'first key') {
-        around.pop()
+        stack.pop()
         return after()
       }
       return word.startsWith('"') ? 'colon' : undefined
@@ -93,7 +93,7 @@ function step(expected: Expected, word: string, around: (Set<string> | undefined
     case 'next':
       if (word === ',') return inObject ? 'key' : 'value'
       if (word !== (inObject ? '}' : ']')) return undefined
-      around.pop()
+      stack.pop()
       return after()
     case 'end':
       return undefined
@@ -101,14 +101,14 @@ function step(expected: Expected, word: string, around: (Set<string> | undefined
 }
 
 /** Describes a syntax error without quoting the text. */
-export function whyNoJson(text: string): string {
+export function describeSyntaxError(text: string): string {
   const { end } = scan(text)
-  const place = placeOf(text, end)
+  const place = formatPosition(text, end)
   return end >= text.trimEnd().length ? `unexpected end of input at ${place}` : `syntax error at ${place}`
 }
 
 /** Formats an offset as a 1-based line and column. */
-export function placeOf(text: string, at: number): string {
+export function formatPosition(text: string, at: number): string {
   const lines = text.slice(0, at).split('\n')
   return `line ${lines.length}, column ${Array.from(lines.at(-1) ?? '').length + 1}`
 }

@@ -2,9 +2,9 @@ import { memo, useCallback, useEffect, useId, useLayoutEffect, useRef, useState,
 import type { Change, InputState, SecretRef, ValuesSecret } from '../api/types'
 import { Icon } from '../ui'
 import type { Field } from './fields'
-import { Action, Frame } from './frame'
-import { typed } from './judge'
-import type { Unsaved } from './unsaved'
+import { Action, FieldLayout } from './frame'
+import { parseInput } from './judge'
+import type { UnsavedTracker } from './unsaved'
 import { limitsText, requiredText, unsavedText } from './words'
 
 /** Subscribes to the paths of saved secrets. Returns a function that unsubscribes. */
@@ -15,7 +15,7 @@ export interface SecretProps {
   group: string
   state: InputState | undefined
   /** Undefined if the secret is not set. */
-  ref_: SecretRef | undefined
+  secretRef: SecretRef | undefined
   /** The reference in the deployed revision. */
   before: SecretRef | undefined
   compared: boolean
@@ -29,7 +29,7 @@ export interface SecretProps {
   busy: boolean
   /** Why the last write failed. */
   failure: string | undefined
-  unsaved: Unsaved
+  unsaved: UnsavedTracker
   onSent: Subscribe | undefined
   onChange: (change: Change) => void
   /** Removes the plain value and, if `secret` is passed, stores it as a secret. */
@@ -37,36 +37,36 @@ export interface SecretProps {
 }
 
 /** The operation in flight. 'sent' means saved but not yet visible in the addon. */
-type Asked = 'value' | 'sent' | 'clear' | 'kept' | undefined
+type PendingAction = 'value' | 'sent' | 'clear' | 'kept' | undefined
 
 /** A write-only field. The typed text exists only in the DOM element, until it is saved on blur. */
 export const SecretField = memo(function SecretField(props: SecretProps) {
-  const { field, group, state, ref_: ref, before, compared, plain, kept, disabled, busy, failure, unsaved, onSent, onChange, onMove } = props
+  const { field, group, state, secretRef: ref, before, compared, plain, kept, disabled, busy, failure, unsaved, onSent, onChange, onMove } = props
   const { input, id } = field
   const path = input.path
   const control = useRef<HTMLInputElement | HTMLTextAreaElement>(null)
-  const handed = useRef('')
+  const submitted = useRef('')
   /** The reference at submit time. The stream may deliver the new one before the write returns. */
   const from = useRef('')
   const [replacing, setReplacing] = useState(false)
   const [choosing, setChoosing] = useState(false)
-  const [wide, setWide] = useState(false)
+  const [multiline, setMultiline] = useState(false)
   const [problem, setProblem] = useState<string>()
-  const [asked, setAsked] = useState<Asked>()
+  const [pending, setPending] = useState<PendingAction>()
   /** The last attempt to save the text failed. */
   const [failed, setFailed] = useState(false)
   const set = ref !== undefined
   const source = ref ? `${ref.name}/${ref.key ?? path}` : ''
-  const typing = replacing || (!set && asked !== 'sent' && state !== 'generated' && plain === undefined)
+  const typing = replacing || (!set && pending !== 'sent' && state !== 'generated' && plain === undefined)
 
   const drop = () => {
     if (control.current) control.current.value = ''
-    handed.current = ''
+    submitted.current = ''
     setReplacing(false)
-    setWide(false)
+    setMultiline(false)
     setProblem(undefined)
     setFailed(false)
-    unsaved.say(id, 'nothing')
+    unsaved.setState(id, 'nothing')
   }
 
   useEffect(
@@ -74,15 +74,15 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       onSent?.((paths) => {
         if (!paths.includes(path)) return
         // Keep any text typed since the write began.
-        if (control.current && control.current.value !== handed.current) {
-          setAsked(undefined)
+        if (control.current && control.current.value !== submitted.current) {
+          setPending(undefined)
           return
         }
         if (control.current) control.current.value = ''
-        handed.current = ''
+        submitted.current = ''
         setReplacing(false)
-        setWide(false)
-        setAsked(from.current === source ? 'sent' : undefined)
+        setMultiline(false)
+        setPending(from.current === source ? 'sent' : undefined)
       }),
     [onSent, path, source],
   )
@@ -90,45 +90,45 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
   const [was, setWas] = useState({ busy, source })
   if (busy !== was.busy || source !== was.source) {
     setWas({ busy, source })
-    if (source !== was.source || (!busy && asked !== 'sent')) setAsked(undefined)
-    if (!busy && asked === 'value') setFailed(true)
+    if (source !== was.source || (!busy && pending !== 'sent')) setPending(undefined)
+    if (!busy && pending === 'value') setFailed(true)
   }
 
   useEffect(() => {
     // Text that is still in the field was not saved, so let the next blur retry it.
-    if (!busy) handed.current = ''
+    if (!busy) submitted.current = ''
   }, [busy])
 
   /** Sends the typed text. Returns false if it is invalid. */
-  const leave = (): boolean => {
+  const submit = (): boolean => {
     const text = control.current?.value ?? ''
-    if (text === '' || text === handed.current) return true
-    const read = typed(input, text)
+    if (text === '' || text === submitted.current) return true
+    const read = parseInput(input, text)
     if ('problem' in read) {
       setProblem(read.problem)
       return false
     }
     setProblem(undefined)
     setFailed(false)
-    unsaved.say(id, 'nothing')
-    handed.current = text
+    unsaved.setState(id, 'nothing')
+    submitted.current = text
     from.current = source
-    setAsked('value')
+    setPending('value')
     onChange({ secretValues: { [path]: text } })
     return true
   }
-  const part = useRef({ send: leave, drop })
+  const part = useRef({ send: submit, drop })
   useLayoutEffect(() => {
-    part.current = { send: leave, drop }
+    part.current = { send: submit, drop }
   })
-  useEffect(() => unsaved.join(id, { send: () => part.current.send(), drop: () => part.current.drop() }), [unsaved, id])
+  useEffect(() => unsaved.register(id, { send: () => part.current.send(), drop: () => part.current.drop() }), [unsaved, id])
   useEffect(() => {
-    if (failed) unsaved.say(id, 'failed')
+    if (failed) unsaved.setState(id, 'failed')
   }, [failed, unsaved, id])
   const focus = () => requestAnimationFrame(() => document.getElementById(id)?.focus())
 
-  const choices = choicesOf(kept, path, ref)
-  const moved = compared && !sameRef(before, ref, path)
+  const choices = secretChoices(kept, path, ref)
+  const changed = compared && !sameRef(before, ref, path)
   const actions = (
     <>
       {replacing ? (
@@ -155,14 +155,14 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
         />
       ) : null}
       {choices.length > 0 && !choosing ? <Action text="Use existing Secret" label={field.label} disabled={disabled} onPress={() => setChoosing(true)} /> : null}
-      {moved && before !== undefined ? (
+      {changed && before !== undefined ? (
         <Action
           text="Revert"
           label={field.label}
           disabled={disabled}
           onPress={() => {
             drop()
-            setAsked('kept')
+            setPending('kept')
             onChange({ secretRefs: { [path]: before } })
             focus()
           }}
@@ -175,7 +175,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           disabled={disabled}
           onPress={() => {
             drop()
-            setAsked('clear')
+            setPending('clear')
             onChange({ clearSecrets: [path] })
             focus()
           }}
@@ -189,18 +189,18 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       onBlur={(e) => {
         // Do not save when the window loses focus, or when focus moves to one of this field's editing buttons.
         if (e.target === document.activeElement || (e.relatedTarget instanceof HTMLElement && e.relatedTarget.dataset.stays === path)) return
-        leave()
+        submit()
       }}
     >
-      <Frame
+      <FieldLayout
         id={id}
         label={field.label}
         path={path}
         required={requiredText(field, group)}
-        changed={moved}
-        missing={state === 'missing' && asked !== 'sent'}
-        error={problem ?? (failed ? unsavedText(failure, `Leave the field again to retry, or ${set ? 'select Keep current' : 'press Escape to discard it'}`) : asked ? undefined : props.error)}
-        status={statusOf({ asked, set, state, moved, before })}
+        changed={changed}
+        missing={state === 'missing' && pending !== 'sent'}
+        error={problem ?? (failed ? unsavedText(failure, `Leave the field again to retry, or ${set ? 'select Keep current' : 'press Escape to discard it'}`) : pending ? undefined : props.error)}
+        status={statusOf({ pending, set, state, changed, before })}
         help={input.description}
         limits={limitsText(field)}
         actions={actions}
@@ -208,19 +208,19 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       >
         {(wiring) =>
           typing ? (
-            <Typed
+            <SecretInput
               wiring={wiring}
-              wide={wide}
+              multiline={multiline}
               stays={path}
               disabled={disabled}
               controlRef={control}
-              onWide={setWide}
+              onMultiline={setMultiline}
               onInput={() => {
                 if (problem) setProblem(undefined)
                 setFailed(false)
-                unsaved.say(id, control.current?.value ? 'typed' : 'nothing')
+                unsaved.setState(id, control.current?.value ? 'typed' : 'nothing')
               }}
-              onAway={() => {
+              onCancel={() => {
                 drop()
                 focus()
               }}
@@ -228,11 +228,11 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           ) : (
             <p {...wiring} aria-invalid={undefined} tabIndex={-1} className="form-secret">
               <Icon name={plain === undefined ? 'key' : 'warn'} />
-              <span>{plain !== undefined ? 'Set as a plain value' : set || asked === 'sent' ? 'Set' : 'Generated'}</span>
+              <span>{plain !== undefined ? 'Set as a plain value' : set || pending === 'sent' ? 'Set' : 'Generated'}</span>
             </p>
           )
         }
-      </Frame>
+      </FieldLayout>
       {plain !== undefined ? (
         <div className="row tight form-note">
           <span className="small warn-text">Anyone who can view the addon can read this value, so the plan is refused.</span>
@@ -241,7 +241,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
         </div>
       ) : null}
       {choosing ? (
-        <Kept
+        <SecretPicker
           label={field.label}
           path={path}
           choices={choices}
@@ -249,11 +249,11 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           onChoose={(choice) => {
             drop()
             setChoosing(false)
-            setAsked('kept')
+            setPending('kept')
             onChange({ secretRefs: { [path]: choice } })
             focus()
           }}
-          onAway={() => {
+          onCancel={() => {
             setChoosing(false)
             focus()
           }}
@@ -263,19 +263,19 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
   )
 })
 
-interface TypedProps {
+interface SecretInputProps {
   wiring: { id: string; 'aria-describedby': string; 'aria-invalid': true | undefined }
-  wide: boolean
+  multiline: boolean
   stays: string
   disabled: boolean
   controlRef: RefObject<HTMLInputElement | HTMLTextAreaElement | null>
-  onWide: (wide: boolean) => void
+  onMultiline: (multiline: boolean) => void
   onInput: () => void
-  onAway: () => void
+  onCancel: () => void
 }
 
 /** Uncontrolled, so the secret never appears in React state or in an attribute. */
-function Typed({ wiring, wide, stays, disabled, controlRef, onWide, onInput, onAway }: TypedProps) {
+function SecretInput({ wiring, multiline, stays, disabled, controlRef, onMultiline, onInput, onCancel }: SecretInputProps) {
   const kept = useRef('')
   const common = {
     ...wiring,
@@ -288,9 +288,9 @@ function Typed({ wiring, wide, stays, disabled, controlRef, onWide, onInput, onA
   /** Switches between input and textarea, keeping the text. */
   const swap = (to: boolean, text: string) => {
     kept.current = text
-    onWide(to)
+    onMultiline(to)
   }
-  const take = useCallback(
+  const attach = useCallback(
     (el: HTMLInputElement | HTMLTextAreaElement | null) => {
       if (!el) return
       controlRef.current = el
@@ -311,15 +311,15 @@ function Typed({ wiring, wide, stays, disabled, controlRef, onWide, onInput, onA
     [controlRef],
   )
   const keys = (e: KeyboardEvent<HTMLElement>) => {
-    if (e.key === 'Escape') onAway()
-    if (e.key === 'Enter' && !wide) e.currentTarget.blur()
+    if (e.key === 'Escape') onCancel()
+    if (e.key === 'Enter' && !multiline) e.currentTarget.blur()
   }
-  if (wide) return <textarea {...common} ref={take} className="control form-masked" autoComplete="off" rows={5} onKeyDown={keys} />
+  if (multiline) return <textarea {...common} ref={attach} className="control form-masked" autoComplete="off" rows={5} onKeyDown={keys} />
   return (
     <div className="form-row">
       <input
         {...common}
-        ref={take}
+        ref={attach}
         type="password"
         className="control"
         autoComplete="new-password"
@@ -353,20 +353,20 @@ interface Choice extends SecretRef {
 }
 
 /** Lists the Secret keys that an input can reference: matching keys first, then newest first. */
-export function choicesOf(secrets: ValuesSecret[], path: string, now: SecretRef | undefined): Choice[] {
+export function secretChoices(secrets: ValuesSecret[], path: string, now: SecretRef | undefined): Choice[] {
   const all = secrets
     .filter((s) => !s.generated)
-    .sort((a, b) => madeAt(b) - madeAt(a))
+    .sort((a, b) => createdAt(b) - createdAt(a))
     .flatMap((of) => of.keys.map((key) => ({ name: of.name, key, of })))
     .filter((c) => !sameRef(now, c, path))
   return [...all.filter((c) => c.key === path), ...all.filter((c) => c.key !== path)]
 }
 
-const madeAt = (s: ValuesSecret) => Date.parse(s.createdAt ?? '') || 0
+const createdAt = (s: ValuesSecret) => Date.parse(s.createdAt ?? '') || 0
 
 /** The generated Secret name is the least useful part, so it goes last, where it may be truncated. */
 function choiceText({ name, key, of }: Choice, path: string): string {
-  const made = madeAt(of)
+  const made = createdAt(of)
   const has = of.keys.length > 1 || key !== path ? `has ${of.keys.join(', ')}` : ''
   const texts = [made ? new Date(made).toLocaleString() : '', key === path ? '' : `key ${key}`, has, of.kept ? 'kept' : '', name]
   return texts.filter((t) => t !== '').join(' · ')
@@ -377,16 +377,16 @@ function sameRef(a: SecretRef | undefined, b: SecretRef | undefined, path: strin
   return a.name === b.name && (a.key ?? path) === (b.key ?? path)
 }
 
-interface KeptProps {
+interface SecretPickerProps {
   label: string
   path: string
   choices: Choice[]
   disabled: boolean
   onChoose: (ref: SecretRef) => void
-  onAway: () => void
+  onCancel: () => void
 }
 
-function Kept({ label, path, choices, disabled, onChoose, onAway }: KeptProps) {
+function SecretPicker({ label, path, choices, disabled, onChoose, onCancel }: SecretPickerProps) {
   const id = useId()
   const [chosen, setChosen] = useState(0)
   const select = useRef<HTMLSelectElement>(null)
@@ -411,7 +411,7 @@ function Kept({ label, path, choices, disabled, onChoose, onAway }: KeptProps) {
         <button type="button" className="button small" disabled={disabled} onClick={() => (c ? onChoose({ name: c.name, key: c.key }) : undefined)}>
           Use Secret
         </button>
-        <button type="button" className="button quiet small" onClick={onAway}>
+        <button type="button" className="button quiet small" onClick={onCancel}>
           Back
         </button>
       </div>
@@ -419,8 +419,8 @@ function Kept({ label, path, choices, disabled, onChoose, onAway }: KeptProps) {
   )
 }
 
-function statusOf({ asked, set, state, moved, before }: { asked: Asked; set: boolean; state: InputState | undefined; moved: boolean; before: SecretRef | undefined }): string {
-  switch (asked) {
+function statusOf({ pending, set, state, changed, before }: { pending: PendingAction; set: boolean; state: InputState | undefined; changed: boolean; before: SecretRef | undefined }): string {
+  switch (pending) {
     case 'value':
       return 'Saving'
     case 'sent':
@@ -432,6 +432,6 @@ function statusOf({ asked, set, state, moved, before }: { asked: Asked; set: boo
     default:
   }
   const now = set ? 'Set; the value is never shown' : state === 'generated' ? 'Generated once and then kept' : 'Not set; saved when you leave the field and hidden afterwards'
-  if (!moved) return now
+  if (!changed) return now
   return set ? (before === undefined ? 'Current: not set · New: set' : 'Current: set · New: replaced') : 'Current: set · New: not set'
 }

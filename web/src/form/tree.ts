@@ -8,32 +8,32 @@ export function isObject(v: unknown): v is Values {
 }
 
 /** Returns the value at a path, or undefined. */
-export function at(tree: unknown, keys: Keys): unknown {
-  let here = tree
+export function getIn(tree: unknown, keys: Keys): unknown {
+  let node = tree
   for (const key of keys) {
-    if (!isObject(here) || !Object.hasOwn(here, key)) return undefined
-    here = here[key]
+    if (!isObject(node) || !Object.hasOwn(node, key)) return undefined
+    node = node[key]
   }
-  return here
+  return node
 }
 
 /** Returns a copy with the value set. Non-objects along the path are replaced. */
-export function put(tree: unknown, keys: Keys, value: unknown): Values {
+export function setIn(tree: unknown, keys: Keys, value: unknown): Values {
   const [key, ...rest] = keys
   const own = isObject(tree) ? tree : {}
   if (key === undefined) return own
   const below = Object.hasOwn(own, key) ? own[key] : undefined
-  return withKey(own, key, rest.length === 0 ? value : put(below, rest, value))
+  return withKey(own, key, rest.length === 0 ? value : setIn(below, rest, value))
 }
 
 /** Returns a copy without the path, pruning parents that become empty. Returns `tree` if the path is absent. */
-export function take(tree: Values, keys: Keys): Values {
+export function deleteIn(tree: Values, keys: Keys): Values {
   const [key, ...rest] = keys
   if (key === undefined || !Object.hasOwn(tree, key)) return tree
   if (rest.length === 0) return withoutKey(tree, key)
   const below = tree[key]
   if (!isObject(below)) return tree
-  const left = take(below, rest)
+  const left = deleteIn(below, rest)
   if (left === below) return tree
   return Object.keys(left).length === 0 ? withoutKey(tree, key) : withKey(tree, key, left)
 }

@@ -1,18 +1,18 @@
-import { same } from '../api/json'
+import { deepEqual } from '../api/json'
 import type { InputState } from '../api/types'
 import { capitalize } from '../ui/words'
 import type { Field } from './fields'
-import { shown } from './judge'
+import { formatValue } from './judge'
 
 
 /** Turns a validation error into a sentence, without the JSON Schema keyword. */
-export function sentence(problem: string): string {
+export function formatError(problem: string): string {
   const text = problem.replace(/ \([A-Za-z]+\)(?=$|;)/g, '')
   return capitalize(/^(?:item|entry) /.test(text) ? text : `value ${text}`)
 }
 
 /** Formats "[0].path" as "item 1, path". */
-export function placeText(inside: string): string {
+export function formatSubpath(inside: string): string {
   return (inside.match(/\[\d+\]|[^.[\]]+/g) ?? [inside]).map((step) => (step.startsWith('[') ? `item ${Number(step.slice(1, -1)) + 1}` : step)).join(', ')
 }
 
@@ -33,8 +33,8 @@ export function limitsText({ input: i }: Field): string {
     if (i.multipleOf !== undefined) out.push(`a multiple of ${i.multipleOf}`)
     if (i.minLength !== undefined && i.minLength > 1) out.push(`at least ${i.minLength} characters`)
     if (i.maxLength !== undefined) out.push(`at most ${i.maxLength} characters`)
-    if (i.format) out.push(`in the format ${shown(i.format)}`)
-    if (i.pattern) out.push(`matching ${shown(i.pattern)}`)
+    if (i.format) out.push(`in the format ${formatValue(i.format)}`)
+    if (i.pattern) out.push(`matching ${formatValue(i.pattern)}`)
   }
   return capitalize(out.join(', '))
 }
@@ -60,7 +60,7 @@ export function requiredText({ input: i }: Field, groupTitle: string): string {
   return i.conditional ? 'Depends on other inputs' : ''
 }
 
-interface Told {
+interface FieldStatus {
   value: unknown
   /** The deployed value, if any. */
   before: unknown
@@ -73,42 +73,42 @@ interface Told {
 }
 
 /** Labels an unset input with the chart default, if known. */
-export function asTheChart(field: Field): string {
-  return field.input.chartValue === undefined ? 'Default' : `Default (${saidOf(field, field.input.chartValue)})`
+export function defaultLabel(field: Field): string {
+  return field.input.chartValue === undefined ? 'Default' : `Default (${displayValue(field, field.input.chartValue)})`
 }
 
-export function chartHas(field: Field): string {
-  return field.input.chartValue === undefined ? asTheChart(field) : `Default: ${saidOf(field, field.input.chartValue)}`
+export function defaultHint(field: Field): string {
+  return field.input.chartValue === undefined ? defaultLabel(field) : `Default: ${displayValue(field, field.input.chartValue)}`
 }
 
-function saidOf({ kind }: Field, v: unknown): string {
+function displayValue({ kind }: Field, v: unknown): string {
   if (kind === 'check' && typeof v === 'boolean') return v ? 'on' : 'off'
-  return Array.isArray(v) && v.length === 0 ? 'empty list' : shown(v)
+  return Array.isArray(v) && v.length === 0 ? 'empty list' : formatValue(v)
 }
 
 /** The schema's default may differ from the one in values.yaml. */
-export const bySchema = 'Schema default'
+export const schemaDefaultLabel = 'Schema default'
 
 /** Builds the status line: current value, new value and defaults. */
-export function statusText(field: Field, { value, before, changed, fresh, slow, state }: Told): string {
+export function statusText(field: Field, { value, before, changed, fresh, slow, state }: FieldStatus): string {
   const i = field.input
-  const said = (v: unknown) => {
+  const display = (v: unknown) => {
     if (v === undefined) return 'not set'
     if (i.holdsSecrets) return 'set'
-    return saidOf(field, v)
+    return displayValue(field, v)
   }
   const parts: string[] = slow ? ['Saving'] : []
   const given = value !== undefined
-  if (changed) parts.push(`Current: ${said(before)}`, `New: ${!given && state === 'chart' ? asTheChart(field) : said(value)}`)
-  else if (!given) parts.push(state === 'chart' ? asTheChart(field) : state === 'generated' ? 'Generated automatically' : 'Not set')
+  if (changed) parts.push(`Current: ${display(before)}`, `New: ${!given && state === 'chart' ? defaultLabel(field) : display(value)}`)
+  else if (!given) parts.push(state === 'chart' ? defaultLabel(field) : state === 'generated' ? 'Generated automatically' : 'Not set')
   else if (value === '') parts.push('Set to an empty string')
   else if (value === null) parts.push('Set to null, which removes the chart default')
-  else if (fresh) parts.push(`New: ${said(value)}`)
+  else if (fresh) parts.push(`New: ${display(value)}`)
   else parts.push(Array.isArray(value) && value.length === 0 ? 'Set to an empty list' : 'Set')
   const chart = i.chartValue
-  if (chart !== undefined && given) parts.push(chartHas(field))
+  if (chart !== undefined && given) parts.push(defaultHint(field))
   // Omit the schema default if it equals the chart default.
-  if (i.default !== undefined && (chart === undefined || !same(i.default, chart)) && state !== 'generated') parts.push(`${bySchema}: ${said(i.default)}`)
+  if (i.default !== undefined && (chart === undefined || !deepEqual(i.default, chart)) && state !== 'generated') parts.push(`${schemaDefaultLabel}: ${display(i.default)}`)
   return parts.map(capitalize).join(' · ')
 }
 

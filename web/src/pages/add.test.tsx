@@ -1,21 +1,21 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { fakeClock } from '../testing/clock'
-import { Instance, problem } from '../testing/instance'
-import { arrived, everywhere, visit } from '../testing/visit'
+import { FakeServer, problem } from '../testing/instance'
+import { waitForPage, allPageText, visit } from '../testing/visit'
 
 const secret = 'postgres://example:canary-93@db/x'
 
-let instance: Instance
+let instance: FakeServer
 
 beforeEach(fakeClock)
 beforeEach(() => {
-  instance = new Instance()
+  instance = new FakeServer()
 })
 
 async function open() {
   visit(instance, { page: 'add' })
-  await arrived('Add an addon')
+  await waitForPage('Add an addon')
 }
 
 const field = (label: string) => screen.getByLabelText<HTMLInputElement>(label, { selector: 'input' })
@@ -28,7 +28,7 @@ describe('adding a chart', () => {
     type('Chart', 'oci://registry.example.org/charts/example:1.2.0')
     expect(field('Name').getAttribute('placeholder')).toBe('example')
     plan()
-    await arrived('Plan for example')
+    await waitForPage('Plan for example')
     expect(instance.writes()).toEqual([['POST /addon-charts', { chart: 'oci://registry.example.org/charts/example', version: '1.2.0', generation: 0 }]])
     expect(await screen.findByText('Waiting for the operator to plan example')).toBeTruthy()
   })
@@ -43,11 +43,11 @@ describe('adding a chart', () => {
     type('Chart', 'oci://registry.example.org/charts/example')
     if (label !== 'Version') type('Version', '1.0.0')
     type(label, value)
-    const before = instance.asked.length
+    const before = instance.requests.length
     plan()
     await waitFor(() => expect(document.activeElement?.id).toBe(id))
     expect(document.activeElement?.getAttribute('aria-invalid')).toBe('true')
-    expect(instance.asked.slice(before).filter((a) => a.path.startsWith('/addon-charts'))).toEqual([])
+    expect(instance.requests.slice(before).filter((a) => a.path.startsWith('/addon-charts'))).toEqual([])
   })
 
   it('shows a server version error on its field', async () => {
@@ -58,7 +58,7 @@ describe('adding a chart', () => {
     await waitFor(() => expect(document.activeElement?.id).toBe('add-version'))
     expect(field('Version').getAttribute('aria-invalid')).toBe('true')
     expect(screen.queryByRole('alert')).toBeNull()
-    expect(everywhere()).not.toContain('f00')
+    expect(allPageText()).not.toContain('f00')
   })
 
   it('does not overwrite an existing addon', async () => {
@@ -87,7 +87,7 @@ describe('adding a chart', () => {
     type('Chart', 'oci://registry.example.org/charts/example:1.2.0')
     let lost = 3
     instance.always('POST /addon-charts', (asked) => {
-      const answer = instance.answers(asked)
+      const answer = instance.handle(asked)
       if (lost-- > 0) throw new TypeError('no answer')
       return answer
     })
@@ -95,8 +95,8 @@ describe('adding a chart', () => {
     expect((await screen.findByRole('alert')).textContent).toContain('The server did not respond')
     expect(instance.charts.get('example')?.generation).toBe(1)
     plan()
-    await arrived('Plan for example')
-    const keys = () => instance.asked.filter((a) => a.method === 'POST').map((a) => a.headers.get('Idempotency-Key'))
+    await waitForPage('Plan for example')
+    const keys = () => instance.requests.filter((a) => a.method === 'POST').map((a) => a.headers.get('Idempotency-Key'))
     expect([keys().length, new Set(keys()).size]).toEqual([4, 1])
   })
 
@@ -110,8 +110,8 @@ describe('adding a chart', () => {
     await screen.findByRole('alert')
     type('Name', 'other')
     plan()
-    await waitFor(() => expect(instance.asked.filter((a) => a.method === 'POST').length).toBe(6), { timeout: 30_000 })
-    expect(new Set(instance.asked.filter((a) => a.method === 'POST').map((a) => a.headers.get('Idempotency-Key'))).size).toBe(2)
+    await waitFor(() => expect(instance.requests.filter((a) => a.method === 'POST').length).toBe(6), { timeout: 30_000 })
+    expect(new Set(instance.requests.filter((a) => a.method === 'POST').map((a) => a.headers.get('Idempotency-Key'))).size).toBe(2)
   })
 
   it('is disabled if the server cannot install charts', async () => {
@@ -140,13 +140,13 @@ describe('pasting a document', () => {
     expect(area.value).toBe('')
     expect(list.textContent).toContain('Values: worker.replicas')
     expect(list.textContent).toContain('Moved to secret inputs: database.password')
-    expect(everywhere()).not.toContain('canary-93')
+    expect(allPageText()).not.toContain('canary-93')
     plan()
-    await arrived('Plan for example')
+    await waitForPage('Plan for example')
     expect(instance.writes()).toEqual([
       ['POST /addon-charts', { chart: 'oci://registry.example.org/charts/example', version: '1.2.0', values: { worker: { replicas: 2 } }, secretValues: { 'database.password': secret }, generation: 0 }],
     ])
-    expect(everywhere()).not.toContain('canary-93')
+    expect(allPageText()).not.toContain('canary-93')
   })
 
   it('lists every imported path', async () => {
@@ -166,7 +166,7 @@ describe('pasting a document', () => {
     expect(instance.writes()).toEqual([])
     fireEvent.click(screen.getByLabelText('Send them as plain values anyway'))
     plan()
-    await arrived('Plan for example')
+    await waitForPage('Plan for example')
     expect(instance.writes().length).toBe(1)
   })
 
@@ -184,7 +184,7 @@ describe('pasting a document', () => {
     await screen.findByRole('list', { name: 'from the document' })
     fireEvent.click(screen.getByRole('button', { name: 'Discard imported values' }))
     plan()
-    await arrived('Plan for example')
+    await waitForPage('Plan for example')
     expect(instance.writes()).toEqual([['POST /addon-charts', { chart: 'oci://registry.example.org/charts/example', version: '1.2.0', generation: 0 }]])
   })
 })

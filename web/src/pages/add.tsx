@@ -1,36 +1,36 @@
 import { useEffect, useRef, useState, type SyntheticEvent } from 'react'
 import { randomKey } from '../api/client'
-import { same } from '../api/json'
+import { deepEqual } from '../api/json'
 import { asApiError, type ApiError } from '../api/problem'
 import type { Availability, CreateRequest } from '../api/types'
-import { defaultName, nameProblem, readReference } from '../flow/reference'
+import { defaultName, validateName, parseReference } from '../flow/reference'
 import type { Pasted } from '../form/pasted'
-import { Link, useHere, useRouter } from '../router'
+import { Link, useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Button, Card, Checkbox, Notice, TextInput } from '../ui'
-import { Head, Problem } from './parts'
-import { Paste, Taken } from './paste'
+import { PageHeader, ErrorNotice } from './parts'
+import { Paste, ImportSummary } from './paste'
 
-type Wrong = Partial<Record<'ref' | 'version' | 'digest' | 'name' | 'plain', string>>
+type FieldErrors = Partial<Record<'ref' | 'version' | 'digest' | 'name' | 'plain', string>>
 
 /** Maps a server validation error to a field, based on its message. */
-function fieldOf({ code, message }: ApiError): keyof Wrong | undefined {
+function fieldOf({ code, message }: ApiError): keyof FieldErrors | undefined {
   if (code !== 'invalid') return undefined
   if (/\b(?:needs|requires) a version\b/.test(message)) return 'version'
   const [, first] = /^(?:invalid )?(?:chart |addon )?(reference|version|digest|name)\b/.exec(message) ?? []
-  return first === 'reference' ? 'ref' : (first as keyof Wrong | undefined)
+  return first === 'reference' ? 'ref' : (first as keyof FieldErrors | undefined)
 }
 
 /** Creates a suspended addon and opens its plan. */
 export default function AddPage({ availability }: { availability: Availability | undefined }) {
-  const { api, begun, flash } = useServices()
+  const { api, pendingChanges, flash } = useServices()
   const { go } = useRouter()
-  const here = useHere()
+  const isCurrentPage = useIsCurrentPage()
   const [ref, setRef] = useState('')
   const [version, setVersion] = useState('')
   const [digest, setDigest] = useState('')
   const [name, setName] = useState('')
-  const [wrong, setWrong] = useState<Wrong>({})
+  const [invalid, setInvalid] = useState<FieldErrors>({})
   const [error, setError] = useState<ApiError>()
   const [exists, setExists] = useState('')
   const [sending, setSending] = useState(false)
@@ -38,14 +38,14 @@ export default function AddPage({ availability }: { availability: Availability |
   const [plain, setPlain] = useState(false)
   const form = useRef<HTMLFormElement>(null)
   /** The last request, while its outcome is unknown. */
-  const unsure = useRef<{ body: CreateRequest; key: string }>(undefined)
+  const unconfirmed = useRef<{ body: CreateRequest; key: string }>(undefined)
   const proposed = defaultName(ref)
   const unavailable = availability && !availability.available
 
-  const take = (p: Pasted) => {
+  const importDocument = (p: Pasted) => {
     setPasted(p)
     setPlain(false)
-    setWrong({})
+    setInvalid({})
     // Keep the fields that the document does not set.
     if (p.ref !== undefined) {
       setRef(p.ref)
@@ -56,23 +56,23 @@ export default function AddPage({ availability }: { availability: Availability |
   }
 
   // Focus the first invalid field.
-  useEffect(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(), [wrong])
+  useEffect(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(), [invalid])
 
   const submit = async (e: SyntheticEvent) => {
     e.preventDefault()
     if (sending || unavailable) return
     setError(undefined)
     setExists('')
-    const found: Wrong = {}
-    const source = readReference(ref, version)
-    if ('wrong' in source) found[source.field] = source.wrong
+    const found: FieldErrors = {}
+    const source = parseReference(ref, version)
+    if ('invalid' in source) found[source.field] = source.invalid
     if (digest.trim() && !/^sha256:[0-9a-f]{64}$/.test(digest.trim())) found.digest = 'Digest must be sha256: followed by 64 lowercase hex digits'
-    const called = name.trim() || proposed
-    if (!found.ref && called === '') found.name = 'Cannot derive a name from the reference. Enter a name.'
-    else if (called !== '' && nameProblem(called)) found.name = nameProblem(called)
+    const addonName = name.trim() || proposed
+    if (!found.ref && addonName === '') found.name = 'Cannot derive a name from the reference. Enter a name.'
+    else if (addonName !== '' && validateName(addonName)) found.name = validateName(addonName)
     if (pasted && pasted.left.length > 0 && !plain) found.plain = 'Confirm this, or remove these values from the document'
-    setWrong(found)
-    if ('wrong' in source || Object.keys(found).length > 0) return
+    setInvalid(found)
+    if ('invalid' in source || Object.keys(found).length > 0) return
     setSending(true)
     try {
       // Generation 0 makes the request fail if the addon exists, instead of replacing its values.
@@ -86,20 +86,20 @@ export default function AddPage({ availability }: { availability: Availability |
         if (Object.keys(pasted.secretRefs).length > 0) body.secretRefs = pasted.secretRefs
       }
       // Reuse the idempotency key when retrying the same request.
-      const key = unsure.current && same(unsure.current.body, body) ? unsure.current.key : randomKey()
-      unsure.current = { body, key }
+      const key = unconfirmed.current && deepEqual(unconfirmed.current.body, body) ? unconfirmed.current.key : randomKey()
+      unconfirmed.current = { body, key }
       const answer = await api.create(body, key)
-      unsure.current = undefined
-      begun.set(answer.name, { before: undefined, own: answer.generation })
-      if (here()) go({ page: 'plan', name: answer.name })
+      unconfirmed.current = undefined
+      pendingChanges.set(answer.name, { before: undefined, ownGeneration: answer.generation })
+      if (isCurrentPage()) go({ page: 'plan', name: answer.name })
       else flash({ kind: 'good', text: `${answer.name} was added and is being planned` })
     } catch (err) {
       const problem = asApiError(err)
-      if (!problem.unsure) unsure.current = undefined
-      if (!here()) flash({ kind: 'bad', text: problem.code === 'conflict' ? `Addon ${called} already exists; nothing was added` : `${called} was not added: ${problem.message}`, hint: problem.hint })
+      if (!problem.maybeApplied) unconfirmed.current = undefined
+      if (!isCurrentPage()) flash({ kind: 'bad', text: problem.code === 'conflict' ? `Addon ${addonName} already exists; nothing was added` : `${addonName} was not added: ${problem.message}`, hint: problem.hint })
       const field = fieldOf(problem)
-      if (problem.code === 'conflict') setExists(called)
-      else if (field) setWrong({ [field]: [problem.message, problem.hint].filter((t) => t).join(': ') })
+      if (problem.code === 'conflict') setExists(addonName)
+      else if (field) setInvalid({ [field]: [problem.message, problem.hint].filter((t) => t).join(': ') })
       else setError(problem)
     } finally {
       setSending(false)
@@ -108,13 +108,13 @@ export default function AddPage({ availability }: { availability: Availability |
 
   return (
     <>
-      <Head title="Add an addon" pageKey="add" back={{ to: { page: 'list' }, text: 'Addons' }} sub="You will review a plan before anything is installed." />
+      <PageHeader title="Add an addon" pageKey="add" back={{ to: { page: 'list' }, text: 'Addons' }} sub="You will review a plan before anything is installed." />
       {unavailable ? (
         <Notice kind="warn" title="This server cannot install charts">
           <p>{availability.note}</p>
         </Notice>
       ) : null}
-      {error ? <Problem error={error} /> : null}
+      {error ? <ErrorNotice error={error} /> : null}
       {exists ? (
         <Notice kind="warn" live title={`Addon ${exists} already exists`}>
           <p className="row tight">
@@ -129,28 +129,28 @@ export default function AddPage({ availability }: { availability: Availability |
             title="Chart"
             foot={
               <div className="row">
-                <Button type="submit" look="primary" whyNot={unavailable ? 'This server cannot install charts' : sending ? 'Requesting a plan' : undefined}>
+                <Button type="submit" variant="primary" disabledReason={unavailable ? 'This server cannot install charts' : sending ? 'Requesting a plan' : undefined}>
                   Plan
                 </Button>
               </div>
             }
           >
             <div className="stack">
-              <TextInput id="add-ref" label="Chart" marks={<span className="field-mark">Required</span>} help="oci://registry/path/chart or the https:// URL of a chart archive" value={ref} onChange={(e) => setRef(e.target.value)} error={wrong.ref} required />
-              <TextInput id="add-version" label="Version" help="Required for oci:// charts" value={version} onChange={(e) => setVersion(e.target.value)} error={wrong.version} />
-              <TextInput id="add-digest" label="Digest" help="Optional sha256:… digest to verify the chart archive" value={digest} onChange={(e) => setDigest(e.target.value)} error={wrong.digest} />
-              <TextInput id="add-name" label="Name" help="Must match the service name in the addon’s manifest. Defaults to the last part of the reference." placeholder={proposed} value={name} onChange={(e) => setName(e.target.value)} error={wrong.name} />
+              <TextInput id="add-ref" label="Chart" marks={<span className="field-mark">Required</span>} help="oci://registry/path/chart or the https:// URL of a chart archive" value={ref} onChange={(e) => setRef(e.target.value)} error={invalid.ref} required />
+              <TextInput id="add-version" label="Version" help="Required for oci:// charts" value={version} onChange={(e) => setVersion(e.target.value)} error={invalid.version} />
+              <TextInput id="add-digest" label="Digest" help="Optional sha256:… digest to verify the chart archive" value={digest} onChange={(e) => setDigest(e.target.value)} error={invalid.digest} />
+              <TextInput id="add-name" label="Name" help="Must match the service name in the addon’s manifest. Defaults to the last part of the reference." placeholder={proposed} value={name} onChange={(e) => setName(e.target.value)} error={invalid.name} />
               {pasted ? (
-                <Taken pasted={pasted} onDrop={() => setPasted(undefined)}>
+                <ImportSummary pasted={pasted} onDrop={() => setPasted(undefined)}>
                   {pasted.left.length > 0 ? (
-                    <Checkbox id="add-plain" label="Send them as plain values anyway" error={wrong.plain} checked={plain} onChange={(e) => setPlain(e.target.checked)} />
+                    <Checkbox id="add-plain" label="Send them as plain values anyway" error={invalid.plain} checked={plain} onChange={(e) => setPlain(e.target.checked)} />
                   ) : null}
-                </Taken>
+                </ImportSummary>
               ) : null}
             </div>
           </Card>
         </form>
-        <Paste onTaken={take} />
+        <Paste onImport={importDocument} />
       </div>
     </>
   )

@@ -2,15 +2,15 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { Install } from '../api/types'
 import { fakeClock } from '../testing/clock'
-import { Instance, json, problem } from '../testing/instance'
-import { arrived, visit } from '../testing/visit'
+import { FakeServer, json, problem } from '../testing/instance'
+import { waitForPage, visit } from '../testing/visit'
 import { consolePath } from './setup'
 
-let instance: Instance
+let instance: FakeServer
 
 beforeEach(fakeClock)
 beforeEach(() => {
-  instance = new Instance()
+  instance = new FakeServer()
 })
 
 describe('install progress', () => {
@@ -20,7 +20,7 @@ describe('install progress', () => {
     instance.put('example', { phase: 'Installing', registered: false, components: [component('example', 0), component('worker', 0, 'ImagePullBackOff: not found')], jobs: [{ name: 'migrate', state: 'Running' }] })
     instance.always('GET /addon-charts/example/event-log', () => json({ name: 'example', events: [{ at: new Date().toISOString(), count: 2, type: 'Warning', reason: 'NotReady', note: 'worker cannot pull its image' }] }))
     visit(instance, { page: 'addon', name: 'example' })
-    await arrived('example')
+    await waitForPage('example')
     expect(await screen.findByText('Applied, waiting for 2 components')).toBeTruthy()
     expect(screen.getByText('ImagePullBackOff: not found')).toBeTruthy()
     expect(screen.getByRole('progressbar', { name: 'worker: 0 of 1 ready' })).toBeTruthy()
@@ -90,12 +90,12 @@ describe('previous revisions', () => {
     expect(card.getAllByRole('button').map((b) => b.getAttribute('aria-label'))).toEqual(['Plan rollback: 0.9.0', 'Plan rollback: 0.8.0'])
     expect(card.getAllByText('never became Ready').length).toBe(1)
     fireEvent.click(card.getByRole('button', { name: 'Plan rollback: 0.9.0' }))
-    await arrived('Plan for example')
+    await waitForPage('Plan for example')
     expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { suspend: true, generation: 1, chart: ref, version: '0.9.0', digest: at('b'), values: { size: 1 } }]])
     expect(await screen.findByText('The Secret for database.url no longer exists; the current value is kept')).toBeTruthy()
     fireEvent.click(screen.getByRole('button', { name: 'Discard changes' }))
     fireEvent.click(await screen.findByRole('button', { name: 'Revert' }))
-    await waitFor(() => expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: { size: 2 } }))
+    await waitFor(() => expect(instance.get('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: { size: 2 } }))
   })
 
   it('does not overwrite a concurrent change', async () => {
@@ -103,7 +103,7 @@ describe('previous revisions', () => {
     had(installed('1.0.0', 'a'), installed('0.9.0', 'b'))
     visit(instance, { page: 'addon', name: 'example' })
     const again = await screen.findByRole('button', { name: 'Plan rollback: 0.9.0' })
-    instance.charts.set('example', { ...instance.at('example'), generation: 2 }) // without a stream event
+    instance.charts.set('example', { ...instance.get('example'), generation: 2 }) // without a stream event
     fireEvent.click(again)
     expect(await screen.findByText('example was changed by another user, so your request was not applied')).toBeTruthy()
     expect(instance.writes()).toEqual([])
@@ -113,7 +113,7 @@ describe('previous revisions', () => {
     instance.put('example')
     had(installed('1.0.0', 'a'))
     visit(instance, { page: 'addon', name: 'example' })
-    await waitFor(() => expect(instance.asked.some((a) => a.path.endsWith('/history'))).toBe(true))
+    await waitFor(() => expect(instance.requests.some((a) => a.path.endsWith('/history'))).toBe(true))
     expect(screen.queryByText('Previous revisions')).toBeNull()
   })
 })
@@ -121,7 +121,7 @@ describe('previous revisions', () => {
 it('reports a live deletion', async () => {
   instance.put('example')
   visit(instance, { page: 'addon', name: 'example' })
-  await arrived('example')
+  await waitForPage('example')
   await screen.findByText('Ready and registered', { selector: '.head-sub' })
   act(() => instance.drop('example'))
   await screen.findByText('Addon example not found')
@@ -168,12 +168,12 @@ describe('address addons', () => {
     visit(instance, { page: 'list' })
     fireEvent.click(await screen.findByRole('link', { name: 'Far away' }))
     await screen.findByText('http://far')
-    await arrived('Far away')
+    await waitForPage('Far away')
     expect((await screen.findByRole('link', { name: 'Open console' })).getAttribute('href')).toBe('/apps/far/')
     expect(screen.getByRole('link', { name: 'Setup' })).toBeTruthy()
     expect(screen.queryByText(/not found/)).toBeNull()
     fireEvent.click(screen.getByRole('button', { name: 'Remove' }))
-    await arrived('Remove far')
+    await waitForPage('Remove far')
   })
 
   it('shows a registration error and no links', async () => {
@@ -199,7 +199,7 @@ describe('removal', () => {
     instance.always('GET /addon-charts/example/values-secrets', () => Response.json({ name: 'example', secrets: [secret] }))
     instance.put('example', { plan: { ...plan, objects: [{ kind: 'Deployment', name: 'example' }] } })
     visit(instance, { page: 'remove', name: 'example' })
-    await arrived('Remove example')
+    await waitForPage('Remove example')
     expect((await screen.findByText('zaentrum-addon-example-generated')).closest('p')?.textContent).toContain('Kept from a previous install')
     expect(screen.queryByText(/becomes unreadable/)).toBeNull()
     expect(screen.queryByLabelText(/Type "example"/)).toBeNull()
@@ -208,7 +208,7 @@ describe('removal', () => {
   it('lists deletions and requires the name', async () => {
     instance.put('example', { plan, secretKeys: ['database.url'], secretRefs: { 'database.url': { name: 'zaentrum-addon-example-values-1' } } })
     visit(instance, { page: 'remove', name: 'example' })
-    await arrived('Remove example')
+    await waitForPage('Remove example')
     const list = (await screen.findByText('PersistentVolumeClaim/data')).closest('ul') as HTMLElement
     expect(list.textContent).toContain('its data may be deleted')
     expect(list.textContent).toContain('Secret inputs: database.url')
@@ -222,12 +222,12 @@ describe('removal', () => {
     expect(screen.getByText('Kept: secrets and generated values')).toBeTruthy()
     fireEvent.change(screen.getByLabelText(/Type "example"/), { target: { value: 'example' } })
     fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
-    await arrived('Addons')
+    await waitForPage('Addons')
     expect(screen.getByText('example was removed; its secrets and generated values were kept')).toBeTruthy()
     expect(instance.writes()).toEqual([['DELETE /addon-charts/example?keepValues=true&generation=1', undefined]])
     // The flash message survives only one navigation.
     fireEvent.click(screen.getByRole('link', { name: 'Rules' }))
-    await arrived('Rules')
+    await waitForPage('Rules')
     expect(screen.queryByText(/example was removed/)).toBeNull()
   })
 
@@ -236,13 +236,13 @@ describe('removal', () => {
     visit(instance, { page: 'remove', name: 'example' })
     const typed = await screen.findByLabelText<HTMLInputElement>(/Type "example"/)
     fireEvent.change(typed, { target: { value: 'example' } })
-    const now = { ...instance.at('example'), generation: 2, observedGeneration: 2, plan: { ...plan, objects: [...plan.objects, { kind: 'PersistentVolumeClaim', name: 'more' }] } }
+    const now = { ...instance.get('example'), generation: 2, observedGeneration: 2, plan: { ...plan, objects: [...plan.objects, { kind: 'PersistentVolumeClaim', name: 'more' }] } }
     instance.charts.set('example', now) // without a stream event
     fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
     expect(await screen.findByText('example was changed by another user')).toBeTruthy()
     expect(await screen.findByText('PersistentVolumeClaim/more')).toBeTruthy()
     expect(typed.value).toBe('')
-    expect(instance.at('example')).toBe(now)
+    expect(instance.get('example')).toBe(now)
   })
 
   it('can be retried after an error', async () => {
@@ -253,7 +253,7 @@ describe('removal', () => {
     fireEvent.click(remove)
     expect((await screen.findByRole('alert')).textContent).toContain('the cluster did not answer')
     fireEvent.click(remove)
-    await arrived('Addons')
+    await waitForPage('Addons')
   })
 
   it('only unregisters an address addon', async () => {
@@ -261,7 +261,7 @@ describe('removal', () => {
     visit(instance, { page: 'remove', name: 'far' })
     expect(await screen.findByText(/The service at http:\/\/far/)).toBeTruthy()
     fireEvent.click(screen.getByRole('button', { name: 'Remove far' }))
-    await arrived('Addons')
+    await waitForPage('Addons')
     expect(instance.writes()).toEqual([['DELETE /addons/far', undefined]])
   })
 })
@@ -291,7 +291,7 @@ describe('rules', () => {
   it('explains a rule', async () => {
     visit(instance, { page: 'rules' })
     fireEvent.click(await screen.findByRole('link', { name: 'no-host-path' }))
-    await arrived('no-host-path')
+    await waitForPage('no-host-path')
     expect(screen.getByText('zae addon explain no-host-path')).toBeTruthy()
     expect(screen.getByText(/the operator refuses the plan/)).toBeTruthy()
   })

@@ -1,16 +1,16 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { ApiError, asApiError } from '../api/problem'
 import type { Addon, AddonChart, Install, LoggedEvent } from '../api/types'
-import { askFor } from '../flow/ask'
-import { neededInputs, refusals } from '../flow/errors'
-import { planAgain } from '../flow/putback'
-import { shownReference } from '../flow/reference'
-import { useAddon, useAddons, useRead } from '../flow/watch'
-import { Link, useHere, useRouter } from '../router'
+import { requestPlan } from '../flow/ask'
+import { countMissingInputs, countBlockers } from '../flow/errors'
+import { rollbackPatch } from '../flow/putback'
+import { redactReference } from '../flow/reference'
+import { useAddon, useAddons, useFetch } from '../flow/watch'
+import { Link, useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
-import { Ago, Badge, Bones, Button, Card, count, Icon, Notice, useAnnounce, useNow } from '../ui'
-import { legible } from '../ui/words'
-import { Freshness, Head, OperatorAway, PhaseBadge, Problem } from './parts'
+import { Ago, Badge, Skeleton, Button, Card, count, Icon, Notice, useAnnounce, useNow } from '../ui'
+import { sanitize } from '../ui/words'
+import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice } from './parts'
 import { shortDigest } from './plan'
 import { consolePath } from './setup'
 
@@ -19,27 +19,27 @@ export default function AddonPage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   const { go } = useRouter()
   const announce = useAnnounce()
-  const said = useRef('')
+  const announced = useRef('')
 
   const text = doc ? addonText(doc) : ''
   useEffect(() => {
-    if (text && said.current && said.current !== text) announce(`${name}: ${text}`)
-    said.current = text
+    if (text && announced.current && announced.current !== text) announce(`${name}: ${text}`)
+    announced.current = text
   }, [text, name, announce])
 
   const back = { to: { page: 'list' } as const, text: 'Addons' }
-  if (gone) return <NoChart name={name} onAgain={refresh} />
+  if (gone) return <AddressAddonPage name={name} onRetry={refresh} />
   const planned = doc ? doc.suspended && !doc.lastAppliedChart : false
   return (
     <>
-      <Head
-        title={legible(doc?.plan?.chart?.annotations?.['zaentrum.io/title'] || name)}
+      <PageHeader
+        title={sanitize(doc?.plan?.chart?.annotations?.['zaentrum.io/title'] || name)}
         pageKey={`addon/${name}`}
         back={back}
         badge={
           <>
             {doc ? <PhaseBadge addon={doc} /> : null}
-            <Freshness stream={stream} onRefresh={refresh} />
+            <StreamStatus stream={stream} onRefresh={refresh} />
           </>
         }
         sub={doc ? text : undefined}
@@ -47,8 +47,8 @@ export default function AddonPage({ name }: { name: string }) {
         {doc && !doc.deleting ? (
           <>
             {doc.suspended ? (
-              <Button look="primary" onClick={() => go({ page: 'plan', name })}>
-                {refusals(doc.plan) > 0 ? 'View plan' : 'Review and install'}
+              <Button variant="primary" onClick={() => go({ page: 'plan', name })}>
+                {countBlockers(doc.plan) > 0 ? 'View plan' : 'Review and install'}
               </Button>
             ) : null}
             <Button onClick={() => go({ page: 'upgrade', name })}>{planned ? 'Change chart or version' : 'Upgrade'}</Button>
@@ -56,11 +56,11 @@ export default function AddonPage({ name }: { name: string }) {
             <Button onClick={() => go({ page: 'remove', name })}>{planned ? 'Cancel' : 'Remove'}</Button>
           </>
         ) : null}
-      </Head>
-      {error ? <Problem error={error} onAgain={refresh} /> : null}
+      </PageHeader>
+      {error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {doc ? (
         <>
-          <OperatorAway doc={doc} />
+          <OperatorLagNotice doc={doc} />
           {doc.suspended && doc.lastAppliedChart ? (
             <Notice title="A change is pending">
               <p className="soft">The deployed version keeps running until the change is installed.</p>
@@ -70,20 +70,20 @@ export default function AddonPage({ name }: { name: string }) {
             <div className="stack wide">
               <Progress doc={doc} />
               <Events doc={doc} />
-              <Earlier doc={doc} />
+              <Revisions doc={doc} />
             </div>
             <div className="stack wide">
-              <Facts doc={doc} />
+              <Details doc={doc} />
             </div>
           </div>
         </>
       ) : error ? null : (
         <div className="columns">
           <Card title="Progress">
-            <Bones label={`Loading ${name}`} lines={6} />
+            <Skeleton label={`Loading ${name}`} lines={6} />
           </Card>
           <Card title="About">
-            <Bones label={`Loading details for ${name}`} lines={4} />
+            <Skeleton label={`Loading details for ${name}`} lines={4} />
           </Card>
         </div>
       )}
@@ -92,13 +92,13 @@ export default function AddonPage({ name }: { name: string }) {
 }
 
 /** Shown when no chart addon has this name: it is either registered by address or does not exist. */
-function NoChart({ name, onAgain }: { name: string; onAgain: () => void }) {
+function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void }) {
   const { doc, stream, error, refresh } = useAddons()
   const addon = doc?.addons.find((a) => a.name === name && a.address !== undefined)
   const { go } = useRouter()
   return (
     <>
-      <Head
+      <PageHeader
         title={addon?.title || name}
         pageKey={`addon/${name}`}
         back={{ to: { page: 'list' }, text: 'Addons' }}
@@ -106,29 +106,29 @@ function NoChart({ name, onAgain }: { name: string; onAgain: () => void }) {
           addon ? (
             <>
               <PhaseBadge addon={addon} />
-              <Freshness stream={stream} onRefresh={refresh} />
+              <StreamStatus stream={stream} onRefresh={refresh} />
             </>
           ) : null
         }
         sub={addon ? 'Registered by address. This server lists the addon but does not manage it.' : undefined}
       >
         {addon ? <Button onClick={() => go({ page: 'remove', name })}>Remove</Button> : null}
-      </Head>
+      </PageHeader>
       {addon ? (
         <Address addon={addon} />
       ) : doc ? (
         <Notice kind="warn" live title={`Addon ${name} not found`}>
           <p className="soft">It may have been removed.</p>
           <div className="row">
-            <Button small icon="again" onClick={onAgain}>
+            <Button small icon="again" onClick={onRetry}>
               Check again
             </Button>
           </div>
         </Notice>
       ) : error ? (
-        <Problem error={error} onAgain={refresh} />
+        <ErrorNotice error={error} onRetry={refresh} />
       ) : (
-        <Bones label={`Loading ${name}`} />
+        <Skeleton label={`Loading ${name}`} />
       )}
     </>
   )
@@ -155,7 +155,7 @@ function Address({ addon }: { addon: Addon }) {
 /** Renders the console and setup links of a registered addon. */
 function useConsole({ name, registered }: Pick<Addon, 'name' | 'registered'>) {
   const { api } = useServices()
-  const apps = useRead(registered ? api.apps : undefined)
+  const apps = useFetch(registered ? api.apps : undefined)
   if (!registered) return undefined
   const app = apps.doc?.apps.find((a) => a.addon === name)
   const console = app ? consolePath(app.baseUrl) : undefined
@@ -190,7 +190,7 @@ export function addonText(doc: AddonChart): string {
     case 'Planned':
       return doc.lastAppliedChart ? 'Change planned; the deployed version is still running' : 'Planned but not installed'
     case 'PlanFailed':
-      if (neededInputs(doc) > 0) return `${count(neededInputs(doc), 'input')} needed to plan`
+      if (countMissingInputs(doc) > 0) return `${count(countMissingInputs(doc), 'input')} needed to plan`
       return doc.message || doc.phase
     default:
       return doc.message || doc.phase
@@ -208,21 +208,21 @@ function Progress({ doc }: { doc: AddonChart }) {
         {doc.components.map((c) => {
           const ready = c.ready >= c.desired && !c.reason
           // While Installing, a reason describes progress. Real failures change the phase to Degraded.
-          const goesOn = !ready && (doc.phase === 'Installing' || !observed)
-          const wrong = c.reason !== undefined && c.reason !== '' && !goesOn
+          const progressing = !ready && (doc.phase === 'Installing' || !observed)
+          const invalid = c.reason !== undefined && c.reason !== '' && !progressing
           return (
             <li key={c.name}>
-              <span className={ready ? 'good-text' : wrong ? 'warn-text' : 'faint'}>
-                <Icon name={ready ? 'good' : wrong ? 'warn' : 'clock'} />
+              <span className={ready ? 'good-text' : invalid ? 'warn-text' : 'faint'}>
+                <Icon name={ready ? 'good' : invalid ? 'warn' : 'clock'} />
               </span>
               <div className="stack tight">
                 <span>{c.name}</span>
-                {c.reason ? <span className={wrong ? 'small warn-text' : 'small soft'}>{c.reason}</span> : null}
+                {c.reason ? <span className={invalid ? 'small warn-text' : 'small soft'}>{c.reason}</span> : null}
               </div>
               <span className="small faint">
-                {goesOn && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}
+                {progressing && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}
               </span>
-              {goesOn && c.ready >= c.desired ? (
+              {progressing && c.ready >= c.desired ? (
                 // The ready pods belong to the previous revision.
                 <progress className="meter" aria-label={`${c.name}: rolling out`} />
               ) : (
@@ -260,27 +260,27 @@ function Progress({ doc }: { doc: AddonChart }) {
   )
 }
 
-function Facts({ doc }: { doc: AddonChart }) {
+function Details({ doc }: { doc: AddonChart }) {
   const foot = useConsole(doc)
-  const runs = doc.lastAppliedChart
+  const deployed = doc.lastAppliedChart
   return (
     <Card title="About" foot={foot}>
       <dl className="facts">
         <dt>Name</dt>
         <dd>{doc.name}</dd>
         <dt>Chart</dt>
-        <dd className="mono small">{shownReference(doc.chart.ref)}</dd>
+        <dd className="mono small">{redactReference(doc.chart.ref)}</dd>
         <dt>Deployed</dt>
         <dd>
-          {runs ? (
+          {deployed ? (
             <>
-              {runs.version || 'Archive URL'} <code className="small faint">{shortDigest(runs.digest)}</code>
+              {deployed.version || 'Archive URL'} <code className="small faint">{shortDigest(deployed.digest)}</code>
             </>
           ) : (
             'Not installed'
           )}
         </dd>
-        {runs && runs.version !== doc.chart.version ? (
+        {deployed && deployed.version !== doc.chart.version ? (
           <>
             <dt>Desired</dt>
             <dd>{doc.chart.version}</dd>
@@ -300,7 +300,7 @@ function Facts({ doc }: { doc: AddonChart }) {
 }
 
 /** Debounce for reloading events after the addon changes. */
-const eventsPause = 1500
+const eventsDebounceMs = 1500
 
 /** Shows the addon's events. They are reloaded when it changes, not polled. */
 function Events({ doc }: { doc: AddonChart }) {
@@ -319,7 +319,7 @@ function Events({ doc }: { doc: AddonChart }) {
           () => undefined, // the page works without events
         )
       },
-      first.current ? 0 : eventsPause,
+      first.current ? 0 : eventsDebounceMs,
     )
     first.current = false
     return () => {
@@ -330,7 +330,7 @@ function Events({ doc }: { doc: AddonChart }) {
   return (
     <Card title="Events">
       {events === undefined ? (
-        <Bones label="Loading events" lines={2} />
+        <Skeleton label="Loading events" lines={2} />
       ) : events.length === 0 ? (
         <p className="soft small">No events in the last hour</p>
       ) : (
@@ -353,54 +353,54 @@ function Events({ doc }: { doc: AddonChart }) {
 }
 
 /** Lists previous revisions, each with a button that plans a rollback. */
-function Earlier({ doc }: { doc: AddonChart }) {
-  const { api, begun, flash } = useServices()
+function Revisions({ doc }: { doc: AddonChart }) {
+  const { api, pendingChanges, flash } = useServices()
   const { go } = useRouter()
-  const here = useHere()
+  const isCurrentPage = useIsCurrentPage()
   const now = useNow(15_000)
   const [error, setError] = useState<ApiError>()
-  const [asking, setAsking] = useState(false)
+  const [sending, setSending] = useState(false)
   const { name } = doc
   // The operator updates the history together with the status.
-  const told = `${doc.observedGeneration} ${doc.phase}`
+  const statusKey = `${doc.observedGeneration} ${doc.phase}`
   // eslint-disable-next-line react-hooks/exhaustive-deps -- reload when the status changes
-  const { doc: history } = useRead(useCallback((signal: AbortSignal) => api.history(name, signal), [api, name, told]))
+  const { doc: history } = useFetch(useCallback((signal: AbortSignal) => api.history(name, signal), [api, name, statusKey]))
   const earlier = history?.installs.slice(1) ?? []
   if (earlier.length === 0) return null
 
-  const again = async (then: Install) => {
+  const rollBack = async (then: Install) => {
     setError(undefined)
-    setAsking(true)
+    setSending(true)
     let lost: string[] = []
-    const came = await api.valuesSecrets(name).then(
+    const outcome = await api.valuesSecrets(name).then(
       ({ secrets }) =>
-        askFor(api, begun, doc, (is) => {
-          const plan = planAgain(is, then, secrets)
+        requestPlan(api, pendingChanges, doc, (is) => {
+          const plan = rollbackPatch(is, then, secrets)
           lost = plan.lost
           return plan.patch
         }),
       asApiError,
     )
-    setAsking(false)
-    if (came === 'planned') {
+    setSending(false)
+    if (outcome === 'planned') {
       if (lost.length > 0) flash({ kind: 'warn', text: `This revision of ${name} cannot be fully restored`, hint: lost.join('; ') })
-      if (here()) go({ page: 'plan', name })
+      if (isCurrentPage()) go({ page: 'plan', name })
       else flash({ kind: 'good', text: `The change to ${name} is being planned` })
       return
     }
     const theirs = { status: 0, code: 'conflict', detail: `${name} was changed by another user, so your request was not applied` }
-    const why = came === 'conflict' ? new ApiError(theirs) : came
-    if (here()) setError(why)
+    const why = outcome === 'conflict' ? new ApiError(theirs) : outcome
+    if (isCurrentPage()) setError(why)
     else flash({ kind: 'bad', text: `Could not plan the change to ${name}: ${why.message}`, hint: why.hint })
   }
 
   return (
     <Card title="Previous revisions">
-      {error ? <Problem error={error} /> : null}
+      {error ? <ErrorNotice error={error} /> : null}
       <ul className="events">
         {earlier.map((then) => {
           const version = then.chart.version || 'Archive URL'
-          const whyNot = doc.deleting ? 'The addon is being removed' : asking ? 'Please wait' : undefined
+          const disabledReason = doc.deleting ? 'The addon is being removed' : sending ? 'Please wait' : undefined
           return (
             <li key={`${then.installedAt} ${then.chart.digest ?? ''}`}>
               <span className="faint">
@@ -411,7 +411,7 @@ function Earlier({ doc }: { doc: AddonChart }) {
                   {version} <code className="small faint">{shortDigest(then.chart.digest)}</code>
                   {then.ready ? null : <span className="warn-text"> never became Ready</span>}
                 </span>
-                <Button small aria-label={`Plan rollback: ${version}`} whyNot={whyNot} showWhy={false} onClick={() => void again(then)}>
+                <Button small aria-label={`Plan rollback: ${version}`} disabledReason={disabledReason} showReason={false} onClick={() => void rollBack(then)}>
                   Plan rollback
                 </Button>
               </div>

@@ -2,8 +2,8 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Input, Plan } from '../api/types'
 import { fakeClock } from '../testing/clock'
-import { Instance, problem } from '../testing/instance'
-import { arrived, everywhere, visit } from '../testing/visit'
+import { FakeServer, problem } from '../testing/instance'
+import { waitForPage, allPageText, visit } from '../testing/visit'
 
 const secret = 'postgres://example:canary-93@db/x'
 
@@ -29,29 +29,29 @@ const clean: Plan = {
   findings: [{ id: 'resource-limits', level: 'warn', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.containers[main]', title: 'x' }],
 }
 
-let instance: Instance
+let instance: FakeServer
 
 beforeEach(fakeClock)
 beforeEach(() => {
-  instance = new Instance()
+  instance = new FakeServer()
   instance.put('example', { inputs, groups })
 })
 
 /** Sets up a pending change. */
 function planned(plan: Plan = clean) {
   instance.put('example', { suspended: true, generation: 5, observedGeneration: 5, chart: { ref: 'oci://registry.example.org/charts/example', version: '1.3.0' } })
-  instance.plans('example', plan)
+  instance.setPlan('example', plan)
 }
 
 const install = () => screen.getByRole('button', { name: 'Install' })
-const why = () => document.getElementById(install().getAttribute('aria-describedby') ?? '')?.textContent
+const installBlocker = () => document.getElementById(install().getAttribute('aria-describedby') ?? '')?.textContent
 const ready = () => waitFor(() => expect(install().getAttribute('aria-disabled')).toBeNull())
 
 describe('plan', () => {
   it('shows workloads, changes, effects and warnings', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await arrived('Plan for example')
+    await waitForPage('Plan for example')
     await ready()
     const workloads = screen.getByRole('region', { name: 'Images and ports' })
     expect(within(workloads).getByText('ghcr.io/example/example:4.2.0')).toBeTruthy()
@@ -109,13 +109,13 @@ describe('plan', () => {
 
   it('does not present missing first-install inputs as a failure', async () => {
     planned({ ...clean, valuesErrors: ['database.url: is required', 'worker.replicas: is required'] })
-    delete instance.at('example').lastAppliedChart
+    delete instance.get('example').lastAppliedChart
     visit(instance, { page: 'plan', name: 'example' })
     const notice = (await screen.findByText('2 inputs needed to plan')).closest('.notice')
     expect(notice?.className).toBe('notice info')
     expect(screen.getByText('Inputs needed')).toBeTruthy()
     expect(screen.queryByText('PlanFailed')).toBeNull()
-    act(() => instance.plans('example', { ...clean, valuesErrors: ['database.url: is required', 'worker.replicas: is more than 4'] }))
+    act(() => instance.setPlan('example', { ...clean, valuesErrors: ['database.url: is required', 'worker.replicas: is more than 4'] }))
     expect((await screen.findByText('The plan is refused (2)')).closest('.notice')?.className).toBe('notice bad')
     expect(screen.getByText('PlanFailed')).toBeTruthy()
   })
@@ -124,13 +124,13 @@ describe('plan', () => {
     planned({ ...clean, violations: ['Deployment/example: spec.template.spec.hostNetwork: the host’s network is not an addon’s'], findings: [{ id: 'no-host-network', level: 'refuse', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.hostNetwork', title: 'x' }] })
     visit(instance, { page: 'plan', name: 'example' })
     const blockers = await screen.findByRole('list', { name: 'blocking problems' })
-    expect(why()).toBe('The plan is refused (1)')
+    expect(installBlocker()).toBe('The plan is refused (1)')
     fireEvent.click(install())
     fireEvent.click(within(blockers).getByRole('link', { name: 'no-host-network' }))
-    await arrived('no-host-network')
+    await waitForPage('no-host-network')
     expect(document.querySelector('.back')?.textContent).toBe('Plan for example')
     fireEvent.click(document.querySelector('.back') as HTMLElement)
-    await arrived('Plan for example')
+    await waitForPage('Plan for example')
     expect(instance.writes()).toEqual([])
   })
 
@@ -138,7 +138,7 @@ describe('plan', () => {
     planned({ ...clean, valuesErrors: ['database.url: is required'] })
     visit(instance, { page: 'plan', name: 'example' })
     const blockers = await screen.findByRole('list', { name: 'blocking problems' })
-    expect(why()).toBe('1 input missing')
+    expect(installBlocker()).toBe('1 input missing')
     fireEvent.click(within(blockers).getByRole('link', { name: 'database.url' }))
     expect(document.activeElement?.id).toBe('input-database.url')
     expect(document.activeElement?.getAttribute('aria-invalid')).toBe('true')
@@ -150,8 +150,8 @@ describe('plan', () => {
     await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
     fireEvent.click(install())
-    await arrived('example')
-    const sent = instance.asked.find((a) => a.path.endsWith('/install'))
+    await waitForPage('example')
+    const sent = instance.requests.find((a) => a.path.endsWith('/install'))
     expect(sent?.body).toEqual({ generation: 5 })
     expect(sent?.headers.get('If-Match')).toBeTruthy()
     expect(sent?.headers.get('Idempotency-Key')).toMatch(/^[0-9a-f]{32}$/)
@@ -162,7 +162,7 @@ describe('plan', () => {
     visit(instance, { page: 'plan', name: 'example' })
     await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
-    instance.charts.set('example', { ...instance.at('example'), plan: { ...clean, effects: ['another one'] } })
+    instance.charts.set('example', { ...instance.get('example'), plan: { ...clean, effects: ['another one'] } })
     fireEvent.click(install())
     expect(await screen.findByText('The plan has changed. Review it again before installing.')).toBeTruthy()
     expect(instance.writes()).toEqual([])
@@ -193,8 +193,8 @@ describe('plan', () => {
     expect(instance.writes()).toEqual([])
     fireEvent.click(install())
     fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Install' }))
-    await arrived('example')
-    expect(instance.at('example').suspended).toBe(false)
+    await waitForPage('example')
+    expect(instance.get('example').suspended).toBe(false)
   })
 })
 
@@ -208,12 +208,12 @@ describe('editing', () => {
     fireEvent.blur(replicas)
     await waitFor(() => expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { values: { worker: { replicas: 3 } }, suspend: true, generation: 1 }]]))
     await screen.findByRole('button', { name: 'Install' })
-    await waitFor(() => expect(why()).toBe('Planning in progress'))
-    act(() => instance.plans('example', clean))
+    await waitFor(() => expect(installBlocker()).toBe('Planning in progress'))
+    act(() => instance.setPlan('example', clean))
     await ready()
     fireEvent.click(install())
-    await arrived('example')
-    expect(instance.at('example')).toMatchObject({ suspended: false, generation: 3, values: { worker: { replicas: 3 } } })
+    await waitForPage('example')
+    expect(instance.get('example')).toMatchObject({ suspended: false, generation: 3, values: { worker: { replicas: 3 } } })
   })
 
   it('merges edits made during a write', async () => {
@@ -223,7 +223,7 @@ describe('editing', () => {
     const held = new Promise<void>((done) => (go = done))
     instance.once('GET /addon-charts/example', async () => {
       await held
-      return new Response(JSON.stringify(instance.at('example')), { headers: { 'Content-Type': 'application/json' } })
+      return new Response(JSON.stringify(instance.get('example')), { headers: { 'Content-Type': 'application/json' } })
     })
     for (const value of ['2', '3', '4']) {
       fireEvent.focus(replicas)
@@ -232,7 +232,7 @@ describe('editing', () => {
     }
     expect(instance.writes()).toEqual([])
     go?.()
-    await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: 4 } }))
+    await waitFor(() => expect(instance.get('example').values).toEqual({ worker: { replicas: 4 } }))
     expect(instance.writes().length).toBe(2)
   })
 
@@ -247,19 +247,19 @@ describe('editing', () => {
     expect(instance.writes()).toEqual([])
     fireEvent.blur(url)
     await waitFor(() => expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { secretValues: { 'database.url': secret }, suspend: true, generation: 1 }]]))
-    await waitFor(() => expect(everywhere()).not.toContain('canary-93'))
+    await waitFor(() => expect(allPageText()).not.toContain('canary-93'))
   })
 
   it('detects a conflict before writing', async () => {
     visit(instance, { page: 'values', name: 'example' })
     const replicas = await screen.findByLabelText('Replicas')
-    instance.charts.set('example', { ...instance.at('example'), generation: 9, values: { worker: { replicas: 1 } } })
+    instance.charts.set('example', { ...instance.get('example'), generation: 9, values: { worker: { replicas: 1 } } })
     fireEvent.focus(replicas)
     fireEvent.change(replicas, { target: { value: '3' } })
     fireEvent.blur(replicas)
     expect(await screen.findByText('example was changed by another user')).toBeTruthy()
     expect(instance.writes()).toEqual([])
-    act(() => instance.tell('example'))
+    act(() => instance.notify('example'))
     fireEvent.click(screen.getByRole('button', { name: 'Load latest changes' }))
     await waitFor(() => expect(screen.queryByText('example was changed by another user')).toBeNull())
   })
@@ -275,7 +275,7 @@ describe('editing', () => {
     fireEvent.change(replicas, { target: { value: '3' } })
     fireEvent.blur(replicas)
     expect(await screen.findByText('example was changed by another user')).toBeTruthy()
-    expect(instance.at('example').values).toEqual({ worker: { replicas: 4 } })
+    expect(instance.get('example').values).toEqual({ worker: { replicas: 4 } })
   })
 
   it('recognizes its own write after lost responses', async () => {
@@ -291,10 +291,10 @@ describe('editing', () => {
     fireEvent.focus(url)
     fireEvent.change(url, { target: { value: secret } })
     fireEvent.blur(url)
-    await waitFor(() => expect(everywhere()).not.toContain('canary-93'))
+    await waitFor(() => expect(allPageText()).not.toContain('canary-93'))
     expect(screen.queryByText('example was changed by another user')).toBeNull()
     expect(screen.queryByRole('alert')).toBeNull()
-    act(() => instance.plans('example', clean))
+    act(() => instance.setPlan('example', clean))
     await ready()
   })
 
@@ -307,7 +307,7 @@ describe('editing', () => {
     fireEvent.blur(replicas)
     expect((await screen.findByRole('alert')).textContent).toContain('see its quota')
     fireEvent.click(await screen.findByRole('button', { name: 'Retry' }))
-    await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: 3 } }))
+    await waitFor(() => expect(instance.get('example').values).toEqual({ worker: { replicas: 3 } }))
   })
 
   it('blocks Install while a field is invalid', async () => {
@@ -334,7 +334,7 @@ describe('unsaved edits', () => {
   /** Disconnects the stream and waits for it to reconnect. */
   const back = async () => {
     await screen.findByText('Live')
-    instance.cut()
+    instance.disconnect()
     await waitFor(() => expect(screen.queryByText('Live')).toBeNull())
     await waitFor(() => expect(screen.queryByText('Live')).toBeTruthy())
   }
@@ -351,7 +351,7 @@ describe('unsaved edits', () => {
     refuse()
     type(replicas, '3')
     act(() => replicas.blur())
-    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
+    await waitFor(() => expect(installBlocker()).toBe('You have unsaved edits'))
     fireEvent.click(install())
     expect(instance.writes().length).toBe(1)
     fireEvent.click(screen.getByRole('button', { name: 'Discard edits' }))
@@ -370,7 +370,7 @@ describe('unsaved edits', () => {
     expect(screen.getByRole('button', { name: 'Retry: Replicas' })).toBeTruthy()
     expect(instance.writes()).toEqual([])
     await back()
-    await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: 3 } }))
+    await waitFor(() => expect(instance.get('example').values).toEqual({ worker: { replicas: 3 } }))
     await waitFor(() => expect(field?.textContent).not.toContain('not saved'))
     expect(instance.writes().length).toBe(1)
   })
@@ -386,7 +386,7 @@ describe('unsaved edits', () => {
     expect(field?.textContent).toContain('not saved')
     expect(instance.writes().length).toBe(1)
     fireEvent.click(screen.getByRole('button', { name: 'Retry: Replicas' }))
-    await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: 3 } }))
+    await waitFor(() => expect(instance.get('example').values).toEqual({ worker: { replicas: 3 } }))
     await waitFor(() => expect(field?.textContent).not.toContain('not saved'))
   })
 
@@ -420,14 +420,14 @@ describe('unsaved edits', () => {
     refuse()
     type(url, secret)
     act(() => url.blur())
-    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
+    await waitFor(() => expect(installBlocker()).toBe('You have unsaved edits'))
     expect(screen.getByText('Value was not saved: the cluster refused the addon. Leave the field again to retry, or press Escape to discard it.')).toBeTruthy()
     fireEvent.click(install())
     expect(instance.writes().length).toBe(1)
     fireEvent.click(screen.getByRole('button', { name: 'Retry' }))
-    await waitFor(() => expect(instance.at('example').secretKeys).toEqual(['database.url']))
-    await waitFor(() => expect(everywhere()).not.toContain('canary-93'))
-    act(() => instance.plans('example', clean))
+    await waitFor(() => expect(instance.get('example').secretKeys).toEqual(['database.url']))
+    await waitFor(() => expect(allPageText()).not.toContain('canary-93'))
+    act(() => instance.setPlan('example', clean))
     await ready()
   })
 
@@ -437,7 +437,7 @@ describe('unsaved edits', () => {
     refuse()
     type(url, secret)
     act(() => url.blur())
-    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
+    await waitFor(() => expect(installBlocker()).toBe('You have unsaved edits'))
     fireEvent.click(screen.getByRole('button', { name: 'Discard edits' }))
     expect(url.value).toBe('')
     await ready()
@@ -445,13 +445,13 @@ describe('unsaved edits', () => {
 
   it('survive loading another user’s changes', async () => {
     const replicas = await opened()
-    instance.charts.set('example', { ...instance.at('example'), generation: 9, observedGeneration: 9 })
+    instance.charts.set('example', { ...instance.get('example'), generation: 9, observedGeneration: 9 })
     type(replicas, '3')
     act(() => replicas.blur())
     await screen.findByText('example was changed by another user')
-    act(() => instance.tell('example'))
+    act(() => instance.notify('example'))
     fireEvent.click(screen.getByRole('button', { name: 'Load latest changes' }))
-    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
+    await waitFor(() => expect(installBlocker()).toBe('You have unsaved edits'))
     fireEvent.click(install())
     expect(instance.writes()).toEqual([])
   })
@@ -464,12 +464,12 @@ describe('unsaved edits', () => {
     type(screen.getByLabelText(label), value)
     fireEvent.click(install())
     await waitFor(() => expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { ...change, suspend: true, generation: 5 }]]))
-    await waitFor(() => expect(why()).toBe('Planning in progress'))
-    act(() => instance.plans('example', clean))
+    await waitFor(() => expect(installBlocker()).toBe('Planning in progress'))
+    act(() => instance.setPlan('example', clean))
     await ready()
     fireEvent.click(install())
-    await arrived('example')
-    expect(instance.at('example')).toMatchObject({ suspended: false, generation: 7 })
+    await waitForPage('example')
+    expect(instance.get('example')).toMatchObject({ suspended: false, generation: 7 })
   })
 
   it.each([
@@ -480,9 +480,9 @@ describe('unsaved edits', () => {
     type(screen.getByLabelText(label), value)
     window.history.pushState(null, '', '/portal/settings/addons/')
     act(() => void window.dispatchEvent(new PopStateEvent('popstate')))
-    await arrived('Addons')
+    await waitForPage('Addons')
     await waitFor(() => expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { ...change, suspend: true, generation: 5 }]]))
-    expect(everywhere()).not.toContain('canary-93')
+    expect(allPageText()).not.toContain('canary-93')
   })
 
   it('report failures on the next page', async () => {
@@ -505,16 +505,16 @@ describe('unsaved edits', () => {
     type(screen.getByLabelText('Replicas'), '3')
     expect(leaves()).toBe(false)
     type(screen.getByLabelText('Connection URL'), secret)
-    const asked = instance.asked.length
+    const asked = instance.requests.length
     let kept: unknown
     instance.once('PATCH /addon-charts/example', (asked) => {
       kept = asked.keepalive
-      return instance.answers(asked)
+      return instance.handle(asked)
     })
     act(() => void window.dispatchEvent(new Event('pagehide')))
     // Sent synchronously, without the pre-write read.
-    expect(instance.asked.slice(asked).map((a) => [a.method, a.body])).toEqual([['PATCH', { values: { worker: { replicas: 3 } }, secretValues: { 'database.url': secret }, suspend: true, generation: 5 }]])
-    await waitFor(() => expect(instance.at('example').generation).toBe(6))
+    expect(instance.requests.slice(asked).map((a) => [a.method, a.body])).toEqual([['PATCH', { values: { worker: { replicas: 3 } }, secretValues: { 'database.url': secret }, suspend: true, generation: 5 }]])
+    await waitFor(() => expect(instance.get('example').generation).toBe(6))
     expect(kept).toBe(true)
     await waitFor(() => expect(leaves()).toBe(true))
     expect(instance.writes().length).toBe(1)
@@ -526,11 +526,11 @@ describe('unsaved edits', () => {
     refuse()
     type(replicas, '3')
     act(() => replicas.blur())
-    await waitFor(() => expect(why()).toBe('You have unsaved edits'))
+    await waitFor(() => expect(installBlocker()).toBe('You have unsaved edits'))
     fireEvent.click(screen.getByRole('button', { name: 'Discard changes' }))
     await screen.findByText(/reverts to the previous pending change/)
     fireEvent.click(within(screen.getByRole('dialog', { name: 'Discard changes to example?' })).getByRole('button', { name: 'Revert' }))
-    await arrived('example')
+    await waitForPage('example')
     await screen.findByText(/example is unchanged/)
     expect(instance.writes().length).toBe(1)
     expect(screen.queryByText(/not saved|unsaved/)).toBeNull()
@@ -552,11 +552,11 @@ describe('upgrade', () => {
     const version = await screen.findByLabelText('Version')
     fireEvent.change(version, { target: { value: '1.3.0' } })
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-    await arrived('Plan for example')
-    act(() => instance.plans('example', clean))
+    await waitForPage('Plan for example')
+    act(() => instance.setPlan('example', clean))
     await ready()
   }
-  const putBack = async () => {
+  const revert = async () => {
     fireEvent.click(screen.getByRole('button', { name: 'Discard changes' }))
     const button = within(screen.getByRole('dialog', { name: 'Discard changes to example?' })).getByRole('button', { name: 'Revert' })
     await waitFor(() => expect(button.getAttribute('aria-disabled')).toBeNull()) // the history may still be loading
@@ -567,8 +567,8 @@ describe('upgrade', () => {
     await upgrade()
     expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { suspend: true, generation: 1, version: '1.3.0' }]])
     fireEvent.click(install())
-    await arrived('example')
-    expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.3.0' } })
+    await waitForPage('example')
+    expect(instance.get('example')).toMatchObject({ suspended: false, chart: { version: '1.3.0' } })
   })
 
   describe('newer versions', () => {
@@ -579,7 +579,7 @@ describe('upgrade', () => {
     }
 
     it('can be selected or typed', async () => {
-      instance.always(versions, () => Response.json({ name: 'example', chart: instance.at('example').chart, versions: ['1.10.0', '1.2.0', '1.0.0'], newer: ['1.10.0', '1.2.0'] }))
+      instance.always(versions, () => Response.json({ name: 'example', chart: instance.get('example').chart, versions: ['1.10.0', '1.2.0', '1.0.0'], newer: ['1.10.0', '1.2.0'] }))
       const newer = await opened()
       await waitFor(() => expect([...newer.options].map((o) => o.text)).toEqual(['2 versions available', '1.10.0', '1.2.0']))
       const version = screen.getByLabelText<HTMLInputElement>('Version')
@@ -589,8 +589,8 @@ describe('upgrade', () => {
       expect(newer.value).toBe('')
       fireEvent.change(newer, { target: { value: '1.2.0' } })
       fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-      await arrived('Plan for example')
-      expect(instance.at('example').chart.version).toBe('1.2.0')
+      await waitForPage('Plan for example')
+      expect(instance.get('example').chart.version).toBe('1.2.0')
     })
 
     it('reports that there are none', async () => {
@@ -623,25 +623,25 @@ describe('upgrade', () => {
     fireEvent.change(version, { target: { value: '0.9.0' } })
     expect(screen.getByText(/This is a downgrade: 0.9.0 is older than the deployed version, 1.0.0/)).toBeTruthy()
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-    await arrived('Plan for example')
-    act(() => instance.plans('example', { ...clean, chart: { name: 'example', version: '0.9.0' } }))
+    await waitForPage('Plan for example')
+    act(() => instance.setPlan('example', { ...clean, chart: { name: 'example', version: '0.9.0' } }))
     expect(await screen.findByText('(downgrade)')).toBeTruthy()
   })
 
   it('reverts on discard', async () => {
     await upgrade()
-    await putBack()
+    await revert()
     expect(await screen.findByText('example was reverted to 1.0.0; nothing was installed')).toBeTruthy()
-    expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: {} })
+    expect(instance.get('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: {} })
   })
 
   it('does not revert another user’s change', async () => {
     await upgrade()
-    instance.charts.set('example', { ...instance.at('example'), generation: 7, chart: { ref: 'oci://registry.example.org/charts/example', version: '2.0.0' } })
-    await putBack()
+    instance.charts.set('example', { ...instance.get('example'), generation: 7, chart: { ref: 'oci://registry.example.org/charts/example', version: '2.0.0' } })
+    await revert()
     expect(await screen.findByText('example was changed by another user, so your request was not applied')).toBeTruthy()
     expect(instance.writes().length).toBe(1)
-    expect(instance.at('example').chart.version).toBe('2.0.0')
+    expect(instance.get('example').chart.version).toBe('2.0.0')
   })
 
   it('compares edits with the deployed revision', async () => {
@@ -657,7 +657,7 @@ describe('upgrade', () => {
       fireEvent.focus(replicas)
       fireEvent.change(replicas, { target: { value: n } })
       fireEvent.blur(replicas)
-      await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: Number(n) } }))
+      await waitFor(() => expect(instance.get('example').values).toEqual({ worker: { replicas: Number(n) } }))
       await waitFor(() => expect(field?.textContent).toContain(`Current: 1 · New: ${n}`))
     }
   })
@@ -669,9 +669,9 @@ describe('upgrade', () => {
     visit(instance, { page: 'plan', name: 'example' })
     await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
-    await putBack()
+    await revert()
     expect(await screen.findByText(/example was reverted to 1.0.0/)).toBeTruthy()
-    expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: { worker: { replicas: 2 } } })
+    expect(instance.get('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: { worker: { replicas: 2 } } })
   })
 
   describe('reverting a secret', () => {
@@ -685,8 +685,8 @@ describe('upgrade', () => {
       act(() => url.focus())
       fireEvent.change(url, { target: { value: secret } })
       act(() => url.blur())
-      await waitFor(() => expect(instance.at('example').generation).toBe(2))
-      act(() => instance.plans('example', clean))
+      await waitFor(() => expect(instance.get('example').generation).toBe(2))
+      act(() => instance.setPlan('example', clean))
       await screen.findByRole('button', { name: 'Install' })
       await ready()
     }
@@ -695,9 +695,9 @@ describe('upgrade', () => {
     it('restores an existing Secret', async () => {
       list([kept])
       await replaced()
-      await putBack()
+      await revert()
       expect(await screen.findByText(/example was reverted/)).toBeTruthy()
-      expect(instance.at('example').secretRefs).toEqual({ 'database.url': { name: kept.name, key: 'database.url' } })
+      expect(instance.get('example').secretRefs).toEqual({ 'database.url': { name: kept.name, key: 'database.url' } })
     })
 
     it.each([
@@ -706,7 +706,7 @@ describe('upgrade', () => {
     ])('asks for a new value if the Secret %s', async (_, secrets) => {
       list(secrets)
       await replaced()
-      await putBack()
+      await revert()
       expect(await within(dialog()).findByText(`Secret ${kept.name}, which held database.url, no longer exists`)).toBeTruthy()
       expect(screen.queryByText(/was reverted/)).toBeNull()
       expect(instance.writes().length).toBe(1)
@@ -719,7 +719,7 @@ describe('upgrade', () => {
       list([kept])
       await replaced()
       instance.once('PATCH /addon-charts/example', () => problem(409, 'conflict', 'a Secret is gone'))
-      await putBack()
+      await revert()
       expect(await within(dialog()).findByText('a Secret is gone')).toBeTruthy()
       expect(within(dialog()).getByRole('button', { name: 'Set the secret' })).toBeTruthy()
       expect(screen.queryByText(/was reverted/)).toBeNull()
@@ -736,8 +736,8 @@ describe('upgrade', () => {
       expect(await screen.findByText('example already has a pending change')).toBeTruthy()
       fireEvent.change(await screen.findByLabelText('Version'), { target: { value: '9.9.9' } })
       fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-      await arrived('Plan for example')
-      act(() => instance.put('example', { phase: 'PlanFailed', message: 'no chart 9.9.9', observedGeneration: instance.at('example').generation }))
+      await waitForPage('Plan for example')
+      act(() => instance.put('example', { phase: 'PlanFailed', message: 'no chart 9.9.9', observedGeneration: instance.get('example').generation }))
       fireEvent.click(await screen.findByRole('button', { name: 'Discard changes' }))
       return screen.getByRole('dialog', { name: 'Discard changes to example?' })
     }
@@ -748,7 +748,7 @@ describe('upgrade', () => {
       expect(await within(dialog).findByText(/revert to the deployed revision \(1.0.0\)/)).toBeTruthy()
       fireEvent.click(within(dialog).getByRole('button', { name: 'Revert' }))
       expect(await screen.findByText('example was reverted to 1.0.0; nothing was installed')).toBeTruthy()
-      expect(instance.at('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: { worker: { replicas: 1 } } })
+      expect(instance.get('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' }, values: { worker: { replicas: 1 } } })
     })
 
     it('reverts several edits', async () => {
@@ -760,13 +760,13 @@ describe('upgrade', () => {
         fireEvent.focus(replicas)
         fireEvent.change(replicas, { target: { value } })
         fireEvent.blur(replicas)
-        await waitFor(() => expect(instance.at('example').generation).toBe(6 + i))
-        act(() => instance.plans('example', clean))
+        await waitFor(() => expect(instance.get('example').generation).toBe(6 + i))
+        act(() => instance.setPlan('example', clean))
         await ready()
       }
-      await putBack()
+      await revert()
       expect(await screen.findByText('example was reverted to 1.0.0; nothing was installed')).toBeTruthy()
-      expect(instance.at('example')).toMatchObject({ suspended: false, values: { worker: { replicas: 1 } } })
+      expect(instance.get('example')).toMatchObject({ suspended: false, values: { worker: { replicas: 1 } } })
     })
 
     it('falls back to the pending change without recorded values', async () => {
@@ -775,7 +775,7 @@ describe('upgrade', () => {
       expect(await within(dialog).findByText(/reverts to the previous pending change \(1.0.0, suspended\)/)).toBeTruthy()
       fireEvent.click(within(dialog).getByRole('button', { name: 'Revert' }))
       expect(await screen.findByText('example was reverted to 1.0.0, suspended; nothing was installed')).toBeTruthy()
-      expect(instance.at('example')).toMatchObject({ suspended: true, chart: { version: '1.0.0' }, values: { worker: { replicas: 4 } } })
+      expect(instance.get('example')).toMatchObject({ suspended: true, chart: { version: '1.0.0' }, values: { worker: { replicas: 4 } } })
     })
 
     it('disables Revert without a target', async () => {
@@ -802,41 +802,41 @@ describe('upgrade', () => {
 describe('cancelling a new addon', () => {
   it('deletes it', async () => {
     instance.put('new', { suspended: true, registered: false, components: [], inputs, groups })
-    instance.charts.set('new', { ...instance.at('new') })
-    delete instance.at('new').lastAppliedChart
-    instance.plans('new', clean)
+    instance.charts.set('new', { ...instance.get('new') })
+    delete instance.get('new').lastAppliedChart
+    instance.setPlan('new', clean)
     visit(instance, { page: 'plan', name: 'new' })
     await screen.findByRole('region', { name: 'Images and ports' })
     fireEvent.click(screen.getByRole('button', { name: 'Cancel' }))
     fireEvent.click(within(screen.getByRole('dialog', { name: 'Cancel new?' })).getByRole('button', { name: 'Cancel new' }))
-    await arrived('Addons')
+    await waitForPage('Addons')
     expect(screen.getByText('new was cancelled; nothing was installed')).toBeTruthy()
     expect(instance.writes()).toEqual([['DELETE /addon-charts/new?keepValues=false&generation=1', undefined]])
   })
 
   it('keeps it if another user installed it', async () => {
     instance.put('new', { suspended: true, registered: false, components: [], inputs, groups })
-    delete instance.at('new').lastAppliedChart
-    instance.plans('new', clean)
+    delete instance.get('new').lastAppliedChart
+    instance.setPlan('new', clean)
     visit(instance, { page: 'plan', name: 'new' })
     await screen.findByRole('region', { name: 'Images and ports' })
     fireEvent.click(screen.getByRole('button', { name: 'Cancel' }))
-    const installed = { ...instance.at('new'), suspended: false, generation: 2, observedGeneration: 2, phase: 'Ready' as const, lastAppliedChart: instance.at('example').chart }
+    const installed = { ...instance.get('new'), suspended: false, generation: 2, observedGeneration: 2, phase: 'Ready' as const, lastAppliedChart: instance.get('example').chart }
     instance.charts.set('new', installed) // without a stream event
     fireEvent.click(within(screen.getByRole('dialog', { name: 'Cancel new?' })).getByRole('button', { name: 'Cancel new' }))
     expect(await screen.findByText('new was changed by another user')).toBeTruthy()
-    expect(instance.at('new')).toEqual(installed)
+    expect(instance.get('new')).toEqual(installed)
     expect(screen.queryByText(/was cancelled/)).toBeNull()
   })
 
   it('closes the dialog on a concurrent change', async () => {
     instance.put('new', { suspended: true, registered: false, components: [], inputs, groups })
-    delete instance.at('new').lastAppliedChart
-    instance.plans('new', clean)
+    delete instance.get('new').lastAppliedChart
+    instance.setPlan('new', clean)
     visit(instance, { page: 'plan', name: 'new' })
     await screen.findByRole('region', { name: 'Images and ports' })
     fireEvent.click(screen.getByRole('button', { name: 'Cancel' }))
-    act(() => instance.put('new', { suspended: false, generation: 2, observedGeneration: 2, phase: 'Ready', lastAppliedChart: instance.at('example').chart }))
+    act(() => instance.put('new', { suspended: false, generation: 2, observedGeneration: 2, phase: 'Ready', lastAppliedChart: instance.get('example').chart }))
     expect(await screen.findByText('new was changed by another user')).toBeTruthy()
     expect(screen.queryByRole('dialog')).toBeNull()
     expect(instance.writes()).toEqual([])
@@ -847,19 +847,19 @@ describe('missing chart', () => {
   const message = 'chart oci://registry.example.org/charts/example 9.9.9 not found: check reference and version'
   const mistyped = (parts = {}) => {
     instance.put('example', { suspended: true, phase: 'PlanFailed', message, chart: { ref: 'oci://registry.example.org/charts/example', version: '9.9.9' }, ...parts })
-    delete instance.at('example').plan
+    delete instance.get('example').plan
   }
 
   it('lets a new addon change its version', async () => {
     mistyped({ components: [], registered: false })
-    delete instance.at('example').lastAppliedChart
+    delete instance.get('example').lastAppliedChart
     visit(instance, { page: 'plan', name: 'example' })
     fireEvent.click(await screen.findByRole('link', { name: 'Change chart or version' }))
-    await arrived('Chart for example')
+    await waitForPage('Chart for example')
     fireEvent.change(await screen.findByLabelText('Version'), { target: { value: '1.0.0' } })
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
-    await arrived('Plan for example')
-    expect(instance.at('example')).toMatchObject({ suspended: true, chart: { version: '1.0.0' } })
+    await waitForPage('Plan for example')
+    expect(instance.get('example')).toMatchObject({ suspended: true, chart: { version: '1.0.0' } })
   })
 
   it('shows the error once for a deployed addon', async () => {
@@ -867,17 +867,17 @@ describe('missing chart', () => {
     visit(instance, { page: 'plan', name: 'example' })
     expect((await screen.findByRole('link', { name: 'Change chart or version' })).getAttribute('href')).toBe('/portal/settings/addons/addon/example/upgrade')
     expect(screen.getAllByText(message).length).toBe(1)
-    expect(why()).toBe('No plan available')
+    expect(installBlocker()).toBe('No plan available')
   })
 
   it('shows the error once on the addon page', async () => {
     mistyped({ components: [], registered: false })
-    delete instance.at('example').lastAppliedChart
+    delete instance.get('example').lastAppliedChart
     visit(instance, { page: 'addon', name: 'example' })
     fireEvent.click(await screen.findByRole('button', { name: 'Change chart or version' }))
-    await arrived('Chart for example')
+    await waitForPage('Chart for example')
     act(() => window.history.back())
-    await arrived('example')
+    await waitForPage('example')
     await screen.findByRole('button', { name: 'Change chart or version' })
     expect(screen.getAllByText(message).length).toBe(1)
   })
@@ -888,14 +888,14 @@ it('blocks Install while the stream lags the last write', async () => {
   visit(instance, { page: 'plan', name: 'example' })
   const replicas = await screen.findByLabelText('Replicas')
   await ready()
-  const old = instance.at('example')
-  instance.tell = () => undefined // suppress stream events
+  const old = instance.get('example')
+  instance.notify = () => undefined // suppress stream events
   fireEvent.focus(replicas)
   fireEvent.change(replicas, { target: { value: '3' } })
   fireEvent.blur(replicas)
-  await waitFor(() => expect(instance.at('example').generation).toBe(6))
-  act(() => instance.say('/addon-charts/example/events', 'addon', old))
-  await waitFor(() => expect(why()).toBe('Planning in progress'))
+  await waitFor(() => expect(instance.get('example').generation).toBe(6))
+  act(() => instance.emit('/addon-charts/example/events', 'addon', old))
+  await waitFor(() => expect(installBlocker()).toBe('Planning in progress'))
   fireEvent.click(install())
   expect(instance.writes().length).toBe(1)
 })
@@ -920,7 +920,7 @@ describe('after navigating away', () => {
     fireEvent.click(install())
     await waitFor(() => expect(instance.writes().length).toBe(1))
     elsewhere()
-    await arrived('Rules')
+    await waitForPage('Rules')
     release()
     await act(() => vi.advanceTimersByTimeAsync(100))
     expect(window.location.pathname).toBe('/portal/settings/addons/rules')
@@ -933,7 +933,7 @@ describe('after navigating away', () => {
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
     await waitFor(() => expect(instance.writes().length).toBe(1))
     elsewhere()
-    await arrived('Rules')
+    await waitForPage('Rules')
     release()
     expect(await screen.findByText('Could not plan the change to example: the cluster refused the addon')).toBeTruthy()
     expect(window.location.pathname).toBe('/portal/settings/addons/rules')
@@ -947,7 +947,7 @@ describe('after navigating away', () => {
     fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
     await waitFor(() => expect(instance.writes().length).toBe(1))
     elsewhere()
-    await arrived('Rules')
+    await waitForPage('Rules')
     release()
     expect(await screen.findByText('Addon more already exists; nothing was added')).toBeTruthy()
     expect(window.location.pathname).toBe('/portal/settings/addons/rules')
@@ -963,7 +963,7 @@ describe('chart URL query string', () => {
   it.each(['list', 'addon', 'plan', 'upgrade'] as const)('is hidden on the %s page', async (page) => {
     visit(instance, page === 'list' ? { page } : { page, name: 'example' })
     await screen.findAllByText((_, el) => el?.textContent.includes('example-1.0.0.tgz?…') ?? false)
-    expect(everywhere()).not.toContain('canary-94')
+    expect(allPageText()).not.toContain('canary-94')
   })
 
   it('is preserved if the URL is unchanged', async () => {
@@ -988,7 +988,7 @@ describe('chart URL query string', () => {
 
 it('offers Secrets kept from a previous install', async () => {
   instance.put('again', { suspended: true, phase: 'Planned', inputs, groups })
-  const { lastAppliedChart, ...doc } = instance.at('again')
+  const { lastAppliedChart, ...doc } = instance.get('again')
   expect(lastAppliedChart).toBeTruthy()
   instance.charts.set('again', doc)
   const made = (name: string, createdAt: string, keys: string[]) => ({ name: `zaentrum-addon-again-values-${name}`, keys, createdAt, kept: true, generated: false, referenced: [], seen: true })
@@ -1006,7 +1006,7 @@ it('offers Secrets kept from a previous install', async () => {
 
 describe('concurrent changes', () => {
   const theirs = (replicas: number) => {
-    const doc = instance.at('example')
+    const doc = instance.get('example')
     act(() => instance.put('example', { values: { worker: { replicas } }, suspended: true, generation: doc.generation + 1, observedGeneration: doc.generation + 1 }))
   }
   const opened = async () => {
@@ -1027,8 +1027,8 @@ describe('concurrent changes', () => {
     await ready()
     act(() => replicas.focus())
     fireEvent.change(replicas, { target: { value: '3' } })
-    await waitFor(() => expect(instance.at('example').values).toEqual({ worker: { replicas: 3 } }))
-    act(() => instance.plans('example', clean))
+    await waitFor(() => expect(instance.get('example').values).toEqual({ worker: { replicas: 3 } }))
+    act(() => instance.setPlan('example', clean))
     await ready()
     expect(document.activeElement).toBe(replicas)
     theirs(4)
@@ -1046,7 +1046,7 @@ describe('concurrent changes', () => {
     await waitFor(() => expect(elsewhere()).toBeTruthy())
     expect(replicas.value).toBe('3')
     act(() => replicas.blur())
-    expect(instance.at('example').values).toEqual({ worker: { replicas: 2 } })
+    expect(instance.get('example').values).toEqual({ worker: { replicas: 2 } })
     expect(instance.writes()).toEqual([])
   })
 

@@ -1,33 +1,33 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import { ApiError, asApiError } from '../api/problem'
 import type { AddonChart, Install } from '../api/types'
-import { changedSince, Changing, type Cancelled } from '../flow/change'
-import { errorsOf, refusals } from '../flow/errors'
-import { asksHistory, beforeText, NotPutBack, targetOf, type Target } from '../flow/putback'
-import { counted, rowsOf } from '../flow/rows'
-import { useAddon, useLasting, useRead } from '../flow/watch'
-import { fieldAt, readForm, Unsaved } from '../form'
-import { rest } from '../form/editing'
-import { useHere, useRouter } from '../router'
+import { conflictingGeneration, ChangeController, type CancelResult } from '../flow/change'
+import { parseValuesErrors, countBlockers } from '../flow/errors'
+import { needsHistory, describeSpec, RevertError, revertTarget, type RevertTarget } from '../flow/putback'
+import { countByOp, planRows } from '../flow/rows'
+import { useAddon, useDelayedFlag, useFetch } from '../flow/watch'
+import { fieldAt, buildForm, UnsavedTracker } from '../form'
+import { extraValuesId } from '../form/editing'
+import { useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
-import { Bones, Button, count, Dialog, Notice, useAnnounce } from '../ui'
+import { Skeleton, Button, count, Dialog, Notice, useAnnounce } from '../ui'
 import { Inputs } from './inputs'
-import { Freshness, Head, OperatorAway, PhaseBadge, Problem } from './parts'
-import { lead, PlanView } from './plan'
+import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice } from './parts'
+import { revealAndFocus, PlanView } from './plan'
 
 /** Shows an addon's plan next to its inputs, and lets the user install or discard it. */
 export default function ChangePage({ name, mode }: { name: string; mode: 'plan' | 'values' }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   const title = mode === 'values' ? `Values for ${name}` : `Plan for ${name}`
   const head = (
-    <Head
+    <PageHeader
       title={title}
       pageKey={`${mode}/${name}`}
       back={{ to: { page: 'addon', name }, text: name }}
       badge={
         <>
           {doc ? <PhaseBadge addon={doc} /> : null}
-          <Freshness stream={stream} onRefresh={refresh} />
+          <StreamStatus stream={stream} onRefresh={refresh} />
         </>
       }
     />
@@ -46,14 +46,14 @@ export default function ChangePage({ name, mode }: { name: string; mode: 'plan' 
     return (
       <>
         {head}
-        {error ? <Problem error={error} onAgain={refresh} /> : <Loading />}
+        {error ? <ErrorNotice error={error} onRetry={refresh} /> : <Loading />}
       </>
     )
   }
   return (
     <>
       {head}
-      {error ? <Problem error={error} onAgain={refresh} /> : null}
+      {error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       <Body doc={doc} mode={mode} connected={stream === 'live'} />
     </>
   )
@@ -63,178 +63,178 @@ function Loading() {
   return (
     <div className="card">
       <div className="card-body">
-        <Bones label="Loading the plan" lines={8} />
+        <Skeleton label="Loading the plan" lines={8} />
       </div>
     </div>
   )
 }
 
-const lookFirst = 'Another user changed the addon. Load their changes first.'
+const conflictReason = 'Another user changed the addon. Load their changes first.'
 
-const wrongInput = '.form [aria-invalid="true"]'
+const invalidInputSelector = '.form [aria-invalid="true"]'
 
 /** The open confirmation dialog, with the addon as it was when the dialog opened. */
-type Asking = { what: 'install' | 'cancel'; doc: AddonChart } | undefined
+type Confirmation = { what: 'install' | 'cancel'; doc: AddonChart } | undefined
 
 function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'values'; connected: boolean }) {
-  const { api, begun, flash } = useServices()
+  const { api, pendingChanges, flash } = useServices()
   const { go } = useRouter()
-  const here = useHere()
+  const isCurrentPage = useIsCurrentPage()
   const announce = useAnnounce()
   const name = doc.name
-  const changing = useMemo(() => Changing.of(api, name, begun), [api, name, begun])
-  const state = useSyncExternalStore(changing.subscribe, changing.now)
-  const [unsaved] = useState(() => new Unsaved())
-  const unsent = useSyncExternalStore(unsaved.subscribe, unsaved.now)
-  const [asking, setAsking] = useState<Asking>()
+  const controller = useMemo(() => ChangeController.of(api, name, pendingChanges), [api, name, pendingChanges])
+  const state = useSyncExternalStore(controller.subscribe, controller.getSnapshot)
+  const [unsaved] = useState(() => new UnsavedTracker())
+  const unsent = useSyncExternalStore(unsaved.subscribe, unsaved.getSnapshot)
+  const [confirmation, setConfirmation] = useState<Confirmation>()
   const [canceling, setCanceling] = useState(false)
   const [problem, setProblem] = useState<ApiError>()
   const busy = state.writing || state.installing || canceling
 
   // A layout effect runs before the user can type.
-  useLayoutEffect(() => changing.begin(doc), [changing, doc])
+  useLayoutEffect(() => controller.begin(doc), [controller, doc])
   useEffect(() => {
     // Adopt other users' changes only if there are no unsaved edits and no open dialog.
-    const untouched = unsaved.now() === 'nothing' && asking === undefined && !canceling
-    if (changing.seen(doc, untouched) === 'adopted') announce(`Another user changed ${name}. Showing the latest version.`)
-  }, [changing, unsaved, doc, state.writing, asking, canceling, announce, name])
+    const untouched = unsaved.getSnapshot() === 'nothing' && confirmation === undefined && !canceling
+    if (controller.observe(doc, untouched) === 'adopted') announce(`Another user changed ${name}. Showing the latest version.`)
+  }, [controller, unsaved, doc, state.writing, confirmation, canceling, announce, name])
 
   useEffect(() => {
     const warn = (e: BeforeUnloadEvent) => {
-      if (unsaved.now() !== 'nothing' || changing.now().writing) e.preventDefault()
+      if (unsaved.getSnapshot() !== 'nothing' || controller.getSnapshot().writing) e.preventDefault()
     }
-    const leave = () => changing.leave(unsaved.send)
+    const leave = () => controller.flushOnUnload(unsaved.send)
     window.addEventListener('beforeunload', warn)
     window.addEventListener('pagehide', leave)
     return () => {
       window.removeEventListener('beforeunload', warn)
       window.removeEventListener('pagehide', leave)
     }
-  }, [changing, unsaved])
+  }, [controller, unsaved])
   // If a write fails after navigation, report it on the next page.
   useEffect(
     () => () => {
-      void changing.unseen().then((err) => {
-        if (err && !here()) flash({ kind: 'bad', text: `Your last edit to ${name} was not saved: ${err.message}`, hint: err.hint })
+      void controller.unreportedError().then((err) => {
+        if (err && !isCurrentPage()) flash({ kind: 'bad', text: `Your last edit to ${name} was not saved: ${err.message}`, hint: err.hint })
       })
     },
-    [changing, here, flash, name],
+    [controller, isCurrentPage, flash, name],
   )
 
-  useReconnected(connected, changing, unsaved)
+  useRetryOnReconnect(connected, controller, unsaved)
   // Clear the error once the failed edit is discarded or undone.
   const failed = unsent === 'failed'
   useEffect(() => {
     if (!failed) return
     return () => {
-      if (!changing.now().writing) changing.over()
+      if (!controller.getSnapshot().writing) controller.clearError()
     }
-  }, [failed, changing])
+  }, [failed, controller])
 
   // The stream may briefly lag our last write. If it stays behind, the addon was recreated.
-  const another = useLasting(changing.isOld(doc), 10)
+  const recreated = useDelayedFlag(controller.isStale(doc), 10)
   useEffect(() => {
-    if (another) changing.accept(doc)
-  }, [another, changing, doc])
+    if (recreated) controller.accept(doc)
+  }, [recreated, controller, doc])
 
   const planned = doc.observedGeneration >= doc.generation && !!doc.phase
-  const current = planned && !state.writing && !changing.isOld(doc)
-  const slow = useLasting(!current, 1)
-  const refused = refusals(doc.plan)
+  const current = planned && !state.writing && !controller.isStale(doc)
+  const slow = useDelayedFlag(!current, 1)
+  const refused = countBlockers(doc.plan)
   useEffect(() => {
     if (!current || !doc.suspended) return
     if (refused > 0) announce(`The plan is refused, ${count(refused, 'reason')}`)
     else if (doc.phase === 'Planned') announce('The plan is ready to install')
   }, [current, refused, doc.suspended, doc.phase, doc.observedGeneration, announce])
 
-  const runs = doc.lastAppliedChart !== undefined
-  const whyNot = whyNotInstalled(doc, { current, writing: state.writing, elsewhere: state.elsewhere, unsent: unsent === 'failed' })
+  const deployed = doc.lastAppliedChart !== undefined
+  const disabledReason = installBlocker(doc, { current, writing: state.writing, conflict: state.conflict, unsent: unsent === 'failed' })
 
   const install = useCallback(async () => {
-    setAsking(undefined)
-    if (await changing.install(doc)) {
+    setConfirmation(undefined)
+    if (await controller.install(doc)) {
       unsaved.drop()
       announce(`${name} is being installed`)
-      if (here()) go({ page: 'addon', name })
-    } else if (!here()) {
-      const { error } = changing.now()
+      if (isCurrentPage()) go({ page: 'addon', name })
+    } else if (!isCurrentPage()) {
+      const { error } = controller.getSnapshot()
       flash({ kind: 'warn', text: `${name} was not installed: ${error?.message ?? 'the plan has changed'}`, hint: error?.hint })
     }
-  }, [changing, unsaved, doc, announce, go, here, flash, name])
+  }, [controller, unsaved, doc, announce, go, isCurrentPage, flash, name])
 
-  const rows = doc.plan ? counted(rowsOf(doc.plan)) : undefined
+  const rows = doc.plan ? countByOp(planRows(doc.plan)) : undefined
   const destroys = (rows?.delete ?? 0) > 0
-  const leadTo = (wrong: HTMLElement | null) => {
-    if (wrong) lead(wrong)
+  const focusInvalid = (invalid: HTMLElement | null) => {
+    if (invalid) revealAndFocus(invalid)
     announce('Fix this input before installing')
   }
-  const decide = () => {
+  const onInstallClick = () => {
     // Invalid fields were never sent, so the plan does not include them.
-    const wrong = document.querySelector<HTMLElement>(wrongInput)
-    if (wrong) return leadTo(wrong)
+    const invalid = document.querySelector<HTMLElement>(invalidInputSelector)
+    if (invalid) return focusInvalid(invalid)
     // Pending edits produce a new plan, which the user must review first.
     const fine = unsaved.send()
-    if (changing.now().writing) announce('Saving your edits. Review the updated plan before installing.')
-    else if (!fine) requestAnimationFrame(() => leadTo(document.querySelector<HTMLElement>(wrongInput)))
-    else if (destroys) setAsking({ what: 'install', doc })
+    if (controller.getSnapshot().writing) announce('Saving your edits. Review the updated plan before installing.')
+    else if (!fine) requestAnimationFrame(() => focusInvalid(document.querySelector<HTMLElement>(invalidInputSelector)))
+    else if (destroys) setConfirmation({ what: 'install', doc })
     else void install()
   }
 
-  const back = useTarget(doc, changing)
-  const cancel = useCancel(changing, back.installs, (err) => setProblem(err))
-  const deletes = doc.suspended && !runs
-  const asked = asking?.doc ?? doc
-  const gives = async () => {
+  const back = useRevertTarget(doc, controller)
+  const cancel = useCancel(controller, back.installs, (err) => setProblem(err))
+  const deletes = doc.suspended && !deployed
+  const asked = confirmation?.doc ?? doc
+  const confirmCancel = async () => {
     setProblem(undefined)
     setCanceling(true)
     const done = await cancel(asked)
     setCanceling(false)
     if (!done) {
       // If the page is still open, the dialog shows the error.
-      if (!here()) flash({ kind: 'warn', text: `${name} was not ${asked.lastAppliedChart ? 'reverted' : 'cancelled'}. Check its status.` })
+      if (!isCurrentPage()) flash({ kind: 'warn', text: `${name} was not ${asked.lastAppliedChart ? 'reverted' : 'cancelled'}. Check its status.` })
       return
     }
     unsaved.drop() // otherwise unmounting would send the discarded edits
-    setAsking(undefined)
+    setConfirmation(undefined)
     flash(done)
-    if (here()) go(asked.lastAppliedChart ? { page: 'addon', name } : { page: 'list' })
+    if (isCurrentPage()) go(asked.lastAppliedChart ? { page: 'addon', name } : { page: 'list' })
   }
 
-  const form = useMemo(() => readForm(doc.inputs ?? [], doc.groups ?? []), [doc.inputs, doc.groups])
+  const form = useMemo(() => buildForm(doc.inputs ?? [], doc.groups ?? []), [doc.inputs, doc.groups])
   const fieldOf = useCallback(
     (path: string) => {
       if (path === '') return undefined
       const field = fieldAt(form, path) ?? form.fields.find((f) => f.input.path.startsWith(`${path}.`)) // or a group's first field
-      return field?.id ?? rest
+      return field?.id ?? extraValuesId
     },
     [form],
   )
 
-  const stay = () => {
-    setAsking(undefined)
+  const closeDialog = () => {
+    setConfirmation(undefined)
     setProblem(undefined)
   }
   /** The field of the missing secret that blocked the revert. */
-  const lost = problem instanceof NotPutBack ? fieldOf(problem.secret) : undefined
-  const anew = () => {
-    stay()
+  const lost = problem instanceof RevertError ? fieldOf(problem.secret) : undefined
+  const focusMissingSecret = () => {
+    closeDialog()
     // Wait until the dialog has restored focus.
     requestAnimationFrame(() => {
       const control = document.getElementById(lost ?? '')
-      if (control) lead(control)
+      if (control) revealAndFocus(control)
     })
   }
 
   return (
     <>
-      {state.elsewhere !== undefined ? (
+      {state.conflict !== undefined ? (
         <Notice kind="warn" live title={`${name} was changed by another user`}>
-          <p>It is now at generation {state.elsewhere}. Nothing was overwritten. Your unsaved edits are kept so you can retry them.</p>
+          <p>It is now at generation {state.conflict}. Nothing was overwritten. Your unsaved edits are kept so you can retry them.</p>
           <div className="row">
             <Button
               small
               onClick={() => {
-                changing.accept(doc)
+                controller.accept(doc)
                 announce('Showing the latest plan')
               }}
             >
@@ -243,9 +243,9 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
           </div>
         </Notice>
       ) : null}
-      {state.moved ? <Notice kind="warn" live title="The plan has changed. Review it again before installing." /> : null}
-      {state.error ? <Problem error={state.error} /> : null}
-      <OperatorAway doc={doc} />
+      {state.planChanged ? <Notice kind="warn" live title="The plan has changed. Review it again before installing." /> : null}
+      {state.error ? <ErrorNotice error={state.error} /> : null}
+      <OperatorLagNotice doc={doc} />
       {!doc.suspended && mode === 'plan' ? (
         <Notice title={`The plan for ${name} is already installed`}>
           <div className="row">
@@ -260,30 +260,30 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
           {doc.suspended || mode === 'plan' ? <PlanPart doc={doc} planned={planned} fieldOf={fieldOf} /> : <Unchanged doc={doc} />}
         </div>
         <div className="stack wide">
-          <Inputs doc={doc} values={state.values ?? doc.values} changing={changing} before={back.target?.runs ? back.target.to : undefined} unsaved={unsaved} failure={state.error?.message ?? (state.elsewhere === undefined ? undefined : 'Another user changed the addon')} busy={state.writing} disabled={doc.deleting === true || state.installing || state.elsewhere !== undefined} />
+          <Inputs doc={doc} values={state.values ?? doc.values} controller={controller} before={back.target?.deployed ? back.target.to : undefined} unsaved={unsaved} failure={state.error?.message ?? (state.conflict === undefined ? undefined : 'Another user changed the addon')} busy={state.writing} disabled={doc.deleting === true || state.installing || state.conflict !== undefined} />
         </div>
       </div>
       {doc.suspended ? (
         <div className="bar" role="group" aria-label="plan actions">
-          <Button look="primary" whyNot={busy && !whyNot ? 'Please wait' : whyNot} showWhy={false} onClick={decide}>
+          <Button variant="primary" disabledReason={busy && !disabledReason ? 'Please wait' : disabledReason} showReason={false} onClick={onInstallClick}>
             Install
           </Button>
-          <Button whyNot={busy ? 'Please wait' : state.elsewhere === undefined ? undefined : lookFirst} showWhy={false} onClick={() => setAsking({ what: 'cancel', doc })}>
+          <Button disabledReason={busy ? 'Please wait' : state.conflict === undefined ? undefined : conflictReason} showReason={false} onClick={() => setConfirmation({ what: 'cancel', doc })}>
             {deletes ? 'Cancel' : 'Discard changes'}
           </Button>
           <p className="bar-status small soft" aria-live="polite">
-            {state.installing ? 'Starting the install' : (whyNot ?? 'Nothing changes until you install')}
+            {state.installing ? 'Starting the install' : (disabledReason ?? 'Nothing changes until you install')}
           </p>
         </div>
       ) : null}
-      {asking?.what === 'install' && state.elsewhere === undefined ? (
+      {confirmation?.what === 'install' && state.conflict === undefined ? (
         <Dialog
           title={`Install this plan for ${name}?`}
-          onClose={() => setAsking(undefined)}
+          onClose={() => setConfirmation(undefined)}
           foot={
             <>
-              <Button onClick={() => setAsking(undefined)}>No</Button>
-              <Button look="danger" onClick={() => void install()}>
+              <Button onClick={() => setConfirmation(undefined)}>No</Button>
+              <Button variant="danger" onClick={() => void install()}>
                 Install
               </Button>
             </>
@@ -300,27 +300,27 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
           </ul>
         </Dialog>
       ) : null}
-      {asking?.what === 'cancel' && state.elsewhere === undefined ? (
+      {confirmation?.what === 'cancel' && state.conflict === undefined ? (
         <Dialog
           title={deletes ? `Cancel ${name}?` : `Discard changes to ${name}?`}
-          onClose={stay}
+          onClose={closeDialog}
           foot={
             <>
-              <Button onClick={stay}>No</Button>
-              {lost === undefined ? null : <Button onClick={anew}>Set the secret</Button>}
+              <Button onClick={closeDialog}>No</Button>
+              {lost === undefined ? null : <Button onClick={focusMissingSecret}>Set the secret</Button>}
               <Button
-                look={deletes ? 'danger' : 'primary'}
-                whyNot={canceling ? 'Please wait' : deletes || back.target ? undefined : back.looking ? 'Loading the deployed revision' : 'No known revision to revert to'}
-                showWhy={false}
-                onClick={() => void gives()}
+                variant={deletes ? 'danger' : 'primary'}
+                disabledReason={canceling ? 'Please wait' : deletes || back.target ? undefined : back.loading ? 'Loading the deployed revision' : 'No known revision to revert to'}
+                showReason={false}
+                onClick={() => void confirmCancel()}
               >
                 {deletes ? `Cancel ${name}` : 'Revert'}
               </Button>
             </>
           }
         >
-          {problem ? <Problem error={problem} title={deletes ? `Could not cancel ${name}` : `Could not revert ${name}`} /> : null}
-          {deletes ? <p>This addon was never installed. Its plan and the secrets you entered will be deleted.</p> : <GoesBack doc={doc} target={back.target} looking={back.looking} error={back.error} />}
+          {problem ? <ErrorNotice error={problem} title={deletes ? `Could not cancel ${name}` : `Could not revert ${name}`} /> : null}
+          {deletes ? <p>This addon was never installed. Its plan and the secrets you entered will be deleted.</p> : <RevertSummary doc={doc} target={back.target} loading={back.loading} error={back.error} />}
         </Dialog>
       ) : null}
     </>
@@ -329,69 +329,69 @@ function Body({ doc, mode, connected }: { doc: AddonChart; mode: 'plan' | 'value
 
 const none: Install[] = []
 
-interface Back {
-  target: Target | undefined
+interface RevertInfo {
+  target: RevertTarget | undefined
   installs: Install[]
-  looking: boolean
+  loading: boolean
   error: ApiError | undefined
 }
 
 /** Finds the revert target, loading the history if the change was not started in this tab. */
-function useTarget(doc: AddonChart, changing: Changing): Back {
+function useRevertTarget(doc: AddonChart, controller: ChangeController): RevertInfo {
   const { api } = useServices()
   const { name } = doc
-  const before = changing.canPutBack()
-  const asks = asksHistory(doc, before)
-  const runs = doc.lastAppliedChart?.digest
+  const before = controller.original()
+  const needed = needsHistory(doc, before)
+  const deployed = doc.lastAppliedChart?.digest
   // eslint-disable-next-line react-hooks/exhaustive-deps -- reload after an install
-  const { doc: history, error } = useRead(useMemo(() => (asks ? (signal: AbortSignal) => api.history(name, signal) : undefined), [api, name, asks, runs]))
-  const looking = asks && !history && !error
+  const { doc: history, error } = useFetch(useMemo(() => (needed ? (signal: AbortSignal) => api.history(name, signal) : undefined), [api, name, needed, deployed]))
+  const loading = needed && !history && !error
   const installs = history?.installs ?? none
-  const target = useMemo(() => (looking ? undefined : targetOf(doc, before, installs)), [looking, doc, before, installs])
-  return { target, installs, looking, error }
+  const target = useMemo(() => (loading ? undefined : revertTarget(doc, before, installs)), [loading, doc, before, installs])
+  return { target, installs, loading, error }
 }
 
-function GoesBack({ doc, target, looking, error }: Omit<Back, 'installs'> & { doc: AddonChart }) {
+function RevertSummary({ doc, target, loading, error }: Omit<RevertInfo, 'installs'> & { doc: AddonChart }) {
   const { name } = doc
-  const runs = doc.lastAppliedChart?.version ?? 'unknown version'
-  if (target?.runs) {
-    const asked = target.to.chart.version ?? runs
-    return asked === runs ? (
-      <p>The chart, values and secrets revert to the deployed revision ({runs}). Nothing restarts.</p>
+  const deployed = doc.lastAppliedChart?.version ?? 'unknown version'
+  if (target?.deployed) {
+    const asked = target.to.chart.version ?? deployed
+    return asked === deployed ? (
+      <p>The chart, values and secrets revert to the deployed revision ({deployed}). Nothing restarts.</p>
     ) : (
       <p>
-        The chart, values and secrets revert to the previous desired version, {asked} (deployed: {runs}). This change was never installed.
+        The chart, values and secrets revert to the previous desired version, {asked} (deployed: {deployed}). This change was never installed.
       </p>
     )
   }
-  if (looking) return <p>Loading the deployed revision of {name}</p>
+  if (loading) return <p>Loading the deployed revision of {name}</p>
   const unknown = error ? `Cannot read the history of ${name}: ${error.message}.` : `The deployed values of ${name} were not recorded because they were too large or contained a secret.`
   if (!target) return <p>{unknown} Set the values you want and install them instead.</p>
   return (
     <p>
-      {unknown} The addon reverts to the previous pending change ({beforeText(target.to)}). The deployed revision ({runs}) keeps running.
+      {unknown} The addon reverts to the previous pending change ({describeSpec(target.to)}). The deployed revision ({deployed}) keeps running.
     </p>
   )
 }
 
 /** After a reconnect, clears connection errors and retries failed edits, at most once per successful write. */
-function useReconnected(connected: boolean, changing: Changing, unsaved: Unsaved) {
+function useRetryOnReconnect(connected: boolean, controller: ChangeController, unsaved: UnsavedTracker) {
   /** Our generation at the time of the last retry. */
   const tried = useRef<number>(undefined)
   const was = useRef(connected)
   useEffect(() => {
     const back = connected && !was.current
     was.current = connected
-    const { writing, elsewhere, error, own } = changing.now()
+    const { writing, conflict, error, ownGeneration } = controller.getSnapshot()
     // Rejected writes would fail again, and conflicts need the user's review.
-    const away = error?.code === 'unreachable' || error?.code === 'no-provider'
-    if (!back || writing || elsewhere !== undefined || !away) return
-    if (unsaved.now() !== 'failed') changing.over()
-    else if (tried.current !== own) {
-      tried.current = own
-      unsaved.again()
+    const offline = error?.code === 'unreachable' || error?.code === 'no-provider'
+    if (!back || writing || conflict !== undefined || !offline) return
+    if (unsaved.getSnapshot() !== 'failed') controller.clearError()
+    else if (tried.current !== ownGeneration) {
+      tried.current = ownGeneration
+      unsaved.retryFailed()
     }
-  }, [connected, changing, unsaved])
+  }, [connected, controller, unsaved])
 }
 
 function PlanPart({ doc, planned, fieldOf }: { doc: AddonChart; planned: boolean; fieldOf: (path: string) => string | undefined }) {
@@ -417,43 +417,43 @@ function Unchanged({ doc }: { doc: AddonChart }) {
 }
 
 /** Returns why the Install button is disabled, if it is. */
-export function whyNotInstalled(doc: AddonChart, now: { current: boolean; writing: boolean; elsewhere: number | undefined; unsent: boolean }): string | undefined {
+export function installBlocker(doc: AddonChart, now: { current: boolean; writing: boolean; conflict: number | undefined; unsent: boolean }): string | undefined {
   if (doc.deleting) return 'The addon is being removed'
-  if (now.elsewhere !== undefined) return lookFirst
+  if (now.conflict !== undefined) return conflictReason
   if (now.writing) return 'Saving your edits'
   if (now.unsent) return 'You have unsaved edits'
   if (!now.current) return 'Planning in progress'
   // The plan view shows the details.
   if (!doc.plan) return 'No plan available'
   if (doc.phase === 'Failed') return 'The plan could not be applied'
-  const errors = errorsOf(doc.plan)
-  const refused = refusals(doc.plan)
+  const errors = parseValuesErrors(doc.plan)
+  const refused = countBlockers(doc.plan)
   if (refused === 0) return doc.phase === 'PlanFailed' ? 'The plan is refused' : undefined
   if (errors.length === refused) return errors.every((e) => e.message.startsWith('is required')) ? `${count(errors.length, 'input')} missing` : count(errors.length, 'values error')
   return `The plan is refused (${refused})`
 }
 
 /** Returns a function that discards the pending change and resolves to a flash message on success. */
-function useCancel(changing: Changing, installs: Install[], failed: (err: ApiError) => void) {
-  const { api, begun } = useServices()
+function useCancel(controller: ChangeController, installs: Install[], failed: (err: ApiError) => void) {
+  const { api, pendingChanges } = useServices()
   return async (now: AddonChart) => {
     const { name } = now
     try {
       if (!now.lastAppliedChart) {
         // The displayed addon may lag our last write.
-        const generation = Math.max(now.generation, changing.now().own)
+        const generation = Math.max(now.generation, controller.getSnapshot().ownGeneration)
         try {
           await api.remove(name, false, generation)
         } catch (err) {
-          const theirs = await changedSince(api, name, generation, asApiError(err))
+          const theirs = await conflictingGeneration(api, name, generation, asApiError(err))
           if (theirs === undefined) throw err
-          changing.theirs(theirs)
+          controller.markConflict(theirs)
           return undefined
         }
-        begun.delete(name)
+        pendingChanges.delete(name)
         return { kind: 'good' as const, text: `${name} was cancelled; nothing was installed` }
       }
-      return told(name, await changing.cancel(now, installs), failed)
+      return cancelMessage(name, await controller.cancel(now, installs), failed)
     } catch (err) {
       failed(asApiError(err))
       return undefined
@@ -461,12 +461,12 @@ function useCancel(changing: Changing, installs: Install[], failed: (err: ApiErr
   }
 }
 
-function told(name: string, { came, to }: Cancelled, failed: (err: ApiError) => void) {
-  switch (came) {
+function cancelMessage(name: string, { outcome, to }: CancelResult, failed: (err: ApiError) => void) {
+  switch (outcome) {
     case 'reverted':
-      return { kind: 'good' as const, text: `${name} was reverted to ${beforeText(to)}; nothing was installed` }
+      return { kind: 'good' as const, text: `${name} was reverted to ${describeSpec(to)}; nothing was installed` }
     case 'unchanged':
-      return { kind: 'good' as const, text: `${name} is unchanged (${beforeText(to)}); nothing was installed` }
+      return { kind: 'good' as const, text: `${name} is unchanged (${describeSpec(to)}); nothing was installed` }
     case 'installed':
       return { kind: 'info' as const, text: `${name} is already being installed` }
     case 'conflict':
@@ -475,7 +475,7 @@ function told(name: string, { came, to }: Cancelled, failed: (err: ApiError) => 
       failed(new ApiError({ status: 0, code: 'conflict', detail: `The deployed values of ${name} were not recorded`, hint: 'Set the values you want and install them instead' }))
       return undefined
     default:
-      failed(came)
+      failed(outcome)
       return undefined
   }
 }

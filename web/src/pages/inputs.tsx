@@ -1,10 +1,10 @@
 import { useMemo } from 'react'
 import type { AddonChart, ValuesSecret } from '../api/types'
-import type { Changing } from '../flow/change'
-import { errorsOf } from '../flow/errors'
-import type { Earlier } from '../flow/putback'
-import { useRead } from '../flow/watch'
-import { InstallForm, type Unsaved } from '../form'
+import type { ChangeController } from '../flow/change'
+import { parseValuesErrors } from '../flow/errors'
+import type { AddonSpec } from '../flow/putback'
+import { useFetch } from '../flow/watch'
+import { InstallForm, type UnsavedTracker } from '../form'
 import { useServices } from '../services'
 import { Notice } from '../ui'
 
@@ -14,34 +14,34 @@ interface Props {
   doc: AddonChart
   /** Includes optimistic updates. */
   values: AddonChart['values']
-  changing: Changing
-  unsaved: Unsaved
+  controller: ChangeController
+  unsaved: UnsavedTracker
   /** Why the last write failed. */
   failure: string | undefined
   /** The deployed spec, if known. */
-  before: Earlier | undefined
+  before: AddonSpec | undefined
   busy: boolean
   disabled: boolean
 }
 
 /** Connects the install form to the API. */
-export function Inputs({ doc, values, changing, before, unsaved, failure, busy, disabled }: Props) {
+export function Inputs({ doc, values, controller, before, unsaved, failure, busy, disabled }: Props) {
   const { api } = useServices()
   const { name } = doc
   const secret = (doc.inputs ?? []).some((i) => i.secret)
-  const kept = useRead(useMemo(() => (secret ? (signal: AbortSignal) => api.valuesSecrets(name, signal) : undefined), [api, name, secret]))
-  const errors = useMemo(() => errorsOf(doc.plan), [doc.plan])
+  const kept = useFetch(useMemo(() => (secret ? (signal: AbortSignal) => api.valuesSecrets(name, signal) : undefined), [api, name, secret]))
+  const errors = useMemo(() => parseValuesErrors(doc.plan), [doc.plan])
   const secrets = kept.doc?.secrets ?? none
   return (
     <>
-      {doc.lastAppliedChart ? null : <FromBefore doc={doc} secrets={secrets} />}
-      <InstallForm doc={doc} values={values} errors={errors} kept={secrets} before={before} unsaved={unsaved} failure={failure} busy={busy} disabled={disabled} onSent={changing.onSent} onChange={changing.edit} />
+      {doc.lastAppliedChart ? null : <KeptSecretsNotice doc={doc} secrets={secrets} />}
+      <InstallForm doc={doc} values={values} errors={errors} kept={secrets} before={before} unsaved={unsaved} failure={failure} busy={busy} disabled={disabled} onSent={controller.onSent} onChange={controller.edit} />
     </>
   )
 }
 
 /** Points out unused secrets that were kept from a previous install with the same name. */
-function FromBefore({ doc, secrets }: { doc: AddonChart; secrets: ValuesSecret[] }) {
+function KeptSecretsNotice({ doc, secrets }: { doc: AddonChart; secrets: ValuesSecret[] }) {
   const there = new Set(secrets.filter((s) => s.kept && !s.generated).flatMap((s) => s.keys))
   const left = (doc.inputs ?? []).filter((i) => i.secret && !i.keys && there.has(i.path) && !Object.hasOwn(doc.secretRefs, i.path)).map((i) => i.path)
   if (left.length === 0) return null

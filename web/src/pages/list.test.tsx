@@ -1,14 +1,14 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { fakeClock } from '../testing/clock'
-import { Instance, json, problem } from '../testing/instance'
-import { arrived, visit } from '../testing/visit'
+import { FakeServer, json, problem } from '../testing/instance'
+import { waitForPage, visit } from '../testing/visit'
 
-let instance: Instance
+let instance: FakeServer
 
 beforeEach(fakeClock)
 beforeEach(() => {
-  instance = new Instance()
+  instance = new FakeServer()
 })
 
 const row = (name: string) => screen.getByRole('link', { name }).closest('li') as HTMLElement
@@ -22,7 +22,7 @@ describe('addon list', () => {
     instance.addresses = [{ name: 'delta', address: 'http://delta', suspended: false, registered: true, components: [] }]
     instance.audit = { entries: [{ id: 1, time: new Date(Date.now() - 120_000).toISOString(), subject: 's', client: 'c', user: 'ada', verb: 'installAddonChart', addon: 'alpha', outcome: 'done' }] }
     visit(instance, { page: 'list' })
-    await arrived('Addons')
+    await waitForPage('Addons')
     await screen.findByRole('link', { name: 'alpha' })
     expect(row('alpha').textContent).toContain('Ready')
     expect(row('alpha').textContent).toContain('1/1 ready')
@@ -35,7 +35,7 @@ describe('addon list', () => {
     expect(row('gamma').textContent).toContain('Not registered: the manifest names another service')
     expect(screen.getByText('By address')).toBeTruthy()
     // No polling.
-    expect(instance.asked.map((a) => `${a.method} ${a.path}`).sort()).toEqual(['GET /addon-charts', 'GET /addons/events', 'GET /audit'])
+    expect(instance.requests.map((a) => `${a.method} ${a.path}`).sort()).toEqual(['GET /addon-charts', 'GET /addons/events', 'GET /audit'])
   })
 
   it('shows the last change without an audit entry', async () => {
@@ -123,7 +123,7 @@ describe('addon list', () => {
     visit(instance, { page: 'list' })
     await screen.findByRole('heading', { name: 'No addons yet' })
     fireEvent.click(screen.getByRole('button', { name: 'Add an addon' }))
-    await arrived('Add an addon')
+    await waitForPage('Add an addon')
   })
 
   it('retries after a load error', async () => {
@@ -143,7 +143,7 @@ describe('addon list', () => {
     instance.put('alpha')
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'alpha' })
-    act(() => instance.cut())
+    act(() => instance.disconnect())
     instance.put('beta')
     await screen.findByRole('link', { name: 'beta' })
   })
@@ -168,7 +168,7 @@ describe('scroll restoration', () => {
     scrolled(1234)
     fireEvent.click(screen.getByRole('link', { name: 'beta' }))
     scrolled(0)
-    await arrived('beta')
+    await waitForPage('beta')
   }
   const to = () => vi.spyOn(window, 'scrollTo').mockImplementation((_, y?: number) => scrolled(y ?? 0))
 
@@ -212,7 +212,7 @@ describe('row actions', () => {
     instance.put('runs')
     instance.put('changed', { suspended: true, phase: 'Planned' })
     instance.put('planned', { suspended: true, phase: 'Planned', registered: false })
-    delete instance.at('planned').lastAppliedChart
+    delete instance.get('planned').lastAppliedChart
     instance.addresses = [{ name: 'address', address: 'http://address', suspended: false, registered: true, components: [] }]
     visit(instance, { page: 'list' })
     expect(await actions('runs')).toEqual(['Upgrade', 'Values', 'Setup', 'Remove'])
@@ -249,7 +249,7 @@ describe('row actions', () => {
     visit(instance, { page: 'list' })
     await actions('runs')
     fireEvent.click(screen.getByRole('link', { name: 'Remove' }))
-    await arrived('Remove runs')
+    await waitForPage('Remove runs')
   })
 })
 
@@ -267,7 +267,7 @@ it('denies access to non-admins', async () => {
 
 it('shows an offline banner', async () => {
   visit(instance, { page: 'list' })
-  await arrived('Addons')
+  await waitForPage('Addons')
   Object.defineProperty(navigator, 'onLine', { value: false, configurable: true })
   act(() => void window.dispatchEvent(new Event('offline')))
   expect(screen.getByText(/You are offline/)).toBeTruthy()

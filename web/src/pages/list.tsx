@@ -1,17 +1,17 @@
 import { memo, useCallback, useDeferredValue, useEffect, useId, useMemo, useRef, useState } from 'react'
 import type { Addon, Availability } from '../api/types'
-import { shownReference } from '../flow/reference'
-import { lastWrites, readyOf, runsAs, toldChange, type LastChange } from '../flow/last'
-import { leftSearch, usePlace } from '../flow/place'
-import { useAddons, useRead } from '../flow/watch'
+import { redactReference } from '../flow/reference'
+import { lastWrites, readyCount, deployedHealth, changeFromStatus, type LastChange } from '../flow/last'
+import { initialSearch, useScrollRestoration } from '../flow/place'
+import { useAddons, useFetch } from '../flow/watch'
 import { Link, useRouter, type Route } from '../router'
 import { useServices } from '../services'
-import { ago, Bones, Button, count, Icon, Notice, Select, useAnnounce, useNow } from '../ui'
-import { Freshness, Head, PhaseBadge, Problem } from './parts'
-import { legible } from '../ui/words'
+import { ago, Skeleton, Button, count, Icon, Notice, Select, useAnnounce, useNow } from '../ui'
+import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice } from './parts'
+import { sanitize } from '../ui/words'
 import './list.css'
 
-type Show = 'all' | 'attention' | 'planned' | 'ready'
+type Filter = 'all' | 'attention' | 'planned' | 'ready'
 
 /** Number of audit entries to read for the "Last change" column. */
 const auditEntries = 500
@@ -21,11 +21,11 @@ export function ListPage({ availability }: { availability: Availability | undefi
   const { api } = useServices()
   const { doc, stream, error, refresh } = useAddons()
   const { go } = useRouter()
-  const [query, setQuery] = useState(() => new URLSearchParams(leftSearch()).get('q') ?? '')
-  const [show, setShow] = useState<Show>(() => showOf(new URLSearchParams(leftSearch()).get('show')))
-  const audit = useRead(useCallback((signal: AbortSignal) => api.audit(auditEntries, undefined, signal), [api]))
+  const [query, setQuery] = useState(() => new URLSearchParams(initialSearch()).get('q') ?? '')
+  const [show, setShow] = useState<Filter>(() => parseFilter(new URLSearchParams(initialSearch()).get('show')))
+  const audit = useFetch(useCallback((signal: AbortSignal) => api.audit(auditEntries, undefined, signal), [api]))
   const search = useId()
-  const press = usePlace(doc !== undefined)
+  const press = useScrollRestoration(doc !== undefined)
   const announce = useAnnounce()
 
   useEffect(() => {
@@ -38,7 +38,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
 
   const writes = useMemo(() => lastWrites(audit.doc?.entries ?? []), [audit.doc])
   const asked = useDeferredValue(query)
-  const shown = useMemo(() => (doc?.addons ?? []).filter((a) => matches(a, asked) && fits(a, show)), [doc, asked, show])
+  const shown = useMemo(() => (doc?.addons ?? []).filter((a) => matches(a, asked) && matchesFilter(a, show)), [doc, asked, show])
   const all = doc?.addons.length ?? 0
 
   const news = doc?.news
@@ -54,17 +54,17 @@ export function ListPage({ availability }: { availability: Availability | undefi
 
   return (
     <>
-      <Head title="Addons" pageKey="list" badge={<Freshness stream={stream} onRefresh={refresh} />}>
-        <Button look="primary" icon="plus" onClick={() => go({ page: 'add' })}>
+      <PageHeader title="Addons" pageKey="list" badge={<StreamStatus stream={stream} onRefresh={refresh} />}>
+        <Button variant="primary" icon="plus" onClick={() => go({ page: 'add' })}>
           Add
         </Button>
-      </Head>
+      </PageHeader>
       {availability && !availability.available ? (
         <Notice kind="warn" title="This server cannot install charts">
           <p>{availability.note}</p>
         </Notice>
       ) : null}
-      {error && stream !== 'live' ? <Problem error={error} onAgain={refresh} /> : null}
+      {error && stream !== 'live' ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       <div className="list-bar">
         <div className="search">
           <label htmlFor={search} className="sr-only">
@@ -74,7 +74,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
           <input id={search} type="search" className="control" placeholder="Search by name, chart, address or reason" value={query} onChange={(e) => setQuery(e.target.value)} autoComplete="off" spellCheck={false} />
         </div>
         <div className="show">
-          <Select label={<span className="sr-only">Show</span>} value={show} onChange={(e) => setShow(showOf(e.target.value))}>
+          <Select label={<span className="sr-only">Show</span>} value={show} onChange={(e) => setShow(parseFilter(e.target.value))}>
             <option value="all">All</option>
             <option value="attention">Needs attention</option>
             <option value="planned">Planned</option>
@@ -87,7 +87,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
         error ? null : (
           <div className="card list-card">
             <div className="card-body">
-              <Bones label="Loading the list of addons" lines={6} />
+              <Skeleton label="Loading the list of addons" lines={6} />
             </div>
           </div>
         )
@@ -99,7 +99,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
             </span>
             <h2>No addons yet</h2>
             <p className="soft">An addon is a Helm chart that the platform installs and manages.</p>
-            <Button look="primary" icon="plus" onClick={() => go({ page: 'add' })}>
+            <Button variant="primary" icon="plus" onClick={() => go({ page: 'add' })}>
               Add an addon
             </Button>
           </div>
@@ -138,7 +138,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
   )
 }
 
-function showOf(text: string | null): Show {
+function parseFilter(text: string | null): Filter {
   return text === 'attention' || text === 'planned' || text === 'ready' ? text : 'all'
 }
 
@@ -152,26 +152,26 @@ function matches(a: Addon, query: string): boolean {
 
 /** Lists an addon's problems, most important first. */
 function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | 'soft' }[] {
-  const troubled = a.components.find((c) => c.reason)
+  const unhealthy = a.components.find((c) => c.reason)
   const message = failing(a) ? (a.message ?? '') : ''
   return [
     ...(message ? [{ text: message, look: a.phase === 'Degraded' ? ('warn-text' as const) : ('bad-text' as const) }] : []),
     // Skip a reason that the message already includes. While Installing, it is progress, not a warning.
-    ...(troubled?.reason && !message.includes(troubled.reason) ? [{ text: `${troubled.name}: ${troubled.reason}`, look: a.phase === 'Installing' ? ('soft' as const) : ('warn-text' as const) }] : []),
+    ...(unhealthy?.reason && !message.includes(unhealthy.reason) ? [{ text: `${unhealthy.name}: ${unhealthy.reason}`, look: a.phase === 'Installing' ? ('soft' as const) : ('warn-text' as const) }] : []),
     ...(a.registrationError ? [{ text: `Not registered: ${a.registrationError}`, look: 'bad-text' as const }] : []),
   ]
 }
 
 const failing = (a: Addon) => a.phase === 'PlanFailed' || a.phase === 'Failed' || a.phase === 'Degraded'
 
-function fits(a: Addon, show: Show): boolean {
+function matchesFilter(a: Addon, show: Filter): boolean {
   switch (show) {
     case 'attention':
       return failing(a) || !!a.registrationError
     case 'planned':
       return a.suspended
     case 'ready':
-      return a.phase === 'Ready' || runsAs(a) === 'Ready' || (a.address !== undefined && a.registered)
+      return a.phase === 'Ready' || deployedHealth(a) === 'Ready' || (a.address !== undefined && a.registered)
     default:
       return true
   }
@@ -185,10 +185,10 @@ function latest(a: LastChange | undefined, b: LastChange | undefined): LastChang
 /** Memoized so that an update re-renders only the affected row. */
 const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: LastChange | undefined }) {
   const to: Route = { page: 'addon', name: addon.name }
-  const title = legible(addon.title || addon.name)
-  const where = addon.chart ? shownReference(addon.chart.ref) : addon.address
+  const title = sanitize(addon.title || addon.name)
+  const where = addon.chart ? redactReference(addon.chart.ref) : addon.address
   const reasons = reasonsOf(addon)
-  const change = last ?? toldChange(addon)
+  const change = last ?? changeFromStatus(addon)
   return (
     <li className="list-row" data-name={addon.name}>
       <div className="cell-name">
@@ -206,7 +206,7 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
         {addon.components.length > 0 ? (
           <span>
             <span className="phone-only faint">Components </span>
-            {readyOf(addon)} ready
+            {readyCount(addon)} ready
           </span>
         ) : reasons.length === 0 ? (
           <span className="faint wide-only">–</span>
@@ -217,7 +217,7 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
           </span>
         ))}
       </div>
-      <div className="cell-last small">{change ? <Last change={change} /> : <span className="faint wide-only">–</span>}</div>
+      <div className="cell-last small">{change ? <LastChangeCell change={change} /> : <span className="faint wide-only">–</span>}</div>
       <Actions addon={addon} />
     </li>
   )
@@ -225,19 +225,19 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
 
 function Version({ addon }: { addon: Addon }) {
   if (!addon.chart) return <span className="small faint">By address</span>
-  const runs = addon.chart.lastApplied?.version
+  const deployed = addon.chart.lastApplied?.version
   const asked = addon.chart.version
-  if (runs && asked && runs !== asked) {
+  if (deployed && asked && deployed !== asked) {
     return (
       <span className="small">
-        {runs} <span className="faint">→ {asked}</span>
+        {deployed} <span className="faint">→ {asked}</span>
       </span>
     )
   }
-  return <span className="small">{runs ?? asked ?? ''}</span>
+  return <span className="small">{deployed ?? asked ?? ''}</span>
 }
 
-function Last({ change }: { change: LastChange }) {
+function LastChangeCell({ change }: { change: LastChange }) {
   const now = useNow(30_000)
   return (
     <>
@@ -261,7 +261,7 @@ function Actions({ addon }: { addon: Addon }) {
   const list = useId()
   useEffect(() => {
     if (!open) return
-    const away = (e: Event) => {
+    const closeIfOutside = (e: Event) => {
       if (e.target instanceof Node && !box.current?.contains(e.target)) setOpen(undefined)
     }
     const escape = (e: KeyboardEvent) => {
@@ -269,12 +269,12 @@ function Actions({ addon }: { addon: Addon }) {
       setOpen(undefined)
       button.current?.focus()
     }
-    document.addEventListener('pointerdown', away)
-    document.addEventListener('focusin', away)
+    document.addEventListener('pointerdown', closeIfOutside)
+    document.addEventListener('focusin', closeIfOutside)
     document.addEventListener('keydown', escape)
     return () => {
-      document.removeEventListener('pointerdown', away)
-      document.removeEventListener('focusin', away)
+      document.removeEventListener('pointerdown', closeIfOutside)
+      document.removeEventListener('focusin', closeIfOutside)
       document.removeEventListener('keydown', escape)
     }
   }, [open])

@@ -1,10 +1,10 @@
 import { Link } from '../router'
-import { Head } from './parts'
+import { PageHeader } from './parts'
 
-export function Nowhere() {
+export function NotFoundPage() {
   return (
     <>
-      <Head title="Page not found" pageKey="not-found" />
+      <PageHeader title="Page not found" pageKey="not-found" />
       <p>
         <Link to={{ page: 'list' }}>Back to addons</Link>
       </p>

@@ -3,13 +3,13 @@ import type { ApiError } from '../api/problem'
 import type { StreamState } from '../api/stream'
 import type { Addon, AddonChart, Phase } from '../api/types'
 import { Link, usePage, type Route } from '../router'
-import { neededInputs } from '../flow/errors'
-import { runsAs } from '../flow/last'
-import { useLasting } from '../flow/watch'
+import { countMissingInputs } from '../flow/errors'
+import { deployedHealth } from '../flow/last'
+import { useDelayedFlag } from '../flow/watch'
 import { Badge, Button, Icon, Notice, useAnnounce, type Tone } from '../ui'
 
 /** Page title with a back link and actions. It receives focus on navigation. */
-export function Head({ title, back, badge, children, sub, pageKey }: { title: string; back?: { to: Route; text: string }; badge?: ReactNode; children?: ReactNode; sub?: ReactNode; pageKey: string }) {
+export function PageHeader({ title, back, badge, children, sub, pageKey }: { title: string; back?: { to: Route; text: string }; badge?: ReactNode; children?: ReactNode; sub?: ReactNode; pageKey: string }) {
   const heading = useRef<HTMLHeadingElement>(null)
   usePage(title, heading, pageKey)
   return (
@@ -35,16 +35,16 @@ export function Head({ title, back, badge, children, sub, pageKey }: { title: st
 }
 
 /** Shows an API error and its hint. The trace ID is omitted for invalid requests and conflicts. */
-export function Problem({ error, title, onAgain }: { error: ApiError; title?: string; onAgain?: (() => void) | undefined }) {
+export function ErrorNotice({ error, title, onRetry }: { error: ApiError; title?: string; onRetry?: (() => void) | undefined }) {
   return (
     <Notice kind="bad" live title={title ?? error.message}>
       {title ? <p>{error.message}</p> : null}
       {error.hint ? <p className="soft">{error.hint}</p> : null}
       {error.note ? <p className="soft">{error.note}</p> : null}
       {error.trace && error.status !== 400 && error.status !== 409 ? <p className="small faint">Trace ID: {error.trace}</p> : null}
-      {onAgain ? (
+      {onRetry ? (
         <div className="row">
-          <Button small icon="again" onClick={onAgain}>
+          <Button small icon="again" onClick={onRetry}>
             Try again
           </Button>
         </div>
@@ -68,22 +68,22 @@ export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
   if ('deleting' in addon && addon.deleting) return <Badge tone="busy">Removing</Badge>
   if ('address' in addon && addon.address !== undefined) return <Badge tone={addon.registered ? 'good' : 'neutral'}>{addon.registered ? 'Registered' : 'Not registered'}</Badge>
   const phase = addon.phase ?? ''
-  const runs = runsAs(addon)
-  if (runs) {
+  const health = deployedHealth(addon)
+  if (health) {
     return (
       <span className="row tight">
-        <Badge tone={tones[runs]}>{runs}</Badge>
+        <Badge tone={tones[health]}>{health}</Badge>
         {phase === 'Planned' ? <Badge>Change planned</Badge> : <Badge tone="bad">Change refused</Badge>}
       </span>
     )
   }
-  if ('plan' in addon && phase === 'PlanFailed' && neededInputs(addon) > 0) return <Badge>Inputs needed</Badge>
+  if ('plan' in addon && phase === 'PlanFailed' && countMissingInputs(addon) > 0) return <Badge>Inputs needed</Badge>
   return <Badge tone={tones[phase]}>{phase || 'Waiting for the operator'}</Badge>
 }
 
 /** Shows whether the page is receiving live updates. */
-export function Freshness({ stream, onRefresh }: { stream: StreamState; onRefresh: () => void }) {
-  const long = useLasting(stream === 'lost' || stream === 'connecting', 3)
+export function StreamStatus({ stream, onRefresh }: { stream: StreamState; onRefresh: () => void }) {
+  const long = useDelayedFlag(stream === 'lost' || stream === 'connecting', 3)
   const announce = useAnnounce()
   const lost = useRef(false)
   useEffect(() => {
@@ -107,7 +107,7 @@ export function Freshness({ stream, onRefresh }: { stream: StreamState; onRefres
     return (
       <span className="stream-status row tight">
         <Badge tone="warn">{stream === 'absent' ? 'Not live' : 'Live updates interrupted'}</Badge>
-        <Button small look="quiet" icon="again" onClick={onRefresh}>
+        <Button small variant="quiet" icon="again" onClick={onRefresh}>
           Refresh
         </Button>
       </span>
@@ -121,9 +121,9 @@ export function Freshness({ stream, onRefresh }: { stream: StreamState; onRefres
 }
 
 /** Warns when the operator is slow to observe the latest generation. */
-export function OperatorAway({ doc }: { doc: AddonChart }) {
-  const away = useLasting(doc.observedGeneration < doc.generation && !doc.deleting, 15)
-  if (!away) return null
+export function OperatorLagNotice({ doc }: { doc: AddonChart }) {
+  const lagging = useDelayedFlag(doc.observedGeneration < doc.generation && !doc.deleting, 15)
+  if (!lagging) return null
   return (
     <Notice kind="warn" live title={`The operator has not reconciled ${doc.name} yet`}>
       <p>

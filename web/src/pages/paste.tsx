@@ -1,19 +1,19 @@
 import { useState, type ReactNode } from 'react'
 import type { Values } from '../api/types'
-import { readPasted, type Pasted } from '../form/pasted'
+import { parsePasted, type Pasted } from '../form/pasted'
 import { Button, Card, count, Notice, TextArea, useAnnounce } from '../ui'
 
 const areaId = 'add-paste'
 
 /** Imports a chart reference and values from JSON. The text is then cleared, since it may contain secrets. */
-export function Paste({ onTaken }: { onTaken: (pasted: Pasted) => void }) {
+export function Paste({ onImport }: { onImport: (pasted: Pasted) => void }) {
   const [problem, setProblem] = useState('')
   const announce = useAnnounce()
 
   const read = () => {
     const area = document.getElementById(areaId)
     if (!(area instanceof HTMLTextAreaElement)) return
-    const pasted = readPasted(area.value)
+    const pasted = parsePasted(area.value)
     if ('problem' in pasted) {
       setProblem(pasted.problem)
       area.focus()
@@ -23,7 +23,7 @@ export function Paste({ onTaken }: { onTaken: (pasted: Pasted) => void }) {
     setProblem('')
     const moved = pasted.moved.length > 0 ? `, and ${count(pasted.moved.length, 'secret')} moved to secret inputs` : ''
     announce(`Document imported${moved}`)
-    onTaken(pasted)
+    onImport(pasted)
     document.getElementById('add-ref')?.focus()
   }
 
@@ -44,7 +44,7 @@ export function Paste({ onTaken }: { onTaken: (pasted: Pasted) => void }) {
 const shownPaths = 12
 
 /** Lists the imported paths, never their values. */
-export function Taken({ pasted, onDrop, children }: { pasted: Pasted; onDrop: () => void; children: ReactNode }) {
+export function ImportSummary({ pasted, onDrop, children }: { pasted: Pasted; onDrop: () => void; children: ReactNode }) {
   const values = pathsOf(pasted.values).filter((path) => !pasted.left.includes(path))
   const given = Object.keys(pasted.secretValues).filter((path) => !pasted.moved.includes(path))
   const refs = Object.entries(pasted.secretRefs)

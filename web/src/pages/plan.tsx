@@ -1,12 +1,12 @@
 import type { MouseEvent, ReactNode } from 'react'
 import type { AddonChart, Finding, Plan } from '../api/types'
-import { chartFailed, errorsOf, neededInputs, refusals } from '../flow/errors'
+import { chartFailed, parseValuesErrors, countMissingInputs, countBlockers } from '../flow/errors'
 import { groupWarnings, matchFindings } from '../flow/findings'
-import { isOlder, shownReference } from '../flow/reference'
-import { byKind, counted, inOrder, nameOf, rowsOf, type Row } from '../flow/rows'
+import { isOlder, redactReference } from '../flow/reference'
+import { summarizeKinds, countByOp, sortObjects, nameOf, planRows, type Row } from '../flow/rows'
 import { Link } from '../router'
 import { Badge, Card, count, Notice } from '../ui'
-import { legible } from '../ui/words'
+import { sanitize } from '../ui/words'
 
 export function shortDigest(digest: string | undefined): string {
   if (!digest) return ''
@@ -36,10 +36,10 @@ export function PlanView({ doc, fieldOf }: { doc: AddonChart; fieldOf: (path: st
 
 /** Lists the problems that block installation, each linked to its field or rule. */
 function Blockers({ doc, plan, fieldOf }: { doc: AddonChart; plan: Plan; fieldOf: (path: string) => string | undefined }) {
-  const errors = errorsOf(plan)
+  const errors = parseValuesErrors(plan)
   const violations = plan.violations ?? []
   const findings = matchFindings(violations, (plan.findings ?? []).filter((f) => f.level === 'refuse'))
-  if (refusals(plan) === 0) {
+  if (countBlockers(plan) === 0) {
     return doc.phase === 'PlanFailed' || doc.phase === 'Failed' ? (
       <Notice kind="bad" title={`The plan is ${doc.phase === 'Failed' ? 'not applied' : 'refused'}`}>
         <p>{doc.message}</p>
@@ -47,19 +47,19 @@ function Blockers({ doc, plan, fieldOf }: { doc: AddonChart; plan: Plan; fieldOf
       </Notice>
     ) : null
   }
-  const needed = neededInputs(doc)
+  const needed = countMissingInputs(doc)
   return (
-    <Notice kind={needed > 0 ? 'info' : 'bad'} title={needed > 0 ? `${count(needed, 'input')} needed to plan` : `The plan is refused (${refusals(plan)})`}>
+    <Notice kind={needed > 0 ? 'info' : 'bad'} title={needed > 0 ? `${count(needed, 'input')} needed to plan` : `The plan is refused (${countBlockers(plan)})`}>
       <ul className="list-plain" aria-label="blocking problems">
         {errors.map((e, i) => (
           <li key={`e${i}`}>
-            <Where path={e.path} field={fieldOf(e.path)} />
+            <FieldLink path={e.path} field={fieldOf(e.path)} />
             {e.message}
           </li>
         ))}
         {violations.map((v, i) => (
           <li key={`v${i}`}>
-            {legible(v)} <RuleLink finding={findings[i]} />
+            {sanitize(v)} <RuleLink finding={findings[i]} />
           </li>
         ))}
       </ul>
@@ -76,7 +76,7 @@ function ChangeChart({ name }: { name: string }) {
 }
 
 /** Links an error to its field. */
-function Where({ path, field }: { path: string; field: string | undefined }) {
+function FieldLink({ path, field }: { path: string; field: string | undefined }) {
   if (path === '') return null
   if (field === undefined) {
     return (
@@ -89,7 +89,7 @@ function Where({ path, field }: { path: string; field: string | undefined }) {
     const control = document.getElementById(field)
     if (!control) return
     e.preventDefault() // keep the fragment out of the URL
-    lead(control)
+    revealAndFocus(control)
   }
   return (
     <>
@@ -102,7 +102,7 @@ function Where({ path, field }: { path: string; field: string | undefined }) {
 }
 
 /** Expands any collapsed groups around a control, scrolls to it and focuses it. */
-export function lead(control: HTMLElement) {
+export function revealAndFocus(control: HTMLElement) {
   for (let at: Element | null = control; at; at = at.parentElement) {
     if (at instanceof HTMLDetailsElement) at.open = true
   }
@@ -121,19 +121,19 @@ function RuleLink({ finding }: { finding: Finding | undefined }) {
 
 function ChartCard({ doc, plan }: { doc: AddonChart; plan: Plan }) {
   const chart = plan.chart ?? {}
-  const runs = doc.lastAppliedChart?.version
+  const deployed = doc.lastAppliedChart?.version
   const version = chart.version || doc.chart.version || ''
   return (
-    <Card title={legible(chart.annotations?.['zaentrum.io/title'] || chart.name || doc.name)} aside={<span className="small faint">Generation {doc.generation}</span>}>
+    <Card title={sanitize(chart.annotations?.['zaentrum.io/title'] || chart.name || doc.name)} aside={<span className="small faint">Generation {doc.generation}</span>}>
       <div className="stack">
-        {chart.description ? <p>{legible(chart.description)}</p> : null}
+        {chart.description ? <p>{sanitize(chart.description)}</p> : null}
         <dl className="facts">
           <dt>Version</dt>
           <dd>
-            {runs && runs !== version ? (
+            {deployed && deployed !== version ? (
               <>
-                {runs} → <strong>{version}</strong>
-                {isOlder(version, runs) ? <span className="warn-text"> (downgrade)</span> : null}
+                {deployed} → <strong>{version}</strong>
+                {isOlder(version, deployed) ? <span className="warn-text"> (downgrade)</span> : null}
               </>
             ) : (
               version
@@ -141,7 +141,7 @@ function ChartCard({ doc, plan }: { doc: AddonChart; plan: Plan }) {
             {chart.appVersion ? <span className="faint"> (app {chart.appVersion})</span> : null}
           </dd>
           <dt>Chart</dt>
-          <dd className="mono">{shownReference(doc.chart.ref)}</dd>
+          <dd className="mono">{redactReference(doc.chart.ref)}</dd>
           {chart.digest ? (
             <>
               <dt>Digest</dt>
@@ -158,30 +158,30 @@ function ChartCard({ doc, plan }: { doc: AddonChart; plan: Plan }) {
 }
 
 /** Longer tables are collapsed into a summary. */
-const unfolded = 12
+const maxExpandedRows = 12
 
 function ChangesCard({ plan }: { plan: Plan }) {
-  const rows = rowsOf(plan)
-  const n = counted(rows)
-  const refused = refusals(plan)
-  const shown = inOrder(rows.filter((r) => r.op !== 'keep'), (r) => r.object)
-  const kept = inOrder(rows.filter((r) => r.op === 'keep'), (r) => r.object)
+  const rows = planRows(plan)
+  const n = countByOp(rows)
+  const refused = countBlockers(plan)
+  const shown = sortObjects(rows.filter((r) => r.op !== 'keep'), (r) => r.object)
+  const kept = sortObjects(rows.filter((r) => r.op === 'keep'), (r) => r.object)
   const parts = [`${n.add} add`, `${n.update} update`, ...(n['re-run'] > 0 ? [`${n['re-run']} re-run`] : []), `${n.delete} delete`, `${n.keep} keep`, `${refused} refused`]
   if (rows.length === 0 && (plan.effects ?? []).length === 0) return null
   // Deletions and rejections are never collapsed.
-  const weighty = shown.filter((r) => r.op === 'delete' || r.op === 'refused')
-  const folded = shown.length > unfolded ? shown.filter((r) => !weighty.includes(r)) : []
+  const critical = shown.filter((r) => r.op === 'delete' || r.op === 'refused')
+  const folded = shown.length > maxExpandedRows ? shown.filter((r) => !critical.includes(r)) : []
   return (
     <Card title="Changes" aside={rows.length > 0 ? <span className="counts small">Plan: {parts.join(', ')}</span> : null}>
       <div className="stack">
         {shown.length === 0 && rows.length > 0 ? <p className="soft">No object changes</p> : null}
-        {shown.length > folded.length ? <Objects label="Objects that change" rows={folded.length > 0 ? weighty : shown} refused={refused > 0} /> : null}
+        {shown.length > folded.length ? <Objects label="Objects that change" rows={folded.length > 0 ? critical : shown} refused={refused > 0} /> : null}
         {folded.length > 0 ? (
           <details>
             <summary>
-              {folded.length} {weighty.length > 0 ? 'other objects' : 'objects'} that change: {byKind(folded.map((r) => r.object))}
+              {folded.length} {critical.length > 0 ? 'other objects' : 'objects'} that change: {summarizeKinds(folded.map((r) => r.object))}
             </summary>
-            <Objects label={weighty.length > 0 ? 'Other objects that change' : 'Objects that change'} rows={folded} refused={refused > 0} />
+            <Objects label={critical.length > 0 ? 'Other objects that change' : 'Objects that change'} rows={folded} refused={refused > 0} />
           </details>
         ) : null}
         {kept.length > 0 ? (
@@ -245,8 +245,8 @@ function Objects({ label, rows, refused }: { label: string; rows: Row[]; refused
               {r.object.name}
             </span>
           </td>
-          <td data-label="Reason" className={r.because ? '' : 'cell-empty'}>
-            {r.because}
+          <td data-label="Reason" className={r.reason ? '' : 'cell-empty'}>
+            {r.reason}
           </td>
           <td data-label="Waits for" className={r.waitsFor ? 'faint cell-waits' : 'faint cell-empty'}>
             {r.waitsFor || '–'}
@@ -265,12 +265,12 @@ function Warnings({ plan }: { plan: Plan }) {
       <ul className="list-plain small" aria-label="warnings">
         {groups.map(({ finding, summary, lines }, i) => (
           <li key={i}>
-            {legible(summary)} <RuleLink finding={finding} />
+            {sanitize(summary)} <RuleLink finding={finding} />
             {lines.length > 1 ? (
               <details>
                 <summary>Details</summary>
                 {lines.map((line, j) => (
-                  <p key={j}>{legible(line)}</p>
+                  <p key={j}>{sanitize(line)}</p>
                 ))}
               </details>
             ) : null}
@@ -282,7 +282,7 @@ function Warnings({ plan }: { plan: Plan }) {
 }
 
 function Workloads({ plan }: { plan: Plan }) {
-  const workloads = inOrder(plan.workloads ?? [], (w) => w)
+  const workloads = sortObjects(plan.workloads ?? [], (w) => w)
   if (workloads.length === 0) return null
   return (
     <Card title="Workloads">

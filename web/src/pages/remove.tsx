@@ -1,65 +1,65 @@
 import { useCallback, useEffect, useState, type ReactNode, type SyntheticEvent } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
 import type { Addon, AddonChart } from '../api/types'
-import { changedSince } from '../flow/change'
-import { losesData, lossOf } from '../flow/loss'
+import { conflictingGeneration } from '../flow/change'
+import { losesData, removalImpact } from '../flow/loss'
 import { nameOf } from '../flow/rows'
-import { useAddon, useRead } from '../flow/watch'
-import { useHere, useRouter } from '../router'
+import { useAddon, useFetch } from '../flow/watch'
+import { useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
-import { Bones, Button, Card, Checkbox, Notice, TextInput } from '../ui'
-import { Freshness, Head, Problem } from './parts'
+import { Skeleton, Button, Card, Checkbox, Notice, TextInput } from '../ui'
+import { StreamStatus, PageHeader, ErrorNotice } from './parts'
 
 /** Lists what will be deleted. If that includes data, the user must type the addon's name. */
 export default function RemovePage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   const { api, flash } = useServices()
   const { go } = useRouter()
-  const [asked, setAsked] = useState<string>()
+  const [successMessage, setSuccessMessage] = useState<string>()
   // Addons registered by address have no resource and appear only in the list.
-  const list = useRead(useCallback((signal: AbortSignal) => api.addons(signal), [api]))
+  const list = useFetch(useCallback((signal: AbortSignal) => api.addons(signal), [api]))
   const row = list.doc?.addons.find((a) => a.name === name)
   const planned = doc !== undefined && doc.suspended && !doc.lastAppliedChart
 
   useEffect(() => {
-    if (!gone || asked === undefined) return
-    flash({ kind: 'good', text: asked })
+    if (!gone || successMessage === undefined) return
+    flash({ kind: 'good', text: successMessage })
     go({ page: 'list' })
-  }, [gone, asked, flash, go])
+  }, [gone, successMessage, flash, go])
 
   let body: ReactNode
-  if (doc && !gone) body = <RemoveChart doc={doc} planned={planned} onAsked={setAsked} onChanged={refresh} />
+  if (doc && !gone) body = <RemoveChart doc={doc} planned={planned} onRequested={setSuccessMessage} onChanged={refresh} />
   else if (row && row.address !== undefined) body = <RemoveAddress addon={row} />
-  else if (gone && list.doc && asked === undefined) body = <Notice kind="warn" live title={`Addon ${name} not found`} />
-  else if (error && !gone) body = <Problem error={error} onAgain={refresh} />
-  else body = <Bones label="Loading" />
+  else if (gone && list.doc && successMessage === undefined) body = <Notice kind="warn" live title={`Addon ${name} not found`} />
+  else if (error && !gone) body = <ErrorNotice error={error} onRetry={refresh} />
+  else body = <Skeleton label="Loading" />
   return (
     <>
-      <Head
+      <PageHeader
         title={planned ? `Cancel ${name}` : `Remove ${name}`}
         pageKey={`remove/${name}`}
         back={{ to: doc && !gone ? { page: 'addon', name } : { page: 'list' }, text: doc && !gone ? name : 'Addons' }}
-        badge={doc && !gone ? <Freshness stream={stream} onRefresh={refresh} /> : null}
+        badge={doc && !gone ? <StreamStatus stream={stream} onRefresh={refresh} /> : null}
       />
       {body}
     </>
   )
 }
 
-function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; planned: boolean; onAsked: (text: string | undefined) => void; onChanged: () => void }) {
-  const { api, begun, flash } = useServices()
+function RemoveChart({ doc, planned, onRequested, onChanged }: { doc: AddonChart; planned: boolean; onRequested: (text: string | undefined) => void; onChanged: () => void }) {
+  const { api, pendingChanges, flash } = useServices()
   const { go } = useRouter()
-  const here = useHere()
+  const isCurrentPage = useIsCurrentPage()
   const [keep, setKeep] = useState(false)
   const [typed, setTyped] = useState('')
-  const [wrong, setWrong] = useState('')
+  const [invalid, setInvalid] = useState('')
   const [error, setError] = useState<ApiError>()
-  const [elsewhere, setElsewhere] = useState(false)
+  const [conflict, setConflict] = useState(false)
   const [sending, setSending] = useState(false)
   const { name } = doc
   // If this request fails, assume that nothing is kept.
-  const secrets = useRead(useCallback((signal: AbortSignal) => api.valuesSecrets(name, signal), [api, name]))
-  const loss = lossOf(doc, keep, secrets.doc?.secrets)
+  const secrets = useFetch(useCallback((signal: AbortSignal) => api.valuesSecrets(name, signal), [api, name]))
+  const loss = removalImpact(doc, keep, secrets.doc?.secrets)
   const data = losesData(loss)
   const deleting = doc.deleting === true
 
@@ -67,26 +67,26 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
     e.preventDefault()
     if (sending || deleting) return
     if (data && typed.trim() !== name) {
-      setWrong('The name does not match')
+      setInvalid('The name does not match')
       document.getElementById('remove-name')?.focus()
       return
     }
-    setWrong('')
+    setInvalid('')
     setError(undefined)
-    setElsewhere(false)
+    setConflict(false)
     setSending(true)
-    onAsked(planned ? `${name} was cancelled; nothing was installed` : keep ? `${name} was removed; its secrets and generated values were kept` : `${name} was removed`)
+    onRequested(planned ? `${name} was cancelled; nothing was installed` : keep ? `${name} was removed; its secrets and generated values were kept` : `${name} was removed`)
     try {
       await api.remove(name, keep, doc.generation)
-      begun.delete(name)
+      pendingChanges.delete(name)
     } catch (err) {
-      onAsked(undefined)
+      onRequested(undefined)
       const problem = asApiError(err)
-      if (!here()) flash({ kind: 'bad', text: `${name} was not removed: ${problem.message}`, hint: problem.hint })
-      if ((await changedSince(api, name, doc.generation, problem)) === undefined) setError(problem)
+      if (!isCurrentPage()) flash({ kind: 'bad', text: `${name} was not removed: ${problem.message}`, hint: problem.hint })
+      if ((await conflictingGeneration(api, name, doc.generation, problem)) === undefined) setError(problem)
       else {
         // The list of deletions may have changed, so require confirmation again.
-        setElsewhere(true)
+        setConflict(true)
         setTyped('')
         onChanged()
       }
@@ -96,8 +96,8 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
 
   return (
     <>
-      {error ? <Problem error={error} /> : null}
-      {elsewhere ? (
+      {error ? <ErrorNotice error={error} /> : null}
+      {conflict ? (
         <Notice kind="warn" live title={`${name} was changed by another user`}>
           <p>Nothing was deleted. The list below now reflects generation {doc.generation}.</p>
         </Notice>
@@ -112,9 +112,9 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
           title={`${planned ? 'Cancelling' : 'Removing'} ${[name, doc.chart.version ?? ''].join(' ').trim()} deletes`}
           foot={
             <div className="stack">
-              {data ? <TextInput id="remove-name" label={`This permanently deletes data. Type "${name}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} error={wrong || undefined} /> : null}
+              {data ? <TextInput id="remove-name" label={`This permanently deletes data. Type "${name}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} error={invalid || undefined} /> : null}
               <div className="row">
-                <Button type="submit" look="danger" whyNot={deleting || sending ? 'The addon is being removed' : data && typed.trim() !== name ? 'Type the name to confirm' : undefined} showWhy={data}>
+                <Button type="submit" variant="danger" disabledReason={deleting || sending ? 'The addon is being removed' : data && typed.trim() !== name ? 'Type the name to confirm' : undefined} showReason={data}>
                   {planned ? `Cancel ${name}` : `Remove ${name}`}
                 </Button>
                 <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
@@ -145,9 +145,9 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
               <li>Portal registration: app, tiles and slots</li>
             </ul>
             {loss.kept ? <p className="good-text">Kept: secrets and generated values</p> : null}
-            {!loss.kept && loss.outlives.length > 0 ? (
+            {!loss.kept && loss.retained.length > 0 ? (
               <p className="good-text">
-                Kept from a previous install: <span className="mono">{loss.outlives.join(', ')}</span>
+                Kept from a previous install: <span className="mono">{loss.retained.join(', ')}</span>
               </p>
             ) : null}
             {keep || loss.secrets.length + loss.generated.length > 0 || loss.unknown ? (
@@ -163,7 +163,7 @@ function RemoveChart({ doc, planned, onAsked, onChanged }: { doc: AddonChart; pl
 function RemoveAddress({ addon }: { addon: Addon }) {
   const { api, flash } = useServices()
   const { go } = useRouter()
-  const here = useHere()
+  const isCurrentPage = useIsCurrentPage()
   const [error, setError] = useState<ApiError>()
   const [sending, setSending] = useState(false)
   const remove = async () => {
@@ -171,21 +171,21 @@ function RemoveAddress({ addon }: { addon: Addon }) {
     try {
       await api.removeAddress(addon.name)
       flash({ kind: 'good', text: `${addon.name} was removed` })
-      if (here()) go({ page: 'list' })
+      if (isCurrentPage()) go({ page: 'list' })
     } catch (err) {
-      if (!here()) flash({ kind: 'bad', text: `${addon.name} was not removed: ${asApiError(err).message}` })
+      if (!isCurrentPage()) flash({ kind: 'bad', text: `${addon.name} was not removed: ${asApiError(err).message}` })
       setError(asApiError(err))
       setSending(false)
     }
   }
   return (
     <div className="narrow stack">
-      {error ? <Problem error={error} /> : null}
+      {error ? <ErrorNotice error={error} /> : null}
       <Card
         title={`Removing ${addon.name} deletes`}
         foot={
           <div className="row">
-            <Button look="danger" whyNot={sending ? 'The addon is being removed' : undefined} onClick={() => void remove()}>
+            <Button variant="danger" disabledReason={sending ? 'The addon is being removed' : undefined} onClick={() => void remove()}>
               Remove {addon.name}
             </Button>
             <Button onClick={() => go({ page: 'list' })}>Back</Button>

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import catalogue from '../rules/catalogue.json'
-import { cameFrom, Link, type Route } from '../router'
+import { previousRoute, Link, type Route } from '../router'
 import { Badge, Card, Notice } from '../ui'
-import { Head } from './parts'
+import { PageHeader } from './parts'
 
 interface Rule {
   id: string
@@ -19,30 +19,30 @@ const rules: Rule[] = catalogue
 
 /** The web equivalent of zae addon explain. */
 export default function RulesPage({ id }: { id: string | undefined }) {
-  return id === undefined ? <All /> : <One key={id} id={id} />
+  return id === undefined ? <RuleIndex /> : <RuleDetails key={id} id={id} />
 }
 
 /** Links back to the referring plan, or else to the rule list. */
-function wayBack(): { to: Route; text: string } {
-  const from = cameFrom()
+function backLink(): { to: Route; text: string } {
+  const from = previousRoute()
   if (from?.page === 'plan' || from?.page === 'values') return { to: from, text: from.page === 'plan' ? `Plan for ${from.name}` : `Values for ${from.name}` }
   return { to: { page: 'rules' }, text: 'Rules' }
 }
 
-function One({ id }: { id: string }) {
-  const [back] = useState(wayBack)
+function RuleDetails({ id }: { id: string }) {
+  const [back] = useState(backLink)
   const rule = rules.find((r) => r.id === id)
   if (!rule) {
     return (
       <>
-        <Head title="Rules" pageKey={`rules/${id}`} back={back} />
+        <PageHeader title="Rules" pageKey={`rules/${id}`} back={back} />
         <Notice kind="warn" title={`Rule ${id} not found`} />
       </>
     )
   }
   return (
     <>
-      <Head title={rule.id} pageKey={`rules/${id}`} back={back} badge={<Severity rule={rule} />} sub={rule.title} />
+      <PageHeader title={rule.id} pageKey={`rules/${id}`} back={back} badge={<Severity rule={rule} />} sub={rule.title} />
       <div className="narrow">
         <Card>
           <dl className="facts">
@@ -74,12 +74,12 @@ function Severity({ rule }: { rule: Rule }) {
   return <Badge tone={rule.severity === 'error' ? 'bad' : rule.severity === 'warning' ? 'warn' : 'neutral'}>{rule.severity}</Badge>
 }
 
-function All() {
+function RuleIndex() {
   const guardrails = rules.filter((r) => r.guardrail && !r.notice)
   const notices = rules.filter((r) => r.notice)
   return (
     <>
-      <Head title="Rules" pageKey="rules" back={{ to: { page: 'list' }, text: 'Addons' }} sub="The operator checks every chart against these rules before applying it." />
+      <PageHeader title="Rules" pageKey="rules" back={{ to: { page: 'list' }, text: 'Addons' }} sub="The operator checks every chart against these rules before applying it." />
       <List title="Guardrails" of={guardrails} />
       {notices.length > 0 ? <List title="Notices" of={notices} /> : null}
     </>

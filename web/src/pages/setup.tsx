@@ -1,29 +1,29 @@
 import { useCallback } from 'react'
-import { useRead } from '../flow/watch'
+import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
-import { Badge, Bones, Button, Card, Icon, Notice, type Tone } from '../ui'
-import { Head, Problem } from './parts'
+import { Badge, Skeleton, Button, Card, Icon, Notice, type Tone } from '../ui'
+import { PageHeader, ErrorNotice } from './parts'
 
 const tones: Record<string, Tone> = { ready: 'good', degraded: 'warn', 'needs-setup': 'warn', unknown: 'neutral' }
-const words: Record<string, string> = { ready: 'Ready', degraded: 'Degraded', 'needs-setup': 'Needs setup', unknown: 'Unknown' }
+const labels: Record<string, string> = { ready: 'Ready', degraded: 'Degraded', 'needs-setup': 'Needs setup', unknown: 'Unknown' }
 
 /** Shows the setup checklist that the addon reports. */
 export default function SetupPage({ name }: { name: string }) {
   const { api } = useServices()
-  const { doc, error, again } = useRead(useCallback((signal: AbortSignal) => api.setup(name, signal), [api, name]))
+  const { doc, error, reload } = useFetch(useCallback((signal: AbortSignal) => api.setup(name, signal), [api, name]))
   return (
     <>
-      <Head
+      <PageHeader
         title={`Set up ${name}`}
         pageKey={`setup/${name}`}
         back={{ to: { page: 'list' }, text: 'Addons' }}
-        badge={doc ? <Badge tone={tones[doc.state]}>{words[doc.state]}</Badge> : null}
+        badge={doc ? <Badge tone={tones[doc.state]}>{labels[doc.state]}</Badge> : null}
       >
-        <Button small icon="again" onClick={again}>
+        <Button small icon="again" onClick={reload}>
           Check again
         </Button>
-      </Head>
-      {error ? error.status === 404 ? <Notice title={`${name} has no checklist`} /> : <Problem error={error} onAgain={again} /> : null}
+      </PageHeader>
+      {error ? error.status === 404 ? <Notice title={`${name} has no checklist`} /> : <ErrorNotice error={error} onRetry={reload} /> : null}
       {doc?.note ? (
         <Notice kind="warn" title="Setup status unknown">
           <p>{doc.note}</p>
@@ -47,7 +47,7 @@ export default function SetupPage({ name }: { name: string }) {
                   </div>
                   <div className="row tight">
                     {s.required ? <span className="field-mark">Required</span> : null}
-                    <Badge tone={tones[s.state]}>{words[s.state]}</Badge>
+                    <Badge tone={tones[s.state]}>{labels[s.state]}</Badge>
                   </div>
                 </li>
               ))}
@@ -55,7 +55,7 @@ export default function SetupPage({ name }: { name: string }) {
           )}
         </Card>
       ) : error ? null : (
-        <Bones label="Loading the checklist" />
+        <Skeleton label="Loading the checklist" />
       )}
     </>
   )

@@ -1,13 +1,13 @@
 import { useCallback, useRef, useState, type SyntheticEvent } from 'react'
 import type { ApiError } from '../api/problem'
 import type { AddonChart, Chart } from '../api/types'
-import { askFor } from '../flow/ask'
-import { isOlder, readReference, shownReference } from '../flow/reference'
-import { useAddon, useRead } from '../flow/watch'
-import { Link, useHere, useRouter } from '../router'
+import { requestPlan } from '../flow/ask'
+import { isOlder, parseReference, redactReference } from '../flow/reference'
+import { useAddon, useFetch } from '../flow/watch'
+import { Link, useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
-import { Bones, Button, Card, count, Notice, Select, TextInput } from '../ui'
-import { Freshness, Head, Problem } from './parts'
+import { Skeleton, Button, Card, count, Notice, Select, TextInput } from '../ui'
+import { StreamStatus, PageHeader, ErrorNotice } from './parts'
 import { shortDigest } from './plan'
 
 /** Plans a change of chart or version without affecting the deployed revision. */
@@ -15,91 +15,91 @@ export default function UpgradePage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   return (
     <>
-      <Head
+      <PageHeader
         title={doc && !doc.lastAppliedChart ? `Chart for ${name}` : `Upgrade ${name}`}
         pageKey={`upgrade/${name}`}
         back={{ to: { page: 'addon', name }, text: name }}
-        badge={<Freshness stream={stream} onRefresh={refresh} />}
+        badge={<StreamStatus stream={stream} onRefresh={refresh} />}
         sub={doc && !doc.lastAppliedChart ? 'You will review a plan before anything is installed.' : 'The deployed version keeps running until you review and install the plan.'}
       />
       {gone ? <Notice kind="warn" live title={`Addon ${name} not found`} /> : null}
-      {error && !gone ? <Problem error={error} onAgain={refresh} /> : null}
-      {doc && !gone ? <Ask key={doc.name} doc={doc} /> : gone || error ? null : <Bones label="Loading" />}
+      {error && !gone ? <ErrorNotice error={error} onRetry={refresh} /> : null}
+      {doc && !gone ? <UpgradeForm key={doc.name} doc={doc} /> : gone || error ? null : <Skeleton label="Loading" />}
     </>
   )
 }
 
-type Wrong = Partial<Record<'ref' | 'version' | 'digest', string>>
+type FieldErrors = Partial<Record<'ref' | 'version' | 'digest', string>>
 
-function Ask({ doc }: { doc: AddonChart }) {
-  const { api, begun, flash } = useServices()
+function UpgradeForm({ doc }: { doc: AddonChart }) {
+  const { api, pendingChanges, flash } = useServices()
   const { go } = useRouter()
-  const here = useHere()
+  const isCurrentPage = useIsCurrentPage()
   // The query string is redacted. If the field is left unchanged, the original URL is used.
-  const [shown, setRef] = useState(shownReference(doc.chart.ref))
+  const [shown, setRef] = useState(redactReference(doc.chart.ref))
   const [version, setVersion] = useState('')
   const [digest, setDigest] = useState('')
-  const [wrong, setWrong] = useState<Wrong>({})
+  const [invalid, setInvalid] = useState<FieldErrors>({})
   const [error, setError] = useState<ApiError>()
-  const [elsewhere, setElsewhere] = useState(false)
+  const [conflict, setConflict] = useState(false)
   const [sending, setSending] = useState(false)
   // The addon as the user last reviewed it. Only this generation is patched.
   const [before, setBefore] = useState(doc)
   const form = useRef<HTMLFormElement>(null)
   const name = doc.name
-  const ref = shown.trim() === shownReference(before.chart.ref) ? before.chart.ref : shown
-  const moved = doc.generation !== before.generation && !sending
+  const ref = shown.trim() === redactReference(before.chart.ref) ? before.chart.ref : shown
+  const stale = doc.generation !== before.generation && !sending
 
   const changed = () => {
-    setElsewhere(true)
-    if (!here()) flash({ kind: 'warn', text: `${name} was changed by another user, so your request was not applied` })
+    setConflict(true)
+    if (!isCurrentPage()) flash({ kind: 'warn', text: `${name} was changed by another user, so your request was not applied` })
   }
 
   const submit = async (e: SyntheticEvent) => {
     e.preventDefault()
-    if (sending || moved) return
+    if (sending || stale) return
     setError(undefined)
-    const found: Wrong = {}
-    const source = readReference(ref, version || (ref.trim() === before.chart.ref ? (before.chart.version ?? '') : ''))
-    if ('wrong' in source) found[source.field] = source.wrong
+    const found: FieldErrors = {}
+    const source = parseReference(ref, version || (ref.trim() === before.chart.ref ? (before.chart.version ?? '') : ''))
+    if ('invalid' in source) found[source.field] = source.invalid
     else if (source.ref.endsWith('?…')) found.ref = 'The query string is hidden. Enter the full URL.'
     if (digest.trim() && !/^sha256:[0-9a-f]{64}$/.test(digest.trim())) found.digest = 'Digest must be sha256: followed by 64 lowercase hex digits'
-    setWrong(found)
-    if ('wrong' in source || Object.keys(found).length > 0) {
+    setInvalid(found)
+    if ('invalid' in source || Object.keys(found).length > 0) {
       requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus())
       return
     }
     setSending(true)
-    const came = await askFor(api, begun, before, (now) => ({
+    const outcome = await requestPlan(api, pendingChanges, before, (now) => ({
       ...(source.ref !== now.chart.ref ? { chart: source.ref } : {}),
       ...(source.version && source.version !== now.chart.version ? { version: source.version } : {}),
       ...(digest.trim() ? { digest: digest.trim() } : {}),
     }))
     setSending(false)
-    if (came === 'conflict') changed()
-    else if (came === 'planned') {
-      if (here()) go({ page: 'plan', name })
+    if (outcome === 'conflict') changed()
+    else if (outcome === 'planned') {
+      if (isCurrentPage()) go({ page: 'plan', name })
       else flash({ kind: 'good', text: `The change to ${name} is being planned` })
-    } else if (here()) setError(came)
-    else flash({ kind: 'bad', text: `Could not plan the change to ${name}: ${came.message}`, hint: came.hint })
+    } else if (isCurrentPage()) setError(outcome)
+    else flash({ kind: 'bad', text: `Could not plan the change to ${name}: ${outcome.message}`, hint: outcome.hint })
   }
 
   const applied = doc.lastAppliedChart
-  const asks = version.trim() || /:([^/:]+)$/.exec(ref.trim())?.[1]
-  const older = ref.trim().replace(/:[^/:]+$/, '') === applied?.ref && isOlder(asks, applied.version)
+  const targetVersion = version.trim() || /:([^/:]+)$/.exec(ref.trim())?.[1]
+  const older = ref.trim().replace(/:[^/:]+$/, '') === applied?.ref && isOlder(targetVersion, applied.version)
   return (
     <>
       {doc.suspended && applied ? (
         <Notice title={`${name} already has a pending change`}>
           <p>
-            It requests {doc.chart.version ?? shownReference(doc.chart.ref)}. Your change builds on it, including its inputs. <q>Discard changes</q> reverts both.
+            It requests {doc.chart.version ?? redactReference(doc.chart.ref)}. Your change builds on it, including its inputs. <q>Discard changes</q> reverts both.
           </p>
           <div className="row">
             <Link to={{ page: 'plan', name }}>View pending change</Link>
           </div>
         </Notice>
       ) : null}
-      {moved || elsewhere ? (
+      {stale || conflict ? (
         <Notice kind="warn" live title={`${name} was changed by another user`}>
           <p>It now requests {doc.chart.version ?? 'a different chart'} (generation {doc.generation}). Your change was not sent.</p>
           <div className="row">
@@ -107,7 +107,7 @@ function Ask({ doc }: { doc: AddonChart }) {
               small
               onClick={() => {
                 setBefore(doc)
-                setElsewhere(false)
+                setConflict(false)
               }}
             >
               Load latest changes
@@ -115,13 +115,13 @@ function Ask({ doc }: { doc: AddonChart }) {
           </div>
         </Notice>
       ) : null}
-      {error ? <Problem error={error} /> : null}
+      {error ? <ErrorNotice error={error} /> : null}
       <form ref={form} onSubmit={(e) => void submit(e)} noValidate className="narrow">
         <Card
           title="Chart"
           foot={
             <div className="row">
-              <Button type="submit" look="primary" whyNot={doc.deleting ? 'The addon is being removed' : moved ? 'Another user changed the addon' : sending ? 'Requesting a plan' : undefined}>
+              <Button type="submit" variant="primary" disabledReason={doc.deleting ? 'The addon is being removed' : stale ? 'Another user changed the addon' : sending ? 'Requesting a plan' : undefined}>
                 Plan
               </Button>
               <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
@@ -134,7 +134,7 @@ function Ask({ doc }: { doc: AddonChart }) {
               <dd>
                 {applied ? (
                   <>
-                    {applied.version || shownReference(applied.ref)} <code className="small faint">{shortDigest(applied.digest)}</code>
+                    {applied.version || redactReference(applied.ref)} <code className="small faint">{shortDigest(applied.digest)}</code>
                   </>
                 ) : (
                   'Not installed'
@@ -143,25 +143,25 @@ function Ask({ doc }: { doc: AddonChart }) {
               {applied && applied.version === doc.chart.version ? null : (
                 <>
                   <dt>Desired</dt>
-                  <dd>{doc.chart.version ?? shownReference(doc.chart.ref)}</dd>
+                  <dd>{doc.chart.version ?? redactReference(doc.chart.ref)}</dd>
                 </>
               )}
               <dt>Chart</dt>
-              <dd className="mono small">{shownReference(doc.chart.ref)}</dd>
+              <dd className="mono small">{redactReference(doc.chart.ref)}</dd>
             </dl>
-            <TextInput id="up-version" label="Version" help={`Leave empty to pull ${doc.chart.version ?? 'the same URL'} again`} value={version} onChange={(e) => setVersion(e.target.value)} error={wrong.version} />
+            <TextInput id="up-version" label="Version" help={`Leave empty to pull ${doc.chart.version ?? 'the same URL'} again`} value={version} onChange={(e) => setVersion(e.target.value)} error={invalid.version} />
             {ref === before.chart.ref ? (
-              <Newer key={`${ref} ${before.chart.version ?? ''}`} name={name} asked={before.chart} chosen={version.trim()} onChoose={setVersion} />
+              <NewerVersions key={`${ref} ${before.chart.version ?? ''}`} name={name} desired={before.chart} chosen={version.trim()} onChoose={setVersion} />
             ) : null}
             {older ? (
               <p className="warn-text" role="status">
-                This is a downgrade: {asks} is older than the deployed version, {applied.version}, and may not be able to read its data.
+                This is a downgrade: {targetVersion} is older than the deployed version, {applied.version}, and may not be able to read its data.
               </p>
             ) : null}
-            <TextInput id="up-digest" label="Digest" help="Optional sha256:… digest to verify the chart archive. Changing the version clears the previous digest." value={digest} onChange={(e) => setDigest(e.target.value)} error={wrong.digest} />
+            <TextInput id="up-digest" label="Digest" help="Optional sha256:… digest to verify the chart archive. Changing the version clears the previous digest." value={digest} onChange={(e) => setDigest(e.target.value)} error={invalid.digest} />
             <details>
               <summary>Use a different chart</summary>
-              <TextInput id="up-ref" label="Chart" help="oci://registry/path/chart or the https:// URL of a chart archive" value={shown} onChange={(e) => setRef(e.target.value)} error={wrong.ref} />
+              <TextInput id="up-ref" label="Chart" help="oci://registry/path/chart or the https:// URL of a chart archive" value={shown} onChange={(e) => setRef(e.target.value)} error={invalid.ref} />
             </details>
           </div>
         </Card>
@@ -171,9 +171,9 @@ function Ask({ doc }: { doc: AddonChart }) {
 }
 
 /** Offers the newer versions in the registry, or explains why there are none. */
-function Newer({ name, asked, chosen, onChoose }: { name: string; asked: Chart; chosen: string; onChoose: (version: string) => void }) {
+function NewerVersions({ name, desired, chosen, onChoose }: { name: string; desired: Chart; chosen: string; onChoose: (version: string) => void }) {
   const { api } = useServices()
-  const { doc, error } = useRead(useCallback((signal: AbortSignal) => api.versions(name, signal), [api, name]))
+  const { doc, error } = useFetch(useCallback((signal: AbortSignal) => api.versions(name, signal), [api, name]))
   const newer = doc?.newer ?? []
   const [text, help] = error
     ? ['Unavailable', [error.message, error.hint].filter(Boolean).join('. ')]
@@ -182,8 +182,8 @@ function Newer({ name, asked, chosen, onChoose }: { name: string; asked: Chart; 
       : doc.note
         ? ['None available', doc.note]
         : newer.length === 0
-          ? ['None', `No versions newer than ${asked.version ?? 'this one'}`]
-          : [`${count(newer.length, 'version')} available`, `Versions newer than ${asked.version ?? 'this one'}`]
+          ? ['None', `No versions newer than ${desired.version ?? 'this one'}`]
+          : [`${count(newer.length, 'version')} available`, `Versions newer than ${desired.version ?? 'this one'}`]
   return (
     <Select label="Newer versions" help={help} disabled={newer.length === 0} value={newer.includes(chosen) ? chosen : ''} onChange={(e) => onChoose(e.target.value)}>
       <option value="">{text}</option>

@@ -1,7 +1,7 @@
 import { parse } from '../api/json'
 import type { Addon, AddonChart, Audit, Availability, CreateRequest, PatchRequest, Plan, SecretRef } from '../api/types'
 
-export interface Asked {
+export interface RecordedRequest {
   method: string
   path: string
   query: string
@@ -18,14 +18,14 @@ interface Open {
 }
 
 /** In-memory API for page tests. Tests play the operator by calling setPlan. */
-export class Instance {
+export class FakeServer {
   availability: Availability = { available: true }
   readonly charts = new Map<string, AddonChart>()
   addresses: Addon[] = []
   audit: Audit = { entries: [] }
-  readonly asked: Asked[] = []
+  readonly requests: RecordedRequest[] = []
   /** Response overrides, matched by a prefix such as "PATCH /addon-charts". */
-  private readonly instead: { at: string; answer: (asked: Asked) => Answer; stays: boolean }[] = []
+  private readonly overrides: { at: string; answer: (request: RecordedRequest) => Answer; persistent: boolean }[] = []
   private open: Open[] = []
   /** Idempotency keys of completed creates. */
   private readonly created = new Set<string>()
@@ -33,15 +33,15 @@ export class Instance {
 
   /** Returns all non-GET requests. */
   writes() {
-    return this.asked.filter((a) => a.method !== 'GET').map((a) => [`${a.method} ${a.path}${a.query}`, a.body])
+    return this.requests.filter((a) => a.method !== 'GET').map((a) => [`${a.method} ${a.path}${a.query}`, a.body])
   }
 
-  once(at: string, answer: (asked: Asked) => Answer) {
-    this.instead.push({ at, answer, stays: false })
+  once(at: string, answer: (request: RecordedRequest) => Answer) {
+    this.overrides.push({ at, answer, persistent: false })
   }
 
-  always(at: string, answer: (asked: Asked) => Answer) {
-    this.instead.push({ at, answer, stays: true })
+  always(at: string, answer: (request: RecordedRequest) => Answer) {
+    this.overrides.push({ at, answer, persistent: true })
   }
 
   /** Creates or updates an addon and notifies watchers. */
@@ -66,17 +66,17 @@ export class Instance {
       registered: true,
     }
     this.charts.set(name, { ...base, ...parts })
-    this.tell(name)
+    this.notify(name)
   }
 
   /** Publishes a plan for the current generation. */
-  plans(name: string, plan: Plan, parts: Partial<AddonChart> = {}) {
-    const doc = this.at(name)
+  setPlan(name: string, plan: Plan, parts: Partial<AddonChart> = {}) {
+    const doc = this.get(name)
     const refused = (plan.violations ?? []).length + (plan.valuesErrors ?? []).length > 0
     this.put(name, { plan, observedGeneration: doc.generation, phase: refused ? 'PlanFailed' : 'Planned', ...parts })
   }
 
-  at(name: string): AddonChart {
+  get(name: string): AddonChart {
     const doc = this.charts.get(name)
     if (!doc) throw new Error(`no addon ${name}`)
     return doc
@@ -85,22 +85,22 @@ export class Instance {
   /** Deletes an addon and notifies watchers. */
   drop(name: string) {
     this.charts.delete(name)
-    this.say(`/addon-charts/${name}/events`, 'deleted', { name })
-    this.say('/addons/events', 'addons', this.list())
+    this.emit(`/addon-charts/${name}/events`, 'deleted', { name })
+    this.emit('/addons/events', 'addons', this.list())
   }
 
-  tell(name: string) {
-    this.say(`/addon-charts/${name}/events`, 'addon', this.at(name))
-    this.say('/addons/events', 'addons', this.list())
+  notify(name: string) {
+    this.emit(`/addon-charts/${name}/events`, 'addon', this.get(name))
+    this.emit('/addons/events', 'addons', this.list())
   }
 
   /** Closes all streams. */
-  cut() {
+  disconnect() {
     for (const { out } of this.open) out.close()
     this.open = []
   }
 
-  say(path: string, kind: string, data: unknown) {
+  emit(path: string, kind: string, data: unknown) {
     for (const o of this.open) if (o.path === path) o.out.enqueue(frame(kind, data))
   }
 
@@ -122,7 +122,7 @@ export class Instance {
 
   readonly fetch: typeof fetch = async (input, init) => {
     const url = new URL(input instanceof Request ? input.url : input.toString(), 'https://zae.example.org')
-    const asked: Asked = {
+    const request: RecordedRequest = {
       method: init?.method ?? 'GET',
       path: url.pathname.replace('/api/portal', ''),
       query: url.search,
@@ -130,16 +130,16 @@ export class Instance {
       headers: new Headers(init?.headers),
       keepalive: init?.keepalive === true,
     }
-    this.asked.push(asked)
+    this.requests.push(request)
     await Promise.resolve()
-    const i = this.instead.findIndex((one) => `${asked.method} ${asked.path}`.startsWith(one.at))
-    const found = this.instead[i]
+    const i = this.overrides.findIndex((one) => `${request.method} ${request.path}`.startsWith(one.at))
+    const found = this.overrides[i]
     if (found) {
-      if (!found.stays) this.instead.splice(i, 1)
-      return found.answer(asked)
+      if (!found.persistent) this.overrides.splice(i, 1)
+      return found.answer(request)
     }
-    if (asked.path.endsWith('/events')) return this.stream(asked.path, init?.signal ?? undefined)
-    return this.answers(asked)
+    if (request.path.endsWith('/events')) return this.stream(request.path, init?.signal ?? undefined)
+    return this.handle(request)
   }
 
   private stream(path: string, signal: AbortSignal | undefined): Response {
@@ -161,8 +161,8 @@ export class Instance {
     return new Response(body, { headers: { 'Content-Type': 'text/event-stream' } })
   }
 
-  answers(asked: Asked): Response {
-    const { method, path } = asked
+  handle(request: RecordedRequest): Response {
+    const { method, path } = request
     switch (`${method} ${path}`) {
       case 'GET /addon-charts':
         return json(this.availability)
@@ -173,7 +173,7 @@ export class Instance {
       case 'GET /apps':
         return json({ apps: [...this.charts.values()].filter((d) => d.registered).map((d) => ({ key: d.name, addon: d.name, proxyKey: d.name, baseUrl: `/apps/${d.name}/`, title: d.name })) })
       case 'POST /addon-charts':
-        return this.create(asked.body as CreateRequest, asked.headers.get('Idempotency-Key') ?? '')
+        return this.create(request.body as CreateRequest, request.headers.get('Idempotency-Key') ?? '')
     }
     const [, kind, name = '', part] = path.split('/')
     const doc = this.charts.get(name)
@@ -195,11 +195,11 @@ export class Instance {
       case 'GET values-secrets':
         return json({ name, secrets: [] })
       case 'PATCH ':
-        return this.change(doc, asked.body as PatchRequest)
+        return this.change(doc, request.body as PatchRequest)
       case 'POST install':
-        return this.install(doc, asked.body as { generation?: number })
+        return this.install(doc, request.body as { generation?: number })
       case 'DELETE ': {
-        const query = new URLSearchParams(asked.query)
+        const query = new URLSearchParams(request.query)
         const generation = query.get('generation')
         if (generation !== null && Number(generation) !== doc.generation) return problem(409, 'conflict', `addon ${name} is of generation ${doc.generation}, not ${generation}`)
         setTimeout(() => this.drop(name), 0)
@@ -272,9 +272,9 @@ export class Instance {
 
   /** Responds first and notifies watchers afterwards. */
   private wrote(name: string): Response {
-    const { generation, observedGeneration, chart } = this.at(name)
+    const { generation, observedGeneration, chart } = this.get(name)
     setTimeout(() => {
-      if (this.charts.has(name)) this.tell(name)
+      if (this.charts.has(name)) this.notify(name)
     }, 0)
     return json({ name, generation, observedGeneration, chart }, {}, 202)
   }

@@ -1,12 +1,12 @@
 import { render, screen, waitFor } from '@testing-library/react'
 import { vi } from 'vitest'
-import { Inside } from '../app'
+import { AuthenticatedApp } from '../app'
 import { pathOf, RouterProvider, type Route } from '../router'
 import { Announcer } from '../ui'
-import type { Instance } from './instance'
+import type { FakeServer } from './instance'
 
 /** Renders a route as a signed-in admin. */
-export function visit(instance: Instance, to: Route) {
+export function visit(instance: FakeServer, to: Route) {
   window.history.replaceState(null, '', pathOf(to))
   vi.stubGlobal('fetch', instance.fetch)
   const session = {
@@ -19,7 +19,7 @@ export function visit(instance: Instance, to: Route) {
   const shown = render(
     <Announcer>
       <RouterProvider>
-        <Inside session={session} who="ada" />
+        <AuthenticatedApp session={session} userName="ada" />
       </RouterProvider>
     </Announcer>,
   )
@@ -27,7 +27,7 @@ export function visit(instance: Instance, to: Route) {
 }
 
 /** Waits until the page's heading has focus. */
-export async function arrived(title: string | RegExp) {
+export async function waitForPage(title: string | RegExp) {
   const heading = await screen.findByRole('heading', { level: 1, name: title })
   await waitFor(() => {
     if (document.activeElement !== heading) throw new Error('focus is elsewhere')
@@ -35,7 +35,7 @@ export async function arrived(title: string | RegExp) {
 }
 
 /** Returns all text in the DOM, inputs, URL and storage, for leak checks. */
-export function everywhere(): string {
+export function allPageText(): string {
   const typed = [...document.querySelectorAll<HTMLInputElement>('input, textarea')].map((e) => e.value)
   return [document.documentElement.outerHTML, ...typed, window.location.href, ...kept(sessionStorage), ...kept(localStorage)].join('\n')
 }

@@ -1,5 +1,5 @@
 /** Loading placeholder with an accessible label. */
-export function Bones({ lines = 3, label }: { lines?: number; label: string }) {
+export function Skeleton({ lines = 3, label }: { lines?: number; label: string }) {
   return (
     <div className="stack" role="status" aria-label={label}>
       {Array.from({ length: lines }, (_, i) => (

@@ -11,14 +11,14 @@ export interface FieldProps {
   id?: string
 }
 
-interface Wiring {
+interface ControlAttributes {
   id: string
   'aria-describedby': string | undefined
   'aria-invalid': true | undefined
 }
 
 /** Links a control to its label, help and error for screen readers. */
-export function Field({ label, marks, help, error, id, children }: FieldProps & { children: (wiring: Wiring) => ReactNode }) {
+export function Field({ label, marks, help, error, id, children }: FieldProps & { children: (wiring: ControlAttributes) => ReactNode }) {
   const own = useId()
   const control = id ?? own
   const helpId = `${control}-help`
