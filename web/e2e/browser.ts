@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import axe from 'axe-core'
 import { chromium, type Browser, type BrowserContext, type Locator, type Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect } from 'vitest'
-import { eventually, testbed } from './world'
+import { eventually, testbed } from './testbed'
 
 /** Launches a browser for a test file. After each test, checks its sessions for errors and leaked secrets. */
 export function browserFixture(): (options?: Parameters<Browser['newContext']>[0]) => Promise<Visitor> {

@@ -1,7 +1,7 @@
 import type { Locator } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, testbed } from './world'
+import { api, control, eventually, testbed } from './testbed'
 
 // The life cycle of one addon. Each test continues from the previous one.
 

@@ -1,7 +1,7 @@
 import type { Route } from 'playwright-core'
 import { afterEach, expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, testbed } from './world'
+import { api, control, eventually, testbed } from './testbed'
 
 // Concurrent users, proxies, operator outages and network failures.
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, testbed } from './world'
+import { api, control, eventually, testbed } from './testbed'
 
 const visit = browserFixture()
 

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { App } from './app'
 import { pathOf } from './router'
 import { fakeClock } from './testing/clock'
-import { FakeServer, problem } from './testing/instance'
+import { FakeServer, problem } from './testing/fake-server'
 
 beforeEach(fakeClock)
 beforeEach(() => {

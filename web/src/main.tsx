@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client'
 import { App } from './app'
 import './ui/tokens.css'
 import './ui/base.css'
-import './ui/parts.css'
+import './ui/components.css'
 import './app.css'
 
 const root = document.getElementById('root')

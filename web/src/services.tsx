@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react'
 import type { Api } from './api/client'
-import type { PendingChange } from './flow/putback'
+import type { PendingChange } from './flow/revert'
 
 /** A result message that is shown on the next page. */
 export interface Flash {

@@ -3,7 +3,7 @@ import type { ApiError } from './api/problem'
 import { Link } from './router'
 import type { Flash } from './services'
 import { Button, Icon, Notice } from './ui'
-import { ErrorNotice } from './pages/parts'
+import { ErrorNotice } from './pages/common'
 
 interface Props {
   userName: string

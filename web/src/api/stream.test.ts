@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ApiError, providerUnavailable } from './problem'
-import { signedInAgain } from './signed'
+import { signedInAgain } from './auth-events'
 import { firstByteTimeoutMs, openStream, Parser, idleTimeoutMs, type StreamEvent, type StreamState, hiddenTimeoutMs } from './stream'
 
 /** A stream that the test writes to. */

@@ -1,6 +1,6 @@
 import { ApiError } from './problem'
 import { parse } from './json'
-import { signedInAgain } from './signed'
+import { signedInAgain } from './auth-events'
 
 export interface StreamEvent {
   kind: string

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi, type MockInstance } from 'vitest'
-import { signedInAgain } from '../api/signed'
+import { signedInAgain } from '../api/auth-events'
 import { base } from '../router'
 import { Session } from './session'
 

@@ -1,11 +1,11 @@
 import { ErrorResponse, InMemoryWebStorage, UserManager, WebStorageStateStore, type User, type UserManagerSettings } from 'oidc-client-ts'
-import { NewTabSignIn, forwardResponse } from './beside'
+import { NewTabSignIn, forwardResponse } from './new-tab'
 import type { TokenSource } from '../api/client'
 import { providerUnavailable } from '../api/problem'
-import { signedInAgain } from '../api/signed'
+import { signedInAgain } from '../api/auth-events'
 import type { PageConfig } from '../api/types'
 import { pathOf, routeOf, type Route } from '../router'
-import { TabLock } from './tab'
+import { TabLock } from './tab-lock'
 
 export type AuthState =
   | { state: 'checking' }

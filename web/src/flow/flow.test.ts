@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Addon, AddonChart, AuditEntry, Plan } from '../api/types'
-import { parseValuesErrors } from './errors'
-import { lastWrites, describeTransition } from './last'
-import { losesData, removalImpact } from './loss'
+import { parseValuesErrors } from './plan-errors'
+import { lastWrites, describeTransition } from './last-change'
+import { losesData, removalImpact } from './removal-impact'
 import { defaultName, isOlder, parseReference } from './reference'
-import { summarizeKinds, sortObjects, countByOp, planRows } from './rows'
+import { summarizeKinds, sortObjects, countByOp, planRows } from './plan-rows'
 import { mergeAddons } from './watch'
 
 describe('chart references', () => {
@@ -234,7 +234,7 @@ it('sorts objects by kind and natural name order', () => {
 })
 
 it('gives disabled buttons no hover style', () => {
-  const css = readFileSync('src/ui/parts.css', 'utf8')
+  const css = readFileSync('src/ui/components.css', 'utf8')
   const hover = css.indexOf(".button[aria-disabled='true']:hover")
   // Among equally specific rules, the last one wins.
   expect(hover).toBeGreaterThan(Math.max(...['.button.primary:hover', '.button.quiet:hover', '.button:hover'].map((rule) => css.indexOf(rule))))

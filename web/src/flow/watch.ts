@@ -5,7 +5,7 @@ import { asApiError, type ApiError } from '../api/problem'
 import { openStream, type StreamState } from '../api/stream'
 import type { Addon, AddonChart, Addons } from '../api/types'
 import { useServices } from '../services'
-import { describeTransition, type LastChange } from './last'
+import { describeTransition, type LastChange } from './last-change'
 
 export interface Watched<T> {
   doc: T | undefined

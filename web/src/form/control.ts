@@ -1,7 +1,7 @@
 import { stringify } from '../api/json'
-import { escapeInvisible } from '../ui/words'
+import { escapeInvisible } from '../ui/text'
 import type { Field, ControlKind } from './fields'
-import { hasType, validate, formatJson, formatValue, parseInput, parseEntry, type ParseResult } from './judge'
+import { hasType, validate, formatJson, formatValue, parseInput, parseEntry, type ParseResult } from './validate'
 import { isObject } from './tree'
 
 // Conversions between values and the contents of form controls.

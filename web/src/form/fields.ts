@@ -1,5 +1,5 @@
 import type { Group, Input } from '../api/types'
-import { fieldId, keyText, sanitize } from '../ui/words'
+import { fieldId, keyText, sanitize } from '../ui/text'
 import type { Keys } from './tree'
 
 /** The type of control. 'none' marks an input that cannot be set in the form. */

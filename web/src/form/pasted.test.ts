@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Input } from '../api/types'
 import { addonOf } from '../testing/corpus'
-import { looksSecret } from './looks'
+import { looksSecret } from './secret-detection'
 import { parsePasted, type Pasted } from './pasted'
 
 const ref = 'oci://ghcr.io/example/charts/example'

@@ -1,9 +1,9 @@
 import { parse, deepEqual } from '../api/json'
 import type { Input, SecretRef, Values } from '../api/types'
 import { inputKeys } from './fields'
-import { isNumber } from './judge'
-import { looksSecret } from './looks'
-import { depthOf, maxDepth, formatPosition, scan } from './scan'
+import { isNumber } from './validate'
+import { looksSecret } from './secret-detection'
+import { depthOf, maxDepth, formatPosition, scan } from './json-scanner'
 import { getIn, isObject, deleteIn, type Keys } from './tree'
 
 export interface Pasted {

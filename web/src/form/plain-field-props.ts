@@ -1,7 +1,7 @@
 import type { InputState } from '../api/types'
-import type { Edit } from './editing'
+import type { Edit } from './edit-buffer'
 import type { Field, ControlKind } from './fields'
-import type { ParseResult } from './judge'
+import type { ParseResult } from './validate'
 
 /** Shared by PlainField and its controls. */
 export interface PlainProps {

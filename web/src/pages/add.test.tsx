@@ -1,7 +1,7 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { fakeClock } from '../testing/clock'
-import { FakeServer, problem } from '../testing/instance'
+import { FakeServer, problem } from '../testing/fake-server'
 import { waitForPage, allPageText, visit } from '../testing/visit'
 
 const secret = 'postgres://example:canary-93@db/x'

@@ -8,7 +8,7 @@ import type { Pasted } from '../form/pasted'
 import { Link, useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Button, Card, Checkbox, Notice, TextInput } from '../ui'
-import { PageHeader, ErrorNotice } from './parts'
+import { PageHeader, ErrorNotice } from './common'
 import { Paste, ImportSummary } from './paste'
 
 type FieldErrors = Partial<Record<'ref' | 'version' | 'digest' | 'name' | 'plain', string>>

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { Install } from '../api/types'
 import { fakeClock } from '../testing/clock'
-import { FakeServer, json, problem } from '../testing/instance'
+import { FakeServer, json, problem } from '../testing/fake-server'
 import { waitForPage, visit } from '../testing/visit'
 import { consolePath } from './setup'
 

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Input, Plan } from '../api/types'
 import { fakeClock } from '../testing/clock'
-import { FakeServer, problem } from '../testing/instance'
+import { FakeServer, problem } from '../testing/fake-server'
 import { waitForPage, allPageText, visit } from '../testing/visit'
 
 const secret = 'postgres://example:canary-93@db/x'

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { fakeClock } from '../testing/clock'
-import { FakeServer, json, problem } from '../testing/instance'
+import { FakeServer, json, problem } from '../testing/fake-server'
 import { waitForPage, visit } from '../testing/visit'
 
 let instance: FakeServer

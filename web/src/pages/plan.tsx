@@ -1,12 +1,12 @@
 import type { MouseEvent, ReactNode } from 'react'
 import type { AddonChart, Finding, Plan } from '../api/types'
-import { chartFailed, parseValuesErrors, countMissingInputs, countBlockers } from '../flow/errors'
+import { chartFailed, parseValuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { groupWarnings, matchFindings } from '../flow/findings'
 import { isOlder, redactReference } from '../flow/reference'
-import { summarizeKinds, countByOp, sortObjects, nameOf, planRows, type Row } from '../flow/rows'
+import { summarizeKinds, countByOp, sortObjects, nameOf, planRows, type Row } from '../flow/plan-rows'
 import { Link } from '../router'
 import { Badge, Card, count, Notice } from '../ui'
-import { sanitize } from '../ui/words'
+import { sanitize } from '../ui/text'
 
 export function shortDigest(digest: string | undefined): string {
   if (!digest) return ''

@@ -1,14 +1,14 @@
 import { useCallback, useEffect, useState, type ReactNode, type SyntheticEvent } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
 import type { Addon, AddonChart } from '../api/types'
-import { conflictingGeneration } from '../flow/change'
-import { losesData, removalImpact } from '../flow/loss'
-import { nameOf } from '../flow/rows'
+import { conflictingGeneration } from '../flow/change-controller'
+import { losesData, removalImpact } from '../flow/removal-impact'
+import { nameOf } from '../flow/plan-rows'
 import { useAddon, useFetch } from '../flow/watch'
 import { useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Skeleton, Button, Card, Checkbox, Notice, TextInput } from '../ui'
-import { StreamStatus, PageHeader, ErrorNotice } from './parts'
+import { StreamStatus, PageHeader, ErrorNotice } from './common'
 
 /** Lists what will be deleted. If that includes data, the user must type the addon's name. */
 export default function RemovePage({ name }: { name: string }) {

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import catalogue from '../rules/catalogue.json'
 import { previousRoute, Link, type Route } from '../router'
 import { Badge, Card, Notice } from '../ui'
-import { PageHeader } from './parts'
+import { PageHeader } from './common'
 
 interface Rule {
   id: string

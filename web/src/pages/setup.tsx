@@ -2,7 +2,7 @@ import { useCallback } from 'react'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Badge, Skeleton, Button, Card, Icon, Notice, type Tone } from '../ui'
-import { PageHeader, ErrorNotice } from './parts'
+import { PageHeader, ErrorNotice } from './common'
 
 const tones: Record<string, Tone> = { ready: 'good', degraded: 'warn', 'needs-setup': 'warn', unknown: 'neutral' }
 const labels: Record<string, string> = { ready: 'Ready', degraded: 'Degraded', 'needs-setup': 'Needs setup', unknown: 'Unknown' }

@@ -1,13 +1,13 @@
 import { useCallback, useRef, useState, type SyntheticEvent } from 'react'
 import type { ApiError } from '../api/problem'
 import type { AddonChart, Chart } from '../api/types'
-import { requestPlan } from '../flow/ask'
+import { requestPlan } from '../flow/request-plan'
 import { isOlder, parseReference, redactReference } from '../flow/reference'
 import { useAddon, useFetch } from '../flow/watch'
 import { Link, useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Skeleton, Button, Card, count, Notice, Select, TextInput } from '../ui'
-import { StreamStatus, PageHeader, ErrorNotice } from './parts'
+import { StreamStatus, PageHeader, ErrorNotice } from './common'
 import { shortDigest } from './plan'
 
 /** Plans a change of chart or version without affecting the deployed revision. */

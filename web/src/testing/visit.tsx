@@ -3,7 +3,7 @@ import { vi } from 'vitest'
 import { AuthenticatedApp } from '../app'
 import { pathOf, RouterProvider, type Route } from '../router'
 import { Announcer } from '../ui'
-import type { FakeServer } from './instance'
+import type { FakeServer } from './fake-server'
 
 /** Renders a route as a signed-in admin. */
 export function visit(instance: FakeServer, to: Route) {

@@ -1,9 +1,9 @@
 import { stringify } from '../api/json'
 import type { Values } from '../api/types'
-import { extraValuesId, extraValues, validateExtraValues, type Edit } from './editing'
+import { extraValuesId, extraValues, validateExtraValues, type Edit } from './edit-buffer'
 import type { Form } from './fields'
-import { FieldLayout } from './frame'
-import { formatJson, parseInput, type ParseResult } from './judge'
+import { FieldLayout } from './field-layout'
+import { formatJson, parseInput, type ParseResult } from './validate'
 
 interface Props {
   form: Form

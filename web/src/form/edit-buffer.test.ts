@@ -1,8 +1,8 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import type { Change, Input, Values } from '../api/types'
-import { EditBuffer, applyEdits, extraValuesId, extraValues, validateExtraValues, type EditContext } from './editing'
+import { EditBuffer, applyEdits, extraValuesId, extraValues, validateExtraValues, type EditContext } from './edit-buffer'
 import { buildForm } from './fields'
-import { parseExtraValues } from './rest'
+import { parseExtraValues } from './extra-values'
 
 const input = (path: string, order: number): Input => ({ path, order, type: 'string', required: false, requiredInGroup: false, secret: false })
 const form = buildForm([input('a.b', 0), input('c', 1)], [])

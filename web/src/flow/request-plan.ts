@@ -1,8 +1,8 @@
 import type { Api } from '../api/client'
 import { asApiError, type ApiError } from '../api/problem'
 import type { AddonChart, PatchRequest } from '../api/types'
-import { conflictingGeneration } from './change'
-import { wasApplied, type PendingChange } from './putback'
+import { conflictingGeneration } from './change-controller'
+import { wasApplied, type PendingChange } from './revert'
 
 /** conflict: another user changed the addon first. */
 export type PlanOutcome = 'planned' | 'conflict' | ApiError

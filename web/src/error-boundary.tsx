@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react'
-import { PageHeader } from './pages/parts'
+import { PageHeader } from './pages/common'
 import { Button, Notice } from './ui'
 
 /** Contains render errors and failed lazy imports, which happen when the server is down or was upgraded. */

@@ -1,8 +1,8 @@
 import { deepEqual } from '../api/json'
 import type { InputState } from '../api/types'
-import { capitalize } from '../ui/words'
+import { capitalize } from '../ui/text'
 import type { Field } from './fields'
-import { formatValue } from './judge'
+import { formatValue } from './validate'
 
 
 /** Turns a validation error into a sentence, without the JSON Schema keyword. */

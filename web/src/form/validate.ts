@@ -1,8 +1,8 @@
 import { parse, deepEqual, stringify } from '../api/json'
 import type { Input, InputType } from '../api/types'
-import { count, escapeInvisible } from '../ui/words'
+import { count, escapeInvisible } from '../ui/text'
 import { compare, isMultiple } from './decimal'
-import { maxDepth, formatPosition, scan, describeSyntaxError } from './scan'
+import { maxDepth, formatPosition, scan, describeSyntaxError } from './json-scanner'
 import { isObject } from './tree'
 
 // Validates single inputs like the CLI does. Patterns and formats are left to the server, because a chart's regular

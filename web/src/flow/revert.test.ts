@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { AddonChart } from '../api/types'
-import { needsHistory, describeSpec, deployedFromHistory, wasApplied, rollbackPatch, decideRevert, revertPatch, revertTarget } from './putback'
+import { needsHistory, describeSpec, deployedFromHistory, wasApplied, rollbackPatch, decideRevert, revertPatch, revertTarget } from './revert'
 
 const addon = (more: Partial<AddonChart> = {}): AddonChart => ({
   name: 'example',

@@ -1,5 +1,5 @@
 import type { AddonChart, Plan } from '../api/types'
-import { sanitize } from '../ui/words'
+import { sanitize } from '../ui/text'
 
 export interface ValuesError {
   path: string

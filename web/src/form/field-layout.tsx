@@ -1,6 +1,6 @@
 import { useId, type ReactNode } from 'react'
 import { Badge, Icon } from '../ui'
-import { formatError } from './words'
+import { formatError } from './messages'
 
 /** Attributes that link a control to its label and descriptions. */
 export interface ControlAttributes {

@@ -3,13 +3,13 @@ import { deepEqual, stringify } from '../api/json'
 import { useDelayedFlag } from '../flow/watch'
 import { Icon } from '../ui'
 import { controlOf, emptyText, fromText, optionsOf, textOf, type Option } from './control'
-import { RowEditor } from './entries'
+import { RowEditor } from './row-editor'
 import type { ControlKind } from './fields'
-import { Action, FieldLayout, type ControlAttributes } from './frame'
-import { validate, formatValue, type ParseResult } from './judge'
-import { isMultiline, SingleLineInput } from './lines'
+import { Action, FieldLayout, type ControlAttributes } from './field-layout'
+import { validate, formatValue, type ParseResult } from './validate'
+import { isMultiline, SingleLineInput } from './single-line-input'
 import type { PlainProps } from './plain-field-props'
-import { defaultLabel, schemaDefaultLabel, defaultHint, limitsText, requiredText, statusText, unsavedText } from './words'
+import { defaultLabel, schemaDefaultLabel, defaultHint, limitsText, requiredText, statusText, unsavedText } from './messages'
 
 /** A field for a non-secret input. */
 export const PlainField = memo(function PlainField(props: PlainProps) {

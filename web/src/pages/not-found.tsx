@@ -1,5 +1,5 @@
 import { Link } from '../router'
-import { PageHeader } from './parts'
+import { PageHeader } from './common'
 
 export function NotFoundPage() {
   return (

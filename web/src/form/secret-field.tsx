@@ -2,10 +2,10 @@ import { memo, useCallback, useEffect, useId, useLayoutEffect, useRef, useState,
 import type { Change, InputState, SecretRef, ValuesSecret } from '../api/types'
 import { Icon } from '../ui'
 import type { Field } from './fields'
-import { Action, FieldLayout } from './frame'
-import { parseInput } from './judge'
+import { Action, FieldLayout } from './field-layout'
+import { parseInput } from './validate'
 import type { UnsavedTracker } from './unsaved'
-import { limitsText, requiredText, unsavedText } from './words'
+import { limitsText, requiredText, unsavedText } from './messages'
 
 /** Subscribes to the paths of saved secrets. Returns a function that unsubscribes. */
 export type Subscribe = (sent: (paths: string[]) => void) => () => void

@@ -4,9 +4,9 @@ import type { Input } from '../api/types'
 import { controlOf, fromRows, fromText, optionsOf, rowsOf, textOf } from './control'
 import { compare, isMultiple } from './decimal'
 import { fieldAt, buildForm } from './fields'
-import { formatJson, parseInput, parseEntry } from './judge'
-import { scan } from './scan'
-import { secretChoices } from './secret'
+import { formatJson, parseInput, parseEntry } from './validate'
+import { scan } from './json-scanner'
+import { secretChoices } from './secret-field'
 import { getIn, setIn, deleteIn } from './tree'
 
 const input = (over: Partial<Input>): Input => ({ path: 'x', type: 'json', required: false, requiredInGroup: false, secret: false, order: 0, ...over })

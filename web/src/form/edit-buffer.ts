@@ -1,7 +1,7 @@
 import { deepEqual } from '../api/json'
 import type { Change, Values } from '../api/types'
 import type { Form, ControlKind } from './fields'
-import type { ParseResult } from './judge'
+import type { ParseResult } from './validate'
 import { getIn, isObject, setIn, deleteIn, type Keys } from './tree'
 
 /** A local edit of one field. */

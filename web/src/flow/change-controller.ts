@@ -2,7 +2,7 @@ import type { Api } from '../api/client'
 import { deepEqual } from '../api/json'
 import { ApiError, asApiError } from '../api/problem'
 import type { AddonChart, Change, Install, PatchRequest } from '../api/types'
-import { wasApplied, decideRevert, revertPatch, revertTarget, sendRevert, type PendingChange, type AddonSpec, type RevertDecision } from './putback'
+import { wasApplied, decideRevert, revertPatch, revertTarget, sendRevert, type PendingChange, type AddonSpec, type RevertDecision } from './revert'
 
 export interface ChangeState {
   /** A write is in flight or queued. */

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react'
 import { lazy, Suspense } from 'react'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { ErrorBoundary } from './boundary'
+import { ErrorBoundary } from './error-boundary'
 import { RouterProvider } from './router'
 import { fakeClock } from './testing/clock'
 import { Announcer } from './ui'

@@ -1,8 +1,8 @@
 import { useRef } from 'react'
 import { Button } from '../ui'
 import { fromRows, rowsOf, type Row } from './control'
-import type { ControlAttributes } from './frame'
-import { isMultiline, SingleLineInput } from './lines'
+import type { ControlAttributes } from './field-layout'
+import { isMultiline, SingleLineInput } from './single-line-input'
 import type { PlainProps } from './plain-field-props'
 
 /** Row editor for a list or a map. */
