@@ -170,7 +170,7 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
     setFlashes((all) => all.filter((f) => !shownFlashes.includes(f)))
     setShownFlashes(flashes)
   }
-  // eslint-disable-next-line react-hooks/refs -- the map's identity is stable
+  // oxlint-disable-next-line react/refs -- the map's identity is stable
   const services = useMemo(() => ({ api, flash, pendingChanges: pendingChanges.current }), [api, flash])
 
   if (error?.status === 403) return <NotAdmin userName={userName} error={error} onOther={() => void session.signInAsOther()} onSignOut={() => void session.signOut()} />

@@ -159,7 +159,7 @@ describe('timeouts', () => {
       bearer: { token: () => 'one', renew: () => Promise.resolve('two'), ended: () => undefined },
       newKey: () => 'key',
       fetch: (_, init) => {
-        keys.push((init?.headers as Record<string, string>)['Idempotency-Key'])
+        keys.push((init?.headers as Record<string, string> | undefined)?.['Idempotency-Key'])
         const aborted = new Promise<never>((_done, fail) => init?.signal?.addEventListener('abort', () => fail(new DOMException('aborted', 'AbortError'))))
         if (how === 'no headers') return aborted
         return Promise.resolve(new Response(new ReadableStream({ start: (c) => void aborted.catch((err: unknown) => c.error(err)) })))
@@ -176,7 +176,7 @@ describe('timeouts', () => {
     await vi.advanceTimersByTimeAsync(requestTimeoutMs - 1)
     expect(keys).toEqual(['key'])
     await vi.advanceTimersByTimeAsync(2 * requestTimeoutMs + 3000)
-    expect(await outcome).toMatchObject({ code: 'unreachable', message: 'The server did not respond within 30 seconds', unsure: true })
+    expect(await outcome).toMatchObject({ code: 'unreachable', message: 'The server did not respond within 30 seconds', maybeApplied: true })
     expect(keys).toEqual(['key', 'key', 'key'])
   })
 

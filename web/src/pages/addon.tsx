@@ -363,7 +363,7 @@ function Revisions({ doc }: { doc: AddonChart }) {
   const { name } = doc
   // The operator updates the history together with the status.
   const statusKey = `${doc.observedGeneration} ${doc.phase}`
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- reload when the status changes
+  // oxlint-disable-next-line react/exhaustive-deps -- reload when the status changes
   const { doc: history } = useFetch(useCallback((signal: AbortSignal) => api.history(name, signal), [api, name, statusKey]))
   const earlier = history?.installs.slice(1) ?? []
   if (earlier.length === 0) return null

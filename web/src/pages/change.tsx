@@ -343,7 +343,7 @@ function useRevertTarget(doc: AddonChart, controller: ChangeController): RevertI
   const before = controller.original()
   const needed = needsHistory(doc, before)
   const deployed = doc.lastAppliedChart?.digest
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- reload after an install
+  // oxlint-disable-next-line react/exhaustive-deps -- reload after an install
   const { doc: history, error } = useFetch(useMemo(() => (needed ? (signal: AbortSignal) => api.history(name, signal) : undefined), [api, name, needed, deployed]))
   const loading = needed && !history && !error
   const installs = history?.installs ?? none

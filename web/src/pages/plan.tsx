@@ -212,7 +212,7 @@ function ChangesCard({ plan }: { plan: Plan }) {
 function Table({ label, heads, children }: { label: string; heads: string[]; children: ReactNode }) {
   return (
     // A scrollable region must be reachable by keyboard.
-    // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <div className="table-frame" role="region" aria-label={label} tabIndex={0}>
       <table className="table">
         <thead>

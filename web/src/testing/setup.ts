@@ -4,6 +4,9 @@ import { afterEach } from 'vitest'
 // The default error serializes the whole DOM on every failed poll.
 configure({ asyncUtilTimeout: 15_000, getElementError: (message) => new Error(message ?? undefined) })
 
+// React captures a stack trace for every element in development, and Vitest raises the depth to 100.
+Error.stackTraceLimit = 10
+
 afterEach(cleanup)
 
 // jsdom implements neither scrolling nor modal dialogs.
