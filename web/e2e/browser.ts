@@ -36,7 +36,7 @@ async function launch(): Promise<Browser> {
     executablePath: testbed.chromium,
     timeout: 120_000,
     args: [
-      '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
+      '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
       '--disable-component-update', '--disable-sync',
     ],
   })
@@ -74,7 +74,7 @@ export class Visitor {
   }
 
   static async create(browser: Browser, options: Parameters<Browser['newContext']>[0] = {}): Promise<Visitor> {
-    const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, locale: 'en-GB', ...options })
+    const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, locale: 'en-GB', reducedMotion: 'reduce', ...options })
     context.setDefaultTimeout(60_000)
     return new Visitor(context, await context.newPage())
   }
@@ -116,7 +116,8 @@ export class Visitor {
 
   /** Fails on serious or critical axe violations. */
   async expectAccessible(): Promise<void> {
-    await this.page.evaluate(axe.source) // the CSP would block a script tag
+    // Evaluated directly because the CSP would block a script tag.
+    if (!(await this.page.evaluate(() => 'axe' in globalThis))) await this.page.evaluate(axe.source)
     const found = await this.page.evaluate(async () => {
       const lib = (globalThis as unknown as { axe: typeof axe }).axe
       // Disable transitions so that contrast is measured on the final colors.

@@ -123,7 +123,7 @@ function RemoveChart({ doc, planned, onRequested, onChanged }: { doc: AddonChart
           }
         >
           <div className="stack">
-            <ul className="list-plain loss">
+            <ul className="list-plain">
               {loss.claims.map((o) => (
                 <li key={nameOf(o)} className="bad-text">
                   <span className="mono">{nameOf(o)}</span>: its data may be deleted
