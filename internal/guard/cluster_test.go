@@ -45,31 +45,41 @@ func newDryRunner(t *testing.T) *dryRunner {
 	return &dryRunner{t, c, clustertest.Namespace(t, c)}
 }
 
-// dryRun returns the API server's reason for rejecting the decorated object, or "".
-func (j *dryRunner) dryRun(ctx context.Context, o manifest.Object) (string, error) {
+// dryRun records the API server's response to the decorated object in v.
+func (j *dryRunner) dryRun(ctx context.Context, v *verdict) error {
 	marks := decorate.Options{
 		Owner:          apply.Owner{APIVersion: "zaentrum.io/v1alpha1", Kind: "ZaentrumAddon", Namespace: j.namespace, Name: "app", UID: "u"},
 		Labels:         map[string]string{v1alpha1.LabelAddon: "app"},
 		ComponentLabel: v1alpha1.LabelComponent, PodLabel: v1alpha1.LabelAddon,
 	}
-	u := decorate.Objects(manifest.Set{o}, marks)[0].Unstructured()
+	u := decorate.Objects(manifest.Set{v.object}, marks)[0].Unstructured()
 	err := j.client.Patch(ctx, u, client.Apply, client.DryRunAll, client.FieldOwner("guard"), client.ForceOwnership) //nolint:staticcheck // the objects are trees
 	switch {
 	case err == nil:
-		return "", nil
+		v.response = fmt.Sprint(u.Object["spec"])
+		return nil
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err), apierrors.IsForbidden(err), apierrors.IsRequestEntityTooLargeError(err),
 		apierrors.IsInternalError(err): // returned for objects that it cannot decode
-		return err.Error(), nil
+		v.cluster = err.Error()
+		return nil
 	}
-	return "", err
+	return err
 }
 
 // verdict holds both results for one object.
 type verdict struct {
-	name    string
-	object  manifest.Object
-	cluster string    // the API server's error
-	guards  []Finding // the guardrails' refusals
+	name     string
+	object   manifest.Object
+	cluster  string    // the API server's error
+	guards   []Finding // the guardrails' refusals
+	response string    // the accepted spec
+}
+
+// gatedOff reports whether f concerns a field that this API server dropped because its feature gate is off.
+func (v verdict) gatedOff(f Finding) bool {
+	return slices.ContainsFunc([]string{"hostnameOverride", "clusterTrustBundle"}, func(field string) bool {
+		return strings.Contains(f.Path, field) && !strings.Contains(v.response, field)
+	})
 }
 
 // runAll fills in the API server's result for every object.
@@ -80,8 +90,7 @@ func (j *dryRunner) runAll(verdicts []verdict) {
 	for i := range verdicts {
 		group.Go(func() error {
 			v := &verdicts[i]
-			var err error
-			v.cluster, err = j.dryRun(ctx, v.object)
+			err := j.dryRun(ctx, v)
 			switch {
 			case err != nil && len(v.guards) > 0: // some invalid objects cause other server errors
 				v.cluster = err.Error()
@@ -194,7 +203,7 @@ func (j *dryRunner) agreesOnChanges(full Facts) {
 		if v.cluster != "" {
 			refused++
 		}
-		ours := slices.ContainsFunc(v.guards, func(f Finding) bool { return f.Rule == validity })
+		ours := slices.ContainsFunc(v.guards, func(f Finding) bool { return f.Rule == validity && !v.gatedOff(f) })
 		switch {
 		case v.cluster != "" && len(v.guards) == 0:
 			missed++
