@@ -12,7 +12,7 @@ func DecodeRendered(text string) ([]any, error) {
 	var docs []any
 	rest := strings.TrimPrefix(strings.TrimLeftFunc(text, unicode.IsSpace), "---")
 	for rest != "" {
-		rest = strings.TrimLeftFunc(rest, unicode.IsSpace)
+		rest = strings.TrimLeft(rest, " \t\r\n\f")
 		part, after, _ := strings.Cut(rest, "\n---")
 		part = strings.TrimSpace(part) + "\n"
 		decoded, err := Decode([]byte("---\n" + part))
