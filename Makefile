@@ -31,7 +31,7 @@ CONCURRENT    := $(patsubst %,./internal/%/...,chart client lastwrite operator p
 NODE          := $(shell hack/page node)
 PAGE          ?= $(if $(NODE)$(filter test test-all test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
 PAGE_SOURCES  := $(shell find web/src web/public web/index.html web/package.json web/package-lock.json web/tsconfig.json docs/openapi.yaml $(wildcard web/*.ts) \
-	-type f ! -name '*.test.*' 2>/dev/null)
+	-type f ! -name '*.test.*' ! -name '*.gen.ts' 2>/dev/null)
 
 .PHONY: help
 help: ## list the targets
