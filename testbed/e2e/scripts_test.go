@@ -31,7 +31,7 @@ var update = flag.Bool("update", false, "write the expected output of sessions a
 // to run: addresses, digests, times, and the ends of names that are drawn by lot.
 func TestSessions(t *testing.T) {
 	t.Parallel()
-	files, err := filepath.Glob("testdata/session/*.txtar")
+	files, err := filepath.Glob("testdata/script/*.txtar")
 	if err != nil || len(files) < 8 {
 		t.Fatalf("%d sessions: %v", len(files), err)
 	}
