@@ -109,15 +109,15 @@ func Start(ctx context.Context, o Options) (_ *Bed, err error) {
 	if err = b.startServers(o); err != nil {
 		return nil, err
 	}
-	if err = b.fillCluster(ctx, max(o.Nodes, 1)); err != nil {
+	if err = b.populateCluster(ctx, max(o.Nodes, 1)); err != nil {
 		return nil, err
 	}
 	b.progress("ready after %.1f s", time.Since(start).Seconds())
 	return b, nil
 }
 
-// marker is a file that says a directory belongs to a testbed, and is locked while it runs.
-const marker = "testbed.lock"
+// lockFile is a file that says a directory belongs to a testbed, and is locked while it runs.
+const lockFile = "testbed.lock"
 
 func (b *Bed) prepare(dir string) error {
 	if dir == "" {
@@ -139,12 +139,12 @@ func (b *Bed) prepare(dir string) error {
 	if err != nil {
 		return err
 	}
-	ours := slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == marker })
+	ours := slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == lockFile })
 	if len(entries) > 0 && !ours {
 		return fmt.Errorf("directory %s is not empty and not a testbed's", dir)
 	}
 	b.Dir = dir
-	if b.unlock, err = tryLock(filepath.Join(dir, marker)); err != nil {
+	if b.unlock, err = tryLock(filepath.Join(dir, lockFile)); err != nil {
 		return fmt.Errorf("directory %s: a testbed is running in it: %w", dir, err)
 	}
 	for _, name := range []string{"etcd", "pki", "kubeconfig", "config", "logs"} {
@@ -173,7 +173,7 @@ const temporaryPrefix = "zae-testbed-"
 func removeStale() {
 	dirs, _ := filepath.Glob(filepath.Join(os.TempDir(), temporaryPrefix+"*"))
 	for _, dir := range dirs {
-		path := filepath.Join(dir, marker)
+		path := filepath.Join(dir, lockFile)
 		// A young one may be about to take its lock.
 		if info, err := os.Stat(path); err != nil || time.Since(info.ModTime()) < time.Minute {
 			continue
@@ -375,10 +375,10 @@ func (b *Bed) startProcess(ctx context.Context, name string, c *child) error {
 	return nil
 }
 
-func (b *Bed) add(name string, p part) *Process {
+func (b *Bed) add(name string, p runner) *Process {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	process := &Process{name: name, log: b.logPath(name), part: p}
+	process := &Process{name: name, log: b.logPath(name), runner: p}
 	b.processes = append(b.processes, process)
 	return process
 }

@@ -143,21 +143,21 @@ func testProxy(t *testing.T, b *Bed, client kubernetes.Interface) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return closing{next} }) // so that none is left
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return noKeepAlive{next} }) // so that none is left
 	proxied := kubernetes.NewForConfigOrDie(config)
-	who := func() error {
+	whoami := func() error {
 		review, err := proxied.AuthenticationV1().SelfSubjectReviews().Create(t.Context(), &authenticationv1.SelfSubjectReview{}, metav1.CreateOptions{})
 		if err == nil && review.Status.UserInfo.Username != "system:serviceaccount:"+ns+":proxied" {
 			t.Errorf("to the API server it is %s", review.Status.UserInfo.Username)
 		}
 		return err
 	}
-	must(t, who())
+	must(t, whoami())
 	if seen.Load() == 0 {
 		t.Error("nothing came by")
 	}
 	lose.Store(true)
-	if who() == nil {
+	if whoami() == nil {
 		t.Error("a lost request was answered")
 	}
 }
@@ -180,7 +180,7 @@ func testRollout(t *testing.T, _ *Bed, client kubernetes.Interface) {
 		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "data"},
 	}}}
 	create(t, client, ns, d)
-	until(t, "rolled out", func(ctx context.Context) (string, bool) {
+	waitFor(t, "rolled out", func(ctx context.Context) (string, bool) {
 		d, err := client.AppsV1().Deployments(ns).Get(ctx, "web", metav1.GetOptions{})
 		if err != nil {
 			return err.Error(), false
@@ -208,7 +208,7 @@ func testJobs(t *testing.T, _ *Bed, client kubernetes.Interface) {
 		}
 	}
 	for name, want := range map[string]batchv1.JobConditionType{"good": batchv1.JobComplete, "bad": batchv1.JobFailed} {
-		until(t, "job "+name+" "+string(want), func(ctx context.Context) (string, bool) {
+		waitFor(t, "job "+name+" "+string(want), func(ctx context.Context) (string, bool) {
 			job, err := client.BatchV1().Jobs(ns).Get(ctx, name, metav1.GetOptions{})
 			if err != nil {
 				return err.Error(), false
@@ -243,14 +243,14 @@ func testFault(fault string, phase corev1.PodPhase, waiting string, restarts int
 			return fmt.Sprintf("%+v", s), s.Phase == phase && reason == waiting && c.RestartCount == restarts &&
 				!c.Ready && condition(&list[0], corev1.PodReady) == corev1.ConditionFalse
 		}
-		until(t, "failing", failing)
+		waitFor(t, "failing", failing)
 		// It stays like that: no stage undoes another's work.
 		time.Sleep(300 * time.Millisecond)
 		if s, ok := failing(t.Context()); !ok {
 			t.Errorf("no longer failing: %s", s)
 		}
 		annotate(t, client, ns, name, nil)
-		until(t, "healed", readiness(client, ns, name, corev1.ConditionTrue))
+		waitFor(t, "healed", readiness(client, ns, name, corev1.ConditionTrue))
 	}
 }
 
@@ -258,7 +258,7 @@ func testFaultOnRunning(t *testing.T, _ *Bed, client kubernetes.Interface) {
 	ns := namespace(t, client)
 	create(t, client, ns, deployment("web", 1, ""))
 	var name string
-	until(t, "a pod", func(context.Context) (string, bool) {
+	waitFor(t, "a pod", func(context.Context) (string, bool) {
 		list := pods(t, client, ns)
 		if len(list) == 0 {
 			return "none", false
@@ -268,9 +268,9 @@ func testFaultOnRunning(t *testing.T, _ *Bed, client kubernetes.Interface) {
 	})
 	fault := FaultNeverReady
 	annotate(t, client, ns, name, &fault)
-	until(t, "not ready", readiness(client, ns, name, corev1.ConditionFalse))
+	waitFor(t, "not ready", readiness(client, ns, name, corev1.ConditionFalse))
 	annotate(t, client, ns, name, nil)
-	until(t, "ready", readiness(client, ns, name, corev1.ConditionTrue))
+	waitFor(t, "ready", readiness(client, ns, name, corev1.ConditionTrue))
 }
 
 func testNamespaceDeletion(t *testing.T, _ *Bed, client kubernetes.Interface) {
@@ -280,11 +280,11 @@ func testNamespaceDeletion(t *testing.T, _ *Bed, client kubernetes.Interface) {
 	second := int64(1)
 	d.Spec.Template.Spec.TerminationGracePeriodSeconds = &second
 	create(t, client, ns, d)
-	until(t, "a pod", func(context.Context) (string, bool) { return "none", len(pods(t, client, ns)) > 0 })
+	waitFor(t, "a pod", func(context.Context) (string, bool) { return "none", len(pods(t, client, ns)) > 0 })
 	if err := client.CoreV1().Namespaces().Delete(t.Context(), ns, metav1.DeleteOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	until(t, "gone", func(ctx context.Context) (string, bool) {
+	waitFor(t, "gone", func(ctx context.Context) (string, bool) {
 		n, err := client.CoreV1().Namespaces().Get(ctx, ns, metav1.GetOptions{})
 		if err != nil {
 			return err.Error(), apierrors.IsNotFound(err)
@@ -311,7 +311,7 @@ func testKubeconfigFor(t *testing.T, b *Bed, client kubernetes.Interface) {
 		t.Fatal(err)
 	}
 	// The admin's transport closes in the end; this one never keeps a connection.
-	config.WrapTransport = func(rt http.RoundTripper) http.RoundTripper { return closing{rt} }
+	config.WrapTransport = func(rt http.RoundTripper) http.RoundTripper { return noKeepAlive{rt} }
 	robot := kubernetes.NewForConfigOrDie(config)
 	_, err = robot.CoreV1().Secrets(ns).List(t.Context(), metav1.ListOptions{})
 	if !apierrors.IsForbidden(err) || !strings.Contains(err.Error(), "system:serviceaccount:"+ns+":robot") {
@@ -390,9 +390,9 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 		_, err := client.CoreV1().Namespaces().Get(ctx, "default", metav1.GetOptions{})
 		return err
 	}
-	answers := func() { // which it may not do at once
+	waitAvailable := func() { // which it may not do at once
 		t.Helper()
-		until(t, "answered by the API server", func(context.Context) (string, bool) {
+		waitFor(t, "answered by the API server", func(context.Context) (string, bool) {
 			err := version(10 * time.Second)
 			return fmt.Sprint(err), err == nil
 		})
@@ -405,7 +405,7 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 		t.Error("a paused API server answers")
 	}
 	must(t, api.Resume())
-	answers()
+	waitAvailable()
 
 	must(t, api.Kill())
 	if api.Running() || api.PID() != 0 {
@@ -415,7 +415,7 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 		t.Error("a killed API server answers")
 	}
 	must(t, api.Start(t.Context()))
-	answers()
+	waitAvailable()
 	if api.PID() == pid {
 		t.Error("the same process as before")
 	}
@@ -427,7 +427,7 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 		t.Error("the API server answers without etcd")
 	}
 	must(t, etcd.Start(t.Context()))
-	answers()
+	waitAvailable()
 
 	for _, name := range []string{"registry", "oidc"} {
 		p := b.Process(name)
@@ -490,8 +490,8 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// until waits for a condition, for minutes on a machine that is busy.
-func until(t *testing.T, what string, try func(context.Context) (state string, ok bool)) {
+// waitFor waits for a condition, for minutes on a machine that is busy.
+func waitFor(t *testing.T, what string, try func(context.Context) (state string, ok bool)) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
@@ -586,10 +586,10 @@ func condition(p *corev1.Pod, kind corev1.PodConditionType) corev1.ConditionStat
 	return ""
 }
 
-// closing sends every request on a connection of its own.
-type closing struct{ http.RoundTripper }
+// noKeepAlive sends every request on a connection of its own.
+type noKeepAlive struct{ http.RoundTripper }
 
-func (c closing) RoundTrip(r *http.Request) (*http.Response, error) {
+func (c noKeepAlive) RoundTrip(r *http.Request) (*http.Response, error) {
 	r = r.Clone(r.Context())
 	r.Close = true
 	return c.RoundTripper.RoundTrip(r)

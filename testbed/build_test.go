@@ -12,8 +12,8 @@ import (
 	"testing"
 )
 
-// tiny is a module with one program that says its version.
-func tiny(t *testing.T) (module, string) {
+// tinyModule is a module with one program that says its version.
+func tinyModule(t *testing.T) (module, string) {
 	t.Helper()
 	dir := t.TempDir()
 	for name, data := range map[string]string{
@@ -38,18 +38,18 @@ func tiny(t *testing.T) (module, string) {
 	}, dir
 }
 
-func TestBuildOnceForAll(t *testing.T) {
+func TestBuild_SharesConcurrentBuilds(t *testing.T) {
 	t.Parallel()
-	m, dir := tiny(t)
+	m, dir := tinyModule(t)
 	cache := filepath.Join(t.TempDir(), "cache")
 	var progress bytes.Buffer
-	say := progressTo(&progress)
+	report := progressTo(&progress)
 	paths := make([]string, 4)
 	var wg sync.WaitGroup
 	for i := range paths {
 		wg.Go(func() {
 			var b Binaries
-			if err := m.build(t.Context(), dir, cache, &b, say); err != nil {
+			if err := m.build(t.Context(), dir, cache, &b, report); err != nil {
 				t.Error(err)
 			}
 			paths[i] = b.Etcd
@@ -72,9 +72,9 @@ func TestBuildOnceForAll(t *testing.T) {
 	}
 }
 
-func TestBuildErrorShowsTheCompiler(t *testing.T) {
+func TestBuild_ReportsCompilerErrors(t *testing.T) {
 	t.Parallel()
-	m, dir := tiny(t)
+	m, dir := tinyModule(t)
 	if err := os.WriteFile(filepath.Join(dir, "main.go"), []byte("package main\n\nfunc main() { nonsense }\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +85,7 @@ func TestBuildErrorShowsTheCompiler(t *testing.T) {
 	}
 }
 
-func TestWaitingForABuildEndsWithTheContext(t *testing.T) {
+func TestLock_HonorsContext(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "lock")
 	unlock, err := tryLock(path)
@@ -99,7 +99,7 @@ func TestWaitingForABuildEndsWithTheContext(t *testing.T) {
 	}
 }
 
-func TestSourcesAreFound(t *testing.T) {
+func TestModules_PinVersions(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(Root(), "testbed")
 	for _, m := range modules() {

@@ -56,8 +56,8 @@ func (b *Bed) writeStages(path string) error {
 	return os.WriteFile(path, all.Bytes(), 0o644)
 }
 
-// fillCluster creates the nodes and the storage class, and waits until pods could be scheduled.
-func (b *Bed) fillCluster(ctx context.Context, nodes int) error {
+// populateCluster creates the nodes and the storage class, and waits until pods could be scheduled.
+func (b *Bed) populateCluster(ctx context.Context, nodes int) error {
 	config, err := b.RestConfig()
 	if err != nil {
 		return err
@@ -103,11 +103,11 @@ func (b *Bed) notReady(ctx context.Context, client kubernetes.Interface) (string
 			return "", fmt.Errorf("%s ended, see %s", p.Name(), p.Log())
 		}
 	}
-	return missing(ctx, client), nil
+	return missingPrerequisite(ctx, client), nil
 }
 
-// missing is what the API server does not have yet, or why it does not tell; empty once everything is there.
-func missing(ctx context.Context, client kubernetes.Interface) string {
+// missingPrerequisite is what the API server does not have yet, or why it does not tell; empty once everything is there.
+func missingPrerequisite(ctx context.Context, client kubernetes.Interface) string {
 	nodes, err := client.CoreV1().Nodes().List(ctx, metav1.ListOptions{})
 	if err != nil {
 		return err.Error()
@@ -146,7 +146,7 @@ func nodeReady(n *corev1.Node) bool {
 
 func node(i int) *corev1.Node {
 	name := "node-" + strconv.Itoa(i)
-	room := corev1.ResourceList{
+	capacity := corev1.ResourceList{
 		corev1.ResourceCPU:              resource.MustParse("1000"),
 		corev1.ResourceMemory:           resource.MustParse("1Ti"),
 		corev1.ResourceEphemeralStorage: resource.MustParse("1Ti"),
@@ -162,8 +162,8 @@ func node(i int) *corev1.Node {
 			},
 		},
 		Status: corev1.NodeStatus{
-			Capacity:    room,
-			Allocatable: room,
+			Capacity:    capacity,
+			Allocatable: capacity,
 			Addresses: []corev1.NodeAddress{
 				{Type: corev1.NodeInternalIP, Address: nodeIP},
 				{Type: corev1.NodeHostName, Address: name},

@@ -35,13 +35,13 @@ func (p pki) writeKubeconfig(path, apiServer, name string) error {
 	if err != nil {
 		return err
 	}
-	return clientcmd.WriteToFile(*oneUser(name, "default",
+	return clientcmd.WriteToFile(*newKubeconfig(name, "default",
 		&clientcmdapi.Cluster{Server: apiServer, CertificateAuthorityData: ca},
 		&clientcmdapi.AuthInfo{ClientCertificateData: cert, ClientKeyData: key},
 	), path)
 }
 
-func oneUser(user, namespace string, cluster *clientcmdapi.Cluster, auth *clientcmdapi.AuthInfo) *clientcmdapi.Config {
+func newKubeconfig(user, namespace string, cluster *clientcmdapi.Cluster, auth *clientcmdapi.AuthInfo) *clientcmdapi.Config {
 	config := clientcmdapi.NewConfig()
 	config.Clusters["testbed"] = cluster
 	config.AuthInfos[user] = auth
@@ -113,7 +113,7 @@ func WriteKubeconfigFor(ctx context.Context, adminKubeconfig, namespace, service
 	if err != nil {
 		return err
 	}
-	return clientcmd.WriteToFile(*oneUser(serviceAccount, namespace,
+	return clientcmd.WriteToFile(*newKubeconfig(serviceAccount, namespace,
 		admin.Clusters[admin.Contexts[admin.CurrentContext].Cluster],
 		&clientcmdapi.AuthInfo{Token: token.Status.Token},
 	), path)

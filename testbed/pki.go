@@ -23,12 +23,12 @@ func (p pki) path(name string) string { return filepath.Join(p.dir, name) }
 
 // The files, beside <name>.crt and <name>.key of each client.
 const (
-	caCert         = "ca.crt"
-	serverCert     = "apiserver.crt"
-	serverKey      = "apiserver.key"
-	accountKey     = "service-account.key"
-	accountPubKey  = "service-account.pub"
-	certificateAge = 365 * 24 * time.Hour
+	caCert              = "ca.crt"
+	serverCert          = "apiserver.crt"
+	serverKey           = "apiserver.key"
+	accountKey          = "service-account.key"
+	accountPubKey       = "service-account.pub"
+	certificateLifetime = 365 * 24 * time.Hour
 )
 
 // clients are the identities of the control plane: user and group as the API server's own roles expect them.
@@ -53,7 +53,7 @@ func createPKI(dir string) (pki, error) {
 		SerialNumber:          big.NewInt(1),
 		Subject:               pkix.Name{CommonName: "testbed-ca"},
 		NotBefore:             now,
-		NotAfter:              now.Add(certificateAge),
+		NotAfter:              now.Add(certificateLifetime),
 		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
 		BasicConstraintsValid: true,
 		IsCA:                  true,
@@ -74,7 +74,7 @@ func createPKI(dir string) (pki, error) {
 		}
 		serial++
 		cert.SerialNumber = big.NewInt(serial)
-		cert.NotBefore, cert.NotAfter = now, now.Add(certificateAge)
+		cert.NotBefore, cert.NotAfter = now, now.Add(certificateLifetime)
 		cert.KeyUsage = x509.KeyUsageDigitalSignature
 		der, err := x509.CreateCertificate(rand.Reader, &cert, ca, key.Public(), caKey)
 		if err != nil {

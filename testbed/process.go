@@ -24,13 +24,13 @@ const stopGrace = 10 * time.Second
 // Process is one named part of a Bed, which a test can take away and bring back: a program of the control plane, or a
 // server inside this process (registry and OpenID provider). Its methods may be called from several goroutines.
 type Process struct {
-	name string
-	log  string
-	part part
+	name   string
+	log    string
+	runner runner
 }
 
-// part is what a Process does it with.
-type part interface {
+// runner is what a Process does it with.
+type runner interface {
 	start(context.Context) error
 	stop(grace time.Duration) error
 	kill() error
@@ -48,25 +48,25 @@ func (p *Process) Log() string { return p.log }
 
 // Start starts the part again after Stop or Kill, with the same address and data, and returns once it serves. A running
 // one is left alone.
-func (p *Process) Start(ctx context.Context) error { return p.wrap("start", p.part.start(ctx)) }
+func (p *Process) Start(ctx context.Context) error { return p.wrap("start", p.runner.start(ctx)) }
 
 // Stop ends the part in order, and kills it when that takes more than 10 seconds. Stopping a stopped part does nothing.
-func (p *Process) Stop() error { return p.wrap("stop", p.part.stop(stopGrace)) }
+func (p *Process) Stop() error { return p.wrap("stop", p.runner.stop(stopGrace)) }
 
 // Kill ends the part at once (SIGKILL) and waits until it is gone.
-func (p *Process) Kill() error { return p.wrap("kill", p.part.kill()) }
+func (p *Process) Kill() error { return p.wrap("kill", p.runner.kill()) }
 
 // Pause freezes the part (SIGSTOP): connections stay open, and nothing answers.
-func (p *Process) Pause() error { return p.wrap("pause", p.part.pause()) }
+func (p *Process) Pause() error { return p.wrap("pause", p.runner.pause()) }
 
 // Resume ends a Pause.
-func (p *Process) Resume() error { return p.wrap("resume", p.part.resume()) }
+func (p *Process) Resume() error { return p.wrap("resume", p.runner.resume()) }
 
 // Running says whether the part runs; a paused one does.
-func (p *Process) Running() bool { return p.part.running() }
+func (p *Process) Running() bool { return p.runner.running() }
 
 // PID is the process id, or 0 when the part does not run or is a server inside this process.
-func (p *Process) PID() int { return p.part.pid() }
+func (p *Process) PID() int { return p.runner.pid() }
 
 func (p *Process) wrap(verb string, err error) error {
 	if err != nil {
@@ -132,7 +132,7 @@ func (c *child) start(ctx context.Context) error {
 		close(done)
 	}()
 	if err := c.waitReady(ctx, done, from); err != nil {
-		return errors.Join(err, c.end(syscall.SIGKILL, 0))
+		return errors.Join(err, c.terminate(syscall.SIGKILL, 0))
 	}
 	return nil
 }
@@ -164,16 +164,16 @@ func (c *child) waitReady(ctx context.Context, done chan struct{}, from int64) e
 func (c *child) stop(grace time.Duration) error {
 	c.op.Lock()
 	defer c.op.Unlock()
-	return c.end(syscall.SIGTERM, grace)
+	return c.terminate(syscall.SIGTERM, grace)
 }
 
 func (c *child) kill() error {
 	// Not after a start or stop in progress: a kill is for now.
-	return c.end(syscall.SIGKILL, 0)
+	return c.terminate(syscall.SIGKILL, 0)
 }
 
-// end signals the program and waits until it is gone, with a SIGKILL after grace.
-func (c *child) end(sig syscall.Signal, grace time.Duration) error {
+// terminate signals the program and waits until it is gone, with a SIGKILL after grace.
+func (c *child) terminate(sig syscall.Signal, grace time.Duration) error {
 	c.mu.Lock()
 	cmd, done := c.cmd, c.done
 	c.mu.Unlock()

@@ -32,7 +32,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-func TestChildrenDieWithTheirParent(t *testing.T) {
+func TestProcess_DiesWithParent(t *testing.T) {
 	t.Parallel()
 	parent := exec.Command(os.Args[0])
 	parent.Env = append(os.Environ(), helperEnv+"=1")
@@ -56,7 +56,7 @@ func TestChildrenDieWithTheirParent(t *testing.T) {
 		t.Errorf("the parent was not killed: %v", err)
 	}
 	for range 1000 {
-		if gone(pid) {
+		if exited(pid) {
 			return
 		}
 		time.Sleep(20 * time.Millisecond)
@@ -67,8 +67,8 @@ func TestChildrenDieWithTheirParent(t *testing.T) {
 	}
 }
 
-// gone says whether a process has ended; a zombie that nobody waits for has.
-func gone(pid int) bool {
+// exited says whether a process has ended; a zombie that nobody waits for has.
+func exited(pid int) bool {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
 		return true
@@ -90,7 +90,7 @@ func shell(t *testing.T, script string) *child {
 	return c
 }
 
-func TestStopKillsWhatDoesNotEnd(t *testing.T) {
+func TestStop_KillsAfterGracePeriod(t *testing.T) {
 	t.Parallel()
 	c := shell(t, `trap "" TERM; echo ready; while :; do sleep 0.05; done`)
 	c.ready = logHas(c.log, "ready")
@@ -107,7 +107,7 @@ func TestStopKillsWhatDoesNotEnd(t *testing.T) {
 	must(t, c.kill())
 }
 
-func TestStopEndsAPausedProcess(t *testing.T) {
+func TestStop_PausedProcess(t *testing.T) {
 	t.Parallel()
 	c := shell(t, "exec sleep 600")
 	must(t, c.start(t.Context()))
@@ -122,7 +122,7 @@ func TestStopEndsAPausedProcess(t *testing.T) {
 	}
 }
 
-func TestAProgramThatEndsEarlyIsAnError(t *testing.T) {
+func TestStart_ReportsEarlyExit(t *testing.T) {
 	t.Parallel()
 	c := shell(t, `echo "listen tcp 127.0.0.1:1: bind: address already in use" >&2; exit 3`)
 	c.ready = func(context.Context) error { return errors.New("not yet") }
@@ -133,7 +133,7 @@ func TestAProgramThatEndsEarlyIsAnError(t *testing.T) {
 	}
 }
 
-func TestStartIsGivenUpWithItsContext(t *testing.T) {
+func TestStart_HonorsContext(t *testing.T) {
 	t.Parallel()
 	c := shell(t, "exec sleep 600")
 	c.ready = func(context.Context) error { return errors.New("not yet") }
@@ -147,7 +147,7 @@ func TestStartIsGivenUpWithItsContext(t *testing.T) {
 	}
 }
 
-func TestStartRefusesADirectoryThatIsNotATestbeds(t *testing.T) {
+func TestStart_RejectsForeignDirectory(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "precious"), nil, 0o600); err != nil {

@@ -16,23 +16,23 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// add is the command line of the main job.
-func (h *house) add(extra ...string) []string {
+// addArgs is the command line of the main job.
+func (h *harness) addArgs(extra ...string) []string {
 	return append([]string{"addon", "add", h.ref("example"), "--version", "1.2.0",
 		"--set", "worker.replicas=2", "--set-secret", "database.url=env:DATABASE_URL"}, extra...)
 }
 
 func TestMainJob(t *testing.T) {
-	h := newHouse(t)
+	h := newHarness(t)
 	h.login()
 
-	r := h.zae(0, h.add("--yes", "--wait")...)
+	r := h.zae(0, h.addArgs("--yes", "--wait")...)
 	for _, want := range []string{"Deployment/example", "Deployment/example-worker", "Job/example-migrate", "plan: ", "database.url"} {
 		if !strings.Contains(r.Stdout+r.Stderr, want) {
 			t.Errorf("the plan does not show %q:\n%s", want, r)
 		}
 	}
-	h.phase("example", "Ready")
+	h.waitPhase("example", "Ready")
 	status := h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/example", nil)
 	if status["registered"] != true || status["phase"] != "Ready" {
 		t.Errorf("not Ready and registered: %v", status)
@@ -43,7 +43,7 @@ func TestMainJob(t *testing.T) {
 	if got := h.get("secret/example-env", ".data.database-url"); got != base64.StdEncoding.EncodeToString([]byte(h.canary)) {
 		t.Error("the secret input did not reach the chart's Secret")
 	}
-	h.decorated()
+	h.checkDecorations()
 	key := h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key")
 	if raw, err := base64.StdEncoding.DecodeString(key); err != nil || len(raw) < 32 {
 		t.Errorf("the generated value is missing")
@@ -64,7 +64,7 @@ func TestMainJob(t *testing.T) {
 			t.Errorf("the upgrade's plan does not show %q:\n%s", want, r)
 		}
 	}
-	h.phase("example", "Ready")
+	h.waitPhase("example", "Ready")
 	if got := h.get("cm/example-legacy", ".metadata.name"); got != "" {
 		t.Error("the object that 1.3.0 no longer renders is still there")
 	}
@@ -108,8 +108,8 @@ func TestMainJob(t *testing.T) {
 	}
 }
 
-// decorated checks what the operator adds to every object it applies (contract §3).
-func (h *house) decorated() {
+// checkDecorations checks what the operator adds to every object it applies (contract §3).
+func (h *harness) checkDecorations() {
 	h.Helper()
 	uid := h.get("zaddon/example", ".metadata.uid")
 	for _, object := range h.owned("example") {
@@ -161,14 +161,14 @@ func (h *house) decorated() {
 	}
 }
 
-func TestAPlanWithAViolationIsNotInstalled(t *testing.T) {
-	h := newHouse(t)
+func TestAdd_RefusesViolations(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	r := h.zae(1, "addon", "add", h.ref("violation"), "--version", "1.0.0", "--yes")
 	if !strings.Contains(r.Stdout+r.Stderr, "hostPath") {
 		t.Errorf("the refusal does not say what is refused:\n%s", r)
 	}
-	h.phase("violation", "PlanFailed")
+	h.waitPhase("violation", "PlanFailed")
 	if got := h.owned("violation"); len(got) != 0 {
 		t.Errorf("applied: %v", got)
 	}
@@ -178,32 +178,32 @@ func TestAPlanWithAViolationIsNotInstalled(t *testing.T) {
 	}
 }
 
-func TestAMissingRequiredInputIsNotInstalled(t *testing.T) {
-	h := newHouse(t)
+func TestAdd_RefusesMissingInput(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	r := h.zae(1, "addon", "add", h.ref("example"), "--version", "1.2.0", "--yes")
 	if !strings.Contains(r.Stdout+r.Stderr, "database.url") || !strings.Contains(r.Stdout+r.Stderr, "--set-secret database.url") {
 		t.Errorf("the refusal does not say how to give the input:\n%s", r)
 	}
-	h.phase("example", "PlanFailed")
+	h.waitPhase("example", "PlanFailed")
 	if got := h.owned("example"); len(got) != 0 {
 		t.Errorf("applied: %v", got)
 	}
 }
 
-func TestAnObjectThatIsNotOursStaysUntouched(t *testing.T) {
-	h := newHouse(t)
+func TestAdd_LeavesForeignObjects(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	h.kubectl("create", "configmap", "example-settings", "--from-literal=mine=yes")
 	before := h.get("cm/example-settings", ".metadata.resourceVersion")
-	r := h.zae(1, h.add("--yes")...)
+	r := h.zae(1, h.addArgs("--yes")...)
 	if !strings.Contains(r.Stdout+r.Stderr, "ConfigMap/example-settings") {
 		t.Errorf("the refusal does not name the object:\n%s", r)
 	}
-	h.phase("example", "PlanFailed")
+	h.waitPhase("example", "PlanFailed")
 	// Not even when the resource is applied without a plan.
 	h.kubectl("patch", "zaddon", "example", "--type=merge", "-p", `{"spec":{"suspend":false}}`)
-	h.phase("example", "Failed")
+	h.waitPhase("example", "Failed")
 	if after := h.get("cm/example-settings", ".metadata.resourceVersion"); after != before {
 		t.Error("the object was written to")
 	}
@@ -213,13 +213,13 @@ func TestAnObjectThatIsNotOursStaysUntouched(t *testing.T) {
 	// With the obstacle gone the addon goes on by itself.
 	h.kubectl("delete", "cm", "example-settings")
 	h.kubectl("annotate", "zaddon", "example", "look=again")
-	h.phase("example", "Ready")
+	h.waitPhase("example", "Ready")
 }
 
-func TestAHandEditIsReverted(t *testing.T) {
-	h := newHouse(t)
+func TestDrift_IsCorrected(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("patch", "deploy", "example-worker", "--type=merge", "-p", `{"spec":{"replicas":3},"metadata":{"annotations":{"mine":"stays"}}}`)
 	h.eventually("replicas are 2 again", func() bool { return h.get("deploy/example-worker", ".spec.replicas") == "2" })
 	if got := h.get("deploy/example-worker", ".metadata.annotations.mine"); got != "stays" {
@@ -233,10 +233,10 @@ func TestAHandEditIsReverted(t *testing.T) {
 	})
 }
 
-func TestDeletingTheResourceDeletesAllItMade(t *testing.T) {
-	h := newHouse(t)
+func TestDelete_RemovesOwnedObjects(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	if n := len(h.owned("example")); n < 8 {
 		t.Fatalf("only %d objects", n)
 	}
@@ -250,10 +250,10 @@ func TestDeletingTheResourceDeletesAllItMade(t *testing.T) {
 	})
 }
 
-func TestADeletionInTheForegroundKeepsValues(t *testing.T) {
-	h := newHouse(t)
+func TestKeepValues_ForegroundDeletion(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
 	h.eventually("the operator lets go of the values", func() bool {
 		return h.get("zaddon/example", ".metadata.finalizers") != "" &&
@@ -267,10 +267,10 @@ func TestADeletionInTheForegroundKeepsValues(t *testing.T) {
 	}
 }
 
-func TestARefusedUpgradeLeavesWhatRunsAlone(t *testing.T) {
-	h := newHouse(t)
+func TestUpgrade_RefusalChangesNothing(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	before := h.get("secret/example-env", ".data.database-url")
 	pods := h.get("deploy/example", ".spec.template")
 	// A file is judged by the plan; --set would be before anything is sent.
@@ -285,11 +285,11 @@ func TestARefusedUpgradeLeavesWhatRunsAlone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	h.note(r.Stdout, r.Stderr)
+	h.record(r.Stdout, r.Stderr)
 	if r.Exit != 1 || !strings.Contains(r.Stderr, "worker.replicas") {
 		t.Errorf("%s", r)
 	}
-	h.phase("example", "Ready")
+	h.waitPhase("example", "Ready")
 	if got := h.get("secret/example-env", ".data.database-url"); got != before {
 		t.Error("the secret input of a refused upgrade was applied")
 	}
@@ -305,23 +305,23 @@ func TestARefusedUpgradeLeavesWhatRunsAlone(t *testing.T) {
 	}
 	// A secret among the plain values is refused, not installed.
 	h.zae(2, "addon", "upgrade", "example", "--set", "database.url=plain", "--yes")
-	h.phase("example", "Ready")
+	h.waitPhase("example", "Ready")
 }
 
-func TestRemovingAndAddingAtOnce(t *testing.T) {
-	h := newHouse(t)
+func TestAdd_RightAfterRemove(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	key := h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key")
 	h.zae(0, "addon", "remove", "example", "--yes")
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	if again := h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key"); again == key || again == "" {
 		t.Errorf("the generated value of the removed addon came back, or none was made")
 	}
 }
 
-func TestACommittedResourceInstalls(t *testing.T) {
-	h := newHouse(t)
+func TestGitOps_Installs(t *testing.T) {
+	h := newHarness(t)
 	h.apply(`apiVersion: v1
 kind: Secret
 metadata:
@@ -352,7 +352,7 @@ spec:
       valuesKey: database.url
       targetPath: database.url
 `)
-	h.phase("example", "Ready")
+	h.waitPhase("example", "Ready")
 	h.eventually("the addon is registered", func() bool {
 		return h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/example", nil)["registered"] == true
 	})
@@ -362,7 +362,7 @@ spec:
 	// A Secret without the label is refused unread, optional or not, and the running objects stay.
 	h.kubectl("patch", "zaddon", "example", "--type=json", "-p",
 		`[{"op":"add","path":"/spec/valuesFrom/-","value":{"kind":"Secret","name":"zaentrum-addon-example-other","valuesKey":"worker.logLevel","targetPath":"worker.logLevel","optional":true}}]`)
-	h.phase("example", "Failed")
+	h.waitPhase("example", "Failed")
 	if got := h.get("zaddon/example", ".status.plan.valuesErrors"); !strings.Contains(got, "zaentrum-addon-example-other") {
 		t.Errorf("valuesErrors: %s", got)
 	}
@@ -371,8 +371,8 @@ spec:
 	}
 }
 
-func TestBadInputWritesNothing(t *testing.T) {
-	h := newHouse(t)
+func TestBadInput_WritesNothing(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	for _, tc := range []struct {
 		exit int
@@ -424,21 +424,21 @@ func TestBadInputWritesNothing(t *testing.T) {
 	}
 }
 
-// TestAnIdleAddonIsNotWrittenTo reconciles many times with nothing changed, and counts what the operator asks of the API
+// TestIdle_SendsNoRequests reconciles many times with nothing changed, and counts what the operator asks of the API
 // server: nothing, once its caches are warm, also after a restart; and it writes nothing from the start. With make chaos it is
 // a pass as it is by default, of five minutes.
-func TestAnIdleAddonIsNotWrittenTo(t *testing.T) {
+func TestIdle_SendsNoRequests(t *testing.T) {
 	resync, watched, passes := 200*time.Millisecond, 5*time.Second, 10
 	if chaos() {
 		resync, watched, passes = 5*time.Minute, 6*time.Minute, 1
 	}
-	h := openHouse(t, opening{args: []string{"--resync", resync.String()}, within: 2*watched + 5*time.Minute})
+	h := newHarnessWith(t, options{operatorArgs: []string{"--resync", resync.String()}, timeout: 2*watched + 5*time.Minute})
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	// The finished Job, the registration and the last events come in a moment later.
-	h.jobIs("example", "example-migrate Complete")
-	h.atRest(passes - 1)
-	h.idle("idle", watched, passes)
+	h.waitJob("example", "example-migrate Complete")
+	h.waitIdle(passes - 1)
+	h.checkIdle("idle", watched, passes)
 
 	before := len(h.operatorWrites())
 	if err := h.Operator.Kill(); err != nil {
@@ -448,21 +448,21 @@ func TestAnIdleAddonIsNotWrittenTo(t *testing.T) {
 		t.Fatal(err)
 	}
 	h.eventually("it reconciles again", func() bool { return h.reconciles() > 0 }) // with the lease of the one that was killed
-	h.atRest(passes - 1)
-	h.idle("idle after a restart", watched, passes)
+	h.waitIdle(passes - 1)
+	h.checkIdle("idle after a restart", watched, passes)
 	if wrote := h.operatorWrites()[before:]; len(wrote) > 0 {
 		t.Errorf("a restart with nothing to do wrote %v", wrote)
 	}
 }
 
-// idle watches the operator for a while, with at least so many reconciles, and wants no request.
-func (h *house) idle(what string, watched time.Duration, passes int) {
+// checkIdle watches the operator for a while, with at least so many reconciles, and wants no request.
+func (h *harness) checkIdle(what string, watched time.Duration, passes int) {
 	h.Helper()
-	before, seen := h.reconciles(), len(h.asked(0))
+	before, seen := h.reconciles(), len(h.operatorRequests(0))
 	time.Sleep(watched)
 	h.eventually(fmt.Sprintf("%s: %d reconciles", what, passes), func() bool { return h.reconciles()-before >= passes })
 	done := h.reconciles() - before
-	requests := h.asked(seen)
+	requests := h.operatorRequests(seen)
 	if len(requests) > 0 {
 		h.Errorf("%s: %d reconciles sent %d requests: %v", what, done, len(requests), requests[:min(len(requests), 10)])
 	}
@@ -470,10 +470,10 @@ func (h *house) idle(what string, watched time.Duration, passes int) {
 }
 
 // reconciles is how often the operator has reconciled an addon.
-func (h *house) reconciles() int {
+func (h *harness) reconciles() int {
 	h.Helper()
 	total := 0
-	lines := bufio.NewScanner(strings.NewReader(string(read(h, h.MetricsURL, ""))))
+	lines := bufio.NewScanner(strings.NewReader(string(httpGet(h, h.MetricsURL, ""))))
 	for lines.Scan() {
 		if line := lines.Text(); strings.HasPrefix(line, `controller_runtime_reconcile_total{controller="addon"`) {
 			var n float64
@@ -486,19 +486,19 @@ func (h *house) reconciles() int {
 	return total
 }
 
-// TestThePlanIsThereSoon measures from POST until the plan is visible.
-func TestThePlanIsThereSoon(t *testing.T) {
+// TestPlan_Latency measures from POST until the plan is visible.
+func TestPlan_Latency(t *testing.T) {
 	slow(t)
-	h := newHouse(t)
+	h := newHarness(t)
 	var took []time.Duration
 	for i := range 15 {
 		name := "example" + string(rune('a'+i))
 		start := time.Now()
-		answer := h.api(202, "admin", http.MethodPost, "/api/portal/addon-charts", map[string]any{
+		result := h.api(202, "admin", http.MethodPost, "/api/portal/addon-charts", map[string]any{
 			"name": name, "chart": h.ref("example"), "version": "1.2.0",
 			"secretValues": map[string]string{"database.url": h.canary},
 		})
-		generation, _ := answer["generation"].(float64)
+		generation, _ := result["generation"].(float64)
 		for {
 			got := h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/"+name, nil)
 			if observed, _ := got["observedGeneration"].(float64); observed >= generation && got["plan"] != nil {
@@ -507,8 +507,8 @@ func TestThePlanIsThereSoon(t *testing.T) {
 				}
 				break
 			}
-			if time.Since(start) > patience {
-				t.Fatalf("no plan within %s", patience)
+			if time.Since(start) > waitTimeout {
+				t.Fatalf("no plan within %s", waitTimeout)
 			}
 			time.Sleep(5 * time.Millisecond)
 		}

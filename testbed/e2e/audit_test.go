@@ -18,13 +18,13 @@ import (
 type auditLog struct {
 	mu        sync.Mutex
 	offset    int64
-	operators []operatorRequest
-	apis      []operatorRequest
+	operators []auditEvent
+	apis      []auditEvent
 	created   map[string]int // resource/name → how often
 }
 
-// operatorRequest is a request of an operator, or of the API, once it was answered.
-type operatorRequest struct {
+// auditEvent is a request of an operator, or of the API, once it was answered.
+type auditEvent struct {
 	Verb           string
 	RequestURI     string
 	Stage          string
@@ -37,18 +37,18 @@ type operatorRequest struct {
 	ResponseStatus struct{ Code int }
 }
 
-func (r operatorRequest) credential() string {
+func (r auditEvent) credential() string {
 	return strings.Join(r.User.Extra["authentication.kubernetes.io/credential-id"], "")
 }
 
-func (r operatorRequest) String() string {
+func (r auditEvent) String() string {
 	return strings.TrimSuffix(r.Verb+" "+r.ObjectRef.Resource+"/"+r.ObjectRef.Name+"/"+r.ObjectRef.Subresource, "/")
 }
 
-func (r operatorRequest) dryRun() bool { return strings.Contains(r.RequestURI, "dryRun=") }
+func (r auditEvent) dryRun() bool { return strings.Contains(r.RequestURI, "dryRun=") }
 
-// writes tells whether the API server did something for it.
-func (r operatorRequest) writes() bool {
+// isWrite tells whether the API server did something for it.
+func (r auditEvent) isWrite() bool {
 	switch r.Verb {
 	case "get", "list", "watch":
 		return false
@@ -90,7 +90,7 @@ func (a *auditLog) read(namespace string) error {
 		if !bytes.Contains(line, []byte(namespace)) {
 			continue
 		}
-		var r operatorRequest
+		var r auditEvent
 		if json.Unmarshal(line, &r) != nil || r.Stage != "ResponseComplete" {
 			continue
 		}
@@ -107,14 +107,14 @@ func (a *auditLog) read(namespace string) error {
 }
 
 // requestsOf are the requests with one of these credentials, in the order of their answers.
-func (h *house) requestsOf(credentials ...string) []operatorRequest {
+func (h *harness) requestsOf(credentials ...string) []auditEvent {
 	h.Helper()
 	h.audit.mu.Lock()
 	defer h.audit.mu.Unlock()
 	if err := h.audit.read(h.Namespace); err != nil {
 		h.Fatal(err)
 	}
-	var out []operatorRequest
+	var out []auditEvent
 	for _, r := range h.audit.operators {
 		if slices.Contains(credentials, r.credential()) {
 			out = append(out, r)
@@ -124,7 +124,7 @@ func (h *house) requestsOf(credentials ...string) []operatorRequest {
 }
 
 // apiRequests are the requests of the API, in the order of their answers.
-func (h *house) apiRequests() []operatorRequest {
+func (h *harness) apiRequests() []auditEvent {
 	h.Helper()
 	h.audit.mu.Lock()
 	defer h.audit.mu.Unlock()
@@ -135,13 +135,13 @@ func (h *house) apiRequests() []operatorRequest {
 }
 
 // operatorWrites are the first operator's writes that the API server did.
-func (h *house) operatorWrites() []operatorRequest {
+func (h *harness) operatorWrites() []auditEvent {
 	h.Helper()
-	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r operatorRequest) bool { return !r.writes() })
+	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r auditEvent) bool { return !r.isWrite() })
 }
 
-// creationsEach is how often each object was created, as jobs/x, by the audit log.
-func (h *house) creationsEach() map[string]int {
+// createCounts is how often each object was created, as jobs/x, by the audit log.
+func (h *harness) createCounts() map[string]int {
 	h.Helper()
 	h.audit.mu.Lock()
 	defer h.audit.mu.Unlock()
@@ -151,12 +151,12 @@ func (h *house) creationsEach() map[string]int {
 	return maps.Clone(h.audit.created)
 }
 
-// creationsLike is how often the objects that fit were created, by the audit log.
-func (h *house) creationsLike(fits func(object string) bool) int {
+// countCreates is how often the objects that fit were created, by the audit log.
+func (h *harness) countCreates(match func(object string) bool) int {
 	h.Helper()
 	n := 0
-	for object, times := range h.creationsEach() {
-		if fits(object) {
+	for object, times := range h.createCounts() {
+		if match(object) {
 			n += times
 		}
 	}

@@ -9,10 +9,10 @@ import (
 	"testing"
 )
 
-// TestTheLifeOfAnAddonFromTheCommandLine takes an addon through its life with the verbs of zae alone: planned, installed, its
+// TestCLI_Lifecycle takes an addon through its life with the verbs of zae alone: planned, installed, its
 // values changed, upgraded, rolled back, exported, and removed. No secret shows in anything on the way.
-func TestTheLifeOfAnAddonFromTheCommandLine(t *testing.T) {
-	h := newHouse(t)
+func TestCLI_Lifecycle(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	const name = "lively"
 	schema := `{"type":"object","properties":{"mark":{"type":"string"},"key":{"type":"string","writeOnly":true},
@@ -58,7 +58,7 @@ func TestTheLifeOfAnAddonFromTheCommandLine(t *testing.T) {
 		t.Error(r)
 	}
 	h.zae(0, "addon", "install", name, "--yes")
-	h.phase(name, "Ready")
+	h.waitPhase(name, "Ready")
 	if got := h.mark(name); got != "1.0.0 first" {
 		t.Errorf("%q runs", got)
 	}
@@ -66,7 +66,7 @@ func TestTheLifeOfAnAddonFromTheCommandLine(t *testing.T) {
 	// Values, by flags.
 	h.zae(0, "addon", "values", name, "--set", "mark=second", "--yes")
 	h.eventually("the new value is applied", func() bool { return h.mark(name) == "1.0.0 second" })
-	h.phase(name, "Ready") // and noted in the history
+	h.waitPhase(name, "Ready") // and noted in the history
 	if r := h.zae(0, "addon", "values", name, "-o", "yaml"); r.Stdout != "mark: second\n" {
 		t.Error(r)
 	}
@@ -80,7 +80,7 @@ func TestTheLifeOfAnAddonFromTheCommandLine(t *testing.T) {
 	}
 	h.zae(0, "addon", "upgrade", name, "--version", "1.1.0", "--yes")
 	h.eventually("the new version is applied", func() bool { return h.mark(name) == "1.1.0 second" })
-	h.phase(name, "Ready")
+	h.waitPhase(name, "Ready")
 
 	// The last good installation is asked for again, by its digest.
 	if r := h.zae(0, "addon", "rollback", name, "--list", "-o", "json"); strings.Count(r.Stdout, `"installedAt"`) != 3 ||
@@ -92,7 +92,7 @@ func TestTheLifeOfAnAddonFromTheCommandLine(t *testing.T) {
 	if got := h.get("zaddon/"+name, ".spec.chart.digest"); got != one {
 		t.Errorf("asked for is %s, not %s", got, one)
 	}
-	h.phase(name, "Ready")
+	h.waitPhase(name, "Ready")
 	if r := h.zae(0, "addon", "events", name); !strings.Contains(r.Stdout, "Ready") {
 		t.Error(r)
 	}
@@ -106,11 +106,11 @@ func TestTheLifeOfAnAddonFromTheCommandLine(t *testing.T) {
 	if err := os.WriteFile(file, []byte(exported), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	before := h.standing(h.token("admin", "zae"))
+	before := h.storedState(h.token("admin", "zae"))
 	if out := h.kubectl("apply", "--dry-run=server", "-f", file); !strings.Contains(out, "zaentrumaddon") || !strings.Contains(out, "secret/") {
 		t.Error(out)
 	}
-	if after := h.standing(h.token("admin", "zae")); after != before {
+	if after := h.storedState(h.token("admin", "zae")); after != before {
 		t.Errorf("a dry run changed something:\n%s\n%s", before, after)
 	}
 
@@ -119,7 +119,7 @@ func TestTheLifeOfAnAddonFromTheCommandLine(t *testing.T) {
 		t.Error(r)
 	}
 	h.zae(0, "addon", "remove", name, "--yes")
-	if status, _, _ := h.send(http.MethodGet, "/api/portal/addon-charts/"+name, ""); status != http.StatusNotFound {
+	if status, _, _ := h.requestIfMatch(http.MethodGet, "/api/portal/addon-charts/"+name, ""); status != http.StatusNotFound {
 		t.Errorf("%d", status)
 	}
 }

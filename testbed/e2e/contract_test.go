@@ -14,28 +14,28 @@ import (
 	"testing"
 )
 
-// reply is what the API said to one call.
-type reply struct {
+// response is what the API said to one call.
+type response struct {
 	status int
 	header http.Header
 	doc    map[string]any
 	text   string
 }
 
-func (a reply) code() string { return fmt.Sprint(a.doc["code"]) }
+func (a response) code() string { return fmt.Sprint(a.doc["code"]) }
 
 // request makes one call; token is the bearer, empty for none.
-func (h *house) request(token, method, path, body string, headers ...string) reply {
+func (h *harness) request(token, method, path, body string, headers ...string) response {
 	h.Helper()
-	out, err := h.attempt(http.DefaultClient, token, method, path, body, headers...)
+	out, err := h.tryRequest(http.DefaultClient, token, method, path, body, headers...)
 	if err != nil {
 		h.Fatal(err)
 	}
 	return out
 }
 
-// attempt makes one call that may find nobody who answers.
-func (h *house) attempt(by *http.Client, token, method, path, body string, headers ...string) (reply, error) {
+// tryRequest makes one call that may find nobody who answers.
+func (h *harness) tryRequest(client *http.Client, token, method, path, body string, headers ...string) (response, error) {
 	h.Helper()
 	req, err := http.NewRequestWithContext(h.ctx, method, h.URL+path, strings.NewReader(body))
 	if err != nil {
@@ -50,17 +50,17 @@ func (h *house) attempt(by *http.Client, token, method, path, body string, heade
 	for i := 0; i < len(headers); i += 2 {
 		req.Header.Set(headers[i], headers[i+1])
 	}
-	resp, err := by.Do(req)
+	resp, err := client.Do(req)
 	if err != nil {
-		return reply{}, err
+		return response{}, err
 	}
 	defer resp.Body.Close()
 	text, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return reply{}, err
+		return response{}, err
 	}
-	h.note(string(text), fmt.Sprint(resp.Header))
-	out := reply{status: resp.StatusCode, header: resp.Header, text: string(text), doc: map[string]any{}}
+	h.record(string(text), fmt.Sprint(resp.Header))
+	out := response{status: resp.StatusCode, header: resp.Header, text: string(text), doc: map[string]any{}}
 	if strings.Contains(resp.Header.Get("Content-Type"), "json") {
 		if err := json.Unmarshal(text, &out.doc); err != nil {
 			h.Fatalf("%s %s: %v: %s", method, path, err, text)
@@ -69,7 +69,7 @@ func (h *house) attempt(by *http.Client, token, method, path, body string, heade
 	return out, nil
 }
 
-func (h *house) token(user, client string) string {
+func (h *harness) token(user, client string) string {
 	h.Helper()
 	token, err := bed.Token(user, client)
 	if err != nil {
@@ -78,8 +78,8 @@ func (h *house) token(user, client string) string {
 	return token
 }
 
-// standing is everything that a call could have written: what resources ask for, all Secrets, and the registry's rows.
-func (h *house) standing(token string) string {
+// storedState is everything that a call could have written: what resources ask for, all Secrets, and the registry's rows.
+func (h *harness) storedState(token string) string {
 	h.Helper()
 	resources := h.kubectl("get", "zaddon", "-o", `jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.generation} {.metadata.deletionTimestamp} {.spec}{"\n"}{end}`)
 	secrets := h.kubectl("get", "secret", "-o", `jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.resourceVersion}{"\n"}{end}`)
@@ -90,8 +90,8 @@ func (h *house) standing(token string) string {
 	return resources + secrets + strings.Join(rows, "")
 }
 
-// refusal is a call that must be refused.
-type refusal struct {
+// rejection is a call that must be refused.
+type rejection struct {
 	method, path, body string
 	status             int
 	code               string
@@ -99,17 +99,17 @@ type refusal struct {
 	token              *string // nil: the admin's
 }
 
-// refused makes calls that are refused, one after the other, and wants that nothing was written by any.
-func (h *house) refused(token string, calls map[string]refusal) {
+// checkRejected makes calls that are refused, one after the other, and wants that nothing was written by any.
+func (h *harness) checkRejected(token string, calls map[string]rejection) {
 	h.Helper()
-	before := h.standing(token)
+	before := h.storedState(token)
 	for _, name := range slices.Sorted(maps.Keys(calls)) {
 		c := calls[name]
-		bearer := token
+		accessToken := token
 		if c.token != nil {
-			bearer = *c.token
+			accessToken = *c.token
 		}
-		got := h.request(bearer, c.method, c.path, c.body, c.headers...)
+		got := h.request(accessToken, c.method, c.path, c.body, c.headers...)
 		if got.status != c.status || got.code() != c.code {
 			h.Errorf("%s: %d %s, want %d %s: %s", name, got.status, got.code(), c.status, c.code, got.text)
 		}
@@ -122,13 +122,13 @@ func (h *house) refused(token string, calls map[string]refusal) {
 			}
 		}
 	}
-	if after := h.standing(token); after != before {
+	if after := h.storedState(token); after != before {
 		h.Errorf("refused calls wrote something:\nbefore:\n%s\nafter:\n%s", before, after)
 	}
 }
 
-// hasKeys wants a document to have these fields, and no other but the optional ones.
-func (h *house) hasKeys(what string, doc map[string]any, keys, optional string) {
+// checkKeys wants a document to have these fields, and no other but the optional ones.
+func (h *harness) checkKeys(what string, doc map[string]any, keys, optional string) {
 	h.Helper()
 	for _, key := range strings.Fields(keys) {
 		if _, ok := doc[key]; !ok {
@@ -143,13 +143,13 @@ func (h *house) hasKeys(what string, doc map[string]any, keys, optional string) 
 	}
 }
 
-// wrote wants the answer of a write: 202 with the generation that it made, which the resource has.
-func (h *house) wrote(a reply, name string) {
+// checkAccepted wants the answer of a write: 202 with the generation that it made, which the resource has.
+func (h *harness) checkAccepted(a response, name string) {
 	h.Helper()
 	if a.status != http.StatusAccepted {
 		h.Fatalf("%d: %s", a.status, a.text)
 	}
-	h.hasKeys("the answer to a write", a.doc, "name generation observedGeneration chart", "")
+	h.checkKeys("the answer to a write", a.doc, "name generation observedGeneration chart", "")
 	if got := h.get("zaddon/"+name, ".metadata.generation"); got != fmt.Sprint(a.doc["generation"]) || a.doc["name"] != name {
 		h.Errorf("answered %s, and the generation is %s", a.text, got)
 	}
@@ -164,7 +164,7 @@ type stream struct {
 	done   chan struct{}
 }
 
-func (h *house) stream(ctx context.Context, token, name string) *stream {
+func (h *harness) stream(ctx context.Context, token, name string) *stream {
 	h.Helper()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, h.URL+"/api/portal/addon-charts/"+name+"/events", nil)
 	if err != nil {
@@ -185,7 +185,7 @@ func (h *house) stream(ctx context.Context, token, name string) *stream {
 		lines := bufio.NewScanner(resp.Body)
 		lines.Buffer(nil, 4<<20)
 		for lines.Scan() {
-			h.note(lines.Text())
+			h.record(lines.Text())
 			key, value, _ := strings.Cut(lines.Text(), ": ")
 			s.mu.Lock()
 			switch key {
@@ -205,13 +205,13 @@ func (h *house) stream(ctx context.Context, token, name string) *stream {
 	return s
 }
 
-// TestTheContractOverHTTP walks the contract's table of calls over the whole life of an addon, with every refusal in its
+// TestAPI_Contract walks the contract's table of calls over the whole life of an addon, with every refusal in its
 // place. The API server's audit log tells in the end what the API did with Secrets: it created some, and nothing else.
-func TestTheContractOverHTTP(t *testing.T) {
-	h := newHouse(t)
+func TestAPI_Contract(t *testing.T) {
+	h := newHarness(t)
 	const charts, one = "/api/portal/addon-charts", "/api/portal/addon-charts/example"
 	admin, viewer, media := h.token("admin", "zae"), h.token("viewer", "zae"), h.token("admin", "media-player")
-	nobody, forged := "", "e30.e30.e30"
+	anonymous, forged := "", "e30.e30.e30"
 	post := func(more string) string {
 		return fmt.Sprintf(`{"chart":%q,"version":"1.2.0","values":{"worker":{"replicas":2}}%s}`, h.ref("example"), more)
 	}
@@ -226,19 +226,19 @@ func TestTheContractOverHTTP(t *testing.T) {
 	}
 
 	// Who is nobody, and who is no admin, may do nothing, whatever the call.
-	calls := map[string]refusal{}
+	calls := map[string]rejection{}
 	for _, call := range []struct{ method, path, body string }{
 		{"GET", charts, ""}, {"POST", charts, post("")}, {"GET", one, ""}, {"PATCH", one, `{"suspend":true}`}, {"DELETE", one, ""},
 		{"POST", one + "/install", ""}, {"GET", one + "/events", ""}, {"GET", "/api/portal/addons", ""},
 		{"POST", "/api/portal/addons", `{"proxyUrl":"http://my-addon"}`}, {"DELETE", "/api/portal/addons/example", ""},
 	} {
 		name := call.method + " " + call.path
-		calls[name+" by nobody"] = refusal{call.method, call.path, call.body, 401, "no-bearer", nil, &nobody}
-		calls[name+" with a forged token"] = refusal{call.method, call.path, call.body, 401, "no-bearer", nil, &forged}
-		calls[name+" by a viewer"] = refusal{call.method, call.path, call.body, 403, "forbidden", nil, &viewer}
-		calls[name+" with a player's token"] = refusal{call.method, call.path, call.body, 403, "forbidden", nil, &media}
+		calls[name+" by nobody"] = rejection{call.method, call.path, call.body, 401, "no-bearer", nil, &anonymous}
+		calls[name+" with a forged token"] = rejection{call.method, call.path, call.body, 401, "no-bearer", nil, &forged}
+		calls[name+" by a viewer"] = rejection{call.method, call.path, call.body, 403, "forbidden", nil, &viewer}
+		calls[name+" with a player's token"] = rejection{call.method, call.path, call.body, 403, "forbidden", nil, &media}
 	}
-	h.refused(admin, calls)
+	h.checkRejected(admin, calls)
 
 	// POST /addon-charts: what is refused.
 	long := strings.Repeat("a", 41)
@@ -281,7 +281,7 @@ func TestTheContractOverHTTP(t *testing.T) {
 		"too many secrets":                {post(`,"secretValues":` + secretsOf(65)), 400, "invalid"},
 		"a body over a mebibyte":          {post(`,"name":"` + strings.Repeat("x", 1<<20) + `"`), 413, "too-large"},
 	}
-	calls = map[string]refusal{
+	calls = map[string]rejection{
 		"not declared as JSON":             {"POST", charts, post(""), 415, "not-json", []string{"Content-Type", "text/plain"}, nil},
 		"from another site":                {"POST", charts, post(""), 403, "forbidden", []string{"Sec-Fetch-Site", "cross-site", "Origin", "https://evil.example"}, nil},
 		"GET of no addon":                  {"GET", one, "", 404, "not-found", nil, nil},
@@ -300,7 +300,7 @@ func TestTheContractOverHTTP(t *testing.T) {
 		"an address of a platform Service": {"POST", "/api/portal/addons", `{"proxyUrl":"http://portal-api"}`, 409, "name-taken", nil, nil},
 	}
 	for name, b := range bodies {
-		calls["POST with "+name] = refusal{"POST", charts, b.body, b.status, b.code, nil, nil}
+		calls["POST with "+name] = rejection{"POST", charts, b.body, b.status, b.code, nil, nil}
 	}
 	for _, name := range []string{"from another site"} { // which has nothing to do with the bearer
 		c := calls[name]
@@ -310,26 +310,26 @@ func TestTheContractOverHTTP(t *testing.T) {
 			t.Errorf("%s: %d %s", name, got.status, got.text)
 		}
 	}
-	h.refused(admin, calls)
+	h.checkRejected(admin, calls)
 
 	// POST /addon-charts: created suspended, with a secret in a Secret of its own.
 	body := post(`,"secretValues":{"database.url":` + string(secretValue) + `}`)
 	created := h.request(admin, http.MethodPost, charts, body, "Idempotency-Key", "contract-1")
-	h.wrote(created, "example")
+	h.checkAccepted(created, "example")
 	again := h.request(admin, http.MethodPost, charts, body, "Idempotency-Key", "contract-1")
 	if again.status != created.status || again.text != created.text {
 		t.Errorf("the same request again: %d %s, was %s", again.status, again.text, created.text)
 	}
-	if n := h.creationsLike(func(o string) bool { return strings.HasPrefix(o, "secrets/zaentrum-addon-example-values-") }); n != 1 {
+	if n := h.countCreates(func(o string) bool { return strings.HasPrefix(o, "secrets/zaentrum-addon-example-values-") }); n != 1 {
 		t.Errorf("%d Secrets were made", n)
 	}
 	events := h.stream(h.ctx, admin, "example")
 	if got := h.get("zaddon/example", ".spec.suspend"); got != "true" {
 		t.Errorf("suspend is %s", got)
 	}
-	h.phase("example", "Planned")
+	h.waitPhase("example", "Planned")
 	shown := h.request(admin, http.MethodGet, one, "")
-	h.hasKeys("GET of an addon", shown.doc, "name chart suspended phase message generation observedGeneration plan components values secretKeys secretRefs registered",
+	h.checkKeys("GET of an addon", shown.doc, "name chart suspended phase message generation observedGeneration plan components values secretKeys secretRefs registered",
 		"registrationError inputs groups jobs lastAppliedChart deleting")
 	if fmt.Sprint(shown.doc["secretKeys"]) != "[database.url]" || shown.doc["suspended"] != true || shown.doc["registered"] != false {
 		t.Errorf("GET: %s", shown.text)
@@ -339,13 +339,13 @@ func TestTheContractOverHTTP(t *testing.T) {
 	}
 
 	// Install: only the plan that was read.
-	h.refused(admin, map[string]refusal{
+	h.checkRejected(admin, map[string]rejection{
 		"another generation": {"POST", one + "/install", `{"generation":99}`, 409, "conflict", nil, nil},
 		"another plan":       {"POST", one + "/install", "", 409, "conflict", []string{"If-Match", `"other"`}, nil},
 		"an unknown field":   {"POST", one + "/install", `{"force":true}`, 400, "malformed", nil, nil},
 	})
-	h.wrote(h.request(admin, http.MethodPost, one+"/install", fmt.Sprintf(`{"generation":%v}`, shown.doc["generation"]), "If-Match", shown.header.Get("ETag")), "example")
-	h.phase("example", "Ready")
+	h.checkAccepted(h.request(admin, http.MethodPost, one+"/install", fmt.Sprintf(`{"generation":%v}`, shown.doc["generation"]), "If-Match", shown.header.Get("ETag")), "example")
+	h.waitPhase("example", "Ready")
 	h.eventually("it is registered", func() bool { return h.request(admin, http.MethodGet, one, "").doc["registered"] == true })
 
 	// What the launchpad and the list read.
@@ -354,7 +354,7 @@ func TestTheContractOverHTTP(t *testing.T) {
 	if len(addons) != 1 {
 		t.Fatalf("GET /addons: %s", list.text)
 	}
-	h.hasKeys("an addon of the list", addons[0].(map[string]any), "name chart phase suspended registered components", "title registrationError changedAt")
+	h.checkKeys("an addon of the list", addons[0].(map[string]any), "name chart phase suspended registered components", "title registrationError changedAt")
 	for path, field := range map[string]string{"/api/portal/apps": "apps", "/api/portal/tiles": "tiles", "/api/portal/slots": "slots"} {
 		got := h.request(viewer, http.MethodGet, path, "")
 		if rows, ok := got.doc[field].([]any); got.status != http.StatusOK || !ok || field == "apps" && len(rows) != 1 {
@@ -362,19 +362,19 @@ func TestTheContractOverHTTP(t *testing.T) {
 		}
 	}
 	discovery := h.request("", http.MethodGet, "/api/portal/cli/discovery", "")
-	h.hasKeys("discovery", discovery.doc, "capabilityVersion auth services", "")
+	h.checkKeys("discovery", discovery.doc, "capabilityVersion auth services", "")
 	if services, _ := discovery.doc["services"].([]any); len(services) != 1 {
 		t.Errorf("discovery: %s", discovery.text)
 	}
 
 	// One key, one owner: a chart addon's name is no address addon's.
-	h.refused(admin, map[string]refusal{
+	h.checkRejected(admin, map[string]rejection{
 		"an address with a chart addon's name": {"POST", "/api/portal/addons", `{"proxyUrl":"http://example"}`, 409, "name-taken", nil, nil},
 		"a chart addon removed as an address":  {"DELETE", "/api/portal/addons/example", "", 409, "name-taken", nil, nil},
 	})
 
 	// PATCH: refusals, a new version that is planned first, one that is not, values that replace.
-	h.refused(admin, map[string]refusal{
+	h.checkRejected(admin, map[string]rejection{
 		"nothing":                 {"PATCH", one, `{}`, 400, "invalid", nil, nil},
 		"an unknown field":        {"PATCH", one, `{"verzion":"1.3.0"}`, 400, "malformed", nil, nil},
 		"a secret that is empty":  {"PATCH", one, `{"secretValues":{"database.url":""}}`, 400, "invalid", nil, nil},
@@ -382,39 +382,39 @@ func TestTheContractOverHTTP(t *testing.T) {
 		"a secret as plain value": {"PATCH", one, `{"values":{"database":{"url":` + string(secretValue) + `}}}`, 400, "invalid", nil, nil},
 		"a chart by http":         {"PATCH", one, `{"chart":"http://example.org/a.tgz"}`, 400, "invalid", nil, nil},
 	})
-	h.wrote(h.request(admin, http.MethodPatch, one, `{"version":"1.3.0"}`), "example")
+	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"version":"1.3.0"}`), "example")
 	if got := h.get("zaddon/example", ".spec.suspend"); got != "true" {
 		t.Errorf("a new version: suspend is %s", got)
 	}
-	h.phase("example", "Planned")
-	h.wrote(h.request(admin, http.MethodPatch, one, `{"suspend":false}`), "example")
-	h.phase("example", "Ready")
-	h.wrote(h.request(admin, http.MethodPatch, one, `{"version":"1.2.0","suspend":false}`), "example")
-	h.phase("example", "Ready")
+	h.waitPhase("example", "Planned")
+	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"suspend":false}`), "example")
+	h.waitPhase("example", "Ready")
+	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"version":"1.2.0","suspend":false}`), "example")
+	h.waitPhase("example", "Ready")
 	if got := h.get("zaddon/example", ".status.lastAppliedChart.version"); got != "1.2.0" {
 		t.Errorf("%s runs", got)
 	}
-	h.wrote(h.request(admin, http.MethodPatch, one, `{"values":{}}`), "example")
+	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"values":{}}`), "example")
 	if got := h.get("zaddon/example", ".spec.values"); got != "{}" && got != "" {
 		t.Errorf("values after they were replaced: %s", got)
 	}
-	h.phase("example", "Ready")
+	h.waitPhase("example", "Ready")
 	// POST on the one that is there: suspended, values replaced, secrets stay.
-	h.wrote(h.request(admin, http.MethodPost, charts, post("")), "example")
-	h.phase("example", "Planned")
+	h.checkAccepted(h.request(admin, http.MethodPost, charts, post("")), "example")
+	h.waitPhase("example", "Planned")
 	if got := h.request(admin, http.MethodGet, one, ""); fmt.Sprint(got.doc["secretKeys"]) != "[database.url]" || got.doc["suspended"] != true {
 		t.Errorf("after a POST: %s", got.text)
 	}
 	// Without its secret it cannot be planned, and is not installed.
-	h.wrote(h.request(admin, http.MethodPatch, one, `{"clearSecrets":["database.url"]}`), "example")
-	h.phase("example", "PlanFailed")
-	h.refused(admin, map[string]refusal{"install of a blocked plan": {"POST", one + "/install", "", 409, "plan-blocked", nil, nil}})
-	h.wrote(h.request(admin, http.MethodPatch, one, `{"secretValues":{"database.url":`+string(secretValue)+`},"suspend":false}`), "example")
-	h.phase("example", "Ready")
+	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"clearSecrets":["database.url"]}`), "example")
+	h.waitPhase("example", "PlanFailed")
+	h.checkRejected(admin, map[string]rejection{"install of a blocked plan": {"POST", one + "/install", "", 409, "plan-blocked", nil, nil}})
+	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"secretValues":{"database.url":`+string(secretValue)+`},"suspend":false}`), "example")
+	h.waitPhase("example", "Ready")
 
 	// DELETE, keeping values: they are listed, and a new addon refers to them.
 	deleted := h.request(admin, http.MethodDelete, one+"?keepValues=true", "")
-	h.hasKeys("the answer to DELETE", deleted.doc, "name resource keptValues removed", "")
+	h.checkKeys("the answer to DELETE", deleted.doc, "name resource keptValues removed", "")
 	if rows, _ := deleted.doc["removed"].([]any); deleted.status != http.StatusOK || deleted.doc["resource"] != true || deleted.doc["keptValues"] != true || len(rows) < 2 {
 		t.Errorf("DELETE: %d %s", deleted.status, deleted.text)
 	}
@@ -436,8 +436,8 @@ func TestTheContractOverHTTP(t *testing.T) {
 			values = name
 		}
 	}
-	h.wrote(h.request(admin, http.MethodPost, charts, post(fmt.Sprintf(`,"secretRefs":{"database.url":{"name":%q}}`, values))), "example")
-	h.phase("example", "Planned")
+	h.checkAccepted(h.request(admin, http.MethodPost, charts, post(fmt.Sprintf(`,"secretRefs":{"database.url":{"name":%q}}`, values))), "example")
+	h.waitPhase("example", "Planned")
 	if got := h.request(admin, http.MethodGet, one, ""); !strings.Contains(got.text, values) {
 		t.Errorf("secretRefs do not name %s: %s", values, got.text)
 	}

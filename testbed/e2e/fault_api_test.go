@@ -10,36 +10,36 @@ import (
 	"time"
 )
 
-// sent makes a call that may find the API killed; false when there was no answer.
-func (h *house) sent(token, method, path, body, key string) (reply, bool) {
+// tryWrite makes a call that may find the API killed; false when there was no answer.
+func (h *harness) tryWrite(token, method, path, body, key string) (response, bool) {
 	h.Helper()
 	var headers []string
 	if key != "" {
 		headers = []string{"Idempotency-Key", key}
 	}
 	c := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-	out, err := h.attempt(c, token, method, path, body, headers...)
+	out, err := h.tryRequest(c, token, method, path, body, headers...)
 	return out, err == nil
 }
 
-// killedIn makes a write in the course of which the API is killed: before its n-th request that writes, or after the API
+// writeWithKill makes a write in the course of which the API is killed: before its n-th request that writes, or after the API
 // server has done that and before the API knows. The API is started again, and the same write made again, as a client does whose
 // answer was lost: under the same key, which is somebody else's for half a minute, or under none. It answers with what that
 // said, and whether the write came to that point.
-func (h *house) killedIn(g *gate, token, method, path, body string, n int, after, keyed bool) (reply, bool) {
+func (h *harness) writeWithKill(g *interceptor, token, method, path, body string, n int, after, keyed bool) (response, bool) {
 	h.Helper()
 	key := ""
 	if keyed {
 		key = fmt.Sprintf("%s-%s-%d-%t-%d", method, strings.ReplaceAll(path, "/", "-"), n, after, time.Now().UnixNano())
 	}
-	p := &point{n: n, writes: true, after: after, fired: make(chan struct{}), act: func() {
+	p := &breakpoint{n: n, writes: true, after: after, fired: make(chan struct{}), action: func() {
 		if err := h.API.Kill(); err != nil {
 			h.Error(err)
 		}
 	}}
 	g.set(p)
-	first, answered := h.sent(token, method, path, body, key)
-	if g.drop(p) {
+	first, answered := h.tryWrite(token, method, path, body, key)
+	if g.cancel(p) {
 		if !answered {
 			h.Fatalf("%s %s was not answered, and nobody was killed", method, path)
 		}
@@ -52,20 +52,20 @@ func (h *house) killedIn(g *gate, token, method, path, body string, n int, after
 	if err := h.API.Start(h.ctx); err != nil {
 		h.Fatal(err)
 	}
-	var again reply
+	var again response
 	h.eventually("the write is answered when it is made again", func() bool {
-		again, answered = h.sent(token, method, path, body, key)
+		again, answered = h.tryWrite(token, method, path, body, key)
 		return answered && again.doc["code"] != "in-flight" && again.status < 500
 	})
 	return again, true
 }
 
-// TestFaultKilledAPI kills the API (SIGKILL) at each of its own requests that write, before it and after it, in the course of
+// TestFault_KilledAPI kills the API (SIGKILL) at each of its own requests that write, before it and after it, in the course of
 // each kind of write. Made again under its key, a write has happened once: one Secret, one resource; nothing set earlier is lost.
-func TestFaultKilledAPI(t *testing.T) {
+func TestFault_KilledAPI(t *testing.T) {
 	slow(t)
-	g := &gate{}
-	h := openHouse(t, opening{apiGate: g.wrap, within: 20 * time.Minute})
+	g := &interceptor{}
+	h := newHarnessWith(t, options{apiProxy: g.wrap, timeout: 20 * time.Minute})
 	token := h.token("admin", "zae")
 	secret, err := json.Marshal(h.canary)
 	if err != nil {
@@ -86,18 +86,18 @@ func TestFaultKilledAPI(t *testing.T) {
 			name := fmt.Sprintf("killed-%d-%t", n, after)
 			one := charts + "/" + name
 			// Add.
-			got, killed := h.killedIn(g, token, http.MethodPost, charts,
+			got, killed := h.writeWithKill(g, token, http.MethodPost, charts,
 				fmt.Sprintf(`{"name":%q,"chart":%q,"version":"1.2.0","secretValues":{"database.url":%s}}`, name, h.ref("example"), secret), n, after, n == 1)
 			if got.status != http.StatusAccepted {
 				t.Fatalf("%s: add: %d %s", name, got.status, got.text)
 			}
 			count(kills, "add", killed)
-			if made, used := secretsOf(name), referred(name); len(used) != 1 || n == 1 && !slices.Equal(without(made, "generated"), used) {
+			if made, used := secretsOf(name), referred(name); len(used) != 1 || n == 1 && !slices.Equal(withoutSuffix(made, "generated"), used) {
 				t.Errorf("%s: after adding there are the Secrets %v, and %v are used", name, made, used)
 			}
-			h.phase(name, "Planned")
+			h.waitPhase(name, "Planned")
 			// Another secret: the one set earlier stays.
-			got, killed = h.killedIn(g, token, http.MethodPatch, one, fmt.Sprintf(`{"secretValues":{"config.key":%s}}`, secret), n, after, false)
+			got, killed = h.writeWithKill(g, token, http.MethodPatch, one, fmt.Sprintf(`{"secretValues":{"config.key":%s}}`, secret), n, after, false)
 			if got.status != http.StatusAccepted {
 				t.Fatalf("%s: patch: %d %s", name, got.status, got.text)
 			}
@@ -106,9 +106,9 @@ func TestFaultKilledAPI(t *testing.T) {
 			if keys := fmt.Sprint(shown.doc["secretKeys"]); keys != "[config.key database.url]" || len(referred(name)) != 2 {
 				t.Errorf("%s: after a patch the secrets %s are set, in %v", name, keys, referred(name))
 			}
-			h.phase(name, "Planned")
+			h.waitPhase(name, "Planned")
 			// Install.
-			got, killed = h.killedIn(g, token, http.MethodPost, one+"/install", "", n, after, false)
+			got, killed = h.writeWithKill(g, token, http.MethodPost, one+"/install", "", n, after, false)
 			// Without a key, one that happened is another install, of what is about to be planned again.
 			happened := killed && got.code() == "no-current-plan"
 			if got.status != http.StatusAccepted && !happened || h.get("zaddon/"+name, ".spec.suspend") == "true" {
@@ -117,7 +117,7 @@ func TestFaultKilledAPI(t *testing.T) {
 			count(kills, "install", killed)
 			// Remove, and keep the values.
 			kept := referred(name)
-			got, killed = h.killedIn(g, token, http.MethodDelete, one+"?keepValues=true", "", n, after, false)
+			got, killed = h.writeWithKill(g, token, http.MethodDelete, one+"?keepValues=true", "", n, after, false)
 			if got.status != http.StatusOK && (got.status != http.StatusNotFound || !killed) {
 				t.Fatalf("%s: remove: %d %s", name, got.status, got.text)
 			}
@@ -146,7 +146,7 @@ func count(kills map[string]int, what string, killed bool) {
 	}
 }
 
-// without leaves out names that end so.
-func without(names []string, suffix string) []string {
+// withoutSuffix leaves out names that end so.
+func withoutSuffix(names []string, suffix string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(n string) bool { return strings.HasSuffix(n, suffix) })
 }

@@ -9,8 +9,8 @@ import (
 	"zaentrum.io/zae/testbed"
 )
 
-// kubelet starts programs of the house again when they end, as a kubelet does, until the test ends.
-func (h *house) kubelet(programs ...*testbed.Process) {
+// restartOnExit starts programs of the house again when they end, as a kubelet does, until the test ends.
+func (h *harness) restartOnExit(programs ...*testbed.Process) {
 	h.Helper()
 	ctx, cancel := context.WithCancel(h.ctx)
 	var running sync.WaitGroup
@@ -40,17 +40,17 @@ func (h *house) kubelet(programs ...*testbed.Process) {
 	})
 }
 
-// TestFaultControlPlane takes API server and etcd away in the course of adding, upgrading, changing and removing.
-func TestFaultControlPlane(t *testing.T) {
+// TestFault_ControlPlane takes API server and etcd away in the course of adding, upgrading, changing and removing.
+func TestFault_ControlPlane(t *testing.T) {
 	slow(t)
 	rounds, outage := 1, 6*time.Second
 	if chaos() {
 		rounds, outage = 5, 30*time.Second
 	}
-	h := openHouse(t, opening{alone: true, within: time.Duration(rounds) * 10 * time.Minute})
-	w := newWorld(h, []string{"plane-a", "plane-b", "plane-c"}, seed(t))
+	h := newHarnessWith(t, options{serial: true, timeout: time.Duration(rounds) * 10 * time.Minute})
+	w := newModel(h, []string{"plane-a", "plane-b", "plane-c"}, seed(t))
 	w.lossy = true // what the API server is killed over is not in its audit log
-	h.kubelet(h.Operator, h.API)
+	h.restartOnExit(h.Operator, h.API)
 	api, etcd := bed.Process("kube-apiserver"), bed.Process("etcd")
 	again := func(p *testbed.Process) error {
 		ctx, cancel := context.WithTimeout(h.ctx, 2*time.Minute)
@@ -107,14 +107,14 @@ func TestFaultControlPlane(t *testing.T) {
 				}
 			})
 			var taken []string
-			for _, m := range w.members {
+			for _, m := range w.addons {
 				taken = append(taken, w.step(m))
 			}
 			done.Wait()
 			steps += len(taken)
-			w.settle()
+			w.waitConverged()
 			t.Logf("%s, %s after the first of %v: all is well %s later", fault.name, delay, taken, time.Since(start).Round(100*time.Millisecond))
 		}
 	}
-	t.Logf("%d steps: %s", steps, counts(w.steps))
+	t.Logf("%d steps: %s", steps, formatCounts(w.steps))
 }

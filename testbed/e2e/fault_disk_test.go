@@ -41,11 +41,11 @@ func (zeros) Read(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// TestFaultFullDisk gives the operator's cache of charts a file system of its own (tmpfs) and fills it: while it runs and
+// TestFault_FullDisk gives the operator's cache of charts a file system of its own (tmpfs) and fills it: while it runs and
 // before it starts again.
-func TestFaultFullDisk(t *testing.T) {
+func TestFault_FullDisk(t *testing.T) {
 	slow(t)
-	own := serveBadRegistry(t)
+	own := serveFaultyRegistry(t)
 	dir := filepath.Join(bed.Dir, "small-disk")
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		t.Fatal(err)
@@ -62,12 +62,12 @@ func TestFaultFullDisk(t *testing.T) {
 		}
 	})
 	// Without an election: the lease of one that was killed would be waited for each time.
-	h := openHouse(t, opening{args: []string{"--leader-elect=false", "--resync", "2s", "--cache-dir", dir, "--allow-loopback-registry", own.Addr()}})
+	h := newHarnessWith(t, options{operatorArgs: []string{"--leader-elect=false", "--resync", "2s", "--cache-dir", dir, "--allow-loopback-registry", own.Addr()}})
 	digests := map[string]string{}
 	apply := func(name string) {
 		digests[name] = h.publishTo(own.Addr(), name, "1.0.0", "one")
 		h.apply("apiVersion: zaentrum.io/v1alpha1\nkind: ZaentrumAddon\nmetadata: {name: " + name + "}\nspec: {chart: {ref: \"oci://" + own.Addr() + "/charts/" + name + "\", version: 1.0.0}}\n")
-		h.phase(name, "Ready")
+		h.waitPhase(name, "Ready")
 	}
 	restart := func(p *testbed.Process) {
 		t.Helper()
@@ -88,23 +88,23 @@ func TestFaultFullDisk(t *testing.T) {
 	free := fill(t, dir)
 	apply("full")
 	pass()
-	h.phase("before", "Ready")
+	h.waitPhase("before", "Ready")
 
 	// What could not be kept on disk is at hand in memory while the registry is away.
 	if err := own.Kill(); err != nil {
 		t.Fatal(err)
 	}
 	pass()
-	h.phase("full", "Ready")
-	h.phase("before", "Ready")
+	h.waitPhase("full", "Ready")
+	h.waitPhase("before", "Ready")
 	if err := own.Start(); err != nil {
 		t.Fatal(err)
 	}
 
 	restart(h.Operator)
 	pass()
-	h.phase("full", "Ready")
-	h.phase("before", "Ready")
+	h.waitPhase("full", "Ready")
+	h.waitPhase("before", "Ready")
 	apply("after-restart")
 
 	// What was kept before survives a restart on the full disk with the registry away.
@@ -113,14 +113,14 @@ func TestFaultFullDisk(t *testing.T) {
 	}
 	restart(h.Operator)
 	pass()
-	h.phase("before", "Ready")
+	h.waitPhase("before", "Ready")
 	if err := own.Start(); err != nil {
 		t.Fatal(err)
 	}
 
 	// With room again all is kept again, which a number of passes does not tell.
 	free()
-	h.phase("full", "Ready")
+	h.waitPhase("full", "Ready")
 	restart(h.Operator)
 	for name, digest := range digests {
 		h.eventually("the chart of "+name+" is kept", func() bool {
@@ -134,7 +134,7 @@ func TestFaultFullDisk(t *testing.T) {
 	restart(h.Operator)
 	pass()
 	for _, name := range []string{"before", "full", "after-restart"} {
-		h.phase(name, "Ready")
+		h.waitPhase(name, "Ready")
 		if h.mark(name) != "one" {
 			t.Errorf("%s: %q runs", name, h.mark(name))
 		}

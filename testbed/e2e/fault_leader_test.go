@@ -11,19 +11,19 @@ import (
 // replica is one of two operators.
 type replica struct {
 	*stack.Operator
-	gate *gate
+	interceptor *interceptor
 }
 
 // pair is a world with two operators, one of which leads.
 type pair struct {
-	*world
+	*model
 	replicas [2]*replica
 }
 
-// lead is the one that leads, and the other, once somebody does.
-func (p *pair) lead() (leader, other *replica) {
+// currentLeader is the one that leads, and the other, once somebody does.
+func (p *pair) currentLeader() (leader, other *replica) {
 	p.Helper()
-	var last operatorRequest
+	var last auditEvent
 	p.eventually("somebody leads", func() bool {
 		for _, r := range p.requestsOf(p.replicas[0].Credential, p.replicas[1].Credential) {
 			if r.ObjectRef.Resource == "leases" && (r.Verb == "update" || r.Verb == "create") && r.ResponseStatus.Code < 300 {
@@ -38,11 +38,11 @@ func (p *pair) lead() (leader, other *replica) {
 	return p.replicas[1], p.replicas[0]
 }
 
-// leads waits until this one leads.
-func (p *pair) leads(r *replica) {
+// waitLeader waits until this one leads.
+func (p *pair) waitLeader(r *replica) {
 	p.Helper()
 	p.eventually("the other one leads", func() bool {
-		now, _ := p.lead()
+		now, _ := p.currentLeader()
 		return now == r
 	})
 }
@@ -58,62 +58,62 @@ func (p *pair) start(r *replica) {
 
 func (p *pair) stepAll() {
 	p.Helper()
-	for _, m := range p.members {
+	for _, m := range p.addons {
 		p.Log(p.step(m))
 	}
 }
 
-// TestFaultTwoOperators moves the leadership between two operators: by killing the leader in its work, by freezing it there
+// TestFault_LeaderFailover moves the leadership between two operators: by killing the leader in its work, by freezing it there
 // for longer than its lease, and in order. Nothing may be done twice, and one that comes back from being frozen must write
 // nothing.
-func TestFaultTwoOperators(t *testing.T) {
+func TestFault_LeaderFailover(t *testing.T) {
 	slow(t)
 	moves := 1
 	if chaos() {
 		moves = 8
 	}
-	first := &gate{}
-	h := openHouse(t, opening{gate: first.wrap, within: time.Duration(moves)*6*time.Minute + 2*time.Minute})
-	second := &gate{}
-	other, err := h.AnotherOperator(h.ctx, stack.OperatorOptions{Name: "zae-operator-2-" + h.Namespace, Gate: second.wrap})
+	first := &interceptor{}
+	h := newHarnessWith(t, options{operatorProxy: first.wrap, timeout: time.Duration(moves)*6*time.Minute + 2*time.Minute})
+	second := &interceptor{}
+	other, err := h.AddOperator(h.ctx, stack.OperatorOptions{Name: "zae-operator-2-" + h.Namespace, Proxy: second.wrap})
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := &pair{world: newWorld(h, []string{"two-a", "two-b"}, seed(t))}
+	p := &pair{model: newModel(h, []string{"two-a", "two-b"}, seed(t))}
 	p.replicas[0] = &replica{&stack.Operator{Process: h.Operator, MetricsURL: h.MetricsURL, Credential: h.Credential}, first}
 	p.replicas[1] = &replica{other, second}
 	p.stepAll()
-	p.settle()
+	p.waitConverged()
 	for range moves {
-		p.killed()
-		p.frozen()
-		p.stopped()
+		p.killLeader()
+		p.pauseLeader()
+		p.stopLeader()
 	}
 }
 
-// killed kills the leader in its work.
-func (p *pair) killed() {
+// killLeader kills the leader in its work.
+func (p *pair) killLeader() {
 	p.Helper()
-	leader, other := p.lead()
-	at := &point{writes: true, n: p.random.IntN(20), after: p.random.IntN(2) == 0, fired: make(chan struct{}), act: func() {
+	leader, other := p.currentLeader()
+	at := &breakpoint{writes: true, n: p.random.IntN(20), after: p.random.IntN(2) == 0, fired: make(chan struct{}), action: func() {
 		if err := leader.Kill(); err != nil {
 			p.Error(err)
 		}
 	}}
-	leader.gate.set(at)
+	leader.interceptor.set(at)
 	p.stepAll()
-	if !p.reach(leader, at) {
-		p.killed()
+	if !p.runUntil(leader, at) {
+		p.killLeader()
 		return
 	}
-	p.settle()
-	p.leads(other) // steps that need no operator were done before
+	p.waitConverged()
+	p.waitLeader(other) // steps that need no operator were done before
 	p.start(leader)
 }
 
-// reach waits until a point is reached, and has more steps taken until it is. It is not when the leader ended by itself, as
+// runUntil waits until a point is reached, and has more steps taken until it is. It is not when the leader ended by itself, as
 // one does that could not renew its lease for ten seconds; then it runs again.
-func (p *pair) reach(leader *replica, at *point) bool {
+func (p *pair) runUntil(leader *replica, at *breakpoint) bool {
 	p.Helper()
 	for {
 		select {
@@ -123,38 +123,38 @@ func (p *pair) reach(leader *replica, at *point) bool {
 			p.Fatal(p.ctx.Err())
 		case <-time.After(300 * time.Millisecond):
 		}
-		if !leader.Running() && leader.gate.waits(at) {
+		if !leader.Running() && leader.interceptor.pending(at) {
 			p.Log("the leader ended by itself: once more")
-			leader.gate.set(nil)
+			leader.interceptor.set(nil)
 			p.start(leader)
 			return false
 		}
-		if p.unsettled() == "" && leader.gate.waits(at) {
+		if p.diff() == "" && leader.interceptor.pending(at) {
 			p.stepAll()
 		}
 	}
 }
 
-// frozen freezes the leader in its work until the other one leads and has gone on, and lets it go on then.
-func (p *pair) frozen() {
+// pauseLeader freezes the leader in its work until the other one leads and has gone on, and lets it go on then.
+func (p *pair) pauseLeader() {
 	p.Helper()
-	leader, other := p.lead()
-	at := &point{writes: true, n: p.random.IntN(20), after: true, goesOn: true, fired: make(chan struct{}), act: func() {
+	leader, other := p.currentLeader()
+	at := &breakpoint{writes: true, n: p.random.IntN(20), after: true, deliver: true, fired: make(chan struct{}), action: func() {
 		if err := leader.Pause(); err != nil {
 			p.Error(err)
 		}
 	}}
-	leader.gate.set(at)
+	leader.interceptor.set(at)
 	p.stepAll()
-	if !p.reach(leader, at) {
-		p.frozen()
+	if !p.runUntil(leader, at) {
+		p.pauseLeader()
 		return
 	}
-	p.leads(other)
-	p.settle()
+	p.waitLeader(other)
+	p.waitConverged()
 	p.stepAll()
-	p.settle()
-	thawed := time.Now()
+	p.waitConverged()
+	resumed := time.Now()
 	if err := leader.Resume(); err != nil {
 		p.Fatal(err)
 	}
@@ -162,29 +162,29 @@ func (p *pair) frozen() {
 	p.eventually("the former leader has ended", func() bool { return !leader.Running() })
 	var wrote []string
 	for _, r := range p.requestsOf(leader.Credential) {
-		if r.writes() && r.StageTimestamp.After(thawed) {
+		if r.isWrite() && r.StageTimestamp.After(resumed) {
 			wrote = append(wrote, r.String())
 		}
 	}
 	if len(wrote) > 0 {
 		p.Errorf("a leader that was frozen for longer than its lease wrote: %v", wrote)
 	}
-	p.settle()
+	p.waitConverged()
 	p.start(leader)
 }
 
-// stopped stops the leader in order.
-func (p *pair) stopped() {
+// stopLeader stops the leader in order.
+func (p *pair) stopLeader() {
 	p.Helper()
-	leader, other := p.lead()
+	leader, other := p.currentLeader()
 	p.stepAll()
 	time.Sleep(time.Duration(p.random.IntN(1000)) * time.Millisecond)
 	stopping := time.Now()
 	if err := leader.Stop(); err != nil {
 		p.Fatal(err)
 	}
-	p.leads(other)
-	p.settle()
+	p.waitLeader(other)
+	p.waitConverged()
 	p.Logf("all is well %s after the leader was asked to stop", time.Since(stopping).Round(100*time.Millisecond))
 	p.start(leader)
 }

@@ -19,12 +19,12 @@ import (
 // How much of the faults there is: a little with all tests, all of it with make chaos.
 func chaos() bool { return os.Getenv("CHAOS") != "" }
 
-// setting is a number from the environment, or the default.
-func setting(t *testing.T, name string, otherwise int) int {
+// envInt is a number from the environment, or the default.
+func envInt(t *testing.T, name string, fallback int) int {
 	t.Helper()
 	text := os.Getenv(name)
 	if text == "" {
-		return otherwise
+		return fallback
 	}
 	n, err := strconv.Atoi(text)
 	if err != nil {
@@ -36,82 +36,82 @@ func setting(t *testing.T, name string, otherwise int) int {
 // seed is SEED, or one of the clock; a test says it, and takes it again to do the same.
 func seed(t *testing.T) uint64 {
 	t.Helper()
-	n := uint64(setting(t, "SEED", int(time.Now().UnixNano()%1e9)))
+	n := uint64(envInt(t, "SEED", int(time.Now().UnixNano()%1e9)))
 	t.Logf("seed: SEED=%d does the same again", n)
 	return n
 }
 
-// gate stands between an operator and the API server and ends the operator at a point of its work.
-type gate struct {
-	mu    sync.Mutex
-	point *point
-	seen  int // requests since the point was set
-	where map[string]int
-	loses func(*http.Request) bool
+// interceptor stands between an operator and the API server and ends the operator at a point of its work.
+type interceptor struct {
+	mu           sync.Mutex
+	breakpoint   *breakpoint
+	seen         int // requests since the point was set
+	hits         map[string]int
+	dropResponse func(*http.Request) bool
 }
 
-// point is a request of the operator, counted from when it was set.
-type point struct {
-	n      int
-	writes bool // count only those that write
-	after  bool // the API server has done it, and the operator has no answer yet
-	goesOn bool // the answer comes through in the end
-	act    func()
-	fired  chan struct{} // closed once act is done
+// breakpoint is a request of the operator, counted from when it was set.
+type breakpoint struct {
+	n       int
+	writes  bool // count only those that write
+	after   bool // the API server has done it, and the operator has no answer yet
+	deliver bool // the answer comes through in the end
+	action  func()
+	fired   chan struct{} // closed once act is done
 }
 
-func (g *gate) set(p *point) {
+func (g *interceptor) set(p *breakpoint) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.point, g.seen = p, 0
+	g.breakpoint, g.seen = p, 0
 }
 
-// waits tells whether a point was not reached.
-func (g *gate) waits(p *point) bool {
+// pending tells whether a point was not reached.
+func (g *interceptor) pending(p *breakpoint) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return g.point == p
+	return g.breakpoint == p
 }
 
-// drop takes a point back that was not reached; false when it was.
-func (g *gate) drop(p *point) bool {
+// cancel takes a point back that was not reached; false when it was.
+func (g *interceptor) cancel(p *breakpoint) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.point != p {
+	if g.breakpoint != p {
 		return false
 	}
-	g.point = nil
+	g.breakpoint = nil
 	return true
 }
 
-// take tells whether this request is the point, which is over with that.
-func (g *gate) take(r *http.Request) *point {
+// match tells whether this request is the point, which is over with that.
+func (g *interceptor) match(r *http.Request) *breakpoint {
 	if r.URL.Query().Get("watch") == "true" || strings.Contains(r.URL.Path, "/watch/") || strings.Contains(r.URL.Path, "/leases") ||
 		strings.Contains(r.URL.Path, "accessreviews") {
 		return nil
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.loses != nil && g.loses(r) {
-		return &point{after: true, act: func() {}, fired: make(chan struct{})}
+	if g.dropResponse != nil && g.dropResponse(r) {
+		return &breakpoint{after: true, action: func() {}, fired: make(chan struct{})}
 	}
-	p := g.point
+	p := g.breakpoint
 	if p == nil || p.writes && (r.Method == http.MethodGet || r.URL.Query().Has("dryRun")) {
 		return nil
 	}
 	if g.seen++; g.seen <= p.n {
 		return nil
 	}
-	g.point = nil
-	if g.where == nil {
-		g.where = map[string]int{}
+	g.breakpoint = nil
+	if g.hits == nil {
+		g.hits = map[string]int{}
 	}
-	g.where[map[bool]string{true: "after ", false: "before "}[p.after]+what(r)]++
+	g.hits[map[bool]string{true: "after ", false: "before "}[p.after]+describeRequest(r)]++
 	return p
 }
 
-// what is a request without names.
-func what(r *http.Request) string {
+// describeRequest is a request without names.
+func describeRequest(r *http.Request) string {
 	verb := r.Method
 	if r.URL.Query().Has("dryRun") {
 		verb = "dry run"
@@ -128,71 +128,71 @@ func what(r *http.Request) string {
 	return verb + " " + kind
 }
 
-func (g *gate) wrap(next http.Handler) http.Handler {
+func (g *interceptor) wrap(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		p := g.take(r)
+		p := g.match(r)
 		if p == nil {
 			next.ServeHTTP(w, r)
 			return
 		}
-		answer := httptest.NewRecorder()
+		result := httptest.NewRecorder()
 		if p.after {
-			next.ServeHTTP(answer, r.WithContext(context.WithoutCancel(r.Context())))
+			next.ServeHTTP(result, r.WithContext(context.WithoutCancel(r.Context())))
 		}
-		p.act()
+		p.action()
 		close(p.fired)
-		if !p.goesOn {
+		if !p.deliver {
 			panic(http.ErrAbortHandler)
 		}
-		maps.Copy(w.Header(), answer.Header())
-		w.WriteHeader(answer.Code)
-		_, _ = w.Write(answer.Body.Bytes()) // or the operator does not want it any more
+		maps.Copy(w.Header(), result.Header())
+		w.WriteHeader(result.Code)
+		_, _ = w.Write(result.Body.Bytes()) // or the operator does not want it any more
 	})
 }
 
-// TestFaultKilledOperator kills the operator (SIGKILL) again and again while addons are added, upgraded, changed and
+// TestFault_KilledOperator kills the operator (SIGKILL) again and again while addons are added, upgraded, changed and
 // removed: before a request of its own or when that is done and not yet answered, by the count, and at any time. Each time
 // all must come out as if it had not been killed.
-func TestFaultKilledOperator(t *testing.T) {
-	kills := setting(t, "KILLS", pick(4, 20))
-	g := &gate{}
+func TestFault_KilledOperator(t *testing.T) {
+	kills := envInt(t, "KILLS", pick(4, 20))
+	g := &interceptor{}
 	// A lease that nobody gives back would be waited for after each kill: leaders have tests of their own.
-	h := openHouse(t, opening{args: []string{"--leader-elect=false"}, gate: g.wrap, within: time.Duration(kills)*time.Minute + 4*time.Minute})
-	w := newWorld(h, []string{"kill-a", "kill-b", "kill-c"}, seed(t))
-	k := &killer{world: w, gate: g, when: map[string]int{}}
+	h := newHarnessWith(t, options{operatorArgs: []string{"--leader-elect=false"}, operatorProxy: g.wrap, timeout: time.Duration(kills)*time.Minute + 4*time.Minute})
+	w := newModel(h, []string{"kill-a", "kill-b", "kill-c"}, seed(t))
+	k := &killer{model: w, interceptor: g, when: map[string]int{}}
 	start := time.Now()
 	rounds := 0
 	for k.done < kills {
 		rounds++
 		k.round(min(1+w.random.IntN(3), kills-k.done))
 	}
-	h.noWorkerIsLeft()
+	h.checkNoOrphans()
 	t.Logf("%d kills in %d rounds and %s\nsteps: %s\nkilled: %s\nof these %s", k.done, rounds, time.Since(start).Round(time.Second),
-		counts(w.steps), counts(k.when), counts(g.where))
+		formatCounts(w.steps), formatCounts(k.when), formatCounts(g.hits))
 }
 
-// TestFaultLostAnswers has the API server do what the operator asks for, and cuts the connection before the answer, for a
+// TestFault_LostResponses has the API server do what the operator asks for, and cuts the connection before the answer, for a
 // part of all its requests.
-func TestFaultLostAnswers(t *testing.T) {
+func TestFault_LostResponses(t *testing.T) {
 	slow(t)
 	rounds := 4
 	if chaos() {
 		rounds = 40
 	}
-	g := &gate{}
-	h := openHouse(t, opening{gate: g.wrap, within: time.Duration(rounds)*time.Minute + 4*time.Minute})
-	w := newWorld(h, []string{"lost-a", "lost-b", "lost-c"}, seed(t))
+	g := &interceptor{}
+	h := newHarnessWith(t, options{operatorProxy: g.wrap, timeout: time.Duration(rounds)*time.Minute + 4*time.Minute})
+	w := newModel(h, []string{"lost-a", "lost-b", "lost-c"}, seed(t))
 	lost := 0
 	random := rand.New(rand.NewPCG(w.random.Uint64(), 1))
 	for range rounds {
-		g.setLoss(func(*http.Request) bool {
+		g.setDropResponse(func(*http.Request) bool {
 			loses := random.IntN(6) == 0
 			if loses {
 				lost++
 			}
 			return loses
 		})
-		for _, m := range w.members {
+		for _, m := range w.addons {
 			t.Log(w.step(m))
 		}
 		w.eventually("answers were lost", func() bool {
@@ -201,19 +201,19 @@ func TestFaultLostAnswers(t *testing.T) {
 			return lost > 0
 		})
 		time.Sleep(time.Duration(w.random.IntN(4000)) * time.Millisecond)
-		g.setLoss(nil)
-		w.settle()
+		g.setDropResponse(nil)
+		w.waitConverged()
 	}
-	t.Logf("%d answers were lost in %d rounds; steps: %s", lost, rounds, counts(w.steps))
+	t.Logf("%d answers were lost in %d rounds; steps: %s", lost, rounds, formatCounts(w.steps))
 }
 
-func (g *gate) setLoss(loses func(*http.Request) bool) {
+func (g *interceptor) setDropResponse(loses func(*http.Request) bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.loses = loses
+	g.dropResponse = loses
 }
 
-func counts(of map[string]int) string {
+func formatCounts(of map[string]int) string {
 	var out []string
 	for _, what := range slices.Sorted(maps.Keys(of)) {
 		out = append(out, fmt.Sprintf("%s %d", what, of[what]))
@@ -222,23 +222,23 @@ func counts(of map[string]int) string {
 }
 
 type killer struct {
-	*world
-	gate *gate
-	done int
-	when map[string]int
+	*model
+	interceptor *interceptor
+	done        int
+	when        map[string]int
 }
 
 // round has every addon take a step, kills the operator so many times in the course of it, and waits until all is well.
 func (k *killer) round(kills int) {
 	k.Helper()
 	var steps []string
-	points := make([]*point, kills)
+	points := make([]*breakpoint, kills)
 	for i := range points {
-		points[i] = k.newPoint()
+		points[i] = k.newBreakpoint()
 	}
 	// The first may come while the steps are taken, or while the addons are at rest, which they mostly were before.
 	k.arm(points[0])
-	for _, m := range k.members {
+	for _, m := range k.addons {
 		steps = append(steps, k.step(m))
 	}
 	for i, p := range points {
@@ -250,12 +250,12 @@ func (k *killer) round(kills int) {
 		k.restart()
 	}
 	k.Logf("kill %d: %s", k.done, strings.Join(steps, ", "))
-	k.settle()
+	k.waitConverged()
 }
 
-// newPoint is where the operator is killed next.
-func (k *killer) newPoint() *point {
-	p := &point{fired: make(chan struct{}), act: k.kill}
+// newBreakpoint is where the operator is killed next.
+func (k *killer) newBreakpoint() *breakpoint {
+	p := &breakpoint{fired: make(chan struct{}), action: k.kill}
 	switch k.random.IntN(5) {
 	case 0: // at any time
 		p.n = -1
@@ -268,9 +268,9 @@ func (k *killer) newPoint() *point {
 	return p
 }
 
-func (k *killer) arm(p *point) {
+func (k *killer) arm(p *breakpoint) {
 	if p.n >= 0 {
-		k.gate.set(p)
+		k.interceptor.set(p)
 		return
 	}
 	k.when["at any time"]++
@@ -278,13 +278,13 @@ func (k *killer) arm(p *point) {
 		for !k.Operator.Running() && k.ctx.Err() == nil {
 			time.Sleep(time.Millisecond) // it is about to be started again
 		}
-		p.act()
+		p.action()
 		close(p.fired)
 	})
 }
 
 // await waits for the point, and takes the moment when all is done for one when the count is not reached before.
-func (k *killer) await(p *point) {
+func (k *killer) await(p *breakpoint) {
 	k.Helper()
 	for {
 		select {
@@ -297,10 +297,10 @@ func (k *killer) await(p *point) {
 			k.Fatal(k.ctx.Err())
 		case <-time.After(500 * time.Millisecond):
 		}
-		if p.n < 0 || k.unsettled() != "" {
+		if p.n < 0 || k.diff() != "" {
 			continue
 		}
-		if k.gate.drop(p) {
+		if k.interceptor.cancel(p) {
 			k.when["at rest"]++
 			k.kill()
 			return
@@ -327,8 +327,8 @@ func (k *killer) restart() {
 	}
 }
 
-// noWorkerIsLeft wants no render worker whose operator was killed.
-func (h *house) noWorkerIsLeft() {
+// checkNoOrphans wants no render worker whose operator was killed.
+func (h *harness) checkNoOrphans() {
 	h.Helper()
 	h.eventually("the render workers of killed operators have ended", func() bool {
 		return len(orphans(h)) == 0
@@ -336,7 +336,7 @@ func (h *house) noWorkerIsLeft() {
 }
 
 // orphans are processes of the product whose parent has ended.
-func orphans(h *house) []string {
+func orphans(h *harness) []string {
 	entries, err := os.ReadDir("/proc")
 	if err != nil {
 		h.Fatal(err)

@@ -14,16 +14,16 @@ import (
 	"zaentrum.io/zae/testbed/registry"
 )
 
-// badRegistry is a registry of a test's own that can be made to misbehave.
-type badRegistry struct {
+// faultyRegistry is a registry of a test's own that can be made to misbehave.
+type faultyRegistry struct {
 	*registry.Server
 	mu    sync.Mutex
 	fault func(http.ResponseWriter, *http.Request, http.Handler)
 }
 
-func serveBadRegistry(t *testing.T) *badRegistry {
+func serveFaultyRegistry(t *testing.T) *faultyRegistry {
 	t.Helper()
-	b := &badRegistry{}
+	b := &faultyRegistry{}
 	addr, err := bed.FreeAddr() // which it finds free again each time that it was away
 	if err != nil {
 		t.Fatal(err)
@@ -52,24 +52,24 @@ func serveBadRegistry(t *testing.T) *badRegistry {
 	return b
 }
 
-func (b *badRegistry) set(fault func(http.ResponseWriter, *http.Request, http.Handler)) {
+func (b *faultyRegistry) set(fault func(http.ResponseWriter, *http.Request, http.Handler)) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.fault = fault
 }
 
-// blob tells a chart's content from what names it.
-func blob(r *http.Request) bool { return strings.Contains(r.URL.Path, "/blobs/") }
+// isBlob tells a chart's content from what names it.
+func isBlob(r *http.Request) bool { return strings.Contains(r.URL.Path, "/blobs/") }
 
-// answer is what the registry would have answered.
-func answer(r *http.Request, next http.Handler) *httptest.ResponseRecorder {
+// recordResponse is what the registry would have answered.
+func recordResponse(r *http.Request, next http.Handler) *httptest.ResponseRecorder {
 	rec := httptest.NewRecorder()
 	next.ServeHTTP(rec, r)
 	return rec
 }
 
-// pass hands an answer on, with another body and length.
-func pass(w http.ResponseWriter, rec *httptest.ResponseRecorder, body []byte, length int) {
+// writeResponse hands an answer on, with another body and length.
+func writeResponse(w http.ResponseWriter, rec *httptest.ResponseRecorder, body []byte, length int) {
 	for k, v := range rec.Header() {
 		w.Header()[k] = v
 	}
@@ -99,21 +99,21 @@ var registryFaults = []struct {
 		http.Error(w, "no", http.StatusTooManyRequests)
 	}},
 	{"promises more than it sends", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		rec := answer(r, next)
+		rec := recordResponse(r, next)
 		body := rec.Body.Bytes()
-		pass(w, rec, body, len(body)+1000)
+		writeResponse(w, rec, body, len(body)+1000)
 	}},
 	{"sends less than it promises", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		rec := answer(r, next)
+		rec := recordResponse(r, next)
 		body := rec.Body.Bytes()
-		pass(w, rec, body[:len(body)/2], len(body))
+		writeResponse(w, rec, body[:len(body)/2], len(body))
 	}},
-	{"says that everything is huge", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		rec := answer(r, next)
-		pass(w, rec, rec.Body.Bytes(), 1<<40)
+	{"message that everything is huge", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		rec := recordResponse(r, next)
+		writeResponse(w, rec, rec.Body.Bytes(), 1<<40)
 	}},
 	{"sends without end", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		rec := answer(r, next)
+		rec := recordResponse(r, next)
 		for k, v := range rec.Header() {
 			w.Header()[k] = v
 		}
@@ -126,30 +126,30 @@ var registryFaults = []struct {
 		}
 	}},
 	{"sends other content than it names", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		rec := answer(r, next)
+		rec := recordResponse(r, next)
 		body := rec.Body.Bytes()
-		if blob(r) && len(body) > 100 {
+		if isBlob(r) && len(body) > 100 {
 			body[len(body)/2] ^= 1
 		}
-		pass(w, rec, body, len(body))
+		writeResponse(w, rec, body, len(body))
 	}},
 	{"names another size", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		rec := answer(r, next)
+		rec := recordResponse(r, next)
 		body := rec.Body.Bytes()
 		if strings.Contains(r.URL.Path, "/manifests/") && r.Method == http.MethodGet {
 			body = []byte(strings.ReplaceAll(rec.Body.String(), `"size":`, `"size":9`))
 		}
-		pass(w, rec, body, len(body))
+		writeResponse(w, rec, body, len(body))
 	}},
 	{"does not know anything any more", func(w http.ResponseWriter, r *http.Request, _ http.Handler) { http.NotFound(w, r) }},
 }
 
-// TestFaultRegistry has a registry misbehave in every way: what runs stays as it is, others are not held up, and what is
+// TestFault_Registry has a registry misbehave in every way: what runs stays as it is, others are not held up, and what is
 // asked for meanwhile comes as soon as the registry is well again.
-func TestFaultRegistry(t *testing.T) {
+func TestFault_Registry(t *testing.T) {
 	slow(t)
-	bad := serveBadRegistry(t)
-	h := openHouse(t, opening{args: []string{"--resync", "2s", "--allow-loopback-registry", bad.Addr()}, within: 20 * time.Minute})
+	bad := serveFaultyRegistry(t)
+	h := newHarnessWith(t, options{operatorArgs: []string{"--resync", "2s", "--allow-loopback-registry", bad.Addr()}, timeout: 20 * time.Minute})
 	push := func(name, mark string) {
 		t.Helper()
 		h.publishTo(bad.Addr(), name, "1.0.0", mark)
@@ -160,10 +160,10 @@ func TestFaultRegistry(t *testing.T) {
 	}
 	push("steady", "one")
 	apply("steady", bad.Addr())
-	h.phase("steady", "Ready")
+	h.waitPhase("steady", "Ready")
 	h.publish("others", "1.0.0", "a")
 	apply("others", bed.Registry)
-	h.phase("others", "Ready")
+	h.waitPhase("others", "Ready")
 
 	faults := append(registryFaults[:len(registryFaults):len(registryFaults)], struct {
 		name string
@@ -189,7 +189,7 @@ func TestFaultRegistry(t *testing.T) {
 		h.eventually("it is said of "+late+" that the registry "+fault.name, func() bool {
 			return h.get("zaddon/"+late, ".status.message") != ""
 		})
-		said := h.get("zaddon/"+late, ".status.phase} {.status.message")
+		status := h.get("zaddon/"+late, ".status.phase} {.status.message")
 		for range 3 { // passes over what runs
 			passes := h.reconciles()
 			h.eventually("a pass", func() bool { return h.reconciles() > passes+2 })
@@ -207,9 +207,9 @@ func TestFaultRegistry(t *testing.T) {
 		if i+1 < len(faults) { // the last one is looked at again by itself, in its time
 			h.kubectl("annotate", "zaddon", late, "look=again")
 		}
-		h.phase(late, "Ready")
-		h.phase("steady", "Ready")
-		t.Logf("a registry that %s: others repaired after %s; %q; all is well after %s", fault.name, repaired.Round(10*time.Millisecond), said, time.Since(start).Round(100*time.Millisecond))
+		h.waitPhase(late, "Ready")
+		h.waitPhase("steady", "Ready")
+		t.Logf("a registry that %s: others repaired after %s; %q; all is well after %s", fault.name, repaired.Round(10*time.Millisecond), status, time.Since(start).Round(100*time.Millisecond))
 	}
 
 	// A tag that moves while the registry comes and goes is rolled out once, and told once, as nobody reads plans here.
@@ -223,15 +223,15 @@ func TestFaultRegistry(t *testing.T) {
 		}
 	}
 	h.eventually("the new content is applied", func() bool { return h.mark("steady") == "two" })
-	h.phase("steady", "Ready")
+	h.waitPhase("steady", "Ready")
 	h.eventually("an event tells of it", func() bool { return len(h.contentChanged()) > 0 })
-	if told := h.contentChanged(); len(told) != 1 {
-		t.Errorf("told: %q", told)
+	if events := h.contentChanged(); len(events) != 1 {
+		t.Errorf("told: %q", events)
 	}
 	if !h.Operator.Running() {
 		t.Error("the operator does not run any more")
 	}
-	if took := peak(h.Operator.PID()); took > operatorMemory {
+	if took := peakMemory(h.Operator.PID()); took > operatorMemory {
 		t.Errorf("the operator took %d MiB", took>>20)
 	}
 }

@@ -14,14 +14,14 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// rival is somebody else who writes to an addon's objects, again and again.
-type rival struct {
+// competingWriter is somebody else who writes to an addon's objects, again and again.
+type competingWriter struct {
 	name string
 	do   func(ctx context.Context, c kubernetes.Interface, namespace string, n int) error
 }
 
-// rivals of the example addon. Each change is one that must not last, but for what is the rival's own.
-var rivals = []rival{
+// competingWriters of the example addon. Each change is one that must not last, but for what is the rival's own.
+var competingWriters = []competingWriter{
 	{"an apply by force", func(ctx context.Context, c kubernetes.Interface, namespace string, n int) error {
 		text := fmt.Sprintf(`{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"example-worker","annotations":{"theirs":"stays"}},"spec":{"replicas":%d}}`, 3+n%2)
 		_, err := c.AppsV1().Deployments(namespace).Patch(ctx, "example-worker", types.ApplyPatchType, []byte(text),
@@ -59,20 +59,20 @@ var rivals = []rival{
 	}},
 }
 
-// TestFaultRivals has others write to the addon's objects in loops. What they set of their own stays, all else is as
+// TestFault_CompetingWriters has others write to the addon's objects in loops. What they set of their own stays, all else is as
 // rendered in the end, and the operator writes about as often as they do, not in a loop of its own.
-func TestFaultRivals(t *testing.T) {
+func TestFault_CompetingWriters(t *testing.T) {
 	slow(t)
-	long := 8 * time.Second
+	duration := 8 * time.Second
 	if chaos() {
-		long = 2 * time.Minute
+		duration = 2 * time.Minute
 	}
-	h := openHouse(t, opening{within: long + 4*time.Minute})
+	h := newHarnessWith(t, options{timeout: duration + 4*time.Minute})
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.eventually("the Job is done", func() bool { return h.get("job/example-migrate", ".status.succeeded") == "1" })
 	// What is compared afterwards: what the chart says, and what was generated.
-	look := func() map[string]string {
+	snapshot := func() map[string]string {
 		return map[string]string{
 			"replicas":    h.get("deploy/example-worker", ".spec.replicas"),
 			"log level":   h.get("cm/example-settings", ".data.LOG_LEVEL"),
@@ -86,7 +86,7 @@ func TestFaultRivals(t *testing.T) {
 			"generated's": h.get("secret/zaentrum-addon-example-generated", ".metadata.uid"),
 		}
 	}
-	before := look()
+	before := snapshot()
 	for what, is := range before {
 		if is == "" {
 			t.Fatalf("%s: nothing", what)
@@ -102,11 +102,11 @@ func TestFaultRivals(t *testing.T) {
 		t.Fatal(err)
 	}
 	earlier := len(h.operatorWrites())
-	ctx, cancel := context.WithTimeout(h.ctx, long)
+	ctx, cancel := context.WithTimeout(h.ctx, duration)
 	defer cancel()
 	var running sync.WaitGroup
 	var theirs atomic.Int64
-	for _, r := range rivals {
+	for _, r := range competingWriters {
 		running.Go(func() {
 			for n := 0; ctx.Err() == nil; n++ {
 				if err := r.do(ctx, c, h.Namespace, n); err == nil {
@@ -121,7 +121,7 @@ func TestFaultRivals(t *testing.T) {
 	}
 	running.Wait()
 	h.eventually("all is as rendered", func() bool {
-		after := look()
+		after := snapshot()
 		for what, was := range before {
 			if after[what] != was {
 				return false
@@ -129,8 +129,8 @@ func TestFaultRivals(t *testing.T) {
 		}
 		return true
 	})
-	h.phase("example", "Ready")
-	for what, is := range look() {
+	h.waitPhase("example", "Ready")
+	for what, is := range snapshot() {
 		if is != before[what] && what != "secrets" && what != "generated" {
 			t.Errorf("%s: %s, was %s", what, is, before[what])
 		}
@@ -147,26 +147,26 @@ func TestFaultRivals(t *testing.T) {
 	if int64(len(ours)) > 3*theirs.Load() {
 		t.Errorf("the others wrote %d times, the operator %d times: %v", theirs.Load(), len(ours), byKind)
 	}
-	t.Logf("the others wrote %d times, the operator %d times: %s", theirs.Load(), len(ours), counts(byKind))
+	t.Logf("the others wrote %d times, the operator %d times: %s", theirs.Load(), len(ours), formatCounts(byKind))
 	// And then there is peace.
-	h.quiet()
+	h.waitNoWrites()
 }
 
-// atRest waits until the operator asks nothing any more: for two seconds, and as many reconciles. How long the first look
+// waitIdle waits until the operator asks nothing any more: for two seconds, and as many reconciles. How long the first look
 // of one that was started takes, and how often it reconciles before its caches are filled, is the machine's matter.
-func (h *house) atRest(passes int) {
+func (h *harness) waitIdle(passes int) {
 	h.Helper()
-	h.stays("the operator asks nothing", func() int { return len(h.asked(0)) }, passes)
+	h.waitStable("the operator asks nothing", func() int { return len(h.operatorRequests(0)) }, passes)
 }
 
-// quiet waits until the operator has stopped writing.
-func (h *house) quiet() {
+// waitNoWrites waits until the operator has stopped writing.
+func (h *harness) waitNoWrites() {
 	h.Helper()
-	h.stays("the operator writes nothing", func() int { return len(h.operatorWrites()) }, 0)
+	h.waitStable("the operator writes nothing", func() int { return len(h.operatorWrites()) }, 0)
 }
 
-// stays waits until a number has been the same for two seconds, and as many reconciles.
-func (h *house) stays(what string, number func() int, passes int) {
+// waitStable waits until a number has been the same for two seconds, and as many reconciles.
+func (h *harness) waitStable(what string, number func() int, passes int) {
 	h.Helper()
 	last, since, reconciled := -1, time.Time{}, 0
 	h.eventually(what+" for two seconds", func() bool {
@@ -179,10 +179,10 @@ func (h *house) stays(what string, number func() int, passes int) {
 	})
 }
 
-// asked are the first operator's requests but its lease's and its watches, without as many of the first ones.
-func (h *house) asked(seen int) []operatorRequest {
+// operatorRequests are the first operator's requests but its lease's and its watches, without as many of the first ones.
+func (h *harness) operatorRequests(seen int) []auditEvent {
 	h.Helper()
-	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r operatorRequest) bool {
+	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r auditEvent) bool {
 		return r.ObjectRef.Resource == "leases" || r.Verb == "watch"
 	})[seen:]
 }

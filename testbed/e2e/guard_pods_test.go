@@ -9,7 +9,7 @@ func addonChart(name string) tarEntry {
 }
 
 // template is a pod template.
-func (m *maker) template(labels object, restart string) object {
+func (m *generator) template(labels object, restart string) object {
 	meta := object{"labels": labels}
 	m.maybe(meta, "annotations", object{"prometheus.io/scrape": "true"})
 	spec := object{"volumes": m.volumes()}
@@ -67,7 +67,7 @@ func (m *maker) template(labels object, restart string) object {
 	return object{"metadata": meta, "spec": spec}
 }
 
-func (m *maker) podSecurity() object {
+func (m *generator) podSecurity() object {
 	s := object{}
 	for key, v := range map[string]any{
 		"runAsUser": 1 + m.IntN(70000), "runAsGroup": m.IntN(3), "runAsNonRoot": true, "fsGroup": m.IntN(3),
@@ -80,11 +80,11 @@ func (m *maker) podSecurity() object {
 	return s
 }
 
-func (m *maker) profile() object {
+func (m *generator) profile() object {
 	return m.one(object{"type": "RuntimeDefault"}, object{"type": "Localhost", "localhostProfile": "profiles/x"}).(object)
 }
 
-func (m *maker) container(name string) object {
+func (m *generator) container(name string) object {
 	c := object{"name": name, "image": m.one("ghcr.io/example/x:1", "x", "x@sha256:"+fmt.Sprintf("%064d", 1))}
 	env := []any{
 		object{"name": "PLAIN", "value": "$(OTHER) x"}, object{"name": "EMPTY"},
@@ -118,7 +118,7 @@ func (m *maker) container(name string) object {
 	return c
 }
 
-func (m *maker) probes(c object) {
+func (m *generator) probes(c object) {
 	probe := func(liveness bool) object {
 		p := m.one(
 			object{"httpGet": object{"path": "/healthz", "port": 8080, "scheme": "HTTPS", "httpHeaders": []any{object{"name": "Host", "value": "a.example"}}}},
@@ -141,7 +141,7 @@ func (m *maker) probes(c object) {
 }
 
 // volumes are always there, so that every mount has its own.
-func (m *maker) volumes() []any {
+func (m *generator) volumes() []any {
 	all := []any{
 		m.one(object{"name": "empty"}, object{"name": "empty", "emptyDir": object{}}, object{"name": "empty", "emptyDir": object{"medium": "Memory", "sizeLimit": "1Mi"}}),
 		object{"name": "config", "configMap": object{"name": m.some(m.configs), "defaultMode": 0o440, "items": []any{object{"key": "a.yaml", "path": "sub/a.yaml", "mode": 0o400}}, "optional": m.bool()}},
@@ -153,7 +153,7 @@ func (m *maker) volumes() []any {
 		}}},
 		object{"name": "media", "persistentVolumeClaim": object{"claimName": "media"}},
 	}
-	for i, c := range m.claim {
+	for i, c := range m.pvcs {
 		all = append(all, object{"name": fmt.Sprintf("claim%d", i), "persistentVolumeClaim": object{"claimName": c, "readOnly": m.bool()}})
 	}
 	return all

@@ -9,12 +9,12 @@ import (
 	"testing"
 )
 
-// TestWhatTheGuardrailsAcceptTheClusterAccepts plans, and then installs, charts of random objects of all allowed
+// TestGuardrails_AgreeWithCluster plans, and then installs, charts of random objects of all allowed
 // kinds. The operator asks the cluster in dry runs under its own Role: an object that the guardrails let pass and the
 // cluster does not take is a failure.
-func TestWhatTheGuardrailsAcceptTheClusterAccepts(t *testing.T) {
+func TestGuardrails_AgreeWithCluster(t *testing.T) {
 	slow(t)
-	h := newHouse(t)
+	h := newHarness(t)
 	const sets = 45
 	fields, objects, accepted := map[string]bool{}, 0, 0
 	for seed := range uint64(sets) {
@@ -29,7 +29,7 @@ func TestWhatTheGuardrailsAcceptTheClusterAccepts(t *testing.T) {
 			}
 			text.Write(b)
 			text.WriteString("\n---\n")
-			note(fields, fmt.Sprint(o["kind"]), o)
+			collectFields(fields, fmt.Sprint(o["kind"]), o)
 		}
 		archive := tarball(t, addonChart(name), tarEntry{name: name + "/templates/all.yaml", text: text.String()})
 		if _, _, err := h.PushArchive(h.ctx, archive, name, "1.0.0"); err != nil {
@@ -51,11 +51,11 @@ func TestWhatTheGuardrailsAcceptTheClusterAccepts(t *testing.T) {
 			accepted++
 			continue
 		}
-		told := h.get("zaddon/"+name, ".status.message} {.status.plan.violations} {.status.plan.valuesErrors")
-		if strings.Contains(told, "not accepted by the cluster") {
-			t.Errorf("%s: %s", name, told)
+		status := h.get("zaddon/"+name, ".status.message} {.status.plan.violations} {.status.plan.valuesErrors")
+		if strings.Contains(status, "not accepted by the cluster") {
+			t.Errorf("%s: %s", name, status)
 		} else {
-			t.Logf("%s is no set that the guardrails accept: %s", name, told)
+			t.Logf("%s is no set that the guardrails accept: %s", name, status)
 		}
 	}
 	if accepted < 40 {
@@ -74,29 +74,29 @@ func TestWhatTheGuardrailsAcceptTheClusterAccepts(t *testing.T) {
 	t.Logf("%d sets of %d objects with %d different fields: %d accepted", sets, objects, len(fields), accepted)
 }
 
-// note collects the paths of fields.
-func note(seen map[string]bool, path string, v any) {
+// collectFields collects the paths of fields.
+func collectFields(seen map[string]bool, path string, v any) {
 	switch v := v.(type) {
 	case object:
 		for k, e := range v {
-			note(seen, path+"."+k, e)
+			collectFields(seen, path+"."+k, e)
 		}
 	case []any:
 		for _, e := range v {
-			note(seen, path+"[]", e)
+			collectFields(seen, path+"[]", e)
 		}
 	default:
 		seen[path] = true
 	}
 }
 
-func addonYAML(h *house, name string, suspend bool) string {
+func addonYAML(h *harness, name string, suspend bool) string {
 	return fmt.Sprintf("apiVersion: zaentrum.io/v1alpha1\nkind: ZaentrumAddon\nmetadata: {name: %s}\nspec:\n  chart: {ref: %q, version: 1.0.0}\n  suspend: %v\n", name, h.ref(name), suspend)
 }
 
-// TestTrafficOfOthersIsLeftAlone has a Service and a Deployment of somebody else in the namespace.
-func TestTrafficOfOthersIsLeftAlone(t *testing.T) {
-	h := newHouse(t)
+// TestGuardrails_ForeignTraffic has a Service and a Deployment of somebody else in the namespace.
+func TestGuardrails_ForeignTraffic(t *testing.T) {
+	h := newHarness(t)
 	h.apply(`apiVersion: v1
 kind: Service
 metadata: {name: portal}
@@ -129,7 +129,7 @@ spec:
 	}
 	chart("thief", "1.0.0", "{own: thief}", "portal")
 	h.apply(addonYAML(h, "thief", false))
-	h.phase("thief", "Failed")
+	h.waitPhase("thief", "Failed")
 	if got, want := h.get("zaddon/thief", ".status.plan.violations"), `["Deployment/thief: its pods would get traffic of Service/portal (spec.template.metadata.labels)"]`; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
@@ -142,7 +142,7 @@ spec:
 
 	chart("stray", "1.0.0", "{tier: web}", "stray")
 	h.apply(addonYAML(h, "stray", true))
-	h.phase("stray", "PlanFailed")
+	h.waitPhase("stray", "PlanFailed")
 	if got, want := h.get("zaddon/stray", ".status.plan.violations"), `["Service/stray: selects pods of Deployment/portal (spec.selector)"]`; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
@@ -164,7 +164,7 @@ spec: {containers: [{name: c, image: x}]}
 	h.eventually("the StatefulSet has a pod", func() bool { return h.get("pods", ".items[?(@.metadata.name==\"db-0\")].metadata.name") != "" })
 	chart("astray", "1.0.0", "{tier: data}", "astray")
 	h.apply(addonYAML(h, "astray", true))
-	h.phase("astray", "PlanFailed")
+	h.waitPhase("astray", "PlanFailed")
 	if got, want := h.get("zaddon/astray", ".status.plan.violations"), `["Service/astray: selects pods of StatefulSet/db (spec.selector)","Service/astray: selects pods of Pod/shell (spec.selector)"]`; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
@@ -172,7 +172,7 @@ spec: {containers: [{name: c, image: x}]}
 	// An addon that runs asks nothing, also when a Service comes later that selects its pods.
 	chart("calm", "1.0.0", "{own: calm}", "calm")
 	h.apply(addonYAML(h, "calm", false))
-	h.phase("calm", "Ready")
+	h.waitPhase("calm", "Ready")
 	h.apply("apiVersion: v1\nkind: Service\nmetadata: {name: late}\nspec: {selector: {app: calm}, ports: [{port: 80}]}\n")
 	seen := len(h.requestsOf(h.Credential))
 	h.kubectl("patch", "zaddon/calm", "--type=merge", `--patch={"spec":{"values":{"other":"one"}}}`)
@@ -185,21 +185,21 @@ spec: {containers: [{name: c, image: x}]}
 			t.Errorf("an addon that runs asks about %s", r.ObjectRef.Resource)
 		}
 	}
-	h.phase("calm", "Ready")
+	h.waitPhase("calm", "Ready")
 }
 
 type object = map[string]any
 
-// maker makes objects that are valid by the word of the API, with many optional fields.
-type maker struct {
+// generator makes objects that are valid by the word of the API, with many optional fields.
+type generator struct {
 	*rand.Rand
-	name                    string
-	secrets, configs, claim []string
-	accounts                []string
+	name                   string
+	secrets, configs, pvcs []string
+	accounts               []string
 }
 
 func randomObjects(seed uint64, name string) []object {
-	m := &maker{Rand: rand.New(rand.NewPCG(seed, 11)), name: name}
+	m := &generator{Rand: rand.New(rand.NewPCG(seed, 11)), name: name}
 	var out []object
 	add := func(apiVersion, kind, n string, rest object) {
 		rest["apiVersion"], rest["kind"] = apiVersion, kind
@@ -221,7 +221,7 @@ func randomObjects(seed uint64, name string) []object {
 	}
 	for i := range m.IntN(3) {
 		n := fmt.Sprintf("%s-claim-%d", name, i)
-		m.claim = append(m.claim, n)
+		m.pvcs = append(m.pvcs, n)
 		spec := object{"accessModes": m.one([]any{"ReadWriteOnce"}, []any{"ReadWriteMany", "ReadOnlyMany"}, []any{"ReadWriteOncePod"}), "resources": object{"requests": object{"storage": m.one("1Gi", "500M", int64(1048576), "1e6")}}}
 		m.maybe(spec, "storageClassName", m.one("fast.example", "standard"))
 		m.maybe(spec, "volumeMode", "Filesystem")
@@ -253,25 +253,25 @@ func randomObjects(seed uint64, name string) []object {
 	return out
 }
 
-func (m *maker) bool() bool          { return m.IntN(2) == 0 }
-func (m *maker) one(of ...any) any   { return of[m.IntN(len(of))] }
-func (m *maker) some(l []string) any { return l[m.IntN(len(l))] }
+func (m *generator) bool() bool          { return m.IntN(2) == 0 }
+func (m *generator) one(of ...any) any   { return of[m.IntN(len(of))] }
+func (m *generator) some(l []string) any { return l[m.IntN(len(l))] }
 
 // maybe sets a field half of the time.
-func (m *maker) maybe(o object, key string, v any) {
+func (m *generator) maybe(o object, key string, v any) {
 	if m.bool() {
 		o[key] = v
 	}
 }
 
-func (m *maker) meta(name string) object {
+func (m *generator) meta(name string) object {
 	meta := object{"name": name}
 	m.maybe(meta, "labels", object{"app.kubernetes.io/name": m.name, "x": m.one("", "y", "a_b.c-d")})
 	m.maybe(meta, "annotations", object{"note": strings.Repeat("ä {} <>", m.IntN(20)), "helm.sh/hook": m.one("pre-install", "post-upgrade")})
 	return meta
 }
 
-func (m *maker) secret() object {
+func (m *generator) secret() object {
 	b64 := func(s string) any { return base64.StdEncoding.EncodeToString([]byte(s)) }
 	s := m.one(
 		object{"data": object{"a": b64("x")}, "stringData": object{"a": "over", "b": "y"}},
@@ -285,7 +285,7 @@ func (m *maker) secret() object {
 	return s
 }
 
-func (m *maker) service() object {
+func (m *generator) service() object {
 	spec := object{"ports": []any{object{"name": "a", "port": 80, "protocol": "TCP", "targetPort": m.one("http", 9)}, object{"name": "b", "port": 81, "protocol": m.one("TCP", "UDP", "SCTP"), "appProtocol": "kubernetes.io/h2c"}}}
 	m.maybe(spec, "type", "ClusterIP")
 	m.maybe(spec, "selector", object{"app": m.name, "x": "y"})
@@ -302,7 +302,7 @@ func (m *maker) service() object {
 	return spec
 }
 
-func (m *maker) deployment(name string) object {
+func (m *generator) deployment(name string) object {
 	labels := object{"app": m.name, "part": name}
 	spec := object{"selector": object{"matchLabels": labels}, "template": m.template(labels, "Always")}
 	if m.bool() {
@@ -316,7 +316,7 @@ func (m *maker) deployment(name string) object {
 	return spec
 }
 
-func (m *maker) job() object {
+func (m *generator) job() object {
 	spec := object{"template": m.template(object{"job": m.name}, "Never")}
 	m.maybe(spec, "backoffLimit", m.IntN(4))
 	m.maybe(spec, "activeDeadlineSeconds", 600)

@@ -51,9 +51,9 @@ spec:
 `
 )
 
-// faulty commits an addon, as a GitOps pipeline does, with values beside the defaults: no fault, one replica, a
+// applyFaulty commits an addon, as a GitOps pipeline does, with values beside the defaults: no fault, one replica, a
 // deadline of ten minutes, and a Job that is wanted. Again, it changes the values.
-func (h *house) faulty(name, template string, values ...string) {
+func (h *harness) applyFaulty(name, template string, values ...string) {
 	h.Helper()
 	h.pushFaulty(name, template, "")
 	h.apply(fmt.Sprintf(`apiVersion: v1
@@ -72,7 +72,7 @@ spec:
 }
 
 // pushFaulty pushes the chart of such an addon, with a fault by default; none is the empty one.
-func (h *house) pushFaulty(name, template, fault string) {
+func (h *harness) pushFaulty(name, template, fault string) {
 	h.Helper()
 	h.push(name, "1.0.0", map[string]string{
 		"values.yaml":             "fault: \"" + fault + "\"\nnode: \"\"\nreplicas: 1\ndeadline: 600\ntag: 1\ncpu: 1m\njob: true\ndatabase: {}\n",
@@ -83,17 +83,17 @@ func (h *house) pushFaulty(name, template, fault string) {
 	})
 }
 
-// heal takes the fault off an addon's pods.
-func (h *house) heal(name string) {
+// clearFault takes the fault off an addon's pods.
+func (h *harness) clearFault(name string) {
 	h.Helper()
 	h.kubectl("annotate", "pod", "-l", "zaentrum.io/addon="+name, "testbed.zaentrum.io/fault-")
 }
 
-// because waits until an addon is in a phase and gives a reason, and wants a person to be told.
-func (h *house) because(name, phase, reason string) {
+// waitStatus waits until an addon is in a phase and gives a reason, and wants a person to be told.
+func (h *harness) waitStatus(name, phase, reason string) {
 	h.Helper()
 	var got string
-	for deadline := time.Now().Add(patience); ; time.Sleep(100 * time.Millisecond) {
+	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(100 * time.Millisecond) {
 		if got = h.get("zaddon/"+name, ".status.phase}: {.status.message"); got == phase+": "+reason {
 			break
 		}
@@ -107,8 +107,8 @@ func (h *house) because(name, phase, reason string) {
 	})
 }
 
-// phases are the phases that an addon went through, as events tell.
-func (h *house) phases(name string) []string {
+// phaseEvents are the phases that an addon went through, as events tell.
+func (h *harness) phaseEvents(name string) []string {
 	h.Helper()
 	var out []string
 	for line := range strings.Lines(h.kubectl("get", "events", "--sort-by=.eventTime", "-o",
@@ -120,32 +120,32 @@ func (h *house) phases(name string) []string {
 	return out
 }
 
-// went waits until events tell that an addon went through these phases and no others: they come after the status, each by
+// waitPhaseEvents waits until events tell that an addon went through these phases and no others: they come after the status, each by
 // itself, and not always in their order.
-func (h *house) went(name string, phases ...string) {
+func (h *harness) waitPhaseEvents(name string, phases ...string) {
 	h.Helper()
 	want := strings.Join(phases, " ")
-	h.eventually(name+" is told to have gone through "+want, func() bool { return strings.Join(h.phases(name), " ") == want })
+	h.eventually(name+" is told to have gone through "+want, func() bool { return strings.Join(h.phaseEvents(name), " ") == want })
 }
 
 const allReady = "1 of 1 components are ready"
 
-// TestAnInstallThatGoesWellIsNeverDegraded installs what has a claim, which no volume is bound to at first.
-func TestAnInstallThatGoesWellIsNeverDegraded(t *testing.T) {
-	h := newHouse(t)
+// TestRollout_HealthyIsNeverDegraded installs what has a claim, which no volume is bound to at first.
+func TestRollout_HealthyIsNeverDegraded(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
-	h.jobIs("example", "example-migrate Complete")
-	h.phase("example", "Ready")
-	h.went("example", "Planned", "Installing", "Ready")
+	h.zae(0, h.addArgs("--yes", "--wait")...)
+	h.waitJob("example", "example-migrate Complete")
+	h.waitPhase("example", "Ready")
+	h.waitPhaseEvents("example", "Planned", "Installing", "Ready")
 	if r := h.zae(0, "addon", "status", "example"); !strings.Contains(r.Stdout, "example-migrate  Complete") {
 		t.Error(r)
 	}
 }
 
-// TestAStalledRolloutSaysWhyAndHeals has a rollout stall in each way that does not pass by itself, all at once.
-func TestAStalledRolloutSaysWhyAndHeals(t *testing.T) {
-	h := newHouse(t)
+// TestRollout_ReportsStallAndRecovers has a rollout stall in each way that does not pass by itself, all at once.
+func TestRollout_ReportsStallAndRecovers(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	stalls := []struct{ name, value, reason, heals string }{
 		{"stall-image-pull", "fault: image-pull", "ImagePullBackOff: image example.org/web:1 cannot be pulled", ""},
@@ -156,99 +156,99 @@ func TestAStalledRolloutSaysWhyAndHeals(t *testing.T) {
 		{"stall-room", "cpu: '5000'", "Unschedulable: no node can take its pod: not enough cpu", "cpu: 1m"},
 	}
 	for _, s := range stalls {
-		h.faulty(s.name, faultyDeployment, s.value)
+		h.applyFaulty(s.name, faultyDeployment, s.value)
 	}
 	for _, s := range stalls {
-		h.because(s.name, "Degraded", "Deployment/"+s.name+": "+s.reason)
+		h.waitStatus(s.name, "Degraded", "Deployment/"+s.name+": "+s.reason)
 		if got := h.get("zaddon/"+s.name, ".status.components[0]['name','desired','reason']"); got != s.name+" 1 "+s.reason {
 			t.Errorf("component: %s", got)
 		}
 	}
 	for _, s := range stalls {
 		if s.heals == "" {
-			h.heal(s.name)
+			h.clearFault(s.name)
 		} else {
-			h.faulty(s.name, faultyDeployment, s.heals)
+			h.applyFaulty(s.name, faultyDeployment, s.heals)
 		}
 	}
 	for _, s := range stalls {
-		h.because(s.name, "Ready", allReady)
+		h.waitStatus(s.name, "Ready", allReady)
 		if got := h.get("zaddon/"+s.name, ".status.components[0].reason"); got != "" {
 			t.Errorf("%s is ready because of %q", s.name, got)
 		}
 		// Told once, and Ready not before it was.
 		h.eventually(s.name+" is told to be Degraded once, and then Ready once", func() bool {
-			got := strings.Join(h.phases(s.name), " ")
+			got := strings.Join(h.phaseEvents(s.name), " ")
 			return strings.Count(got, "Degraded") == 1 && strings.Count(got, "Ready") == 1 && strings.HasSuffix(got, "Ready")
 		})
 	}
 }
 
-// TestAQuotaWithoutRoomIsToldAndHeals has a real quota let one pod of two be created.
-func TestAQuotaWithoutRoomIsToldAndHeals(t *testing.T) {
-	h := newHouse(t)
+// TestRollout_QuotaExceeded has a real quota let one pod of two be created.
+func TestRollout_QuotaExceeded(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	quota := func(pods int) {
 		h.apply(fmt.Sprintf("apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: house}\nspec: {hard: {pods: %d}}\n", pods))
 	}
 	quota(1)
 	h.eventually("the quota is in force", func() bool { return h.get("quota/house", ".status.hard.pods") == "1" })
-	h.faulty("stall-quota", faultyDeployment, "replicas: 2")
-	h.because("stall-quota", "Degraded", "Deployment/stall-quota: FailedCreate: its pods cannot be created: quota house has no room (pods): raise it, or lower what is asked for")
+	h.applyFaulty("stall-quota", faultyDeployment, "replicas: 2")
+	h.waitStatus("stall-quota", "Degraded", "Deployment/stall-quota: FailedCreate: its pods cannot be created: quota house has no room (pods): raise it, or lower what is asked for")
 	// The refusal may be told before the pod that there was room for is ready.
 	h.eventually("one pod of two is ready", func() bool {
 		return h.get("zaddon/stall-quota", ".status.components[0]['ready','desired']") == "1 2"
 	})
 	quota(2)
-	h.because("stall-quota", "Ready", allReady)
+	h.waitStatus("stall-quota", "Ready", allReady)
 }
 
-// TestARolloutIsInstallingUntilItsDeadline has a rollout that no pod gives a reason for.
-func TestARolloutIsInstallingUntilItsDeadline(t *testing.T) {
-	h := newHouse(t)
+// TestRollout_ProgressDeadline has a rollout that no pod gives a reason for.
+func TestRollout_ProgressDeadline(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	const name = "stall-deadline"
 	// Long enough for its pod to be there on a busy machine: one that comes after the deadline is progress, and told as such.
-	h.faulty(name, faultyDeployment, "fault: never-ready", "deadline: 30")
-	h.because(name, "Degraded", "Deployment/"+name+": ProgressDeadlineExceeded: 0 of 1 pods available, container web runs and is not ready")
-	h.went(name, "Installing", "Degraded")
-	h.heal(name)
-	h.because(name, "Ready", allReady)
-	h.faulty(name, faultyDeployment, "replicas: 0")
+	h.applyFaulty(name, faultyDeployment, "fault: never-ready", "deadline: 30")
+	h.waitStatus(name, "Degraded", "Deployment/"+name+": ProgressDeadlineExceeded: 0 of 1 pods available, container web runs and is not ready")
+	h.waitPhaseEvents(name, "Installing", "Degraded")
+	h.clearFault(name)
+	h.waitStatus(name, "Ready", allReady)
+	h.applyFaulty(name, faultyDeployment, "replicas: 0")
 	h.eventually("it is scaled to nothing", func() bool { return h.get("zaddon/"+name, ".status.components[0].desired") == "0" })
-	h.because(name, "Ready", allReady)
+	h.waitStatus(name, "Ready", allReady)
 }
 
-// TestAnOldPodThatServesCompletesNoRollout upgrades what runs to what does not.
-func TestAnOldPodThatServesCompletesNoRollout(t *testing.T) {
-	h := newHouse(t)
+// TestRollout_IgnoresOldReadyPods upgrades what runs to what does not.
+func TestRollout_IgnoresOldReadyPods(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	const name = "stall-upgrade"
-	h.faulty(name, faultyDeployment)
-	h.because(name, "Ready", allReady)
+	h.applyFaulty(name, faultyDeployment)
+	h.waitStatus(name, "Ready", allReady)
 
-	h.faulty(name, faultyDeployment, "fault: never-ready")
-	h.because(name, "Installing", "Deployment/"+name+": old pods left: 1")
+	h.applyFaulty(name, faultyDeployment, "fault: never-ready")
+	h.waitStatus(name, "Installing", "Deployment/"+name+": old pods left: 1")
 	if got := h.get("zaddon/"+name, ".status.components[0]['ready','desired']"); got != "1 1" {
 		t.Errorf("ready and desired: %s", got)
 	}
 	// The old pod goes on serving, and what is wrong with the new one is told.
-	h.faulty(name, faultyDeployment, "fault: image-pull", "tag: 2")
-	h.because(name, "Degraded", "Deployment/"+name+": ImagePullBackOff: image example.org/web:2 cannot be pulled")
+	h.applyFaulty(name, faultyDeployment, "fault: image-pull", "tag: 2")
+	h.waitStatus(name, "Degraded", "Deployment/"+name+": ImagePullBackOff: image example.org/web:2 cannot be pulled")
 	if got := h.get("zaddon/"+name, ".status.components[0]['ready','desired']"); got != "1 1" {
 		t.Errorf("ready and desired: %s", got)
 	}
 	// A pod of the rollout that is given up does not hold up the next one's success.
-	h.faulty(name, faultyDeployment, "tag: 3")
-	h.because(name, "Ready", allReady)
-	h.went(name, "Installing", "Ready", "Installing", "Degraded", "Installing", "Ready")
+	h.applyFaulty(name, faultyDeployment, "tag: 3")
+	h.waitStatus(name, "Ready", allReady)
+	h.waitPhaseEvents(name, "Installing", "Ready", "Installing", "Degraded", "Installing", "Ready")
 }
 
-// jobIs waits for what the status says about the one Job of an addon.
-func (h *house) jobIs(name, want string) {
+// waitJob waits for what the status says about the one Job of an addon.
+func (h *harness) waitJob(name, want string) {
 	h.Helper()
 	var got string
-	for deadline := time.Now().Add(patience); ; time.Sleep(100 * time.Millisecond) {
+	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(100 * time.Millisecond) {
 		if got = h.get("zaddon/"+name, ".status.jobs[*]['name','state','deleted']"); got == want {
 			return
 		}
@@ -258,10 +258,10 @@ func (h *house) jobIs(name, want string) {
 	}
 }
 
-func (h *house) uid(object string) string { return h.get(object, ".metadata.uid") }
+func (h *harness) uid(object string) string { return h.get(object, ".metadata.uid") }
 
-// again waits for an object that is another one than this.
-func (h *house) again(object, was string) string {
+// waitRecreated waits for an object that is another one than this.
+func (h *harness) waitRecreated(object, was string) string {
 	h.Helper()
 	var uid string
 	h.eventually(object+" is there anew", func() bool {
@@ -271,37 +271,37 @@ func (h *house) again(object, was string) string {
 	return uid
 }
 
-// TestAFinishedJobIsNotRunAgainWithoutReason deletes a finished Job by hand, and gives the operator every occasion to
+// TestJob_RerunsOnlyOnChange deletes a finished Job by hand, and gives the operator every occasion to
 // run it again that is none.
-func TestAFinishedJobIsNotRunAgainWithoutReason(t *testing.T) {
-	h := newHouse(t, "--resync", "200ms")
+func TestJob_RerunsOnlyOnChange(t *testing.T) {
+	h := newHarness(t, "--resync", "200ms")
 	h.login()
 	const name = "job-once"
-	h.faulty(name, faultyJob)
-	h.jobIs(name, name+" Complete")
-	h.phase(name, "Ready")
+	h.applyFaulty(name, faultyJob)
+	h.waitJob(name, name+" Complete")
+	h.waitPhase(name, "Ready")
 	first := h.uid("job/" + name)
 	if got := h.get("zaddon/"+name, ".status.jobs[0].finishTime"); got != h.get("job/"+name, ".status.completionTime") || got == "" {
 		t.Errorf("finished at %s", got)
 	}
 
 	h.kubectl("delete", "job", name)
-	h.jobIs(name, name+" Complete true")
+	h.waitJob(name, name+" Complete true")
 	if r := h.zae(0, "addon", "status", name); !strings.Contains(r.Stdout, "deleted since; it runs again when it changes") {
 		t.Error(r)
 	}
 	h.kubectl("annotate", "zaddon", name, "look=again")
-	h.phase(name, "Ready")
+	h.waitPhase(name, "Ready")
 	if err := h.Operator.Kill(); err != nil {
 		t.Fatal(err)
 	}
 	if err := h.Operator.Start(h.ctx); err != nil {
 		t.Fatal(err)
 	}
-	h.atRest(5)
-	passes, seen := h.reconciles(), len(h.asked(0))
+	h.waitIdle(5)
+	passes, seen := h.reconciles(), len(h.operatorRequests(0))
 	h.eventually("it looks again and again", func() bool { return h.reconciles() > passes+10 })
-	for _, r := range h.asked(seen) {
+	for _, r := range h.operatorRequests(seen) {
 		t.Errorf("an idle addon with a deleted Job sends %s", r)
 	}
 	if h.uid("job/"+name) != "" {
@@ -309,28 +309,28 @@ func TestAFinishedJobIsNotRunAgainWithoutReason(t *testing.T) {
 	}
 
 	// It changes; the chart stops to render it, and renders it again; the addon is removed and added again.
-	h.faulty(name, faultyJob, "tag: 2")
-	second := h.again("job/"+name, first)
-	h.jobIs(name, name+" Complete")
-	h.faulty(name, faultyJob, "tag: 2", "job: false")
-	h.jobIs(name, "")
+	h.applyFaulty(name, faultyJob, "tag: 2")
+	second := h.waitRecreated("job/"+name, first)
+	h.waitJob(name, name+" Complete")
+	h.applyFaulty(name, faultyJob, "tag: 2", "job: false")
+	h.waitJob(name, "")
 	h.eventually("the Job is gone", func() bool { return h.uid("job/"+name) == "" })
-	h.faulty(name, faultyJob, "tag: 2")
-	third := h.again("job/"+name, second)
-	h.jobIs(name, name+" Complete")
+	h.applyFaulty(name, faultyJob, "tag: 2")
+	third := h.waitRecreated("job/"+name, second)
+	h.waitJob(name, name+" Complete")
 	h.kubectl("delete", "zaddon", name)
 	// With its values, which the garbage collector would take from the next one.
 	h.eventually("all the chart created is gone", func() bool {
 		return len(h.owned(name)) == 0 && h.uid("secret/zaentrum-addon-"+name+"-values") == ""
 	})
-	h.faulty(name, faultyJob, "tag: 2")
-	h.again("job/"+name, third)
-	h.jobIs(name, name+" Complete")
+	h.applyFaulty(name, faultyJob, "tag: 2")
+	h.waitRecreated("job/"+name, third)
+	h.waitJob(name, name+" Complete")
 }
 
-// TestAJobThatChangesWaitsForItsFormerPods changes a Job that runs, and holds up its pod.
-func TestAJobThatChangesWaitsForItsFormerPods(t *testing.T) {
-	h := newHouse(t)
+// TestJob_WaitsForPreviousPods changes a Job that runs, and holds up its pod.
+func TestJob_WaitsForPreviousPods(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	const name = "job-twice"
 	pods := func() string {
@@ -340,58 +340,58 @@ func TestAJobThatChangesWaitsForItsFormerPods(t *testing.T) {
 		pod := strings.TrimSpace(h.kubectl("get", "pod", "-l", "zaentrum.io/addon="+name, "-o", "name"))
 		h.kubectl("patch", pod, "--type=json", "-p", finalizers)
 	}
-	h.faulty(name, faultyJob, "fault: never-ready")
+	h.applyFaulty(name, faultyJob, "fault: never-ready")
 	h.eventually("its pod runs", func() bool {
 		return h.kubectl("get", "pod", "-l", "zaentrum.io/addon="+name, "-o", "jsonpath={.items[*].status.phase}") == "Running"
 	})
 	first := h.uid("job/" + name)
 	hold(`[{"op": "add", "path": "/metadata/finalizers/-", "value": "example.org/hold"}]`)
 
-	h.faulty(name, faultyJob, "fault: never-ready", "tag: 2")
-	h.jobIs(name, name+" Waiting")
-	h.because(name, "Installing", "waiting for the old Job/"+name+" to be gone")
+	h.applyFaulty(name, faultyJob, "fault: never-ready", "tag: 2")
+	h.waitJob(name, name+" Waiting")
+	h.waitStatus(name, "Installing", "waiting for the old Job/"+name+" to be gone")
 	h.eventually("the old Job is gone", func() bool { return h.uid("job/"+name) == "" })
 	h.eventually("its pod is on its way out", func() bool {
 		return h.kubectl("get", "pod", "-l", "zaentrum.io/addon="+name, "-o", "jsonpath={.items[*].metadata.deletionTimestamp}") != ""
 	})
 	h.kubectl("annotate", "zaddon", name, "look=again")
-	h.phase(name, "Installing")
+	h.waitPhase(name, "Installing")
 	if got := pods(); got != "example.org/setup:1" {
 		t.Errorf("pods: %s", got)
 	}
 	hold(`[{"op": "replace", "path": "/metadata/finalizers", "value": null}]`)
-	h.again("job/"+name, first)
-	h.jobIs(name, name+" Running")
+	h.waitRecreated("job/"+name, first)
+	h.waitJob(name, name+" Running")
 	h.eventually("the new pod is there alone", func() bool { return pods() == "example.org/setup:2" })
-	h.heal(name)
-	h.jobIs(name, name+" Complete")
-	h.phase(name, "Ready")
+	h.clearFault(name)
+	h.waitJob(name, name+" Complete")
+	h.waitPhase(name, "Ready")
 }
 
-// TestAJobThatFailsOrCannotRunIsSeen has one Job fail and another one not start.
-func TestAJobThatFailsOrCannotRunIsSeen(t *testing.T) {
-	h := newHouse(t)
+// TestJob_ReportsFailures has one Job fail and another one not start.
+func TestJob_ReportsFailures(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	const fails, stuck = "job-fails", "job-stuck"
-	h.faulty(fails, faultyJob, "fault: fail")
-	h.faulty(stuck, faultyJob, "fault: image-pull")
+	h.applyFaulty(fails, faultyJob, "fault: fail")
+	h.applyFaulty(stuck, faultyJob, "fault: image-pull")
 	const why = "Job/" + fails + " failed (BackoffLimitExceeded: container setup ends with exit code 1)"
-	h.because(fails, "Degraded", why)
-	h.jobIs(fails, fails+" Failed")
-	h.because(stuck, "Degraded", "Job/"+stuck+": ImagePullBackOff: image example.org/setup:1 cannot be pulled")
-	h.jobIs(stuck, stuck+" Running")
-	h.heal(stuck)
-	h.jobIs(stuck, stuck+" Complete")
-	h.because(stuck, "Ready", "0 of 0 components are ready")
+	h.waitStatus(fails, "Degraded", why)
+	h.waitJob(fails, fails+" Failed")
+	h.waitStatus(stuck, "Degraded", "Job/"+stuck+": ImagePullBackOff: image example.org/setup:1 cannot be pulled")
+	h.waitJob(stuck, stuck+" Running")
+	h.clearFault(stuck)
+	h.waitJob(stuck, stuck+" Complete")
+	h.waitStatus(stuck, "Ready", "0 of 0 components are ready")
 
 	h.kubectl("delete", "job", fails)
-	h.because(fails, "Degraded", why+" and was deleted; it runs again when it changes")
+	h.waitStatus(fails, "Degraded", why+" and was deleted; it runs again when it changes")
 	h.kubectl("annotate", "zaddon", fails, "look=again")
-	h.phase(fails, "Degraded")
+	h.waitPhase(fails, "Degraded")
 	if h.uid("job/"+fails) != "" {
 		t.Error("it runs again")
 	}
-	h.faulty(fails, faultyJob, "tag: 2")
-	h.jobIs(fails, fails+" Complete")
-	h.because(fails, "Ready", "0 of 0 components are ready")
+	h.applyFaulty(fails, faultyJob, "tag: 2")
+	h.waitJob(fails, fails+" Complete")
+	h.waitStatus(fails, "Ready", "0 of 0 components are ready")
 }

@@ -25,52 +25,52 @@ const (
 	workerMemory   = 704 << 20
 )
 
-// stopped is what is said of a chart that needs too much. Of what, memory, processor time or time, the machine decides
+// renderStopped is what is said of a chart that needs too much. Of what, memory, processor time or time, the machine decides
 // when it is busy; internal/worker tells them apart.
-const stopped = "rendering the chart was stopped"
+const renderStopped = "rendering the chart was stopped"
 
-// tooLong is said instead of any chart that a slow or busy machine took too long for.
-var tooLong = regexp.MustCompile("(rendering the chart|reading it) was stopped: it (took longer|needs more processor time)")
+// renderTimedOut is said instead of any chart that a slow or busy machine took too long for.
+var renderTimedOut = regexp.MustCompile("(rendering the chart|reading it) was stopped: it (took longer|needs more processor time)")
 
 // hostile is what each chart of examples/hostile ends with: words of its message, and the phase where it is not
 // PlanFailed.
-var hostile = map[string]struct{ says, phase string }{
-	"aliases":            {says: "templates/config.yaml: line 6 of its output: aliases expand to too much"},
-	"depth":              {says: "templates/config.yaml: line 6 of its output: nested deeper than 100 levels"},
-	"fail-location":      {says: "template error at fail-location/templates/config.yaml"},
-	"fail-secret":        {says: "template error at fail-secret/templates/config.yaml:1:4"},
-	"functions":          {says: "finalizers"},
-	"items":              {says: "the limit is 100000"},
-	"memory":             {says: stopped},
-	"memory-slowly":      {says: stopped},
-	"objects":            {says: "the templates render 50001 objects, the limit is 500"},
-	"output":             {says: "bytes, the limit is"},
-	"random":             {says: "is planned", phase: "Planned"},
-	"recursion-include":  {says: "template error at recursion-include/templates/config.yaml:6:11"},
-	"recursion-template": {says: "template error at recursion-template/templates/_helpers.tpl"},
-	"recursion-tpl":      {says: stopped},
-	"schema-cycle":       {says: "schema"},
-	"schema-pattern":     {says: "schema"},
-	"schema-remote":      {says: "schema"},
-	"secret-in-names":    {says: "hostNetwork"},
-	"secret-in-yaml":     {says: "templates/config.yaml"},
-	"time":               {says: stopped},
-	"values-aliases":     {says: "aliases expand to too much"},
+var hostile = map[string]struct{ message, phase string }{
+	"aliases":            {message: "templates/config.yaml: line 6 of its output: aliases expand to too much"},
+	"depth":              {message: "templates/config.yaml: line 6 of its output: nested deeper than 100 levels"},
+	"fail-location":      {message: "template error at fail-location/templates/config.yaml"},
+	"fail-secret":        {message: "template error at fail-secret/templates/config.yaml:1:4"},
+	"functions":          {message: "finalizers"},
+	"items":              {message: "the limit is 100000"},
+	"memory":             {message: renderStopped},
+	"memory-slowly":      {message: renderStopped},
+	"objects":            {message: "the templates render 50001 objects, the limit is 500"},
+	"output":             {message: "bytes, the limit is"},
+	"random":             {message: "is planned", phase: "Planned"},
+	"recursion-include":  {message: "template error at recursion-include/templates/config.yaml:6:11"},
+	"recursion-template": {message: "template error at recursion-template/templates/_helpers.tpl"},
+	"recursion-tpl":      {message: renderStopped},
+	"schema-cycle":       {message: "schema"},
+	"schema-pattern":     {message: "schema"},
+	"schema-remote":      {message: "schema"},
+	"secret-in-names":    {message: "hostNetwork"},
+	"secret-in-yaml":     {message: "templates/config.yaml"},
+	"time":               {message: renderStopped},
+	"values-aliases":     {message: "aliases expand to too much"},
 }
 
-// TestHostileChartsFailAlone plans every chart that means harm, one after the other, while another addon is kept as it
+// TestHostileCharts_AreIsolated plans every chart that means harm, one after the other, while another addon is kept as it
 // was rendered. It prints how long the slowest took, for which docs/performance.md has the bound.
-func TestHostileChartsFailAlone(t *testing.T) {
+func TestHostileCharts_AreIsolated(t *testing.T) {
 	slow(t)
-	h := newHouse(t, "--resync", "2s")
+	h := newHarness(t, "--resync", "2s")
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 
 	dirs, err := os.ReadDir(filepath.Join(testbed.Root(), "examples", "hostile"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	charts := map[string]struct{ says, phase string }{}
+	charts := map[string]struct{ message, phase string }{}
 	for _, d := range dirs {
 		if !d.IsDir() {
 			continue
@@ -89,7 +89,7 @@ func TestHostileChartsFailAlone(t *testing.T) {
 		if _, _, err := h.PushArchive(h.ctx, a.archive, name, "1.0.0"); err != nil {
 			t.Fatal(err)
 		}
-		charts[name] = struct{ says, phase string }{says: a.says}
+		charts[name] = struct{ message, phase string }{message: a.message}
 	}
 	if len(charts) < len(hostile)+8 {
 		t.Fatalf("%d charts", len(charts))
@@ -127,12 +127,12 @@ func TestHostileChartsFailAlone(t *testing.T) {
 				if wanted := want.phase; phase != "PlanFailed" && phase != wanted {
 					t.Errorf("%s: phase %s", name, phase)
 				}
-				if text := message + fmt.Sprint(got["plan"]); !strings.Contains(text, want.says) && !tooLong.MatchString(text) {
-					t.Errorf("%s: %q does not say %q", name, message, want.says)
+				if text := message + fmt.Sprint(got["plan"]); !strings.Contains(text, want.message) && !renderTimedOut.MatchString(text) {
+					t.Errorf("%s: %q does not say %q", name, message, want.message)
 				}
 				break
 			}
-			if time.Since(start) > patience {
+			if time.Since(start) > waitTimeout {
 				t.Fatalf("%s: no plan: %v", name, got)
 			}
 			time.Sleep(50 * time.Millisecond)
@@ -143,14 +143,14 @@ func TestHostileChartsFailAlone(t *testing.T) {
 	if !h.Operator.Running() {
 		t.Error("the operator does not run any more")
 	}
-	h.phase("example", "Ready")
+	h.waitPhase("example", "Ready")
 	// One that a busy machine took too long for is tried again.
 	h.eventually("what is rendered otherwise each time is warned of", func() bool {
 		return strings.Contains(h.get("zaddon/random", ".status.plan.warnings"), "Secret/random data.key")
 	})
-	own, workers := peak(h.Operator.PID()), 0
+	own, workers := peakMemory(h.Operator.PID()), 0
 	for _, pid := range children(t, h.Operator.PID()) {
-		workers = max(workers, peak(pid))
+		workers = max(workers, peakMemory(pid))
 	}
 	t.Logf("%d charts; slowest plan %s, slowest repair of the other addon %s; peak of the operator %d MiB, of a living worker %d MiB",
 		len(charts), slowest.Round(time.Millisecond), slowestEdit.Round(time.Millisecond), own>>20, workers>>20)
@@ -159,8 +159,8 @@ func TestHostileChartsFailAlone(t *testing.T) {
 	}
 }
 
-// peak is the most memory that a process has held; 0 for one that has ended.
-func peak(pid int) int {
+// peakMemory is the most memory that a process has held; 0 for one that has ended.
+func peakMemory(pid int) int {
 	held, err := testbed.PeakMemory(pid)
 	if err != nil {
 		return 0
@@ -192,7 +192,7 @@ func children(t *testing.T, pid int) []int {
 
 type hostileArchive struct {
 	archive []byte
-	says    string
+	message string
 }
 
 // hostileArchives are those that do their harm before a template is read.

@@ -23,9 +23,9 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// provided is a house whose API believes an OpenID provider of the test's own.
-type provided struct {
-	*house
+// oidcHarness is a house whose API believes an OpenID provider of the test's own.
+type oidcHarness struct {
+	*harness
 	provider *oidc.Provider
 	log      *lockedBuffer
 }
@@ -54,12 +54,12 @@ func (b *lockedBuffer) count(text string) int {
 	return n
 }
 
-func openProvided(t *testing.T, o oidc.Options, api ...string) *provided {
+func newOIDCHarness(t *testing.T, o oidc.Options, api ...string) *oidcHarness {
 	t.Helper()
-	return openProvidedWith(t, o, opening{api: api})
+	return newOIDCHarnessWith(t, o, options{apiArgs: api})
 }
 
-func openProvidedWith(t *testing.T, o oidc.Options, how opening) *provided {
+func newOIDCHarnessWith(t *testing.T, o oidc.Options, opts options) *oidcHarness {
 	t.Helper()
 	log := new(lockedBuffer)
 	o.Log = log
@@ -72,12 +72,12 @@ func openProvidedWith(t *testing.T, o oidc.Options, how opening) *provided {
 			t.Error(err)
 		}
 	})
-	how.api = append(how.api, "--issuer", p.Issuer())
-	return &provided{house: openHouse(t, how), provider: p, log: log}
+	opts.apiArgs = append(opts.apiArgs, "--issuer", p.Issuer())
+	return &oidcHarness{harness: newHarnessWith(t, opts), provider: p, log: log}
 }
 
 // signIn runs zae login and wants an exit status. What it shows goes to person line by line.
-func (h *provided) signIn(exit int, env []string, person func(line string), args ...string) stack.Result {
+func (h *oidcHarness) signIn(exit int, env []string, onLine func(line string), args ...string) stack.Result {
 	h.Helper()
 	cmd := exec.CommandContext(h.ctx, h.Binary(), append([]string{"login"}, args...)...)
 	cmd.Env = append(h.Env(), env...)
@@ -94,14 +94,14 @@ func (h *provided) signIn(exit int, env []string, person func(line string), args
 	lines := bufio.NewScanner(pipe)
 	for lines.Scan() {
 		fmt.Fprintln(&stderr, lines.Text())
-		person(lines.Text())
+		onLine(lines.Text())
 	}
 	var ee *exec.ExitError
 	if err := cmd.Wait(); err != nil && !errors.As(err, &ee) {
 		h.Fatal(err)
 	}
 	r := stack.Result{Args: cmd.Args[1:], Exit: cmd.ProcessState.ExitCode(), Stdout: stdout.String(), Stderr: stderr.String()}
-	h.note(r.Stdout, r.Stderr)
+	h.record(r.Stdout, r.Stderr)
 	if r.Exit != exit || r.Stdout != "" {
 		h.Fatalf("exit %d, want %d\n%s", r.Exit, exit, r)
 	}
@@ -111,10 +111,10 @@ func (h *provided) signIn(exit int, env []string, person func(line string), args
 var shownCode = regexp.MustCompile(`user_code=([A-Z0-9-]+)`)
 
 // withCode is a person who answers the code that is shown.
-func (h *provided) withCode(answer func(code string) error) func(string) {
+func (h *oidcHarness) withCode(result func(code string) error) func(string) {
 	return func(line string) {
 		if m := shownCode.FindStringSubmatch(line); m != nil {
-			if err := answer(m[1]); err != nil {
+			if err := result(m[1]); err != nil {
 				h.Error(err)
 			}
 		}
@@ -122,7 +122,7 @@ func (h *provided) withCode(answer func(code string) error) func(string) {
 }
 
 // browser is a program for BROWSER that hands the address on, and a person who signs in there as a user.
-func (h *provided) browser(user string) (program string, person func(string)) {
+func (h *oidcHarness) browser(user string) (program string, onLine func(string)) {
 	h.Helper()
 	dir := h.TempDir()
 	program, address := filepath.Join(dir, "browser"), filepath.Join(dir, "address")
@@ -159,7 +159,7 @@ func (h *provided) browser(user string) (program string, person func(string)) {
 }
 
 // whoami is what zae whoami says with an exit status.
-func (h *provided) whoami(exit int) map[string]any {
+func (h *oidcHarness) whoami(exit int) map[string]any {
 	h.Helper()
 	doc := map[string]any{}
 	if err := json.Unmarshal([]byte(h.zae(exit, "whoami", "-o", "json").Stdout), &doc); err != nil {
@@ -168,8 +168,8 @@ func (h *provided) whoami(exit int) map[string]any {
 	return doc
 }
 
-// stored is the session that zae keeps.
-func (h *provided) stored() (refreshToken string) {
+// storedRefreshToken is the session that zae keeps.
+func (h *oidcHarness) storedRefreshToken() (refreshToken string) {
 	h.Helper()
 	text, err := os.ReadFile(filepath.Join(h.Home, ".config", "zae", "sessions.json"))
 	if err != nil {
@@ -184,8 +184,8 @@ func (h *provided) stored() (refreshToken string) {
 	return doc.Sessions[0].RefreshToken
 }
 
-// atOnce runs the command line n times at once, wants each to succeed, and answers with how long they took.
-func (h *provided) atOnce(n int, args ...string) time.Duration {
+// runConcurrently runs the command line n times at once, wants each to succeed, and answers with how long they took.
+func (h *oidcHarness) runConcurrently(n int, args ...string) time.Duration {
 	h.Helper()
 	start := time.Now()
 	var all sync.WaitGroup
@@ -195,7 +195,7 @@ func (h *provided) atOnce(n int, args ...string) time.Duration {
 			if err != nil || r.Exit != 0 {
 				h.Errorf("%v\n%s", err, r)
 			}
-			h.note(r.Stdout, r.Stderr)
+			h.record(r.Stdout, r.Stderr)
 		})
 	}
 	all.Wait()
@@ -204,10 +204,10 @@ func (h *provided) atOnce(n int, args ...string) time.Duration {
 
 const refreshed = "grant=refresh_token"
 
-func TestSigningInWithABrowser(t *testing.T) {
-	h := openProvided(t, oidc.Options{AccessTokenLifetime: 5 * time.Second, EndSessionOnReuse: true})
-	program, person := h.browser("admin")
-	r := h.signIn(0, []string{"BROWSER=" + program}, person)
+func TestLogin_Browser(t *testing.T) {
+	h := newOIDCHarness(t, oidc.Options{AccessTokenLifetime: 5 * time.Second, EndSessionOnReuse: true})
+	program, onLine := h.browser("admin")
+	r := h.signIn(0, []string{"BROWSER=" + program}, onLine)
 	if !strings.Contains(r.Stderr, "with a browser: BROWSER is set\n") || !strings.Contains(r.Stderr, "signed in to "+h.URL+" as admin;") {
 		t.Errorf("it said\n%s", r.Stderr)
 	}
@@ -221,12 +221,12 @@ func TestSigningInWithABrowser(t *testing.T) {
 	before := h.log.count(refreshed)
 	for range 3 {
 		time.Sleep(4200 * time.Millisecond)
-		first := h.stored()
-		took := h.atOnce(8, "addon", "list")
+		first := h.storedRefreshToken()
+		took := h.runConcurrently(8, "addon", "list")
 		// A token is fresh for three quarters of its life, of which the provider says 4 whole seconds: on a machine that takes longer to
 		// start eight, it is due again.
 		due := 1 + int(took/(3*time.Second))
-		if got := h.log.count(refreshed) - before; got < 1 || got > due || h.stored() == first {
+		if got := h.log.count(refreshed) - before; got < 1 || got > due || h.storedRefreshToken() == first {
 			t.Errorf("renewed %d times in %s, want 1 to %d", got, took, due)
 		}
 		before = h.log.count(refreshed)
@@ -246,7 +246,7 @@ func TestSigningInWithABrowser(t *testing.T) {
 	})
 
 	// Logout tells the issuer: the refresh token is of no use to anybody.
-	last := h.stored()
+	last := h.storedRefreshToken()
 	h.zae(0, "logout")
 	if _, err := h.refresh(last); err == nil || !strings.Contains(err.Error(), "invalid_grant") {
 		t.Errorf("after logout: %v", err)
@@ -256,8 +256,8 @@ func TestSigningInWithABrowser(t *testing.T) {
 	}
 
 	// A viewer's token is valid, and no admin's.
-	program, person = h.browser("viewer")
-	h.signIn(0, []string{"BROWSER=" + program}, person)
+	program, onLine = h.browser("viewer")
+	h.signIn(0, []string{"BROWSER=" + program}, onLine)
 	if who := h.whoami(0); who["state"] != "valid" || who["user"] != "viewer" || who["admin"] != false {
 		t.Errorf("a viewer: %v", who)
 	}
@@ -271,8 +271,8 @@ func TestSigningInWithABrowser(t *testing.T) {
 	}
 
 	// With the issuer away nobody can say.
-	program, person = h.browser("admin")
-	h.signIn(0, []string{"BROWSER=" + program}, person)
+	program, onLine = h.browser("admin")
+	h.signIn(0, []string{"BROWSER=" + program}, onLine)
 	time.Sleep(5 * time.Second)
 	if err := h.provider.Stop(0); err != nil {
 		t.Fatal(err)
@@ -283,7 +283,7 @@ func TestSigningInWithABrowser(t *testing.T) {
 }
 
 // refresh presents a refresh token as zae does.
-func (h *provided) refresh(token string) (string, error) {
+func (h *oidcHarness) refresh(token string) (string, error) {
 	text, err := oidc.PostForm(h.ctx, h.provider.Issuer(), "/token", map[string][]string{
 		"grant_type": {"refresh_token"}, "client_id": {"zae"}, "refresh_token": {token},
 	})
@@ -293,9 +293,9 @@ func (h *provided) refresh(token string) (string, error) {
 	return text, err
 }
 
-func TestSigningInWithADevice(t *testing.T) {
+func TestLogin_Device(t *testing.T) {
 	// It is told to ask each second, and to slow down when it does.
-	h := openProvided(t, oidc.Options{DeviceInterval: 3 * time.Second, DeviceAnnounced: time.Second, DeviceLifetime: 20 * time.Second},
+	h := newOIDCHarness(t, oidc.Options{DeviceInterval: 3 * time.Second, DeviceAnnounced: time.Second, DeviceLifetime: 20 * time.Second},
 		"--audience", "portal")
 	h.signIn(5, nil, h.withCode(h.provider.DenyDevice), "--device")
 	var waiting sync.WaitGroup

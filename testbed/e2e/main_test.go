@@ -100,77 +100,77 @@ func pick(fast, all int) int {
 	return fast
 }
 
-// house is one test's product.
-type house struct {
+// harness is one test's product.
+type harness struct {
 	*testing.T
 	*stack.Stack
 	ctx    context.Context
 	canary string
 	audit  auditLog
-	// written is how much each log of the bed held when the house was opened, which is not searched again: the canary and the
+	// logOffsets is how much each log of the bed held when the house was opened, which is not searched again: the canary and the
 	// namespace are the house's own.
-	written map[string]int64
+	logOffsets map[string]int64
 
-	mu   sync.Mutex
-	seen strings.Builder // all that the command line and the API said
+	mu     sync.Mutex
+	output strings.Builder // all that the command line and the API said
 }
 
-var houses atomic.Int32
+var namespaceCount atomic.Int32
 
-var unfit = regexp.MustCompile(`[^a-z0-9]+`)
+var nonAlphanumeric = regexp.MustCompile(`[^a-z0-9]+`)
 
-// newHouse starts the product in a namespace named after the test. When the test ends, everything readable is searched
+// newHarness starts the product in a namespace named after the test. When the test ends, everything readable is searched
 // for the canary, and the product is stopped.
-func newHouse(t *testing.T, operatorArgs ...string) *house {
+func newHarness(t *testing.T, operatorArgs ...string) *harness {
 	t.Helper()
-	return openHouse(t, opening{args: operatorArgs})
+	return newHarnessWith(t, options{operatorArgs: operatorArgs})
 }
 
-// opening says how a house differs from others.
-type opening struct {
-	args []string // of the operator
-	api  []string // arguments of the API
+// options says how a house differs from others.
+type options struct {
+	operatorArgs []string // of the operator
+	apiArgs      []string // arguments of the API
 	// binary and manifests replace the zae binary and the deploy directory.
 	binary, manifests string
-	// alone has no other test run meanwhile: for those that take the control plane away.
-	alone bool
-	// gate is put between the operator and the API server when set.
-	gate func(http.Handler) http.Handler
-	// apiGate is put between the API and the API server when set.
-	apiGate func(http.Handler) http.Handler
-	// within is how long the test may take; 0 means a quarter of an hour.
-	within time.Duration
+	// serial has no other test run meanwhile: for those that take the control plane away.
+	serial bool
+	// operatorProxy is put between the operator and the API server when set.
+	operatorProxy func(http.Handler) http.Handler
+	// apiProxy is put between the API and the API server when set.
+	apiProxy func(http.Handler) http.Handler
+	// timeout is how long the test may take; 0 means a quarter of an hour.
+	timeout time.Duration
 }
 
-func openHouse(t *testing.T, o opening) *house {
+func newHarnessWith(t *testing.T, o options) *harness {
 	t.Helper()
-	if !o.alone {
+	if !o.serial {
 		t.Parallel()
 	}
-	if o.within == 0 {
-		o.within = 15 * time.Minute
+	if o.timeout == 0 {
+		o.timeout = 15 * time.Minute
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), o.within)
+	ctx, cancel := context.WithTimeout(context.Background(), o.timeout)
 	t.Cleanup(cancel)
 	// Numbered, so that a test can run again on the same control plane.
-	name := fmt.Sprintf("%s-%d", strings.Trim(unfit.ReplaceAllString(strings.ToLower(t.Name()), "-"), "-"), houses.Add(1))
-	written, err := logSizes()
+	name := fmt.Sprintf("%s-%d", strings.Trim(nonAlphanumeric.ReplaceAllString(strings.ToLower(t.Name()), "-"), "-"), namespaceCount.Add(1))
+	offsets, err := logSizes()
 	if err != nil {
 		t.Fatal(err)
 	}
 	s, err := stack.Start(ctx, stack.Options{
 		Bed: bed, Zae: cmp.Or(o.binary, zae), Manifests: o.manifests, Namespace: name, Primary: primary,
-		OperatorArgs: o.args, APIArgs: o.api, Gate: o.gate, APIGate: o.apiGate,
+		OperatorArgs: o.operatorArgs, APIArgs: o.apiArgs, OperatorProxy: o.operatorProxy, APIProxy: o.apiProxy,
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := &house{T: t, Stack: s, ctx: ctx, canary: "c4n4ry+/" + name + "?&=%s", written: written}
-	h.audit.offset = written[bed.AuditLog]
+	h := &harness{T: t, Stack: s, ctx: ctx, canary: "c4n4ry+/" + name + "?&=%s", logOffsets: offsets}
+	h.audit.offset = offsets[bed.AuditLog]
 	t.Cleanup(func() {
-		h.noCanary()
+		h.checkNoLeak()
 		if t.Failed() {
-			h.tell()
+			h.dumpState()
 		}
 		if err := s.Stop(); err != nil {
 			t.Error(err)
@@ -179,8 +179,8 @@ func openHouse(t *testing.T, o opening) *house {
 	return h
 }
 
-// tell prints what helps to understand a failure.
-func (h *house) tell() {
+// dumpState prints what helps to understand a failure.
+func (h *harness) dumpState() {
 	for _, p := range []*testbed.Process{h.Operator, h.API} {
 		if !p.Running() {
 			h.Logf("%s does not run", p.Name())
@@ -196,38 +196,38 @@ func (h *house) tell() {
 	h.Log(out)
 }
 
-func (h *house) ref(chart string) string { return "oci://" + bed.Registry + "/charts/" + chart }
+func (h *harness) ref(chart string) string { return "oci://" + bed.Registry + "/charts/" + chart }
 
 // login signs the admin in.
-func (h *house) login() {
+func (h *harness) login() {
 	h.Helper()
 	r, err := h.Login(h.ctx, "admin", nil)
 	if err != nil {
 		h.Fatal(err)
 	}
-	h.note(r.Stdout, r.Stderr)
+	h.record(r.Stdout, r.Stderr)
 	if r.Exit != 0 {
 		h.Fatal(r)
 	}
 }
 
-func (h *house) note(texts ...string) {
+func (h *harness) record(texts ...string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, t := range texts {
-		h.seen.WriteString(t)
-		h.seen.WriteByte('\n')
+		h.output.WriteString(t)
+		h.output.WriteByte('\n')
 	}
 }
 
 // zae runs the command line with the canary in DATABASE_URL, and wants an exit status.
-func (h *house) zae(exit int, args ...string) stack.Result {
+func (h *harness) zae(exit int, args ...string) stack.Result {
 	h.Helper()
 	r, err := h.Zae(h.ctx, stack.Call{Args: args, Env: []string{"DATABASE_URL=" + h.canary}})
 	if err != nil {
 		h.Fatal(err)
 	}
-	h.note(r.Stdout, r.Stderr)
+	h.record(r.Stdout, r.Stderr)
 	if r.Exit != exit {
 		h.Fatalf("exit %d, want %d\n%s", r.Exit, exit, r)
 	}
@@ -235,7 +235,7 @@ func (h *house) zae(exit int, args ...string) stack.Result {
 }
 
 // api calls the API as a user's client does, and wants a status.
-func (h *house) api(status int, user, method, path string, body any) map[string]any {
+func (h *harness) api(status int, user, method, path string, body any) map[string]any {
 	h.Helper()
 	text, ok := body.(string)
 	if !ok && body != nil {
@@ -257,7 +257,7 @@ func (h *house) api(status int, user, method, path string, body any) map[string]
 }
 
 // kubectl runs kubectl as cluster-admin.
-func (h *house) kubectl(args ...string) string {
+func (h *harness) kubectl(args ...string) string {
 	h.Helper()
 	out, err := h.Kubectl(h.ctx, "", args...)
 	if err != nil {
@@ -266,30 +266,30 @@ func (h *house) kubectl(args ...string) string {
 	return out
 }
 
-func (h *house) apply(yaml string) {
+func (h *harness) apply(yaml string) {
 	h.Helper()
 	if err := h.Apply(h.ctx, yaml); err != nil {
 		h.Fatal(err)
 	}
 }
 
-// patience is how long a condition is waited for: longer than a chart that took too long on a busy machine is left alone for.
-const patience = 2 * time.Minute
+// waitTimeout is how long a condition is waited for: longer than a chart that took too long on a busy machine is left alone for.
+const waitTimeout = 2 * time.Minute
 
 // eventually waits until a condition holds.
-func (h *house) eventually(what string, holds func() bool) {
+func (h *harness) eventually(what string, condition func() bool) {
 	h.Helper()
-	deadline := time.Now().Add(patience)
-	for pause := 50 * time.Millisecond; !holds(); pause = min(2*pause, time.Second) {
+	deadline := time.Now().Add(waitTimeout)
+	for pause := 50 * time.Millisecond; !condition(); pause = min(2*pause, time.Second) {
 		if time.Now().After(deadline) {
-			h.Fatalf("not within %s: %s", patience, what)
+			h.Fatalf("not within %s: %s", waitTimeout, what)
 		}
 		time.Sleep(pause)
 	}
 }
 
-// phase waits for a phase of the resource's current generation.
-func (h *house) phase(name, phase string) {
+// waitPhase waits for a phase of the resource's current generation.
+func (h *harness) waitPhase(name, phase string) {
 	h.Helper()
 	h.eventually(name+" is "+phase, func() bool {
 		got := h.get("zaddon/"+name, ".metadata.generation} {.status.observedGeneration} {.status.phase")
@@ -302,7 +302,7 @@ func (h *house) phase(name, phase string) {
 const allKinds = "deploy,job,svc,cm,pvc,sa,secret"
 
 // owned are the objects that carry the addon's label, but for its values Secrets.
-func (h *house) owned(name string) []string {
+func (h *harness) owned(name string) []string {
 	h.Helper()
 	var out []string
 	for _, line := range strings.Fields(h.kubectl("get", allKinds, "-l", "zaentrum.io/addon="+name, "-o", "name")) {
@@ -313,9 +313,9 @@ func (h *house) owned(name string) []string {
 	return out
 }
 
-// forms are the shapes in which a secret could show: as it is, as JSON, URL-encoded, and inside base64 text at each of
+// encodings are the shapes in which a secret could show: as it is, as JSON, URL-encoded, and inside base64 text at each of
 // the three alignments.
-func forms(secret string) [][]byte {
+func encodings(secret string) [][]byte {
 	quoted, _ := json.Marshal(secret)
 	out := [][]byte{
 		[]byte(secret), quoted[1 : len(quoted)-1],
@@ -331,16 +331,16 @@ func forms(secret string) [][]byte {
 	return out
 }
 
-// noCanary searches all logs, events, resources and answers for the secret value that the test gave.
-func (h *house) noCanary() {
+// checkNoLeak searches all logs, events, resources and answers for the secret value that the test gave.
+func (h *harness) checkNoLeak() {
 	h.Helper()
-	texts := map[string][]byte{"the answers of zae and the API": []byte(h.seen.String())}
+	texts := map[string][]byte{"the answers of zae and the API": []byte(h.output.String())}
 	sizes, err := logSizes()
 	if err != nil {
 		h.Error(err)
 	}
 	for path, size := range sizes {
-		from := h.written[path]
+		from := h.logOffsets[path]
 		if size < from {
 			from = 0 // another file of that name
 		}
@@ -369,7 +369,7 @@ func (h *house) noCanary() {
 		h.Error(err)
 	}
 	for _, path := range []string{"/api/portal/addons", "/api/portal/addon-charts/example", "/api/portal/cli/discovery", "/metrics"} {
-		texts[path] = read(h, h.URL+path, token)
+		texts[path] = httpGet(h, h.URL+path, token)
 	}
 	// Of one that ended, its log has what it said; one whose namespace is gone ends by itself.
 	if resp, err := http.Get(h.MetricsURL); err == nil { //nolint:noctx // the operator's own address
@@ -381,7 +381,7 @@ func (h *house) noCanary() {
 		texts["operator metrics"] = text
 	}
 	for where, text := range texts {
-		for _, form := range forms(h.canary) {
+		for _, form := range encodings(h.canary) {
 			if at := bytes.Index(text, form); at >= 0 {
 				from, to := max(0, at-80), min(len(text), at+len(form)+40)
 				h.Errorf("the secret value shows in %s: …%s…", where, text[from:to])
@@ -419,7 +419,7 @@ func readFrom(path string, offset int64) ([]byte, error) {
 	return io.ReadAll(f)
 }
 
-func read(h *house, url, token string) []byte {
+func httpGet(h *harness, url, token string) []byte {
 	req, err := http.NewRequestWithContext(context.Background(), http.MethodGet, url, nil)
 	if err != nil {
 		h.Error(err)

@@ -24,7 +24,7 @@ type snapshot struct {
 	checksums   map[string]string // kind/name → checksum of the values
 }
 
-func (w *world) look() (*snapshot, error) {
+func (w *model) snapshot() (*snapshot, error) {
 	s := &snapshot{
 		resources: map[string]resource{}, objects: map[string]metav1.Object{}, secrets: map[string]corev1.Secret{},
 		settings: map[string]string{}, deployments: map[string]string{}, jobs: map[string]string{}, checksums: map[string]string{},
@@ -42,12 +42,12 @@ func (w *world) look() (*snapshot, error) {
 	for _, r := range list.Items {
 		s.resources[r.Metadata.Name] = r
 	}
-	return s, errors.Join(w.lookAtCore(s), w.lookAtWorkloads(s))
+	return s, errors.Join(w.listCore(s), w.listWorkloads(s))
 }
 
 var labelled = metav1.ListOptions{LabelSelector: "zaentrum.io/addon"}
 
-func (w *world) lookAtCore(s *snapshot) error {
+func (w *model) listCore(s *snapshot) error {
 	core := w.client.CoreV1()
 	secrets, err := core.Secrets(w.Namespace).List(w.ctx, labelled)
 	if err != nil {
@@ -87,7 +87,7 @@ func (w *world) lookAtCore(s *snapshot) error {
 	return nil
 }
 
-func (w *world) lookAtWorkloads(s *snapshot) error {
+func (w *model) listWorkloads(s *snapshot) error {
 	deployments, err := w.client.AppsV1().Deployments(w.Namespace).List(w.ctx, labelled)
 	if err != nil {
 		return err
@@ -115,37 +115,37 @@ func (w *world) lookAtWorkloads(s *snapshot) error {
 	return nil
 }
 
-// unsettled says what is not as it is asked for; empty when all is.
-func (w *world) unsettled() string {
-	s, err := w.look()
+// diff says what is not as it is asked for; empty when all is.
+func (w *model) diff() string {
+	s, err := w.snapshot()
 	if err != nil {
 		return err.Error()
 	}
-	explained := map[string]bool{} // objects that have a reason to be there
-	for _, m := range w.members {
-		problem := w.wrong(m, s, explained)
+	expected := map[string]bool{} // objects that have a reason to be there
+	for _, m := range w.addons {
+		problem := w.diffAddon(m, s, expected)
 		if problem == "" {
-			problem = w.wrongSecrets(m, s, explained)
+			problem = w.diffSecrets(m, s, expected)
 		}
 		if problem != "" {
 			return m.name + ": " + problem
 		}
 	}
 	for name := range s.resources {
-		if !slices.ContainsFunc(w.members, func(m *member) bool { return m.name == name && m.exists }) {
+		if !slices.ContainsFunc(w.addons, func(m *modelAddon) bool { return m.name == name && m.exists }) {
 			return "ZaentrumAddon/" + name + " is still there"
 		}
 	}
 	for id, o := range s.objects {
-		if !explained[id] {
+		if !expected[id] {
 			return fmt.Sprintf("%s is there, labelled for %s, owned by %v, and nobody wants it", id, o.GetLabels()["zaentrum.io/addon"], o.GetOwnerReferences())
 		}
 	}
 	return ""
 }
 
-// wrong says what is wrong with an addon's resource and with what it applied.
-func (w *world) wrong(m *member, s *snapshot, explained map[string]bool) string {
+// diffAddon says what is wrong with an addon's resource and with what it applied.
+func (w *model) diffAddon(m *modelAddon, s *snapshot, expected map[string]bool) string {
 	if !m.exists {
 		return ""
 	}
@@ -164,7 +164,7 @@ func (w *world) wrong(m *member, s *snapshot, explained map[string]bool) string 
 		return fmt.Sprintf("what was applied last is %q, not %s", r.Status.LastAppliedChart.Version, m.applied.version)
 	}
 	for _, id := range m.objects(m.applied) {
-		explained[id] = true
+		expected[id] = true
 		o := s.objects[id]
 		if o == nil || o.GetDeletionTimestamp() != nil {
 			return id + " is missing"
@@ -193,20 +193,20 @@ func (w *world) wrong(m *member, s *snapshot, explained map[string]bool) string 
 	return ""
 }
 
-// wrongSecrets says what is wrong with an addon's values Secrets.
-func (w *world) wrongSecrets(m *member, s *snapshot, explained map[string]bool) string {
+// diffSecrets says what is wrong with an addon's values Secrets.
+func (w *model) diffSecrets(m *modelAddon, s *snapshot, expected map[string]bool) string {
 	for name := range m.kept {
 		kept, ok := s.secrets[name]
 		if !ok || kept.DeletionTimestamp != nil || kept.Labels["zaentrum.io/keep"] != "true" || len(kept.OwnerReferences) > 0 {
 			return fmt.Sprintf("Secret %s is not kept: labels %v, owners %v", name, kept.Labels, kept.OwnerReferences)
 		}
-		explained["Secret/"+name] = true
+		expected["Secret/"+name] = true
 	}
 	if !m.exists {
 		return ""
 	}
 	owners := func(name string) (*corev1.Secret, string) {
-		explained["Secret/"+name] = true
+		expected["Secret/"+name] = true
 		secret, ok := s.secrets[name]
 		switch {
 		case !ok || secret.DeletionTimestamp != nil:
@@ -216,16 +216,16 @@ func (w *world) wrongSecrets(m *member, s *snapshot, explained map[string]bool) 
 		}
 		return &secret, ""
 	}
-	if _, problem := owners(m.asked.secret); problem != "" {
+	if _, problem := owners(m.desired.secret); problem != "" {
 		return problem
 	}
 	generated, problem := owners(m.generatedName())
 	if problem != "" {
 		return problem
 	}
-	for name, since := range m.former {
+	for name, since := range m.unreferenced {
 		former, ok := s.secrets[name]
-		explained["Secret/"+name] = true
+		expected["Secret/"+name] = true
 		switch {
 		case !ok && time.Since(since) < 10*time.Minute:
 			return "Secret " + name + " was deleted before ten minutes had passed"
@@ -233,13 +233,13 @@ func (w *world) wrongSecrets(m *member, s *snapshot, explained map[string]bool) 
 			return "Secret " + name + " is not referenced, and that is not noted"
 		}
 	}
-	return m.wrongValues(s, generated.Data)
+	return m.diffGenerated(s, generated.Data)
 }
 
-// wrongValues compares the generated values with those that were made first and with what runs.
-func (m *member) wrongValues(s *snapshot, generated map[string][]byte) string {
+// diffGenerated compares the generated values with those that were made first and with what runs.
+func (m *modelAddon) diffGenerated(s *snapshot, generated map[string][]byte) string {
 	paths := map[string][]string{"1.0.0": {"key"}, "2.0.0": {"key", "second"}}
-	for _, path := range paths[m.asked.version] {
+	for _, path := range paths[m.desired.version] {
 		if len(generated[path]) == 0 {
 			return "no value was generated for " + path
 		}

@@ -27,13 +27,13 @@ import (
 	"zaentrum.io/zae/testbed/registry"
 )
 
-// world is a house with a few addons of which it is known what they should be. Each round every addon takes a step,
+// model is a house with a few addons of which it is known what they should be. Each round every addon takes a step,
 // a fault comes in between, and afterwards all must be as if there had been none.
-type world struct {
-	*house
+type model struct {
+	*harness
 	client  kubernetes.Interface
 	random  *rand.Rand
-	members []*member
+	addons  []*modelAddon
 	history *history
 	// lossy tells that the fault lets the API server lose audit events: then nothing may be counted twice, but
 	// something may be missing.
@@ -41,12 +41,12 @@ type world struct {
 	steps map[string]int // how often each was taken
 }
 
-// member is one addon, as it is asked for and as it is therefore expected to be.
-type member struct {
+// modelAddon is one addon, as it is asked for and as it is therefore expected to be.
+type modelAddon struct {
 	name string
 
 	exists, suspended bool
-	asked             state
+	desired           state
 	applied           *state // nil: nothing was applied
 	uid               types.UID
 
@@ -54,12 +54,12 @@ type member struct {
 	generated map[string]string
 	// kept are the Secrets that were kept, and belong to nobody.
 	kept map[string]bool
-	// former are values Secrets that nothing references any more, and since when at the earliest.
-	former map[string]time.Time
+	// unreferenced are values Secrets that nothing references any more, and since when at the earliest.
+	unreferenced map[string]time.Time
 	// What must have been created by now, ever: Jobs, ReplicaSets, Secrets with generated values.
-	jobs, rolls, made int
-	secrets           int            // values Secrets created
-	rolled            map[state]bool // what there is a ReplicaSet of
+	jobs, replicaSets, generatedSecrets int
+	secrets                             int            // values Secrets created
+	rolled                              map[state]bool // what there is a ReplicaSet of
 }
 
 // state is what a spec says.
@@ -70,7 +70,7 @@ type state struct {
 	token   string // what is in it
 }
 
-func newWorld(h *house, names []string, seed uint64) *world {
+func newModel(h *harness, names []string, seed uint64) *model {
 	h.Helper()
 	config, err := bed.RestConfig()
 	if err != nil {
@@ -81,10 +81,10 @@ func newWorld(h *house, names []string, seed uint64) *world {
 	if err != nil {
 		h.Fatal(err)
 	}
-	w := &world{house: h, client: client, random: rand.New(rand.NewPCG(seed, seed)), steps: map[string]int{}}
+	w := &model{harness: h, client: client, random: rand.New(rand.NewPCG(seed, seed)), steps: map[string]int{}}
 	for _, name := range names {
-		w.publishBoth(name)
-		w.members = append(w.members, &member{name: name, kept: map[string]bool{}, former: map[string]time.Time{}})
+		w.publishVersions(name)
+		w.addons = append(w.addons, &modelAddon{name: name, kept: map[string]bool{}, unreferenced: map[string]time.Time{}})
 	}
 	w.history = watchHistory(w)
 	return w
@@ -95,9 +95,9 @@ const schemaText = `{"type":"object","required":["token","key"%s],"properties":{
 "level":{"type":"string"},
 "key":{"type":"string","writeOnly":true,"x-zaentrum-generate":"random-hex-32"}%s}}`
 
-// publishBoth pushes two versions of a chart. The second has another image, one object instead of another, and one more
+// publishVersions pushes two versions of a chart. The second has another image, one object instead of another, and one more
 // generated input.
-func (w *world) publishBoth(name string) {
+func (w *model) publishVersions(name string) {
 	w.Helper()
 	for _, version := range []string{"1.0.0", "2.0.0"} {
 		var required, property, second, only string
@@ -149,7 +149,7 @@ func (w *world) publishBoth(name string) {
 }
 
 // objects are what a state renders, as kind/name.
-func (m *member) objects(s *state) []string {
+func (m *modelAddon) objects(s *state) []string {
 	if s == nil {
 		return nil
 	}
@@ -178,14 +178,14 @@ type resource struct {
 	} `json:"status"`
 }
 
-func (w *world) path(name string) string {
+func (w *model) path(name string) string {
 	return strings.TrimSuffix("/apis/zaentrum.io/v1alpha1/namespaces/"+w.Namespace+"/zaentrumaddons/"+name, "/")
 }
 
-func (w *world) rest() rest.Interface { return w.client.CoreV1().RESTClient() }
+func (w *model) rest() rest.Interface { return w.client.CoreV1().RESTClient() }
 
-// patiently does something again and again while the control plane does not answer, as a person would.
-func (w *world) patiently(what string, try func(context.Context) error) {
+// retry does something again and again while the control plane does not answer, as a person would.
+func (w *model) retry(what string, try func(context.Context) error) {
 	w.Helper()
 	deadline := time.Now().Add(2 * time.Minute)
 	for {
@@ -202,7 +202,7 @@ func (w *world) patiently(what string, try func(context.Context) error) {
 	}
 }
 
-func (w *world) createAddon(m *member) {
+func (w *model) createAddon(m *modelAddon) {
 	w.Helper()
 	body, err := json.Marshal(map[string]any{
 		"apiVersion": "zaentrum.io/v1alpha1", "kind": "ZaentrumAddon", "metadata": map[string]any{"name": m.name},
@@ -212,7 +212,7 @@ func (w *world) createAddon(m *member) {
 		w.Fatal(err)
 	}
 	former := m.uid
-	w.patiently("create "+m.name, func(ctx context.Context) error {
+	w.retry("create "+m.name, func(ctx context.Context) error {
 		text, err := w.rest().Post().AbsPath(w.path("")).Body(body).DoRaw(ctx)
 		if apierrors.IsAlreadyExists(err) { // the former one, or ours, and the answer was lost
 			text, err = w.rest().Get().AbsPath(w.path(m.name)).DoRaw(ctx)
@@ -232,42 +232,42 @@ func (w *world) createAddon(m *member) {
 	})
 }
 
-func (m *member) spec(w *world) map[string]any {
+func (m *modelAddon) spec(w *model) map[string]any {
 	return map[string]any{
-		"chart":   map[string]any{"ref": w.ref(m.name), "version": m.asked.version},
-		"values":  map[string]any{"level": m.asked.level},
+		"chart":   map[string]any{"ref": w.ref(m.name), "version": m.desired.version},
+		"values":  map[string]any{"level": m.desired.level},
 		"suspend": m.suspended,
 		"valuesFrom": []any{
-			map[string]any{"kind": "Secret", "name": m.asked.secret, "valuesKey": "token", "targetPath": "token"},
+			map[string]any{"kind": "Secret", "name": m.desired.secret, "valuesKey": "token", "targetPath": "token"},
 		},
 	}
 }
 
 // write makes the resource say what the member is asked for.
-func (w *world) write(m *member) {
+func (w *model) write(m *modelAddon) {
 	w.Helper()
 	w.patch(m, map[string]any{"spec": m.spec(w)})
 }
 
-func (w *world) patch(m *member, change map[string]any) {
+func (w *model) patch(m *modelAddon, change map[string]any) {
 	w.Helper()
 	body, err := json.Marshal(change)
 	if err != nil {
 		w.Fatal(err)
 	}
-	w.patiently("change "+m.name, func(ctx context.Context) error {
+	w.retry("change "+m.name, func(ctx context.Context) error {
 		_, err := w.rest().Patch(types.MergePatchType).AbsPath(w.path(m.name)).Body(body).DoRaw(ctx)
 		return err
 	})
 }
 
-func (w *world) delete(m *member, policy metav1.DeletionPropagation) {
+func (w *model) delete(m *modelAddon, policy metav1.DeletionPropagation) {
 	w.Helper()
 	body, err := json.Marshal(metav1.DeleteOptions{PropagationPolicy: &policy, Preconditions: &metav1.Preconditions{UID: &m.uid}})
 	if err != nil {
 		w.Fatal(err)
 	}
-	w.patiently("delete "+m.name, func(ctx context.Context) error {
+	w.retry("delete "+m.name, func(ctx context.Context) error {
 		_, err := w.rest().Delete().AbsPath(w.path(m.name)).Body(body).DoRaw(ctx)
 		if apierrors.IsNotFound(err) || apierrors.IsConflict(err) {
 			return nil // an answer was lost
@@ -277,21 +277,23 @@ func (w *world) delete(m *member, policy metav1.DeletionPropagation) {
 }
 
 // newSecret names a values Secret with a value of its own; createSecret creates it.
-func (w *world) newSecret(m *member) {
+func (w *model) newSecret(m *modelAddon) {
 	m.secrets++
-	m.asked.secret = fmt.Sprintf("zaentrum-addon-%s-values-%d", m.name, m.secrets)
-	m.asked.token = w.token(m, fmt.Sprint(m.secrets))
+	m.desired.secret = fmt.Sprintf("zaentrum-addon-%s-values-%d", m.name, m.secrets)
+	m.desired.token = w.token(m, fmt.Sprint(m.secrets))
 }
 
 // token is what is in the values Secret with this number.
-func (w *world) token(m *member, number string) string { return w.canary + "-" + m.name + "-" + number }
+func (w *model) token(m *modelAddon, number string) string {
+	return w.canary + "-" + m.name + "-" + number
+}
 
-func (w *world) createSecret(m *member) {
+func (w *model) createSecret(m *modelAddon) {
 	w.Helper()
-	w.patiently("create "+m.asked.secret, func(ctx context.Context) error {
+	w.retry("create "+m.desired.secret, func(ctx context.Context) error {
 		_, err := w.client.CoreV1().Secrets(w.Namespace).Create(ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Name: m.asked.secret, Labels: map[string]string{"zaentrum.io/addon": m.name}},
-			StringData: map[string]string{"token": m.asked.token},
+			ObjectMeta: metav1.ObjectMeta{Name: m.desired.secret, Labels: map[string]string{"zaentrum.io/addon": m.name}},
+			StringData: map[string]string{"token": m.desired.token},
 		}, metav1.CreateOptions{})
 		if apierrors.IsAlreadyExists(err) {
 			return nil
@@ -303,19 +305,19 @@ func (w *world) createSecret(m *member) {
 // The steps that an addon may take, by its state.
 
 // step takes one at random and answers with its name.
-func (w *world) step(m *member) string {
+func (w *model) step(m *modelAddon) string {
 	w.Helper()
-	var choices map[string]func(*member)
+	var choices map[string]func(*modelAddon)
 	switch {
 	case !m.exists && len(m.kept) > 0:
-		choices = map[string]func(*member){"add": w.add, "plan": w.plan, "add with what was kept": w.addKept, "drop what was kept": w.dropKept}
+		choices = map[string]func(*modelAddon){"add": w.add, "plan": w.plan, "add with what was kept": w.addKept, "drop what was kept": w.dropKept}
 	case !m.exists:
-		choices = map[string]func(*member){"add": w.add, "add before its Secret": w.addFirst, "plan": w.plan}
+		choices = map[string]func(*modelAddon){"add": w.add, "add before its Secret": w.addBeforeSecret, "plan": w.plan}
 	case m.suspended:
-		choices = map[string]func(*member){"install": w.install, "remove": w.remove}
+		choices = map[string]func(*modelAddon){"install": w.install, "remove": w.remove}
 	default:
-		choices = map[string]func(*member){
-			"upgrade": w.upgrade, "other values": w.change, "another secret": w.rotate, "plan an upgrade": w.planUpgrade, "nothing": func(*member) {},
+		choices = map[string]func(*modelAddon){
+			"upgrade": w.upgrade, "other values": w.change, "another secret": w.rotate, "plan an upgrade": w.planUpgrade, "nothing": func(*modelAddon) {},
 			"remove": w.remove, "remove in the foreground": w.removeForeground, "remove and keep": w.removeAndKeep, "remove and add": w.readd,
 		}
 	}
@@ -326,28 +328,28 @@ func (w *world) step(m *member) string {
 	return m.name + ": " + name
 }
 
-func (w *world) add(m *member) {
-	w.fresh(m, false)
+func (w *model) add(m *modelAddon) {
+	w.initAddon(m, false)
 	w.createSecret(m)
 	w.createAddon(m)
 }
 
-func (w *world) addFirst(m *member) {
-	w.fresh(m, false)
+func (w *model) addBeforeSecret(m *modelAddon) {
+	w.initAddon(m, false)
 	w.createAddon(m)
 	w.createSecret(m)
 }
 
-func (w *world) plan(m *member) {
-	w.fresh(m, true)
+func (w *model) plan(m *modelAddon) {
+	w.initAddon(m, true)
 	w.createSecret(m)
 	w.createAddon(m)
 }
 
-func (w *world) addKept(m *member) {
+func (w *model) addKept(m *modelAddon) {
 	for _, name := range slices.Sorted(maps.Keys(m.kept)) {
 		if number, ok := strings.CutPrefix(name, "zaentrum-addon-"+m.name+"-values-"); ok {
-			w.freshWith(m, false, state{secret: name, token: w.token(m, number)})
+			w.initAddonWith(m, false, state{secret: name, token: w.token(m, number)})
 			w.createAddon(m)
 			return
 		}
@@ -355,44 +357,44 @@ func (w *world) addKept(m *member) {
 	w.Fatalf("%s: no values Secret was kept, but %v", m.name, m.kept)
 }
 
-// fresh is an addon that is about to be added, with a new values Secret.
-func (w *world) fresh(m *member, suspended bool) {
+// initAddon is an addon that is about to be added, with a new values Secret.
+func (w *model) initAddon(m *modelAddon, suspended bool) {
 	w.newSecret(m)
-	w.freshWith(m, suspended, m.asked)
+	w.initAddonWith(m, suspended, m.desired)
 }
 
-// freshWith is one with the values Secret of this state.
-func (w *world) freshWith(m *member, suspended bool, s state) {
+// initAddonWith is one with the values Secret of this state.
+func (w *model) initAddonWith(m *modelAddon, suspended bool, s state) {
 	s.version = []string{"1.0.0", "2.0.0"}[w.random.IntN(2)]
 	s.level = fmt.Sprint("level-", w.random.IntN(1000))
-	m.exists, m.suspended, m.asked = true, suspended, s
+	m.exists, m.suspended, m.desired = true, suspended, s
 	m.rolled = map[state]bool{}
 	if !m.kept[m.generatedName()] {
 		m.generated = map[string]string{}
-		m.made++
+		m.generatedSecrets++
 	}
-	w.runs(m)
+	w.expectApplied(m)
 }
 
-// runs notes that what is asked for is applied from now on, unless the addon is suspended.
-func (w *world) runs(m *member) {
-	if m.suspended || m.applied != nil && *m.applied == m.asked {
+// expectApplied notes that what is asked for is applied from now on, unless the addon is suspended.
+func (w *model) expectApplied(m *modelAddon) {
+	if m.suspended || m.applied != nil && *m.applied == m.desired {
 		return
 	}
-	asked := m.asked
-	m.applied = &asked
+	desired := m.desired
+	m.applied = &desired
 	m.jobs++
-	if !m.rolled[asked] {
-		m.rolled[asked] = true
-		m.rolls++
+	if !m.rolled[desired] {
+		m.rolled[desired] = true
+		m.replicaSets++
 	}
 }
 
-func (m *member) generatedName() string { return "zaentrum-addon-" + m.name + "-generated" }
+func (m *modelAddon) generatedName() string { return "zaentrum-addon-" + m.name + "-generated" }
 
-func (w *world) dropKept(m *member) {
+func (w *model) dropKept(m *modelAddon) {
 	for name := range m.kept {
-		w.patiently("delete "+name, func(ctx context.Context) error {
+		w.retry("delete "+name, func(ctx context.Context) error {
 			err := w.client.CoreV1().Secrets(w.Namespace).Delete(ctx, name, metav1.DeleteOptions{})
 			if apierrors.IsNotFound(err) {
 				return nil
@@ -403,100 +405,100 @@ func (w *world) dropKept(m *member) {
 	m.kept = map[string]bool{}
 }
 
-func (w *world) install(m *member) {
+func (w *model) install(m *modelAddon) {
 	m.suspended = false
-	w.runs(m)
+	w.expectApplied(m)
 	w.write(m)
 }
 
-func (w *world) upgrade(m *member) {
-	m.asked.version = map[string]string{"1.0.0": "2.0.0", "2.0.0": "1.0.0"}[m.asked.version]
-	w.runs(m)
+func (w *model) upgrade(m *modelAddon) {
+	m.desired.version = map[string]string{"1.0.0": "2.0.0", "2.0.0": "1.0.0"}[m.desired.version]
+	w.expectApplied(m)
 	w.write(m)
 }
 
-func (w *world) planUpgrade(m *member) {
+func (w *model) planUpgrade(m *modelAddon) {
 	m.suspended = true
 	w.upgrade(m)
 }
 
-func (w *world) change(m *member) {
-	m.asked.level += "+"
-	w.runs(m)
+func (w *model) change(m *modelAddon) {
+	m.desired.level += "+"
+	w.expectApplied(m)
 	w.write(m)
 }
 
-func (w *world) rotate(m *member) {
-	if !m.kept[m.asked.secret] {
-		m.former[m.asked.secret] = time.Now()
+func (w *model) rotate(m *modelAddon) {
+	if !m.kept[m.desired.secret] {
+		m.unreferenced[m.desired.secret] = time.Now()
 	}
 	w.newSecret(m)
 	w.createSecret(m)
-	w.runs(m)
+	w.expectApplied(m)
 	w.write(m)
 }
 
-func (w *world) remove(m *member) {
+func (w *model) remove(m *modelAddon) {
 	w.delete(m, metav1.DeletePropagationBackground)
-	w.gone(m)
+	w.expectDeleted(m)
 }
 
-func (w *world) removeForeground(m *member) {
+func (w *model) removeForeground(m *modelAddon) {
 	w.delete(m, metav1.DeletePropagationForeground)
-	w.gone(m)
+	w.expectDeleted(m)
 }
 
-// gone notes that an addon and all it made goes.
-func (w *world) gone(m *member) {
-	m.exists, m.suspended, m.applied, m.asked = false, false, nil, state{}
-	m.former = map[string]time.Time{}
+// expectDeleted notes that an addon and all it made goes.
+func (w *model) expectDeleted(m *modelAddon) {
+	m.exists, m.suspended, m.applied, m.desired = false, false, nil, state{}
+	m.unreferenced = map[string]time.Time{}
 }
 
 // removeAndKeep does what the API does. What nothing references any more is not kept.
-func (w *world) removeAndKeep(m *member) {
+func (w *model) removeAndKeep(m *modelAddon) {
 	w.patch(m, map[string]any{"metadata": map[string]any{
 		"annotations": map[string]any{"zaentrum.io/keep-values": "true"}, "finalizers": []any{"zaentrum.io/addon-values"},
 	}})
 	w.delete(m, metav1.DeletePropagationBackground)
-	m.kept[m.asked.secret], m.kept[m.generatedName()] = true, true
-	w.gone(m)
+	m.kept[m.desired.secret], m.kept[m.generatedName()] = true, true
+	w.expectDeleted(m)
 }
 
-func (w *world) readd(m *member) {
+func (w *model) readd(m *modelAddon) {
 	w.remove(m)
 	w.add(m)
 }
 
-// settling is how long all addons of a world may take to be as they are asked for.
-const settling = 3 * time.Minute
+// convergeTimeout is how long all addons of a world may take to be as they are asked for.
+const convergeTimeout = 3 * time.Minute
 
-// settle waits until everything is as it is asked for, and compares what was done on the way.
-func (w *world) settle() {
+// waitConverged waits until everything is as it is asked for, and compares what was done on the way.
+func (w *model) waitConverged() {
 	w.Helper()
-	deadline := time.Now().Add(settling)
+	deadline := time.Now().Add(convergeTimeout)
 	for {
-		problem := w.unsettled()
+		problem := w.diff()
 		if problem == "" {
 			break
 		}
 		if time.Now().After(deadline) || w.ctx.Err() != nil {
-			w.Fatalf("not within %s: %s", settling, problem)
+			w.Fatalf("not within %s: %s", convergeTimeout, problem)
 		}
 		time.Sleep(150 * time.Millisecond)
 	}
-	for _, m := range w.members {
+	for _, m := range w.addons {
 		if m.exists {
-			w.learn(m)
+			w.recordGenerated(m)
 		}
 	}
 	if problem := w.history.problem(); problem != "" {
 		w.Error(problem)
 	}
-	w.counted()
+	w.checkCreateCounts()
 }
 
-// learn notes the generated values that run, which must be those from now on.
-func (w *world) learn(m *member) {
+// recordGenerated notes the generated values that run, which must be those from now on.
+func (w *model) recordGenerated(m *modelAddon) {
 	w.Helper()
 	s, err := w.client.CoreV1().Secrets(w.Namespace).Get(w.ctx, m.generatedName(), metav1.GetOptions{})
 	if err != nil {
@@ -510,12 +512,12 @@ func (w *world) learn(m *member) {
 	}
 }
 
-// counted compares how often things were created with how often they should have been.
-func (w *world) counted() {
+// checkCreateCounts compares how often things were created with how often they should have been.
+func (w *model) checkCreateCounts() {
 	w.Helper()
 	// The API server writes an event a moment after its answer, which is long on a machine that stands still meanwhile.
 	for deadline := time.Now().Add(30 * time.Second); ; time.Sleep(100 * time.Millisecond) {
-		problems := w.miscounted()
+		problems := w.diffCreateCounts()
 		if len(problems) == 0 {
 			return
 		}
@@ -528,20 +530,20 @@ func (w *world) counted() {
 // only fits one object.
 func only(object string) func(string) bool { return func(o string) bool { return o == object } }
 
-func (w *world) miscounted() []string {
+func (w *model) diffCreateCounts() []string {
 	w.Helper()
 	var problems []string
-	for _, m := range w.members {
+	for _, m := range w.addons {
 		for _, c := range []struct {
 			what      string
 			is, wants int
 		}{
-			{"its Job was created", w.born(only("jobs/" + m.name + "-migrate")), m.jobs},
-			{"generated values were made", w.born(only("secrets/" + m.generatedName())), m.made},
-			{"its pods were rolled out", w.born(func(object string) bool {
+			{"its Job was created", w.timesCreated(only("jobs/" + m.name + "-migrate")), m.jobs},
+			{"generated values were made", w.timesCreated(only("secrets/" + m.generatedName())), m.generatedSecrets},
+			{"its pods were rolled out", w.timesCreated(func(object string) bool {
 				hash, ok := strings.CutPrefix(object, "replicasets/"+m.name+"-")
 				return ok && !strings.Contains(hash, "-")
-			}), m.rolls},
+			}), m.replicaSets},
 		} {
 			if c.is > c.wants || c.is < c.wants && !w.lossy {
 				problems = append(problems, fmt.Sprintf("%s: %s %d times, not %d", m.name, c.what, c.is, c.wants))
@@ -556,12 +558,12 @@ func (w *world) miscounted() []string {
 type history struct {
 	mu     sync.Mutex
 	values map[string]map[string]bool
-	born   map[string]map[types.UID]bool
+	uids   map[string]map[types.UID]bool
 }
 
 // watchHistory watches Secrets, Jobs and ReplicaSets until the test ends.
-func watchHistory(w *world) *history {
-	h := &history{values: map[string]map[string]bool{}, born: map[string]map[types.UID]bool{}}
+func watchHistory(w *model) *history {
+	h := &history{values: map[string]map[string]bool{}, uids: map[string]map[types.UID]bool{}}
 	ctx, cancel := context.WithCancel(w.ctx)
 	var running sync.WaitGroup
 	secrets, jobs, sets := w.client.CoreV1().Secrets(w.Namespace), w.client.BatchV1().Jobs(w.Namespace), w.client.AppsV1().ReplicaSets(w.Namespace)
@@ -605,7 +607,7 @@ func (h *history) follow(ctx context.Context, resource string, at lister) {
 		return
 	}
 	_ = meta.EachListItem(list, func(o runtime.Object) error {
-		h.note(resource, o)
+		h.record(resource, o)
 		return nil
 	})
 	whole, err := meta.ListAccessor(list)
@@ -618,11 +620,11 @@ func (h *history) follow(ctx context.Context, resource string, at lister) {
 	}
 	defer events.Stop()
 	for e := range events.ResultChan() {
-		h.note(resource, e.Object)
+		h.record(resource, e.Object)
 	}
 }
 
-func (h *history) note(resource string, o runtime.Object) {
+func (h *history) record(resource string, o runtime.Object) {
 	m, err := meta.Accessor(o)
 	if err != nil {
 		return // the end of the watch
@@ -630,10 +632,10 @@ func (h *history) note(resource string, o runtime.Object) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	object := resource + "/" + m.GetName()
-	if h.born[object] == nil {
-		h.born[object] = map[types.UID]bool{}
+	if h.uids[object] == nil {
+		h.uids[object] = map[types.UID]bool{}
 	}
-	h.born[object][m.GetUID()] = true
+	h.uids[object][m.GetUID()] = true
 	s, ok := o.(*corev1.Secret)
 	if !ok || !strings.HasSuffix(s.Name, "-generated") {
 		return
@@ -652,24 +654,24 @@ func (h *history) creations() map[string]int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	n := map[string]int{}
-	for object, uids := range h.born {
+	for object, uids := range h.uids {
 		n[object] = len(uids)
 	}
 	return n
 }
 
-// born is how often objects were created. Neither source has them all: a create whose sender goes away before the answer may
+// timesCreated is how often objects were created. Neither source has them all: a create whose sender goes away before the answer may
 // be done and yet stand in the audit log as failed (504; so it was with 56 of 202 creates whose connections were cut after a
 // few milliseconds), and a watch that is cut misses what came and went meanwhile.
-func (w *world) born(fits func(object string) bool) int {
+func (w *model) timesCreated(match func(object string) bool) int {
 	w.Helper()
 	n := 0
-	times := w.creationsEach()
+	times := w.createCounts()
 	for object, seen := range w.history.creations() {
 		times[object] = max(times[object], seen)
 	}
 	for object, is := range times {
-		if fits(object) {
+		if match(object) {
 			n += is
 		}
 	}

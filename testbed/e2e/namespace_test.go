@@ -8,16 +8,16 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// terminates deletes the house's namespace, and waits until it is gone.
-func (h *house) terminates(what string) {
+// deleteNamespace deletes the house's namespace, and waits until it is gone.
+func (h *harness) deleteNamespace(what string) {
 	h.Helper()
 	start := time.Now()
 	h.kubectl("delete", "namespace", h.Namespace, "--wait=false")
-	h.isGone(what)
+	h.waitNamespaceDeleted(what)
 	h.Logf("%s: gone after %s", what, time.Since(start).Round(100*time.Millisecond))
 }
 
-func (h *house) isGone(what string) {
+func (h *harness) waitNamespaceDeleted(what string) {
 	h.Helper()
 	const within = 3 * time.Minute // the namespace controller looks again ever more rarely
 	deadline := time.Now().Add(within)
@@ -29,29 +29,29 @@ func (h *house) isGone(what string) {
 	}
 }
 
-func (h *house) namespacePhase() string {
+func (h *harness) namespacePhase() string {
 	h.Helper()
 	return h.get("namespace/"+h.Namespace, ".status.phase")
 }
 
 // With the operator stopped the namespace can be deleted: nothing of an addon's waits for it.
-func TestANamespaceEndsWithTheOperatorStopped(t *testing.T) {
-	h := newHouse(t)
+func TestNamespaceDeletion_OperatorStopped(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	if err := h.Operator.Stop(); err != nil {
 		t.Fatal(err)
 	}
-	h.terminates("the operator is stopped")
+	h.deleteNamespace("the operator is stopped")
 }
 
 // Without an operator a namespace waits for values to be kept: the finalizer is the contract's. It ends as soon as one is
 // back whose rights did not go with the namespace; and it lets go of the finalizer only, for nobody is left to keep for.
-func TestANamespaceWithValuesToKeepWaitsForAnOperator(t *testing.T) {
+func TestNamespaceDeletion_FinalizerNeedsOperator(t *testing.T) {
 	slow(t)
-	h := newHouse(t)
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
 	h.eventually("the finalizer is there", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
 	if err := h.Operator.Stop(); err != nil {
@@ -63,21 +63,21 @@ func TestANamespaceWithValuesToKeepWaitsForAnOperator(t *testing.T) {
 			h.kubectl("get", allKinds+",pod,rolebinding", "-o", "name") == ""
 	})
 	back := time.Now()
-	if _, err := h.AnotherOperator(h.ctx, stack.OperatorOptions{
+	if _, err := h.AddOperator(h.ctx, stack.OperatorOptions{
 		Name: "zae-operator-back-" + h.Namespace, Args: []string{"--leader-elect=false"}, Admin: true,
 	}); err != nil {
 		t.Fatal(err)
 	}
-	h.isGone("an operator is back")
+	h.waitNamespaceDeleted("an operator is back")
 	t.Logf("gone %s after the operator was back", time.Since(back).Round(100*time.Millisecond))
 }
 
-// TestKeepValuesSurvivesEveryDeletion deletes with kubectl, in each way that there is.
-func TestKeepValuesSurvivesEveryDeletion(t *testing.T) {
-	h := newHouse(t)
+// TestKeepValues_EveryCascadeMode deletes with kubectl, in each way that there is.
+func TestKeepValues_EveryCascadeMode(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	for _, cascade := range []string{"background", "foreground", "orphan"} {
-		h.zae(0, h.add("--yes", "--wait")...)
+		h.zae(0, h.addArgs("--yes", "--wait")...)
 		values := h.get("zaddon/example", ".spec.valuesFrom[0].name")
 		key := h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key")
 		h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
@@ -106,12 +106,12 @@ func TestKeepValuesSurvivesEveryDeletion(t *testing.T) {
 
 // With values to keep, the operator's finalizer is on the resource. An operator whose rights are in the namespace lets go
 // before they go with it.
-func TestANamespaceWithValuesToKeepEnds(t *testing.T) {
-	h := newHouse(t)
+func TestNamespaceDeletion_RemovesFinalizer(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
 	h.eventually("the finalizer is there", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
-	h.atRest(0) // it has seconds to let go
-	h.terminates("the operator runs")
+	h.waitIdle(0) // it has seconds to let go
+	h.deleteNamespace("the operator runs")
 }

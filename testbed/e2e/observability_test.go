@@ -16,11 +16,11 @@ import (
 	"zaentrum.io/zae/testbed"
 )
 
-// TestOneTraceLeadsFromTheCommandLineToTheReconcile follows an install through the logs, by the id that --debug shows.
-func TestOneTraceLeadsFromTheCommandLineToTheReconcile(t *testing.T) {
-	h := newHouse(t)
+// TestTrace_SpansCLIToOperator follows an install through the logs, by the id that --debug shows.
+func TestTrace_SpansCLIToOperator(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	r := h.zae(0, h.add("--yes", "--wait", "--debug")...)
+	r := h.zae(0, h.addArgs("--yes", "--wait", "--debug")...)
 	ids := map[string]bool{}
 	for _, m := range regexp.MustCompile(`debug: (?:GET|POST|PATCH) /api/\S+ \d+ \S+ trace ([0-9a-f]{32})`).FindAllStringSubmatch(r.Stderr, -1) {
 		ids[m[1]] = true
@@ -34,25 +34,25 @@ func TestOneTraceLeadsFromTheCommandLineToTheReconcile(t *testing.T) {
 	if got := h.get("zaddon/example", `.metadata.annotations.zaentrum\.io/traceparent`); !strings.Contains(got, id) {
 		t.Errorf("the resource has %q", got)
 	}
-	asked := map[string]bool{}
-	for _, line := range h.log(h.API, "request") {
+	routes := map[string]bool{}
+	for _, line := range h.logEntries(h.API, "request") {
 		if line["trace"] == id {
 			route, _ := line["route"].(string)
-			asked[route] = true
+			routes[route] = true
 		}
 	}
 	for _, route := range []string{"POST /api/portal/addon-charts", "POST /api/portal/addon-charts/{name}/install", "GET /api/portal/addon-charts/{name}"} {
-		if !asked[route] {
-			t.Errorf("the API's log does not have %s in the trace, but %v", route, asked)
+		if !routes[route] {
+			t.Errorf("the API's log does not have %s in the trace, but %v", route, routes)
 		}
 	}
 	// A line is written after what it tells of is done, and so after the command line has seen it.
 	h.eventually("the logs tell of the end", func() bool {
-		lines := h.log(h.Operator, "phase changed")
-		return len(lines) > 0 && lines[len(lines)-1]["phase"] == "Ready" && len(h.log(h.API, "addon registered")) > 0
+		lines := h.logEntries(h.Operator, "phase changed")
+		return len(lines) > 0 && lines[len(lines)-1]["phase"] == "Ready" && len(h.logEntries(h.API, "addon registered")) > 0
 	})
 	phases := map[string]bool{}
-	for _, line := range h.log(h.Operator, "phase changed") {
+	for _, line := range h.logEntries(h.Operator, "phase changed") {
 		if line["trace"] != id {
 			t.Errorf("the operator's log has a phase in another trace: %v", line)
 		}
@@ -62,13 +62,13 @@ func TestOneTraceLeadsFromTheCommandLineToTheReconcile(t *testing.T) {
 	if !phases["Planned"] || !phases["Ready"] {
 		t.Errorf("the operator's log has the phases %v", phases)
 	}
-	if lines := h.log(h.API, "addon registered"); len(lines) == 0 || lines[0]["trace"] != id {
+	if lines := h.logEntries(h.API, "addon registered"); len(lines) == 0 || lines[0]["trace"] != id {
 		t.Errorf("registered: %v", lines)
 	}
 }
 
-// log are a program's lines with a message. Every line must be JSON.
-func (h *house) log(p *testbed.Process, message string) []map[string]any {
+// logEntries are a program's lines with a message. Every line must be JSON.
+func (h *harness) logEntries(p *testbed.Process, message string) []map[string]any {
 	h.Helper()
 	text, err := os.ReadFile(p.Log())
 	if err != nil {
@@ -90,10 +90,10 @@ func (h *house) log(p *testbed.Process, message string) []map[string]any {
 	return out
 }
 
-func TestAHandEditIsAnEventThatNamesFieldAndManager(t *testing.T) {
-	h := newHouse(t)
+func TestDrift_EventNamesFieldAndManager(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("scale", "deploy", "example-worker", "--replicas=5")
 	h.eventually("an event tells of it", func() bool {
 		notes := h.get("events", `range .items[?(@.reason=="DriftCorrected")]}{.message}{"\n"}{end`)
@@ -101,18 +101,18 @@ func TestAHandEditIsAnEventThatNamesFieldAndManager(t *testing.T) {
 	})
 }
 
-// TestDashboardAndAlertsAreAboutWhatIsMeasured reads all their queries with Prometheus' own parser, and looks for each
+// TestMonitoring_MatchesMetrics reads all their queries with Prometheus' own parser, and looks for each
 // metric in what the programs answer.
-func TestDashboardAndAlertsAreAboutWhatIsMeasured(t *testing.T) {
-	h := newHouse(t)
+func TestMonitoring_MatchesMetrics(t *testing.T) {
+	h := newHarness(t)
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.zae(1, "addon", "add", h.ref("violation"), "--version", "1.0.0", "--name", "violating", "--yes")
 	h.eventually("violations are measured, as the operator's cache has them", func() bool {
-		return strings.Contains(string(read(h, h.MetricsURL, "")), "\nzae_plan_violations{")
+		return strings.Contains(string(httpGet(h, h.MetricsURL, "")), "\nzae_plan_violations{")
 	})
 	measured := map[string]bool{}
-	for _, text := range [][]byte{read(h, h.MetricsURL, ""), read(h, h.URL+"/metrics", "")} {
+	for _, text := range [][]byte{httpGet(h, h.MetricsURL, ""), httpGet(h, h.URL+"/metrics", "")} {
 		for line := range strings.Lines(string(text)) {
 			if name := strings.FieldsFunc(line, func(r rune) bool { return r == '{' || r == ' ' })[0]; name != "#" {
 				measured[name] = true

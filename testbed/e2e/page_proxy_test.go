@@ -19,8 +19,8 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// front is the reverse proxy that a browser sees the API through. It can do what such proxies do to event streams.
-type front struct {
+// ingress is the reverse proxy that a browser sees the API through. It can do what such proxies do to event streams.
+type ingress struct {
 	url string
 
 	mu      sync.Mutex
@@ -29,10 +29,10 @@ type front struct {
 	opened  int
 }
 
-// lump is how long a buffering front holds back what it has.
-const lump = 700 * time.Millisecond
+// flushInterval is how long a buffering front holds back what it has.
+const flushInterval = 700 * time.Millisecond
 
-func (f *front) serve(h *house, listener net.Listener, api string) {
+func (f *ingress) serve(h *harness, listener net.Listener, api string) {
 	h.Helper()
 	target, err := url.Parse(api)
 	if err != nil {
@@ -58,10 +58,10 @@ func (f *front) serve(h *house, listener net.Listener, api string) {
 			}
 			ctx, cut := context.WithCancel(r.Context())
 			defer cut()
-			defer f.open(cut)()
-			out := &held{ResponseWriter: w, control: http.NewResponseController(w)}
+			defer f.track(cut)()
+			out := &bufferedStream{ResponseWriter: w, control: http.NewResponseController(w)}
 			if mode == "buffer" {
-				defer out.inLumps()()
+				defer out.startBuffering()()
 			}
 			proxy.ServeHTTP(out, r.WithContext(ctx))
 		}),
@@ -71,8 +71,8 @@ func (f *front) serve(h *house, listener net.Listener, api string) {
 	h.Cleanup(func() { f.cut(); server.CloseClientConnections(); server.Close() })
 }
 
-// open takes note of an event stream; the function says that it has ended.
-func (f *front) open(cut context.CancelFunc) func() {
+// track takes note of an event stream; the function says that it has ended.
+func (f *ingress) track(cut context.CancelFunc) func() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.opened++
@@ -86,7 +86,7 @@ func (f *front) open(cut context.CancelFunc) func() {
 }
 
 // cut breaks off the event streams that are open, and answers how many.
-func (f *front) cut() int {
+func (f *ingress) cut() int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	n := len(f.streams)
@@ -97,8 +97,8 @@ func (f *front) cut() int {
 	return n
 }
 
-// be sets what the front does from now on.
-func (f *front) be(mode string) error {
+// setMode sets what the front does from now on.
+func (f *ingress) setMode(mode string) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	switch mode {
@@ -109,43 +109,43 @@ func (f *front) be(mode string) error {
 	return fmt.Errorf("no mode %q", mode)
 }
 
-// held is an event stream on its way, which may be passed on in lumps.
-type held struct {
+// bufferedStream is an event stream on its way, which may be passed on in lumps.
+type bufferedStream struct {
 	http.ResponseWriter
 	control *http.ResponseController
 
-	mu    sync.Mutex
-	lumps bool
-	kept  []byte
+	mu        sync.Mutex
+	buffering bool
+	buf       []byte
 }
 
-func (w *held) Write(p []byte) (int, error) {
+func (w *bufferedStream) Write(p []byte) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.lumps {
-		w.kept = append(w.kept, p...)
+	if w.buffering {
+		w.buf = append(w.buf, p...)
 		return len(p), nil
 	}
 	return w.ResponseWriter.Write(p)
 }
 
 // FlushError is what http.ResponseController calls.
-func (w *held) FlushError() error {
+func (w *bufferedStream) FlushError() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.lumps {
+	if w.buffering {
 		return nil
 	}
 	return w.control.Flush()
 }
 
-// inLumps holds back what is written, and passes it on every now and then, until the function is called.
-func (w *held) inLumps() (stop func()) {
-	w.lumps = true
+// startBuffering holds back what is written, and passes it on every now and then, until the function is called.
+func (w *bufferedStream) startBuffering() (stop func()) {
+	w.buffering = true
 	end := make(chan struct{})
 	var all sync.WaitGroup
 	all.Go(func() {
-		tick := time.NewTicker(lump)
+		tick := time.NewTicker(flushInterval)
 		defer tick.Stop()
 		for {
 			select {
@@ -154,13 +154,13 @@ func (w *held) inLumps() (stop func()) {
 			case <-tick.C:
 			}
 			w.mu.Lock()
-			if len(w.kept) > 0 {
-				_, err := w.ResponseWriter.Write(w.kept)
+			if len(w.buf) > 0 {
+				_, err := w.ResponseWriter.Write(w.buf)
 				if err == nil {
 					err = w.control.Flush()
 				}
 				_ = err // the browser is gone, and the stream ends with it
-				w.kept = nil
+				w.buf = nil
 			}
 			w.mu.Unlock()
 		}
@@ -170,15 +170,15 @@ func (w *held) inLumps() (stop func()) {
 
 // control is the server that the tests in a browser ask for what is to happen meanwhile.
 type control struct {
-	h        *paged
+	h        *pageHarness
 	url      string
 	mu       sync.Mutex       // one thing at a time
 	operator *testbed.Process // the one that was started last
 	started  int
 }
 
-// order is what a test asks for.
-type order struct {
+// command is what a test asks for.
+type command struct {
 	Do      string          `json:"do"`
 	Args    []string        `json:"args"`
 	Exit    int             `json:"exit"`
@@ -193,10 +193,10 @@ type order struct {
 	YAML    string          `json:"yaml"`
 }
 
-func serveControl(h *paged) *control {
+func serveControl(h *pageHarness) *control {
 	c := &control{h: h, operator: h.Operator}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		var o order
+		var o command
 		doc := map[string]any{}
 		if err := json.NewDecoder(r.Body).Decode(&o); err != nil {
 			doc["error"] = err.Error()
@@ -214,15 +214,15 @@ func serveControl(h *paged) *control {
 }
 
 // do does what is asked for. It never ends the test: that is for the test's own goroutine.
-func (c *control) do(o order, answer map[string]any) error {
+func (c *control) do(o command, result map[string]any) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	h := c.h
 	switch o.Do {
 	case "front":
-		return h.front.be(o.Mode)
+		return h.ingress.setMode(o.Mode)
 	case "cut":
-		answer["cut"] = h.front.cut()
+		result["cut"] = h.ingress.cut()
 	case "operator-stop":
 		return c.operator.Stop()
 	case "operator-start": // unless one runs
@@ -230,7 +230,7 @@ func (c *control) do(o order, answer map[string]any) error {
 			return nil
 		}
 		c.started++
-		another, err := h.AnotherOperator(h.ctx, stack.OperatorOptions{Name: fmt.Sprintf("operator-%d-of-%s", c.started, h.Namespace)})
+		another, err := h.AddOperator(h.ctx, stack.OperatorOptions{Name: fmt.Sprintf("operator-%d-of-%s", c.started, h.Namespace)})
 		if err != nil {
 			return err
 		}
@@ -240,23 +240,23 @@ func (c *control) do(o order, answer map[string]any) error {
 		if err != nil {
 			return err
 		}
-		h.note(r.Stdout, r.Stderr)
-		answer["exit"], answer["stdout"], answer["stderr"] = r.Exit, r.Stdout, r.Stderr
+		h.record(r.Stdout, r.Stderr)
+		result["exit"], result["stdout"], result["stderr"] = r.Exit, r.Stdout, r.Stderr
 	case "api": // somebody else, in another browser
-		r, err := h.attempt(http.DefaultClient, c.token("admin", "zaentrum-web"), o.Method, o.Path, string(o.Body))
-		answer["status"], answer["body"] = r.status, r.doc
+		r, err := h.tryRequest(http.DefaultClient, c.token("admin", "zaentrum-web"), o.Method, o.Path, string(o.Body))
+		result["status"], result["body"] = r.status, r.doc
 		return err
 	case "kubectl":
 		out, err := h.Kubectl(h.ctx, o.YAML, o.Args...)
-		answer["out"] = out
+		result["out"] = out
 		return err
 	case "secret-holds":
 		holds, err := h.secretHolds(o.Name, o.Path)
-		answer["holds"] = holds
+		result["holds"] = holds
 		return err
 	case "push":
 		ref, digest, err := h.PushChart(h.ctx, o.Dir, o.Name, o.Version)
-		answer["ref"], answer["digest"] = ref, digest
+		result["ref"], result["digest"] = ref, digest
 		return err
 	case "end-sessions":
 		h.provider.EndSessions(o.User)
@@ -274,8 +274,8 @@ func (c *control) token(user, client string) string {
 	return token
 }
 
-// ownGroup gives a command a process group of its own, and ends all of it with the command.
-func ownGroup(cmd *exec.Cmd) {
+// setProcessGroup gives a command a process group of its own, and ends all of it with the command.
+func setProcessGroup(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 }

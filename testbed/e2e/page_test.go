@@ -27,15 +27,15 @@ import (
 // chromium is the browser that the tests drive: $CHROMIUM, else chromium in PATH.
 var chromium, _ = exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium"))
 
-// paged is a provided house, with what stands between a browser and its API, and what tests in a browser may ask for.
-type paged struct {
-	*provided
-	front   *front
+// pageHarness is a provided house, with what stands between a browser and its API, and what tests in a browser may ask for.
+type pageHarness struct {
+	*oidcHarness
+	ingress *ingress
 	control *control
 }
 
-// pageWorld is what the tests in the browser are told.
-type pageWorld struct {
+// browserConfig is what the tests in the browser are told.
+type browserConfig struct {
 	// URL is that of the page, Control that of the control server.
 	URL     string `json:"url"`
 	Control string `json:"control"`
@@ -50,8 +50,8 @@ type pageWorld struct {
 	Screenshots string `json:"screenshots"`
 }
 
-// openPage opens a house whose page can be seen.
-func openPage(t *testing.T, o oidc.Options, operatorArgs ...string) *paged {
+// newPageHarness opens a house whose page can be seen.
+func newPageHarness(t *testing.T, o oidc.Options, operatorArgs ...string) *pageHarness {
 	t.Helper()
 	for _, needed := range []string{chromium, filepath.Join(webDir(), "node_modules", "playwright-core", "package.json")} {
 		if _, err := os.Stat(needed); err != nil {
@@ -64,13 +64,13 @@ func openPage(t *testing.T, o oidc.Options, operatorArgs ...string) *paged {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = listener.Close() }) // where the house does not open; else the front has closed it
-	h := &paged{front: &front{}}
-	h.provided = openProvidedWith(t, o, opening{
-		args: operatorArgs, api: []string{"--public-origin", "http://" + listener.Addr().String(), "--resolve", "radio=" + serveRadio(t), "--resolve", "stalling=" + serveStalling(t)}, within: 20 * time.Minute,
+	h := &pageHarness{ingress: &ingress{}}
+	h.oidcHarness = newOIDCHarnessWith(t, o, options{
+		operatorArgs: operatorArgs, apiArgs: []string{"--public-origin", "http://" + listener.Addr().String(), "--resolve", "radio=" + serveRadio(t), "--resolve", "stalling=" + serveStalling(t)}, timeout: 20 * time.Minute,
 	})
-	h.front.serve(h.house, listener, h.URL)
+	h.ingress.serve(h.harness, listener, h.URL)
 	h.control = serveControl(h)
-	resp, err := http.Get(h.front.url + pagePath) //nolint:noctx // a server of this process
+	resp, err := http.Get(h.ingress.url + pagePath) //nolint:noctx // a server of this process
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,10 +123,10 @@ const pagePath = "/portal/settings/addons"
 func webDir() string { return filepath.Join(testbed.Root(), "web") }
 
 // browse runs a file of web/e2e, and makes a test of each of its tests.
-func (h *paged) browse(file string) {
+func (h *pageHarness) browse(file string) {
 	h.Helper()
-	world, err := json.Marshal(pageWorld{
-		URL: h.front.url + pagePath, Control: h.control.url, Issuer: h.provider.Issuer(), Registry: "oci://" + bed.Registry + "/charts/",
+	config, err := json.Marshal(browserConfig{
+		URL: h.ingress.url + pagePath, Control: h.control.url, Issuer: h.provider.Issuer(), Registry: "oci://" + bed.Registry + "/charts/",
 		Canary: h.canary, Chromium: chromium, Profiles: h.TempDir(), Screenshots: screenshots(),
 	})
 	if err != nil {
@@ -136,14 +136,14 @@ func (h *paged) browse(file string) {
 	cmd := exec.CommandContext(h.ctx, "node", "node_modules/vitest/vitest.mjs", "run", "--config", "e2e/vitest.config.ts",
 		"--reporter=verbose", "--reporter=json", "--outputFile.json="+results, "e2e/"+file)
 	cmd.Dir = webDir()
-	cmd.Env = append(os.Environ(), "ZAE_E2E="+string(world), "NO_COLOR=1", "CI=1")
+	cmd.Env = append(os.Environ(), "ZAE_E2E="+string(config), "NO_COLOR=1", "CI=1")
 	// A browser that is left over goes with the run: it is in this process group.
-	ownGroup(cmd)
+	setProcessGroup(cmd)
 	cmd.WaitDelay = 10 * time.Second
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
 	runErr := cmd.Run()
-	h.note(out.String())
+	h.record(out.String())
 	for line := range strings.Lines(out.String()) {
 		if strings.HasPrefix(line, "measured: ") {
 			h.Log(strings.TrimSpace(line))
@@ -168,7 +168,7 @@ func screenshots() string {
 }
 
 // results makes a test of each test in the browser, and answers how many there were.
-func (h *paged) results(file string) int {
+func (h *pageHarness) results(file string) int {
 	h.Helper()
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -206,7 +206,7 @@ func (h *paged) results(file string) int {
 }
 
 // secretHolds tells whether the values Secret that an addon reads an input from holds the canary. What is in it stays here.
-func (h *paged) secretHolds(name, path string) (bool, error) {
+func (h *pageHarness) secretHolds(name, path string) (bool, error) {
 	raw, err := h.Kubectl(h.ctx, "", "get", "zaddon", name, "-o", "jsonpath={.spec.valuesFrom}")
 	if err != nil || raw == "" {
 		return false, err
@@ -234,24 +234,24 @@ func (h *paged) secretHolds(name, path string) (bool, error) {
 	return false, nil
 }
 
-func TestPageSignIn(t *testing.T) {
-	openPage(t, oidc.Options{AccessTokenLifetime: 35 * time.Second}).browse("signin.test.ts")
+func TestPage_SignIn(t *testing.T) {
+	newPageHarness(t, oidc.Options{AccessTokenLifetime: 35 * time.Second}).browse("signin.test.ts")
 }
 
-func TestPageInstall(t *testing.T) { openPage(t, oidc.Options{}).browse("install.test.ts") }
+func TestPage_Install(t *testing.T) { newPageHarness(t, oidc.Options{}).browse("install.test.ts") }
 
-func TestPageRefused(t *testing.T) { openPage(t, oidc.Options{}).browse("refused.test.ts") }
+func TestPage_Refused(t *testing.T) { newPageHarness(t, oidc.Options{}).browse("refused.test.ts") }
 
-func TestPageLive(t *testing.T) {
-	h := openPage(t, oidc.Options{})
+func TestPage_Live(t *testing.T) {
+	h := newPageHarness(t, oidc.Options{})
 	h.pushFaulty("stalling", faultyDeployment, "image-pull")
 	h.browse("live.test.ts")
 }
 
-// TestPageControl tries what the tests in the browser rely on without one.
-func TestPageControl(t *testing.T) {
-	h := openPage(t, oidc.Options{})
-	ask := func(body string) map[string]any {
+// TestPage_Control tries what the tests in the browser rely on without one.
+func TestPage_Control(t *testing.T) {
+	h := newPageHarness(t, oidc.Options{})
+	send := func(body string) map[string]any {
 		t.Helper()
 		resp, err := http.Post(h.control.url, "application/json", strings.NewReader(body)) //nolint:noctx // a server of this process
 		if err != nil {
@@ -264,31 +264,31 @@ func TestPageControl(t *testing.T) {
 		}
 		return doc
 	}
-	if got := ask(`{"do":"api","method":"POST","path":"/api/portal/addon-charts","body":{"chart":"` + h.ref("tiny") + `","version":"1.0.0"}}`); got["status"] != 202.0 {
+	if got := send(`{"do":"api","method":"POST","path":"/api/portal/addon-charts","body":{"chart":"` + h.ref("tiny") + `","version":"1.0.0"}}`); got["status"] != 202.0 {
 		t.Errorf("%v", got)
 	}
-	if got := ask(`{"do":"nothing"}`); got["error"] == nil {
+	if got := send(`{"do":"nothing"}`); got["error"] == nil {
 		t.Errorf("%v", got)
 	}
-	if got := ask(`{"do":"secret-holds","name":"tiny","path":"a.b"}`); got["holds"] != false {
+	if got := send(`{"do":"secret-holds","name":"tiny","path":"a.b"}`); got["holds"] != false {
 		t.Errorf("%v", got)
 	}
-	h.phase("tiny", "Planned")
-	if got := ask(`{"do":"operator-stop"}`); got["error"] != nil || h.Operator.Running() {
+	h.waitPhase("tiny", "Planned")
+	if got := send(`{"do":"operator-stop"}`); got["error"] != nil || h.Operator.Running() {
 		t.Errorf("%v", got)
 	}
-	ask(`{"do":"api","method":"POST","path":"/api/portal/addon-charts/tiny/install"}`)
-	if got := ask(`{"do":"operator-start"}`); got["error"] != nil {
+	send(`{"do":"api","method":"POST","path":"/api/portal/addon-charts/tiny/install"}`)
+	if got := send(`{"do":"operator-start"}`); got["error"] != nil {
 		t.Errorf("%v", got)
 	}
-	h.phase("tiny", "Ready")
+	h.waitPhase("tiny", "Ready")
 	// A stream through the front comes in lumps, and breaks off when it is cut.
 	token, err := h.provider.Token("admin", "zaentrum-web")
 	if err != nil {
 		t.Fatal(err)
 	}
-	ask(`{"do":"front","mode":"buffer"}`)
-	req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, h.front.url+"/api/portal/addons/events", nil)
+	send(`{"do":"front","mode":"buffer"}`)
+	req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, h.ingress.url+"/api/portal/addons/events", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -304,16 +304,16 @@ func TestPageControl(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := ask(`{"do":"cut"}`); got["cut"] != 1.0 {
+	if got := send(`{"do":"cut"}`); got["cut"] != 1.0 {
 		t.Errorf("%v", got)
 	}
 	// What was on its way may come, and then no more: a stream that goes on would have the test's context end here.
 	if _, err := io.Copy(io.Discard, lines); err == nil || h.ctx.Err() != nil {
 		t.Errorf("the stream goes on, or ends as if it were whole: %v", err)
 	}
-	ask(`{"do":"front","mode":"away"}`)
-	if _, err := http.Get(h.front.url + pagePath); err == nil { //nolint:noctx,bodyclose // there is no answer
+	send(`{"do":"front","mode":"away"}`)
+	if _, err := http.Get(h.ingress.url + pagePath); err == nil { //nolint:noctx,bodyclose // there is no answer
 		t.Error("the front answers while it is away")
 	}
-	ask(`{"do":"front","mode":"pass"}`)
+	send(`{"do":"front","mode":"pass"}`)
 }

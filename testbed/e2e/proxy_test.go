@@ -13,14 +13,14 @@ import (
 )
 
 // call sends a request with a bearer, none when it is empty, and answers status, header and body.
-func (h *house) call(bearer, method, path string) (int, http.Header, string) {
+func (h *harness) call(accessToken, method, path string) (int, http.Header, string) {
 	h.Helper()
 	req, err := http.NewRequestWithContext(h.ctx, method, h.URL+path, nil)
 	if err != nil {
 		h.Fatal(err)
 	}
-	if bearer != "" {
-		req.Header.Set("Authorization", "Bearer "+bearer)
+	if accessToken != "" {
+		req.Header.Set("Authorization", "Bearer "+accessToken)
 	}
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
@@ -31,12 +31,12 @@ func (h *house) call(bearer, method, path string) (int, http.Header, string) {
 	if err != nil {
 		h.Fatal(err)
 	}
-	h.note(string(body))
+	h.record(string(body))
 	return resp.StatusCode, resp.Header, string(body)
 }
 
 // bearer is a token of a user as the provider gives it to a client.
-func (h *house) bearer(user, client string) string {
+func (h *harness) bearer(user, client string) string {
 	h.Helper()
 	token, err := bed.Token(user, client)
 	if err != nil {
@@ -45,10 +45,10 @@ func (h *house) bearer(user, client string) string {
 	return token
 }
 
-// machine signs the client ci in, by the grant that machines use.
-func (h *provided) machine() string {
+// clientCredentialsToken signs the client ci in, by the grant that machines use.
+func (h *oidcHarness) clientCredentialsToken() string {
 	h.Helper()
-	_, doc := h.post(h.provider.Issuer(), "ci", oidc.CISecret, url.Values{"grant_type": {"client_credentials"}})
+	_, doc := h.requestToken(h.provider.Issuer(), "ci", oidc.CISecret, url.Values{"grant_type": {"client_credentials"}})
 	token, _ := doc["access_token"].(string)
 	if token == "" {
 		h.Fatalf("no token for ci: %v", doc)
@@ -56,13 +56,13 @@ func (h *provided) machine() string {
 	return token
 }
 
-// post calls an issuer's token endpoint as a confidential client.
-func (h *house) post(issuer, client, secret string, form url.Values) (int, map[string]any) {
+// requestToken calls an issuer's token endpoint as a confidential client.
+func (h *harness) requestToken(issuer, client, secret string, form url.Values) (int, map[string]any) {
 	h.Helper()
 	var provider struct {
 		Token string `json:"token_endpoint"`
 	}
-	if err := json.Unmarshal(read(h, issuer+"/.well-known/openid-configuration", ""), &provider); err != nil {
+	if err := json.Unmarshal(httpGet(h, issuer+"/.well-known/openid-configuration", ""), &provider); err != nil {
 		h.Fatal(err)
 	}
 	req, err := http.NewRequestWithContext(h.ctx, http.MethodPost, provider.Token, strings.NewReader(form.Encode()))
@@ -83,13 +83,13 @@ func (h *house) post(issuer, client, secret string, form url.Values) (int, map[s
 	return resp.StatusCode, doc
 }
 
-func TestAnAddonIsReachedThroughThePortal(t *testing.T) {
-	h := newHouse(t)
+func TestProxy_ReachesAddon(t *testing.T) {
+	h := newHarness(t)
 	h.login()
 	if status, _, _ := h.call(h.bearer("admin", "zae"), http.MethodGet, "/api/portal/apps/example/api/setup"); status != http.StatusNotFound {
 		t.Errorf("an addon that is not there: %d", status)
 	}
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 	// Whoever is signed in, through whatever client, is passed on.
 	for _, who := range [][2]string{{"admin", "zae"}, {"viewer", "zaentrum-web"}, {"viewer", "media-player"}, {"", "ci"}} {
 		status, header, body := h.call(h.bearer(who[0], who[1]), http.MethodGet, "/api/portal/apps/example/api/setup")
@@ -120,20 +120,20 @@ func TestAnAddonIsReachedThroughThePortal(t *testing.T) {
 	})
 }
 
-func TestWhoIsBelieved(t *testing.T) {
+func TestAPI_ValidatesTokens(t *testing.T) {
 	// A provider of its own, as a new key of the shared one is not believed at once by the APIs of other tests.
-	h := openProvided(t, oidc.Options{}, "--service-accounts", "ci")
+	h := newOIDCHarness(t, oidc.Options{}, "--service-accounts", "ci")
 	const path = "/api/portal/addons"
 	// Tokens are made right before they are sent, as some are about time.
-	made := func(token string, err error) string {
+	must := func(token string, err error) string {
 		t.Helper()
 		if err != nil {
 			t.Fatal(err)
 		}
 		return token
 	}
-	through := func(user, client string) func() string {
-		return func() string { return made(h.provider.Token(user, client)) }
+	tokenFor := func(user, client string) func() string {
+		return func() string { return must(h.provider.Token(user, client)) }
 	}
 	claims := func(change func(map[string]any)) func() string {
 		return func() string {
@@ -142,7 +142,7 @@ func TestWhoIsBelieved(t *testing.T) {
 				t.Fatal(err)
 			}
 			change(c)
-			return made(h.provider.Sign(c))
+			return must(h.provider.Sign(c))
 		}
 	}
 	ago := func(d time.Duration) int64 { return time.Now().Add(-d).Unix() }
@@ -150,11 +150,11 @@ func TestWhoIsBelieved(t *testing.T) {
 		token  func() string
 		status int
 	}{
-		"an admin through zae":                 {through("admin", "zae"), 200},
-		"an admin through the portal":          {through("admin", "zaentrum-web"), 200},
-		"an admin through the player":          {through("admin", "media-player"), 403},
-		"a viewer":                             {through("viewer", "zae"), 403},
-		"a machine, by its own grant":          {h.machine, 200},
+		"an admin through zae":                 {tokenFor("admin", "zae"), 200},
+		"an admin through the portal":          {tokenFor("admin", "zaentrum-web"), 200},
+		"an admin through the player":          {tokenFor("admin", "media-player"), 403},
+		"a viewer":                             {tokenFor("viewer", "zae"), 403},
+		"a machine, by its own grant":          {h.clientCredentialsToken, 200},
 		"client_id in place of azp":            {claims(func(c map[string]any) { delete(c, "azp"); c["client_id"] = "zae" }), 200},
 		"neither":                              {claims(func(c map[string]any) { delete(c, "azp"); delete(c, "client_id") }), 403},
 		"just expired, for clocks that differ": {claims(func(c map[string]any) { c["exp"] = ago(5 * time.Second) }), 200},
@@ -172,12 +172,12 @@ func TestWhoIsBelieved(t *testing.T) {
 			t.Errorf("%s: %d %q %s", name, status, challenge, body)
 		}
 	}
-	before := through("admin", "zae")()
+	before := tokenFor("admin", "zae")()
 	// A key that is new counts as soon as the issuer may be asked again.
 	if err := h.provider.RotateKey(); err != nil {
 		t.Fatal(err)
 	}
-	fresh := through("admin", "zae")()
+	fresh := tokenFor("admin", "zae")()
 	h.eventually("the new key counts", func() bool {
 		status, _, _ := h.call(fresh, http.MethodGet, path)
 		return status == http.StatusOK

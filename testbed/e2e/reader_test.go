@@ -67,7 +67,7 @@ func (r objectReader) jsonPath(ctx context.Context, namespace, object, path stri
 }
 
 // get returns a field of an object in the test's namespace, by JSONPath.
-func (h *house) get(object, path string) string {
+func (h *harness) get(object, path string) string {
 	h.Helper()
 	value, err := reader().jsonPath(h.ctx, h.Namespace, object, path)
 	if err != nil {

@@ -25,10 +25,10 @@ func TestUpgradeFromRelease(t *testing.T) {
 		}
 	}
 	use(released)
-	h := openHouse(t, opening{binary: link, manifests: filepath.Join(checkout, "deploy"), args: []string{"--resync", "500ms"}})
+	h := newHarnessWith(t, options{binary: link, manifests: filepath.Join(checkout, "deploy"), operatorArgs: []string{"--resync", "500ms"}})
 	h.login()
-	h.zae(0, h.add("--yes", "--wait")...)
-	h.jobIs("example", "example-migrate Complete")
+	h.zae(0, h.addArgs("--yes", "--wait")...)
+	h.waitJob("example", "example-migrate Complete")
 	// The release passed whole numbers to templates as integers, where Helm passes floats.
 	h.push("integers", "1.0.0", map[string]string{
 		"values.yaml":            "count: 3\nsize: 10737418240\n",
@@ -37,7 +37,7 @@ func TestUpgradeFromRelease(t *testing.T) {
 			`data: {mark: '{{ printf "%d" .Values.count }} {{ gt .Values.count 1 }} {{ .Values.size }}'}`,
 	})
 	h.zae(0, "addon", "add", h.ref("integers"), "--version", "1.0.0", "--yes")
-	h.phase("integers", "Ready")
+	h.waitPhase("integers", "Ready")
 
 	snapshot := func() string {
 		var out []string
@@ -49,7 +49,7 @@ func TestUpgradeFromRelease(t *testing.T) {
 		}
 		return strings.Join(out, "\n")
 	}
-	h.atRest(4)
+	h.waitIdle(4)
 	before := snapshot()
 
 	use(zae)
@@ -62,9 +62,9 @@ func TestUpgradeFromRelease(t *testing.T) {
 		}
 	}
 	h.eventually("the new operator has reconciled", func() bool { return h.reconciles() >= 10 })
-	h.atRest(4)
-	h.phase("example", "Ready")
-	h.phase("integers", "Ready")
+	h.waitIdle(4)
+	h.waitPhase("example", "Ready")
+	h.waitPhase("integers", "Ready")
 	if after := snapshot(); after != before {
 		t.Errorf("the new operator changed objects:\nbefore:\n%s\nafter:\n%s", before, after)
 	}
@@ -81,5 +81,5 @@ func TestUpgradeFromRelease(t *testing.T) {
 		h.zae(0, strings.Fields(command)...)
 	}
 	h.zae(3, "addon", "status", "example")
-	h.zae(0, h.add("--yes", "--wait")...)
+	h.zae(0, h.addArgs("--yes", "--wait")...)
 }

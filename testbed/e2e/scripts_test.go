@@ -26,10 +26,10 @@ import (
 
 var update = flag.Bool("update", false, "write the expected output of sessions anew")
 
-// TestSessions runs sessions of the command line as scripts, each against an operator and an API of its own, and searches
+// TestScripts runs sessions of the command line as scripts, each against an operator and an API of its own, and searches
 // everything for the secret value that they gave. What a session shows is compared as it was, but for what differs from run
 // to run: addresses, digests, times, and the ends of names that are drawn by lot.
-func TestSessions(t *testing.T) {
+func TestScripts(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob("testdata/script/*.txtar")
 	if err != nil || len(files) < 8 {
@@ -38,11 +38,11 @@ func TestSessions(t *testing.T) {
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txtar"), func(t *testing.T) {
 			// testscript lets other tests run before the script does.
-			h := openHouse(t, opening{within: 25 * time.Minute})
+			h := newHarnessWith(t, options{timeout: 25 * time.Minute})
 			testscript.Run(t, testscript.Params{
 				Files: []string{file}, RequireUniqueNames: true, UpdateScripts: *update,
 				Setup: func(e *testscript.Env) error {
-					e.Values[houseKey] = h
+					e.Values[harnessKey] = h
 					for _, v := range h.Env() {
 						name, value, _ := strings.Cut(v, "=")
 						e.Setenv(name, value)
@@ -53,20 +53,20 @@ func TestSessions(t *testing.T) {
 					return nil
 				},
 				Cmds: map[string]func(*testscript.TestScript, bool, []string){
-					"zae": sessionZae, "term": sessionTerm, "login": sessionLogin, "chart": sessionChart, "kubectl": sessionKubectl,
-					"phase": sessionPhase, "bearer": sessionBearer, "kept": sessionKept,
+					"zae": cmdZae, "term": cmdTerm, "login": cmdLogin, "chart": cmdChart, "kubectl": cmdKubectl,
+					"phase": sessionPhase, "bearer": cmdToken, "kept": cmdSecretName,
 				},
 			})
 		})
 	}
 }
 
-const houseKey = "house"
+const harnessKey = "house"
 
-func houseOf(ts *testscript.TestScript) *house { return ts.Value(houseKey).(*house) }
+func harnessOf(ts *testscript.TestScript) *harness { return ts.Value(harnessKey).(*harness) }
 
-// sessionEnv are the variables of a script that the command line gets.
-func sessionEnv(ts *testscript.TestScript) []string {
+// scriptEnv are the variables of a script that the command line gets.
+func scriptEnv(ts *testscript.TestScript) []string {
 	var out []string
 	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "PATH", "LANG", "TERM", "NO_COLOR", "ZAE_URL", "ZAE_TOKEN", "DATABASE_URL"} {
 		if v := ts.Getenv(name); v != "" {
@@ -76,8 +76,8 @@ func sessionEnv(ts *testscript.TestScript) []string {
 	return out
 }
 
-// varying is what differs from run to run, and what stands for it.
-var varying = []struct {
+// placeholders is what differs from run to run, and what stands for it.
+var placeholders = []struct {
 	what *regexp.Regexp
 	is   string
 }{
@@ -88,36 +88,36 @@ var varying = []struct {
 	{regexp.MustCompile(` after (\d+h)?(\d+m)?\d+(\.\d+)?s`), " after A WHILE"},
 }
 
-// plain is what a program wrote, without what differs from run to run.
-func (h *house) plain(text string) string {
+// normalize is what a program wrote, without what differs from run to run.
+func (h *harness) normalize(text string) string {
 	text = strings.NewReplacer(bed.Registry, "REGISTRY", h.URL, "URL", h.Namespace, "NAMESPACE").Replace(text)
-	for _, v := range varying {
+	for _, v := range placeholders {
 		text = v.what.ReplaceAllString(text, v.is)
 	}
 	return text
 }
 
-// kept is what a program writes, as it comes.
-type kept struct {
+// syncBuffer is what a program writes, as it comes.
+type syncBuffer struct {
 	mu  sync.Mutex
 	buf bytes.Buffer
 }
 
-func (k *kept) Write(p []byte) (int, error) {
+func (k *syncBuffer) Write(p []byte) (int, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.buf.Write(p)
 }
 
-func (k *kept) String() string {
+func (k *syncBuffer) String() string {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.buf.String()
 }
 
-// shown waits until a text was written.
-func (k *kept) shown(text string, from int) (int, bool) {
-	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
+// waitFor waits until a text was written.
+func (k *syncBuffer) waitFor(text string, from int) (int, bool) {
+	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
 		all := k.String()
 		if at := strings.Index(all[min(from, len(all)):], text); at >= 0 {
 			return from + at + len(text), true
@@ -131,16 +131,16 @@ var signals = map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.S
 // zae [-in FILE] [-without TEXT] [-signal INT|TERM@[>]TEXT] STATUS ARG… runs the command line without a terminal, as a script
 // does. The signal is sent once it has written the text to its standard error, or with > to its standard output. With -without
 // it is run again until its standard output is without a text that passes by itself.
-func sessionZae(ts *testscript.TestScript, neg bool, args []string) {
-	h := houseOf(ts)
+func cmdZae(ts *testscript.TestScript, neg bool, args []string) {
+	h := harnessOf(ts)
 	var stdin []byte
-	var sig, at, passing string
+	var sig, at, transient string
 	for len(args) > 1 && strings.HasPrefix(args[0], "-") {
 		switch args[0] {
 		case "-in":
 			stdin = []byte(ts.ReadFile(args[1]))
 		case "-without":
-			passing = args[1]
+			transient = args[1]
 		case "-signal":
 			sig, at, _ = strings.Cut(args[1], "@")
 		default:
@@ -151,10 +151,10 @@ func sessionZae(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 2 {
 		ts.Fatalf("usage: zae [-in FILE] [-without TEXT] [-signal INT|TERM@TEXT] STATUS ARG…")
 	}
-	run := func() (stdout, stderr *kept, err error) {
-		stdout, stderr = &kept{}, &kept{}
+	run := func() (stdout, stderr *syncBuffer, err error) {
+		stdout, stderr = &syncBuffer{}, &syncBuffer{}
 		cmd := exec.CommandContext(h.ctx, h.Binary(), args[1:]...)
-		cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = ts.MkAbs("."), sessionEnv(ts), stdout, stderr
+		cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = ts.MkAbs("."), scriptEnv(ts), stdout, stderr
 		if stdin != nil {
 			cmd.Stdin = bytes.NewReader(stdin)
 		}
@@ -164,7 +164,7 @@ func sessionZae(ts *testscript.TestScript, neg bool, args []string) {
 			if after, onStdout := strings.CutPrefix(at, ">"); onStdout {
 				out, text = stdout, after
 			}
-			if _, ok := out.shown(text, 0); !ok {
+			if _, ok := out.waitFor(text, 0); !ok {
 				_ = cmd.Process.Kill()
 				_ = cmd.Wait()
 				ts.Fatalf("%q was not written, but\n%s", text, stderr.String())
@@ -172,20 +172,20 @@ func sessionZae(ts *testscript.TestScript, neg bool, args []string) {
 			ts.Check(cmd.Process.Signal(signals[sig]))
 		}
 		err = cmd.Wait()
-		h.note(stdout.String(), stderr.String())
+		h.record(stdout.String(), stderr.String())
 		return stdout, stderr, err
 	}
 	stdout, stderr, err := run()
-	for deadline := time.Now().Add(patience); passing != "" && strings.Contains(stdout.String(), passing) && time.Now().Before(deadline); {
+	for deadline := time.Now().Add(waitTimeout); transient != "" && strings.Contains(stdout.String(), transient) && time.Now().Before(deadline); {
 		time.Sleep(200 * time.Millisecond)
 		stdout, stderr, err = run()
 	}
-	_, _ = io.WriteString(ts.Stdout(), h.plain(stdout.String()))
-	_, _ = io.WriteString(ts.Stderr(), h.plain(stderr.String()))
-	exitsWith(ts, err, args[0])
+	_, _ = io.WriteString(ts.Stdout(), h.normalize(stdout.String()))
+	_, _ = io.WriteString(ts.Stderr(), h.normalize(stderr.String()))
+	checkExit(ts, err, args[0])
 }
 
-func exitsWith(ts *testscript.TestScript, err error, want string) {
+func checkExit(ts *testscript.TestScript, err error, want string) {
 	got := 0
 	var exit *exec.ExitError
 	switch {
@@ -201,17 +201,17 @@ func exitsWith(ts *testscript.TestScript, err error, want string) {
 
 // term STATUS DIALOGUE ARG… runs the command line on a terminal, but for its standard output, which is a pipe. The dialogue
 // has lines "expect TEXT", "type TEXT", "signal INT|TERM", and "patch NAME JSON": a change that somebody else makes meanwhile.
-func sessionTerm(ts *testscript.TestScript, neg bool, args []string) {
-	h := houseOf(ts)
+func cmdTerm(ts *testscript.TestScript, neg bool, args []string) {
+	h := harnessOf(ts)
 	if neg || len(args) < 3 {
 		ts.Fatalf("usage: term STATUS DIALOGUE ARG…")
 	}
-	master, slave, err := terminal()
+	master, slave, err := openPTY()
 	ts.Check(err)
 	defer func() { _ = master.Close() }()
 	cmd := exec.CommandContext(h.ctx, h.Binary(), args[2:]...)
-	var stdout, screen kept
-	cmd.Dir, cmd.Env = ts.MkAbs("."), sessionEnv(ts)
+	var stdout, screen syncBuffer
+	cmd.Dir, cmd.Env = ts.MkAbs("."), scriptEnv(ts)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = slave, &stdout, slave
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true, Ctty: 0}
 	ts.Check(cmd.Start())
@@ -221,27 +221,27 @@ func sessionTerm(ts *testscript.TestScript, neg bool, args []string) {
 		defer close(done)
 		_, _ = io.Copy(&screen, master) // ends with an error once the program has closed its side
 	}()
-	problem := h.follow(&screen, master, cmd.Process, ts.ReadFile(args[1]))
+	problem := h.runDialogue(&screen, master, cmd.Process, ts.ReadFile(args[1]))
 	if problem != nil {
 		_ = cmd.Process.Kill()
 	}
 	err = cmd.Wait()
 	<-done
-	h.note(stdout.String(), screen.String())
-	_, _ = io.WriteString(ts.Stdout(), h.plain(stdout.String()))
-	_, _ = io.WriteString(ts.Stderr(), h.plain(strings.ReplaceAll(screen.String(), "\r\n", "\n")))
+	h.record(stdout.String(), screen.String())
+	_, _ = io.WriteString(ts.Stdout(), h.normalize(stdout.String()))
+	_, _ = io.WriteString(ts.Stderr(), h.normalize(strings.ReplaceAll(screen.String(), "\r\n", "\n")))
 	ts.Check(problem)
-	exitsWith(ts, err, args[0])
+	checkExit(ts, err, args[0])
 }
 
-// follow plays the person.
-func (h *house) follow(screen *kept, keyboard io.Writer, p *os.Process, dialogue string) error {
+// runDialogue plays the person.
+func (h *harness) runDialogue(screen *syncBuffer, keyboard io.Writer, p *os.Process, dialogue string) error {
 	from := 0
 	for line := range strings.Lines(dialogue) {
 		verb, what, _ := strings.Cut(strings.TrimRight(line, "\n"), " ")
 		switch verb {
 		case "expect":
-			at, ok := screen.shown(what, from)
+			at, ok := screen.waitFor(what, from)
 			if !ok {
 				return fmt.Errorf("%q was not shown, but\n%s", what, screen.String())
 			}
@@ -269,8 +269,8 @@ func (h *house) follow(screen *kept, keyboard io.Writer, p *os.Process, dialogue
 	return nil
 }
 
-// terminal makes a pseudo-terminal.
-func terminal() (master, slave *os.File, err error) {
+// openPTY makes a pseudo-terminal.
+func openPTY() (master, slave *os.File, err error) {
 	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC, 0)
 	if err != nil {
 		return nil, nil, err
@@ -294,19 +294,19 @@ func terminal() (master, slave *os.File, err error) {
 }
 
 // login signs the admin in.
-func sessionLogin(ts *testscript.TestScript, _ bool, _ []string) {
-	h := houseOf(ts)
+func cmdLogin(ts *testscript.TestScript, _ bool, _ []string) {
+	h := harnessOf(ts)
 	r, err := h.Login(h.ctx, "admin", nil)
 	ts.Check(err)
-	h.note(r.Stdout, r.Stderr)
+	h.record(r.Stdout, r.Stderr)
 	if r.Exit != 0 {
 		ts.Fatalf("%s", r)
 	}
 }
 
 // chart NAME VERSION DIR publishes a chart.
-func sessionChart(ts *testscript.TestScript, _ bool, args []string) {
-	h := houseOf(ts)
+func cmdChart(ts *testscript.TestScript, _ bool, args []string) {
+	h := harnessOf(ts)
 	archive, err := registry.Package(ts.MkAbs(args[2]))
 	ts.Check(err)
 	_, err = registry.Push(h.ctx, bed.Registry+"/charts/"+args[0]+":"+args[1], archive)
@@ -314,19 +314,19 @@ func sessionChart(ts *testscript.TestScript, _ bool, args []string) {
 }
 
 // kubectl ARG… is what a cluster-admin sees.
-func sessionKubectl(ts *testscript.TestScript, _ bool, args []string) {
-	h := houseOf(ts)
+func cmdKubectl(ts *testscript.TestScript, _ bool, args []string) {
+	h := harnessOf(ts)
 	out, err := h.Kubectl(h.ctx, "", args...)
 	ts.Check(err)
 	if out != "" && !strings.HasSuffix(out, "\n") {
 		out += "\n"
 	}
-	_, _ = io.WriteString(ts.Stdout(), h.plain(out))
+	_, _ = io.WriteString(ts.Stdout(), h.normalize(out))
 }
 
 // kept VAR NAME sets a variable to the name of the Secret that an addon reads its first secret input from.
-func sessionKept(ts *testscript.TestScript, _ bool, args []string) {
-	h := houseOf(ts)
+func cmdSecretName(ts *testscript.TestScript, _ bool, args []string) {
+	h := harnessOf(ts)
 	out, err := h.Kubectl(h.ctx, "", "get", "zaddon", args[1], "-o", "jsonpath={.spec.valuesFrom[0].name}")
 	ts.Check(err)
 	ts.Setenv(args[0], out)
@@ -334,9 +334,9 @@ func sessionKept(ts *testscript.TestScript, _ bool, args []string) {
 
 // phase NAME PHASE waits for a phase of the addon's current generation.
 func sessionPhase(ts *testscript.TestScript, _ bool, args []string) {
-	h := houseOf(ts)
+	h := harnessOf(ts)
 	got := ""
-	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(100 * time.Millisecond) {
+	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); time.Sleep(100 * time.Millisecond) {
 		out, err := reader().jsonPath(h.ctx, h.Namespace, "zaddon/"+args[0], ".metadata.generation} {.status.observedGeneration} {.status.phase")
 		ts.Check(err)
 		got = out
@@ -348,7 +348,7 @@ func sessionPhase(ts *testscript.TestScript, _ bool, args []string) {
 }
 
 // bearer USER sets ZAE_TOKEN to a token of the user.
-func sessionBearer(ts *testscript.TestScript, _ bool, args []string) {
+func cmdToken(ts *testscript.TestScript, _ bool, args []string) {
 	token, err := bed.Token(args[0], "zae")
 	ts.Check(err)
 	ts.Setenv("ZAE_TOKEN", token)

@@ -85,7 +85,7 @@ func (c Client) serviceAccount() User {
 	return User{Name: name, Subject: subject(name), Roles: c.Roles}
 }
 
-func (c Client) may(g zoidc.GrantType) bool { return slices.Contains(c.Grants, g) }
+func (c Client) allows(g zoidc.GrantType) bool { return slices.Contains(c.Grants, g) }
 
 // libraryClient is a Client as the library's checks want it.
 type libraryClient struct{ c Client }

@@ -41,15 +41,15 @@ const (
 // maxForm is the size of a request, in bytes, that is read.
 const maxForm = 1 << 20
 
-// note is what the log says about a request beside its path: never anything that was sent, unless it is known.
-type note struct {
+// logEntry is what the log says about a request beside its path: never anything that was sent, unless it is known.
+type logEntry struct {
 	client, grant, user string
 	err                 error
 }
 
 func (p *Provider) handler() http.Handler {
 	mux := http.NewServeMux()
-	for pattern, h := range map[string]func(http.ResponseWriter, *http.Request) note{
+	for pattern, h := range map[string]func(http.ResponseWriter, *http.Request) logEntry{
 		"GET " + zoidc.DiscoveryEndpoint: p.discovery,
 		"GET " + keysPath:                p.jwks,
 		authorizePath:                    p.authorize,
@@ -57,7 +57,7 @@ func (p *Provider) handler() http.Handler {
 		"POST " + loginPath:              p.login,
 		"POST " + deviceAuthPath:         p.deviceAuthorization,
 		"GET " + devicePath:              p.devicePage,
-		"POST " + devicePath:             p.deviceAnswer,
+		"POST " + devicePath:             p.deviceDecision,
 		"POST " + tokenPath:              p.token,
 		userinfoPath:                     p.userinfo,
 		"POST " + revokePath:             p.revoke,
@@ -73,7 +73,7 @@ func (p *Provider) handler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cache-Control", "no-store")
 		w.Header().Set("Vary", "Origin")
-		if origin := r.Header.Get("Origin"); p.webOrigin(origin) {
+		if origin := r.Header.Get("Origin"); p.allowedOrigin(origin) {
 			w.Header().Set("Access-Control-Allow-Origin", origin)
 		}
 		if r.Method == http.MethodOptions {
@@ -86,8 +86,8 @@ func (p *Provider) handler() http.Handler {
 	})
 }
 
-// webOrigin tells whether pages of an origin may read what is answered: those to which a client may send people back.
-func (p *Provider) webOrigin(origin string) bool {
+// allowedOrigin tells whether pages of an origin may read what is answered: those to which a client may send people back.
+func (p *Provider) allowedOrigin(origin string) bool {
 	if u, err := url.Parse(origin); err != nil || u.Host == "" || u.Path != "" {
 		return false
 	}
@@ -99,7 +99,7 @@ func (p *Provider) webOrigin(origin string) bool {
 	return false
 }
 
-func (p *Provider) log(r *http.Request, n note) {
+func (p *Provider) log(r *http.Request, n logEntry) {
 	line := p.o.Now().UTC().Format(time.RFC3339) + " " + r.Method + " " + r.URL.Path
 	for _, f := range [][2]string{{"client", n.client}, {"grant", n.grant}, {"user", n.user}} {
 		if f[1] != "" {
@@ -117,7 +117,7 @@ func (p *Provider) log(r *http.Request, n note) {
 	fmt.Fprintln(p.o.Log, line)
 }
 
-func (p *Provider) discovery(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) discovery(w http.ResponseWriter, r *http.Request) logEntry {
 	writeJSON(w, http.StatusOK, &zoidc.DiscoveryConfiguration{
 		Issuer:                                    p.issuer,
 		AuthorizationEndpoint:                     p.issuer + authorizePath,
@@ -140,32 +140,32 @@ func (p *Provider) discovery(w http.ResponseWriter, r *http.Request) note {
 		CodeChallengeMethodsSupported:             []zoidc.CodeChallengeMethod{zoidc.CodeChallengeMethodS256},
 		ClaimsSupported:                           []string{"iss", "sub", "aud", "exp", "iat", "auth_time", "nonce", "azp", "sid", "preferred_username", "name", "email", "email_verified"},
 	})
-	return note{}
+	return logEntry{}
 }
 
-func (p *Provider) jwks(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) jwks(w http.ResponseWriter, r *http.Request) logEntry {
 	writeJSON(w, http.StatusOK, p.publicKeys())
-	return note{}
+	return logEntry{}
 }
 
 // authorize checks an authorization request and sends the person to the login page.
-func (p *Provider) authorize(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) authorize(w http.ResponseWriter, r *http.Request) logEntry {
 	req, err := op.ParseAuthorizeRequest(r, p.decoder)
 	if err != nil {
-		return p.page(w, http.StatusBadRequest, "Sign in", "The request cannot be read.", note{err: err})
+		return p.page(w, http.StatusBadRequest, "Sign in", "The request cannot be read.", logEntry{err: err})
 	}
 	c, ok := p.clients[req.ClientID]
 	if !ok {
-		return p.page(w, http.StatusBadRequest, "Sign in", "There is no such client.", note{err: zoidc.ErrInvalidClient()})
+		return p.page(w, http.StatusBadRequest, "Sign in", "There is no such client.", logEntry{err: zoidc.ErrInvalidClient()})
 	}
-	n := note{client: c.ID}
+	n := logEntry{client: c.ID}
 	if err := checkRedirect(c, req.RedirectURI); err != nil {
 		n.err = err
 		return p.page(w, http.StatusBadRequest, "Sign in", "The client may not send you there.", n)
 	}
 	if err := checkAuthorize(c, req); err != nil {
 		n.err = err
-		http.Redirect(w, r, p.back(req, url.Values{
+		http.Redirect(w, r, p.redirectURL(req, url.Values{
 			"error": {string(err.ErrorType)}, "error_description": {err.Description},
 		}), http.StatusFound)
 		return n
@@ -192,7 +192,7 @@ func checkAuthorize(c Client, req *zoidc.AuthRequest) *zoidc.Error {
 	switch {
 	case req.ResponseType != zoidc.ResponseTypeCode:
 		return &zoidc.Error{ErrorType: "unsupported_response_type", Description: "only code"}
-	case !c.may(zoidc.GrantTypeCode):
+	case !c.allows(zoidc.GrantTypeCode):
 		return zoidc.ErrUnauthorizedClient().WithDescription("the client may not use the code flow")
 	case req.RequestParam != "":
 		return zoidc.ErrRequestNotSupported()
@@ -208,11 +208,11 @@ func checkAuthorize(c Client, req *zoidc.AuthRequest) *zoidc.Error {
 	return nil
 }
 
-// back is the client's redirect URI with an answer.
-func (p *Provider) back(req *zoidc.AuthRequest, answer url.Values) string {
-	answer.Set("iss", p.issuer) // RFC 9207
+// redirectURL is the client's redirect URI with an answer.
+func (p *Provider) redirectURL(req *zoidc.AuthRequest, response url.Values) string {
+	response.Set("iss", p.issuer) // RFC 9207
 	if req.State != "" {
-		answer.Set("state", req.State)
+		response.Set("state", req.State)
 	}
 	u, err := url.Parse(req.RedirectURI)
 	if err != nil {
@@ -220,10 +220,10 @@ func (p *Provider) back(req *zoidc.AuthRequest, answer url.Values) string {
 	}
 	if req.ResponseMode == zoidc.ResponseModeFragment {
 		u.Fragment = ""
-		return u.String() + "#" + answer.Encode()
+		return u.String() + "#" + response.Encode()
 	}
 	q := u.Query()
-	for k, v := range answer {
+	for k, v := range response {
 		q[k] = v
 	}
 	u.RawQuery = q.Encode()
@@ -231,27 +231,27 @@ func (p *Provider) back(req *zoidc.AuthRequest, answer url.Values) string {
 }
 
 // login is the form's answer: id and user.
-func (p *Provider) login(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) login(w http.ResponseWriter, r *http.Request) logEntry {
 	u, ok := p.users[r.PostFormValue("user")]
 	p.mu.Lock()
 	defer func() { p.mu.Unlock() }()
 	id := r.PostFormValue("id")
 	l := p.logins[id]
 	if l == nil || !ok {
-		return p.page(w, http.StatusBadRequest, "Sign in", "This sign-in is not known any more, or there is no such user.", note{err: errUserCode})
+		return p.page(w, http.StatusBadRequest, "Sign in", "This sign-in is not known any more, or there is no such user.", logEntry{err: errUserCode})
 	}
-	n := note{client: l.client.ID, user: u.Name}
+	n := logEntry{client: l.client.ID, user: u.Name}
 	delete(p.logins, id)
 	c := random()
 	p.codes[c] = &code{
-		session:  p.begin(l.client, u, l.request.Scopes, l.request.Nonce),
+		session:  p.newSession(l.client, u, l.request.Scopes, l.request.Nonce),
 		redirect: l.request.RedirectURI,
 		expires:  p.o.Now().Add(codeLifetime),
 	}
 	if l.request.CodeChallenge != "" {
 		p.codes[c].challenge = &zoidc.CodeChallenge{Challenge: l.request.CodeChallenge, Method: l.request.CodeChallengeMethod}
 	}
-	http.Redirect(w, r, p.back(l.request, url.Values{"code": {c}, "session_state": {p.codes[c].session.id}}), http.StatusFound)
+	http.Redirect(w, r, p.redirectURL(l.request, url.Values{"code": {c}, "session_state": {p.codes[c].session.id}}), http.StatusFound)
 	return n
 }
 
@@ -279,13 +279,13 @@ func (p *Provider) client(r *http.Request) (Client, *zoidc.Error) {
 }
 
 // deviceAuthorization begins the device grant; RFC 8628, with PKCE as Keycloak has it.
-func (p *Provider) deviceAuthorization(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) deviceAuthorization(w http.ResponseWriter, r *http.Request) logEntry {
 	c, oe := p.client(r)
 	if oe != nil {
-		return p.fail(w, note{err: oe})
+		return p.fail(w, logEntry{err: oe})
 	}
-	n := note{client: c.ID}
-	if !c.may(zoidc.GrantTypeDeviceCode) {
+	n := logEntry{client: c.ID}
+	if !c.allows(zoidc.GrantTypeDeviceCode) {
 		n.err = zoidc.ErrUnauthorizedClient().WithDescription("the client may not use the device grant")
 		return p.fail(w, n)
 	}
@@ -324,12 +324,12 @@ func (p *Provider) deviceAuthorization(w http.ResponseWriter, r *http.Request) n
 }
 
 // token is the token endpoint.
-func (p *Provider) token(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) token(w http.ResponseWriter, r *http.Request) logEntry {
 	c, oe := p.client(r)
 	if oe != nil {
-		return p.fail(w, note{err: oe})
+		return p.fail(w, logEntry{err: oe})
 	}
-	n := note{client: c.ID}
+	n := logEntry{client: c.ID}
 	grant := zoidc.GrantType(r.PostForm.Get("grant_type"))
 	exchange, ok := map[zoidc.GrantType]func(Client, url.Values) (*session, *zoidc.Error){
 		zoidc.GrantTypeCode:              p.exchangeCode,
@@ -342,15 +342,15 @@ func (p *Provider) token(w http.ResponseWriter, r *http.Request) note {
 		return p.fail(w, n)
 	}
 	n.grant = string(grant)
-	if !c.may(grant) {
+	if !c.allows(grant) {
 		n.err = zoidc.ErrUnauthorizedClient().WithDescription("the client may not use this grant")
 		return p.fail(w, n)
 	}
 	p.mu.Lock()
 	s, oe := exchange(c, r.PostForm)
-	var answer *zoidc.AccessTokenResponse
+	var response *zoidc.AccessTokenResponse
 	if oe == nil {
-		answer, oe = p.tokens(s, grant)
+		response, oe = p.tokens(s, grant)
 	}
 	p.mu.Unlock()
 	if oe != nil {
@@ -359,7 +359,7 @@ func (p *Provider) token(w http.ResponseWriter, r *http.Request) note {
 	}
 	n.user = s.user.Name
 	w.Header().Set("Pragma", "no-cache")
-	writeJSON(w, http.StatusOK, answer)
+	writeJSON(w, http.StatusOK, response)
 	return n
 }
 
@@ -369,27 +369,27 @@ func (p *Provider) tokens(s *session, grant zoidc.GrantType) (*zoidc.AccessToken
 	if err != nil {
 		return nil, zoidc.ErrServerError().WithParent(err)
 	}
-	answer := &zoidc.AccessTokenResponse{
+	response := &zoidc.AccessTokenResponse{
 		AccessToken: access,
 		TokenType:   zoidc.BearerToken,
 		ExpiresIn:   uint64(expires.Sub(p.o.Now()) / time.Second),
 		Scope:       s.scopes,
 	}
 	if grant == zoidc.GrantTypeClientCredentials {
-		return answer, nil
+		return response, nil
 	}
 	// As in Keycloak, whoever signs in gets a refresh token, offline_access or not.
-	if s.client.may(zoidc.GrantTypeRefreshToken) {
+	if s.client.allows(zoidc.GrantTypeRefreshToken) {
 		s.refresh, s.expires = random(), p.o.Now().Add(p.o.RefreshTokenLifetime)
 		p.refresh[s.refresh] = s
-		answer.RefreshToken = s.refresh
+		response.RefreshToken = s.refresh
 	}
 	if slices.Contains(s.scopes, zoidc.ScopeOpenID) {
-		if answer.IDToken, err = p.idToken(s, access); err != nil {
+		if response.IDToken, err = p.idToken(s, access); err != nil {
 			return nil, zoidc.ErrServerError().WithParent(err)
 		}
 	}
-	return answer, nil
+	return response, nil
 }
 
 func (p *Provider) exchangeCode(c Client, form url.Values) (*session, *zoidc.Error) {
@@ -458,14 +458,14 @@ func (p *Provider) exchangeDevice(c Client, form url.Values) (*session, *zoidc.E
 		return nil, zoidc.ErrAuthorizationPending()
 	}
 	delete(p.devices, deviceCode)
-	return p.begin(c, *d.user, d.scopes, ""), nil
+	return p.newSession(c, *d.user, d.scopes, ""), nil
 }
 
 func (p *Provider) exchangeCredentials(c Client, form url.Values) (*session, *zoidc.Error) {
 	if c.Secret == "" {
 		return nil, zoidc.ErrUnauthorizedClient().WithDescription("a public client has no service account")
 	}
-	return p.begin(c, c.serviceAccount(), strings.Fields(form.Get("scope")), ""), nil
+	return p.newSession(c, c.serviceAccount(), strings.Fields(form.Get("scope")), ""), nil
 }
 
 // checkVerifier compares what PKCE sent first with what it sends now.
@@ -481,20 +481,20 @@ func checkVerifier(challenge *zoidc.CodeChallenge, verifier string) *zoidc.Error
 	return nil
 }
 
-func (p *Provider) userinfo(w http.ResponseWriter, r *http.Request) note {
-	s, _, ok := p.sessionOf(bearer(r))
+func (p *Provider) userinfo(w http.ResponseWriter, r *http.Request) logEntry {
+	s, _, ok := p.sessionOf(bearerToken(r))
 	if !ok {
 		w.Header().Set("WWW-Authenticate", `Bearer error="invalid_token"`)
 		writeJSON(w, http.StatusUnauthorized, map[string]string{"error": "invalid_token"})
-		return note{err: errors.New("invalid token")}
+		return logEntry{err: errors.New("invalid token")}
 	}
 	claims := s.user.claims()
 	claims["realm_access"] = map[string]any{"roles": s.user.Roles}
 	writeJSON(w, http.StatusOK, claims)
-	return note{client: s.client.ID, user: s.user.Name}
+	return logEntry{client: s.client.ID, user: s.user.Name}
 }
 
-func bearer(r *http.Request) string {
+func bearerToken(r *http.Request) string {
 	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	if strings.EqualFold(scheme, "Bearer") {
 		return token
@@ -503,12 +503,12 @@ func bearer(r *http.Request) string {
 }
 
 // revoke ends the session of a refresh token, or one access token; RFC 7009.
-func (p *Provider) revoke(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) revoke(w http.ResponseWriter, r *http.Request) logEntry {
 	c, oe := p.client(r)
 	if oe != nil {
-		return p.fail(w, note{err: oe})
+		return p.fail(w, logEntry{err: oe})
 	}
-	n := note{client: c.ID}
+	n := logEntry{client: c.ID}
 	token := r.PostForm.Get("token")
 	access, claims, isAccess := p.sessionOf(token)
 	p.mu.Lock()
@@ -529,13 +529,13 @@ func (p *Provider) revoke(w http.ResponseWriter, r *http.Request) note {
 	return n
 }
 
-func (p *Provider) introspect(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) introspect(w http.ResponseWriter, r *http.Request) logEntry {
 	c, oe := p.client(r)
 	if oe == nil && c.Secret == "" {
 		oe = zoidc.ErrInvalidClient().WithDescription("only for confidential clients")
 	}
 	if oe != nil {
-		return p.fail(w, note{err: oe})
+		return p.fail(w, logEntry{err: oe})
 	}
 	_, claims, ok := p.sessionOf(r.PostForm.Get("token"))
 	if !ok {
@@ -543,12 +543,12 @@ func (p *Provider) introspect(w http.ResponseWriter, r *http.Request) note {
 	}
 	claims["active"] = ok
 	writeJSON(w, http.StatusOK, claims)
-	return note{client: c.ID}
+	return logEntry{client: c.ID}
 }
 
 // endSession is RP-initiated logout. It ends the session the ID token belongs to.
-func (p *Provider) endSession(w http.ResponseWriter, r *http.Request) note {
-	var n note
+func (p *Provider) endSession(w http.ResponseWriter, r *http.Request) logEntry {
+	var n logEntry
 	c, known := p.clients[r.FormValue("client_id")]
 	if claims, err := p.verify(r.FormValue("id_token_hint")); err == nil {
 		sid, _ := claims["sid"].(string)
@@ -580,20 +580,20 @@ func (p *Provider) endSession(w http.ResponseWriter, r *http.Request) note {
 }
 
 // testbedToken is for scripts that want to be somebody without a flow.
-func (p *Provider) testbedToken(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) testbedToken(w http.ResponseWriter, r *http.Request) logEntry {
 	user, client := r.PostFormValue("user"), r.PostFormValue("client")
 	token, err := p.Token(user, client)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
-		return note{err: err}
+		return logEntry{err: err}
 	}
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	fmt.Fprintln(w, token)
-	return note{client: client, user: user} // both are known, or there would be no token
+	return logEntry{client: client, user: user} // both are known, or there would be no token
 }
 
 // fail answers with an OAuth error.
-func (p *Provider) fail(w http.ResponseWriter, n note) note {
+func (p *Provider) fail(w http.ResponseWriter, n logEntry) logEntry {
 	status := http.StatusBadRequest
 	var oe *zoidc.Error
 	if !errors.As(n.err, &oe) {
@@ -618,7 +618,7 @@ func writeJSON(w http.ResponseWriter, status int, v any) {
 
 func scopeString(scopes []string) string { return strings.Join(scopes, " ") }
 
-// plainUserCode is a user code without what people get wrong.
-func plainUserCode(s string) string {
+// normalizeUserCode is a user code without what people get wrong.
+func normalizeUserCode(s string) string {
 	return strings.ToUpper(strings.NewReplacer("-", "", " ", "").Replace(s))
 }

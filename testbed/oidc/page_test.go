@@ -15,14 +15,14 @@ import (
 // page is the address of a page that signs people in as the client zaentrum-web.
 const page = "http://127.0.0.1:4712/portal/settings/addons"
 
-// answer is what a browser makes of an answer that it shows nothing of.
-type answer struct {
+// response is what a browser makes of an response that it shows nothing of.
+type response struct {
 	StatusCode int
 	Status     string
 	Header     http.Header
 }
 
-func (b *bench) send(t *testing.T, method, address string, header map[string]string, form url.Values) answer {
+func (b *fixture) send(t *testing.T, method, address string, header map[string]string, form url.Values) response {
 	t.Helper()
 	r, err := http.NewRequestWithContext(b.ctx, method, address, strings.NewReader(form.Encode()))
 	if err != nil {
@@ -45,14 +45,14 @@ func (b *bench) send(t *testing.T, method, address string, header map[string]str
 	if err := resp.Body.Close(); err != nil {
 		t.Error(err)
 	}
-	return answer{resp.StatusCode, resp.Status, resp.Header}
+	return response{resp.StatusCode, resp.Status, resp.Header}
 }
 
-func TestAPageOfAClientsOriginMayAskAndNoOther(t *testing.T) {
+func TestCORS_AllowsOnlyClientOrigins(t *testing.T) {
 	t.Parallel()
 	b := serve(t, oidc.Options{})
 	for _, path := range []string{"/.well-known/openid-configuration", "/keys", "/token", "/userinfo", "/revoke"} {
-		for origin, may := range map[string]bool{
+		for origin, allowed := range map[string]bool{
 			"http://127.0.0.1:4712": true, "http://localhost:8080": true, "https://zaentrum.localhost": true,
 			"https://evil.example.org": false, "http://127.0.0.1.example.org": false, "null": false,
 		} {
@@ -60,23 +60,23 @@ func TestAPageOfAClientsOriginMayAskAndNoOther(t *testing.T) {
 				"Origin": origin, "Access-Control-Request-Method": "POST", "Access-Control-Request-Headers": "authorization,content-type",
 			}, nil)
 			h := preflight.Header
-			if got := h.Get("Access-Control-Allow-Origin"); (got == origin) != may || preflight.StatusCode != http.StatusNoContent ||
+			if got := h.Get("Access-Control-Allow-Origin"); (got == origin) != allowed || preflight.StatusCode != http.StatusNoContent ||
 				!strings.Contains(h.Get("Access-Control-Allow-Headers"), "Authorization") || h.Get("Vary") != "Origin" {
 				t.Errorf("%s from %s: %s %v", path, origin, preflight.Status, h)
 			}
 		}
 	}
-	for origin, may := range map[string]bool{"http://127.0.0.1:4712": true, "https://evil.example.org": false} {
+	for origin, allowed := range map[string]bool{"http://127.0.0.1:4712": true, "https://evil.example.org": false} {
 		// What is refused must be readable too: that is how a page learns that its session has ended.
 		refused := b.send(t, http.MethodPost, b.Issuer()+"/token", map[string]string{"Origin": origin},
 			url.Values{"grant_type": {"refresh_token"}, "client_id": {"zaentrum-web"}, "refresh_token": {"none"}})
-		if got := refused.Header.Get("Access-Control-Allow-Origin"); (got == origin) != may || refused.StatusCode != http.StatusBadRequest {
+		if got := refused.Header.Get("Access-Control-Allow-Origin"); (got == origin) != allowed || refused.StatusCode != http.StatusBadRequest {
 			t.Errorf("from %s: %s %v", origin, refused.Status, refused.Header)
 		}
 	}
 }
 
-func TestAPageSignsInRenewsAndSignsOut(t *testing.T) {
+func TestWebClient_SessionLifecycle(t *testing.T) {
 	t.Parallel()
 	b := serve(t, oidc.Options{})
 	c := b.config("zaentrum-web", "profile")
@@ -91,7 +91,7 @@ func TestAPageSignsInRenewsAndSignsOut(t *testing.T) {
 	if id == "" {
 		id, _ = first.Extra("id_token").(string)
 	}
-	out := func(to string) answer {
+	out := func(to string) response {
 		return b.send(t, http.MethodGet, b.Issuer()+"/end_session?"+url.Values{
 			"id_token_hint": {id}, "post_logout_redirect_uri": {to}, "state": {"state-2"},
 		}.Encode(), nil, nil)
@@ -107,7 +107,7 @@ func TestAPageSignsInRenewsAndSignsOut(t *testing.T) {
 	wantError(t, "after signing out", err, "invalid_grant")
 }
 
-func TestTheSignInPageIsOneThatABrowserCanBeDrivenThrough(t *testing.T) {
+func TestLoginPage(t *testing.T) {
 	t.Parallel()
 	b := serve(t, oidc.Options{})
 	c := b.config("zaentrum-web")

@@ -47,37 +47,37 @@ func (p *Provider) render(w http.ResponseWriter, status int, name string, data a
 }
 
 // page shows a message.
-func (p *Provider) page(w http.ResponseWriter, status int, title, text string, n note) note {
+func (p *Provider) page(w http.ResponseWriter, status int, title, text string, n logEntry) logEntry {
 	p.render(w, status, "message", struct{ Title, Text string }{title, text})
 	return n
 }
 
 func (p *Provider) userNames() []string { return slices.Sorted(maps.Keys(p.users)) }
 
-func (p *Provider) loginPage(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) loginPage(w http.ResponseWriter, r *http.Request) logEntry {
 	id := r.FormValue("id")
 	p.mu.Lock()
 	l := p.logins[id]
 	p.mu.Unlock()
 	if l == nil {
-		return p.page(w, http.StatusNotFound, "Sign in", "This sign-in is not known any more.", note{})
+		return p.page(w, http.StatusNotFound, "Sign in", "This sign-in is not known any more.", logEntry{})
 	}
 	p.render(w, http.StatusOK, "login", struct {
 		ID, Client string
 		Users      []string
 	}{id, l.client.ID, p.userNames()})
-	return note{client: l.client.ID}
+	return logEntry{client: l.client.ID}
 }
 
-func (p *Provider) devicePage(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) devicePage(w http.ResponseWriter, r *http.Request) logEntry {
 	p.render(w, http.StatusOK, "device", struct {
 		Code  string
 		Users []string
 	}{r.FormValue("user_code"), p.userNames()})
-	return note{}
+	return logEntry{}
 }
 
-func (p *Provider) deviceAnswer(w http.ResponseWriter, r *http.Request) note {
+func (p *Provider) deviceDecision(w http.ResponseWriter, r *http.Request) logEntry {
 	userCode, user := r.PostFormValue("user_code"), r.PostFormValue("user")
 	var err error
 	text := "The device is connected. You can close this page."
@@ -89,7 +89,7 @@ func (p *Provider) deviceAnswer(w http.ResponseWriter, r *http.Request) note {
 		err = p.ApproveDevice(userCode, user)
 	}
 	if err != nil {
-		return p.page(w, http.StatusBadRequest, "Connect a device", "Nothing was connected: "+err.Error()+".", note{err: err})
+		return p.page(w, http.StatusBadRequest, "Connect a device", "Nothing was connected: "+err.Error()+".", logEntry{err: err})
 	}
-	return p.page(w, http.StatusOK, "Connect a device", text, note{user: user})
+	return p.page(w, http.StatusOK, "Connect a device", text, logEntry{user: user})
 }

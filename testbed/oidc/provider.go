@@ -216,7 +216,7 @@ func (p *Provider) Token(user, clientID string) (string, error) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	s := p.begin(c, u, []string{zoidc.ScopeOpenID, zoidc.ScopeProfile, zoidc.ScopeEmail}, "")
+	s := p.newSession(c, u, []string{zoidc.ScopeOpenID, zoidc.ScopeProfile, zoidc.ScopeEmail}, "")
 	token, _, err := p.accessToken(s)
 	return token, err
 }
@@ -255,30 +255,30 @@ func (p *Provider) ApproveDevice(userCode, user string) error {
 	if !ok {
 		return fmt.Errorf("no user %q", user)
 	}
-	return p.answerDevice(userCode, func(d *device) { d.user = &u })
+	return p.decideDevice(userCode, func(d *device) { d.user = &u })
 }
 
 // DenyDevice refuses the device that showed userCode.
 func (p *Provider) DenyDevice(userCode string) error {
-	return p.answerDevice(userCode, func(d *device) { d.denied = true })
+	return p.decideDevice(userCode, func(d *device) { d.denied = true })
 }
 
 var errUserCode = errors.New("this code is not known, was used or has expired")
 
-func (p *Provider) answerDevice(userCode string, answer func(*device)) error {
+func (p *Provider) decideDevice(userCode string, decide func(*device)) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, d := range p.devices {
-		if plainUserCode(d.userCode) == plainUserCode(userCode) && d.user == nil && !d.denied && p.o.Now().Before(d.expires) {
-			answer(d)
+		if normalizeUserCode(d.userCode) == normalizeUserCode(userCode) && d.user == nil && !d.denied && p.o.Now().Before(d.expires) {
+			decide(d)
 			return nil
 		}
 	}
 	return errUserCode
 }
 
-// begin makes a session. The caller holds mu.
-func (p *Provider) begin(c Client, u User, scopes []string, nonce string) *session {
+// newSession makes a session. The caller holds mu.
+func (p *Provider) newSession(c Client, u User, scopes []string, nonce string) *session {
 	s := &session{id: random(), client: c, user: u, scopes: scopes, nonce: nonce, authTime: p.o.Now()}
 	p.sessions[s.id] = s
 	return s

@@ -34,15 +34,15 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// bench is a provider with what a client needs to use it.
-type bench struct {
+// fixture is a provider with what a client needs to use it.
+type fixture struct {
 	*oidc.Provider
 	ctx  context.Context // with the HTTP client
 	oidc *goidc.Provider
 	log  *buffer
 }
 
-func serve(t *testing.T, o oidc.Options) *bench {
+func serve(t *testing.T, o oidc.Options) *fixture {
 	t.Helper()
 	log := new(buffer)
 	o.Log = log
@@ -61,17 +61,17 @@ func serve(t *testing.T, o oidc.Options) *bench {
 			t.Error(err)
 		}
 	})
-	return &bench{p, ctx, provider, log}
+	return &fixture{p, ctx, provider, log}
 }
 
-func (b *bench) config(client string, scopes ...string) *oauth2.Config {
+func (b *fixture) config(client string, scopes ...string) *oauth2.Config {
 	e := b.oidc.Endpoint()
 	e.AuthStyle = oauth2.AuthStyleInParams
 	return &oauth2.Config{ClientID: client, Endpoint: e, RedirectURL: "http://127.0.0.1:4711/callback", Scopes: append([]string{"openid"}, scopes...)}
 }
 
 // signIn goes through the code flow.
-func (b *bench) signIn(t *testing.T, c *oauth2.Config, user string) *oauth2.Token {
+func (b *fixture) signIn(t *testing.T, c *oauth2.Config, user string) *oauth2.Token {
 	t.Helper()
 	verifier := oauth2.GenerateVerifier()
 	callback, err := oidc.Authorize(b.ctx, c.AuthCodeURL("state-1", goidc.Nonce("nonce-1"), oauth2.S256ChallengeOption(verifier)), user)
@@ -90,7 +90,7 @@ func (b *bench) signIn(t *testing.T, c *oauth2.Config, user string) *oauth2.Toke
 }
 
 // accessClaims verifies an access token as a resource server does.
-func (b *bench) accessClaims(t *testing.T, token string) map[string]any {
+func (b *fixture) accessClaims(t *testing.T, token string) map[string]any {
 	t.Helper()
 	verified, err := b.oidc.VerifierContext(b.ctx, &goidc.Config{ClientID: "account"}).Verify(b.ctx, token)
 	if err != nil {
@@ -148,7 +148,7 @@ func TestCodeFlow(t *testing.T) {
 	}
 }
 
-func TestCodeFlowRefusals(t *testing.T) {
+func TestCodeFlow_Errors(t *testing.T) {
 	t.Parallel()
 	b := serve(t, oidc.Options{})
 	verifier := oauth2.GenerateVerifier()
@@ -172,7 +172,7 @@ func TestCodeFlowRefusals(t *testing.T) {
 		"implicit":        {c.AuthCodeURL("s", pkce, oauth2.SetAuthURLParam("response_type", "token")), "unsupported_response_type"},
 		"prompt none":     {c.AuthCodeURL("s", pkce, oauth2.SetAuthURLParam("prompt", "none")), "login_required"},
 		"without openid":  {c.AuthCodeURL("s", pkce, oauth2.SetAuthURLParam("scope", "profile")), "invalid_scope"},
-		"unknown client":  {b.config("nobody").AuthCodeURL("s", pkce), ""},
+		"unknown client":  {b.config("unknown").AuthCodeURL("s", pkce), ""},
 		"foreign address": {c.AuthCodeURL("s", pkce, oauth2.SetAuthURLParam("redirect_uri", "https://example.com/")), ""},
 		"like a loopback": {c.AuthCodeURL("s", pkce, oauth2.SetAuthURLParam("redirect_uri", "http://127.0.0.1.example.com:80/x")), ""},
 		"user and host":   {c.AuthCodeURL("s", pkce, oauth2.SetAuthURLParam("redirect_uri", "http://127.0.0.1:80@example.com/x")), ""},
@@ -188,7 +188,7 @@ func TestCodeFlowRefusals(t *testing.T) {
 			t.Errorf("%s: %s, %v; want %s", name, callback, err, refused.want)
 		}
 	}
-	if _, err := oidc.Authorize(b.ctx, c.AuthCodeURL("s", pkce), "nobody"); err == nil {
+	if _, err := oidc.Authorize(b.ctx, c.AuthCodeURL("s", pkce), "unknown"); err == nil {
 		t.Error("an unknown user is signed in")
 	}
 
@@ -257,7 +257,7 @@ func TestDeviceFlow(t *testing.T) {
 	wantError(t, "a used device code", poll(b, "zae", d.DeviceCode, verifier), "invalid_grant")
 }
 
-func TestDeviceFlowEndings(t *testing.T) {
+func TestDeviceFlow_Outcomes(t *testing.T) {
 	t.Parallel()
 	now := newClock()
 	b := serve(t, oidc.Options{Now: now.now, DeviceInterval: time.Millisecond})
@@ -299,7 +299,7 @@ func TestDeviceFlowEndings(t *testing.T) {
 	wantError(t, "plain PKCE", err, "invalid_request")
 	_, err = b.config("zaentrum-web").DeviceAuth(b.ctx)
 	wantError(t, "a client without the grant", err, "unauthorized_client")
-	_, err = b.config("nobody").DeviceAuth(b.ctx)
+	_, err = b.config("unknown").DeviceAuth(b.ctx)
 	wantError(t, "an unknown client", err, "invalid_client")
 }
 
@@ -421,7 +421,7 @@ func TestClientCredentials(t *testing.T) {
 	wantError(t, "a public client", err, "unauthorized_client")
 }
 
-func TestTokensWithoutAFlow(t *testing.T) {
+func TestToken_IssuedDirectly(t *testing.T) {
 	t.Parallel()
 	b := serve(t, oidc.Options{Audience: []string{"account", "zae-api"}})
 	token, err := b.Token("viewer", "media-player")
@@ -432,7 +432,7 @@ func TestTokensWithoutAFlow(t *testing.T) {
 	if claims["azp"] != "media-player" || !reflect.DeepEqual(claims["aud"], []any{"account", "zae-api"}) {
 		t.Errorf("%v", claims)
 	}
-	for _, wrong := range [][2]string{{"nobody", "zae"}, {"admin", "nobody"}, {"", "zae"}} {
+	for _, wrong := range [][2]string{{"unknown", "zae"}, {"admin", "unknown"}, {"", "zae"}} {
 		if _, err := b.Token(wrong[0], wrong[1]); err == nil {
 			t.Errorf("%v: got a token", wrong)
 		}
@@ -454,7 +454,7 @@ func TestTokensWithoutAFlow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	changed["aud"] = "somebody-else"
+	changed["aud"] = "other"
 	forged, err := b.Sign(changed)
 	if err != nil {
 		t.Fatal(err)
@@ -464,7 +464,7 @@ func TestTokensWithoutAFlow(t *testing.T) {
 	}
 }
 
-func TestTheLogHasNoSecrets(t *testing.T) {
+func TestLog_OmitsSecrets(t *testing.T) {
 	t.Parallel()
 	b := serve(t, oidc.Options{})
 	c := b.config("zae")
@@ -515,7 +515,7 @@ func TestServeOnlyOnLoopback(t *testing.T) {
 }
 
 // poll asks once for a device's token.
-func poll(b *bench, client, deviceCode, verifier string) error {
+func poll(b *fixture, client, deviceCode, verifier string) error {
 	form := url.Values{
 		"grant_type": {"urn:ietf:params:oauth:grant-type:device_code"}, "client_id": {client}, "device_code": {deviceCode},
 	}

@@ -87,7 +87,7 @@ func TestPackageIsDeterministic(t *testing.T) {
 	}
 }
 
-func TestPackageRefusesWhatIsNotAChart(t *testing.T) {
+func TestPackage_RejectsInvalidCharts(t *testing.T) {
 	empty := t.TempDir()
 	nameless := t.TempDir()
 	if err := os.WriteFile(filepath.Join(nameless, "Chart.yaml"), []byte("version: 1.0.0\n"), 0o600); err != nil {
@@ -177,7 +177,7 @@ func TestPushAndPull(t *testing.T) {
 	}
 }
 
-func TestRegistryComesBackWithItsContent(t *testing.T) {
+func TestRestart_KeepsContent(t *testing.T) {
 	var requests atomic.Int64
 	s, err := registry.Serve(context.Background(), registry.Options{Wrap: func(h http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

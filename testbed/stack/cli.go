@@ -42,7 +42,7 @@ func (s *Stack) Zae(ctx context.Context, c Call) (Result, error) {
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	if c.Echo != nil {
-		both := &locked{w: c.Echo}
+		both := &syncWriter{w: c.Echo}
 		cmd.Stdout, cmd.Stderr = io.MultiWriter(&stdout, both), io.MultiWriter(&stderr, both)
 	}
 	err := cmd.Run()
@@ -54,12 +54,12 @@ func (s *Stack) Zae(ctx context.Context, c Call) (Result, error) {
 	return r, nil
 }
 
-type locked struct {
+type syncWriter struct {
 	mu sync.Mutex
 	w  io.Writer
 }
 
-func (l *locked) Write(p []byte) (int, error) {
+func (l *syncWriter) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.w.Write(p)

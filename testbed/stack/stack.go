@@ -34,10 +34,10 @@ type Options struct {
 	Primary string
 	// OperatorArgs and APIArgs are added to the programs' arguments.
 	OperatorArgs, APIArgs []string
-	// Gate is put between the operator and the API server when set.
-	Gate func(http.Handler) http.Handler
-	// APIGate is put between the API and the API server when set.
-	APIGate func(http.Handler) http.Handler
+	// OperatorProxy is put between the operator and the API server when set.
+	OperatorProxy func(http.Handler) http.Handler
+	// APIProxy is put between the API and the API server when set.
+	APIProxy func(http.Handler) http.Handler
 	// Progress gets one line per step. May be nil.
 	Progress io.Writer
 }
@@ -56,8 +56,8 @@ type Stack struct {
 	// Credential is the operator's, as in [Operator].
 	Credential string
 
-	options Options
-	others  []*testbed.Process // operators that were started besides
+	options        Options
+	extraOperators []*testbed.Process // operators that were started besides
 }
 
 // Start runs zae on a testbed that has the CRDs; see [InstallCRDs]. After an error nothing of it is left running; the namespace stays.
@@ -71,7 +71,7 @@ func Start(ctx context.Context, o Options) (_ *Stack, err error) {
 	if s.Home, err = os.MkdirTemp(o.Bed.Dir, "home-"+o.Namespace+"-"); err != nil {
 		return nil, err
 	}
-	s.say("namespace %s with a Zaentrum resource and roles", o.Namespace)
+	s.logf("namespace %s with a Zaentrum resource and roles", o.Namespace)
 	if err = s.prepare(ctx); err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (s *Stack) Page() string { return s.URL + "/portal/settings/addons" }
 // Binary is the path of the zae binary.
 func (s *Stack) Binary() string { return s.options.Zae }
 
-func (s *Stack) say(format string, args ...any) {
+func (s *Stack) logf(format string, args ...any) {
 	if s.options.Progress != nil {
 		fmt.Fprintf(s.options.Progress, format+"\n", args...)
 	}
@@ -99,7 +99,7 @@ func (s *Stack) say(format string, args ...any) {
 // Stop ends the operator, the API and the primary.
 func (s *Stack) Stop() error {
 	var errs []error
-	for _, p := range append([]*testbed.Process{s.API, s.Operator, s.Primary}, s.others...) {
+	for _, p := range append([]*testbed.Process{s.API, s.Operator, s.Primary}, s.extraOperators...) {
 		if p != nil {
 			errs = append(errs, p.Stop())
 		}
@@ -129,8 +129,8 @@ func (s *Stack) Apply(ctx context.Context, yaml string) error {
 }
 
 func (s *Stack) startOperator(ctx context.Context) error {
-	s.say("operator, as service account zae-operator")
-	o, err := s.runOperator(ctx, OperatorOptions{Name: "zae-operator-" + s.Namespace, Gate: s.options.Gate})
+	s.logf("operator, as service account zae-operator")
+	o, err := s.runOperator(ctx, OperatorOptions{Name: "zae-operator-" + s.Namespace, Proxy: s.options.OperatorProxy})
 	if err != nil {
 		return err
 	}
@@ -144,8 +144,8 @@ type OperatorOptions struct {
 	Name string
 	// Args are added to those of every operator of the stack.
 	Args []string
-	// Gate is put between this operator and the API server when set.
-	Gate func(http.Handler) http.Handler
+	// Proxy is put between this operator and the API server when set.
+	Proxy func(http.Handler) http.Handler
 	// Admin gives it the rights of a cluster-admin, in place of those of the namespace's Role, which go with the namespace.
 	Admin bool
 }
@@ -158,11 +158,11 @@ type Operator struct {
 	Credential string
 }
 
-// AnotherOperator starts one more operator, which ends with the stack.
-func (s *Stack) AnotherOperator(ctx context.Context, o OperatorOptions) (*Operator, error) {
+// AddOperator starts one more operator, which ends with the stack.
+func (s *Stack) AddOperator(ctx context.Context, o OperatorOptions) (*Operator, error) {
 	operator, err := s.runOperator(ctx, o)
 	if err == nil {
-		s.others = append(s.others, operator.Process)
+		s.extraOperators = append(s.extraOperators, operator.Process)
 	}
 	return operator, err
 }
@@ -178,8 +178,8 @@ func (s *Stack) runOperator(ctx context.Context, o OperatorOptions) (*Operator, 
 			return nil, err
 		}
 	}
-	if o.Gate != nil {
-		url, err := s.Bed.ProxyAPIServer("gate-of-"+o.Name, o.Gate)
+	if o.Proxy != nil {
+		url, err := s.Bed.ProxyAPIServer("gate-of-"+o.Name, o.Proxy)
 		if err != nil {
 			return nil, err
 		}
@@ -218,8 +218,8 @@ func (s *Stack) startAPI(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if s.options.APIGate != nil {
-		url, err := s.Bed.ProxyAPIServer("gate-of-zae-api-"+s.Namespace, s.options.APIGate)
+	if s.options.APIProxy != nil {
+		url, err := s.Bed.ProxyAPIServer("gate-of-zae-api-"+s.Namespace, s.options.APIProxy)
 		if err != nil {
 			return err
 		}
@@ -250,7 +250,7 @@ func (s *Stack) startAPI(ctx context.Context) error {
 		args = append(args, "--resolve", "example="+primary)
 	}
 	s.URL = "http://" + addr
-	s.say("API at %s, as service account zae-api", s.URL)
+	s.logf("API at %s, as service account zae-api", s.URL)
 	s.API, err = s.Bed.Run(ctx, testbed.Program{
 		Name: "zae-api-" + s.Namespace, Path: s.options.Zae, Args: append(args, s.options.APIArgs...),
 		Ready: answers(s.URL + "/readyz"),

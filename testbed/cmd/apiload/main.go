@@ -31,10 +31,10 @@ func main() {
 	addons := flag.Int("addons", 1000, "addons that there are")
 	streams := flag.Int("streams", 200, "event streams that are open")
 	rate := flag.Int("rate", 50, "requests a second")
-	lasts := flag.Duration("for", 30*time.Second, "how long each kind of request is made")
+	duration := flag.Duration("for", 30*time.Second, "how long each kind of request is made")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	err := run(ctx, *zae, *addons, *streams, *rate, *lasts)
+	err := run(ctx, *zae, *addons, *streams, *rate, *duration)
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "apiload:", err)
@@ -49,7 +49,7 @@ const (
 	charts = "/api/portal/addon-charts"
 )
 
-func run(ctx context.Context, zae string, n, streams, rate int, lasts time.Duration) (err error) {
+func run(ctx context.Context, zae string, n, streams, rate int, duration time.Duration) (err error) {
 	if zae == "" {
 		return errors.New("-zae is missing: run make load-api")
 	}
@@ -81,43 +81,43 @@ func run(ctx context.Context, zae string, n, streams, rate int, lasts time.Durat
 	if err := l.create(ctx); err != nil {
 		return err
 	}
-	held, err := testbed.PeakMemory(s.API.PID())
+	peak, err := testbed.PeakMemory(s.API.PID())
 	if err != nil {
 		return err
 	}
-	fmt.Printf("  memory of the API, peak       %d MiB\n", held>>20)
-	closed, err := l.streams(ctx, streams)
+	fmt.Printf("  memory of the API, peak       %d MiB\n", peak>>20)
+	closeStreams, err := l.streams(ctx, streams)
 	if err != nil {
 		return err
 	}
-	for _, what := range []struct {
+	for _, route := range []struct {
 		name string
 		path func(i int) string
 	}{
 		{"GET /api/portal/addons", func(int) string { return "/api/portal/addons" }},
 		{"GET /api/portal/addon-charts/{name}", func(i int) string { return charts + "/" + name(i%n) }},
 	} {
-		paced, err := l.paced(ctx, what.path, rate, lasts)
+		paced, err := l.paced(ctx, route.path, rate, duration)
 		if err != nil {
 			return err
 		}
-		fmt.Printf("%s\n  at %d requests a second      %s\n", what.name, rate, paced)
-		most, perSecond, err := l.atMost(ctx, what.path, lasts/3)
+		fmt.Printf("%s\n  at %d requests a second      %s\n", route.name, rate, paced)
+		latency, perSecond, err := l.saturate(ctx, route.path, duration/3)
 		if err != nil {
 			return err
 		}
-		fmt.Printf("  8 callers, one after another  %.0f requests a second, %s\n", perSecond, most)
+		fmt.Printf("  8 callers, one after another  %.0f requests a second, %s\n", perSecond, latency)
 	}
-	told := l.told.Load()
-	if err := closed(); err != nil {
+	events := l.events.Load()
+	if err := closeStreams(); err != nil {
 		return err
 	}
-	fmt.Printf("event streams: %d open, %d events\n", streams, told)
-	if held, err = testbed.PeakMemory(s.API.PID()); err != nil {
+	fmt.Printf("event streams: %d open, %d events\n", streams, events)
+	if peak, err = testbed.PeakMemory(s.API.PID()); err != nil {
 		return err
 	}
-	fmt.Printf("  memory of the API, peak       %d MiB\n", held>>20)
-	return l.canary()
+	fmt.Printf("  memory of the API, peak       %d MiB\n", peak>>20)
+	return l.checkNoLeak()
 }
 
 func name(i int) string { return fmt.Sprintf("load-%04d", i) }
@@ -127,7 +127,7 @@ type load struct {
 	token  string
 	n      int
 	client *http.Client
-	told   atomic.Int64
+	events atomic.Int64
 }
 
 // call makes one request and reads its answer.
@@ -145,8 +145,8 @@ func (l *load) call(ctx context.Context, method, path, body string) (int, []byte
 		return 0, nil, err
 	}
 	defer resp.Body.Close()
-	answer, err := io.ReadAll(resp.Body)
-	return resp.StatusCode, answer, err
+	response, err := io.ReadAll(resp.Body)
+	return resp.StatusCode, response, err
 }
 
 // create adds all addons, suspended, each with a secret of its own, and waits until the last one is planned.
@@ -156,22 +156,22 @@ func (l *load) create(ctx context.Context) error {
 	for i := range l.n {
 		body := fmt.Sprintf(`{"name":%q,"chart":"oci://%s/charts/example","version":"1.2.0","secretValues":{"database.url":%q}}`, name(i), l.stack.Bed.Registry, secret)
 		at := time.Now()
-		status, answer, err := l.call(ctx, http.MethodPost, charts, body)
+		status, response, err := l.call(ctx, http.MethodPost, charts, body)
 		if err != nil {
 			return err
 		}
 		if status != http.StatusAccepted {
-			return fmt.Errorf("POST %s: %d %s", name(i), status, answer)
+			return fmt.Errorf("POST %s: %d %s", name(i), status, response)
 		}
 		took = append(took, time.Since(at))
 	}
-	fmt.Printf("%d addons created in %.0f s; POST %s\n", l.n, time.Since(start).Seconds(), spread(took))
+	fmt.Printf("%d addons created in %.0f s; POST %s\n", l.n, time.Since(start).Seconds(), percentiles(took))
 	for {
-		_, answer, err := l.call(ctx, http.MethodGet, "/api/portal/addons", "")
+		_, response, err := l.call(ctx, http.MethodGet, "/api/portal/addons", "")
 		if err != nil {
 			return err
 		}
-		if n := bytes.Count(answer, []byte(`"phase":"Plan`)); n == l.n {
+		if n := bytes.Count(response, []byte(`"phase":"Plan`)); n == l.n {
 			break
 		}
 		select {
@@ -210,22 +210,22 @@ func (l *load) streams(ctx context.Context, n int) (func() error, error) {
 				first <- errors.New(resp.Status)
 				return
 			}
-			lines, greeted := bufio.NewScanner(resp.Body), false
+			lines, started := bufio.NewScanner(resp.Body), false
 			lines.Buffer(nil, 4<<20)
 			for lines.Scan() {
 				if !strings.HasPrefix(lines.Text(), "data:") {
 					continue
 				}
-				l.told.Add(1)
-				if !greeted {
-					greeted = true
+				l.events.Add(1)
+				if !started {
+					started = true
 					first <- nil
 				}
 			}
 			if ctx.Err() == nil {
 				ended.Add(1)
 			}
-			if !greeted {
+			if !started {
 				first <- errors.New("a stream ended before its first event")
 			}
 		})
@@ -249,8 +249,8 @@ func (l *load) streams(ctx context.Context, n int) (func() error, error) {
 }
 
 // paced makes requests at a rate, however long the answers take: a late answer holds up no request after it.
-func (l *load) paced(ctx context.Context, path func(int) string, rate int, lasts time.Duration) (string, error) {
-	total := int(lasts.Seconds() * float64(rate))
+func (l *load) paced(ctx context.Context, path func(int) string, rate int, duration time.Duration) (string, error) {
+	total := int(duration.Seconds() * float64(rate))
 	took := make([]time.Duration, total)
 	errs := make(chan error, total)
 	var running sync.WaitGroup
@@ -276,11 +276,11 @@ func (l *load) paced(ctx context.Context, path func(int) string, rate int, lasts
 	}
 	running.Wait()
 	close(errs)
-	return spread(took), <-errs
+	return percentiles(took), <-errs
 }
 
-// atMost has eight callers make requests one after another.
-func (l *load) atMost(ctx context.Context, path func(int) string, lasts time.Duration) (string, float64, error) {
+// saturate has eight callers make requests one after another.
+func (l *load) saturate(ctx context.Context, path func(int) string, duration time.Duration) (string, float64, error) {
 	start := time.Now()
 	var mu sync.Mutex
 	var took []time.Duration
@@ -288,7 +288,7 @@ func (l *load) atMost(ctx context.Context, path func(int) string, lasts time.Dur
 	var running sync.WaitGroup
 	for w := range 8 {
 		running.Go(func() {
-			for i := w; time.Since(start) < lasts && ctx.Err() == nil; i += 8 {
+			for i := w; time.Since(start) < duration && ctx.Err() == nil; i += 8 {
 				at := time.Now()
 				status, _, err := l.call(ctx, http.MethodGet, path(i), "")
 				mu.Lock()
@@ -304,11 +304,11 @@ func (l *load) atMost(ctx context.Context, path func(int) string, lasts time.Dur
 		})
 	}
 	running.Wait()
-	return spread(took), float64(len(took)) / time.Since(start).Seconds(), failed
+	return percentiles(took), float64(len(took)) / time.Since(start).Seconds(), failed
 }
 
-// spread tells how long things took.
-func spread(took []time.Duration) string {
+// percentiles tells how long things took.
+func percentiles(took []time.Duration) string {
 	slices.Sort(took)
 	at := func(q float64) time.Duration {
 		return took[min(int(q*float64(len(took))), len(took)-1)].Round(100 * time.Microsecond)
@@ -316,8 +316,8 @@ func spread(took []time.Duration) string {
 	return fmt.Sprintf("p50 %s, p99 %s, longest %s, of %d", at(0.5), at(0.99), at(1), len(took))
 }
 
-// canary looks for the secret inputs' value in what the API said and wrote.
-func (l *load) canary() error {
+// checkNoLeak looks for the secret inputs' value in what the API said and wrote.
+func (l *load) checkNoLeak() error {
 	log, err := os.ReadFile(l.stack.API.Log())
 	if err != nil {
 		return err

@@ -91,12 +91,12 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 		d.installChart(chart, values)
 	}
 	if keep && d.err == nil {
-		return wait(ctx, s)
+		return keepRunning(ctx, s)
 	}
 	d.page()
 	title("Remove, with the values kept")
 	d.zae("addon", "remove", "example", "--keep-values", "--yes")
-	d.gone("example")
+	d.waitDeleted("example")
 	if d.err != nil {
 		return d.err
 	}
@@ -106,13 +106,13 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	if d.err == nil && strings.Count(kept, "zaentrum-addon-example-") != 2 {
 		d.err = errors.New("the values Secret and the generated one should have been kept")
 	}
-	if d.err == nil && strings.Contains(d.seen.String(), secret) {
+	if d.err == nil && strings.Contains(d.output.String(), secret) {
 		d.err = errors.New("the secret input was shown")
 	}
 	if chart != "" {
 		name := d.installChart(chart, values)
 		d.zae("addon", "remove", name, "--yes")
-		d.gone(name)
+		d.waitDeleted(name)
 	}
 	if d.err == nil {
 		fmt.Println("\ndemo: done")
@@ -124,10 +124,10 @@ func title(text string) { fmt.Printf("\n== %s\n", text) }
 
 // demo runs commands visibly, until one fails.
 type demo struct {
-	ctx   context.Context
-	stack *stack.Stack
-	seen  strings.Builder
-	err   error
+	ctx    context.Context
+	stack  *stack.Stack
+	output strings.Builder
+	err    error
 }
 
 func (d *demo) push(version string) string {
@@ -149,7 +149,7 @@ func (d *demo) login() {
 	}
 	fmt.Printf("\n$ zae login --device --url %s\n", d.stack.URL)
 	r, err := d.stack.Login(d.ctx, "admin", os.Stdout)
-	d.take(r, err)
+	d.record(r, err)
 }
 
 func (d *demo) zae(args ...string) string {
@@ -158,12 +158,12 @@ func (d *demo) zae(args ...string) string {
 	}
 	fmt.Printf("\n$ zae %s\n", strings.Join(args, " "))
 	r, err := d.stack.Zae(d.ctx, stack.Call{Args: args, Env: []string{"DATABASE_URL=" + secret}, Echo: os.Stdout})
-	d.take(r, err)
+	d.record(r, err)
 	return r.Stdout
 }
 
-func (d *demo) take(r stack.Result, err error) {
-	d.seen.WriteString(r.Stdout + r.Stderr)
+func (d *demo) record(r stack.Result, err error) {
+	d.output.WriteString(r.Stdout + r.Stderr)
 	switch {
 	case err != nil:
 		d.err = err
@@ -192,11 +192,11 @@ func (d *demo) page() {
 		return
 	}
 	title("The settings page does the same in a browser")
-	d.err = tellPage(d.ctx, d.stack)
+	d.err = printPageURL(d.ctx, d.stack)
 }
 
-// tellPage prints the address of the settings page, or that the binary has none.
-func tellPage(ctx context.Context, s *stack.Stack) error {
+// printPageURL prints the address of the settings page, or that the binary has none.
+func printPageURL(ctx context.Context, s *stack.Stack) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.Page(), nil)
 	if err != nil {
 		return err
@@ -217,8 +217,8 @@ func tellPage(ctx context.Context, s *stack.Stack) error {
 	return nil
 }
 
-// gone waits until the garbage collector has deleted an addon's objects.
-func (d *demo) gone(addon string) {
+// waitDeleted waits until the garbage collector has deleted an addon's objects.
+func (d *demo) waitDeleted(addon string) {
 	if d.err != nil {
 		return
 	}
@@ -239,8 +239,8 @@ func (d *demo) gone(addon string) {
 	}
 }
 
-// wait keeps everything up and says how to go on by hand.
-func wait(ctx context.Context, s *stack.Stack) error {
+// keepRunning keeps everything up and says how to go on by hand.
+func keepRunning(ctx context.Context, s *stack.Stack) error {
 	title("It stays up until Ctrl-C. To go on by hand, in another terminal:")
 	for _, e := range s.Env() {
 		if strings.HasPrefix(e, "XDG_CONFIG_HOME=") || strings.HasPrefix(e, "ZAE_URL=") {
@@ -250,7 +250,7 @@ func wait(ctx context.Context, s *stack.Stack) error {
 	fmt.Println("export KUBECONFIG=" + s.Bed.Kubeconfig)
 	fmt.Printf("alias zae=%s\n", s.Binary())
 	fmt.Printf("alias kubectl='%s -n %s'\n", s.Bed.Binaries.Kubectl, s.Namespace)
-	if err := tellPage(ctx, s); err != nil {
+	if err := printPageURL(ctx, s); err != nil {
 		return err
 	}
 	fmt.Println("registry: " + s.Bed.Registry + "  issuer: " + s.Bed.Issuer + "  logs: " + s.Bed.LogDir)

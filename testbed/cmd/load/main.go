@@ -29,10 +29,10 @@ func main() {
 	zae := flag.String("zae", "", "path of the zae binary")
 	addons := flag.Int("addons", 500, "addons to install")
 	resync := flag.Duration("resync", 5*time.Minute, "the operator's resync; an idle pass is that long")
-	within := flag.Duration("within", 30*time.Minute, "longest time until all are Ready")
+	timeout := flag.Duration("within", 30*time.Minute, "longest time until all are Ready")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	err := run(ctx, *zae, *addons, *resync, *within)
+	err := run(ctx, *zae, *addons, *resync, *timeout)
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "load:", err)
@@ -47,7 +47,7 @@ const (
 	secret = "c4n4ry-load-value"
 )
 
-func run(ctx context.Context, zae string, n int, resync, within time.Duration) (err error) {
+func run(ctx context.Context, zae string, n int, resync, timeout time.Duration) (err error) {
 	if zae == "" {
 		return errors.New("-zae is missing: run make load")
 	}
@@ -77,13 +77,13 @@ func run(ctx context.Context, zae string, n int, resync, within time.Duration) (
 		}
 	}
 	l := &load{stack: s, audit: bed.AuditLog, n: n}
-	if err := l.install(ctx, within); err != nil {
+	if err := l.install(ctx, timeout); err != nil {
 		return err
 	}
 	if err := l.idle(ctx, resync); err != nil {
 		return err
 	}
-	return l.canary()
+	return l.checkNoLeak()
 }
 
 func options() testbed.Options {
@@ -101,7 +101,7 @@ type load struct {
 }
 
 // install creates all resources at once and waits until the last one is Ready.
-func (l *load) install(ctx context.Context, within time.Duration) error {
+func (l *load) install(ctx context.Context, timeout time.Duration) error {
 	before, err := l.measure()
 	if err != nil {
 		return err
@@ -125,8 +125,8 @@ func (l *load) install(ctx context.Context, within time.Duration) error {
 		if phases["Ready"] == l.n {
 			break
 		}
-		if time.Since(start) > within {
-			return fmt.Errorf("not all are Ready after %s: %v", within, phases)
+		if time.Since(start) > timeout {
+			return fmt.Errorf("not all are Ready after %s: %v", timeout, phases)
 		}
 		fmt.Printf("  %4.0f s: %v\n", time.Since(start).Seconds(), phases)
 		select {
@@ -184,8 +184,8 @@ func (l *load) phases(ctx context.Context) (map[string]int, error) {
 	return phases, nil
 }
 
-// figures are what the operator has used until now.
-type figures struct {
+// usage are what the operator has used until now.
+type usage struct {
 	cpu, workers time.Duration // of the operator and of its render workers, those that have ended included
 	peak         int64         // bytes the operator has held at most
 	reads        int           // requests at the API server's audit log, without watches and leases
@@ -194,20 +194,20 @@ type figures struct {
 	byVerb       map[string]int
 }
 
-func (f figures) since(b figures) figures {
+func (f usage) since(b usage) usage {
 	verbs := map[string]int{}
 	for v, n := range f.byVerb {
 		if n -= b.byVerb[v]; n > 0 {
 			verbs[v] = n
 		}
 	}
-	return figures{
+	return usage{
 		cpu: f.cpu - b.cpu, workers: f.workers - b.workers, peak: f.peak,
 		reads: f.reads - b.reads, writes: f.writes - b.writes, reconciles: f.reconciles - b.reconciles, byVerb: verbs,
 	}
 }
 
-func (f figures) print(addons int) {
+func (f usage) print(addons int) {
 	fmt.Printf("  operator's processor time     %.2f s, and %.2f s of its render workers\n", f.cpu.Seconds(), f.workers.Seconds())
 	fmt.Printf("  operator's memory, peak       %d MiB\n", f.peak>>20)
 	fmt.Printf("  reconciles                    %.0f, %.1f per addon\n", f.reconciles, f.reconciles/float64(addons))
@@ -215,10 +215,10 @@ func (f figures) print(addons int) {
 		float64(f.reads)/float64(addons), float64(f.writes)/float64(addons), f.byVerb)
 }
 
-func (l *load) measure() (figures, error) {
-	f := figures{byVerb: map[string]int{}}
+func (l *load) measure() (usage, error) {
+	f := usage{byVerb: map[string]int{}}
 	var err error
-	if f.cpu, f.workers, err = processorTime(l.stack.Operator.PID()); err != nil {
+	if f.cpu, f.workers, err = cpuTime(l.stack.Operator.PID()); err != nil {
 		return f, err
 	}
 	if f.peak, err = testbed.PeakMemory(l.stack.Operator.PID()); err != nil {
@@ -231,7 +231,7 @@ func (l *load) measure() (figures, error) {
 }
 
 // requests counts the operator's requests in the audit log.
-func (l *load) requests(f *figures) error {
+func (l *load) requests(f *usage) error {
 	file, err := os.Open(l.audit)
 	if err != nil {
 		return err
@@ -255,18 +255,18 @@ func (l *load) requests(f *figures) error {
 		if e.Verb == "watch" || e.ObjectRef.Resource == "leases" || e.ObjectRef.Resource == "" {
 			continue
 		}
-		what := e.Verb
+		verb := e.Verb
 		switch {
 		case strings.Contains(e.RequestURI, "dryRun="):
-			what += " (dry run)"
+			verb += " (dry run)"
 		case e.ObjectRef.Subresource != "":
-			what += " " + e.ObjectRef.Subresource
+			verb += " " + e.ObjectRef.Subresource
 		case e.ObjectRef.Resource == "events":
-			what += " event"
+			verb += " event"
 		}
-		f.byVerb[what]++
+		f.byVerb[verb]++
 		switch {
-		case strings.Contains(what, "dry run"), e.Verb == "get", e.Verb == "list":
+		case strings.Contains(verb, "dry run"), e.Verb == "get", e.Verb == "list":
 			f.reads++
 		default:
 			f.writes++
@@ -275,8 +275,8 @@ func (l *load) requests(f *figures) error {
 	return lines.Err()
 }
 
-// processorTime is what a process has used, and its children, living and ended.
-func processorTime(pid int) (own, children time.Duration, err error) {
+// cpuTime is what a process has used, and its children, living and ended.
+func cpuTime(pid int) (own, children time.Duration, err error) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
 		return 0, 0, err
@@ -302,7 +302,7 @@ func processorTime(pid int) (own, children time.Duration, err error) {
 		}
 		for _, f := range strings.Fields(string(text)) {
 			if child, err := strconv.Atoi(f); err == nil {
-				if c, _, err := processorTime(child); err == nil {
+				if c, _, err := cpuTime(child); err == nil {
 					children += c
 				}
 			}
@@ -333,8 +333,8 @@ func metric(url, prefix string) (float64, error) {
 	return sum, lines.Err()
 }
 
-// canary looks for the secret input's value in the operator's log and in the resources.
-func (l *load) canary() error {
+// checkNoLeak looks for the secret input's value in the operator's log and in the resources.
+func (l *load) checkNoLeak() error {
 	log, err := os.ReadFile(l.stack.Operator.Log())
 	if err != nil {
 		return err
