@@ -40,7 +40,9 @@ func printError(a *cmdutil.App, cmd *cobra.Command, f *fault.Fault, exit int, er
 		e.Emit(errorEvent{e.Head("error"), newFailure(a, f, exit, err)})
 		return
 	}
-	if printJSONError(a, cmd, newFailure(a, f, exit, err)) {
+	if wantsJSON(a, cmd) {
+		line, _ := ui.JSON(newFailure(a, f, exit, err)) // plain data always encodes
+		a.Err.Raw(ui.EscapeControls(string(line)) + "\n")
 		return
 	}
 	a.PrintError(f, err, cmd)
@@ -48,9 +50,7 @@ func printError(a *cmdutil.App, cmd *cobra.Command, f *fault.Fault, exit int, er
 
 // diagnoseURL replaces err with a clearer error if the server URL has a wrong path, such as that of the settings page.
 func diagnoseURL(ctx context.Context, a *cmdutil.App, err error) error {
-	switch fault.CodeOf(err) {
-	case fault.NotFound, fault.NoBearer:
-	default:
+	if code := fault.CodeOf(err); code != fault.NotFound && code != fault.NoBearer {
 		return err
 	}
 	i, unknown := a.Instance()
@@ -105,19 +105,6 @@ func newFailure(a *cmdutil.App, f *fault.Fault, exit int, err error) failure {
 		out.Hint = d.ExplainHint()
 	}
 	return out
-}
-
-// printJSONError prints the error and returns true if -o json is set.
-func printJSONError(a *cmdutil.App, cmd *cobra.Command, out failure) bool {
-	if !wantsJSON(a, cmd) {
-		return false
-	}
-	line, err := ui.JSON(out)
-	if err != nil {
-		return false
-	}
-	a.Err.Raw(ui.EscapeControls(string(line)) + "\n")
-	return true
 }
 
 // wantsJSON reports whether -o json is set, even if flag parsing failed.

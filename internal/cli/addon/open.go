@@ -1,8 +1,10 @@
 package addon
 
 import (
+	"cmp"
 	"context"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -54,11 +56,11 @@ func runOpen(ctx context.Context, a *cmdutil.App, name string, printOnly bool, o
 	if err != nil {
 		return err
 	}
-	app, ok := appOf(got.Doc.Apps, name)
-	if !ok {
+	index := slices.IndexFunc(got.Doc.Apps, func(app apitype.App) bool { return cmp.Or(app.Addon, app.Key) == name })
+	if index < 0 {
 		return notRegisteredError(ctx, c, name)
 	}
-	address, err := consoleAddress(i, app.BaseURL)
+	address, err := consoleAddress(i, got.Doc.Apps[index].BaseURL)
 	if err != nil {
 		return err
 	}
@@ -84,15 +86,6 @@ func runOpen(ctx context.Context, a *cmdutil.App, name string, printOnly bool, o
 
 // browserStartTimeout is how long to wait for the browser command to fail.
 const browserStartTimeout = time.Second
-
-func appOf(apps []apitype.App, name string) (apitype.App, bool) {
-	for _, app := range apps {
-		if app.Addon == name || app.Addon == "" && app.Key == name {
-			return app, true
-		}
-	}
-	return apitype.App{}, false
-}
 
 // notRegisteredError explains why an addon has no console.
 func notRegisteredError(ctx context.Context, c *client.Client, name string) error {

@@ -27,12 +27,7 @@ func (ch *change) noteCancelled(err error) error {
 
 // isCancelled reports whether the user declined or interrupted the command.
 func isCancelled(err error) bool {
-	switch fault.CodeOf(err) {
-	case fault.Declined, fault.Interrupted, fault.Terminated:
-		return true
-	default:
-		return false
-	}
+	return slices.Contains([]fault.Code{fault.Declined, fault.Interrupted, fault.Terminated}, fault.CodeOf(err))
 }
 
 // abort reverts the change if possible and prints the resulting state. It runs even after an interrupt, with a timeout.
@@ -290,9 +285,7 @@ func (s sentWrite) secretsMatch(now *apitype.AddonChart) bool {
 func withDefaultKeys(refs map[string]apitype.SecretRef) map[string]apitype.SecretRef {
 	all := make(map[string]apitype.SecretRef, len(refs))
 	for path, ref := range refs {
-		if ref.Key == "" {
-			ref.Key = path
-		}
+		ref.Key = cmp.Or(ref.Key, path)
 		all[path] = ref
 	}
 	return all

@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -94,10 +95,7 @@ func printValues(ctx context.Context, a *cmdutil.App, name string, f cmdutil.For
 	if tree == nil {
 		tree = map[string]any{}
 	}
-	var paths []string
-	for _, path := range valueflags.LeafPaths(tree, nil) {
-		paths = append(paths, values.JoinPath(path))
-	}
+	paths := cmdutil.Names(valueflags.LeafPaths(tree, nil), values.JoinPath)
 	return a.Print(f, tree, paths, func() {})
 }
 
@@ -179,10 +177,7 @@ func (ch *change) noteUnknownRefs(ctx context.Context) {
 	}
 	for _, path := range slices.Sorted(maps.Keys(ch.values.Refs)) {
 		ref := ch.values.Refs[path]
-		key := ref.Key
-		if key == "" {
-			key = path
-		}
+		key := cmp.Or(ref.Key, path)
 		switch s, ok := known[ref.Name]; {
 		case !ok || !s.Seen:
 			note := fmt.Sprintf("Secret %s not found for %s", ref.Name, ch.name)

@@ -214,12 +214,41 @@ func browserFailure(err error) string {
 }
 
 func deviceFlow(ctx context.Context, a *cmdutil.App, p *session.Provider) (*oauth2.Token, error) {
-	down := &countdown{a: a}
-	defer down.stop()
-	return p.Device(ctx, func(prompt session.Prompt) {
-		printDeviceCode(a, prompt)
-		down.start(prompt.Expires)
+	var running sync.WaitGroup
+	defer running.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	return p.Device(ctx, func(device session.Prompt) {
+		code := device.Code
+		if a.Err.TTY { // keep piped output parsable
+			code = spaced(code)
+		}
+		a.Err.Printf("\n  open  %s\n  enter %s\n\n", ui.Style(ui.Strong, device.URL), ui.Style(ui.Strong, code))
+		if device.Complete != "" {
+			a.Err.Printf("  or open %s and check that it shows the same code\n\n", device.Complete)
+		}
+		switch {
+		case device.Expires.IsZero():
+		case a.Err.Live && !a.Flags.Debug: // debug lines would break up the countdown
+			running.Go(func() { countdown(ctx, a, device.Expires) })
+		default:
+			a.Err.Printf("the code expires %s; waiting for approval …\n", a.Until(device.Expires))
+		}
 	})
+}
+
+// countdown shows the remaining lifetime of a device code until ctx is done.
+func countdown(ctx context.Context, a *cmdutil.App, expires time.Time) {
+	for {
+		left := max(0, expires.Sub(a.Process.Now())).Round(time.Second)
+		a.Err.StatusLine(fmt.Sprintf("the code expires in %d:%02d; waiting for approval …", int(left.Minutes()), int(left.Seconds())%60))
+		select {
+		case <-time.After(time.Second):
+		case <-ctx.Done():
+			a.Err.Raw("\n")
+			return
+		}
+	}
 }
 
 const maxTokenText = 64 << 10
@@ -274,59 +303,6 @@ func verifyToken(ctx context.Context, a *cmdutil.App, i client.Instance, token s
 		return true, nil
 	default:
 		return false, err
-	}
-}
-
-func printDeviceCode(a *cmdutil.App, p session.Prompt) {
-	code := p.Code
-	if a.Err.TTY { // keep piped output parsable
-		code = spaced(code)
-	}
-	a.Err.Printf("\n  open  %s\n  enter %s\n\n", ui.Style(ui.Strong, p.URL), ui.Style(ui.Strong, code))
-	if p.Complete != "" {
-		a.Err.Printf("  or open %s and check that it shows the same code\n\n", p.Complete)
-	}
-	if !p.Expires.IsZero() && !showsCountdown(a) {
-		a.Err.Printf("the code expires %s; waiting for approval …\n", a.Until(p.Expires))
-	}
-}
-
-// showsCountdown reports whether a line can be redrawn without other output interfering.
-func showsCountdown(a *cmdutil.App) bool { return a.Err.Live && a.Err.Events == nil && !a.Flags.Debug }
-
-// countdown shows the remaining lifetime of a device code.
-type countdown struct {
-	a    *cmdutil.App
-	quit chan struct{}
-	done sync.WaitGroup
-}
-
-func (c *countdown) start(end time.Time) {
-	if end.IsZero() || !showsCountdown(c.a) {
-		return
-	}
-	c.quit = make(chan struct{})
-	c.done.Go(func() {
-		ticker := time.NewTicker(time.Second)
-		defer ticker.Stop()
-		for {
-			left := max(0, end.Sub(c.a.Process.Now())).Round(time.Second)
-			text := fmt.Sprintf("the code expires in %d:%02d; waiting for approval …", int(left.Minutes()), int(left.Seconds())%60)
-			c.a.Err.Raw("\r" + c.a.Err.Truncate(c.a.Err.ToASCII(text), c.a.Err.Width-1) + "\x1b[K")
-			select {
-			case <-ticker.C:
-			case <-c.quit:
-				c.a.Err.Raw("\n")
-				return
-			}
-		}
-	})
-}
-
-func (c *countdown) stop() {
-	if c.quit != nil {
-		close(c.quit)
-		c.done.Wait()
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/worker"
 )
 
 const chartHelp = `CHART is a chart directory, an archive (.tgz), oci://registry/path/chart or the https:// URL of an
@@ -141,14 +142,19 @@ func ChartInputs(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, ref st
 	var o offlineFlags
 	o.chart.loopback, _ = cmd.Flags().GetStringSlice("allow-loopback-registry")
 	o.chart.version, o.chart.digest = cmdutil.FlagValue(cmd, "version"), cmdutil.FlagValue(cmd, "digest")
-	env, err := newOfflineEnv(ctx, a, &o)
-	if err != nil {
-		return nil
-	}
-	defer env.close()
-	_, facts, err := env.inspect(ctx, ref)
+	_, facts, err := inspectChart(ctx, a, ref, o.chart)
 	if err != nil {
 		return nil
 	}
 	return facts.Inputs
+}
+
+// inspectChart loads a chart for commands that take no values.
+func inspectChart(ctx context.Context, a *cmdutil.App, arg string, flags chartFlags) (*chart.Archive, *worker.Chart, error) {
+	env, err := newOfflineEnv(ctx, a, &offlineFlags{chart: flags})
+	if err != nil {
+		return nil, nil, err
+	}
+	defer env.close()
+	return env.inspect(ctx, arg)
 }

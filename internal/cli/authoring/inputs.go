@@ -70,12 +70,7 @@ Secret and generated inputs are listed by name only.`,
 }
 
 func runChartInputs(ctx context.Context, a *cmdutil.App, arg string, o *inputsOptions) error {
-	env, err := newOfflineEnv(ctx, a, &offlineFlags{chart: o.chart})
-	if err != nil {
-		return err
-	}
-	defer env.close()
-	found, facts, err := env.inspect(ctx, arg)
+	found, facts, err := inspectChart(ctx, a, arg, o.chart)
 	if err != nil {
 		return err
 	}

@@ -121,9 +121,10 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		}
 		report, err := lint.Check(ctx, src, lint.Options{
 			Values: env.values.Merged, Exhaustive: o.exhaustive,
-			Worker: env.pool, Against: against, MaxRenders: o.maxRenders, Progress: lintProgress(a, src.Label),
+			Worker: env.pool, Against: against, MaxRenders: o.maxRenders,
+			Progress: func(done, all int) { a.Err.StatusLine(fmt.Sprintf("%s: rendering %d/%d", src.Label, done, all)) },
 		})
-		clearLintProgress(a)
+		a.Err.StatusLine("")
 		if err != nil {
 			return err
 		}
@@ -220,26 +221,6 @@ func relativeDir(dir string) string {
 		}
 	}
 	return filepath.ToSlash(dir)
-}
-
-// lintProgress returns a callback that draws a progress line, or nil without a terminal.
-func lintProgress(a *cmdutil.App, label string) func(done, all int) {
-	if !a.Err.Live {
-		return nil
-	}
-	return func(done, all int) {
-		text := fmt.Sprintf("%s: rendering %d/%d", ui.Printable(label), done, all)
-		if a.Err.Width > 1 {
-			text = ui.Truncate(text, a.Err.Width-1)
-		}
-		a.Err.Raw("\r" + text + "\x1b[K")
-	}
-}
-
-func clearLintProgress(a *cmdutil.App) {
-	if a.Err.Live {
-		a.Err.Raw("\r\x1b[K")
-	}
 }
 
 func printReports(a *cmdutil.App, f cmdutil.Format, reports []*lint.Report, fails func(lint.Finding) bool) error {

@@ -299,23 +299,23 @@ func (c *offlineChart) notePlaceholders() {
 	}
 }
 
-// openAndCheck loads and checks a chart. The caller must call done.
-func openAndCheck(ctx context.Context, a *cmdutil.App, arg string, o *offlineFlags) (c *offlineChart, checked *engine.Checked, done func(), err error) {
+// openAndCheck loads and checks a chart. The caller must close it.
+func openAndCheck(ctx context.Context, a *cmdutil.App, arg string, o *offlineFlags) (c *offlineChart, checked *engine.Checked, err error) {
 	if err := checkChartArg(arg, o); err != nil {
-		return nil, nil, nil, err
+		return nil, nil, err
 	}
 	env, err := newOfflineEnv(ctx, a, o)
 	if err != nil {
-		return nil, nil, nil, err
+		return nil, nil, err
 	}
 	if c, err = env.open(ctx, arg); err == nil {
 		checked, err = c.check(ctx)
 	}
 	if err != nil {
 		env.close()
-		return nil, nil, nil, err
+		return nil, nil, err
 	}
-	return c, checked, env.close, nil
+	return c, checked, nil
 }
 
 func (env *offlineEnv) printNotes(schema *inputs.Schema) {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
@@ -44,7 +43,7 @@ func runPackage(ctx context.Context, a *cmdutil.App, dir string, o *packageOptio
 	case !info.IsDir():
 		return fault.New(fault.Usage, "%s is not a directory", dir).WithHint("pass the directory that contains Chart.yaml")
 	}
-	found, err := loadLocal(ctx, a, dir)
+	found, _, err := inspectChart(ctx, a, dir, chartFlags{}) // never publish a chart that does not load
 	if err != nil {
 		return err
 	}
@@ -63,17 +62,6 @@ func runPackage(ctx context.Context, a *cmdutil.App, dir string, o *packageOptio
 		return fault.New(fault.Usage, "cannot write %s", path).Because(err)
 	}
 	return printFields(a, o.output, []field{{"archive", path}, {"digest", found.Digest}})
-}
-
-// loadLocal packages a local chart and verifies that it loads, so that a broken chart is not published.
-func loadLocal(ctx context.Context, a *cmdutil.App, name string) (*chart.Archive, error) {
-	env, err := newOfflineEnv(ctx, a, &offlineFlags{})
-	if err != nil {
-		return nil, err
-	}
-	defer env.close()
-	found, _, err := env.inspect(ctx, name)
-	return found, err
 }
 
 type field struct{ name, value string }

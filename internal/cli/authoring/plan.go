@@ -69,11 +69,11 @@ Exit status: 0 the plan can be installed; 1 the plan is refused; 2 invalid usage
 }
 
 func runChartPlan(ctx context.Context, a *cmdutil.App, arg string, o *offlineFlags, out cmdutil.Format) error {
-	c, checked, done, err := openAndCheck(ctx, a, arg, o)
+	c, checked, err := openAndCheck(ctx, a, arg, o)
 	if err != nil {
 		return err
 	}
-	defer done()
+	defer c.close()
 	v := c.view(checked)
 	if out == "markdown" {
 		a.Out.Raw(planview.Markdown(a.Out.Sanitize, v, checked.Findings))

@@ -54,11 +54,11 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 		return err
 	}
 	o.verbatim = true
-	c, checked, done, err := openAndCheck(ctx, a, arg, &o.offlineFlags)
+	c, checked, err := openAndCheck(ctx, a, arg, &o.offlineFlags)
 	if err != nil {
 		return err
 	}
-	defer done()
+	defer c.close()
 	if err := c.revealTemplateErrors(ctx, checked); err != nil {
 		return err
 	}

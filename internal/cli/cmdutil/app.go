@@ -189,7 +189,7 @@ func (a *App) PrintError(f *fault.Fault, err error, cmd *cobra.Command) {
 	if hint := a.Hint(f); hint != "" {
 		a.Err.Printf("hint: %s\n", hint)
 	}
-	if f.Trace != "" && (f.Code == fault.Internal || f.Code == fault.Cluster) { // the server's log says more
+	if f.Trace != "" && (f.Code == fault.Internal || f.Code == fault.Cluster) { // details are in the server log
 		a.Err.Printf("trace: %s\n", f.Trace)
 	}
 }

@@ -14,8 +14,12 @@ type Opener func(address string) <-chan error
 // Browser returns an opener, or nil if there is no browser, and the reason for either. BROWSER takes precedence.
 func (a *App) Browser() (open Opener, why string) {
 	if list := a.Env("BROWSER"); list != "" {
-		commands := browserCommands(list)
-		for _, command := range commands {
+		// BROWSER lists commands to try in order, with %s for the URL. No shell is involved.
+		for _, entry := range filepath.SplitList(list) {
+			command := strings.Fields(entry)
+			if len(command) == 0 {
+				continue
+			}
 			if path, err := exec.LookPath(command[0]); err == nil {
 				return newOpener(append([]string{path}, command[1:]...)), "BROWSER is set"
 			}
@@ -57,17 +61,6 @@ func (a *App) noBrowserReason(goos string) string {
 var systemOpener = map[string][]string{
 	"darwin":  {"open"},
 	"windows": {"rundll32", "url.dll,FileProtocolHandler"},
-}
-
-// browserCommands parses BROWSER: a list of commands to try in order, with %s for the URL. No shell is involved.
-func browserCommands(list string) [][]string {
-	var out [][]string
-	for _, command := range filepath.SplitList(list) {
-		if words := strings.Fields(command); len(words) > 0 {
-			out = append(out, words)
-		}
-	}
-	return out
 }
 
 // newOpener returns an opener that leaves the command running, since it may be the browser itself.

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"net/http"
 	"runtime"
+	"slices"
 	"time"
 
 	"zaentrum.io/zae/internal/cli/configfile"
@@ -196,12 +197,7 @@ func (a *App) WriteContext(ctx context.Context) (context.Context, func()) {
 
 // MayHaveApplied reports whether a write may have taken effect despite err.
 func MayHaveApplied(err error) bool {
-	switch fault.CodeOf(err) {
-	case fault.Unreachable, fault.Internal, fault.Cluster, fault.Interrupted, fault.Terminated:
-		return true
-	default:
-		return false
-	}
+	return slices.Contains([]fault.Code{fault.Unreachable, fault.Internal, fault.Cluster, fault.Interrupted, fault.Terminated}, fault.CodeOf(err))
 }
 
 // TokenClient returns a client that sends a fixed token.

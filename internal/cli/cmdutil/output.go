@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -116,40 +117,23 @@ func (a *App) printRaw(f Format, raw json.RawMessage) error {
 	return nil
 }
 
+var jsonString = lazy.Regexp(`"(?:[^"\\]|\\.)*"`)
+
 // redactJSON redacts this command's secrets in case the server echoes one. All other bytes are preserved.
 func (a *App) redactJSON(raw json.RawMessage) json.RawMessage {
 	hidden := a.Out.Redactor.WithoutDerived()
 	if len(hidden.Secrets) == 0 {
 		return raw
 	}
-	var out []byte
-	for rest := raw; ; {
-		start := bytes.IndexByte(rest, '"')
-		if start < 0 {
-			return append(out, rest...)
-		}
-		end := start + 1
-		for end < len(rest) && rest[end] != '"' {
-			if rest[end] == '\\' {
-				end++
-			}
-			end++
-		}
-		if end >= len(rest) { // unterminated string
-			return append(out, rest...)
-		}
-		end++
-		literal := rest[start:end]
-		out = append(out, rest[:start]...)
+	return jsonString().ReplaceAllFunc(raw, func(literal []byte) []byte {
 		var text string
 		if json.Unmarshal(literal, &text) == nil {
 			if clean := hidden.Redact(text); clean != text {
 				literal, _ = ui.JSON(clean) // encoding a string cannot fail
 			}
 		}
-		out = append(out, literal...)
-		rest = rest[end:]
-	}
+		return literal
+	})
 }
 
 // PrintDocument prints a JSON document as JSON or YAML, with control characters escaped.

@@ -68,7 +68,7 @@ func (p *Printer) Printf(format string, args ...any) {
 	for i, a := range args {
 		clean[i] = p.Safe(a)
 	}
-	p.Raw(p.WithServerURL(fmt.Sprintf(p.ToASCII(format), clean...)))
+	p.Raw(p.WithServerURL(fmt.Sprintf(p.toASCII(format), clean...)))
 }
 
 // suggestedCommand matches the start of a suggested command that talks to a server.
@@ -168,25 +168,28 @@ func (p *Printer) paint(r Role, text string) string {
 // Sanitize removes secrets and control characters. It redacts twice, because removing a character may reassemble a
 // secret.
 func (p *Printer) Sanitize(text string) string {
-	return p.ToASCII(p.Redactor.Redact(Printable(p.Redactor.Redact(text))))
+	return p.toASCII(p.Redactor.Redact(Printable(p.Redactor.Redact(text))))
 }
 
 var asciiFallback = strings.NewReplacer("…", "...", "→", "->")
 
-// ToASCII replaces zae's own symbols on a terminal without UTF-8.
-func (p *Printer) ToASCII(text string) string {
+// toASCII replaces zae's own symbols on a terminal without UTF-8.
+func (p *Printer) toASCII(text string) string {
 	if !p.ASCII {
 		return text
 	}
 	return asciiFallback.Replace(text)
 }
 
-// Truncate shortens text to room cells.
-func (p *Printer) Truncate(text string, room int) string {
-	if p.ASCII {
-		return ansi.Truncate(text, max(room, 0), strings.Repeat(".", min(max(room, 0), 3)))
+// StatusLine overwrites the current line of a live terminal. Empty text clears it.
+func (p *Printer) StatusLine(text string) {
+	if !p.Live {
+		return
 	}
-	return Truncate(text, room)
+	if text = p.Sanitize(text); p.Width > 1 {
+		text = ansi.Truncate(text, p.Width-1, p.toASCII("…"))
+	}
+	p.Raw("\r" + text + "\x1b[K")
 }
 
 // Mark returns a check mark or cross on a UTF-8 terminal, and otherwise nothing.
