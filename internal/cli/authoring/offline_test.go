@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/spf13/pflag"
+	"go.uber.org/goleak"
 
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/chart"
@@ -27,6 +28,12 @@ import (
 )
 
 const exampleChart = "../../../examples/example/1.3.0"
+
+// TestMain lets the test binary act as a render worker.
+func TestMain(m *testing.M) {
+	workertest.Serve()
+	goleak.VerifyTestMain(m)
+}
 
 // offlineApp returns an App without a terminal.
 func offlineApp(t *testing.T) *cmdutil.App {
@@ -72,7 +79,7 @@ func TestLoadArchive(t *testing.T) {
 		"a reference with a tag":  {arg: ref + ":1.3.0", flags: chartFlags{loopback: loopback}},
 		"with its digest":         {arg: exampleChart, flags: chartFlags{digest: packed.Digest}},
 		"with another digest":     {exampleChart, chartFlags{digest: other}, fault.Digest, packed.Digest},
-		"invalid digest":          {exampleChart, chartFlags{digest: "sha256:1"}, fault.Usage, "chart digest is none"},
+		"invalid digest":          {exampleChart, chartFlags{digest: "sha256:1"}, fault.Usage, "invalid digest"},
 		"a version of a folder":   {exampleChart, chartFlags{version: "1.0.0"}, fault.Usage, "--version applies only to oci://"},
 		"missing path":            {"no/such", chartFlags{}, fault.Usage, "chart no/such not found"},
 		"another scheme":          {"http://example.org/a.tgz", chartFlags{}, fault.Usage, "must start with oci:// or https://"},
@@ -169,8 +176,8 @@ func TestOfflineChart_DefaultName(t *testing.T) {
 		"the chart's":        {"Media.Box", "", "", "is not a valid addon name"},
 		"in lower case":      {"Media", "", "media", ""},
 		"from --name":        {"Media.Box", "box", "box", ""},
-		"invalid characters": {"media", "Box_", "", "must be lower-case"},
-		"too long":           {"media", strings.Repeat("a", 41), "", "at most 40"},
+		"invalid characters": {"media", "Box_", "", "must consist of lowercase"},
+		"too long":           {"media", strings.Repeat("a", 41), "", "limit is 40"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

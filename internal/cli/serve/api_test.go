@@ -12,10 +12,14 @@ import (
 	"testing"
 	"time"
 
+	"go.uber.org/goleak"
+
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/store/appmanifest"
 )
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // logLines delivers log records on a channel.
 type logLines chan map[string]any
@@ -82,7 +86,7 @@ func TestServeAPI_GracefulShutdown(t *testing.T) {
 	}()
 	serving, metrics := log.until(t, "serving"), log.until(t, "serving metrics")
 	for _, line := range []map[string]any{serving, metrics} {
-		if flags, ok := line["development"].([]any); !ok || len(flags) != 1 || flags[0] != "resolve: Services are reached elsewhere: example" {
+		if flags, ok := line["development"].([]any); !ok || len(flags) != 1 || flags[0] != "resolve: Service addresses are overridden: example" {
 			t.Errorf("development settings are not logged: %v", line)
 		}
 	}
