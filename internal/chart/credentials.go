@@ -3,7 +3,9 @@ package chart
 import (
 	"bytes"
 	"cmp"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -82,6 +84,9 @@ func readDockerConfig(path string) (*configfile.ConfigFile, error) {
 		return nil, configError(path, cmp.Or(errors.Unwrap(err), err).Error()).Because(err)
 	}
 	file, err := config.LoadFromReader(bytes.NewReader(data))
+	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
+		return nil, configError(path, fmt.Sprintf("invalid JSON near line %d", 1+bytes.Count(data[:min(int(syntax.Offset), len(data))], []byte("\n"))))
+	}
 	if err != nil { // it may quote a credential
 		return nil, configError(path, `invalid JSON, or an "auth" that is not the base64 of USER:PASSWORD`)
 	}

@@ -106,7 +106,7 @@ func TestRegistryConfig_Errors(t *testing.T) {
 		"": "no credentials",
 		`{"auths":{"r.example":{}},"credsStore":"x"}`:  "helpers are not supported",
 		`{"auths":{"r.example":{"auth":"u:hunter2"}}}`: "base64",
-		"password: hunter2":                            "invalid JSON",
+		"password: hunter2":                            "invalid JSON near line 1",
 	} {
 		_, err := NewFetcher(FetcherOptions{RegistryConfig: configFile(t, text)})
 		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "hunter2") {

@@ -34,7 +34,7 @@ func decode(data []byte, multiple bool) (map[string]any, error) {
 	}
 	docs, err := manifest.Decode(data)
 	if err != nil {
-		return nil, fault.New(fault.Malformed, "%s%s", err, syntaxCause(data)).Because(err)
+		return nil, fault.New(fault.Malformed, "%s%s%s", err, syntaxCause(data), pasteError(data)).Because(err)
 	}
 	if len(docs) > 1 && !multiple {
 		return nil, fault.New(fault.Malformed, "expected one document, found %d", len(docs))
@@ -43,7 +43,7 @@ func decode(data []byte, multiple bool) (map[string]any, error) {
 	for _, doc := range docs {
 		tree, ok := doc.(map[string]any)
 		if !ok {
-			return nil, fault.New(fault.Malformed, "not an object").WithHint("values must be a mapping, such as key: value")
+			return nil, fault.New(fault.Malformed, "not an object%s", pasteError(data)).WithHint("values must be a mapping, such as key: value")
 		}
 		Overlay(out, tree)
 	}
@@ -94,6 +94,21 @@ func syntaxCause(data []byte) string {
 		return ": indented with a tab; use spaces"
 	}
 	return ": " + match[2]
+}
+
+// pasteError points out a common copy-and-paste mistake in a document that failed to decode.
+func pasteError(data []byte) string {
+	for i, line := range strings.Split(string(data), "\n") {
+		switch line = strings.TrimLeft(line, " \t"); {
+		case strings.HasPrefix(line, "```"):
+			return fmt.Sprintf(" (line %d is a Markdown code fence)", i+1)
+		case strings.HasPrefix(line, "//"):
+			return fmt.Sprintf(" (line %d starts with //, but comments start with #)", i+1)
+		case strings.HasPrefix(line, "\u00a0"), strings.Contains(line, ":\u00a0"):
+			return fmt.Sprintf(" (line %d has a no-break space)", i+1)
+		}
+	}
+	return ""
 }
 
 // Normalize returns a copy of a tree that contains only map[string]any, []any, string, bool, int64, float64 and nil.

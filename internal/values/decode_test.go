@@ -29,6 +29,9 @@ func TestDecode_ErrorsNameTheCause(t *testing.T) {
 	for text, want := range map[string]string{
 		"a: 1\nb: c4n4ry\xe9\n":          "line 2: not UTF-8",
 		"a:\n\tb: c4n4ry\n":              "indented with a tab",
+		"```yaml\na: c4n4ry\n```\n":      "line 1 is a Markdown code fence",
+		"// c4n4ry\n{\"a\": 1}":          "comments start with #",
+		"a:\u00a0c4n4ry\n":               "no-break space",
 		"a: *c4n4ry\n":                   "quote values that start with *",
 		"a: c4n4ry: x\n":                 "mapping values are not allowed",
 		"a: \"c4n4ry\\q\"\n":             "unknown escape",

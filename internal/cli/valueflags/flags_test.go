@@ -75,7 +75,7 @@ func TestDiff_RoundTrips(t *testing.T) {
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		if d := cmp.Diff(to, Overlay(was, g.Merged)); d != "" {
+		if d := cmp.Diff(to, overlay(was, g.Merged)); d != "" {
 			t.Fatalf("seed %d: applying %v to %v: %s", seed, flags, from, d)
 		}
 	}
@@ -123,7 +123,7 @@ func TestOverlay_KeepsNullsAndCopies(t *testing.T) {
 	under := map[string]any{"a": map[string]any{"x": 1, "y": 2}, "l": []any{1}, "s": "t"}
 	over := map[string]any{"a": map[string]any{"y": nil, "z": 3}, "l": []any{2}, "s": map[string]any{"k": 1}}
 	before, _ := json.Marshal([]any{under, over})
-	got, _ := json.Marshal(Overlay(under, over))
+	got, _ := json.Marshal(overlay(under, over))
 	if string(got) != `{"a":{"x":1,"y":null,"z":3},"l":[2],"s":{"k":1}}` {
 		t.Errorf("got %s", got)
 	}

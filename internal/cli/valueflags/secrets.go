@@ -23,7 +23,7 @@ func secretFiles(ctx context.Context, a *cmdutil.App, names []string, owner map[
 	out := map[string]string{}
 	for _, name := range names {
 		text, err := a.ReadSecret(ctx, name, "secret values")
-		tree, err := decodeValues("secret values file", name, text, err)
+		tree, err := decodeValues(a, "secret values file", name, text, err)
 		if err != nil {
 			return nil, err
 		}
@@ -46,15 +46,15 @@ func collectSecrets(a *cmdutil.App, tree map[string]any, at []string, name strin
 		if err := checkDotted("the secret values file "+ui.Printable(name), dotted); err != nil {
 			return err
 		}
+		if tree[key] == nil || tree[key] == "" {
+			return bad(dotted, "is empty").WithHint("remove it, or use --clear-secret %s to clear the secret", dotted)
+		}
 		switch v := tree[key].(type) {
 		case map[string]any:
 			if err := collectSecrets(a, v, path, name, owner, into); err != nil {
 				return err
 			}
 		case string:
-			if v == "" {
-				return bad(dotted, "is empty").WithHint("remove it, or use --clear-secret %s to clear the secret", dotted)
-			}
 			if _, twice := into[dotted]; twice {
 				return bad(dotted, "is set twice").WithHint("remove one of them")
 			}

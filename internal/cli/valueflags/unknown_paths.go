@@ -190,6 +190,9 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 	}
 	known := knownPaths(schema)
 	for _, path := range LeafPaths(g.FromFiles, nil) {
+		if g.floatForString(schema, path) {
+			out = append(out, values.JoinPath(path)+" is a number, but the chart's default is a string; quote it to keep trailing zeros")
+		}
 		kind := schema.Standing(path)
 		if kind != inputs.Undeclared && kind != inputs.Allowed || inDefaults(schema, path) {
 			continue
@@ -229,6 +232,15 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 		out = append(out, "not in the chart's schema, but allowed: "+fault.Some(more))
 	}
 	return out
+}
+
+// floatForString detects an unquoted version such as "tag: 1.10" where no schema would reject it.
+func (g *Values) floatForString(schema *inputs.Schema, path []string) bool {
+	v, _ := values.Get(g.Merged, path)
+	placeholder, _ := values.Get(schema.Outline(), path)
+	_, isFloat := v.(float64)
+	_, wantsString := placeholder.(string)
+	return isFloat && wantsString && schema.Standing(path) != inputs.OfInput
 }
 
 // NearPath returns the known path closest to a mistyped one, or else the only one with a similar last key, or "".

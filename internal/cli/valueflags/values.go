@@ -39,7 +39,7 @@ func Load(ctx context.Context, a *cmdutil.App, p *Parsed) (*Values, error) {
 	g := &Values{Refs: p.refs, Clear: p.clear, Unset: p.unset, contents: map[string]string{}}
 	for _, name := range p.files {
 		data, err := a.ReadInput(ctx, name, "values")
-		doc, err := decodeValues("values file", name, data, err)
+		doc, err := decodeValues(a, "values file", name, data, err)
 		if err != nil {
 			return nil, err
 		}
@@ -131,12 +131,12 @@ func (g *Values) Retype(schema *inputs.Schema) (changed [][]string) {
 func (g *Values) ApplyTo(stored map[string]any) map[string]any {
 	g.stored = stored
 	g.Layer(g.settings)
-	return Overlay(stored, g.Merged)
+	return overlay(stored, g.Merged)
 }
 
 // Reapply updates values that were already sent, at the paths that Retype changed.
 func (g *Values) Reapply(sent map[string]any, changed [][]string) {
-	desired := Overlay(g.stored, g.Merged)
+	desired := overlay(g.stored, g.Merged)
 	for _, path := range changed {
 		if v, exists := values.Get(desired, path); exists {
 			values.Set(sent, path, v)
@@ -201,7 +201,7 @@ func (g *Values) CheckPlainSecrets(schema *inputs.Schema, outcome string) error 
 }
 
 // decodeValues decodes a file, or reports the error from reading it. what names the kind of file.
-func decodeValues(what, name string, text []byte, err error) (map[string]any, error) {
+func decodeValues(a *cmdutil.App, what, name string, text []byte, err error) (map[string]any, error) {
 	if err != nil {
 		return nil, cmdutil.ReadError(err, fault.New(fault.Usage, "the %s %s %s", what, shownName(name), cmdutil.ReadFailure(err)))
 	}
@@ -213,6 +213,9 @@ func decodeValues(what, name string, text []byte, err error) (map[string]any, er
 		return nil, fault.New(fault.Usage, "the %s %s: line %d: integer is too large to store exactly", what, shownName(name), line).
 			WithHint("to pass it as a string, put it in quotes")
 	}
+	if strings.TrimSpace(string(text)) == "" { // often the output of a command that failed
+		a.Err.Printf("note: the %s %s is empty\n", what, shownName(name))
+	}
 	return doc, nil
 }
 
@@ -223,8 +226,8 @@ func shownName(name string) string {
 	return name
 }
 
-// Overlay is values.Overlay on a copy of under.
-func Overlay(under, over map[string]any) map[string]any {
+// overlay is values.Overlay on a copy of under.
+func overlay(under, over map[string]any) map[string]any {
 	return values.Overlay(values.CloneTree(under), over)
 }
 
