@@ -46,7 +46,7 @@ func (h *fixture) waitContentEvents(name string, n int, parts ...string) {
 		}
 		for _, p := range parts {
 			if !strings.Contains(strings.Join(notes, "\n"), p) {
-				return fmt.Sprintf("no event says %q: %q", p, notes)
+				return fmt.Sprintf("no event contains %q: %q", p, notes)
 			}
 		}
 		return ""
@@ -62,7 +62,7 @@ func TestMovedTag_HeldBackAfterReview(t *testing.T) {
 	got := h.create(a, v1alpha1.PhasePlanned)
 	first := got.Status.Plan.Chart.Digest
 	if got.Status.Reviewed == nil {
-		t.Error("planned while suspended, and not noted as reviewed")
+		t.Error("planned while suspended, but status.reviewed is unset")
 	}
 
 	// The tag moves between plan and install.
@@ -125,7 +125,7 @@ func TestMovedTag_RolledOutWithoutReview(t *testing.T) {
 	got := h.create(h.addon("moving", "moving", "1.0.0"), v1alpha1.PhaseReady)
 	first := got.Status.LastAppliedChart.Digest
 	if got.Status.Reviewed != nil {
-		t.Error("never suspended, and noted as reviewed")
+		t.Error("never suspended, but status.reviewed is set")
 	}
 	h.pushChart("moving", "1.0.0", configMap("moving-b"))
 	h.triggerReconcile("moving", 1)

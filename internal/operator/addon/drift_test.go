@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 func TestDrift_RevertsEdit(t *testing.T) {
@@ -37,7 +38,7 @@ func TestDrift_RevertsEdit(t *testing.T) {
 	}
 	if lines := h.lines("drift corrected"); len(lines) != 1 || lines[0]["reason"] != want || lines[0]["level"] != "WARN" ||
 		lines[0]["addon"] != "example" || lines[0]["namespace"] != h.namespace || lines[0]["generation"] != 1.0 {
-		t.Errorf("the log says %v", lines)
+		t.Errorf("unexpected log entry: %v", lines)
 	}
 	if got := h.metric("zae_drift_corrections_total", "kind=Deployment"); got != 1 {
 		t.Errorf("%v Deployments were corrected", got)
@@ -77,6 +78,7 @@ func TestDrift_RestoresDeletedObject(t *testing.T) {
 
 // Another controller resets a field each time the operator corrects it.
 func TestDrift_RateLimitsCorrections(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	h := newFixture(t)
 	h.ready(h.example())

@@ -54,7 +54,9 @@ func TestMain(m *testing.M) {
 	// These tests mostly wait, so run more of them than there are cores. -parallel still overrides this.
 	utilruntime.Must(flag.Set("test.parallel", strconv.Itoa(max(6, goruntime.GOMAXPROCS(0)))))
 	flag.Parse()
-	debug.SetGCPercent(400) // the heap is small, so the default collects constantly
+	// Trade memory for CPU, in this process and in the API server, which inherits the variable.
+	debug.SetGCPercent(400)
+	utilruntime.Must(os.Setenv("GOGC", "400"))
 	ctrl.SetLogger(logr.Discard())
 	var err error
 	renderPool, err = worker.NewPool(worker.Options{Limits: workertest.Patient()})
@@ -362,7 +364,7 @@ func (h *fixture) waitMessage(name string, phase v1alpha1.Phase, text string) {
 func (h *fixture) eventually(check func() string) {
 	h.Helper()
 	deadline := time.Now().Add(90 * time.Second) // shorter than the TTL of an RBAC denial
-	for pause := 20 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
+	for pause := 20 * time.Millisecond; ; pause = min(2*pause, 100*time.Millisecond) {
 		problem := check()
 		if problem == "" {
 			return

@@ -196,7 +196,7 @@ func TestGenerated_SurvivesLostResponse(t *testing.T) {
 	h.change("gen", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "2.0.0" })
 	h.waitPhase("gen", v1alpha1.PhaseReady)
 	if got, kept := h.renderedData("gen"), h.generated("gen"); string(got["key"]) != first || string(kept["key"]) != first || string(got["second"]) != string(kept["second"]) {
-		t.Error("a value was made twice")
+		t.Error("a value was generated twice")
 	}
 	h.api.lose(nil)
 	if lost[http.MethodPost] == 0 || lost[http.MethodPatch] == 0 {
@@ -241,6 +241,7 @@ func TestGenerated_NothingCreatedForDeletedAddon(t *testing.T) {
 }
 
 func TestGenerated_StableAcrossUpgradeAndRestart(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	h := newFixture(t)
 	h.create(h.example(), v1alpha1.PhaseInstalling)
@@ -255,7 +256,7 @@ func TestGenerated_StableAcrossUpgradeAndRestart(t *testing.T) {
 		again := &corev1.Secret{}
 		h.must(h.Get(t.Context(), h.key("zaentrum-addon-example-generated"), again))
 		if string(again.Data["config.key"]) != key {
-			t.Errorf("%s the value was made again", when)
+			t.Errorf("%s the value was regenerated", when)
 		}
 		rendered := &corev1.Secret{}
 		h.must(h.Get(t.Context(), h.key("example-env"), rendered))

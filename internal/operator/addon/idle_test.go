@@ -21,10 +21,12 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 // Not parallel: it counts reconciles with a process-wide metric.
 func TestReconcile_IdleWritesNothing(t *testing.T) {
+	tier.Slow(t)
 	c := newRBACSuite(t, clustertest.Config(t))
 	c.registry.Push(filepath.Join("..", "..", "..", "examples", "refused", "violation"))
 	h := c.newFixture(t)

@@ -153,7 +153,7 @@ func TestJob_DeletedAfterFinishingIsNotRerun(t *testing.T) {
 				t.Helper()
 				h.waitReconciled("jobs")
 				if uid := h.jobUID(); uid != "" {
-					t.Errorf("%s it runs again", when)
+					t.Errorf("%s: the Job ran again", when)
 				}
 				h.waitJob(v1alpha1.JobState(tc.how), true)
 				h.waitMessage("jobs", tc.phase, tc.wantMessage)
@@ -248,7 +248,7 @@ func TestJob_FinishedAndTerminatingDoesNotBlock(t *testing.T) {
 	h.waitJob(v1alpha1.JobComplete, true)
 	h.waitReconciled("jobs")
 	if h.jobUID() != "" {
-		t.Error("it runs again")
+		t.Error("the Job ran again")
 	}
 }
 

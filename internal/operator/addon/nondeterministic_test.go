@@ -30,7 +30,7 @@ func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 	h.triggerReconcile("random", 20)
 	h.waitReconciled("random")
 	if now := value(); now != first {
-		t.Error("it was applied again at once")
+		t.Error("the ConfigMap was reapplied before a resync")
 	}
 	// A deleted object is restored immediately, with the same content.
 	h.must(h.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "random"}}))
@@ -48,7 +48,7 @@ func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 	h.triggerReconcile("random", 1)
 	h.eventually(func() string {
 		if value() == first {
-			return "it was not applied again after a resync"
+			return "the ConfigMap was not reapplied after a resync"
 		}
 		return ""
 	})
@@ -56,7 +56,7 @@ func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 	h.change("random", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(`{"other":1}`) })
 	h.eventually(func() string {
 		if value() == second {
-			return "it was not applied again with other values"
+			return "the ConfigMap was not reapplied with other values"
 		}
 		return ""
 	})

@@ -99,7 +99,7 @@ func TestPlan_BlockedByDryRun(t *testing.T) {
 		a.Spec.Chart.Version, a.Spec.Suspend = "2.0.0", true
 		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: "zaentrum-addon-picky-values-a", ValuesKey: "s", TargetPath: "s"}}
 	})
-	refusal := []string{"Deployment/picky: spec.selector cannot be changed on the existing object"}
+	refusal := []string{"Deployment/picky: spec.selector cannot be changed on the existing object; keep the current value, or delete the object so that it is recreated"}
 	check := func(phase v1alpha1.Phase) {
 		t.Helper()
 		a = h.waitPhase("picky", phase)

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 // pod creates a pod as a ReplicaSet or Job controller would.
@@ -201,6 +202,7 @@ func TestPodWatch_DelaysNextJob(t *testing.T) {
 }
 
 func TestPodWatch_OptionalPermission(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	h := newFixture(t)
 	h.stop()

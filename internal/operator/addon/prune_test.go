@@ -131,7 +131,7 @@ func TestApply_ConcurrentCreateIsViolation(t *testing.T) {
 	now := &corev1.ConfigMap{}
 	h.must(h.Get(t.Context(), h.key("pr-b"), now))
 	if now.Data["a"] != "theirs" || len(now.ManagedFields) != 1 || len(now.OwnerReferences) > 0 {
-		t.Errorf("it was written to: %v", now)
+		t.Errorf("the foreign object was modified: %v", now)
 	}
 	h.must(h.Delete(t.Context(), now))
 	h.triggerReconcile("pr", 1)

@@ -69,6 +69,7 @@ func TestRBAC_RecoversWhenGranted(t *testing.T) {
 
 // With streaming lists the cache needs no list permission, but its absence is still reported.
 func TestRBAC_StreamingNeedsNoList(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newRBACSuite(t, clustertest.Config(t))
 	h := c.newFixture(t)
@@ -157,7 +158,7 @@ func TestShards_AreIndependent(t *testing.T) {
 	})
 	output, ready := l.ready()
 	if ready || strings.Contains(output, first.namespace) || strings.Contains(output, second.namespace) || !strings.Contains(output, permission.String()) {
-		t.Errorf("readyz says %t: %s", ready, output)
+		t.Errorf("readyz is %t: %s", ready, output)
 	}
 	for _, h := range []*fixture{first, second, third} {
 		if !h.leads() {
@@ -229,6 +230,6 @@ func TestShards_ClusterWide(t *testing.T) {
 		return ""
 	})
 	if output, ready := l.ready(); ready || !strings.Contains(output, permission.String()+" in all namespaces") {
-		t.Errorf("readyz says %t: %s", ready, output)
+		t.Errorf("readyz is %t: %s", ready, output)
 	}
 }

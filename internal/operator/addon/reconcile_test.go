@@ -98,7 +98,7 @@ func TestReconcile_PlanFailures(t *testing.T) {
 		a.Spec.Suspend = tc.suspend
 		a = h.create(a, tc.phase)
 		if !strings.Contains(a.Status.Message, tc.wantMessage) {
-			t.Errorf("%s: message %q does not say %q", name, a.Status.Message, tc.wantMessage)
+			t.Errorf("%s: message %q does not contain %q", name, a.Status.Message, tc.wantMessage)
 		}
 		if c := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionPlanned); c == nil || c.Status != metav1.ConditionFalse {
 			t.Errorf("%s: Planned: %+v", name, c)
@@ -200,6 +200,7 @@ func TestReconcile_WaitsForPreviousAddonsObjects(t *testing.T) {
 
 // Shutdown cancels fetches while their reconciles are still running.
 func TestShutdown_FailsNoAddon(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	h := newFixture(t)
 	var names []string

@@ -18,6 +18,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 func TestRegistry_OutageKeepsAddonReady(t *testing.T) {
@@ -60,6 +61,7 @@ func TestRegistry_StandbyPrefetchesCharts(t *testing.T) {
 }
 
 func TestRegistry_SlowDoesNotBlockOthers(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	h := newFixture(t, withDefaultFetchWait)
 	for i := range 20 {

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 func TestSecretGC_GracePeriods(t *testing.T) {
@@ -97,6 +98,7 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 }
 
 func TestSecretGC_CountsFromLastReference(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	h := newFixture(t)
 	h.clock.stop()
@@ -113,7 +115,7 @@ func TestSecretGC_CountsFromLastReference(t *testing.T) {
 	h.waitAdopted(a, second)
 	h.eventually(func() string {
 		if since := h.getSecret(second).Annotations[v1alpha1.AnnotationUnreferencedSince]; since != "" {
-			return "it is referenced, and noted as unreferenced since " + since
+			return "the referenced Secret is annotated as unreferenced since " + since
 		}
 		return ""
 	})
@@ -186,6 +188,7 @@ func TestSecretGC_KeepsDeployedSecret(t *testing.T) {
 }
 
 func TestSecretGC_ToleratesClockJumps(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	h := newFixture(t)
 	h.clock.stop()
@@ -334,7 +337,7 @@ func TestSecretGC_OrphansNewlyKeptSecret(t *testing.T) {
 func (h *fixture) wantSecret(there bool, name, when string) {
 	h.Helper()
 	if h.exists(&corev1.Secret{}, name) != there {
-		h.Errorf("%s: Secret %s is there: %t", when, name, !there)
+		h.Errorf("%s: Secret %s exists: %t", when, name, !there)
 	}
 }
 
@@ -374,7 +377,7 @@ func (h *fixture) deployWith(secret string) {
 		a := &v1alpha1.ZaentrumAddon{}
 		h.must(h.Get(h.Context(), h.key("example"), a))
 		if len(a.Status.History) == 0 || !slices.Equal(a.Status.History[0].ValuesFrom, a.Spec.ValuesFrom) {
-			return "it does not run with " + secret
+			return "not deployed with " + secret
 		}
 		return ""
 	})

@@ -147,7 +147,7 @@ func TestRedact_ChartURLQuery(t *testing.T) {
 	h.must(h.Create(t.Context(), a))
 	h.waitMessage("linked", "", "waiting for the registry of https://"+h.slow+"/linked.tgz")
 	if got := h.getAddon("linked"); strings.Contains(fmt.Sprintf("%+v", got.Status), "hunter2") {
-		t.Errorf("the query shows: %+v", got.Status)
+		t.Errorf("the URL query leaked: %+v", got.Status)
 	}
 }
 

@@ -31,7 +31,7 @@ func TestLimitStatus_ReportsOmissions(t *testing.T) {
 	}
 	left := 5000 - len(s.Plan.Objects) + 5000 - len(s.Plan.Changes.Added)
 	if want := fmt.Sprintf("omitted: %d list entries", left); !strings.Contains(s.Message, want) {
-		t.Errorf("%q does not say %q", s.Message, want)
+		t.Errorf("%q does not contain %q", s.Message, want)
 	}
 	if s.Plan.ValuesSchema == "" {
 		t.Error("the schema was dropped though the lists could be cut")

@@ -196,7 +196,7 @@ func TestSteadyState_RendersWhenInputChanges(t *testing.T) {
 	}
 	h.waitSteady("example")
 	if !h.exists(&corev1.Service{}, "example") {
-		t.Error("the lost object is not there")
+		t.Error("the deleted Service was not restored")
 	}
 	d := &appsv1.Deployment{}
 	h.must(h.Get(t.Context(), h.key("example-worker"), d))

@@ -262,7 +262,7 @@ func TestTracing_JoinsRequestTrace(t *testing.T) {
 	})
 	for _, line := range h.lines("phase changed") {
 		if line["trace"] != "4bf92f3577b34da6a3ce929d0e0e4736" {
-			t.Errorf("the log says %v", line)
+			t.Errorf("unexpected log entry: %v", line)
 		}
 	}
 	// The next generation is not part of that trace.
