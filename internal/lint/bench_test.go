@@ -34,15 +34,15 @@ func BenchmarkRenders(b *testing.B) {
 	var took [2]time.Duration
 	renders := 0
 	for b.Loop() {
-		for i, most := range []int{1, lint.DefaultMaxRenders} {
+		for i, limit := range []int{1, lint.DefaultMaxRenders} {
 			// Use a new pool, because pools cache renders.
 			pool := newPool(b)
 			check(b, pool, warm, lint.Options{MaxRenders: 1}) // the worker's start is not measured
 			start := time.Now()
-			report := check(b, pool, src, lint.Options{MaxRenders: most})
+			rep := check(b, pool, src, lint.Options{MaxRenders: limit})
 			took[i] += time.Since(start)
-			if most > 1 {
-				renders += report.Renders - 1
+			if limit > 1 {
+				renders += rep.Renders - 1
 			}
 		}
 	}

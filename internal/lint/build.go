@@ -13,59 +13,59 @@ import (
 
 // builder derives sample values for lists, maps and unions from the schema document. Callers must validate them.
 type builder struct {
-	doc     *schemaDoc
-	made    maker
-	full    bool // include optional properties and items
-	branch  int  // the anyOf or oneOf alternative to take; negative for none
-	item    int  // index of the list item being built, used to keep items distinct
-	work    int
-	listed  *[]variant // if not nil, collects the possible variants
-	variant *variant   // the variant to build
-	once    bool       // apply variant to the first item only
+	doc      *schemaDoc
+	sampler  Sampler
+	full     bool // include optional properties and items
+	branch   int  // the anyOf or oneOf alternative to take; negative for none
+	item     int  // index of the list item being built, used to keep items distinct
+	work     int
+	variants *[]variant // if not nil, collects the possible variants
+	variant  *variant   // the variant to build
+	once     bool       // apply variant to the first item only
 }
 
 // variant changes or omits one value inside a list or map.
 type variant struct {
 	path  string // with [] for any item and * for any key
 	value any
-	out   bool
+	omit  bool
 }
 
 func (v variant) label() string {
-	if !v.out {
-		return v.path + "=" + label(v.value)
+	if !v.omit {
+		return v.path + "=" + Label(v.value)
 	}
 	i := strings.LastIndexByte(v.path, '.')
 	return v.path[:i] + " without " + v.path[i+1:]
 }
 
 // wildcardPath replaces list indexes and sample map keys in a path with wildcards.
-func anyItem(at string) string {
-	return madeKey().ReplaceAllString(itemNumber().ReplaceAllString(at, "[]"), ".*")
+func wildcardPath(at string) string {
+	return sampleKey().ReplaceAllString(itemNumber().ReplaceAllString(at, "[]"), ".*")
 }
 
 var (
 	itemNumber = lazy.Regexp(`\[[0-9]+\]`)
-	madeKey    = lazy.Regexp(`\.zae[0-9]+\b`)
+	sampleKey  = lazy.Regexp(`\.zae[0-9]+\b`)
 )
 
 // maxVariants limits the variants of one input.
 const maxVariants = 16
 
 // recordVariant notes a possible variant at a path.
-func (b *builder) notes(at string, v variant) {
-	v.path = anyItem(at)
+func (b *builder) recordVariant(at string, v variant) {
+	v.path = wildcardPath(at)
 	same := func(have variant) bool {
-		return have.path == v.path && have.out == v.out && sameValue(have.value, v.value)
+		return have.path == v.path && have.omit == v.omit && equal(have.value, v.value)
 	}
-	if b.listed != nil && len(*b.listed) < maxVariants && !slices.ContainsFunc(*b.listed, same) {
-		*b.listed = append(*b.listed, v)
+	if b.variants != nil && len(*b.variants) < maxVariants && !slices.ContainsFunc(*b.variants, same) {
+		*b.variants = append(*b.variants, v)
 	}
 }
 
 // varies reports whether the variant being built applies at a path.
 func (b *builder) varies(at string, out bool) bool {
-	return b.variant != nil && b.variant.out == out && b.variant.path == anyItem(at) && (!b.once || b.item == 0)
+	return b.variant != nil && b.variant.omit == out && b.variant.path == wildcardPath(at) && (!b.once || b.item == 0)
 }
 
 const (
@@ -136,7 +136,7 @@ func (n *jsonNode) value() any {
 			out[key] = sub.value()
 		}
 		return out
-	case n.list:
+	case n.isArray:
 		out := make([]any, len(n.items))
 		for i, sub := range n.items {
 			out[i] = sub.value()
@@ -172,11 +172,11 @@ func numberOf(nodes []*jsonNode, name string) json.Number {
 	return ""
 }
 
-func countOf(nodes []*jsonNode, name string, assumed int) int {
+func countOf(nodes []*jsonNode, name string, fallback int) int {
 	if n, err := strconv.Atoi(numberOf(nodes, name).String()); err == nil && n >= 0 {
 		return n
 	}
-	return assumed
+	return fallback
 }
 
 // types returns the non-null types that the schemas declare or imply.
@@ -218,7 +218,7 @@ func (b *builder) value(nodes []*jsonNode, kind, at string, depth int) (any, boo
 		return n.value(), true
 	}
 	if n := keyword(nodes, "enum"); n != nil && len(n.items) > 0 {
-		return b.member(n, at), true
+		return b.enumValue(n, at), true
 	}
 	if kind == "" {
 		if all := types(nodes); len(all) > 0 {
@@ -231,7 +231,7 @@ func (b *builder) value(nodes []*jsonNode, kind, at string, depth int) (any, boo
 	case "array":
 		return b.array(nodes, at, depth)
 	case "boolean":
-		b.notes(at, variant{value: false})
+		b.recordVariant(at, variant{value: false})
 		return true, true
 	case "integer", "number":
 		return b.number(nodes, kind, at)
@@ -241,7 +241,7 @@ func (b *builder) value(nodes []*jsonNode, kind, at string, depth int) (any, boo
 }
 
 // enumValue returns the first non-null member and records the others as variants.
-func (b *builder) member(enum *jsonNode, at string) any {
+func (b *builder) enumValue(enum *jsonNode, at string) any {
 	var out any
 	for _, item := range enum.items {
 		v := item.value()
@@ -250,7 +250,7 @@ func (b *builder) member(enum *jsonNode, at string) any {
 		case out == nil:
 			out = v
 		default:
-			b.notes(at, variant{value: v})
+			b.recordVariant(at, variant{value: v})
 		}
 	}
 	return out
@@ -264,8 +264,8 @@ func (b *builder) string(nodes []*jsonNode, at string) (any, bool) {
 	if err != nil {
 		return nil, false
 	}
-	for _, v := range b.made.candidates(in) {
-		if text, ok := v.(string); ok && pattern.MatchString(text) && (b.item == 0 || madeUp().MatchString(text)) {
+	for _, v := range b.sampler.candidates(in) {
+		if text, ok := v.(string); ok && pattern.MatchString(text) && (b.item == 0 || sentinelPattern().MatchString(text)) {
 			return v, true
 		}
 	}
@@ -278,11 +278,11 @@ func (b *builder) number(nodes []*jsonNode, kind, at string) (any, bool) {
 		Path: at, Type: kind, Minimum: numberOf(nodes, "minimum"), Maximum: numberOf(nodes, "maximum"), MultipleOf: numberOf(nodes, "multipleOf"),
 		ExclusiveMinimum: numberOf(nodes, "exclusiveMinimum"), ExclusiveMaximum: numberOf(nodes, "exclusiveMaximum"),
 	}
-	for _, v := range b.made.candidates(in) {
+	for _, v := range b.sampler.candidates(in) {
 		if n, whole := v.(int64); whole && in.MultipleOf == "" {
 			v = n + int64(b.item)
 		}
-		if within64(v, in) {
+		if inRange(v, in) {
 			return v, true
 		}
 	}
@@ -290,11 +290,11 @@ func (b *builder) number(nodes []*jsonNode, kind, at string) (any, bool) {
 }
 
 // inRange reports whether v is within those of the input's limits that fit a float64.
-func within64(v any, in inputs.Input) bool {
-	f, err := strconv.ParseFloat(label(v), 64)
-	holds := func(bound json.Number, is func(b float64) bool) bool {
+func inRange(v any, in inputs.Input) bool {
+	f, err := strconv.ParseFloat(Label(v), 64)
+	holds := func(bound json.Number, updated func(b float64) bool) bool {
 		b, err := bound.Float64()
-		return err != nil || is(b)
+		return err != nil || updated(b)
 	}
 	return err == nil && holds(in.Minimum, func(b float64) bool { return f >= b }) && holds(in.Maximum, func(b float64) bool { return f <= b }) &&
 		holds(in.ExclusiveMinimum, func(b float64) bool { return f > b }) && holds(in.ExclusiveMaximum, func(b float64) bool { return f < b })
@@ -311,7 +311,7 @@ func (b *builder) described(nodes []*jsonNode, depth int) bool {
 		return false
 	case kinds[0] == "array":
 		items := keyword(nodes, "items")
-		return items != nil && (items.list || b.described(b.apply(items), depth+1))
+		return items != nil && (items.isArray || b.described(b.apply(items), depth+1))
 	case kinds[0] == "object":
 		extra := keyword(nodes, "additionalProperties")
 		return keyword(nodes, "properties") != nil || keyword(nodes, "patternProperties") != nil || extra != nil && b.described(b.apply(extra), depth+1)
@@ -336,9 +336,9 @@ func (b *builder) array(nodes []*jsonNode, at string, depth int) (any, bool) {
 		switch {
 		case i == 0 && contains != nil:
 			sub = b.apply(contains)
-		case items != nil && items.list && i < len(items.items):
+		case items != nil && items.isArray && i < len(items.items):
 			sub = b.apply(items.items[i])
-		case items != nil && !items.list:
+		case items != nil && !items.isArray:
 			sub = b.apply(items)
 		}
 		outer := b.item
@@ -356,17 +356,17 @@ func (b *builder) array(nodes []*jsonNode, at string, depth int) (any, bool) {
 func (b *builder) object(nodes []*jsonNode, at string, depth int) (any, bool) {
 	out := map[string]any{}
 	required := requiredNames(nodes)
-	for _, name := range b.names(nodes, required) {
+	for _, name := range b.propertyNames(nodes, required) {
 		sub := b.apply(propertyNodes(nodes, name)...)
-		must := slices.Contains(required, name)
-		if !must && (!b.full || depth >= fullDepth || b.varies(at+"."+name, true)) {
+		isRequired := slices.Contains(required, name)
+		if !isRequired && (!b.full || depth >= fullDepth || b.varies(at+"."+name, true)) {
 			continue
 		}
-		if !must {
-			b.notes(at+"."+name, variant{out: true})
+		if !isRequired {
+			b.recordVariant(at+"."+name, variant{omit: true})
 		}
 		v, ok := b.value(sub, "", at+"."+name, depth+1)
-		if !ok && must {
+		if !ok && isRequired {
 			return nil, false
 		}
 		if ok {
@@ -406,7 +406,7 @@ func requiredNames(nodes []*jsonNode) []string {
 }
 
 // propertyNames returns the declared properties in document order, followed by other required names.
-func (b *builder) names(nodes []*jsonNode, required []string) []string {
+func (b *builder) propertyNames(nodes []*jsonNode, required []string) []string {
 	var out []string
 	for _, n := range nodes {
 		if p := n.fields["properties"]; p != nil {
@@ -452,7 +452,7 @@ func propertyNodes(nodes []*jsonNode, name string) []*jsonNode {
 func (b *builder) candidates(nodes []*jsonNode, path string) []any {
 	var out []any
 	add := func(v any, ok bool) {
-		if ok && !slices.ContainsFunc(out, func(have any) bool { return sameValue(have, v) }) {
+		if ok && !slices.ContainsFunc(out, func(have any) bool { return equal(have, v) }) {
 			out = append(out, v)
 		}
 	}
@@ -464,7 +464,7 @@ func (b *builder) candidates(nodes []*jsonNode, path string) []any {
 	}
 	for _, full := range []bool{true, false} { // false yields empty lists and maps
 		for branch := range branches {
-			one := &builder{doc: b.doc, made: b.made, full: full, branch: branch}
+			one := &builder{doc: b.doc, sampler: b.sampler, full: full, branch: branch}
 			applied := one.apply(nodes...)
 			for _, kind := range types(applied) {
 				one.work = 0

@@ -12,13 +12,13 @@ import (
 )
 
 // subchart maps Helm's path for a subchart, which uses its name or alias, to its directory or archive in the chart.
-type bundled struct {
+type subchart struct {
 	helm, file string // no trailing slash
 	packed     bool
 }
 
 // chartMetadata is the part of Chart.yaml that names subcharts.
-type dependencies struct {
+type chartMetadata struct {
 	Name         string
 	Dependencies []struct{ Name, Alias string }
 }
@@ -26,10 +26,10 @@ type dependencies struct {
 var packedName = lazy.Regexp(`^(.+?)-v?[0-9]+\.[0-9]+\.[0-9]+.*\.tgz$`)
 
 // subcharts recursively lists the subcharts of the chart in dir, whose Helm path is helm.
-func bundles(text map[string]string, helm, dir string) []bundled {
-	var own dependencies
+func findSubcharts(text map[string]string, helm, dir string) []subchart {
+	var own chartMetadata
 	_ = yaml.Unmarshal([]byte(text[path.Join(dir, chartFile)]), &own) // already validated by the loader
-	var out []bundled
+	var out []subchart
 	seen := map[string]bool{}
 	for file := range text {
 		rest, below := strings.CutPrefix(file, path.Join(dir, "charts")+"/")
@@ -41,28 +41,28 @@ func bundles(text map[string]string, helm, dir string) []bundled {
 		seen[at] = true
 		if !folder || inside == "" {
 			if m := packedName().FindStringSubmatch(name); m != nil {
-				for _, called := range own.calls(m[1]) {
-					out = append(out, bundled{path.Join(helm, "charts", called), at, true})
+				for _, called := range own.namesOf(m[1]) {
+					out = append(out, subchart{path.Join(helm, "charts", called), at, true})
 				}
 			}
 			continue
 		}
-		var sub dependencies
+		var sub chartMetadata
 		_ = yaml.Unmarshal([]byte(text[path.Join(at, chartFile)]), &sub)
-		for _, called := range own.calls(cmp.Or(sub.Name, name)) {
+		for _, called := range own.namesOf(cmp.Or(sub.Name, name)) {
 			as := path.Join(helm, "charts", called)
-			out = append(out, bundled{as, at, false})
-			out = append(out, bundles(text, as, at)...)
+			out = append(out, subchart{as, at, false})
+			out = append(out, findSubcharts(text, as, at)...)
 		}
 	}
-	slices.SortFunc(out, func(a, b bundled) int { // innermost first
+	slices.SortFunc(out, func(a, b subchart) int { // innermost first
 		return cmp.Or(cmp.Compare(len(b.helm), len(a.helm)), cmp.Compare(a.helm, b.helm), cmp.Compare(a.file, b.file))
 	})
 	return out
 }
 
 // namesOf returns a subchart's name and aliases.
-func (d *dependencies) calls(name string) []string {
+func (d *chartMetadata) namesOf(name string) []string {
 	out := []string{name}
 	for _, one := range d.Dependencies {
 		if one.Name == name && one.Alias != "" {
@@ -73,7 +73,7 @@ func (d *dependencies) calls(name string) []string {
 }
 
 // resolve converts Helm's path for a file to its path in the chart. For a packed subchart it returns the archive.
-func (c *chartFiles) resolve(file string) (resolved string, packed bool) {
+func (c *Files) resolve(file string) (resolved string, packed bool) {
 	if _, ok := c.text[file]; ok {
 		return file, false
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // functionRules maps discouraged template functions to their rule.
-var telling = map[string]string{
+var functionRules = map[string]string{
 	"lookup": "lookup",
 	"now":    "reads-clock", "ago": "reads-clock",
 	"randAlpha": "random-function", "randAlphaNum": "random-function", "randAscii": "random-function", "randNumeric": "random-function",
@@ -22,7 +22,7 @@ var telling = map[string]string{
 }
 
 // checkCalls reports discouraged functions in reachable templates.
-func calls(sources []render.Source, r *reads, add func(Finding)) {
+func checkCalls(sources []render.Source, r *Usage, add func(Finding)) {
 	for _, s := range sources {
 		if strings.HasSuffix(s.File, "NOTES.txt") {
 			continue
@@ -36,17 +36,17 @@ func calls(sources []render.Source, r *reads, add func(Finding)) {
 		callsIn(s.Text, 0, runs, func(function string, at int) {
 			p := positionAt(s.Text, at)
 			add(Finding{
-				Rule: telling[function], File: s.File, Line: p.line, Column: p.column,
+				Rule: functionRules[function], File: s.File, Line: p.line, Column: p.column,
 				Message: fmt.Sprintf("the template calls %s (line %d)", function, p.line),
 			})
 		})
 	}
 }
 
-const maxInside = 3
+const maxTplDepth = 3
 
-func callsIn(text string, inside int, runs func(name string) bool, report func(function string, at int)) {
-	trees := parseText(text)
+func callsIn(text string, inside int, runs func(name string) bool, visit func(function string, at int)) {
+	trees := parseTemplate(text)
 	for _, name := range slices.Sorted(maps.Keys(trees)) {
 		tree := trees[name]
 		if inside == 0 && !runs(name) {
@@ -55,12 +55,12 @@ func callsIn(text string, inside int, runs func(name string) bool, report func(f
 		eachNode(tree.Root, func(n parse.Node) {
 			switch n := n.(type) {
 			case *parse.IdentifierNode:
-				if telling[n.Ident] != "" {
-					report(n.Ident, int(n.Pos))
+				if functionRules[n.Ident] != "" {
+					visit(n.Ident, int(n.Pos))
 				}
 			case *parse.StringNode:
-				if inside < maxInside && strings.Contains(n.Text, "{{") {
-					callsIn(n.Text, inside+1, runs, func(function string, _ int) { report(function, int(n.Pos)) })
+				if inside < maxTplDepth && strings.Contains(n.Text, "{{") {
+					callsIn(n.Text, inside+1, runs, func(function string, _ int) { visit(function, int(n.Pos)) })
 				}
 			}
 		})

@@ -12,7 +12,7 @@ func Markdown() string {
 		b.WriteString("| Rule | Severity | Requirement | Why | Fix |\n|---|---|---|---|---|\n")
 		for _, r := range Catalogue() {
 			if r.Guardrail == guardrails && r.Notice == notices {
-				fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", r.ID, r.Severity, cell(r.Title), cell(r.Why), cell(r.Fix))
+				fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", r.ID, r.Severity, escapeMarkdown(r.Title), escapeMarkdown(r.Why), escapeMarkdown(r.Fix))
 			}
 		}
 	}
@@ -26,6 +26,6 @@ func Markdown() string {
 }
 
 // escapeMarkdown escapes text for a Markdown paragraph or table cell.
-func cell(s string) string {
+func escapeMarkdown(s string) string {
 	return strings.NewReplacer("|", `\|`, "<", "&lt;", "*", `\*`).Replace(s)
 }

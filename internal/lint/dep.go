@@ -11,19 +11,19 @@ import (
 )
 
 // checkConditions reports dependency conditions that name no boolean. Helm ignores them and enables the dependency.
-func (s *subject) conditions() {
+func (s *checker) checkConditions() {
 	for _, c := range render.Conditions(s.chart) {
-		there, switches := false, false
+		found, switches := false, false
 		for _, path := range c.Paths {
 			known, boolean := s.canSwitch(path)
-			there, switches = there || known, switches || boolean
+			found, switches = found || known, switches || boolean
 		}
-		if switches || !there && s.facts.Schema == nil { // without a schema, values.yaml may omit it
+		if switches || !found && s.facts.Schema == nil { // without a schema, values.yaml may omit it
 			continue
 		}
 		dotted := strings.Join(c.Paths[0], ".")
 		message := dotted + " is not in the schema or any values.yaml"
-		if there {
+		if found {
 			message = dotted + " is not a boolean"
 		}
 		s.add(Finding{
@@ -34,7 +34,7 @@ func (s *subject) conditions() {
 }
 
 // canSwitch reports whether a value is known, and whether it can be a boolean.
-func (s *subject) canSwitch(path []string) (known, boolean bool) {
+func (s *checker) canSwitch(path []string) (known, boolean bool) {
 	if v, ok := values.Get(s.defaults, path); ok && v != nil {
 		_, boolean = v.(bool)
 		known = true
@@ -49,6 +49,6 @@ func (s *subject) canSwitch(path []string) (known, boolean bool) {
 }
 
 // conditionAt locates a dependency's condition in Chart.yaml.
-func (s *subject) conditionAt(index int) position {
-	return s.files.inYAML(chartFile, "dependencies", strconv.Itoa(index), "condition")
+func (s *checker) conditionAt(index int) position {
+	return s.files.locateKey(chartFile, "dependencies", strconv.Itoa(index), "condition")
 }

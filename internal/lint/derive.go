@@ -15,43 +15,43 @@ import (
 )
 
 const (
-	maxDerived = 24      // renders with different secrets
-	maxNews    = 200_000 // fields remembered across renders
+	maxDerived       = 24      // renders with different secrets
+	maxTrackedFields = 200_000 // fields remembered across renders
 )
 
 // checkSecretDependence renders a scenario again with different secrets, if it rendered anything new.
-func (l *linter) otherwise(ctx context.Context, result *worker.Result, g given, platform map[string]any, number int) error {
-	if len(g.secrets) == 0 || l.spare() < 1 {
+func (l *linter) checkSecretDependence(ctx context.Context, result *worker.Result, vals ValueSet, platform map[string]any, index int) error {
+	if len(vals.secrets) == 0 || l.remaining() < 1 {
 		return nil
 	}
-	if l.narrows == "" {
-		if l.derivations == maxDerived || !l.news(result.Objects) {
+	if l.minimizing == "" {
+		if l.secretRenders == maxDerived || !l.hasNewValues(result.Objects) {
 			return nil
 		}
-		l.derivations++
-	} else if l.narrows != "secret-derived" && l.narrows != "secret-leak" {
+		l.secretRenders++
+	} else if l.minimizing != "secret-derived" && l.minimizing != "secret-leak" {
 		return nil
 	}
-	changed := l.space.otherSecrets(g)
-	other, err := l.one(ctx, l.src.Archive, changed, platform, number)
+	changed := l.space.withOtherSecrets(vals)
+	other, err := l.renderValues(ctx, l.src.Archive, changed, platform, index)
 	if err != nil || other == nil {
 		return err
 	}
-	l.derived(result.Objects, other.Objects, g.secrets, changed.secrets, number)
+	l.compareSecretRenders(result.Objects, other.Objects, vals.secrets, changed.secrets, index)
 	return nil
 }
 
 // hasNewValues reports whether any field outside Secret data has a value not seen in earlier renders.
-func (l *linter) news(set manifest.Set) bool {
+func (l *linter) hasNewValues(set manifest.Set) bool {
 	found := false
 	for _, o := range set {
 		kind := o.ID().Kind
 		for _, leaf := range leaves(o) {
-			if leaf.key || leaf.data || len(l.shown) >= maxNews {
+			if leaf.key || leaf.data || len(l.seenValues) >= maxTrackedFields {
 				continue
 			}
-			if sum := fieldHash(kind+"\x00"+leaf.text, leaf.path); !l.shown[sum] {
-				l.shown[sum], found = true, true
+			if sum := fieldHash(kind+"\x00"+leaf.text, leaf.path); !l.seenValues[sum] {
+				l.seenValues[sum], found = true, true
 			}
 		}
 	}
@@ -59,109 +59,109 @@ func (l *linter) news(set manifest.Set) bool {
 }
 
 // remaining returns the renders left after reserving one for each pending scenario.
-func (l *linter) spare() int { return l.o.MaxRenders - l.out.Renders - l.coming }
+func (l *linter) remaining() int { return l.opts.MaxRenders - l.out.Renders - l.pending }
 
 // compareSecretRenders reports fields that differ between two renders with different secrets.
-func (l *linter) derived(a, b manifest.Set, before, after map[string]string, number int) {
-	told := map[string]bool{}
-	for _, f := range l.f.list {
+func (l *linter) compareSecretRenders(a, b manifest.Set, before, after map[string]string, index int) {
+	reported := map[string]bool{}
+	for _, f := range l.findings.list {
 		if f.Rule == "secret-leak" || f.Rule == "not-deterministic" {
-			told[f.Object+"\x00"+f.Path] = true // that finding already explains the difference
+			reported[f.Object+"\x00"+f.Path] = true // that finding already explains the difference
 		}
 	}
-	theirs := counterparts(a, b)
-	l.presence(a, b, theirs, told, number)
+	matches := counterparts(a, b)
+	l.compareStructure(a, b, matches, reported, index)
 	for i, o := range a {
-		if theirs[i] == nil || told[o.ID().String()+"\x00"] {
+		if matches[i] == nil || reported[o.ID().String()+"\x00"] {
 			continue
 		}
 		fields := map[string]string{}
-		for _, leaf := range leaves(*theirs[i]) {
+		for _, leaf := range leaves(*matches[i]) {
 			if !leaf.key {
 				fields[leaf.path] = leaf.text
 			}
 		}
 		for _, leaf := range leaves(o) {
-			text, there := fields[leaf.path]
-			if !there || text == leaf.text || leaf.key || leaf.data || leaf.checksum && sum(leaf.text, text, before) || told[clean(o.ID().String())+"\x00"+clean(leaf.path)] {
+			text, found := fields[leaf.path]
+			if !found || text == leaf.text || leaf.key || leaf.data || leaf.checksum && isDigest(leaf.text, text, before) || reported[sanitize(o.ID().String())+"\x00"+sanitize(leaf.path)] {
 				continue
 			}
-			if path := holds(leaf.text, text, before, after); path != "" {
-				l.finding("secret-leak", o, leaf.path, path+" is exposed outside Secret data", number)
+			if path := embeddedSecret(leaf.text, text, before, after); path != "" {
+				l.addField("secret-leak", o, leaf.path, path+" is exposed outside Secret data", index)
 				continue
 			}
-			l.finding("secret-derived", o, leaf.path, "changes with a secret input", number)
+			l.addField("secret-derived", o, leaf.path, "changes with a secret input", index)
 		}
 	}
 }
 
 // compareStructure reports objects, keys and list items whose existence depends on a secret.
-func (l *linter) presence(a, b manifest.Set, theirs []*manifest.Object, told map[string]bool, number int) {
+func (l *linter) compareStructure(a, b manifest.Set, matches []*manifest.Object, reported map[string]bool, index int) {
 	taken := map[string]bool{}
 	for i, o := range a {
 		id := o.ID().String()
-		switch other := theirs[i]; {
-		case told[clean(id)+"\x00"]:
+		switch other := matches[i]; {
+		case reported[sanitize(id)+"\x00"]:
 			if other != nil {
 				taken[other.ID().String()] = true
 			}
 		case other == nil:
-			l.finding("secret-derived", o, "metadata.name", "is rendered only for some values of a secret input", number)
+			l.addField("secret-derived", o, "metadata.name", "is rendered only for some values of a secret input", index)
 		default:
 			taken[other.ID().String()] = true
-			members(o.Tree, other.Tree, "", func(path string) {
-				if !told[clean(id)+"\x00"+clean(path)] {
-					l.finding("secret-derived", o, path, "its entries depend on a secret input", number)
+			diffStructure(o.Tree, other.Tree, "", func(path string) {
+				if !reported[sanitize(id)+"\x00"+sanitize(path)] {
+					l.addField("secret-derived", o, path, "its entries depend on a secret input", index)
 				}
 			})
 		}
 	}
 	for _, o := range b {
 		if !taken[o.ID().String()] {
-			l.finding("secret-derived", o, "metadata.name", "is rendered only for some values of a secret input", number)
+			l.addField("secret-derived", o, "metadata.name", "is rendered only for some values of a secret input", index)
 		}
 	}
 }
 
 // diffStructure visits the maps whose keys differ and the lists whose lengths differ.
-func members(a, b any, path string, tell func(path string)) {
+func diffStructure(a, b any, path string, visit func(path string)) {
 	switch a := a.(type) {
 	case map[string]any:
 		other, ok := b.(map[string]any)
 		same := ok && len(a) == len(other)
 		for _, key := range slices.Sorted(maps.Keys(a)) {
-			item, there := other[key]
-			if same = same && there; !there {
+			item, found := other[key]
+			if same = same && found; !found {
 				continue
 			}
-			members(a[key], item, below(path, key), tell)
+			diffStructure(a[key], item, fieldPath(path, key), visit)
 		}
 		if !same {
-			tell(path)
+			visit(path)
 		}
 	case []any:
 		other, ok := b.([]any)
 		for i := range min(len(a), len(other)) {
-			members(a[i], other[i], path+"["+strconv.Itoa(i)+"]", tell)
+			diffStructure(a[i], other[i], path+"["+strconv.Itoa(i)+"]", visit)
 		}
 		if !ok || len(a) != len(other) {
-			tell(path)
+			visit(path)
 		}
 	}
 }
 
 // minFragment is the shortest string that counts as part of an encoded secret.
-const shortestPart = 6
+const minFragment = 6
 
 // isDigest reports whether text looks like a hash: it is a short number or keeps its length when the secret's changes,
 // and it is not part of a reversible encoding.
-func sum(text, other string, secrets map[string]string) bool {
+func isDigest(text, other string, secrets map[string]string) bool {
 	if len(text) != len(other) && (strings.Trim(text+other, "0123456789") != "" || len(text) > 10) {
 		return false
 	}
 	low := strings.ToLower(text)
 	for _, secret := range secrets {
-		if len(secret) < shortestPart {
+		if len(secret) < minFragment {
 			continue
 		}
 		backwards := []rune(secret)
@@ -171,7 +171,7 @@ func sum(text, other string, secrets map[string]string) bool {
 			base64.StdEncoding.EncodeToString([]byte(secret)), base64.URLEncoding.EncodeToString([]byte(secret)),
 		} {
 			form = strings.ToLower(form)
-			if strings.Contains(low, form) || len(low) >= shortestPart && strings.Contains(form, low) {
+			if strings.Contains(low, form) || len(low) >= minFragment && strings.Contains(form, low) {
 				return false
 			}
 		}
@@ -180,10 +180,10 @@ func sum(text, other string, secrets map[string]string) bool {
 }
 
 // embeddedSecret returns the path of the secret whose replacement turns text into other, however short it is.
-func holds(text, other string, before, after map[string]string) string {
+func embeddedSecret(text, other string, before, after map[string]string) string {
 	for _, path := range slices.Sorted(maps.Keys(before)) {
-		was, is := before[path], after[path]
-		if was != "" && was != is && strings.Contains(text, was) && strings.ReplaceAll(text, was, is) == other {
+		old, updated := before[path], after[path]
+		if old != "" && old != updated && strings.Contains(text, old) && strings.ReplaceAll(text, old, updated) == other {
 			return path
 		}
 	}

@@ -19,7 +19,7 @@ func Defaults(a *chart.Archive) (map[string]any, error) {
 // Example returns a readable, valid value for an input: its default, its first enum member, or a sample of its type.
 // The schema must be compiled for validation.
 func Example(schema *inputs.Schema, in inputs.Input) (any, bool) {
-	m := maker{schema: schema, word: "example"}
+	m := Sampler{schema: schema, word: "example"}
 	if in.Default != nil && m.accepts(in, in.Default) {
 		return in.Default, true
 	}
@@ -28,7 +28,7 @@ func Example(schema *inputs.Schema, in inputs.Input) (any, bool) {
 
 // Other returns a valid stand-in for a secret or generated input. Each salt gives a different one.
 func Other(schema *inputs.Schema, in inputs.Input, salt string) (string, bool) {
-	m := maker{schema: schema, salt: salt}
+	m := Sampler{schema: schema, salt: salt}
 	if in.Generate != "" {
 		return m.generated(in), true
 	}

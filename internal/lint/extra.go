@@ -13,31 +13,31 @@ import (
 )
 
 // checkPortability renders the baseline for a platform with non-default settings.
-func (l *linter) extra(ctx context.Context, g given) error {
-	platform := otherPlatform()
-	result, err := l.one(ctx, l.src.Archive, g, platform, elsewhere)
+func (l *linter) checkPortability(ctx context.Context, vals ValueSet) error {
+	platform := altPlatform()
+	result, err := l.renderValues(ctx, l.src.Archive, vals, platform, onAltPlatform)
 	if err != nil || result == nil {
 		return err
 	}
-	l.guard(result.Objects, false, elsewhere, platform)
-	l.references(result.Objects, platform, elsewhere)
-	l.portable(result.Objects)
+	l.checkGuardrails(result.Objects, false, onAltPlatform, platform)
+	l.checkReferences(result.Objects, platform, onAltPlatform)
+	l.checkHardCoded(result.Objects)
 	return nil
 }
 
 // checkReleaseName verifies that the primary Service keeps its name when the addon is installed under another one.
-func (l *linter) calledOtherwise(ctx context.Context, base *worker.Result, g given, platform map[string]any) error {
+func (l *linter) checkReleaseName(ctx context.Context, base *worker.Result, vals ValueSet, platform map[string]any) error {
 	primary := manifest.ID{APIVersion: "v1", Kind: "Service", Name: l.primary()}
-	service, there := base.Objects.Find(primary)
-	if l.spare() < 1 || !there || !strings.Contains(l.text[service.Source], "elease") && !l.helpersReadRelease() {
+	service, found := base.Objects.Find(primary)
+	if l.remaining() < 1 || !found || !strings.Contains(l.text[service.Source], "elease") && !l.helpersReadRelease() {
 		return nil // nothing depends on the name
 	}
-	result, _, err := l.runJob(ctx, l.src.Archive, g.job("zs-other-name", platform))
+	result, _, err := l.runJob(ctx, l.src.Archive, vals.job("zs-other-name", platform))
 	if err != nil || result == nil {
 		return err
 	}
-	if _, there = result.Objects.Find(primary); !there && len(result.ValuesErrors) == 0 {
-		l.finding("name-changes", service, "metadata.name", "the primary Service is named after the release, so installing under any other name will fail", static)
+	if _, found = result.Objects.Find(primary); !found && len(result.ValuesErrors) == 0 {
+		l.addField("name-changes", service, "metadata.name", "the primary Service is named after the release, so installing under any other name will fail", always)
 	}
 	return nil
 }
@@ -53,15 +53,15 @@ func (l *linter) helpersReadRelease() bool {
 }
 
 // withOtherSecrets replaces every secret, with one of a different length if the schema allows it.
-func (s *space) otherSecrets(g given) given {
-	m := s.made
+func (s *Space) withOtherSecrets(vals ValueSet) ValueSet {
+	m := s.sampler
 	m.salt, m.long, m.variant = "second", true, 1
-	out := given{spec: g.spec, generated: map[string]string{}, secrets: map[string]string{}}
+	out := ValueSet{spec: vals.spec, generated: map[string]string{}, secrets: map[string]string{}}
 	others := map[string]string{} // old secret to new secret
-	for path, text := range g.secrets {
+	for path, text := range vals.secrets {
 		other := m.sentinel(path)
 		if in, ok := s.schema.Input(path); ok {
-			if _, generated := g.generated[path]; generated {
+			if _, generated := vals.generated[path]; generated {
 				other = m.generated(in)
 				out.generated[path] = other
 			} else if v, ok := m.value(in); ok {
@@ -70,18 +70,18 @@ func (s *space) otherSecrets(g given) given {
 		}
 		out.secrets[path], others[text] = other, other
 	}
-	for _, from := range g.from {
+	for _, from := range vals.from {
 		if from.TargetPath != "" {
 			from.Text = out.secrets[from.TargetPath]
 		}
-		from.Document, _ = swapped(from.Document, others).(map[string]any)
+		from.Document, _ = replaceStrings(from.Document, others).(map[string]any)
 		out.from = append(out.from, from)
 	}
 	return out
 }
 
 // replaceStrings returns a deep copy of v in which strings are replaced according to the map.
-func swapped(v any, other map[string]string) any {
+func replaceStrings(v any, other map[string]string) any {
 	switch v := v.(type) {
 	case string:
 		if text, ok := other[v]; ok {
@@ -90,13 +90,13 @@ func swapped(v any, other map[string]string) any {
 	case []any:
 		out := make([]any, len(v))
 		for i, item := range v {
-			out[i] = swapped(item, other)
+			out[i] = replaceStrings(item, other)
 		}
 		return out
 	case map[string]any:
 		out := make(map[string]any, len(v))
 		for key, item := range v {
-			out[key] = swapped(item, other)
+			out[key] = replaceStrings(item, other)
 		}
 		return out
 	}
@@ -113,47 +113,47 @@ var (
 )
 
 // checkHardCoded reports default platform settings in objects that were rendered for altPlatform.
-func (l *linter) portable(set manifest.Set) {
+func (l *linter) checkHardCoded(set manifest.Set) {
 	_, ownsMedia := set.Find(manifest.ID{APIVersion: "v1", Kind: "PersistentVolumeClaim", Name: "media"})
 	for _, o := range set {
 		if namespace, ok := values.Get(o.Tree, []string{"metadata", "namespace"}); ok && namespace != "zs-other" {
-			l.platformFact(o, "metadata.namespace", "namespace", "namespace, or omit the field")
+			l.addHardCoded(o, "metadata.namespace", "namespace", "namespace, or omit the field")
 		}
 		for _, leaf := range leaves(o) {
 			switch {
 			case leaf.data && o.ID().Kind == "Secret" && strings.HasPrefix(leaf.path, "data"):
 			case strings.HasSuffix(leaf.path, ".image"):
 			case strings.HasSuffix(leaf.path, "claimName") && leaf.text == "media" && !ownsMedia:
-				l.platformFact(o, leaf.path, "media PVC name", "media.claimName")
+				l.addHardCoded(o, leaf.path, "media PVC name", "media.claimName")
 			case realmURL().MatchString(leaf.text):
-				l.platformFact(o, leaf.path, "issuer", "issuer")
+				l.addHardCoded(o, leaf.path, "issuer", "issuer")
 			case hostText().MatchString(leaf.text):
-				l.platformFact(o, leaf.path, "hostname", "hostname")
+				l.addHardCoded(o, leaf.path, "hostname", "hostname")
 			case brokerText().MatchString(leaf.text):
-				l.platformFact(o, leaf.path, "broker address", "events.brokers")
+				l.addHardCoded(o, leaf.path, "broker address", "events.brokers")
 			case serviceText().MatchString(leaf.text):
-				l.platformFact(o, leaf.path, "address in namespace zaentrum", "namespace, or only the Service name")
-			case inNamespace(leaf.text) != "":
-				l.platformFact(o, leaf.path, "address in namespace "+inNamespace(leaf.text), "namespace, or make the address an input")
+				l.addHardCoded(o, leaf.path, "address in namespace zaentrum", "namespace, or only the Service name")
+			case foreignNamespace(leaf.text) != "":
+				l.addHardCoded(o, leaf.path, "address in namespace "+foreignNamespace(leaf.text), "namespace, or make the address an input")
 			case strings.HasPrefix(leaf.text, "stube."):
-				l.platformFact(o, leaf.path, "topic prefix", "events.topicPrefix")
+				l.addHardCoded(o, leaf.path, "topic prefix", "events.topicPrefix")
 			}
 		}
 	}
 }
 
 // foreignNamespace returns the namespace of a Service address in text, ignoring altPlatform and the Kubernetes API.
-func inNamespace(text string) string {
+func foreignNamespace(text string) string {
 	for _, m := range clusterText().FindAllStringSubmatch(text, -1) {
-		if m[2] != "zs-other" && m[1]+"."+m[2] != "kubernetes.default" && !madeUp().MatchString(m[2]) {
+		if m[2] != "zs-other" && m[1]+"."+m[2] != "kubernetes.default" && !sentinelPattern().MatchString(m[2]) {
 			return m[2]
 		}
 	}
 	return ""
 }
 
-func (l *linter) platformFact(o manifest.Object, path, what, use string) {
-	l.finding("hard-coded-platform", o, path, "hard-coded "+what, static).Fix = "Use .Values.zaentrum." + use + "."
+func (l *linter) addHardCoded(o manifest.Object, path, what, use string) {
+	l.addField("hard-coded-platform", o, path, "hard-coded "+what, always).Fix = "Use .Values.zaentrum." + use + "."
 }
 
 var (
@@ -162,7 +162,7 @@ var (
 )
 
 // checkVersionStability renders the baseline with a different version and appVersion.
-func (l *linter) otherVersion(ctx context.Context, base *worker.Result, g given, platform map[string]any) error {
+func (l *linter) checkVersionStability(ctx context.Context, base *worker.Result, vals ValueSet, platform map[string]any) error {
 	files := slices.Clone(l.files)
 	i := slices.IndexFunc(files, func(f chart.File) bool { return f.Name == chartFile })
 	if i < 0 || len(versionLine().FindAll(files[i].Data, 2)) != 1 {
@@ -174,28 +174,28 @@ func (l *linter) otherVersion(ctx context.Context, base *worker.Result, g given,
 	if err != nil {
 		return err
 	}
-	result, err := l.one(ctx, bumped, g, platform, static)
+	result, err := l.renderValues(ctx, bumped, vals, platform, always)
 	if result != nil {
-		l.steady(base.Objects, result.Objects)
+		l.compareIdentities(base.Objects, result.Objects)
 	}
 	return err
 }
 
 // compareIdentities reports names and selectors that differ between two renders.
-func (l *linter) steady(a, b manifest.Set) {
+func (l *linter) compareIdentities(a, b manifest.Set) {
 	for _, o := range a {
 		other, ok := b.Find(o.ID())
 		if !ok {
-			l.finding("name-changes", o, "metadata.name", "the name changes with the version or app version", 0)
+			l.addField("name-changes", o, "metadata.name", "the name changes with the version or app version", 0)
 			continue
 		}
-		if kind := o.ID().Kind; kind != "Deployment" && kind != "Service" || sameValue(field(o, "spec.selector"), field(other, "spec.selector")) {
+		if kind := o.ID().Kind; kind != "Deployment" && kind != "Service" || equal(fieldValue(o, "spec.selector"), fieldValue(other, "spec.selector")) {
 			continue
 		}
 		message := "the selector changes with the version or app version"
 		if o.ID().Kind == "Service" {
 			message += ", so old pods stop receiving traffic during a rollout"
 		}
-		l.finding("selector-changes", o, "spec.selector", message, 0)
+		l.addField("selector-changes", o, "spec.selector", message, 0)
 	}
 }

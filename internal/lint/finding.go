@@ -37,34 +37,34 @@ func (f Finding) key() string {
 }
 
 // collector deduplicates findings across renders.
-type found struct {
-	list  []*shown
-	index map[string]*shown
+type collector struct {
+	list  []*entry
+	index map[string]*entry
 }
 
 // Pseudo scenario indexes.
 const (
-	static    = -1 // the finding does not depend on values
-	elsewhere = -2 // the baseline, rendered for altPlatform
+	always        = -1 // the finding does not depend on values
+	onAltPlatform = -2 // the baseline, rendered for altPlatform
 )
 
-const elsewhereText = "non-default platform settings: other names, pull secrets, broker TLS, issuer host alias"
+const altPlatformLabel = "non-default platform settings: other names, pull secrets, broker TLS, issuer host alias"
 
 // add records that a scenario triggers a finding. Severity and fix default to the rule's.
-func (c *found) add(f Finding, index int) *shown {
+func (c *collector) add(f Finding, index int) *entry {
 	rule, _ := RuleByID(f.Rule)
 	f.Severity, f.Fix, f.File = cmp.Or(f.Severity, rule.Severity), cmp.Or(f.Fix, rule.Fix), cmp.Or(f.File, chartFile)
-	f.Message, f.Object, f.Path = clean(f.Message), clean(f.Object), clean(f.Path)
+	f.Message, f.Object, f.Path = sanitize(f.Message), sanitize(f.Object), sanitize(f.Path)
 	e := c.index[f.key()]
 	if e == nil {
-		e = &shown{Finding: f, template: f.File}
+		e = &entry{Finding: f, template: f.File}
 		c.index[f.key()], c.list = e, append(c.list, e)
 	}
 	if e.Line == 0 {
 		e.Line, e.Column = f.Line, f.Column
 	}
-	if !slices.Contains(e.rows, index) {
-		e.rows = append(e.rows, index)
+	if !slices.Contains(e.scenarios, index) {
+		e.scenarios = append(e.scenarios, index)
 	}
 	return e
 }
@@ -82,7 +82,7 @@ func sortFindings(out []Finding) {
 const maxText = 400
 
 // sanitize replaces control characters with spaces and truncates long text.
-func clean(text string) string {
+func sanitize(text string) string {
 	text = strings.Map(func(r rune) rune {
 		if r < ' ' || r == 0x7f || r >= 0x80 && r < 0xa0 || r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069 || r == 0x2028 || r == 0x2029 {
 			return ' '

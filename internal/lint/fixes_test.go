@@ -249,7 +249,7 @@ func fixes() map[string][]step {
 var against = map[string]string{"upgrade/2.0.0": "upgrade/1.0.0", "upgrade/1.0.0": "upgrade/2.0.0"}
 
 // apply edits the files in place.
-func (e edit) do(t *testing.T, files map[string]string) {
+func (e edit) apply(t *testing.T, files map[string]string) {
 	t.Helper()
 	switch text := files[e.file]; {
 	case e.from == "" && e.to == "":
@@ -281,7 +281,7 @@ func sourceOfFiles(t *testing.T, name string, files map[string]string) lint.Sour
 }
 
 // Each suggested fix must remove a finding and add none, until the chart is clean.
-func TestHintsAreWaysOut(t *testing.T) {
+func TestFixes_ResolveFindings(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	for name, steps := range fixes() {
@@ -305,12 +305,12 @@ func TestHintsAreWaysOut(t *testing.T) {
 			found := identities(check(t, pool, sourceOfFiles(t, name, files), o))
 			for i, s := range steps {
 				for _, e := range s {
-					e.do(t, files)
+					e.apply(t, files)
 				}
-				report := check(t, pool, sourceOfFiles(t, name, files), o)
-				left := identities(report)
+				rep := check(t, pool, sourceOfFiles(t, name, files), o)
+				left := identities(rep)
 				if len(left) >= len(found) {
-					t.Errorf("step %d fixes nothing:\n%s", i, lines(report))
+					t.Errorf("step %d fixes nothing:\n%s", i, lines(rep))
 				}
 				for _, id := range left {
 					if !slices.Contains(found, id) {
@@ -336,7 +336,7 @@ func identities(r *lint.Report) []string {
 	return out
 }
 
-func TestEveryHintIsTried(t *testing.T) {
+func TestFixes_CoverEveryRule(t *testing.T) {
 	t.Parallel()
 	all := fixes()
 	for _, dir := range faulty(t) {

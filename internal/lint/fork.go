@@ -9,7 +9,7 @@ import (
 )
 
 // assignment sets a value at a path.
-type assign struct {
+type assignment struct {
 	path  []string
 	value any // nil is null
 }
@@ -20,24 +20,24 @@ const (
 )
 
 // alternativeParams returns a param for each oneOf, anyOf and if on an object. Each choice satisfies one branch.
-func (s *space) forks() []param {
-	if s.made.doc == nil {
+func (s *Space) alternativeParams() []param {
+	if s.sampler.doc == nil {
 		return nil
 	}
-	f := &forker{space: s, plain: &builder{doc: s.made.doc, made: s.made, branch: -1}, build: &builder{doc: s.made.doc, made: s.made}}
-	f.object(nil, []*jsonNode{s.made.doc.root}, 0)
+	f := &branchFinder{space: s, plain: &builder{doc: s.sampler.doc, sampler: s.sampler, branch: -1}, build: &builder{doc: s.sampler.doc, sampler: s.sampler}}
+	f.object(nil, []*jsonNode{s.sampler.doc.root}, 0)
 	return f.out
 }
 
-type forker struct {
-	space *space
+type branchFinder struct {
+	space *Space
 	plain *builder // takes no alternatives
 	build *builder
 	out   []param
 }
 
 // object visits the schemas of the object at path and of nested objects.
-func (f *forker) object(path []string, nodes []*jsonNode, depth int) {
+func (f *branchFinder) object(path []string, nodes []*jsonNode, depth int) {
 	if depth > maxForkDepth {
 		return
 	}
@@ -48,7 +48,7 @@ func (f *forker) object(path []string, nodes []*jsonNode, depth int) {
 		}
 		f.condition(path, applied, n)
 	}
-	for _, name := range f.plain.names(applied, nil) {
+	for _, name := range f.plain.propertyNames(applied, nil) {
 		if sub := propertyNodes(applied, name); keyword(f.plain.apply(sub...), "properties") != nil {
 			f.object(append(path[:len(path):len(path)], name), sub, depth+1)
 		}
@@ -56,51 +56,51 @@ func (f *forker) object(path []string, nodes []*jsonNode, depth int) {
 }
 
 // oneOf adds a param with a choice for each alternative.
-func (f *forker) oneOf(path []string, around, list []*jsonNode) {
+func (f *branchFinder) oneOf(path []string, parent, list []*jsonNode) {
 	p := param{choices: []choice{{}}}
 	for _, n := range list[:min(len(list), maxBranches)] {
-		p.choices = f.choice(p.choices, path, f.asked(f.build.apply(n), around, path, 0))
+		p.choices = f.appendChoice(p.choices, path, f.satisfy(f.build.apply(n), parent, path, 0))
 	}
 	f.add(p)
 }
 
 // condition adds a param for then and else, unless the if tests only enums and booleans, which are varied anyway.
-func (f *forker) condition(path []string, around []*jsonNode, n *jsonNode) {
+func (f *branchFinder) condition(path []string, parent []*jsonNode, n *jsonNode) {
 	if n.fields["if"] == nil {
 		return
 	}
-	when := f.asked(f.build.apply(n.fields["if"]), around, path, 0)
-	if !slices.ContainsFunc(flat(path, when), func(a assign) bool {
+	when := f.satisfy(f.build.apply(n.fields["if"]), parent, path, 0)
+	if !slices.ContainsFunc(flatten(path, when), func(a assignment) bool {
 		in, known := f.space.schema.Input(strings.Join(a.path, "."))
 		return !known || in.Enum == nil && in.Type != inputs.TypeBoolean
 	}) {
 		return
 	}
 	p := param{choices: []choice{{}}}
-	both := f.asked(f.build.apply(n.fields["then"]), around, path, 0)
+	both := f.satisfy(f.build.apply(n.fields["then"]), parent, path, 0)
 	maps.Copy(both, when)
-	p.choices = f.choice(p.choices, path, both)
-	f.add(param{choices: f.choice(p.choices, path, f.asked(f.build.apply(n.fields["else"]), around, path, 0))})
+	p.choices = f.appendChoice(p.choices, path, both)
+	f.add(param{choices: f.appendChoice(p.choices, path, f.satisfy(f.build.apply(n.fields["else"]), parent, path, 0))})
 }
 
-func (f *forker) add(p param) {
+func (f *branchFinder) add(p param) {
 	if len(p.choices) > 1 && len(f.out) < maxForks {
 		f.out = append(f.out, p)
 	}
 }
 
 // appendChoice appends the choice that sets tree, unless it is empty or a duplicate.
-func (f *forker) choice(list []choice, path []string, tree map[string]any) []choice {
-	var says []string
-	set := flat(path, tree)
+func (f *branchFinder) appendChoice(list []choice, path []string, tree map[string]any) []choice {
+	var labels []string
+	set := flatten(path, tree)
 	for _, a := range set {
 		dotted := strings.Join(a.path, ".")
-		says = append(says, dotted+" set")
-		if n := f.build.apply(f.space.made.doc.properties(a.path)...); (keyword(n, "enum") != nil || keyword(n, "const") != nil) && !holdsMadeUp(a.value) {
-			says[len(says)-1] = dotted + "=" + label(a.value)
+		labels = append(labels, dotted+" set")
+		if n := f.build.apply(f.space.sampler.doc.properties(a.path)...); (keyword(n, "enum") != nil || keyword(n, "const") != nil) && !containsSentinel(a.value) {
+			labels[len(labels)-1] = dotted + "=" + Label(a.value)
 		}
 	}
-	text := strings.Join(says, ", ")
+	text := strings.Join(labels, ", ")
 	if len(set) == 0 || slices.ContainsFunc(list, func(c choice) bool { return c.label == text }) {
 		return list
 	}
@@ -108,19 +108,19 @@ func (f *forker) choice(list []choice, path []string, tree map[string]any) []cho
 }
 
 // satisfy builds the required and constant properties of a branch. parent holds the enclosing object's schemas.
-func (f *forker) asked(nodes, around []*jsonNode, path []string, depth int) map[string]any {
+func (f *branchFinder) satisfy(nodes, parent []*jsonNode, path []string, depth int) map[string]any {
 	out := map[string]any{}
 	required := requiredNames(nodes)
-	for _, name := range f.build.names(nodes, required) {
+	for _, name := range f.build.propertyNames(nodes, required) {
 		at := slices.Concat(path, []string{name})
 		own := f.build.apply(propertyNodes(nodes, name)...)
-		all := f.build.apply(append(propertyNodes(nodes, name), propertyNodes(around, name)...)...)
+		all := f.build.apply(append(propertyNodes(nodes, name), propertyNodes(parent, name)...)...)
 		if keyword(all, inputs.GenerateKeyword) != nil { // generated by the operator
 			continue
 		}
 		inner := map[string]any{}
 		if depth < maxForkDepth {
-			inner = f.asked(own, f.build.apply(propertyNodes(around, name)...), at, depth+1)
+			inner = f.satisfy(own, f.build.apply(propertyNodes(parent, name)...), at, depth+1)
 		}
 		fixed := keyword(own, "const") != nil || keyword(own, "enum") != nil
 		switch {
@@ -137,15 +137,15 @@ func (f *forker) asked(nodes, around []*jsonNode, path []string, depth int) map[
 }
 
 // flatten returns the leaves of a tree, sorted by path. An empty map is a leaf.
-func flat(path []string, tree map[string]any) []assign {
-	var out []assign
+func flatten(path []string, tree map[string]any) []assignment {
+	var out []assignment
 	for _, name := range slices.Sorted(maps.Keys(tree)) {
 		at := slices.Concat(path, []string{name})
 		if sub, ok := tree[name].(map[string]any); ok && len(sub) > 0 {
-			out = append(out, flat(at, sub)...)
+			out = append(out, flatten(at, sub)...)
 			continue
 		}
-		out = append(out, assign{at, tree[name]})
+		out = append(out, assignment{at, tree[name]})
 	}
 	return out
 }

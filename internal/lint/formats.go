@@ -22,13 +22,13 @@ func (f Finding) Text() string {
 		text = f.Object + ": " + text
 	}
 	if len(f.With) > 0 {
-		text += " (" + f.shows() + ")"
+		text += " (" + f.trigger() + ")"
 	}
 	return text
 }
 
 // trigger describes the inputs that cause the finding.
-func (f Finding) shows() string {
+func (f Finding) trigger() string {
 	text := "with " + strings.Join(f.With, ", ")
 	if f.First {
 		text = "first " + text
@@ -49,18 +49,18 @@ func (r *Report) Where(f Finding) string {
 
 // repoLocation locates a finding for CI annotations. For a packaged chart, the file is the archive and the position
 // moves into the text.
-func (r *Report) tracking(f Finding) (file string, line, column int, text string) {
+func (r *Report) repoLocation(f Finding) (file string, line, column int, text string) {
 	switch {
 	case r.Dir != "" && r.Tracked != "":
 		return path.Join(r.Tracked, f.File), f.Line, f.Column, f.Text()
 	case r.Dir != "":
 		return r.Where(f), f.Line, f.Column, f.Text()
 	}
-	return r.Tracked, 0, 0, f.Text() + " (" + f.place() + ")"
+	return r.Tracked, 0, 0, f.Text() + " (" + f.location() + ")"
 }
 
 // location formats file:line:column, omitting unknown parts.
-func (f Finding) place() string {
+func (f Finding) location() string {
 	switch {
 	case f.Line > 0 && f.Column > 0:
 		return fmt.Sprintf("%s:%d:%d", f.File, f.Line, f.Column)
@@ -118,8 +118,8 @@ type junitFailure struct {
 // WriteJUnit writes a suite per chart and a case per finding. A case passes unless fails returns true.
 func WriteJUnit(w io.Writer, reports []*Report, fails func(Finding) bool) error {
 	all := junitSuites{Name: "zae addon lint"}
-	for _, report := range reports {
-		suite := report.junit(fails)
+	for _, rep := range reports {
+		suite := rep.junit(fails)
 		all.Tests += suite.Tests
 		all.Failures += suite.Failures
 		all.Suites = append(all.Suites, suite)
@@ -137,8 +137,8 @@ func (r *Report) junit(fails func(Finding) bool) junitSuite {
 	suite := junitSuite{Name: xmlText(r.Source), Time: time}
 	names := map[string]int{} // case names must be unique
 	for _, f := range r.Findings {
-		file, line, _, _ := r.tracking(f)
-		name := f.Rule + " " + f.place()
+		file, line, _, _ := r.repoLocation(f)
+		name := f.Rule + " " + f.location()
 		if f.Object != "" {
 			name += " " + f.Object
 		}
@@ -149,7 +149,7 @@ func (r *Report) junit(fails func(Finding) bool) junitSuite {
 		text := xmlText(f.Text())
 		if fails(f) {
 			suite.Failures++
-			one.Failure = &junitFailure{f.Rule, text, xmlText(r.Where(f) + strings.TrimPrefix(f.place(), f.File) + ": " + f.Text() + "\n" + f.Fix)}
+			one.Failure = &junitFailure{f.Rule, text, xmlText(r.Where(f) + strings.TrimPrefix(f.location(), f.File) + ": " + f.Text() + "\n" + f.Fix)}
 		} else {
 			one.Out = text
 		}
@@ -171,13 +171,13 @@ var (
 
 // WriteGitHub writes a GitHub Actions workflow command for each finding.
 func WriteGitHub(w io.Writer, reports []*Report) error {
-	for _, report := range reports {
-		for _, f := range report.Findings {
+	for _, rep := range reports {
+		for _, f := range rep.Findings {
 			command := string(f.Severity)
 			if f.Severity == Info {
 				command = "notice"
 			}
-			file, line, column, text := report.tracking(f)
+			file, line, column, text := rep.repoLocation(f)
 			var place []string
 			if file != "" {
 				place = append(place, "file="+commandProperty.Replace(file))

@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/lint"
 )
 
-func awkward() []*lint.Report {
+func sampleReports() []*lint.Report {
 	return []*lint.Report{{Source: "a chart", Dir: "a chart", Tracked: "charts/a chart", Name: "a", Version: "1", Findings: []lint.Finding{
 		{Rule: "no-host-network", Severity: lint.Error, File: "templates/a b,c:d.yaml", Line: 3, Column: 5, Object: "Deployment/a", Path: "spec.x", Message: "100% <wrong> & so on", Fix: "Remove it."},
 		{Rule: "hook", Severity: lint.Info, File: "Chart.yaml", Message: "a\nsecond line"},
@@ -52,10 +52,10 @@ type sarifLog struct {
 }
 
 // The required fields are listed in GitHub's "SARIF support for code scanning".
-func TestSARIFHasWhatGitHubReads(t *testing.T) {
+func TestWriteSARIF_HasRequiredFields(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
-	if err := lint.WriteSARIF(&out, "1.2.3", awkward()); err != nil {
+	if err := lint.WriteSARIF(&out, "1.2.3", sampleReports()); err != nil {
 		t.Fatal(err)
 	}
 	var log sarifLog
@@ -93,10 +93,10 @@ func TestSARIFHasWhatGitHubReads(t *testing.T) {
 	}
 }
 
-func TestJUnitIsWellFormedAndCountsFailures(t *testing.T) {
+func TestWriteJUnit_CountsFailures(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
-	err := lint.WriteJUnit(&out, awkward(), func(f lint.Finding) bool { return f.Severity == lint.Error })
+	err := lint.WriteJUnit(&out, sampleReports(), func(f lint.Finding) bool { return f.Severity == lint.Error })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -129,10 +129,10 @@ func TestJUnitIsWellFormedAndCountsFailures(t *testing.T) {
 	}
 }
 
-func TestWorkflowCommandsAreEscaped(t *testing.T) {
+func TestWriteGitHub_Escapes(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
-	if err := lint.WriteGitHub(&out, awkward()); err != nil {
+	if err := lint.WriteGitHub(&out, sampleReports()); err != nil {
 		t.Fatal(err)
 	}
 	want := `::error file=charts/a chart/templates/a b%2Cc%3Ad.yaml,line=3,col=5,title=no-host-network::Deployment/a: spec.x: 100%25 <wrong> & so on%0ARemove it.
@@ -144,7 +144,7 @@ func TestWorkflowCommandsAreEscaped(t *testing.T) {
 	}
 }
 
-func TestFilesAreThoseOfTheRepository(t *testing.T) {
+func TestWrite_UsesRepositoryPaths(t *testing.T) {
 	t.Parallel()
 	f := lint.Finding{Rule: "hook", Severity: lint.Info, File: "templates/x.yaml", Line: 3, Column: 5, Message: "m"}
 	for name, c := range map[string]struct {

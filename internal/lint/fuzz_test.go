@@ -8,13 +8,13 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-func FuzzTexts(f *testing.F) {
+func FuzzAnalyze(f *testing.F) {
 	f.Add(`{{ define "t" }}{{ .a.b }}{{ end }}{{ include "t" (dict "a" .Values) | default (list .) }}{{ (index .Values "x").y }}`)
 	f.Add(`{{ with $x := .Values.a }}{{ range $i, $e := . }}{{ $e }}{{ else }}{{ tpl "{{ now }}" $ }}{{ end }}{{ end }}{{ lookup }}{{ dig }}{{ get . }}`)
 	f.Fuzz(func(t *testing.T, text string) {
 		sources := []render.Source{{File: "templates/x.yaml", Text: text}}
-		r := readsOf(sources)
-		calls(sources, r, func(Finding) {})
+		r := analyze(sources)
+		checkCalls(sources, r, func(Finding) {})
 		for _, one := range r.list {
 			if one.at.line < 1 || one.at.column < 1 {
 				t.Errorf("%+v", one)
@@ -27,11 +27,10 @@ func FuzzDocuments(f *testing.F) {
 	f.Add(`{"properties": {"a": {"$ref": "#/definitions/a", "writeOnly": true}}, "definitions": {"a": {"allOf": [{"$ref": "#"}]}}}`)
 	f.Add("ignore:\n- {rule: hook, reason: x}\n- {rule: [], file: 1}\non: {y: &a [*a]}\n")
 	f.Fuzz(func(_ *testing.T, text string) {
-		doc := newSchemaDoc([]byte(text))
+		doc := parseSchema([]byte(text))
 		doc.property([]string{"a", "b"})
 		doc.pointer("#/properties/a/0")
-		newYAMLDoc([]byte(text)).place([]string{"a", "b"})
-		parseExceptions([]byte(text))
+		parseYAML([]byte(text)).position([]string{"a", "b"})
 	})
 }
 
@@ -43,7 +42,7 @@ func FuzzPattern(f *testing.F) {
 }
 
 // FuzzScenarios checks that any schema gives deterministic scenarios within the limit.
-func FuzzSpaces(f *testing.F) {
+func FuzzScenarios(f *testing.F) {
 	f.Add(`{"required": ["a"], "properties": {"a": {"type": ["string", "null"]}, "b": {"type": "array", "items": {"$ref": "#/properties/b"}, "minItems": 2}}}`)
 	f.Add(`{"oneOf": [{"required": ["a"]}, {"required": ["b"], "properties": {"b": {"oneOf": [{"const": 1}, {"$ref": "#"}]}}}], "properties": {"a": {"type": "object", "additionalProperties": {"$ref": "#"}}}}`)
 	f.Add(`{"if": {"properties": {"m": {"const": "x"}}}, "then": {"required": ["n"]}, "else": {"properties": {"n": false}}, "properties": {"m": {"type": "string"}, "n": {"type": "object", "minProperties": 3, "propertyNames": {"pattern": "^[a-z]{2}$"}}}}`)
@@ -55,13 +54,13 @@ func FuzzSpaces(f *testing.F) {
 		}
 		defaults := map[string]any{"a": int64(1)}
 		s := newSpace(schema, &chart.Chart{Schema: []byte(text), Defaults: defaults}, defaults, nil, nil)
-		rows, more := s.rows(30)
-		if len(rows) == 0 || len(rows) > 30 || more < 0 {
-			t.Fatalf("%d rows, %d more", len(rows), more)
+		scenarios, more := s.scenarios(30)
+		if len(scenarios) == 0 || len(scenarios) > 30 || more < 0 {
+			t.Fatalf("%d rows, %d more", len(scenarios), more)
 		}
-		for i, r := range rows {
-			one, again := s.give(r), s.give(r)
-			if !sameValue(one.spec, again.spec) || !sameValue(one.secrets, again.secrets) {
+		for i, r := range scenarios {
+			one, again := s.values(r), s.values(r)
+			if !equal(one.spec, again.spec) || !equal(one.secrets, again.secrets) {
 				t.Errorf("scenario %d is not deterministic", i)
 			}
 		}
@@ -69,11 +68,11 @@ func FuzzSpaces(f *testing.F) {
 }
 
 // FuzzCorruptedSinks checks that comparing arbitrary output terminates.
-func FuzzOutlets(f *testing.F) {
+func FuzzCorruptedSinks(f *testing.F) {
 	f.Add("a: Zs0123456789abcdefQx\n---\nb: [Zs0123456789abcdefQx]\n", "a: yes\n---\nb: [yes]\n")
 	f.Add("kind: List\nitems:\n- a: |\n    Zs0123456789abcdefQx\n", "kind: List\nitems:\n- a: |\n    x\ny: &z [*z]\n")
 	f.Fuzz(func(_ *testing.T, before, after string) {
 		one := slot{path: "a", text: "Zs0123456789abcdefQx"}
-		differ(render.Text{Text: before}, after, []slot{one}, map[string]string{one.text: "yes"})
+		corruptedSinks(render.Text{Text: before}, after, []slot{one}, map[string]string{one.text: "yes"})
 	})
 }

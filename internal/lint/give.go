@@ -11,7 +11,7 @@ import (
 )
 
 // valueSet holds a scenario's values, split into plain, secret and generated ones.
-type given struct {
+type ValueSet struct {
 	spec      map[string]any
 	from      []values.From
 	generated map[string]string
@@ -20,20 +20,20 @@ type given struct {
 }
 
 // values returns a scenario's values, with samples for missing required inputs.
-func (s *space) give(r row) given {
-	g := s.filled(values.CloneTree(r.tree), r, r.file == "")
-	if r.file == "" || len(s.problems(g)) == 0 {
-		return g
+func (s *Space) values(r Scenario) ValueSet {
+	vals := s.complete(values.CloneTree(r.tree), r, r.file == "")
+	if r.file == "" || len(s.validate(vals)) == 0 {
+		return vals
 	}
-	return s.filled(values.CloneTree(r.tree), r, true) // the file may not select a required alternative
+	return s.complete(values.CloneTree(r.tree), r, true) // the file may not select a required alternative
 }
 
 // complete applies a scenario's choices to spec and adds missing required inputs.
-func (s *space) filled(spec map[string]any, r row, picked bool) given {
+func (s *Space) complete(spec map[string]any, r Scenario, picked bool) ValueSet {
 	delete(spec, v1alpha1.PlatformKey)
 	var nulls []string
-	for _, a := range s.picked(r) {
-		if _, there := values.Get(spec, a.path); !picked || there && r.file != "" {
+	for _, a := range s.assignments(r) {
+		if _, found := values.Get(spec, a.path); !picked || found && r.file != "" {
 			continue
 		}
 		values.Set(spec, a.path, values.Clone(a.value))
@@ -46,7 +46,7 @@ func (s *space) filled(spec map[string]any, r row, picked bool) given {
 		if in.Unaddressable || in.Generate != "" || slices.Contains(missing, in.Path) || slices.Contains(nulls, in.Path) {
 			return false
 		}
-		v, ok := s.made.value(in)
+		v, ok := s.sampler.value(in)
 		if !ok {
 			missing = append(missing, in.Path)
 			return false
@@ -66,10 +66,10 @@ func (s *space) filled(spec map[string]any, r row, picked bool) given {
 			break
 		}
 	}
-	g := s.part(spec)
+	vals := s.splitSecrets(spec)
 	for range 4 { // some conditions show up only in validation
 		added := false
-		for _, problem := range s.problems(g) {
+		for _, problem := range s.validate(vals) {
 			path, what, _ := strings.Cut(problem, ": ")
 			if in, ok := s.schema.Input(path); ok && strings.HasPrefix(what, "is required") && add(in) {
 				added = true
@@ -78,65 +78,65 @@ func (s *space) filled(spec map[string]any, r row, picked bool) given {
 		if !added {
 			break
 		}
-		g = s.part(spec)
+		vals = s.splitSecrets(spec)
 	}
-	g.missing = missing
-	return g
+	vals.missing = missing
+	return vals
 }
 
 // assignments returns everything that a scenario sets explicitly.
-func (s *space) picked(r row) []assign {
-	out := slices.Clone(s.repairs)
+func (s *Space) assignments(r Scenario) []assignment {
+	out := slices.Clone(s.overrides)
 	for i, pick := range r.picks {
 		out = append(out, s.params[i].choices[pick].set...)
 	}
-	for _, c := range r.also {
+	for _, c := range r.extra {
 		out = append(out, c.set...)
 	}
 	return out
 }
 
 // splitSecrets moves secrets out of the plain values and adds samples for generated inputs.
-func (s *space) part(spec map[string]any) given {
-	g := given{spec: values.CloneTree(spec), generated: map[string]string{}, secrets: map[string]string{}}
+func (s *Space) splitSecrets(spec map[string]any) ValueSet {
+	vals := ValueSet{spec: values.CloneTree(spec), generated: map[string]string{}, secrets: map[string]string{}}
 	for _, in := range s.schema.Inputs() {
 		if in.Unaddressable {
 			continue
 		}
 		path := strings.Split(in.Path, ".")
-		v, there := values.Get(g.spec, path)
-		there = there && v != nil
+		v, found := values.Get(vals.spec, path)
+		found = found && v != nil
 		switch {
-		case in.Generate != "" && (!there || v == ""):
-			values.Delete(g.spec, path)
-			g.generated[in.Path] = s.made.generated(in)
-			g.secrets[in.Path] = g.generated[in.Path]
-		case there && (in.Secret || in.Generate != ""):
+		case in.Generate != "" && (!found || v == ""):
+			values.Delete(vals.spec, path)
+			vals.generated[in.Path] = s.sampler.generated(in)
+			vals.secrets[in.Path] = vals.generated[in.Path]
+		case found && (in.Secret || in.Generate != ""):
 			text, ok := v.(string)
 			if !ok {
-				text = label(v)
+				text = Label(v)
 			}
-			values.Delete(g.spec, path)
-			g.from = append(g.from, values.From{TargetPath: in.Path, Text: text})
-			g.secrets[in.Path] = text
-		case there && in.HoldsSecrets:
+			values.Delete(vals.spec, path)
+			vals.from = append(vals.from, values.From{TargetPath: in.Path, Text: text})
+			vals.secrets[in.Path] = text
+		case found && in.HoldsSecrets:
 			document := map[string]any{}
 			values.Set(document, path, v)
-			values.Delete(g.spec, path)
-			g.from = append(g.from, values.From{Document: document})
+			values.Delete(vals.spec, path)
+			vals.from = append(vals.from, values.From{Document: document})
 			for at, secret := range s.schema.PlainSecretValues(document) {
 				if text, ok := secret.(string); ok {
-					g.secrets[at] = text
+					vals.secrets[at] = text
 				}
 			}
 		}
 	}
-	return g
+	return vals
 }
 
 // key is equal for equal value sets.
-func (g given) key() string {
-	text, err := json.Marshal([]any{g.spec, g.from, g.generated})
+func (vals ValueSet) key() string {
+	text, err := json.Marshal([]any{vals.spec, vals.from, vals.generated})
 	if err != nil {
 		return ""
 	}
@@ -144,12 +144,12 @@ func (g given) key() string {
 }
 
 // validate merges values over the chart's defaults and returns the schema errors.
-func (s *space) problems(g given) []string {
-	if s.tired {
+func (s *Space) validate(vals ValueSet) []string {
+	if s.exhausted {
 		return nil
 	}
-	layers := values.Layers{Defaults: s.defaults, Subcharts: s.subcharts, Generated: g.generated, Spec: g.spec, From: g.from}
+	layers := values.Layers{Defaults: s.defaults, Subcharts: s.subcharts, Generated: vals.generated, Spec: vals.spec, From: vals.from}
 	out := s.schema.Validate(layers.Merged())
-	s.tired = slices.ContainsFunc(out, func(p string) bool { return strings.HasSuffix(p, "takes too long") })
+	s.exhausted = slices.ContainsFunc(out, func(p string) bool { return strings.HasSuffix(p, "takes too long") })
 	return out
 }

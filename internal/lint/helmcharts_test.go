@@ -67,7 +67,7 @@ func asAddon(tb testing.TB, dir string) *chart.Archive {
 }
 
 // Pins the non-guardrail findings for third-party charts. Known false positives are listed in docs/rules.md.
-func TestHelmsOwnCharts(t *testing.T) {
+func TestCheck_HelmTestCharts(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	root, dirs := helmCharts(t)
@@ -79,13 +79,13 @@ func TestHelmsOwnCharts(t *testing.T) {
 			continue
 		}
 		n++
-		report := check(t, pool, lint.Source{Label: dir, Archive: archive}, lint.Options{})
+		rep := check(t, pool, lint.Source{Label: dir, Archive: archive}, lint.Options{})
 		name, err := filepath.Rel(root, dir)
 		if err != nil {
 			t.Fatal(err)
 		}
 		fmt.Fprintf(&got, "# %s\n", name)
-		for _, f := range report.Findings {
+		for _, f := range rep.Findings {
 			if r, _ := lint.RuleByID(f.Rule); !r.Guardrail {
 				fmt.Fprintf(&got, "%s:%d:%d %s %s %s\n", f.File, f.Line, f.Column, f.Severity, f.Rule, f.Text())
 			}

@@ -26,8 +26,8 @@ func pod(condition string) string {
 // scan lints the tiny example with additional files.
 func scan(t *testing.T, pool lint.Worker, files map[string]string, o lint.Options) (found, space string) {
 	t.Helper()
-	report := check(t, pool, lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", files)}, o)
-	return lines(report), report.Space
+	rep := check(t, pool, lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", files)}, o)
+	return lines(rep), rep.Space
 }
 
 const (
@@ -46,7 +46,7 @@ func switchesOf(n int) (values, properties string) {
 	return strings.Join(off, ""), strings.Join(all, ", ")
 }
 
-func TestAFindingShowsWithWhatItNeeds(t *testing.T) {
+func TestCheck_MinimizesInputs(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	for name, tc := range map[string]struct{ properties, values, condition, want string }{
@@ -73,7 +73,7 @@ func TestAFindingShowsWithWhatItNeeds(t *testing.T) {
 	}
 }
 
-func TestEachValueIsTried(t *testing.T) {
+func TestCheck_TriesEachValue(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	values70, schema70 := switchesOf(70)
@@ -110,7 +110,7 @@ func TestEachValueIsTried(t *testing.T) {
 	}
 }
 
-func TestRefusedDefaultsAreTold(t *testing.T) {
+func TestCheck_InvalidDefaults(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	const flag = `"live": {"type": "boolean"}`
@@ -148,14 +148,14 @@ func TestRefusedDefaultsAreTold(t *testing.T) {
 			}
 		})
 	}
-	must := map[string]string{"values.schema.json": schemaOf(`"q": {"type": "string", "minLength": 1}`, `, "required": ["q"]`), "values.yaml": "q: \"\"\n"}
-	if found, _ := scan(t, pool, must, lint.Options{}); strings.Contains(found, "default-refused") {
+	isRequired := map[string]string{"values.schema.json": schemaOf(`"q": {"type": "string", "minLength": 1}`, `, "required": ["q"]`), "values.yaml": "q: \"\"\n"}
+	if found, _ := scan(t, pool, isRequired, lint.Options{}); strings.Contains(found, "default-refused") {
 		t.Errorf("a placeholder for a required input was reported:\n%s", found)
 	}
 }
 
 // configMap returns a ConfigMap with the data lines.
-func data(name string, lines ...string) string {
+func configMap(name string, lines ...string) string {
 	return "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: " + name + "\ndata:\n  " + strings.Join(lines, "\n  ") + "\n"
 }
 
@@ -167,7 +167,7 @@ func deployment(spec string, container ...string) string {
 }
 
 // Each chart must have exactly the listed findings, apart from input-unused.
-func TestWhatAuthorsAreToldOf(t *testing.T) {
+func TestCheck_Findings(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	const (
@@ -188,11 +188,11 @@ func TestWhatAuthorsAreToldOf(t *testing.T) {
 		files map[string]string
 		want  []string
 	}{
-		"a short secret": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "pattern": "^[0-9]{4}$"}`, required), more: data("pins", "pin: {{ .Values.p | quote }}")},
+		"a short secret": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "pattern": "^[0-9]{4}$"}`, required), more: configMap("pins", "pin: {{ .Values.p | quote }}")},
 			[]string{"templates/more.yaml:6:3 error secret-leak ConfigMap/pins: data.pin: p is exposed outside Secret data"}},
-		"a secret of six": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "minLength": 1, "maxLength": 6}`, required), more: data("pins", `pin: {{ printf "pin %s" .Values.p | quote }}`)},
+		"a secret of six": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "minLength": 1, "maxLength": 6}`, required), more: configMap("pins", `pin: {{ printf "pin %s" .Values.p | quote }}`)},
 			[]string{"templates/more.yaml:6:3 error secret-leak ConfigMap/pins: data.pin: p is exposed outside Secret data"}},
-		"fields made of a secret": {map[string]string{schema: schemaOf(secret, required), more: data("sums", "a: {{ .Values.p | sha1sum }}", "b: {{ .Values.p | b32enc }}", "c: {{ .Values.p | quote }}", "d: {{ .Values.p | sha512sum }}")},
+		"fields made of a secret": {map[string]string{schema: schemaOf(secret, required), more: configMap("sums", "a: {{ .Values.p | sha1sum }}", "b: {{ .Values.p | b32enc }}", "c: {{ .Values.p | quote }}", "d: {{ .Values.p | sha512sum }}")},
 			[]string{
 				"templates/more.yaml:6:3 warning secret-derived ConfigMap/sums: data.a: changes with a secret input",
 				"templates/more.yaml:7:3 warning secret-derived ConfigMap/sums: data.b: changes with a secret input",
@@ -238,8 +238,8 @@ func TestWhatAuthorsAreToldOf(t *testing.T) {
 			[]string{"templates/more.yaml:15:34 warning text-not-narrowed Deployment/more: spec.template.spec.containers[0].resources.requests.cpu: cpu: the schema allows any string, but the field does not: wrong type, must be a quantity"}},
 		"a quantity by another name": {map[string]string{schema: schemaOf(`"amount": {"type": "string", "minLength": 1}`), given: "amount: 10m\n", more: deployment("", "resources: {requests: {cpu: {{ .Values.amount | quote }}}}")},
 			[]string{"templates/more.yaml:15:34 warning text-not-narrowed Deployment/more: spec.template.spec.containers[0].resources.requests.cpu: amount: the schema allows any string, but the field does not: wrong type, must be a quantity"}},
-		"values as a map": {map[string]string{schema: schemaOf(`"g": {"type": "object", "properties": {"x": {"type": "string"}}}`), given: "g: {x: \"\"}\n", more: data("all", `a: {{ dig "g" "x" "" .Values.AsMap | quote }}`)}, nil},
-		"a name in a list": {map[string]string{schema: schemaOf(`"list": {"type": "array", "items": {"type": "object", "required": ["id"], "properties": {"id": {"type": "string"}}}}`), more: "{{ range .Values.list }}\n---\n" + data(`{{ printf "one-%s" .id | quote }}`, "a: b") + "{{ end }}"},
+		"values as a map": {map[string]string{schema: schemaOf(`"g": {"type": "object", "properties": {"x": {"type": "string"}}}`), given: "g: {x: \"\"}\n", more: configMap("all", `a: {{ dig "g" "x" "" .Values.AsMap | quote }}`)}, nil},
+		"a name in a list": {map[string]string{schema: schemaOf(`"list": {"type": "array", "items": {"type": "object", "required": ["id"], "properties": {"id": {"type": "string"}}}}`), more: "{{ range .Values.list }}\n---\n" + configMap(`{{ printf "one-%s" .id | quote }}`, "a: b") + "{{ end }}"},
 			[]string{"templates/more.yaml:6:3 warning text-not-narrowed ConfigMap/one-…: metadata.name: list[0].id: the schema allows any string, but the field does not: not a valid name for a ConfigMap"}},
 		"a fraction": {map[string]string{schema: schemaOf(`"count": {"type": "number", "minimum": 0, "maximum": 5}`), given: "count: 1\n", more: deployment("  replicas: {{ .Values.count }}\n", requests)},
 			[]string{"templates/more.yaml:6:3 warning number-unbounded Deployment/more: spec.replicas: count: the schema allows fractions, but the field does not: wrong type, must be a whole number of 32 bits"}},
@@ -266,7 +266,7 @@ func TestWhatAuthorsAreToldOf(t *testing.T) {
 				"templates/more.yaml:30:11 error image-not-pinned Deployment/other: spec.template.spec.containers[0].image: invalid image reference: expected lowercase [HOST/]PATH with :TAG or @sha256:DIGEST",
 			}},
 		"images of all forms": {map[string]string{more: strings.ReplaceAll(deployment("", requests), "ghcr.io/example/more:1", "REG.example.org:5000/a/b-c__d.e:v1_2-x@sha256:"+strings.Repeat("0a", 32)) + "---\n" + strings.NewReplacer("ghcr.io/example/more:1", `"busybox:1"`, "name: more", "name: other").Replace(deployment("", requests))}, nil},
-		"what is in no order": {map[string]string{schema: schemaOf(`"m": {"type": "object", "minProperties": 1, "additionalProperties": {"enum": ["y", "z"]}}`), given: "m: {a: z}\n", more: data("sets",
+		"what is in no order": {map[string]string{schema: schemaOf(`"m": {"type": "object", "minProperties": 1, "additionalProperties": {"enum": ["y", "z"]}}`), given: "m: {a: z}\n", more: configMap("sets",
 			"a: {{ dict \"a\" 1 \"b\" 2 | keys | first | quote }}", "b: {{ join \",\" (values .Values.m) | quote }}", "c: {{ $all := keys .Values.m }}{{ index $all 0 | quote }}", "{{ range keys .Values.m }}", "m-{{ . }}: x", "{{ end }}",
 			"d: |", "{{- range $i, $_ := keys .Values.m }}", "  - {{ $i }}", "{{- end }}", "e: {{ include \"more\" (keys .Values.m) | quote }}") + `{{ define "more" }}{{ . | sortAlpha | join "," }}{{ end }}`},
 			[]string{
@@ -277,7 +277,7 @@ func TestWhatAuthorsAreToldOf(t *testing.T) {
 				"templates/more.yaml:13:23 error not-deterministic keys returns items in random order (line 13)",
 				"templates/more.yaml:16:25 warning not-deterministic keys returns items in random order (line 16)",
 			}},
-		"what is put in order": {map[string]string{schema: schemaOf(`"m": {"type": "object", "minProperties": 1, "additionalProperties": {"enum": ["y", "z"]}}`), given: "m: {a: z}\n", more: data("sets",
+		"what is put in order": {map[string]string{schema: schemaOf(`"m": {"type": "object", "minProperties": 1, "additionalProperties": {"enum": ["y", "z"]}}`), given: "m: {a: z}\n", more: configMap("sets",
 			"a: {{ keys .Values.m | sortAlpha | first | quote }}", "b: {{ len (values .Values.m) | quote }}", "c: {{ $all := keys .Values.m }}{{ index (sortAlpha $all) 0 | quote }}", "{{ if keys .Values.m }}", "d: {{ has \"a\" (keys .Values.m) | quote }}", "{{ end }}",
 			"{{- $sorted := keys .Values.m | uniq | sortAlpha }}{{ range $sorted }}", "e-{{ . }}: x", "{{ end }}")}, nil},
 		"encodings called checksums": {map[string]string{schema: schemaOf(secret, required), more: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: sums\n  annotations:\n" +
@@ -288,11 +288,11 @@ func TestWhatAuthorsAreToldOf(t *testing.T) {
 				"templates/more.yaml:7:5 warning secret-derived ConfigMap/sums: metadata.annotations[checksum/b]: changes with a secret input",
 				"templates/more.yaml:10:5 warning secret-derived ConfigMap/sums: metadata.annotations.config-hash: changes with a secret input",
 			}},
-		"keys made of a secret": {map[string]string{schema: schemaOf(secret, required), more: data("sums", "{{ .Values.p | sha1sum | trunc 5 }}: x")},
+		"keys made of a secret": {map[string]string{schema: schemaOf(secret, required), more: configMap("sums", "{{ .Values.p | sha1sum | trunc 5 }}: x")},
 			[]string{"templates/more.yaml:5:1 warning secret-derived ConfigMap/sums: data: its entries depend on a secret input"}},
-		"keys of a Secret made of one": {map[string]string{schema: schemaOf(secret, required), more: strings.Replace(data("sums", "{{ .Values.p | sha1sum | trunc 5 | quote }}: eA=="), "ConfigMap", "Secret", 1)},
+		"keys of a Secret made of one": {map[string]string{schema: schemaOf(secret, required), more: strings.Replace(configMap("sums", "{{ .Values.p | sha1sum | trunc 5 | quote }}: eA=="), "ConfigMap", "Secret", 1)},
 			[]string{"templates/more.yaml:5:1 warning secret-derived Secret/sums: data: its entries depend on a secret input"}},
-		"an object that a secret decides on": {map[string]string{schema: schemaOf(secret, required), more: "{{ if gt (len .Values.p) 24 }}\n" + data("sums", "a: b") + "{{ end }}"},
+		"an object that a secret decides on": {map[string]string{schema: schemaOf(secret, required), more: "{{ if gt (len .Values.p) 24 }}\n" + configMap("sums", "a: b") + "{{ end }}"},
 			[]string{"templates/more.yaml:5:3 warning secret-derived ConfigMap/sums: metadata.name: is rendered only for some values of a secret input"}},
 		"an item that a secret decides on": {map[string]string{schema: schemaOf(secret, required), more: deployment("", requests, "args:", "- a", "{{ if gt (len .Values.p) 24 }}- b{{ end }}")},
 			[]string{"templates/more.yaml:16:11 warning secret-derived Deployment/more: spec.template.spec.containers[0].args: its entries depend on a secret input"}},
@@ -300,7 +300,7 @@ func TestWhatAuthorsAreToldOf(t *testing.T) {
 		"capitals in the name":                {map[string]string{"Chart.yaml": strings.Replace(tinyChart(""), "name: tiny", "name: Tiny", 1)}, []string{"Chart.yaml:2:1 warning addon-name the chart name has uppercase letters; the addon will be named tiny"}},
 		"a schema that is no JSON":            {map[string]string{schema: "{\n\n\"type\": }"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: not valid JSON"}},
 		"a key of the schema twice":           {map[string]string{schema: "{\n\"type\": \"object\",\n\"type\": \"object\"}"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: type is there twice"}},
-		"another namespace": {map[string]string{more: data("places", "a: foo.default.svc.cluster.local", "b: https://foo.other.svc:8080/x", "c: kubernetes.default.svc", "d: foo.{{ .Values.zaentrum.namespace }}.svc")},
+		"another namespace": {map[string]string{more: configMap("places", "a: foo.default.svc.cluster.local", "b: https://foo.other.svc:8080/x", "c: kubernetes.default.svc", "d: foo.{{ .Values.zaentrum.namespace }}.svc")},
 			[]string{
 				"templates/more.yaml:6:3 warning hard-coded-platform ConfigMap/places: data.a: hard-coded address in namespace default",
 				"templates/more.yaml:7:3 warning hard-coded-platform ConfigMap/places: data.b: hard-coded address in namespace other",
@@ -326,7 +326,7 @@ func TestWhatAuthorsAreToldOf(t *testing.T) {
 
 var numbersIn = regexp.MustCompile(`-(?:[0-9]|[0-9a-f]{8}):`)
 
-func TestVersionsAreComparedWithWhatBothTake(t *testing.T) {
+func TestAgainst_ComparesScenarios(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: spare\nspec:\n  accessModes: [ReadWriteOnce]\n  resources: {requests: {storage: 1Gi}}\n"
@@ -390,14 +390,14 @@ func TestVersionsAreComparedWithWhatBothTake(t *testing.T) {
 	}
 }
 
-func TestAnEnumOfThousandsIsBounded(t *testing.T) {
+func TestCheck_LimitsHugeEnum(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	members := make([]string, 20_000)
 	for i := range members {
 		members[i] = strconv.Itoa(i)
 	}
-	files := map[string]string{"values.schema.json": schemaOf(`"a": {"enum": [` + strings.Join(members, ", ") + `]}`), "templates/more.yaml": data("all", "a: {{ .Values.a | quote }}")}
+	files := map[string]string{"values.schema.json": schemaOf(`"a": {"enum": [` + strings.Join(members, ", ") + `]}`), "templates/more.yaml": configMap("all", "a: {{ .Values.a | quote }}")}
 	_, space := scan(t, pool, files, lint.Options{MaxRenders: 1})
 	if !strings.HasSuffix(space, "20000 values and value pairs not checked (use --exhaustive or --max-renders)") {
 		t.Error(space)

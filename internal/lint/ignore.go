@@ -13,52 +13,52 @@ import (
 const ExceptionsFile = ".zaelint.yaml"
 
 // ignoreEntry is one item of the ignore list.
-type exception struct {
+type ignoreEntry struct {
 	rule, file, reason string
 	at                 position
 }
 
 // applyIgnores marks ignored findings and reports unused entries.
-func (l *linter) exceptions() {
-	list, invalid := parseExceptions(l.auxFiles(ExceptionsFile)[ExceptionsFile])
+func (l *linter) applyIgnores() {
+	list, invalid := parseConfig(l.auxFiles(ExceptionsFile)[ExceptionsFile])
 	for _, f := range invalid {
-		l.f.add(f, static)
+		l.findings.add(f, always)
 	}
 	for _, e := range list {
 		used := false
-		for _, f := range l.f.list {
+		for _, f := range l.findings.list {
 			if f.Rule == e.rule && (e.file == "" || e.file == f.File || e.file == f.template) {
 				f.ignored, used = true, true
 			}
 		}
-		if !used && l.wouldShow(e.rule) {
+		if !used && l.fullyChecked(e.rule) {
 			message := fmt.Sprintf("the entry for %s (line %d) ignores nothing", e.rule, e.at.line)
-			l.f.add(Finding{Rule: "ignore-unused", File: ExceptionsFile, Path: e.rule, Message: message}.at(e.at), static)
+			l.findings.add(Finding{Rule: "ignore-unused", File: ExceptionsFile, Path: e.rule, Message: message}.at(e.at), always)
 		}
 	}
 }
 
 // upgradeRules are checked only with --against.
-var againstRules = []string{"input-removed", "version-not-raised", "input-newly-required", "immutable-field", "claim-deleted"}
+var upgradeRules = []string{"input-removed", "version-not-raised", "input-newly-required", "immutable-field", "claim-deleted"}
 
 // fullyChecked reports whether this run would have found any violation of the rule.
-func (l *linter) wouldShow(rule string) bool {
-	if slices.Contains(againstRules, rule) && l.before == nil {
+func (l *linter) fullyChecked(rule string) bool {
+	if slices.Contains(upgradeRules, rule) && l.previous == nil {
 		return false
 	}
-	return l.rendered && l.more == 0 && l.over == 0 && l.probedAll
+	return l.rendered && l.omitted == 0 && l.overruns == 0 && l.probedAll
 }
 
 // parseConfig parses .zaelint.yaml strictly. Invalid entries are reported and have no effect.
-func parseExceptions(text []byte) (list []exception, wrong []Finding) {
+func parseConfig(text []byte) (list []ignoreEntry, invalid []Finding) {
 	bad := func(n *yaml.Node, fix, format string, args ...any) {
 		message := fmt.Sprintf(format, args...) + fmt.Sprintf(" (line %d)", n.Line)
-		wrong = append(wrong, Finding{Rule: "ignore-invalid", File: ExceptionsFile, Line: n.Line, Column: n.Column, Message: message, Fix: fix})
+		invalid = append(invalid, Finding{Rule: "ignore-invalid", File: ExceptionsFile, Line: n.Line, Column: n.Column, Message: message, Fix: fix})
 	}
 	var doc yaml.Node
 	if err := yaml.Unmarshal(text, &doc); err != nil {
 		bad(&yaml.Node{Line: brokenLine(string(text)), Column: 1}, "", "the file is not valid YAML")
-		return nil, wrong
+		return nil, invalid
 	}
 	if len(doc.Content) == 0 {
 		return nil, nil
@@ -66,7 +66,7 @@ func parseExceptions(text []byte) (list []exception, wrong []Finding) {
 	root := doc.Content[0]
 	if root.Kind != yaml.MappingNode {
 		bad(root, "", "the file must be a YAML mapping")
-		return nil, wrong
+		return nil, invalid
 	}
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		key, value := root.Content[i], root.Content[i+1]
@@ -80,11 +80,11 @@ func parseExceptions(text []byte) (list []exception, wrong []Finding) {
 			}
 		}
 	}
-	return list, wrong
+	return list, invalid
 }
 
-func parseException(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)) (exception, bool) {
-	e := exception{at: position{n.Line, n.Column}}
+func parseException(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)) (ignoreEntry, bool) {
+	e := ignoreEntry{at: position{n.Line, n.Column}}
 	if n.Kind != yaml.MappingNode {
 		bad(n, "", "an entry must be a mapping with rule, reason and optionally file")
 		return e, false

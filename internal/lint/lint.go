@@ -102,52 +102,52 @@ func Check(ctx context.Context, src Source, o Options) (*Report, error) {
 // Unreadable returns the report for a chart that could not be read or fetched.
 func Unreadable(src Source, why *fault.Fault) *Report {
 	l := newLinter(Source{Label: src.Label, Dir: src.Dir, Tracked: src.Tracked}, Options{})
-	l.f.add(Finding{Rule: "chart-unreadable", Message: why.Message, Fix: why.Hint}, static)
+	l.findings.add(Finding{Rule: "chart-unreadable", Message: why.Message, Fix: why.Hint}, always)
 	return l.finish()
 }
 
 // linter holds the state of one Check.
 type linter struct {
-	*chartFiles
-	o        Options
+	*Files
+	opts     Options
 	src      Source
 	out      *Report
-	f        *found
+	findings *collector
 	platform map[string]any // the default platform values
 	files    []chart.File
 	chart    *worker.Chart
-	checker  *subject
-	space    *space
-	before   *space // of the previous version, or nil
+	checker  *checker
+	space    *Space
+	previous *Space // of the previous version, or nil
 
-	rows     []row
-	base     int      // the first scenario that renders
-	rendered bool     // some scenario renders
-	against  []string // schema errors of the first scenario
+	scenarios    []Scenario
+	baseline     int      // the first scenario that renders
+	rendered     bool     // some scenario renders
+	schemaErrors []string // schema errors of the first scenario
 
-	all         int // expected renders, for progress
-	coming      int // scenarios not yet rendered
-	skip        int // scenarios that the schema rejects
-	more        int // values and pairs that no scenario covers
-	over        int // renders aborted at a resource limit
-	derivations int // renders with different secrets
-	narrowed    int // auxiliary scenarios
+	expected      int // expected renders, for progress
+	pending       int // scenarios not yet rendered
+	rejected      int // scenarios that the schema rejects
+	omitted       int // values and pairs that no scenario covers
+	overruns      int // renders aborted at a resource limit
+	secretRenders int // renders with different secrets
+	auxiliary     int // auxiliary scenarios
 
-	shown     map[uint64]bool // hashes of the field values rendered so far
-	fields    map[uint64]bool // hashes of the field paths rendered so far
-	views     []view
-	viewed    int             // total fields in coverage
-	probed    map[string]bool // probes that need not be repeated
-	probedAll bool            // every field was probed
-	narrows   string          // the rule of the finding being minimized
+	seenValues   map[uint64]bool // hashes of the field values rendered so far
+	seenFields   map[uint64]bool // hashes of the field paths rendered so far
+	coverage     []coverage
+	coverageSize int             // total fields in coverage
+	probed       map[string]bool // probes that need not be repeated
+	probedAll    bool            // every field was probed
+	minimizing   string          // the rule of the finding being minimized
 }
 
 func newLinter(src Source, o Options) *linter {
 	return &linter{
-		chartFiles: newChartFiles(nil), o: o, src: src, platform: platformKeys(),
-		out:   &Report{Source: src.Label, Dir: src.Dir, Tracked: src.Tracked, Findings: []Finding{}},
-		f:     &found{index: map[string]*shown{}},
-		shown: map[uint64]bool{}, fields: map[uint64]bool{}, probed: map[string]bool{},
+		Files: NewFiles(nil), opts: o, src: src, platform: defaultPlatform(),
+		out:        &Report{Source: src.Label, Dir: src.Dir, Tracked: src.Tracked, Findings: []Finding{}},
+		findings:   &collector{index: map[string]*entry{}},
+		seenValues: map[uint64]bool{}, seenFields: map[uint64]bool{}, probed: map[string]bool{},
 	}
 }
 
@@ -156,41 +156,41 @@ func (l *linter) run(ctx context.Context) error {
 	if err != nil {
 		return cmp.Or(ctx.Err(), l.addLoadError(err))
 	}
-	if l.checker, err = newSubject(l.chart, loaded, l.chartFiles, func(f Finding) { l.f.add(f, static) }); err != nil {
+	if l.checker, err = newChecker(l.chart, loaded, l.Files, func(f Finding) { l.findings.add(f, always) }); err != nil {
 		return err
 	}
-	if !l.checker.judge() {
-		l.guard(nil, true, static, l.platform)
+	if !l.checker.run() {
+		l.checkGuardrails(nil, true, always, l.platform)
 		return nil
 	}
-	l.space = newSpace(l.checker.schema, loaded, l.checker.defaults, l.checker.reads.forms(), func() bool { return ctx.Err() != nil })
-	l.space.repairs = flat(nil, l.o.Values)
-	if l.o.Against != nil {
-		if l.before, err = l.versionBefore(ctx); err != nil {
+	l.space = newSpace(l.checker.schema, loaded, l.checker.defaults, l.checker.usage.parsers(), func() bool { return ctx.Err() != nil })
+	l.space.overrides = flatten(nil, l.opts.Values)
+	if l.opts.Against != nil {
+		if l.previous, err = l.loadPrevious(ctx); err != nil {
 			return err
 		}
-		l.inputsAgainst(l.checker)
+		l.compareInputs(l.checker)
 	}
-	base, err := l.render(ctx)
-	if err == nil && base != nil && l.over < maxOverruns {
+	base, err := l.checkScenarios(ctx)
+	if err == nil && base != nil && l.overruns < maxOverruns {
 		err = l.checkBaseline(ctx, base)
 	}
 	if err != nil {
 		return err
 	}
-	return l.originate(ctx)
+	return l.locateFindings(ctx)
 }
 
 // load inspects the chart in a worker first, so that an oversized chart never reaches this process.
 func (l *linter) load(ctx context.Context) (loaded *chart.Chart, err error) {
-	if l.chart, err = l.o.Worker.Inspect(ctx, l.src.Archive); err != nil {
+	if l.chart, err = l.opts.Worker.Inspect(ctx, l.src.Archive); err != nil {
 		return nil, err
 	}
-	l.out.Name, l.out.Version = clean(l.chart.Facts.Name), clean(l.chart.Facts.Version)
+	l.out.Name, l.out.Version = sanitize(l.chart.Facts.Name), sanitize(l.chart.Facts.Version)
 	if l.files, err = chart.Files(l.src.Archive); err != nil {
 		return nil, err
 	}
-	l.chartFiles = newChartFiles(l.files)
+	l.Files = NewFiles(l.files)
 	return chart.Load(l.src.Archive)
 }
 
@@ -199,9 +199,9 @@ func (l *linter) addLoadError(err error) error {
 	var f *fault.Fault
 	switch {
 	case overrunOf(err) != "":
-		l.f.add(Finding{Rule: "chart-unreadable", Message: "loading the chart was aborted: " + overrunOf(err)}, static)
+		l.findings.add(Finding{Rule: "chart-unreadable", Message: "loading the chart was aborted: " + overrunOf(err)}, always)
 	case errors.As(err, &f) && f.Code == fault.Chart:
-		l.f.add(l.unreadableAt(Finding{Rule: "chart-unreadable", Message: f.Message, Fix: f.Hint}), static)
+		l.findings.add(l.locateLoadError(Finding{Rule: "chart-unreadable", Message: f.Message, Fix: f.Hint}), always)
 	default:
 		return err
 	}
@@ -209,7 +209,7 @@ func (l *linter) addLoadError(err error) error {
 }
 
 // altPlatform returns platform values that have nothing in common with the defaults.
-func otherPlatform() map[string]any {
+func altPlatform() map[string]any {
 	return map[string]any{
 		"namespace": "zs-other", "hostname": "zs-other.example.net", "issuer": "https://id.zs-other.example.net/oidc",
 		"issuerHostAliasIP": "192.0.2.77", "imagePullSecrets": []any{"zs-other-pull"}, "partOf": "zs-other-addons",
@@ -219,67 +219,67 @@ func otherPlatform() map[string]any {
 }
 
 // checkScenarios checks as many scenarios as the budget allows. It returns the first successful render, the baseline.
-func (l *linter) render(ctx context.Context) (base *worker.Result, err error) {
-	files := l.valueFiles()
+func (l *linter) checkScenarios(ctx context.Context) (base *worker.Result, err error) {
+	files := l.ciScenarios()
 	l.planScenarios(files)
-	for i := 0; i < len(l.rows); i++ {
-		if l.over >= maxOverruns {
-			l.more += len(l.rows) - i
-			l.rows = l.rows[:i]
+	for i := 0; i < len(l.scenarios); i++ {
+		if l.overruns >= maxOverruns {
+			l.omitted += len(l.scenarios) - i
+			l.scenarios = l.scenarios[:i]
 			break
 		}
-		l.coming = len(l.rows) - i - 1
-		result, err := l.look(ctx, i, l.platform)
+		l.pending = len(l.scenarios) - i - 1
+		result, err := l.checkScenario(ctx, i, l.platform)
 		switch {
 		case err != nil:
 			return nil, err
 		case result != nil && base == nil:
-			base, l.base, l.rendered = result, i, true
-		case result == nil && i == 0 && l.o.MaxRenders > 1 && len(l.space.repairs) < maxRepairs && l.space.repaired(l.against, l.chartFiles):
+			base, l.baseline, l.rendered = result, i, true
+		case result == nil && i == 0 && l.opts.MaxRenders > 1 && len(l.space.overrides) < maxRepairs && l.space.repair(l.schemaErrors, l.Files):
 			l.planScenarios(files)
-			l.against, l.skip, i = nil, 0, -1 // start over
+			l.schemaErrors, l.rejected, i = nil, 0, -1 // start over
 		}
 	}
 	if base == nil {
 		l.addNotRendered()
-		l.guard(nil, true, static, l.platform)
+		l.checkGuardrails(nil, true, always, l.platform)
 	}
 	return base, nil
 }
 
 // planScenarios chooses the scenarios, reserving part of the budget for checkBaseline.
-func (l *linter) planScenarios(files []row) {
-	room := l.o.MaxRenders - min(max(extraRenders, l.o.MaxRenders/3), maxReserve)
-	l.rows, l.more = l.space.rows(max(room-len(files), 1))
-	l.rows = append(l.rows, files...)
-	l.all = min(len(l.rows)+extraRenders, l.o.MaxRenders)
+func (l *linter) planScenarios(files []Scenario) {
+	room := l.opts.MaxRenders - min(max(extraRenders, l.opts.MaxRenders/3), maxReserve)
+	l.scenarios, l.omitted = l.space.scenarios(max(room-len(files), 1))
+	l.scenarios = append(l.scenarios, files...)
+	l.expected = min(len(l.scenarios)+extraRenders, l.opts.MaxRenders)
 }
 
 // addScenario appends a scenario and returns its index.
-func (l *linter) addScenario(r row) int {
-	if r.narrows {
-		l.narrowed++
+func (l *linter) addScenario(r Scenario) int {
+	if r.auxiliary {
+		l.auxiliary++
 	}
-	l.rows = append(l.rows, r)
-	return len(l.rows) - 1
+	l.scenarios = append(l.scenarios, r)
+	return len(l.scenarios) - 1
 }
 
 // checkBaseline runs the checks that need a successful render.
 func (l *linter) checkBaseline(ctx context.Context, base *worker.Result) error {
-	g := l.space.give(l.rows[l.base])
-	hasBudget := l.o.MaxRenders > extraRenders
+	vals := l.space.values(l.scenarios[l.baseline])
+	hasBudget := l.opts.MaxRenders > extraRenders
 	for _, step := range []struct {
 		enabled bool
 		run     func() error
 	}{
-		{true, func() error { return l.helm(ctx, g, l.platform) }},
-		{hasBudget, func() error { return l.extra(ctx, g) }},
-		{hasBudget, func() error { return l.otherVersion(ctx, base, g, l.platform) }},
-		{hasBudget, func() error { return l.calledOtherwise(ctx, base, g, l.platform) }},
-		{l.before != nil, func() error { return l.objectsBefore(ctx, base, l.platform) }},
-		{hasBudget, func() error { return l.narrow(ctx, l.platform, l.spare()/2) }},
-		{hasBudget, func() error { return l.probes(ctx, l.platform) }},
-		{hasBudget, func() error { return l.narrow(ctx, l.platform, 0) }},
+		{true, func() error { return l.runHelmLint(ctx, vals, l.platform) }},
+		{hasBudget, func() error { return l.checkPortability(ctx, vals) }},
+		{hasBudget, func() error { return l.checkVersionStability(ctx, base, vals, l.platform) }},
+		{hasBudget, func() error { return l.checkReleaseName(ctx, base, vals, l.platform) }},
+		{l.previous != nil, func() error { return l.checkUpgrade(ctx, base, l.platform) }},
+		{hasBudget, func() error { return l.minimize(ctx, l.platform, l.remaining()/2) }},
+		{hasBudget, func() error { return l.runProbes(ctx, l.platform) }},
+		{hasBudget, func() error { return l.minimize(ctx, l.platform, 0) }},
 	} {
 		if step.enabled {
 			if err := step.run(); err != nil {
@@ -307,128 +307,128 @@ func overrunOf(err error) string {
 
 // runJob renders once and charges the budget. If the chart exceeds a limit, overrun is set instead of result.
 func (l *linter) runJob(ctx context.Context, a *chart.Archive, job worker.Job) (result *worker.Result, overrun string, err error) {
-	result, err = l.o.Worker.Render(ctx, a, job)
+	result, err = l.opts.Worker.Render(ctx, a, job)
 	l.out.Renders++
-	if l.o.Progress != nil {
-		l.o.Progress(l.out.Renders, max(l.all, l.out.Renders))
+	if l.opts.Progress != nil {
+		l.opts.Progress(l.out.Renders, max(l.expected, l.out.Renders))
 	}
 	if overrun = overrunOf(err); overrun != "" {
-		l.over++
+		l.overruns++
 		err = nil
 	}
 	return result, overrun, cmp.Or(ctx.Err(), err)
 }
 
 // renderValues renders a value set. If validation or rendering fails, it records why and returns no result.
-func (l *linter) one(ctx context.Context, a *chart.Archive, g given, platform map[string]any, number int) (*worker.Result, error) {
-	job := g.job(l.name(), platform)
+func (l *linter) renderValues(ctx context.Context, a *chart.Archive, vals ValueSet, platform map[string]any, index int) (*worker.Result, error) {
+	job := vals.job(l.name(), platform)
 	result, overrun, err := l.runJob(ctx, a, job)
 	switch {
 	case err != nil:
 		return nil, err
 	case overrun != "":
-		l.f.add(Finding{Rule: "render-fails", Message: "rendering was aborted: " + overrun}, number)
+		l.findings.add(Finding{Rule: "render-fails", Message: "rendering was aborted: " + overrun}, index)
 		return nil, nil
 	case len(result.ValuesErrors) == 0:
 		return result, nil
 	}
 	job.ValidateOnly = true
-	valid, err := l.o.Worker.Render(ctx, a, job)
+	valid, err := l.opts.Worker.Render(ctx, a, job)
 	if err != nil {
 		return nil, err
 	}
 	if len(valid.ValuesErrors) > 0 { // the values are invalid, so the templates are not at fault
-		if l.narrows != "" {
+		if l.minimizing != "" {
 			return nil, nil
 		}
-		l.skip++
-		if number == 0 {
-			l.against = valid.ValuesErrors
-			if len(g.missing) == 0 {
-				l.refused(valid.ValuesErrors)
+		l.rejected++
+		if index == 0 {
+			l.schemaErrors = valid.ValuesErrors
+			if len(vals.missing) == 0 {
+				l.addInvalidDefaults(valid.ValuesErrors)
 			}
 		}
-		if number >= 0 && number < len(l.rows) && l.rows[number].file != "" {
-			l.fileRefused(l.rows[number].file, valid.ValuesErrors)
+		if index >= 0 && index < len(l.scenarios) && l.scenarios[index].file != "" {
+			l.addInvalidCIValues(l.scenarios[index].file, valid.ValuesErrors)
 		}
 		return nil, nil
 	}
 	for _, problem := range result.ValuesErrors {
-		l.f.add(l.problem(problem), number)
+		l.findings.add(l.renderFailure(problem), index)
 	}
 	return nil, nil
 }
 
 // addInvalidDefaults reports the schema errors that the chart's own defaults cause.
-func (l *linter) refused(problems []string) {
+func (l *linter) addInvalidDefaults(problems []string) {
 	for _, problem := range problems {
 		path, what, _ := strings.Cut(problem, ": ")
 		keys := strings.Split(path, ".")
-		v, there := values.Get(l.space.defaults, keys)
-		if !there || strings.HasPrefix(what, "is required") {
+		v, found := values.Get(l.space.defaults, keys)
+		if !found || strings.HasPrefix(what, "is required") {
 			continue
 		}
-		file, at := l.defaultAt(keys)
-		one := Finding{Rule: "default-refused", File: file, Path: path, Message: problem}.at(at)
+		file, at := l.locateDefault(keys)
+		f := Finding{Rule: "default-refused", File: file, Path: path, Message: problem}.at(at)
 		if v == nil {
-			one.Fix = "A key without a value is null. Remove it from values.yaml, set a value, or allow null in the schema."
+			f.Fix = "A key without a value is null. Remove it from values.yaml, set a value, or allow null in the schema."
 		}
-		l.f.add(one, static)
+		l.findings.add(f, always)
 	}
 }
 
 // addNotRendered explains that no scenario rendered because the sample values are invalid.
 func (l *linter) addNotRendered() {
-	if missing := l.space.give(l.rows[0]).missing; len(missing) > 0 {
+	if missing := l.space.values(l.scenarios[0]).missing; len(missing) > 0 {
 		message := "cannot generate a sample value for " + strings.Join(missing, ", ")
-		l.f.add(Finding{Rule: "not-rendered", File: schemaFile, Path: missing[0], Message: message}.at(l.inSchema(missing[0])), static)
+		l.findings.add(Finding{Rule: "not-rendered", File: schemaFile, Path: missing[0], Message: message}.at(l.locateInput(missing[0])), always)
 		return
 	}
-	problems := slices.DeleteFunc(l.against, func(problem string) bool {
-		return slices.ContainsFunc(l.f.list, func(e *shown) bool { return e.Message == problem })
+	problems := slices.DeleteFunc(l.schemaErrors, func(problem string) bool {
+		return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Message == problem })
 	})
 	if len(problems) == 0 {
 		return
 	}
 	path, _, _ := strings.Cut(problems[0], ": ")
-	file, doc, n := l.declared(path)
+	file, doc, n := l.declaration(path)
 	if n == nil {
 		file = l.schemaOrChart()
 	}
 	message := "the schema rejects the sample values: " + strings.Join(problems[:min(len(problems), 3)], "; ")
-	l.f.add(Finding{Rule: "not-rendered", File: file, Message: message}.at(doc.place(n)), static)
+	l.findings.add(Finding{Rule: "not-rendered", File: file, Message: message}.at(doc.position(n)), always)
 }
 
 // repair overrides invalid defaults with samples so that linting can continue. It reports whether it changed anything.
-func (s *space) repaired(problems []string, files *chartFiles) bool {
-	n := len(s.repairs)
+func (s *Space) repair(problems []string, files *Files) bool {
+	n := len(s.overrides)
 	for _, problem := range problems {
 		path, _, _ := strings.Cut(problem, ": ")
 		keys := strings.Split(path, ".")
-		if slices.ContainsFunc(s.repairs, func(a assign) bool { return slices.Equal(a.path, keys) }) {
+		if slices.ContainsFunc(s.overrides, func(a assignment) bool { return slices.Equal(a.path, keys) }) {
 			continue
 		}
 		if in, known := s.schema.Input(path); known {
-			if v, ok := s.made.value(in); ok && !in.Unaddressable {
-				s.repairs = append(s.repairs, assign{keys, v})
+			if v, ok := s.sampler.value(in); ok && !in.Unaddressable {
+				s.overrides = append(s.overrides, assignment{keys, v})
 			}
-		} else if _, doc, declared := files.declared(path); declared != nil {
-			b := &builder{doc: doc, made: s.made}
+		} else if _, doc, declared := files.declaration(path); declared != nil {
+			b := &builder{doc: doc, sampler: s.sampler}
 			if v, ok := b.value(b.apply(declared), "", path, 0); ok {
-				s.repairs = append(s.repairs, assign{keys, v})
+				s.overrides = append(s.overrides, assignment{keys, v})
 			}
 		}
 	}
 	clear(s.accepted)
-	return len(s.repairs) > n
+	return len(s.overrides) > n
 }
 
 // addInvalidCIValues reports the schema errors of a file in ci/.
-func (l *linter) fileRefused(file string, problems []string) {
-	doc := newYAMLDoc(l.auxFiles(ciPattern)[file])
+func (l *linter) addInvalidCIValues(file string, problems []string) {
+	doc := parseYAML(l.auxFiles(ciPattern)[file])
 	for _, problem := range problems {
 		path, _, _ := strings.Cut(problem, ": ")
-		l.f.add(Finding{Rule: "ci-refused", File: file, Path: path, Message: problem}.at(doc.place(strings.Split(path, "."))), static)
+		l.findings.add(Finding{Rule: "ci-refused", File: file, Path: path, Message: problem}.at(doc.position(strings.Split(path, "."))), always)
 	}
 }
 
@@ -442,41 +442,41 @@ func (l *linter) name() string {
 }
 
 // ciScenarios returns a scenario for each ci/*values.yaml, sorted by name.
-func (l *linter) valueFiles() []row {
+func (l *linter) ciScenarios() []Scenario {
 	texts := l.auxFiles(ciPattern)
-	var out []row
+	var out []Scenario
 	for _, name := range slices.Sorted(maps.Keys(texts)) {
 		tree, err := values.Decode(texts[name])
 		if err != nil {
-			l.f.add(Finding{
+			l.findings.add(Finding{
 				Rule: "ci-refused", File: name, Line: brokenLine(string(texts[name])), Column: 1,
 				Message: "cannot parse the values file: " + err.Error(), Fix: "Make the file a valid YAML mapping.",
-			}, static)
+			}, always)
 			continue
 		}
-		l.fileAlone(name, tree)
-		out = append(out, row{picks: make([]int, len(l.space.params)), file: name, tree: tree})
+		l.validateCIFile(name, tree)
+		out = append(out, Scenario{picks: make([]int, len(l.space.params)), file: name, tree: tree})
 	}
 	return out
 }
 
 // validateCIFile validates a file in ci/ as written. It may omit secret and generated inputs.
-func (l *linter) fileAlone(file string, tree map[string]any) {
+func (l *linter) validateCIFile(file string, tree map[string]any) {
 	spec := values.CloneTree(tree)
 	delete(spec, v1alpha1.PlatformKey)
 	generated := map[string]string{}
 	for _, in := range l.space.schema.Inputs() {
-		if v, there := values.Get(spec, strings.Split(in.Path, ".")); in.Generate != "" && !in.Unaddressable && (!there || v == nil || v == "") {
-			generated[in.Path] = l.space.made.generated(in)
+		if v, found := values.Get(spec, strings.Split(in.Path, ".")); in.Generate != "" && !in.Unaddressable && (!found || v == nil || v == "") {
+			generated[in.Path] = l.space.sampler.generated(in)
 		}
 	}
 	layers := values.Layers{Defaults: l.space.defaults, Subcharts: l.space.subcharts, Generated: generated, Spec: spec}
-	l.fileRefused(file, slices.DeleteFunc(l.space.schema.Validate(layers.Merged()), func(problem string) bool {
+	l.addInvalidCIValues(file, slices.DeleteFunc(l.space.schema.Validate(layers.Merged()), func(problem string) bool {
 		path, what, _ := strings.Cut(problem, ": ")
 		if !strings.HasPrefix(what, "is required") {
 			return false
 		}
-		if _, there := values.Get(spec, strings.Split(path, ".")); there { // explicitly null
+		if _, found := values.Get(spec, strings.Split(path, ".")); found { // explicitly null
 			return false
 		}
 		in, known := l.space.schema.Input(path)
@@ -492,7 +492,7 @@ func (l *linter) onlySecrets(group string) bool {
 }
 
 // addRenderWarnings reports output that differs between identical renders.
-func (l *linter) warnings(all []string, number int) {
+func (l *linter) addRenderWarnings(all []string, index int) {
 	for _, text := range all {
 		if strings.Contains(text, ": the template calls ") { // the static check reports it with a column
 			continue
@@ -500,41 +500,41 @@ func (l *linter) warnings(all []string, number int) {
 		if l.orderOnly() && strings.Contains(text, "differs each time it is rendered") {
 			continue
 		}
-		one := Finding{Rule: "not-deterministic", Message: text}
+		f := Finding{Rule: "not-deterministic", Message: text}
 		if i := strings.LastIndex(text, " ("); i >= 0 && strings.HasSuffix(text, ")") {
-			one.File, one.Message = text[i+2:len(text)-1], text[:i]
+			f.File, f.Message = text[i+2:len(text)-1], text[:i]
 		}
-		if object, rest, ok := strings.Cut(one.Message, " "); ok && strings.Contains(object, "/") {
-			one.Object = strings.TrimSuffix(object, ":")
-			if path, ok := strings.CutSuffix(rest, " differs each time it is rendered"); ok && object == one.Object {
-				one.Path = path
+		if object, rest, ok := strings.Cut(f.Message, " "); ok && strings.Contains(object, "/") {
+			f.Object = strings.TrimSuffix(object, ":")
+			if path, ok := strings.CutSuffix(rest, " differs each time it is rendered"); ok && object == f.Object {
+				f.Path = path
 			}
 		}
-		l.f.add(one, number)
+		l.findings.add(f, index)
 	}
 }
 
 // orderOnly reports whether map order is the only known source of nondeterminism. Two renders then differ only by
 // chance, and reporting that would make the findings unstable.
 func (l *linter) orderOnly() bool {
-	return slices.ContainsFunc(l.f.list, func(e *shown) bool { return e.Rule == "not-deterministic" && e.Object == "" && e.Line > 0 }) &&
-		!slices.ContainsFunc(l.f.list, func(e *shown) bool { return e.Rule == "random-function" || e.Rule == "reads-clock" })
+	return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Rule == "not-deterministic" && e.Object == "" && e.Line > 0 }) &&
+		!slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Rule == "random-function" || e.Rule == "reads-clock" })
 }
 
 // runHelmLint runs helm lint with values that are known to render.
-func (l *linter) helm(ctx context.Context, g given, platform map[string]any) error {
+func (l *linter) runHelmLint(ctx context.Context, vals ValueSet, platform map[string]any) error {
 	root, remove, err := render.UnpackForHelm(l.name(), l.files)
 	if err != nil {
 		return err
 	}
 	defer remove()
-	all, err := l.o.Worker.HelmLint(ctx, l.src.Archive, g.job(l.name(), platform), root)
+	all, err := l.opts.Worker.HelmLint(ctx, l.src.Archive, vals.job(l.name(), platform), root)
 	if overrun := overrunOf(err); overrun != "" {
-		l.f.add(Finding{Rule: "helm-lint", Message: "helm lint was aborted: " + overrun}, static)
+		l.findings.add(Finding{Rule: "helm-lint", Message: "helm lint was aborted: " + overrun}, always)
 		return ctx.Err()
 	}
 	for _, h := range all {
-		l.f.add(Finding{Rule: "helm-lint", Severity: Severity(h.Severity), File: h.File, Message: h.What}.at(l.helmPlace(h.File, h.What)), static)
+		l.findings.add(Finding{Rule: "helm-lint", Severity: Severity(h.Severity), File: h.File, Message: h.What}.at(l.locateHelmFinding(h.File, h.What)), always)
 	}
 	return cmp.Or(ctx.Err(), err)
 }
@@ -542,33 +542,33 @@ func (l *linter) helm(ctx context.Context, g given, platform map[string]any) err
 // finish builds the report from the collected findings.
 func (l *linter) finish() *Report {
 	if l.space != nil {
-		l.out.Space = spaceText(l.out.Renders, len(l.rows)-l.narrowed, l.skip, l.more)
+		l.out.Space = coverageSummary(l.out.Renders, len(l.scenarios)-l.auxiliary, l.rejected, l.omitted)
 	}
-	for _, e := range l.f.list {
+	for _, e := range l.findings.list {
 		file, packed := l.resolve(e.File)
 		if packed {
-			e.Message += " (in " + e.place() + ")"
+			e.Message += " (in " + e.location() + ")"
 			e.Line, e.Column = 0, 0
 		}
 		e.File = file
 	}
-	l.exceptions()
-	var all []shown
-	for _, e := range l.f.list {
+	l.applyIgnores()
+	var all []entry
+	for _, e := range l.findings.list {
 		all = append(all, *e)
 	}
-	for _, e := range merged(all, func(at []int) []string { return l.space.common(l.rows, at) }) {
+	for _, e := range mergeEntries(all, func(at []int) []string { return l.space.common(l.scenarios, at) }) {
 		if e.ignored {
 			l.out.Ignored++
 			continue
 		}
-		e.With, e.First = l.space.shows(l.rows, e.rows)
-		for _, n := range e.rows {
-			if n >= 0 && !l.rows[n].narrows {
+		e.With, e.First = l.space.trigger(l.scenarios, e.scenarios)
+		for _, n := range e.scenarios {
+			if n >= 0 && !l.scenarios[n].auxiliary {
 				e.Renders++
 			}
 		}
-		e.Object, e.Path, e.Message = unmade(e.Object), unmade(e.Path), unmade(e.Message)
+		e.Object, e.Path, e.Message = elideSentinels(e.Object), elideSentinels(e.Path), elideSentinels(e.Message)
 		l.out.Findings = append(l.out.Findings, e.Finding)
 	}
 	sortFindings(l.out.Findings)

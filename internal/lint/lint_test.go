@@ -24,7 +24,7 @@ import (
 
 const examples = "../../examples/"
 
-func TestTheExamplesAreWithoutFindings(t *testing.T) {
+func TestCheck_ExamplesAreClean(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	for _, dir := range []string{"example/1.2.0", "example/1.3.0", "tiny"} {
@@ -53,7 +53,7 @@ func faulty(tb testing.TB) []string {
 	return dirs
 }
 
-func TestFaultyChartsHaveExactlyTheirFindings(t *testing.T) {
+func TestCheck_FaultyExamples(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	dirs := faulty(t)
@@ -62,13 +62,13 @@ func TestFaultyChartsHaveExactlyTheirFindings(t *testing.T) {
 	}
 	var got strings.Builder
 	for _, dir := range dirs {
-		report := check(t, pool, sourceOf(t, dir), lint.Options{})
-		fmt.Fprintf(&got, "# %s (%s, %d ignored)\n%s\n", filepath.Base(dir), report.Space, report.Ignored, lines(report))
+		rep := check(t, pool, sourceOf(t, dir), lint.Options{})
+		fmt.Fprintf(&got, "# %s (%s, %d ignored)\n%s\n", filepath.Base(dir), rep.Space, rep.Ignored, lines(rep))
 	}
 	golden(t, "faulty.txt", got.String())
 }
 
-func TestAnUpgradeIsHeldAgainstTheVersionBefore(t *testing.T) {
+func TestAgainst_Examples(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	before := sourceOf(t, examples+"lint/upgrade/1.0.0")
@@ -76,9 +76,9 @@ func TestAnUpgradeIsHeldAgainstTheVersionBefore(t *testing.T) {
 		t.Errorf("before:\n%s", got)
 	}
 	after := sourceOf(t, examples+"lint/upgrade/2.0.0")
-	report := check(t, pool, after, lint.Options{Against: before.Archive})
-	all := lines(report)
-	for _, f := range report.Findings {
+	rep := check(t, pool, after, lint.Options{Against: before.Archive})
+	all := lines(rep)
+	for _, f := range rep.Findings {
 		if f.Rule == "input-newly-required" && f.Path == "password" && !strings.HasPrefix(f.Fix, "Make it optional") {
 			t.Errorf("the fix suggests a default for a secret: %s", f.Fix)
 		}
@@ -97,7 +97,7 @@ func TestAnUpgradeIsHeldAgainstTheVersionBefore(t *testing.T) {
 	}
 }
 
-func TestEveryRuleIsShown(t *testing.T) {
+func TestRules_HaveExamples(t *testing.T) {
 	t.Parallel()
 	var shown []byte
 	for _, name := range []string{"faulty.txt", "against.txt", "back.txt", "helm-charts.txt"} {
@@ -114,7 +114,7 @@ func TestEveryRuleIsShown(t *testing.T) {
 	}
 }
 
-func TestRulesAreWhole(t *testing.T) {
+func TestRules_AreComplete(t *testing.T) {
 	t.Parallel()
 	seen := map[string]bool{}
 	kebab := regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
@@ -140,7 +140,7 @@ func TestRulesAreWhole(t *testing.T) {
 	}
 }
 
-func TestDocumentedRulesAreTheTables(t *testing.T) {
+func TestDocumentedRules_Markdown(t *testing.T) {
 	t.Parallel()
 	file := "../../docs/rules.md"
 	text, err := os.ReadFile(file)
@@ -164,7 +164,7 @@ func TestDocumentedRulesAreTheTables(t *testing.T) {
 	}
 }
 
-func TestDocumentedRulesAreThePages(t *testing.T) {
+func TestDocumentedRules_WebCatalogue(t *testing.T) {
 	t.Parallel()
 	const file = "../../web/src/rules/catalogue.json"
 	var want bytes.Buffer
@@ -180,11 +180,11 @@ func TestDocumentedRulesAreThePages(t *testing.T) {
 		}
 		return
 	}
-	is, err := os.ReadFile(file)
+	updated, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !bytes.Equal(is, want.Bytes()) {
+	if !bytes.Equal(updated, want.Bytes()) {
 		t.Error("web/src/rules/catalogue.json is not current: go test ./internal/lint -run Documented -update")
 	}
 }
@@ -192,20 +192,20 @@ func TestDocumentedRulesAreThePages(t *testing.T) {
 // sentinels matches sample values in any letter case.
 var sentinels = regexp.MustCompile(`(?i)zs[0-9a-f]{16}`)
 
-func TestNoReportHoldsAValueOrATemplate(t *testing.T) {
+func TestReports_QuoteNoValuesOrTemplates(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	dirs := append(faulty(t), examples+"hostile/secret-in-names", examples+"hostile/secret-in-yaml", examples+"hostile/fail-secret", examples+"hostile/fail-location")
 	for _, dir := range dirs {
-		report := check(t, pool, sourceOf(t, dir), lint.Options{})
+		rep := check(t, pool, sourceOf(t, dir), lint.Options{})
 		var all bytes.Buffer
 		for _, write := range []func() error{
-			func() error { return lint.WriteJSON(&all, []*lint.Report{report}) },
-			func() error { return lint.WriteSARIF(&all, "1", []*lint.Report{report}) },
+			func() error { return lint.WriteJSON(&all, []*lint.Report{rep}) },
+			func() error { return lint.WriteSARIF(&all, "1", []*lint.Report{rep}) },
 			func() error {
-				return lint.WriteJUnit(&all, []*lint.Report{report}, func(lint.Finding) bool { return true })
+				return lint.WriteJUnit(&all, []*lint.Report{rep}, func(lint.Finding) bool { return true })
 			},
-			func() error { return lint.WriteGitHub(&all, []*lint.Report{report}) },
+			func() error { return lint.WriteGitHub(&all, []*lint.Report{rep}) },
 		} {
 			if err := write(); err != nil {
 				t.Fatal(err)
@@ -230,43 +230,43 @@ func ruleTexts() []string {
 	return out
 }
 
-func TestTheBoundOnRendersIsKeptAndSaid(t *testing.T) {
+func TestCheck_MaxRenders(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	src := sourceOf(t, examples+"lint/behind-pair")
-	for most, want := range map[int]struct {
+	for limit, want := range map[int]struct {
 		renders int
 		said    bool
 	}{1: {1, true}, 6: {6, true}, 200: {10, false}} {
 		var seen int
-		report := check(t, pool, src, lint.Options{MaxRenders: most, Progress: func(done, all int) {
+		rep := check(t, pool, src, lint.Options{MaxRenders: limit, Progress: func(done, all int) {
 			seen++
 			if done > all || done != seen {
 				t.Errorf("progress %d of %d", done, all)
 			}
 		}})
-		if report.Renders != want.renders || seen != report.Renders {
-			t.Errorf("limit %d: %d renders, %d progress calls", most, report.Renders, seen)
+		if rep.Renders != want.renders || seen != rep.Renders {
+			t.Errorf("limit %d: %d renders, %d progress calls", limit, rep.Renders, seen)
 		}
-		if said := strings.Contains(report.Space, "not checked (use --exhaustive or --max-renders)"); said != want.said {
-			t.Errorf("with %d: %s", most, report.Space)
+		if said := strings.Contains(rep.Space, "not checked (use --exhaustive or --max-renders)"); said != want.said {
+			t.Errorf("with %d: %s", limit, rep.Space)
 		}
 	}
 }
 
-func TestAnUnreadableChartIsAFinding(t *testing.T) {
+func TestCheck_UnreadableChart(t *testing.T) {
 	t.Parallel()
 	archive, err := chart.NewArchive([]byte("no archive"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	report := check(t, newPool(t), lint.Source{Label: "x.tgz", Archive: archive}, lint.Options{})
-	if len(report.Findings) != 1 || report.Findings[0].Rule != "chart-unreadable" {
-		t.Errorf("%+v", report.Findings)
+	rep := check(t, newPool(t), lint.Source{Label: "x.tgz", Archive: archive}, lint.Options{})
+	if len(rep.Findings) != 1 || rep.Findings[0].Rule != "chart-unreadable" {
+		t.Errorf("%+v", rep.Findings)
 	}
 }
 
-func TestTheEndOfTheContextIsAnError(t *testing.T) {
+func TestCheck_Cancellation(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithCancel(t.Context())
 	renders := 0
@@ -280,7 +280,7 @@ func TestTheEndOfTheContextIsAnError(t *testing.T) {
 	}
 }
 
-func TestAChartThatNeedsTooMuchIsNotRenderedForEver(t *testing.T) {
+func TestCheck_StopsAfterOverruns(t *testing.T) {
 	t.Parallel()
 	files, err := chart.Files(sourceOf(t, examples+"hostile/memory").Archive)
 	if err != nil {
@@ -292,17 +292,17 @@ func TestAChartThatNeedsTooMuchIsNotRenderedForEver(t *testing.T) {
 		t.Fatal(err)
 	}
 	pool := workertest.Pool(t, worker.Options{Limits: worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute}}) // only the memory limit can trigger
-	report := check(t, pool, lint.Source{Label: "memory", Archive: archive}, lint.Options{})
-	if report.Renders != 2 || !strings.Contains(report.Space, "5 values and value pairs not checked") {
-		t.Errorf("%s", report.Space)
+	rep := check(t, pool, lint.Source{Label: "memory", Archive: archive}, lint.Options{})
+	if rep.Renders != 2 || !strings.Contains(rep.Space, "5 values and value pairs not checked") {
+		t.Errorf("%s", rep.Space)
 	}
-	if n := len(report.Findings); n != 2 || report.Count(lint.Error) != 1 { // the overrun and input-unused
-		t.Errorf("findings:\n%s", lines(report))
+	if n := len(rep.Findings); n != 2 || rep.Count(lint.Error) != 1 { // the overrun and input-unused
+		t.Errorf("findings:\n%s", lines(rep))
 	}
 }
 
 // helm lint uses its own release name, so a chart can misbehave only there.
-func TestHelmsLintIsBounded(t *testing.T) {
+func TestCheck_LimitsHelmLint(t *testing.T) {
 	t.Parallel()
 	files, err := chart.Files(sourceOf(t, examples+"tiny").Archive)
 	if err != nil {
@@ -316,17 +316,17 @@ func TestHelmsLintIsBounded(t *testing.T) {
 		t.Fatal(err)
 	}
 	pool := workertest.Pool(t, worker.Options{Limits: worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute}})
-	report := check(t, pool, lint.Source{Label: "harm", Archive: archive}, lint.Options{})
-	if got := lines(report); got != "Chart.yaml:0:0 warning helm-lint helm lint was aborted: it needs more memory than it may have\n" {
+	rep := check(t, pool, lint.Source{Label: "harm", Archive: archive}, lint.Options{})
+	if got := lines(rep); got != "Chart.yaml:0:0 warning helm-lint helm lint was aborted: it needs more memory than it may have\n" {
 		t.Errorf("got %q", got)
 	}
 }
 
-func TestReportsInJSONAreDocuments(t *testing.T) {
+func TestReports_JSON(t *testing.T) {
 	t.Parallel()
-	report := check(t, newPool(t), sourceOf(t, examples+"lint/behind-enum"), lint.Options{})
+	rep := check(t, newPool(t), sourceOf(t, examples+"lint/behind-enum"), lint.Options{})
 	var out bytes.Buffer
-	if err := lint.WriteJSON(&out, []*lint.Report{report}); err != nil {
+	if err := lint.WriteJSON(&out, []*lint.Report{rep}); err != nil {
 		t.Fatal(err)
 	}
 	var doc struct {
@@ -349,7 +349,7 @@ func TestReportsInJSONAreDocuments(t *testing.T) {
 }
 
 // An entry may be needed for a scenario that was not rendered or compared.
-func TestAnExceptionIsNeededUntilAllWasLookedAt(t *testing.T) {
+func TestIgnore_UnusedNeedsFullCoverage(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	const entry = "ignore:\n- {rule: hook, reason: x}\n- {rule: input-removed, file: ./values.schema.json, reason: x}\n"

@@ -16,18 +16,18 @@ import (
 )
 
 // sampler creates deterministic sample values that satisfy a schema.
-type maker struct {
+type Sampler struct {
 	schema  *inputs.Schema
 	doc     *schemaDoc        // nil if there is no schema
 	salt    string            // different salts give different samples
 	word    string            // if set, used in place of sentinels
 	long    bool              // use longer sentinels
 	variant int               // selects among the strings that match a pattern
-	forms   map[string]string // by path, the template function that parses the input
+	parsers map[string]string // by path, the template function that parses the input
 }
 
 // sentinel returns an alphanumeric string that is unique to path and recognizable in rendered output.
-func (m maker) sentinel(path string) string {
+func (m Sampler) sentinel(path string) string {
 	if m.word != "" {
 		return m.word
 	}
@@ -40,7 +40,7 @@ func (m maker) sentinel(path string) string {
 }
 
 // letters returns a sentinel without digits.
-func (m maker) letters(path string) string {
+func (m Sampler) letters(path string) string {
 	return strings.ToLower(strings.Map(func(r rune) rune {
 		if r >= '0' && r <= '9' {
 			return 'a' + (r-'0')%6
@@ -49,18 +49,18 @@ func (m maker) letters(path string) string {
 	}, m.sentinel(path)))
 }
 
-func (m maker) digits(path string) string {
+func (m Sampler) digits(path string) string {
 	sum := sha256.Sum256([]byte("zae lint\x00" + m.salt + "\x00" + path))
 	return "7" + strconv.Itoa(100_000_000+int(binary.BigEndian.Uint32(sum[:]))%900_000_000)
 }
 
 // containsSentinel reports whether any key or string in v contains a sentinel.
-func holdsMadeUp(v any) bool {
-	return madeUp().MatchString(fmt.Sprint(v))
+func containsSentinel(v any) bool {
+	return sentinelPattern().MatchString(fmt.Sprint(v))
 }
 
 // generated returns a stand-in for the value that the operator would generate.
-func (m maker) generated(in inputs.Input) string {
+func (m Sampler) generated(in inputs.Input) string {
 	sum := sha256.Sum256([]byte("zae lint\x00" + m.salt + "\x00" + in.Path))
 	text, err := values.Generate(in.Generate, strings.NewReader(string(sum[:])))
 	if err != nil {
@@ -70,7 +70,7 @@ func (m maker) generated(in inputs.Input) string {
 }
 
 // value returns a sample that the schema accepts for the input.
-func (m maker) value(in inputs.Input) (any, bool) {
+func (m Sampler) value(in inputs.Input) (any, bool) {
 	for _, v := range m.candidates(in) {
 		if m.accepts(in, v) {
 			return v, true
@@ -80,7 +80,7 @@ func (m maker) value(in inputs.Input) (any, bool) {
 }
 
 // accepts reports whether v is valid for the input, ignoring errors about other inputs.
-func (m maker) accepts(in inputs.Input, v any) bool {
+func (m Sampler) accepts(in inputs.Input, v any) bool {
 	tree := map[string]any{}
 	values.Set(tree, strings.Split(in.Path, "."), v)
 	for _, problem := range m.schema.Validate(tree) {
@@ -91,14 +91,14 @@ func (m maker) accepts(in inputs.Input, v any) bool {
 	return true
 }
 
-func (m maker) candidates(in inputs.Input) []any {
+func (m Sampler) candidates(in inputs.Input) []any {
 	out := append([]any(nil), in.Enum...)
 	switch in.Type {
 	case inputs.TypeBoolean:
 		return append(out, true, false)
 	case inputs.TypeInteger, inputs.TypeNumber:
 		for _, n := range []string{in.Minimum.String(), in.Maximum.String(), in.MultipleOf.String(), "1", "0", "8080", "100"} {
-			if v, ok := number(n, in.Type); ok {
+			if v, ok := parseNumber(n, in.Type); ok {
 				out = append(out, v)
 			}
 		}
@@ -107,7 +107,7 @@ func (m maker) candidates(in inputs.Input) []any {
 			by    float64
 		}{{in.ExclusiveMinimum.String(), 1}, {in.ExclusiveMaximum.String(), -1}} {
 			if f, err := strconv.ParseFloat(beside.bound, 64); err == nil {
-				v, ok := number(strconv.FormatFloat(f+beside.by, 'f', -1, 64), in.Type)
+				v, ok := parseNumber(strconv.FormatFloat(f+beside.by, 'f', -1, 64), in.Type)
 				if ok {
 					out = append(out, v)
 				}
@@ -115,13 +115,13 @@ func (m maker) candidates(in inputs.Input) []any {
 		}
 		return out
 	case inputs.TypeString:
-		for _, text := range m.texts(in) {
-			out = append(out, fit(text, in))
+		for _, text := range m.stringCandidates(in) {
+			out = append(out, fitLength(text, in))
 		}
 		return out
 	default:
 		s := m.sentinel(in.Path)
-		out = append(out, m.described(in)...)
+		out = append(out, m.shapes(in)...)
 		if in.Default != nil {
 			out = append(out, in.Default)
 		}
@@ -130,13 +130,13 @@ func (m maker) candidates(in inputs.Input) []any {
 }
 
 // enumerated returns every const and enum value for a path, including those in alternatives and conditions.
-func (m maker) listed(path []string) []any {
+func (m Sampler) enumerated(path []string) []any {
 	if m.doc == nil {
 		return nil
 	}
 	var out []any
 	for _, declared := range m.doc.properties(path) {
-		for _, n := range m.doc.around(declared) {
+		for _, n := range m.doc.expand(declared) {
 			if c := n.fields["const"]; c != nil {
 				out = append(out, c.value())
 			}
@@ -149,12 +149,12 @@ func (m maker) listed(path []string) []any {
 }
 
 // shapes returns a populated and an empty value for each shape that the schema describes.
-func (m maker) described(in inputs.Input) []any {
+func (m Sampler) shapes(in inputs.Input) []any {
 	if m.doc == nil {
 		return nil
 	}
 	nodes := m.doc.properties(strings.Split(in.Path, "."))
-	b := &builder{doc: m.doc, made: m}
+	b := &builder{doc: m.doc, sampler: m}
 	out := b.candidates(nodes, in.Path)
 	for i := range nodes {
 		if len(nodes) > 1 && i < maxBranches { // declared in several alternatives
@@ -165,7 +165,7 @@ func (m maker) described(in inputs.Input) []any {
 }
 
 // variants returns copies of a populated list or map that each change one enum, boolean or optional property.
-func (m maker) variants(in inputs.Input) []choice {
+func (m Sampler) variants(in inputs.Input) []choice {
 	if m.doc == nil {
 		return nil
 	}
@@ -173,18 +173,18 @@ func (m maker) variants(in inputs.Input) []choice {
 	nodes := m.doc.properties(path)
 	var out []choice
 	for branch := range maxBranches {
-		full := &builder{doc: m.doc, made: m, full: true, branch: branch, listed: &[]variant{}}
+		full := &builder{doc: m.doc, sampler: m, full: true, branch: branch, variants: &[]variant{}}
 		applied := full.apply(nodes...)
 		kinds := slices.DeleteFunc(types(applied), func(kind string) bool { return kind != "array" && kind != "object" })
 		if len(kinds) == 0 {
 			break
 		}
 		_, _ = full.value(applied, kinds[0], in.Path, 0)
-		for _, v := range *full.listed {
+		for _, v := range *full.variants {
 			for _, once := range []bool{false, true} { // the schema may require unique items
-				one := &builder{doc: m.doc, made: m, full: true, branch: branch, variant: &v, once: once}
+				one := &builder{doc: m.doc, sampler: m, full: true, branch: branch, variant: &v, once: once}
 				if value, ok := one.value(applied, kinds[0], in.Path, 0); ok && m.accepts(in, value) {
-					out = append(out, choice{v.label(), []assign{{path, value}}})
+					out = append(out, choice{v.label(), []assignment{{path, value}}})
 					break
 				}
 			}
@@ -197,11 +197,11 @@ func (m maker) variants(in inputs.Input) []choice {
 }
 
 // nullable reports whether the schema explicitly allows null for the input.
-func (m maker) takesNull(in inputs.Input) bool {
+func (m Sampler) nullable(in inputs.Input) bool {
 	if in.Secret || m.doc == nil || !m.accepts(in, nil) {
 		return false
 	}
-	b := &builder{doc: m.doc, made: m}
+	b := &builder{doc: m.doc, sampler: m}
 	nodes := b.apply(m.doc.properties(strings.Split(in.Path, "."))...)
 	for _, name := range []string{"type", "enum"} {
 		if list := keyword(nodes, name); list != nil && slices.ContainsFunc(list.items, func(n *jsonNode) bool {
@@ -213,7 +213,7 @@ func (m maker) takesNull(in inputs.Input) bool {
 	return false
 }
 
-func number(text, kind string) (any, bool) {
+func parseNumber(text, kind string) (any, bool) {
 	if i, err := strconv.ParseInt(text, 10, 64); err == nil {
 		return i, true
 	}
@@ -228,7 +228,7 @@ var formatSamples = map[string]string{
 }
 
 // stringCandidates returns the strings to try, most specific first.
-func (m maker) texts(in inputs.Input) []string {
+func (m Sampler) stringCandidates(in inputs.Input) []string {
 	s := m.sentinel(in.Path)
 	host := strings.ToLower(s) + ".example.org"
 	if !in.Secret {
@@ -246,8 +246,8 @@ func (m maker) texts(in inputs.Input) []string {
 	if text, ok := formatSamples[in.Format]; ok {
 		out = append(out, text)
 	}
-	if function := m.forms[in.Path]; function != "" {
-		out = append(out, m.parsedText(function, in.Path))
+	if function := m.parsers[in.Path]; function != "" {
+		out = append(out, m.parsableSample(function, in.Path))
 	}
 	if text := quantityFor(in.Path); text != "" && !in.Secret {
 		out = append(out, text)
@@ -277,12 +277,12 @@ func quantityFor(path string) string {
 }
 
 // fitLength pads or truncates text to the input's minLength and maxLength.
-func fit(text string, in inputs.Input) string {
-	if least, err := strconv.Atoi(in.MinLength.String()); err == nil && least > len(text) && least < 1<<16 {
-		text += strings.Repeat("x", least-len(text))
+func fitLength(text string, in inputs.Input) string {
+	if smallest, err := strconv.Atoi(in.MinLength.String()); err == nil && smallest > len(text) && smallest < 1<<16 {
+		text += strings.Repeat("x", smallest-len(text))
 	}
-	if most, err := strconv.Atoi(in.MaxLength.String()); err == nil && most >= 0 && most < len(text) {
-		text = text[:most]
+	if limit, err := strconv.Atoi(in.MaxLength.String()); err == nil && limit >= 0 && limit < len(text) {
+		text = text[:limit]
 	}
 	return text
 }
@@ -339,11 +339,11 @@ func (m *matcher) match(re *syntax.Regexp) bool {
 }
 
 // preferredRunes lists the characters to pick from, per variant.
-var variants = []string{"a0A1-_.", "b2B3-_.", "c4C5-_."}
+var preferredRunes = []string{"a0A1-_.", "b2B3-_.", "c4C5-_."}
 
 // pick chooses a character from a class, preferring letters and digits.
 func (m *matcher) pick(ranges []rune) rune {
-	for _, r := range variants[m.variant%len(variants)] {
+	for _, r := range preferredRunes[m.variant%len(preferredRunes)] {
 		for i := 0; i+1 < len(ranges); i += 2 {
 			if ranges[i] <= r && r <= ranges[i+1] {
 				return r

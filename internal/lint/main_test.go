@@ -48,11 +48,11 @@ func extraOf(tb testing.TB, dir string) map[string][]byte {
 func check(tb testing.TB, pool lint.Worker, src lint.Source, o lint.Options) *lint.Report {
 	tb.Helper()
 	o.Worker = pool
-	report, err := lint.Check(tb.Context(), src, o)
+	rep, err := lint.Check(tb.Context(), src, o)
 	if err != nil {
 		tb.Fatal(err)
 	}
-	return report
+	return rep
 }
 
 // lines formats a report's findings. It omits guardrail messages, which package guard tests.

@@ -21,7 +21,7 @@ type origin struct {
 
 // markers map rendered lines back to templates. A unique character is inserted in each template line; it follows the
 // line through conditions, loops and includes, and is stripped from the output.
-type marks struct{ places []origin }
+type markers struct{ origins []origin }
 
 // Markers come from the two Unicode private use planes, which charts do not use.
 const (
@@ -38,7 +38,7 @@ func markRune(n int) rune {
 }
 
 // lookup returns the origin of a marker.
-func (m *marks) of(r rune) (origin, bool) {
+func (m *markers) lookup(r rune) (origin, bool) {
 	n := -1
 	switch {
 	case r >= firstMark && r <= lastMark:
@@ -46,16 +46,16 @@ func (m *marks) of(r rune) (origin, bool) {
 	case r >= secondMark && r <= finalMark:
 		n = int(r-secondMark) + lastMark - firstMark + 1
 	}
-	if n < 0 || n >= len(m.places) {
+	if n < 0 || n >= len(m.origins) {
 		return origin{}, false
 	}
-	return m.places[n], true
+	return m.origins[n], true
 }
 
 // markFiles returns the files with markers in their templates, or nil if there is nothing to mark. Marking named
 // templates is optional because it breaks callers that parse their output.
-func markFiles(files []chart.File, named bool) ([]chart.File, *marks) {
-	m := &marks{}
+func markFiles(files []chart.File, named bool) ([]chart.File, *markers) {
+	m := &markers{}
 	out := slices.Clone(files)
 	for i, f := range out {
 		if !isTemplate(f.Name) {
@@ -67,7 +67,7 @@ func markFiles(files []chart.File, named bool) ([]chart.File, *marks) {
 		}
 		out[i].Data = []byte(m.mark(f.Name, text, named))
 	}
-	if len(m.places) == 0 {
+	if len(m.origins) == 0 {
 		return nil, nil
 	}
 	return out, m
@@ -83,9 +83,9 @@ var (
 )
 
 // mark inserts markers into one template.
-func (m *marks) mark(file, text string, named bool) string {
+func (m *markers) mark(file, text string, named bool) string {
 	var at []int
-	for name, tree := range parseText(text) {
+	for name, tree := range parseTemplate(text) {
 		if name != mainTree && !named {
 			continue
 		}
@@ -100,12 +100,12 @@ func (m *marks) mark(file, text string, named bool) string {
 	var b strings.Builder
 	last := 0
 	for _, i := range at {
-		if len(m.places) == maxMarks {
+		if len(m.origins) == maxMarks {
 			break
 		}
 		b.WriteString(text[last:i])
-		b.WriteRune(markRune(len(m.places)))
-		m.places = append(m.places, origin{file: file, at: positionAt(text, i)})
+		b.WriteRune(markRune(len(m.origins)))
+		m.origins = append(m.origins, origin{file: file, at: positionAt(text, i)})
 		last = i
 	}
 	b.WriteString(text[last:])
@@ -136,7 +136,7 @@ func markable(text string, start, length int, all bool) []int {
 }
 
 // output is a template's rendered text with the origin of each line.
-type markedText struct {
+type output struct {
 	text  string
 	lines [][]placedMark // indexed by 0-based line
 	docs  []*yaml.Node   // parsed on first use
@@ -149,14 +149,14 @@ type placedMark struct {
 }
 
 // strip removes the markers from rendered text and records where they were.
-func (m *marks) read(text string) *markedText {
-	out := &markedText{}
+func (m *markers) strip(text string) *output {
+	out := &output{}
 	var b strings.Builder
 	for line := range strings.Lines(text) {
 		var found []placedMark
 		column := 1
 		for _, r := range line {
-			if o, marked := m.of(r); marked {
+			if o, marked := m.lookup(r); marked {
 				found = append(found, placedMark{column, o})
 				continue
 			}
@@ -170,7 +170,7 @@ func (m *marks) read(text string) *markedText {
 }
 
 // at returns the origin of a rendered position, if its line has a marker.
-func (t *markedText) at(line, column int) (origin, bool) {
+func (t *output) at(line, column int) (origin, bool) {
 	if line < 1 || line > len(t.lines) || len(t.lines[line-1]) == 0 {
 		return origin{}, false
 	}
@@ -184,7 +184,7 @@ func (t *markedText) at(line, column int) (origin, bool) {
 }
 
 // above returns the origin of the nearest marked line at or above line.
-func (t *markedText) above(line int) (origin, bool) {
+func (t *output) above(line int) (origin, bool) {
 	for ; line > 0; line-- {
 		if o, ok := t.at(line, 0); ok {
 			return o, true

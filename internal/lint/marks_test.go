@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-func TestMarksChangeNothing(t *testing.T) {
+func TestMarkers_PreserveOutput(t *testing.T) {
 	t.Parallel()
 	dirs, err := filepath.Glob("../../examples/lint/*")
 	if err != nil {
@@ -42,15 +42,15 @@ func TestMarksChangeNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 		space := newSpace(schema, loaded, loaded.Defaults, nil, nil)
-		rows, _ := space.rows(10)
+		scenarios, _ := space.scenarios(10)
 		for _, named := range []bool{true, false} {
 			marked, m := markFiles(files, named)
 			again, err := chart.Repack(c.Facts.Name, marked)
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, row := range rows {
-				job := space.give(row).job(c.Facts.Name, platformKeys())
+			for _, row := range scenarios {
+				job := space.values(row).job(c.Facts.Name, defaultPlatform())
 				job.Texts = true
 				plain, err1 := direct.Render(t.Context(), archive, job)
 				with, err2 := direct.Render(t.Context(), again, job)
@@ -62,7 +62,7 @@ func TestMarksChangeNothing(t *testing.T) {
 				}
 				compared++
 				for i, text := range plain.Texts {
-					read := m.read(with.Texts[i].Text)
+					read := m.strip(with.Texts[i].Text)
 					if read.text != text.Text {
 						t.Errorf("%s: markers change the output of %s", dir, text.File)
 					}
@@ -76,7 +76,7 @@ func TestMarksChangeNothing(t *testing.T) {
 	}
 }
 
-func TestMarksAreTakenOutAgain(t *testing.T) {
+func TestMarkers_RoundTrip(t *testing.T) {
 	t.Parallel()
 	for n := range maxMarks {
 		if r := markRune(n); !utf8.ValidRune(r) || r >= firstMark+maxMarks && r < secondMark {
@@ -88,12 +88,12 @@ func TestMarksAreTakenOutAgain(t *testing.T) {
 		"{{ define \"x\" }}\ny: z\nplain\n{{ end }}{ a: b }\n{{ .x }}plain\n", "{{ broken", "ä: ö\n  ü: {{ \"ß\" }}: x\n",
 	} {
 		for _, named := range []bool{true, false} {
-			m := &marks{}
+			m := &markers{}
 			marked := m.mark("templates/x.yaml", text, named)
-			if got := m.read(marked).text; got != text {
+			if got := m.strip(marked).text; got != text {
 				t.Errorf("%q becomes %q", text, got)
 			}
-			for _, o := range m.places {
+			for _, o := range m.origins {
 				if o.at.line < 1 || o.at.column < 1 {
 					t.Errorf("%q: %+v", text, o)
 				}
@@ -102,7 +102,7 @@ func TestMarksAreTakenOutAgain(t *testing.T) {
 	}
 }
 
-func TestTheFirstBrokenLineIsFound(t *testing.T) {
+func TestBrokenLine(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]int{
 		"a: b\nc: \"d\" e\nf: g\n":                              2,
@@ -119,7 +119,7 @@ func TestTheFirstBrokenLineIsFound(t *testing.T) {
 }
 
 // FuzzLocate checks that locating a path in arbitrary output terminates.
-func FuzzPlaces(f *testing.F) {
+func FuzzLocate(f *testing.F) {
 	f.Add("apiVersion: v1\nkind: List\nitems:\n- &a {kind: x, metadata: {name: y, a.b/c: [1, {d: e}]}}\n- *a\n", "metadata[a.b/c][1].d")
 	f.Add("a: \"b\nc: d", "a")
 	f.Fuzz(func(_ *testing.T, text, path string) {
@@ -127,7 +127,7 @@ func FuzzPlaces(f *testing.F) {
 		for _, doc := range documents(text) {
 			descend(doc, path)
 		}
-		m := &marks{}
-		m.read(m.mark("templates/x.yaml", text, true))
+		m := &markers{}
+		m.strip(m.mark("templates/x.yaml", text, true))
 	})
 }

@@ -8,24 +8,24 @@ import (
 )
 
 // entry is a finding with the scenarios that trigger it.
-type shown struct {
+type entry struct {
 	Finding
-	rows     []int
-	template string // Helm's path of the template that rendered the object; File may be a helper that it includes
-	values   *given // values that reproduce a probe's finding
-	located  bool   // the position comes from a marked render
-	ignored  bool
+	scenarios []int
+	template  string    // Helm's path of the template that rendered the object; File may be a helper that it includes
+	values    *ValueSet // values that reproduce a probe's finding
+	located   bool      // the position comes from a marked render
+	ignored   bool
 }
 
-var numbers = lazy.Regexp(`[0-9]+`)
+var digitRuns = lazy.Regexp(`[0-9]+`)
 
 // mergeKey is shared by findings that may have the same cause. It is empty for static findings.
-func (s *shown) spot() string {
-	inRender := slices.ContainsFunc(s.rows, func(n int) bool { return n != static })
+func (s *entry) mergeKey() string {
+	inRender := slices.ContainsFunc(s.scenarios, func(n int) bool { return n != always })
 	if !inRender && (s.values == nil || s.Object == "") || !strings.Contains(s.File, "templates/") {
 		return ""
 	}
-	message := numbers().ReplaceAllString(s.Message, "#")
+	message := digitRuns().ReplaceAllString(s.Message, "#")
 	if rule, known := RuleByID(s.Rule); known && rule.Guardrail {
 		message = "" // varies with the offending value
 	}
@@ -33,44 +33,44 @@ func (s *shown) spot() string {
 }
 
 // fieldKey is the finding's kind and path, without object name and list indexes.
-func (s *shown) fieldOf() string {
+func (s *entry) fieldKey() string {
 	kind, _, _ := strings.Cut(s.Object, "/")
-	return kind + " " + numbers().ReplaceAllString(s.Path, "#")
+	return kind + " " + digitRuns().ReplaceAllString(s.Path, "#")
 }
 
 // mergeEntries keeps the first finding for each cause. One template bug can appear under different object names, list
 // indexes or output lines in different renders.
-func merged(all []shown, common func(rows []int) []string) []shown {
-	var out []shown
-	spots := map[string][]int{}
-	for _, one := range all {
-		spot := one.spot()
-		if spot == "" {
-			out = append(out, one)
+func mergeEntries(all []entry, common func(scenarios []int) []string) []entry {
+	var out []entry
+	byKey := map[string][]int{}
+	for _, e := range all {
+		key := e.mergeKey()
+		if key == "" {
+			out = append(out, e)
 			continue
 		}
-		i := slices.IndexFunc(spots[spot], func(i int) bool { return sameFault(&out[i], &one, common) })
+		i := slices.IndexFunc(byKey[key], func(i int) bool { return sameCause(&out[i], &e, common) })
 		if i < 0 {
-			spots[spot] = append(spots[spot], len(out))
-			out = append(out, one)
+			byKey[key] = append(byKey[key], len(out))
+			out = append(out, e)
 			continue
 		}
-		first := &out[spots[spot][i]]
-		first.rows = append(first.rows, one.rows...)
-		slices.Sort(first.rows)
-		first.rows = slices.Compact(first.rows)
+		first := &out[byKey[key][i]]
+		first.scenarios = append(first.scenarios, e.scenarios...)
+		slices.Sort(first.scenarios)
+		first.scenarios = slices.Compact(first.scenarios)
 	}
 	return out
 }
 
 // sameCause reports whether two findings with one mergeKey have the same cause: they share a template position, or they
 // never occur together and their triggers overlap.
-func sameFault(a, b *shown, common func(rows []int) []string) bool {
+func sameCause(a, b *entry, common func(scenarios []int) []string) bool {
 	if a.Line > 0 && a.Line == b.Line && a.Column == b.Column {
 		return true
 	}
-	if a.Line != b.Line || a.Column != b.Column || a.fieldOf() != b.fieldOf() || slices.ContainsFunc(a.rows, func(n int) bool { return slices.Contains(b.rows, n) }) {
+	if a.Line != b.Line || a.Column != b.Column || a.fieldKey() != b.fieldKey() || slices.ContainsFunc(a.scenarios, func(n int) bool { return slices.Contains(b.scenarios, n) }) {
 		return false
 	}
-	return len(common(a.rows)) == 0 || len(common(b.rows)) == 0 || len(common(slices.Concat(a.rows, b.rows))) > 0
+	return len(common(a.scenarios)) == 0 || len(common(b.scenarios)) == 0 || len(common(slices.Concat(a.scenarios, b.scenarios))) > 0
 }

@@ -6,11 +6,11 @@ import (
 )
 
 // Scenarios 1 to 3 set a, 4 and 5 set b, and 6 sets both.
-func TestAFaultIsToldOnce(t *testing.T) {
+func TestMergeEntries(t *testing.T) {
 	t.Parallel()
-	common := func(rows []int) []string {
+	common := func(scenarios []int) []string {
 		a, b := true, true
-		for _, n := range rows {
+		for _, n := range scenarios {
 			a, b = a && (n >= 1 && n <= 3 || n == 6), b && n >= 4
 		}
 		var out []string
@@ -22,42 +22,42 @@ func TestAFaultIsToldOnce(t *testing.T) {
 		}
 		return out
 	}
-	of := func(rule, object, path, message string, line int, rows ...int) shown {
-		return shown{Finding: Finding{Rule: rule, File: "templates/x.yaml", Line: line, Object: object, Path: path, Message: message}, rows: rows}
+	of := func(rule, object, path, message string, line int, scenarios ...int) entry {
+		return entry{Finding: Finding{Rule: rule, File: "templates/x.yaml", Line: line, Object: object, Path: path, Message: message}, scenarios: scenarios}
 	}
 	for name, tc := range map[string]struct {
-		all  []shown
+		all  []entry
 		want int
 	}{
-		"lines of the output":          {[]shown{of("render-fails", "", "", "line 7", 0, 0), of("render-fails", "", "", "line 9", 0, 1, 2)}, 1},
-		"lines with one input":         {[]shown{of("render-fails", "", "", "line 7", 0, 1), of("render-fails", "", "", "line 9", 0, 2, 6)}, 1},
-		"lines with different inputs":  {[]shown{of("render-fails", "", "", "line 7", 0, 1), of("render-fails", "", "", "line 9", 0, 4)}, 2},
-		"names that change":            {[]shown{of("secret-leak", "Secret/x-a", "type", "t", 0, 0), of("secret-leak", "Secret/x-b", "type", "t", 0, 4)}, 1},
-		"two objects of one render":    {[]shown{of("secret-leak", "Secret/x-a", "type", "t", 0, 0, 1), of("secret-leak", "Secret/x-b", "type", "t", 0, 0, 1)}, 2},
-		"two objects of one place":     {[]shown{of("secret-leak", "Secret/x-a", "type", "t", 3, 0, 1), of("secret-leak", "Secret/x-b", "type", "t", 3, 0, 1)}, 1},
-		"places of a list":             {[]shown{of("secret-leak", "Job/x", "env[0].value", "t", 3, 0), of("secret-leak", "Job/x", "env[1].value", "t", 3, 1)}, 1},
-		"other fields":                 {[]shown{of("secret-leak", "Job/x", "env[0].value", "t", 0, 0), of("secret-leak", "Job/x", "env[0].name", "t", 0, 1)}, 2},
-		"other secrets":                {[]shown{of("secret-leak", "Job/x", "a", "one is seen", 3, 0), of("secret-leak", "Job/x", "a", "two is seen", 3, 1)}, 2},
-		"what a guardrail found there": {[]shown{of("wrong-type", "Job/x", "a", "is a number", 3, 0), of("wrong-type", "Job/x", "a", "is null", 3, 1)}, 1},
-		"whatever the values are":      {[]shown{of("input-unused", "", "a", "t", 3, static), of("input-unused", "", "a1", "t", 3, static)}, 2},
+		"lines of the output":          {[]entry{of("render-fails", "", "", "line 7", 0, 0), of("render-fails", "", "", "line 9", 0, 1, 2)}, 1},
+		"lines with one input":         {[]entry{of("render-fails", "", "", "line 7", 0, 1), of("render-fails", "", "", "line 9", 0, 2, 6)}, 1},
+		"lines with different inputs":  {[]entry{of("render-fails", "", "", "line 7", 0, 1), of("render-fails", "", "", "line 9", 0, 4)}, 2},
+		"names that change":            {[]entry{of("secret-leak", "Secret/x-a", "type", "t", 0, 0), of("secret-leak", "Secret/x-b", "type", "t", 0, 4)}, 1},
+		"two objects of one render":    {[]entry{of("secret-leak", "Secret/x-a", "type", "t", 0, 0, 1), of("secret-leak", "Secret/x-b", "type", "t", 0, 0, 1)}, 2},
+		"two objects of one place":     {[]entry{of("secret-leak", "Secret/x-a", "type", "t", 3, 0, 1), of("secret-leak", "Secret/x-b", "type", "t", 3, 0, 1)}, 1},
+		"places of a list":             {[]entry{of("secret-leak", "Job/x", "env[0].value", "t", 3, 0), of("secret-leak", "Job/x", "env[1].value", "t", 3, 1)}, 1},
+		"other fields":                 {[]entry{of("secret-leak", "Job/x", "env[0].value", "t", 0, 0), of("secret-leak", "Job/x", "env[0].name", "t", 0, 1)}, 2},
+		"other secrets":                {[]entry{of("secret-leak", "Job/x", "a", "one is seen", 3, 0), of("secret-leak", "Job/x", "a", "two is seen", 3, 1)}, 2},
+		"what a guardrail found there": {[]entry{of("wrong-type", "Job/x", "a", "is a number", 3, 0), of("wrong-type", "Job/x", "a", "is null", 3, 1)}, 1},
+		"whatever the values are":      {[]entry{of("input-unused", "", "a", "t", 3, always), of("input-unused", "", "a1", "t", 3, always)}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := merged(tc.all, common)
+			got := mergeEntries(tc.all, common)
 			if len(got) != tc.want {
 				t.Fatalf("%d findings: %+v", len(got), got)
 			}
-			if tc.want == 1 && (got[0].Message != tc.all[0].Message || len(got[0].rows) != len(tc.all[0].rows)+len(tc.all[1].rows)-both(tc.all)) {
+			if tc.want == 1 && (got[0].Message != tc.all[0].Message || len(got[0].scenarios) != len(tc.all[0].scenarios)+len(tc.all[1].scenarios)-both(tc.all)) {
 				t.Errorf("%+v", got)
 			}
 		})
 	}
 }
 
-func both(all []shown) int {
+func both(all []entry) int {
 	n := 0
-	for _, row := range all[0].rows {
-		for _, other := range all[1].rows {
+	for _, row := range all[0].scenarios {
+		for _, other := range all[1].scenarios {
 			if row == other {
 				n++
 			}
@@ -66,7 +66,7 @@ func both(all []shown) int {
 	return n
 }
 
-func TestAFindingSaysWhatShowsIt(t *testing.T) {
+func TestFinding_TextAndFingerprint(t *testing.T) {
 	t.Parallel()
 	for want, f := range map[string]Finding{
 		"m":                                {Message: "m", Renders: 5},

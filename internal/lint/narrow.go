@@ -6,37 +6,37 @@ import (
 )
 
 // maxMinimizeRenders limits the renders spent on minimizing.
-const maxNarrowed = 60
+const maxMinimizeRenders = 60
 
 // setting is one non-default choice in a scenario.
-type piece struct {
+type setting struct {
 	param, pick int // param is -1 for an extra choice
 	choice      choice
 }
 
 // settings returns a scenario's non-default choices, or nil for a values file.
-func (s *space) parts(r row) []piece {
+func (s *Space) settings(r Scenario) []setting {
 	if r.file != "" {
 		return nil
 	}
-	var out []piece
+	var out []setting
 	for i, pick := range r.picks {
 		if pick > 0 {
-			out = append(out, piece{i, pick, s.params[i].choices[pick]})
+			out = append(out, setting{i, pick, s.params[i].choices[pick]})
 		}
 	}
-	for _, c := range r.also {
-		out = append(out, piece{-1, 0, c})
+	for _, c := range r.extra {
+		out = append(out, setting{-1, 0, c})
 	}
 	return out
 }
 
 // scenarioOf builds an auxiliary scenario from settings.
-func (s *space) rowOf(parts []piece) row {
-	r := row{picks: make([]int, len(s.params)), narrows: true}
-	for _, p := range parts {
+func (s *Space) scenarioOf(settings []setting) Scenario {
+	r := Scenario{picks: make([]int, len(s.params)), auxiliary: true}
+	for _, p := range settings {
 		if p.param < 0 {
-			r.also = append(r.also, p.choice)
+			r.extra = append(r.extra, p.choice)
 		} else {
 			r.picks[p.param] = p.pick
 		}
@@ -46,22 +46,22 @@ func (s *space) rowOf(parts []piece) row {
 
 // minimize reduces each finding to the fewest settings that trigger it, leaving keep renders unused. Every reduction is
 // rendered, so the reported inputs always reproduce the finding.
-func (l *linter) narrow(ctx context.Context, platform map[string]any, keep int) error {
-	n := &narrowing{linter: l, platform: platform, keep: keep, known: map[string]int{}}
-	for i, r := range l.rows {
+func (l *linter) minimize(ctx context.Context, platform map[string]any, keep int) error {
+	n := &minimizer{linter: l, platform: platform, keep: keep, known: map[string]int{}}
+	for i, r := range l.scenarios {
 		if r.rendered {
-			n.known[l.space.give(r).key()] = i
+			n.known[l.space.values(r).key()] = i
 		}
 	}
-	defer func() { l.narrows = "" }()
-	for i := 0; i < len(l.f.list); i++ { //nolint:intrange // minimizing can append findings
-		one := l.f.list[i]
-		least, ok := l.space.least(l.rows, one.rows)
-		if !ok || slices.Contains(againstRules, one.Rule) {
+	defer func() { l.minimizing = "" }()
+	for i := 0; i < len(l.findings.list); i++ { //nolint:intrange // minimizing can append findings
+		e := l.findings.list[i]
+		smallest, ok := l.space.smallest(l.scenarios, e.scenarios)
+		if !ok || slices.Contains(upgradeRules, e.Rule) {
 			continue
 		}
-		l.narrows = one.Rule
-		if err := n.shrink(ctx, one, l.space.parts(l.rows[least])); err != nil {
+		l.minimizing = e.Rule
+		if err := n.shrink(ctx, e, l.space.settings(l.scenarios[smallest])); err != nil {
 			return err
 		}
 	}
@@ -69,22 +69,22 @@ func (l *linter) narrow(ctx context.Context, platform map[string]any, keep int) 
 }
 
 // smallest returns the triggering scenario with the fewest settings. It returns false if no setting is needed.
-func (s *space) least(rows []row, at []int) (int, bool) {
+func (s *Space) smallest(scenarios []Scenario, at []int) (int, bool) {
 	best := -1
 	for _, n := range at {
 		switch {
-		case n == static || n == elsewhere:
+		case n == always || n == onAltPlatform:
 			continue
-		case n >= len(rows) || len(s.says(rows[n])) == 0:
+		case n >= len(scenarios) || len(s.labels(scenarios[n])) == 0:
 			return 0, false
-		case best < 0 || len(s.says(rows[n])) < len(s.says(rows[best])):
+		case best < 0 || len(s.labels(scenarios[n])) < len(s.labels(scenarios[best])):
 			best = n
 		}
 	}
-	return best, best >= 0 && !slices.Contains(at, static)
+	return best, best >= 0 && !slices.Contains(at, always)
 }
 
-type narrowing struct {
+type minimizer struct {
 	*linter
 	platform map[string]any
 	keep     int
@@ -92,32 +92,32 @@ type narrowing struct {
 }
 
 // shrink drops ever smaller chunks of settings while the finding persists (delta debugging).
-func (n *narrowing) shrink(ctx context.Context, key *shown, parts []piece) error {
-	if len(parts) < 2 {
+func (n *minimizer) shrink(ctx context.Context, e *entry, settings []setting) error {
+	if len(settings) < 2 {
 		return nil
 	}
-	if common := n.common(key, parts); len(common) < len(parts) && len(common) > 0 {
-		shows, err := n.shows(ctx, key, common)
+	if common := n.common(e, settings); len(common) < len(settings) && len(common) > 0 {
+		reproduced, err := n.reproduces(ctx, e, common)
 		if err != nil {
 			return err
 		}
-		if shows {
-			parts = common
+		if reproduced {
+			settings = common
 		}
 	}
-	for size := (len(parts) + 1) / 2; size > 0 && len(parts) > 1; {
+	for size := (len(settings) + 1) / 2; size > 0 && len(settings) > 1; {
 		shrunk := false
-		for at := 0; at < len(parts) && len(parts) > 1; {
-			rest := slices.Concat(parts[:at], parts[min(at+size, len(parts)):])
+		for at := 0; at < len(settings) && len(settings) > 1; {
+			rest := slices.Concat(settings[:at], settings[min(at+size, len(settings)):])
 			if len(rest) == 0 {
 				break
 			}
-			shows, err := n.shows(ctx, key, rest)
+			reproduced, err := n.reproduces(ctx, e, rest)
 			if err != nil {
 				return err
 			}
-			if shows {
-				parts, shrunk = rest, true
+			if reproduced {
+				settings, shrunk = rest, true
 				continue
 			}
 			at += size
@@ -133,32 +133,32 @@ func (n *narrowing) shrink(ctx context.Context, key *shown, parts []piece) error
 }
 
 // common returns the settings shared by all scenarios that trigger the finding.
-func (n *narrowing) common(key *shown, parts []piece) []piece {
-	return slices.DeleteFunc(slices.Clone(parts), func(p piece) bool {
-		return slices.ContainsFunc(key.rows, func(row int) bool {
-			return row >= 0 && row < len(n.rows) && !slices.Contains(n.space.says(n.rows[row]), p.choice.label)
+func (n *minimizer) common(e *entry, settings []setting) []setting {
+	return slices.DeleteFunc(slices.Clone(settings), func(p setting) bool {
+		return slices.ContainsFunc(e.scenarios, func(row int) bool {
+			return row >= 0 && row < len(n.scenarios) && !slices.Contains(n.space.labels(n.scenarios[row]), p.choice.label)
 		})
 	})
 }
 
 // reproduces reports whether the settings trigger the finding. It returns false once the budget is spent.
-func (n *narrowing) shows(ctx context.Context, key *shown, parts []piece) (bool, error) {
-	r := n.space.rowOf(parts)
-	values := n.space.give(r).key()
-	if n.narrows == "secret-derived" { // not every scenario was rendered with different secrets
-		values += n.narrows
+func (n *minimizer) reproduces(ctx context.Context, e *entry, settings []setting) (bool, error) {
+	r := n.space.scenarioOf(settings)
+	values := n.space.values(r).key()
+	if n.minimizing == "secret-derived" { // not every scenario was rendered with different secrets
+		values += n.minimizing
 	}
 	at, known := n.known[values]
 	if known {
-		return slices.Contains(key.rows, at), nil
+		return slices.Contains(e.scenarios, at), nil
 	}
-	if n.narrowed >= maxNarrowed || n.spare() <= n.keep || n.over >= maxOverruns {
+	if n.auxiliary >= maxMinimizeRenders || n.remaining() <= n.keep || n.overruns >= maxOverruns {
 		return false, nil
 	}
 	at = n.addScenario(r)
-	if _, err := n.look(ctx, at, n.platform); err != nil {
+	if _, err := n.checkScenario(ctx, at, n.platform); err != nil {
 		return false, err
 	}
 	n.known[values] = at
-	return slices.Contains(key.rows, at), nil
+	return slices.Contains(e.scenarios, at), nil
 }

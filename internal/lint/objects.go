@@ -17,7 +17,7 @@ import (
 )
 
 // checkGuardrails runs the operator's guardrails on rendered objects.
-func (l *linter) guard(set manifest.Set, notRendered bool, number int, platform map[string]any) {
+func (l *linter) checkGuardrails(set manifest.Set, notRendered bool, index int, platform map[string]any) {
 	facts := l.facts(set, notRendered, platform)
 	all := guard.Check(facts)
 	for _, g := range guard.Notices(facts) {
@@ -27,30 +27,30 @@ func (l *linter) guard(set manifest.Set, notRendered bool, number int, platform 
 	}
 	for _, g := range all {
 		switch {
-		case l.quantity(g, set, number):
+		case l.blameQuantityInput(g, set, index):
 			continue // reported against the input
 		case g.Rule == "service-selects-own-pods" && g.Name == l.primary():
 			continue // reported as the more severe service-without-pods
 		case g.Rule == "valid-object" && strings.HasPrefix(g.What, "no volume"):
 			continue // reported as missing-volume, with the name
 		}
-		l.guardrail(g, number)
+		l.addGuardrail(g, index)
 	}
 }
 
 // addGuardrail records a guardrail violation.
-func (l *linter) guardrail(g guard.Finding, number int) {
-	one := Finding{Rule: g.Rule, Severity: severityOf(g.Level), File: g.Source, Path: g.Path, Message: g.What}
-	at := l.locate(g.Source, g.Path)
+func (l *linter) addGuardrail(g guard.Finding, index int) {
+	f := Finding{Rule: g.Rule, Severity: severityOf(g.Level), File: g.Source, Path: g.Path, Message: g.What}
+	at := l.locateField(g.Source, g.Path)
 	switch {
 	case g.Kind != guard.ChartKind:
-		one.Object = g.Kind + "/" + g.Name
+		f.Object = g.Kind + "/" + g.Name
 	case l.text[g.Path] != "": // a forbidden file
-		one.File = g.Path
+		f.File = g.Path
 	default:
-		at = l.inYAML(chartFile, chartRules[g.Rule]...)
+		at = l.locateKey(chartFile, chartRules[g.Rule]...)
 	}
-	l.f.add(one.at(at), number)
+	l.findings.add(f.at(at), index)
 }
 
 // authorNotices are the plan notices that only the chart's author can fix.
@@ -59,8 +59,8 @@ var authorNotices = map[string]bool{"resource-requests": true, "primary-readines
 const quantityFix = `Add "pattern": "^[0-9]+(\\.[0-9]+)?(m|[kMGTPE]|[KMGTPE]i)?$" to the input.`
 
 // blameQuantityInput reports an unconstrained string input whose sample ended up in a quantity field.
-func (l *linter) quantity(g guard.Finding, set manifest.Set, number int) bool {
-	if g.Rule != "wrong-type" || !strings.HasSuffix(g.What, "a quantity") || number < 0 && number != elsewhere {
+func (l *linter) blameQuantityInput(g guard.Finding, set manifest.Set, index int) bool {
+	if g.Rule != "wrong-type" || !strings.HasSuffix(g.What, "a quantity") || index < 0 && index != onAltPlatform {
 		return false
 	}
 	for _, o := range set {
@@ -68,17 +68,17 @@ func (l *linter) quantity(g guard.Finding, set manifest.Set, number int) bool {
 			continue
 		}
 		for _, leaf := range leaves(o) {
-			if leaf.path != g.Path || madeUp().FindString(leaf.text) != leaf.text || leaf.text == "" {
+			if leaf.path != g.Path || sentinelPattern().FindString(leaf.text) != leaf.text || leaf.text == "" {
 				continue
 			}
-			if number == elsewhere {
+			if index == onAltPlatform {
 				return true // already reported for the default platform
 			}
-			set := l.space.give(l.rows[number])
+			set := l.space.values(l.scenarios[index])
 			for _, s := range l.slots(set) {
 				if s.text == leaf.text && !s.secret {
 					l.probed["text-not-narrowed\x00"+s.path] = true
-					e := l.finding("text-not-narrowed", o, g.Path, s.path+": "+allowsAnyString+invalidField+g.What, static)
+					e := l.addField("text-not-narrowed", o, g.Path, s.path+": "+allowsAnyString+invalidField+g.What, always)
 					e.Fix, e.values = quantityFix, &set
 					return true
 				}
@@ -91,7 +91,7 @@ func (l *linter) quantity(g guard.Finding, set manifest.Set, number int) bool {
 func (l *linter) facts(set manifest.Set, notRendered bool, platform map[string]any) guard.Facts {
 	namespace, _ := platform["namespace"].(string)
 	f := engine.Facts(l.name(), namespace, l.chart, set, platform, !notRendered)
-	f.MadeUp = madeUp().MatchString
+	f.MadeUp = sentinelPattern().MatchString
 	return f
 }
 
@@ -101,7 +101,7 @@ func (l *linter) primary() string { return l.chart.Facts.Annotations[v1alpha1.Ch
 var lastKey = lazy.Regexp(`(?:([A-Za-z][A-Za-z0-9]*)(?:\[[0-9]+\])*|\[([^\]]+/[^\]]+)\])$`)
 
 // locateField guesses where a template writes a field: at the path's last key, if that occurs exactly once.
-func (c *chartFiles) locate(file, path string) position {
+func (c *Files) locateField(file, path string) position {
 	m := lastKey().FindStringSubmatch(path)
 	if m == nil {
 		return position{}
@@ -110,30 +110,30 @@ func (c *chartFiles) locate(file, path string) position {
 }
 
 // addField records a finding about a field of an object.
-func (l *linter) finding(rule string, o manifest.Object, path, message string, number int) *shown {
-	return l.addLocated(Finding{Rule: rule, File: o.Source, Object: o.ID().String(), Path: path, Message: message}, number)
+func (l *linter) addField(rule string, o manifest.Object, path, message string, index int) *entry {
+	return l.addLocated(Finding{Rule: rule, File: o.Source, Object: o.ID().String(), Path: path, Message: message}, index)
 }
 
 // addLocated records a finding at the likely position of its field.
-func (l *linter) addLocated(f Finding, number int) *shown {
-	return l.f.add(f.at(l.locate(f.File, f.Path)), number)
+func (l *linter) addLocated(f Finding, index int) *entry {
+	return l.findings.add(f.at(l.locateField(f.File, f.Path)), index)
 }
 
 // checkReferences reports broken references between objects.
-func (l *linter) references(set manifest.Set, platform map[string]any, number int) {
+func (l *linter) checkReferences(set manifest.Set, platform map[string]any, index int) {
 	for _, f := range checkRefs(set, platform, l.primary(), l.isLiteral) {
-		l.addLocated(f, number)
+		l.addLocated(f, index)
 	}
 }
 
 // leaf is a scalar or a map key in an object.
 type leaf struct {
-	path     string
-	text     string
-	key      bool // text is a key of the map at path
-	data     bool // a value in a Secret's data or stringData
-	checksum bool // a checksum annotation
-	other    bool // a number or boolean
+	path      string
+	text      string
+	key       bool // text is a key of the map at path
+	data      bool // a value in a Secret's data or stringData
+	checksum  bool // a checksum annotation
+	nonString bool // a number or boolean
 }
 
 // leaves returns an object's scalars, and the keys long enough to hold a secret, in a stable order.
@@ -145,8 +145,8 @@ func leaves(o manifest.Object) []leaf {
 		switch v := v.(type) {
 		case map[string]any:
 			for _, key := range slices.Sorted(maps.Keys(v)) {
-				at := below(path, key)
-				if len(key) >= shortestSecret {
+				at := fieldPath(path, key)
+				if len(key) >= minSecretLength {
 					out = append(out, leaf{path: path, text: key, key: true})
 				}
 				annotation := strings.HasSuffix(path, "annotations") && (strings.Contains(key, "checksum") || strings.Contains(key, "hash"))
@@ -160,7 +160,7 @@ func leaves(o manifest.Object) []leaf {
 			out = append(out, leaf{path: path, text: v, data: data, checksum: checksum})
 		case nil:
 		default:
-			out = append(out, leaf{path: path, text: fmt.Sprint(v), data: data, checksum: checksum, other: true})
+			out = append(out, leaf{path: path, text: fmt.Sprint(v), data: data, checksum: checksum, nonString: true})
 		}
 	}
 	walk("", o.Tree, false, false)
@@ -168,20 +168,20 @@ func leaves(o manifest.Object) []leaf {
 }
 
 // checkObjects runs the lint rules on one render.
-func (l *linter) judgeObjects(set manifest.Set, g given, platform map[string]any, number int) {
-	l.leaks(set, g, number)
-	l.references(set, platform, number)
-	l.images(set, number)
+func (l *linter) checkObjects(set manifest.Set, g ValueSet, platform map[string]any, index int) {
+	l.checkLeaks(set, g, index)
+	l.checkReferences(set, platform, index)
+	l.checkImages(set, index)
 	for _, o := range set {
-		l.annotations(o, number)
+		l.checkHelmAnnotations(o, index)
 		if o.ID().Kind == "Job" {
-			l.job(o, number)
+			l.checkJob(o, index)
 		}
 	}
 }
 
 // checkHelmAnnotations reports helm.sh annotations, which have no effect without a Helm release.
-func (l *linter) annotations(o manifest.Object, number int) {
+func (l *linter) checkHelmAnnotations(o manifest.Object, index int) {
 	v, _ := values.Get(o.Tree, []string{"metadata", "annotations"})
 	all, _ := v.(map[string]any)
 	for _, key := range slices.Sorted(maps.Keys(all)) {
@@ -193,27 +193,27 @@ func (l *linter) annotations(o manifest.Object, number int) {
 		_, isHook := all["helm.sh/hook"]
 		switch {
 		case name == "hook":
-			l.finding("hook", o, path, "the hook is applied as an ordinary object on every reconcile", number)
+			l.addField("hook", o, path, "the hook is applied as an ordinary object on every reconcile", index)
 		case isHook && (name == "hook-weight" || name == "hook-delete-policy"): // covered by the hook finding
 		default:
-			l.finding("helm-annotation", o, path, "the annotation has no effect in zae", number)
+			l.addField("helm-annotation", o, path, "the annotation has no effect in zae", index)
 		}
 	}
 }
 
 // checkJob reports settings that assume a Job runs only once.
-func (l *linter) job(o manifest.Object, number int) {
+func (l *linter) checkJob(o manifest.Object, index int) {
 	spec, _ := o.Tree["spec"].(map[string]any)
 	if _, ok := spec["ttlSecondsAfterFinished"]; ok {
-		l.finding("job-runs-again", o, "spec.ttlSecondsAfterFinished", "is ignored; finished Jobs are kept", number)
+		l.addField("job-runs-again", o, "spec.ttlSecondsAfterFinished", "is ignored; finished Jobs are kept", index)
 	}
 	if spec["backoffLimit"] == int64(0) {
-		l.finding("job-runs-again", o, "spec.backoffLimit", "is 0, so one failure leaves the addon degraded until the Job changes", number)
+		l.addField("job-runs-again", o, "spec.backoffLimit", "is 0, so one failure leaves the addon degraded until the Job changes", index)
 	}
 }
 
 // checkImages reports invalid and unpinned image references.
-func (l *linter) images(set manifest.Set, number int) {
+func (l *linter) checkImages(set manifest.Set, index int) {
 	for _, o := range set {
 		if kind := o.ID().Kind; kind != "Deployment" && kind != "Job" {
 			continue
@@ -222,8 +222,8 @@ func (l *linter) images(set manifest.Set, number int) {
 			if !imagePath().MatchString(leaf.path) {
 				continue
 			}
-			if leaf.text != "" && !imageName().MatchString(leaf.text) && !madeUp().MatchString(leaf.text) {
-				l.finding("image-not-pinned", o, leaf.path, "invalid image reference: expected lowercase [HOST/]PATH with :TAG or @sha256:DIGEST", number).Severity = Error
+			if leaf.text != "" && !imageName().MatchString(leaf.text) && !sentinelPattern().MatchString(leaf.text) {
+				l.addField("image-not-pinned", o, leaf.path, "invalid image reference: expected lowercase [HOST/]PATH with :TAG or @sha256:DIGEST", index).Severity = Error
 				continue
 			}
 			if strings.Contains(leaf.text, "@") {
@@ -232,9 +232,9 @@ func (l *linter) images(set manifest.Set, number int) {
 			_, tag, tagged := strings.Cut(leaf.text[strings.LastIndexByte(leaf.text, '/')+1:], ":")
 			switch {
 			case !tagged || tag == "":
-				l.finding("image-not-pinned", o, leaf.path, "the image has no tag", number)
+				l.addField("image-not-pinned", o, leaf.path, "the image has no tag", index)
 			case tag == "latest":
-				l.finding("image-not-pinned", o, leaf.path, "the image uses the latest tag", number)
+				l.addField("image-not-pinned", o, leaf.path, "the image uses the latest tag", index)
 			}
 		}
 	}

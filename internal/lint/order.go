@@ -12,27 +12,27 @@ import (
 )
 
 // orderInsensitive lists the functions whose result does not depend on the order of a list.
-var ordered = map[string]bool{
+var orderInsensitive = map[string]bool{
 	"sortAlpha": true, "len": true, "has": true, "empty": true, "not": true, "kindOf": true, "typeOf": true, "kindIs": true, "typeIs": true,
 	"and": true, "or": true, "ternary": true, "eq": true, "ne": true, "max": true, "min": true, "maxf": true, "minf": true, "add": true, "fail": true,
 }
 
 // checkOrder reports calls of keys and values whose random order reaches the output.
-func shuffled(sources []render.Source, r *reads, add func(Finding)) bool {
-	some := false
+func checkOrder(sources []render.Source, r *Usage, add func(Finding)) bool {
+	subset := false
 	for _, s := range sources {
 		if strings.HasSuffix(s.File, "NOTES.txt") {
 			continue
 		}
-		trees := parseText(s.Text)
+		trees := parseTemplate(s.Text)
 		for _, name := range slices.Sorted(maps.Keys(trees)) {
 			if name == mainTree && s.Partial || name != mainTree && !r.all && !r.called[name] {
 				continue
 			}
-			o := &order{unsorted: map[string]parse.Node{}}
+			o := &orderChecker{unsorted: map[string]parse.Node{}}
 			o.list(trees[name].Root)
 			for _, one := range o.seen {
-				some = true
+				subset = true
 				p := positionAt(s.Text, int(one.node.Position()))
 				add(Finding{
 					Rule: "not-deterministic", Severity: one.severity, File: s.File, Line: p.line, Column: p.column,
@@ -42,24 +42,24 @@ func shuffled(sources []render.Source, r *reads, add func(Finding)) bool {
 			}
 		}
 	}
-	return some
+	return subset
 }
 
 // orderChecker follows the results of Sprig's keys and values through one template. Their order is random, and a few
 // renders would reveal that only by chance.
-type order struct {
+type orderChecker struct {
 	// unsorted maps a variable to the call that produced its value.
 	unsorted map[string]parse.Node
-	seen     []disorder
+	seen     []unorderedCall
 }
 
 // unorderedCall is a call whose order reaches the output.
-type disorder struct {
+type unorderedCall struct {
 	node     *parse.IdentifierNode
 	severity Severity
 }
 
-func (o *order) tell(call parse.Node, severity Severity) {
+func (o *orderChecker) record(call parse.Node, severity Severity) {
 	id, ok := call.(*parse.IdentifierNode)
 	if !ok {
 		return
@@ -72,10 +72,10 @@ func (o *order) tell(call parse.Node, severity Severity) {
 			return
 		}
 	}
-	o.seen = append(o.seen, disorder{id, severity})
+	o.seen = append(o.seen, unorderedCall{id, severity})
 }
 
-func (o *order) list(l *parse.ListNode) {
+func (o *orderChecker) list(l *parse.ListNode) {
 	if l == nil {
 		return
 	}
@@ -85,9 +85,9 @@ func (o *order) list(l *parse.ListNode) {
 }
 
 // listItem matches a YAML list item.
-var anItem = lazy.Regexp(`(?m)^[ \t]*- `)
+var listItem = lazy.Regexp(`(?m)^[ \t]*- `)
 
-func (o *order) node(n parse.Node) {
+func (o *orderChecker) node(n parse.Node) {
 	switch n := n.(type) {
 	case *parse.ActionNode:
 		call := o.pipe(n.Pipe)
@@ -100,34 +100,34 @@ func (o *order) node(n parse.Node) {
 			}
 			return
 		}
-		o.tell(call, Error)
+		o.record(call, Error)
 	case *parse.IfNode:
 		o.pipe(n.Pipe)
 		o.list(n.List)
 		o.list(n.ElseList)
 	case *parse.WithNode:
-		o.tell(o.pipe(n.Pipe), Warning) // uses of dot are not tracked
+		o.record(o.pipe(n.Pipe), Warning) // uses of dot are not tracked
 		o.list(n.List)
 		o.list(n.ElseList)
 	case *parse.RangeNode:
 		if call := o.pipe(n.Pipe); call != nil {
 			severity := Warning // the order of map entries does not matter
-			if anItem().MatchString(n.List.String()) {
+			if listItem().MatchString(n.List.String()) {
 				severity = Error
 			}
-			o.tell(call, severity)
+			o.record(call, severity)
 		}
 		o.list(n.List)
 		o.list(n.ElseList)
 	case *parse.TemplateNode:
 		if n.Pipe != nil {
-			o.tell(o.pipe(n.Pipe), Warning)
+			o.record(o.pipe(n.Pipe), Warning)
 		}
 	}
 }
 
 // pipe returns the call that determines the order of a pipeline's result, or nil.
-func (o *order) pipe(p *parse.PipeNode) parse.Node {
+func (o *orderChecker) pipe(p *parse.PipeNode) parse.Node {
 	var last parse.Node
 	for _, c := range p.Cmds {
 		last = o.command(c, last)
@@ -136,7 +136,7 @@ func (o *order) pipe(p *parse.PipeNode) parse.Node {
 }
 
 // command is like pipe, for one command and its piped argument.
-func (o *order) command(c *parse.CommandNode, piped parse.Node) parse.Node {
+func (o *orderChecker) command(c *parse.CommandNode, piped parse.Node) parse.Node {
 	call := piped
 	for _, arg := range c.Args {
 		switch arg := arg.(type) {
@@ -154,12 +154,12 @@ func (o *order) command(c *parse.CommandNode, piped parse.Node) parse.Node {
 	switch {
 	case !ok:
 		return call
-	case ordered[id.Ident]:
+	case orderInsensitive[id.Ident]:
 		return nil
 	case id.Ident == "keys" || id.Ident == "values":
 		return id
 	case id.Ident == "include" || id.Ident == "tpl":
-		o.tell(call, Warning) // not tracked into the callee
+		o.record(call, Warning) // not tracked into the callee
 		return nil
 	default:
 		return call

@@ -20,11 +20,11 @@ import (
 )
 
 // maxLocateRenders limits the renders spent on locating findings.
-const maxOrigins = 8
+const maxLocateRenders = 8
 
 // locateFindings maps findings about rendered output to template lines by rendering again with markers.
-func (l *linter) originate(ctx context.Context) error {
-	left := maxOrigins
+func (l *linter) locateFindings(ctx context.Context) error {
+	left := maxLocateRenders
 	for _, named := range []bool{true, false} {
 		batches := l.unlocated()
 		batches = batches[:min(len(batches), left)]
@@ -38,7 +38,7 @@ func (l *linter) originate(ctx context.Context) error {
 			break // nothing to mark, or the markers exceed a size limit
 		}
 		for _, b := range batches {
-			result, err := l.o.Worker.Render(ctx, marked, b.job)
+			result, err := l.opts.Worker.Render(ctx, marked, b.job)
 			if overrunOf(err) != "" {
 				continue
 			}
@@ -46,10 +46,10 @@ func (l *linter) originate(ctx context.Context) error {
 				return err
 			}
 			for _, text := range result.Texts {
-				output := m.read(text.Text)
+				output := m.strip(text.Text)
 				for _, e := range b.entries {
 					if e.template == text.File {
-						l.place(e, output)
+						l.locateEntry(e, output)
 					}
 				}
 			}
@@ -61,25 +61,25 @@ func (l *linter) originate(ctx context.Context) error {
 // locateBatch is a render and the findings that it reproduces.
 type locateBatch struct {
 	job     worker.Job
-	entries []*shown
+	entries []*entry
 }
 
 // unlocated groups the findings that still need a position by render, largest group first.
 func (l *linter) unlocated() []*locateBatch {
 	var out []*locateBatch
 	byKey := map[string]*locateBatch{}
-	for _, e := range l.f.list {
-		if e.located || e.Object == "" && !ofOutput(e.Message) || !isTemplate(e.template) {
+	for _, e := range l.findings.list {
+		if e.located || e.Object == "" && !isOutputError(e.Message) || !isTemplate(e.template) {
 			continue
 		}
-		index, platform := e.rows[0], l.platform
-		if index == elsewhere {
-			platform = otherPlatform()
+		index, platform := e.scenarios[0], l.platform
+		if index == onAltPlatform {
+			platform = altPlatform()
 		}
 		if index < 0 || index == 0 && e.Object != "" {
-			index = l.base
+			index = l.baseline
 		}
-		set := l.space.give(l.rows[index])
+		set := l.space.values(l.scenarios[index])
 		if e.values != nil {
 			set = *e.values
 		}
@@ -97,14 +97,14 @@ func (l *linter) unlocated() []*locateBatch {
 }
 
 // notAnObject ends the renderer's error for a document that is not a mapping.
-const noObject = ": a document that is not an object"
+const notAnObject = ": a document that is not an object"
 
 // invalidYAML ends the renderer's error for output that does not parse.
-const noYAML = ": not valid YAML"
+const invalidYAML = ": not valid YAML"
 
 // isOutputError reports whether a message is about a template's rendered text.
-func ofOutput(message string) bool {
-	return outputLine().MatchString(message) || strings.HasSuffix(message, noObject) || strings.HasSuffix(message, noYAML)
+func isOutputError(message string) bool {
+	return outputLine().MatchString(message) || strings.HasSuffix(message, notAnObject) || strings.HasSuffix(message, invalidYAML)
 }
 
 // brokenLine returns the first line at which text stops being valid YAML, or 0 if it is valid.
@@ -124,7 +124,7 @@ func brokenLine(text string) int {
 	}
 	n := sort.Search(len(lines), broken)
 	// A multi-line string or flow collection is invalid until it is closed.
-	for ahead := n; ahead < min(n+maxAhead, len(lines)); ahead++ {
+	for ahead := n; ahead < min(n+maxLookahead, len(lines)); ahead++ {
 		if !broken(ahead) {
 			n = ahead + 1
 		}
@@ -133,10 +133,10 @@ func brokenLine(text string) int {
 }
 
 // maxLookahead is how many lines to search for the end of a multi-line value.
-const maxAhead = 100
+const maxLookahead = 100
 
 // firstNonObject returns the line of the first document that is not a mapping.
-func firstNoObject(text string) int {
+func firstNonObject(text string) int {
 	for _, doc := range documents(text) {
 		if doc.Kind != yaml.MappingNode && doc.Tag != "!!null" {
 			return doc.Line
@@ -151,7 +151,7 @@ var (
 )
 
 // firstSetIn translates the line in a duplicate-key error from the output to the template.
-func earlier(t *markedText, text, file string) string {
+func firstSetIn(t *output, text, file string) string {
 	n, _ := strconv.Atoi(firstSet().FindStringSubmatch(text)[1])
 	if o, ok := t.above(n); ok && o.file == file {
 		return ", first set on line " + strconv.Itoa(o.at.line)
@@ -160,25 +160,25 @@ func earlier(t *markedText, text, file string) string {
 }
 
 // locateEntry sets a finding's position from the marked output of its template.
-func (l *linter) place(f *shown, t *markedText) {
+func (l *linter) locateEntry(f *entry, t *output) {
 	var o origin
 	var found bool
-	if line := outputLine().FindStringSubmatch(f.Message); line != nil || strings.HasSuffix(f.Message, noYAML) {
+	if line := outputLine().FindStringSubmatch(f.Message); line != nil || strings.HasSuffix(f.Message, invalidYAML) {
 		if line == nil { // the parser reported no line
 			line = []string{": ", ""}
 		}
 		n, _ := strconv.Atoi(line[1])
-		if strings.HasSuffix(f.Message, noYAML) { // the parser reports the start of the enclosing block
+		if strings.HasSuffix(f.Message, invalidYAML) { // the parser reports the start of the enclosing block
 			n = cmp.Or(brokenLine(t.text), n)
 		}
 		if o, found = t.above(n); found {
 			f.Message = strings.Replace(f.Message, line[0], ": rendered output: ", 1)
-			f.Message = firstSet().ReplaceAllStringFunc(f.Message, func(text string) string { return earlier(t, text, o.file) })
+			f.Message = firstSet().ReplaceAllStringFunc(f.Message, func(text string) string { return firstSetIn(t, text, o.file) })
 		}
-	} else if strings.HasSuffix(f.Message, noObject) {
-		o, found = t.above(firstNoObject(t.text))
+	} else if strings.HasSuffix(f.Message, notAnObject) {
+		o, found = t.above(firstNonObject(t.text))
 	} else {
-		o, found = l.fieldOrigin(t, f.Path, func(id string) bool { return clean(id) == f.Object })
+		o, found = l.fieldOrigin(t, f.Path, func(id string) bool { return sanitize(id) == f.Object })
 		found = found && (o.field || f.Line == 0)
 	}
 	if found {
@@ -187,7 +187,7 @@ func (l *linter) place(f *shown, t *markedText) {
 }
 
 // fieldOrigin returns the origin of a field, or of its nearest parent, in the object whose Kind/name matches.
-func (c *chartFiles) fieldOrigin(t *markedText, path string, matches func(id string) bool) (origin, bool) {
+func (c *Files) fieldOrigin(t *output, path string, matches func(id string) bool) (origin, bool) {
 	if t.docs == nil {
 		t.docs = documents(t.text)
 	}
@@ -212,7 +212,7 @@ func (c *chartFiles) fieldOrigin(t *markedText, path string, matches func(id str
 }
 
 // columnOf refines an origin to the key's column, if the key occurs once in that line.
-func (c *chartFiles) columnOf(o origin, key string) position {
+func (c *Files) columnOf(o origin, key string) position {
 	lines := strings.Split(c.text[o.file], "\n")
 	if key == "" || o.at.line > len(lines) {
 		return o.at
@@ -238,14 +238,14 @@ func documents(text string) []*yaml.Node {
 			break
 		}
 		if len(n.Content) > 0 {
-			out = expanded(out, n.Content[0], &left)
+			out = appendObjects(out, n.Content[0], &left)
 		}
 	}
 	return out
 }
 
 // appendObjects appends an object or the items of a List. The limit also stops Lists that contain themselves.
-func expanded(out []*yaml.Node, n *yaml.Node, left *int) []*yaml.Node {
+func appendObjects(out []*yaml.Node, n *yaml.Node, left *int) []*yaml.Node {
 	if *left--; *left < 0 {
 		return out
 	}
@@ -254,7 +254,7 @@ func expanded(out []*yaml.Node, n *yaml.Node, left *int) []*yaml.Node {
 		return append(out, n)
 	}
 	for _, item := range items.Content {
-		out = expanded(out, item, left)
+		out = appendObjects(out, item, left)
 	}
 	return out
 }
@@ -311,7 +311,7 @@ func descend(n *yaml.Node, path string) (trail []*yaml.Node, key string) {
 			// Prefer the longest key, since one can be a prefix of another.
 			all := entries(n)
 			for _, k := range slices.SortedFunc(maps.Keys(all), func(a, b *yaml.Node) int { return len(b.Value) - len(a.Value) }) {
-				if after, ok := stepped(path, k.Value); ok {
+				if after, ok := cutKey(path, k.Value); ok {
 					at, next, rest, key = k, all[k], after, k.Value
 					break
 				}
@@ -326,7 +326,7 @@ func descend(n *yaml.Node, path string) (trail []*yaml.Node, key string) {
 }
 
 // cutKey removes key from the start of path.
-func stepped(path, key string) (rest string, ok bool) {
+func cutKey(path, key string) (rest string, ok bool) {
 	if rest, ok = strings.CutPrefix(path, "["+key+"]"); ok {
 		return rest, true
 	}

@@ -36,7 +36,7 @@ func job(pod string) string {
 }
 
 // HERE marks the expected line.
-func TestFindingsAreAtTheLinesOfTemplates(t *testing.T) {
+func TestLocate_TemplateLines(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	for name, c := range map[string]struct {
@@ -78,7 +78,7 @@ func TestFindingsAreAtTheLinesOfTemplates(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			report := check(t, pool, lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", c.files)}, lint.Options{})
+			rep := check(t, pool, lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", c.files)}, lint.Options{})
 			want := ""
 			for file, text := range c.files {
 				for i, line := range strings.Split(text, "\n") {
@@ -91,7 +91,7 @@ func TestFindingsAreAtTheLinesOfTemplates(t *testing.T) {
 				want = "templates/job.yaml:7"
 			}
 			var got []string
-			for _, f := range report.Findings {
+			for _, f := range rep.Findings {
 				if f.Rule == c.rule {
 					got = append(got, fmt.Sprintf("%s:%d", f.File, f.Line))
 					if f.Column == 0 {
@@ -101,14 +101,14 @@ func TestFindingsAreAtTheLinesOfTemplates(t *testing.T) {
 			}
 			got = slices.Compact(got)
 			if len(got) != 1 || got[0] != want {
-				t.Errorf("%v, not %s:\n%s", got, want, lines(report))
+				t.Errorf("%v, not %s:\n%s", got, want, lines(rep))
 			}
 		})
 	}
 }
 
 // Findings use archive paths, not Helm's, and are reported once even if a subchart has two aliases.
-func TestFilesAreNamedAsTheyLie(t *testing.T) {
+func TestLocate_SubchartFiles(t *testing.T) {
 	t.Parallel()
 	const job = "apiVersion: batch/v1\nkind: Job\nmetadata:\n  name: {{ .Chart.Name }}\nspec:\n  template:\n    spec:\n      restartPolicy: Never\n      hostNetwork: true\n      containers: [{name: a, image: a:1}]\n"
 	packed, err := chart.Repack("packed", []chart.File{
@@ -124,21 +124,21 @@ func TestFilesAreNamedAsTheyLie(t *testing.T) {
 		"charts/folder/templates/job.yaml": job,
 		"charts/packed-1.0.0.tgz":          string(packed.Bytes),
 	})
-	report := check(t, newPool(t), lint.Source{Label: "tiny", Archive: archive}, lint.Options{})
+	rep := check(t, newPool(t), lint.Source{Label: "tiny", Archive: archive}, lint.Options{})
 	var got []string
-	for _, f := range report.Findings {
+	for _, f := range rep.Findings {
 		if f.Rule == "no-host-network" {
 			got = append(got, fmt.Sprintf("%s:%d:%d %s", f.File, f.Line, f.Column, f.Object))
 		}
 	}
 	want := []string{"charts/folder/templates/job.yaml:9:7 Job/first", "charts/packed-1.0.0.tgz:0:0 Job/packed"}
 	if !slices.Equal(got, want) {
-		t.Errorf("got %q in\n%s", got, lines(report))
+		t.Errorf("got %q in\n%s", got, lines(rep))
 	}
 }
 
 // Only findings about removed things or whole files may lack a position.
-func TestFindingsHaveAPlace(t *testing.T) {
+func TestLocate_EveryFinding(t *testing.T) {
 	t.Parallel()
 	without := map[string]bool{"claim-deleted": true, "input-removed": true, "helm-lint": true}
 	for _, name := range []string{"faulty.txt", "against.txt", "back.txt"} {

@@ -12,7 +12,7 @@ import (
 )
 
 // sink is a field that receives a string input.
-type outlet struct {
+type sink struct {
 	slot    slot
 	text    string // the probe string
 	file    string // the template that renders the object
@@ -23,95 +23,95 @@ type outlet struct {
 	encoded bool // the field must be base64
 }
 
-func (o outlet) same(other outlet) bool {
+func (o sink) same(other sink) bool {
 	return o.slot == other.slot && o.file == other.file && o.line == other.line
 }
 
 // quotingProbe compares a scenario's output with its output for strings that are special in YAML.
-type textProbe struct {
+type quotingProbe struct {
 	*linter
 	platform map[string]any
-	given    given
+	values   ValueSet
 	before   []render.Text
 }
 
 // run renders with one class of probe strings and returns the fields that do not preserve them.
-func (p *textProbe) class(ctx context.Context, slots []slot, number int) ([]outlet, error) {
-	others := p.awkward(p.given, slots, number)
+func (p *quotingProbe) run(ctx context.Context, slots []slot, class int) ([]sink, error) {
+	others := p.probeStrings(p.values, slots, class)
 	if len(others) == 0 {
 		return nil, nil
 	}
-	result, problems, err := p.try(ctx, p.given.with(others), p.platform, true)
+	result, problems, err := p.renderProbe(ctx, p.values.replace(others), p.platform, true)
 	if err != nil {
 		return nil, err
 	}
 	if len(problems) > 0 {
-		return nil, p.refused(ctx, slots, others, number, problems)
+		return nil, p.isolateFailure(ctx, slots, others, class, problems)
 	}
-	var out []outlet
+	var out []sink
 	for _, before := range p.before {
 		i := slices.IndexFunc(result.Texts, func(t render.Text) bool { return t.File == before.File })
 		if i >= 0 {
-			out = append(out, differ(before, result.Texts[i].Text, slots, others)...)
+			out = append(out, corruptedSinks(before, result.Texts[i].Text, slots, others)...)
 		}
 	}
 	return out, nil
 }
 
 // isolateFailure retries each probe string alone and reports the inputs that make rendering fail.
-func (p *textProbe) refused(ctx context.Context, slots []slot, others map[string]string, number int, problems []string) error {
-	if p.refusesValues(problems) {
+func (p *quotingProbe) isolateFailure(ctx context.Context, slots []slot, others map[string]string, class int, problems []string) error {
+	if p.isSchemaError(problems) {
 		return nil
 	}
 	tried := 0
 	for _, s := range slots {
 		text, ok := others[s.text]
-		narrowed := number == anyClass && !strings.HasPrefix(text, anyStart) // the schema already constrains it
-		if !ok || narrowed || p.probed[s.path] || tried == maxSuspicions || p.spare() < 1 {
+		narrowed := class == anyClass && !strings.HasPrefix(text, specialChars) // the schema already constrains it
+		if !ok || narrowed || p.probed[s.path] || tried == maxRetries || p.remaining() < 1 {
 			continue
 		}
-		alone := p.given.with(map[string]string{s.text: text})
+		alone := p.values.replace(map[string]string{s.text: text})
 		if len(others) > 1 {
 			tried++
 			var err error
-			if _, problems, err = p.try(ctx, alone, p.platform, true); err != nil {
+			if _, problems, err = p.renderProbe(ctx, alone, p.platform, true); err != nil {
 				return err
 			}
 		}
-		if len(problems) > 0 && !p.refusesValues(problems) {
+		if len(problems) > 0 && !p.isSchemaError(problems) {
 			p.probed[s.path] = true
-			p.tellRefused("text-not-narrowed", s.path, "the schema allows quotes, colons and backslashes", problems[0], alone)
+			p.addProbeFailure("text-not-narrowed", s.path, "the schema allows quotes, colons and backslashes", problems[0], alone)
 		}
 	}
 	return nil
 }
 
 // addProbeFailure reports a schema-valid value that fails to render, unless the input or the error is already reported.
-func (l *linter) tellRefused(rule, path, how, problem string, g given) {
-	one := l.problem(problem)
-	if slices.ContainsFunc(l.f.list, func(f *shown) bool {
+func (l *linter) addProbeFailure(rule, path, cause, problem string, g ValueSet) {
+	one := l.renderFailure(problem)
+	if slices.ContainsFunc(l.findings.list, func(f *entry) bool {
 		return f.Rule == rule && f.Path == path || f.Rule == one.Rule && f.File == one.File && f.Message == one.Message
 	}) {
 		return
 	}
-	one.Rule, one.Path, one.Message = rule, path, path+": "+how+", but rendering then fails: "+problem
+	one.Rule, one.Path, one.Message = rule, path, path+": "+cause+", but rendering then fails: "+problem
 	if one.File == "" {
-		at := l.inSchema(path)
+		at := l.locateInput(path)
 		one.File, one.Line, one.Column = schemaFile, at.line, at.column
 	}
-	l.f.add(one, static).values = &g
+	l.findings.add(one, always).values = &g
 }
 
 // maxSinks limits the fields reported for one template.
-const maxOutlets = 200
+const maxSinks = 200
 
 // corruptedSinks returns the fields in which a probe string changes value or type, or breaks the YAML.
-func differ(before render.Text, after string, slots []slot, others map[string]string) []outlet {
-	lines, now := strings.Split(before.Text, "\n"), strings.Split(after, "\n")
+func corruptedSinks(before render.Text, after string, slots []slot, others map[string]string) []sink {
+	lines, current := strings.Split(before.Text, "\n"), strings.Split(after, "\n")
 	holds := func(line string) []slot {
 		return slices.DeleteFunc(slices.Clone(slots), func(s slot) bool { return others[s.text] == "" || !strings.Contains(line, s.text) })
 	}
-	pairs := align(lines, now, func(line string) int {
+	pairs := align(lines, current, func(line string) int {
 		at := -1
 		for _, s := range holds(line) {
 			if i := strings.Index(line, s.text); at < 0 || i < at {
@@ -120,17 +120,17 @@ func differ(before render.Text, after string, slots []slot, others map[string]st
 		}
 		return at
 	})
-	var out []outlet
+	var out []sink
 	for i, line := range lines {
 		in := holds(line)
-		if len(in) == 0 || pairs[i] == nil || len(out) == maxOutlets {
+		if len(in) == 0 || pairs[i] == nil || len(out) == maxSinks {
 			continue
 		}
-		start, end := document(lines, i)
-		m := newMarked(lines[start:end], i-start, pairs[i], in, others)
+		start, end := documentRange(lines, i)
+		m := newProbedLine(lines[start:end], i-start, pairs[i], in, others)
 		for n, s := range in {
-			o := outlet{slot: s, text: others[s.text], file: before.File, line: i}
-			if o.breaks(m, n) {
+			o := sink{slot: s, text: others[s.text], file: before.File, line: i}
+			if o.corrupted(m, n) {
 				out = append(out, o)
 			}
 		}
@@ -139,7 +139,7 @@ func differ(before render.Text, after string, slots []slot, others map[string]st
 }
 
 // documentRange returns the half-open line range of the YAML document that contains line i.
-func document(lines []string, i int) (start, end int) {
+func documentRange(lines []string, i int) (start, end int) {
 	for start = i; start > 0 && !strings.HasPrefix(lines[start-1], "---"); start-- {
 	}
 	for end = i + 1; end < len(lines) && !strings.HasPrefix(lines[end], "---"); end++ {
@@ -197,69 +197,69 @@ func align(before, after []string, changes func(string) int) map[int][]string {
 var lineKey = lazy.Regexp(`^[ \t]*(?:- +)*(?:["']?[A-Za-z0-9_./$-]+["']?:)?`)
 
 // probedLine is a document in which one line was rendered with probe strings.
-type markedLine struct {
-	was, is *strings.Replacer // replace marks with the original and the probe strings
-	marks   []string
-	fields  []part // parsed with marks in place of the inputs
-	now     []part // parsed with the probed line
-	valid   bool   // the probed document parses
-	line    string // the probed line
+type probedLine struct {
+	toOriginal, toProbe *strings.Replacer // replace marks with the original and the probe strings
+	marks               []string
+	fields              []objectLeaf // parsed with marks in place of the inputs
+	probed              []objectLeaf // parsed with the probed line
+	valid               bool         // the probed document parses
+	line                string       // the probed line
 }
 
-func newMarked(lines []string, at int, now []string, in []slot, others map[string]string) *markedLine {
-	m := &markedLine{line: strings.Join(now, "\n")}
-	var was, is, mark []string
+func newProbedLine(lines []string, at int, current []string, in []slot, others map[string]string) *probedLine {
+	m := &probedLine{line: strings.Join(current, "\n")}
+	var old, updated, mark []string
 	for n, s := range in {
 		one := fmt.Sprintf("Zq%02dd9c8b7a6f5e4d3c2b1aYw", n)
 		m.marks = append(m.marks, one)
-		was, is, mark = append(was, one, s.text), append(is, one, others[s.text]), append(mark, s.text, one)
+		old, updated, mark = append(old, one, s.text), append(updated, one, others[s.text]), append(mark, s.text, one)
 	}
-	m.was, m.is = strings.NewReplacer(was...), strings.NewReplacer(is...)
-	m.fields, _ = parts(slices.Concat(lines[:at], []string{strings.NewReplacer(mark...).Replace(lines[at])}, lines[at+1:]))
-	m.now, m.valid = parts(slices.Concat(lines[:at], now, lines[at+1:]))
+	m.toOriginal, m.toProbe = strings.NewReplacer(old...), strings.NewReplacer(updated...)
+	m.fields, _ = parseLeaves(slices.Concat(lines[:at], []string{strings.NewReplacer(mark...).Replace(lines[at])}, lines[at+1:]))
+	m.probed, m.valid = parseLeaves(slices.Concat(lines[:at], current, lines[at+1:]))
 	return m
 }
 
 // corrupted fills in the field that receives the nth input and reports whether the probe string is damaged there.
-func (o *outlet) breaks(m *markedLine, n int) bool {
+func (o *sink) corrupted(m *probedLine, n int) bool {
 	mark := m.marks[n]
-	i := slices.IndexFunc(m.fields, func(f part) bool { return strings.Contains(f.text, mark) })
+	i := slices.IndexFunc(m.fields, func(f objectLeaf) bool { return strings.Contains(f.text, mark) })
 	if i < 0 {
 		return false // for example, in a comment
 	}
-	was := m.fields[i]
-	o.object, o.path, o.whole = m.was.Replace(was.object), m.was.Replace(was.path), was.text == mark
-	if o.encoded = was.data && strings.HasPrefix(was.path, "data") && strings.Trim(o.text, base64Letters) != ""; o.encoded {
+	old := m.fields[i]
+	o.object, o.path, o.whole = m.toOriginal.Replace(old.object), m.toOriginal.Replace(old.path), old.text == mark
+	if o.encoded = old.data && strings.HasPrefix(old.path, "data") && strings.Trim(o.text, base64Letters) != ""; o.encoded {
 		return true
 	}
 	if slices.ContainsFunc(strings.Split(o.text, "\n"), func(line string) bool { return !strings.Contains(m.line, line) }) {
 		return false // the template transforms or escapes it
 	}
-	want := m.is.Replace(was.text)
-	if !m.valid || m.is.Replace(was.path) != was.path || was.key && len(want) < shortestSecret { // short keys are not among the leaves
+	want := m.toProbe.Replace(old.text)
+	if !m.valid || m.toProbe.Replace(old.path) != old.path || old.key && len(want) < minSecretLength { // short keys are not among the leaves
 		return !m.valid
 	}
-	return !slices.ContainsFunc(m.now, func(f part) bool {
-		return f.index == was.index && f.path == was.path && f.key == was.key && !f.other && f.text == want
+	return !slices.ContainsFunc(m.probed, func(f objectLeaf) bool {
+		return f.index == old.index && f.path == old.path && f.key == old.key && !f.nonString && f.text == want
 	})
 }
 
 const base64Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/="
 
 // objectLeaf is a leaf and the object that it belongs to.
-type part struct {
+type objectLeaf struct {
 	leaf
 	index  int // of the object in the document
 	object string
 }
 
 // parseLeaves returns the leaves of a rendered document, or false if it does not parse.
-func parts(lines []string) ([]part, bool) {
+func parseLeaves(lines []string) ([]objectLeaf, bool) {
 	docs, err := manifest.Decode([]byte(strings.Join(lines, "\n")))
 	if err != nil {
 		return nil, false
 	}
-	var out []part
+	var out []objectLeaf
 	index := 0
 	var add func(v any, depth int)
 	add = func(v any, depth int) {
@@ -275,7 +275,7 @@ func parts(lines []string) ([]part, bool) {
 		}
 		o := manifest.Object{Tree: tree}
 		for _, leaf := range leaves(o) {
-			out = append(out, part{leaf, index, o.ID().String()})
+			out = append(out, objectLeaf{leaf, index, o.ID().String()})
 		}
 		index++
 	}

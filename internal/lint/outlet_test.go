@@ -7,7 +7,7 @@ import (
 	"zaentrum.io/zae/internal/render"
 )
 
-func TestATextIsHeldAgainstWhatWasGiven(t *testing.T) {
+func TestCorruptedSinks(t *testing.T) {
 	t.Parallel()
 	one := slot{path: "a", text: "Zs0123456789abcdefQx", input: "a"}
 	const head = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: x\n  annotations:\n    checksum: SUM\ndata:\n"
@@ -43,11 +43,11 @@ func TestATextIsHeldAgainstWhatWasGiven(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var bad []int
-			for n, c := range classes {
+			for n, c := range stringClasses {
 				text := c.texts[0]
 				before := strings.ReplaceAll(head+tc.line, "TEXT", tc.made(one.text))
 				after := strings.ReplaceAll(strings.ReplaceAll(head+tc.line, "TEXT", tc.made(text)), "SUM", "SUN")
-				found := differ(render.Text{File: "templates/x.yaml", Text: before}, after, []slot{one}, map[string]string{one.text: text})
+				found := corruptedSinks(render.Text{File: "templates/x.yaml", Text: before}, after, []slot{one}, map[string]string{one.text: text})
 				if len(found) > 0 {
 					bad = append(bad, n)
 					if o := found[0]; o.object != "ConfigMap/x" || !strings.HasPrefix(o.path, "data") || o.file != "templates/x.yaml" {
@@ -67,7 +67,7 @@ func TestATextIsHeldAgainstWhatWasGiven(t *testing.T) {
 	}
 }
 
-func TestASecretInDataIsEncoded(t *testing.T) {
+func TestCorruptedSinks_SecretData(t *testing.T) {
 	t.Parallel()
 	one := slot{path: "a", text: "Zs0123456789abcdefQx", input: "a", secret: true}
 	const text = "apiVersion: v1\nkind: Secret\nmetadata:\n  name: x\n"
@@ -79,14 +79,14 @@ func TestASecretInDataIsEncoded(t *testing.T) {
 		"stringData": {"stringData:\n  a: TEXT\n", false},
 	} {
 		before := strings.ReplaceAll(text+tc.more, "TEXT", one.text)
-		found := differ(render.Text{Text: before}, strings.ReplaceAll(text+tc.more, "TEXT", "yes-no"), []slot{one}, map[string]string{one.text: "yes-no"})
+		found := corruptedSinks(render.Text{Text: before}, strings.ReplaceAll(text+tc.more, "TEXT", "yes-no"), []slot{one}, map[string]string{one.text: "yes-no"})
 		if got := len(found) == 1 && found[0].encoded; got != tc.want {
 			t.Errorf("%s: %+v", name, found)
 		}
 	}
 }
 
-func TestLinesAreFoundAgain(t *testing.T) {
+func TestAlign(t *testing.T) {
 	t.Parallel()
 	changes := func(line string) int { return strings.Index(line, "TEXT") }
 	for name, tc := range map[string]struct{ before, after, want string }{

@@ -10,7 +10,7 @@ import (
 )
 
 // parsedValue is a value that a template passes to a parsing function.
-type parsed struct {
+type parsedValue struct {
 	path     []string // in the root chart's values
 	function string
 	file     string
@@ -18,26 +18,26 @@ type parsed struct {
 }
 
 // syntaxKind is the format that a parsing function expects.
-type form struct {
+type Format struct {
 	name string
 	bad  string // a string that is invalid in this format
 	fix  string
 }
 
 var (
-	base64Form = form{"base64", "no base64: at all", `Add "pattern": "^[A-Za-z0-9+/]+={0,2}$" to the input, or accept plain text and encode it in the template.`}
-	base32Form = form{"base32", "no base32: at all", `Add "pattern": "^[A-Z2-7]+=*$" to the input.`}
-	yamlForm   = form{"YAML", "{no YAML: [", `Declare the input as an object or array instead of a string.`}
-	jsonForm   = form{"JSON", "{no JSON: [", `Declare the input as an object or array instead of a string.`}
-	numberForm = form{"a number", "no number", `Declare the input as an integer or number, or add "pattern": "^[0-9]+$" to it.`}
-	dateForm   = form{"a date", "no date", `Add a "pattern" or "format": "date" to the input.`}
-	semverForm = form{"a version", "no version", `Add "format": "semver" or a "pattern" to the input.`}
-	urlForm    = form{"a URL", "http://[no address", `Add "format": "uri" to the input.`}
+	base64Form = Format{"base64", "no base64: at all", `Add "pattern": "^[A-Za-z0-9+/]+={0,2}$" to the input, or accept plain text and encode it in the template.`}
+	base32Form = Format{"base32", "no base32: at all", `Add "pattern": "^[A-Z2-7]+=*$" to the input.`}
+	yamlForm   = Format{"YAML", "{no YAML: [", `Declare the input as an object or array instead of a string.`}
+	jsonForm   = Format{"JSON", "{no JSON: [", `Declare the input as an object or array instead of a string.`}
+	numberForm = Format{"a number", "no number", `Declare the input as an integer or number, or add "pattern": "^[0-9]+$" to it.`}
+	dateForm   = Format{"a date", "no date", `Add a "pattern" or "format": "date" to the input.`}
+	semverForm = Format{"a version", "no version", `Add "format": "semver" or a "pattern" to the input.`}
+	urlForm    = Format{"a URL", "http://[no address", `Add "format": "uri" to the input.`}
 )
 
 // parsers are the template functions that parse a string. On bad input, some fail and others return the error text or
 // an empty value.
-var parsing = map[string]form{
+var Parsers = map[string]Format{
 	"b64dec": base64Form, "buildCustomCert": base64Form, "b32dec": base32Form,
 	"fromYaml": yamlForm, "fromYamlArray": yamlForm, "fromJson": jsonForm, "fromJsonArray": jsonForm, "mustFromJson": jsonForm,
 	"atoi": numberForm, "int": numberForm, "int64": numberForm, "float64": numberForm, "toDecimal": numberForm,
@@ -45,28 +45,28 @@ var parsing = map[string]form{
 }
 
 // parsesAllArguments lists the parsers that parse more than their last argument.
-var allArguments = map[string]bool{"buildCustomCert": true, "semverCompare": true}
+var parsesAllArguments = map[string]bool{"buildCustomCert": true, "semverCompare": true}
 
 // passThrough lists the functions that return their last argument with minor changes.
-var passing = map[string]bool{
+var passThrough = map[string]bool{
 	"trim": true, "trimAll": true, "trimPrefix": true, "trimSuffix": true, "nospace": true, "toString": true, "replace": true, "lower": true, "upper": true,
 }
 
 // recordParsed notes the values passed to a parsing function.
-func (w *walker) parses(name string, args []argument) {
-	if _, ok := parsing[name]; !ok || len(args) == 0 {
+func (w *walker) recordParsed(name string, args []argument) {
+	if _, ok := Parsers[name]; !ok || len(args) == 0 {
 		return
 	}
-	if !allArguments[name] {
+	if !parsesAllArguments[name] {
 		args = args[len(args)-1:]
 	}
 	for _, a := range args {
-		for _, p := range a.places {
-			for _, path := range p.paths() {
+		for _, p := range a.paths {
+			for _, path := range p.valuePaths() {
 				key := "parsed\x00" + name + "\x00" + strings.Join(path, "\x00") + "\x00" + w.src.File
 				if !w.seen[key] {
 					w.seen[key] = true
-					w.parsed = append(w.parsed, parsed{path, name, w.src.File, w.position(a.node)})
+					w.parsed = append(w.parsed, parsedValue{path, name, w.src.File, w.position(a.node)})
 				}
 			}
 		}
@@ -74,7 +74,7 @@ func (w *walker) parses(name string, args []argument) {
 }
 
 // parsers returns, by value path, the first function that parses the value.
-func (r *reads) forms() map[string]string {
+func (r *Usage) parsers() map[string]string {
 	out := map[string]string{}
 	for _, p := range r.parsed {
 		if path := strings.Join(p.path, "."); out[path] == "" {
@@ -85,9 +85,9 @@ func (r *reads) forms() map[string]string {
 }
 
 // parsableSample returns a string that the function can parse, containing a sentinel where possible.
-func (m maker) parsedText(function, path string) string {
+func (m Sampler) parsableSample(function, path string) string {
 	s := m.sentinel(path)
-	switch parsing[function] {
+	switch Parsers[function] {
 	case base64Form:
 		return base64.StdEncoding.EncodeToString([]byte(s))
 	case base32Form:
@@ -109,20 +109,20 @@ func (m maker) parsedText(function, path string) string {
 }
 
 // checkParsedInputs reports unconstrained string inputs that a template parses.
-func (s *subject) unnarrowed() {
-	m := maker{schema: s.schema}
-	told := map[string]bool{}
-	for _, p := range s.reads.parsed {
+func (s *checker) checkParsedInputs() {
+	m := Sampler{schema: s.schema}
+	reported := map[string]bool{}
+	for _, p := range s.usage.parsed {
 		path := strings.Join(p.path, ".")
 		in, ok := s.schema.Input(path)
 		if !ok || in.Type != inputs.TypeString || in.Enum != nil || in.Unaddressable || in.Generate != "" {
 			continue
 		}
-		f := parsing[p.function]
-		if told[path+f.name] || !m.accepts(in, fit(f.bad, in)) {
+		f := Parsers[p.function]
+		if reported[path+f.name] || !m.accepts(in, fitLength(f.bad, in)) {
 			continue
 		}
-		told[path+f.name] = true
+		reported[path+f.name] = true
 		one := Finding{
 			Rule: "text-not-narrowed", File: p.file, Path: path, Fix: f.fix,
 			Message: fmt.Sprintf("%s: %s parses it as %s, but the schema allows any string", path, p.function, f.name),

@@ -29,12 +29,12 @@ func positionAt(text string, at int) position {
 
 // jsonNode is a JSON value with the offset of its key, or its own offset in an array.
 type jsonNode struct {
-	at     int
-	scalar any
-	keys   []string
-	fields map[string]*jsonNode
-	items  []*jsonNode
-	list   bool
+	offset  int
+	scalar  any
+	keys    []string
+	fields  map[string]*jsonNode
+	items   []*jsonNode
+	isArray bool
 }
 
 func readJSON(d *json.Decoder, text []byte, at int) (*jsonNode, error) {
@@ -42,7 +42,7 @@ func readJSON(d *json.Decoder, text []byte, at int) (*jsonNode, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := &jsonNode{at: at, scalar: t}
+	n := &jsonNode{offset: at, scalar: t}
 	switch t {
 	case json.Delim('{'):
 		n.scalar, n.fields = nil, map[string]*jsonNode{}
@@ -61,7 +61,7 @@ func readJSON(d *json.Decoder, text []byte, at int) (*jsonNode, error) {
 		}
 		_, err = d.Token()
 	case json.Delim('['):
-		n.scalar, n.list = nil, true
+		n.scalar, n.isArray = nil, true
 		for d.More() {
 			item, err := readJSON(d, text, int(d.InputOffset()))
 			if err != nil {
@@ -81,7 +81,7 @@ type schemaDoc struct {
 }
 
 // parseSchema parses a schema. Root is nil if the text is not JSON.
-func newSchemaDoc(text []byte) *schemaDoc {
+func parseSchema(text []byte) *schemaDoc {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber()
 	root, err := readJSON(d, text, 0)
@@ -92,11 +92,11 @@ func newSchemaDoc(text []byte) *schemaDoc {
 }
 
 // position returns the position of a node, which may be nil.
-func (s *schemaDoc) place(n *jsonNode) position {
+func (s *schemaDoc) position(n *jsonNode) position {
 	if n == nil {
 		return position{}
 	}
-	return positionAt(s.text, n.at)
+	return positionAt(s.text, n.offset)
 }
 
 // pointer resolves a JSON pointer such as #/properties/a as far as it exists.
@@ -126,10 +126,10 @@ func (s *schemaDoc) pointer(pointer string) *jsonNode {
 }
 
 // applicators are the keywords that apply subschemas to the same value.
-var inside = []string{"allOf", "anyOf", "oneOf", "if", "then", "else"}
+var applicators = []string{"allOf", "anyOf", "oneOf", "if", "then", "else"}
 
 // expand returns a schema and all subschemas that apply to the same value, following local references.
-func (s *schemaDoc) around(n *jsonNode) []*jsonNode { return s.gather(n, map[*jsonNode]bool{}, nil) }
+func (s *schemaDoc) expand(n *jsonNode) []*jsonNode { return s.gather(n, map[*jsonNode]bool{}, nil) }
 
 func (s *schemaDoc) gather(n *jsonNode, seen map[*jsonNode]bool, out []*jsonNode) []*jsonNode {
 	if n == nil || n.fields == nil || seen[n] {
@@ -140,7 +140,7 @@ func (s *schemaDoc) gather(n *jsonNode, seen map[*jsonNode]bool, out []*jsonNode
 	if to, ok := n.fields["$ref"].text(); ok {
 		out = s.gather(s.pointer(to), seen, out)
 	}
-	for _, key := range inside {
+	for _, key := range applicators {
 		out = s.gather(n.fields[key], seen, out)
 		for _, item := range n.itemsOf(key) {
 			out = s.gather(item, seen, out)
@@ -159,7 +159,7 @@ func (s *schemaDoc) property(path []string) *jsonNode {
 
 // properties returns every declaration of a path.
 func (s *schemaDoc) properties(path []string) []*jsonNode {
-	at := s.around(s.root)
+	at := s.expand(s.root)
 	var last []*jsonNode
 	for _, key := range path {
 		last = nil
@@ -182,16 +182,16 @@ func (s *schemaDoc) properties(path []string) []*jsonNode {
 }
 
 // walk visits the node and its descendants with their paths.
-func (n *jsonNode) each(path []string, visit func(path []string, n *jsonNode)) {
+func (n *jsonNode) walk(path []string, visit func(path []string, n *jsonNode)) {
 	if n == nil || len(path) > 200 {
 		return
 	}
 	visit(path, n)
 	for _, key := range n.keys {
-		n.fields[key].each(append(path[:len(path):len(path)], key), visit)
+		n.fields[key].walk(append(path[:len(path):len(path)], key), visit)
 	}
 	for i, item := range n.items {
-		item.each(append(path[:len(path):len(path)], strconv.Itoa(i)), visit)
+		item.walk(append(path[:len(path):len(path)], strconv.Itoa(i)), visit)
 	}
 }
 
@@ -199,7 +199,7 @@ func (n *jsonNode) each(path []string, visit func(path []string, n *jsonNode)) {
 type yamlDoc struct{ root *yaml.Node }
 
 // parseYAML parses a file. An invalid file is treated as empty.
-func newYAMLDoc(text []byte) *yamlDoc {
+func parseYAML(text []byte) *yamlDoc {
 	var n yaml.Node
 	if yaml.Unmarshal(text, &n) != nil || len(n.Content) == 0 {
 		return &yamlDoc{}
@@ -208,7 +208,7 @@ func newYAMLDoc(text []byte) *yamlDoc {
 }
 
 // position returns the position of a path's key, or of its nearest existing parent.
-func (y *yamlDoc) place(path []string) position {
+func (y *yamlDoc) position(path []string) position {
 	at, _ := y.find(path)
 	return at
 }
@@ -226,7 +226,7 @@ func (y *yamlDoc) find(path []string) (at position, depth int) {
 }
 
 // walkKeys visits every mapping key. It does not follow aliases.
-func (y *yamlDoc) keys(visit func(key *yaml.Node, path []string)) { walkKeys(y.root, nil, visit) }
+func (y *yamlDoc) walkKeys(visit func(key *yaml.Node, path []string)) { walkKeys(y.root, nil, visit) }
 
 func walkKeys(n *yaml.Node, path []string, visit func(*yaml.Node, []string)) {
 	if n == nil || len(path) > 200 {

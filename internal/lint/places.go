@@ -14,41 +14,41 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// chartFiles finds positions in the files of a chart.
-type chartFiles struct {
-	text      map[string]string // by file name
-	schemaDoc *schemaDoc
+// Files finds positions in the files of a chart.
+type Files struct {
+	text   map[string]string // by file name
+	schema *schemaDoc
 
-	subcharts []bundled
+	subcharts []subchart
 	yaml      map[string]*yamlDoc
 	matches   map[[2]string]position
 }
 
-// newChartFiles indexes the files of a chart.
-func newChartFiles(files []chart.File) *chartFiles {
-	c := &chartFiles{text: map[string]string{}, yaml: map[string]*yamlDoc{}, matches: map[[2]string]position{}}
+// NewFiles indexes the files of a chart.
+func NewFiles(files []chart.File) *Files {
+	c := &Files{text: map[string]string{}, yaml: map[string]*yamlDoc{}, matches: map[[2]string]position{}}
 	for _, f := range files {
 		c.text[f.Name] = string(f.Data)
 	}
-	c.schemaDoc, c.subcharts = newSchemaDoc([]byte(strings.TrimPrefix(c.text[schemaFile], "\uFEFF"))), bundles(c.text, "", "")
+	c.schema, c.subcharts = parseSchema([]byte(strings.TrimPrefix(c.text[schemaFile], "\uFEFF"))), findSubcharts(c.text, "", "")
 	return c
 }
 
 // document returns a parsed YAML file.
-func (c *chartFiles) document(file string) *yamlDoc {
+func (c *Files) document(file string) *yamlDoc {
 	if c.yaml[file] == nil {
-		c.yaml[file] = newYAMLDoc([]byte(c.text[file]))
+		c.yaml[file] = parseYAML([]byte(c.text[file]))
 	}
 	return c.yaml[file]
 }
 
 // locateKey returns the position of a key in a YAML file, or of its nearest existing parent.
-func (c *chartFiles) inYAML(file string, keys ...string) position {
-	return c.document(file).place(keys)
+func (c *Files) locateKey(file string, keys ...string) position {
+	return c.document(file).position(keys)
 }
 
 // findUnique returns the position of the pattern's first group, if the pattern matches exactly once in the file.
-func (c *chartFiles) findUnique(file, pattern string) position {
+func (c *Files) findUnique(file, pattern string) position {
 	key := [2]string{file, pattern}
 	at, ok := c.matches[key]
 	if !ok {
@@ -61,7 +61,7 @@ func (c *chartFiles) findUnique(file, pattern string) position {
 }
 
 // isLiteral reports whether name is a file name or appears verbatim in a template, and so is safe to print.
-func (c *chartFiles) isLiteral(name string) bool {
+func (c *Files) isLiteral(name string) bool {
 	for file, text := range c.text {
 		if path.Base(file) == name || isTemplate(file) && strings.Contains(text, name) {
 			return true
@@ -102,7 +102,7 @@ var helmKeys = []struct{ begins, key string }{
 var helmWords = []string{".Release.Time", "crd-install", "helm.sh/resource-policy"}
 
 // locateHelmFinding guesses the position of a helm lint finding, which names only a file.
-func (l *linter) helmPlace(file, what string) position {
+func (l *linter) locateHelmFinding(file, what string) position {
 	text := l.text[file]
 	for _, w := range helmWords {
 		if i := strings.Index(text, w); strings.HasPrefix(what, w) && i >= 0 {
@@ -113,9 +113,9 @@ func (l *linter) helmPlace(file, what string) position {
 		switch {
 		case !strings.HasPrefix(what, k.begins):
 		case file == chartFile:
-			return l.inYAML(file, k.key)
+			return l.locateKey(file, k.key)
 		default:
-			return l.locate(file, k.key)
+			return l.locateField(file, k.key)
 		}
 	}
 	if strings.Contains(what, "starts with an indent") {
@@ -132,35 +132,35 @@ var firstIndent = lazy.Regexp(`(?m)^[ \t]+\S`)
 var templateError = lazy.Regexp(`^template error (?:at|in) (.+?)(?::([0-9]+)(?::([0-9]+))?)?$`)
 
 // renderFailure converts a render error to a finding.
-func (l *linter) problem(text string) Finding {
-	one := Finding{Rule: "render-fails", Message: text}
+func (l *linter) renderFailure(text string) Finding {
+	f := Finding{Rule: "render-fails", Message: text}
 	m := templateError().FindStringSubmatch(text)
 	if m == nil {
 		file, _, _ := strings.Cut(text, ": ")
 		if resolved, _ := l.resolve(file); l.text[resolved] != "" {
-			one.File = file
-			return one.at(l.calledAt(resolved, text))
+			f.File = file
+			return f.at(l.locateSwallowedError(resolved, text))
 		}
-		return one
+		return f
 	}
-	one.File = strings.TrimPrefix(m[1], l.chart.Facts.Name+"/")
-	one.Message = "template error in " + one.File
-	if one.Line, _ = strconv.Atoi(m[2]); one.Line == 0 {
-		return one
+	f.File = strings.TrimPrefix(m[1], l.chart.Facts.Name+"/")
+	f.Message = "template error in " + f.File
+	if f.Line, _ = strconv.Atoi(m[2]); f.Line == 0 {
+		return f
 	}
-	one.Message = fmt.Sprintf("template error at %s:%d", one.File, one.Line)
+	f.Message = fmt.Sprintf("template error at %s:%d", f.File, f.Line)
 	if at, err := strconv.Atoi(m[3]); err == nil {
-		one.Column = l.runeColumn(one.File, one.Line, at)
-		one.Message += fmt.Sprintf(":%d", one.Column)
+		f.Column = l.runeColumn(f.File, f.Line, at)
+		f.Message += fmt.Sprintf(":%d", f.Column)
 	}
-	return one
+	return f
 }
 
 // swallowedBy matches the renderer's error for functions that return their error as output.
 var swallowedBy = lazy.Regexp(`: an error of ([A-Za-z0-9]+)(?:(?:, | or )([A-Za-z0-9]+))?(?: or ([A-Za-z0-9]+))? was rendered`)
 
 // locateSwallowedError finds the call that rendered an error, if there is only one candidate.
-func (l *linter) calledAt(file, text string) position {
+func (l *linter) locateSwallowedError(file, text string) position {
 	m := swallowedBy().FindStringSubmatch(text)
 	if m == nil {
 		return position{}
@@ -179,23 +179,23 @@ func (l *linter) runeColumn(file string, line, at int) int {
 }
 
 // locateInput returns the position of an input in the chart's schema.
-func (c *chartFiles) inSchema(path string) position {
-	return c.schemaDoc.place(c.schemaDoc.named(c.schemaDoc.root, path))
+func (c *Files) locateInput(path string) position {
+	return c.schema.position(c.schema.named(c.schema.root, path))
 }
 
 // declaration finds an input in the chart's schema or in a subchart's. The node is nil if neither declares it.
-func (c *chartFiles) declared(path string) (file string, doc *schemaDoc, n *jsonNode) {
-	if n := c.schemaDoc.named(c.schemaDoc.root, path); n != nil {
-		return schemaFile, c.schemaDoc, n
+func (c *Files) declaration(path string) (file string, doc *schemaDoc, n *jsonNode) {
+	if n := c.schema.named(c.schema.root, path); n != nil {
+		return schemaFile, c.schema, n
 	}
 	key, rest, _ := strings.Cut(path, ".")
 	file, _ = c.resolve("charts/" + key + "/" + schemaFile)
-	doc = newSchemaDoc([]byte(c.text[file]))
+	doc = parseSchema([]byte(c.text[file]))
 	return file, doc, doc.named(doc.root, rest)
 }
 
 // locateDefault finds a default in the values.yaml of the chart or a subchart, whichever has more of its path.
-func (c *chartFiles) defaultAt(path []string) (file string, at position) {
+func (c *Files) locateDefault(path []string) (file string, at position) {
 	file = valuesFile
 	at, best := c.document(file).find(path)
 	for n := len(path) - 1; n > 0; n-- {
@@ -212,7 +212,7 @@ func (c *chartFiles) defaultAt(path []string) (file string, at position) {
 
 // named finds a property by dotted path, even if property names contain dots.
 func (s *schemaDoc) named(n *jsonNode, path string) *jsonNode {
-	for _, at := range s.around(n) {
+	for _, at := range s.expand(n) {
 		properties := at.fields["properties"]
 		if properties == nil {
 			continue
@@ -242,7 +242,7 @@ var (
 )
 
 // locateLoadError sets a finding's position from the load error in its message.
-func (l *linter) unreadableAt(one Finding) Finding {
+func (l *linter) locateLoadError(one Finding) Finding {
 	m := loadFile().FindStringSubmatch(one.Message)
 	if m == nil {
 		return one
@@ -255,7 +255,7 @@ func (l *linter) unreadableAt(one Finding) Finding {
 		return one
 	}
 	for _, key := range loadKey().FindAllStringSubmatch(one.Message, -1) {
-		at := newYAMLDoc(files[i].Data).place([]string{key[1] + key[2]})
+		at := parseYAML(files[i].Data).position([]string{key[1] + key[2]})
 		if at.line > 0 {
 			one.Line, one.Column = at.line, at.column
 		}

@@ -14,31 +14,31 @@ import (
 )
 
 // coverage is the set of fields that a scenario renders.
-type view struct {
-	row    int
-	fields map[uint64]bool
-	filled bool // already probed with all optional inputs set
+type coverage struct {
+	scenario int
+	fields   map[uint64]bool
+	filled   bool // already probed with all optional inputs set
 }
 
 const (
-	maxViews      = 1_000_000 // fields remembered across all scenarios
-	maxProbed     = 6         // scenarios to probe
-	probesOfOne   = 10        // renders to probe one scenario, not counting retries
-	maxSuspicions = 6         // inputs to retry alone after a failure
+	maxCoverageFields = 1_000_000 // fields remembered across all scenarios
+	maxProbed         = 6         // scenarios to probe
+	rendersPerProbe   = 10        // renders to probe one scenario, not counting retries
+	maxRetries        = 6         // inputs to retry alone after a failure
 )
 
 // recordCoverage remembers a scenario's fields if any of them is new.
-func (l *linter) sees(set manifest.Set, number int) {
+func (l *linter) recordCoverage(set manifest.Set, index int) {
 	fields := fieldsOf(set)
 	found := false
 	for sum := range fields {
-		if !l.fields[sum] && len(l.fields) < maxNews {
-			l.fields[sum], found = true, true
+		if !l.seenFields[sum] && len(l.seenFields) < maxTrackedFields {
+			l.seenFields[sum], found = true, true
 		}
 	}
-	if found && l.viewed+len(fields) <= maxViews {
-		l.viewed += len(fields)
-		l.views = append(l.views, view{row: number, fields: fields})
+	if found && l.coverageSize+len(fields) <= maxCoverageFields {
+		l.coverageSize += len(fields)
+		l.coverage = append(l.coverage, coverage{scenario: index, fields: fields})
 	}
 }
 
@@ -57,27 +57,27 @@ func fieldsOf(set manifest.Set) map[uint64]bool {
 // fieldHash hashes a field path within a scope, ignoring list indexes.
 func fieldHash(scope, path string) uint64 {
 	h := fnv.New64a()
-	_, _ = io.WriteString(h, scope+"\x00"+numbers().ReplaceAllString(path, "#"))
+	_, _ = io.WriteString(h, scope+"\x00"+digitRuns().ReplaceAllString(path, "#"))
 	return h.Sum64()
 }
 
 // runProbes tries edge-case strings and numbers, in as few scenarios as cover every rendered field.
-func (l *linter) probes(ctx context.Context, platform map[string]any) error {
+func (l *linter) runProbes(ctx context.Context, platform map[string]any) error {
 	left := map[uint64]bool{}
-	for _, v := range l.views {
+	for _, v := range l.coverage {
 		maps.Copy(left, v.fields)
 	}
-	for n := 0; n < maxProbed && len(left) > 0 && l.spare() >= probesOfOne && l.over < maxOverruns; n++ {
-		best, most := 0, 0
-		for i, v := range l.views {
-			if shows := common(v.fields, left); shows > most {
-				best, most = i, shows
+	for n := 0; n < maxProbed && len(left) > 0 && l.remaining() >= rendersPerProbe && l.overruns < maxOverruns; n++ {
+		best, bestCount := 0, 0
+		for i, v := range l.coverage {
+			if shows := overlap(v.fields, left); shows > bestCount {
+				best, bestCount = i, shows
 			}
 		}
-		if most == 0 {
+		if bestCount == 0 {
 			break
 		}
-		probed, err := l.probeView(ctx, best, platform)
+		probed, err := l.probeCoverage(ctx, best, platform)
 		if err != nil {
 			return err
 		}
@@ -89,7 +89,7 @@ func (l *linter) probes(ctx context.Context, platform map[string]any) error {
 	return nil
 }
 
-func common(a, b map[uint64]bool) int {
+func overlap(a, b map[uint64]bool) int {
 	n := 0
 	for sum := range a {
 		if b[sum] {
@@ -101,76 +101,76 @@ func common(a, b map[uint64]bool) int {
 
 // probeCoverage probes a scenario and returns the fields covered. The first call also sets all optional inputs; a
 // second call does not, because they can hide the fields that the scenario was chosen for.
-func (l *linter) probeView(ctx context.Context, i int, platform map[string]any) (map[uint64]bool, error) {
-	v := l.views[i]
-	if full, ok := l.space.fill(l.rows[v.row]); ok && !v.filled {
-		l.views[i].filled = true
-		number := l.addScenario(full)
-		result, err := l.look(ctx, number, platform)
+func (l *linter) probeCoverage(ctx context.Context, i int, platform map[string]any) (map[uint64]bool, error) {
+	v := l.coverage[i]
+	if full, ok := l.space.withOptionalInputs(l.scenarios[v.scenario]); ok && !v.filled {
+		l.coverage[i].filled = true
+		index := l.addScenario(full)
+		result, err := l.checkScenario(ctx, index, platform)
 		if err != nil {
 			return nil, err
 		}
 		if result != nil {
-			return fieldsOf(result.Objects), l.probe(ctx, number, platform)
+			return fieldsOf(result.Objects), l.probe(ctx, index, platform)
 		}
 	}
-	l.views[i].fields = nil
-	return v.fields, l.probe(ctx, v.row, platform)
+	l.coverage[i].fields = nil
+	return v.fields, l.probe(ctx, v.scenario, platform)
 }
 
 // probe runs every probe on a scenario that renders.
-func (l *linter) probe(ctx context.Context, number int, platform map[string]any) error {
-	g := l.space.give(l.rows[number])
-	if err := l.probeTexts(ctx, g, platform); err != nil {
+func (l *linter) probe(ctx context.Context, index int, platform map[string]any) error {
+	vals := l.space.values(l.scenarios[index])
+	if err := l.probeQuoting(ctx, vals, platform); err != nil {
 		return err
 	}
-	if err := l.probeNumbers(ctx, g, platform); err != nil {
+	if err := l.probeLimits(ctx, vals, platform); err != nil {
 		return err
 	}
-	return l.probeBlanks(ctx, l.rows[number], platform)
+	return l.probeZeroValues(ctx, l.scenarios[index], platform)
 }
 
 // withOptionalInputs also sets every string, list and map that the schema allows. It returns false if nothing changes.
-func (s *space) fill(r row) (row, bool) {
+func (s *Space) withOptionalInputs(r Scenario) (Scenario, bool) {
 	if r.file != "" {
 		return r, false
 	}
 	picks := slices.Clone(r.picks)
-	key := s.give(r).key()
+	key := s.values(r).key()
 	for i, p := range s.params {
 		if picks[i] != 0 || len(p.choices) < 2 || p.input.Enum != nil || p.input.Type != inputs.TypeString && p.input.Type != inputs.TypeJSON || p.choices[1].set[0].value == nil {
 			continue
 		}
 		picks[i] = 1
-		if !s.takes(picks) {
+		if !s.accepts(picks) {
 			picks[i] = 0
 		}
 	}
-	full := row{picks: picks}
-	return full, s.give(full).key() != key
+	full := Scenario{picks: picks}
+	return full, s.values(full).key() != key
 }
 
 // checkScenario renders a scenario and checks the result.
-func (l *linter) look(ctx context.Context, number int, platform map[string]any) (*worker.Result, error) {
-	g := l.space.give(l.rows[number])
-	result, err := l.one(ctx, l.src.Archive, g, platform, number)
+func (l *linter) checkScenario(ctx context.Context, index int, platform map[string]any) (*worker.Result, error) {
+	vals := l.space.values(l.scenarios[index])
+	result, err := l.renderValues(ctx, l.src.Archive, vals, platform, index)
 	if err != nil || result == nil {
 		return nil, err
 	}
-	l.rows[number].rendered = true
-	l.warnings(result.Warnings, number)
-	l.judgeObjects(result.Objects, g, platform, number)
-	l.guard(result.Objects, false, number, platform)
-	l.misprints(result.Objects, l.wholeNumbers(g), number)
-	if !l.rows[number].narrows {
-		l.sees(result.Objects, number)
+	l.scenarios[index].rendered = true
+	l.addRenderWarnings(result.Warnings, index)
+	l.checkObjects(result.Objects, vals, platform, index)
+	l.checkGuardrails(result.Objects, false, index, platform)
+	l.checkFormatting(result.Objects, l.largeIntegers(vals), index)
+	if !l.scenarios[index].auxiliary {
+		l.recordCoverage(result.Objects, index)
 	}
-	return result, l.otherwise(ctx, result, g, platform, number)
+	return result, l.checkSecretDependence(ctx, result, vals, platform, index)
 }
 
 // renderProbe renders values without recording findings, and returns either a result or the render errors.
-func (l *linter) try(ctx context.Context, g given, platform map[string]any, texts bool) (*worker.Result, []string, error) {
-	job := g.job(l.name(), platform)
+func (l *linter) renderProbe(ctx context.Context, vals ValueSet, platform map[string]any, texts bool) (*worker.Result, []string, error) {
+	job := vals.job(l.name(), platform)
 	job.Texts = texts
 	result, overrun, err := l.runJob(ctx, l.src.Archive, job)
 	switch {
@@ -185,7 +185,7 @@ func (l *linter) try(ctx context.Context, g given, platform map[string]any, text
 }
 
 // isSchemaError reports whether the problems come from schema validation.
-func (l *linter) refusesValues(problems []string) bool {
+func (l *linter) isSchemaError(problems []string) bool {
 	return slices.ContainsFunc(problems, func(p string) bool {
 		path, _, _ := strings.Cut(p, ": ")
 		_, known := l.space.schema.Input(path)

@@ -11,7 +11,7 @@ import (
 )
 
 // zeroChoices returns a choice for each input that has a value and may be "" or 0.
-func (l *linter) blanks(g given) []choice {
+func (l *linter) zeroChoices(g ValueSet) []choice {
 	var out []choice
 	for _, in := range l.space.schema.Inputs() {
 		if in.Unaddressable || in.Secret || in.Generate != "" || in.Enum != nil || len(out) >= maxSlots {
@@ -27,9 +27,9 @@ func (l *linter) blanks(g given) []choice {
 			continue
 		}
 		path := strings.Split(in.Path, ".")
-		now, there := l.space.effective(g, path)
-		if there && !sameValue(now, blank) && l.space.made.accepts(in, blank) {
-			out = append(out, choice{in.Path + "=" + label(blank), []assign{{path, blank}}})
+		current, found := l.space.effective(g, path)
+		if found && !equal(current, blank) && l.space.sampler.accepts(in, blank) {
+			out = append(out, choice{in.Path + "=" + Label(blank), []assignment{{path, blank}}})
 		}
 	}
 	return out
@@ -37,52 +37,52 @@ func (l *linter) blanks(g given) []choice {
 
 // probeZeroValues finds violations in template branches that "" or 0 enables. It sets all inputs at once and bisects if
 // rendering fails.
-func (l *linter) probeBlanks(ctx context.Context, r row, platform map[string]any) error {
-	all := slices.DeleteFunc(l.blanks(l.space.give(r)), func(c choice) bool { return l.probed["blank\x00"+c.label] })
-	if len(all) == 0 || l.space.tired {
+func (l *linter) probeZeroValues(ctx context.Context, r Scenario, platform map[string]any) error {
+	all := slices.DeleteFunc(l.zeroChoices(l.space.values(r)), func(c choice) bool { return l.probed["blank\x00"+c.label] })
+	if len(all) == 0 || l.space.exhausted {
 		return nil
 	}
-	left := maxSuspicions
-	var together func(some []choice) error
-	together = func(some []choice) error {
-		if len(some) == 0 || l.spare() < 1 || left == 0 || l.over >= maxOverruns {
+	left := maxRetries
+	var tryBatch func(subset []choice) error
+	tryBatch = func(subset []choice) error {
+		if len(subset) == 0 || l.remaining() < 1 || left == 0 || l.overruns >= maxOverruns {
 			return nil
 		}
 		left--
-		with := row{picks: l.space.without(r.picks, some), file: r.file, tree: r.tree, also: append(slices.Clone(r.also), some...), narrows: true, rendered: true}
-		result, problems, err := l.try(ctx, l.space.give(with), platform, false)
+		with := Scenario{picks: l.space.without(r.picks, subset), file: r.file, tree: r.tree, extra: append(slices.Clone(r.extra), subset...), auxiliary: true, rendered: true}
+		result, problems, err := l.renderProbe(ctx, l.space.values(with), platform, false)
 		if err != nil {
 			return err
 		}
 		if len(problems) > 0 {
-			if len(some) > 1 {
-				if err := together(some[:len(some)/2]); err != nil {
+			if len(subset) > 1 {
+				if err := tryBatch(subset[:len(subset)/2]); err != nil {
 					return err
 				}
-				return together(some[len(some)/2:])
+				return tryBatch(subset[len(subset)/2:])
 			}
 			return nil
 		}
-		for _, c := range some {
+		for _, c := range subset {
 			l.probed["blank\x00"+c.label] = true
 		}
-		number := -1
+		index := -1
 		for _, f := range guard.Check(l.facts(result.Objects, false, platform)) {
-			if f.Level != guard.Refuse || fieldRules[f.Rule] || l.isTold(f) {
+			if f.Level != guard.Refuse || fieldRules[f.Rule] || l.isReported(f) {
 				continue
 			}
-			if number < 0 {
-				number = l.addScenario(with)
+			if index < 0 {
+				index = l.addScenario(with)
 			}
-			l.guardrail(f, number)
+			l.addGuardrail(f, index)
 		}
 		return nil
 	}
-	return together(all)
+	return tryBatch(all)
 }
 
 // effective returns a plain value, falling back to the chart's default.
-func (s *space) effective(g given, path []string) (any, bool) {
+func (s *Space) effective(g ValueSet, path []string) (any, bool) {
 	if v, ok := values.Get(g.spec, path); ok {
 		return v, true
 	}
@@ -90,7 +90,7 @@ func (s *space) effective(g given, path []string) (any, bool) {
 }
 
 // without resets the picks that set the same input as one of the choices.
-func (s *space) without(picks []int, others []choice) []int {
+func (s *Space) without(picks []int, others []choice) []int {
 	out := slices.Clone(picks)
 	for i, pick := range picks {
 		given := s.params[i].choices[pick].set
@@ -105,8 +105,8 @@ func (s *space) without(picks []int, others []choice) []int {
 var fieldRules = map[string]bool{"valid-object": true, "valid-name": true, "wrong-type": true, "unique-list-entry": true}
 
 // isReported reports whether any scenario already triggered the violation.
-func (l *linter) isTold(g guard.Finding) bool {
-	return slices.ContainsFunc(l.f.list, func(f *shown) bool {
-		return f.Rule == g.Rule && f.Path == clean(g.Path) && (f.File == g.Source || g.Source == "") && strings.HasPrefix(f.Object, g.Kind)
+func (l *linter) isReported(g guard.Finding) bool {
+	return slices.ContainsFunc(l.findings.list, func(f *entry) bool {
+		return f.Rule == g.Rule && f.Path == sanitize(g.Path) && (f.File == g.Source || g.Source == "") && strings.HasPrefix(f.Object, g.Kind)
 	})
 }

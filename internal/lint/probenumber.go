@@ -18,50 +18,50 @@ import (
 
 // trial is a probe value for an input.
 type trial struct {
-	path  string
-	value any
-	was   string // the sample that value replaces; if empty, the field is found by value
-	input string // the enclosing list or map input, if any
+	path   string
+	value  any
+	sample string // the sample that value replaces; if empty, the field is found by value
+	input  string // the enclosing list or map input, if any
 }
 
 // Probe numbers exceed 32 bits or are negative. They are spaced so that each input gets its own.
 const (
-	farAbove = int64(3_000_000_019)
-	farBelow = int64(-1_000_003)
-	apart    = int64(1_000_000)
-	longest  = int64(1_000_000) // floats from here on print with an exponent
+	hugeNumber        = int64(3_000_000_019)
+	negativeNumber    = int64(-1_000_003)
+	trialSpacing      = int64(1_000_000)
+	exponentThreshold = int64(1_000_000) // floats from here on print with an exponent
 )
 
 // arbitraryString is safe in YAML but is not a valid name, image or quantity.
-const oddText = "An Odd Text"
+const arbitraryString = "An Odd Text"
 
 // probeLimits tries extreme numbers and empty or arbitrary strings wherever the schema allows them.
-func (l *linter) probeNumbers(ctx context.Context, g given, platform map[string]any) error {
-	above, below := l.unbounded()
-	fractions := l.fractions()
-	empty, odd := l.oddTexts(g)
-	if len(above)+len(below)+len(fractions)+len(empty)+len(odd) == 0 || l.space.tired {
+func (l *linter) probeLimits(ctx context.Context, vals ValueSet, platform map[string]any) error {
+	above, below := l.rangeTrials()
+	fractions := l.fractionTrials()
+	empty, odd := l.stringTrials(vals)
+	if len(above)+len(below)+len(fractions)+len(empty)+len(odd) == 0 || l.space.exhausted {
 		return nil
 	}
-	base, problems, err := l.try(ctx, g, platform, false)
+	base, problems, err := l.renderProbe(ctx, vals, platform, false)
 	if err != nil || len(problems) > 0 {
 		return err
 	}
-	p := &trialProbe{linter: l, given: g, platform: platform, base: base.Objects, before: map[string]bool{}}
+	p := &trialProbe{linter: l, values: vals, platform: platform, base: base.Objects, before: map[string]bool{}}
 	for _, f := range guard.Check(l.facts(base.Objects, false, platform)) {
-		p.before[refusalKey(f)] = true
+		p.before[violationKey(f)] = true
 	}
-	for _, one := range []struct {
+	for _, t := range []struct {
 		rule, how string
 		trials    []trial
 	}{
 		{"number-unbounded", "the schema allows very large numbers", above},
 		{"number-unbounded", "the schema allows negative numbers", below},
-		{"number-unbounded", fractionHow, fractions},
+		{"number-unbounded", allowsFractions, fractions},
 		{"text-not-narrowed", allowsAnyString, odd},
 		{"text-not-narrowed", "the schema allows an empty string", empty},
 	} {
-		if err := p.try(ctx, one.rule, one.how, one.trials); err != nil {
+		if err := p.run(ctx, t.rule, t.how, t.trials); err != nil {
 			return err
 		}
 	}
@@ -69,54 +69,54 @@ func (l *linter) probeNumbers(ctx context.Context, g given, platform map[string]
 }
 
 // stringTrials returns empty and arbitrary replacements for the strings in a value set, including nested ones.
-func (l *linter) oddTexts(g given) (empty, odd []trial) {
+func (l *linter) stringTrials(vals ValueSet) (empty, odd []trial) {
 	found := map[string]bool{}
-	for _, s := range l.slots(g) {
+	for _, s := range l.slots(vals) {
 		in, ok := l.space.schema.Input(s.input)
 		if !ok || s.secret || in.Type != inputs.TypeString && in.Type != inputs.TypeJSON {
 			continue
 		}
 		found[s.path] = true
-		one := trial{path: s.path, was: s.text}
+		t := trial{path: s.path, sample: s.text}
 		if s.path != s.input {
-			one.input = s.input
+			t.input = s.input
 		}
-		if text, ok := l.takesText(g, s, []string{""}); ok && text == "" {
-			one.value = ""
-			empty = append(empty, one)
+		if text, ok := l.firstAccepted(vals, s, []string{""}); ok && text == "" {
+			t.value = ""
+			empty = append(empty, t)
 		}
-		if text, ok := l.takesText(g, s, []string{oddText}); ok && text == oddText {
-			one.value = oddText
-			odd = append(odd, one)
+		if text, ok := l.firstAccepted(vals, s, []string{arbitraryString}); ok && text == arbitraryString {
+			t.value = arbitraryString
+			odd = append(odd, t)
 		}
 	}
 	for i, in := range l.space.schema.Inputs() {
-		v, there := values.Get(g.spec, strings.Split(in.Path, "."))
+		v, there := values.Get(vals.spec, strings.Split(in.Path, "."))
 		if text, ok := v.(string); !there || !ok || text == "" || in.Unaddressable || in.Type != inputs.TypeString || found[in.Path] || len(odd) >= maxSlots {
 			continue
 		}
-		if one := (trial{path: in.Path, value: oddText + " " + strconv.Itoa(i)}); l.space.made.accepts(in, one.value) {
-			odd = append(odd, one)
+		if t := (trial{path: in.Path, value: arbitraryString + " " + strconv.Itoa(i)}); l.space.sampler.accepts(in, t.value) {
+			odd = append(odd, t)
 		}
 	}
 	return empty, odd
 }
 
 const (
-	fractionHow     = "the schema allows fractions"
+	allowsFractions = "the schema allows fractions"
 	allowsAnyString = "the schema allows any string"
 	invalidField    = ", but the field does not: "
 )
 
 // fractionTrials returns a distinct fraction for each input that allows one.
-func (l *linter) fractions() []trial {
+func (l *linter) fractionTrials() []trial {
 	var out []trial
 	for i, in := range l.space.schema.Inputs() {
 		if in.Unaddressable || in.Enum != nil || in.Type != inputs.TypeNumber || len(out) >= maxSlots {
 			continue
 		}
 		for _, bound := range []json.Number{in.Minimum, in.ExclusiveMinimum, in.Maximum, "1"} {
-			least, err := bound.Float64()
+			smallest, err := bound.Float64()
 			if err != nil {
 				continue
 			}
@@ -124,8 +124,8 @@ func (l *linter) fractions() []trial {
 			if bound == in.Maximum {
 				by = -by
 			}
-			if one := (trial{path: in.Path, value: least + by}); l.space.made.accepts(in, one.value) {
-				out = append(out, one)
+			if t := (trial{path: in.Path, value: smallest + by}); l.space.sampler.accepts(in, t.value) {
+				out = append(out, t)
 				break
 			}
 		}
@@ -134,38 +134,38 @@ func (l *linter) fractions() []trial {
 }
 
 // rangeTrials returns distinct large and negative numbers for the integer inputs that allow them.
-func (l *linter) unbounded() (above, below []trial) {
+func (l *linter) rangeTrials() (above, below []trial) {
 	for i, in := range l.space.schema.Inputs() {
 		if in.Unaddressable || in.Enum != nil || in.Type != inputs.TypeInteger || len(above)+len(below) >= maxSlots {
 			continue
 		}
 		step := int64(1)
-		if n, err := in.MultipleOf.Int64(); err == nil && n > 0 && n < apart {
+		if n, err := in.MultipleOf.Int64(); err == nil && n > 0 && n < trialSpacing {
 			step = n
 		}
-		n := int64(i%1000) * apart
-		if one := (trial{path: in.Path, value: (farAbove + n) / step * step}); l.space.made.accepts(in, one.value) {
-			above = append(above, one)
+		n := int64(i%1000) * trialSpacing
+		if t := (trial{path: in.Path, value: (hugeNumber + n) / step * step}); l.space.sampler.accepts(in, t.value) {
+			above = append(above, t)
 		}
-		if one := (trial{path: in.Path, value: (farBelow - n) / step * step}); l.space.made.accepts(in, one.value) {
-			below = append(below, one)
+		if t := (trial{path: in.Path, value: (negativeNumber - n) / step * step}); l.space.sampler.accepts(in, t.value) {
+			below = append(below, t)
 		}
 	}
 	return above, below
 }
 
 // withTrials returns a copy of the values with the trials applied.
-func trying(g given, trials ...trial) given {
-	out := g
-	out.spec = values.CloneTree(g.spec)
-	for _, one := range trials {
-		if one.input == "" {
-			values.Set(out.spec, strings.Split(one.path, "."), one.value)
+func withTrials(vals ValueSet, trials ...trial) ValueSet {
+	out := vals
+	out.spec = values.CloneTree(vals.spec)
+	for _, t := range trials {
+		if t.input == "" {
+			values.Set(out.spec, strings.Split(t.path, "."), t.value)
 			continue
 		}
-		keys := strings.Split(one.input, ".")
-		if whole, there := values.Get(out.spec, keys); there {
-			values.Set(out.spec, keys, swapped(whole, map[string]string{one.was: fmt.Sprint(one.value)}))
+		keys := strings.Split(t.input, ".")
+		if whole, found := values.Get(out.spec, keys); found {
+			values.Set(out.spec, keys, replaceStrings(whole, map[string]string{t.sample: fmt.Sprint(t.value)}))
 		}
 	}
 	return out
@@ -174,81 +174,81 @@ func trying(g given, trials ...trial) given {
 // trialProbe applies trials to a value set that renders.
 type trialProbe struct {
 	*linter
-	given    given
+	values   ValueSet
 	platform map[string]any
 	base     manifest.Set
 	before   map[string]bool
 }
 
 // run applies all trials at once, then one at a time if rendering fails.
-func (p *trialProbe) try(ctx context.Context, rule, how string, trials []trial) error {
-	if len(trials) == 0 || p.spare() < 1 {
+func (p *trialProbe) run(ctx context.Context, rule, cause string, trials []trial) error {
+	if len(trials) == 0 || p.remaining() < 1 {
 		return nil
 	}
-	problems, err := p.together(ctx, rule, how, trials)
-	if err != nil || len(problems) == 0 || p.refusesValues(problems) {
+	problems, err := p.renderTrials(ctx, rule, cause, trials)
+	if err != nil || len(problems) == 0 || p.isSchemaError(problems) {
 		return err
 	}
 	if len(trials) == 1 {
-		p.tell(rule, trials[0], how, problems[0])
+		p.addFailure(rule, trials[0], cause, problems[0])
 		return nil
 	}
-	for i, one := range trials {
-		if i >= maxSuspicions || p.spare() < 1 || p.over >= maxOverruns {
+	for i, t := range trials {
+		if i >= maxRetries || p.remaining() < 1 || p.overruns >= maxOverruns {
 			break
 		}
-		problems, err := p.together(ctx, rule, how, []trial{one})
+		problems, err := p.renderTrials(ctx, rule, cause, []trial{t})
 		switch {
 		case err != nil:
 			return err
-		case len(problems) > 0 && !p.refusesValues(problems):
-			p.tell(rule, one, how, problems[0])
+		case len(problems) > 0 && !p.isSchemaError(problems):
+			p.addFailure(rule, t, cause, problems[0])
 		}
 	}
 	return nil
 }
 
 // renderTrials reports the fields that the trials make invalid, and returns any render errors.
-func (p *trialProbe) together(ctx context.Context, rule, how string, trials []trial) ([]string, error) {
-	result, problems, err := p.linter.try(ctx, trying(p.given, trials...), p.platform, false)
+func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trials []trial) ([]string, error) {
+	result, problems, err := p.linter.renderProbe(ctx, withTrials(p.values, trials...), p.platform, false)
 	if err != nil || len(problems) > 0 {
 		return problems, err
 	}
-	p.misprints(result.Objects, trials, static)
+	p.checkFormatting(result.Objects, trials, always)
 	for _, f := range guard.Check(p.facts(result.Objects, false, p.platform)) {
-		if f.Level != guard.Refuse || p.before[refusalKey(f)] {
+		if f.Level != guard.Refuse || p.before[violationKey(f)] {
 			continue
 		}
 		in := result.Objects
-		if trials[0].was != "" {
+		if trials[0].sample != "" {
 			in = p.base
 		}
-		one, object, ok := blamed(in, f, trials)
-		if !ok || p.probed[rule+"\x00"+one.path] || one.value == "" && p.isUnquoted(object, f.Path) {
+		t, object, ok := blame(in, f, trials)
+		if !ok || p.probed[rule+"\x00"+t.path] || t.value == "" && p.isUnquoted(object, f.Path) {
 			continue
 		}
-		p.probed[rule+"\x00"+one.path] = true
-		found := Finding{Rule: rule, File: f.Source, Object: object, Path: f.Path, Message: one.path + ": " + how + invalidField + f.What}
+		p.probed[rule+"\x00"+t.path] = true
+		found := Finding{Rule: rule, File: f.Source, Object: object, Path: f.Path, Message: t.path + ": " + cause + invalidField + f.What}
 		switch {
-		case how == fractionHow:
+		case cause == allowsFractions:
 			found.Severity, found.Fix = Warning, "Declare the input as an integer, or pipe it through int."
 		case rule == "text-not-narrowed" && strings.HasSuffix(f.What, "a quantity"):
 			found.Fix = quantityFix
 		}
-		p.addLocated(found, static).values = &p.given
+		p.addLocated(found, always).values = &p.values
 	}
 	return nil, nil
 }
 
 // isUnquoted reports whether the field already has a text-unquoted finding, which explains why "" became null.
 func (l *linter) isUnquoted(object, path string) bool {
-	return slices.ContainsFunc(l.f.list, func(f *shown) bool {
-		return f.Rule == "text-unquoted" && f.Severity != Info && f.Object == clean(object) && f.Path == path
+	return slices.ContainsFunc(l.findings.list, func(f *entry) bool {
+		return f.Rule == "text-unquoted" && f.Severity != Info && f.Object == sanitize(object) && f.Path == path
 	})
 }
 
 // blame returns the trial whose value is in the violating field, and the object.
-func blamed(set manifest.Set, f guard.Finding, trials []trial) (trial, string, bool) {
+func blame(set manifest.Set, f guard.Finding, trials []trial) (trial, string, bool) {
 	for _, o := range set {
 		if id := o.ID(); id.Kind != f.Kind || o.Source != f.Source {
 			continue
@@ -257,9 +257,9 @@ func blamed(set manifest.Set, f guard.Finding, trials []trial) (trial, string, b
 			if leaf.path != f.Path {
 				continue
 			}
-			for _, one := range trials {
-				if text := cmp.Or(one.was, fmt.Sprint(one.value)); leaf.text == text || one.was != "" && strings.Contains(leaf.text, text) {
-					return one, o.ID().String(), true
+			for _, t := range trials {
+				if text := cmp.Or(t.sample, fmt.Sprint(t.value)); leaf.text == text || t.sample != "" && strings.Contains(leaf.text, text) {
+					return t, o.ID().String(), true
 				}
 			}
 		}
@@ -268,14 +268,14 @@ func blamed(set manifest.Set, f guard.Finding, trials []trial) (trial, string, b
 }
 
 // addFailure reports a trial that fails to render, once per input.
-func (p *trialProbe) tell(rule string, t trial, how, problem string) {
+func (p *trialProbe) addFailure(rule string, t trial, cause, problem string) {
 	if !p.probed[rule+"\x00"+t.path] {
 		p.probed[rule+"\x00"+t.path] = true
-		p.tellRefused(rule, t.path, how, problem, trying(p.given, t))
+		p.addProbeFailure(rule, t.path, cause, problem, withTrials(p.values, t))
 	}
 }
 
-func refusalKey(f guard.Finding) string {
+func violationKey(f guard.Finding) string {
 	return f.Rule + "\x00" + f.Kind + "\x00" + f.Source + "\x00" + f.Path
 }
 
@@ -287,33 +287,33 @@ var (
 )
 
 // checkFormatting reports values that were rendered in Go's default format.
-func (l *linter) misprints(set manifest.Set, numbers []trial, number int) {
+func (l *linter) checkFormatting(set manifest.Set, numbers []trial, index int) {
 	for _, o := range set {
 		for _, leaf := range leaves(o) {
 			what := ""
 			switch {
 			case leaf.key:
-			case verbError().MatchString(leaf.text) && !l.knows(leaf.text):
+			case verbError().MatchString(leaf.text) && !l.chartContains(leaf.text):
 				what = "a printf verb does not match its argument"
 			case goMap().MatchString(leaf.text):
 				what = "a map is rendered in Go syntax"
 			default:
-				i := slices.IndexFunc(numbers, func(one trial) bool { return exponent(leaf, one.value) })
+				i := slices.IndexFunc(numbers, func(t trial) bool { return hasExponent(leaf, t.value) })
 				if i >= 0 {
 					what = numbers[i].path + " is rendered in scientific notation"
 				}
 			}
 			if what != "" {
-				l.finding("value-misprinted", o, leaf.path, what, number)
+				l.addField("value-misprinted", o, leaf.path, what, index)
 			}
 		}
 	}
 }
 
 // hasExponent reports whether the field contains the integer v in scientific notation.
-func exponent(f leaf, v any) bool {
+func hasExponent(f leaf, v any) bool {
 	n, ok := v.(int64)
-	if !ok || n < longest && n > -longest {
+	if !ok || n < exponentThreshold && n > -exponentThreshold {
 		return false
 	}
 	text := strconv.FormatFloat(float64(n), 'g', -1, 64)
@@ -321,14 +321,14 @@ func exponent(f leaf, v any) bool {
 }
 
 // largeIntegers returns the inputs that would print with an exponent as floats.
-func (l *linter) wholeNumbers(g given) []trial {
+func (l *linter) largeIntegers(vals ValueSet) []trial {
 	var out []trial
 	for _, in := range l.space.schema.Inputs() {
 		if in.Unaddressable || in.Type != inputs.TypeInteger && in.Type != inputs.TypeNumber {
 			continue
 		}
-		v, there := l.space.effective(g, strings.Split(in.Path, "."))
-		if n, ok := v.(int64); ok && there && (n >= longest || n <= -longest) {
+		v, found := l.space.effective(vals, strings.Split(in.Path, "."))
+		if n, ok := v.(int64); ok && found && (n >= exponentThreshold || n <= -exponentThreshold) {
 			out = append(out, trial{path: in.Path, value: n})
 		}
 	}

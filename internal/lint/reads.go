@@ -10,55 +10,55 @@ import (
 )
 
 // contextPath is a path from a template's root context, such as Values.image.tag. An empty path is the root.
-type place struct {
+type contextPath struct {
 	values []string // the subchart's prefix in the root chart's values
 	path   []string
 }
 
-func (p place) same(other place) bool {
+func (p contextPath) same(other contextPath) bool {
 	return slices.Equal(p.path, other.path) && slices.Equal(p.values, other.values)
 }
 
 // symbol is the set of things that a template expression may evaluate to.
-type thing struct {
-	places []place
-	fields map[string]thing // entries of a dict built by the template
-	text   *string          // a constant
-	made   bool             // may also be a value defined by the template
-	maybe  bool             // the template has a fallback
+type symbol struct {
+	paths    []contextPath
+	fields   map[string]symbol // entries of a dict built by the template
+	text     *string           // a constant
+	local    bool              // may also be a value defined by the template
+	optional bool              // the template has a fallback
 }
 
-func (t thing) field(name string) thing {
-	out := thing{maybe: t.maybe}
-	for _, p := range t.places {
+func (t symbol) field(name string) symbol {
+	out := symbol{optional: t.optional}
+	for _, p := range t.paths {
 		if name == "AsMap" && len(p.path) == 1 && p.path[0] == "Values" { // a method that returns the same values
-			out.places = append(out.places, p)
+			out.paths = append(out.paths, p)
 			continue
 		}
 		if len(p.path) < maxReadDepth {
-			out.places = append(out.places, place{p.values, append(p.path[:len(p.path):len(p.path)], name)})
+			out.paths = append(out.paths, contextPath{p.values, append(p.path[:len(p.path):len(p.path)], name)})
 		}
 	}
 	if sub, ok := t.fields[name]; ok {
 		out = union(out, sub)
-		out.made = true
+		out.local = true
 	}
 	return out
 }
 
-func union(all ...thing) thing {
-	var out thing
+func union(all ...symbol) symbol {
+	var out symbol
 	for _, t := range all {
-		out.made = out.made || t.made || t.text != nil
-		out.maybe = out.maybe || t.maybe
-		for _, p := range t.places {
-			if !slices.ContainsFunc(out.places, p.same) {
-				out.places = append(out.places, p)
+		out.local = out.local || t.local || t.text != nil
+		out.optional = out.optional || t.optional
+		for _, p := range t.paths {
+			if !slices.ContainsFunc(out.paths, p.same) {
+				out.paths = append(out.paths, p)
 			}
 		}
 		for name, sub := range t.fields {
 			if out.fields == nil {
-				out.fields = map[string]thing{}
+				out.fields = map[string]symbol{}
 			}
 			out.fields[name] = union(out.fields[name], sub)
 		}
@@ -67,8 +67,8 @@ func union(all ...thing) thing {
 }
 
 // size counts the symbol's paths, including those of its fields.
-func (t thing) size() int {
-	n := 1 + len(t.places)
+func (t symbol) size() int {
+	n := 1 + len(t.paths)
 	for _, sub := range t.fields {
 		n += sub.size()
 	}
@@ -76,9 +76,9 @@ func (t thing) size() int {
 }
 
 // id identifies a symbol, so that a template is not walked twice with the same argument.
-func (t thing) id() string {
+func (t symbol) id() string {
 	var b strings.Builder
-	for _, p := range t.places {
+	for _, p := range t.paths {
 		b.WriteString(strings.Join(p.values, ".") + "|" + strings.Join(p.path, ".") + ";")
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.fields)) {
@@ -88,30 +88,30 @@ func (t thing) id() string {
 }
 
 const (
-	maxReadDepth = 40
-	maxCalls     = 20_000
-	maxSteps     = 2_000_000 // nodes visited in total
-	maxThing     = 400       // paths per symbol
+	maxReadDepth  = 40
+	maxCalls      = 20_000
+	maxSteps      = 2_000_000 // nodes visited in total
+	maxSymbolSize = 400       // paths per symbol
 )
 
 // read is one use of a value by a template.
 type read struct {
-	path   []string // in the root chart's values
-	whole  bool     // includes everything below path
-	file   string
-	at     position
-	inner  bool       // read by a subchart
-	tested bool       // guarded by a condition or a default
-	or     [][]string // other paths that the expression may refer to
-	made   bool       // the template may supply the value itself
+	path         []string // in the root chart's values
+	whole        bool     // includes everything below path
+	file         string
+	at           position
+	bySubchart   bool       // read by a subchart
+	tested       bool       // guarded by a condition or a default
+	alternatives [][]string // other paths that the expression may refer to
+	local        bool       // the template may supply the value itself
 }
 
 // usage records which values a chart's templates read.
-type reads struct {
-	list   []read
-	all    bool // some template may read any value
-	parsed []parsed
-	set    [][]string // paths that templates write to
+type Usage struct {
+	list    []read
+	all     bool // some template may read any value
+	parsed  []parsedValue
+	written [][]string // paths that templates write to
 
 	seen    map[string]bool
 	defines map[string][]define
@@ -129,11 +129,11 @@ type define struct {
 
 // analyze evaluates templates symbolically. If an expression cannot be followed, every value counts as read, which
 // avoids false findings.
-func readsOf(sources []render.Source) *reads {
-	r := &reads{seen: map[string]bool{}, defines: map[string][]define{}, called: map[string]bool{}, visited: map[string]bool{}}
+func analyze(sources []render.Source) *Usage {
+	r := &Usage{seen: map[string]bool{}, defines: map[string][]define{}, called: map[string]bool{}, visited: map[string]bool{}}
 	var bodies []define
 	for _, s := range sources {
-		trees := parseText(s.Text)
+		trees := parseTemplate(s.Text)
 		if trees == nil {
 			r.all = true
 			continue
@@ -148,9 +148,9 @@ func readsOf(sources []render.Source) *reads {
 		}
 	}
 	for _, b := range bodies {
-		w := &walker{reads: r, src: b.src, text: b.src.Text}
-		root := thing{places: []place{{values: b.src.Values}}}
-		w.list(b.tree.Root, root, map[string]thing{"$": root})
+		w := &walker{Usage: r, src: b.src, text: b.src.Text}
+		root := symbol{paths: []contextPath{{values: b.src.Values}}}
+		w.list(b.tree.Root, root, map[string]symbol{"$": root})
 	}
 	return r
 }
@@ -162,7 +162,7 @@ const mainTree = "zae:main"
 const maxActions = 20_000
 
 // parseTemplate returns the trees of a template and its defines, or nil if it is invalid or too large.
-func parseText(text string) map[string]*parse.Tree {
+func parseTemplate(text string) map[string]*parse.Tree {
 	if strings.Count(text, "{{") > maxActions {
 		return nil
 	}
@@ -179,7 +179,7 @@ func parseText(text string) map[string]*parse.Tree {
 }
 
 // reads reports whether any template reads the path, a part of it, or a whole parent.
-func (r *reads) reads(path []string) bool {
+func (r *Usage) reads(path []string) bool {
 	if r.all {
 		return true
 	}

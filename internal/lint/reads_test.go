@@ -17,7 +17,7 @@ func settings(lines ...string) string {
 	return "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Chart.Name }}-settings\ndata:\n  text: |-\n    x\n    " + strings.Join(lines, "\n    ") + "\n"
 }
 
-func TestWhatIsReadIsNoFinding(t *testing.T) {
+func TestCheck_ValueUsage(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	inner := func(files map[string]string) map[string]string {
@@ -102,9 +102,9 @@ func TestWhatIsReadIsNoFinding(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			report := check(t, pool, lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", c.files)}, lint.Options{MaxRenders: 1})
+			rep := check(t, pool, lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", c.files)}, lint.Options{MaxRenders: 1})
 			var got []string
-			for _, f := range report.Findings {
+			for _, f := range rep.Findings {
 				switch f.Rule {
 				case "input-unused", "undeclared-value", "default-differs", "no-schema":
 					got = append(got, f.Rule+" "+f.Path)
@@ -120,13 +120,13 @@ func TestWhatIsReadIsNoFinding(t *testing.T) {
 	}
 }
 
-func TestMadeUpNamesAreNotTold(t *testing.T) {
+func TestCheck_ElidesSamplesInNames(t *testing.T) {
 	t.Parallel()
-	report := check(t, newPool(t), lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", map[string]string{
+	rep := check(t, newPool(t), lint.Source{Label: "tiny", Archive: withFiles(t, "tiny", map[string]string{
 		"values.schema.json": `{"$schema": "http://json-schema.org/draft-07/schema#", "type": "object", "required": ["name"], "properties": {"name": {"type": "string", "minLength": 1}}}`,
 		"templates/x.yaml":   "apiVersion: v1\nkind: Secret\nmetadata:\n  name: x-{{ .Values.name }}\ntype: none\n",
 	})}, lint.Options{})
-	all := lines(report)
+	all := lines(rep)
 	if sentinels.MatchString(all) || !strings.Contains(all, "Secret/x-…: metadata.name") {
 		t.Error(all)
 	}

@@ -11,40 +11,40 @@ import (
 // check returns the broken references among objects. Findings quote a name only if isLiteral accepts it, because any
 // other name may come from a value.
 func checkRefs(set manifest.Set, platform map[string]any, primary string, isLiteral func(string) bool) []Finding {
-	r := newRendered(set, platform)
+	r := newObjectIndex(set, platform)
 	r.isLiteral = isLiteral
 	for _, w := range r.pods {
-		c := &referring{r, w}
-		c.keyReferences()
-		c.pullSecrets()
-		c.mounts()
-		c.variables()
-		c.probePorts()
-		c.claimReferences()
+		c := &podChecker{r, w}
+		c.checkKeys()
+		c.checkPullSecrets()
+		c.checkMounts()
+		c.checkVariables()
+		c.checkProbePorts()
+		c.checkPVCs()
 	}
 	for _, s := range r.services {
-		r.serviceTargets(s, primary)
+		r.checkService(s, primary)
 	}
-	r.sharedClaims()
+	r.checkSharedPVCs()
 	return r.findings
 }
 
 // podChecker checks the references of one workload.
-type referring struct {
-	*rendered
+type podChecker struct {
+	*objectIndex
 	workload
 }
 
-func (c *referring) tell(rule string, at spot, format string, args ...any) {
-	c.refers(rule, "", c.Object, at, format, args...)
+func (c *podChecker) add(rule string, at node, format string, args ...any) {
+	c.addFinding(rule, "", c.Object, at, format, args...)
 }
 
 // addWithSeverity overrides the rule's default severity.
-func (c *referring) severe(rule string, at spot, severity Severity, format string, args ...any) {
-	c.refers(rule, severity, c.Object, at, format, args...)
+func (c *podChecker) addWithSeverity(rule string, at node, severity Severity, format string, args ...any) {
+	c.addFinding(rule, severity, c.Object, at, format, args...)
 }
 
-func (r *rendered) refers(rule string, severity Severity, o manifest.Object, at spot, format string, args ...any) {
+func (r *objectIndex) addFinding(rule string, severity Severity, o manifest.Object, at node, format string, args ...any) {
 	rl, _ := RuleByID(rule)
 	r.findings = append(r.findings, Finding{
 		Rule: rule, Severity: cmp.Or(severity, rl.Severity), File: o.Source,
@@ -53,21 +53,21 @@ func (r *rendered) refers(rule string, severity Severity, o manifest.Object, at 
 }
 
 // printable returns name if it is safe to print, and the fallback otherwise.
-func (r *rendered) written(name, otherwise string) string {
+func (r *objectIndex) printable(name, fallback string) string {
 	if name == "" || !r.isLiteral(name) {
-		return otherwise
+		return fallback
 	}
 	return name
 }
 
 // elideSentinels hides sample values, which mean nothing to the user.
-func unmade(text string) string { return madeUp().ReplaceAllString(text, "…") }
+func elideSentinels(text string) string { return sentinelPattern().ReplaceAllString(text, "…") }
 
 // sentinelPattern matches a sentinel in any letter case.
-var madeUp = lazy.Regexp(`(?i)zs[0-9a-f]{8,16}(?:qx)?`)
+var sentinelPattern = lazy.Regexp(`(?i)zs[0-9a-f]{8,16}(?:qx)?`)
 
 // checkKeys reports Secret and ConfigMap keys that are referenced but do not exist.
-func (c *referring) keyReferences() {
+func (c *podChecker) checkKeys() {
 	for _, container := range c.containers() {
 		for _, e := range container.at("env").items() {
 			c.keyReference("Secret", e.at("valueFrom", "secretKeyRef"))
@@ -84,41 +84,41 @@ func (c *referring) keyReferences() {
 	}
 }
 
-func (c *referring) keyReference(kind string, ref spot) {
+func (c *podChecker) keyReference(kind string, ref node) {
 	if ref.raw != nil && ref.at("optional").raw != true {
-		c.key(kind, ref.at("name").text(), ref.at("key"))
+		c.checkKey(kind, ref.at("name").text(), ref.at("key"))
 	}
 }
 
-func (c *referring) itemKeys(kind string, source spot, name string) {
+func (c *podChecker) itemKeys(kind string, source node, name string) {
 	if source.at("optional").raw == true {
 		return
 	}
 	for _, item := range source.at("items").items() {
-		c.key(kind, source.at(name).text(), item.at("key"))
+		c.checkKey(kind, source.at(name).text(), item.at("key"))
 	}
 }
 
 // checkKey skips objects that the chart does not render; the guardrails cover those.
-func (c *referring) key(kind, name string, key spot) {
+func (c *podChecker) checkKey(kind, name string, key node) {
 	keys, known := c.keys[kind+"/"+name]
 	if !known || keys[key.text()] || key.text() == "" {
 		return
 	}
 	owner := kind + "/" + name
-	if c.handed[kind+"/"+name] {
+	if c.fromPlatform[kind+"/"+name] {
 		owner = "the platform's events TLS Secret"
 	}
-	c.tell("missing-key", key, "%s has no key %s", owner, c.written(key.text(), "with this name"))
+	c.add("missing-key", key, "%s has no key %s", owner, c.printable(key.text(), "with this name"))
 }
 
 // checkPullSecrets reports image pull Secrets of the wrong type.
-func (c *referring) pullSecrets() {
+func (c *podChecker) checkPullSecrets() {
 	for _, e := range c.pod.at("imagePullSecrets").items() {
 		name := e.at("name")
 		secret, own := c.secrets[name.text()]
 		if own && secret.at("type").text() != "kubernetes.io/dockerconfigjson" {
-			c.tell("pull-secret-type", name, "Secret/%s is ignored because its type is not kubernetes.io/dockerconfigjson", name.text())
+			c.add("pull-secret-type", name, "Secret/%s is ignored because its type is not kubernetes.io/dockerconfigjson", name.text())
 		}
 	}
 }

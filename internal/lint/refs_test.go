@@ -10,7 +10,7 @@ import (
 )
 
 // findingsIn returns the severity, rule and path of each broken reference in a manifest.
-func referencesIn(t *testing.T, text string) []string {
+func findingsIn(t *testing.T, text string) []string {
 	t.Helper()
 	docs, err := manifest.Decode([]byte(text))
 	if err != nil {
@@ -60,7 +60,7 @@ func serviceDoc(name, spec string) string {
 	return "apiVersion: v1\nkind: Service\nmetadata: {name: " + name + "}\nspec: {" + spec + "}\n---\n"
 }
 
-func TestReferencesBetweenObjects(t *testing.T) {
+func TestCheck(t *testing.T) {
 	t.Parallel()
 	const pod = "spec.template.spec"
 	mounted := "volumeMounts: [{name: v, mountPath: /v}]"
@@ -118,7 +118,7 @@ func TestReferencesBetweenObjects(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if got := strings.Join(referencesIn(t, c.text), "\n"); got != c.want {
+			if got := strings.Join(findingsIn(t, c.text), "\n"); got != c.want {
 				t.Errorf("got  %s\nwant %s", got, c.want)
 			}
 		})

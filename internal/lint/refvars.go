@@ -7,10 +7,10 @@ import (
 )
 
 // checkVariables reports $(NAME) references that Kubernetes cannot expand.
-func (c *referring) variables() {
+func (c *podChecker) checkVariables() {
 	for _, container := range c.containers() {
 		env := container.at("env").items()
-		all, known := c.fromWhole(container)
+		all, known := c.envFromNames(container)
 		if !known {
 			continue
 		}
@@ -20,8 +20,8 @@ func (c *referring) variables() {
 		}
 		for _, e := range env {
 			for _, name := range variablesIn(e.at("value").text()) {
-				if !before[name] && (all[name] || !c.byService(name)) {
-					c.tell("missing-variable", e.at("value"), "refers to %s, which is not defined earlier and will not be expanded", c.written(name, "a variable"))
+				if !before[name] && (all[name] || !c.isServiceLink(name)) {
+					c.add("missing-variable", e.at("value"), "refers to %s, which is not defined earlier and will not be expanded", c.printable(name, "a variable"))
 				}
 			}
 			before[e.at("name").text()] = true
@@ -29,15 +29,15 @@ func (c *referring) variables() {
 		for _, part := range slices.Concat(container.at("command").items(), container.at("args").items()) {
 			for _, name := range variablesIn(part.text()) {
 				// In a shell script, $(...) is command substitution.
-				if !all[name] && !c.byService(name) && !strings.ContainsAny(part.text(), " \n\t;") {
-					c.tell("missing-variable", part, "refers to %s, which is not defined and will not be expanded", c.written(name, "a variable"))
+				if !all[name] && !c.isServiceLink(name) && !strings.ContainsAny(part.text(), " \n\t;") {
+					c.add("missing-variable", part, "refers to %s, which is not defined and will not be expanded", c.printable(name, "a variable"))
 				}
 			}
 		}
 		for _, m := range container.at("volumeMounts").items() {
 			for _, name := range variablesIn(m.at("subPathExpr").text()) {
 				if !all[name] {
-					c.severe("missing-variable", m.at("subPathExpr"), Error, "refers to %s, which is not defined, so the container cannot start", c.written(name, "a variable"))
+					c.addWithSeverity("missing-variable", m.at("subPathExpr"), Error, "refers to %s, which is not defined, so the container cannot start", c.printable(name, "a variable"))
 				}
 			}
 		}
@@ -45,10 +45,10 @@ func (c *referring) variables() {
 }
 
 // envFromNames returns the variables set by envFrom. known is false if a source is not part of the chart.
-func (c *referring) fromWhole(container spot) (names map[string]bool, known bool) {
+func (c *podChecker) envFromNames(container node) (names map[string]bool, known bool) {
 	names = map[string]bool{}
 	for _, from := range container.at("envFrom").items() {
-		for kind, ref := range map[string]spot{"Secret": from.at("secretRef"), "ConfigMap": from.at("configMapRef")} {
+		for kind, ref := range map[string]node{"Secret": from.at("secretRef"), "ConfigMap": from.at("configMapRef")} {
 			if ref.raw == nil {
 				continue
 			}
@@ -90,7 +90,7 @@ func variablesIn(text string) []string {
 }
 
 // isServiceLink reports whether the kubelet may set the variable for a Service.
-func (c *referring) byService(name string) bool {
+func (c *podChecker) isServiceLink(name string) bool {
 	if c.pod.at("enableServiceLinks").raw == false {
 		return strings.HasPrefix(name, "KUBERNETES_")
 	}

@@ -11,35 +11,35 @@ import (
 )
 
 // checkMounts reports missing volumes, missing subPath files and unused volumes.
-func (c *referring) mounts() {
-	volumes, mounted := map[string]spot{}, map[string]bool{}
+func (c *podChecker) checkMounts() {
+	volumes, mounted := map[string]node{}, map[string]bool{}
 	for _, v := range c.pod.at("volumes").items() {
 		volumes[v.at("name").text()] = v
 	}
 	for _, container := range c.containers() {
 		for _, m := range slices.Concat(container.at("volumeMounts").items(), container.at("volumeDevices").items()) {
 			name := m.at("name")
-			volume, there := volumes[name.text()]
+			volume, found := volumes[name.text()]
 			mounted[name.text()] = true
 			if name.text() == "" {
 				continue
 			}
-			if !there {
-				c.tell("missing-volume", name, "the pod has no volume %s", c.written(name.text(), "with this name"))
+			if !found {
+				c.add("missing-volume", name, "the pod has no volume %s", c.printable(name.text(), "with this name"))
 				continue
 			}
-			c.subPath(volume, m.at("subPath"))
+			c.checkSubPath(volume, m.at("subPath"))
 		}
 	}
 	for _, v := range c.pod.at("volumes").items() {
 		if name := v.at("name"); name.text() != "" && !mounted[name.text()] {
-			c.tell("volume-unused", name, "no container mounts the volume %s", c.written(name.text(), "named here"))
+			c.add("volume-unused", name, "no container mounts the volume %s", c.printable(name.text(), "named here"))
 		}
 	}
 }
 
 // checkSubPath reports a subPath that the volume does not contain. The kubelet would mount an empty directory.
-func (c *referring) subPath(volume, sub spot) {
+func (c *podChecker) checkSubPath(volume, sub node) {
 	if sub.text() == "" {
 		return
 	}
@@ -51,15 +51,15 @@ func (c *referring) subPath(volume, sub spot) {
 	}) {
 		return
 	}
-	c.tell("missing-key", sub, "the volume %s has no file %s", c.written(volume.at("name").text(), "named here"), c.written(sub.text(), "with this name"))
+	c.add("missing-key", sub, "the volume %s has no file %s", c.printable(volume.at("name").text(), "named here"), c.printable(sub.text(), "with this name"))
 }
 
 // filesOf lists a volume's files. known is false if the chart does not determine them.
-func (c *referring) filesOf(volume spot) (files []string, known bool) {
-	add := func(kind string, source spot, name string) bool {
+func (c *podChecker) filesOf(volume node) (files []string, known bool) {
+	add := func(kind string, source node, name string) bool {
 		keys, rendered := c.keys[kind+"/"+source.at(name).text()]
 		switch items := source.at("items"); {
-		case !items.blank():
+		case !items.empty():
 			files = append(files, paths(items)...)
 		case !rendered:
 			return false
@@ -69,7 +69,7 @@ func (c *referring) filesOf(volume spot) (files []string, known bool) {
 		return true
 	}
 	known = true
-	source := func(s spot, secretName string) {
+	source := func(s node, secretName string) {
 		switch {
 		case s.at("secret").raw != nil:
 			known = add("Secret", s.at("secret"), secretName) && known
@@ -93,7 +93,7 @@ func (c *referring) filesOf(volume spot) (files []string, known bool) {
 	return files, known
 }
 
-func paths(items spot) []string {
+func paths(items node) []string {
 	var out []string
 	for _, item := range items.items() {
 		out = append(out, item.at("path").text())
@@ -109,7 +109,7 @@ const (
 )
 
 // access returns how widely a PVC can be shared. PVCs outside the chart are assumed to be unrestricted.
-func (r *rendered) access(name string) int {
+func (r *objectIndex) access(name string) int {
 	claim := r.claims[name]
 	modes := map[string]bool{}
 	for _, mode := range claim.at("spec", "accessModes").items() {
@@ -127,8 +127,8 @@ func (r *rendered) access(name string) int {
 }
 
 // claimNames returns the pod's claimName fields.
-func (w workload) claimed() []spot {
-	var out []spot
+func (w workload) claimNames() []node {
+	var out []node
 	for _, v := range w.pod.at("volumes").items() {
 		if claim := v.at("persistentVolumeClaim", "claimName"); claim.text() != "" {
 			out = append(out, claim)
@@ -138,27 +138,27 @@ func (w workload) claimed() []spot {
 }
 
 // replicas returns the field that sets the number of concurrent pods.
-func (w workload) copies() spot {
+func (w workload) replicas() node {
 	if w.ID().Kind == "Job" {
-		return spotOf(w.Object).at("spec", "parallelism")
+		return rootOf(w.Object).at("spec", "parallelism")
 	}
-	return spotOf(w.Object).at("spec", "replicas")
+	return rootOf(w.Object).at("spec", "replicas")
 }
 
 // checkPVCs reports PVCs that the pods of one workload cannot all mount.
-func (c *referring) claimReferences() {
-	for _, claim := range c.claimed() {
+func (c *podChecker) checkPVCs() {
+	for _, claim := range c.claimNames() {
 		access := c.access(claim.text())
-		copies := c.copies()
+		copies := c.replicas()
 		if access == manyNodes || copies.number(1) == 0 {
 			continue
 		}
-		named := c.written(claim.text(), "named here")
+		named := c.printable(claim.text(), "named here")
 		switch {
 		case copies.number(1) > 1 && access == onePod:
-			c.severe("claim-shared", copies, Error, "multiple pods mount the ReadWriteOncePod PVC %s", named)
-		case copies.number(1) > 1 && !c.together():
-			c.tell("claim-shared", copies, "multiple pods mount the ReadWriteOnce PVC %s", named)
+			c.addWithSeverity("claim-shared", copies, Error, "multiple pods mount the ReadWriteOncePod PVC %s", named)
+		case copies.number(1) > 1 && !c.hasPodAffinity():
+			c.add("claim-shared", copies, "multiple pods mount the ReadWriteOnce PVC %s", named)
 		}
 		if !c.surges() {
 			continue
@@ -167,25 +167,25 @@ func (c *referring) claimReferences() {
 		if access == onePod {
 			severity = Error
 		}
-		c.severe("claim-rollout", c.strategy(), severity, "a rolling update can deadlock: the old pod holds the PVC %s until the new pod is ready", named)
+		c.addWithSeverity("claim-rollout", c.strategy(), severity, "a rolling update can deadlock: the old pod holds the PVC %s until the new pod is ready", named)
 	}
 }
 
-func (c *referring) strategy() spot { return spotOf(c.Object).at("spec", "strategy") }
+func (c *podChecker) strategy() node { return rootOf(c.Object).at("spec", "strategy") }
 
 // surges reports whether a rollout keeps every old pod until a new one is ready.
-func (c *referring) surges() bool {
+func (c *podChecker) surges() bool {
 	if t := c.strategy().at("type").text(); c.ID().Kind != "Deployment" || t != "" && t != "RollingUpdate" {
 		return false
 	}
-	replicas := int(c.copies().number(1))
+	replicas := int(c.replicas().number(1))
 	rolling := c.strategy().at("rollingUpdate")
-	surge, unavailable := share(rolling.at("maxSurge"), replicas, true), share(rolling.at("maxUnavailable"), replicas, false)
+	surge, unavailable := scaled(rolling.at("maxSurge"), replicas, true), scaled(rolling.at("maxUnavailable"), replicas, false)
 	return surge > 0 && unavailable == 0
 }
 
 // scaled resolves maxSurge or maxUnavailable to a number of pods.
-func share(s spot, replicas int, up bool) int {
+func scaled(s node, replicas int, up bool) int {
 	v := intstr.FromString("25%")
 	switch raw := s.raw.(type) {
 	case int64:
@@ -201,31 +201,31 @@ func share(s spot, replicas int, up bool) int {
 }
 
 // hasPodAffinity reports whether the pods have a required pod affinity.
-func (w workload) together() bool {
-	return !w.pod.at("affinity", "podAffinity", "requiredDuringSchedulingIgnoredDuringExecution").blank()
+func (w workload) hasPodAffinity() bool {
+	return !w.pod.at("affinity", "podAffinity", "requiredDuringSchedulingIgnoredDuringExecution").empty()
 }
 
 // checkSharedPVCs reports exclusive PVCs that several workloads mount.
-func (r *rendered) sharedClaims() {
+func (r *objectIndex) checkSharedPVCs() {
 	first := map[string]workload{}
 	for _, w := range r.pods {
-		if w.copies().number(1) == 0 {
+		if w.replicas().number(1) == 0 {
 			continue
 		}
-		for _, claim := range w.claimed() {
+		for _, claim := range w.claimNames() {
 			access := r.access(claim.text())
 			other, taken := first[claim.text()]
 			if !taken {
 				first[claim.text()] = w
 				continue
 			}
-			c := &referring{r, w}
+			c := &podChecker{r, w}
 			switch {
 			case other.ID() == w.ID() || access == manyNodes:
 			case access == onePod:
-				c.severe("claim-shared", claim, Error, "%s also mounts this ReadWriteOncePod PVC", other.ID())
-			case !w.together() && !other.together():
-				c.tell("claim-shared", claim, "%s also mounts this ReadWriteOnce PVC", other.ID())
+				c.addWithSeverity("claim-shared", claim, Error, "%s also mounts this ReadWriteOncePod PVC", other.ID())
+			case !w.hasPodAffinity() && !other.hasPodAffinity():
+				c.add("claim-shared", claim, "%s also mounts this ReadWriteOnce PVC", other.ID())
 			}
 		}
 	}

@@ -8,14 +8,14 @@ import (
 )
 
 // objectIndex holds the objects of one render and the findings about them.
-type rendered struct {
+type objectIndex struct {
 	// keys holds the keys of Secrets and ConfigMaps by Kind/name, including the platform's.
-	keys     map[string]map[string]bool
-	secrets  map[string]spot
-	claims   map[string]spot
-	services []manifest.Object
-	pods     []workload
-	handed   map[string]bool // Secrets provided by the platform
+	keys         map[string]map[string]bool
+	secrets      map[string]node
+	claims       map[string]node
+	services     []manifest.Object
+	pods         []workload
+	fromPlatform map[string]bool // Secrets provided by the platform
 
 	isLiteral func(string) bool
 	findings  []Finding
@@ -24,21 +24,21 @@ type rendered struct {
 // workload is a Deployment or Job.
 type workload struct {
 	manifest.Object
-	pod    spot
+	pod    node
 	labels map[string]any
 }
 
-func newRendered(set manifest.Set, platform map[string]any) *rendered {
-	r := &rendered{keys: map[string]map[string]bool{}, secrets: map[string]spot{}, claims: map[string]spot{}, handed: map[string]bool{}}
-	if name := (spot{raw: platform}).at("events", "tlsSecret").text(); name != "" {
+func newObjectIndex(set manifest.Set, platform map[string]any) *objectIndex {
+	r := &objectIndex{keys: map[string]map[string]bool{}, secrets: map[string]node{}, claims: map[string]node{}, fromPlatform: map[string]bool{}}
+	if name := (node{raw: platform}).at("events", "tlsSecret").text(); name != "" {
 		keys := map[string]bool{"user.crt": true, "user.key": true, "ca.crt": true} // fixed by the addon contract
-		r.keys["Secret/"+name], r.handed["Secret/"+name] = keys, true
+		r.keys["Secret/"+name], r.fromPlatform["Secret/"+name] = keys, true
 	}
 	for _, o := range set {
-		id, root := o.ID(), spotOf(o)
+		id, root := o.ID(), rootOf(o)
 		switch id.APIVersion + " " + id.Kind {
 		case "v1 Secret":
-			r.keys[id.String()], r.handed[id.String()] = keysOf(root, "data", "stringData"), false
+			r.keys[id.String()], r.fromPlatform[id.String()] = keysOf(root, "data", "stringData"), false
 			r.secrets[id.Name] = root
 		case "v1 ConfigMap":
 			r.keys[id.String()] = keysOf(root, "data", "binaryData")
@@ -54,7 +54,7 @@ func newRendered(set manifest.Set, platform map[string]any) *rendered {
 }
 
 // podLabels returns a workload's pod labels, including the one that the operator adds.
-func podLabels(root spot, id manifest.ID) map[string]any {
+func podLabels(root node, id manifest.ID) map[string]any {
 	out := map[string]any{}
 	maps.Copy(out, root.at("spec", "template", "metadata", "labels").fields())
 	if id.Kind == "Deployment" {
@@ -63,7 +63,7 @@ func podLabels(root spot, id manifest.ID) map[string]any {
 	return out
 }
 
-func keysOf(root spot, parts ...string) map[string]bool {
+func keysOf(root node, parts ...string) map[string]bool {
 	out := map[string]bool{}
 	for _, part := range parts {
 		for key, v := range root.at(part).fields() {
@@ -76,7 +76,7 @@ func keysOf(root spot, parts ...string) map[string]bool {
 }
 
 // selected returns the workloads that match a selector. An empty selector matches none.
-func (r *rendered) selected(selector map[string]any) []workload {
+func (r *objectIndex) selected(selector map[string]any) []workload {
 	var out []workload
 	for _, w := range r.pods {
 		fits := len(selector) > 0
@@ -91,13 +91,13 @@ func (r *rendered) selected(selector map[string]any) []workload {
 }
 
 // containers returns the init containers followed by the regular ones.
-func (w workload) containers() []spot {
+func (w workload) containers() []node {
 	return append(w.pod.at("initContainers").items(), w.pod.at("containers").items()...)
 }
 
 // serving returns the sidecar and regular containers, whose ports a Service can target.
-func (w workload) serving() []spot {
-	var out []spot
+func (w workload) serving() []node {
+	var out []node
 	for _, c := range w.pod.at("initContainers").items() {
 		if c.at("restartPolicy").text() == "Always" {
 			out = append(out, c)

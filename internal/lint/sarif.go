@@ -48,7 +48,7 @@ func WriteSARIF(w io.Writer, version string, reports []*Report) error {
 }
 
 func (r *Report) sarifResult(f Finding, ruleIndex int) object {
-	file, line, column, text := r.tracking(f)
+	file, line, column, text := r.repoLocation(f)
 	region := object{"startLine": max(line, 1)} // GitHub requires a line
 	if column > 0 {
 		region["startColumn"] = column
@@ -76,7 +76,7 @@ func sarifRule(r Rule) object {
 		"id":                   r.ID,
 		"shortDescription":     object{"text": r.Title},
 		"fullDescription":      object{"text": r.Why},
-		"help":                 object{"text": r.Why + " " + r.Fix, "markdown": cell(r.Why) + "\n\n" + cell(r.Fix)},
+		"help":                 object{"text": r.Why + " " + r.Fix, "markdown": escapeMarkdown(r.Why) + "\n\n" + escapeMarkdown(r.Fix)},
 		"defaultConfiguration": object{"level": sarifLevelOf(r.Severity)},
 		"properties":           object{"tags": []string{"helm", kind}},
 	}

@@ -18,39 +18,39 @@ import (
 // choice is one value of an input, or the values that satisfy one schema alternative.
 type choice struct {
 	label string // such as worker.mode=host; empty for the default
-	set   []assign
+	set   []assignment
 }
 
 // param is a dimension of the space: an input or a set of schema alternatives. Its first choice is the default.
 type param struct {
-	input   inputs.Input // zero for alternatives
-	choices []choice
-	alone   int // number of trailing choices that are not combined in pairs
+	input    inputs.Input // zero for alternatives
+	choices  []choice
+	unpaired int // number of trailing choices that are not combined in pairs
 }
 
 // scenario is one combination of inputs to render.
-type row struct {
-	picks    []int          // choice index per param
-	also     []choice       // applied after Picks
-	file     string         // a values file in ci/, if any
-	tree     map[string]any // the file's values
-	rendered bool           // rendered successfully
-	narrows  bool           // exists only to reproduce a finding
+type Scenario struct {
+	picks     []int          // choice index per param
+	extra     []choice       // applied after Picks
+	file      string         // a values file in ci/, if any
+	tree      map[string]any // the file's values
+	rendered  bool           // rendered successfully
+	auxiliary bool           // exists only to reproduce a finding
 }
 
-// space is the set of inputs that a chart accepts.
-type space struct {
-	schema    *inputs.Schema
-	defaults  map[string]any
-	subcharts []string
-	made      maker
-	params    []param
-	repairs   []assign        // overrides for invalid defaults
-	accepted  map[string]bool // validation results by picks
-	most      int             // size limit of accepted
-	dropped   int             // values omitted because of maxParams or maxChoices
-	tired     bool            // validation is too expensive and is left to the worker
-	stopped   func() bool
+// Space is the set of inputs that a chart accepts.
+type Space struct {
+	schema         *inputs.Schema
+	defaults       map[string]any
+	subcharts      []string
+	sampler        Sampler
+	params         []param
+	overrides      []assignment    // overrides for invalid defaults
+	accepted       map[string]bool // validation results by picks
+	maxValidations int             // size limit of accepted
+	dropped        int             // values omitted because of maxParams or maxChoices
+	exhausted      bool            // validation is too expensive and is left to the worker
+	stopped        func() bool
 }
 
 const (
@@ -62,13 +62,13 @@ const (
 
 // newSpace builds a chart's input space. defaults includes subchart defaults, parsers maps value paths to the template
 // function that parses them, and stopped, which may be nil, reports cancellation.
-func newSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, forms map[string]string, stopped func() bool) *space {
-	s := &space{stopped: stopped, schema: schema, defaults: defaults, subcharts: c.Subcharts, accepted: map[string]bool{}, most: maxTried}
-	s.made = maker{schema: schema, salt: "first", forms: forms}
-	if doc := newSchemaDoc(c.Schema); doc.root != nil {
-		s.made.doc = doc
+func newSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, parsers map[string]string, stopped func() bool) *Space {
+	s := &Space{stopped: stopped, schema: schema, defaults: defaults, subcharts: c.Subcharts, accepted: map[string]bool{}, maxValidations: maxTried}
+	s.sampler = Sampler{schema: schema, salt: "first", parsers: parsers}
+	if doc := parseSchema(c.Schema); doc.root != nil {
+		s.sampler.doc = doc
 	}
-	s.params = s.forks()
+	s.params = s.alternativeParams()
 	forks := len(s.params)
 	for _, in := range schema.Inputs() {
 		switch {
@@ -83,16 +83,16 @@ func newSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, fo
 		}
 	}
 	if c.Schema == nil {
-		s.switches(nil, s.defaults)
+		s.addSwitches(nil, s.defaults)
 	}
-	s.settle(forks)
+	s.chooseDefaultBranches(forks)
 	return s
 }
 
 // chooseDefaultBranches makes one alternative the default wherever the schema requires one.
-func (s *space) settle(forks int) {
-	first := row{picks: make([]int, len(s.params))}
-	problems := len(s.problems(s.give(first)))
+func (s *Space) chooseDefaultBranches(forks int) {
+	first := Scenario{picks: make([]int, len(s.params))}
+	problems := len(s.validate(s.values(first)))
 	for i := range forks {
 		if problems == 0 {
 			return
@@ -100,7 +100,7 @@ func (s *space) settle(forks int) {
 		p, best := &s.params[i], 0
 		for c := 1; c < len(p.choices); c++ {
 			p.choices[0].set = p.choices[c].set
-			if n := len(s.problems(s.give(first))); n < problems {
+			if n := len(s.validate(s.values(first))); n < problems {
 				best, problems = c, n
 			}
 		}
@@ -113,13 +113,13 @@ func (s *space) settle(forks int) {
 }
 
 // param lists the values to try for an input: enum members, booleans, numeric limits, each type, null, or a sample.
-func (s *space) param(in inputs.Input) param {
+func (s *Space) param(in inputs.Input) param {
 	p := param{input: in, choices: []choice{{}}}
 	path := strings.Split(in.Path, ".")
-	now, there := values.Get(s.defaults, path)
+	current, found := values.Get(s.defaults, path)
 	add := func(text string, v any) {
-		if !slices.ContainsFunc(p.choices[1:], func(c choice) bool { return sameValue(c.set[0].value, v) }) {
-			p.choices = append(p.choices, choice{text, []assign{{path, v}}})
+		if !slices.ContainsFunc(p.choices[1:], func(c choice) bool { return equal(c.set[0].value, v) }) {
+			p.choices = append(p.choices, choice{text, []assignment{{path, v}}})
 		}
 	}
 	var tried []any
@@ -129,59 +129,59 @@ func (s *space) param(in inputs.Input) param {
 	case in.Type == inputs.TypeBoolean:
 		tried = []any{false, true}
 	case in.Type == inputs.TypeInteger || in.Type == inputs.TypeNumber:
-		tried = s.bounds(in)
+		tried = s.limits(in)
 	case in.Type == inputs.TypeJSON:
 		shapes := map[string]bool{"null": true}
-		if in.Required && !there {
-			v, _ := s.made.value(in) // already in the baseline
+		if in.Required && !found {
+			v, _ := s.sampler.value(in) // already in the baseline
 			shapes[shape(v)] = true
 		}
-		for _, v := range s.made.described(in) {
-			if (!there || !sameValue(now, v)) && !shapes[shape(v)] && s.made.accepts(in, v) {
+		for _, v := range s.sampler.shapes(in) {
+			if (!found || !equal(current, v)) && !shapes[shape(v)] && s.sampler.accepts(in, v) {
 				shapes[shape(v)] = true
-				add(in.Path+shapeText(v), v)
+				add(in.Path+shapeLabel(v), v)
 			}
 		}
-	case !in.Required || there:
-		if v, ok := s.made.value(in); ok {
+	case !in.Required || found:
+		if v, ok := s.sampler.value(in); ok {
 			add(in.Path+" set", v)
 		}
 	}
 	if in.Enum == nil {
-		tried = append(tried, s.made.listed(path)...)
+		tried = append(tried, s.sampler.enumerated(path)...)
 	}
 	if len(tried) > maxChoices {
 		s.dropped += len(tried) - maxChoices
 		tried = tried[:maxChoices]
 	}
 	for _, v := range tried {
-		if (!there || !sameValue(now, v)) && s.made.accepts(in, v) {
-			add(in.Path+"="+label(v), v)
+		if (!found || !equal(current, v)) && s.sampler.accepts(in, v) {
+			add(in.Path+"="+Label(v), v)
 		}
 	}
-	if s.made.takesNull(in) {
+	if s.sampler.nullable(in) {
 		add(in.Path+"=null", nil)
 	}
 	if in.Type == inputs.TypeJSON {
 		n := len(p.choices)
-		for _, c := range s.made.variants(in) {
-			if !there || !sameValue(now, c.set[0].value) {
+		for _, c := range s.sampler.variants(in) {
+			if !found || !equal(current, c.set[0].value) {
 				add(c.label, c.set[0].value)
 			}
 		}
-		p.alone = len(p.choices) - n
+		p.unpaired = len(p.choices) - n
 	}
 	return p
 }
 
 // addSwitches adds a param that flips each boolean in the defaults.
-func (s *space) switches(path []string, tree map[string]any) {
+func (s *Space) addSwitches(path []string, tree map[string]any) {
 	for _, key := range slices.Sorted(maps.Keys(tree)) {
 		at := slices.Concat(path, []string{key})
 		switch v := tree[key].(type) {
 		case map[string]any:
 			if at[0] != v1alpha1.PlatformKey {
-				s.switches(at, v)
+				s.addSwitches(at, v)
 			}
 		case bool:
 			if len(s.params) == maxParams {
@@ -191,7 +191,7 @@ func (s *space) switches(path []string, tree map[string]any) {
 			dotted := strings.Join(at, ".")
 			s.params = append(s.params, param{
 				input:   inputs.Input{Path: dotted, Type: inputs.TypeBoolean},
-				choices: []choice{{}, {dotted + "=" + label(!v), []assign{{at, !v}}}},
+				choices: []choice{{}, {dotted + "=" + Label(!v), []assignment{{at, !v}}}},
 			})
 		}
 	}
@@ -216,7 +216,7 @@ func shape(v any) string {
 }
 
 // shapeLabel describes a sample value without quoting it.
-func shapeText(v any) string {
+func shapeLabel(v any) string {
 	switch shape(v) {
 	case "list false":
 		return "=[]"
@@ -227,20 +227,20 @@ func shapeText(v any) string {
 	case "number":
 		return " as a number"
 	case "boolean":
-		return "=" + label(v)
+		return "=" + Label(v)
 	default:
 		return " set"
 	}
 }
 
 // limits returns the smallest and largest values of a numeric input.
-func (s *space) bounds(in inputs.Input) []any {
-	return slices.DeleteFunc(s.made.candidates(in), func(v any) bool { return !bounded(in, v) })
+func (s *Space) limits(in inputs.Input) []any {
+	return slices.DeleteFunc(s.sampler.candidates(in), func(v any) bool { return !isLimit(in, v) })
 }
 
 // isLimit reports whether v is an inclusive limit of the input or next to an exclusive one.
-func bounded(in inputs.Input, v any) bool {
-	text := label(v)
+func isLimit(in inputs.Input, v any) bool {
+	text := Label(v)
 	if text == in.Minimum.String() || text == in.Maximum.String() {
 		return true
 	}
@@ -256,73 +256,73 @@ func bounded(in inputs.Input, v any) bool {
 	return false
 }
 
-// label formats a value for a finding.
-func label(v any) string {
+// Label formats a value for a finding.
+func Label(v any) string {
 	if text, ok := v.(string); ok && text != "" {
-		return clean(text)
+		return sanitize(text)
 	}
 	text, err := json.Marshal(v)
 	if err != nil {
 		return "?"
 	}
-	return clean(string(text))
+	return sanitize(string(text))
 }
 
 // scenarios returns up to limit distinct scenarios: the baseline, then each value alone (or batched, if they do not
 // fit), then pairs. omitted counts the values and pairs that are not covered.
-func (s *space) rows(most int) (rows []row, more int) {
+func (s *Space) scenarios(limit int) (scenarios []Scenario, omitted int) {
 	left := s.pairs()
 	same := map[string]bool{}
 	add := func(picks []int) bool {
-		one := row{picks: picks}
-		if key := s.give(one).key(); !same[key] {
-			if len(rows) >= most {
+		one := Scenario{picks: picks}
+		if key := s.values(one).key(); !same[key] {
+			if len(scenarios) >= limit {
 				return false
 			}
 			same[key] = true
-			rows = append(rows, one)
+			scenarios = append(scenarios, one)
 		}
 		left.cover(picks)
 		return true
 	}
 	add(make([]int, len(s.params)))
 	singles := s.singles()
-	s.most = maxTried + len(singles)
-	alone := most - 1
+	s.maxValidations = maxTried + len(singles)
+	alone := limit - 1
 	if len(singles) > alone {
-		alone = max(alone-packed, 0)
+		alone = max(alone-batchScenarios, 0)
 	}
 	for i, one := range singles {
 		if i >= alone {
-			more = s.pack(singles[i:], add)
+			omitted = s.batch(singles[i:], add)
 			break
 		}
-		if picks := s.picking(one); s.takes(picks) {
+		if picks := s.picksOf(one); s.accepts(picks) {
 			add(picks)
 		}
 	}
-	for left.open > 0 && len(rows) < most {
+	for left.open > 0 && len(scenarios) < limit {
 		i, j, picks := left.next()
-		if !s.takes(picks) { // another pick may conflict
+		if !s.accepts(picks) { // another pick may conflict
 			alone := make([]int, len(picks))
 			alone[i], alone[j] = picks[i], picks[j]
-			if picks = alone; !s.takes(picks) {
+			if picks = alone; !s.accepts(picks) {
 				left.drop(i, picks[i], j, picks[j])
 				continue
 			}
 		}
 		add(picks)
 	}
-	return rows, more + left.open + left.beyond + s.dropped
+	return scenarios, omitted + left.open + left.beyond + s.dropped
 }
 
 // batchScenarios is the number of scenarios reserved for batches.
-const packed = 12
+const batchScenarios = 12
 
 // single is one value of one param.
 type single struct{ param, choice int }
 
-func (s *space) singles() []single {
+func (s *Space) singles() []single {
 	var out []single
 	for i, p := range s.params {
 		for c := 1; c < len(p.choices); c++ {
@@ -332,7 +332,7 @@ func (s *space) singles() []single {
 	return out
 }
 
-func (s *space) picking(all ...single) []int {
+func (s *Space) picksOf(all ...single) []int {
 	picks := make([]int, len(s.params))
 	for _, one := range all {
 		picks[one.param] = one.choice
@@ -341,45 +341,45 @@ func (s *space) picking(all ...single) []int {
 }
 
 // batch combines values into as few valid scenarios as possible and returns how many values did not fit.
-func (s *space) pack(left []single, add func(picks []int) bool) (out int) {
-	var together func(some []single)
-	together = func(some []single) {
-		picks := s.picking(some...)
+func (s *Space) batch(left []single, add func(picks []int) bool) (out int) {
+	var tryBatch func(subset []single)
+	tryBatch = func(subset []single) {
+		picks := s.picksOf(subset...)
 		switch {
-		case s.takes(picks):
+		case s.accepts(picks):
 			if !add(picks) {
-				out += len(some)
+				out += len(subset)
 			}
-		case len(some) > 1:
-			together(some[:len(some)/2])
-			together(some[len(some)/2:])
+		case len(subset) > 1:
+			tryBatch(subset[:len(subset)/2])
+			tryBatch(subset[len(subset)/2:])
 		}
 	}
 	for len(left) > 0 {
-		var some, rest []single
+		var subset, rest []single
 		for _, one := range left {
-			if slices.ContainsFunc(some, func(other single) bool { return other.param == one.param }) {
+			if slices.ContainsFunc(subset, func(other single) bool { return other.param == one.param }) {
 				rest = append(rest, one)
 			} else {
-				some = append(some, one)
+				subset = append(subset, one)
 			}
 		}
-		together(some)
+		tryBatch(subset)
 		left = rest
 	}
 	return out
 }
 
 // accepts reports whether the schema accepts the picks.
-func (s *space) takes(picks []int) bool {
+func (s *Space) accepts(picks []int) bool {
 	key := fmt.Sprint(picks)
 	ok, known := s.accepted[key]
-	s.tired = s.tired || len(s.accepted) >= s.most || s.stopped != nil && s.stopped()
-	if !known && !s.tired {
-		ok = len(s.problems(s.give(row{picks: picks}))) == 0
+	s.exhausted = s.exhausted || len(s.accepted) >= s.maxValidations || s.stopped != nil && s.stopped()
+	if !known && !s.exhausted {
+		ok = len(s.validate(s.values(Scenario{picks: picks}))) == 0
 		s.accepted[key] = ok
 	}
-	return ok || !known && s.tired
+	return ok || !known && s.exhausted
 }
 
 // pairs tracks the value pairs that no scenario covers yet.
@@ -391,11 +391,11 @@ type pairs struct {
 	beyond int // pairs omitted because of maxPaired
 }
 
-func (s *space) pairs() *pairs {
+func (s *Space) pairs() *pairs {
 	p := &pairs{all: len(s.params)}
 	others := 0
 	for i, one := range s.params {
-		n := len(one.choices) - one.alone
+		n := len(one.choices) - one.unpaired
 		if i < maxPaired {
 			p.sizes = append(p.sizes, n)
 		} else {
@@ -466,7 +466,7 @@ func (p *pairs) next() (i, j int, picks []int) {
 }
 
 func (p *pairs) best(picks []int, x int) int {
-	best, most := 0, -1
+	best, limit := 0, -1
 	for c := range p.sizes[x] {
 		n := 0
 		for y, pick := range picks {
@@ -474,21 +474,21 @@ func (p *pairs) best(picks []int, x int) int {
 				n++
 			}
 		}
-		if n > most {
-			best, most = c, n
+		if n > limit {
+			best, limit = c, n
 		}
 	}
 	return best
 }
 
 // job returns the render job for the values.
-func (g given) job(name string, platform map[string]any) worker.Job {
+func (g ValueSet) job(name string, platform map[string]any) worker.Job {
 	namespace, _ := platform["namespace"].(string)
 	return worker.Job{Name: name, Namespace: namespace, Spec: g.spec, From: g.from, Generated: g.generated, Platform: platform}
 }
 
 // labels describes how a scenario differs from the baseline.
-func (s *space) says(r row) []string {
+func (s *Space) labels(r Scenario) []string {
 	var out []string
 	if r.file != "" {
 		out = append(out, r.file)
@@ -498,60 +498,60 @@ func (s *space) says(r row) []string {
 			out = append(out, s.params[i].choices[pick].label)
 		}
 	}
-	for _, c := range r.also {
+	for _, c := range r.extra {
 		out = append(out, c.label)
 	}
 	return out
 }
 
 // trigger returns the labels of the smallest scenario among at, and whether others trigger the finding without them.
-func (s *space) shows(rows []row, at []int) (with []string, others bool) {
+func (s *Space) trigger(scenarios []Scenario, at []int) (with []string, others bool) {
 	if s == nil {
 		return nil, false
 	}
-	if !slices.ContainsFunc(at, func(n int) bool { return n != elsewhere }) {
-		return []string{elsewhereText}, false
+	if !slices.ContainsFunc(at, func(n int) bool { return n != onAltPlatform }) {
+		return []string{altPlatformLabel}, false
 	}
-	least, ok := s.least(rows, at)
+	smallest, ok := s.smallest(scenarios, at)
 	if !ok {
 		return nil, false
 	}
-	with = s.says(rows[least])
-	return with, slices.ContainsFunc(at, func(n int) bool { return n >= 0 && !holdsAll(s.says(rows[n]), with) })
+	with = s.labels(scenarios[smallest])
+	return with, slices.ContainsFunc(at, func(n int) bool { return n >= 0 && !containsAll(s.labels(scenarios[n]), with) })
 }
 
 // common returns the labels that all scenarios among at share.
-func (s *space) common(rows []row, at []int) []string {
+func (s *Space) common(scenarios []Scenario, at []int) []string {
 	if s == nil {
 		return nil
 	}
 	var common []string
-	for i, n := range slices.DeleteFunc(slices.Clone(at), func(n int) bool { return n == elsewhere }) {
-		if n < 0 || n >= len(rows) {
+	for i, n := range slices.DeleteFunc(slices.Clone(at), func(n int) bool { return n == onAltPlatform }) {
+		if n < 0 || n >= len(scenarios) {
 			return nil
 		}
-		says := s.says(rows[n])
+		labels := s.labels(scenarios[n])
 		if i == 0 {
-			common = says
+			common = labels
 			continue
 		}
-		common = slices.DeleteFunc(slices.Clone(common), func(one string) bool { return !slices.Contains(says, one) })
+		common = slices.DeleteFunc(slices.Clone(common), func(one string) bool { return !slices.Contains(labels, one) })
 	}
 	return common
 }
 
-func holdsAll(all, some []string) bool {
-	return !slices.ContainsFunc(some, func(one string) bool { return !slices.Contains(all, one) })
+func containsAll(all, subset []string) bool {
+	return !slices.ContainsFunc(subset, func(one string) bool { return !slices.Contains(all, one) })
 }
 
 // coverageSummary describes what was rendered and what was left out.
-func spaceText(renders, rows, skipped, more int) string {
-	text := fmt.Sprintf("renders: %d, value sets: %d", renders, rows)
+func coverageSummary(renders, scenarios, skipped, omitted int) string {
+	text := fmt.Sprintf("renders: %d, value sets: %d", renders, scenarios)
 	if skipped > 0 {
 		text += fmt.Sprintf(" (%d rejected by the schema)", skipped)
 	}
-	if more > 0 {
-		text += fmt.Sprintf("; %d values and value pairs not checked (use --exhaustive or --max-renders)", more)
+	if omitted > 0 {
+		text += fmt.Sprintf("; %d values and value pairs not checked (use --exhaustive or --max-renders)", omitted)
 	}
 	return text
 }

@@ -8,24 +8,24 @@ import (
 )
 
 // node is a field of an object. Missing fields are nodes too, so lookups can be chained without checks.
-type spot struct {
+type node struct {
 	path string
 	raw  any
 }
 
 // rootOf returns the root node of an object.
-func spotOf(o manifest.Object) spot { return spot{raw: o.Tree} }
+func rootOf(o manifest.Object) node { return node{raw: o.Tree} }
 
-func (s spot) at(keys ...string) spot {
+func (s node) at(keys ...string) node {
 	for _, key := range keys {
 		m, _ := s.raw.(map[string]any)
-		s = spot{below(s.path, key), m[key]}
+		s = node{fieldPath(s.path, key), m[key]}
 	}
 	return s
 }
 
 // fieldPath appends a key to a field path.
-func below(path, key string) string {
+func fieldPath(path, key string) string {
 	if strings.ContainsAny(key, "./ ") {
 		return path + "[" + key + "]"
 	}
@@ -33,35 +33,35 @@ func below(path, key string) string {
 }
 
 // items returns the elements of a list, and nothing for other types.
-func (s spot) items() []spot {
+func (s node) items() []node {
 	list, _ := s.raw.([]any)
-	out := make([]spot, len(list))
+	out := make([]node, len(list))
 	for i, item := range list {
-		out[i] = spot{s.path + "[" + strconv.Itoa(i) + "]", item}
+		out[i] = node{s.path + "[" + strconv.Itoa(i) + "]", item}
 	}
 	return out
 }
 
-func (s spot) fields() map[string]any {
+func (s node) fields() map[string]any {
 	m, _ := s.raw.(map[string]any)
 	return m
 }
 
-func (s spot) text() string {
+func (s node) text() string {
 	text, _ := s.raw.(string)
 	return text
 }
 
 // number returns the node's integer value, or the fallback.
-func (s spot) number(assumed int64) int64 {
+func (s node) number(fallback int64) int64 {
 	if n, ok := s.raw.(int64); ok {
 		return n
 	}
-	return assumed
+	return fallback
 }
 
 // empty reports whether the field is absent, null or empty.
-func (s spot) blank() bool {
+func (s node) empty() bool {
 	switch v := s.raw.(type) {
 	case nil:
 		return true

@@ -12,7 +12,7 @@ import (
 )
 
 // minSecretLength is the shortest secret to search for. Shorter ones would match by accident.
-const shortestSecret = 8
+const minSecretLength = 8
 
 // needle is one encoding of a secret.
 type needle struct{ form, text string }
@@ -32,7 +32,7 @@ func needles(secret string) []needle {
 			if len(raw)%3 != 0 {
 				end--
 			}
-			if end-start >= shortestSecret {
+			if end-start >= minSecretLength {
 				core := encoded[start:end]
 				out = append(out, needle{" as base64", strings.ToLower(core)})
 				if url := strings.NewReplacer("+", "-", "/", "_").Replace(core); url != core {
@@ -45,30 +45,30 @@ func needles(secret string) []needle {
 }
 
 // checkLeaks reports secrets that appear outside Secret data.
-func (l *linter) leaks(set manifest.Set, g given, number int) {
-	forms := map[string][]needle{}
-	for path, secret := range g.secrets {
-		if len(secret) >= shortestSecret {
-			forms[path] = needles(secret)
-			if decoded, err := base64.StdEncoding.DecodeString(secret); err == nil && madeUp().Match(decoded) { // the template may decode it
-				forms[path] = append(forms[path], needles(string(decoded))...)
+func (l *linter) checkLeaks(set manifest.Set, vals ValueSet, index int) {
+	encodings := map[string][]needle{}
+	for path, secret := range vals.secrets {
+		if len(secret) >= minSecretLength {
+			encodings[path] = needles(secret)
+			if decoded, err := base64.StdEncoding.DecodeString(secret); err == nil && sentinelPattern().Match(decoded) { // the template may decode it
+				encodings[path] = append(encodings[path], needles(string(decoded))...)
 			}
 		}
 	}
-	if len(forms) == 0 {
+	if len(encodings) == 0 {
 		return
 	}
-	paths := slices.Sorted(maps.Keys(forms))
+	paths := slices.Sorted(maps.Keys(encodings))
 	for _, o := range set {
 		for _, leaf := range leaves(o) {
-			if leaf.data || len(leaf.text) < shortestSecret {
+			if leaf.data || len(leaf.text) < minSecretLength {
 				continue
 			}
 			low := strings.ToLower(leaf.text)
 			for _, path := range paths {
-				for _, n := range forms[path] {
+				for _, n := range encodings[path] {
 					if strings.Contains(low, n.text) {
-						l.finding("secret-leak", hidden(o, n), hiddenText(leaf.path, n), path+" is exposed outside Secret data"+n.form, number)
+						l.addField("secret-leak", redactName(o, n), redactText(leaf.path, n), path+" is exposed outside Secret data"+n.form, index)
 						break
 					}
 				}
@@ -78,7 +78,7 @@ func (l *linter) leaks(set manifest.Set, g given, number int) {
 }
 
 // redactName hides an object's name if it contains the secret.
-func hidden(o manifest.Object, n needle) manifest.Object {
+func redactName(o manifest.Object, n needle) manifest.Object {
 	id := o.ID()
 	if !strings.Contains(strings.ToLower(id.Name), n.text) {
 		return o
@@ -86,7 +86,7 @@ func hidden(o manifest.Object, n needle) manifest.Object {
 	return manifest.Object{Source: o.Source, Tree: map[string]any{"apiVersion": id.APIVersion, "kind": id.Kind, "metadata": map[string]any{"name": "(derived from the secret)"}}}
 }
 
-func hiddenText(text string, n needle) string {
+func redactText(text string, n needle) string {
 	if strings.Contains(strings.ToLower(text), n.text) {
 		return "(derived from the secret)"
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // Every template reads a.b. Only some also read a.c.
-func TestWhatTemplatesReadIsFollowed(t *testing.T) {
+func TestAnalyze_FollowsExpressions(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		text string
@@ -50,7 +50,7 @@ func TestWhatTemplatesReadIsFollowed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := readsOf([]render.Source{{File: "templates/x.yaml", Text: tc.text}})
+			r := analyze([]render.Source{{File: "templates/x.yaml", Text: tc.text}})
 			if !r.reads([]string{"a", "b"}) {
 				t.Errorf("a.b is not read: %+v", r.list)
 			}
@@ -61,10 +61,10 @@ func TestWhatTemplatesReadIsFollowed(t *testing.T) {
 	}
 }
 
-func TestPartialsAreReadWhereTheyAreCalled(t *testing.T) {
+func TestAnalyze_SkipsUncalledPartials(t *testing.T) {
 	t.Parallel()
 	helpers := render.Source{File: "templates/_h.tpl", Partial: true, Text: `{{ define "t" }}{{ .Values.a }}{{ end }}{{ define "u" }}{{ .Values.b }}{{ end }}`}
-	r := readsOf([]render.Source{helpers, {File: "templates/x.yaml", Text: "x:\n  y: {{ include \"t\" . }}"}})
+	r := analyze([]render.Source{helpers, {File: "templates/x.yaml", Text: "x:\n  y: {{ include \"t\" . }}"}})
 	if !r.reads([]string{"a"}) || r.reads([]string{"b"}) {
 		t.Errorf("%+v", r.list)
 	}
@@ -73,9 +73,9 @@ func TestPartialsAreReadWhereTheyAreCalled(t *testing.T) {
 	}
 }
 
-func TestBundledChartsReadBelowTheirKey(t *testing.T) {
+func TestAnalyze_SubchartPaths(t *testing.T) {
 	t.Parallel()
-	r := readsOf([]render.Source{{File: "charts/s/templates/x.yaml", Values: []string{"s"}, Text: `{{ .Values.a }}{{ .Values.global.g }}`}})
+	r := analyze([]render.Source{{File: "charts/s/templates/x.yaml", Values: []string{"s"}, Text: `{{ .Values.a }}{{ .Values.global.g }}`}})
 	for path, want := range map[string]bool{"s.a": true, "a": false, "global.g": true, "s.global.g": true, "s.global.h": false} {
 		if got := r.reads(strings.Split(path, ".")); got != want {
 			t.Errorf("%s: %v", path, got)
@@ -83,7 +83,7 @@ func TestBundledChartsReadBelowTheirKey(t *testing.T) {
 	}
 }
 
-func TestWhatGrowsWithoutEndIsGivenUp(t *testing.T) {
+func TestAnalyze_Limits(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{
 		"lists in lists": `{{ $x := list . .Values.a }}` + strings.Repeat(`{{ $x = dict "a" $x "b" $x }}`, 60) + `{{ $x }}`,
@@ -92,19 +92,19 @@ func TestWhatGrowsWithoutEndIsGivenUp(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if r := readsOf([]render.Source{{File: "templates/x.yaml", Text: text}}); !r.all {
+			if r := analyze([]render.Source{{File: "templates/x.yaml", Text: text}}); !r.all {
 				t.Error("analysis did not give up")
 			}
 		})
 	}
 }
 
-func spaceOf(t *testing.T, schema string, defaults map[string]any) *space {
+func spaceOf(t *testing.T, schema string, defaults map[string]any) *Space {
 	t.Helper()
-	return newSpace(schemaOf(t, schema), &chart.Chart{Schema: []byte(schema), Defaults: defaults}, defaults, nil, nil)
+	return newSpace(parsedSchema(t, schema), &chart.Chart{Schema: []byte(schema), Defaults: defaults}, defaults, nil, nil)
 }
 
-func schemaOf(t *testing.T, schema string) *inputs.Schema {
+func parsedSchema(t *testing.T, schema string) *inputs.Schema {
 	t.Helper()
 	s, err := inputs.Parse([]byte(schema))
 	if err != nil {
@@ -113,7 +113,7 @@ func schemaOf(t *testing.T, schema string) *inputs.Schema {
 	return s
 }
 
-func TestEveryPairOfValuesIsThere(t *testing.T) {
+func TestScenarios_CoverAllPairs(t *testing.T) {
 	t.Parallel()
 	s := spaceOf(t, `{"properties": {
 		"a": {"enum": ["x", "y", "z"]}, "b": {"type": "boolean"}, "c": {"type": "integer", "minimum": 1, "maximum": 5},
@@ -122,12 +122,12 @@ func TestEveryPairOfValuesIsThere(t *testing.T) {
 	if len(s.params) != len(sizes) {
 		t.Fatalf("%d params", len(s.params))
 	}
-	rows, more := s.rows(1000)
+	scenarios, more := s.scenarios(1000)
 	if more != 0 {
 		t.Errorf("%d pairs are left", more)
 	}
 	seen := map[string]bool{}
-	for _, r := range rows {
+	for _, r := range scenarios {
 		for i := range r.picks {
 			for j := range i {
 				seen[fmt.Sprint(i, r.picks[i], j, r.picks[j])] = true
@@ -146,19 +146,19 @@ func TestEveryPairOfValuesIsThere(t *testing.T) {
 	if len(seen) != want {
 		t.Errorf("%d of %d pairs", len(seen), want)
 	}
-	if all := 4 * 2 * 3 * 2 * 2 * 3; len(rows) > all/8 {
-		t.Errorf("%d rows of %d", len(rows), all)
+	if all := 4 * 2 * 3 * 2 * 2 * 3; len(scenarios) > all/8 {
+		t.Errorf("%d rows of %d", len(scenarios), all)
 	}
-	if slices.Max(rows[0].picks) != 0 {
+	if slices.Max(scenarios[0].picks) != 0 {
 		t.Error("the first scenario is not the baseline")
 	}
-	few, more := s.rows(4)
+	few, more := s.scenarios(4)
 	if len(few) != 4 || more == 0 {
 		t.Errorf("%d rows, %d left", len(few), more)
 	}
 }
 
-func TestEachAlternativeIsARow(t *testing.T) {
+func TestScenarios_CoverAlternatives(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		schema string
@@ -186,11 +186,11 @@ func TestEachAlternativeIsARow(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := spaceOf(t, tc.schema, nil)
-			rows, more := s.rows(1000)
+			scenarios, more := s.scenarios(1000)
 			var got []string
-			for _, r := range rows {
-				got = append(got, strings.Join(s.says(r), ", "))
-				if problems := s.problems(s.give(r)); len(problems) > 0 {
+			for _, r := range scenarios {
+				got = append(got, strings.Join(s.labels(r), ", "))
+				if problems := s.validate(s.values(r)); len(problems) > 0 {
 					t.Errorf("%v: %q", got[len(got)-1], problems)
 				}
 			}
@@ -201,16 +201,16 @@ func TestEachAlternativeIsARow(t *testing.T) {
 	}
 }
 
-func TestSecretsInListsAreGivenAsSecrets(t *testing.T) {
+func TestValues_NestedSecrets(t *testing.T) {
 	t.Parallel()
 	s := spaceOf(t, `{"required": ["users"], "properties": {"users": {"type": "array", "items": {"type": "object", "required": ["name", "password"],
 		"properties": {"name": {"type": "string"}, "password": {"type": "string", "writeOnly": true}}}}}}`, nil)
-	rows, _ := s.rows(1)
-	g := s.give(rows[0])
+	scenarios, _ := s.scenarios(1)
+	g := s.values(scenarios[0])
 	if len(g.spec) > 0 || len(g.from) != 1 || g.from[0].Document == nil || len(g.secrets) != 2 || g.secrets["users[1].password"] == "" {
 		t.Errorf("%+v", g)
 	}
-	other := s.otherSecrets(g)
+	other := s.withOtherSecrets(g)
 	for path, text := range g.secrets {
 		if other.secrets[path] == text || len(other.secrets[path]) == len(text) {
 			t.Errorf("%s is the same", path)
@@ -221,12 +221,12 @@ func TestSecretsInListsAreGivenAsSecrets(t *testing.T) {
 	}
 }
 
-func TestAFindingSaysWhatOneOfItsRendersSays(t *testing.T) {
+func TestTrigger(t *testing.T) {
 	t.Parallel()
 	s := spaceOf(t, `{"properties": {"a": {"enum": ["x", "y"]}, "b": {"type": "boolean"}}}`, nil)
-	rows := []row{{picks: []int{0, 0}}, {picks: []int{1, 0}}, {picks: []int{1, 2}}, {picks: []int{2, 2}}, {picks: []int{0, 0}, file: "ci/values.yaml"}}
+	scenarios := []Scenario{{picks: []int{0, 0}}, {picks: []int{1, 0}}, {picks: []int{1, 2}}, {picks: []int{2, 2}}, {picks: []int{0, 0}, file: "ci/values.yaml"}}
 	for want, at := range map[string][]int{"": {0, 1}, "a=x": {1, 2}, "first a=x b=true": {2, 3}, "a=x b=true": {2}, "ci/values.yaml": {4}, "first a=x": {1, 3}} {
-		with, first := s.shows(rows, at)
+		with, first := s.trigger(scenarios, at)
 		if first {
 			with = append([]string{"first"}, with...)
 		}
@@ -234,17 +234,17 @@ func TestAFindingSaysWhatOneOfItsRendersSays(t *testing.T) {
 			t.Errorf("%v: %q, not %q", at, got, want)
 		}
 	}
-	if got, _ := s.shows(rows, []int{static}); got != nil {
+	if got, _ := s.trigger(scenarios, []int{always}); got != nil {
 		t.Errorf("static: %q", got)
 	}
 	for want, at := range map[string][]int{"b=true": {2, 3}, "a=x b=true": {2}, "": {0, 2}} {
-		if got := strings.Join(s.common(rows, at), " "); got != want {
+		if got := strings.Join(s.common(scenarios, at), " "); got != want {
 			t.Errorf("%v have %q in common, not %q", at, got, want)
 		}
 	}
 }
 
-func TestMadeUpValuesAreAccepted(t *testing.T) {
+func TestSampler_SatisfiesSchema(t *testing.T) {
 	t.Parallel()
 	for name, schema := range map[string]string{
 		"plain":     `{"type": "string"}`,
@@ -267,9 +267,9 @@ func TestMadeUpValuesAreAccepted(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := schemaOf(t, `{"required": ["a"], "properties": {"a": `+schema+`}}`)
+			s := parsedSchema(t, `{"required": ["a"], "properties": {"a": `+schema+`}}`)
 			in, _ := s.Input("a")
-			m := maker{schema: s}
+			m := Sampler{schema: s}
 			v, ok := m.value(in)
 			if !ok {
 				t.Fatalf("nothing for %s", schema)
@@ -281,9 +281,9 @@ func TestMadeUpValuesAreAccepted(t *testing.T) {
 	}
 }
 
-func TestSecretsAreFoundInTheirForms(t *testing.T) {
+func TestNeedles_MatchEncodings(t *testing.T) {
 	t.Parallel()
-	secret := maker{salt: "first"}.sentinel("a.b")
+	secret := Sampler{salt: "first"}.sentinel("a.b")
 	if !regexp.MustCompile(`^Zs[0-9a-f]{16}Qx$`).MatchString(secret) {
 		t.Fatal(secret)
 	}
@@ -293,7 +293,7 @@ func TestSecretsAreFoundInTheirForms(t *testing.T) {
 			t.Errorf("%s is not found", form)
 		}
 	}
-	for _, other := range []string{maker{salt: "second"}.sentinel("a.b"), maker{salt: "first"}.sentinel("a.c"), "nothing of the kind"} {
+	for _, other := range []string{Sampler{salt: "second"}.sentinel("a.b"), Sampler{salt: "first"}.sentinel("a.c"), "nothing of the kind"} {
 		low := strings.ToLower(other)
 		if slices.ContainsFunc(needles(secret), func(n needle) bool { return strings.Contains(low, n.text) }) {
 			t.Errorf("%s is found", other)

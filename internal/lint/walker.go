@@ -12,12 +12,12 @@ import (
 
 // walker symbolically evaluates one template.
 type walker struct {
-	*reads
+	*Usage
 	src    render.Source
 	text   string
 	depth  int
-	tested []place  // paths tested by enclosing conditions
-	asked  *[]place // collects the paths of the condition being evaluated
+	tested []contextPath  // paths tested by enclosing conditions
+	asked  *[]contextPath // collects the paths of the condition being evaluated
 }
 
 func (w *walker) position(n parse.Node) position {
@@ -32,7 +32,7 @@ func (w *walker) position(n parse.Node) position {
 }
 
 // valuePaths returns the matching paths in the root chart's values. A subchart's global can be set on any ancestor.
-func (p place) paths() [][]string {
+func (p contextPath) valuePaths() [][]string {
 	if len(p.path) == 0 || p.path[0] != "Values" {
 		return nil
 	}
@@ -51,8 +51,8 @@ func (p place) paths() [][]string {
 const globalKey = "global"
 
 // use records that a symbol is read at a node.
-func (w *walker) use(t thing, whole bool, n parse.Node) {
-	for i, p := range t.places {
+func (w *walker) use(t symbol, whole bool, n parse.Node) {
+	for i, p := range t.paths {
 		if len(p.path) == 0 {
 			w.all = w.all || whole
 			continue
@@ -60,20 +60,20 @@ func (w *walker) use(t thing, whole bool, n parse.Node) {
 		if w.asked != nil {
 			*w.asked = append(*w.asked, p)
 		}
-		one := read{whole: whole, file: w.src.File, inner: len(p.values) > 0, made: t.made, tested: !whole || t.maybe || w.isTested(p)}
-		for j, other := range t.places {
+		r := read{whole: whole, file: w.src.File, bySubchart: len(p.values) > 0, local: t.local, tested: !whole || t.optional || w.isTested(p)}
+		for j, other := range t.paths {
 			if j != i {
-				one.or = append(one.or, other.paths()...)
+				r.alternatives = append(r.alternatives, other.valuePaths()...)
 			}
 		}
-		for _, path := range p.paths() {
-			one.path = path
-			w.note(one, n)
+		for _, path := range p.valuePaths() {
+			r.path = path
+			w.record(r, n)
 		}
 		if whole && len(p.path) == 1 && p.path[0] == "Values" { // includes the globals
-			for _, path := range (place{p.values, []string{"Values", globalKey}}).paths() {
-				one.path = path
-				w.note(one, n)
+			for _, path := range (contextPath{p.values, []string{"Values", globalKey}}).valuePaths() {
+				r.path = path
+				w.record(r, n)
 			}
 		}
 	}
@@ -84,26 +84,26 @@ func (w *walker) use(t thing, whole bool, n parse.Node) {
 	}
 }
 
-func (w *walker) note(one read, n parse.Node) {
-	key := fmt.Sprintf("%s\x00%s\x00%v%v%v%d", strings.Join(one.path, "\x00"), one.file, one.whole, one.tested, one.made, len(one.or))
+func (w *walker) record(r read, n parse.Node) {
+	key := fmt.Sprintf("%s\x00%s\x00%v%v%v%d", strings.Join(r.path, "\x00"), r.file, r.whole, r.tested, r.local, len(r.alternatives))
 	if !w.seen[key] {
 		w.seen[key] = true
-		one.at = w.position(n)
-		w.reads.list = append(w.reads.list, one)
+		r.at = w.position(n)
+		w.Usage.list = append(w.Usage.list, r)
 	}
 }
 
 // isTested reports whether an enclosing condition tests the path or a parent.
-func (w *walker) isTested(p place) bool {
-	return slices.ContainsFunc(w.tested, func(t place) bool {
+func (w *walker) isTested(p contextPath) bool {
+	return slices.ContainsFunc(w.tested, func(t contextPath) bool {
 		return slices.Equal(t.values, p.values) && hasPrefix(p.path, t.path)
 	})
 }
 
 // guarded evaluates a condition, then a branch in which the condition's paths count as tested.
-func (w *walker) asking(condition func(), branch func()) {
+func (w *walker) guarded(condition func(), branch func()) {
 	outer, before := w.asked, w.tested
-	var asked []place
+	var asked []contextPath
 	w.asked = &asked
 	condition()
 	w.asked = outer
@@ -115,7 +115,7 @@ func (w *walker) asking(condition func(), branch func()) {
 	w.tested = before
 }
 
-func (w *walker) list(n *parse.ListNode, dot thing, vars map[string]thing) {
+func (w *walker) list(n *parse.ListNode, dot symbol, vars map[string]symbol) {
 	if n == nil {
 		return
 	}
@@ -124,7 +124,7 @@ func (w *walker) list(n *parse.ListNode, dot thing, vars map[string]thing) {
 	}
 }
 
-func (w *walker) node(n parse.Node, dot thing, vars map[string]thing) {
+func (w *walker) node(n parse.Node, dot symbol, vars map[string]symbol) {
 	if w.steps++; w.steps > maxSteps {
 		w.all = true
 		return
@@ -133,33 +133,33 @@ func (w *walker) node(n parse.Node, dot thing, vars map[string]thing) {
 	case *parse.ActionNode:
 		v := w.pipe(n.Pipe, dot, vars)
 		if len(n.Pipe.Decl) == 0 {
-			w.use(v, true, w.last(n.Pipe))
+			w.use(v, true, w.anchor(n.Pipe))
 		}
 	case *parse.IfNode:
 		inner := maps.Clone(vars)
-		w.asking(func() { w.use(w.pipe(n.Pipe, dot, inner), false, w.last(n.Pipe)) }, func() { w.list(n.List, dot, inner) })
+		w.guarded(func() { w.use(w.pipe(n.Pipe, dot, inner), false, w.anchor(n.Pipe)) }, func() { w.list(n.List, dot, inner) })
 		w.list(n.ElseList, dot, inner)
-		w.assigned(vars, inner)
+		w.mergeAssignments(vars, inner)
 	case *parse.WithNode:
 		inner := maps.Clone(vars)
-		var v thing
-		w.asking(func() {
+		var v symbol
+		w.guarded(func() {
 			v = w.pipe(n.Pipe, dot, inner)
-			w.use(v, false, w.last(n.Pipe))
+			w.use(v, false, w.anchor(n.Pipe))
 		}, func() { w.list(n.List, v, inner) })
 		w.list(n.ElseList, dot, inner)
-		w.assigned(vars, inner)
+		w.mergeAssignments(vars, inner)
 	case *parse.RangeNode:
 		inner := maps.Clone(vars)
-		w.use(w.pipe(n.Pipe, dot, inner), true, w.last(n.Pipe))
+		w.use(w.pipe(n.Pipe, dot, inner), true, w.anchor(n.Pipe))
 		for _, d := range n.Pipe.Decl {
-			inner[d.Ident[0]] = thing{}
+			inner[d.Ident[0]] = symbol{}
 		}
-		w.list(n.List, thing{}, inner)
+		w.list(n.List, symbol{}, inner)
 		w.list(n.ElseList, dot, inner)
-		w.assigned(vars, inner)
+		w.mergeAssignments(vars, inner)
 	case *parse.TemplateNode:
-		arg := thing{}
+		arg := symbol{}
 		if n.Pipe != nil {
 			arg = w.pipe(n.Pipe, dot, vars)
 		}
@@ -168,7 +168,7 @@ func (w *walker) node(n parse.Node, dot thing, vars map[string]thing) {
 }
 
 // mergeAssignments propagates a branch's assignments to outer variables.
-func (w *walker) assigned(outer, inner map[string]thing) {
+func (w *walker) mergeAssignments(outer, inner map[string]symbol) {
 	for name := range outer {
 		if outer[name].id() != inner[name].id() {
 			outer[name] = union(outer[name], inner[name])
@@ -177,23 +177,23 @@ func (w *walker) assigned(outer, inner map[string]thing) {
 }
 
 // anchor returns the node at which to report a pipeline's value.
-func (w *walker) last(p *parse.PipeNode) parse.Node {
+func (w *walker) anchor(p *parse.PipeNode) parse.Node {
 	if len(p.Cmds) == 0 {
 		return p
 	}
-	return first(p.Cmds[0].Args)
+	return firstPath(p.Cmds[0].Args)
 }
 
 // firstPath returns the first argument that is a path, or else the first argument.
-func first(args []parse.Node) parse.Node {
-	if i := slices.IndexFunc(args, told); i >= 0 {
+func firstPath(args []parse.Node) parse.Node {
+	if i := slices.IndexFunc(args, isPath); i >= 0 {
 		return args[i]
 	}
 	return args[0]
 }
 
 // isPath reports whether a node is a field, variable or chain.
-func told(n parse.Node) bool {
+func isPath(n parse.Node) bool {
 	switch n.(type) {
 	case *parse.FieldNode, *parse.VariableNode, *parse.ChainNode:
 		return true
@@ -201,8 +201,8 @@ func told(n parse.Node) bool {
 	return false
 }
 
-func (w *walker) pipe(p *parse.PipeNode, dot thing, vars map[string]thing) thing {
-	var v thing
+func (w *walker) pipe(p *parse.PipeNode, dot symbol, vars map[string]symbol) symbol {
+	var v symbol
 	var from parse.Node // where to report the value
 	for i, cmd := range p.Cmds {
 		var piped *argument
@@ -210,12 +210,12 @@ func (w *walker) pipe(p *parse.PipeNode, dot thing, vars map[string]thing) thing
 			piped = &argument{v, from}
 		}
 		v = w.command(cmd, dot, vars, piped)
-		if i == 0 || !told(from) {
-			from = first(cmd.Args)
+		if i == 0 || !isPath(from) {
+			from = firstPath(cmd.Args)
 		}
 	}
-	if v.size() > maxThing {
-		w.all, v = true, thing{}
+	if v.size() > maxSymbolSize {
+		w.all, v = true, symbol{}
 	}
 	for _, d := range p.Decl {
 		vars[d.Ident[0]] = v
@@ -223,7 +223,7 @@ func (w *walker) pipe(p *parse.PipeNode, dot thing, vars map[string]thing) thing
 	return v
 }
 
-func (w *walker) command(c *parse.CommandNode, dot thing, vars map[string]thing, piped *argument) thing {
+func (w *walker) command(c *parse.CommandNode, dot symbol, vars map[string]symbol, piped *argument) symbol {
 	if name, ok := c.Args[0].(*parse.IdentifierNode); ok {
 		args := make([]argument, 0, len(c.Args))
 		before := w.tested
@@ -231,7 +231,7 @@ func (w *walker) command(c *parse.CommandNode, dot thing, vars map[string]thing,
 			v := w.operand(arg, dot, vars)
 			args = append(args, argument{v, arg})
 			if name.Ident == "and" { // short-circuits, so earlier arguments guard later ones
-				w.tested = append(slices.Clip(w.tested), v.places...)
+				w.tested = append(slices.Clip(w.tested), v.paths...)
 			}
 		}
 		w.tested = before
@@ -245,12 +245,12 @@ func (w *walker) command(c *parse.CommandNode, dot thing, vars map[string]thing,
 		w.use(w.operand(arg, dot, vars), true, arg)
 	}
 	if piped != nil {
-		w.use(piped.thing, true, piped.node)
+		w.use(piped.symbol, true, piped.node)
 	}
 	return v
 }
 
-func (w *walker) operand(n parse.Node, dot thing, vars map[string]thing) thing {
+func (w *walker) operand(n parse.Node, dot symbol, vars map[string]symbol) symbol {
 	switch n := n.(type) {
 	case *parse.DotNode:
 		return dot
@@ -263,15 +263,15 @@ func (w *walker) operand(n parse.Node, dot thing, vars map[string]thing) thing {
 	case *parse.PipeNode:
 		return w.pipe(n, dot, vars)
 	case *parse.StringNode:
-		return thing{text: &n.Text}
+		return symbol{text: &n.Text}
 	case *parse.IdentifierNode:
 		return w.function(n.Ident, nil)
 	default:
-		return thing{}
+		return symbol{}
 	}
 }
 
-func chain(t thing, fields []string) thing {
+func chain(t symbol, fields []string) symbol {
 	for _, f := range fields {
 		t = t.field(f)
 	}
@@ -279,22 +279,22 @@ func chain(t thing, fields []string) thing {
 }
 
 type argument struct {
-	thing
+	symbol
 	node parse.Node
 }
 
-func (w *walker) function(name string, args []argument) thing {
+func (w *walker) function(name string, args []argument) symbol {
 	for i := range args {
-		if args[i].size() > maxThing {
-			w.all, args[i].thing = true, thing{}
+		if args[i].size() > maxSymbolSize {
+			w.all, args[i].symbol = true, symbol{}
 		}
 	}
-	w.parses(name, args)
+	w.recordParsed(name, args)
 	switch name {
 	case "include":
 		if len(args) == 2 && args[0].text != nil {
-			w.call(*args[0].text, args[1].thing)
-			return thing{}
+			w.call(*args[0].text, args[1].symbol)
+			return symbol{}
 		}
 	case "tpl":
 		return w.tpl(args)
@@ -307,15 +307,15 @@ func (w *walker) function(name string, args []argument) thing {
 	case "hasKey":
 		if len(args) == 2 && args[1].text != nil {
 			w.use(args[0].field(*args[1].text), false, args[0].node)
-			return thing{}
+			return symbol{}
 		}
 	case "empty", "not":
 		for _, a := range args {
-			w.use(a.thing, false, a.node)
+			w.use(a.symbol, false, a.node)
 		}
-		return thing{}
+		return symbol{}
 	case "merge", "mustMerge", "mergeOverwrite", "mustMergeOverwrite", "set":
-		w.writes(name, args)
+		w.recordWrite(name, args)
 		if name != "set" {
 			return w.oneOf(args, false)
 		}
@@ -325,112 +325,112 @@ func (w *walker) function(name string, args []argument) thing {
 		return w.oneOf(args, false)
 	}
 	for _, a := range args {
-		w.use(a.thing, true, a.node)
+		w.use(a.symbol, true, a.node)
 	}
-	if passing[name] && len(args) > 0 {
-		return args[len(args)-1].thing
+	if passThrough[name] && len(args) > 0 {
+		return args[len(args)-1].symbol
 	}
-	return thing{}
+	return symbol{}
 }
 
 // oneOf returns the union of the arguments. optional is set if the function tolerates missing ones.
-func (w *walker) oneOf(args []argument, maybe bool) thing {
-	all := make([]thing, len(args))
+func (w *walker) oneOf(args []argument, optional bool) symbol {
+	all := make([]symbol, len(args))
 	for i, a := range args {
-		all[i] = a.thing
+		all[i] = a.symbol
 		if len(a.fields) == 0 {
-			w.use(a.thing, false, a.node)
+			w.use(a.symbol, false, a.node)
 		}
 	}
 	out := union(all...)
-	out.maybe = out.maybe || maybe
+	out.optional = out.optional || optional
 	return out
 }
 
 // recordWrite notes the target of a function that mutates its first argument.
-func (w *walker) writes(name string, args []argument) {
+func (w *walker) recordWrite(name string, args []argument) {
 	if len(args) == 0 {
 		return
 	}
-	to := args[0].thing
+	to := args[0].symbol
 	if name == "set" && len(args) > 1 && args[1].text != nil {
 		to = to.field(*args[1].text)
 	}
-	for _, p := range to.places {
-		w.set = append(w.set, p.paths()...)
+	for _, p := range to.paths {
+		w.written = append(w.written, p.valuePaths()...)
 	}
 }
 
-func (w *walker) dict(args []argument) thing {
-	out := thing{fields: map[string]thing{}}
+func (w *walker) dict(args []argument) symbol {
+	out := symbol{fields: map[string]symbol{}}
 	for i := 0; i+1 < len(args); i += 2 {
 		if args[i].text == nil {
-			w.use(args[i].thing, true, args[i].node)
-			w.use(args[i+1].thing, true, args[i+1].node)
+			w.use(args[i].symbol, true, args[i].node)
+			w.use(args[i+1].symbol, true, args[i+1].node)
 			continue
 		}
-		out.fields[*args[i].text] = args[i+1].thing
+		out.fields[*args[i].text] = args[i+1].symbol
 	}
 	return out
 }
 
-func (w *walker) index(args []argument) thing {
+func (w *walker) index(args []argument) symbol {
 	if len(args) == 0 {
-		return thing{}
+		return symbol{}
 	}
-	t := args[0].thing
+	t := args[0].symbol
 	for _, key := range args[1:] {
 		if key.text == nil {
-			w.use(key.thing, true, key.node)
+			w.use(key.symbol, true, key.node)
 			w.use(t, true, args[0].node)
-			return thing{}
+			return symbol{}
 		}
 		t = t.field(*key.text)
 	}
 	return t
 }
 
-func (w *walker) dig(args []argument) thing {
+func (w *walker) dig(args []argument) symbol {
 	if len(args) < 3 {
-		return thing{}
+		return symbol{}
 	}
 	last := len(args) - 1
-	t := args[last].thing
+	t := args[last].symbol
 	for _, key := range args[:last-1] {
 		if key.text == nil {
-			w.use(args[last].thing, true, args[last].node)
-			return args[last-1].thing
+			w.use(args[last].symbol, true, args[last].node)
+			return args[last-1].symbol
 		}
 		t = t.field(*key.text)
 	}
 	w.use(t, false, args[last].node)
-	out := union(t, args[last-1].thing)
-	out.maybe = true
+	out := union(t, args[last-1].symbol)
+	out.optional = true
 	return out
 }
 
 // tpl walks a literal template. A computed one may read anything in its context.
-func (w *walker) tpl(args []argument) thing {
+func (w *walker) tpl(args []argument) symbol {
 	if len(args) != 2 {
-		return thing{}
+		return symbol{}
 	}
 	if args[0].text == nil {
-		w.use(args[0].thing, true, args[0].node)
-		w.use(args[1].thing, true, args[1].node)
-		return thing{}
+		w.use(args[0].symbol, true, args[0].node)
+		w.use(args[1].symbol, true, args[1].node)
+		return symbol{}
 	}
-	trees := parseText(*args[0].text)
+	trees := parseTemplate(*args[0].text)
 	if trees == nil || w.depth > maxReadDepth {
 		w.all = true
-		return thing{}
+		return symbol{}
 	}
-	inner := &walker{reads: w.reads, src: w.src, text: *args[0].text, depth: w.depth + 1}
-	inner.list(trees[mainTree].Root, args[1].thing, map[string]thing{"$": args[1].thing})
-	return thing{}
+	inner := &walker{Usage: w.Usage, src: w.src, text: *args[0].text, depth: w.depth + 1}
+	inner.list(trees[mainTree].Root, args[1].symbol, map[string]symbol{"$": args[1].symbol})
+	return symbol{}
 }
 
 // call walks a named template with an argument.
-func (w *walker) call(name string, arg thing) {
+func (w *walker) call(name string, arg symbol) {
 	w.called[name] = true
 	key := name + "\x00" + arg.id()
 	if w.visited[key] {
@@ -442,7 +442,7 @@ func (w *walker) call(name string, arg thing) {
 		return
 	}
 	for _, d := range w.defines[name] {
-		inner := &walker{reads: w.reads, src: d.src, text: d.src.Text, depth: w.depth + 1}
-		inner.list(d.tree.Root, arg, map[string]thing{"$": arg})
+		inner := &walker{Usage: w.Usage, src: d.src, text: d.src.Text, depth: w.depth + 1}
+		inner.list(d.tree.Root, arg, map[string]symbol{"$": arg})
 	}
 }
