@@ -3,6 +3,7 @@ package lint
 import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/render"
 )
 
@@ -19,20 +20,20 @@ func Defaults(a *chart.Archive) (map[string]any, error) {
 // Example returns a readable, valid value for an input: its default, its first enum member, or a sample of its type.
 // The schema must be compiled for validation.
 func Example(schema *inputs.Schema, in inputs.Input) (any, bool) {
-	m := Sampler{schema: schema, word: "example"}
-	if in.Default != nil && m.accepts(in, in.Default) {
+	m := explore.Sampler{Schema: schema, Word: "example"}
+	if in.Default != nil && m.Accepts(in, in.Default) {
 		return in.Default, true
 	}
-	return m.value(in)
+	return m.Value(in)
 }
 
 // Other returns a valid stand-in for a secret or generated input. Each salt gives a different one.
 func Other(schema *inputs.Schema, in inputs.Input, salt string) (string, bool) {
-	m := Sampler{schema: schema, salt: salt}
+	m := explore.Sampler{Schema: schema, Salt: salt}
 	if in.Generate != "" {
-		return m.generated(in), true
+		return m.Generated(in), true
 	}
-	v, _ := m.value(in)
+	v, _ := m.Value(in)
 	text, ok := v.(string)
 	return text, ok
 }

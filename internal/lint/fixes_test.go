@@ -9,6 +9,8 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/lint/rules"
 )
 
 // edit replaces the only occurrence of from in a file. An empty from replaces the file; if to is also empty, deletes
@@ -327,7 +329,7 @@ func TestFixes_ResolveFindings(t *testing.T) {
 }
 
 // identities returns the findings without line numbers and list indexes, which edits change.
-func identities(r *lint.Report) []string {
+func identities(r *report.Report) []string {
 	var out []string
 	for _, f := range r.Findings {
 		message, _, _ := strings.Cut(f.Message, " (line ")
@@ -352,7 +354,7 @@ func TestFixes_CoverEveryRule(t *testing.T) {
 		}
 		shown.Write(text)
 	}
-	for _, r := range lint.Rules() {
+	for _, r := range rules.Rules() {
 		if !strings.Contains(shown.String(), " "+r.ID+" ") {
 			t.Errorf("no example chart violates %s", r.ID)
 		}

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/lint/rules"
 )
 
 // helmCharts returns the test charts in Helm's module.
@@ -86,7 +87,7 @@ func TestCheck_HelmTestCharts(t *testing.T) {
 		}
 		fmt.Fprintf(&got, "# %s\n", name)
 		for _, f := range rep.Findings {
-			if r, _ := lint.RuleByID(f.Rule); !r.Guardrail {
+			if r, _ := rules.RuleByID(f.Rule); !r.Guardrail {
 				fmt.Fprintf(&got, "%s:%d:%d %s %s %s\n", f.File, f.Line, f.Column, f.Severity, f.Rule, f.Text())
 			}
 		}

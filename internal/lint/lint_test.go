@@ -18,6 +18,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -107,7 +109,7 @@ func TestRules_HaveExamples(t *testing.T) {
 		}
 		shown = append(shown, text...)
 	}
-	for _, r := range lint.Rules() {
+	for _, r := range rules.Rules() {
 		if !bytes.Contains(shown, []byte(" "+r.ID+" ")) {
 			t.Errorf("no chart breaks %s", r.ID)
 		}
@@ -118,24 +120,24 @@ func TestRules_AreComplete(t *testing.T) {
 	t.Parallel()
 	seen := map[string]bool{}
 	kebab := regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
-	for _, r := range lint.Catalogue() {
+	for _, r := range rules.Catalogue() {
 		switch {
 		case seen[r.ID]:
 			t.Errorf("duplicate rule %s", r.ID)
 		case !kebab.MatchString(r.ID), r.Title == "", r.Why == "", r.Fix == "":
 			t.Errorf("%s has an invalid ID or an empty field", r.ID)
-		case r.Severity != lint.Error && r.Severity != lint.Warning && r.Severity != lint.Info:
+		case r.Severity != rules.Error && r.Severity != rules.Warning && r.Severity != rules.Info:
 			t.Errorf("%s: severity %q", r.ID, r.Severity)
 		}
 		seen[r.ID] = true
-		if got, ok := lint.RuleByID(r.ID); !ok || got != r {
+		if got, ok := rules.RuleByID(r.ID); !ok || got != r {
 			t.Errorf("%s is not found", r.ID)
 		}
 	}
-	if len(seen) != len(guard.Rules())+len(lint.Rules()) {
+	if len(seen) != len(guard.Rules())+len(rules.Rules()) {
 		t.Errorf("%d rules", len(seen))
 	}
-	if _, ok := lint.RuleByID("no-such-rule"); ok {
+	if _, ok := rules.RuleByID("no-such-rule"); ok {
 		t.Error("found an unknown rule")
 	}
 }
@@ -154,12 +156,12 @@ func TestDocumentedRules_Markdown(t *testing.T) {
 		t.Fatal("the begin and end markers are missing")
 	}
 	if *update {
-		if err := os.WriteFile(file, []byte(head+begin+lint.Markdown()+end+tail), 0o600); err != nil {
+		if err := os.WriteFile(file, []byte(head+begin+rules.Markdown()+end+tail), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
-	if old != lint.Markdown() {
+	if old != rules.Markdown() {
 		t.Error("docs/rules.md is not current: go test ./internal/lint -run Documented -update")
 	}
 }
@@ -171,7 +173,7 @@ func TestDocumentedRules_WebCatalogue(t *testing.T) {
 	enc := json.NewEncoder(&want)
 	enc.SetEscapeHTML(false)
 	enc.SetIndent("", "  ")
-	if err := enc.Encode(lint.Catalogue()); err != nil {
+	if err := enc.Encode(rules.Catalogue()); err != nil {
 		t.Fatal(err)
 	}
 	if *update {
@@ -200,12 +202,12 @@ func TestReports_QuoteNoValuesOrTemplates(t *testing.T) {
 		rep := check(t, pool, sourceOf(t, dir), lint.Options{})
 		var all bytes.Buffer
 		for _, write := range []func() error{
-			func() error { return lint.WriteJSON(&all, []*lint.Report{rep}) },
-			func() error { return lint.WriteSARIF(&all, "1", []*lint.Report{rep}) },
+			func() error { return report.WriteJSON(&all, []*report.Report{rep}) },
+			func() error { return report.WriteSARIF(&all, "1", []*report.Report{rep}) },
 			func() error {
-				return lint.WriteJUnit(&all, []*lint.Report{rep}, func(lint.Finding) bool { return true })
+				return report.WriteJUnit(&all, []*report.Report{rep}, func(report.Finding) bool { return true })
 			},
-			func() error { return lint.WriteGitHub(&all, []*lint.Report{rep}) },
+			func() error { return report.WriteGitHub(&all, []*report.Report{rep}) },
 		} {
 			if err := write(); err != nil {
 				t.Fatal(err)
@@ -224,7 +226,7 @@ func TestReports_QuoteNoValuesOrTemplates(t *testing.T) {
 
 func ruleTexts() []string {
 	var out []string
-	for _, r := range lint.Catalogue() {
+	for _, r := range rules.Catalogue() {
 		out = append(out, r.Title, r.Why, r.Fix)
 	}
 	return out
@@ -296,7 +298,7 @@ func TestCheck_StopsAfterOverruns(t *testing.T) {
 	if rep.Renders != 2 || !strings.Contains(rep.Space, "5 values and value pairs not checked") {
 		t.Errorf("%s", rep.Space)
 	}
-	if n := len(rep.Findings); n != 2 || rep.Count(lint.Error) != 1 { // the overrun and input-unused
+	if n := len(rep.Findings); n != 2 || rep.Count(rules.Error) != 1 { // the overrun and input-unused
 		t.Errorf("findings:\n%s", lines(rep))
 	}
 }
@@ -326,7 +328,7 @@ func TestReports_JSON(t *testing.T) {
 	t.Parallel()
 	rep := check(t, newPool(t), sourceOf(t, examples+"lint/behind-enum"), lint.Options{})
 	var out bytes.Buffer
-	if err := lint.WriteJSON(&out, []*lint.Report{rep}); err != nil {
+	if err := report.WriteJSON(&out, []*report.Report{rep}); err != nil {
 		t.Fatal(err)
 	}
 	var doc struct {

@@ -12,6 +12,8 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -45,7 +47,7 @@ func extraOf(tb testing.TB, dir string) map[string][]byte {
 	return extra
 }
 
-func check(tb testing.TB, pool lint.Worker, src lint.Source, o lint.Options) *lint.Report {
+func check(tb testing.TB, pool lint.Worker, src lint.Source, o lint.Options) *report.Report {
 	tb.Helper()
 	o.Worker = pool
 	rep, err := lint.Check(tb.Context(), src, o)
@@ -56,11 +58,11 @@ func check(tb testing.TB, pool lint.Worker, src lint.Source, o lint.Options) *li
 }
 
 // lines formats a report's findings. It omits guardrail messages, which package guard tests.
-func lines(r *lint.Report) string {
+func lines(r *report.Report) string {
 	var b strings.Builder
 	for _, f := range r.Findings {
 		text := f.Text()
-		if rule, _ := lint.RuleByID(f.Rule); rule.Guardrail {
+		if rule, _ := rules.RuleByID(f.Rule); rule.Guardrail {
 			f.Message = f.Path
 			text = f.Text()
 		}

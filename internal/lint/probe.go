@@ -8,7 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/lint/explore"
+	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -103,7 +104,7 @@ func overlap(a, b map[uint64]bool) int {
 // second call does not, because they can hide the fields that the scenario was chosen for.
 func (l *linter) probeCoverage(ctx context.Context, i int, platform map[string]any) (map[uint64]bool, error) {
 	v := l.coverage[i]
-	if full, ok := l.space.withOptionalInputs(l.scenarios[v.scenario]); ok && !v.filled {
+	if full, ok := l.space.WithOptionalInputs(l.scenarios[v.scenario]); ok && !v.filled {
 		l.coverage[i].filled = true
 		index := l.addScenario(full)
 		result, err := l.checkScenario(ctx, index, platform)
@@ -120,7 +121,7 @@ func (l *linter) probeCoverage(ctx context.Context, i int, platform map[string]a
 
 // probe runs every probe on a scenario that renders.
 func (l *linter) probe(ctx context.Context, index int, platform map[string]any) error {
-	vals := l.space.values(l.scenarios[index])
+	vals := l.space.Values(l.scenarios[index])
 	if err := l.probeQuoting(ctx, vals, platform); err != nil {
 		return err
 	}
@@ -130,47 +131,9 @@ func (l *linter) probe(ctx context.Context, index int, platform map[string]any) 
 	return l.probeZeroValues(ctx, l.scenarios[index], platform)
 }
 
-// withOptionalInputs also sets every string, list and map that the schema allows. It returns false if nothing changes.
-func (s *Space) withOptionalInputs(r Scenario) (Scenario, bool) {
-	if r.file != "" {
-		return r, false
-	}
-	picks := slices.Clone(r.picks)
-	key := s.values(r).key()
-	for i, p := range s.params {
-		if picks[i] != 0 || len(p.choices) < 2 || p.input.Enum != nil || p.input.Type != inputs.TypeString && p.input.Type != inputs.TypeJSON || p.choices[1].set[0].value == nil {
-			continue
-		}
-		picks[i] = 1
-		if !s.accepts(picks) {
-			picks[i] = 0
-		}
-	}
-	full := Scenario{picks: picks}
-	return full, s.values(full).key() != key
-}
-
-// checkScenario renders a scenario and checks the result.
-func (l *linter) checkScenario(ctx context.Context, index int, platform map[string]any) (*worker.Result, error) {
-	vals := l.space.values(l.scenarios[index])
-	result, err := l.renderValues(ctx, l.src.Archive, vals, platform, index)
-	if err != nil || result == nil {
-		return nil, err
-	}
-	l.scenarios[index].rendered = true
-	l.addRenderWarnings(result.Warnings, index)
-	l.checkObjects(result.Objects, vals, platform, index)
-	l.checkGuardrails(result.Objects, false, index, platform)
-	l.checkFormatting(result.Objects, l.largeIntegers(vals), index)
-	if !l.scenarios[index].auxiliary {
-		l.recordCoverage(result.Objects, index)
-	}
-	return result, l.checkSecretDependence(ctx, result, vals, platform, index)
-}
-
 // renderProbe renders values without recording findings, and returns either a result or the render errors.
-func (l *linter) renderProbe(ctx context.Context, vals ValueSet, platform map[string]any, texts bool) (*worker.Result, []string, error) {
-	job := vals.job(l.name(), platform)
+func (l *linter) renderProbe(ctx context.Context, vals explore.ValueSet, platform map[string]any, texts bool) (*worker.Result, []string, error) {
+	job := vals.Job(l.name(), platform)
 	job.Texts = texts
 	result, overrun, err := l.runJob(ctx, l.src.Archive, job)
 	switch {
@@ -188,7 +151,23 @@ func (l *linter) renderProbe(ctx context.Context, vals ValueSet, platform map[st
 func (l *linter) isSchemaError(problems []string) bool {
 	return slices.ContainsFunc(problems, func(p string) bool {
 		path, _, _ := strings.Cut(p, ": ")
-		_, known := l.space.schema.Input(path)
+		_, known := l.space.Schema.Input(path)
 		return known
 	})
+}
+
+// addProbeFailure reports a schema-valid value that fails to render, unless the input or the error is already reported.
+func (l *linter) addProbeFailure(rule, path, cause, problem string, g explore.ValueSet) {
+	one := l.renderFailure(problem)
+	if slices.ContainsFunc(l.findings.list, func(f *entry) bool {
+		return f.Rule == rule && f.Path == path || f.Rule == one.Rule && f.File == one.File && f.Message == one.Message
+	}) {
+		return
+	}
+	one.Rule, one.Path, one.Message = rule, path, path+": "+cause+", but rendering then fails: "+problem
+	if one.File == "" {
+		at := l.LocateInput(path)
+		one.File, one.Line, one.Column = source.SchemaFile, at.Line, at.Column
+	}
+	l.findings.add(one, explore.Always).values = &g
 }

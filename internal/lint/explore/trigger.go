@@ -1,0 +1,84 @@
+package explore
+
+import "slices"
+
+// Pseudo scenario indexes.
+const (
+	Always        = -1 // the finding does not depend on values
+	OnAltPlatform = -2 // the baseline, rendered for altPlatform
+)
+
+const altPlatformLabel = "non-default platform settings: other names, pull secrets, broker TLS, issuer host alias"
+
+// Labels describes how a scenario differs from the baseline.
+func (s *Space) Labels(r Scenario) []string {
+	var out []string
+	if r.File != "" {
+		out = append(out, r.File)
+	}
+	for i, pick := range r.Picks {
+		if pick > 0 {
+			out = append(out, s.Params[i].choices[pick].Label)
+		}
+	}
+	for _, c := range r.Extra {
+		out = append(out, c.Label)
+	}
+	return out
+}
+
+// Smallest returns the triggering scenario with the fewest settings. It returns false if no setting is needed.
+func (s *Space) Smallest(scenarios []Scenario, at []int) (int, bool) {
+	best := -1
+	for _, n := range at {
+		switch {
+		case n == Always || n == OnAltPlatform:
+			continue
+		case n >= len(scenarios) || len(s.Labels(scenarios[n])) == 0:
+			return 0, false
+		case best < 0 || len(s.Labels(scenarios[n])) < len(s.Labels(scenarios[best])):
+			best = n
+		}
+	}
+	return best, best >= 0 && !slices.Contains(at, Always)
+}
+
+// Trigger returns the labels of the smallest scenario among at, and whether others trigger the finding without them.
+func (s *Space) Trigger(scenarios []Scenario, at []int) (with []string, others bool) {
+	if s == nil {
+		return nil, false
+	}
+	if !slices.ContainsFunc(at, func(n int) bool { return n != OnAltPlatform }) {
+		return []string{altPlatformLabel}, false
+	}
+	smallest, ok := s.Smallest(scenarios, at)
+	if !ok {
+		return nil, false
+	}
+	with = s.Labels(scenarios[smallest])
+	return with, slices.ContainsFunc(at, func(n int) bool { return n >= 0 && !containsAll(s.Labels(scenarios[n]), with) })
+}
+
+// Common returns the labels that all scenarios among at share.
+func (s *Space) Common(scenarios []Scenario, at []int) []string {
+	if s == nil {
+		return nil
+	}
+	var common []string
+	for i, n := range slices.DeleteFunc(slices.Clone(at), func(n int) bool { return n == OnAltPlatform }) {
+		if n < 0 || n >= len(scenarios) {
+			return nil
+		}
+		labels := s.Labels(scenarios[n])
+		if i == 0 {
+			common = labels
+			continue
+		}
+		common = slices.DeleteFunc(slices.Clone(common), func(one string) bool { return !slices.Contains(labels, one) })
+	}
+	return common
+}
+
+func containsAll(all, subset []string) bool {
+	return !slices.ContainsFunc(subset, func(one string) bool { return !slices.Contains(all, one) })
+}

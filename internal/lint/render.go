@@ -1,0 +1,174 @@
+package lint
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/lint/explore"
+	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/worker"
+)
+
+const (
+	maxRepairs   = 20 // invalid defaults to replace with samples
+	maxOverruns  = 2  // aborted renders before giving up, since each takes seconds
+	extraRenders = 2  // for altPlatform and for another version
+	maxReserve   = 50 // renders reserved for checkBaseline
+)
+
+// checkScenarios checks as many scenarios as the budget allows. It returns the first successful render, the baseline.
+func (l *linter) checkScenarios(ctx context.Context) (base *worker.Result, err error) {
+	files := l.ciScenarios()
+	l.planScenarios(files)
+	for i := 0; i < len(l.scenarios); i++ {
+		if l.overruns >= maxOverruns {
+			l.omitted += len(l.scenarios) - i
+			l.scenarios = l.scenarios[:i]
+			break
+		}
+		l.pending = len(l.scenarios) - i - 1
+		result, err := l.checkScenario(ctx, i, l.platform)
+		switch {
+		case err != nil:
+			return nil, err
+		case result != nil && base == nil:
+			base, l.baseline, l.rendered = result, i, true
+		case result == nil && i == 0 && l.opts.MaxRenders > 1 && len(l.space.Overrides) < maxRepairs && l.space.Repair(l.schemaErrors, l.Files):
+			l.planScenarios(files)
+			l.schemaErrors, l.rejected, i = nil, 0, -1 // start over
+		}
+	}
+	if base == nil {
+		l.addNotRendered()
+		l.checkGuardrails(nil, true, explore.Always, l.platform)
+	}
+	return base, nil
+}
+
+// planScenarios chooses the scenarios, reserving part of the budget for checkBaseline.
+func (l *linter) planScenarios(files []explore.Scenario) {
+	room := l.opts.MaxRenders - min(max(extraRenders, l.opts.MaxRenders/3), maxReserve)
+	l.scenarios, l.omitted = l.space.Scenarios(max(room-len(files), 1))
+	l.scenarios = append(l.scenarios, files...)
+	l.expected = min(len(l.scenarios)+extraRenders, l.opts.MaxRenders)
+}
+
+// addScenario appends a scenario and returns its index.
+func (l *linter) addScenario(r explore.Scenario) int {
+	if r.Auxiliary {
+		l.auxiliary++
+	}
+	l.scenarios = append(l.scenarios, r)
+	return len(l.scenarios) - 1
+}
+
+// checkScenario renders a scenario and checks the result.
+func (l *linter) checkScenario(ctx context.Context, index int, platform map[string]any) (*worker.Result, error) {
+	vals := l.space.Values(l.scenarios[index])
+	result, err := l.renderValues(ctx, l.src.Archive, vals, platform, index)
+	if err != nil || result == nil {
+		return nil, err
+	}
+	l.scenarios[index].Rendered = true
+	l.addRenderWarnings(result.Warnings, index)
+	l.checkObjects(result.Objects, vals, platform, index)
+	l.checkGuardrails(result.Objects, false, index, platform)
+	l.checkFormatting(result.Objects, l.largeIntegers(vals), index)
+	if !l.scenarios[index].Auxiliary {
+		l.recordCoverage(result.Objects, index)
+	}
+	return result, l.checkSecretDependence(ctx, result, vals, platform, index)
+}
+
+// checkBaseline runs the checks that need a successful render.
+func (l *linter) checkBaseline(ctx context.Context, base *worker.Result) error {
+	vals := l.space.Values(l.scenarios[l.baseline])
+	hasBudget := l.opts.MaxRenders > extraRenders
+	for _, step := range []struct {
+		enabled bool
+		run     func() error
+	}{
+		{true, func() error { return l.runHelmLint(ctx, vals, l.platform) }},
+		{hasBudget, func() error { return l.checkPortability(ctx, vals) }},
+		{hasBudget, func() error { return l.checkVersionStability(ctx, base, vals, l.platform) }},
+		{hasBudget, func() error { return l.checkReleaseName(ctx, base, vals, l.platform) }},
+		{l.previous != nil, func() error { return l.checkUpgrade(ctx, base, l.platform) }},
+		{hasBudget, func() error { return l.minimize(ctx, l.platform, l.remaining()/2) }},
+		{hasBudget, func() error { return l.runProbes(ctx, l.platform) }},
+		{hasBudget, func() error { return l.minimize(ctx, l.platform, 0) }},
+	} {
+		if step.enabled {
+			if err := step.run(); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// remaining returns the renders left after reserving one for each pending scenario.
+func (l *linter) remaining() int { return l.opts.MaxRenders - l.out.Renders - l.pending }
+
+// overrunOf describes the resource limit that err reports, or returns "".
+func overrunOf(err error) string {
+	if over := (*worker.Overrun)(nil); errors.As(err, &over) {
+		return over.What
+	}
+	return ""
+}
+
+// runJob renders once and charges the budget. If the chart exceeds a limit, overrun is set instead of result.
+func (l *linter) runJob(ctx context.Context, a *chart.Archive, job worker.Job) (result *worker.Result, overrun string, err error) {
+	result, err = l.opts.Worker.Render(ctx, a, job)
+	l.out.Renders++
+	if l.opts.Progress != nil {
+		l.opts.Progress(l.out.Renders, max(l.expected, l.out.Renders))
+	}
+	if overrun = overrunOf(err); overrun != "" {
+		l.overruns++
+		err = nil
+	}
+	return result, overrun, cmp.Or(ctx.Err(), err)
+}
+
+// renderValues renders a value set. If validation or rendering fails, it records why and returns no result.
+func (l *linter) renderValues(ctx context.Context, a *chart.Archive, vals explore.ValueSet, platform map[string]any, index int) (*worker.Result, error) {
+	job := vals.Job(l.name(), platform)
+	result, overrun, err := l.runJob(ctx, a, job)
+	switch {
+	case err != nil:
+		return nil, err
+	case overrun != "":
+		l.findings.add(report.Finding{Rule: "render-fails", Message: "rendering was aborted: " + overrun}, index)
+		return nil, nil
+	case len(result.ValuesErrors) == 0:
+		return result, nil
+	}
+	job.ValidateOnly = true
+	valid, err := l.opts.Worker.Render(ctx, a, job)
+	if err != nil {
+		return nil, err
+	}
+	if len(valid.ValuesErrors) > 0 { // the values are invalid, so the templates are not at fault
+		if l.minimizing != "" {
+			return nil, nil
+		}
+		l.rejected++
+		if index == 0 {
+			l.schemaErrors = valid.ValuesErrors
+			if len(vals.Missing) == 0 {
+				l.addInvalidDefaults(valid.ValuesErrors)
+			}
+		}
+		if index >= 0 && index < len(l.scenarios) && l.scenarios[index].File != "" {
+			l.addInvalidCIValues(l.scenarios[index].File, valid.ValuesErrors)
+		}
+		return nil, nil
+	}
+	for _, problem := range result.ValuesErrors {
+		l.findings.add(l.renderFailure(problem), index)
+	}
+	return nil, nil
+}

@@ -1,0 +1,181 @@
+package lint
+
+import (
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/lint/explore"
+	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/values"
+)
+
+// templateError matches the renderer's template errors, whose columns are 0-based byte offsets.
+var templateError = lazy.Regexp(`^template error (?:at|in) (.+?)(?::([0-9]+)(?::([0-9]+))?)?$`)
+
+// renderFailure converts a render error to a finding.
+func (l *linter) renderFailure(text string) report.Finding {
+	f := report.Finding{Rule: "render-fails", Message: text}
+	m := templateError().FindStringSubmatch(text)
+	if m == nil {
+		file, _, _ := strings.Cut(text, ": ")
+		if resolved, _ := l.Resolve(file); l.Text[resolved] != "" {
+			f.File = file
+			return f.At(l.locateSwallowedError(resolved, text))
+		}
+		return f
+	}
+	f.File = strings.TrimPrefix(m[1], l.chart.Facts.Name+"/")
+	f.Message = "template error in " + f.File
+	if f.Line, _ = strconv.Atoi(m[2]); f.Line == 0 {
+		return f
+	}
+	f.Message = fmt.Sprintf("template error at %s:%d", f.File, f.Line)
+	if at, err := strconv.Atoi(m[3]); err == nil {
+		f.Column = l.runeColumn(f.File, f.Line, at)
+		f.Message += fmt.Sprintf(":%d", f.Column)
+	}
+	return f
+}
+
+// swallowedBy matches the renderer's error for functions that return their error as output.
+var swallowedBy = lazy.Regexp(`: an error of ([A-Za-z0-9]+)(?:(?:, | or )([A-Za-z0-9]+))?(?: or ([A-Za-z0-9]+))? was rendered`)
+
+// locateSwallowedError finds the call that rendered an error, if there is only one candidate.
+func (l *linter) locateSwallowedError(file, text string) source.Position {
+	m := swallowedBy().FindStringSubmatch(text)
+	if m == nil {
+		return source.Position{}
+	}
+	return l.FindUnique(file, `\b(`+strings.Join(slices.DeleteFunc(m[1:], func(s string) bool { return s == "" }), "|")+`)\b`)
+}
+
+// runeColumn converts a byte offset in a line to a 1-based character column.
+func (l *linter) runeColumn(file string, line, at int) int {
+	file, _ = l.Resolve(file)
+	lines := strings.Split(l.Text[file], "\n")
+	if line > len(lines) || at > len(lines[line-1]) {
+		return at + 1
+	}
+	return 1 + utf8.RuneCountInString(lines[line-1][:at])
+}
+
+// Patterns for the subchart directory, file, and line or key in a load error.
+var (
+	loadFile = lazy.Regexp(`^chart: (?:([^: ]+): )?([A-Za-z0-9_.-]+\.(?:yaml|json|tgz)): (?:line ([0-9]+): )?`)
+	loadKey  = lazy.Regexp(`chart\.metadata\.([A-Za-z]+)|: ([A-Za-z]+): `)
+)
+
+// locateLoadError sets a finding's position from the load error in its message.
+func (l *linter) locateLoadError(one report.Finding) report.Finding {
+	m := loadFile().FindStringSubmatch(one.Message)
+	if m == nil {
+		return one
+	}
+	one.File = path.Join(m[1], m[2])
+	one.Line, _ = strconv.Atoi(m[3])
+	files, err := chart.Files(l.src.Archive)
+	i := slices.IndexFunc(files, func(f chart.File) bool { return f.Name == one.File })
+	if err != nil || i < 0 || one.Line > 0 {
+		return one
+	}
+	for _, key := range loadKey().FindAllStringSubmatch(one.Message, -1) {
+		at := source.ParseYAML(files[i].Data).Position([]string{key[1] + key[2]})
+		if at.Line > 0 {
+			one.Line, one.Column = at.Line, at.Column
+		}
+	}
+	return one
+}
+
+// addLoadError records err as a finding if the chart caused it, and returns it otherwise.
+func (l *linter) addLoadError(err error) error {
+	var f *fault.Fault
+	switch {
+	case overrunOf(err) != "":
+		l.findings.add(report.Finding{Rule: "chart-unreadable", Message: "loading the chart was aborted: " + overrunOf(err)}, explore.Always)
+	case errors.As(err, &f) && f.Code == fault.Chart:
+		l.findings.add(l.locateLoadError(report.Finding{Rule: "chart-unreadable", Message: f.Message, Fix: f.Hint}), explore.Always)
+	default:
+		return err
+	}
+	return nil
+}
+
+// addInvalidDefaults reports the schema errors that the chart's own defaults cause.
+func (l *linter) addInvalidDefaults(problems []string) {
+	for _, problem := range problems {
+		path, what, _ := strings.Cut(problem, ": ")
+		keys := strings.Split(path, ".")
+		v, found := values.Get(l.space.Defaults, keys)
+		if !found || strings.HasPrefix(what, "is required") {
+			continue
+		}
+		file, at := l.LocateDefault(keys)
+		f := report.Finding{Rule: "default-refused", File: file, Path: path, Message: problem}.At(at)
+		if v == nil {
+			f.Fix = "A key without a value is null. Remove it from values.yaml, set a value, or allow null in the schema."
+		}
+		l.findings.add(f, explore.Always)
+	}
+}
+
+// addNotRendered explains that no scenario rendered because the sample values are invalid.
+func (l *linter) addNotRendered() {
+	if missing := l.space.Values(l.scenarios[0]).Missing; len(missing) > 0 {
+		message := "cannot generate a sample value for " + strings.Join(missing, ", ")
+		l.findings.add(report.Finding{Rule: "not-rendered", File: source.SchemaFile, Path: missing[0], Message: message}.At(l.LocateInput(missing[0])), explore.Always)
+		return
+	}
+	problems := slices.DeleteFunc(l.schemaErrors, func(problem string) bool {
+		return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Message == problem })
+	})
+	if len(problems) == 0 {
+		return
+	}
+	path, _, _ := strings.Cut(problems[0], ": ")
+	file, doc, n := l.Declaration(path)
+	if n == nil {
+		file = l.schemaOrChart()
+	}
+	message := "the schema rejects the sample values: " + strings.Join(problems[:min(len(problems), 3)], "; ")
+	l.findings.add(report.Finding{Rule: "not-rendered", File: file, Message: message}.At(doc.Position(n)), explore.Always)
+}
+
+// addRenderWarnings reports output that differs between identical renders.
+func (l *linter) addRenderWarnings(all []string, index int) {
+	for _, text := range all {
+		if strings.Contains(text, ": the template calls ") { // the static check reports it with a column
+			continue
+		}
+		if l.orderOnly() && strings.Contains(text, "differs each time it is rendered") {
+			continue
+		}
+		f := report.Finding{Rule: "not-deterministic", Message: text}
+		if i := strings.LastIndex(text, " ("); i >= 0 && strings.HasSuffix(text, ")") {
+			f.File, f.Message = text[i+2:len(text)-1], text[:i]
+		}
+		if object, rest, ok := strings.Cut(f.Message, " "); ok && strings.Contains(object, "/") {
+			f.Object = strings.TrimSuffix(object, ":")
+			if path, ok := strings.CutSuffix(rest, " differs each time it is rendered"); ok && object == f.Object {
+				f.Path = path
+			}
+		}
+		l.findings.add(f, index)
+	}
+}
+
+// orderOnly reports whether map order is the only known source of nondeterminism. Two renders then differ only by
+// chance, and reporting that would make the findings unstable.
+func (l *linter) orderOnly() bool {
+	return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Rule == "not-deterministic" && e.Object == "" && e.Line > 0 }) &&
+		!slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Rule == "random-function" || e.Rule == "reads-clock" })
+}

@@ -1,0 +1,117 @@
+package report
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/lint/rules"
+	"zaentrum.io/zae/internal/lint/source"
+)
+
+// Finding is one violation of a rule. It never quotes a template, or a value that the schema does not list.
+type Finding struct {
+	Rule     string         `json:"rule"`
+	Severity rules.Severity `json:"severity"`
+	File     string         `json:"file"`             // relative to the chart
+	Line     int            `json:"line,omitempty"`   // 1-based; 0 if unknown
+	Column   int            `json:"column,omitempty"` // 1-based; 0 if unknown
+	Object   string         `json:"object,omitempty"` // Kind/name
+	Path     string         `json:"path,omitempty"`   // field path or input path
+	Message  string         `json:"message"`
+	Fix      string         `json:"fix,omitempty"`
+	// With lists the inputs that trigger the finding, such as "worker.mode=host". It is empty if the defaults do.
+	With []string `json:"with,omitempty"`
+	// First is set if inputs other than With also trigger the finding.
+	First bool `json:"first,omitempty"`
+	// Renders counts the scenarios that trigger the finding. It is 0 for static findings.
+	Renders int `json:"renders,omitempty"`
+}
+
+// At returns the finding with its line and column set.
+func (f Finding) At(p source.Position) Finding {
+	f.Line, f.Column = p.Line, p.Column
+	return f
+}
+
+// Key identifies a finding regardless of its position in the file.
+func (f Finding) Key() string {
+	return strings.Join([]string{f.Rule, f.File, f.Object, f.Path, f.Message}, "\x00")
+}
+
+// Text formats the finding as one line, without its position.
+func (f Finding) Text() string {
+	text := f.Message
+	if f.Path != "" && !strings.Contains(f.Message, f.Path) {
+		text = f.Path + ": " + text
+	}
+	if f.Object != "" && !strings.Contains(f.Message, f.Object) {
+		text = f.Object + ": " + text
+	}
+	if len(f.With) > 0 {
+		text += " (" + f.trigger() + ")"
+	}
+	return text
+}
+
+// trigger describes the inputs that cause the finding.
+func (f Finding) trigger() string {
+	text := "with " + strings.Join(f.With, ", ")
+	if f.First {
+		text = "first " + text
+	}
+	if f.Renders > 1 {
+		text += fmt.Sprintf("; in %d renders", f.Renders)
+	}
+	return text
+}
+
+// Location formats file:line:column, omitting unknown parts.
+func (f Finding) Location() string {
+	switch {
+	case f.Line > 0 && f.Column > 0:
+		return fmt.Sprintf("%s:%d:%d", f.File, f.Line, f.Column)
+	case f.Line > 0:
+		return fmt.Sprintf("%s:%d", f.File, f.Line)
+	}
+	return f.File
+}
+
+// fingerprint identifies a finding across runs, even if it moves within its file.
+func (f Finding) fingerprint() string {
+	f.Message = lineNumbers().ReplaceAllString(f.Message, "#")
+	sum := sha256.Sum256([]byte(f.Key()))
+	return hex.EncodeToString(sum[:16])
+}
+
+var lineNumbers = lazy.Regexp(`[0-9]+`)
+
+// SortFindings orders findings by file, position and severity.
+func SortFindings(out []Finding) {
+	slices.SortStableFunc(out, func(a, b Finding) int {
+		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column),
+			cmp.Compare(a.Severity.Rank(), b.Severity.Rank()), cmp.Compare(a.Rule, b.Rule),
+			cmp.Compare(a.Object, b.Object), cmp.Compare(a.Path, b.Path), cmp.Compare(a.Message, b.Message))
+	})
+}
+
+// maxText limits chart-controlled text in a finding, in characters.
+const maxText = 400
+
+// Sanitize replaces control characters with spaces and truncates long text.
+func Sanitize(text string) string {
+	text = strings.Map(func(r rune) rune {
+		if r < ' ' || r == 0x7f || r >= 0x80 && r < 0xa0 || r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069 || r == 0x2028 || r == 0x2029 {
+			return ' '
+		}
+		return r
+	}, text)
+	if runes := []rune(text); len(runes) > maxText {
+		return string(runes[:maxText]) + "…"
+	}
+	return text
+}

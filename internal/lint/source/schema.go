@@ -1,0 +1,210 @@
+package source
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// SchemaDoc is values.schema.json with positions.
+type SchemaDoc struct {
+	text string
+	Root *JSONNode
+}
+
+// ParseSchema parses a schema. Root is nil if the text is not JSON.
+func ParseSchema(text []byte) *SchemaDoc {
+	d := json.NewDecoder(bytes.NewReader(text))
+	d.UseNumber()
+	root, err := readJSON(d, text, 0)
+	if err != nil {
+		root = nil
+	}
+	return &SchemaDoc{string(text), root}
+}
+
+// Position returns the position of a node, which may be nil.
+func (s *SchemaDoc) Position(n *JSONNode) Position {
+	if n == nil {
+		return Position{}
+	}
+	return PositionAt(s.text, n.offset)
+}
+
+// Pointer resolves a JSON pointer such as #/properties/a as far as it exists.
+func (s *SchemaDoc) Pointer(pointer string) *JSONNode {
+	n := s.Root
+	rest, ok := strings.CutPrefix(pointer, "#")
+	if !ok || n == nil {
+		return nil
+	}
+	for _, token := range strings.Split(strings.TrimPrefix(rest, "/"), "/") {
+		if token == "" {
+			continue
+		}
+		token = strings.ReplaceAll(strings.ReplaceAll(token, "~1", "/"), "~0", "~")
+		next := n.Fields[token]
+		if next == nil {
+			if i, err := strconv.Atoi(token); err == nil && i >= 0 && i < len(n.Items) {
+				next = n.Items[i]
+			}
+		}
+		if next == nil {
+			return n
+		}
+		n = next
+	}
+	return n
+}
+
+// applicators are the keywords that apply subschemas to the same value.
+var applicators = []string{"allOf", "anyOf", "oneOf", "if", "then", "else"}
+
+// Expand returns a schema and all subschemas that apply to the same value, following local references.
+func (s *SchemaDoc) Expand(n *JSONNode) []*JSONNode { return s.gather(n, map[*JSONNode]bool{}, nil) }
+
+func (s *SchemaDoc) gather(n *JSONNode, seen map[*JSONNode]bool, out []*JSONNode) []*JSONNode {
+	if n == nil || n.Fields == nil || seen[n] {
+		return out
+	}
+	seen[n] = true
+	out = append(out, n)
+	if to, ok := n.Fields["$ref"].Text(); ok {
+		out = s.gather(s.Pointer(to), seen, out)
+	}
+	for _, key := range applicators {
+		out = s.gather(n.Fields[key], seen, out)
+		for _, item := range n.ItemsOf(key) {
+			out = s.gather(item, seen, out)
+		}
+	}
+	return out
+}
+
+// Property returns the first declaration of a path, or nil.
+func (s *SchemaDoc) Property(path []string) *JSONNode {
+	if all := s.Properties(path); len(all) > 0 {
+		return all[0]
+	}
+	return nil
+}
+
+// Properties returns every declaration of a path.
+func (s *SchemaDoc) Properties(path []string) []*JSONNode {
+	at := s.Expand(s.Root)
+	var last []*JSONNode
+	for _, key := range path {
+		last = nil
+		seen := map[*JSONNode]bool{}
+		var next []*JSONNode
+		for _, n := range at {
+			properties := n.Fields["properties"]
+			if properties == nil || properties.Fields[key] == nil {
+				continue
+			}
+			last = append(last, properties.Fields[key])
+			next = s.gather(properties.Fields[key], seen, next)
+		}
+		if last == nil {
+			return nil
+		}
+		at = next
+	}
+	return last
+}
+
+// named finds a property by dotted path, even if property names contain dots.
+func (s *SchemaDoc) named(n *JSONNode, path string) *JSONNode {
+	for _, at := range s.Expand(n) {
+		properties := at.Fields["properties"]
+		if properties == nil {
+			continue
+		}
+		for _, name := range properties.Keys {
+			rest, begins := strings.CutPrefix(path, name)
+			if !begins {
+				continue
+			}
+			if rest == "" {
+				return properties.Fields[name]
+			}
+			if below, ok := strings.CutPrefix(rest, "."); ok {
+				if found := s.named(properties.Fields[name], below); found != nil {
+					return found
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// Alternatives are the keywords that offer a choice of schemas.
+var Alternatives = []string{"anyOf", "oneOf"}
+
+// Resolve expands schemas through $ref, allOf and one branch of each anyOf and oneOf. A negative branch takes none.
+func (s *SchemaDoc) Resolve(branch int, nodes ...*JSONNode) []*JSONNode {
+	var out []*JSONNode
+	seen := map[*JSONNode]bool{}
+	var visit func(n *JSONNode)
+	visit = func(n *JSONNode) {
+		if n == nil || n.Fields == nil || seen[n] {
+			return
+		}
+		seen[n] = true
+		out = append(out, n)
+		if to, ok := n.Fields["$ref"].Text(); ok {
+			visit(s.Pointer(to))
+		}
+		for _, sub := range n.ItemsOf("allOf") {
+			visit(sub)
+		}
+		for _, name := range Alternatives {
+			if list := n.ItemsOf(name); len(list) > 0 && branch >= 0 {
+				visit(list[min(branch, len(list)-1)])
+			}
+		}
+	}
+	for _, n := range nodes {
+		visit(n)
+	}
+	return out
+}
+
+// Keyword returns the first occurrence of a keyword in the schemas, or nil.
+func Keyword(nodes []*JSONNode, name string) *JSONNode {
+	for _, n := range nodes {
+		if k := n.Fields[name]; k != nil {
+			return k
+		}
+	}
+	return nil
+}
+
+// Types returns the non-null types that the schemas declare or imply.
+func Types(nodes []*JSONNode) []string {
+	var out []string
+	if t := Keyword(nodes, "type"); t != nil {
+		for _, item := range append([]*JSONNode{t}, t.Items...) {
+			if one, ok := item.Text(); ok && one != "null" {
+				out = append(out, one)
+			}
+		}
+		return out
+	}
+	for _, hint := range []struct {
+		kind     string
+		keywords []string
+	}{
+		{"object", []string{"properties", "required", "additionalProperties", "patternProperties"}},
+		{"array", []string{"items", "minItems", "maxItems", "contains"}},
+		{"string", []string{"pattern", "format", "minLength", "maxLength"}},
+		{"number", []string{"minimum", "maximum", "multipleOf"}},
+	} {
+		if slices.ContainsFunc(hint.keywords, func(k string) bool { return Keyword(nodes, k) != nil }) {
+			return []string{hint.kind}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,73 @@
+package source
+
+import (
+	"testing"
+	"unicode/utf8"
+)
+
+func TestMarkers_RoundTrip(t *testing.T) {
+	t.Parallel()
+	for n := range maxMarks {
+		if r := markRune(n); !utf8.ValidRune(r) || r >= firstMark+maxMarks && r < secondMark {
+			t.Fatalf("%d is %U", n, r)
+		}
+	}
+	for _, text := range []string{
+		"", "a", "a: b\n\n  - c: {{ .d }}\n", "{{- if .a -}}\n  b: c\n{{- end }}\nd: e", "{{ $k }}: v\n\"{{ $k }}\": v\n", "a:\r\n- b\r\n-\r\n",
+		"{{ define \"x\" }}\ny: z\nplain\n{{ end }}{ a: b }\n{{ .x }}plain\n", "{{ broken", "ä: ö\n  ü: {{ \"ß\" }}: x\n",
+	} {
+		for _, named := range []bool{true, false} {
+			m := &markers{}
+			marked := m.mark("templates/x.yaml", text, named)
+			if got := m.Strip(marked).Text; got != text {
+				t.Errorf("%q becomes %q", text, got)
+			}
+			for _, o := range m.origins {
+				if o.At.Line < 1 || o.At.Column < 1 {
+					t.Errorf("%q: %+v", text, o)
+				}
+			}
+		}
+	}
+}
+
+func TestBrokenLine(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]int{
+		"a: b\nc: \"d\" e\nf: g\n":                              2,
+		"a:\n  b: c\n  d:\n    e: f\n   g: h\ni: j\n":           5,
+		"a: [1,\n  2,\n  3]\nb: \"x\n  y\"\nc: 'd' 'e'\nf: 1\n": 6,
+		"a: b\n---\nc: |\n  d\ne: {{\n":                         5,
+		"a: \"b\n":                                              1,
+		"a: b\n\tc: d":                                          2,
+	} {
+		if got := BrokenLine(text); got != want {
+			t.Errorf("%q: line %d, not %d", text, got, want)
+		}
+	}
+}
+
+// FuzzLocate checks that locating a path in arbitrary output terminates.
+func FuzzLocate(f *testing.F) {
+	f.Add("apiVersion: v1\nkind: List\nitems:\n- &a {kind: x, metadata: {name: y, a.b/c: [1, {d: e}]}}\n- *a\n", "metadata[a.b/c][1].d")
+	f.Add("a: \"b\nc: d", "a")
+	f.Fuzz(func(_ *testing.T, text, path string) {
+		BrokenLine(text)
+		for _, doc := range documents(text) {
+			descend(doc, path)
+		}
+		m := &markers{}
+		m.Strip(m.mark("templates/x.yaml", text, true))
+	})
+}
+
+func FuzzDocuments(f *testing.F) {
+	f.Add(`{"properties": {"a": {"$ref": "#/definitions/a", "writeOnly": true}}, "definitions": {"a": {"allOf": [{"$ref": "#"}]}}}`)
+	f.Add("ignore:\n- {rule: hook, reason: x}\n- {rule: [], file: 1}\non: {y: &a [*a]}\n")
+	f.Fuzz(func(_ *testing.T, text string) {
+		doc := ParseSchema([]byte(text))
+		doc.Property([]string{"a", "b"})
+		doc.Pointer("#/properties/a/0")
+		ParseYAML([]byte(text)).Position([]string{"a", "b"})
+	})
+}

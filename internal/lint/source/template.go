@@ -1,0 +1,67 @@
+package source
+
+import (
+	"strings"
+	"text/template/parse"
+)
+
+// IsTemplate reports whether a file is a template of the chart or a subchart.
+func IsTemplate(file string) bool { return strings.Contains("/"+file, "/templates/") }
+
+// MainTree names the top level of a template file in the result of ParseTemplate.
+const MainTree = "zae:main"
+
+// MaxActions limits the actions in one template, and with that their nesting depth.
+const MaxActions = 20_000
+
+// ParseTemplate returns the trees of a template and its defines, or nil if it is invalid or too large.
+func ParseTemplate(text string) map[string]*parse.Tree {
+	if strings.Count(text, "{{") > MaxActions {
+		return nil
+	}
+	set := map[string]*parse.Tree{}
+	tree := parse.New(MainTree)
+	tree.Mode = parse.SkipFuncCheck
+	if _, err := tree.Parse(text, "", "", set); err != nil {
+		return nil
+	}
+	if set[MainTree] == nil {
+		set[MainTree] = tree
+	}
+	return set
+}
+
+// EachNode visits n and its descendants.
+func EachNode(n parse.Node, visit func(parse.Node)) {
+	switch n := n.(type) {
+	case *parse.ListNode:
+		if n != nil {
+			eachOf(n.Nodes, visit)
+		}
+	case *parse.PipeNode:
+		if n != nil {
+			eachOf(n.Cmds, visit)
+		}
+	case *parse.ActionNode:
+		EachNode(n.Pipe, visit)
+	case *parse.TemplateNode:
+		EachNode(n.Pipe, visit)
+	case *parse.IfNode:
+		eachOf([]parse.Node{n.Pipe, n.List, n.ElseList}, visit)
+	case *parse.RangeNode:
+		eachOf([]parse.Node{n.Pipe, n.List, n.ElseList}, visit)
+	case *parse.WithNode:
+		eachOf([]parse.Node{n.Pipe, n.List, n.ElseList}, visit)
+	case *parse.CommandNode:
+		eachOf(n.Args, visit)
+	case *parse.ChainNode:
+		EachNode(n.Node, visit)
+	}
+	visit(n)
+}
+
+func eachOf[N parse.Node](nodes []N, visit func(parse.Node)) {
+	for _, n := range nodes {
+		EachNode(n, visit)
+	}
+}

@@ -1,0 +1,187 @@
+// Package static checks a chart's schema, defaults and templates without rendering.
+package static
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/lint/rules"
+	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/worker"
+)
+
+// Checker runs the checks that need no rendering.
+type Checker struct {
+	facts    *worker.Chart
+	files    *source.Files
+	Chart    *chart.Chart
+	Schema   *inputs.Schema // nil if missing or invalid
+	document *source.SchemaDoc
+	yaml     *source.YAMLDoc
+	Defaults map[string]any // including subchart defaults
+	inputs   []inputs.Input
+	groups   []inputs.Group
+	Usage    *Usage
+	emit     func(report.Finding)
+}
+
+// NewChecker analyzes a chart that a worker has already inspected. Findings are passed to add.
+func NewChecker(facts *worker.Chart, loaded *chart.Chart, files *source.Files, add func(report.Finding)) (s *Checker, err error) {
+	s = &Checker{
+		facts: facts, files: files, Chart: loaded, document: files.Schema, yaml: files.Document(source.ValuesFile),
+		Defaults: render.Defaults(loaded), Usage: Analyze(render.Sources(loaded)), emit: add,
+	}
+	for _, path := range render.Switches(loaded) {
+		s.Usage.list = append(s.Usage.list, read{path: path, file: source.ChartFile, bySubchart: true})
+	}
+	if facts.SchemaError == "" {
+		s.Schema, err = inputs.Parse(facts.Schema)
+		s.inputs, s.groups = s.Schema.Inputs(), s.Schema.Groups()
+	}
+	return s, err
+}
+
+// schemaLine matches the line number in a schema error.
+var schemaLine = lazy.Regexp(`^values\.schema\.json line ([0-9]+): `)
+
+// Run runs all static checks and reports whether the schema is usable.
+func (s *Checker) Run() bool {
+	checkCalls(render.Sources(s.Chart), s.Usage, s.emit)
+	checkOrder(render.Sources(s.Chart), s.Usage, s.emit)
+	switch name, at := strings.ToLower(s.Chart.Name), s.files.LocateKey(source.ChartFile, "name"); {
+	case chart.CheckName(name) != nil:
+		s.Add(report.Finding{Rule: "addon-name", Message: "the chart name is not a valid addon name"}, at)
+	case name != s.Chart.Name:
+		s.Add(report.Finding{Rule: "addon-name", Severity: rules.Warning, Message: "the chart name has uppercase letters; the addon will be named " + name}, at)
+	}
+	if _, found := s.Chart.Helm().Values[v1alpha1.PlatformKey]; found || s.yaml.Position([]string{v1alpha1.PlatformKey}).Line > 0 {
+		s.Add(report.Finding{
+			Rule: "undeclared-default", Severity: rules.Warning, File: source.ValuesFile, Path: v1alpha1.PlatformKey,
+			Message: v1alpha1.PlatformKey + ": this key is reserved for the platform", Fix: "Remove it; the operator supplies these values.",
+		}, s.yaml.Position([]string{v1alpha1.PlatformKey}))
+	}
+	s.checkYAML11Keys()
+	if s.facts.SchemaError != "" {
+		at := source.Position{}
+		if m := schemaLine().FindStringSubmatch(s.facts.SchemaError); m != nil {
+			at.Line, _ = strconv.Atoi(m[1])
+			at.Column = 1
+		}
+		for _, word := range strings.Fields(s.facts.SchemaError) {
+			if word := strings.Trim(word, ":,"); strings.HasPrefix(word, "#") {
+				at = s.document.Position(s.document.Pointer(word))
+				break
+			}
+		}
+		s.Add(report.Finding{Rule: "schema-invalid", File: source.SchemaFile, Message: s.facts.SchemaError}, at)
+		return false
+	}
+	if s.rejectsObjects() {
+		return false
+	}
+	s.addSchemaWarnings()
+	s.checkMisplacedKeywords()
+	s.checkConditions()
+	for _, in := range s.inputs {
+		s.checkInput(in)
+	}
+	s.checkUndeclaredDefaults()
+	s.checkReads()
+	s.checkParsedInputs()
+	return true
+}
+
+// Add reports a finding at a position.
+func (s *Checker) Add(f report.Finding, at source.Position) { s.emit(f.At(at)) }
+
+// Locate returns the position of an input in the schema.
+func (s *Checker) Locate(in inputs.Input) source.Position { return s.files.LocateInput(in.Path) }
+
+// addSchemaWarnings assigns each warning from the schema parser to a rule.
+func (s *Checker) addSchemaWarnings() {
+	for _, w := range s.facts.SchemaWarnings {
+		rule := "secret-lost"
+		switch {
+		case w.Place == "#/$schema":
+			rule = "schema-dialect"
+		case w.Place == "#/additionalProperties":
+			rule = "closed-root"
+		case strings.HasPrefix(w.What, "no dotted path"):
+			rule = "input-name"
+		case strings.HasPrefix(w.What, "the path is too long"):
+			continue // checkInput reports it
+		}
+		at := s.document.Position(s.document.Pointer(w.Place))
+		if !strings.HasPrefix(w.Place, "#") {
+			at = s.files.LocateInput(w.Place)
+		}
+		s.Add(report.Finding{Rule: rule, File: source.SchemaFile, Path: w.Place, Message: w.What, Fix: sentence(w.Fix)}, at)
+	}
+}
+
+// sentence capitalizes a hint and ends it with a period.
+func sentence(fix string) string {
+	if fix == "" {
+		return ""
+	}
+	return strings.ToUpper(fix[:1]) + strings.TrimSuffix(fix[1:], ".") + "."
+}
+
+// checkMisplacedKeywords reports writeOnly and generator keywords that have no effect.
+func (s *Checker) checkMisplacedKeywords() {
+	known := map[*source.JSONNode]bool{}
+	for _, in := range s.inputs {
+		if in.Unaddressable || (in.Generate == "" && !in.Secret && !in.HoldsSecrets) {
+			continue
+		}
+		path := strings.Split(in.Path, ".")
+		for i := range path { // writeOnly is inherited from parent objects
+			for _, n := range s.document.Expand(s.document.Property(path[:i+1])) {
+				known[n] = true
+			}
+		}
+		if in.HoldsSecrets { // already reported as a schema warning
+			s.document.Property(path).Walk(nil, func(_ []string, n *source.JSONNode) { known[n] = true })
+		}
+	}
+	s.document.Root.Walk(nil, func(path []string, n *source.JSONNode) {
+		if known[n] || n.Fields == nil || n.Fields["$ref"] != nil || len(path) > 0 && nameMaps[path[len(path)-1]] ||
+			slices.Contains(path, "definitions") || slices.Contains(path, "default") || slices.Contains(path, "examples") {
+			return
+		}
+		for _, keyword := range []string{inputs.GenerateKeyword, "writeOnly"} {
+			if k := n.Fields[keyword]; k != nil && k.Fields == nil && k.Items == nil && k.Scalar != false {
+				place := "#/" + strings.Join(append(slices.Clone(path), keyword), "/")
+				s.Add(report.Finding{Rule: "secret-lost", File: source.SchemaFile, Path: place, Message: keyword + " has no effect here"}, s.document.Position(k))
+			}
+		}
+	})
+}
+
+// nameMaps are the keywords whose keys are property names.
+var nameMaps = map[string]bool{"properties": true, "patternProperties": true, "dependencies": true}
+
+// rejectsObjects reports, and returns true for, a schema whose root does not accept an object.
+func (s *Checker) rejectsObjects() bool {
+	root := s.document.Root
+	if root == nil {
+		return false
+	}
+	nodes := s.document.Resolve(-1, root)
+	kinds := source.Types(nodes)
+	if root.Scalar == false || source.Keyword(nodes, "type") != nil && !slices.Contains(kinds, "object") {
+		s.Add(report.Finding{
+			Rule: "schema-invalid", File: source.SchemaFile, Message: "the schema root must accept an object",
+			Fix: `Set "type": "object" at the root and declare inputs under "properties".`,
+		}, s.document.Position(root))
+		return true
+	}
+	return false
+}
