@@ -1,11 +1,20 @@
+//go:build unix
+
 package lint_test
 
 import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"syscall"
 	"testing"
 	"time"
 
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/testutil/workertest"
+	"zaentrum.io/zae/internal/worker"
 )
 
 // BenchmarkLintProcess compares zae addon lint with helm lint plus helm template. The runs are interleaved so that
@@ -48,4 +57,45 @@ func BenchmarkRenders(b *testing.B) {
 	}
 	b.ReportMetric(float64(took[0].Microseconds())/1000/float64(b.N), "ms-one-render")
 	b.ReportMetric(float64((took[1]-took[0]).Microseconds())/1000/float64(renders), "ms-per-further-render")
+}
+
+// BenchmarkChart reports the CPU time of a default lint, including its worker. ZAE_BENCH_CHART is a chart directory or
+// a glob of them. With -v, it also logs the findings.
+func BenchmarkChart(b *testing.B) {
+	dirs, err := filepath.Glob(cmp.Or(os.Getenv("ZAE_BENCH_CHART"), examples+"example/1.2.0"))
+	if err != nil || len(dirs) == 0 {
+		b.Fatalf("ZAE_BENCH_CHART matches no chart: %v", err)
+	}
+	for _, dir := range dirs {
+		b.Run(filepath.Base(dir), func(b *testing.B) {
+			var rep *report.Report
+			start := cpuTime(b)
+			for b.Loop() {
+				pool, err := worker.NewPool(worker.Options{Max: 1, Limits: workertest.Patient()})
+				if err != nil {
+					b.Fatal(err)
+				}
+				rep = check(b, pool, sourceOf(b, dir), lint.Options{})
+				if err := pool.Close(); err != nil { // a child's time counts once it has exited
+					b.Fatal(err)
+				}
+			}
+			b.ReportMetric((cpuTime(b)-start).Seconds()/float64(b.N), "cpu-s/op")
+			b.ReportMetric(float64(rep.Renders), "renders")
+			if testing.Verbose() {
+				b.Log(rep.Space + "\n" + lines(rep))
+			}
+		})
+	}
+}
+
+func cpuTime(b *testing.B) (total time.Duration) {
+	for _, who := range []int{syscall.RUSAGE_SELF, syscall.RUSAGE_CHILDREN} {
+		var usage syscall.Rusage
+		if err := syscall.Getrusage(who, &usage); err != nil {
+			b.Fatal(err)
+		}
+		total += time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+	}
+	return total
 }

@@ -96,7 +96,11 @@ func TestCheck_TriesEachValue(t *testing.T) {
 				files["values.schema.json"] = tc.schema
 			}
 			found, space := scan(t, pool, files, lint.Options{})
-			if !strings.Contains(found, behindPod+tc.want+"\n") || !strings.Contains(space, tc.said) {
+			want := behindPod
+			if tc.schema == "" {
+				want = strings.Replace(want, "error", "warning", 1)
+			}
+			if !strings.Contains(found, want+tc.want+"\n") || !strings.Contains(space, tc.said) {
 				t.Errorf("%s\n%s", found, space)
 			}
 			if tc.schema == "" && !strings.Contains(found, "warning no-schema") {
@@ -399,7 +403,7 @@ func TestCheck_LimitsHugeEnum(t *testing.T) {
 	}
 	files := map[string]string{"values.schema.json": schemaOf(`"a": {"enum": [` + strings.Join(members, ", ") + `]}`), "templates/more.yaml": configMap("all", "a: {{ .Values.a | quote }}")}
 	_, space := scan(t, pool, files, lint.Options{MaxRenders: 1})
-	if !strings.HasSuffix(space, "20000 values and value pairs not checked (use --exhaustive or --max-renders)") {
+	if !strings.HasSuffix(space, "20000 values and value pairs not checked (use --exhaustive)") {
 		t.Error(space)
 	}
 	ctx, cancel := context.WithCancel(t.Context())

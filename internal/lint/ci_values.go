@@ -68,7 +68,7 @@ func (l *linter) ciScenarios() []explore.Scenario {
 	texts := l.auxFiles(ciPattern)
 	var out []explore.Scenario
 	for _, name := range slices.Sorted(maps.Keys(texts)) {
-		tree, err := values.Decode(texts[name])
+		tree, err := values.DecodeFile(texts[name])
 		if err != nil {
 			l.findings.add(report.Finding{
 				Rule: "ci-refused", File: name, Line: source.BrokenLine(string(texts[name])), Column: 1,
@@ -77,14 +77,14 @@ func (l *linter) ciScenarios() []explore.Scenario {
 			continue
 		}
 		l.validateCIFile(name, tree)
-		out = append(out, explore.Scenario{Picks: make([]int, len(l.space.Params)), File: name, Tree: tree})
+		out = append(out, l.space.FileScenarios(name, tree, l.checker.Declares)...)
 	}
 	return out
 }
 
 // validateCIFile validates a file in ci/ as written. It may omit secret and generated inputs.
 func (l *linter) validateCIFile(file string, tree map[string]any) {
-	spec := values.CloneTree(tree)
+	spec := values.Merge(values.CloneTree(l.space.Base), tree)
 	delete(spec, v1alpha1.PlatformKey)
 	generated := map[string]string{}
 	for _, in := range l.space.Schema.Inputs() {
@@ -117,6 +117,9 @@ func (l *linter) onlySecrets(group string) bool {
 func (l *linter) addInvalidCIValues(file string, problems []string) {
 	doc := source.ParseYAML(l.auxFiles(ciPattern)[file])
 	for _, problem := range problems {
+		if l.isAuthorValue(problem) {
+			continue // reported once, for the baseline
+		}
 		path, _, _ := strings.Cut(problem, ": ")
 		l.findings.add(report.Finding{Rule: "ci-refused", File: file, Path: path, Message: problem}.At(doc.Position(strings.Split(path, "."))), explore.Always)
 	}

@@ -12,10 +12,18 @@ import (
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/values"
 )
 
 // ExceptionsFile is the chart's lint configuration.
 const ExceptionsFile = ".zaelint.yaml"
+
+// config is the content of ExceptionsFile.
+type config struct {
+	ignore      []ignoreEntry
+	unsupported [][]string // value paths that lint does not vary
+	invalid     []report.Finding
+}
 
 // ignoreEntry is one item of the ignore list.
 type ignoreEntry struct {
@@ -25,11 +33,10 @@ type ignoreEntry struct {
 
 // applyIgnores marks ignored findings and reports unused entries.
 func (l *linter) applyIgnores() {
-	list, invalid := parseConfig(l.auxFiles(ExceptionsFile)[ExceptionsFile])
-	for _, f := range invalid {
+	for _, f := range l.config.invalid {
 		l.findings.add(f, explore.Always)
 	}
-	for _, e := range list {
+	for _, e := range l.config.ignore {
 		used := false
 		for _, f := range l.findings.list {
 			if f.Rule == e.rule && (e.file == "" || e.file == f.File || e.file == f.template) {
@@ -51,44 +58,49 @@ func (l *linter) fullyChecked(rule string) bool {
 	if slices.Contains(upgradeRules, rule) && l.previous == nil {
 		return false
 	}
-	return l.rendered && l.omitted == 0 && l.overruns == 0 && l.probedAll
+	return l.rendered && l.omitted+l.omittedFiles+l.overruns == 0 && l.probedAll
 }
 
 // parseConfig parses .zaelint.yaml strictly. Invalid entries are reported and have no effect.
-func parseConfig(text []byte) (list []ignoreEntry, invalid []report.Finding) {
+func parseConfig(text []byte) (c config) {
 	bad := func(n *yaml.Node, fix, format string, args ...any) {
 		message := fmt.Sprintf(format, args...) + fmt.Sprintf(" (line %d)", n.Line)
-		invalid = append(invalid, report.Finding{Rule: "ignore-invalid", File: ExceptionsFile, Line: n.Line, Column: n.Column, Message: message, Fix: fix})
+		c.invalid = append(c.invalid, report.Finding{Rule: "ignore-invalid", File: ExceptionsFile, Line: n.Line, Column: n.Column, Message: message, Fix: fix})
 	}
 	var doc yaml.Node
 	if err := yaml.Unmarshal(text, &doc); err != nil {
 		bad(&yaml.Node{Line: source.BrokenLine(string(text)), Column: 1}, "", "the file is not valid YAML")
-		return nil, invalid
 	}
 	if len(doc.Content) == 0 {
-		return nil, nil
+		return c
 	}
 	root := doc.Content[0]
 	if root.Kind != yaml.MappingNode {
 		bad(root, "", "the file must be a YAML mapping")
-		return nil, invalid
+		return c
 	}
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		key, value := root.Content[i], root.Content[i+1]
-		if key.Value != "ignore" || value.Kind != yaml.SequenceNode {
-			bad(key, "", "invalid key %q: expected a list named ignore", key.Value)
+		if key.Value != "ignore" && key.Value != "unsupported" || value.Kind != yaml.SequenceNode {
+			bad(key, "", "invalid key %q: expected a list named ignore or unsupported", key.Value)
 			continue
 		}
 		for _, item := range value.Content {
-			if e, ok := parseException(item, bad); ok {
-				list = append(list, e)
+			if key.Value == "ignore" {
+				if e, ok := parseIgnoreEntry(item, bad); ok {
+					c.ignore = append(c.ignore, e)
+				}
+			} else if keys, err := values.ParsePath(item.Value); err == nil {
+				c.unsupported = append(c.unsupported, keys)
+			} else {
+				bad(item, "Use unsupported: [ingress, autoscaling.enabled].", "an unsupported entry must be a dotted value path")
 			}
 		}
 	}
-	return list, invalid
+	return c
 }
 
-func parseException(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)) (ignoreEntry, bool) {
+func parseIgnoreEntry(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)) (ignoreEntry, bool) {
 	e := ignoreEntry{at: source.Position{Line: n.Line, Column: n.Column}}
 	if n.Kind != yaml.MappingNode {
 		bad(n, "", "an entry must be a mapping with rule, reason and optionally file")

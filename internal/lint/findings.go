@@ -120,7 +120,7 @@ func (l *linter) addLocated(f report.Finding, index int) *entry {
 // finish builds the report from the collected findings.
 func (l *linter) finish() *report.Report {
 	if l.space != nil {
-		l.out.Space = coverageSummary(l.out.Renders, len(l.scenarios)-l.auxiliary, l.rejected, l.omitted)
+		l.out.Space = l.coverageSummary()
 	}
 	for _, e := range l.findings.list {
 		file, packed := l.Resolve(e.File)
@@ -140,6 +140,7 @@ func (l *linter) finish() *report.Report {
 			l.out.Ignored++
 			continue
 		}
+		l.applyScope(&e)
 		e.With, e.First = l.space.Trigger(l.scenarios, e.scenarios)
 		for _, n := range e.scenarios {
 			if n >= 0 && !l.scenarios[n].Auxiliary {
@@ -150,17 +151,48 @@ func (l *linter) finish() *report.Report {
 		l.out.Findings = append(l.out.Findings, e.Finding)
 	}
 	report.SortFindings(l.out.Findings)
+	l.out.Findings = report.Group(l.out.Findings)
 	return l.out
 }
 
-// coverageSummary describes what was rendered and what was left out.
-func coverageSummary(renders, scenarios, skipped, omitted int) string {
-	text := fmt.Sprintf("renders: %d, value sets: %d", renders, scenarios)
-	if skipped > 0 {
-		text += fmt.Sprintf(" (%d rejected by the schema)", skipped)
+// applyScope lowers the severity of a finding that only undeclared values trigger.
+func (l *linter) applyScope(e *entry) {
+	declared := slices.DeleteFunc(slices.Clone(e.scenarios), func(i int) bool {
+		return i > 0 && l.space.Undeclared(l.scenarios[i]) && (i != l.baseline || l.scenarios[i].File == "")
+	})
+	switch {
+	case len(declared) > 0:
+		e.scenarios = declared
+	case e.Severity == rules.Error:
+		e.Severity = rules.Warning
+		e.Fix += " If the addon does not support this setting, list its path under unsupported in " + ExceptionsFile + "."
+	default:
+		e.Severity = rules.Info
 	}
-	if omitted > 0 {
-		text += fmt.Sprintf("; %d values and value pairs not checked (use --exhaustive or --max-renders)", omitted)
+}
+
+// coverageSummary describes what was rendered and what was left out.
+func (l *linter) coverageSummary() string {
+	text := fmt.Sprintf("renders: %d, value sets: %d", l.out.Renders, len(l.scenarios)-l.auxiliary)
+	if l.rejected > 0 {
+		text += fmt.Sprintf(" (%d rejected by the schema)", l.rejected)
+	}
+	var omitted []string
+	if l.rendered && !l.probedAll && len(l.space.Inputs) > 0 && l.remaining() < rendersPerProbe {
+		omitted = append(omitted, "edge-case strings and numbers")
+	}
+	if l.omittedFiles > 0 {
+		omitted = append(omitted, fmt.Sprintf("%d of the value sets in ci/", l.omittedFiles))
+	}
+	if l.omitted > 0 {
+		omitted = append(omitted, fmt.Sprintf("%d values and value pairs", l.omitted))
+	}
+	if len(omitted) == 0 {
+		return text
+	}
+	text += "; " + strings.Join(omitted, ", ") + " not checked"
+	if !l.opts.Exhaustive {
+		text += " (use --exhaustive)"
 	}
 	return text
 }

@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 // edit replaces the only occurrence of from in a file. An empty from replaces the file; if to is also empty, deletes
@@ -73,6 +74,7 @@ func fixes() map[string][]step {
 			one(settings, `{{ now | date "2006" | quote }}`, `"2026"`),
 			one(settings, `{{ empty (lookup "v1" "Secret" "x" "y") | quote }}`, `"true"`),
 		},
+		"duplicate-env":  {one(primary, "            - {name: MODE, value: a}\n", "")},
 		"empty-required": {one(schema, `{ "type": "string" }`, `{ "type": "string", "minLength": 1 }`)},
 		"excuses": {
 			one(".zaelint.yaml", "  - rule: no-host-network\n    reason: it is needed\n", ""),
@@ -289,6 +291,9 @@ func TestFixes_ResolveFindings(t *testing.T) {
 	for name, steps := range fixes() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			if len(steps) > 2 {
+				tier.Slow(t)
+			}
 			var o lint.Options
 			if before := against[name]; before != "" {
 				o.Against = sourceOf(t, examples+"lint/"+before).Archive

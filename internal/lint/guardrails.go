@@ -16,7 +16,7 @@ import (
 // checkGuardrails runs the operator's guardrails on rendered objects.
 func (l *linter) checkGuardrails(set manifest.Set, notRendered bool, index int, platform map[string]any) {
 	facts := l.facts(set, notRendered, platform)
-	all := guard.Check(facts)
+	all := l.opts.AllowRules.Apply(guard.Check(facts))
 	for _, g := range guard.Notices(facts) {
 		if rules.AuthorNotices[g.Rule] && g.Path != "spec.selector" { // reported as service-without-pods
 			all = append(all, g)
@@ -30,6 +30,8 @@ func (l *linter) checkGuardrails(set manifest.Set, notRendered bool, index int, 
 			continue // reported as the more severe service-without-pods
 		case g.Rule == "valid-object" && strings.HasPrefix(g.What, "no volume"):
 			continue // reported as missing-volume, with the name
+		case g.Rule == "resource-policy-keep":
+			continue // reported as helm-annotation
 		}
 		l.addGuardrail(g, index)
 	}

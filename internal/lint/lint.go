@@ -9,6 +9,8 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
@@ -43,10 +45,12 @@ type Options struct {
 	Against *chart.Archive
 	// MaxRenders limits the renders per chart; 0 selects the default. With 1, only the baseline is rendered.
 	MaxRenders int
-	// Exhaustive raises the default render limit. An explicit MaxRenders still applies.
+	// Exhaustive raises the default render limit and also combines undeclared switches. MaxRenders still applies.
 	Exhaustive bool
 	// Values are the author's --values and --set. Every render starts from them.
 	Values map[string]any
+	// AllowRules are the guardrails to report as warnings.
+	AllowRules guard.AllowList
 	// Progress, if set, is called after each render.
 	Progress func(done, all int)
 }
@@ -56,12 +60,6 @@ const DefaultMaxRenders = 200
 
 // Check lints one chart. Problems with the chart are findings; an error means that linting itself failed.
 func Check(ctx context.Context, src Source, o Options) (*report.Report, error) {
-	if o.MaxRenders <= 0 {
-		o.MaxRenders = DefaultMaxRenders
-		if o.Exhaustive {
-			o.MaxRenders = 5000
-		}
-	}
 	l := newLinter(src, o)
 	if err := l.run(ctx); err != nil {
 		return nil, err
@@ -89,6 +87,8 @@ type linter struct {
 	checker  *static.Checker
 	space    *explore.Space
 	previous *explore.Space // of the previous version, or nil
+	config   config
+	scaled   bool // the render limit was lowered because the chart is large
 
 	scenarios    []explore.Scenario
 	baseline     int      // the first scenario that renders
@@ -99,6 +99,7 @@ type linter struct {
 	pending       int // scenarios not yet rendered
 	rejected      int // scenarios that the schema rejects
 	omitted       int // values and pairs that no scenario covers
+	omittedFiles  int // files in ci/ that were not rendered
 	overruns      int // renders aborted at a resource limit
 	secretRenders int // renders with different secrets
 	auxiliary     int // auxiliary scenarios
@@ -123,6 +124,7 @@ func newLinter(src Source, o Options) *linter {
 
 func (l *linter) run(ctx context.Context) error {
 	loaded, err := l.load(ctx)
+	l.config = parseConfig(l.auxFiles(ExceptionsFile)[ExceptionsFile])
 	if err != nil {
 		return cmp.Or(ctx.Err(), l.addLoadError(err))
 	}
@@ -133,8 +135,8 @@ func (l *linter) run(ctx context.Context) error {
 		l.checkGuardrails(nil, true, explore.Always, l.platform)
 		return nil
 	}
-	l.space = explore.NewSpace(l.checker.Schema, loaded, l.checker.Defaults, l.checker.Usage.Parsers(), func() bool { return ctx.Err() != nil })
-	l.space.Overrides = explore.Flatten(nil, l.opts.Values)
+	l.setBudget(loaded)
+	l.space = l.newSpace(ctx, l.checker.Schema, loaded, l.checker.Usage)
 	if l.opts.Against != nil {
 		if l.previous, err = l.loadPrevious(ctx); err != nil {
 			return err
@@ -149,6 +151,12 @@ func (l *linter) run(ctx context.Context) error {
 		return err
 	}
 	return l.locateFindings(ctx)
+}
+func (l *linter) newSpace(ctx context.Context, schema *inputs.Schema, c *chart.Chart, usage *static.Usage) *explore.Space {
+	return explore.NewSpace(schema, c, render.Defaults(c), explore.Options{
+		Base: l.opts.Values, Unsupported: l.config.unsupported, Exhaustive: l.opts.Exhaustive,
+		Parsers: usage.Parsers(), Reads: usage.Reads, Stopped: func() bool { return ctx.Err() != nil },
+	})
 }
 
 // load inspects the chart in a worker first, so that an oversized chart never reaches this process.

@@ -250,7 +250,7 @@ func TestCheck_MaxRenders(t *testing.T) {
 		if rep.Renders != want.renders || seen != rep.Renders {
 			t.Errorf("limit %d: %d renders, %d progress calls", limit, rep.Renders, seen)
 		}
-		if said := strings.Contains(rep.Space, "not checked (use --exhaustive or --max-renders)"); said != want.said {
+		if said := strings.Contains(rep.Space, "not checked (use --exhaustive)"); said != want.said {
 			t.Errorf("with %d: %s", limit, rep.Space)
 		}
 	}

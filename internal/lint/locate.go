@@ -21,6 +21,9 @@ const maxLocateRenders = 8
 // locateFindings maps findings about rendered output to template lines by rendering again with markers.
 func (l *linter) locateFindings(ctx context.Context) error {
 	left := maxLocateRenders
+	if l.scaled {
+		left = min(left, l.opts.MaxRenders/5)
+	}
 	for _, named := range []bool{true, false} {
 		batches := l.unlocated()
 		batches = batches[:min(len(batches), left)]

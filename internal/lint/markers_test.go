@@ -43,7 +43,7 @@ func TestMarkers_PreserveOutput(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		space := explore.NewSpace(schema, loaded, loaded.Defaults, nil, nil)
+		space := explore.NewSpace(schema, loaded, loaded.Defaults, explore.Options{})
 		scenarios, _ := space.Scenarios(10)
 		for _, named := range []bool{true, false} {
 			marked, m := source.MarkFiles(files, named)

@@ -3,12 +3,10 @@ package lint
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"zaentrum.io/zae/internal/lint/explore"
 )
-
-// maxMinimizeRenders limits the renders spent on minimizing.
-const maxMinimizeRenders = 60
 
 // minimize reduces each finding to the fewest settings that trigger it, leaving keep renders unused. Every reduction is
 // rendered, so the reported inputs always reproduce the finding.
@@ -46,13 +44,16 @@ func (n *minimizer) shrink(ctx context.Context, e *entry, settings []explore.Set
 	if len(settings) < 2 {
 		return nil
 	}
-	if common := n.common(e, settings); len(common) < len(settings) && len(common) > 0 {
-		reproduced, err := n.reproduces(ctx, e, common)
+	for _, guess := range [][]explore.Setting{n.suspect(e, settings), n.common(e, settings)} {
+		if len(guess) == 0 || len(guess) >= len(settings) {
+			continue
+		}
+		reproduced, err := n.reproduces(ctx, e, guess)
 		if err != nil {
 			return err
 		}
 		if reproduced {
-			settings = common
+			settings = guess
 		}
 	}
 	for size := (len(settings) + 1) / 2; size > 0 && len(settings) > 1; {
@@ -82,6 +83,23 @@ func (n *minimizer) shrink(ctx context.Context, e *entry, settings []explore.Set
 	return nil
 }
 
+// suspect guesses the cause in a large scenario: the setting that the template mentions last before the finding, or
+// first if the finding has no line yet. A correct guess saves a bisection.
+func (n *minimizer) suspect(e *entry, settings []explore.Setting) (guess []explore.Setting) {
+	if len(settings) <= 4 {
+		return nil
+	}
+	for i, line := range strings.Split(n.Text[e.template], "\n") {
+		mentioned := slices.DeleteFunc(slices.Clone(settings), func(s explore.Setting) bool {
+			return !strings.Contains(line, ".Values."+strings.Join(s.Choice.Set[0].Path, "."))
+		})
+		if len(mentioned) > 0 && (guess == nil || i < e.Line) {
+			guess = mentioned
+		}
+	}
+	return guess
+}
+
 // common returns the settings shared by all scenarios that trigger the finding.
 func (n *minimizer) common(e *entry, settings []explore.Setting) []explore.Setting {
 	return slices.DeleteFunc(slices.Clone(settings), func(p explore.Setting) bool {
@@ -102,7 +120,7 @@ func (n *minimizer) reproduces(ctx context.Context, e *entry, settings []explore
 	if known {
 		return slices.Contains(e.scenarios, at), nil
 	}
-	if n.auxiliary >= maxMinimizeRenders || n.remaining() <= n.keep || n.overruns >= maxOverruns {
+	if n.remaining() <= n.keep || n.overruns >= maxOverruns {
 		return false, nil
 	}
 	at = n.addScenario(r)

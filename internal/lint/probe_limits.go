@@ -50,7 +50,7 @@ func (l *linter) probeLimits(ctx context.Context, vals explore.ValueSet, platfor
 		return err
 	}
 	p := &trialProbe{linter: l, values: vals, platform: platform, base: base.Objects, before: map[string]bool{}}
-	for _, f := range guard.Check(l.facts(base.Objects, false, platform)) {
+	for _, f := range l.opts.AllowRules.Apply(guard.Check(l.facts(base.Objects, false, platform))) {
 		p.before[violationKey(f)] = true
 	}
 	for _, t := range []struct {
@@ -92,9 +92,9 @@ func (l *linter) stringTrials(vals explore.ValueSet) (empty, odd []trial) {
 			odd = append(odd, t)
 		}
 	}
-	for i, in := range l.space.Schema.Inputs() {
+	for i, in := range l.space.Inputs {
 		v, there := values.Get(vals.Spec, strings.Split(in.Path, "."))
-		if text, ok := v.(string); !there || !ok || text == "" || in.Unaddressable || in.Type != inputs.TypeString || found[in.Path] || len(odd) >= maxSlots {
+		if text, ok := v.(string); !there || !ok || text == "" || in.Type != inputs.TypeString || found[in.Path] || len(odd) >= maxSlots {
 			continue
 		}
 		if t := (trial{path: in.Path, value: arbitraryString + " " + strconv.Itoa(i)}); l.space.Sampler.Accepts(in, t.value) {
@@ -113,8 +113,8 @@ const (
 // fractionTrials returns a distinct fraction for each input that allows one.
 func (l *linter) fractionTrials() []trial {
 	var out []trial
-	for i, in := range l.space.Schema.Inputs() {
-		if in.Unaddressable || in.Enum != nil || in.Type != inputs.TypeNumber || len(out) >= maxSlots {
+	for i, in := range l.space.Inputs {
+		if in.Enum != nil || in.Type != inputs.TypeNumber || len(out) >= maxSlots {
 			continue
 		}
 		for _, bound := range []json.Number{in.Minimum, in.ExclusiveMinimum, in.Maximum, "1"} {
@@ -137,8 +137,8 @@ func (l *linter) fractionTrials() []trial {
 
 // rangeTrials returns distinct large and negative numbers for the integer inputs that allow them.
 func (l *linter) rangeTrials() (above, below []trial) {
-	for i, in := range l.space.Schema.Inputs() {
-		if in.Unaddressable || in.Enum != nil || in.Type != inputs.TypeInteger || len(above)+len(below) >= maxSlots {
+	for i, in := range l.space.Inputs {
+		if in.Enum != nil || in.Type != inputs.TypeInteger || len(above)+len(below) >= maxSlots {
 			continue
 		}
 		step := int64(1)
@@ -217,7 +217,7 @@ func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trial
 		return problems, err
 	}
 	p.checkFormatting(result.Objects, trials, explore.Always)
-	for _, f := range guard.Check(p.facts(result.Objects, false, p.platform)) {
+	for _, f := range p.opts.AllowRules.Apply(guard.Check(p.facts(result.Objects, false, p.platform))) {
 		if f.Level != guard.Refuse || p.before[violationKey(f)] {
 			continue
 		}

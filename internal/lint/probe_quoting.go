@@ -64,8 +64,8 @@ func (l *linter) slots(vals explore.ValueSet) []slot {
 		}
 	}
 	each := func(tree map[string]any) {
-		for _, in := range l.space.Schema.Inputs() {
-			if in.Unaddressable || in.Enum != nil {
+		for _, in := range l.space.Inputs {
+			if in.Enum != nil {
 				continue
 			}
 			if v, ok := values.Get(tree, strings.Split(in.Path, ".")); ok {

@@ -179,7 +179,7 @@ type objectLeaf struct {
 
 // parseLeaves returns the leaves of a rendered document, or false if it does not parse.
 func parseLeaves(lines []string) ([]objectLeaf, bool) {
-	docs, err := manifest.Decode([]byte(strings.Join(lines, "\n")))
+	docs, err := manifest.DecodeRendered(strings.Join(lines, "\n"))
 	if err != nil {
 		return nil, false
 	}

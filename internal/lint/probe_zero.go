@@ -14,8 +14,8 @@ import (
 // zeroChoices returns a choice for each input that has a value and may be "" or 0.
 func (l *linter) zeroChoices(g explore.ValueSet) []explore.Choice {
 	var out []explore.Choice
-	for _, in := range l.space.Schema.Inputs() {
-		if in.Unaddressable || in.Secret || in.Generate != "" || in.Enum != nil || len(out) >= maxSlots {
+	for _, in := range l.space.Inputs {
+		if in.Secret || in.Generate != "" || in.Enum != nil || len(out) >= maxSlots {
 			continue
 		}
 		var blank any
@@ -50,7 +50,9 @@ func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario, platfo
 			return nil
 		}
 		left--
-		with := explore.Scenario{Picks: l.space.Without(r.Picks, subset), File: r.File, Tree: r.Tree, Extra: append(slices.Clone(r.Extra), subset...), Auxiliary: true, Rendered: true}
+		with := r
+		with.Picks, with.Extra = l.space.Without(r.Picks, subset), slices.Concat(r.Extra, subset)
+		with.Auxiliary, with.Rendered = true, true
 		result, problems, err := l.renderProbe(ctx, l.space.Values(with), platform, false)
 		if err != nil {
 			return err
@@ -68,7 +70,7 @@ func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario, platfo
 			l.probed["blank\x00"+c.Label] = true
 		}
 		index := -1
-		for _, f := range guard.Check(l.facts(result.Objects, false, platform)) {
+		for _, f := range l.opts.AllowRules.Apply(guard.Check(l.facts(result.Objects, false, platform))) {
 			if f.Level != guard.Refuse || fieldRules[f.Rule] || l.isReported(f) {
 				continue
 			}

@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"strings"
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/worker"
 )
 
@@ -16,7 +19,28 @@ const (
 	maxOverruns  = 2  // aborted renders before giving up, since each takes seconds
 	extraRenders = 2  // for altPlatform and for another version
 	maxReserve   = 50 // renders reserved for checkBaseline
+
+	minRenders        = 12      // default limit for the largest charts
+	exhaustiveRenders = 5000    // limit with Options.Exhaustive
+	budgetBytes       = 3 << 20 // default limit on chart size times renders
 )
+
+// setBudget chooses the render limit. Render time is roughly proportional to the size of the templates, defaults and
+// schema. Using size instead of a timer gives the same findings on every machine.
+func (l *linter) setBudget(c *chart.Chart) {
+	switch {
+	case l.opts.MaxRenders > 0:
+	case l.opts.Exhaustive:
+		l.opts.MaxRenders = exhaustiveRenders
+	default:
+		size := 1 + len(fmt.Sprint(l.checker.Defaults)) + len(c.Schema)/2
+		for _, s := range render.Sources(c) {
+			size += len(s.Text)
+		}
+		l.opts.MaxRenders = min(max(budgetBytes/size, minRenders), DefaultMaxRenders)
+		l.scaled = l.opts.MaxRenders < DefaultMaxRenders
+	}
+}
 
 // checkScenarios checks as many scenarios as the budget allows. It returns the first successful render, the baseline.
 func (l *linter) checkScenarios(ctx context.Context) (base *worker.Result, err error) {
@@ -35,6 +59,8 @@ func (l *linter) checkScenarios(ctx context.Context) (base *worker.Result, err e
 			return nil, err
 		case result != nil && base == nil:
 			base, l.baseline, l.rendered = result, i, true
+		case result == nil && l.scenarios[i].Batch:
+			l.omitted += len(l.space.Settings(l.scenarios[i])) // one value's failure hides the others
 		case result == nil && i == 0 && l.opts.MaxRenders > 1 && len(l.space.Overrides) < maxRepairs && l.space.Repair(l.schemaErrors, l.Files):
 			l.planScenarios(files)
 			l.schemaErrors, l.rejected, i = nil, 0, -1 // start over
@@ -50,6 +76,9 @@ func (l *linter) checkScenarios(ctx context.Context) (base *worker.Result, err e
 // planScenarios chooses the scenarios, reserving part of the budget for checkBaseline.
 func (l *linter) planScenarios(files []explore.Scenario) {
 	room := l.opts.MaxRenders - min(max(extraRenders, l.opts.MaxRenders/3), maxReserve)
+	if l.scaled && len(files) > room/2 {
+		files, l.omittedFiles = files[:room/2], len(files)-room/2
+	}
 	l.scenarios, l.omitted = l.space.Scenarios(max(room-len(files), 1))
 	l.scenarios = append(l.scenarios, files...)
 	l.expected = min(len(l.scenarios)+extraRenders, l.opts.MaxRenders)
@@ -72,6 +101,7 @@ func (l *linter) checkScenario(ctx context.Context, index int, platform map[stri
 		return nil, err
 	}
 	l.scenarios[index].Rendered = true
+	l.checkTemplates(result, index)
 	l.addRenderWarnings(result.Warnings, index)
 	l.checkObjects(result.Objects, vals, platform, index)
 	l.checkGuardrails(result.Objects, false, index, platform)
@@ -80,6 +110,24 @@ func (l *linter) checkScenario(ctx context.Context, index int, platform map[stri
 		l.recordCoverage(result.Objects, index)
 	}
 	return result, l.checkSecretDependence(ctx, result, vals, platform, index)
+}
+
+// checkTemplates reports the renderer's notes, and discouraged calls in the templates that produced an object.
+func (l *linter) checkTemplates(result *worker.Result, index int) {
+	templates := map[string]string{} // by Kind/name
+	for _, o := range result.Objects {
+		templates[o.ID().String()] = o.Source
+		for _, f := range l.checker.Calls(o.Source) {
+			l.findings.add(f, index)
+		}
+	}
+	for _, note := range result.Notes {
+		f := report.Finding{Rule: "output-adjusted", Message: note}
+		if object, text, _ := strings.Cut(note, ": "); templates[object] != "" {
+			f.File, f.Object, f.Message = templates[object], object, text
+		}
+		l.findings.add(f, index)
+	}
 }
 
 // checkBaseline runs the checks that need a successful render.

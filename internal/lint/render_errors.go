@@ -110,9 +110,21 @@ func (l *linter) addLoadError(err error) error {
 	return nil
 }
 
-// addInvalidDefaults reports the schema errors that the chart's own defaults cause.
+// isAuthorValue reports whether a schema error is about a value from --values or --set.
+func (l *linter) isAuthorValue(problem string) bool {
+	path, _, _ := strings.Cut(problem, ": ")
+	path, _, _ = strings.Cut(path, "[")
+	_, set := values.Get(l.space.Base, strings.Split(path, "."))
+	return set
+}
+
+// addInvalidDefaults reports the schema errors that the chart's defaults or the author's values cause.
 func (l *linter) addInvalidDefaults(problems []string) {
 	for _, problem := range problems {
+		if l.isAuthorValue(problem) {
+			l.findings.add(report.Finding{Rule: "ci-refused", File: l.schemaOrChart(), Message: "--values or --set: " + problem}, explore.Always)
+			continue
+		}
 		path, what, _ := strings.Cut(problem, ": ")
 		keys := strings.Split(path, ".")
 		v, found := values.Get(l.space.Defaults, keys)
@@ -136,7 +148,7 @@ func (l *linter) addNotRendered() {
 		return
 	}
 	problems := slices.DeleteFunc(l.schemaErrors, func(problem string) bool {
-		return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Message == problem })
+		return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return strings.HasSuffix(e.Message, problem) })
 	})
 	if len(problems) == 0 {
 		return

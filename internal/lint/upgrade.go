@@ -41,7 +41,7 @@ func (l *linter) loadPrevious(ctx context.Context) (*explore.Space, error) {
 	if err != nil {
 		return nil, fmt.Errorf("previous version: %w", err)
 	}
-	return explore.NewSpace(schema, loaded, render.Defaults(loaded), static.Analyze(render.Sources(loaded)).Parsers(), func() bool { return ctx.Err() != nil }), nil
+	return l.newSpace(ctx, schema, loaded, static.Analyze(render.Sources(loaded))), nil
 }
 
 // checkVersionBump reports changed content without a higher version.

@@ -95,6 +95,9 @@ func (f *branchFinder) appendChoice(list []Choice, path []string, tree map[strin
 	var labels []string
 	set := Flatten(path, tree)
 	for _, a := range set {
+		if f.space.isUnsupported(a.Path) {
+			return list
+		}
 		dotted := strings.Join(a.Path, ".")
 		labels = append(labels, dotted+" set")
 		if n := f.build.apply(f.space.Sampler.doc.Properties(a.Path)...); (source.Keyword(n, "enum") != nil || source.Keyword(n, "const") != nil) && !containsSentinel(a.Value) {

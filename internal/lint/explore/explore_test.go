@@ -12,7 +12,7 @@ import (
 
 func spaceOf(t *testing.T, schema string, defaults map[string]any) *Space {
 	t.Helper()
-	return NewSpace(parsedSchema(t, schema), &chart.Chart{Schema: []byte(schema), Defaults: defaults}, defaults, nil, nil)
+	return NewSpace(parsedSchema(t, schema), &chart.Chart{Schema: []byte(schema), Defaults: defaults}, defaults, Options{})
 }
 
 func parsedSchema(t *testing.T, schema string) *inputs.Schema {
@@ -204,7 +204,7 @@ func FuzzScenarios(f *testing.F) {
 			return
 		}
 		defaults := map[string]any{"a": int64(1)}
-		s := NewSpace(schema, &chart.Chart{Schema: []byte(text), Defaults: defaults}, defaults, nil, nil)
+		s := NewSpace(schema, &chart.Chart{Schema: []byte(text), Defaults: defaults}, defaults, Options{})
 		scenarios, more := s.Scenarios(30)
 		if len(scenarios) == 0 || len(scenarios) > 30 || more < 0 {
 			t.Fatalf("%d rows, %d more", len(scenarios), more)

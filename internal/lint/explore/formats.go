@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// syntaxKind is the format that a parsing function expects.
+// Format is the format that a parsing function expects.
 type Format struct {
 	Name string
 	Bad  string // a string that is invalid in this format
@@ -24,7 +24,7 @@ var (
 	urlForm    = Format{"a URL", "http://[no address", `Add "format": "uri" to the input.`}
 )
 
-// parsers are the template functions that parse a string. On bad input, some fail and others return the error text or
+// Parsers are the template functions that parse a string. On bad input, some fail and others return the error text or
 // an empty value.
 var Parsers = map[string]Format{
 	"b64dec": base64Form, "buildCustomCert": base64Form, "b32dec": base32Form,

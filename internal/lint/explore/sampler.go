@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// sampler creates deterministic sample values that satisfy a schema.
+// Sampler creates deterministic sample values that satisfy a schema.
 type Sampler struct {
 	Schema  *inputs.Schema
 	doc     *source.SchemaDoc // nil if there is no schema

@@ -4,26 +4,59 @@ import (
 	"fmt"
 	"slices"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/values"
 )
 
-// scenario is one combination of inputs to render.
+// Scenario is one combination of inputs to render.
 type Scenario struct {
-	Picks     []int          // choice index per param
-	Extra     []Choice       // applied after Picks
-	File      string         // a values file in ci/, if any
-	Tree      map[string]any // the file's values
-	Rendered  bool           // rendered successfully
-	Auxiliary bool           // exists only to reproduce a finding
+	Picks      []int          // choice index per param
+	Extra      []Choice       // applied after Picks
+	File       string         // a values file in ci/, if any
+	Tree       map[string]any // the file's values
+	Rendered   bool           // rendered successfully
+	Auxiliary  bool           // exists only to reproduce a finding
+	Batch      bool           // holds values that no other scenario covers
+	undeclared bool           // Tree sets values that the schema does not declare
 }
 
-// Scenarios returns up to limit distinct scenarios: the baseline, then each value alone (or batched, if they do not
-// fit), then pairs. omitted counts the values and pairs that are not covered.
+// Undeclared reports whether a scenario changes a value that the schema does not declare.
+func (s *Space) Undeclared(r Scenario) bool {
+	return r.undeclared || s.schemaless && len(s.Settings(r)) > 0
+}
+
+// FileScenarios returns the scenario for a values file, without its unsupported paths. If the file mixes declared and
+// undeclared values, a second scenario has only the declared ones, so that their violations remain errors.
+func (s *Space) FileScenarios(name string, tree map[string]any, declares func(path []string) bool) []Scenario {
+	full := Scenario{Picks: s.picksOf(), File: name, Tree: map[string]any{}}
+	declared := Scenario{Picks: s.picksOf(), File: name, Tree: map[string]any{}}
+	for _, a := range Flatten(nil, tree) {
+		if a.Path[0] == v1alpha1.PlatformKey || s.isUnsupported(a.Path) {
+			continue
+		}
+		values.Set(full.Tree, a.Path, a.Value)
+		if declares(a.Path) {
+			values.Set(declared.Tree, a.Path, a.Value)
+		} else {
+			full.undeclared = true
+		}
+	}
+	if full.undeclared && len(declared.Tree) > 0 && len(s.Validate(s.Values(declared))) == 0 {
+		return []Scenario{declared, full}
+	}
+	return []Scenario{full}
+}
+
+// Scenarios returns up to limit distinct scenarios: the baseline, each value alone, then pairs. Values that do not fit
+// are batched, and the rest of the budget is left for minimizing. Undeclared switches are combined only with
+// Exhaustive. omitted counts the values and pairs that are not covered.
 func (s *Space) Scenarios(limit int) (scenarios []Scenario, omitted int) {
 	left := s.pairs()
 	same := map[string]bool{}
+	combine, batching := !s.schemaless || s.Exhaustive, false
 	add := func(picks []int) bool {
-		one := Scenario{Picks: picks}
+		one := Scenario{Picks: picks, Batch: batching}
 		if key := s.Values(one).Key(); !same[key] {
 			if len(scenarios) >= limit {
 				return false
@@ -38,19 +71,22 @@ func (s *Space) Scenarios(limit int) (scenarios []Scenario, omitted int) {
 	singles := s.singles()
 	s.maxValidations = maxTried + len(singles)
 	alone := limit - 1
-	if len(singles) > alone {
+	if combine && len(singles) > alone {
 		alone = max(alone-batchScenarios, 0)
 	}
 	for i, one := range singles {
 		if i >= alone {
-			omitted = s.batch(singles[i:], add)
+			omitted, batching = len(singles)-i, true
+			if combine {
+				omitted = s.batch(singles[i:], add)
+			}
 			break
 		}
 		if picks := s.picksOf(one); s.accepts(picks) {
 			add(picks)
 		}
 	}
-	for left.open > 0 && len(scenarios) < limit {
+	for combine && !batching && left.open > 0 && len(scenarios) < limit {
 		i, j, picks := left.next()
 		if !s.accepts(picks) { // another pick may conflict
 			alone := make([]int, len(picks))
@@ -71,14 +107,19 @@ const batchScenarios = 12
 // single is one value of one param.
 type single struct{ param, choice int }
 
+// singles lists every non-default choice. Inputs that no template reads come last.
 func (s *Space) singles() []single {
-	var out []single
+	var out, unread []single
 	for i, p := range s.Params {
 		for c := 1; c < len(p.choices); c++ {
-			out = append(out, single{i, c})
+			if s.Reads != nil && !s.Reads(p.choices[c].Set[0].Path) {
+				unread = append(unread, single{i, c})
+			} else {
+				out = append(out, single{i, c})
+			}
 		}
 	}
-	return out
+	return append(out, unread...)
 }
 
 func (s *Space) picksOf(all ...single) []int {
@@ -123,7 +164,7 @@ func (s *Space) batch(left []single, add func(picks []int) bool) (out int) {
 func (s *Space) accepts(picks []int) bool {
 	key := fmt.Sprint(picks)
 	ok, known := s.accepted[key]
-	s.Exhausted = s.Exhausted || len(s.accepted) >= s.maxValidations || s.stopped != nil && s.stopped()
+	s.Exhausted = s.Exhausted || len(s.accepted) >= s.maxValidations || s.Stopped != nil && s.Stopped()
 	if !known && !s.Exhausted {
 		ok = len(s.Validate(s.Values(Scenario{Picks: picks}))) == 0
 		s.accepted[key] = ok

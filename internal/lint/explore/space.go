@@ -4,7 +4,6 @@ package explore
 import (
 	"bytes"
 	"encoding/json"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -30,8 +29,20 @@ type param struct {
 	unpaired int // number of trailing choices that are not combined in pairs
 }
 
+// Options restrict and guide exploration. The zero value is valid.
+type Options struct {
+	Base        map[string]any           // values that every scenario starts from
+	Unsupported [][]string               // paths that are never varied, including everything below them
+	Exhaustive  bool                     // also combine undeclared switches
+	Parsers     map[string]string        // by path, the template function that parses the value
+	Reads       func(path []string) bool // reports whether any template reads a value
+	Stopped     func() bool              // reports cancellation
+}
+
 // Space is the set of inputs that a chart accepts.
 type Space struct {
+	Options
+	Inputs         []inputs.Input // the inputs that may be varied
 	Schema         *inputs.Schema
 	Defaults       map[string]any
 	Subcharts      []string
@@ -42,7 +53,7 @@ type Space struct {
 	maxValidations int             // size limit of accepted
 	dropped        int             // values omitted because of maxParams or maxChoices
 	Exhausted      bool            // validation is too expensive and is left to the worker
-	stopped        func() bool
+	schemaless     bool            // all params are undeclared switches
 }
 
 const (
@@ -52,19 +63,24 @@ const (
 	maxPaired  = 150  // inputs to combine in pairs
 )
 
-// NewSpace builds a chart's input space. defaults includes subchart defaults, parsers maps value paths to the template
-// function that parses them, and stopped, which may be nil, reports cancellation.
-func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, parsers map[string]string, stopped func() bool) *Space {
-	s := &Space{stopped: stopped, Schema: schema, Defaults: defaults, Subcharts: c.Subcharts, accepted: map[string]bool{}, maxValidations: maxTried}
-	s.Sampler = Sampler{Schema: schema, Salt: "first", parsers: parsers}
+// NewSpace builds a chart's input space. defaults includes those of subcharts.
+func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, o Options) *Space {
+	s := &Space{
+		Options: o, Schema: schema, Defaults: defaults, Subcharts: c.Subcharts, schemaless: c.Schema == nil,
+		Sampler: Sampler{Schema: schema, Salt: "first", parsers: o.Parsers}, accepted: map[string]bool{},
+	}
 	if doc := source.ParseSchema(c.Schema); doc.Root != nil {
 		s.Sampler.doc = doc
 	}
+	s.Base = s.withSampleSecrets(o.Base)
+	s.Inputs = slices.DeleteFunc(schema.Inputs(), func(in inputs.Input) bool {
+		return in.Unaddressable || s.isUnsupported(strings.Split(in.Path, "."))
+	})
 	s.Params = s.alternativeParams()
 	forks := len(s.Params)
-	for _, in := range schema.Inputs() {
+	for _, in := range s.Inputs {
 		switch {
-		case in.Unaddressable || in.Generate != "" || stopped != nil && stopped():
+		case in.Generate != "" || s.Stopped != nil && s.Stopped():
 			continue
 		case len(s.Params) == maxParams:
 			s.dropped++
@@ -74,11 +90,29 @@ func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, pa
 			s.Params = append(s.Params, p)
 		}
 	}
-	if c.Schema == nil {
-		s.addSwitches(nil, s.Defaults)
+	if s.schemaless {
+		s.addSwitches()
 	}
 	s.chooseDefaultBranches(forks)
 	return s
+}
+
+func (s *Space) isUnsupported(path []string) bool {
+	return slices.ContainsFunc(s.Unsupported, func(prefix []string) bool { return slices.Equal(prefix, path[:min(len(path), len(prefix))]) })
+}
+
+// withSampleSecrets replaces the secrets in the author's values, so that no finding can reveal a real one.
+func (s *Space) withSampleSecrets(base map[string]any) map[string]any {
+	base = values.CloneTree(base)
+	for _, in := range s.Schema.Inputs() {
+		path := strings.Split(in.Path, ".")
+		if (in.Secret || in.HoldsSecrets || in.Generate != "") && values.Delete(base, path) {
+			if v, ok := s.Sampler.Value(in); ok && in.Generate == "" {
+				values.Set(base, path, v)
+			}
+		}
+	}
+	return base
 }
 
 // chooseDefaultBranches makes one alternative the default wherever the schema requires one.
@@ -108,7 +142,7 @@ func (s *Space) chooseDefaultBranches(forks int) {
 func (s *Space) param(in inputs.Input) param {
 	p := param{input: in, choices: []Choice{{}}}
 	path := strings.Split(in.Path, ".")
-	current, found := values.Get(s.Defaults, path)
+	current, found := s.Effective(ValueSet{Spec: s.Base}, path)
 	add := func(text string, v any) {
 		if !slices.ContainsFunc(p.choices[1:], func(c Choice) bool { return Equal(c.Set[0].Value, v) }) {
 			p.choices = append(p.choices, Choice{text, []Assignment{{path, v}}})
@@ -166,26 +200,28 @@ func (s *Space) param(in inputs.Input) param {
 	return p
 }
 
-// addSwitches adds a param that flips each boolean in the defaults.
-func (s *Space) addSwitches(path []string, tree map[string]any) {
-	for _, key := range slices.Sorted(maps.Keys(tree)) {
-		at := slices.Concat(path, []string{key})
-		switch v := tree[key].(type) {
-		case map[string]any:
-			if at[0] != v1alpha1.PlatformKey {
-				s.addSwitches(at, v)
-			}
-		case bool:
-			if len(s.Params) == maxParams {
-				s.dropped++
-				continue
-			}
-			dotted := strings.Join(at, ".")
-			s.Params = append(s.Params, param{
-				input:   inputs.Input{Path: dotted, Type: inputs.TypeBoolean},
-				choices: []Choice{{}, {dotted + "=" + Label(!v), []Assignment{{at, !v}}}},
-			})
+// addSwitches adds a param that flips each boolean that a template reads. Switches that are off and near the top level
+// usually enable whole features, so they come first in case the budget runs out.
+func (s *Space) addSwitches() {
+	switches := slices.DeleteFunc(Flatten(nil, values.Merge(values.CloneTree(s.Defaults), s.Base)), func(a Assignment) bool {
+		_, isBool := a.Value.(bool)
+		return !isBool || a.Path[0] == v1alpha1.PlatformKey || s.isUnsupported(a.Path) || s.Reads != nil && !s.Reads(a.Path)
+	})
+	rank := func(a Assignment) int {
+		n := len(a.Path)
+		if name := a.Path[n-1]; name == "enabled" || name == "create" {
+			n--
 		}
+		if a.Value == true {
+			n += 2
+		}
+		return n
+	}
+	slices.SortStableFunc(switches, func(a, b Assignment) int { return rank(a) - rank(b) })
+	s.dropped += max(len(switches)-maxParams, 0)
+	for _, a := range switches[:min(len(switches), maxParams)] {
+		a.Value = a.Value == false
+		s.Params = append(s.Params, param{choices: []Choice{{}, {strings.Join(a.Path, ".") + "=" + Label(a.Value), []Assignment{a}}}})
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// valueSet holds a scenario's values, split into plain, secret and generated ones.
+// ValueSet holds a scenario's values, split into plain, secret and generated ones.
 type ValueSet struct {
 	Spec      map[string]any
 	From      []values.From
@@ -22,15 +22,19 @@ type ValueSet struct {
 
 // Values returns a scenario's values, with samples for missing required inputs.
 func (s *Space) Values(r Scenario) ValueSet {
-	vals := s.complete(values.CloneTree(r.Tree), r, r.File == "")
+	vals := s.complete(r, r.File == "")
 	if r.File == "" || len(s.Validate(vals)) == 0 {
 		return vals
 	}
-	return s.complete(values.CloneTree(r.Tree), r, true) // the file may not select a required alternative
+	return s.complete(r, true) // the file may not select a required alternative
 }
 
-// complete applies a scenario's choices to spec and adds missing required inputs.
-func (s *Space) complete(spec map[string]any, r Scenario, picked bool) ValueSet {
+// complete applies a scenario to the base values and adds missing required inputs.
+func (s *Space) complete(r Scenario, picked bool) ValueSet {
+	spec := values.CloneTree(s.Base)
+	for _, a := range Flatten(nil, r.Tree) {
+		values.Set(spec, a.Path, values.Clone(a.Value))
+	}
 	delete(spec, v1alpha1.PlatformKey)
 	var nulls []string
 	for _, a := range s.assignments(r) {
@@ -146,7 +150,7 @@ func (vals ValueSet) Key() string {
 
 // Validate merges values over the chart's defaults and returns the schema errors.
 func (s *Space) Validate(vals ValueSet) []string {
-	if s.Exhausted {
+	if s.Exhausted || s.schemaless {
 		return nil
 	}
 	layers := values.Layers{Defaults: s.Defaults, Subcharts: s.Subcharts, Generated: vals.generated, Spec: vals.Spec, From: vals.From}
@@ -156,9 +160,9 @@ func (s *Space) Validate(vals ValueSet) []string {
 }
 
 // Job returns the render job for the values.
-func (g ValueSet) Job(name string, platform map[string]any) worker.Job {
+func (vals ValueSet) Job(name string, platform map[string]any) worker.Job {
 	namespace, _ := platform["namespace"].(string)
-	return worker.Job{Name: name, Namespace: namespace, Spec: g.Spec, From: g.From, Generated: g.generated, Platform: platform}
+	return worker.Job{Name: name, Namespace: namespace, Spec: vals.Spec, From: vals.From, Generated: vals.generated, Platform: platform}
 }
 
 // Get returns the value of an input that is not itself a secret.
@@ -176,8 +180,8 @@ func (vals ValueSet) Get(path string) (any, bool) {
 }
 
 // Effective returns a plain value, falling back to the chart's default.
-func (s *Space) Effective(g ValueSet, path []string) (any, bool) {
-	if v, ok := values.Get(g.Spec, path); ok {
+func (s *Space) Effective(vals ValueSet, path []string) (any, bool) {
+	if v, ok := values.Get(vals.Spec, path); ok {
 		return v, true
 	}
 	return values.Get(s.Defaults, path)

@@ -30,6 +30,8 @@ type Finding struct {
 	First bool `json:"first,omitempty"`
 	// Renders counts the scenarios that trigger the finding. It is 0 for static findings.
 	Renders int `json:"renders,omitempty"`
+	// Similar holds the findings that Group folded into this one.
+	Similar []Finding `json:"similar,omitempty"`
 }
 
 // At returns the finding with its line and column set.
@@ -55,12 +57,51 @@ func (f Finding) Text() string {
 	if len(f.With) > 0 {
 		text += " (" + f.trigger() + ")"
 	}
+	if len(f.Similar) > 0 {
+		var names []string
+		for _, other := range f.Similar {
+			names = append(names, cmp.Or(strings.TrimSpace(other.Object+" "+other.Path), other.Location()))
+		}
+		text += "; also " + abbreviate(names)
+	}
 	return text
+}
+
+func abbreviate(items []string) string {
+	const shown = 4
+	if len(items) <= shown {
+		return strings.Join(items, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(items[:shown], ", "), len(items)-shown)
+}
+
+// Group folds four or more findings that differ only in their subject into the first of them. Errors stay separate.
+func Group(findings []Finding) []Finding {
+	key := func(f Finding) string {
+		message := lineNumbers().ReplaceAllString(f.Message[strings.LastIndex(f.Message, ": ")+1:], "#")
+		return strings.Join(append([]string{f.Rule, string(f.Severity), f.File, message}, f.With...), "\x00")
+	}
+	groups := map[string][]Finding{}
+	for _, f := range findings {
+		groups[key(f)] = append(groups[key(f)], f)
+	}
+	out := []Finding{}
+	for _, f := range findings {
+		group, pending := groups[key(f)]
+		if len(group) >= 4 && f.Severity != rules.Error {
+			f.Similar = group[1:]
+			delete(groups, key(f))
+		}
+		if pending {
+			out = append(out, f)
+		}
+	}
+	return out
 }
 
 // trigger describes the inputs that cause the finding.
 func (f Finding) trigger() string {
-	text := "with " + strings.Join(f.With, ", ")
+	text := "with " + abbreviate(f.With)
 	if f.First {
 		text = "first " + text
 	}

@@ -12,11 +12,15 @@ func Markdown() string {
 		b.WriteString("| Rule | Severity | Requirement | Why | Fix |\n|---|---|---|---|---|\n")
 		for _, r := range Catalogue() {
 			if r.Guardrail == guardrails && r.Notice == notices {
+				if r.Allowable {
+					r.Severity += " (allowable)"
+				}
 				fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", r.ID, r.Severity, EscapeMarkdown(r.Title), EscapeMarkdown(r.Why), EscapeMarkdown(r.Fix))
 			}
 		}
 	}
-	b.WriteString("## Guardrails\n\nThe operator checks these too. An error refuses the plan, and a chart cannot ignore it.\n\n")
+	b.WriteString("## Guardrails\n\nThe operator checks these too. An error refuses the plan, and a chart cannot ignore it.\n")
+	b.WriteString("An admin can turn an allowable rule into a warning with `--allow-rule ID`.\n\n")
 	table(true, false)
 	b.WriteString("\n## Notices\n\nThese appear only in plans and never block an installation.\n\n")
 	table(true, true)

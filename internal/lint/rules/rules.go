@@ -34,6 +34,8 @@ type Rule struct {
 	Guardrail bool `json:"guardrail,omitempty"`
 	// Notice is set if the rule appears only in plans.
 	Notice bool `json:"notice,omitempty"`
+	// Allowable is set if --allow-rule can turn the guardrail into a warning.
+	Allowable bool `json:"allowable,omitempty"`
 }
 
 // Catalogue returns the guardrails followed by the lint rules.
@@ -42,7 +44,7 @@ func Catalogue() []Rule {
 	for _, r := range guard.Rules() {
 		one := Rule{
 			ID: r.ID, Title: r.Title, Severity: SeverityOf(r.Level), Why: r.Why, Fix: r.Fix,
-			Fixed: r.Level == guard.Refuse, Guardrail: true, Notice: r.Notice && !AuthorNotices[r.ID],
+			Fixed: r.Level == guard.Refuse, Guardrail: true, Allowable: r.Allowable, Notice: r.Notice && !AuthorNotices[r.ID],
 		}
 		if one.Notice {
 			one.Severity = Info

@@ -134,6 +134,11 @@ func Rules() []Rule {
 			Fix: "Use generated inputs (x-zaentrum-generate) for random values, and remove timestamps.",
 		},
 		{
+			ID: "output-adjusted", Title: "the chart renders without adjustments", Severity: Warning,
+			Why: "zae keeps only the last of repeated env entries, and falls back to integers if a template fails with Helm's floats.",
+			Fix: "Remove the repeated entry, or pipe the number through int.",
+		},
+		{
 			ID: "random-function", Title: "no random functions", Severity: Warning,
 			Why: "Functions such as rand*, uuidv4, gen* and htpasswd return a different value on every render.",
 			Fix: "Declare a generated input: \"x-zaentrum-generate\": \"random-base64-32\".",

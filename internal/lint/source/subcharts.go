@@ -25,7 +25,7 @@ type chartMetadata struct {
 
 var packedName = lazy.Regexp(`^(.+?)-v?[0-9]+\.[0-9]+\.[0-9]+.*\.tgz$`)
 
-// subcharts recursively lists the subcharts of the chart in dir, whose Helm path is helm.
+// findSubcharts recursively lists the subcharts of the chart in dir, whose Helm path is helm.
 func findSubcharts(text map[string]string, helm, dir string) []subchart {
 	var own chartMetadata
 	_ = yaml.Unmarshal([]byte(text[path.Join(dir, ChartFile)]), &own) // already validated by the loader

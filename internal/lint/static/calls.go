@@ -2,14 +2,12 @@ package static
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"text/template/parse"
 
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/render"
 )
 
 // functionRules maps discouraged template functions to their rule.
@@ -23,48 +21,50 @@ var functionRules = map[string]string{
 	"htpasswd": "random-function", "bcrypt": "random-function", "encryptAES": "random-function",
 }
 
-// checkCalls reports discouraged functions in reachable templates.
-func checkCalls(sources []render.Source, r *Usage, add func(report.Finding)) {
-	for _, s := range sources {
-		if strings.HasSuffix(s.File, "NOTES.txt") {
-			continue
-		}
-		runs := func(name string) bool {
-			if name == source.MainTree {
-				return !s.Partial
+// Calls returns the discouraged calls in a template file and in the named templates that it uses. Callers ask only
+// about files that rendered an object, so disabled subcharts, tests and unused helpers are never reported.
+func (s *Checker) Calls(file string) []report.Finding {
+	if found, ok := s.calls[file]; ok {
+		return found
+	}
+	var found []report.Finding
+	queue, seen := slices.Clone(s.Usage.bodies[file]), map[string]bool{}
+	for ; len(queue) > 0; queue = queue[1:] {
+		d := queue[0]
+		found = append(found, s.checkOrder(d)...)
+		eachName(d.tree, 0, func(name string, isFunction bool, offset parse.Pos) {
+			switch {
+			case isFunction && functionRules[name] != "":
+				at := source.PositionAt(d.src.Text, int(offset))
+				message := fmt.Sprintf("the template calls %s (line %d)", name, at.Line)
+				found = append(found, report.Finding{Rule: functionRules[name], File: d.src.File, Message: message}.At(at))
+			case !isFunction && !seen[name]:
+				seen[name] = true
+				queue = append(queue, s.Usage.defines[name]...)
 			}
-			return r.all || r.called[name]
-		}
-		callsIn(s.Text, 0, runs, func(function string, at int) {
-			p := source.PositionAt(s.Text, at)
-			add(report.Finding{
-				Rule: functionRules[function], File: s.File, Line: p.Line, Column: p.Column,
-				Message: fmt.Sprintf("the template calls %s (line %d)", function, p.Line),
-			})
 		})
 	}
+	s.calls[file] = found
+	return found
 }
 
 const maxTplDepth = 3
 
-func callsIn(text string, inside int, runs func(name string) bool, visit func(function string, at int)) {
-	trees := source.ParseTemplate(text)
-	for _, name := range slices.Sorted(maps.Keys(trees)) {
-		tree := trees[name]
-		if inside == 0 && !runs(name) {
-			continue
-		}
-		source.EachNode(tree.Root, func(n parse.Node) {
-			switch n := n.(type) {
-			case *parse.IdentifierNode:
-				if functionRules[n.Ident] != "" {
-					visit(n.Ident, int(n.Pos))
-				}
-			case *parse.StringNode:
-				if inside < maxTplDepth && strings.Contains(n.Text, "{{") {
-					callsIn(n.Text, inside+1, runs, func(function string, _ int) { visit(function, int(n.Pos)) })
+// eachName visits the functions in a template and the strings that may name another template, also inside tpl strings.
+func eachName(tree *parse.Tree, depth int, visit func(name string, isFunction bool, offset parse.Pos)) {
+	source.EachNode(tree.Root, func(n parse.Node) {
+		switch n := n.(type) {
+		case *parse.IdentifierNode:
+			visit(n.Ident, true, n.Pos)
+		case *parse.TemplateNode:
+			visit(n.Name, false, n.Pos)
+		case *parse.StringNode:
+			visit(n.Text, false, n.Pos)
+			if depth < maxTplDepth && strings.Contains(n.Text, "{{") {
+				for _, inner := range source.ParseTemplate(n.Text) {
+					eachName(inner, depth+1, func(name string, isFunction bool, _ parse.Pos) { visit(name, isFunction, n.Pos) })
 				}
 			}
-		})
-	}
+		}
+	})
 }

@@ -30,6 +30,7 @@ type Checker struct {
 	groups   []inputs.Group
 	Usage    *Usage
 	emit     func(report.Finding)
+	calls    map[string][]report.Finding // cached results of Calls
 }
 
 // NewChecker analyzes a chart that a worker has already inspected. Findings are passed to add.
@@ -37,6 +38,7 @@ func NewChecker(facts *worker.Chart, loaded *chart.Chart, files *source.Files, a
 	s = &Checker{
 		facts: facts, files: files, Chart: loaded, document: files.Schema, yaml: files.Document(source.ValuesFile),
 		Defaults: render.Defaults(loaded), Usage: Analyze(render.Sources(loaded)), emit: add,
+		calls: map[string][]report.Finding{},
 	}
 	for _, path := range render.Switches(loaded) {
 		s.Usage.list = append(s.Usage.list, read{path: path, file: source.ChartFile, bySubchart: true})
@@ -53,8 +55,6 @@ var schemaLine = lazy.Regexp(`^values\.schema\.json line ([0-9]+): `)
 
 // Run runs all static checks and reports whether the schema is usable.
 func (s *Checker) Run() bool {
-	checkCalls(render.Sources(s.Chart), s.Usage, s.emit)
-	checkOrder(render.Sources(s.Chart), s.Usage, s.emit)
 	switch name, at := strings.ToLower(s.Chart.Name), s.files.LocateKey(source.ChartFile, "name"); {
 	case chart.CheckName(name) != nil:
 		s.Add(report.Finding{Rule: "addon-name", Message: "the chart name is not a valid addon name"}, at)

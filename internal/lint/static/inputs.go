@@ -2,6 +2,7 @@ package static
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -60,13 +61,14 @@ func (s *Checker) checkInput(in inputs.Input) {
 			found = found && chartValue != nil
 		}
 		switch {
-		case !found && s.Usage.reads(path):
+		case !found && slices.Contains([]string{`""`, "[]", "{}"}, explore.Label(in.Default)): // as empty as null
+		case !found && s.Usage.Reads(path):
 			finding("default-differs", "the schema has a default, but values.yaml does not")
 		case found && !explore.Equal(in.Default, chartValue):
 			s.addDefaultMismatch(in, path)
 		}
 	}
-	if !s.Usage.reads(path) {
+	if !s.Usage.Reads(path) {
 		finding("input-unused", "no template reads it")
 	}
 }

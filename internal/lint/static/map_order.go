@@ -2,16 +2,14 @@ package static
 
 import (
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
 	"text/template/parse"
 
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/values"
 )
 
 // orderInsensitive lists the functions whose result does not depend on the order of a list.
@@ -21,31 +19,36 @@ var orderInsensitive = map[string]bool{
 }
 
 // checkOrder reports calls of keys and values whose random order reaches the output.
-func checkOrder(sources []render.Source, r *Usage, add func(report.Finding)) bool {
-	subset := false
-	for _, s := range sources {
-		if strings.HasSuffix(s.File, "NOTES.txt") {
-			continue
-		}
-		trees := source.ParseTemplate(s.Text)
-		for _, name := range slices.Sorted(maps.Keys(trees)) {
-			if name == source.MainTree && s.Partial || name != source.MainTree && !r.all && !r.called[name] {
+func (s *Checker) checkOrder(d define) (found []report.Finding) {
+	o := &orderChecker{unsorted: map[string]parse.Node{}}
+	o.list(d.tree.Root)
+	for _, call := range o.seen {
+		if path := s.Usage.listed[call.node]; path != nil {
+			def, _ := values.Get(s.Defaults, path)
+			if m, _ := def.(map[string]any); len(m) <= 1 && !s.Declares(path) {
+				call.severity = rules.Warning // a second key would be an undeclared value
+			}
+			if s.hasAtMostOneKey(path) {
 				continue
 			}
-			o := &orderChecker{unsorted: map[string]parse.Node{}}
-			o.list(trees[name].Root)
-			for _, one := range o.seen {
-				subset = true
-				p := source.PositionAt(s.Text, int(one.node.Position()))
-				add(report.Finding{
-					Rule: "not-deterministic", Severity: one.severity, File: s.File, Line: p.Line, Column: p.Column,
-					Message: fmt.Sprintf("%s returns items in random order (line %d)", one.node.Ident, p.Line),
-					Fix:     "Pipe the result through sortAlpha, or range over the map itself, which iterates in key order.",
-				})
-			}
 		}
+		at := source.PositionAt(d.src.Text, int(call.node.Pos))
+		found = append(found, report.Finding{
+			Rule: "not-deterministic", Severity: call.severity, File: d.src.File,
+			Message: fmt.Sprintf("%s returns items in random order (line %d)", call.node.Ident, at.Line),
+			Fix:     "Pipe the result through sortAlpha, or range over the map itself, which iterates in key order.",
+		}.At(at))
 	}
-	return subset
+	return found
+}
+
+// hasAtMostOneKey reports whether the schema limits a map to a single key.
+func (s *Checker) hasAtMostOneKey(path []string) bool {
+	return slices.ContainsFunc(s.document.Resolve(-1, s.document.Property(path)), func(n *source.JSONNode) bool {
+		properties, _ := n.Fields["properties"].Value().(map[string]any)
+		closed := n.Fields["additionalProperties"].Value() == false && n.Fields["patternProperties"] == nil
+		return closed && len(properties) <= 1 || n.Fields["maxProperties"].Value() == int64(1)
+	})
 }
 
 // orderChecker follows the results of Sprig's keys and values through one template. Their order is random, and a few
@@ -167,4 +170,18 @@ func (o *orderChecker) command(c *parse.CommandNode, piped parse.Node) parse.Nod
 	default:
 		return call
 	}
+}
+
+// recordListed notes the value that a call of keys or values lists, if it is always the same one.
+func (w *walker) recordListed(call parse.Node, args []argument) {
+	var path []string
+	if len(args) == 1 && len(args[0].paths) == 1 && len(args[0].fields) == 0 {
+		if all := args[0].paths[0].valuePaths(); len(all) == 1 {
+			path = all[0]
+		}
+	}
+	if previous, ok := w.listed[call]; ok && !slices.Equal(previous, path) {
+		path = nil
+	}
+	w.listed[call] = path
 }

@@ -107,7 +107,7 @@ type read struct {
 	local        bool       // the template may supply the value itself
 }
 
-// usage records which values a chart's templates read.
+// Usage records which values a chart's templates read.
 type Usage struct {
 	list    []read
 	all     bool // some template may read any value
@@ -116,7 +116,8 @@ type Usage struct {
 
 	seen    map[string]bool
 	defines map[string][]define
-	called  map[string]bool // named templates that some template calls
+	bodies  map[string][]define     // top-level templates by the path that Helm renders them under
+	listed  map[parse.Node][]string // the value that a call of keys or values lists; nil if ambiguous
 	visited map[string]bool
 	calls   int
 	steps   int
@@ -131,7 +132,10 @@ type define struct {
 // Analyze evaluates templates symbolically. If an expression cannot be followed, every value counts as read, which
 // avoids false findings.
 func Analyze(sources []render.Source) *Usage {
-	r := &Usage{seen: map[string]bool{}, defines: map[string][]define{}, called: map[string]bool{}, visited: map[string]bool{}}
+	r := &Usage{
+		seen: map[string]bool{}, defines: map[string][]define{}, visited: map[string]bool{},
+		bodies: map[string][]define{}, listed: map[parse.Node][]string{},
+	}
 	var bodies []define
 	for _, s := range sources {
 		trees := source.ParseTemplate(s.Text)
@@ -146,6 +150,11 @@ func Analyze(sources []render.Source) *Usage {
 		}
 		if main := trees[source.MainTree]; main != nil && !s.Partial {
 			bodies = append(bodies, define{main, s})
+			file := s.File
+			if _, name, ok := strings.Cut(file, "/templates/"); ok && len(s.Values) > 0 { // the subchart may have an alias
+				file = "charts/" + strings.Join(s.Values, "/charts/") + "/templates/" + name
+			}
+			r.bodies[file] = append(r.bodies[file], define{main, s})
 		}
 	}
 	for _, b := range bodies {
@@ -156,8 +165,8 @@ func Analyze(sources []render.Source) *Usage {
 	return r
 }
 
-// reads reports whether any template reads the path, a part of it, or a whole parent.
-func (r *Usage) reads(path []string) bool {
+// Reads reports whether any template reads the path, a part of it, or a whole parent.
+func (r *Usage) Reads(path []string) bool {
 	if r.all {
 		return true
 	}

@@ -48,10 +48,10 @@ func TestAnalyze_FollowsExpressions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := Analyze([]render.Source{{File: "templates/x.yaml", Text: tc.text}})
-			if !r.reads([]string{"a", "b"}) {
+			if !r.Reads([]string{"a", "b"}) {
 				t.Errorf("a.b is not read: %+v", r.list)
 			}
-			if got := r.reads([]string{"a", "c"}); got != tc.c {
+			if got := r.Reads([]string{"a", "c"}); got != tc.c {
 				t.Errorf("a.c is read: %v, %+v", got, r.list)
 			}
 		})
@@ -62,7 +62,7 @@ func TestAnalyze_SkipsUncalledPartials(t *testing.T) {
 	t.Parallel()
 	helpers := render.Source{File: "templates/_h.tpl", Partial: true, Text: `{{ define "t" }}{{ .Values.a }}{{ end }}{{ define "u" }}{{ .Values.b }}{{ end }}`}
 	r := Analyze([]render.Source{helpers, {File: "templates/x.yaml", Text: "x:\n  y: {{ include \"t\" . }}"}})
-	if !r.reads([]string{"a"}) || r.reads([]string{"b"}) {
+	if !r.Reads([]string{"a"}) || r.Reads([]string{"b"}) {
 		t.Errorf("%+v", r.list)
 	}
 	if at := r.list[0]; at.file != "templates/_h.tpl" || at.at != (source.Position{Line: 1, Column: 20}) {
@@ -74,7 +74,7 @@ func TestAnalyze_SubchartPaths(t *testing.T) {
 	t.Parallel()
 	r := Analyze([]render.Source{{File: "charts/s/templates/x.yaml", Values: []string{"s"}, Text: `{{ .Values.a }}{{ .Values.global.g }}`}})
 	for path, want := range map[string]bool{"s.a": true, "a": false, "global.g": true, "s.global.g": true, "s.global.h": false} {
-		if got := r.reads(strings.Split(path, ".")); got != want {
+		if got := r.Reads(strings.Split(path, ".")); got != want {
 			t.Errorf("%s: %v", path, got)
 		}
 	}
@@ -102,7 +102,8 @@ func FuzzAnalyze(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		sources := []render.Source{{File: "templates/x.yaml", Text: text}}
 		r := Analyze(sources)
-		checkCalls(sources, r, func(report.Finding) {})
+		checker := &Checker{Usage: r, document: source.ParseSchema(nil), calls: map[string][]report.Finding{}}
+		checker.Calls(sources[0].File)
 		for _, one := range r.list {
 			if one.at.Line < 1 || one.at.Column < 1 {
 				t.Errorf("%+v", one)

@@ -239,6 +239,9 @@ func (w *walker) command(c *parse.CommandNode, dot symbol, vars map[string]symbo
 		if piped != nil {
 			args = append(args, *piped)
 		}
+		if name.Ident == "keys" || name.Ident == "values" {
+			w.recordListed(name, args)
+		}
 		return w.function(name.Ident, args)
 	}
 	v := w.operand(c.Args[0], dot, vars)
@@ -432,7 +435,6 @@ func (w *walker) tpl(args []argument) symbol {
 
 // call walks a named template with an argument.
 func (w *walker) call(name string, arg symbol) {
-	w.called[name] = true
 	key := name + "\x00" + arg.id()
 	if w.visited[key] {
 		return
