@@ -50,12 +50,12 @@ func TestCheck_MinimizesInputs(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	for name, tc := range map[string]struct{ properties, values, condition, want string }{
-		"one":            {bool5, off5, ".Values.c", "c=true"},
-		"two":            {bool5, off5, "and .Values.c .Values.e", "c=true, e=true"},
-		"three":          {`"a": {"type": "boolean"}, "b": {"type": "boolean"}, "c": {"type": "boolean"}`, "a: false\nb: false\nc: false\n", "and .Values.a .Values.b .Values.c", "a=true, b=true, c=true"},
-		"two of enums":   {`"a": {"enum": ["p", "q", "r"]}, "b": {"enum": ["p", "q", "r"]}, "c": {"enum": ["p", "q", "r"]}`, "a: p\nb: p\nc: p\n", `and (eq .Values.a "r") (eq .Values.c "q")`, "a=r, c=q"},
-		"in two groups":  {`"m": {"type": "object", "properties": {` + bool5 + `}}, "n": {"type": "object", "properties": {` + bool5 + `}}`, "m: {a: false, b: false, c: false, d: false, e: false}\nn: {a: false, b: false, c: false, d: false, e: false}\n", "and .Values.m.b .Values.n.d", "m.b=true, n.d=true"},
-		"with one of on": {bool5, "a: true\n" + off5[len("a: false\n"):], "and .Values.a .Values.b", "b=true"},
+		"one":                 {bool5, off5, ".Values.c", "c=true"},
+		"two":                 {bool5, off5, "and .Values.c .Values.e", "c=true, e=true"},
+		"three":               {`"a": {"type": "boolean"}, "b": {"type": "boolean"}, "c": {"type": "boolean"}`, "a: false\nb: false\nc: false\n", "and .Values.a .Values.b .Values.c", "a=true, b=true, c=true"},
+		"two of enums":        {`"a": {"enum": ["p", "q", "r"]}, "b": {"enum": ["p", "q", "r"]}, "c": {"enum": ["p", "q", "r"]}`, "a: p\nb: p\nc: p\n", `and (eq .Values.a "r") (eq .Values.c "q")`, "a=r, c=q"},
+		"in two groups":       {`"m": {"type": "object", "properties": {` + bool5 + `}}, "n": {"type": "object", "properties": {` + bool5 + `}}`, "m: {a: false, b: false, c: false, d: false, e: false}\nn: {a: false, b: false, c: false, d: false, e: false}\n", "and .Values.m.b .Values.n.d", "m.b=true, n.d=true"},
+		"one already enabled": {bool5, "a: true\n" + off5[len("a: false\n"):], "and .Values.a .Values.b", "b=true"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -67,7 +67,7 @@ func TestCheck_MinimizesInputs(t *testing.T) {
 				}
 			}
 			if with != tc.want {
-				t.Errorf("with %q, not %q:\n%s", with, tc.want, found)
+				t.Errorf("with %q, want %q:\n%s", with, tc.want, found)
 			}
 		})
 	}
@@ -118,7 +118,7 @@ func TestCheck_InvalidDefaults(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
 	const flag = `"live": {"type": "boolean"}`
-	bundled := func(values, schema string) map[string]string {
+	subchart := func(values, schema string) map[string]string {
 		return map[string]string{
 			"Chart.yaml": tinyChart("dependencies:\n- {name: inner, version: 1.0.0}\n"), "charts/inner/Chart.yaml": "apiVersion: v2\nname: inner\nversion: 1.0.0\n",
 			"charts/inner/values.yaml": values, "charts/inner/values.schema.json": schema,
@@ -129,13 +129,13 @@ func TestCheck_InvalidDefaults(t *testing.T) {
 		more           map[string]string
 		want           string
 	}{
-		"a null":             {schemaOf(flag + `, "q": {"type": "string"}`), "live: false\nq:\n", nil, "values.yaml:2:1 error default-refused q: must be a string, not null"},
-		"a null in a group":  {schemaOf(flag + `, "g": {"type": "object", "properties": {"q": {"type": "string"}}}`), "live: false\ng:\n  q:\n", nil, "values.yaml:3:3 error default-refused g.q: must be a string, not null"},
-		"a blank secret":     {schemaOf(flag + `, "q": {"type": "string", "writeOnly": true}`), "live: false\nq:\n", nil, "values.yaml:2:1 error default-refused q: must be a string, not null"},
-		"a group":            {schemaOf(flag + `, "g": {"type": "object", "properties": {"q": {"type": "string"}}}`), "live: false\ng:\n", nil, "values.yaml:2:1 error default-refused g: must be an object, not null"},
-		"a number":           {schemaOf(flag + `, "size": {"type": "integer", "maximum": 4}`), "live: false\nsize: 9\n", nil, "values.yaml:2:1 error default-refused size: must be at most 4"},
-		"a bundled chart's":  {schemaOf(flag + `, "inner": {"type": "object", "properties": {"q": {"type": "string", "pattern": "^x$"}}}`), "live: false\n", bundled("q: z\n", `{}`), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the pattern the schema asks for (pattern)"},
-		"by a bundled chart": {schemaOf(flag), "live: false\n", bundled("q: z\n", schemaOf(`"q": {"type": "string", "pattern": "^x$"}`)), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the pattern the schema asks for (pattern)"},
+		"a null":            {schemaOf(flag + `, "q": {"type": "string"}`), "live: false\nq:\n", nil, "values.yaml:2:1 error default-refused q: must be a string, not null"},
+		"a null in a group": {schemaOf(flag + `, "g": {"type": "object", "properties": {"q": {"type": "string"}}}`), "live: false\ng:\n  q:\n", nil, "values.yaml:3:3 error default-refused g.q: must be a string, not null"},
+		"a blank secret":    {schemaOf(flag + `, "q": {"type": "string", "writeOnly": true}`), "live: false\nq:\n", nil, "values.yaml:2:1 error default-refused q: must be a string, not null"},
+		"a group":           {schemaOf(flag + `, "g": {"type": "object", "properties": {"q": {"type": "string"}}}`), "live: false\ng:\n", nil, "values.yaml:2:1 error default-refused g: must be an object, not null"},
+		"a number":          {schemaOf(flag + `, "size": {"type": "integer", "maximum": 4}`), "live: false\nsize: 9\n", nil, "values.yaml:2:1 error default-refused size: must be at most 4"},
+		"a subchart's":      {schemaOf(flag + `, "inner": {"type": "object", "properties": {"q": {"type": "string", "pattern": "^x$"}}}`), "live: false\n", subchart("q: z\n", `{}`), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the pattern the schema asks for (pattern)"},
+		"by a subchart":     {schemaOf(flag), "live: false\n", subchart("q: z\n", schemaOf(`"q": {"type": "string", "pattern": "^x$"}`)), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the pattern the schema asks for (pattern)"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -177,7 +177,7 @@ func TestCheck_Findings(t *testing.T) {
 	const (
 		more     = "templates/more.yaml"
 		schema   = "values.schema.json"
-		given    = "values.yaml"
+		defaults = "values.yaml"
 		secret   = `"p": {"type": "string", "writeOnly": true, "minLength": 1}`
 		required = `, "required": ["p"]`
 		requests = "resources: {requests: {cpu: 10m, memory: 16Mi}}"
@@ -194,29 +194,29 @@ func TestCheck_Findings(t *testing.T) {
 	}{
 		"a short secret": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "pattern": "^[0-9]{4}$"}`, required), more: configMap("pins", "pin: {{ .Values.p | quote }}")},
 			[]string{"templates/more.yaml:6:3 error secret-leak ConfigMap/pins: data.pin: p is exposed outside Secret data"}},
-		"a secret of six": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "minLength": 1, "maxLength": 6}`, required), more: configMap("pins", `pin: {{ printf "pin %s" .Values.p | quote }}`)},
+		"six-character secret": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "minLength": 1, "maxLength": 6}`, required), more: configMap("pins", `pin: {{ printf "pin %s" .Values.p | quote }}`)},
 			[]string{"templates/more.yaml:6:3 error secret-leak ConfigMap/pins: data.pin: p is exposed outside Secret data"}},
-		"fields made of a secret": {map[string]string{schema: schemaOf(secret, required), more: configMap("sums", "a: {{ .Values.p | sha1sum }}", "b: {{ .Values.p | b32enc }}", "c: {{ .Values.p | quote }}", "d: {{ .Values.p | sha512sum }}")},
+		"fields derived from a secret": {map[string]string{schema: schemaOf(secret, required), more: configMap("sums", "a: {{ .Values.p | sha1sum }}", "b: {{ .Values.p | b32enc }}", "c: {{ .Values.p | quote }}", "d: {{ .Values.p | sha512sum }}")},
 			[]string{
 				"templates/more.yaml:6:3 warning secret-derived ConfigMap/sums: data.a: changes with a secret input",
 				"templates/more.yaml:7:3 warning secret-derived ConfigMap/sums: data.b: changes with a secret input",
 				"templates/more.yaml:8:3 error secret-leak ConfigMap/sums: data.c: p is exposed outside Secret data",
 				"templates/more.yaml:9:3 warning secret-derived ConfigMap/sums: data.d: changes with a secret input",
 			}},
-		"a name made of a secret": {map[string]string{schema: schemaOf(secret, required), more: "apiVersion: v1\nkind: Secret\nmetadata:\n  name: key-{{ .Values.p | sha1sum | trunc 8 }}\nstringData:\n  a: b\n"},
+		"a name derived from a secret": {map[string]string{schema: schemaOf(secret, required), more: "apiVersion: v1\nkind: Secret\nmetadata:\n  name: key-{{ .Values.p | sha1sum | trunc 8 }}\nstringData:\n  a: b\n"},
 			[]string{"templates/more.yaml:4:3 warning secret-derived Secret/key-NUMBER: metadata.name: changes with a secret input"}},
-		"a bundled chart's secret default": {inner(map[string]string{
+		"a subchart's secret default": {inner(map[string]string{
 			schema:                     schemaOf(`"inner": {"type": "object", "properties": {"auth": {"type": "object", "properties": {` + secret + `}}}}`),
 			"charts/inner/values.yaml": "auth:\n  p: changeit\n",
 		}), []string{"charts/inner/values.yaml:2:3 error secret-default inner.auth.p: a secret input must not have a default"}},
-		"a bundled chart's secret default, taken out": {inner(map[string]string{
+		"a subchart's secret default, taken out": {inner(map[string]string{
 			schema:                     schemaOf(`"inner": {"type": "object", "properties": {"auth": {"type": "object", "properties": {` + secret + `}}}}`),
-			"charts/inner/values.yaml": "auth:\n  p: changeit\n", given: "inner:\n  auth:\n    p: null\n",
+			"charts/inner/values.yaml": "auth:\n  p: changeit\n", defaults: "inner:\n  auth:\n    p: null\n",
 		}), nil},
 		"an array at the root":   {map[string]string{schema: `{"type": "array"}`}, []string{"values.schema.json:1:1 error schema-invalid the schema root must accept an object"}},
 		"a schema that is false": {map[string]string{schema: `false`}, []string{"values.schema.json:1:1 error schema-invalid the schema root must accept an object"}},
-		"an empty text":          {map[string]string{schema: schemaOf(`"mode": {"type": "string"}`), given: "mode: a\n", more: pod(`not .Values.mode`)}, []string{behindPod + ` (with mode="")`}},
-		"a zero":                 {map[string]string{schema: schemaOf(`"size": {"type": "integer"}`), given: "size: 1\n", more: pod(`not .Values.size`)}, []string{behindPod + ` (with size=0)`}},
+		"empty string":           {map[string]string{schema: schemaOf(`"mode": {"type": "string"}`), defaults: "mode: a\n", more: pod(`not .Values.mode`)}, []string{behindPod + ` (with mode="")`}},
+		"a zero":                 {map[string]string{schema: schemaOf(`"size": {"type": "integer"}`), defaults: "size: 1\n", more: pod(`not .Values.size`)}, []string{behindPod + ` (with size=0)`}},
 		"an enum in a list": {map[string]string{schema: schemaOf(`"list": {"type": "array", "items": ` + named + `}`), more: `{{ range .Values.list }}{{ if eq .kind "b" }}
 ---
 {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": {{ .id | quote }}}}
@@ -225,7 +225,7 @@ func TestCheck_Findings(t *testing.T) {
 ---
 {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "behind-{{ $i }}"}}
 {{ end }}{{ end }}`}, []string{"templates/more.yaml:3:1 error allowed-kind Pod/behind-NUMBER:  (with list[].live=false)"}},
-		"a text of a list": {map[string]string{schema: schemaOf(`"list": {"type": "array", "items": {"enum": ["a", "z"]}}`), given: "list: [a]\n", more: pod(`has "z" .Values.list`)}, []string{behindPod + " (with list[]=z)"}},
+		"enum list item": {map[string]string{schema: schemaOf(`"list": {"type": "array", "items": {"enum": ["a", "z"]}}`), defaults: "list: [a]\n", more: pod(`has "z" .Values.list`)}, []string{behindPod + " (with list[]=z)"}},
 		"a switch in a map": {map[string]string{schema: schemaOf(`"map": {"type": "object", "additionalProperties": ` + named + `}`), more: `{{ range $key, $_ := .Values.map }}{{ if not (.live | default false) }}
 ---
 {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "behind-{{ $key }}"}}
@@ -238,14 +238,14 @@ func TestCheck_Findings(t *testing.T) {
 			"templates/tiny.yaml:12:7 warning primary-readiness Deployment/tiny: spec.template.spec.containers",
 			"templates/tiny.yaml:22:3 warning primary-reachable Service/tiny: spec.clusterIP",
 		}},
-		"a quantity by its name": {map[string]string{schema: schemaOf(`"cpu": {"type": "string", "minLength": 1}`), given: "cpu: 10m\n", more: deployment("", "resources: {requests: {cpu: {{ .Values.cpu | quote }}}}")},
+		"a quantity by its name": {map[string]string{schema: schemaOf(`"cpu": {"type": "string", "minLength": 1}`), defaults: "cpu: 10m\n", more: deployment("", "resources: {requests: {cpu: {{ .Values.cpu | quote }}}}")},
 			[]string{"templates/more.yaml:15:34 warning text-not-narrowed Deployment/more: spec.template.spec.containers[0].resources.requests.cpu: cpu: the schema allows any string, but the field does not: wrong type, must be a quantity"}},
-		"a quantity by another name": {map[string]string{schema: schemaOf(`"amount": {"type": "string", "minLength": 1}`), given: "amount: 10m\n", more: deployment("", "resources: {requests: {cpu: {{ .Values.amount | quote }}}}")},
+		"a quantity by another name": {map[string]string{schema: schemaOf(`"amount": {"type": "string", "minLength": 1}`), defaults: "amount: 10m\n", more: deployment("", "resources: {requests: {cpu: {{ .Values.amount | quote }}}}")},
 			[]string{"templates/more.yaml:15:34 warning text-not-narrowed Deployment/more: spec.template.spec.containers[0].resources.requests.cpu: amount: the schema allows any string, but the field does not: wrong type, must be a quantity"}},
-		"values as a map": {map[string]string{schema: schemaOf(`"g": {"type": "object", "properties": {"x": {"type": "string"}}}`), given: "g: {x: \"\"}\n", more: configMap("all", `a: {{ dig "g" "x" "" .Values.AsMap | quote }}`)}, nil},
+		"values as a map": {map[string]string{schema: schemaOf(`"g": {"type": "object", "properties": {"x": {"type": "string"}}}`), defaults: "g: {x: \"\"}\n", more: configMap("all", `a: {{ dig "g" "x" "" .Values.AsMap | quote }}`)}, nil},
 		"a name in a list": {map[string]string{schema: schemaOf(`"list": {"type": "array", "items": {"type": "object", "required": ["id"], "properties": {"id": {"type": "string"}}}}`), more: "{{ range .Values.list }}\n---\n" + configMap(`{{ printf "one-%s" .id | quote }}`, "a: b") + "{{ end }}"},
 			[]string{"templates/more.yaml:6:3 warning text-not-narrowed ConfigMap/one-…: metadata.name: list[0].id: the schema allows any string, but the field does not: not a valid name for a ConfigMap"}},
-		"a fraction": {map[string]string{schema: schemaOf(`"count": {"type": "number", "minimum": 0, "maximum": 5}`), given: "count: 1\n", more: deployment("  replicas: {{ .Values.count }}\n", requests)},
+		"a fraction": {map[string]string{schema: schemaOf(`"count": {"type": "number", "minimum": 0, "maximum": 5}`), defaults: "count: 1\n", more: deployment("  replicas: {{ .Values.count }}\n", requests)},
 			[]string{"templates/more.yaml:6:3 warning number-unbounded Deployment/more: spec.replicas: count: the schema allows fractions, but the field does not: wrong type, must be a whole number of 32 bits"}},
 		"a secret's default in the schema": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "minLength": 1,
 "default": "changeit"}`)},
@@ -253,7 +253,7 @@ func TestCheck_Findings(t *testing.T) {
 		"a secret in the default of its group": {map[string]string{schema: schemaOf(`"g": {"type": "object", "default": {"p": "changeit"}, "properties": {` + secret + `}}`)},
 			[]string{"values.schema.json:1:113 error secret-default g.p: a secret input must not have a default"}},
 		"a secret's empty default in the schema": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "default": ""}`)}, nil},
-		"a file with secrets that are no texts": {map[string]string{schema: schemaOf(secret + `, "q": {"type": "string", "writeOnly": true}, "r": {"type": "string", "writeOnly": true}`), "ci/a-values.yaml": "p: 5\nq: [a]\nr: true\n"},
+		"non-string secrets in ci": {map[string]string{schema: schemaOf(secret + `, "q": {"type": "string", "writeOnly": true}, "r": {"type": "string", "writeOnly": true}`), "ci/a-values.yaml": "p: 5\nq: [a]\nr: true\n"},
 			[]string{
 				"ci/a-values.yaml:1:1 error ci-refused p: must be a string, not a number",
 				"ci/a-values.yaml:2:1 error ci-refused q: must be a string, not an array",
@@ -262,15 +262,15 @@ func TestCheck_Findings(t *testing.T) {
 		"a file with a secret that is null":           {map[string]string{schema: schemaOf(secret, required), "ci/a-values.yaml": "p: null\n"}, []string{"ci/a-values.yaml:1:1 error ci-refused p: must be a string, not null"}},
 		"a file without a required input":             {map[string]string{schema: schemaOf(secret+`, "count": {"type": "integer"}`, `, "required": ["p", "count"]`), "ci/a-values.yaml": "p: something\n"}, []string{"ci/a-values.yaml:0:0 error ci-refused count: is required"}},
 		"a file without secrets and generated inputs": {map[string]string{schema: schemaOf(`"g": {"type": "object", "required": ["p", "k"], "properties": {`+secret+`, "k": {"type": "string", "x-zaentrum-generate": "random-hex-32"}}}, "count": {"type": "integer"}`, `, "required": ["g", "count"]`), "ci/a-values.yaml": "count: 1\n"}, nil},
-		"a primary that is called as the addon": {map[string]string{"templates/tiny.yaml": "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ .Release.Name }}\nspec:\n  selector: {app: more}\n  ports: [{port: 80}]\n", more: deployment("", requests, "readinessProbe: {tcpSocket: {port: 80}}")},
+		"primary named after the release": {map[string]string{"templates/tiny.yaml": "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ .Release.Name }}\nspec:\n  selector: {app: more}\n  ports: [{port: 80}]\n", more: deployment("", requests, "readinessProbe: {tcpSocket: {port: 80}}")},
 			[]string{"templates/tiny.yaml:4:3 warning name-changes Service/tiny: metadata.name: the primary Service is named after the release, so installing under any other name will fail"}},
-		"images that are none": {map[string]string{more: strings.ReplaceAll(deployment("", requests), "ghcr.io/example/more:1", `"GHCR.io/X Y:::"`) + "---\n" + strings.NewReplacer("ghcr.io/example/more:1", `"x@sha256:zz"`, "name: more", "name: other").Replace(deployment("", requests))},
+		"invalid images": {map[string]string{more: strings.ReplaceAll(deployment("", requests), "ghcr.io/example/more:1", `"GHCR.io/X Y:::"`) + "---\n" + strings.NewReplacer("ghcr.io/example/more:1", `"x@sha256:zz"`, "name: more", "name: other").Replace(deployment("", requests))},
 			[]string{
 				"templates/more.yaml:14:11 error image-not-pinned Deployment/more: spec.template.spec.containers[0].image: invalid image reference: expected lowercase [HOST/]PATH with :TAG or @sha256:DIGEST",
 				"templates/more.yaml:30:11 error image-not-pinned Deployment/other: spec.template.spec.containers[0].image: invalid image reference: expected lowercase [HOST/]PATH with :TAG or @sha256:DIGEST",
 			}},
 		"images of all forms": {map[string]string{more: strings.ReplaceAll(deployment("", requests), "ghcr.io/example/more:1", "REG.example.org:5000/a/b-c__d.e:v1_2-x@sha256:"+strings.Repeat("0a", 32)) + "---\n" + strings.NewReplacer("ghcr.io/example/more:1", `"busybox:1"`, "name: more", "name: other").Replace(deployment("", requests))}, nil},
-		"what is in no order": {map[string]string{schema: schemaOf(`"m": {"type": "object", "minProperties": 1, "additionalProperties": {"enum": ["y", "z"]}}`), given: "m: {a: z}\n", more: configMap("sets",
+		"unsorted keys": {map[string]string{schema: schemaOf(`"m": {"type": "object", "minProperties": 1, "additionalProperties": {"enum": ["y", "z"]}}`), defaults: "m: {a: z}\n", more: configMap("sets",
 			"a: {{ dict \"a\" 1 \"b\" 2 | keys | first | quote }}", "b: {{ join \",\" (values .Values.m) | quote }}", "c: {{ $all := keys .Values.m }}{{ index $all 0 | quote }}", "{{ range keys .Values.m }}", "m-{{ . }}: x", "{{ end }}",
 			"d: |", "{{- range $i, $_ := keys .Values.m }}", "  - {{ $i }}", "{{- end }}", "e: {{ include \"more\" (keys .Values.m) | quote }}") + `{{ define "more" }}{{ . | sortAlpha | join "," }}{{ end }}`},
 			[]string{
@@ -281,7 +281,7 @@ func TestCheck_Findings(t *testing.T) {
 				"templates/more.yaml:13:23 error not-deterministic keys returns items in random order (line 13)",
 				"templates/more.yaml:16:25 warning not-deterministic keys returns items in random order (line 16)",
 			}},
-		"what is put in order": {map[string]string{schema: schemaOf(`"m": {"type": "object", "minProperties": 1, "additionalProperties": {"enum": ["y", "z"]}}`), given: "m: {a: z}\n", more: configMap("sets",
+		"sorted keys": {map[string]string{schema: schemaOf(`"m": {"type": "object", "minProperties": 1, "additionalProperties": {"enum": ["y", "z"]}}`), defaults: "m: {a: z}\n", more: configMap("sets",
 			"a: {{ keys .Values.m | sortAlpha | first | quote }}", "b: {{ len (values .Values.m) | quote }}", "c: {{ $all := keys .Values.m }}{{ index (sortAlpha $all) 0 | quote }}", "{{ if keys .Values.m }}", "d: {{ has \"a\" (keys .Values.m) | quote }}", "{{ end }}",
 			"{{- $sorted := keys .Values.m | uniq | sortAlpha }}{{ range $sorted }}", "e-{{ . }}: x", "{{ end }}")}, nil},
 		"encodings called checksums": {map[string]string{schema: schemaOf(secret, required), more: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: sums\n  annotations:\n" +
@@ -292,17 +292,17 @@ func TestCheck_Findings(t *testing.T) {
 				"templates/more.yaml:7:5 warning secret-derived ConfigMap/sums: metadata.annotations[checksum/b]: changes with a secret input",
 				"templates/more.yaml:10:5 warning secret-derived ConfigMap/sums: metadata.annotations.config-hash: changes with a secret input",
 			}},
-		"keys made of a secret": {map[string]string{schema: schemaOf(secret, required), more: configMap("sums", "{{ .Values.p | sha1sum | trunc 5 }}: x")},
+		"keys derived from a secret": {map[string]string{schema: schemaOf(secret, required), more: configMap("sums", "{{ .Values.p | sha1sum | trunc 5 }}: x")},
 			[]string{"templates/more.yaml:5:1 warning secret-derived ConfigMap/sums: data: its entries depend on a secret input"}},
-		"keys of a Secret made of one": {map[string]string{schema: schemaOf(secret, required), more: strings.Replace(configMap("sums", "{{ .Values.p | sha1sum | trunc 5 | quote }}: eA=="), "ConfigMap", "Secret", 1)},
+		"Secret keys derived from a secret": {map[string]string{schema: schemaOf(secret, required), more: strings.Replace(configMap("sums", "{{ .Values.p | sha1sum | trunc 5 | quote }}: eA=="), "ConfigMap", "Secret", 1)},
 			[]string{"templates/more.yaml:5:1 warning secret-derived Secret/sums: data: its entries depend on a secret input"}},
-		"an object that a secret decides on": {map[string]string{schema: schemaOf(secret, required), more: "{{ if gt (len .Values.p) 24 }}\n" + configMap("sums", "a: b") + "{{ end }}"},
+		"object conditional on a secret": {map[string]string{schema: schemaOf(secret, required), more: "{{ if gt (len .Values.p) 24 }}\n" + configMap("sums", "a: b") + "{{ end }}"},
 			[]string{"templates/more.yaml:5:3 warning secret-derived ConfigMap/sums: metadata.name: is rendered only for some values of a secret input"}},
-		"an item that a secret decides on": {map[string]string{schema: schemaOf(secret, required), more: deployment("", requests, "args:", "- a", "{{ if gt (len .Values.p) 24 }}- b{{ end }}")},
+		"item conditional on a secret": {map[string]string{schema: schemaOf(secret, required), more: deployment("", requests, "args:", "- a", "{{ if gt (len .Values.p) 24 }}- b{{ end }}")},
 			[]string{"templates/more.yaml:16:11 warning secret-derived Deployment/more: spec.template.spec.containers[0].args: its entries depend on a secret input"}},
-		"the platform's block in values.yaml": {map[string]string{given: "a: b\nzaentrum:\n  hostname: here\n"}, []string{"values.yaml:2:1 warning undeclared-default zaentrum: this key is reserved for the platform"}},
+		"the platform's block in values.yaml": {map[string]string{defaults: "a: b\nzaentrum:\n  hostname: here\n"}, []string{"values.yaml:2:1 warning undeclared-default zaentrum: this key is reserved for the platform"}},
 		"capitals in the name":                {map[string]string{"Chart.yaml": strings.Replace(tinyChart(""), "name: tiny", "name: Tiny", 1)}, []string{"Chart.yaml:2:1 warning addon-name the chart name has uppercase letters; the addon will be named tiny"}},
-		"a schema that is no JSON":            {map[string]string{schema: "{\n\n\"type\": }"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: not valid JSON"}},
+		"invalid JSON schema":                 {map[string]string{schema: "{\n\n\"type\": }"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: not valid JSON"}},
 		"a key of the schema twice":           {map[string]string{schema: "{\n\"type\": \"object\",\n\"type\": \"object\"}"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: type is there twice"}},
 		"another namespace": {map[string]string{more: configMap("places", "a: foo.default.svc.cluster.local", "b: https://foo.other.svc:8080/x", "c: kubernetes.default.svc", "d: foo.{{ .Values.zaentrum.namespace }}.svc")},
 			[]string{
@@ -344,7 +344,7 @@ func TestAgainst_ComparesScenarios(t *testing.T) {
 		before, after map[string]string
 		want          string
 	}{
-		"a claim that is gone": {
+		"removed PVC": {
 			map[string]string{"values.schema.json": schema, "values.yaml": values, "templates/more.yaml": behind(claim)},
 			map[string]string{"values.schema.json": schema, "values.yaml": values, "templates/more.yaml": behind("")},
 			"warning claim-deleted PersistentVolumeClaim/spare: the PVC is no longer rendered, so upgrading deletes it (with live=true)",
@@ -363,17 +363,17 @@ func TestAgainst_ComparesScenarios(t *testing.T) {
 			map[string]string{"values.schema.json": group(`, "required": ["user"]`)},
 			"warning input-newly-required db.user: input is newly required",
 		},
-		"a default that is gone": {
+		"removed default": {
 			map[string]string{"values.schema.json": asked(""), "values.yaml": "a: x\n"},
 			map[string]string{"values.schema.json": asked(""), "values.yaml": "{}\n"},
 			"warning input-newly-required a: required input no longer has a usable default",
 		},
-		"an empty default that is one no more": {
+		"empty default becomes invalid": {
 			map[string]string{"values.schema.json": asked(""), "values.yaml": "a: \"\"\n"},
 			map[string]string{"values.schema.json": asked(`, "minLength": 1`), "values.yaml": "a: \"\"\n"},
 			"warning input-newly-required a: required input no longer has a usable default",
 		},
-		"an empty default that never was one": {
+		"empty default was already invalid": {
 			map[string]string{"values.schema.json": asked(`, "minLength": 1`), "values.yaml": "a: \"\"\n"},
 			map[string]string{"values.schema.json": asked(`, "minLength": 2`), "values.yaml": "a: \"\"\n"},
 			"",

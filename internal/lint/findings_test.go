@@ -31,17 +31,17 @@ func TestMergeEntries(t *testing.T) {
 		all  []entry
 		want int
 	}{
-		"lines of the output":          {[]entry{of("render-fails", "", "", "line 7", 0, 0), of("render-fails", "", "", "line 9", 0, 1, 2)}, 1},
-		"lines with one input":         {[]entry{of("render-fails", "", "", "line 7", 0, 1), of("render-fails", "", "", "line 9", 0, 2, 6)}, 1},
-		"lines with different inputs":  {[]entry{of("render-fails", "", "", "line 7", 0, 1), of("render-fails", "", "", "line 9", 0, 4)}, 2},
-		"names that change":            {[]entry{of("secret-leak", "Secret/x-a", "type", "t", 0, 0), of("secret-leak", "Secret/x-b", "type", "t", 0, 4)}, 1},
-		"two objects of one render":    {[]entry{of("secret-leak", "Secret/x-a", "type", "t", 0, 0, 1), of("secret-leak", "Secret/x-b", "type", "t", 0, 0, 1)}, 2},
-		"two objects of one place":     {[]entry{of("secret-leak", "Secret/x-a", "type", "t", 3, 0, 1), of("secret-leak", "Secret/x-b", "type", "t", 3, 0, 1)}, 1},
-		"places of a list":             {[]entry{of("secret-leak", "Job/x", "env[0].value", "t", 3, 0), of("secret-leak", "Job/x", "env[1].value", "t", 3, 1)}, 1},
-		"other fields":                 {[]entry{of("secret-leak", "Job/x", "env[0].value", "t", 0, 0), of("secret-leak", "Job/x", "env[0].name", "t", 0, 1)}, 2},
-		"other secrets":                {[]entry{of("secret-leak", "Job/x", "a", "one is seen", 3, 0), of("secret-leak", "Job/x", "a", "two is seen", 3, 1)}, 2},
-		"what a guardrail found there": {[]entry{of("wrong-type", "Job/x", "a", "is a number", 3, 0), of("wrong-type", "Job/x", "a", "is null", 3, 1)}, 1},
-		"whatever the values are":      {[]entry{of("input-unused", "", "a", "t", 3, explore.Always), of("input-unused", "", "a1", "t", 3, explore.Always)}, 2},
+		"lines of the output":         {[]entry{of("render-fails", "", "", "line 7", 0, 0), of("render-fails", "", "", "line 9", 0, 1, 2)}, 1},
+		"lines with one input":        {[]entry{of("render-fails", "", "", "line 7", 0, 1), of("render-fails", "", "", "line 9", 0, 2, 6)}, 1},
+		"lines with different inputs": {[]entry{of("render-fails", "", "", "line 7", 0, 1), of("render-fails", "", "", "line 9", 0, 4)}, 2},
+		"names that change":           {[]entry{of("secret-leak", "Secret/x-a", "type", "t", 0, 0), of("secret-leak", "Secret/x-b", "type", "t", 0, 4)}, 1},
+		"two objects of one render":   {[]entry{of("secret-leak", "Secret/x-a", "type", "t", 0, 0, 1), of("secret-leak", "Secret/x-b", "type", "t", 0, 0, 1)}, 2},
+		"two objects of one place":    {[]entry{of("secret-leak", "Secret/x-a", "type", "t", 3, 0, 1), of("secret-leak", "Secret/x-b", "type", "t", 3, 0, 1)}, 1},
+		"list indexes":                {[]entry{of("secret-leak", "Job/x", "env[0].value", "t", 3, 0), of("secret-leak", "Job/x", "env[1].value", "t", 3, 1)}, 1},
+		"other fields":                {[]entry{of("secret-leak", "Job/x", "env[0].value", "t", 0, 0), of("secret-leak", "Job/x", "env[0].name", "t", 0, 1)}, 2},
+		"other secrets":               {[]entry{of("secret-leak", "Job/x", "a", "one is seen", 3, 0), of("secret-leak", "Job/x", "a", "two is seen", 3, 1)}, 2},
+		"guardrail messages differ":   {[]entry{of("wrong-type", "Job/x", "a", "is a number", 3, 0), of("wrong-type", "Job/x", "a", "is null", 3, 1)}, 1},
+		"static findings":             {[]entry{of("input-unused", "", "a", "t", 3, explore.Always), of("input-unused", "", "a1", "t", 3, explore.Always)}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -25,30 +25,30 @@ type step []edit
 func fixes() map[string][]step {
 	const (
 		schema   = "values.schema.json"
-		given    = "values.yaml"
+		defaults = "values.yaml"
 		primary  = "templates/primary.yaml"
 		settings = "templates/settings.yaml"
 		secret   = "templates/secret.yaml"
 	)
 	one := func(file, from, to string) step { return step{{file, from, to}} }
 	return map[string][]step{
-		"any-text": {
+		"unconstrained-string": {
 			one(schema, `"contentEncoding": "base64"`, `"pattern": "^[A-Za-z0-9+/]+={0,2}$"`),
 			{
 				{schema, `"extra": { "type": "string" }`, `"extra": { "type": "object", "properties": { "a": { "type": "string" } } }`},
-				{given, `extra: "a: b"`, "extra: {a: b}"},
+				{defaults, `extra: "a: b"`, "extra: {a: b}"},
 				{settings, "(.Values.extra | fromYaml).a", ".Values.extra.a"},
 			},
 			{
 				{schema, `"workers": { "type": "string" }`, `"workers": { "type": "integer", "minimum": 1, "maximum": 9 }`},
-				{given, `workers: "1"`, "workers: 1"},
+				{defaults, `workers: "1"`, "workers: 1"},
 				{settings, "atoi .Values.workers", "int .Values.workers"},
 			},
 			one(schema, `"release": { "type": "string" }`, `"release": { "type": "string", "format": "semver" }`),
 			one(schema, `"region": { "type": "string" }`, `"region": { "type": "string", "pattern": "^[A-Za-z0-9-]+$" }`),
 			one(schema, `"tag": { "type": "string" }`, `"tag": { "type": "string", "minLength": 1 }`),
 		},
-		"asks-for-more": {one(schema, `"properties": {
+		"undeclared-required": {one(schema, `"properties": {
     "address": { "type": "string" }`, `"required": ["address"],
   "properties": {
     "address": { "type": "string", "minLength": 1 }`)},
@@ -76,12 +76,12 @@ func fixes() map[string][]step {
 		},
 		"duplicate-env":  {one(primary, "            - {name: MODE, value: a}\n", "")},
 		"empty-required": {one(schema, `{ "type": "string" }`, `{ "type": "string", "minLength": 1 }`)},
-		"excuses": {
+		"invalid-ignores": {
 			one(".zaelint.yaml", "  - rule: no-host-network\n    reason: it is needed\n", ""),
 			one(primary, "      hostNetwork: true\n", ""),
 			one(".zaelint.yaml", "  - rule: hook\n    reason: there used to be one\n", ""),
 			one(".zaelint.yaml", "  - rule: lookup\n", "  - rule: lookup\n    reason: plain Helm keeps the value\n"),
-			one(".zaelint.yaml", "  - rule: no-such-rule\n    reason: a slip of the pen\n", ""),
+			one(".zaelint.yaml", "  - rule: no-such-rule\n    reason: a typo\n", ""),
 		},
 		"hard-coded": {
 			one(primary, "https://media.example.org/auth/realms/zaentrum", "{{ .Values.zaentrum.issuer | quote }}"),
@@ -95,24 +95,24 @@ func fixes() map[string][]step {
 			one("templates/notes.md", "", ""),
 			one(settings, "", "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: helm-says\ndata:\n  A: b\n"),
 		},
-		"hooked": {
+		"helm-hooks": {
 			one("templates/claim.yaml", "  annotations:\n    helm.sh/resource-policy: keep\n", ""),
 			one("templates/job.yaml", "  annotations:\n    helm.sh/hook: pre-install\n    helm.sh/hook-weight: \"1\"\n", ""),
 			one("templates/job.yaml", "backoffLimit: 0", "backoffLimit: 6"),
 			one("templates/job.yaml", "  ttlSecondsAfterFinished: 60\n", ""),
 		},
-		"leaky": {
-			one(primary, "              value: {{ .Values.token | quote }}\n", "              valueFrom:\n                secretKeyRef:\n                  name: leaky\n                  key: token\n"),
+		"secret-leak": {
+			one(primary, "              value: {{ .Values.token | quote }}\n", "              valueFrom:\n                secretKeyRef:\n                  name: secret-leak\n                  key: token\n"),
 			{
 				{settings, "kind: ConfigMap", "kind: Secret"},
-				{settings, "name: leaky\ndata:", "name: leaky-made\nstringData:"},
+				{settings, "name: secret-leak\ndata:", "name: secret-leak-made\nstringData:"},
 			},
 		},
-		"lost-secret": {
+		"misplaced-keywords": {
 			one(schema, `{ "$ref": "#/definitions/text", "writeOnly": true }`, `{ "allOf": [{ "$ref": "#/definitions/text" }], "writeOnly": true }`),
 			one(schema, `, "x-zaentrum-generate": "random-hex-32"`, ""),
 		},
-		"misprinted": {
+		"go-formatting": {
 			one(settings, "$copy.limit", "$copy.limit | int64"),
 			one(settings, ".Values.size | float64", ".Values.size | int64"),
 			one(settings, ".Values.labels | quote", ".Values.labels | toJson | quote"),
@@ -134,7 +134,7 @@ func fixes() map[string][]step {
 			one(primary, "name: temp", "name: tmp"),
 			one(primary, "          emptyDir: {}\n", "          emptyDir: {}\n        {{- if .Values.cache }}\n        - name: cache\n          emptyDir: {}\n        {{- end }}\n"),
 		},
-		"no-variable": {
+		"missing-variable": {
 			one(primary, "$(DATA_DIR)", "$$(DATA_DIR)"),
 			{
 				{primary, "            - name: DATABASE_URL\n", "            - name: LATER\n"},
@@ -143,33 +143,33 @@ func fixes() map[string][]step {
 			},
 			one(primary, "          env:\n", "          env:\n            - name: POD_NAME\n              valueFrom:\n                fieldRef:\n                  fieldPath: metadata.name\n"),
 		},
-		"nowhere": {
-			one(primary, "app: somewhere", "app: nowhere"),
-			one(primary, "  name: nowhere-too\nspec:\n", "  name: nowhere-too\nspec:\n  selector:\n    app: nowhere\n"),
-			one(primary, "app: elsewhere", "app: nowhere"),
+		"no-endpoints": {
+			one(primary, "app: somewhere", "app: no-endpoints"),
+			one(primary, "  name: no-endpoints-too\nspec:\n", "  name: no-endpoints-too\nspec:\n  selector:\n    app: no-endpoints\n"),
+			one(primary, "app: elsewhere", "app: no-endpoints"),
 		},
 		"odd-names": {
-			{{schema, `"log level"`, `"logLevel"`}, {settings, `index .Values "log level"`, ".Values.logLevel"}, {given, "log level: info", "logLevel: info"}},
+			{{schema, `"log level"`, `"logLevel"`}, {settings, `index .Values "log level"`, ".Values.logLevel"}, {defaults, "log level: info", "logLevel: info"}},
 			{{schema, strings.Repeat("deep", 63), "deep"}, {settings, strings.Repeat("deep", 63), "deep"}},
 			{{schema, `"a.b"`, `"ab"`}, {settings, `index .Values "a.b"`, ".Values.ab"}},
-			{{schema, `"on"`, `"enabled"`}, {settings, `index .Values "on"`, ".Values.enabled"}, {given, "on: false", "enabled: false"}},
+			{{schema, `"on"`, `"enabled"`}, {settings, `index .Values "on"`, ".Values.enabled"}, {defaults, "on: false", "enabled: false"}},
 		},
-		"one-claim": {
+		"shared-pvc": {
 			one("templates/claims.yaml", `["ReadWriteOnce"]`, `["ReadWriteMany"]`),
-			one("templates/worker.yaml", "  name: one-claim-index\nspec:\n", "  name: one-claim-index\nspec:\n  strategy: {type: Recreate}\n"),
+			one("templates/worker.yaml", "  name: shared-pvc-index\nspec:\n", "  name: shared-pvc-index\nspec:\n  strategy: {type: Recreate}\n"),
 		},
-		"other-dialect": {
+		"schema-dialect": {
 			one(schema, "https://json-schema.org/draft/2020-12/schema", "http://json-schema.org/draft-07/schema#"),
 			one(schema, `"properties": {`, `"properties": { "zaentrum": { "type": "object" },`),
 		},
-		"other-port": {
+		"port-mismatch": {
 			one(primary, "targetPort: 8090", "targetPort: http"),
 			{
-				{"templates/worker.yaml", "    matchLabels:\n      app: other-port\n", "    matchLabels:\n      app: other-port-worker\n"},
-				{"templates/worker.yaml", "      labels:\n        app: other-port\n", "      labels:\n        app: other-port-worker\n"},
+				{"templates/worker.yaml", "    matchLabels:\n      app: port-mismatch\n", "    matchLabels:\n      app: port-mismatch-worker\n"},
+				{"templates/worker.yaml", "      labels:\n        app: port-mismatch\n", "      labels:\n        app: port-mismatch-worker\n"},
 			},
 		},
-		"plain-text": {
+		"unquoted-string": {
 			one(settings, "{{ .Values.title }}", "{{ .Values.title | quote }}"),
 			one(settings, "{{ .Values.colour }}", "{{ .Values.colour | quote }}"),
 			one(settings, `"{{ .Values.motto }}"`, "{{ .Values.motto | quote }}"),
@@ -190,18 +190,18 @@ func fixes() map[string][]step {
 			one(schema, `, "pattern": "^[A-F0-9]{64}$"`, ""),
 			one(schema, `"^[A-Za-z0-9=]+$"`, `"^[A-Za-z0-9+/=]+$"`),
 		},
-		"refused-default": {one(given, "size: 9", "size: 4")},
-		"refused-file": {
+		"invalid-default": {one(defaults, "size: 9", "size: 4")},
+		"invalid-ci-values": {
 			one("ci/broken-values.yaml", "worker: [", "worker: {level: low, token: something}"),
 			one("ci/old-values.yaml", "level: middle", "level: low\n  token: something"),
 			one("ci/old-values.yaml", "size: 9", "size: 4"),
 		},
-		"remote-schema":  {one(schema, `{ "$ref": "https://schemas.example.org/a.json" }`, `{ "type": "string" }`)},
-		"schemaless":     {one(schema, "", `{"$schema": "http://json-schema.org/draft-07/schema#", "type": "object", "properties": {"level": {"type": "string"}}}`)},
-		"secret-default": {one(given, "password: changeit\n", ""), one(given, "", "")},
-		"telling":        {one(settings, "  START: {{ .Values.token | trunc 6 | quote }}\n", "  START: here\n")},
-		"told-once":      {one(settings, "  finalizers: [\"example.org/x\"]\n", ""), one(settings, "a: b", `"a: b"`)},
-		"two-defaults":   {one(given, "size: 1\n", "size: 2\n"), one(given, "size: 2\n", "size: 2\nlevel: info\n")},
+		"remote-schema":    {one(schema, `{ "$ref": "https://schemas.example.org/a.json" }`, `{ "type": "string" }`)},
+		"schemaless":       {one(schema, "", `{"$schema": "http://json-schema.org/draft-07/schema#", "type": "object", "properties": {"level": {"type": "string"}}}`)},
+		"secret-default":   {one(defaults, "password: changeit\n", ""), one(defaults, "", "")},
+		"secret-derived":   {one(settings, "  START: {{ .Values.token | trunc 6 | quote }}\n", "  START: here\n")},
+		"repeated-finding": {one(settings, "  finalizers: [\"example.org/x\"]\n", ""), one(settings, "a: b", `"a: b"`)},
+		"default-mismatch": {one(defaults, "size: 1\n", "size: 2\n"), one(defaults, "size: 2\n", "size: 2\nlevel: info\n")},
 		"unbounded": {
 			one(schema, `"port": { "type": "integer" }`, `"port": { "type": "integer", "minimum": 1, "maximum": 65535 }`),
 			one(schema, `"grace": { "type": "integer", "minimum": 0 }`, `"grace": { "type": "integer", "minimum": 0, "maximum": 3600 }`),
@@ -211,15 +211,15 @@ func fixes() map[string][]step {
 		"undeclared-value":       {one(settings, "worker.lev"+"le |", "worker.level |")},
 		"under_scored":           {one("Chart.yaml", "name: under_scored", "name: under-scored")},
 		"unencoded":              {one(secret, "| quote", "| b64enc | quote")},
-		"unguessable":            {one("ci/given-values.yaml", "", "number: ABC123\n")},
+		"no-sample-value":        {one("ci/given-values.yaml", "", "number: ABC123\n")},
 		"unknown-platform-value": {one(settings, ".Values.zaentrum.region", ".Values.zaentrum.partOf")},
 		"unpinned":               {one(primary, ":latest", ":{{ .Chart.AppVersion }}")},
 		"unquoted":               {one(secret, "{{ .Values.token }}", "{{ .Values.token | quote }}")},
 		"unreadable":             {one("Chart.yaml", "version: one", "version: 1.0.0")},
-		"unswitched": {
+		"ineffective-condition": {
 			{
 				{schema, `"enabled": { "type": "string", "enum": ["true", "false"] }`, `"enabled": { "type": "boolean" }`},
-				{given, `enabled: "false"`, "enabled: false"},
+				{defaults, `enabled: "false"`, "enabled: false"},
 			},
 			one("Chart.yaml", "    condition: store.on\n", ""),
 		},
@@ -242,7 +242,7 @@ func fixes() map[string][]step {
 				{schema, `"level":`, `"old": { "type": "string" }, "level":`},
 				{settings, "  LEVEL:", "  OLD: {{ .Values.old | default \"none\" | quote }}\n  LEVEL:"},
 			},
-			one(given, "level: info\n", "level: info\naddress: here\n"),
+			one(defaults, "level: info\n", "level: info\naddress: here\n"),
 			{{schema, `"required": ["address", "password"],`, `"required": ["address"],`}, {secret, "{{ .Values.password | quote }}", `{{ .Values.password | default "" | quote }}`}},
 		},
 		"upgrade/1.0.0": {one("Chart.yaml", "version: 1.0.0\nappVersion", "version: 3.0.0\nappVersion")},

@@ -90,7 +90,7 @@ func TestAgainst_Examples(t *testing.T) {
 	if once := lines(check(t, pool, after, lint.Options{Against: before.Archive, MaxRenders: 1})); once != all {
 		t.Errorf("with one render:\n%s", once)
 	}
-	broken := sourceOf(t, examples+"lint/asks-for-more")
+	broken := sourceOf(t, examples+"lint/undeclared-required")
 	if got := lines(check(t, pool, broken, lint.Options{Against: before.Archive})); !strings.Contains(got, "input-removed") {
 		t.Errorf("chart that does not render:\n%s", got)
 	}
@@ -373,7 +373,7 @@ func TestIgnore_UnusedNeedsFullCoverage(t *testing.T) {
 		"none reported":     unused(sourceOf(t, examples+"lint/unreadable"), lint.Options{}) + "none reported",
 	} {
 		if got != want {
-			t.Errorf("%q, not %q", got, want)
+			t.Errorf("%q, want %q", got, want)
 		}
 	}
 }

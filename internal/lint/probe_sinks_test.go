@@ -32,8 +32,8 @@ func TestCorruptedSinks(t *testing.T) {
 		"in a block, indented":   {"  A: |-\n    TEXT\n  B: c\n", indented, nil},
 		"a key":                  {"  TEXT: a\n", plain, []int{anyClass, plainClass, lineClass}},
 		"in a comment":           {"  A: b # TEXT\n", plain, nil},
-		"made into another one":  {"  A: TEXT\n", func(text string) string { return strings.NewReplacer(":", "", "#", "", "\n", "").Replace(text) + "x" }, nil},
-		"left out if it is odd": {"  A: TEXT\n  B: c\n", func(text string) string {
+		"transformed":            {"  A: TEXT\n", func(text string) string { return strings.NewReplacer(":", "", "#", "", "\n", "").Replace(text) + "x" }, nil},
+		"replaced when invalid": {"  A: TEXT\n  B: c\n", func(text string) string {
 			if text == one.text {
 				return text
 			}

@@ -57,15 +57,15 @@ func TestCheck_ValueUsage(t *testing.T) {
 			"Chart.yaml":         tinyChart("dependencies:\n- {name: inner, version: 1.0.0, tags: [front]}\n"),
 			"values.schema.json": schema(object("tags", `"front": {"type": "boolean"}, "back": {"type": "boolean"}`)),
 		}), "input-unused tags.back"},
-		"values of a bundled chart": {inner(map[string]string{
+		"values of a subchart": {inner(map[string]string{
 			"charts/inner/templates/x.yaml": settings("{{ .Values.port }}{{ .Values.global.host }}"),
 			"values.schema.json":            schema(object("inner", port+","+object("global", `"host": {"type": "string"}`)) + "," + object("global", `"host": {"type": "string"}, "port": {"type": "integer"}`)),
 		}), "input-unused global.port"},
-		"all values of a bundled chart": {inner(map[string]string{
+		"all values of a subchart": {inner(map[string]string{
 			"charts/inner/templates/x.yaml": settings("{{ .Values | toJson }}"),
 			"values.schema.json":            schema(object("inner", port) + "," + object("global", `"host": {"type": "string"}`) + "," + port),
 		}), "input-unused port"},
-		"a bundled chart under other names": {inner(map[string]string{
+		"a subchart under other names": {inner(map[string]string{
 			"Chart.yaml":                    tinyChart("dependencies:\n- {name: inner, version: 1.0.0, alias: first}\n- {name: inner, version: 1.0.0, alias: second}\n"),
 			"charts/inner/templates/x.yaml": settings("{{ .Values.port }}"),
 			"values.schema.json":            schema(object("first", port) + "," + object("second", port) + "," + object("inner", port)),
@@ -76,7 +76,7 @@ func TestCheck_ValueUsage(t *testing.T) {
 			"templates/x.yaml":         settings("{{ .Values.size }}{{ .Values.database.port }}{{ .Values.database.prt }}"),
 			"values.schema.json":       schema(""),
 		}), "undeclared-value database.prt"},
-		"a default of a bundled chart": {inner(map[string]string{
+		"a default of a subchart": {inner(map[string]string{
 			"charts/inner/values.yaml":      "port: 80\nsize: 1\n",
 			"charts/inner/templates/x.yaml": settings("{{ .Values.port }}{{ .Values.size }}"),
 			"values.schema.json":            schema(object("inner", `"port": {"type": "integer", "default": 80}, "size": {"type": "integer", "default": 2}`)),
@@ -93,7 +93,7 @@ func TestCheck_ValueUsage(t *testing.T) {
 		"tested with a schema": {map[string]string{
 			"templates/x.yaml": settings("{{ default 1 .Values.a }}{{ .Values.b | default 1 }}"), "values.schema.json": schema(`"a": {"type": "string"}`),
 		}, "undeclared-value b"},
-		"what the template makes": {map[string]string{
+		"template-defined values": {map[string]string{
 			"templates/x.yaml": settings("{{ $m := merge (dict \"x\" 1) .Values.a }}{{ $m.x }}{{ $m.yy }}{{ $m.z }}{{ $_ := set .Values.a \"w\" 1 }}{{ .Values.a.w }}{{ $_ := mergeOverwrite .Values.c (dict \"v\" 1) }}{{ .Values.c.v }}" +
 				"{{ (coalesce .Values.d .Values.a).yy }}{{ (pick .Values.a \"yy\").yy }}{{ (first (list .Values.a)).yy }}{{ index .Values.e 0 }}{{ pluck \"yy\" .Values.a .Values.f | first }}{{ tpl .Values.g (dict) }}"),
 			"values.schema.json": schema(object("a", `"yy": {"type": "integer"}`) + `, "c": {"type": "object"}, "d": {"type": "object", "properties": {}}, "e": {"type": "array"}, "f": {"type": "object"}, "g": {"type": "string", "default": ""}`),

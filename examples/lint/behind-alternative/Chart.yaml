@@ -1,6 +1,6 @@
 apiVersion: v2
 name: behind-alternative
-description: What only one alternative of the schema breaks
+description: A violation in one schema alternative
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

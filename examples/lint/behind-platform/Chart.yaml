@@ -1,6 +1,6 @@
 apiVersion: v2
 name: behind-platform
-description: What only some platforms break
+description: A violation with non-default platform settings
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

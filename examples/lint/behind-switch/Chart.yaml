@@ -1,6 +1,6 @@
 apiVersion: v2
 name: behind-switch
-description: What depends on a secret only with a switch
+description: Secret leaks that an input enables
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: behind-type
-description: What only some types of a value break
+description: Failures for some types of an input
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

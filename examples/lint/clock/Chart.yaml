@@ -1,6 +1,6 @@
 apiVersion: v2
 name: clock
-description: The clock, and a cluster that is not there
+description: Calls to now and lookup
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: hard-coded
-description: Facts of one platform
+description: Hard-coded platform settings
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

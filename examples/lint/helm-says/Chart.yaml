@@ -1,6 +1,6 @@
 apiVersion: v2
 name: helm-says
-description: What helm lint says
+description: Problems that helm lint reports
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

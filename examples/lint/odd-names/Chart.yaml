@@ -1,6 +1,6 @@
 apiVersion: v2
 name: odd-names
-description: Names that get in the way
+description: Invalid and ambiguous input names
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: pull-secret
-description: A pull secret of a type that nothing is pulled with
+description: An image pull Secret of the wrong type
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

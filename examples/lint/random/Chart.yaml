@@ -1,6 +1,6 @@
 apiVersion: v2
 name: random
-description: A password that is another one each time
+description: A password that changes on every render
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: remote-schema
-description: A schema from elsewhere
+description: A schema with a remote reference
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: schemaless
-description: Values that nothing declares
+description: Values without a schema
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

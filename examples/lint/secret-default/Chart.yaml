@@ -1,6 +1,6 @@
 apiVersion: v2
 name: secret-default
-description: A secret that is the same everywhere
+description: Secrets with default values
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: unbounded
-description: Numbers that no field can hold
+description: Numeric inputs without limits
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: undeclared-default
-description: values.yaml holds what the schema does not know
+description: A default that the schema does not declare
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: undeclared-value
-description: A slip of the pen in a path
+description: A typo in a value path
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

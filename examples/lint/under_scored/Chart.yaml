@@ -1,6 +1,6 @@
 apiVersion: v2
 name: under_scored
-description: A name that no addon can have
+description: An invalid addon name
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

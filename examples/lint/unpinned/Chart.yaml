@@ -1,6 +1,6 @@
 apiVersion: v2
 name: unpinned
-description: Images that change unseen
+description: An image with the latest tag
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

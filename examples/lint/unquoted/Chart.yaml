@@ -1,6 +1,6 @@
 apiVersion: v2
 name: unquoted
-description: A secret written into YAML as it is
+description: A secret rendered without quotes
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

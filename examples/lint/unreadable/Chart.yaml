@@ -1,6 +1,6 @@
 apiVersion: v2
 name: unreadable
-description: A version that is none
+description: An invalid chart version
 type: application
 version: one
 appVersion: "1.0.0"

@@ -80,19 +80,19 @@ func TestScenarios_CoverAlternatives(t *testing.T) {
 			"oneOf": [{"required": ["a"], "properties": {"b": false}}, {"required": ["b"], "properties": {"a": false}}]}}}`, []string{"", "g.b set"}},
 		"any of": {`{"anyOf": [{"required": ["a"]}, {"required": ["b"]}], "properties": {"a": {"type": "string"}, "b": {"type": "string"}}}`,
 			[]string{"", "b set", "b set"}},
-		"a kind that is told by a constant": {`{"required": ["kind"], "properties": {"kind": {"type": "string"}}, "oneOf": [
+		"const discriminator": {`{"required": ["kind"], "properties": {"kind": {"type": "string"}}, "oneOf": [
 			{"properties": {"kind": {"const": "plain"}}}, {"required": ["path"], "properties": {"kind": {"const": "file"}, "path": {"type": "string"}}}]}`,
 			[]string{"", "kind=file, path set", "path set"}},
 		"a condition": {`{"properties": {"a": {"type": "string"}}, "if": {"properties": {"a": {"const": "on"}}, "required": ["a"]}, "then": {"required": ["b"], "properties": {"b": {"type": "integer", "minimum": 2}}}}`,
 			[]string{"", "a=on, b set", "a set", "b=2", "a=on, b set, a set, b=2"}},
-		"a condition that cannot be said": {`{"properties": {"a": {"type": "boolean"}, "b": {"type": "string", "minLength": 2}}, "if": {"not": {"properties": {"a": {"const": false}}}}, "then": {"required": ["b"]}}`,
+		"negated condition": {`{"properties": {"a": {"type": "boolean"}, "b": {"type": "string", "minLength": 2}}, "if": {"not": {"properties": {"a": {"const": false}}}}, "then": {"required": ["b"]}}`,
 			[]string{"", "a=false", "a=true", "b set", "a=false, b set"}},
 		"null":          {`{"properties": {"a": {"type": ["string", "null"], "minLength": 1}}}`, []string{"", "a set", "a=null"}},
 		"several types": {`{"properties": {"a": {"type": ["string", "integer", "array"], "items": {"type": "string"}}}}`, []string{"", "a as a string", "a as a number", "a set", "a=[]"}},
-		"what is in a list": {`{"required": ["a"], "properties": {"a": {"type": "array", "items": {"type": "object", "required": ["n"], "properties": {"n": {"type": "string"}}}}}}`,
+		"list items": {`{"required": ["a"], "properties": {"a": {"type": "array", "items": {"type": "object", "required": ["n"], "properties": {"n": {"type": "string"}}}}}}`,
 			[]string{"", "a=[]"}},
-		"a map of anything":         {`{"properties": {"a": {"type": "object"}}}`, []string{"", "a={}"}},
-		"a null that is in the way": {`{"required": ["a"], "properties": {"a": {"type": ["string", "null"]}}}`, []string{"", "a=null"}},
+		"a map of anything":     {`{"properties": {"a": {"type": "object"}}}`, []string{"", "a={}"}},
+		"required and nullable": {`{"required": ["a"], "properties": {"a": {"type": ["string", "null"]}}}`, []string{"", "a=null"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -142,7 +142,7 @@ func TestTrigger(t *testing.T) {
 			with = append([]string{"first"}, with...)
 		}
 		if got := strings.Join(with, " "); got != want {
-			t.Errorf("%v: %q, not %q", at, got, want)
+			t.Errorf("%v: %q, want %q", at, got, want)
 		}
 	}
 	if got, _ := s.Trigger(scenarios, []int{Always}); got != nil {

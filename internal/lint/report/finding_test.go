@@ -14,7 +14,7 @@ func TestFinding_TextAndFingerprint(t *testing.T) {
 		"m (first with a=1; in 3 renders)": {Message: "m", With: []string{"a=1"}, Renders: 3, First: true},
 	} {
 		if got := f.Text(); got != want {
-			t.Errorf("%q, not %q", got, want)
+			t.Errorf("%q, want %q", got, want)
 		}
 	}
 	a, b := Finding{Rule: "render-fails", Message: "line 7"}, Finding{Rule: "render-fails", Message: "line 9"}

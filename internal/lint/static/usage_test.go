@@ -30,7 +30,7 @@ func TestAnalyze_FollowsExpressions(t *testing.T) {
 		"include with a dict":      {`{{ define "t" }}{{ .top.Values.a.b }}{{ end }}{{ include "t" (dict "top" $ "x" 1) }}`, false},
 		"include with a dict of a": {`{{ define "t" }}{{ .it.b }}{{ end }}{{ include "t" (dict "it" .Values.a) }}`, false},
 		"template":                 {`{{ define "t" }}{{ .b }}{{ end }}{{ template "t" .Values.a }}`, false},
-		"itself again":             {`{{ define "t" }}{{ .Values.a.b }}{{ if .x }}{{ include "t" . }}{{ end }}{{ end }}{{ include "t" . }}`, false},
+		"recursion":                {`{{ define "t" }}{{ .Values.a.b }}{{ if .x }}{{ include "t" . }}{{ end }}{{ end }}{{ include "t" . }}`, false},
 		"index":                    {`{{ index .Values "a" "b" }}`, false},
 		"index by something":       {`{{ index .Values.a .Values.key }}`, true},
 		"get":                      {`{{ get .Values.a "b" }}`, false},
@@ -39,11 +39,11 @@ func TestAnalyze_FollowsExpressions(t *testing.T) {
 		"required":                 {`{{ required "x" .Values.a.b }}`, false},
 		"in parentheses":           {`{{ (.Values.a).b }}`, false},
 		"a merge":                  {`{{ (merge (dict) .Values.a).b }}`, false},
-		"tpl of what is written":   {`{{ tpl "{{ .Values.a.b }}" . }}`, false},
+		"tpl of a literal":         {`{{ tpl "{{ .Values.a.b }}" . }}`, false},
 		"tpl of a value":           {`{{ tpl .Values.x . }}`, true},
 		"everything":               {`{{ toYaml .Values }}`, true},
-		"a name that is made":      {`{{ include (printf "%s" .Values.x) . }}`, true},
-		"nothing that parses":      {`{{ if }}`, true},
+		"computed template name":   {`{{ include (printf "%s" .Values.x) . }}`, true},
+		"syntax error":             {`{{ if }}`, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: upgrade
-description: The version before
+description: The previous version
 type: application
 version: 1.0.0
 appVersion: "1.0.0"

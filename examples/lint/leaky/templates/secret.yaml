@@ -1,7 +1,0 @@
-apiVersion: v1
-kind: Secret
-metadata:
-  name: leaky
-type: Opaque
-stringData:
-  token: {{ .Values.token | quote }}

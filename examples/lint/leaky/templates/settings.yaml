@@ -1,8 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: leaky
-data:
-  ENCODED: {{ printf "user:%s" .Values.token | b64enc | quote }}
-  UPPER: {{ .Values.token | upper | quote }}
-  DIGEST: {{ .Values.token | sha256sum | quote }}

@@ -1,8 +1,0 @@
-apiVersion: v1
-kind: Secret
-metadata:
-  name: lost-secret
-type: Opaque
-stringData:
-  token: {{ .Values.token | default "" | quote }}
-  keys: {{ .Values.keys | toJson | quote }}

@@ -1,6 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: other-dialect
-data:
-  LEVEL: {{ .Values.level | quote }}

@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: Secret
+metadata:
+  name: secret-derived
+type: Opaque
+stringData:
+  token: {{ .Values.token | quote }}

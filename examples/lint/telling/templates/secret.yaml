@@ -1,7 +1,0 @@
-apiVersion: v1
-kind: Secret
-metadata:
-  name: telling
-type: Opaque
-stringData:
-  token: {{ .Values.token | quote }}
