@@ -134,8 +134,8 @@ func TestCheck_InvalidDefaults(t *testing.T) {
 		"a blank secret":    {schemaOf(flag + `, "q": {"type": "string", "writeOnly": true}`), "live: false\nq:\n", nil, "values.yaml:2:1 error default-refused q: must be a string, not null"},
 		"a group":           {schemaOf(flag + `, "g": {"type": "object", "properties": {"q": {"type": "string"}}}`), "live: false\ng:\n", nil, "values.yaml:2:1 error default-refused g: must be an object, not null"},
 		"a number":          {schemaOf(flag + `, "size": {"type": "integer", "maximum": 4}`), "live: false\nsize: 9\n", nil, "values.yaml:2:1 error default-refused size: must be at most 4"},
-		"a subchart's":      {schemaOf(flag + `, "inner": {"type": "object", "properties": {"q": {"type": "string", "pattern": "^x$"}}}`), "live: false\n", subchart("q: z\n", `{}`), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the pattern the schema asks for (pattern)"},
-		"by a subchart":     {schemaOf(flag), "live: false\n", subchart("q: z\n", schemaOf(`"q": {"type": "string", "pattern": "^x$"}`)), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the pattern the schema asks for (pattern)"},
+		"a subchart's":      {schemaOf(flag + `, "inner": {"type": "object", "properties": {"q": {"type": "string", "pattern": "^x$"}}}`), "live: false\n", subchart("q: z\n", `{}`), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the required pattern (pattern)"},
+		"by a subchart":     {schemaOf(flag), "live: false\n", subchart("q: z\n", schemaOf(`"q": {"type": "string", "pattern": "^x$"}`)), "charts/inner/values.yaml:1:1 error default-refused inner.q: does not match the required pattern (pattern)"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -246,7 +246,7 @@ func TestCheck_Findings(t *testing.T) {
 		"a name in a list": {map[string]string{schema: schemaOf(`"list": {"type": "array", "items": {"type": "object", "required": ["id"], "properties": {"id": {"type": "string"}}}}`), more: "{{ range .Values.list }}\n---\n" + configMap(`{{ printf "one-%s" .id | quote }}`, "a: b") + "{{ end }}"},
 			[]string{"templates/more.yaml:6:3 warning text-not-narrowed ConfigMap/one-…: metadata.name: list[0].id: the schema allows any string, but the field does not: not a valid name for a ConfigMap"}},
 		"a fraction": {map[string]string{schema: schemaOf(`"count": {"type": "number", "minimum": 0, "maximum": 5}`), defaults: "count: 1\n", more: deployment("  replicas: {{ .Values.count }}\n", requests)},
-			[]string{"templates/more.yaml:6:3 warning number-unbounded Deployment/more: spec.replicas: count: the schema allows fractions, but the field does not: wrong type, must be a whole number of 32 bits"}},
+			[]string{"templates/more.yaml:6:3 warning number-unbounded Deployment/more: spec.replicas: count: the schema allows fractions, but the field does not: wrong type, must be a 32-bit integer"}},
 		"a secret's default in the schema": {map[string]string{schema: schemaOf(`"p": {"type": "string", "writeOnly": true, "minLength": 1,
 "default": "changeit"}`)},
 			[]string{"values.schema.json:2:1 error secret-default p: a secret input must not have a default"}},
@@ -303,7 +303,7 @@ func TestCheck_Findings(t *testing.T) {
 		"the platform's block in values.yaml": {map[string]string{defaults: "a: b\nzaentrum:\n  hostname: here\n"}, []string{"values.yaml:2:1 warning undeclared-default zaentrum: this key is reserved for the platform"}},
 		"capitals in the name":                {map[string]string{"Chart.yaml": strings.Replace(tinyChart(""), "name: tiny", "name: Tiny", 1)}, []string{"Chart.yaml:2:1 warning addon-name the chart name has uppercase letters; the addon will be named tiny"}},
 		"invalid JSON schema":                 {map[string]string{schema: "{\n\n\"type\": }"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: not valid JSON"}},
-		"a key of the schema twice":           {map[string]string{schema: "{\n\"type\": \"object\",\n\"type\": \"object\"}"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: type is there twice"}},
+		"a key of the schema twice":           {map[string]string{schema: "{\n\"type\": \"object\",\n\"type\": \"object\"}"}, []string{"values.schema.json:3:1 error schema-invalid values.schema.json line 3: duplicate key type"}},
 		"another namespace": {map[string]string{more: configMap("places", "a: foo.default.svc.cluster.local", "b: https://foo.other.svc:8080/x", "c: kubernetes.default.svc", "d: foo.{{ .Values.zaentrum.namespace }}.svc")},
 			[]string{
 				"templates/more.yaml:6:3 warning hard-coded-platform ConfigMap/places: data.a: hard-coded address in namespace default",

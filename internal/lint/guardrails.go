@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -49,7 +50,7 @@ var chartRules = map[string][]string{
 // addGuardrail records a guardrail violation.
 func (l *linter) addGuardrail(g guard.Finding, index int) {
 	f := report.Finding{Rule: g.Rule, Severity: rules.SeverityOf(g.Level), File: g.Source, Path: g.Path, Message: g.What}
-	at := l.LocateField(g.Source, g.Path)
+	at := l.LocateField(g.Source, cmp.Or(g.Path, "kind"))
 	switch {
 	case g.Kind != guard.ChartKind:
 		f.Object = g.Kind + "/" + g.Name

@@ -46,7 +46,7 @@ var helmKeys = []struct{ begins, key string }{
 	{"two dependencies", "dependencies"},
 	{"charts/", "dependencies"},
 	{"an object's name", "name"},
-	{"an object is of an API version", "apiVersion"},
+	{"an object uses a deprecated API", "apiVersion"},
 	{"a workload has no selector", "spec"},
 }
 

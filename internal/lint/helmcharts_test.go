@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/lint/rules"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 // helmCharts returns the test charts in Helm's module.
@@ -69,6 +70,7 @@ func asAddon(tb testing.TB, dir string) *chart.Archive {
 
 // Pins the non-guardrail findings for third-party charts. Known false positives are listed in docs/rules.md.
 func TestCheck_HelmTestCharts(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	pool := newPool(t)
 	root, dirs := helmCharts(t)

@@ -88,7 +88,8 @@ type linter struct {
 	space    *explore.Space
 	previous *explore.Space // of the previous version, or nil
 	config   config
-	scaled   bool // the render limit was lowered because the chart is large
+	scaled   bool // the render limit was lowered because the chart is expensive to render
+	keyCost  int  // renders charged per generated key; 0 unless the default limit applies
 
 	scenarios    []explore.Scenario
 	baseline     int      // the first scenario that renders

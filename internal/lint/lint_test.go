@@ -20,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
+	"zaentrum.io/zae/internal/testutil/tier"
 	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -197,7 +198,8 @@ var sentinels = regexp.MustCompile(`(?i)zs[0-9a-f]{16}`)
 func TestReports_QuoteNoValuesOrTemplates(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
-	dirs := append(faulty(t), examples+"hostile/secret-in-names", examples+"hostile/secret-in-yaml", examples+"hostile/fail-secret", examples+"hostile/fail-location")
+	dirs := slices.DeleteFunc(faulty(t), func(dir string) bool { return !tier.All() && !strings.Contains(dir, "secret") })
+	dirs = append(dirs, examples+"hostile/secret-in-names", examples+"hostile/secret-in-yaml", examples+"hostile/fail-secret", examples+"hostile/fail-location")
 	for _, dir := range dirs {
 		rep := check(t, pool, sourceOf(t, dir), lint.Options{})
 		var all bytes.Buffer
@@ -319,7 +321,7 @@ func TestCheck_LimitsHelmLint(t *testing.T) {
 	}
 	pool := workertest.Pool(t, worker.Options{Limits: worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute}})
 	rep := check(t, pool, lint.Source{Label: "harm", Archive: archive}, lint.Options{})
-	if got := lines(rep); got != "Chart.yaml:0:0 warning helm-lint helm lint was aborted: it needs more memory than it may have\n" {
+	if got := lines(rep); got != "Chart.yaml:0:0 warning helm-lint helm lint was aborted: memory limit exceeded\n" {
 		t.Errorf("got %q", got)
 	}
 }

@@ -22,7 +22,7 @@ const maxLocateRenders = 8
 func (l *linter) locateFindings(ctx context.Context) error {
 	left := maxLocateRenders
 	if l.scaled {
-		left = min(left, l.opts.MaxRenders/5)
+		left = min(left, l.opts.MaxRenders/3)
 	}
 	for _, named := range []bool{true, false} {
 		batches := l.unlocated()

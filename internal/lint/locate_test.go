@@ -63,7 +63,7 @@ func TestLocate_TemplateLines(t *testing.T) {
 		"in a list":          {"no-host-network", map[string]string{"templates/job.yaml": "apiVersion: v1\nkind: List\nitems:\n- " + strings.ReplaceAll(job("      hostNetwork: true # HERE\n"), "\n", "\n  ")}},
 		"top-level field":    {"secret-type", map[string]string{"templates/s.yaml": "apiVersion: v1\nkind: Secret\nmetadata:\n  name: s\ntype: x # HERE\n"}},
 		"invalid YAML":       {"render-fails", map[string]string{"templates/s.yaml": "{{ if true }}\n\n{{ end }}\napiVersion: v1\nkind: Secret\nmetadata:\n  name: s\ndata:\n  {{ \"a\" }}: \"b\" c # HERE\n"}},
-		"duplicate key":      {"render-fails", map[string]string{"templates/s.yaml": "{{ if true }}\n\n{{ end }}\napiVersion: v1\nkind: Secret\nmetadata:\n  name: s\nmetadata: # HERE\n  name: s\n"}},
+		"duplicate key":      {"render-fails", map[string]string{"templates/s.yaml": "{{ if true }}\n\n{{ end }}\napiVersion: v1\nkind: Secret\nmetadata:\n  name: s\nmetadata: # HERE\n  name: t\n"}},
 		"of a secret that breaks the YAML": {"secret-text", map[string]string{
 			"values.schema.json": `{"$schema": "http://json-schema.org/draft-07/schema#", "type": "object", "required": ["token"], "properties": {"token": {"type": "string", "minLength": 1, "writeOnly": true}}}`,
 			"templates/s.yaml":   "apiVersion: v1\nkind: Secret\nmetadata:\n  name: s\nstringData:\n  a: b\n  token: {{ .Values.token }} # HERE\n  c: d\n",

@@ -25,6 +25,9 @@ func TestMain(m *testing.M) { workertest.Main(m) }
 // newPool returns a pool with generous time limits, so that machine load cannot cause findings.
 func newPool(tb testing.TB) *worker.Pool {
 	tb.Helper()
+	if testing.Short() {
+		tb.Skip("starts render workers")
+	}
 	return workertest.Pool(tb, worker.Options{Max: 2, Limits: workertest.Patient()})
 }
 

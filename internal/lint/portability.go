@@ -54,7 +54,7 @@ func (l *linter) helpersReadRelease() bool {
 	return false
 }
 
-// Patterns for the default platform's settings. None of them matches altPlatform.
+// Patterns for the default platform's settings. None of them matches explore.AltPlatform.
 var (
 	realmURL    = lazy.Regexp(`https?://[^/\s"']+/(?:[^\s"']*/)?realms/[^\s"']+`)
 	brokerText  = lazy.Regexp(`(^|[\s,/"'=])kafka(?:-[a-z0-9-]+)?(?:\.[a-z0-9.-]+)?:90[0-9]{2}\b`)
@@ -63,7 +63,7 @@ var (
 	clusterText = lazy.Regexp(`\b([a-z0-9-]+)\.([a-z0-9-]+)\.svc(?:\.cluster\.local)?\b`)
 )
 
-// checkHardCoded reports default platform settings in objects that were rendered for altPlatform.
+// checkHardCoded reports default platform settings in objects that were rendered for the alternate platform.
 func (l *linter) checkHardCoded(set manifest.Set) {
 	_, ownsMedia := set.Find(manifest.ID{APIVersion: "v1", Kind: "PersistentVolumeClaim", Name: "media"})
 	for _, o := range set {
@@ -93,7 +93,7 @@ func (l *linter) checkHardCoded(set manifest.Set) {
 	}
 }
 
-// foreignNamespace returns the namespace of a Service address in text, ignoring altPlatform and the Kubernetes API.
+// foreignNamespace returns the namespace of a Service address in text, ignoring explore.AltPlatform and the Kubernetes API.
 func foreignNamespace(text string) string {
 	for _, m := range clusterText().FindAllStringSubmatch(text, -1) {
 		if m[2] != "zs-other" && m[1]+"."+m[2] != "kubernetes.default" && !explore.SentinelPattern().MatchString(m[2]) {

@@ -10,6 +10,8 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/lint/static"
+	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -17,12 +19,13 @@ import (
 const (
 	maxRepairs   = 20 // invalid defaults to replace with samples
 	maxOverruns  = 2  // aborted renders before giving up, since each takes seconds
-	extraRenders = 2  // for altPlatform and for another version
+	extraRenders = 2  // for the alternate platform and for another version
 	maxReserve   = 50 // renders reserved for checkBaseline
 
-	minRenders        = 12      // default limit for the largest charts
-	exhaustiveRenders = 5000    // limit with Options.Exhaustive
-	budgetBytes       = 3 << 20 // default limit on chart size times renders
+	minRenders        = 12        // default limit for the largest charts
+	exhaustiveRenders = 5000      // limit with Options.Exhaustive
+	budgetBytes       = 5 << 20   // default limit on chart size times renders
+	keyBytes          = 512 << 10 // template size that takes as long as generating one key
 )
 
 // setBudget chooses the render limit. Render time is roughly proportional to the size of the templates, defaults and
@@ -39,6 +42,18 @@ func (l *linter) setBudget(c *chart.Chart) {
 		}
 		l.opts.MaxRenders = min(max(budgetBytes/size, minRenders), DefaultMaxRenders)
 		l.scaled = l.opts.MaxRenders < DefaultMaxRenders
+		l.keyCost = 1 + l.opts.MaxRenders*keyBytes/budgetBytes
+	}
+}
+
+// chargeKeys lowers the default render limit for each key or certificate that a render generated.
+func (l *linter) chargeKeys(objects manifest.Set) {
+	for _, o := range objects {
+		for _, f := range l.checker.Calls(o.Source) {
+			if l.keyCost > 0 && static.GeneratesKey(f) {
+				l.opts.MaxRenders, l.scaled = max(l.opts.MaxRenders-l.keyCost, extraRenders+1), true
+			}
+		}
 	}
 }
 
@@ -47,8 +62,10 @@ func (l *linter) checkScenarios(ctx context.Context) (base *worker.Result, err e
 	files := l.ciScenarios()
 	l.planScenarios(files)
 	for i := 0; i < len(l.scenarios); i++ {
-		if l.overruns >= maxOverruns {
-			l.omitted += len(l.scenarios) - i
+		if l.overruns >= maxOverruns || l.scaled && l.out.Renders >= l.opts.MaxRenders {
+			for _, skipped := range l.scenarios[i:] {
+				l.omitted += max(len(l.space.Settings(skipped)), 1)
+			}
 			l.scenarios = l.scenarios[:i]
 			break
 		}
@@ -171,6 +188,9 @@ func overrunOf(err error) string {
 func (l *linter) runJob(ctx context.Context, a *chart.Archive, job worker.Job) (result *worker.Result, overrun string, err error) {
 	result, err = l.opts.Worker.Render(ctx, a, job)
 	l.out.Renders++
+	if result != nil {
+		l.chargeKeys(result.Objects)
+	}
 	if l.opts.Progress != nil {
 		l.opts.Progress(l.out.Renders, max(l.expected, l.out.Renders))
 	}

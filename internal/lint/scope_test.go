@@ -120,7 +120,7 @@ func TestCheck_BudgetShrinksWithChartSize(t *testing.T) {
 	defaults, _ := switchesOf(30)
 	src := lint.Source{Archive: withFiles(t, "tiny", map[string]string{
 		"values.yaml":         defaults,
-		"templates/more.yaml": "{{/*" + strings.Repeat(" ", 400_000) + "*/}}" + configMap("all", "a: {{ toJson .Values | quote }}"),
+		"templates/more.yaml": "{{/*" + strings.Repeat(" ", 450_000) + "*/}}" + configMap("all", "a: {{ toJson .Values | quote }}"),
 	})}
 	rep := check(t, newPool(t), src, lint.Options{})
 	if rep.Renders > 12 || !strings.HasSuffix(rep.Space, "not checked (use --exhaustive)") {
@@ -152,5 +152,17 @@ func TestCheck_HelmCreateHasNoErrors(t *testing.T) {
 	rep := check(t, newPool(t), lint.Source{Archive: asAddon(t, dir)}, lint.Options{})
 	if rep.Count(rules.Error) > 0 || !strings.Contains(lines(rep), "warning allowed-kind Ingress/web") {
 		t.Error(lines(rep))
+	}
+}
+
+func TestCheck_BudgetCountsGeneratedKeys(t *testing.T) {
+	t.Parallel()
+	defaults, _ := switchesOf(30)
+	rep := check(t, newPool(t), lint.Source{Archive: withFiles(t, "tiny", map[string]string{
+		"values.yaml":         defaults,
+		"templates/more.yaml": configMap("all", "a: {{ toJson .Values | quote }}", `b: {{ genPrivateKey "ecdsa" | quote }}`),
+	})}, lint.Options{})
+	if rep.Renders > 12 || !strings.Contains(rep.Space, "not checked") {
+		t.Error(rep.Space)
 	}
 }

@@ -5,7 +5,7 @@ import "slices"
 // Pseudo scenario indexes.
 const (
 	Always        = -1 // the finding does not depend on values
-	OnAltPlatform = -2 // the baseline, rendered for altPlatform
+	OnAltPlatform = -2 // the baseline, rendered for AltPlatform
 )
 
 const altPlatformLabel = "non-default platform settings: other names, pull secrets, broker TLS, issuer host alias"

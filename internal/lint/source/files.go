@@ -81,7 +81,7 @@ func (c *Files) LocateField(file, path string) Position {
 	if m == nil {
 		return Position{}
 	}
-	return c.FindUnique(file, `(?m)^[ \t]*(?:- +)?["']?(`+regexp.QuoteMeta(m[1]+m[2])+`)["']?[ \t]*:`)
+	return c.FindUnique(file, `(?m)^[ \t]*(?:- +)?(["']?`+regexp.QuoteMeta(m[1]+m[2])+`)["']?[ \t]*:`)
 }
 
 // IsLiteral reports whether name is a file name or appears verbatim in a template, and so is safe to print.

@@ -36,7 +36,7 @@ func (s *Checker) Calls(file string) []report.Finding {
 			switch {
 			case isFunction && functionRules[name] != "":
 				at := source.PositionAt(d.src.Text, int(offset))
-				message := fmt.Sprintf("the template calls %s (line %d)", name, at.Line)
+				message := fmt.Sprintf(callPrefix+"%s (line %d)", name, at.Line)
 				found = append(found, report.Finding{Rule: functionRules[name], File: d.src.File, Message: message}.At(at))
 			case !isFunction && !seen[name]:
 				seen[name] = true
@@ -47,6 +47,11 @@ func (s *Checker) Calls(file string) []report.Finding {
 	s.calls[file] = found
 	return found
 }
+
+// GeneratesKey reports whether a finding from Calls is about genCA, genPrivateKey or a similar, slow function.
+func GeneratesKey(f report.Finding) bool { return strings.HasPrefix(f.Message, callPrefix+"gen") }
+
+const callPrefix = "the template calls "
 
 const maxTplDepth = 3
 

@@ -152,7 +152,9 @@ func (w *walker) node(n parse.Node, dot symbol, vars map[string]symbol) {
 		w.mergeAssignments(vars, inner)
 	case *parse.RangeNode:
 		inner := maps.Clone(vars)
-		w.use(w.pipe(n.Pipe, dot, inner), true, w.anchor(n.Pipe))
+		items := w.pipe(n.Pipe, dot, inner)
+		items.optional = true // ranging over a missing value does nothing
+		w.use(items, true, w.anchor(n.Pipe))
 		for _, d := range n.Pipe.Decl {
 			inner[d.Ident[0]] = symbol{}
 		}
