@@ -14,7 +14,9 @@ func DecodeRendered(text string) ([]any, error) {
 	for rest != "" {
 		rest = strings.TrimLeft(rest, " \t\r\n\f")
 		part, after, _ := strings.Cut(rest, "\n---")
-		part = strings.TrimSpace(part) + "\n"
+		part = strings.TrimPrefix(strings.TrimSpace(part), "---") // separators can be consecutive
+		firstLine, body, _ := strings.Cut(part+"\n", "\n")
+		part = strings.TrimLeftFunc(firstLine, unicode.IsSpace) + "\n" + body
 		decoded, err := Decode([]byte("---\n" + part))
 		if err != nil {
 			// Trimming breaks a uniformly indented document. Helm rejects it, but installed addons may rely on it.
