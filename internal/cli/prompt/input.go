@@ -133,7 +133,7 @@ func Validator(in inputs.Input) func(string) error {
 		}
 		value, err := ParseAnswer(in, text)
 		if err != nil {
-			return errors.New("value cannot be represented in JSON")
+			return errors.New("value cannot be held in JSON")
 		}
 		if problem := ValidateValue(in, value); problem != "" {
 			return errors.New("value " + problem)
