@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/lint/rules"
 )
 
 // NewExplain returns the zae addon explain command.
@@ -24,7 +25,7 @@ func NewExplain(a *cmdutil.App) *cobra.Command {
   zae addon explain`,
 		Args: cmdutil.OptionalArg("RULE"),
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-			ids := cmdutil.Names(lint.Catalogue(), func(r lint.Rule) string { return r.ID + "\t" + r.Title })
+			ids := cmdutil.Names(rules.Catalogue(), func(r rules.Rule) string { return r.ID + "\t" + r.Title })
 			return ids, cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: cmdutil.RunE(func(_ context.Context, args []string) error {
@@ -42,7 +43,7 @@ func listRules(a *cmdutil.App, out cmdutil.Format) error {
 	var t ui.Table
 	t.Header("RULE", "SEVERITY", "REQUIREMENT")
 	var ids []string
-	all := lint.Catalogue()
+	all := rules.Catalogue()
 	for _, r := range all {
 		t.Row(r.ID, severityText(r.Severity), r.Title)
 		ids = append(ids, r.ID)
@@ -51,10 +52,10 @@ func listRules(a *cmdutil.App, out cmdutil.Format) error {
 }
 
 func runExplain(a *cmdutil.App, id string, out cmdutil.Format) error {
-	r, ok := lint.RuleByID(id)
+	r, ok := rules.RuleByID(id)
 	if !ok {
 		f := fault.New(fault.Usage, "unknown rule %q", ui.Printable(id))
-		ids := cmdutil.Names(lint.Catalogue(), func(r lint.Rule) string { return r.ID })
+		ids := cmdutil.Names(rules.Catalogue(), func(r rules.Rule) string { return r.ID })
 		if near := ui.Nearest(id, ids); near != "" {
 			return f.WithHint("did you mean %s?", near)
 		}
@@ -63,7 +64,7 @@ func runExplain(a *cmdutil.App, id string, out cmdutil.Format) error {
 	return a.Print(out, r, []string{r.ID}, func() { printRule(a, r) })
 }
 
-func printRule(a *cmdutil.App, r lint.Rule) {
+func printRule(a *cmdutil.App, r rules.Rule) {
 	a.Out.Printf("%s  %s\n", ui.Style(ui.Strong, r.ID), severityText(r.Severity))
 	a.Out.Wrapped("", r.Title)
 	a.Out.Printf("\n")
@@ -86,11 +87,11 @@ func printRule(a *cmdutil.App, r lint.Rule) {
 	}
 }
 
-func severityText(s lint.Severity) ui.Styled {
+func severityText(s rules.Severity) ui.Styled {
 	switch s {
-	case lint.Error:
+	case rules.Error:
 		return ui.Style(ui.Bad, string(s))
-	case lint.Warning:
+	case rules.Warning:
 		return ui.Style(ui.Changed, string(s))
 	default:
 		return ui.Style(ui.Faint, string(s))

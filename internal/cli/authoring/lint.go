@@ -16,6 +16,8 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/lint/rules"
 )
 
 type lintOptions struct {
@@ -102,7 +104,7 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 			return err
 		}
 	}
-	var reports []*lint.Report
+	var reports []*report.Report
 	var pullErr error // the first pull error; the remaining charts are still checked
 	for _, arg := range args {
 		src, err := lintSource(ctx, a, arg, &o.chart)
@@ -119,8 +121,8 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		if err != nil {
 			return err
 		}
-		report, err := lint.Check(ctx, src, lint.Options{
-			Values: env.values.Merged, Exhaustive: o.exhaustive,
+		result, err := lint.Check(ctx, src, lint.Options{
+			Values: env.values.Merged, Exhaustive: o.exhaustive, AllowRules: o.allow,
 			Worker: env.pool, Against: against, MaxRenders: o.maxRenders,
 			Progress: func(done, all int) { a.Err.StatusLine(fmt.Sprintf("%s: rendering %d/%d", src.Label, done, all)) },
 		})
@@ -128,10 +130,10 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		if err != nil {
 			return err
 		}
-		reports = append(reports, report)
+		reports = append(reports, result)
 	}
-	fails := func(f lint.Finding) bool {
-		return f.Severity == lint.Error || o.strict && f.Severity == lint.Warning
+	fails := func(f report.Finding) bool {
+		return f.Severity == rules.Error || o.strict && f.Severity == rules.Warning
 	}
 	if pullErr != nil && len(args) == 1 && o.output == "" {
 		return pullErr // a report would only repeat it
@@ -163,7 +165,7 @@ func resolveLintValues(ctx context.Context, env *offlineEnv, archive *chart.Arch
 }
 
 // lintResult returns an error if any finding fails the run.
-func lintResult(reports []*lint.Report, fails func(lint.Finding) bool) error {
+func lintResult(reports []*report.Report, fails func(report.Finding) bool) error {
 	n := 0
 	for _, r := range reports {
 		for _, f := range r.Findings {
@@ -223,21 +225,21 @@ func relativeDir(dir string) string {
 	return filepath.ToSlash(dir)
 }
 
-func printReports(a *cmdutil.App, f cmdutil.Format, reports []*lint.Report, fails func(lint.Finding) bool) error {
+func printReports(a *cmdutil.App, f cmdutil.Format, reports []*report.Report, fails func(report.Finding) bool) error {
 	var text strings.Builder
 	var err error
 	switch f {
 	case "json", "yaml":
-		err = lint.WriteJSON(&text, reports)
+		err = report.WriteJSON(&text, reports)
 		if err == nil && f == "yaml" {
 			return a.PrintDocument(cmdutil.FormatYAML, []byte(text.String()))
 		}
 	case "sarif":
-		err = lint.WriteSARIF(&text, a.Version, reports)
+		err = report.WriteSARIF(&text, a.Version, reports)
 	case "junit":
-		err = lint.WriteJUnit(&text, reports, fails)
+		err = report.WriteJUnit(&text, reports, fails)
 	case "github":
-		err = lint.WriteGitHub(&text, reports)
+		err = report.WriteGitHub(&text, reports)
 	default:
 		printTextReports(a, reports)
 		return nil
@@ -262,7 +264,7 @@ func sanitizeReport(text string, f cmdutil.Format) string {
 	}, text)
 }
 
-func printTextReports(a *cmdutil.App, reports []*lint.Report) {
+func printTextReports(a *cmdutil.App, reports []*report.Report) {
 	for i, r := range reports {
 		if i > 0 {
 			a.Out.Printf("\n")
@@ -280,7 +282,7 @@ func printTextReports(a *cmdutil.App, reports []*lint.Report) {
 			}
 			printFinding(a, f)
 		}
-		sum := []string{ui.Count(r.Count(lint.Error), "error"), ui.Count(r.Count(lint.Warning), "warning"), ui.Count(r.Count(lint.Info), "hint")}
+		sum := []string{ui.Count(r.Count(rules.Error), "error"), ui.Count(r.Count(rules.Warning), "warning"), ui.Count(r.Count(rules.Info), "hint")}
 		if r.Ignored > 0 {
 			sum = append(sum, strconv.Itoa(r.Ignored)+" ignored")
 		}
@@ -292,7 +294,7 @@ func printTextReports(a *cmdutil.App, reports []*lint.Report) {
 	}
 }
 
-func printFinding(a *cmdutil.App, f lint.Finding) {
+func printFinding(a *cmdutil.App, f report.Finding) {
 	place := "-"
 	switch {
 	case f.Line > 0 && f.Column > 0:
