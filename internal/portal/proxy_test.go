@@ -728,9 +728,8 @@ func TestProxy_UnreachableApp(t *testing.T) {
 	b := newProxyFixture(t, map[string]string{"example": refusingAddr(t)})
 	b.registerApp("loop", "http://localhost")
 	b.registerApp("number", "http://127.0.0.1:1")
-	b.registerApp("metadata", "http://169.254.169.254")
 	b.registerApp("nowhere", "http://nowhere.invalid")
-	for _, key := range []string{"example", "loop", "number", "metadata", "nowhere"} {
+	for _, key := range []string{"example", "loop", "number", "nowhere"} {
 		r := b.do("GET", apitype.PathApps+"/"+key+"/x", nil)
 		p := b.expectProblem(r, 503, "addon-unreachable")
 		if !strings.HasPrefix(p.Detail, "addon "+key+" cannot be reached: ") || r.header.Get("Retry-After") == "" {

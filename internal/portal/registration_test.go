@@ -268,7 +268,7 @@ func TestRegistration_ReportsFailures(t *testing.T) {
 		"a primary that is no name": {
 			operate: func(a *v1alpha1.ZaentrumAddon) {
 				running(a)
-				a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary] = "169.254.169.254"
+				a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary] = "127.0.0.1"
 			},
 			want: "not a valid Service name",
 		},

@@ -45,17 +45,16 @@ func (d *Dialer) Dial(ctx context.Context, network, addr string) (net.Conn, erro
 		// An unqualified name would also be looked up in the node's search domains.
 		addr = net.JoinHostPort(host+"."+d.Namespace+".svc", port)
 	}
-	guarded := net.Dialer{
-		Timeout: dialTimeout, Resolver: d.resolver,
-		ControlContext: func(_ context.Context, _, address string, _ syscall.RawConn) error {
-			ap, err := netip.ParseAddrPort(address)
-			if err != nil || chart.RefuseAddress(ap.Addr(), d.Deny) != "" {
-				return errBlockedAddress
-			}
-			return nil
-		},
-	}
+	guarded := net.Dialer{Timeout: dialTimeout, Resolver: d.resolver, Control: d.checkAddress}
 	return guarded.DialContext(ctx, network, addr)
+}
+
+func (d *Dialer) checkAddress(_, address string, _ syscall.RawConn) error {
+	ap, err := netip.ParseAddrPort(address)
+	if err != nil || chart.RefuseAddress(ap.Addr(), d.Deny) != "" {
+		return errBlockedAddress
+	}
+	return nil
 }
 
 // DescribeError returns a phrase such as "timed out" for a failed request to an addon.

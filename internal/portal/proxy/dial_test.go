@@ -107,6 +107,12 @@ func TestDial_BlocksNonServiceAddresses(t *testing.T) {
 		"127.0.0.1", "127.0.0.2", "0.0.0.0", "169.254.169.254", "169.254.1.1", "fe80::1", "::1", "::", "::ffff:127.0.0.1", "64:ff9b::7f00:1", "fd00:ec2::254",
 		"100.100.100.200", "224.0.0.1", "10.96.0.1", "::ffff:10.96.0.1",
 	} {
+		if err := d.checkAddress("tcp", net.JoinHostPort(addr, port), nil); !errors.Is(err, errBlockedAddress) {
+			t.Errorf("%s: %v", addr, err)
+		}
+	}
+	// Only the test's own listener is dialed, so that a broken guard cannot reach a real metadata service.
+	for _, addr := range []string{"127.0.0.1", "::ffff:127.0.0.1"} {
 		names.setAddr(addr)
 		for _, host := range []string{"example", "example.other.svc"} {
 			conn, err := d.Dial(t.Context(), "tcp", net.JoinHostPort(host, port))
@@ -124,6 +130,10 @@ func TestDial_BlocksNonServiceAddresses(t *testing.T) {
 			}
 			names.mu.Unlock()
 		}
+	}
+	d.Deny = func(a netip.Addr) (string, bool) {
+		t.Errorf("the literal address %s was not refused before dialing", a)
+		return "a literal address", true
 	}
 	for _, addr := range []string{"127.0.0.1:" + port, "[::1]:" + port, "10.0.0.1:80", ":80", "no-port"} {
 		if _, err := d.Dial(t.Context(), "tcp", addr); !errors.Is(err, errBlockedAddress) {
