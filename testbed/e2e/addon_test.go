@@ -1,10 +1,8 @@
 package e2e
 
 import (
-	"bufio"
 	"encoding/base64"
 	"encoding/json"
-	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -15,12 +13,6 @@ import (
 
 	"zaentrum.io/zae/testbed/stack"
 )
-
-// addArgs is the command line of the main job.
-func (h *harness) addArgs(extra ...string) []string {
-	return append([]string{"addon", "add", h.ref("example"), "--version", "1.2.0",
-		"--set", "worker.replicas=2", "--set-secret", "database.url=env:DATABASE_URL"}, extra...)
-}
 
 func TestMainJob(t *testing.T) {
 	h := newHarness(t)
@@ -66,7 +58,7 @@ func TestMainJob(t *testing.T) {
 	}
 	h.waitPhase("example", "Ready")
 	if got := h.get("cm/example-legacy", ".metadata.name"); got != "" {
-		t.Error("the object that 1.3.0 no longer renders is still there")
+		t.Error("the object removed in 1.3.0 was not pruned")
 	}
 	if got := h.get("cm/example-features", ".metadata.name"); got == "" {
 		t.Error("the object that 1.3.0 adds is missing")
@@ -79,7 +71,7 @@ func TestMainJob(t *testing.T) {
 	}
 
 	h.zae(0, "addon", "remove", "example", "--keep-values", "--yes")
-	h.eventually("all the chart created is gone", func() bool { return len(h.owned("example")) == 0 })
+	h.waitObjectsDeleted("example")
 	kept := h.kubectl("get", "secret", "-l", "zaentrum.io/addon=example,zaentrum.io/keep=true", "-o", "name")
 	if n := len(strings.Fields(kept)); n != 2 {
 		t.Errorf("kept Secrets: %q, want the values Secret and the generated one", kept)
@@ -87,7 +79,7 @@ func TestMainJob(t *testing.T) {
 	if owners := h.kubectl("get", "secret", "-l", "zaentrum.io/keep=true", "-o", "jsonpath={.items[*].metadata.ownerReferences}"); owners != "" {
 		t.Errorf("kept Secrets still have owners: %s", owners)
 	}
-	h.eventually("it is not listed any more", func() bool {
+	h.eventually("the addon is no longer listed", func() bool {
 		list, _ := h.api(200, "admin", http.MethodGet, "/api/portal/addons", nil)["addons"].([]any)
 		return len(list) == 0
 	})
@@ -108,7 +100,7 @@ func TestMainJob(t *testing.T) {
 	}
 }
 
-// checkDecorations checks what the operator adds to every object it applies (contract §3).
+// checkDecorations checks the owner reference, labels and pod defaults of every applied object.
 func (h *harness) checkDecorations() {
 	h.Helper()
 	uid := h.get("zaddon/example", ".metadata.uid")
@@ -132,9 +124,7 @@ func (h *harness) checkDecorations() {
 				}
 			}
 		}
-		if err := json.Unmarshal([]byte(h.kubectl("get", object, "-o", "json")), &o); err != nil {
-			h.Fatal(err)
-		}
+		h.must(json.Unmarshal([]byte(h.get(object, "@")), &o))
 		if len(o.Metadata.OwnerReferences) != 1 || o.Metadata.OwnerReferences[0].UID != uid || !o.Metadata.OwnerReferences[0].Controller {
 			h.Errorf("%s: owner references %+v", object, o.Metadata.OwnerReferences)
 		}
@@ -166,7 +156,7 @@ func TestAdd_RefusesViolations(t *testing.T) {
 	h.login()
 	r := h.zae(1, "addon", "add", h.ref("violation"), "--version", "1.0.0", "--yes")
 	if !strings.Contains(r.Stdout+r.Stderr, "hostPath") {
-		t.Errorf("the refusal does not say what is refused:\n%s", r)
+		t.Errorf("the error does not name the violation:\n%s", r)
 	}
 	h.waitPhase("violation", "PlanFailed")
 	if got := h.owned("violation"); len(got) != 0 {
@@ -183,7 +173,7 @@ func TestAdd_RefusesMissingInput(t *testing.T) {
 	h.login()
 	r := h.zae(1, "addon", "add", h.ref("example"), "--version", "1.2.0", "--yes")
 	if !strings.Contains(r.Stdout+r.Stderr, "database.url") || !strings.Contains(r.Stdout+r.Stderr, "--set-secret database.url") {
-		t.Errorf("the refusal does not say how to give the input:\n%s", r)
+		t.Errorf("the error does not suggest --set-secret:\n%s", r)
 	}
 	h.waitPhase("example", "PlanFailed")
 	if got := h.owned("example"); len(got) != 0 {
@@ -201,7 +191,7 @@ func TestAdd_LeavesForeignObjects(t *testing.T) {
 		t.Errorf("the refusal does not name the object:\n%s", r)
 	}
 	h.waitPhase("example", "PlanFailed")
-	// Not even when the resource is applied without a plan.
+	// The same applies when the plan is skipped.
 	h.kubectl("patch", "zaddon", "example", "--type=merge", "-p", `{"spec":{"suspend":false}}`)
 	h.waitPhase("example", "Failed")
 	if after := h.get("cm/example-settings", ".metadata.resourceVersion"); after != before {
@@ -210,9 +200,9 @@ func TestAdd_LeavesForeignObjects(t *testing.T) {
 	if got := h.owned("example"); len(got) != 0 {
 		t.Errorf("applied: %v", got)
 	}
-	// With the obstacle gone the addon goes on by itself.
+	// The install proceeds once the conflicting object is deleted.
 	h.kubectl("delete", "cm", "example-settings")
-	h.kubectl("annotate", "zaddon", "example", "look=again")
+	h.kubectl("annotate", "zaddon", "example", "reconcile=again")
 	h.waitPhase("example", "Ready")
 }
 
@@ -223,12 +213,12 @@ func TestDrift_IsCorrected(t *testing.T) {
 	h.kubectl("patch", "deploy", "example-worker", "--type=merge", "-p", `{"spec":{"replicas":3},"metadata":{"annotations":{"mine":"stays"}}}`)
 	h.eventually("replicas are 2 again", func() bool { return h.get("deploy/example-worker", ".spec.replicas") == "2" })
 	if got := h.get("deploy/example-worker", ".metadata.annotations.mine"); got != "stays" {
-		t.Errorf("a field of somebody else's was taken: %q", got)
+		t.Errorf("another manager's field was changed: %q", got)
 	}
 	h.kubectl("delete", "svc", "example")
-	h.eventually("the Service is back", func() bool { return h.get("svc/example", ".metadata.name") == "example" })
+	h.eventually("the Service is recreated", func() bool { return h.get("svc/example", ".metadata.name") == "example" })
 	h.kubectl("patch", "secret", "example-env", "--type=merge", "-p", `{"data":{"config-key":"bm8="}}`)
-	h.eventually("the Secret is as rendered", func() bool {
+	h.eventually("the Secret is restored", func() bool {
 		return h.get("secret/example-env", ".data.config-key") == h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key")
 	})
 }
@@ -242,7 +232,7 @@ func TestDelete_RemovesOwnedObjects(t *testing.T) {
 	}
 	h.kubectl("delete", "zaddon", "example")
 	h.eventually("nothing is left", func() bool {
-		return h.kubectl("get", allKinds+",pod", "-l", "zaentrum.io/addon=example", "-o", "name") == ""
+		return len(h.list(allKinds+",pod", "zaentrum.io/addon=example")) == 0
 	})
 	h.eventually("the addon is unregistered", func() bool {
 		list, _ := h.api(200, "admin", http.MethodGet, "/api/portal/addons", nil)["addons"].([]any)
@@ -255,12 +245,12 @@ func TestKeepValues_ForegroundDeletion(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-	h.eventually("the operator lets go of the values", func() bool {
+	h.eventually("the operator releases the values Secrets", func() bool {
 		return h.get("zaddon/example", ".metadata.finalizers") != "" &&
 			h.get("secret/zaentrum-addon-example-generated", ".metadata.ownerReferences") == ""
 	})
 	h.kubectl("delete", "zaddon", "example", "--cascade=foreground")
-	h.eventually("all the chart created is gone", func() bool { return len(h.owned("example")) == 0 })
+	h.waitObjectsDeleted("example")
 	kept := strings.Fields(h.kubectl("get", "secret", "-l", "zaentrum.io/addon=example,zaentrum.io/keep=true", "-o", "name"))
 	if len(kept) != 2 {
 		t.Errorf("kept: %v", kept)
@@ -273,7 +263,7 @@ func TestUpgrade_RefusalChangesNothing(t *testing.T) {
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	before := h.get("secret/example-env", ".data.database-url")
 	pods := h.get("deploy/example", ".spec.template")
-	// A file is judged by the plan; --set would be before anything is sent.
+	// Use a file, because the CLI would reject an invalid --set before sending it.
 	file := filepath.Join(t.TempDir(), "values.yaml")
 	if err := os.WriteFile(file, []byte("worker:\n  replicas: 99\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -296,14 +286,14 @@ func TestUpgrade_RefusalChangesNothing(t *testing.T) {
 	if got := h.get("deploy/example", ".spec.template"); got != pods {
 		t.Error("the pods rolled")
 	}
-	// A change of values alone shows what it will do.
+	// A values-only change also gets a plan.
 	r = h.zae(0, "addon", "upgrade", "example", "--set", "worker.replicas=1", "--set", "worker.logLevel=debug", "--yes", "--wait")
 	for _, want := range []string{"update  Deployment/example-worker", "re-run  Job/example-migrate"} {
 		if !strings.Contains(r.Stdout+r.Stderr, want) {
 			t.Errorf("the plan does not show %q:\n%s", want, r)
 		}
 	}
-	// A secret among the plain values is refused, not installed.
+	// A secret passed as a plain value is refused.
 	h.zae(2, "addon", "upgrade", "example", "--set", "database.url=plain", "--yes")
 	h.waitPhase("example", "Ready")
 }
@@ -316,7 +306,7 @@ func TestAdd_RightAfterRemove(t *testing.T) {
 	h.zae(0, "addon", "remove", "example", "--yes")
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	if again := h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key"); again == key || again == "" {
-		t.Errorf("the generated value of the removed addon came back, or none was made")
+		t.Errorf("the generated value was reused or is missing")
 	}
 }
 
@@ -359,7 +349,7 @@ spec:
 	if got := h.get("secret/zaentrum-addon-example-values", ".metadata.ownerReferences[0].name"); got != "example" {
 		t.Errorf("the values Secret was not adopted: %q", got)
 	}
-	// A Secret without the label is refused unread, optional or not, and the running objects stay.
+	// An unlabelled Secret is refused even if it is optional. Deployed objects are kept.
 	h.kubectl("patch", "zaddon", "example", "--type=json", "-p",
 		`[{"op":"add","path":"/spec/valuesFrom/-","value":{"kind":"Secret","name":"zaentrum-addon-example-other","valuesKey":"worker.logLevel","targetPath":"worker.logLevel","optional":true}}]`)
 	h.waitPhase("example", "Failed")
@@ -367,7 +357,7 @@ spec:
 		t.Errorf("valuesErrors: %s", got)
 	}
 	if n := len(h.owned("example")); n < 8 {
-		t.Errorf("only %d objects are left of what ran", n)
+		t.Errorf("only %d deployed objects are left", n)
 	}
 }
 
@@ -424,69 +414,7 @@ func TestBadInput_WritesNothing(t *testing.T) {
 	}
 }
 
-// TestIdle_SendsNoRequests reconciles many times with nothing changed, and counts what the operator asks of the API
-// server: nothing, once its caches are warm, also after a restart; and it writes nothing from the start. With make chaos it is
-// a pass as it is by default, of five minutes.
-func TestIdle_SendsNoRequests(t *testing.T) {
-	resync, watched, passes := 200*time.Millisecond, 5*time.Second, 10
-	if chaos() {
-		resync, watched, passes = 5*time.Minute, 6*time.Minute, 1
-	}
-	h := newHarnessWith(t, options{operatorArgs: []string{"--resync", resync.String()}, timeout: 2*watched + 5*time.Minute})
-	h.login()
-	h.zae(0, h.addArgs("--yes", "--wait")...)
-	// The finished Job, the registration and the last events come in a moment later.
-	h.waitJob("example", "example-migrate Complete")
-	h.waitIdle(passes - 1)
-	h.checkIdle("idle", watched, passes)
-
-	before := len(h.operatorWrites())
-	if err := h.Operator.Kill(); err != nil {
-		t.Fatal(err)
-	}
-	if err := h.Operator.Start(h.ctx); err != nil {
-		t.Fatal(err)
-	}
-	h.eventually("it reconciles again", func() bool { return h.reconciles() > 0 }) // with the lease of the one that was killed
-	h.waitIdle(passes - 1)
-	h.checkIdle("idle after a restart", watched, passes)
-	if wrote := h.operatorWrites()[before:]; len(wrote) > 0 {
-		t.Errorf("a restart with nothing to do wrote %v", wrote)
-	}
-}
-
-// checkIdle watches the operator for a while, with at least so many reconciles, and wants no request.
-func (h *harness) checkIdle(what string, watched time.Duration, passes int) {
-	h.Helper()
-	before, seen := h.reconciles(), len(h.operatorRequests(0))
-	time.Sleep(watched)
-	h.eventually(fmt.Sprintf("%s: %d reconciles", what, passes), func() bool { return h.reconciles()-before >= passes })
-	done := h.reconciles() - before
-	requests := h.operatorRequests(seen)
-	if len(requests) > 0 {
-		h.Errorf("%s: %d reconciles sent %d requests: %v", what, done, len(requests), requests[:min(len(requests), 10)])
-	}
-	h.Logf("%s: %d reconciles, %d requests", what, done, len(requests))
-}
-
-// reconciles is how often the operator has reconciled an addon.
-func (h *harness) reconciles() int {
-	h.Helper()
-	total := 0
-	lines := bufio.NewScanner(strings.NewReader(string(httpGet(h, h.MetricsURL, ""))))
-	for lines.Scan() {
-		if line := lines.Text(); strings.HasPrefix(line, `controller_runtime_reconcile_total{controller="addon"`) {
-			var n float64
-			if err := json.Unmarshal([]byte(line[strings.LastIndexByte(line, ' ')+1:]), &n); err != nil {
-				h.Fatal(err)
-			}
-			total += int(n)
-		}
-	}
-	return total
-}
-
-// TestPlan_Latency measures from POST until the plan is visible.
+// TestPlan_Latency logs the time from POST until the plan is visible.
 func TestPlan_Latency(t *testing.T) {
 	slow(t)
 	h := newHarness(t)

@@ -14,16 +14,16 @@ import (
 	"time"
 )
 
-// auditLog is what the API server's audit log says about one house, read as far as it is written.
+// auditLog incrementally reads one namespace's entries from the API server's audit log.
 type auditLog struct {
 	mu        sync.Mutex
 	offset    int64
 	operators []auditEvent
 	apis      []auditEvent
-	created   map[string]int // resource/name → how often
+	created   map[string]int // count by resource/name
 }
 
-// auditEvent is a request of an operator, or of the API, once it was answered.
+// auditEvent is a completed request.
 type auditEvent struct {
 	Verb           string
 	RequestURI     string
@@ -47,7 +47,7 @@ func (r auditEvent) String() string {
 
 func (r auditEvent) dryRun() bool { return strings.Contains(r.RequestURI, "dryRun=") }
 
-// isWrite tells whether the API server did something for it.
+// isWrite reports whether the request changed an object, ignoring leader election.
 func (r auditEvent) isWrite() bool {
 	switch r.Verb {
 	case "get", "list", "watch":
@@ -56,7 +56,7 @@ func (r auditEvent) isWrite() bool {
 	switch r.ObjectRef.Resource {
 	case "leases", "selfsubjectaccessreviews":
 		return false
-	case "events": // who leads
+	case "events": // leader election events
 		if strings.HasPrefix(r.ObjectRef.Name, "zae-operator.") {
 			return false
 		}
@@ -64,7 +64,7 @@ func (r auditEvent) isWrite() bool {
 	return !r.dryRun() && r.ResponseStatus.Code < 300
 }
 
-// read reads on.
+// read consumes the entries written since the last call.
 func (a *auditLog) read(namespace string) error {
 	f, err := os.Open(bed.AuditLog)
 	if err != nil {
@@ -81,7 +81,7 @@ func (a *auditLog) read(namespace string) error {
 	for {
 		line, err := lines.ReadBytes('\n')
 		if errors.Is(err, io.EOF) {
-			return nil // half a line is read again
+			return nil // a partial line is read again next time
 		}
 		if err != nil {
 			return err
@@ -106,14 +106,12 @@ func (a *auditLog) read(namespace string) error {
 	}
 }
 
-// requestsOf are the requests with one of these credentials, in the order of their answers.
+// requestsOf returns the operator requests made with any of the credentials, in order of completion.
 func (h *harness) requestsOf(credentials ...string) []auditEvent {
 	h.Helper()
 	h.audit.mu.Lock()
 	defer h.audit.mu.Unlock()
-	if err := h.audit.read(h.Namespace); err != nil {
-		h.Fatal(err)
-	}
+	h.must(h.audit.read(h.Namespace))
 	var out []auditEvent
 	for _, r := range h.audit.operators {
 		if slices.Contains(credentials, r.credential()) {
@@ -123,35 +121,31 @@ func (h *harness) requestsOf(credentials ...string) []auditEvent {
 	return out
 }
 
-// apiRequests are the requests of the API, in the order of their answers.
+// apiRequests returns the requests of zae's API to the cluster, in order of completion.
 func (h *harness) apiRequests() []auditEvent {
 	h.Helper()
 	h.audit.mu.Lock()
 	defer h.audit.mu.Unlock()
-	if err := h.audit.read(h.Namespace); err != nil {
-		h.Fatal(err)
-	}
+	h.must(h.audit.read(h.Namespace))
 	return slices.Clone(h.audit.apis)
 }
 
-// operatorWrites are the first operator's writes that the API server did.
+// operatorWrites returns the first operator's successful writes.
 func (h *harness) operatorWrites() []auditEvent {
 	h.Helper()
 	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r auditEvent) bool { return !r.isWrite() })
 }
 
-// createCounts is how often each object was created, as jobs/x, by the audit log.
+// createCounts returns the number of creates by resource/name.
 func (h *harness) createCounts() map[string]int {
 	h.Helper()
 	h.audit.mu.Lock()
 	defer h.audit.mu.Unlock()
-	if err := h.audit.read(h.Namespace); err != nil {
-		h.Fatal(err)
-	}
+	h.must(h.audit.read(h.Namespace))
 	return maps.Clone(h.audit.created)
 }
 
-// countCreates is how often the objects that fit were created, by the audit log.
+// countCreates returns the total number of creates of the matching objects.
 func (h *harness) countCreates(match func(object string) bool) int {
 	h.Helper()
 	n := 0

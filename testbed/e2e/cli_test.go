@@ -9,8 +9,7 @@ import (
 	"testing"
 )
 
-// TestCLI_Lifecycle takes an addon through its life with the verbs of zae alone: planned, installed, its
-// values changed, upgraded, rolled back, exported, and removed. No secret shows in anything on the way.
+// TestCLI_Lifecycle plans, installs, reconfigures, upgrades, rolls back, exports and removes an addon.
 func TestCLI_Lifecycle(t *testing.T) {
 	h := newHarness(t)
 	h.login()
@@ -37,15 +36,14 @@ func TestCLI_Lifecycle(t *testing.T) {
 	}
 
 	h.zae(0, "check")
-	// The operator fetches a chart that no addon comes from yet, and nothing is left of that.
-	if r := h.zae(0, "check", h.ref(name)+":1.0.0"); !strings.Contains(r.Stdout, "the operator fetched "+name+" 1.0.0 from it just now") {
+	// Checking a chart reference pulls it and leaves nothing behind.
+	if r := h.zae(0, "check", h.ref(name)+":1.0.0"); !strings.Contains(r.Stdout, "the operator pulled "+name+" 1.0.0") {
 		t.Error(r)
 	}
 	if r := h.zae(0, "addon", "list"); strings.Contains(r.Stdout, "check-") {
 		t.Error(r)
 	}
-	// In a new cluster, the garbage collector learns of new kinds of owners every half a minute.
-	h.eventually("what was made for the check is collected", func() bool {
+	h.eventually("the check's Secrets are garbage collected", func() bool {
 		return !strings.Contains(h.get("secrets", ".items[*].metadata.name"), "check-")
 	})
 
@@ -60,13 +58,13 @@ func TestCLI_Lifecycle(t *testing.T) {
 	h.zae(0, "addon", "install", name, "--yes")
 	h.waitPhase(name, "Ready")
 	if got := h.mark(name); got != "1.0.0 first" {
-		t.Errorf("%q runs", got)
+		t.Errorf("deployed mark = %q", got)
 	}
 
-	// Values, by flags.
+	// Change values with flags.
 	h.zae(0, "addon", "values", name, "--set", "mark=second", "--yes")
 	h.eventually("the new value is applied", func() bool { return h.mark(name) == "1.0.0 second" })
-	h.waitPhase(name, "Ready") // and noted in the history
+	h.waitPhase(name, "Ready") // so that the revision is recorded
 	if r := h.zae(0, "addon", "values", name, "-o", "yaml"); r.Stdout != "mark: second\n" {
 		t.Error(r)
 	}
@@ -74,7 +72,7 @@ func TestCLI_Lifecycle(t *testing.T) {
 		t.Error(r)
 	}
 
-	// The instance finds the newer version, and it is named.
+	// Without --version, upgrade lists the newer versions.
 	if r := h.zae(2, "addon", "upgrade", name); r.Stdout != "1.1.0\n" {
 		t.Error(r)
 	}
@@ -82,7 +80,7 @@ func TestCLI_Lifecycle(t *testing.T) {
 	h.eventually("the new version is applied", func() bool { return h.mark(name) == "1.1.0 second" })
 	h.waitPhase(name, "Ready")
 
-	// The last good installation is asked for again, by its digest.
+	// Rollback pins the previous healthy revision by digest.
 	if r := h.zae(0, "addon", "rollback", name, "--list", "-o", "json"); strings.Count(r.Stdout, `"installedAt"`) != 3 ||
 		!strings.Contains(r.Stdout, one) || !strings.Contains(r.Stdout, two) {
 		t.Error(r)
@@ -90,14 +88,14 @@ func TestCLI_Lifecycle(t *testing.T) {
 	h.zae(0, "addon", "rollback", name, "--yes")
 	h.eventually("the former version is applied", func() bool { return h.mark(name) == "1.0.0 second" })
 	if got := h.get("zaddon/"+name, ".spec.chart.digest"); got != one {
-		t.Errorf("asked for is %s, not %s", got, one)
+		t.Errorf("desired digest = %s, want %s", got, one)
 	}
 	h.waitPhase(name, "Ready")
 	if r := h.zae(0, "addon", "events", name); !strings.Contains(r.Stdout, "Ready") {
 		t.Error(r)
 	}
 
-	// What is exported is what kubectl takes, and has no secret in it.
+	// The export contains no secret, and kubectl accepts it.
 	exported := h.zae(0, "addon", "export", name).Stdout
 	if strings.Contains(exported, h.canary) || !strings.Contains(exported, `key: ""`) {
 		t.Error(exported)
@@ -114,7 +112,7 @@ func TestCLI_Lifecycle(t *testing.T) {
 		t.Errorf("a dry run changed something:\n%s\n%s", before, after)
 	}
 
-	// Without somebody to type the name, nothing is removed; --yes is the answer.
+	// Without a terminal, remove requires --yes.
 	if r := h.zae(2, "addon", "remove", name); !strings.Contains(r.Stderr, "nothing was sent") {
 		t.Error(r)
 	}

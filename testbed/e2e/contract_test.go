@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
 	"slices"
@@ -14,75 +13,11 @@ import (
 	"testing"
 )
 
-// response is what the API said to one call.
-type response struct {
-	status int
-	header http.Header
-	doc    map[string]any
-	text   string
-}
-
-func (a response) code() string { return fmt.Sprint(a.doc["code"]) }
-
-// request makes one call; token is the bearer, empty for none.
-func (h *harness) request(token, method, path, body string, headers ...string) response {
-	h.Helper()
-	out, err := h.tryRequest(http.DefaultClient, token, method, path, body, headers...)
-	if err != nil {
-		h.Fatal(err)
-	}
-	return out
-}
-
-// tryRequest makes one call that may find nobody who answers.
-func (h *harness) tryRequest(client *http.Client, token, method, path, body string, headers ...string) (response, error) {
-	h.Helper()
-	req, err := http.NewRequestWithContext(h.ctx, method, h.URL+path, strings.NewReader(body))
-	if err != nil {
-		h.Fatal(err)
-	}
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	if body != "" {
-		req.Header.Set("Content-Type", "application/json")
-	}
-	for i := 0; i < len(headers); i += 2 {
-		req.Header.Set(headers[i], headers[i+1])
-	}
-	resp, err := client.Do(req)
-	if err != nil {
-		return response{}, err
-	}
-	defer resp.Body.Close()
-	text, err := io.ReadAll(resp.Body)
-	if err != nil {
-		return response{}, err
-	}
-	h.record(string(text), fmt.Sprint(resp.Header))
-	out := response{status: resp.StatusCode, header: resp.Header, text: string(text), doc: map[string]any{}}
-	if strings.Contains(resp.Header.Get("Content-Type"), "json") {
-		if err := json.Unmarshal(text, &out.doc); err != nil {
-			h.Fatalf("%s %s: %v: %s", method, path, err, text)
-		}
-	}
-	return out, nil
-}
-
-func (h *harness) token(user, client string) string {
-	h.Helper()
-	token, err := bed.Token(user, client)
-	if err != nil {
-		h.Fatal(err)
-	}
-	return token
-}
-
-// storedState is everything that a call could have written: what resources ask for, all Secrets, and the registry's rows.
+// storedState returns everything that an API call can write: addon specs, Secrets and database rows.
 func (h *harness) storedState(token string) string {
 	h.Helper()
-	resources := h.kubectl("get", "zaddon", "-o", `jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.generation} {.metadata.deletionTimestamp} {.spec}{"\n"}{end}`)
-	secrets := h.kubectl("get", "secret", "-o", `jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.resourceVersion}{"\n"}{end}`)
+	resources := h.get("zaddon", `range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.generation} {.metadata.deletionTimestamp} {.spec}{"\n"}{end`)
+	secrets := h.get("secret", `range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.resourceVersion}{"\n"}{end`)
 	var rows []string
 	for _, path := range []string{"/api/portal/apps", "/api/portal/tiles", "/api/portal/slots", "/api/portal/cli/discovery"} {
 		rows = append(rows, h.request(token, http.MethodGet, path, "").text)
@@ -90,16 +25,16 @@ func (h *harness) storedState(token string) string {
 	return resources + secrets + strings.Join(rows, "")
 }
 
-// rejection is a call that must be refused.
+// rejection is a request and the error it must get.
 type rejection struct {
 	method, path, body string
 	status             int
 	code               string
 	headers            []string
-	token              *string // nil: the admin's
+	token              *string // defaults to the admin's
 }
 
-// checkRejected makes calls that are refused, one after the other, and wants that nothing was written by any.
+// checkRejected checks that every call fails as expected and writes nothing.
 func (h *harness) checkRejected(token string, calls map[string]rejection) {
 	h.Helper()
 	before := h.storedState(token)
@@ -127,7 +62,7 @@ func (h *harness) checkRejected(token string, calls map[string]rejection) {
 	}
 }
 
-// checkKeys wants a document to have these fields, and no other but the optional ones.
+// checkKeys checks that doc has all required keys and no unknown ones.
 func (h *harness) checkKeys(what string, doc map[string]any, keys, optional string) {
 	h.Helper()
 	for _, key := range strings.Fields(keys) {
@@ -143,19 +78,19 @@ func (h *harness) checkKeys(what string, doc map[string]any, keys, optional stri
 	}
 }
 
-// checkAccepted wants the answer of a write: 202 with the generation that it made, which the resource has.
+// checkAccepted checks for a 202 response that carries the resource's current generation.
 func (h *harness) checkAccepted(a response, name string) {
 	h.Helper()
 	if a.status != http.StatusAccepted {
 		h.Fatalf("%d: %s", a.status, a.text)
 	}
-	h.checkKeys("the answer to a write", a.doc, "name generation observedGeneration chart", "")
+	h.checkKeys("write response", a.doc, "name generation observedGeneration chart", "")
 	if got := h.get("zaddon/"+name, ".metadata.generation"); got != fmt.Sprint(a.doc["generation"]) || a.doc["name"] != name {
-		h.Errorf("answered %s, and the generation is %s", a.text, got)
+		h.Errorf("response %s, want generation %s", a.text, got)
 	}
 }
 
-// stream follows the events of an addon until its stream ends.
+// stream records an addon's server-sent events.
 type stream struct {
 	mu     sync.Mutex
 	kinds  []string
@@ -167,14 +102,10 @@ type stream struct {
 func (h *harness) stream(ctx context.Context, token, name string) *stream {
 	h.Helper()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, h.URL+"/api/portal/addon-charts/"+name+"/events", nil)
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	req.Header.Set("Authorization", "Bearer "+token)
-	resp, err := http.DefaultClient.Do(req) //nolint:bodyclose // it is, where it is read
-	if err != nil {
-		h.Fatal(err)
-	}
+	resp, err := http.DefaultClient.Do(req) //nolint:bodyclose // closed by the goroutine below
+	h.must(err)
 	if resp.StatusCode != http.StatusOK || resp.Header.Get("Content-Type") != "text/event-stream" || resp.Header.Get("X-Accel-Buffering") != "no" {
 		h.Fatalf("%s: %v", resp.Status, resp.Header)
 	}
@@ -205,8 +136,8 @@ func (h *harness) stream(ctx context.Context, token, name string) *stream {
 	return s
 }
 
-// TestAPI_Contract walks the contract's table of calls over the whole life of an addon, with every refusal in its
-// place. The API server's audit log tells in the end what the API did with Secrets: it created some, and nothing else.
+// TestAPI_Contract exercises every route and its errors over an addon's lifecycle. The audit log must then show that
+// the API only ever created Secrets.
 func TestAPI_Contract(t *testing.T) {
 	h := newHarness(t)
 	const charts, one = "/api/portal/addon-charts", "/api/portal/addon-charts/example"
@@ -225,7 +156,7 @@ func TestAPI_Contract(t *testing.T) {
 		t.Errorf("%d %s", got.status, got.text)
 	}
 
-	// Who is nobody, and who is no admin, may do nothing, whatever the call.
+	// Every route requires an admin.
 	calls := map[string]rejection{}
 	for _, call := range []struct{ method, path, body string }{
 		{"GET", charts, ""}, {"POST", charts, post("")}, {"GET", one, ""}, {"PATCH", one, `{"suspend":true}`}, {"DELETE", one, ""},
@@ -233,14 +164,14 @@ func TestAPI_Contract(t *testing.T) {
 		{"POST", "/api/portal/addons", `{"proxyUrl":"http://my-addon"}`}, {"DELETE", "/api/portal/addons/example", ""},
 	} {
 		name := call.method + " " + call.path
-		calls[name+" by nobody"] = rejection{call.method, call.path, call.body, 401, "no-bearer", nil, &anonymous}
+		calls[name+" without a token"] = rejection{call.method, call.path, call.body, 401, "no-bearer", nil, &anonymous}
 		calls[name+" with a forged token"] = rejection{call.method, call.path, call.body, 401, "no-bearer", nil, &forged}
 		calls[name+" by a viewer"] = rejection{call.method, call.path, call.body, 403, "forbidden", nil, &viewer}
 		calls[name+" with a player's token"] = rejection{call.method, call.path, call.body, 403, "forbidden", nil, &media}
 	}
 	h.checkRejected(admin, calls)
 
-	// POST /addon-charts: what is refused.
+	// POST /addon-charts: invalid requests.
 	long := strings.Repeat("a", 41)
 	secretsOf := func(n int) string {
 		m := map[string]string{}
@@ -256,63 +187,59 @@ func TestAPI_Contract(t *testing.T) {
 		code   string
 	}{
 		"no body":                         {"", 415, "not-json"},
-		"no JSON":                         {"{", 400, "malformed"},
+		"invalid JSON":                    {"{", 400, "malformed"},
 		"a list":                          {"[]", 400, "malformed"},
 		"an unknown field":                {post(`,"secretvalues":{"database.url":` + string(secretValue) + `}`), 400, "malformed"},
 		"a field twice":                   {post(`,"chart":"oci://x/y"`), 400, "malformed"},
 		"a field of the wrong type":       {post(`,"name":1`), 400, "malformed"},
 		"no chart":                        {`{"version":"1.0.0"}`, 400, "invalid"},
-		"http":                            {`{"chart":"http://example.org/a.tgz"}`, 400, "invalid"},
+		"http":                            {fmt.Sprintf(`{"chart":%q}`, h.URL+"/a.tgz"), 400, "invalid"},
 		"a chart without a version":       {fmt.Sprintf(`{"chart":%q}`, h.ref("example")), 400, "invalid"},
 		"a tag and another version":       {fmt.Sprintf(`{"chart":%q,"version":"1.3.0"}`, h.ref("example")+":1.2.0"), 400, "invalid"},
 		"a digest in the reference":       {fmt.Sprintf(`{"chart":%q,"version":"1.2.0"}`, h.ref("example")+"@sha256:"+strings.Repeat("0", 64)), 400, "invalid"},
-		"a password in the reference":     {`{"chart":"https://user:` + "hunter2" + `@example.org/a.tgz"}`, 400, "invalid"},
-		"a digest that is none":           {post(`,"digest":"sha256:1"`), 400, "invalid"},
+		"a password in the reference":     {`{"chart":"https://user:hunter2@` + bed.Registry + `/a.tgz"}`, 400, "invalid"},
+		"an invalid digest":               {post(`,"digest":"sha256:1"`), 400, "invalid"},
 		"a name that is too long":         {post(`,"name":"` + long + `"`), 400, "invalid"},
-		"a name that is none":             {post(`,"name":"A_b"`), 400, "invalid"},
-		"values that are no object":       {fmt.Sprintf(`{"chart":%q,"version":"1.2.0","values":[1]}`, h.ref("example")), 400, "malformed"},
+		"an invalid name":                 {post(`,"name":"A_b"`), 400, "invalid"},
+		"non-object values":               {fmt.Sprintf(`{"chart":%q,"version":"1.2.0","values":[1]}`, h.ref("example")), 400, "malformed"},
 		"the reserved key in values":      {fmt.Sprintf(`{"chart":%q,"version":"1.2.0","values":{"zaentrum":{}}}`, h.ref("example")), 400, "invalid"},
 		"the reserved key as a path":      {post(`,"secretValues":{"zaentrum.x":` + string(secretValue) + `}`), 400, "invalid"},
 		"an empty secret":                 {post(`,"secretValues":{"database.url":""}`), 400, "invalid"},
 		"a path with an empty part":       {post(`,"secretValues":{"database..url":` + string(secretValue) + `}`), 400, "invalid"},
-		"a path given and referred to":    {post(`,"secretValues":{"database.url":` + string(secretValue) + `},"secretRefs":{"database.url":{"name":"zaentrum-addon-example-x"}}`), 400, "invalid"},
+		"both a value and a reference":    {post(`,"secretValues":{"database.url":` + string(secretValue) + `},"secretRefs":{"database.url":{"name":"zaentrum-addon-example-x"}}`), 400, "invalid"},
 		"a reference to a foreign Secret": {post(`,"secretRefs":{"database.url":{"name":"postgres-admin"}}`), 400, "invalid"},
-		"a reference to another addon's":  {post(`,"secretRefs":{"database.url":{"name":"zaentrum-addon-other-x"}}`), 400, "invalid"},
+		"another addon's Secret":          {post(`,"secretRefs":{"database.url":{"name":"zaentrum-addon-other-x"}}`), 400, "invalid"},
 		"too many secrets":                {post(`,"secretValues":` + secretsOf(65)), 400, "invalid"},
 		"a body over a mebibyte":          {post(`,"name":"` + strings.Repeat("x", 1<<20) + `"`), 413, "too-large"},
 	}
 	calls = map[string]rejection{
 		"not declared as JSON":             {"POST", charts, post(""), 415, "not-json", []string{"Content-Type", "text/plain"}, nil},
-		"from another site":                {"POST", charts, post(""), 403, "forbidden", []string{"Sec-Fetch-Site", "cross-site", "Origin", "https://evil.example"}, nil},
-		"GET of no addon":                  {"GET", one, "", 404, "not-found", nil, nil},
-		"PATCH of no addon":                {"PATCH", one, `{"suspend":true}`, 404, "not-found", nil, nil},
-		"PATCH of nothing":                 {"PATCH", one, `{}`, 400, "invalid", nil, nil},
-		"install of no addon":              {"POST", one + "/install", "", 404, "not-found", nil, nil},
-		"DELETE of no addon":               {"DELETE", one, "", 404, "not-found", nil, nil},
-		"events of no addon":               {"GET", one + "/events", "", 404, "not-found", nil, nil},
-		"DELETE with a misspelt":           {"DELETE", one + "?keepvalues=true", "", 400, "malformed", nil, nil},
-		"DELETE with a wrong":              {"DELETE", one + "?keepValues=yes", "", 400, "malformed", nil, nil},
-		"a name that cannot be":            {"GET", charts + "/A_b", "", 404, "not-found", nil, nil},
-		"no such address":                  {"GET", "/api/portal/nothing", "", 404, "not-found", nil, nil},
-		"a method that is not":             {"PUT", charts, "{}", 405, "malformed", nil, nil},
-		"an address by IP":                 {"POST", "/api/portal/addons", `{"proxyUrl":"http://10.0.0.1"}`, 400, "invalid", nil, nil},
-		"an address of no Service":         {"POST", "/api/portal/addons", `{"proxyUrl":"http://example.org:8080/x"}`, 400, "invalid", nil, nil},
+		"GET of a missing addon":           {"GET", one, "", 404, "not-found", nil, nil},
+		"PATCH of a missing addon":         {"PATCH", one, `{"suspend":true}`, 404, "not-found", nil, nil},
+		"empty PATCH":                      {"PATCH", one, `{}`, 400, "invalid", nil, nil},
+		"install of a missing addon":       {"POST", one + "/install", "", 404, "not-found", nil, nil},
+		"DELETE of a missing addon":        {"DELETE", one, "", 404, "not-found", nil, nil},
+		"events of a missing addon":        {"GET", one + "/events", "", 404, "not-found", nil, nil},
+		"unknown query parameter":          {"DELETE", one + "?keepvalues=true", "", 400, "malformed", nil, nil},
+		"invalid query parameter":          {"DELETE", one + "?keepValues=yes", "", 400, "malformed", nil, nil},
+		"invalid name":                     {"GET", charts + "/A_b", "", 404, "not-found", nil, nil},
+		"unknown path":                     {"GET", "/api/portal/nothing", "", 404, "not-found", nil, nil},
+		"unsupported method":               {"PUT", charts, "{}", 405, "malformed", nil, nil},
+		"an IP address":                    {"POST", "/api/portal/addons", fmt.Sprintf(`{"proxyUrl":%q}`, h.URL), 400, "invalid", nil, nil},
+		"a non-Service address":            {"POST", "/api/portal/addons", `{"proxyUrl":"http://addon.invalid:8080/x"}`, 400, "invalid", nil, nil},
 		"an address of a platform Service": {"POST", "/api/portal/addons", `{"proxyUrl":"http://portal-api"}`, 409, "name-taken", nil, nil},
 	}
 	for name, b := range bodies {
 		calls["POST with "+name] = rejection{"POST", charts, b.body, b.status, b.code, nil, nil}
 	}
-	for _, name := range []string{"from another site"} { // which has nothing to do with the bearer
-		c := calls[name]
-		delete(calls, name)
-		got := h.request(admin, c.method, c.path, c.body, c.headers...)
-		if got.status != c.status || got.code() != c.code {
-			t.Errorf("%s: %d %s", name, got.status, got.text)
-		}
+	// Checked separately because this 403 has no WWW-Authenticate header.
+	crossSite := h.request(admin, http.MethodPost, charts, post(""), "Sec-Fetch-Site", "cross-site", "Origin", "https://evil.example")
+	if crossSite.status != http.StatusForbidden || crossSite.code() != "forbidden" {
+		t.Errorf("cross-site request: %d %s", crossSite.status, crossSite.text)
 	}
 	h.checkRejected(admin, calls)
 
-	// POST /addon-charts: created suspended, with a secret in a Secret of its own.
+	// POST /addon-charts creates a suspended addon and a Secret for its secret input.
 	body := post(`,"secretValues":{"database.url":` + string(secretValue) + `}`)
 	created := h.request(admin, http.MethodPost, charts, body, "Idempotency-Key", "contract-1")
 	h.checkAccepted(created, "example")
@@ -321,7 +248,7 @@ func TestAPI_Contract(t *testing.T) {
 		t.Errorf("the same request again: %d %s, was %s", again.status, again.text, created.text)
 	}
 	if n := h.countCreates(func(o string) bool { return strings.HasPrefix(o, "secrets/zaentrum-addon-example-values-") }); n != 1 {
-		t.Errorf("%d Secrets were made", n)
+		t.Errorf("created %d Secrets, want 1", n)
 	}
 	events := h.stream(h.ctx, admin, "example")
 	if got := h.get("zaddon/example", ".spec.suspend"); got != "true" {
@@ -338,7 +265,7 @@ func TestAPI_Contract(t *testing.T) {
 		t.Error("something was applied before the install")
 	}
 
-	// Install: only the plan that was read.
+	// Install accepts only the reviewed plan.
 	h.checkRejected(admin, map[string]rejection{
 		"another generation": {"POST", one + "/install", `{"generation":99}`, 409, "conflict", nil, nil},
 		"another plan":       {"POST", one + "/install", "", 409, "conflict", []string{"If-Match", `"other"`}, nil},
@@ -348,7 +275,7 @@ func TestAPI_Contract(t *testing.T) {
 	h.waitPhase("example", "Ready")
 	h.eventually("it is registered", func() bool { return h.request(admin, http.MethodGet, one, "").doc["registered"] == true })
 
-	// What the launchpad and the list read.
+	// The list and launchpad routes.
 	list := h.request(admin, http.MethodGet, "/api/portal/addons", "")
 	addons, _ := list.doc["addons"].([]any)
 	if len(addons) != 1 {
@@ -367,20 +294,20 @@ func TestAPI_Contract(t *testing.T) {
 		t.Errorf("discovery: %s", discovery.text)
 	}
 
-	// One key, one owner: a chart addon's name is no address addon's.
+	// Chart addons and address addons cannot share a name.
 	h.checkRejected(admin, map[string]rejection{
 		"an address with a chart addon's name": {"POST", "/api/portal/addons", `{"proxyUrl":"http://example"}`, 409, "name-taken", nil, nil},
 		"a chart addon removed as an address":  {"DELETE", "/api/portal/addons/example", "", 409, "name-taken", nil, nil},
 	})
 
-	// PATCH: refusals, a new version that is planned first, one that is not, values that replace.
+	// PATCH: invalid requests, version changes with and without a plan, and replaced values.
 	h.checkRejected(admin, map[string]rejection{
 		"nothing":                 {"PATCH", one, `{}`, 400, "invalid", nil, nil},
 		"an unknown field":        {"PATCH", one, `{"verzion":"1.3.0"}`, 400, "malformed", nil, nil},
 		"a secret that is empty":  {"PATCH", one, `{"secretValues":{"database.url":""}}`, 400, "invalid", nil, nil},
-		"a path in two":           {"PATCH", one, `{"secretValues":{"database.url":` + string(secretValue) + `},"clearSecrets":["database.url"]}`, 400, "invalid", nil, nil},
+		"set and cleared":         {"PATCH", one, `{"secretValues":{"database.url":` + string(secretValue) + `},"clearSecrets":["database.url"]}`, 400, "invalid", nil, nil},
 		"a secret as plain value": {"PATCH", one, `{"values":{"database":{"url":` + string(secretValue) + `}}}`, 400, "invalid", nil, nil},
-		"a chart by http":         {"PATCH", one, `{"chart":"http://example.org/a.tgz"}`, 400, "invalid", nil, nil},
+		"a chart over http":       {"PATCH", one, fmt.Sprintf(`{"chart":%q}`, h.URL+"/a.tgz"), 400, "invalid", nil, nil},
 	})
 	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"version":"1.3.0"}`), "example")
 	if got := h.get("zaddon/example", ".spec.suspend"); got != "true" {
@@ -392,43 +319,41 @@ func TestAPI_Contract(t *testing.T) {
 	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"version":"1.2.0","suspend":false}`), "example")
 	h.waitPhase("example", "Ready")
 	if got := h.get("zaddon/example", ".status.lastAppliedChart.version"); got != "1.2.0" {
-		t.Errorf("%s runs", got)
+		t.Errorf("deployed version = %s", got)
 	}
 	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"values":{}}`), "example")
 	if got := h.get("zaddon/example", ".spec.values"); got != "{}" && got != "" {
 		t.Errorf("values after they were replaced: %s", got)
 	}
 	h.waitPhase("example", "Ready")
-	// POST on the one that is there: suspended, values replaced, secrets stay.
+	// POST to an existing addon suspends it, replaces its values and keeps its secrets.
 	h.checkAccepted(h.request(admin, http.MethodPost, charts, post("")), "example")
 	h.waitPhase("example", "Planned")
 	if got := h.request(admin, http.MethodGet, one, ""); fmt.Sprint(got.doc["secretKeys"]) != "[database.url]" || got.doc["suspended"] != true {
 		t.Errorf("after a POST: %s", got.text)
 	}
-	// Without its secret it cannot be planned, and is not installed.
+	// Clearing a required secret blocks the plan.
 	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"clearSecrets":["database.url"]}`), "example")
 	h.waitPhase("example", "PlanFailed")
 	h.checkRejected(admin, map[string]rejection{"install of a blocked plan": {"POST", one + "/install", "", 409, "plan-blocked", nil, nil}})
 	h.checkAccepted(h.request(admin, http.MethodPatch, one, `{"secretValues":{"database.url":`+string(secretValue)+`},"suspend":false}`), "example")
 	h.waitPhase("example", "Ready")
 
-	// DELETE, keeping values: they are listed, and a new addon refers to them.
+	// DELETE with keepValues leaves Secrets that a new addon can reference.
 	deleted := h.request(admin, http.MethodDelete, one+"?keepValues=true", "")
-	h.checkKeys("the answer to DELETE", deleted.doc, "name resource keptValues removed", "")
+	h.checkKeys("DELETE response", deleted.doc, "name resource keptValues removed", "")
 	if rows, _ := deleted.doc["removed"].([]any); deleted.status != http.StatusOK || deleted.doc["resource"] != true || deleted.doc["keptValues"] != true || len(rows) < 2 {
 		t.Errorf("DELETE: %d %s", deleted.status, deleted.text)
 	}
-	h.eventually("it is gone", func() bool { return h.get("zaddon/example", ".metadata.name") == "" })
+	h.eventually("the addon is deleted", func() bool { return h.get("zaddon/example", ".metadata.name") == "" })
 	<-events.done
 	if !slices.Contains(events.phases, "Planned") || !slices.Contains(events.phases, "Ready") || !slices.Contains(events.phases, "PlanFailed") || !slices.Contains(events.kinds, "end") && !slices.Contains(events.kinds, "deleted") {
-		t.Errorf("the stream told phases %v and events %v", events.phases, slices.Compact(events.kinds))
+		t.Errorf("the stream reported phases %v and events %v", events.phases, slices.Compact(events.kinds))
 	}
 	if sorted := slices.Clone(events.ids); len(sorted) != len(slices.Compact(sorted)) {
-		t.Error("two events have one id")
+		t.Error("duplicate event IDs")
 	}
-	if len(h.owned("example")) != 0 {
-		h.eventually("all that it applied is gone", func() bool { return len(h.owned("example")) == 0 })
-	}
+	h.waitObjectsDeleted("example")
 	kept := strings.Fields(h.kubectl("get", "secret", "-l", "zaentrum.io/addon=example,zaentrum.io/keep=true", "-o", "jsonpath={.items[*].metadata.name}"))
 	var values string
 	for _, name := range kept {
@@ -445,7 +370,7 @@ func TestAPI_Contract(t *testing.T) {
 		t.Errorf("DELETE: %d %s", got.status, got.text)
 	}
 
-	// What the API did with Secrets, by the API server's word.
+	// The API may only create Secrets.
 	verbs := map[string]int{}
 	for _, r := range h.apiRequests() {
 		if r.ObjectRef.Resource == "secrets" {

@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// tryWrite makes a call that may find the API killed; false when there was no answer.
+// tryWrite sends a request on a new connection and reports whether it got a response.
 func (h *harness) tryWrite(token, method, path, body, key string) (response, bool) {
 	h.Helper()
 	var headers []string
@@ -22,10 +22,9 @@ func (h *harness) tryWrite(token, method, path, body, key string) (response, boo
 	return out, err == nil
 }
 
-// writeWithKill makes a write in the course of which the API is killed: before its n-th request that writes, or after the API
-// server has done that and before the API knows. The API is started again, and the same write made again, as a client does whose
-// answer was lost: under the same key, which is somebody else's for half a minute, or under none. It answers with what that
-// said, and whether the write came to that point.
+// writeWithKill sends a request and kills the API before or after its nth write to the cluster. It then restarts the
+// API and retries. If keyed, the retry reuses the idempotency key, which stays locked for 30 seconds. It returns the
+// final response and whether the API was killed.
 func (h *harness) writeWithKill(g *interceptor, token, method, path, body string, n int, after, keyed bool) (response, bool) {
 	h.Helper()
 	key := ""
@@ -41,27 +40,25 @@ func (h *harness) writeWithKill(g *interceptor, token, method, path, body string
 	first, answered := h.tryWrite(token, method, path, body, key)
 	if g.cancel(p) {
 		if !answered {
-			h.Fatalf("%s %s was not answered, and nobody was killed", method, path)
+			h.Fatalf("%s %s got no response although the API was not killed", method, path)
 		}
 		return first, false
 	}
 	<-p.fired
 	for h.API.Running() {
-		time.Sleep(time.Millisecond) // the kill is about to be through
+		time.Sleep(time.Millisecond) // wait for the kill to complete
 	}
-	if err := h.API.Start(h.ctx); err != nil {
-		h.Fatal(err)
-	}
+	h.must(h.API.Start(h.ctx))
 	var again response
-	h.eventually("the write is answered when it is made again", func() bool {
+	h.eventually("the retry gets a response", func() bool {
 		again, answered = h.tryWrite(token, method, path, body, key)
 		return answered && again.doc["code"] != "in-flight" && again.status < 500
 	})
 	return again, true
 }
 
-// TestFault_KilledAPI kills the API (SIGKILL) at each of its own requests that write, before it and after it, in the course of
-// each kind of write. Made again under its key, a write has happened once: one Secret, one resource; nothing set earlier is lost.
+// The API gets SIGKILL before and after each cluster write of each operation. A retry with the same idempotency key
+// must take effect once, and no earlier input may be lost.
 func TestFault_KilledAPI(t *testing.T) {
 	slow(t)
 	g := &interceptor{}
@@ -93,10 +90,10 @@ func TestFault_KilledAPI(t *testing.T) {
 			}
 			count(kills, "add", killed)
 			if made, used := secretsOf(name), referred(name); len(used) != 1 || n == 1 && !slices.Equal(withoutSuffix(made, "generated"), used) {
-				t.Errorf("%s: after adding there are the Secrets %v, and %v are used", name, made, used)
+				t.Errorf("%s: after add, Secrets %v exist and %v are referenced", name, made, used)
 			}
 			h.waitPhase(name, "Planned")
-			// Another secret: the one set earlier stays.
+			// Setting a second secret keeps the first.
 			got, killed = h.writeWithKill(g, token, http.MethodPatch, one, fmt.Sprintf(`{"secretValues":{"config.key":%s}}`, secret), n, after, false)
 			if got.status != http.StatusAccepted {
 				t.Fatalf("%s: patch: %d %s", name, got.status, got.text)
@@ -109,7 +106,7 @@ func TestFault_KilledAPI(t *testing.T) {
 			h.waitPhase(name, "Planned")
 			// Install.
 			got, killed = h.writeWithKill(g, token, http.MethodPost, one+"/install", "", n, after, false)
-			// Without a key, one that happened is another install, of what is about to be planned again.
+			// Without a key, retrying a successful install can find the plan outdated.
 			happened := killed && got.code() == "no-current-plan"
 			if got.status != http.StatusAccepted && !happened || h.get("zaddon/"+name, ".spec.suspend") == "true" {
 				t.Fatalf("%s: install: %d %s", name, got.status, got.text)
@@ -122,7 +119,7 @@ func TestFault_KilledAPI(t *testing.T) {
 				t.Fatalf("%s: remove: %d %s", name, got.status, got.text)
 			}
 			count(kills, "remove", killed)
-			h.eventually(name+" is gone, and what it applied", func() bool { // the next one's objects have the same names
+			h.eventually(name+" and its objects are deleted", func() bool { // the next addon uses the same object names
 				return h.get("zaddon/"+name, ".metadata.name") == "" && len(h.owned(name)) == 0
 			})
 			for _, secret := range kept {
@@ -132,10 +129,10 @@ func TestFault_KilledAPI(t *testing.T) {
 			}
 		}
 	}
-	t.Logf("killed in the course of %v", kills)
+	t.Logf("kills by operation: %v", kills)
 	for what, least := range map[string]int{"add": 4, "patch": 4, "install": 2, "remove": 4} {
 		if kills[what] < least {
-			t.Errorf("killed %d times in %s, not %d", kills[what], what, least)
+			t.Errorf("killed %d times in %s, want at least %d", kills[what], what, least)
 		}
 	}
 }
@@ -146,7 +143,6 @@ func count(kills map[string]int, what string, killed bool) {
 	}
 }
 
-// withoutSuffix leaves out names that end so.
 func withoutSuffix(names []string, suffix string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(n string) bool { return strings.HasSuffix(n, suffix) })
 }

@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/testbed"
 )
 
-// restartOnExit starts programs of the house again when they end, as a kubelet does, until the test ends.
+// restartOnExit restarts processes that exit, like a kubelet, until the test ends.
 func (h *harness) restartOnExit(programs ...*testbed.Process) {
 	h.Helper()
 	ctx, cancel := context.WithCancel(h.ctx)
@@ -25,10 +25,10 @@ func (h *harness) restartOnExit(programs ...*testbed.Process) {
 				if p.Running() {
 					continue
 				}
-				h.Logf("%s ended and is started again", p.Name())
+				h.Logf("%s exited; restarting", p.Name())
 				start, stop := context.WithTimeout(ctx, time.Minute)
 				if err := p.Start(start); err != nil && ctx.Err() == nil {
-					h.Logf("%v", err) // and again
+					h.Logf("%v", err) // retried on the next tick
 				}
 				stop()
 			}
@@ -40,7 +40,7 @@ func (h *harness) restartOnExit(programs ...*testbed.Process) {
 	})
 }
 
-// TestFault_ControlPlane takes API server and etcd away in the course of adding, upgrading, changing and removing.
+// The API server and etcd fail while addons are added, upgraded, changed and removed.
 func TestFault_ControlPlane(t *testing.T) {
 	slow(t)
 	rounds, outage := 1, 6*time.Second
@@ -49,7 +49,7 @@ func TestFault_ControlPlane(t *testing.T) {
 	}
 	h := newHarnessWith(t, options{serial: true, timeout: time.Duration(rounds) * 10 * time.Minute})
 	w := newModel(h, []string{"plane-a", "plane-b", "plane-c"}, seed(t))
-	w.lossy = true // what the API server is killed over is not in its audit log
+	w.lossy = true // a killed API server does not log in-flight requests
 	h.restartOnExit(h.Operator, h.API)
 	api, etcd := bed.Process("kube-apiserver"), bed.Process("etcd")
 	again := func(p *testbed.Process) error {
@@ -69,7 +69,7 @@ func TestFault_ControlPlane(t *testing.T) {
 				}
 				return again(api)
 			}},
-			{"the API server is restarted in order", func() error {
+			{"the API server restarts gracefully", func() error {
 				if err := api.Stop(); err != nil {
 					return err
 				}
@@ -113,7 +113,7 @@ func TestFault_ControlPlane(t *testing.T) {
 			done.Wait()
 			steps += len(taken)
 			w.waitConverged()
-			t.Logf("%s, %s after the first of %v: all is well %s later", fault.name, delay, taken, time.Since(start).Round(100*time.Millisecond))
+			t.Logf("%s, %s into %v: converged after %s", fault.name, delay, taken, time.Since(start).Round(100*time.Millisecond))
 		}
 	}
 	t.Logf("%d steps: %s", steps, formatCounts(w.steps))

@@ -8,11 +8,9 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-
-	"zaentrum.io/zae/testbed"
 )
 
-// fill writes to a file system until there is no room, and answers with what makes room again.
+// fill fills a file system and returns a function that frees the space.
 func fill(t *testing.T, dir string) (free func()) {
 	t.Helper()
 	path := filepath.Join(dir, "filler")
@@ -41,8 +39,7 @@ func (zeros) Read(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// TestFault_FullDisk gives the operator's cache of charts a file system of its own (tmpfs) and fills it: while it runs and
-// before it starts again.
+// The chart cache is on a small tmpfs that fills up while the operator runs and stays full across restarts.
 func TestFault_FullDisk(t *testing.T) {
 	slow(t)
 	own := serveFaultyRegistry(t)
@@ -52,7 +49,7 @@ func TestFault_FullDisk(t *testing.T) {
 	}
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256k,mode=0700"); err != nil {
 		if errors.Is(err, syscall.EPERM) {
-			t.Skip("a file system of its own needs the right to mount one")
+			t.Skip("mounting a tmpfs is not permitted")
 		}
 		t.Fatal(err)
 	}
@@ -61,7 +58,7 @@ func TestFault_FullDisk(t *testing.T) {
 			t.Error(err)
 		}
 	})
-	// Without an election: the lease of one that was killed would be waited for each time.
+	// With leader election, each restart would wait for the lease to expire.
 	h := newHarnessWith(t, options{operatorArgs: []string{"--leader-elect=false", "--resync", "2s", "--cache-dir", dir, "--allow-loopback-registry", own.Addr()}})
 	digests := map[string]string{}
 	apply := func(name string) {
@@ -69,19 +66,10 @@ func TestFault_FullDisk(t *testing.T) {
 		h.apply("apiVersion: zaentrum.io/v1alpha1\nkind: ZaentrumAddon\nmetadata: {name: " + name + "}\nspec: {chart: {ref: \"oci://" + own.Addr() + "/charts/" + name + "\", version: 1.0.0}}\n")
 		h.waitPhase(name, "Ready")
 	}
-	restart := func(p *testbed.Process) {
-		t.Helper()
-		if err := p.Kill(); err != nil {
-			t.Fatal(err)
-		}
-		if err := p.Start(h.ctx); err != nil {
-			t.Fatal(err)
-		}
-	}
 	pass := func() {
 		t.Helper()
 		passes := h.reconciles()
-		h.eventually("a pass", func() bool { return h.reconciles() > passes+3 })
+		h.eventually("a resync", func() bool { return h.reconciles() > passes+3 })
 	}
 
 	apply("before")
@@ -90,53 +78,43 @@ func TestFault_FullDisk(t *testing.T) {
 	pass()
 	h.waitPhase("before", "Ready")
 
-	// What could not be kept on disk is at hand in memory while the registry is away.
-	if err := own.Kill(); err != nil {
-		t.Fatal(err)
-	}
+	// A chart that did not fit on disk is served from memory while the registry is down.
+	h.must(own.Kill())
 	pass()
 	h.waitPhase("full", "Ready")
 	h.waitPhase("before", "Ready")
-	if err := own.Start(); err != nil {
-		t.Fatal(err)
-	}
+	h.must(own.Start())
 
-	restart(h.Operator)
+	h.restart(h.Operator)
 	pass()
 	h.waitPhase("full", "Ready")
 	h.waitPhase("before", "Ready")
 	apply("after-restart")
 
-	// What was kept before survives a restart on the full disk with the registry away.
-	if err := own.Kill(); err != nil {
-		t.Fatal(err)
-	}
-	restart(h.Operator)
+	// A chart cached earlier survives a restart with the disk full and the registry down.
+	h.must(own.Kill())
+	h.restart(h.Operator)
 	pass()
 	h.waitPhase("before", "Ready")
-	if err := own.Start(); err != nil {
-		t.Fatal(err)
-	}
+	h.must(own.Start())
 
-	// With room again all is kept again, which a number of passes does not tell.
+	// With free space, every chart is cached again. Wait for the files, since a reconcile count would not prove that.
 	free()
 	h.waitPhase("full", "Ready")
-	restart(h.Operator)
+	h.restart(h.Operator)
 	for name, digest := range digests {
-		h.eventually("the chart of "+name+" is kept", func() bool {
+		h.eventually("the chart of "+name+" is cached", func() bool {
 			_, err := os.Stat(filepath.Join(dir, "blobs", strings.TrimPrefix(digest, "sha256:")))
 			return err == nil
 		})
 	}
-	if err := own.Kill(); err != nil {
-		t.Fatal(err)
-	}
-	restart(h.Operator)
+	h.must(own.Kill())
+	h.restart(h.Operator)
 	pass()
 	for _, name := range []string{"before", "full", "after-restart"} {
 		h.waitPhase(name, "Ready")
 		if h.mark(name) != "one" {
-			t.Errorf("%s: %q runs", name, h.mark(name))
+			t.Errorf("%s: deployed mark = %q", name, h.mark(name))
 		}
 	}
 }

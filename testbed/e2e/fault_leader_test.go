@@ -14,17 +14,17 @@ type replica struct {
 	interceptor *interceptor
 }
 
-// pair is a world with two operators, one of which leads.
+// pair is a model with two operator replicas.
 type pair struct {
 	*model
 	replicas [2]*replica
 }
 
-// currentLeader is the one that leads, and the other, once somebody does.
+// currentLeader waits for a leader and returns it and the standby.
 func (p *pair) currentLeader() (leader, other *replica) {
 	p.Helper()
 	var last auditEvent
-	p.eventually("somebody leads", func() bool {
+	p.eventually("a leader is elected", func() bool {
 		for _, r := range p.requestsOf(p.replicas[0].Credential, p.replicas[1].Credential) {
 			if r.ObjectRef.Resource == "leases" && (r.Verb == "update" || r.Verb == "create") && r.ResponseStatus.Code < 300 {
 				last = r
@@ -38,10 +38,9 @@ func (p *pair) currentLeader() (leader, other *replica) {
 	return p.replicas[1], p.replicas[0]
 }
 
-// waitLeader waits until this one leads.
 func (p *pair) waitLeader(r *replica) {
 	p.Helper()
-	p.eventually("the other one leads", func() bool {
+	p.eventually("the standby takes over", func() bool {
 		now, _ := p.currentLeader()
 		return now == r
 	})
@@ -51,9 +50,7 @@ func (p *pair) start(r *replica) {
 	p.Helper()
 	ctx, cancel := context.WithTimeout(p.ctx, time.Minute)
 	defer cancel()
-	if err := r.Start(ctx); err != nil {
-		p.Fatal(err)
-	}
+	p.must(r.Start(ctx))
 }
 
 func (p *pair) stepAll() {
@@ -63,9 +60,8 @@ func (p *pair) stepAll() {
 	}
 }
 
-// TestFault_LeaderFailover moves the leadership between two operators: by killing the leader in its work, by freezing it there
-// for longer than its lease, and in order. Nothing may be done twice, and one that comes back from being frozen must write
-// nothing.
+// The leader is killed, paused for longer than its lease, and stopped gracefully. No work may be repeated, and a
+// resumed former leader must not write.
 func TestFault_LeaderFailover(t *testing.T) {
 	slow(t)
 	moves := 1
@@ -91,7 +87,7 @@ func TestFault_LeaderFailover(t *testing.T) {
 	}
 }
 
-// killLeader kills the leader in its work.
+// killLeader kills the leader during a reconcile.
 func (p *pair) killLeader() {
 	p.Helper()
 	leader, other := p.currentLeader()
@@ -107,12 +103,12 @@ func (p *pair) killLeader() {
 		return
 	}
 	p.waitConverged()
-	p.waitLeader(other) // steps that need no operator were done before
+	p.waitLeader(other) // the steps may have converged without an operator
 	p.start(leader)
 }
 
-// runUntil waits until a point is reached, and has more steps taken until it is. It is not when the leader ended by itself, as
-// one does that could not renew its lease for ten seconds; then it runs again.
+// runUntil takes steps until the breakpoint fires. If the leader exits first because it could not renew its lease,
+// runUntil restarts it and returns false.
 func (p *pair) runUntil(leader *replica, at *breakpoint) bool {
 	p.Helper()
 	for {
@@ -124,7 +120,7 @@ func (p *pair) runUntil(leader *replica, at *breakpoint) bool {
 		case <-time.After(300 * time.Millisecond):
 		}
 		if !leader.Running() && leader.interceptor.pending(at) {
-			p.Log("the leader ended by itself: once more")
+			p.Log("the leader exited early; retrying")
 			leader.interceptor.set(nil)
 			p.start(leader)
 			return false
@@ -135,7 +131,7 @@ func (p *pair) runUntil(leader *replica, at *breakpoint) bool {
 	}
 }
 
-// pauseLeader freezes the leader in its work until the other one leads and has gone on, and lets it go on then.
+// pauseLeader pauses the leader during a reconcile and resumes it after the standby has made further changes.
 func (p *pair) pauseLeader() {
 	p.Helper()
 	leader, other := p.currentLeader()
@@ -155,11 +151,9 @@ func (p *pair) pauseLeader() {
 	p.stepAll()
 	p.waitConverged()
 	resumed := time.Now()
-	if err := leader.Resume(); err != nil {
-		p.Fatal(err)
-	}
-	// It learns that it does not lead any more, and ends; a kubelet would start it again.
-	p.eventually("the former leader has ended", func() bool { return !leader.Running() })
+	p.must(leader.Resume())
+	// It exits once it notices that it lost the lease.
+	p.eventually("the former leader has exited", func() bool { return !leader.Running() })
 	var wrote []string
 	for _, r := range p.requestsOf(leader.Credential) {
 		if r.isWrite() && r.StageTimestamp.After(resumed) {
@@ -173,18 +167,16 @@ func (p *pair) pauseLeader() {
 	p.start(leader)
 }
 
-// stopLeader stops the leader in order.
+// stopLeader stops the leader gracefully.
 func (p *pair) stopLeader() {
 	p.Helper()
 	leader, other := p.currentLeader()
 	p.stepAll()
 	time.Sleep(time.Duration(p.random.IntN(1000)) * time.Millisecond)
 	stopping := time.Now()
-	if err := leader.Stop(); err != nil {
-		p.Fatal(err)
-	}
+	p.must(leader.Stop())
 	p.waitLeader(other)
 	p.waitConverged()
-	p.Logf("all is well %s after the leader was asked to stop", time.Since(stopping).Round(100*time.Millisecond))
+	p.Logf("converged %s after SIGTERM", time.Since(stopping).Round(100*time.Millisecond))
 	p.start(leader)
 }

@@ -6,157 +6,19 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 )
 
-// How much of the faults there is: a little with all tests, all of it with make chaos.
-func chaos() bool { return os.Getenv("CHAOS") != "" }
-
-// envInt is a number from the environment, or the default.
-func envInt(t *testing.T, name string, fallback int) int {
-	t.Helper()
-	text := os.Getenv(name)
-	if text == "" {
-		return fallback
-	}
-	n, err := strconv.Atoi(text)
-	if err != nil {
-		t.Fatalf("%s: %v", name, err)
-	}
-	return n
-}
-
-// seed is SEED, or one of the clock; a test says it, and takes it again to do the same.
-func seed(t *testing.T) uint64 {
-	t.Helper()
-	n := uint64(envInt(t, "SEED", int(time.Now().UnixNano()%1e9)))
-	t.Logf("seed: SEED=%d does the same again", n)
-	return n
-}
-
-// interceptor stands between an operator and the API server and ends the operator at a point of its work.
-type interceptor struct {
-	mu           sync.Mutex
-	breakpoint   *breakpoint
-	seen         int // requests since the point was set
-	hits         map[string]int
-	dropResponse func(*http.Request) bool
-}
-
-// breakpoint is a request of the operator, counted from when it was set.
-type breakpoint struct {
-	n       int
-	writes  bool // count only those that write
-	after   bool // the API server has done it, and the operator has no answer yet
-	deliver bool // the answer comes through in the end
-	action  func()
-	fired   chan struct{} // closed once act is done
-}
-
-func (g *interceptor) set(p *breakpoint) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	g.breakpoint, g.seen = p, 0
-}
-
-// pending tells whether a point was not reached.
-func (g *interceptor) pending(p *breakpoint) bool {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return g.breakpoint == p
-}
-
-// cancel takes a point back that was not reached; false when it was.
-func (g *interceptor) cancel(p *breakpoint) bool {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.breakpoint != p {
-		return false
-	}
-	g.breakpoint = nil
-	return true
-}
-
-// match tells whether this request is the point, which is over with that.
-func (g *interceptor) match(r *http.Request) *breakpoint {
-	if r.URL.Query().Get("watch") == "true" || strings.Contains(r.URL.Path, "/watch/") || strings.Contains(r.URL.Path, "/leases") ||
-		strings.Contains(r.URL.Path, "accessreviews") {
-		return nil
-	}
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.dropResponse != nil && g.dropResponse(r) {
-		return &breakpoint{after: true, action: func() {}, fired: make(chan struct{})}
-	}
-	p := g.breakpoint
-	if p == nil || p.writes && (r.Method == http.MethodGet || r.URL.Query().Has("dryRun")) {
-		return nil
-	}
-	if g.seen++; g.seen <= p.n {
-		return nil
-	}
-	g.breakpoint = nil
-	if g.hits == nil {
-		g.hits = map[string]int{}
-	}
-	g.hits[map[bool]string{true: "after ", false: "before "}[p.after]+describeRequest(r)]++
-	return p
-}
-
-// describeRequest is a request without names.
-func describeRequest(r *http.Request) string {
-	verb := r.Method
-	if r.URL.Query().Has("dryRun") {
-		verb = "dry run"
-	}
-	parts := strings.Split(strings.Trim(r.URL.Path, "/"), "/")
-	at := slices.Index(parts, "namespaces")
-	if at < 0 || at+2 >= len(parts) {
-		return verb + " of the cluster"
-	}
-	kind := parts[at+2]
-	if at+4 < len(parts) {
-		kind += "/" + parts[at+4]
-	}
-	return verb + " " + kind
-}
-
-func (g *interceptor) wrap(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		p := g.match(r)
-		if p == nil {
-			next.ServeHTTP(w, r)
-			return
-		}
-		result := httptest.NewRecorder()
-		if p.after {
-			next.ServeHTTP(result, r.WithContext(context.WithoutCancel(r.Context())))
-		}
-		p.action()
-		close(p.fired)
-		if !p.deliver {
-			panic(http.ErrAbortHandler)
-		}
-		maps.Copy(w.Header(), result.Header())
-		w.WriteHeader(result.Code)
-		_, _ = w.Write(result.Body.Bytes()) // or the operator does not want it any more
-	})
-}
-
-// TestFault_KilledOperator kills the operator (SIGKILL) again and again while addons are added, upgraded, changed and
-// removed: before a request of its own or when that is done and not yet answered, by the count, and at any time. Each time
-// all must come out as if it had not been killed.
+// The operator gets SIGKILL before requests, before responses and at random times while addons change. The result must
+// be the same as without the kills.
 func TestFault_KilledOperator(t *testing.T) {
 	kills := envInt(t, "KILLS", pick(4, 20))
 	g := &interceptor{}
-	// A lease that nobody gives back would be waited for after each kill: leaders have tests of their own.
+	// With leader election, each restart would wait for the lease to expire. TestFault_LeaderFailover covers that.
 	h := newHarnessWith(t, options{operatorArgs: []string{"--leader-elect=false"}, operatorProxy: g.wrap, timeout: time.Duration(kills)*time.Minute + 4*time.Minute})
 	w := newModel(h, []string{"kill-a", "kill-b", "kill-c"}, seed(t))
 	k := &killer{model: w, interceptor: g, when: map[string]int{}}
@@ -171,8 +33,7 @@ func TestFault_KilledOperator(t *testing.T) {
 		formatCounts(w.steps), formatCounts(k.when), formatCounts(g.hits))
 }
 
-// TestFault_LostResponses has the API server do what the operator asks for, and cuts the connection before the answer, for a
-// part of all its requests.
+// One in six of the operator's requests is executed but gets no response.
 func TestFault_LostResponses(t *testing.T) {
 	slow(t)
 	rounds := 4
@@ -195,7 +56,7 @@ func TestFault_LostResponses(t *testing.T) {
 		for _, m := range w.addons {
 			t.Log(w.step(m))
 		}
-		w.eventually("answers were lost", func() bool {
+		w.eventually("a response is dropped", func() bool {
 			g.mu.Lock()
 			defer g.mu.Unlock()
 			return lost > 0
@@ -204,13 +65,7 @@ func TestFault_LostResponses(t *testing.T) {
 		g.setDropResponse(nil)
 		w.waitConverged()
 	}
-	t.Logf("%d answers were lost in %d rounds; steps: %s", lost, rounds, formatCounts(w.steps))
-}
-
-func (g *interceptor) setDropResponse(loses func(*http.Request) bool) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	g.dropResponse = loses
+	t.Logf("dropped %d responses in %d rounds; steps: %s", lost, rounds, formatCounts(w.steps))
 }
 
 func formatCounts(of map[string]int) string {
@@ -228,7 +83,7 @@ type killer struct {
 	when        map[string]int
 }
 
-// round has every addon take a step, kills the operator so many times in the course of it, and waits until all is well.
+// round changes every addon, kills the operator the given number of times, and waits for convergence.
 func (k *killer) round(kills int) {
 	k.Helper()
 	var steps []string
@@ -236,7 +91,7 @@ func (k *killer) round(kills int) {
 	for i := range points {
 		points[i] = k.newBreakpoint()
 	}
-	// The first may come while the steps are taken, or while the addons are at rest, which they mostly were before.
+	// The first kill may happen before or during the steps.
 	k.arm(points[0])
 	for _, m := range k.addons {
 		steps = append(steps, k.step(m))
@@ -253,11 +108,11 @@ func (k *killer) round(kills int) {
 	k.waitConverged()
 }
 
-// newBreakpoint is where the operator is killed next.
+// newBreakpoint picks when to kill the operator next.
 func (k *killer) newBreakpoint() *breakpoint {
 	p := &breakpoint{fired: make(chan struct{}), action: k.kill}
 	switch k.random.IntN(5) {
-	case 0: // at any time
+	case 0: // on a timer
 		p.n = -1
 	case 1:
 		p.n = k.random.IntN(60)
@@ -273,17 +128,17 @@ func (k *killer) arm(p *breakpoint) {
 		k.interceptor.set(p)
 		return
 	}
-	k.when["at any time"]++
+	k.when["on a timer"]++
 	time.AfterFunc(time.Duration(k.random.IntN(2500))*time.Millisecond, func() {
 		for !k.Operator.Running() && k.ctx.Err() == nil {
-			time.Sleep(time.Millisecond) // it is about to be started again
+			time.Sleep(time.Millisecond) // wait for the restart
 		}
 		p.action()
 		close(p.fired)
 	})
 }
 
-// await waits for the point, and takes the moment when all is done for one when the count is not reached before.
+// await waits for p to fire. If the addons converge first, it kills the idle operator.
 func (k *killer) await(p *breakpoint) {
 	k.Helper()
 	for {
@@ -301,7 +156,7 @@ func (k *killer) await(p *breakpoint) {
 			continue
 		}
 		if k.interceptor.cancel(p) {
-			k.when["at rest"]++
+			k.when["while idle"]++
 			k.kill()
 			return
 		}
@@ -314,11 +169,11 @@ func (k *killer) kill() {
 	}
 }
 
-// restart starts the operator again, which may be killed before it serves.
+// restart starts the operator, which may be killed again before it is ready.
 func (k *killer) restart() {
 	k.Helper()
 	for k.Operator.Running() {
-		time.Sleep(time.Millisecond) // the kill is about to be through
+		time.Sleep(time.Millisecond) // wait for the kill to complete
 	}
 	ctx, cancel := context.WithTimeout(k.ctx, time.Minute)
 	defer cancel()
@@ -327,20 +182,18 @@ func (k *killer) restart() {
 	}
 }
 
-// checkNoOrphans wants no render worker whose operator was killed.
+// checkNoOrphans waits for the render workers of killed operators to exit.
 func (h *harness) checkNoOrphans() {
 	h.Helper()
-	h.eventually("the render workers of killed operators have ended", func() bool {
+	h.eventually("orphaned render workers have exited", func() bool {
 		return len(orphans(h)) == 0
 	})
 }
 
-// orphans are processes of the product whose parent has ended.
+// orphans returns the PIDs of zae processes whose parent has exited.
 func orphans(h *harness) []string {
 	entries, err := os.ReadDir("/proc")
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	var out []string
 	for _, e := range entries {
 		exe, err := os.Readlink("/proc/" + e.Name() + "/exe")

@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/testbed/registry"
 )
 
-// faultyRegistry is a registry of a test's own that can be made to misbehave.
+// faultyRegistry is a registry with fault injection.
 type faultyRegistry struct {
 	*registry.Server
 	mu    sync.Mutex
@@ -24,7 +24,7 @@ type faultyRegistry struct {
 func serveFaultyRegistry(t *testing.T) *faultyRegistry {
 	t.Helper()
 	b := &faultyRegistry{}
-	addr, err := bed.FreeAddr() // which it finds free again each time that it was away
+	addr, err := bed.FreeAddr() // stays free across restarts
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,61 +58,62 @@ func (b *faultyRegistry) set(fault func(http.ResponseWriter, *http.Request, http
 	b.fault = fault
 }
 
-// isBlob tells a chart's content from what names it.
 func isBlob(r *http.Request) bool { return strings.Contains(r.URL.Path, "/blobs/") }
 
-// recordResponse is what the registry would have answered.
+// recordResponse returns the registry's unmodified response.
 func recordResponse(r *http.Request, next http.Handler) *httptest.ResponseRecorder {
 	rec := httptest.NewRecorder()
 	next.ServeHTTP(rec, r)
 	return rec
 }
 
-// writeResponse hands an answer on, with another body and length.
+// writeResponse sends rec with a different body and Content-Length.
 func writeResponse(w http.ResponseWriter, rec *httptest.ResponseRecorder, body []byte, length int) {
 	for k, v := range rec.Header() {
 		w.Header()[k] = v
 	}
 	w.Header().Set("Content-Length", strconv.Itoa(length))
 	w.WriteHeader(rec.Code)
-	_, _ = w.Write(body) // the client may hang up, or the length not fit
+	_, _ = w.Write(body) // fails if the client disconnects or the length is wrong
 }
 
-// registryFaults are what a registry may do wrong. Each is of all that is asked of it.
-var registryFaults = []struct {
+// registryFault applies to every GET and HEAD request. A nil handler stops the registry.
+type registryFault struct {
 	name string
 	do   func(http.ResponseWriter, *http.Request, http.Handler)
-}{
+}
+
+var registryFaults = []registryFault{
 	{"hangs", func(_ http.ResponseWriter, r *http.Request, _ http.Handler) { <-r.Context().Done() }},
-	{"takes two seconds for each answer", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	{"is slow", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		select {
 		case <-time.After(2 * time.Second):
 			next.ServeHTTP(w, r)
 		case <-r.Context().Done():
 		}
 	}},
-	{"fails", func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+	{"returns 500", func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
 		http.Error(w, "no", http.StatusInternalServerError)
 	}},
-	{"has too many requests", func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+	{"returns 429", func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
 		w.Header().Set("Retry-After", "3600")
 		http.Error(w, "no", http.StatusTooManyRequests)
 	}},
-	{"promises more than it sends", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	{"overstates Content-Length", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		rec := recordResponse(r, next)
 		body := rec.Body.Bytes()
 		writeResponse(w, rec, body, len(body)+1000)
 	}},
-	{"sends less than it promises", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	{"truncates the body", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		rec := recordResponse(r, next)
 		body := rec.Body.Bytes()
 		writeResponse(w, rec, body[:len(body)/2], len(body))
 	}},
-	{"message that everything is huge", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	{"sends a huge Content-Length", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		rec := recordResponse(r, next)
 		writeResponse(w, rec, rec.Body.Bytes(), 1<<40)
 	}},
-	{"sends without end", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	{"sends an endless body", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		rec := recordResponse(r, next)
 		for k, v := range rec.Header() {
 			w.Header()[k] = v
@@ -125,7 +126,7 @@ var registryFaults = []struct {
 			}
 		}
 	}},
-	{"sends other content than it names", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	{"corrupts blobs", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		rec := recordResponse(r, next)
 		body := rec.Body.Bytes()
 		if isBlob(r) && len(body) > 100 {
@@ -133,7 +134,7 @@ var registryFaults = []struct {
 		}
 		writeResponse(w, rec, body, len(body))
 	}},
-	{"names another size", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	{"misreports layer sizes", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		rec := recordResponse(r, next)
 		body := rec.Body.Bytes()
 		if strings.Contains(r.URL.Path, "/manifests/") && r.Method == http.MethodGet {
@@ -141,11 +142,11 @@ var registryFaults = []struct {
 		}
 		writeResponse(w, rec, body, len(body))
 	}},
-	{"does not know anything any more", func(w http.ResponseWriter, r *http.Request, _ http.Handler) { http.NotFound(w, r) }},
+	{"returns 404", func(w http.ResponseWriter, r *http.Request, _ http.Handler) { http.NotFound(w, r) }},
+	{"is down", nil},
 }
 
-// TestFault_Registry has a registry misbehave in every way: what runs stays as it is, others are not held up, and what is
-// asked for meanwhile comes as soon as the registry is well again.
+// A registry fault must not affect deployed addons or block others. Pending installs finish once it recovers.
 func TestFault_Registry(t *testing.T) {
 	slow(t)
 	bad := serveFaultyRegistry(t)
@@ -165,71 +166,59 @@ func TestFault_Registry(t *testing.T) {
 	apply("others", bed.Registry)
 	h.waitPhase("others", "Ready")
 
-	faults := append(registryFaults[:len(registryFaults):len(registryFaults)], struct {
-		name string
-		do   func(http.ResponseWriter, *http.Request, http.Handler)
-	}{"is down", nil})
-	for i, fault := range faults {
+	for i, fault := range registryFaults {
 		start := time.Now()
 		late := fmt.Sprintf("late-%d", i)
 		push(late, "late")
 		if fault.do == nil {
-			if err := bad.Kill(); err != nil {
-				t.Fatal(err)
-			}
+			h.must(bad.Kill())
 		} else {
 			bad.set(fault.do)
 		}
 		before := h.get("cm/steady", ".metadata.resourceVersion")
 		apply(late, bad.Addr())
-		// Nobody else is held up: a hand's edit of another addon is put right.
+		// Another addon's drift is still corrected.
 		h.kubectl("patch", "cm", "others", "--type=merge", "-p", `{"data":{"mark":"edited"}}`)
-		h.eventually("the hand edit is gone while the registry "+fault.name, func() bool { return h.mark("others") == "a" })
+		h.eventually("drift is corrected while the registry "+fault.name, func() bool { return h.mark("others") == "a" })
 		repaired := time.Since(start)
-		h.eventually("it is said of "+late+" that the registry "+fault.name, func() bool {
+		h.eventually(late+" has a message while the registry "+fault.name, func() bool {
 			return h.get("zaddon/"+late, ".status.message") != ""
 		})
 		status := h.get("zaddon/"+late, ".status.phase} {.status.message")
-		for range 3 { // passes over what runs
+		for range 3 {
 			passes := h.reconciles()
-			h.eventually("a pass", func() bool { return h.reconciles() > passes+2 })
-			if got := h.get("zaddon/steady", ".status.phase"); got != "Ready" && fault.name != "does not know anything any more" {
-				t.Errorf("%s: what runs is %s: %s", fault.name, got, h.get("zaddon/steady", ".status.message"))
+			h.eventually("a resync", func() bool { return h.reconciles() > passes+2 })
+			if got := h.get("zaddon/steady", ".status.phase"); got != "Ready" {
+				t.Errorf("%s: the deployed addon is %s: %s", fault.name, got, h.get("zaddon/steady", ".status.message"))
 			}
 		}
 		if after := h.get("cm/steady", ".metadata.resourceVersion"); after != before || h.mark("steady") != "one" {
-			t.Errorf("%s: what runs was written to", fault.name)
+			t.Errorf("%s: the deployed addon was modified", fault.name)
 		}
 		bad.set(nil)
-		if err := bad.Start(); err != nil {
-			t.Fatal(err)
-		}
-		if i+1 < len(faults) { // the last one is looked at again by itself, in its time
-			h.kubectl("annotate", "zaddon", late, "look=again")
+		h.must(bad.Start())
+		if i+1 < len(registryFaults) { // the last one must recover without a trigger
+			h.kubectl("annotate", "zaddon", late, "reconcile=again")
 		}
 		h.waitPhase(late, "Ready")
 		h.waitPhase("steady", "Ready")
-		t.Logf("a registry that %s: others repaired after %s; %q; all is well after %s", fault.name, repaired.Round(10*time.Millisecond), status, time.Since(start).Round(100*time.Millisecond))
+		t.Logf("registry %s: drift corrected after %s; %q; recovered after %s", fault.name, repaired.Round(10*time.Millisecond), status, time.Since(start).Round(100*time.Millisecond))
 	}
 
-	// A tag that moves while the registry comes and goes is rolled out once, and told once, as nobody reads plans here.
+	// A tag that moves while the registry restarts causes one rollout and one event.
 	push("steady", "two")
 	for range 3 {
-		if err := bad.Kill(); err != nil {
-			t.Fatal(err)
-		}
-		if err := bad.Start(); err != nil {
-			t.Fatal(err)
-		}
+		h.must(bad.Kill())
+		h.must(bad.Start())
 	}
 	h.eventually("the new content is applied", func() bool { return h.mark("steady") == "two" })
 	h.waitPhase("steady", "Ready")
-	h.eventually("an event tells of it", func() bool { return len(h.contentChanged()) > 0 })
+	h.eventually("an event is recorded", func() bool { return len(h.contentChanged()) > 0 })
 	if events := h.contentChanged(); len(events) != 1 {
-		t.Errorf("told: %q", events)
+		t.Errorf("events: %q", events)
 	}
 	if !h.Operator.Running() {
-		t.Error("the operator does not run any more")
+		t.Error("the operator has exited")
 	}
 	if took := peakMemory(h.Operator.PID()); took > operatorMemory {
 		t.Errorf("the operator took %d MiB", took>>20)

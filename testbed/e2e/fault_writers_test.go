@@ -3,7 +3,6 @@ package e2e
 import (
 	"context"
 	"fmt"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -14,18 +13,18 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// competingWriter is somebody else who writes to an addon's objects, again and again.
+// competingWriter is another client that keeps modifying an addon's objects.
 type competingWriter struct {
 	name string
 	do   func(ctx context.Context, c kubernetes.Interface, namespace string, n int) error
 }
 
-// competingWriters of the example addon. Each change is one that must not last, but for what is the rival's own.
+// competingWriters target the example addon. Only the fields named "theirs" may persist.
 var competingWriters = []competingWriter{
 	{"an apply by force", func(ctx context.Context, c kubernetes.Interface, namespace string, n int) error {
 		text := fmt.Sprintf(`{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"example-worker","annotations":{"theirs":"stays"}},"spec":{"replicas":%d}}`, 3+n%2)
 		_, err := c.AppsV1().Deployments(namespace).Patch(ctx, "example-worker", types.ApplyPatchType, []byte(text),
-			metav1.PatchOptions{FieldManager: "somebody", Force: new(true)})
+			metav1.PatchOptions{FieldManager: "competitor", Force: new(true)})
 		return err
 	}},
 	{"an edit", func(ctx context.Context, c kubernetes.Interface, namespace string, n int) error {
@@ -59,8 +58,7 @@ var competingWriters = []competingWriter{
 	}},
 }
 
-// TestFault_CompetingWriters has others write to the addon's objects in loops. What they set of their own stays, all else is as
-// rendered in the end, and the operator writes about as often as they do, not in a loop of its own.
+// The operator must correct continuous drift, keep foreign fields, and write in proportion to the other writers.
 func TestFault_CompetingWriters(t *testing.T) {
 	slow(t)
 	duration := 8 * time.Second
@@ -71,25 +69,24 @@ func TestFault_CompetingWriters(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.eventually("the Job is done", func() bool { return h.get("job/example-migrate", ".status.succeeded") == "1" })
-	// What is compared afterwards: what the chart says, and what was generated.
 	snapshot := func() map[string]string {
 		return map[string]string{
-			"replicas":    h.get("deploy/example-worker", ".spec.replicas"),
-			"log level":   h.get("cm/example-settings", ".data.LOG_LEVEL"),
-			"secrets":     h.get("secret/example-env", ".data"),
-			"service":     h.get("svc/example", ".spec.selector"),
-			"labels":      h.get("sa/example", ".metadata.labels"),
-			"pods":        h.get("deploy/example-worker", ".spec.template"),
-			"primary":     h.get("deploy/example", ".spec.template"),
-			"job":         h.get("job/example-migrate", ".metadata.uid"),
-			"generated":   h.get("secret/zaentrum-addon-example-generated", ".data"),
-			"generated's": h.get("secret/zaentrum-addon-example-generated", ".metadata.uid"),
+			"replicas":      h.get("deploy/example-worker", ".spec.replicas"),
+			"log level":     h.get("cm/example-settings", ".data.LOG_LEVEL"),
+			"secrets":       h.get("secret/example-env", ".data"),
+			"service":       h.get("svc/example", ".spec.selector"),
+			"labels":        h.get("sa/example", ".metadata.labels"),
+			"pods":          h.get("deploy/example-worker", ".spec.template"),
+			"primary":       h.get("deploy/example", ".spec.template"),
+			"job":           h.get("job/example-migrate", ".metadata.uid"),
+			"generated":     h.get("secret/zaentrum-addon-example-generated", ".data"),
+			"generated UID": h.get("secret/zaentrum-addon-example-generated", ".metadata.uid"),
 		}
 	}
 	before := snapshot()
 	for what, is := range before {
 		if is == "" {
-			t.Fatalf("%s: nothing", what)
+			t.Fatalf("%s is empty", what)
 		}
 	}
 	config, err := bed.RestConfig()
@@ -111,7 +108,7 @@ func TestFault_CompetingWriters(t *testing.T) {
 			for n := 0; ctx.Err() == nil; n++ {
 				if err := r.do(ctx, c, h.Namespace, n); err == nil {
 					theirs.Add(1)
-				} // else it is not there just now, or was written to meanwhile
+				} // NotFound and Conflict are expected
 				select {
 				case <-ctx.Done():
 				case <-time.After(200 * time.Millisecond):
@@ -120,7 +117,7 @@ func TestFault_CompetingWriters(t *testing.T) {
 		})
 	}
 	running.Wait()
-	h.eventually("all is as rendered", func() bool {
+	h.eventually("drift is corrected", func() bool {
 		after := snapshot()
 		for what, was := range before {
 			if after[what] != was {
@@ -136,53 +133,17 @@ func TestFault_CompetingWriters(t *testing.T) {
 		}
 	}
 	if got := h.get("cm/example-settings", ".data.theirs") + h.get("deploy/example-worker", ".metadata.annotations.theirs"); got != "staysstays" {
-		t.Errorf("what others added is gone: %q", got)
+		t.Errorf("foreign fields were removed: %q", got)
 	}
 	ours := h.operatorWrites()[earlier:]
 	byKind := map[string]int{}
 	for _, w := range ours {
 		byKind[w.Verb+" "+w.ObjectRef.Resource]++
 	}
-	// One write for each of theirs, and one for what that makes of the status and of a Deployment's health.
+	// Each foreign write can cause a correction and status updates.
 	if int64(len(ours)) > 3*theirs.Load() {
 		t.Errorf("the others wrote %d times, the operator %d times: %v", theirs.Load(), len(ours), byKind)
 	}
 	t.Logf("the others wrote %d times, the operator %d times: %s", theirs.Load(), len(ours), formatCounts(byKind))
-	// And then there is peace.
 	h.waitNoWrites()
-}
-
-// waitIdle waits until the operator asks nothing any more: for two seconds, and as many reconciles. How long the first look
-// of one that was started takes, and how often it reconciles before its caches are filled, is the machine's matter.
-func (h *harness) waitIdle(passes int) {
-	h.Helper()
-	h.waitStable("the operator asks nothing", func() int { return len(h.operatorRequests(0)) }, passes)
-}
-
-// waitNoWrites waits until the operator has stopped writing.
-func (h *harness) waitNoWrites() {
-	h.Helper()
-	h.waitStable("the operator writes nothing", func() int { return len(h.operatorWrites()) }, 0)
-}
-
-// waitStable waits until a number has been the same for two seconds, and as many reconciles.
-func (h *harness) waitStable(what string, number func() int, passes int) {
-	h.Helper()
-	last, since, reconciled := -1, time.Time{}, 0
-	h.eventually(what+" for two seconds", func() bool {
-		done := h.reconciles() // before the number, which then has what these did
-		if n := number(); n != last {
-			last, since, reconciled = n, time.Now(), h.reconciles()
-			return false
-		}
-		return time.Since(since) > 2*time.Second && done >= reconciled+passes
-	})
-}
-
-// operatorRequests are the first operator's requests but its lease's and its watches, without as many of the first ones.
-func (h *harness) operatorRequests(seen int) []auditEvent {
-	h.Helper()
-	return slices.DeleteFunc(h.requestsOf(h.Credential), func(r auditEvent) bool {
-		return r.ObjectRef.Resource == "leases" || r.Verb == "watch"
-	})[seen:]
 }

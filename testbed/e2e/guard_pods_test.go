@@ -4,11 +4,7 @@ import (
 	"fmt"
 )
 
-func addonChart(name string) tarEntry {
-	return tarEntry{name: name + "/Chart.yaml", text: "apiVersion: v2\nname: " + name + "\nversion: 1.0.0\nannotations: {zaentrum.io/addon: \"true\", zaentrum.io/primary: " + name + "}\n"}
-}
-
-// template is a pod template.
+// template returns a random pod template.
 func (m *generator) template(labels object, restart string) object {
 	meta := object{"labels": labels}
 	m.maybe(meta, "annotations", object{"prometheus.io/scrape": "true"})
@@ -140,7 +136,7 @@ func (m *generator) probes(c object) {
 	m.maybe(c, "startupProbe", probe(true))
 }
 
-// volumes are always there, so that every mount has its own.
+// volumes returns every volume that a generated container may mount.
 func (m *generator) volumes() []any {
 	all := []any{
 		m.one(object{"name": "empty"}, object{"name": "empty", "emptyDir": object{}}, object{"name": "empty", "emptyDir": object{"medium": "Memory", "sizeLimit": "1Mi"}}),

@@ -1,17 +1,14 @@
 package e2e
 
 import (
-	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"testing"
 )
 
-// TestGuardrails_AgreeWithCluster plans, and then installs, charts of random objects of all allowed
-// kinds. The operator asks the cluster in dry runs under its own Role: an object that the guardrails let pass and the
-// cluster does not take is a failure.
+// Charts of random objects of all allowed kinds are planned and installed. The cluster must accept, under the
+// operator's Role, every object that passes the guardrails.
 func TestGuardrails_AgreeWithCluster(t *testing.T) {
 	slow(t)
 	h := newHarness(t)
@@ -55,7 +52,7 @@ func TestGuardrails_AgreeWithCluster(t *testing.T) {
 		if strings.Contains(status, "not accepted by the cluster") {
 			t.Errorf("%s: %s", name, status)
 		} else {
-			t.Logf("%s is no set that the guardrails accept: %s", name, status)
+			t.Logf("the guardrails refuse %s: %s", name, status)
 		}
 	}
 	if accepted < 40 {
@@ -66,7 +63,7 @@ func TestGuardrails_AgreeWithCluster(t *testing.T) {
 	}
 	for seed := range sets {
 		name := fmt.Sprintf("set%d", seed)
-		wait(name, "Ready", "Installing", "Degraded") // a cluster that is busy may fail it for a moment
+		wait(name, "Ready", "Installing", "Degraded") // a busy cluster can cause a transient Failed
 	}
 	if len(fields) < 200 {
 		t.Errorf("only %d fields were tried", len(fields))
@@ -74,7 +71,7 @@ func TestGuardrails_AgreeWithCluster(t *testing.T) {
 	t.Logf("%d sets of %d objects with %d different fields: %d accepted", sets, objects, len(fields), accepted)
 }
 
-// collectFields collects the paths of fields.
+// collectFields adds the paths of v's leaf fields to seen.
 func collectFields(seen map[string]bool, path string, v any) {
 	switch v := v.(type) {
 	case object:
@@ -94,7 +91,7 @@ func addonYAML(h *harness, name string, suspend bool) string {
 	return fmt.Sprintf("apiVersion: zaentrum.io/v1alpha1\nkind: ZaentrumAddon\nmetadata: {name: %s}\nspec:\n  chart: {ref: %q, version: 1.0.0}\n  suspend: %v\n", name, h.ref(name), suspend)
 }
 
-// TestGuardrails_ForeignTraffic has a Service and a Deployment of somebody else in the namespace.
+// An addon may neither receive another Service's traffic nor select another workload's pods.
 func TestGuardrails_ForeignTraffic(t *testing.T) {
 	h := newHarness(t)
 	h.apply(`apiVersion: v1
@@ -130,7 +127,7 @@ spec:
 	chart("thief", "1.0.0", "{own: thief}", "portal")
 	h.apply(addonYAML(h, "thief", false))
 	h.waitPhase("thief", "Failed")
-	if got, want := h.get("zaddon/thief", ".status.plan.violations"), `["Deployment/thief: its pods would get traffic of Service/portal (spec.template.metadata.labels)"]`; got != want {
+	if got, want := h.get("zaddon/thief", ".status.plan.violations"), `["Deployment/thief: its pods would receive traffic for Service/portal (spec.template.metadata.labels)"]`; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 	if got := h.get("zaddon/thief", `.status.plan.findings[?(@.level=="refuse")].id`); got != "no-foreign-traffic" {
@@ -147,7 +144,7 @@ spec:
 		t.Errorf("got %s, want %s", got, want)
 	}
 
-	// Pods are seen whoever's they are.
+	// Pods count regardless of their owner.
 	h.apply(`apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
@@ -169,166 +166,21 @@ spec: {containers: [{name: c, image: x}]}
 		t.Errorf("got %s, want %s", got, want)
 	}
 
-	// An addon that runs asks nothing, also when a Service comes later that selects its pods.
-	chart("calm", "1.0.0", "{own: calm}", "calm")
-	h.apply(addonYAML(h, "calm", false))
-	h.waitPhase("calm", "Ready")
-	h.apply("apiVersion: v1\nkind: Service\nmetadata: {name: late}\nspec: {selector: {app: calm}, ports: [{port: 80}]}\n")
+	// A deployed addon is not checked again, even if a later Service selects its pods.
+	chart("settled", "1.0.0", "{own: settled}", "settled")
+	h.apply(addonYAML(h, "settled", false))
+	h.waitPhase("settled", "Ready")
+	h.apply("apiVersion: v1\nkind: Service\nmetadata: {name: late}\nspec: {selector: {app: settled}, ports: [{port: 80}]}\n")
 	seen := len(h.requestsOf(h.Credential))
-	h.kubectl("patch", "zaddon/calm", "--type=merge", `--patch={"spec":{"values":{"other":"one"}}}`)
+	h.kubectl("patch", "zaddon/settled", "--type=merge", `--patch={"spec":{"values":{"other":"one"}}}`)
 	h.eventually("the change is seen", func() bool {
-		got := strings.Fields(h.get("zaddon/calm", ".metadata.generation} {.status.observedGeneration"))
+		got := strings.Fields(h.get("zaddon/settled", ".metadata.generation} {.status.observedGeneration"))
 		return len(got) == 2 && got[0] == got[1]
 	})
 	for _, r := range h.requestsOf(h.Credential)[seen:] {
 		if r.Verb == "list" && (r.ObjectRef.Resource == "services" || r.ObjectRef.Resource == "pods") {
-			t.Errorf("an addon that runs asks about %s", r.ObjectRef.Resource)
+			t.Errorf("the operator listed %s for a deployed addon", r.ObjectRef.Resource)
 		}
 	}
-	h.waitPhase("calm", "Ready")
-}
-
-type object = map[string]any
-
-// generator makes objects that are valid by the word of the API, with many optional fields.
-type generator struct {
-	*rand.Rand
-	name                   string
-	secrets, configs, pvcs []string
-	accounts               []string
-}
-
-func randomObjects(seed uint64, name string) []object {
-	m := &generator{Rand: rand.New(rand.NewPCG(seed, 11)), name: name}
-	var out []object
-	add := func(apiVersion, kind, n string, rest object) {
-		rest["apiVersion"], rest["kind"] = apiVersion, kind
-		rest["metadata"] = m.meta(n)
-		out = append(out, rest)
-	}
-	for i := range 1 + m.IntN(3) {
-		n := fmt.Sprintf("%s-secret-%d", name, i)
-		m.secrets = append(m.secrets, n)
-		add("v1", "Secret", n, m.secret())
-	}
-	for i := range 1 + m.IntN(2) {
-		n := fmt.Sprintf("%s.config-%d", name, i)
-		m.configs = append(m.configs, n)
-		c := object{"data": object{"a.yaml": "x: y\n", "empty": ""}}
-		m.maybe(c, "binaryData", object{"b": base64.StdEncoding.EncodeToString([]byte{0, 255})})
-		m.maybe(c, "immutable", m.bool())
-		add("v1", "ConfigMap", n, c)
-	}
-	for i := range m.IntN(3) {
-		n := fmt.Sprintf("%s-claim-%d", name, i)
-		m.pvcs = append(m.pvcs, n)
-		spec := object{"accessModes": m.one([]any{"ReadWriteOnce"}, []any{"ReadWriteMany", "ReadOnlyMany"}, []any{"ReadWriteOncePod"}), "resources": object{"requests": object{"storage": m.one("1Gi", "500M", int64(1048576), "1e6")}}}
-		m.maybe(spec, "storageClassName", m.one("fast.example", "standard"))
-		m.maybe(spec, "volumeMode", "Filesystem")
-		add("v1", "PersistentVolumeClaim", n, object{"spec": spec})
-	}
-	for i := range m.IntN(3) {
-		n := fmt.Sprintf("%s-account-%d", name, i)
-		m.accounts = append(m.accounts, n)
-		a := object{}
-		m.maybe(a, "automountServiceAccountToken", m.bool())
-		m.maybe(a, "imagePullSecrets", []any{object{"name": m.secrets[0]}})
-		m.maybe(a, "secrets", []any{object{"name": m.secrets[0]}})
-		add("v1", "ServiceAccount", n, a)
-	}
-	add("v1", "Service", name, object{"spec": object{"selector": object{"app": name}, "ports": []any{object{"port": 80, "targetPort": m.one("http", 8080)}}}})
-	for i := range m.IntN(3) {
-		add("v1", "Service", fmt.Sprintf("%s-more-%d", name, i), object{"spec": m.service()})
-	}
-	for i := range 1 + m.IntN(2) {
-		n := name
-		if i > 0 {
-			n = fmt.Sprintf("%s.d%d", name, i)
-		}
-		add("apps/v1", "Deployment", n, object{"spec": m.deployment(n)})
-	}
-	for i := range m.IntN(3) {
-		add("batch/v1", "Job", fmt.Sprintf("%s-job-%d", name, i), object{"spec": m.job()})
-	}
-	return out
-}
-
-func (m *generator) bool() bool          { return m.IntN(2) == 0 }
-func (m *generator) one(of ...any) any   { return of[m.IntN(len(of))] }
-func (m *generator) some(l []string) any { return l[m.IntN(len(l))] }
-
-// maybe sets a field half of the time.
-func (m *generator) maybe(o object, key string, v any) {
-	if m.bool() {
-		o[key] = v
-	}
-}
-
-func (m *generator) meta(name string) object {
-	meta := object{"name": name}
-	m.maybe(meta, "labels", object{"app.kubernetes.io/name": m.name, "x": m.one("", "y", "a_b.c-d")})
-	m.maybe(meta, "annotations", object{"note": strings.Repeat("ä {} <>", m.IntN(20)), "helm.sh/hook": m.one("pre-install", "post-upgrade")})
-	return meta
-}
-
-func (m *generator) secret() object {
-	b64 := func(s string) any { return base64.StdEncoding.EncodeToString([]byte(s)) }
-	s := m.one(
-		object{"data": object{"a": b64("x")}, "stringData": object{"a": "over", "b": "y"}},
-		object{"type": "Opaque", "stringData": object{"a": "", "c.d": "multi\nline"}},
-		object{"type": "kubernetes.io/tls", "stringData": object{"tls.crt": "", "tls.key": ""}},
-		object{"type": "kubernetes.io/dockerconfigjson", "stringData": object{".dockerconfigjson": `{"auths":{}}`}},
-		object{"type": "kubernetes.io/basic-auth", "stringData": object{"username": "u", "password": "p"}},
-		object{"type": "kubernetes.io/ssh-auth", "data": object{"ssh-privatekey": b64("k")}},
-	).(object)
-	m.maybe(s, "immutable", m.bool())
-	return s
-}
-
-func (m *generator) service() object {
-	spec := object{"ports": []any{object{"name": "a", "port": 80, "protocol": "TCP", "targetPort": m.one("http", 9)}, object{"name": "b", "port": 81, "protocol": m.one("TCP", "UDP", "SCTP"), "appProtocol": "kubernetes.io/h2c"}}}
-	m.maybe(spec, "type", "ClusterIP")
-	m.maybe(spec, "selector", object{"app": m.name, "x": "y"})
-	m.maybe(spec, "publishNotReadyAddresses", m.bool())
-	m.maybe(spec, "internalTrafficPolicy", m.one("Cluster", "Local"))
-	m.maybe(spec, "ipFamilyPolicy", "SingleStack")
-	m.maybe(spec, "ipFamilies", []any{"IPv4"})
-	m.maybe(spec, "trafficDistribution", "PreferClose")
-	if m.bool() {
-		spec["sessionAffinity"], spec["sessionAffinityConfig"] = "ClientIP", object{"clientIP": object{"timeoutSeconds": 60}}
-	} else {
-		m.maybe(spec, "clusterIP", "None")
-	}
-	return spec
-}
-
-func (m *generator) deployment(name string) object {
-	labels := object{"app": m.name, "part": name}
-	spec := object{"selector": object{"matchLabels": labels}, "template": m.template(labels, "Always")}
-	if m.bool() {
-		spec["selector"] = object{"matchExpressions": []any{object{"key": "app", "operator": "In", "values": []any{m.name}}, object{"key": "part", "operator": "Exists"}}}
-	}
-	m.maybe(spec, "replicas", m.IntN(3))
-	m.maybe(spec, "minReadySeconds", 1)
-	m.maybe(spec, "revisionHistoryLimit", m.IntN(3))
-	m.maybe(spec, "progressDeadlineSeconds", 120)
-	m.maybe(spec, "strategy", m.one(object{"type": "Recreate"}, object{"type": "RollingUpdate", "rollingUpdate": object{"maxSurge": m.one(1, "25%"), "maxUnavailable": m.one(1, "50%")}}))
-	return spec
-}
-
-func (m *generator) job() object {
-	spec := object{"template": m.template(object{"job": m.name}, "Never")}
-	m.maybe(spec, "backoffLimit", m.IntN(4))
-	m.maybe(spec, "activeDeadlineSeconds", 600)
-	m.maybe(spec, "ttlSecondsAfterFinished", 60)
-	m.maybe(spec, "parallelism", 1+m.IntN(2))
-	m.maybe(spec, "suspend", m.bool())
-	m.maybe(spec, "podReplacementPolicy", "Failed")
-	if m.bool() {
-		spec["completionMode"], spec["completions"], spec["backoffLimitPerIndex"], spec["maxFailedIndexes"] = "Indexed", 2, 1, 1
-		m.maybe(spec, "successPolicy", object{"rules": []any{object{"succeededCount": 1}}})
-	} else {
-		m.maybe(spec, "podFailurePolicy", object{"rules": []any{object{"action": "Ignore", "onPodConditions": []any{object{"type": "DisruptionTarget", "status": "True"}}}}})
-	}
-	return spec
+	h.waitPhase("settled", "Ready")
 }

@@ -2,13 +2,13 @@ package e2e
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 )
 
-// What the charts of these tests render: a Deployment or a Job of the chart's name, beside the Service that every
-// addon has and a Secret with the secret input.
+// Workload templates for pushFaulty.
 const (
 	faultyDeployment = `apiVersion: apps/v1
 kind: Deployment
@@ -51,8 +51,7 @@ spec:
 `
 )
 
-// applyFaulty commits an addon, as a GitOps pipeline does, with values beside the defaults: no fault, one replica, a
-// deadline of ten minutes, and a Job that is wanted. Again, it changes the values.
+// applyFaulty creates or updates an addon with kubectl. Each value is a YAML "key: value" pair.
 func (h *harness) applyFaulty(name, template string, values ...string) {
 	h.Helper()
 	h.pushFaulty(name, template, "")
@@ -71,7 +70,7 @@ spec:
 `, name, h.canary, h.ref(name), strings.Join(values, ", ")))
 }
 
-// pushFaulty pushes the chart of such an addon, with a fault by default; none is the empty one.
+// pushFaulty pushes a chart with a Service, a Secret and a workload whose default fault is given.
 func (h *harness) pushFaulty(name, template, fault string) {
 	h.Helper()
 	h.push(name, "1.0.0", map[string]string{
@@ -83,13 +82,13 @@ func (h *harness) pushFaulty(name, template, fault string) {
 	})
 }
 
-// clearFault takes the fault off an addon's pods.
+// clearFault removes the fault annotation from an addon's pods.
 func (h *harness) clearFault(name string) {
 	h.Helper()
 	h.kubectl("annotate", "pod", "-l", "zaentrum.io/addon="+name, "testbed.zaentrum.io/fault-")
 }
 
-// waitStatus waits until an addon is in a phase and gives a reason, and wants a person to be told.
+// waitStatus waits for a phase and message, and for zae addon status to print the message.
 func (h *harness) waitStatus(name, phase, reason string) {
 	h.Helper()
 	var got string
@@ -98,39 +97,41 @@ func (h *harness) waitStatus(name, phase, reason string) {
 			break
 		}
 		if time.Now().After(deadline) {
-			h.Fatalf("%s is not\n%s: %s, but\n%s", name, phase, reason, got)
+			h.Fatalf("status of %s:\nwant %s: %s\ngot  %s", name, phase, reason, got)
 		}
 	}
-	// While a registry that is slow is waited for, the message says that.
-	h.eventually(fmt.Sprintf("a person is told %q", reason), func() bool {
+	// Poll, because a slow registry temporarily replaces the message.
+	h.eventually(fmt.Sprintf("zae addon status prints %q", reason), func() bool {
 		return strings.Contains(h.zae(0, "addon", "status", name).Stdout, reason)
 	})
 }
 
-// phaseEvents are the phases that an addon went through, as events tell.
+// phaseEvents returns the reasons of an addon's events in chronological order.
 func (h *harness) phaseEvents(name string) []string {
 	h.Helper()
 	var out []string
-	for line := range strings.Lines(h.kubectl("get", "events", "--sort-by=.eventTime", "-o",
-		`jsonpath={range .items[*]}{.involvedObject.kind}/{.involvedObject.name} {.reason}{"\n"}{end}`)) {
-		if phase, ok := strings.CutPrefix(strings.TrimSpace(line), "ZaentrumAddon/"+name+" "); ok {
+	events := h.get("events", `range .items[*]}{.eventTime} {.involvedObject.kind}/{.involvedObject.name} {.reason}{"\n"}{end`)
+	for _, line := range slices.Sorted(strings.SplitSeq(events, "\n")) {
+		if _, phase, ok := strings.Cut(line, " ZaentrumAddon/"+name+" "); ok {
 			out = append(out, phase)
 		}
 	}
 	return out
 }
 
-// waitPhaseEvents waits until events tell that an addon went through these phases and no others: they come after the status, each by
-// itself, and not always in their order.
+// waitPhaseEvents waits for exactly these events. They are written asynchronously and can arrive out of order.
 func (h *harness) waitPhaseEvents(name string, phases ...string) {
 	h.Helper()
 	want := strings.Join(phases, " ")
-	h.eventually(name+" is told to have gone through "+want, func() bool { return strings.Join(h.phaseEvents(name), " ") == want })
+	h.eventually(name+" has the events "+want, func() bool { return strings.Join(h.phaseEvents(name), " ") == want })
 }
 
-const allReady = "1 of 1 components are ready"
+const (
+	allReady      = "1 of 1 components are ready"
+	imageNotFound = " not found: check its name and tag"
+)
 
-// TestRollout_HealthyIsNeverDegraded installs what has a claim, which no volume is bound to at first.
+// The example has a PVC, which is briefly unbound.
 func TestRollout_HealthyIsNeverDegraded(t *testing.T) {
 	h := newHarness(t)
 	h.login()
@@ -143,23 +144,23 @@ func TestRollout_HealthyIsNeverDegraded(t *testing.T) {
 	}
 }
 
-// TestRollout_ReportsStallAndRecovers has a rollout stall in each way that does not pass by itself, all at once.
+// Permanent problems are Degraded at once. Problems that Kubernetes may resolve are Installing.
 func TestRollout_ReportsStallAndRecovers(t *testing.T) {
 	h := newHarness(t)
 	h.login()
-	stalls := []struct{ name, value, reason, heals string }{
-		{"stall-image-pull", "fault: image-pull", "ImagePullBackOff: image example.org/web:1 cannot be pulled", ""},
-		{"stall-crash-loop", "fault: crash-loop", "CrashLoopBackOff: container web ends with exit code 1 again and again: see its log", ""},
-		{"stall-root-image", "fault: root-image", "CreateContainerConfigError: container web: its image runs as root, which is refused: build it with a USER that is not root, or set runAsUser", ""},
-		{"stall-missing-key", "fault: missing-key", "CreateContainerConfigError: container web: Secret stall-missing-key-env has no key database-url", ""},
-		{"stall-node", "node: nowhere", "Unschedulable: no node can take its pod: its node selector or affinity fits no node", "node: ''"},
-		{"stall-room", "cpu: '5000'", "Unschedulable: no node can take its pod: not enough cpu", "cpu: 1m"},
+	stalls := []struct{ name, value, phase, reason, heals string }{
+		{"stall-image-pull", "fault: image-pull", "Degraded", "ImagePullBackOff: image example.org/web:1" + imageNotFound, ""},
+		{"stall-root-image", "fault: root-image", "Degraded", "CreateContainerConfigError: container web: the image runs as root: build it with a non-root USER, or set runAsUser", ""},
+		{"stall-missing-key", "fault: missing-key", "Degraded", "CreateContainerConfigError: container web: Secret stall-missing-key-env has no key database-url", ""},
+		{"stall-crash-loop", "fault: crash-loop", "Installing", "CrashLoopBackOff: container web exited with code 1 repeatedly: see its logs", ""},
+		{"stall-node", "node: nowhere", "Installing", "Unschedulable: no node is available: no node matches its node selector or affinity", "node: ''"},
+		{"stall-cpu", "cpu: '5000'", "Installing", "Unschedulable: no node is available: not enough cpu", "cpu: 1m"},
 	}
 	for _, s := range stalls {
 		h.applyFaulty(s.name, faultyDeployment, s.value)
 	}
 	for _, s := range stalls {
-		h.waitStatus(s.name, "Degraded", "Deployment/"+s.name+": "+s.reason)
+		h.waitStatus(s.name, s.phase, "Deployment/"+s.name+": "+s.reason)
 		if got := h.get("zaddon/"+s.name, ".status.components[0]['name','desired','reason']"); got != s.name+" 1 "+s.reason {
 			t.Errorf("component: %s", got)
 		}
@@ -174,28 +175,27 @@ func TestRollout_ReportsStallAndRecovers(t *testing.T) {
 	for _, s := range stalls {
 		h.waitStatus(s.name, "Ready", allReady)
 		if got := h.get("zaddon/"+s.name, ".status.components[0].reason"); got != "" {
-			t.Errorf("%s is ready because of %q", s.name, got)
+			t.Errorf("%s is Ready but still has the reason %q", s.name, got)
 		}
-		// Told once, and Ready not before it was.
-		h.eventually(s.name+" is told to be Degraded once, and then Ready once", func() bool {
+		degraded := strings.Count(s.phase, "Degraded")
+		h.eventually(fmt.Sprintf("%s has %d Degraded events and then one Ready event", s.name, degraded), func() bool {
 			got := strings.Join(h.phaseEvents(s.name), " ")
-			return strings.Count(got, "Degraded") == 1 && strings.Count(got, "Ready") == 1 && strings.HasSuffix(got, "Ready")
+			return strings.Count(got, "Degraded") == degraded && strings.Count(got, "Ready") == 1 && strings.HasSuffix(got, "Ready")
 		})
 	}
 }
 
-// TestRollout_QuotaExceeded has a real quota let one pod of two be created.
 func TestRollout_QuotaExceeded(t *testing.T) {
 	h := newHarness(t)
 	h.login()
 	quota := func(pods int) {
-		h.apply(fmt.Sprintf("apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: house}\nspec: {hard: {pods: %d}}\n", pods))
+		h.apply(fmt.Sprintf("apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: small}\nspec: {hard: {pods: %d}}\n", pods))
 	}
 	quota(1)
-	h.eventually("the quota is in force", func() bool { return h.get("quota/house", ".status.hard.pods") == "1" })
+	h.eventually("the quota is in force", func() bool { return h.get("quota/small", ".status.hard.pods") == "1" })
 	h.applyFaulty("stall-quota", faultyDeployment, "replicas: 2")
-	h.waitStatus("stall-quota", "Degraded", "Deployment/stall-quota: FailedCreate: its pods cannot be created: quota house has no room (pods): raise it, or lower what is asked for")
-	// The refusal may be told before the pod that there was room for is ready.
+	h.waitStatus("stall-quota", "Degraded", "Deployment/stall-quota: FailedCreate: cannot create pods: quota small exceeded (pods): raise the quota or lower the requests")
+	// The failure can be reported before the admitted pod is ready.
 	h.eventually("one pod of two is ready", func() bool {
 		return h.get("zaddon/stall-quota", ".status.components[0]['ready','desired']") == "1 2"
 	})
@@ -203,23 +203,25 @@ func TestRollout_QuotaExceeded(t *testing.T) {
 	h.waitStatus("stall-quota", "Ready", allReady)
 }
 
-// TestRollout_ProgressDeadline has a rollout that no pod gives a reason for.
+// Unready and crashing pods make an addon Degraded only after the progress deadline.
 func TestRollout_ProgressDeadline(t *testing.T) {
+	slow(t)
 	h := newHarness(t)
 	h.login()
 	const name = "stall-deadline"
-	// Long enough for its pod to be there on a busy machine: one that comes after the deadline is progress, and told as such.
+	// The pod must exist before the deadline even on a busy machine, or its creation would count as progress.
+	h.applyFaulty("crash-deadline", faultyDeployment, "fault: crash-loop", "deadline: 30")
 	h.applyFaulty(name, faultyDeployment, "fault: never-ready", "deadline: 30")
-	h.waitStatus(name, "Degraded", "Deployment/"+name+": ProgressDeadlineExceeded: 0 of 1 pods available, container web runs and is not ready")
+	h.waitStatus(name, "Degraded", "Deployment/"+name+": ProgressDeadlineExceeded: 0 of 1 pods available, container web is running but not ready")
 	h.waitPhaseEvents(name, "Installing", "Degraded")
+	h.waitPhaseEvents("crash-deadline", "Installing", "Degraded")
 	h.clearFault(name)
 	h.waitStatus(name, "Ready", allReady)
 	h.applyFaulty(name, faultyDeployment, "replicas: 0")
-	h.eventually("it is scaled to nothing", func() bool { return h.get("zaddon/"+name, ".status.components[0].desired") == "0" })
+	h.eventually("it is scaled to zero", func() bool { return h.get("zaddon/"+name, ".status.components[0].desired") == "0" })
 	h.waitStatus(name, "Ready", allReady)
 }
 
-// TestRollout_IgnoresOldReadyPods upgrades what runs to what does not.
 func TestRollout_IgnoresOldReadyPods(t *testing.T) {
 	h := newHarness(t)
 	h.login()
@@ -232,19 +234,19 @@ func TestRollout_IgnoresOldReadyPods(t *testing.T) {
 	if got := h.get("zaddon/"+name, ".status.components[0]['ready','desired']"); got != "1 1" {
 		t.Errorf("ready and desired: %s", got)
 	}
-	// The old pod goes on serving, and what is wrong with the new one is told.
+	// The new pod's problem is reported while the old pod keeps serving.
 	h.applyFaulty(name, faultyDeployment, "fault: image-pull", "tag: 2")
-	h.waitStatus(name, "Degraded", "Deployment/"+name+": ImagePullBackOff: image example.org/web:2 cannot be pulled")
+	h.waitStatus(name, "Degraded", "Deployment/"+name+": ImagePullBackOff: image example.org/web:2"+imageNotFound)
 	if got := h.get("zaddon/"+name, ".status.components[0]['ready','desired']"); got != "1 1" {
 		t.Errorf("ready and desired: %s", got)
 	}
-	// A pod of the rollout that is given up does not hold up the next one's success.
+	// The abandoned rollout's pod does not block the next rollout.
 	h.applyFaulty(name, faultyDeployment, "tag: 3")
 	h.waitStatus(name, "Ready", allReady)
 	h.waitPhaseEvents(name, "Installing", "Ready", "Installing", "Degraded", "Installing", "Ready")
 }
 
-// waitJob waits for what the status says about the one Job of an addon.
+// waitJob waits for the name, state and deleted flag of the addon's only Job.
 func (h *harness) waitJob(name, want string) {
 	h.Helper()
 	var got string
@@ -253,28 +255,27 @@ func (h *harness) waitJob(name, want string) {
 			return
 		}
 		if time.Now().After(deadline) {
-			h.Fatalf("the Job is %q, not %q: %s", got, want, h.get("zaddon/"+name, ".status"))
+			h.Fatalf("Job status = %q, want %q: %s", got, want, h.get("zaddon/"+name, ".status"))
 		}
 	}
 }
 
 func (h *harness) uid(object string) string { return h.get(object, ".metadata.uid") }
 
-// waitRecreated waits for an object that is another one than this.
+// waitRecreated waits for the object to have a new UID and returns it.
 func (h *harness) waitRecreated(object, was string) string {
 	h.Helper()
 	var uid string
-	h.eventually(object+" is there anew", func() bool {
+	h.eventually(object+" is recreated", func() bool {
 		uid = h.uid(object)
 		return uid != "" && uid != was
 	})
 	return uid
 }
 
-// TestJob_RerunsOnlyOnChange deletes a finished Job by hand, and gives the operator every occasion to
-// run it again that is none.
+// A finished Job that was deleted must not run again after a resync or an operator restart.
 func TestJob_RerunsOnlyOnChange(t *testing.T) {
-	h := newHarness(t, "--resync", "200ms")
+	h := newHarness(t, "--resync", "200ms", leaderElection())
 	h.login()
 	const name = "job-once"
 	h.applyFaulty(name, faultyJob)
@@ -287,28 +288,23 @@ func TestJob_RerunsOnlyOnChange(t *testing.T) {
 
 	h.kubectl("delete", "job", name)
 	h.waitJob(name, name+" Complete true")
-	if r := h.zae(0, "addon", "status", name); !strings.Contains(r.Stdout, "deleted since; it runs again when it changes") {
+	if r := h.zae(0, "addon", "status", name); !strings.Contains(r.Stdout, "deleted; runs again when it changes") {
 		t.Error(r)
 	}
-	h.kubectl("annotate", "zaddon", name, "look=again")
+	h.kubectl("annotate", "zaddon", name, "reconcile=again")
 	h.waitPhase(name, "Ready")
-	if err := h.Operator.Kill(); err != nil {
-		t.Fatal(err)
-	}
-	if err := h.Operator.Start(h.ctx); err != nil {
-		t.Fatal(err)
-	}
+	h.restart(h.Operator)
 	h.waitIdle(5)
 	passes, seen := h.reconciles(), len(h.operatorRequests(0))
-	h.eventually("it looks again and again", func() bool { return h.reconciles() > passes+10 })
+	h.eventually("ten more resyncs have run", func() bool { return h.reconciles() > passes+10 })
 	for _, r := range h.operatorRequests(seen) {
 		t.Errorf("an idle addon with a deleted Job sends %s", r)
 	}
 	if h.uid("job/"+name) != "" {
-		t.Fatal("the Job runs again")
+		t.Fatal("the Job was recreated")
 	}
 
-	// It changes; the chart stops to render it, and renders it again; the addon is removed and added again.
+	// It runs again when it changes, when the chart drops and restores it, and when the addon is recreated.
 	h.applyFaulty(name, faultyJob, "tag: 2")
 	second := h.waitRecreated("job/"+name, first)
 	h.waitJob(name, name+" Complete")
@@ -319,8 +315,8 @@ func TestJob_RerunsOnlyOnChange(t *testing.T) {
 	third := h.waitRecreated("job/"+name, second)
 	h.waitJob(name, name+" Complete")
 	h.kubectl("delete", "zaddon", name)
-	// With its values, which the garbage collector would take from the next one.
-	h.eventually("all the chart created is gone", func() bool {
+	// Wait for the values Secret too, or the garbage collector would delete it under the next addon.
+	h.eventually("the addon's objects are deleted", func() bool {
 		return len(h.owned(name)) == 0 && h.uid("secret/zaentrum-addon-"+name+"-values") == ""
 	})
 	h.applyFaulty(name, faultyJob, "tag: 2")
@@ -328,33 +324,31 @@ func TestJob_RerunsOnlyOnChange(t *testing.T) {
 	h.waitJob(name, name+" Complete")
 }
 
-// TestJob_WaitsForPreviousPods changes a Job that runs, and holds up its pod.
+// A finalizer keeps the old Job's pod terminating.
 func TestJob_WaitsForPreviousPods(t *testing.T) {
 	h := newHarness(t)
 	h.login()
 	const name = "job-twice"
-	pods := func() string {
-		return h.kubectl("get", "pod", "-l", "zaentrum.io/addon="+name, "-o", "jsonpath={.items[*].spec.containers[0].image}")
-	}
+	pods := func() string { return h.get("pod", ".items[*].spec.containers[0].image") }
 	hold := func(finalizers string) {
 		pod := strings.TrimSpace(h.kubectl("get", "pod", "-l", "zaentrum.io/addon="+name, "-o", "name"))
 		h.kubectl("patch", pod, "--type=json", "-p", finalizers)
 	}
 	h.applyFaulty(name, faultyJob, "fault: never-ready")
 	h.eventually("its pod runs", func() bool {
-		return h.kubectl("get", "pod", "-l", "zaentrum.io/addon="+name, "-o", "jsonpath={.items[*].status.phase}") == "Running"
+		return h.get("pod", ".items[*].status.phase") == "Running"
 	})
 	first := h.uid("job/" + name)
 	hold(`[{"op": "add", "path": "/metadata/finalizers/-", "value": "example.org/hold"}]`)
 
 	h.applyFaulty(name, faultyJob, "fault: never-ready", "tag: 2")
 	h.waitJob(name, name+" Waiting")
-	h.waitStatus(name, "Installing", "waiting for the old Job/"+name+" to be gone")
+	h.waitStatus(name, "Installing", "waiting for the previous Job/"+name+" to terminate")
 	h.eventually("the old Job is gone", func() bool { return h.uid("job/"+name) == "" })
-	h.eventually("its pod is on its way out", func() bool {
-		return h.kubectl("get", "pod", "-l", "zaentrum.io/addon="+name, "-o", "jsonpath={.items[*].metadata.deletionTimestamp}") != ""
+	h.eventually("its pod is terminating", func() bool {
+		return h.get("pod", ".items[*].metadata.deletionTimestamp") != ""
 	})
-	h.kubectl("annotate", "zaddon", name, "look=again")
+	h.kubectl("annotate", "zaddon", name, "reconcile=again")
 	h.waitPhase(name, "Installing")
 	if got := pods(); got != "example.org/setup:1" {
 		t.Errorf("pods: %s", got)
@@ -362,23 +356,22 @@ func TestJob_WaitsForPreviousPods(t *testing.T) {
 	hold(`[{"op": "replace", "path": "/metadata/finalizers", "value": null}]`)
 	h.waitRecreated("job/"+name, first)
 	h.waitJob(name, name+" Running")
-	h.eventually("the new pod is there alone", func() bool { return pods() == "example.org/setup:2" })
+	h.eventually("only the new pod exists", func() bool { return pods() == "example.org/setup:2" })
 	h.clearFault(name)
 	h.waitJob(name, name+" Complete")
 	h.waitPhase(name, "Ready")
 }
 
-// TestJob_ReportsFailures has one Job fail and another one not start.
 func TestJob_ReportsFailures(t *testing.T) {
 	h := newHarness(t)
 	h.login()
 	const fails, stuck = "job-fails", "job-stuck"
 	h.applyFaulty(fails, faultyJob, "fault: fail")
 	h.applyFaulty(stuck, faultyJob, "fault: image-pull")
-	const why = "Job/" + fails + " failed (BackoffLimitExceeded: container setup ends with exit code 1)"
+	const why = "Job/" + fails + " failed (BackoffLimitExceeded: container setup exited with code 1)"
 	h.waitStatus(fails, "Degraded", why)
 	h.waitJob(fails, fails+" Failed")
-	h.waitStatus(stuck, "Degraded", "Job/"+stuck+": ImagePullBackOff: image example.org/setup:1 cannot be pulled")
+	h.waitStatus(stuck, "Degraded", "Job/"+stuck+": ImagePullBackOff: image example.org/setup:1"+imageNotFound)
 	h.waitJob(stuck, stuck+" Running")
 	h.clearFault(stuck)
 	h.waitJob(stuck, stuck+" Complete")
@@ -386,10 +379,10 @@ func TestJob_ReportsFailures(t *testing.T) {
 
 	h.kubectl("delete", "job", fails)
 	h.waitStatus(fails, "Degraded", why+" and was deleted; it runs again when it changes")
-	h.kubectl("annotate", "zaddon", fails, "look=again")
+	h.kubectl("annotate", "zaddon", fails, "reconcile=again")
 	h.waitPhase(fails, "Degraded")
 	if h.uid("job/"+fails) != "" {
-		t.Error("it runs again")
+		t.Error("the Job was recreated")
 	}
 	h.applyFaulty(fails, faultyJob, "tag: 2")
 	h.waitJob(fails, fails+" Complete")

@@ -1,16 +1,12 @@
 package e2e
 
 import (
-	"archive/tar"
-	"bytes"
-	"compress/gzip"
 	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -18,24 +14,22 @@ import (
 	"zaentrum.io/zae/testbed"
 )
 
-// What the operator itself may take, at its peak, while charts that mean harm come and go; each of its render workers
-// has the bound of --render-memory, and the kernel's a little above.
+// Peak memory limits. A worker's is the kernel limit, which is slightly above --render-memory.
 const (
 	operatorMemory = 256 << 20
 	workerMemory   = 704 << 20
 )
 
-// renderStopped is what is said of a chart that needs too much. Of what, memory, processor time or time, the machine decides
-// when it is busy; internal/worker tells them apart.
+// renderStopped covers the memory, CPU and time limits, since any of them may be hit first on a busy machine. The tests
+// of internal/worker distinguish them.
 const renderStopped = "rendering the chart was stopped"
 
-// renderTimedOut is said instead of any chart that a slow or busy machine took too long for.
-var renderTimedOut = regexp.MustCompile("(rendering the chart|reading it) was stopped: it (took longer|needs more processor time)")
+// renderTimedOut is accepted for any chart, because the machine may be slow.
+var renderTimedOut = regexp.MustCompile("(was stopped|loading was aborted): (timed out after|CPU time limit exceeded)")
 
-// hostile is what each chart of examples/hostile ends with: words of its message, and the phase where it is not
-// PlanFailed.
+// hostile has the expected message for each chart in examples/hostile, and the phase if it is not PlanFailed.
 var hostile = map[string]struct{ message, phase string }{
-	"aliases":            {message: "templates/config.yaml: line 6 of its output: aliases expand to too much"},
+	"aliases":            {message: "templates/config.yaml: line 6 of its output: too many alias expansions"},
 	"depth":              {message: "templates/config.yaml: line 6 of its output: nested deeper than 100 levels"},
 	"fail-location":      {message: "template error at fail-location/templates/config.yaml"},
 	"fail-secret":        {message: "template error at fail-secret/templates/config.yaml:1:4"},
@@ -55,11 +49,11 @@ var hostile = map[string]struct{ message, phase string }{
 	"secret-in-names":    {message: "hostNetwork"},
 	"secret-in-yaml":     {message: "templates/config.yaml"},
 	"time":               {message: renderStopped},
-	"values-aliases":     {message: "aliases expand to too much"},
+	"values-aliases":     {message: "too many alias expansions"},
 }
 
-// TestHostileCharts_AreIsolated plans every chart that means harm, one after the other, while another addon is kept as it
-// was rendered. It prints how long the slowest took, for which docs/performance.md has the bound.
+// The operator must keep correcting another addon's drift while it plans each hostile chart. The logged times are the
+// source of the figures in docs/performance.md.
 func TestHostileCharts_AreIsolated(t *testing.T) {
 	slow(t)
 	h := newHarness(t, "--resync", "2s")
@@ -77,7 +71,7 @@ func TestHostileCharts_AreIsolated(t *testing.T) {
 		}
 		want, ok := hostile[d.Name()]
 		if !ok {
-			t.Errorf("nothing is said here about examples/hostile/%s", d.Name())
+			t.Errorf("no expectation for examples/hostile/%s", d.Name())
 			continue
 		}
 		if _, _, err := h.PushChart(h.ctx, filepath.Join("examples", "hostile", d.Name()), d.Name(), "1.0.0"); err != nil {
@@ -109,7 +103,7 @@ func TestHostileCharts_AreIsolated(t *testing.T) {
 		}
 		start := time.Now()
 		h.api(202, "admin", http.MethodPost, "/api/portal/addon-charts", body)
-		// Somebody's hand changes what another addon has, which only a reconcile puts right.
+		// Cause drift in the other addon.
 		h.kubectl("scale", "deploy/example-worker", "--replicas=3")
 		edit := time.Now()
 		edited := false
@@ -128,7 +122,7 @@ func TestHostileCharts_AreIsolated(t *testing.T) {
 					t.Errorf("%s: phase %s", name, phase)
 				}
 				if text := message + fmt.Sprint(got["plan"]); !strings.Contains(text, want.message) && !renderTimedOut.MatchString(text) {
-					t.Errorf("%s: %q does not say %q", name, message, want.message)
+					t.Errorf("%s: %q does not contain %q", name, message, want.message)
 				}
 				break
 			}
@@ -137,29 +131,31 @@ func TestHostileCharts_AreIsolated(t *testing.T) {
 			}
 			time.Sleep(50 * time.Millisecond)
 		}
-		h.eventually("the hand edit is gone", func() bool { return h.get("deploy/example-worker", ".spec.replicas") == "2" })
-		slowestEdit = max(slowestEdit, map[bool]time.Duration{true: 0, false: time.Since(edit)}[edited])
+		h.eventually("drift is corrected", func() bool { return h.get("deploy/example-worker", ".spec.replicas") == "2" })
+		if !edited {
+			slowestEdit = max(slowestEdit, time.Since(edit))
+		}
 	}
 	if !h.Operator.Running() {
-		t.Error("the operator does not run any more")
+		t.Error("the operator has exited")
 	}
 	h.waitPhase("example", "Ready")
-	// One that a busy machine took too long for is tried again.
-	h.eventually("what is rendered otherwise each time is warned of", func() bool {
+	// The render may have timed out and be waiting for a retry.
+	h.eventually("the plan warns about nondeterministic output", func() bool {
 		return strings.Contains(h.get("zaddon/random", ".status.plan.warnings"), "Secret/random data.key")
 	})
 	own, workers := peakMemory(h.Operator.PID()), 0
-	for _, pid := range children(t, h.Operator.PID()) {
+	for _, pid := range testbed.Children(h.Operator.PID()) {
 		workers = max(workers, peakMemory(pid))
 	}
-	t.Logf("%d charts; slowest plan %s, slowest repair of the other addon %s; peak of the operator %d MiB, of a living worker %d MiB",
+	t.Logf("%d charts; slowest plan %s, slowest drift correction %s; peak memory: operator %d MiB, worker %d MiB",
 		len(charts), slowest.Round(time.Millisecond), slowestEdit.Round(time.Millisecond), own>>20, workers>>20)
 	if own > operatorMemory || workers > workerMemory {
 		t.Errorf("the operator took %d MiB, a worker %d MiB", own>>20, workers>>20)
 	}
 }
 
-// peakMemory is the most memory that a process has held; 0 for one that has ended.
+// peakMemory returns a process's peak memory in bytes, or 0 if it has exited.
 func peakMemory(pid int) int {
 	held, err := testbed.PeakMemory(pid)
 	if err != nil {
@@ -168,38 +164,17 @@ func peakMemory(pid int) int {
 	return int(held)
 }
 
-// children are the processes that a process has started.
-func children(t *testing.T, pid int) []int {
-	t.Helper()
-	files, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/children", pid))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var out []int
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			continue
-		}
-		for _, f := range strings.Fields(string(text)) {
-			if child, err := strconv.Atoi(f); err == nil {
-				out = append(out, child)
-			}
-		}
-	}
-	return out
-}
-
 type hostileArchive struct {
 	archive []byte
 	message string
 }
 
-// hostileArchives are those that do their harm before a template is read.
+// hostileArchives returns archives that must be refused while loading.
 func hostileArchives(t *testing.T) map[string]hostileArchive {
 	chartYAML := func(name string) tarEntry {
 		return tarEntry{name: name + "/Chart.yaml", text: "apiVersion: v2\nname: " + name + "\nversion: 1.0.0\nannotations:\n  zaentrum.io/addon: \"true\"\n  zaentrum.io/primary: " + name + "\n"}
 	}
+	outside := filepath.Join(t.TempDir(), "outside")
 	zeros := strings.Repeat("\x00", 30<<20)
 	many := []tarEntry{chartYAML("entries")}
 	for i := range 60000 {
@@ -212,39 +187,11 @@ func hostileArchives(t *testing.T) map[string]hostileArchive {
 		"bomb":         {tarball(t, chartYAML("bomb"), tarEntry{name: "bomb/templates/zeros", text: zeros}), "20"},
 		"nested-bomb":  {tarball(t, chartYAML("nested-bomb"), tarEntry{name: "nested-bomb/charts/middle-1.0.0.tgz", text: string(middle)}), "20"},
 		"entries":      {tarball(t, many...), "entries"},
-		"traversal":    {tarball(t, chartYAML("traversal"), tarEntry{name: "traversal/../../etc/cron.d/x", text: "x"}), "path"},
-		"absolute":     {tarball(t, chartYAML("absolute"), tarEntry{name: "/etc/cron.d/x", text: "x"}), "path"},
-		"link":         {tarball(t, chartYAML("link"), tarEntry{name: "link/templates/passwd", link: "/etc/passwd"}), "link"},
+		"traversal":    {tarball(t, chartYAML("traversal"), tarEntry{name: "traversal/../.." + outside, text: "x"}), "path"},
+		"absolute":     {tarball(t, chartYAML("absolute"), tarEntry{name: outside, text: "x"}), "path"},
+		"link":         {tarball(t, chartYAML("link"), tarEntry{name: "link/templates/outside", link: outside}), "link"},
 		"deep-schema":  {tarball(t, chartYAML("deep-schema"), tarEntry{name: "deep-schema/values.schema.json", text: deep}), "schema"},
 		"large-schema": {tarball(t, chartYAML("large-schema"), tarEntry{name: "large-schema/values.schema.json", text: `{"title":"` + strings.Repeat("x", 300<<10) + `"}`}), "256 KiB"},
 		"crds":         {tarball(t, chartYAML("crds"), tarEntry{name: "crds/crds/x.yaml", text: "x: y\n"}), "crds"},
 	}
-}
-
-type tarEntry struct{ name, text, link string }
-
-func tarball(t *testing.T, entries ...tarEntry) []byte {
-	t.Helper()
-	var out bytes.Buffer
-	zip := gzip.NewWriter(&out)
-	archive := tar.NewWriter(zip)
-	for _, e := range entries {
-		header := &tar.Header{Name: e.name, Mode: 0o644, Size: int64(len(e.text)), Typeflag: tar.TypeReg}
-		if e.link != "" {
-			header.Typeflag, header.Linkname = tar.TypeSymlink, e.link
-		}
-		if err := archive.WriteHeader(header); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := archive.Write([]byte(e.text)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := archive.Close(); err != nil {
-		t.Fatal(err)
-	}
-	if err := zip.Close(); err != nil {
-		t.Fatal(err)
-	}
-	return out.Bytes()
 }

@@ -5,17 +5,6 @@ import (
 	"testing"
 )
 
-// requestIfMatch calls the API as the admin, with a condition when there is one, and answers status, ETag and document.
-func (h *harness) requestIfMatch(method, path, ifMatch string) (int, string, map[string]any) {
-	h.Helper()
-	var headers []string
-	if ifMatch != "" {
-		headers = []string{"If-Match", ifMatch}
-	}
-	r := h.request(h.token("admin", "zae"), method, path, "", headers...)
-	return r.status, r.header.Get("ETag"), r.doc
-}
-
 func TestInstall_RejectsStalePlan(t *testing.T) {
 	h := newHarness(t)
 	h.login()
@@ -28,16 +17,16 @@ func TestInstall_RejectsStalePlan(t *testing.T) {
 		t.Fatal("no ETag")
 	}
 	if _, again, _ := h.requestIfMatch(http.MethodGet, path, ""); again != etag {
-		t.Errorf("two looks at one plan: %s and %s", etag, again)
+		t.Errorf("the ETag of an unchanged plan changed from %s to %s", etag, again)
 	}
 
-	// The tag moves, and a look that is due plans what is behind it now, at the same generation.
+	// The tag moves, and the next reconcile plans the new content at the same generation.
 	two := h.publish(name, "1.0.0", "two")
-	h.kubectl("annotate", "zaddon/"+name, "look=1")
-	h.eventually("it is planned anew", func() bool { return h.get("zaddon/"+name, ".status.plan.chart.digest") == two })
+	h.kubectl("annotate", "zaddon/"+name, "reconcile=1")
+	h.eventually("the new content is planned", func() bool { return h.get("zaddon/"+name, ".status.plan.chart.digest") == two })
 	status, _, problem := h.requestIfMatch(http.MethodPost, path+"/install", etag)
 	if status != http.StatusConflict || problem["code"] != "conflict" {
-		t.Errorf("installing what was read: %d %v", status, problem)
+		t.Errorf("install with the stale ETag: %d %v", status, problem)
 	}
 	if got := h.get("zaddon/"+name, ".spec.suspend"); got != "true" {
 		t.Error("the resource was written to")
@@ -48,10 +37,10 @@ func TestInstall_RejectsStalePlan(t *testing.T) {
 		t.Errorf("generations %v and %v", doc["generation"], newer["generation"])
 	}
 	if status, _, problem := h.requestIfMatch(http.MethodPost, path+"/install", now); status != http.StatusAccepted {
-		t.Fatalf("installing what was read: %d %v", status, problem)
+		t.Fatalf("install with the current ETag: %d %v", status, problem)
 	}
 	h.waitPhase(name, "Ready")
 	if got := h.mark(name); got != "two" {
-		t.Errorf("%q runs", got)
+		t.Errorf("deployed mark = %q", got)
 	}
 }

@@ -23,30 +23,17 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// oidcHarness is a house whose API believes an OpenID provider of the test's own.
+// oidcHarness is a harness with its own OpenID provider.
 type oidcHarness struct {
 	*harness
 	provider *oidc.Provider
-	log      *lockedBuffer
+	log      *syncBuffer
 }
 
-type lockedBuffer struct {
-	mu  sync.Mutex
-	buf bytes.Buffer
-}
-
-func (b *lockedBuffer) Write(p []byte) (int, error) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.buf.Write(p)
-}
-
-// count is how many lines hold a text.
-func (b *lockedBuffer) count(text string) int {
-	b.mu.Lock()
-	defer b.mu.Unlock()
+// count returns the number of lines that contain text.
+func (b *syncBuffer) count(text string) int {
 	n := 0
-	for line := range strings.Lines(b.buf.String()) {
+	for line := range strings.Lines(b.String()) {
 		if strings.Contains(line, text) {
 			n++
 		}
@@ -61,7 +48,7 @@ func newOIDCHarness(t *testing.T, o oidc.Options, api ...string) *oidcHarness {
 
 func newOIDCHarnessWith(t *testing.T, o oidc.Options, opts options) *oidcHarness {
 	t.Helper()
-	log := new(lockedBuffer)
+	log := new(syncBuffer)
 	o.Log = log
 	p, err := oidc.Serve(context.Background(), o)
 	if err != nil {
@@ -76,7 +63,7 @@ func newOIDCHarnessWith(t *testing.T, o oidc.Options, opts options) *oidcHarness
 	return &oidcHarness{harness: newHarnessWith(t, opts), provider: p, log: log}
 }
 
-// signIn runs zae login and wants an exit status. What it shows goes to person line by line.
+// signIn runs zae login, passes each line of stderr to onLine, and checks the exit code.
 func (h *oidcHarness) signIn(exit int, env []string, onLine func(line string), args ...string) stack.Result {
 	h.Helper()
 	cmd := exec.CommandContext(h.ctx, h.Binary(), append([]string{"login"}, args...)...)
@@ -84,12 +71,8 @@ func (h *oidcHarness) signIn(exit int, env []string, onLine func(line string), a
 	var stdout bytes.Buffer
 	cmd.Stdout = &stdout
 	pipe, err := cmd.StderrPipe()
-	if err != nil {
-		h.Fatal(err)
-	}
-	if err := cmd.Start(); err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
+	h.must(cmd.Start())
 	var stderr strings.Builder
 	lines := bufio.NewScanner(pipe)
 	for lines.Scan() {
@@ -110,7 +93,7 @@ func (h *oidcHarness) signIn(exit int, env []string, onLine func(line string), a
 
 var shownCode = regexp.MustCompile(`user_code=([A-Z0-9-]+)`)
 
-// withCode is a person who answers the code that is shown.
+// withCode returns an onLine callback that handles the printed user code.
 func (h *oidcHarness) withCode(result func(code string) error) func(string) {
 	return func(line string) {
 		if m := shownCode.FindStringSubmatch(line); m != nil {
@@ -121,7 +104,7 @@ func (h *oidcHarness) withCode(result func(code string) error) func(string) {
 	}
 }
 
-// browser is a program for BROWSER that hands the address on, and a person who signs in there as a user.
+// browser returns a BROWSER script that saves the URL, and an onLine callback that signs in there as user.
 func (h *oidcHarness) browser(user string) (program string, onLine func(string)) {
 	h.Helper()
 	dir := h.TempDir()
@@ -131,50 +114,37 @@ func (h *oidcHarness) browser(user string) (program string, onLine func(string))
 		h.Fatal(err)
 	}
 	return program, func(line string) {
-		if !strings.HasPrefix(line, "waiting for the sign-in") {
+		if !strings.HasPrefix(line, "waiting for sign-in") {
 			return
 		}
 		h.eventually("the browser is opened", func() bool { _, err := os.Stat(address); return err == nil })
 		text, err := os.ReadFile(address)
-		if err != nil {
-			h.Fatal(err)
-		}
+		h.must(err)
 		back, err := oidc.Authorize(h.ctx, string(text), user)
-		if err != nil {
-			h.Fatal(err)
-		}
+		h.must(err)
 		req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, back, nil)
-		if err != nil {
-			h.Fatal(err)
-		}
+		h.must(err)
 		resp, err := http.DefaultClient.Do(req)
-		if err != nil {
-			h.Fatal(err)
-		}
+		h.must(err)
 		defer resp.Body.Close()
-		if page, err := io.ReadAll(resp.Body); err != nil || resp.StatusCode != http.StatusOK || !strings.Contains(string(page), "can be closed") {
+		if page, err := io.ReadAll(resp.Body); err != nil || resp.StatusCode != http.StatusOK || !strings.Contains(string(page), "You can close this page") {
 			h.Errorf("the page: %d %s %v", resp.StatusCode, page, err)
 		}
 	}
 }
 
-// whoami is what zae whoami says with an exit status.
+// whoami returns the output of zae whoami and checks its exit code.
 func (h *oidcHarness) whoami(exit int) map[string]any {
 	h.Helper()
 	doc := map[string]any{}
-	if err := json.Unmarshal([]byte(h.zae(exit, "whoami", "-o", "json").Stdout), &doc); err != nil {
-		h.Fatal(err)
-	}
+	h.must(json.Unmarshal([]byte(h.zae(exit, "whoami", "-o", "json").Stdout), &doc))
 	return doc
 }
 
-// storedRefreshToken is the session that zae keeps.
 func (h *oidcHarness) storedRefreshToken() (refreshToken string) {
 	h.Helper()
 	text, err := os.ReadFile(filepath.Join(h.Home, ".config", "zae", "sessions.json"))
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	var doc struct {
 		Sessions []struct{ RefreshToken string }
 	}
@@ -184,7 +154,7 @@ func (h *oidcHarness) storedRefreshToken() (refreshToken string) {
 	return doc.Sessions[0].RefreshToken
 }
 
-// runConcurrently runs the command line n times at once, wants each to succeed, and answers with how long they took.
+// runConcurrently runs a command n times in parallel and returns the elapsed time. Each run must succeed.
 func (h *oidcHarness) runConcurrently(n int, args ...string) time.Duration {
 	h.Helper()
 	start := time.Now()
@@ -209,7 +179,7 @@ func TestLogin_Browser(t *testing.T) {
 	program, onLine := h.browser("admin")
 	r := h.signIn(0, []string{"BROWSER=" + program}, onLine)
 	if !strings.Contains(r.Stderr, "with a browser: BROWSER is set\n") || !strings.Contains(r.Stderr, "signed in to "+h.URL+" as admin;") {
-		t.Errorf("it said\n%s", r.Stderr)
+		t.Errorf("stderr:\n%s", r.Stderr)
 	}
 	who := h.whoami(0)
 	if who["state"] != "valid" || who["user"] != "admin" || who["issuer"] != h.provider.Issuer() || who["client"] != "zae" || who["admin"] != true ||
@@ -217,14 +187,13 @@ func TestLogin_Browser(t *testing.T) {
 		t.Errorf("whoami: %v", who)
 	}
 
-	// Eight commands with a token that is about to end: one renews it, and a token that was used twice would end the session.
+	// Only one of eight commands may refresh an expiring token. Reusing a refresh token would end the session.
 	before := h.log.count(refreshed)
-	for range 3 {
+	for range pick(1, 3) {
 		time.Sleep(4200 * time.Millisecond)
 		first := h.storedRefreshToken()
 		took := h.runConcurrently(8, "addon", "list")
-		// A token is fresh for three quarters of its life, of which the provider says 4 whole seconds: on a machine that takes longer to
-		// start eight, it is due again.
+		// A refresh is due after three quarters of the reported 4-second lifetime, so a slow machine may need more.
 		due := 1 + int(took/(3*time.Second))
 		if got := h.log.count(refreshed) - before; got < 1 || got > due || h.storedRefreshToken() == first {
 			t.Errorf("renewed %d times in %s, want 1 to %d", got, took, due)
@@ -235,17 +204,17 @@ func TestLogin_Browser(t *testing.T) {
 		t.Errorf("the provider refused %d requests", n)
 	}
 
-	// A new key of the issuer's, by which the next token is signed.
+	// The next token is signed with a new key.
 	if err := h.provider.RotateKey(); err != nil {
 		t.Fatal(err)
 	}
 	time.Sleep(5 * time.Second)
-	h.eventually("the new key counts", func() bool {
+	h.eventually("the new key is accepted", func() bool {
 		r, err := h.Zae(h.ctx, stack.Call{Args: []string{"whoami"}})
 		return err == nil && r.Exit == 0
 	})
 
-	// Logout tells the issuer: the refresh token is of no use to anybody.
+	// Logout revokes the refresh token.
 	last := h.storedRefreshToken()
 	h.zae(0, "logout")
 	if _, err := h.refresh(last); err == nil || !strings.Contains(err.Error(), "invalid_grant") {
@@ -255,7 +224,7 @@ func TestLogin_Browser(t *testing.T) {
 		t.Errorf("after logout: %v", who)
 	}
 
-	// A viewer's token is valid, and no admin's.
+	// A viewer's token is valid but lacks the admin role.
 	program, onLine = h.browser("viewer")
 	h.signIn(0, []string{"BROWSER=" + program}, onLine)
 	if who := h.whoami(0); who["state"] != "valid" || who["user"] != "viewer" || who["admin"] != false {
@@ -263,14 +232,14 @@ func TestLogin_Browser(t *testing.T) {
 	}
 	h.zae(5, "addon", "list")
 
-	// What the issuer ended has expired with the access token.
+	// A session that the issuer ended expires with its access token.
 	h.provider.EndSessions("viewer")
 	time.Sleep(5 * time.Second)
 	if who := h.whoami(5); who["state"] != "expired" {
 		t.Errorf("an ended session: %v", who)
 	}
 
-	// With the issuer away nobody can say.
+	// An expired token cannot be refreshed while the issuer is down.
 	program, onLine = h.browser("admin")
 	h.signIn(0, []string{"BROWSER=" + program}, onLine)
 	time.Sleep(5 * time.Second)
@@ -294,15 +263,16 @@ func (h *oidcHarness) refresh(token string) (string, error) {
 }
 
 func TestLogin_Device(t *testing.T) {
-	// It is told to ask each second, and to slow down when it does.
+	// The provider announces a shorter polling interval than it enforces, to trigger slow_down.
+	slow(t)
 	h := newOIDCHarness(t, oidc.Options{DeviceInterval: 3 * time.Second, DeviceAnnounced: time.Second, DeviceLifetime: 20 * time.Second},
 		"--audience", "portal")
 	h.signIn(5, nil, h.withCode(h.provider.DenyDevice), "--device")
 	var waiting sync.WaitGroup
-	before := h.log.count("error=slow_down") // the first may have asked before it was denied
+	before := h.log.count("error=slow_down") // the denied login may have polled too
 	r := h.signIn(0, nil, h.withCode(func(code string) error {
 		waiting.Go(func() {
-			h.eventually("it asks too often", func() bool { return h.log.count("error=slow_down") > before })
+			h.eventually("the provider returns slow_down", func() bool { return h.log.count("error=slow_down") > before })
 			if err := h.provider.ApproveDevice(code, "admin"); err != nil {
 				h.Error(err)
 			}
@@ -311,24 +281,24 @@ func TestLogin_Device(t *testing.T) {
 	}))
 	waiting.Wait()
 	if n := h.log.count("error=slow_down") - before; n != 1 || !strings.Contains(r.Stderr, "with a device code: there is no terminal\n") {
-		t.Errorf("told to slow down %d times\n%s", n, r.Stderr)
+		t.Errorf("got slow_down %d times, want 1\n%s", n, r.Stderr)
 	}
 
-	// The issuer's tokens are for somebody else.
+	// The token has the wrong audience.
 	if who := h.whoami(5); who["state"] != "refused" || who["user"] != "admin" {
 		t.Errorf("another audience: %v", who)
 	}
 	r = h.zae(5, "addon", "list")
-	if !strings.Contains(r.Stderr, "error: the bearer is not a valid token of this instance's issuer\n") {
-		t.Errorf("it said\n%s", r.Stderr)
+	if !strings.Contains(r.Stderr, "error: the token is not valid for this server's issuer\n") {
+		t.Errorf("stderr:\n%s", r.Stderr)
 	}
 
-	// A code that nobody enters.
+	// An unused code expires.
 	r = h.signIn(5, nil, func(string) {}, "--device")
-	if !strings.Contains(r.Stderr, "error: the code was not used in time\nhint: run zae login again\n") {
-		t.Errorf("it said\n%s", r.Stderr)
+	if !strings.Contains(r.Stderr, "error: the device code has expired\nhint: run zae login again\n") {
+		t.Errorf("stderr:\n%s", r.Stderr)
 	}
 	if !slices.Contains(h.Env(), "ZAE_SESSIONS=file") {
-		t.Error("the keyring of whoever runs this is not left alone")
+		t.Error("tests must not use the developer's keyring")
 	}
 }

@@ -13,14 +13,14 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// snapshot is what a namespace holds of all addons.
+// snapshot is the observed state of all addons in a namespace.
 type snapshot struct {
 	resources   map[string]resource
-	objects     map[string]metav1.Object // kind/name, of what carries an addon's label
+	objects     map[string]metav1.Object // labelled objects by kind/name
 	secrets     map[string]corev1.Secret
 	settings    map[string]string // ConfigMap name → level
-	deployments map[string]string // name → image when it is rolled out, else what is missing
-	jobs        map[string]string // the same of Jobs that are done
+	deployments map[string]string // name → image, or "not rolled out"
+	jobs        map[string]string // name → image, or "not done"
 	checksums   map[string]string // kind/name → checksum of the values
 }
 
@@ -115,13 +115,13 @@ func (w *model) listWorkloads(s *snapshot) error {
 	return nil
 }
 
-// diff says what is not as it is asked for; empty when all is.
+// diff returns the first difference between the cluster and the model, or "".
 func (w *model) diff() string {
 	s, err := w.snapshot()
 	if err != nil {
 		return err.Error()
 	}
-	expected := map[string]bool{} // objects that have a reason to be there
+	expected := map[string]bool{} // objects that the model accounts for
 	for _, m := range w.addons {
 		problem := w.diffAddon(m, s, expected)
 		if problem == "" {
@@ -133,18 +133,18 @@ func (w *model) diff() string {
 	}
 	for name := range s.resources {
 		if !slices.ContainsFunc(w.addons, func(m *modelAddon) bool { return m.name == name && m.exists }) {
-			return "ZaentrumAddon/" + name + " is still there"
+			return "ZaentrumAddon/" + name + " still exists"
 		}
 	}
 	for id, o := range s.objects {
 		if !expected[id] {
-			return fmt.Sprintf("%s is there, labelled for %s, owned by %v, and nobody wants it", id, o.GetLabels()["zaentrum.io/addon"], o.GetOwnerReferences())
+			return fmt.Sprintf("unexpected %s, labelled for %s and owned by %v", id, o.GetLabels()["zaentrum.io/addon"], o.GetOwnerReferences())
 		}
 	}
 	return ""
 }
 
-// diffAddon says what is wrong with an addon's resource and with what it applied.
+// diffAddon compares an addon's resource and applied objects with the model.
 func (w *model) diffAddon(m *modelAddon, s *snapshot, expected map[string]bool) string {
 	if !m.exists {
 		return ""
@@ -155,13 +155,13 @@ func (w *model) diffAddon(m *modelAddon, s *snapshot, expected map[string]bool) 
 	case !ok:
 		return "the resource is gone"
 	case r.Metadata.UID != m.uid:
-		return "the resource is another one"
+		return "the resource's UID changed"
 	case r.Status.Phase != phase || r.Status.ObservedGeneration != r.Metadata.Generation:
-		return fmt.Sprintf("it is %s at generation %d of %d, not %s: %s", r.Status.Phase, r.Status.ObservedGeneration, r.Metadata.Generation, phase, r.Status.Message)
+		return fmt.Sprintf("phase %s at generation %d of %d, want %s: %s", r.Status.Phase, r.Status.ObservedGeneration, r.Metadata.Generation, phase, r.Status.Message)
 	case len(r.Metadata.Finalizers) > 0 || r.Metadata.DeletionTimestamp != nil:
 		return fmt.Sprintf("it has finalizers %v", r.Metadata.Finalizers)
 	case m.applied != nil && r.Status.LastAppliedChart.Version != m.applied.version:
-		return fmt.Sprintf("what was applied last is %q, not %s", r.Status.LastAppliedChart.Version, m.applied.version)
+		return fmt.Sprintf("last applied version = %q, want %s", r.Status.LastAppliedChart.Version, m.applied.version)
 	}
 	for _, id := range m.objects(m.applied) {
 		expected[id] = true
@@ -177,23 +177,23 @@ func (w *model) diffAddon(m *modelAddon, s *snapshot, expected map[string]bool) 
 		return ""
 	}
 	image := "ghcr.io/example/main:" + m.applied.version
-	for what, c := range map[string]struct{ is, wants string }{
+	for what, c := range map[string]struct{ got, want string }{
 		"the Deployment's image": {s.deployments[m.name], image},
 		"the Job's image":        {s.jobs[m.name+"-migrate"], image},
 		"the level":              {s.settings[m.name+"-settings"], m.applied.level},
 		"the Job's values":       {s.checksums["Job/"+m.name+"-migrate"], s.checksums["Deployment/"+m.name]},
 	} {
-		if c.is != c.wants {
-			return fmt.Sprintf("%s: %s, not %s", what, c.is, c.wants)
+		if c.got != c.want {
+			return fmt.Sprintf("%s = %s, want %s", what, c.got, c.want)
 		}
 	}
 	if string(s.secrets[m.name+"-env"].Data["token"]) != m.applied.token {
-		return "the chart's Secret has another token"
+		return "the chart's Secret has the wrong token"
 	}
 	return ""
 }
 
-// diffSecrets says what is wrong with an addon's values Secrets.
+// diffSecrets compares an addon's values Secrets with the model.
 func (w *model) diffSecrets(m *modelAddon, s *snapshot, expected map[string]bool) string {
 	for name := range m.kept {
 		kept, ok := s.secrets[name]
@@ -230,13 +230,13 @@ func (w *model) diffSecrets(m *modelAddon, s *snapshot, expected map[string]bool
 		case !ok && time.Since(since) < 10*time.Minute:
 			return "Secret " + name + " was deleted before ten minutes had passed"
 		case ok && former.Annotations["zaentrum.io/unreferenced-since"] == "" && time.Since(since) > 20*time.Second:
-			return "Secret " + name + " is not referenced, and that is not noted"
+			return "Secret " + name + " lacks the unreferenced-since annotation"
 		}
 	}
 	return m.diffGenerated(s, generated.Data)
 }
 
-// diffGenerated compares the generated values with those that were made first and with what runs.
+// diffGenerated checks that generated values exist, are unchanged and are deployed.
 func (m *modelAddon) diffGenerated(s *snapshot, generated map[string][]byte) string {
 	paths := map[string][]string{"1.0.0": {"key"}, "2.0.0": {"key", "second"}}
 	for _, path := range paths[m.desired.version] {
@@ -246,7 +246,7 @@ func (m *modelAddon) diffGenerated(s *snapshot, generated map[string][]byte) str
 	}
 	for path, was := range m.generated {
 		if string(generated[path]) != was {
-			return "the generated value of " + path + " is not the first one"
+			return "the generated value of " + path + " changed"
 		}
 	}
 	if m.applied == nil {
@@ -254,7 +254,7 @@ func (m *modelAddon) diffGenerated(s *snapshot, generated map[string][]byte) str
 	}
 	for _, path := range paths[m.applied.version] {
 		if !bytes.Equal(s.secrets[m.name+"-env"].Data[path], generated[path]) {
-			return "what runs has another value of " + path + " than the one that was generated"
+			return "the deployed value of " + path + " differs from the generated one"
 		}
 	}
 	return ""

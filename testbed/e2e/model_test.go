@@ -7,41 +7,32 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
-
-	"zaentrum.io/zae/testbed/registry"
 )
 
-// model is a house with a few addons of which it is known what they should be. Each round every addon takes a step,
-// a fault comes in between, and afterwards all must be as if there had been none.
+// model tracks the expected state of a few addons. Fault tests take random steps, inject a fault, and check that the
+// cluster converges to the model.
 type model struct {
 	*harness
 	client  kubernetes.Interface
 	random  *rand.Rand
 	addons  []*modelAddon
 	history *history
-	// lossy tells that the fault lets the API server lose audit events: then nothing may be counted twice, but
-	// something may be missing.
+	// lossy means that audit events can be lost, so create counts are checked only for being too high.
 	lossy bool
-	steps map[string]int // how often each was taken
+	steps map[string]int // count by step name
 }
 
-// modelAddon is one addon, as it is asked for and as it is therefore expected to be.
+// modelAddon is one addon's desired and expected state.
 type modelAddon struct {
 	name string
 
@@ -50,37 +41,33 @@ type modelAddon struct {
 	applied           *state // nil: nothing was applied
 	uid               types.UID
 
-	// generated are the values that were seen first, by path, which must be those that run.
+	// generated has the first value seen for each path. It must never change.
 	generated map[string]string
-	// kept are the Secrets that were kept, and belong to nobody.
+	// kept has the ownerless Secrets left by a removal with keep-values.
 	kept map[string]bool
-	// unreferenced are values Secrets that nothing references any more, and since when at the earliest.
+	// unreferenced has the earliest time at which each replaced values Secret lost its reference.
 	unreferenced map[string]time.Time
-	// What must have been created by now, ever: Jobs, ReplicaSets, Secrets with generated values.
+	// Expected total creates.
 	jobs, replicaSets, generatedSecrets int
 	secrets                             int            // values Secrets created
-	rolled                              map[state]bool // what there is a ReplicaSet of
+	rolled                              map[state]bool // states that have a ReplicaSet
 }
 
-// state is what a spec says.
+// state is the variable part of an addon's spec.
 type state struct {
 	version string
 	level   string
 	secret  string // the values Secret
-	token   string // what is in it
+	token   string // its content
 }
 
 func newModel(h *harness, names []string, seed uint64) *model {
 	h.Helper()
 	config, err := bed.RestConfig()
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	config.QPS = -1
 	client, err := kubernetes.NewForConfig(config)
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	w := &model{harness: h, client: client, random: rand.New(rand.NewPCG(seed, seed)), steps: map[string]int{}}
 	for _, name := range names {
 		w.publishVersions(name)
@@ -95,8 +82,8 @@ const schemaText = `{"type":"object","required":["token","key"%s],"properties":{
 "level":{"type":"string"},
 "key":{"type":"string","writeOnly":true,"x-zaentrum-generate":"random-hex-32"}%s}}`
 
-// publishVersions pushes two versions of a chart. The second has another image, one object instead of another, and one more
-// generated input.
+// publishVersions pushes two versions of a chart. The second changes the image, replaces an object and adds a generated
+// input.
 func (w *model) publishVersions(name string) {
 	w.Helper()
 	for _, version := range []string{"1.0.0", "2.0.0"} {
@@ -111,8 +98,6 @@ func (w *model) publishVersions(name string) {
           envFrom: [{secretRef: {name: NAME-env}}, {configMapRef: {name: NAME-settings}}]
 `
 		files := map[string]string{
-			"Chart.yaml": "apiVersion: v2\nname: NAME\nversion: " + version +
-				"\nannotations: {zaentrum.io/addon: \"true\", zaentrum.io/primary: NAME}\n",
 			"values.yaml":            "level: info\n",
 			"values.schema.json":     fmt.Sprintf(schemaText, required, property),
 			"templates/account.yaml": "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: NAME}\n",
@@ -128,27 +113,14 @@ func (w *model) publishVersions(name string) {
 			"templates/job.yaml": "apiVersion: batch/v1\nkind: Job\nmetadata: {name: NAME-migrate}\nspec:\n  template:\n" +
 				"    metadata: {labels: {app: NAME-migrate}}\n    spec:\n      restartPolicy: Never\n" + pod,
 		}
-		dir := w.TempDir()
 		for file, text := range files {
-			path := filepath.Join(dir, file)
-			if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-				w.Fatal(err)
-			}
-			if err := os.WriteFile(path, []byte(strings.ReplaceAll(text, "NAME", name)), 0o600); err != nil {
-				w.Fatal(err)
-			}
+			files[file] = strings.ReplaceAll(text, "NAME", name)
 		}
-		archive, err := registry.Package(dir)
-		if err != nil {
-			w.Fatal(err)
-		}
-		if _, _, err := w.PushArchive(w.ctx, archive, name, version); err != nil {
-			w.Fatal(err)
-		}
+		w.push(name, version, files)
 	}
 }
 
-// objects are what a state renders, as kind/name.
+// objects returns the kind/name of each object that a state renders.
 func (m *modelAddon) objects(s *state) []string {
 	if s == nil {
 		return nil
@@ -162,7 +134,7 @@ func (m *modelAddon) objects(s *state) []string {
 	return out
 }
 
-// resource is the resource of an addon, as far as the world looks at it.
+// resource is the part of a ZaentrumAddon that the model checks.
 type resource struct {
 	Metadata metav1.ObjectMeta `json:"metadata"`
 	Spec     struct {
@@ -184,7 +156,7 @@ func (w *model) path(name string) string {
 
 func (w *model) rest() rest.Interface { return w.client.CoreV1().RESTClient() }
 
-// retry does something again and again while the control plane does not answer, as a person would.
+// retry repeats a request while the control plane is unavailable.
 func (w *model) retry(what string, try func(context.Context) error) {
 	w.Helper()
 	deadline := time.Now().Add(2 * time.Minute)
@@ -208,13 +180,11 @@ func (w *model) createAddon(m *modelAddon) {
 		"apiVersion": "zaentrum.io/v1alpha1", "kind": "ZaentrumAddon", "metadata": map[string]any{"name": m.name},
 		"spec": m.spec(w),
 	})
-	if err != nil {
-		w.Fatal(err)
-	}
+	w.must(err)
 	former := m.uid
 	w.retry("create "+m.name, func(ctx context.Context) error {
 		text, err := w.rest().Post().AbsPath(w.path("")).Body(body).DoRaw(ctx)
-		if apierrors.IsAlreadyExists(err) { // the former one, or ours, and the answer was lost
+		if apierrors.IsAlreadyExists(err) { // the previous addon, or ours after a lost response
 			text, err = w.rest().Get().AbsPath(w.path(m.name)).DoRaw(ctx)
 		}
 		if err != nil {
@@ -225,7 +195,7 @@ func (w *model) createAddon(m *modelAddon) {
 			return err
 		}
 		if r.Metadata.UID == former {
-			return errors.New("the former one is still there")
+			return errors.New("the previous addon still exists")
 		}
 		m.uid = r.Metadata.UID
 		return nil
@@ -243,7 +213,7 @@ func (m *modelAddon) spec(w *model) map[string]any {
 	}
 }
 
-// write makes the resource say what the member is asked for.
+// write patches the addon's spec to the desired state.
 func (w *model) write(m *modelAddon) {
 	w.Helper()
 	w.patch(m, map[string]any{"spec": m.spec(w)})
@@ -252,9 +222,7 @@ func (w *model) write(m *modelAddon) {
 func (w *model) patch(m *modelAddon, change map[string]any) {
 	w.Helper()
 	body, err := json.Marshal(change)
-	if err != nil {
-		w.Fatal(err)
-	}
+	w.must(err)
 	w.retry("change "+m.name, func(ctx context.Context) error {
 		_, err := w.rest().Patch(types.MergePatchType).AbsPath(w.path(m.name)).Body(body).DoRaw(ctx)
 		return err
@@ -264,26 +232,24 @@ func (w *model) patch(m *modelAddon, change map[string]any) {
 func (w *model) delete(m *modelAddon, policy metav1.DeletionPropagation) {
 	w.Helper()
 	body, err := json.Marshal(metav1.DeleteOptions{PropagationPolicy: &policy, Preconditions: &metav1.Preconditions{UID: &m.uid}})
-	if err != nil {
-		w.Fatal(err)
-	}
+	w.must(err)
 	w.retry("delete "+m.name, func(ctx context.Context) error {
 		_, err := w.rest().Delete().AbsPath(w.path(m.name)).Body(body).DoRaw(ctx)
 		if apierrors.IsNotFound(err) || apierrors.IsConflict(err) {
-			return nil // an answer was lost
+			return nil // an earlier attempt succeeded
 		}
 		return err
 	})
 }
 
-// newSecret names a values Secret with a value of its own; createSecret creates it.
+// newSecret picks the name and content of the next values Secret.
 func (w *model) newSecret(m *modelAddon) {
 	m.secrets++
 	m.desired.secret = fmt.Sprintf("zaentrum-addon-%s-values-%d", m.name, m.secrets)
 	m.desired.token = w.token(m, fmt.Sprint(m.secrets))
 }
 
-// token is what is in the values Secret with this number.
+// token returns the content of the numbered values Secret.
 func (w *model) token(m *modelAddon, number string) string {
 	return w.canary + "-" + m.name + "-" + number
 }
@@ -302,15 +268,13 @@ func (w *model) createSecret(m *modelAddon) {
 	})
 }
 
-// The steps that an addon may take, by its state.
-
-// step takes one at random and answers with its name.
+// step takes a random step that is valid in the addon's state and describes it.
 func (w *model) step(m *modelAddon) string {
 	w.Helper()
 	var choices map[string]func(*modelAddon)
 	switch {
 	case !m.exists && len(m.kept) > 0:
-		choices = map[string]func(*modelAddon){"add": w.add, "plan": w.plan, "add with what was kept": w.addKept, "drop what was kept": w.dropKept}
+		choices = map[string]func(*modelAddon){"add": w.add, "plan": w.plan, "add with kept values": w.addKept, "delete kept values": w.dropKept}
 	case !m.exists:
 		choices = map[string]func(*modelAddon){"add": w.add, "add before its Secret": w.addBeforeSecret, "plan": w.plan}
 	case m.suspended:
@@ -354,16 +318,16 @@ func (w *model) addKept(m *modelAddon) {
 			return
 		}
 	}
-	w.Fatalf("%s: no values Secret was kept, but %v", m.name, m.kept)
+	w.Fatalf("%s: no values Secret among %v", m.name, m.kept)
 }
 
-// initAddon is an addon that is about to be added, with a new values Secret.
+// initAddon picks a random initial state with a new values Secret.
 func (w *model) initAddon(m *modelAddon, suspended bool) {
 	w.newSecret(m)
 	w.initAddonWith(m, suspended, m.desired)
 }
 
-// initAddonWith is one with the values Secret of this state.
+// initAddonWith picks a random initial state with the values Secret of s.
 func (w *model) initAddonWith(m *modelAddon, suspended bool, s state) {
 	s.version = []string{"1.0.0", "2.0.0"}[w.random.IntN(2)]
 	s.level = fmt.Sprint("level-", w.random.IntN(1000))
@@ -376,7 +340,7 @@ func (w *model) initAddonWith(m *modelAddon, suspended bool, s state) {
 	w.expectApplied(m)
 }
 
-// expectApplied notes that what is asked for is applied from now on, unless the addon is suspended.
+// expectApplied records the desired state as applied, unless the addon is suspended.
 func (w *model) expectApplied(m *modelAddon) {
 	if m.suspended || m.applied != nil && *m.applied == m.desired {
 		return
@@ -448,13 +412,12 @@ func (w *model) removeForeground(m *modelAddon) {
 	w.expectDeleted(m)
 }
 
-// expectDeleted notes that an addon and all it made goes.
 func (w *model) expectDeleted(m *modelAddon) {
 	m.exists, m.suspended, m.applied, m.desired = false, false, nil, state{}
 	m.unreferenced = map[string]time.Time{}
 }
 
-// removeAndKeep does what the API does. What nothing references any more is not kept.
+// removeAndKeep does what the API does for keepValues=true. Unreferenced Secrets are not kept.
 func (w *model) removeAndKeep(m *modelAddon) {
 	w.patch(m, map[string]any{"metadata": map[string]any{
 		"annotations": map[string]any{"zaentrum.io/keep-values": "true"}, "finalizers": []any{"zaentrum.io/addon-values"},
@@ -469,10 +432,9 @@ func (w *model) readd(m *modelAddon) {
 	w.add(m)
 }
 
-// convergeTimeout is how long all addons of a world may take to be as they are asked for.
 const convergeTimeout = 3 * time.Minute
 
-// waitConverged waits until everything is as it is asked for, and compares what was done on the way.
+// waitConverged waits until the cluster matches the model, then checks that no work was repeated.
 func (w *model) waitConverged() {
 	w.Helper()
 	deadline := time.Now().Add(convergeTimeout)
@@ -482,7 +444,7 @@ func (w *model) waitConverged() {
 			break
 		}
 		if time.Now().After(deadline) || w.ctx.Err() != nil {
-			w.Fatalf("not within %s: %s", convergeTimeout, problem)
+			w.Fatalf("not converged after %s: %s", convergeTimeout, problem)
 		}
 		time.Sleep(150 * time.Millisecond)
 	}
@@ -497,25 +459,22 @@ func (w *model) waitConverged() {
 	w.checkCreateCounts()
 }
 
-// recordGenerated notes the generated values that run, which must be those from now on.
+// recordGenerated records new generated values and checks that known ones are unchanged.
 func (w *model) recordGenerated(m *modelAddon) {
 	w.Helper()
 	s, err := w.client.CoreV1().Secrets(w.Namespace).Get(w.ctx, m.generatedName(), metav1.GetOptions{})
-	if err != nil {
-		w.Fatal(err)
-	}
+	w.must(err)
 	for path, v := range s.Data {
 		if was, ok := m.generated[path]; ok && was != string(v) {
-			w.Errorf("%s: the generated value of %s is another one", m.name, path)
+			w.Errorf("%s: the generated value of %s changed", m.name, path)
 		}
 		m.generated[path] = string(v)
 	}
 }
 
-// checkCreateCounts compares how often things were created with how often they should have been.
 func (w *model) checkCreateCounts() {
 	w.Helper()
-	// The API server writes an event a moment after its answer, which is long on a machine that stands still meanwhile.
+	// Audit events are written after the response, which can take a while on a busy machine.
 	for deadline := time.Now().Add(30 * time.Second); ; time.Sleep(100 * time.Millisecond) {
 		problems := w.diffCreateCounts()
 		if len(problems) == 0 {
@@ -527,7 +486,7 @@ func (w *model) checkCreateCounts() {
 	}
 }
 
-// only fits one object.
+// only matches a single object.
 func only(object string) func(string) bool { return func(o string) bool { return o == object } }
 
 func (w *model) diffCreateCounts() []string {
@@ -536,7 +495,7 @@ func (w *model) diffCreateCounts() []string {
 	for _, m := range w.addons {
 		for _, c := range []struct {
 			what      string
-			is, wants int
+			got, want int
 		}{
 			{"its Job was created", w.timesCreated(only("jobs/" + m.name + "-migrate")), m.jobs},
 			{"generated values were made", w.timesCreated(only("secrets/" + m.generatedName())), m.generatedSecrets},
@@ -545,146 +504,10 @@ func (w *model) diffCreateCounts() []string {
 				return ok && !strings.Contains(hash, "-")
 			}), m.replicaSets},
 		} {
-			if c.is > c.wants || c.is < c.wants && !w.lossy {
-				problems = append(problems, fmt.Sprintf("%s: %s %d times, not %d", m.name, c.what, c.is, c.wants))
+			if c.got > c.want || c.got < c.want && !w.lossy {
+				problems = append(problems, fmt.Sprintf("%s: %s %d times, want %d", m.name, c.what, c.got, c.want))
 			}
 		}
 	}
 	return problems
-}
-
-// history is what was ever seen by watching: every generated value, by the UID of its Secret and by its path, and every
-// object that counts, as jobs/x, by UID.
-type history struct {
-	mu     sync.Mutex
-	values map[string]map[string]bool
-	uids   map[string]map[types.UID]bool
-}
-
-// watchHistory watches Secrets, Jobs and ReplicaSets until the test ends.
-func watchHistory(w *model) *history {
-	h := &history{values: map[string]map[string]bool{}, uids: map[string]map[types.UID]bool{}}
-	ctx, cancel := context.WithCancel(w.ctx)
-	var running sync.WaitGroup
-	secrets, jobs, sets := w.client.CoreV1().Secrets(w.Namespace), w.client.BatchV1().Jobs(w.Namespace), w.client.AppsV1().ReplicaSets(w.Namespace)
-	for resource, at := range map[string]lister{
-		"secrets": {func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-			return secrets.List(ctx, o)
-		}, secrets.Watch},
-		"jobs": {func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-			return jobs.List(ctx, o)
-		}, jobs.Watch},
-		"replicasets": {func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-			return sets.List(ctx, o)
-		}, sets.Watch},
-	} {
-		running.Go(func() {
-			for ctx.Err() == nil {
-				h.follow(ctx, resource, at)
-				select {
-				case <-ctx.Done():
-				case <-time.After(100 * time.Millisecond): // a control plane that is away
-				}
-			}
-		})
-	}
-	w.Cleanup(func() {
-		cancel()
-		running.Wait()
-	})
-	return h
-}
-
-// lister lists and watches one kind.
-type lister struct {
-	list  func(context.Context, metav1.ListOptions) (runtime.Object, error)
-	watch func(context.Context, metav1.ListOptions) (watch.Interface, error)
-}
-
-func (h *history) follow(ctx context.Context, resource string, at lister) {
-	list, err := at.list(ctx, metav1.ListOptions{})
-	if err != nil {
-		return
-	}
-	_ = meta.EachListItem(list, func(o runtime.Object) error {
-		h.record(resource, o)
-		return nil
-	})
-	whole, err := meta.ListAccessor(list)
-	if err != nil {
-		return
-	}
-	events, err := at.watch(ctx, metav1.ListOptions{ResourceVersion: whole.GetResourceVersion()})
-	if err != nil {
-		return
-	}
-	defer events.Stop()
-	for e := range events.ResultChan() {
-		h.record(resource, e.Object)
-	}
-}
-
-func (h *history) record(resource string, o runtime.Object) {
-	m, err := meta.Accessor(o)
-	if err != nil {
-		return // the end of the watch
-	}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	object := resource + "/" + m.GetName()
-	if h.uids[object] == nil {
-		h.uids[object] = map[types.UID]bool{}
-	}
-	h.uids[object][m.GetUID()] = true
-	s, ok := o.(*corev1.Secret)
-	if !ok || !strings.HasSuffix(s.Name, "-generated") {
-		return
-	}
-	for path, v := range s.Data {
-		key := s.Name + " " + string(s.UID) + " " + path
-		if h.values[key] == nil {
-			h.values[key] = map[string]bool{}
-		}
-		h.values[key][string(v)] = true
-	}
-}
-
-// creations is how often each object was seen to begin.
-func (h *history) creations() map[string]int {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	n := map[string]int{}
-	for object, uids := range h.uids {
-		n[object] = len(uids)
-	}
-	return n
-}
-
-// timesCreated is how often objects were created. Neither source has them all: a create whose sender goes away before the answer may
-// be done and yet stand in the audit log as failed (504; so it was with 56 of 202 creates whose connections were cut after a
-// few milliseconds), and a watch that is cut misses what came and went meanwhile.
-func (w *model) timesCreated(match func(object string) bool) int {
-	w.Helper()
-	n := 0
-	times := w.createCounts()
-	for object, seen := range w.history.creations() {
-		times[object] = max(times[object], seen)
-	}
-	for object, is := range times {
-		if match(object) {
-			n += is
-		}
-	}
-	return n
-}
-
-func (h *history) problem() string {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for key, values := range h.values {
-		if len(values) > 1 {
-			return fmt.Sprintf("Secret %s had %d values", key, len(values))
-		}
-	}
-	return ""
 }

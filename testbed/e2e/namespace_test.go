@@ -8,7 +8,7 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// deleteNamespace deletes the house's namespace, and waits until it is gone.
+// deleteNamespace deletes the test's namespace and waits for it to disappear.
 func (h *harness) deleteNamespace(what string) {
 	h.Helper()
 	start := time.Now()
@@ -19,7 +19,7 @@ func (h *harness) deleteNamespace(what string) {
 
 func (h *harness) waitNamespaceDeleted(what string) {
 	h.Helper()
-	const within = 3 * time.Minute // the namespace controller looks again ever more rarely
+	const within = 3 * time.Minute // the namespace controller backs off exponentially
 	deadline := time.Now().Add(within)
 	for h.namespacePhase() != "" {
 		if time.Now().After(deadline) {
@@ -34,7 +34,7 @@ func (h *harness) namespacePhase() string {
 	return h.get("namespace/"+h.Namespace, ".status.phase")
 }
 
-// With the operator stopped the namespace can be deleted: nothing of an addon's waits for it.
+// An addon has no finalizer by default, so deleting its namespace needs no operator.
 func TestNamespaceDeletion_OperatorStopped(t *testing.T) {
 	h := newHarness(t)
 	h.login()
@@ -45,22 +45,22 @@ func TestNamespaceDeletion_OperatorStopped(t *testing.T) {
 	h.deleteNamespace("the operator is stopped")
 }
 
-// Without an operator a namespace waits for values to be kept: the finalizer is the contract's. It ends as soon as one is
-// back whose rights did not go with the namespace; and it lets go of the finalizer only, for nobody is left to keep for.
+// The keep-values finalizer blocks the deletion until an operator with permissions from outside the namespace removes
+// it.
 func TestNamespaceDeletion_FinalizerNeedsOperator(t *testing.T) {
 	slow(t)
 	h := newHarness(t)
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-	h.eventually("the finalizer is there", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
+	h.eventually("the finalizer is added", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
 	if err := h.Operator.Stop(); err != nil {
 		t.Fatal(err)
 	}
 	h.kubectl("delete", "namespace", h.Namespace, "--wait=false")
-	h.eventually("all but the addon is gone", func() bool {
-		return strings.Contains(h.kubectl("get", "namespace", h.Namespace, "-o", "jsonpath={.status.conditions}"), "zaentrumaddons.zaentrum.io has 1 resource instances") &&
-			h.kubectl("get", allKinds+",pod,rolebinding", "-o", "name") == ""
+	h.eventually("only the addon is left", func() bool {
+		return strings.Contains(h.get("namespace/"+h.Namespace, ".status.conditions"), "zaentrumaddons.zaentrum.io has 1 resource instances") &&
+			len(h.list(allKinds+",pod,rolebinding", "")) == 0
 	})
 	back := time.Now()
 	if _, err := h.AddOperator(h.ctx, stack.OperatorOptions{
@@ -68,11 +68,10 @@ func TestNamespaceDeletion_FinalizerNeedsOperator(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	h.waitNamespaceDeleted("an operator is back")
-	t.Logf("gone %s after the operator was back", time.Since(back).Round(100*time.Millisecond))
+	h.waitNamespaceDeleted("with a new operator")
+	t.Logf("deleted %s after the operator started", time.Since(back).Round(100*time.Millisecond))
 }
 
-// TestKeepValues_EveryCascadeMode deletes with kubectl, in each way that there is.
 func TestKeepValues_EveryCascadeMode(t *testing.T) {
 	h := newHarness(t)
 	h.login()
@@ -81,7 +80,7 @@ func TestKeepValues_EveryCascadeMode(t *testing.T) {
 		values := h.get("zaddon/example", ".spec.valuesFrom[0].name")
 		key := h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key")
 		h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-		h.eventually("the finalizer is there", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
+		h.eventually("the finalizer is added", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
 		h.kubectl("delete", "zaddon", "example", "--cascade="+cascade, "--timeout=60s")
 		left := h.owned("example")
 		if cascade == "orphan" {
@@ -90,7 +89,7 @@ func TestKeepValues_EveryCascadeMode(t *testing.T) {
 			}
 			h.kubectl("delete", allKinds, "-l", "zaentrum.io/addon=example,app.kubernetes.io/managed-by=zaentrum-operator", "--timeout=60s")
 		} else {
-			h.eventually("all the chart created is gone", func() bool { return len(h.owned("example")) == 0 })
+			h.waitObjectsDeleted("example")
 		}
 		for _, name := range []string{values, "zaentrum-addon-example-generated"} {
 			if got := h.get("secret/"+name, ".metadata.labels.zaentrum\\.io/keep} {.metadata.ownerReferences"); got != "true" {
@@ -98,20 +97,19 @@ func TestKeepValues_EveryCascadeMode(t *testing.T) {
 			}
 		}
 		if got := h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key"); got != key || key == "" {
-			t.Errorf("%s: the generated value is another one", cascade)
+			t.Errorf("%s: the generated value changed", cascade)
 		}
 		h.kubectl("delete", "secret", "-l", "zaentrum.io/keep=true")
 	}
 }
 
-// With values to keep, the operator's finalizer is on the resource. An operator whose rights are in the namespace lets go
-// before they go with it.
+// The operator must remove the keep-values finalizer before its Role is deleted with the namespace.
 func TestNamespaceDeletion_RemovesFinalizer(t *testing.T) {
 	h := newHarness(t)
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-	h.eventually("the finalizer is there", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
-	h.waitIdle(0) // it has seconds to let go
+	h.eventually("the finalizer is added", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
+	h.waitIdle(0) // it will have only seconds to react
 	h.deleteNamespace("the operator runs")
 }

@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/testbed"
 )
 
-// TestTrace_SpansCLIToOperator follows an install through the logs, by the id that --debug shows.
+// The trace ID that --debug prints must appear in the API's and the operator's logs.
 func TestTrace_SpansCLIToOperator(t *testing.T) {
 	h := newHarness(t)
 	h.login()
@@ -26,7 +26,7 @@ func TestTrace_SpansCLIToOperator(t *testing.T) {
 		ids[m[1]] = true
 	}
 	if len(ids) != 1 {
-		t.Fatalf("the requests are of %d traces:\n%s", len(ids), r.Stderr)
+		t.Fatalf("got %d trace IDs, want 1:\n%s", len(ids), r.Stderr)
 	}
 	var id string
 	for id = range ids {
@@ -43,11 +43,11 @@ func TestTrace_SpansCLIToOperator(t *testing.T) {
 	}
 	for _, route := range []string{"POST /api/portal/addon-charts", "POST /api/portal/addon-charts/{name}/install", "GET /api/portal/addon-charts/{name}"} {
 		if !routes[route] {
-			t.Errorf("the API's log does not have %s in the trace, but %v", route, routes)
+			t.Errorf("the API logged no %s in the trace; got %v", route, routes)
 		}
 	}
-	// A line is written after what it tells of is done, and so after the command line has seen it.
-	h.eventually("the logs tell of the end", func() bool {
+	// Log lines can be written after the CLI has returned.
+	h.eventually("Ready and the registration are logged", func() bool {
 		lines := h.logEntries(h.Operator, "phase changed")
 		return len(lines) > 0 && lines[len(lines)-1]["phase"] == "Ready" && len(h.logEntries(h.API, "addon registered")) > 0
 	})
@@ -67,20 +67,18 @@ func TestTrace_SpansCLIToOperator(t *testing.T) {
 	}
 }
 
-// logEntries are a program's lines with a message. Every line must be JSON.
+// logEntries returns a process's log entries with the given message. Every line must be JSON.
 func (h *harness) logEntries(p *testbed.Process, message string) []map[string]any {
 	h.Helper()
 	text, err := os.ReadFile(p.Log())
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	var out []map[string]any
 	lines := bufio.NewScanner(bytes.NewReader(text))
 	lines.Buffer(nil, 1<<20)
 	for lines.Scan() {
 		line := map[string]any{}
 		if err := json.Unmarshal(lines.Bytes(), &line); err != nil {
-			h.Errorf("%s logs a line that is no JSON: %s", p.Name(), lines.Text())
+			h.Errorf("%s logged invalid JSON: %s", p.Name(), lines.Text())
 			continue
 		}
 		if line["msg"] == message {
@@ -95,20 +93,19 @@ func TestDrift_EventNamesFieldAndManager(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("scale", "deploy", "example-worker", "--replicas=5")
-	h.eventually("an event tells of it", func() bool {
+	h.eventually("an event is recorded", func() bool {
 		notes := h.get("events", `range .items[?(@.reason=="DriftCorrected")]}{.message}{"\n"}{end`)
-		return notes == "put back what others changed: Deployment/example-worker spec.replicas (by kubectl)"
+		return notes == "corrected drift: Deployment/example-worker spec.replicas (by kubectl)"
 	})
 }
 
-// TestMonitoring_MatchesMetrics reads all their queries with Prometheus' own parser, and looks for each
-// metric in what the programs answer.
+// Every dashboard and alert query must parse and use exported metrics, and every zae metric must be used.
 func TestMonitoring_MatchesMetrics(t *testing.T) {
 	h := newHarness(t)
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.zae(1, "addon", "add", h.ref("violation"), "--version", "1.0.0", "--name", "violating", "--yes")
-	h.eventually("violations are measured, as the operator's cache has them", func() bool {
+	h.eventually("zae_plan_violations is exported", func() bool {
 		return strings.Contains(string(httpGet(h, h.MetricsURL, "")), "\nzae_plan_violations{")
 	})
 	measured := map[string]bool{}
@@ -127,7 +124,7 @@ func TestMonitoring_MatchesMetrics(t *testing.T) {
 		}
 		for _, name := range names {
 			if named[name] = true; !measured[name] {
-				t.Errorf("%s is about %s, which nobody measures", where, name)
+				t.Errorf("%s uses %s, which is not exported", where, name)
 			}
 		}
 	}
@@ -139,7 +136,7 @@ func TestMonitoring_MatchesMetrics(t *testing.T) {
 	}
 }
 
-// queries are all queries of the dashboard and of the alerts, by where they stand.
+// queries returns the PromQL queries by alert or panel.
 func queries(t *testing.T) map[string]string {
 	t.Helper()
 	dir := filepath.Join(testbed.Root(), "deploy", "monitoring")
@@ -171,7 +168,7 @@ func queries(t *testing.T) map[string]string {
 	for _, g := range rules.Groups {
 		for _, r := range g.Rules {
 			if r.Alert == "" || r.Annotations["summary"] == "" || r.Annotations["description"] == "" || r.Labels["severity"] == "" {
-				t.Errorf("an alert lacks something: %+v", r)
+				t.Errorf("incomplete alert: %+v", r)
 			}
 			if !bytes.Contains(operating, []byte("| "+r.Alert+" |")) {
 				t.Errorf("docs/operating.md does not say what to do about %s", r.Alert)
@@ -196,7 +193,7 @@ func queries(t *testing.T) map[string]string {
 	ids := map[int]bool{}
 	for _, p := range dashboard.Panels {
 		if ids[p.ID] || p.Title == "" || len(p.Targets) == 0 {
-			t.Errorf("a panel lacks something: %+v", p)
+			t.Errorf("incomplete or duplicate panel: %+v", p)
 		}
 		ids[p.ID] = true
 		for _, target := range p.Targets {
@@ -209,7 +206,7 @@ func queries(t *testing.T) map[string]string {
 	return out
 }
 
-// variables are what Grafana puts in before Prometheus sees a query.
+// variables expands Grafana's template variables.
 var variables = strings.NewReplacer("$__rate_interval", "5m", "$namespace", ".*")
 
 func metricsOf(query string) ([]string, error) {

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"encoding/json"
@@ -14,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -21,36 +21,30 @@ import (
 	"zaentrum.io/zae/testbed/oidc"
 )
 
-// The settings page is tried in a real browser: web/e2e has the tests, which Node runs and Chromium is driven by; here is
-// what they are run against. Each file of them has a platform of its own.
+// The browser tests are in web/e2e. This file runs each test file against its own zae stack.
 
 // chromium is the browser that the tests drive: $CHROMIUM, else chromium in PATH.
 var chromium, _ = exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium"))
 
-// pageHarness is a provided house, with what stands between a browser and its API, and what tests in a browser may ask for.
+// pageHarness adds an ingress proxy and a control server.
 type pageHarness struct {
 	*oidcHarness
 	ingress *ingress
 	control *control
 }
 
-// browserConfig is what the tests in the browser are told.
+// browserConfig mirrors Testbed in web/e2e/testbed.ts.
 type browserConfig struct {
-	// URL is that of the page, Control that of the control server.
-	URL     string `json:"url"`
-	Control string `json:"control"`
-	Issuer  string `json:"issuer"`
-	// Registry is the reference of a chart up to its name.
-	Registry string `json:"registry"`
-	// Canary is the secret value that must show nowhere.
-	Canary   string `json:"canary"`
-	Chromium string `json:"chromium"`
-	// Profiles is a directory for what browsers write; Screenshots is where pictures of the page go, if they are wanted.
-	Profiles    string `json:"profiles"`
+	URL         string `json:"url"`
+	Control     string `json:"control"`
+	Issuer      string `json:"issuer"`
+	Registry    string `json:"registry"`
+	Canary      string `json:"canary"`
+	Chromium    string `json:"chromium"`
+	Slow        bool   `json:"slow"`
 	Screenshots string `json:"screenshots"`
 }
 
-// newPageHarness opens a house whose page can be seen.
 func newPageHarness(t *testing.T, o oidc.Options, operatorArgs ...string) *pageHarness {
 	t.Helper()
 	for _, needed := range []string{chromium, filepath.Join(webDir(), "node_modules", "playwright-core", "package.json")} {
@@ -58,19 +52,23 @@ func newPageHarness(t *testing.T, o oidc.Options, operatorArgs ...string) *pageH
 			t.Fatalf("%v: run through make test", err)
 		}
 	}
-	// The API is told the front's address before there is anything to serve: it is held from now on.
+	// Listen first, because the API needs the ingress address at startup.
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = listener.Close() }) // where the house does not open; else the front has closed it
+	t.Cleanup(func() { _ = listener.Close() }) // in case the ingress never starts
 	h := &pageHarness{ingress: &ingress{}}
 	h.oidcHarness = newOIDCHarnessWith(t, o, options{
-		operatorArgs: operatorArgs, apiArgs: []string{"--public-origin", "http://" + listener.Addr().String(), "--resolve", "radio=" + serveRadio(t), "--resolve", "stalling=" + serveStalling(t)}, timeout: 20 * time.Minute,
+		first: true, timeout: 20 * time.Minute, operatorArgs: operatorArgs,
+		apiArgs: []string{
+			"--public-origin", "http://" + listener.Addr().String(),
+			"--resolve", "radio=" + serveRadio(t), "--resolve", "stalling=" + serveStalling(t),
+		},
 	})
 	h.ingress.serve(h.harness, listener, h.URL)
 	h.control = serveControl(h)
-	resp, err := http.Get(h.ingress.url + pagePath) //nolint:noctx // a server of this process
+	resp, err := http.Get(h.ingress.url + pagePath) //nolint:noctx // in-process server
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,24 +76,23 @@ func newPageHarness(t *testing.T, o oidc.Options, operatorArgs ...string) *pageH
 		t.Error(err)
 	}
 	if resp.StatusCode != http.StatusOK {
-		t.Fatalf("the page is answered %s: is it built into %s? (make build)", resp.Status, h.Binary())
+		t.Fatalf("GET settings page: %s; build %s with make build", resp.Status, h.Binary())
 	}
 	return h
 }
 
-// serveRadio serves what runs as the Service radio, which no chart brought.
+// serveRadio serves an addon that is added by address.
 func serveRadio(t *testing.T) (addr string) {
 	t.Helper()
 	return serveDocs(t, map[string]string{
 		"/.well-known/zaentrum-capability.json": `{"service":"radio","kind":"addon","version":"4.0.0","commands":[],"checks":[],"topics":[],
-			"ui":{"app":{"title":"Radio <b>4</b>","description":"Stations of the house"}},"components":[],
+			"ui":{"app":{"title":"Radio <b>4</b>","description":"Internet radio"}},"components":[],
 			"setup":{"path":"/setup","sections":[{"key":"stations","title":"Choose stations","description":"At least one.","required":true,"target":"/stations","ord":1}]}}`,
 		"/setup": `{"state":"needs-setup","sections":[{"key":"stations","state":"needs-setup","summary":"none is chosen"}]}`,
 	})
 }
 
-// serveStalling serves what the pod of the chart stalling would: without it the addon is Ready and never registered, which
-// is a thing to attend to.
+// serveStalling serves the manifest of the stalling chart, so that the addon can register.
 func serveStalling(t *testing.T) (addr string) {
 	t.Helper()
 	return serveDocs(t, map[string]string{
@@ -103,14 +100,14 @@ func serveStalling(t *testing.T) (addr string) {
 	})
 }
 
-// serveDocs serves documents by their paths.
+// serveDocs serves JSON documents by path.
 func serveDocs(t *testing.T, docs map[string]string) (addr string) {
 	t.Helper()
 	mux := http.NewServeMux()
 	for path, doc := range docs {
 		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", "application/json")
-			_, _ = io.WriteString(w, doc) // a reader that is gone is one that this test does not wait for
+			_, _ = io.WriteString(w, doc) // the client may have disconnected
 		})
 	}
 	server := httptest.NewServer(mux)
@@ -122,22 +119,19 @@ const pagePath = "/portal/settings/addons"
 
 func webDir() string { return filepath.Join(testbed.Root(), "web") }
 
-// browse runs a file of web/e2e, and makes a test of each of its tests.
+// browse runs a test file from web/e2e.
 func (h *pageHarness) browse(file string) {
 	h.Helper()
 	config, err := json.Marshal(browserConfig{
 		URL: h.ingress.url + pagePath, Control: h.control.url, Issuer: h.provider.Issuer(), Registry: "oci://" + bed.Registry + "/charts/",
-		Canary: h.canary, Chromium: chromium, Profiles: h.TempDir(), Screenshots: screenshots(),
+		Canary: h.canary, Chromium: chromium, Slow: allTiers(), Screenshots: screenshots(),
 	})
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	results := filepath.Join(h.TempDir(), "results.json")
 	cmd := exec.CommandContext(h.ctx, "node", "node_modules/vitest/vitest.mjs", "run", "--config", "e2e/vitest.config.ts",
 		"--reporter=verbose", "--reporter=json", "--outputFile.json="+results, "e2e/"+file)
 	cmd.Dir = webDir()
 	cmd.Env = append(os.Environ(), "ZAE_E2E="+string(config), "NO_COLOR=1", "CI=1")
-	// A browser that is left over goes with the run: it is in this process group.
 	setProcessGroup(cmd)
 	cmd.WaitDelay = 10 * time.Second
 	var out bytes.Buffer
@@ -159,7 +153,7 @@ func (h *pageHarness) browse(file string) {
 	}
 }
 
-// screenshots is the directory for pictures of the page; empty when none are wanted.
+// screenshots returns the output directory, or "" unless SCREENSHOTS is set.
 func screenshots() string {
 	if os.Getenv("SCREENSHOTS") == "" {
 		return ""
@@ -167,7 +161,7 @@ func screenshots() string {
 	return filepath.Join(testbed.Root(), "docs", "screenshots")
 }
 
-// results makes a test of each test in the browser, and answers how many there were.
+// results reports each Vitest result as a subtest and returns the number that ran.
 func (h *pageHarness) results(file string) int {
 	h.Helper()
 	text, err := os.ReadFile(file)
@@ -180,6 +174,7 @@ func (h *pageHarness) results(file string) int {
 			AssertionResults []struct {
 				FullName, Title, Status string
 				FailureMessages         []string
+				Duration                float64
 			}
 		}
 	}
@@ -190,12 +185,12 @@ func (h *pageHarness) results(file string) int {
 	ran := 0
 	for _, f := range doc.TestResults {
 		for _, a := range f.AssertionResults {
-			if a.Status == "skipped" || a.Status == "pending" || a.Status == "todo" {
-				h.Errorf("left out: %s", a.FullName)
-				continue
-			}
 			ran++
-			h.Run(a.Title, func(t *testing.T) { //nolint:paralleltest // it has run already
+			h.Run(a.Title, func(t *testing.T) {
+				if a.Status == "skipped" {
+					slow(t) // with all tiers, a skipped test fails below
+				}
+				t.Logf("took %.1f s", a.Duration/1000)
 				if a.Status != "passed" {
 					t.Errorf("%s\n%s", a.Status, strings.Join(a.FailureMessages, "\n"))
 				}
@@ -205,7 +200,7 @@ func (h *pageHarness) results(file string) int {
 	return ran
 }
 
-// secretHolds tells whether the values Secret that an addon reads an input from holds the canary. What is in it stays here.
+// secretHolds reports whether the Secret behind an addon's input contains the canary.
 func (h *pageHarness) secretHolds(name, path string) (bool, error) {
 	raw, err := h.Kubectl(h.ctx, "", "get", "zaddon", name, "-o", "jsonpath={.spec.valuesFrom}")
 	if err != nil || raw == "" {
@@ -248,72 +243,8 @@ func TestPage_Live(t *testing.T) {
 	h.browse("live.test.ts")
 }
 
-// TestPage_Control tries what the tests in the browser rely on without one.
-func TestPage_Control(t *testing.T) {
-	h := newPageHarness(t, oidc.Options{})
-	send := func(body string) map[string]any {
-		t.Helper()
-		resp, err := http.Post(h.control.url, "application/json", strings.NewReader(body)) //nolint:noctx // a server of this process
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer resp.Body.Close()
-		var doc map[string]any
-		if err := json.NewDecoder(resp.Body).Decode(&doc); err != nil {
-			t.Fatal(err)
-		}
-		return doc
-	}
-	if got := send(`{"do":"api","method":"POST","path":"/api/portal/addon-charts","body":{"chart":"` + h.ref("tiny") + `","version":"1.0.0"}}`); got["status"] != 202.0 {
-		t.Errorf("%v", got)
-	}
-	if got := send(`{"do":"nothing"}`); got["error"] == nil {
-		t.Errorf("%v", got)
-	}
-	if got := send(`{"do":"secret-holds","name":"tiny","path":"a.b"}`); got["holds"] != false {
-		t.Errorf("%v", got)
-	}
-	h.waitPhase("tiny", "Planned")
-	if got := send(`{"do":"operator-stop"}`); got["error"] != nil || h.Operator.Running() {
-		t.Errorf("%v", got)
-	}
-	send(`{"do":"api","method":"POST","path":"/api/portal/addon-charts/tiny/install"}`)
-	if got := send(`{"do":"operator-start"}`); got["error"] != nil {
-		t.Errorf("%v", got)
-	}
-	h.waitPhase("tiny", "Ready")
-	// A stream through the front comes in lumps, and breaks off when it is cut.
-	token, err := h.provider.Token("admin", "zaentrum-web")
-	if err != nil {
-		t.Fatal(err)
-	}
-	send(`{"do":"front","mode":"buffer"}`)
-	req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, h.ingress.url+"/api/portal/addons/events", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	req.Header.Set("Authorization", "Bearer "+token)
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer resp.Body.Close()
-	lines := bufio.NewReader(resp.Body)
-	for line := ""; line != "event: addons\n"; {
-		if line, err = lines.ReadString('\n'); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if got := send(`{"do":"cut"}`); got["cut"] != 1.0 {
-		t.Errorf("%v", got)
-	}
-	// What was on its way may come, and then no more: a stream that goes on would have the test's context end here.
-	if _, err := io.Copy(io.Discard, lines); err == nil || h.ctx.Err() != nil {
-		t.Errorf("the stream goes on, or ends as if it were whole: %v", err)
-	}
-	send(`{"do":"front","mode":"away"}`)
-	if _, err := http.Get(h.ingress.url + pagePath); err == nil { //nolint:noctx,bodyclose // there is no answer
-		t.Error("the front answers while it is away")
-	}
-	send(`{"do":"front","mode":"pass"}`)
+// setProcessGroup makes cancelling cmd also kill its children.
+func setProcessGroup(cmd *exec.Cmd) {
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 }

@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"encoding/json"
-	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -12,40 +11,7 @@ import (
 	"zaentrum.io/zae/testbed/oidc"
 )
 
-// call sends a request with a bearer, none when it is empty, and answers status, header and body.
-func (h *harness) call(accessToken, method, path string) (int, http.Header, string) {
-	h.Helper()
-	req, err := http.NewRequestWithContext(h.ctx, method, h.URL+path, nil)
-	if err != nil {
-		h.Fatal(err)
-	}
-	if accessToken != "" {
-		req.Header.Set("Authorization", "Bearer "+accessToken)
-	}
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		h.Fatal(err)
-	}
-	defer resp.Body.Close()
-	body, err := io.ReadAll(resp.Body)
-	if err != nil {
-		h.Fatal(err)
-	}
-	h.record(string(body))
-	return resp.StatusCode, resp.Header, string(body)
-}
-
-// bearer is a token of a user as the provider gives it to a client.
-func (h *harness) bearer(user, client string) string {
-	h.Helper()
-	token, err := bed.Token(user, client)
-	if err != nil {
-		h.Fatal(err)
-	}
-	return token
-}
-
-// clientCredentialsToken signs the client ci in, by the grant that machines use.
+// clientCredentialsToken returns a token for the ci client.
 func (h *oidcHarness) clientCredentialsToken() string {
 	h.Helper()
 	_, doc := h.requestToken(h.provider.Issuer(), "ci", oidc.CISecret, url.Values{"grant_type": {"client_credentials"}})
@@ -62,69 +28,61 @@ func (h *harness) requestToken(issuer, client, secret string, form url.Values) (
 	var provider struct {
 		Token string `json:"token_endpoint"`
 	}
-	if err := json.Unmarshal(httpGet(h, issuer+"/.well-known/openid-configuration", ""), &provider); err != nil {
-		h.Fatal(err)
-	}
+	h.must(json.Unmarshal(httpGet(h, issuer+"/.well-known/openid-configuration", ""), &provider))
 	req, err := http.NewRequestWithContext(h.ctx, http.MethodPost, provider.Token, strings.NewReader(form.Encode()))
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	req.SetBasicAuth(client, secret)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	defer resp.Body.Close()
 	doc := map[string]any{}
-	if err := json.NewDecoder(resp.Body).Decode(&doc); err != nil {
-		h.Fatal(err)
-	}
+	h.must(json.NewDecoder(resp.Body).Decode(&doc))
 	return resp.StatusCode, doc
 }
 
 func TestProxy_ReachesAddon(t *testing.T) {
 	h := newHarness(t)
 	h.login()
-	if status, _, _ := h.call(h.bearer("admin", "zae"), http.MethodGet, "/api/portal/apps/example/api/setup"); status != http.StatusNotFound {
-		t.Errorf("an addon that is not there: %d", status)
+	if status, _, _ := h.call(h.token("admin", "zae"), http.MethodGet, "/api/portal/apps/example/api/setup"); status != http.StatusNotFound {
+		t.Errorf("missing addon: %d", status)
 	}
 	h.zae(0, h.addArgs("--yes", "--wait")...)
-	// Whoever is signed in, through whatever client, is passed on.
+	// Any authenticated user is proxied, regardless of the client.
 	for _, who := range [][2]string{{"admin", "zae"}, {"viewer", "zaentrum-web"}, {"viewer", "media-player"}, {"", "ci"}} {
-		status, header, body := h.call(h.bearer(who[0], who[1]), http.MethodGet, "/api/portal/apps/example/api/setup")
+		status, header, body := h.call(h.token(who[0], who[1]), http.MethodGet, "/api/portal/apps/example/api/setup")
 		if status != http.StatusOK || !strings.Contains(body, `"sections"`) || !strings.Contains(header.Get("Content-Security-Policy"), "sandbox") {
 			t.Errorf("%v: %d %v %s", who, status, header, body)
 		}
 	}
 	if status, header, _ := h.call("", http.MethodGet, "/api/portal/apps/example/api/setup"); status != http.StatusUnauthorized || header.Get("WWW-Authenticate") == "" {
-		t.Errorf("without a bearer: %d %v", status, header)
+		t.Errorf("without a token: %d %v", status, header)
 	}
 	status, header, body := h.call("", http.MethodGet, "/portal/app/example/")
 	if status != http.StatusOK || !strings.Contains(body, "<!doctype html>") || !strings.Contains(strings.Join(header.Values("Content-Security-Policy"), "; "), "frame-ancestors 'self'") {
 		t.Errorf("the console: %d %v %.200s", status, header, body)
 	}
-	h.eventually("the setup checklist is there", func() bool { // an addon that takes long is given up
+	h.eventually("the setup checklist loads", func() bool { // the API's request to the addon can time out
 		doc := h.api(http.StatusOK, "admin", http.MethodGet, "/api/portal/addons/example/setup", nil)
 		sections, _ := doc["sections"].([]any)
 		return doc["state"] == "needs-setup" && len(sections) == 3 && doc["note"] == nil
 	})
-	if _, _, body := h.call("", http.MethodGet, "/readyz?verbose"); !strings.Contains(body, "development only: resolve: Services are reached elsewhere: example\n") ||
+	if _, _, body := h.call("", http.MethodGet, "/readyz?verbose"); !strings.Contains(body, "development only: resolve: Service addresses are overridden: example\n") ||
 		!strings.Contains(body, "cluster: ok\ndatabase: ok\nissuer: ok\n") {
 		t.Errorf("readyz:\n%s", body)
 	}
 	h.zae(0, "addon", "remove", "example", "--yes")
-	h.eventually("the addon is not reached any more", func() bool {
-		status, _, _ := h.call(h.bearer("admin", "zae"), http.MethodGet, "/api/portal/apps/example/api/setup")
+	h.eventually("the addon is no longer proxied", func() bool {
+		status, _, _ := h.call(h.token("admin", "zae"), http.MethodGet, "/api/portal/apps/example/api/setup")
 		return status == http.StatusNotFound
 	})
 }
 
 func TestAPI_ValidatesTokens(t *testing.T) {
-	// A provider of its own, as a new key of the shared one is not believed at once by the APIs of other tests.
+	// Rotating the shared provider's key would disturb other tests.
 	h := newOIDCHarness(t, oidc.Options{}, "--service-accounts", "ci")
 	const path = "/api/portal/addons"
-	// Tokens are made right before they are sent, as some are about time.
+	// Tokens are created just before use, because some cases depend on the time.
 	must := func(token string, err error) string {
 		t.Helper()
 		if err != nil {
@@ -150,19 +108,19 @@ func TestAPI_ValidatesTokens(t *testing.T) {
 		token  func() string
 		status int
 	}{
-		"an admin through zae":                 {tokenFor("admin", "zae"), 200},
-		"an admin through the portal":          {tokenFor("admin", "zaentrum-web"), 200},
-		"an admin through the player":          {tokenFor("admin", "media-player"), 403},
-		"a viewer":                             {tokenFor("viewer", "zae"), 403},
-		"a machine, by its own grant":          {h.clientCredentialsToken, 200},
-		"client_id in place of azp":            {claims(func(c map[string]any) { delete(c, "azp"); c["client_id"] = "zae" }), 200},
-		"neither":                              {claims(func(c map[string]any) { delete(c, "azp"); delete(c, "client_id") }), 403},
-		"just expired, for clocks that differ": {claims(func(c map[string]any) { c["exp"] = ago(5 * time.Second) }), 200},
-		"expired":                              {claims(func(c map[string]any) { c["exp"] = ago(time.Minute) }), 401},
-		"of later":                             {claims(func(c map[string]any) { c["nbf"] = ago(-time.Minute) }), 401},
-		"of another issuer":                    {claims(func(c map[string]any) { c["iss"] = "https://elsewhere.example.org" }), 401},
-		"an ID token":                          {claims(func(c map[string]any) { c["typ"] = "ID" }), 401},
-		"a refresh token":                      {claims(func(c map[string]any) { c["typ"] = "Refresh" }), 401},
+		"an admin through zae":          {tokenFor("admin", "zae"), 200},
+		"an admin through the portal":   {tokenFor("admin", "zaentrum-web"), 200},
+		"an admin through the player":   {tokenFor("admin", "media-player"), 403},
+		"a viewer":                      {tokenFor("viewer", "zae"), 403},
+		"client credentials":            {h.clientCredentialsToken, 200},
+		"client_id in place of azp":     {claims(func(c map[string]any) { delete(c, "azp"); c["client_id"] = "zae" }), 200},
+		"neither":                       {claims(func(c map[string]any) { delete(c, "azp"); delete(c, "client_id") }), 403},
+		"expired within the clock skew": {claims(func(c map[string]any) { c["exp"] = ago(5 * time.Second) }), 200},
+		"expired":                       {claims(func(c map[string]any) { c["exp"] = ago(time.Minute) }), 401},
+		"not yet valid":                 {claims(func(c map[string]any) { c["nbf"] = ago(-time.Minute) }), 401},
+		"another issuer":                {claims(func(c map[string]any) { c["iss"] = "https://elsewhere.example.org" }), 401},
+		"an ID token":                   {claims(func(c map[string]any) { c["typ"] = "ID" }), 401},
+		"a refresh token":               {claims(func(c map[string]any) { c["typ"] = "Refresh" }), 401},
 	}
 	for name, tc := range tokens {
 		status, header, body := h.call(tc.token(), http.MethodGet, path)
@@ -173,16 +131,16 @@ func TestAPI_ValidatesTokens(t *testing.T) {
 		}
 	}
 	before := tokenFor("admin", "zae")()
-	// A key that is new counts as soon as the issuer may be asked again.
+	// A new key is accepted once the API may refetch the key set.
 	if err := h.provider.RotateKey(); err != nil {
 		t.Fatal(err)
 	}
 	fresh := tokenFor("admin", "zae")()
-	h.eventually("the new key counts", func() bool {
+	h.eventually("the new key is accepted", func() bool {
 		status, _, _ := h.call(fresh, http.MethodGet, path)
 		return status == http.StatusOK
 	})
 	if status, _, body := h.call(before, http.MethodGet, path); status != http.StatusOK {
-		t.Errorf("the key of before, which is still published: %d %s", status, body)
+		t.Errorf("token signed with the previous key: %d %s", status, body)
 	}
 }

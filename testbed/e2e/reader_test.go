@@ -35,22 +35,26 @@ var reader = sync.OnceValue(func() objectReader {
 	return objectReader{dynamic.NewForConfigOrDie(config), mapper}
 })
 
-// jsonPath evaluates path on KIND/NAME, or on the list of KIND. A missing object or field yields "".
-func (r objectReader) jsonPath(ctx context.Context, namespace, object, path string) (string, error) {
+// read returns KIND/NAME, or the list of KIND that matches the label selector.
+func (r objectReader) read(ctx context.Context, namespace, object, selector string) (runtime.Unstructured, error) {
 	kind, name, _ := strings.Cut(object, "/")
 	resource, err := r.mapper.ResourceFor(schema.ParseGroupResource(kind).WithVersion(""))
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	if resource.Resource == "namespaces" {
 		namespace = ""
 	}
-	var found runtime.Unstructured
-	if client := r.client.Resource(resource).Namespace(namespace); name == "" {
-		found, err = client.List(ctx, metav1.ListOptions{})
-	} else {
-		found, err = client.Get(ctx, name, metav1.GetOptions{})
+	client := r.client.Resource(resource).Namespace(namespace)
+	if name == "" {
+		return client.List(ctx, metav1.ListOptions{LabelSelector: selector})
 	}
+	return client.Get(ctx, name, metav1.GetOptions{})
+}
+
+// jsonPath evaluates path on KIND/NAME, or on the list of KIND. A missing object or field yields "".
+func (r objectReader) jsonPath(ctx context.Context, namespace, object, path string) (string, error) {
+	found, err := r.read(ctx, namespace, object, "")
 	if apierrors.IsNotFound(err) {
 		return "", nil
 	}
@@ -70,8 +74,21 @@ func (r objectReader) jsonPath(ctx context.Context, namespace, object, path stri
 func (h *harness) get(object, path string) string {
 	h.Helper()
 	value, err := reader().jsonPath(h.ctx, h.Namespace, object, path)
-	if err != nil {
-		h.Fatal(err)
-	}
+	h.must(err)
 	return value
+}
+
+// list returns KIND/NAME for each object of the comma-separated kinds that matches the label selector.
+func (h *harness) list(kinds, selector string) []string {
+	h.Helper()
+	var names []string
+	for kind := range strings.SplitSeq(kinds, ",") {
+		found, err := reader().read(h.ctx, h.Namespace, kind, selector)
+		h.must(err)
+		h.must(found.EachListItem(func(o runtime.Object) error {
+			names = append(names, kind+"/"+o.(metav1.Object).GetName())
+			return nil
+		}))
+	}
+	return names
 }

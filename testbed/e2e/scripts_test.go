@@ -24,21 +24,20 @@ import (
 	"zaentrum.io/zae/testbed/registry"
 )
 
-var update = flag.Bool("update", false, "write the expected output of sessions anew")
+var update = flag.Bool("update", false, "update the expected output in testdata/script")
 
-// TestScripts runs sessions of the command line as scripts, each against an operator and an API of its own, and searches
-// everything for the secret value that they gave. What a session shows is compared as it was, but for what differs from run
-// to run: addresses, digests, times, and the ends of names that are drawn by lot.
+// TestScripts runs each CLI script against its own operator and API. Output is normalized before it is compared.
 func TestScripts(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob("testdata/script/*.txtar")
 	if err != nil || len(files) < 8 {
-		t.Fatalf("%d sessions: %v", len(files), err)
+		t.Fatalf("%d scripts: %v", len(files), err)
 	}
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txtar"), func(t *testing.T) {
-			// testscript lets other tests run before the script does.
-			h := newHarnessWith(t, options{timeout: 25 * time.Minute})
+			h := newHarness(t)
+			unreachable, err := bed.FreeAddr()
+			h.must(err)
 			testscript.Run(t, testscript.Params{
 				Files: []string{file}, RequireUniqueNames: true, UpdateScripts: *update,
 				Setup: func(e *testscript.Env) error {
@@ -50,25 +49,26 @@ func TestScripts(t *testing.T) {
 					e.Setenv("DATABASE_URL", h.canary)
 					e.Setenv("CHARTS", "oci://"+bed.Registry+"/charts")
 					e.Setenv("TERM", "xterm")
+					e.Setenv("UNREACHABLE", "http://"+unreachable)
 					return nil
 				},
 				Cmds: map[string]func(*testscript.TestScript, bool, []string){
 					"zae": cmdZae, "term": cmdTerm, "login": cmdLogin, "chart": cmdChart, "kubectl": cmdKubectl,
-					"phase": sessionPhase, "bearer": cmdToken, "kept": cmdSecretName,
+					"token": cmdToken, "secretname": cmdSecretName,
 				},
 			})
 		})
 	}
 }
 
-const harnessKey = "house"
+const harnessKey = "harness"
 
 func harnessOf(ts *testscript.TestScript) *harness { return ts.Value(harnessKey).(*harness) }
 
-// scriptEnv are the variables of a script that the command line gets.
+// scriptEnv returns the script's variables that are passed to zae.
 func scriptEnv(ts *testscript.TestScript) []string {
 	var out []string
-	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "PATH", "LANG", "TERM", "NO_COLOR", "ZAE_URL", "ZAE_TOKEN", "DATABASE_URL"} {
+	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "PATH", "LANG", "TERM", "NO_COLOR", "ZAE_URL", "ZAE_TOKEN", "ZAE_SESSIONS", "DATABASE_URL"} {
 		if v := ts.Getenv(name); v != "" {
 			out = append(out, name+"="+v)
 		}
@@ -76,49 +76,48 @@ func scriptEnv(ts *testscript.TestScript) []string {
 	return out
 }
 
-// placeholders is what differs from run to run, and what stands for it.
+// placeholders replace output that differs between runs.
 var placeholders = []struct {
-	what *regexp.Regexp
-	is   string
+	pattern     *regexp.Regexp
+	replacement string
 }{
 	{regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z`), "TIME"},
 	{regexp.MustCompile(`sha256:([0-9a-f]{64}|[0-9a-f]{8}…[0-9a-f]{4})`), "DIGEST"},
-	{regexp.MustCompile(`(zaentrum-addon-[a-z]+-values-)[a-z0-9]+`), "${1}LOT"},
+	{regexp.MustCompile(`(zaentrum-addon-[a-z]+-values-)[a-z0-9]+`), "${1}SUFFIX"},
 	{regexp.MustCompile(`"trace":"[0-9a-f]{32}"`), `"trace":"TRACE"`},
-	{regexp.MustCompile(` after (\d+h)?(\d+m)?\d+(\.\d+)?s`), " after A WHILE"},
+	{regexp.MustCompile(` after (\d+h)?(\d+m)?\d+(\.\d+)?s`), " after DURATION"},
 }
 
-// normalize is what a program wrote, without what differs from run to run.
 func (h *harness) normalize(text string) string {
 	text = strings.NewReplacer(bed.Registry, "REGISTRY", h.URL, "URL", h.Namespace, "NAMESPACE").Replace(text)
 	for _, v := range placeholders {
-		text = v.what.ReplaceAllString(text, v.is)
+		text = v.pattern.ReplaceAllString(text, v.replacement)
 	}
 	return text
 }
 
-// syncBuffer is what a program writes, as it comes.
+// syncBuffer is a buffer that is safe for concurrent use.
 type syncBuffer struct {
 	mu  sync.Mutex
 	buf bytes.Buffer
 }
 
-func (k *syncBuffer) Write(p []byte) (int, error) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.buf.Write(p)
+func (b *syncBuffer) Write(p []byte) (int, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.buf.Write(p)
 }
 
-func (k *syncBuffer) String() string {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.buf.String()
+func (b *syncBuffer) String() string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.buf.String()
 }
 
-// waitFor waits until a text was written.
-func (k *syncBuffer) waitFor(text string, from int) (int, bool) {
+// waitFor waits for text to appear after offset from, and returns the offset of its end.
+func (b *syncBuffer) waitFor(text string, from int) (int, bool) {
 	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
-		all := k.String()
+		all := b.String()
 		if at := strings.Index(all[min(from, len(all)):], text); at >= 0 {
 			return from + at + len(text), true
 		}
@@ -128,9 +127,8 @@ func (k *syncBuffer) waitFor(text string, from int) (int, bool) {
 
 var signals = map[string]syscall.Signal{"INT": syscall.SIGINT, "TERM": syscall.SIGTERM}
 
-// zae [-in FILE] [-without TEXT] [-signal INT|TERM@[>]TEXT] STATUS ARG… runs the command line without a terminal, as a script
-// does. The signal is sent once it has written the text to its standard error, or with > to its standard output. With -without
-// it is run again until its standard output is without a text that passes by itself.
+// zae [-in FILE] [-without TEXT] [-signal INT|TERM@[>]TEXT] STATUS ARG… runs the CLI without a terminal. -signal is
+// sent once TEXT appears on stderr, or with > on stdout. -without reruns the command until stdout lacks TEXT.
 func cmdZae(ts *testscript.TestScript, neg bool, args []string) {
 	h := harnessOf(ts)
 	var stdin []byte
@@ -167,7 +165,7 @@ func cmdZae(ts *testscript.TestScript, neg bool, args []string) {
 			if _, ok := out.waitFor(text, 0); !ok {
 				_ = cmd.Process.Kill()
 				_ = cmd.Wait()
-				ts.Fatalf("%q was not written, but\n%s", text, stderr.String())
+				ts.Fatalf("timed out waiting for %q in:\n%s", text, stderr.String())
 			}
 			ts.Check(cmd.Process.Signal(signals[sig]))
 		}
@@ -199,8 +197,8 @@ func checkExit(ts *testscript.TestScript, err error, want string) {
 	}
 }
 
-// term STATUS DIALOGUE ARG… runs the command line on a terminal, but for its standard output, which is a pipe. The dialogue
-// has lines "expect TEXT", "type TEXT", "signal INT|TERM", and "patch NAME JSON": a change that somebody else makes meanwhile.
+// term STATUS DIALOGUE ARG… runs the CLI with stdin and stderr on a terminal. The dialogue's lines are "expect TEXT",
+// "type TEXT", "signal INT|TERM", and "patch NAME JSON" for a concurrent change by another client.
 func cmdTerm(ts *testscript.TestScript, neg bool, args []string) {
 	h := harnessOf(ts)
 	if neg || len(args) < 3 {
@@ -219,7 +217,7 @@ func cmdTerm(ts *testscript.TestScript, neg bool, args []string) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		_, _ = io.Copy(&screen, master) // ends with an error once the program has closed its side
+		_, _ = io.Copy(&screen, master) // fails with EIO when the process exits
 	}()
 	problem := h.runDialogue(&screen, master, cmd.Process, ts.ReadFile(args[1]))
 	if problem != nil {
@@ -234,7 +232,6 @@ func cmdTerm(ts *testscript.TestScript, neg bool, args []string) {
 	checkExit(ts, err, args[0])
 }
 
-// runDialogue plays the person.
 func (h *harness) runDialogue(screen *syncBuffer, keyboard io.Writer, p *os.Process, dialogue string) error {
 	from := 0
 	for line := range strings.Lines(dialogue) {
@@ -243,11 +240,11 @@ func (h *harness) runDialogue(screen *syncBuffer, keyboard io.Writer, p *os.Proc
 		case "expect":
 			at, ok := screen.waitFor(what, from)
 			if !ok {
-				return fmt.Errorf("%q was not shown, but\n%s", what, screen.String())
+				return fmt.Errorf("timed out waiting for %q in:\n%s", what, screen.String())
 			}
 			from = at
 		case "type":
-			time.Sleep(50 * time.Millisecond) // the form is drawn right after its question
+			time.Sleep(50 * time.Millisecond) // the input field is drawn just after the prompt
 			if _, err := io.WriteString(keyboard, what+"\r"); err != nil {
 				return err
 			}
@@ -259,7 +256,7 @@ func (h *harness) runDialogue(screen *syncBuffer, keyboard io.Writer, p *os.Proc
 			name, body, _ := strings.Cut(what, " ")
 			r := h.request(h.token("admin", "zae"), http.MethodPatch, "/api/portal/addon-charts/"+name, body)
 			if r.status != http.StatusAccepted {
-				return fmt.Errorf("somebody else's change: %d: %s", r.status, r.text)
+				return fmt.Errorf("concurrent patch: %d: %s", r.status, r.text)
 			}
 		case "":
 		default:
@@ -269,7 +266,6 @@ func (h *harness) runDialogue(screen *syncBuffer, keyboard io.Writer, p *os.Proc
 	return nil
 }
 
-// openPTY makes a pseudo-terminal.
 func openPTY() (master, slave *os.File, err error) {
 	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC, 0)
 	if err != nil {
@@ -313,7 +309,7 @@ func cmdChart(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(err)
 }
 
-// kubectl ARG… is what a cluster-admin sees.
+// kubectl ARG… runs kubectl as cluster-admin.
 func cmdKubectl(ts *testscript.TestScript, _ bool, args []string) {
 	h := harnessOf(ts)
 	out, err := h.Kubectl(h.ctx, "", args...)
@@ -324,7 +320,7 @@ func cmdKubectl(ts *testscript.TestScript, _ bool, args []string) {
 	_, _ = io.WriteString(ts.Stdout(), h.normalize(out))
 }
 
-// kept VAR NAME sets a variable to the name of the Secret that an addon reads its first secret input from.
+// secretname VAR ADDON sets VAR to the name of the addon's first values Secret.
 func cmdSecretName(ts *testscript.TestScript, _ bool, args []string) {
 	h := harnessOf(ts)
 	out, err := h.Kubectl(h.ctx, "", "get", "zaddon", args[1], "-o", "jsonpath={.spec.valuesFrom[0].name}")
@@ -332,22 +328,7 @@ func cmdSecretName(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Setenv(args[0], out)
 }
 
-// phase NAME PHASE waits for a phase of the addon's current generation.
-func sessionPhase(ts *testscript.TestScript, _ bool, args []string) {
-	h := harnessOf(ts)
-	got := ""
-	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); time.Sleep(100 * time.Millisecond) {
-		out, err := reader().jsonPath(h.ctx, h.Namespace, "zaddon/"+args[0], ".metadata.generation} {.status.observedGeneration} {.status.phase")
-		ts.Check(err)
-		got = out
-		if f := strings.Fields(out); len(f) == 3 && f[0] == f[1] && f[2] == args[1] {
-			return
-		}
-	}
-	ts.Fatalf("%s is not %s, but %s", args[0], args[1], got)
-}
-
-// bearer USER sets ZAE_TOKEN to a token of the user.
+// token USER sets ZAE_TOKEN to a token for USER.
 func cmdToken(ts *testscript.TestScript, _ bool, args []string) {
 	token, err := bed.Token(args[0], "zae")
 	ts.Check(err)

@@ -35,7 +35,7 @@ spec:
           ready: false
           started: false
           restartCount: 0
-          state: {waiting: {reason: ImagePullBackOff, message: {{ printf "Back-off pulling image %q" .image | Quote }}}}
+          state: {waiting: {reason: ImagePullBackOff, message: {{ printf "Back-off pulling image %[1]q: ErrImagePull: rpc error: code = NotFound desc = failed to pull and unpack image %[1]q: failed to resolve reference %[1]q: %[1]s: not found" .image | Quote }}}}
         {{ end }}
   - event:
       type: Warning

@@ -82,11 +82,11 @@ export class Visitor {
   /** Opens a page and signs in at the provider. */
   async signIn(user = 'admin', path = ''): Promise<void> {
     await this.page.goto(testbed.url + path)
-    const visitors = this.page.getByRole('button', { name: /^sign in/i }).filter({ hasNotText: 'Sign in as' })
-    const there = this.page.getByRole('button', { name: `Sign in as ${user}`, exact: true })
-    await visitors.or(there).first().waitFor()
-    if (!(await there.isVisible())) await visitors.first().click()
-    await there.click()
+    const start = this.page.getByRole('button', { name: /^sign in/i }).filter({ hasNotText: 'Sign in as' })
+    const asUser = this.page.getByRole('button', { name: `Sign in as ${user}`, exact: true })
+    await start.or(asUser).first().waitFor()
+    if (!(await asUser.isVisible())) await start.first().click()
+    await asUser.click()
     await this.page.waitForURL((url) => url.href.startsWith(testbed.url) && !url.searchParams.has('code'))
   }
 

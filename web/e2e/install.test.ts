@@ -1,7 +1,7 @@
 import type { Locator } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, testbed } from './testbed'
+import { api, control, eventually, slowTest, testbed } from './testbed'
 
 // The life cycle of one addon. Each test continues from the previous one.
 
@@ -175,7 +175,7 @@ test('reverts an upgrade to a missing version', async () => {
   expect((await addon()).chart.version).toBe('1.2.0')
 })
 
-test('reverts stacked changes to the deployed revision', async () => {
+slowTest('reverts stacked changes to the deployed revision', async () => {
   const v = await visit()
   await v.signIn('admin', `/addon/${name}/values`)
   await waitVisible(v.page.getByText('No changes yet'))
@@ -296,5 +296,5 @@ test('reuses a kept secret and cancels the plan', async () => {
   await v.page.getByRole('dialog').getByRole('button', { name: `Cancel ${name}` }).click()
   await waitVisible(v.heading('Addons'))
   await waitVisible(v.page.getByText(`${name} was cancelled; nothing was installed`))
-  await eventually('it is gone', async () => (await api('GET', `/addon-charts/${name}`)).status === 404)
+  await eventually('the addon is deleted', async () => (await api('GET', `/addon-charts/${name}`)).status === 404)
 })

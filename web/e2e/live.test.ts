@@ -1,7 +1,7 @@
 import type { Route } from 'playwright-core'
 import { afterEach, expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, testbed } from './testbed'
+import { api, control, eventually, slowTest, testbed } from './testbed'
 
 // Concurrent users, proxies, operator outages and network failures.
 
@@ -9,7 +9,7 @@ const visit = browserFixture()
 
 afterEach(async () => {
   // Reset faults that a failed test may have left behind.
-  await control({ do: 'front', mode: 'pass' })
+  await control({ do: 'ingress', mode: 'pass' })
   await control({ do: 'operator-start' })
 })
 
@@ -28,7 +28,7 @@ async function addon(name = 'example'): Promise<Chart> {
 
 const replicas = (v: Visitor) => v.input('worker.replicas')
 const logLevel = (v: Visitor) => v.input('worker.logLevel')
-const elsewhere = (v: Visitor) => v.page.getByText('example was changed by another user')
+const conflictNotice = (v: Visitor) => v.page.getByText('example was changed by another user')
 
 async function planned(): Promise<void> {
   await eventually('it is planned', async () => {
@@ -38,8 +38,8 @@ async function planned(): Promise<void> {
 }
 
 test('does not lose concurrent edits', async () => {
-  const made = await api('POST', '/addon-charts', { chart: `${testbed.registry}example`, version: '1.2.0', secretValues: { 'database.url': testbed.canary } })
-  expect(made.status).toBe(202)
+  const created = await api('POST', '/addon-charts', { chart: `${testbed.registry}example`, version: '1.2.0', secretValues: { 'database.url': testbed.canary } })
+  expect(created.status).toBe(202)
   const [a, b] = [await visit(), await visit()]
   await a.signIn('admin', '/addon/example/plan')
   await b.signIn('admin', '/addon/example/plan')
@@ -53,7 +53,7 @@ test('does not lose concurrent edits', async () => {
   await (await logLevel(b)).selectOption({ label: 'debug' })
   await expect.poll(async () => (await logLevel(a)).locator('option:checked').textContent()).toBe('debug')
   expect((await addon()).values.worker).toEqual({ replicas: 2, logLevel: 'debug' })
-  expect((await elsewhere(a).count()) + (await elsewhere(b).count())).toBe(0)
+  expect((await conflictNotice(a).count()) + (await conflictNotice(b).count())).toBe(0)
   await planned()
   // With simultaneous edits, one wins and the other sees a conflict.
   await a.waitForIdle()
@@ -70,13 +70,13 @@ test('does not lose concurrent edits', async () => {
   for (const v of [a, b]) await v.context.route(calls, held)
   await Promise.all([three.fill('3'), four.fill('4')])
   typedBoth()
-  await expect.poll(async () => (await elsewhere(a).count()) + (await elsewhere(b).count())).toBeGreaterThan(0)
+  await expect.poll(async () => (await conflictNotice(a).count()) + (await conflictNotice(b).count())).toBeGreaterThan(0)
   await planned()
   const { worker } = (await addon()).values
   expect([3, 4]).toContain(worker?.replicas)
   expect(worker?.logLevel).toBe('debug')
   for (const v of [a, b]) await v.context.unroute(calls, held)
-  const loser = (await elsewhere(a).count()) > 0 ? a : b
+  const loser = (await conflictNotice(a).count()) > 0 ? a : b
   await loser.checkPage()
   expect(await loser.button('Install').getAttribute('aria-disabled')).toBe('true')
   await loser.button('Load latest changes').click()
@@ -89,7 +89,7 @@ test('does not lose concurrent edits', async () => {
   expect((await addon()).values.worker?.logLevel).toBe('debug')
   const winner = loser === a ? b : a
   await expect.poll(async () => (await replicas(winner)).inputValue()).toBe(typed)
-  expect(await elsewhere(winner).count()).toBe(0)
+  expect(await conflictNotice(winner).count()).toBe(0)
 })
 
 test('does not install a stale plan', async () => {
@@ -104,14 +104,14 @@ test('does not install a stale plan', async () => {
   }
   await v.context.route('**/api/portal/addon-charts/example', moves, { times: 1 })
   await v.button('Install').click()
-  await waitVisible(elsewhere(v))
+  await waitVisible(conflictNotice(v))
   expect(v.requests('POST /api/portal/addon-charts/example/install')).toBe(0)
   expect((await addon()).suspended).toBe(true)
   await planned()
 })
 
-test('stays live behind a buffering proxy and after disconnects', async () => {
-  await control({ do: 'front', mode: 'buffer' })
+slowTest('stays live behind a buffering proxy and after disconnects', async () => {
+  await control({ do: 'ingress', mode: 'buffer' })
   const v = await visit()
   await v.signIn()
   await waitVisible(v.row('example').filter({ hasText: 'Planned' }))
@@ -133,10 +133,10 @@ test('stays live behind a buffering proxy and after disconnects', async () => {
   await waitVisible(v.page.getByText('Addon tiny not found'))
   await v.waitForIdle()
   expect(v.requests('GET /api/portal/addons/events')).toBeLessThan(7)
-  await control({ do: 'front', mode: 'pass' })
+  await control({ do: 'ingress', mode: 'pass' })
 })
 
-test('survives an operator restart', async () => {
+slowTest('survives an operator restart', async () => {
   const v = await visit()
   await v.signIn('admin', '/addon/example/plan')
   await v.enabledButton('Install')
@@ -161,14 +161,14 @@ test('survives an operator restart', async () => {
   expect((await addon()).values.worker).toMatchObject({ replicas: 2 })
 })
 
-test('reports a server outage and keeps edits', async () => {
+slowTest('reports a server outage and keeps edits', async () => {
   const v = await visit()
   // Block preloading, so that this chunk is still missing when the server stops.
   const part = /\/assets\/addon-[^/]*\.js$/
   await v.context.route(part, (route) => route.abort())
   await v.signIn()
   await waitVisible(v.row('example').filter({ hasText: 'Ready' }))
-  await control({ do: 'front', mode: 'away' })
+  await control({ do: 'ingress', mode: 'down' })
   await v.context.unroute(part)
   await control({ do: 'cut' })
   await waitVisible(v.page.getByText('Live updates interrupted'))
@@ -178,24 +178,24 @@ test('reports a server outage and keeps edits', async () => {
   await v.link('example').click()
   await waitVisible(v.page.getByText('This page failed to load'))
   await v.checkPage()
-  await control({ do: 'front', mode: 'pass' })
+  await control({ do: 'ingress', mode: 'pass' })
   await v.button('Reload').click()
   await waitVisible(v.page.getByText('Live', { exact: true }))
   await v.button('Values').click()
   await waitVisible(v.heading('Values for example'))
   await waitVisible(v.page.getByText('Live', { exact: true }))
-  await control({ do: 'front', mode: 'away' })
+  await control({ do: 'ingress', mode: 'down' })
   await (await replicas(v)).fill('3')
   await waitVisible(v.page.getByText('Your edits were not saved'))
   expect(await (await replicas(v)).inputValue()).toBe('3')
   await v.checkPage()
-  await control({ do: 'front', mode: 'pass' })
+  await control({ do: 'ingress', mode: 'pass' })
   await v.button('Retry').click()
   await eventually('the edit is saved', async () => (await addon()).values.worker?.replicas === 3)
   await v.enabledButton('Install')
 })
 
-test('shows an offline banner', async () => {
+slowTest('shows an offline banner', async () => {
   const v = await visit()
   await v.signIn()
   await waitVisible(v.row('example'))
@@ -217,7 +217,7 @@ test('reports a stalled rollout and its recovery', async () => {
   await secret.fill(testbed.canary)
   await secret.press('Enter')
   await (await v.enabledButton('Install')).click()
-  await waitVisible(v.page.getByText('ImagePullBackOff: image example.org/web:1 cannot be pulled'))
+  await waitVisible(v.page.getByText('ImagePullBackOff: image example.org/web:1 not found'))
   const parts = v.page.getByRole('progressbar', { name: 'stalling: 0 of 1 ready' })
   await waitVisible(parts)
   await waitVisible(v.page.locator('.badge', { hasText: 'Degraded' }))
@@ -266,7 +266,7 @@ test('lists, sets up and removes an address addon', async () => {
   expect(JSON.stringify((await api('GET', '/addons')).body)).not.toContain('radio')
 })
 
-test('stays responsive with 500 addons', async () => {
+slowTest('stays responsive with 500 addons', async () => {
   const some = (await api('GET', '/addons')).body as unknown as { addons: { name: string }[] }
   const [one] = some.addons
   const addons = Array.from({ length: 500 }, (_, i) => ({ ...one, name: `addon-${String(i)}`, title: `Addon ${String(i)}` }))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, testbed } from './testbed'
+import { api, control, eventually, slowTest, testbed } from './testbed'
 
 // Refused plans, pasted documents, keyboard navigation and small screens.
 
@@ -35,10 +35,10 @@ test('explains guardrail violations', async () => {
   const rule = rules[0] ?? ''
   await lines.getByRole('link', { name: rule, exact: true }).first().click()
   await waitVisible(v.heading(rule))
-  const told = await control({ do: 'zae', args: ['addon', 'explain', rule] })
+  const explained = await control({ do: 'zae', args: ['addon', 'explain', rule] })
   const why = (await v.page.locator('dt', { hasText: 'why' }).locator('xpath=following-sibling::dd[1]').textContent()) ?? ''
   expect(why).not.toBe('')
-  expect(told.stdout?.replace(/\s+/g, ' ')).toContain(why.replace(/\s+/g, ' '))
+  expect(explained.stdout?.replace(/\s+/g, ' ')).toContain(why.replace(/\s+/g, ' '))
   await v.checkPage()
   await v.link('Rules').first().click()
   await waitVisible(v.heading('Rules'))
@@ -103,11 +103,11 @@ test('imports pasted secrets as secret inputs', async () => {
 })
 
 test('shows values errors on their fields', async () => {
-  const made = await api('POST', '/addon-charts', {
+  const created = await api('POST', '/addon-charts', {
     chart: `${testbed.registry}example`, version: '1.2.0', name: 'wrong', values: { worker: { replicas: 9, logLevel: 'loud' }, other: [1, { two: 3 }] },
     secretValues: { 'database.url': testbed.canary },
   })
-  expect(made.status).toBe(202)
+  expect(created.status).toBe(202)
   const v = await visit()
   await v.signIn('admin', '/addon/wrong/plan')
   await waitVisible(v.page.getByText('2 values errors'))
@@ -209,7 +209,7 @@ test('fits a phone in dark mode with reduced motion', async () => {
   }
 })
 
-test('lists addons when the server cannot install charts', async () => {
+slowTest('lists addons when the server cannot install charts', async () => {
   await control({ do: 'kubectl', args: ['patch', 'role', 'zae-api', '--type=json', '-p', '[{"op":"remove","path":"/rules/1"}]'] })
   const v = await visit()
   await eventually('the API reports that charts are unavailable', async () => (await api('GET', '/addon-charts')).body?.available === false)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, testbed } from './testbed'
+import { api, control, eventually, slowTest, testbed } from './testbed'
 
 const visit = browserFixture()
 
@@ -14,8 +14,8 @@ test('shows the live list after sign-in', async () => {
   await waitVisible(v.page.getByText('No addons yet'))
   await v.checkPage()
   // Another user's addon appears without a reload.
-  const made = await api('POST', '/addon-charts', { chart: testbed.registry + 'tiny', version: '1.0.0' })
-  expect(made.status).toBe(202)
+  const created = await api('POST', '/addon-charts', { chart: testbed.registry + 'tiny', version: '1.0.0' })
+  expect(created.status).toBe(202)
   await waitVisible(v.row('tiny').filter({ hasText: 'Planned' }))
   await v.checkPage()
   // The list uses only the stream, with no polling.
@@ -32,7 +32,7 @@ test('returns to the requested page', async () => {
   expect(new URL(v.page.url()).pathname).toBe('/portal/settings/addons/addon/tiny')
 })
 
-test('refreshes silently and keeps tokens per tab', async () => {
+slowTest('refreshes silently and keeps tokens per tab', async () => {
   const v = await visit()
   await v.signIn()
   await waitVisible(v.row('tiny'))
@@ -51,7 +51,7 @@ test('refreshes silently and keeps tokens per tab', async () => {
   await another.close()
 })
 
-test('signs a duplicated tab in separately', async () => {
+slowTest('signs a duplicated tab in separately', async () => {
   const v = await visit()
   await v.signIn()
   await waitVisible(v.row('tiny'))
@@ -135,7 +135,7 @@ test('reports denied and unsolicited responses', async () => {
   await waitVisible(v.row('tiny'))
 })
 
-test('reports an unreachable provider', async () => {
+slowTest('reports an unreachable provider', async () => {
   const v = await visit()
   await v.context.route(`${testbed.issuer}/**`, (route) => route.abort())
   await v.go('')

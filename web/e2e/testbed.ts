@@ -1,5 +1,7 @@
 // Client for the test environment that testbed/e2e/page_test.go provides.
 
+import { test } from 'vitest'
+
 export interface Testbed {
   /** URLs of the page and the control server. */
   url: string
@@ -10,7 +12,8 @@ export interface Testbed {
   /** A secret value that must never leak. */
   canary: string
   chromium: string
-  profiles: string
+  /** Whether the slow tier runs. */
+  slow: boolean
   /** Output directory; empty to skip screenshots. */
   screenshots: string
 }
@@ -19,20 +22,19 @@ const config = process.env.ZAE_E2E
 if (config === undefined) throw new Error('run through make e2e RUN=TestPage')
 
 export const testbed = JSON.parse(config) as Testbed
+/** A test that runs only in make test-all. Other tests must not depend on it. */
+export const slowTest = test.runIf(testbed.slow)
 
 /** An action or fault for the control server to perform. */
 export interface Command {
-  do: 'front' | 'cut' | 'operator-stop' | 'operator-start' | 'zae' | 'api' | 'kubectl' | 'secret-holds' | 'push' | 'end-sessions'
+  do: 'ingress' | 'cut' | 'operator-stop' | 'operator-start' | 'zae' | 'api' | 'kubectl' | 'secret-holds' | 'end-sessions'
   args?: string[]
   method?: string
   path?: string
   body?: unknown
   name?: string
-  version?: string
-  dir?: string
-  mode?: 'pass' | 'buffer' | 'away'
+  mode?: 'pass' | 'buffer' | 'down'
   user?: string
-  yaml?: string
 }
 
 export interface CommandResult {
@@ -45,8 +47,6 @@ export interface CommandResult {
   body?: Record<string, unknown>
   out?: string
   holds?: boolean
-  ref?: string
-  digest?: string
 }
 
 /** Runs a command on the control server and throws if it fails. */
@@ -65,7 +65,7 @@ export async function api(method: string, path: string, body?: unknown): Promise
 export async function eventually(what: string, holds: () => Promise<boolean>, within = 120_000): Promise<void> {
   const deadline = Date.now() + within
   while (!(await holds())) {
-    if (Date.now() > deadline) throw new Error(`not within ${String(within / 1000)} s: ${what}`)
+    if (Date.now() > deadline) throw new Error(`timed out after ${String(within / 1000)} s waiting until ${what}`)
     await new Promise((resolve) => setTimeout(resolve, 200))
   }
 }

@@ -1,0 +1,219 @@
+package e2e
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/stack"
+)
+
+// harness is one test's namespace, operator and API.
+type harness struct {
+	*testing.T
+	*stack.Stack
+	ctx    context.Context
+	canary string
+	audit  auditLog
+	// logOffsets are the log sizes when the test started. Earlier content cannot contain its canary.
+	logOffsets map[string]int64
+
+	mu     sync.Mutex
+	output strings.Builder // of the CLI and the API
+}
+
+var namespaceCount atomic.Int32
+
+var nonAlphanumeric = regexp.MustCompile(`[^a-z0-9]+`)
+
+// newHarness marks the test as parallel and starts zae in a namespace named after it.
+func newHarness(t *testing.T, operatorArgs ...string) *harness {
+	t.Helper()
+	return newHarnessWith(t, options{operatorArgs: operatorArgs})
+}
+
+// options customize a harness.
+type options struct {
+	operatorArgs []string
+	apiArgs      []string
+	// binary and manifests replace the zae binary and the deploy directory.
+	binary, manifests string
+	// serial runs the test alone, so that it can disrupt the control plane.
+	serial bool
+	// first starts a long test before the other parallel tests.
+	first bool
+	// operatorProxy and apiProxy intercept the servers' requests to the cluster.
+	operatorProxy func(http.Handler) http.Handler
+	apiProxy      func(http.Handler) http.Handler
+	// timeout defaults to 15 minutes.
+	timeout time.Duration
+}
+
+func newHarnessWith(t *testing.T, o options) *harness {
+	t.Helper()
+	if !o.serial {
+		runParallel(t, o.first)
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(o.timeout, 15*time.Minute))
+	t.Cleanup(cancel)
+	// The number keeps the name unique with -count and after truncation to fit a DNS label.
+	name := fmt.Sprintf("%.50s-%d", nonAlphanumeric.ReplaceAllString(strings.ToLower(t.Name()), "-"), namespaceCount.Add(1))
+	offsets, err := logSizes()
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := stack.Start(ctx, stack.Options{
+		Bed: bed, Zae: cmp.Or(o.binary, zae), Manifests: o.manifests, Namespace: name, Primary: primary,
+		OperatorArgs: o.operatorArgs, APIArgs: o.apiArgs, OperatorProxy: o.operatorProxy, APIProxy: o.apiProxy,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	h := &harness{T: t, Stack: s, ctx: ctx, canary: "c4n4ry+/" + name + "?&=%s", logOffsets: offsets}
+	h.audit.offset = offsets[bed.AuditLog]
+	t.Cleanup(func() {
+		h.checkNoLeak()
+		if t.Failed() {
+			h.dumpState()
+		}
+		if err := s.Stop(); err != nil {
+			t.Error(err)
+		}
+	})
+	return h
+}
+
+func (h *harness) must(err error) {
+	h.Helper()
+	if err != nil {
+		h.Fatal(err)
+	}
+}
+
+// restart kills a process and starts it again.
+func (h *harness) restart(p *testbed.Process) {
+	h.Helper()
+	h.must(p.Kill())
+	h.must(p.Start(h.ctx))
+}
+
+// dumpState logs the end of the server logs and the namespace's objects.
+func (h *harness) dumpState() {
+	for _, p := range []*testbed.Process{h.Operator, h.API} {
+		if !p.Running() {
+			h.Logf("%s is not running", p.Name())
+		}
+		if text, err := os.ReadFile(p.Log()); err == nil {
+			if len(text) > 8000 {
+				text = text[len(text)-8000:]
+			}
+			h.Logf("%s:\n%s", p.Name(), text)
+		}
+	}
+	out, _ := h.Kubectl(h.ctx, "", "get", "zaddon,deploy,job,pod,secret,events")
+	h.Log(out)
+}
+
+func (h *harness) ref(chart string) string { return "oci://" + bed.Registry + "/charts/" + chart }
+
+// login signs the admin in.
+func (h *harness) login() {
+	h.Helper()
+	r, err := h.Login(h.ctx, "admin", nil)
+	h.must(err)
+	h.record(r.Stdout, r.Stderr)
+	if r.Exit != 0 {
+		h.Fatal(r)
+	}
+}
+
+func (h *harness) record(texts ...string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, t := range texts {
+		h.output.WriteString(t)
+		h.output.WriteByte('\n')
+	}
+}
+
+// zae runs the CLI with the canary in DATABASE_URL and checks its exit code.
+func (h *harness) zae(exit int, args ...string) stack.Result {
+	h.Helper()
+	r, err := h.Zae(h.ctx, stack.Call{Args: args, Env: []string{"DATABASE_URL=" + h.canary}})
+	h.must(err)
+	h.record(r.Stdout, r.Stderr)
+	if r.Exit != exit {
+		h.Fatalf("exit %d, want %d\n%s", r.Exit, exit, r)
+	}
+	return r
+}
+
+// kubectl runs kubectl as cluster-admin.
+func (h *harness) kubectl(args ...string) string {
+	h.Helper()
+	out, err := h.Kubectl(h.ctx, "", args...)
+	h.must(err)
+	return out
+}
+
+func (h *harness) apply(yaml string) {
+	h.Helper()
+	h.must(h.Apply(h.ctx, yaml))
+}
+
+// waitTimeout exceeds the operator's retry delay for a render that timed out on a busy machine.
+const waitTimeout = 2 * time.Minute
+
+// eventually waits until a condition holds.
+func (h *harness) eventually(what string, condition func() bool) {
+	h.Helper()
+	deadline := time.Now().Add(waitTimeout)
+	for pause := 50 * time.Millisecond; !condition(); pause = min(2*pause, time.Second) {
+		if time.Now().After(deadline) {
+			h.Fatalf("timed out after %s waiting until %s", waitTimeout, what)
+		}
+		time.Sleep(pause)
+	}
+}
+
+// waitPhase waits until the addon's current generation is in a phase.
+func (h *harness) waitPhase(name, phase string) {
+	h.Helper()
+	h.eventually(name+" is "+phase, func() bool {
+		got := h.get("zaddon/"+name, ".metadata.generation} {.status.observedGeneration} {.status.phase")
+		f := strings.Fields(got)
+		return len(f) == 3 && f[0] == f[1] && f[2] == phase
+	})
+}
+
+// allKinds are the kinds an addon may own.
+const allKinds = "deploy,job,svc,cm,pvc,sa,secret"
+
+// owned returns the addon's objects, except its values Secrets.
+func (h *harness) owned(name string) []string {
+	h.Helper()
+	return slices.DeleteFunc(h.list(allKinds, "zaentrum.io/addon="+name), func(object string) bool {
+		return strings.HasPrefix(object, "secret/zaentrum-addon-")
+	})
+}
+
+func (h *harness) waitObjectsDeleted(name string) {
+	h.Helper()
+	h.eventually("the objects of "+name+" are deleted", func() bool { return len(h.owned(name)) == 0 })
+}
+
+// addArgs returns the arguments that add the example addon.
+func (h *harness) addArgs(extra ...string) []string {
+	return append([]string{"addon", "add", h.ref("example"), "--version", "1.2.0",
+		"--set", "worker.replicas=2", "--set-secret", "database.url=env:DATABASE_URL"}, extra...)
+}
