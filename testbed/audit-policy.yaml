@@ -1,4 +1,4 @@
-# Who did what, of every request, once it was answered; never a body.
+# Log the metadata of every completed request, without bodies.
 apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived, ResponseStarted]

@@ -1,9 +1,7 @@
-// Package testbed starts a real Kubernetes control plane on loopback addresses, with an OCI registry and an OpenID
-// provider beside it, and stops it without a trace. The control plane is built from Go modules; only what needs a
-// kernel or a network is simulated: nodes, their pods, and volumes (by kwok, with the stages in this package).
+// Package testbed runs a real Kubernetes control plane, an OCI registry and an OpenID provider on loopback. Nodes, pods
+// and volumes are simulated by kwok.
 //
-// It is for tests. It must never listen on anything but loopback, and nothing it creates is a secret: the data store is
-// open to every local user, and the OpenID provider gives anybody any identity.
+// It is for tests only: etcd is open to every local user, and the provider issues tokens without authentication.
 package testbed
 
 import (
@@ -27,41 +25,41 @@ import (
 	"zaentrum.io/zae/testbed/registry"
 )
 
-// The addresses of the cluster. Nothing answers on any of them.
+// Cluster addresses. Nothing listens on them.
 const (
 	serviceCIDR = "10.96.0.0/16"
 	serviceIP   = "10.96.0.1"
 	podCIDR     = "10.244.0.0/16"
 )
 
-// Options say what a Bed consists of. The zero value is a control plane with one node and nothing beside it.
+// Options configure a Bed. The zero value is a control plane with one node.
 type Options struct {
-	// Dir is where data, certificates and logs go. It must be empty, or left by an earlier Bed, whose data is then
-	// removed. Empty: a temporary directory that Stop removes.
+	// Dir holds data, certificates and logs. It must be empty or left by an earlier Bed, whose data is deleted. The
+	// default is a temporary directory that Stop removes.
 	Dir string
 	// Progress gets one line per step and per long build. May be nil.
 	Progress io.Writer
-	// Nodes is the number of simulated nodes, each with room for 1000 pods; 0 means one.
+	// Nodes is the number of simulated nodes, each with capacity for 1000 pods. It defaults to 1.
 	Nodes int
 	// Registry starts an OCI registry.
 	Registry bool
 	// OIDC starts an OpenID provider.
 	OIDC bool
-	// Identity are the OpenID provider's options.
+	// Identity configures the OpenID provider.
 	Identity oidc.Options
 }
 
-// Full are the options of a Bed with everything.
+// Full returns options that enable the registry and the OpenID provider.
 func Full() Options { return Options{Nodes: 1, Registry: true, OIDC: true} }
 
 // Bed is a running testbed. Its fields are set by [Start] and must not be changed.
 type Bed struct {
 	Dir        string
 	LogDir     string
-	Kubeconfig string // path of the cluster-admin's
+	Kubeconfig string // path; has cluster-admin permissions
 	APIServer  string // https://127.0.0.1:port
 	CAFile     string
-	AuditLog   string // path; one JSON object per answered request, level Metadata
+	AuditLog   string // path; one JSON line per completed request
 	Registry   string // host:port, plain http; empty without a registry
 	Issuer     string // http://127.0.0.1:port, with a discovery document; empty without a provider
 	Binaries   Binaries
@@ -79,15 +77,14 @@ type Bed struct {
 
 	stop    sync.Once
 	stopErr error
-	admin   *http.Client // of the cluster-admin
+	admin   *http.Client // authenticated as cluster-admin
 }
 
 //go:embed audit-policy.yaml
 var auditPolicy []byte
 
-// Start builds what is missing and starts a testbed. It returns when the API server is ready, every node is Ready and
-// new namespaces get their default service account. ctx is for the start alone: the testbed runs until Stop, or until
-// this process ends, however it ends. After an error nothing is left running.
+// Start starts a testbed and waits until pods can be scheduled. ctx covers only startup: the testbed runs until Stop is
+// called or this process exits. On error, nothing is left running.
 func Start(ctx context.Context, o Options) (_ *Bed, err error) {
 	b := &Bed{progress: progressTo(o.Progress), ports: map[int]bool{}}
 	if b.Binaries, err = Build(ctx, o.Progress); err != nil {
@@ -116,7 +113,7 @@ func Start(ctx context.Context, o Options) (_ *Bed, err error) {
 	return b, nil
 }
 
-// lockFile is a file that says a directory belongs to a testbed, and is locked while it runs.
+// lockFile marks a testbed's directory and is locked while the testbed runs.
 const lockFile = "testbed.lock"
 
 func (b *Bed) prepare(dir string) error {
@@ -141,11 +138,11 @@ func (b *Bed) prepare(dir string) error {
 	}
 	ours := slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == lockFile })
 	if len(entries) > 0 && !ours {
-		return fmt.Errorf("directory %s is not empty and not a testbed's", dir)
+		return fmt.Errorf("directory %s is not empty and does not belong to a testbed", dir)
 	}
 	b.Dir = dir
 	if b.unlock, err = tryLock(filepath.Join(dir, lockFile)); err != nil {
-		return fmt.Errorf("directory %s: a testbed is running in it: %w", dir, err)
+		return fmt.Errorf("directory %s is in use by another testbed: %w", dir, err)
 	}
 	for _, name := range []string{"etcd", "pki", "kubeconfig", "config", "logs"} {
 		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
@@ -169,12 +166,12 @@ func (b *Bed) prepare(dir string) error {
 
 const temporaryPrefix = "zae-testbed-"
 
-// removeStale removes the temporary directories of testbeds that were killed and could not do it.
+// removeStale removes the temporary directories of killed testbeds.
 func removeStale() {
 	dirs, _ := filepath.Glob(filepath.Join(os.TempDir(), temporaryPrefix+"*"))
 	for _, dir := range dirs {
 		path := filepath.Join(dir, lockFile)
-		// A young one may be about to take its lock.
+		// A testbed that has just started may not hold its lock yet.
 		if info, err := os.Stat(path); err != nil || time.Since(info.ModTime()) < time.Minute {
 			continue
 		}
@@ -203,10 +200,10 @@ func (b *Bed) startControlPlane(ctx context.Context) error {
 			"--listen-peer-urls=" + peerURL,
 			"--initial-advertise-peer-urls=" + peerURL,
 			"--initial-cluster=testbed=" + peerURL,
-			"--unsafe-no-fsync", // a crash of the machine ends the test anyway
+			"--unsafe-no-fsync", // the data is disposable
 			"--log-level=warn",
 		}
-		etcd.ready = httpReady(&http.Client{Transport: &http.Transport{DisableKeepAlives: true}}, etcdURL+"/readyz")
+		etcd.ready = HTTPReady(&http.Client{Transport: &http.Transport{DisableKeepAlives: true}}, etcdURL+"/readyz")
 	}); err != nil {
 		return err
 	}
@@ -220,7 +217,7 @@ func (b *Bed) startControlPlane(ctx context.Context) error {
 	if err := b.startOnPort(ctx, "kube-apiserver", api, func(port, _ int) {
 		b.APIServer = loopbackURL("https", port)
 		api.args = b.apiServerArgs(etcdURL, port)
-		api.ready = httpReady(admin, b.APIServer+"/readyz")
+		api.ready = HTTPReady(admin, b.APIServer+"/readyz")
 	}); err != nil {
 		return err
 	}
@@ -233,7 +230,7 @@ func (b *Bed) startControlPlane(ctx context.Context) error {
 	b.Kubeconfig = b.kubeconfig("admin.kubeconfig")
 	controllers := b.kubeconfig("kube-controller-manager.kubeconfig")
 	scheduler := b.kubeconfig("kube-scheduler.kubeconfig")
-	// None of the three serves anything: what they do shows in the cluster.
+	// These have no health endpoint; populateCluster waits for their effects.
 	for _, p := range []struct {
 		name string
 		path string
@@ -289,16 +286,16 @@ func (b *Bed) apiServerArgs(etcdURL string, port int) []string {
 		"--service-account-issuer=https://kubernetes.default.svc",
 		"--service-cluster-ip-range=" + serviceCIDR,
 		"--authorization-mode=RBAC",
-		"--allow-privileged=true", // as real clusters do: refusing such pods is admission's work
+		"--allow-privileged=true", // as in real clusters
 		"--audit-policy-file=" + b.config("audit-policy.yaml"),
 		"--audit-log-path=" + b.AuditLog,
-		"--audit-log-mode=blocking", // a test reads what it has just done
+		"--audit-log-mode=blocking", // tests read the log right after a request
 		"--audit-log-maxsize=1024",
 		"--shutdown-delay-duration=0s",
 	}
 }
 
-// startServers starts what runs inside this process.
+// startServers starts the in-process servers.
 func (b *Bed) startServers(o Options) error {
 	if o.Registry {
 		log, err := b.openLog("registry")
@@ -333,13 +330,12 @@ func (b *Bed) startServers(o Options) error {
 
 func (b *Bed) logPath(name string) string { return filepath.Join(b.LogDir, name+".log") }
 
-// openLog opens the log of a server in this process. It stays open as long as the process: a request may still be
-// ending when the server is stopped.
+// openLog opens an in-process server's log. It is never closed, because handlers can outlive the server.
 func (b *Bed) openLog(name string) (io.Writer, error) {
 	return os.OpenFile(b.logPath(name), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
 }
 
-// startOnPort starts a program on two free ports, and on others when those were taken meanwhile.
+// startOnPort starts a program on two free ports, and retries if another process takes one first.
 func (b *Bed) startOnPort(ctx context.Context, name string, c *child, configure func(port, second int)) error {
 	for try := 0; ; try++ {
 		first, err := b.freePort()
@@ -368,7 +364,7 @@ func (b *Bed) startProcess(ctx context.Context, name string, c *child) error {
 	}
 	b.add(name, c)
 	if c.ready != nil {
-		b.progress("%s serves after %.1f s", name, time.Since(start).Seconds())
+		b.progress("%s is ready after %.1f s", name, time.Since(start).Seconds())
 	} else {
 		b.progress("%s started", name)
 	}
@@ -383,22 +379,22 @@ func (b *Bed) add(name string, p runner) *Process {
 	return process
 }
 
-// Program is a program that runs beside the control plane: what is under test.
+// Program describes an additional process, such as the one under test.
 type Program struct {
 	Name string // for [Bed.Process] and the log file
 	Path string
 	Args []string
-	Env  []string // beside this process' own
-	Dir  string   // empty: the Bed's
-	// Ready is tried until it returns nil. Nil: the program is ready once started.
+	Env  []string // added to this process's environment
+	Dir  string   // defaults to Bed.Dir
+	// Ready, if set, is polled until it returns nil.
 	Ready func(context.Context) error
 }
 
-// Run starts a program as a part of the Bed: it ends before the control plane does, and never outlives this process.
-// It returns once the program is ready; ctx is for that alone. The name must not be that of a running part.
+// Run starts a program and waits until it is ready; ctx covers only that wait. The program is stopped before the
+// control plane and never outlives this process.
 func (b *Bed) Run(ctx context.Context, p Program) (*Process, error) {
 	if old := b.Process(p.Name); old != nil && old.Running() || p.Name == "" || p.Name != filepath.Base(p.Name) {
-		return nil, fmt.Errorf("run %q: the name is taken or not a name", p.Name)
+		return nil, fmt.Errorf("run %q: the name is invalid or in use", p.Name)
 	}
 	c := &child{spawner: b.spawner, path: p.Path, args: p.Args, env: p.Env, dir: p.Dir, log: b.logPath(p.Name), ready: p.Ready}
 	if c.dir == "" {
@@ -413,8 +409,8 @@ func (b *Bed) Run(ctx context.Context, p Program) (*Process, error) {
 	return b.add(p.Name, c), nil
 }
 
-// Process is one part by its name: etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kwok, registry or
-// oidc. It is nil for a part this Bed does not have.
+// Process returns the named process, or nil. The built-in names are etcd, kube-apiserver, kube-controller-manager,
+// kube-scheduler, kwok, registry and oidc.
 func (b *Bed) Process(name string) *Process {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -426,15 +422,15 @@ func (b *Bed) Process(name string) *Process {
 	return nil
 }
 
-// Processes are all parts, in the order they were started.
+// Processes returns all processes in start order.
 func (b *Bed) Processes() []*Process {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return slices.Clone(b.processes)
 }
 
-// Stop ends everything in reverse order, kills what has not ended after 10 seconds, waits for all of it, and removes
-// a temporary directory. It may be called more than once; every call returns the first one's result.
+// Stop stops all processes in reverse order and removes the directory if it is temporary. Repeated calls return the
+// first result.
 func (b *Bed) Stop() error {
 	b.stop.Do(func() { b.stopErr = b.stopAll() })
 	return b.stopErr
@@ -459,7 +455,7 @@ func (b *Bed) stopAll() error {
 	return errors.Join(errs...)
 }
 
-// Token is an access token of a user as the provider would issue it to a client.
+// Token issues an access token for a user and client.
 func (b *Bed) Token(user, clientID string) (string, error) {
 	if b.identity == nil {
 		return "", errNoProvider
@@ -467,7 +463,7 @@ func (b *Bed) Token(user, clientID string) (string, error) {
 	return b.identity.Token(user, clientID)
 }
 
-// ApproveDevice does what a user does in the browser: it approves the device that showed userCode.
+// ApproveDevice approves a device login as user.
 func (b *Bed) ApproveDevice(_ context.Context, userCode, user string) error {
 	if b.identity == nil {
 		return errNoProvider
@@ -475,20 +471,15 @@ func (b *Bed) ApproveDevice(_ context.Context, userCode, user string) error {
 	return b.identity.ApproveDevice(userCode, user)
 }
 
-// Identity is the OpenID provider, or nil without one.
-func (b *Bed) Identity() *oidc.Provider { return b.identity }
-
 var errNoProvider = errors.New("the testbed has no OpenID provider")
 
-// FreeAddr is a loopback address with a port that nobody listens on and that the kernel gives to no outgoing connection:
-// a program that is restarted finds it free again.
+// FreeAddr returns an unused loopback address that stays available while a program restarts.
 func (b *Bed) FreeAddr() (string, error) {
 	port, err := b.freePort()
 	return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)), err
 }
 
-// freePort chooses a port no other part of this Bed was given. It comes from below the range the kernel takes the ports
-// of outgoing connections from: a part that is restarted finds its port free.
+// freePort picks a port below the ephemeral range, so that outgoing connections cannot take it.
 func (b *Bed) freePort() (int, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -512,8 +503,8 @@ func loopbackURL(scheme string, port int) string {
 	return scheme + "://127.0.0.1:" + strconv.Itoa(port)
 }
 
-// httpReady asks a health endpoint once.
-func httpReady(client *http.Client, url string) func(context.Context) error {
+// HTTPReady returns a readiness check that expects status 200 from url.
+func HTTPReady(client *http.Client, url string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 		if err != nil {

@@ -27,7 +27,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-// TestBed uses one testbed for everything: a start takes seconds.
+// The subtests share one testbed, because it takes seconds to start.
 func TestBed(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a control plane")
@@ -49,7 +49,7 @@ func TestBed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// A transport of its own, to close its connections in the end.
+	// Keep the client so that its connections can be closed before the leak check.
 	httpClient, err := rest.HTTPClientFor(config)
 	if err != nil {
 		t.Fatal(err)
@@ -58,7 +58,7 @@ func TestBed(t *testing.T) {
 
 	t.Run("cluster", func(t *testing.T) {
 		for name, test := range map[string]func(*testing.T, *Bed, kubernetes.Interface){
-			"a deployment rolls out and its claim is bound":     testRollout,
+			"a Deployment rolls out and its PVC is bound":       testRollout,
 			"jobs complete or fail":                             testJobs,
 			"fault image-pull":                                  testFault(FaultImagePull, corev1.PodPending, "ImagePullBackOff", 0),
 			"fault crash-loop":                                  testFault(FaultCrashLoop, corev1.PodRunning, "CrashLoopBackOff", 3),
@@ -68,9 +68,9 @@ func TestBed(t *testing.T) {
 			"a running pod can be made to fail":                 testFaultOnRunning,
 			"a namespace can be deleted":                        testNamespaceDeletion,
 			"a service account's kubeconfig has only its roles": testKubeconfigFor,
-			"the audit log tells who did what":                  testAuditLog,
-			"tokens are those of the provider":                  testToken,
-			"a proxy sees every request and can lose it":        testProxy,
+			"the audit log records requests":                    testAuditLog,
+			"the provider accepts its tokens":                   testToken,
+			"a proxy can observe and drop requests":             testProxy,
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
@@ -78,7 +78,7 @@ func TestBed(t *testing.T) {
 			})
 		}
 	})
-	t.Run("parts can be taken away and brought back", func(t *testing.T) { testProcesses(t, b, client) })
+	t.Run("processes can be stopped and restarted", func(t *testing.T) { testProcesses(t, b, client) })
 
 	var pids []int
 	for _, p := range b.Processes() {
@@ -96,11 +96,11 @@ func TestBed(t *testing.T) {
 	t.Logf("stopped in %s", time.Since(start))
 	for _, pid := range pids {
 		if err := syscall.Kill(pid, 0); err != syscall.ESRCH {
-			t.Errorf("process %d is still there: %v", pid, err)
+			t.Errorf("process %d is still running: %v", pid, err)
 		}
 	}
 	if _, err := os.Stat(b.Dir); !os.IsNotExist(err) {
-		t.Errorf("%s is still there: %v", b.Dir, err)
+		t.Errorf("%s was not removed: %v", b.Dir, err)
 	}
 	if err := b.Stop(); err != nil {
 		t.Errorf("second Stop: %v", err)
@@ -143,22 +143,22 @@ func testProxy(t *testing.T, b *Bed, client kubernetes.Interface) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return noKeepAlive{next} }) // so that none is left
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return noKeepAlive{next} }) // for the leak check
 	proxied := kubernetes.NewForConfigOrDie(config)
 	whoami := func() error {
 		review, err := proxied.AuthenticationV1().SelfSubjectReviews().Create(t.Context(), &authenticationv1.SelfSubjectReview{}, metav1.CreateOptions{})
 		if err == nil && review.Status.UserInfo.Username != "system:serviceaccount:"+ns+":proxied" {
-			t.Errorf("to the API server it is %s", review.Status.UserInfo.Username)
+			t.Errorf("authenticated as %s", review.Status.UserInfo.Username)
 		}
 		return err
 	}
 	must(t, whoami())
 	if seen.Load() == 0 {
-		t.Error("nothing came by")
+		t.Error("the proxy saw no request")
 	}
 	lose.Store(true)
 	if whoami() == nil {
-		t.Error("a lost request was answered")
+		t.Error("a dropped request succeeded")
 	}
 }
 
@@ -244,7 +244,7 @@ func testFault(fault string, phase corev1.PodPhase, waiting string, restarts int
 				!c.Ready && condition(&list[0], corev1.PodReady) == corev1.ConditionFalse
 		}
 		waitFor(t, "failing", failing)
-		// It stays like that: no stage undoes another's work.
+		// No other stage may undo the fault.
 		time.Sleep(300 * time.Millisecond)
 		if s, ok := failing(t.Context()); !ok {
 			t.Errorf("no longer failing: %s", s)
@@ -276,7 +276,7 @@ func testFaultOnRunning(t *testing.T, _ *Bed, client kubernetes.Interface) {
 func testNamespaceDeletion(t *testing.T, _ *Bed, client kubernetes.Interface) {
 	ns := namespace(t, client)
 	d := deployment("web", 1, "")
-	// The namespace controller comes back after half of the longest grace period it saw.
+	// The namespace controller requeues after half of the longest grace period.
 	second := int64(1)
 	d.Spec.Template.Spec.TerminationGracePeriodSeconds = &second
 	create(t, client, ns, d)
@@ -310,14 +310,14 @@ func testKubeconfigFor(t *testing.T, b *Bed, client kubernetes.Interface) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The admin's transport closes in the end; this one never keeps a connection.
+	// Idle connections would fail the leak check.
 	config.WrapTransport = func(rt http.RoundTripper) http.RoundTripper { return noKeepAlive{rt} }
 	robot := kubernetes.NewForConfigOrDie(config)
 	_, err = robot.CoreV1().Secrets(ns).List(t.Context(), metav1.ListOptions{})
 	if !apierrors.IsForbidden(err) || !strings.Contains(err.Error(), "system:serviceaccount:"+ns+":robot") {
 		t.Errorf("got %v, want forbidden to the service account", err)
 	}
-	if _, err := b.KubeconfigFor(t.Context(), ns, "nobody"); !apierrors.IsNotFound(err) {
+	if _, err := b.KubeconfigFor(t.Context(), ns, "missing"); !apierrors.IsNotFound(err) {
 		t.Errorf("got %v, want not found", err)
 	}
 }
@@ -382,7 +382,7 @@ func testToken(t *testing.T, b *Bed, _ kubernetes.Interface) {
 
 func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 	if b.Process("nothing") != nil {
-		t.Error("there is a process named nothing")
+		t.Error("found a process that does not exist")
 	}
 	version := func(timeout time.Duration) error {
 		ctx, cancel := context.WithTimeout(t.Context(), timeout)
@@ -390,9 +390,9 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 		_, err := client.CoreV1().Namespaces().Get(ctx, "default", metav1.GetOptions{})
 		return err
 	}
-	waitAvailable := func() { // which it may not do at once
+	waitAvailable := func() {
 		t.Helper()
-		waitFor(t, "answered by the API server", func(context.Context) (string, bool) {
+		waitFor(t, "available", func(context.Context) (string, bool) {
 			err := version(10 * time.Second)
 			return fmt.Sprint(err), err == nil
 		})
@@ -402,7 +402,7 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 
 	must(t, api.Pause())
 	if err := version(300 * time.Millisecond); err == nil {
-		t.Error("a paused API server answers")
+		t.Error("a paused API server responds")
 	}
 	must(t, api.Resume())
 	waitAvailable()
@@ -412,19 +412,19 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 		t.Error("a killed API server runs")
 	}
 	if err := version(time.Second); err == nil {
-		t.Error("a killed API server answers")
+		t.Error("a killed API server responds")
 	}
 	must(t, api.Start(t.Context()))
 	waitAvailable()
 	if api.PID() == pid {
-		t.Error("the same process as before")
+		t.Error("the PID did not change")
 	}
 
-	// The data outlives its store.
+	// Data survives an etcd restart.
 	etcd := b.Process("etcd")
 	must(t, etcd.Kill())
 	if err := version(time.Second); err == nil {
-		t.Error("the API server answers without etcd")
+		t.Error("the API server responds without etcd")
 	}
 	must(t, etcd.Start(t.Context()))
 	waitAvailable()
@@ -448,13 +448,13 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 		must(t, get(10*time.Second))
 		must(t, p.Pause())
 		if get(time.Second) == nil {
-			t.Errorf("a paused %s answers", name)
+			t.Errorf("a paused %s responds", name)
 		}
 		must(t, p.Resume())
 		must(t, get(10*time.Second))
 		must(t, p.Stop())
 		if get(time.Second) == nil {
-			t.Errorf("a stopped %s answers", name)
+			t.Errorf("a stopped %s responds", name)
 		}
 		must(t, p.Start(t.Context()))
 		must(t, get(10*time.Second))
@@ -469,17 +469,17 @@ func testProcesses(t *testing.T, b *Bed, client kubernetes.Interface) {
 		t.Fatal(err)
 	}
 	if b.Process("sleeper") != p || !p.Running() {
-		t.Error("not a part")
+		t.Error("the program is not registered and running")
 	}
 	if _, err := b.Run(t.Context(), program); err == nil {
-		t.Error("two of one name")
+		t.Error("a duplicate name was accepted")
 	}
 	must(t, p.Stop())
 	if _, err := b.Run(t.Context(), program); err != nil {
 		t.Error(err)
 	}
 
-	// Stopping what is paused is what a test that failed halfway leaves behind.
+	// Stop must handle a paused process, which a failed test can leave behind.
 	must(t, b.Process("kwok").Pause())
 }
 
@@ -490,7 +490,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// waitFor waits for a condition, for minutes on a machine that is busy.
+// waitFor polls a condition for up to two minutes.
 func waitFor(t *testing.T, what string, try func(context.Context) (state string, ok bool)) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
@@ -502,13 +502,12 @@ func waitFor(t *testing.T, what string, try func(context.Context) (state string,
 		}
 		select {
 		case <-ctx.Done():
-			t.Fatalf("not %s in time: %s", what, state)
+			t.Fatalf("timed out waiting for %q: %s", what, state)
 		case <-time.After(50 * time.Millisecond):
 		}
 	}
 }
 
-// namespace makes a namespace for a test, ready for pods.
 func namespace(t *testing.T, client kubernetes.Interface) string {
 	t.Helper()
 	ns, err := client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{
@@ -586,7 +585,7 @@ func condition(p *corev1.Pod, kind corev1.PodConditionType) corev1.ConditionStat
 	return ""
 }
 
-// noKeepAlive sends every request on a connection of its own.
+// noKeepAlive closes the connection after each request.
 type noKeepAlive struct{ http.RoundTripper }
 
 func (c noKeepAlive) RoundTrip(r *http.Request) (*http.Response, error) {

@@ -16,19 +16,18 @@ import (
 	"time"
 )
 
-// program is one binary: its file name, the package it is built from, and where its path is kept.
+// program is a binary, its Go package, and its field in Binaries.
 type program struct {
 	name string
 	pkg  string
 	path func(*Binaries) *string
 }
 
-// module is a directory with a go.mod of its own below the testbed. Each is built with the versions it pins, none of
-// which reach another module.
+// module is a separate Go module that pins the versions of some programs and isolates their dependencies.
 type module struct {
-	dir      string // below the testbed's
+	dir      string // relative to testbed/
 	require  string // the module path whose version names the build
-	duration string // of a cold build on two cores, for people
+	duration string // of a cold build on two cores, for progress output
 	ldflags  func(version string) []string
 	programs []program
 }
@@ -46,7 +45,7 @@ func modules() []module {
 		},
 	}, {
 		dir: "kubernetes", require: "k8s.io/kubernetes", duration: "six minutes",
-		// Clients refuse a server that does not know its version.
+		// Clients reject a server that reports no version.
 		ldflags: func(version string) []string {
 			const p = "k8s.io/component-base/version."
 			flags := []string{"-X", p + "gitVersion=" + version}
@@ -77,7 +76,7 @@ func (m module) build(ctx context.Context, dir, cache string, bins *Binaries, pr
 	if m.ldflags != nil {
 		ldflags = append(ldflags, m.ldflags(version)...)
 	}
-	// GOFLAGS of the caller still count, but cannot change what is built.
+	// Explicit flags keep the caller's GOFLAGS from changing the result.
 	flags := []string{"-trimpath", "-buildvcs=false", "-mod=readonly", "-ldflags=" + strings.Join(ldflags, " ")}
 	sum := sha256.Sum256(append(sums, strings.Join(flags, "\x00")...))
 	key := version + "-" + runtime.GOOS + "-" + runtime.GOARCH + "-" + hex.EncodeToString(sum[:6])
@@ -115,8 +114,8 @@ func (m module) build(ctx context.Context, dir, cache string, bins *Binaries, pr
 		return err
 	}
 	defer os.RemoveAll(out)
-	// One command for all: they share most packages. With one package -o names the file, as a package's name is not
-	// always the program's.
+	// Build all programs at once, since they share most packages. A single program is named explicitly, because its
+	// name can differ from its package's.
 	target := out + string(filepath.Separator)
 	if len(missing) == 1 {
 		target = filepath.Join(out, missing[0].name)
@@ -125,7 +124,7 @@ func (m module) build(ctx context.Context, dir, cache string, bins *Binaries, pr
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir = dir
 	cmd.Env = append(os.Environ(), "GOWORK=off", "CGO_ENABLED=0", "GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH)
-	// Interrupted, the go command ends its compilers and removes its temporary files.
+	// On SIGINT, the go command stops its compilers and cleans up.
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.WaitDelay = 10 * time.Second
 	if output, err := cmd.CombinedOutput(); err != nil {
@@ -139,7 +138,7 @@ func (m module) build(ctx context.Context, dir, cache string, bins *Binaries, pr
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 			return err
 		}
-		// A rename, so that nobody ever sees half a program.
+		// Rename so that other processes never see a partial binary.
 		if err := os.Rename(filepath.Join(out, p.name), path); err != nil {
 			return err
 		}
@@ -158,7 +157,7 @@ func (m module) missing(bins *Binaries) []program {
 	return missing
 }
 
-// requiredVersion reads the version of one module from a go.mod: the one place where it is kept.
+// requiredVersion returns the version at which a go.mod requires a module.
 func requiredVersion(gomod, path string) (string, error) {
 	data, err := os.ReadFile(gomod)
 	if err != nil {
@@ -173,7 +172,7 @@ func requiredVersion(gomod, path string) (string, error) {
 	return "", fmt.Errorf("%s: no version of %s", gomod, path)
 }
 
-// progressFunc says one line to whoever follows; several goroutines may call it.
+// progressFunc prints one line. It is safe for concurrent use.
 type progressFunc func(format string, args ...any)
 
 func progressTo(w io.Writer) progressFunc {

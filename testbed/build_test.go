@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// tinyModule is a module with one program that says its version.
+// tinyModule returns a module with one program that prints its version.
 func tinyModule(t *testing.T) (module, string) {
 	t.Helper()
 	dir := t.TempDir()

@@ -18,17 +18,16 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// FaultAnnotation on a pod makes it fail in one of the ways below. On a running pod it takes effect at once, and
-// removing it heals the pod.
+// FaultAnnotation injects a fault into a pod. Removing the annotation clears every fault except FaultFail.
 const FaultAnnotation = "testbed.zaentrum.io/fault"
 
-// The values of [FaultAnnotation]. Any other value is no fault.
+// Values of [FaultAnnotation]. Others are ignored.
 const (
-	FaultImagePull  = "image-pull"  // Pending, containers waiting in ImagePullBackOff
-	FaultCrashLoop  = "crash-loop"  // Running but not ready, containers waiting in CrashLoopBackOff after 3 restarts
+	FaultImagePull  = "image-pull"  // Pending; ImagePullBackOff, image not found
+	FaultCrashLoop  = "crash-loop"  // Running; CrashLoopBackOff after 3 restarts
 	FaultNeverReady = "never-ready" // Running but not ready
-	FaultRootImage  = "root-image"  // Pending, containers waiting in CreateContainerConfigError as their image runs as root
-	FaultMissingKey = "missing-key" // Pending, containers waiting in CreateContainerConfigError for a key of a Secret
+	FaultRootImage  = "root-image"  // Pending; CreateContainerConfigError, image runs as root
+	FaultMissingKey = "missing-key" // Pending; CreateContainerConfigError, missing Secret key
 	FaultFail       = "fail"        // pods of a Job: Failed with exit code 1 after a second
 )
 
@@ -38,7 +37,7 @@ const nodeIP = "192.0.2.1"
 //go:embed stages/*.yaml
 var stages embed.FS
 
-// writeStages puts all stages into the one file kwok reads.
+// writeStages concatenates the stages into kwok's configuration file.
 func (b *Bed) writeStages(path string) error {
 	entries, err := stages.ReadDir("stages")
 	if err != nil {
@@ -56,7 +55,7 @@ func (b *Bed) writeStages(path string) error {
 	return os.WriteFile(path, all.Bytes(), 0o644)
 }
 
-// populateCluster creates the nodes and the storage class, and waits until pods could be scheduled.
+// populateCluster creates the nodes and the StorageClass, and waits until pods can be scheduled.
 func (b *Bed) populateCluster(ctx context.Context, nodes int) error {
 	config, err := b.RestConfig()
 	if err != nil {
@@ -96,17 +95,17 @@ func (b *Bed) populateCluster(ctx context.Context, nodes int) error {
 	return nil
 }
 
-// notReady says what is still missing; an error is a part that ended, which no waiting helps.
+// notReady returns what the cluster is waiting for, or an error if a process has exited.
 func (b *Bed) notReady(ctx context.Context, client kubernetes.Interface) (string, error) {
 	for _, p := range b.Processes() {
 		if !p.Running() {
-			return "", fmt.Errorf("%s ended, see %s", p.Name(), p.Log())
+			return "", fmt.Errorf("%s exited, see %s", p.Name(), p.Log())
 		}
 	}
 	return missingPrerequisite(ctx, client), nil
 }
 
-// missingPrerequisite is what the API server does not have yet, or why it does not tell; empty once everything is there.
+// missingPrerequisite returns why pods cannot run yet, or "".
 func missingPrerequisite(ctx context.Context, client kubernetes.Interface) string {
 	nodes, err := client.CoreV1().Nodes().List(ctx, metav1.ListOptions{})
 	if err != nil {
@@ -127,7 +126,7 @@ func missingPrerequisite(ctx context.Context, client kubernetes.Interface) strin
 	if err != nil {
 		return err.Error()
 	}
-	// The admission plugin that guards it needs the bundle in every namespace before a pod can be created.
+	// Pods' service account volumes reference this ConfigMap.
 	_, err = client.CoreV1().ConfigMaps("default").Get(ctx, "kube-root-ca.crt", metav1.GetOptions{})
 	if err != nil {
 		return "there is no kube-root-ca.crt in namespace default"

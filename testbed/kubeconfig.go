@@ -17,11 +17,10 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
-// tokenSeconds is how long a service account's token in a kubeconfig holds.
+// tokenSeconds is the lifetime of service account tokens.
 const tokenSeconds = 24 * 60 * 60
 
-// writeKubeconfig writes a file for one of the control plane's identities. Certificates are in the file, so that it can
-// be copied.
+// writeKubeconfig writes a self-contained kubeconfig for a control plane identity.
 func (p pki) writeKubeconfig(path, apiServer, name string) error {
 	ca, err := os.ReadFile(p.path(caCert))
 	if err != nil {
@@ -68,13 +67,12 @@ func (p pki) adminClient() (*http.Client, error) {
 	}}, nil
 }
 
-// RestConfig is the cluster-admin's client configuration. Every call returns a new one.
+// RestConfig returns a new client configuration for cluster-admin.
 func (b *Bed) RestConfig() (*rest.Config, error) {
 	return clientcmd.BuildConfigFromFlags("", b.Kubeconfig)
 }
 
-// KubeconfigFor writes a kubeconfig with a token of a ServiceAccount, good for 24 hours, and returns its path. The
-// ServiceAccount must exist; nothing is created in the cluster. Each call writes a new file.
+// KubeconfigFor writes a new kubeconfig with a 24-hour token for an existing ServiceAccount and returns its path.
 func (b *Bed) KubeconfigFor(ctx context.Context, namespace, serviceAccount string) (path string, err error) {
 	f, err := os.CreateTemp(filepath.Dir(b.Kubeconfig), namespace+"-"+serviceAccount+"-*.kubeconfig")
 	if err != nil {
@@ -88,11 +86,10 @@ func (b *Bed) KubeconfigFor(ctx context.Context, namespace, serviceAccount strin
 	return f.Name(), nil
 }
 
-// AdminKubeconfig is the path of the cluster-admin's kubeconfig of the testbed that runs in dir.
+// AdminKubeconfig returns the path of the admin kubeconfig in a testbed directory.
 func AdminKubeconfig(dir string) string { return filepath.Join(dir, "kubeconfig", "admin.kubeconfig") }
 
-// WriteKubeconfigFor does what [Bed.KubeconfigFor] does, for a testbed another process started: it needs only the path
-// of an admin's kubeconfig.
+// WriteKubeconfigFor is like [Bed.KubeconfigFor], for a testbed that another process started.
 func WriteKubeconfigFor(ctx context.Context, adminKubeconfig, namespace, serviceAccount, path string) error {
 	config, err := clientcmd.BuildConfigFromFlags("", adminKubeconfig)
 	if err != nil {

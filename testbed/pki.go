@@ -15,13 +15,12 @@ import (
 	"time"
 )
 
-// pki is the certificate authority of one Bed and what it signed, as files below one directory. It serves loopback
-// addresses for the life of a test and is never reused for anything else.
+// pki is the directory with a Bed's throwaway CA and certificates.
 type pki struct{ dir string }
 
 func (p pki) path(name string) string { return filepath.Join(p.dir, name) }
 
-// The files, beside <name>.crt and <name>.key of each client.
+// File names. Each client also has NAME.crt and NAME.key.
 const (
 	caCert              = "ca.crt"
 	serverCert          = "apiserver.crt"
@@ -31,14 +30,14 @@ const (
 	certificateLifetime = 365 * 24 * time.Hour
 )
 
-// clients are the identities of the control plane: user and group as the API server's own roles expect them.
+// clients have the subjects that the default RBAC bindings expect.
 var clients = map[string]pkix.Name{
 	"admin":                   {CommonName: "testbed-admin", Organization: []string{"system:masters"}},
 	"kube-controller-manager": {CommonName: "system:kube-controller-manager"},
 	"kube-scheduler":          {CommonName: "system:kube-scheduler"},
 }
 
-// createPKI makes a new authority, the API server's certificate and service account key, and one certificate per client.
+// createPKI creates the CA, the server and client certificates, and the service account key.
 func createPKI(dir string) (pki, error) {
 	p := pki{dir}
 	if err := os.MkdirAll(dir, 0o700); err != nil {

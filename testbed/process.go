@@ -18,18 +18,18 @@ import (
 	"zaentrum.io/zae/testbed/internal/server"
 )
 
-// stopGrace is how long a part may take to end before it is killed.
+// stopGrace is the time between SIGTERM and SIGKILL.
 const stopGrace = 10 * time.Second
 
-// Process is one named part of a Bed, which a test can take away and bring back: a program of the control plane, or a
-// server inside this process (registry and OpenID provider). Its methods may be called from several goroutines.
+// Process is a child process or in-process server that tests can stop, pause and restart. It is safe for concurrent
+// use.
 type Process struct {
 	name   string
 	log    string
 	runner runner
 }
 
-// runner is what a Process does it with.
+// runner is implemented by child and inProcess.
 type runner interface {
 	start(context.Context) error
 	stop(grace time.Duration) error
@@ -40,32 +40,31 @@ type runner interface {
 	pid() int
 }
 
-// Name is what [Bed.Process] knows it by.
+// Name returns the name to pass to [Bed.Process].
 func (p *Process) Name() string { return p.name }
 
-// Log is the path of the part's log file.
+// Log returns the path of the log file.
 func (p *Process) Log() string { return p.log }
 
-// Start starts the part again after Stop or Kill, with the same address and data, and returns once it serves. A running
-// one is left alone.
+// Start restarts a stopped process with the same address and data, and waits until it is ready.
 func (p *Process) Start(ctx context.Context) error { return p.wrap("start", p.runner.start(ctx)) }
 
-// Stop ends the part in order, and kills it when that takes more than 10 seconds. Stopping a stopped part does nothing.
+// Stop sends SIGTERM, then SIGKILL after 10 seconds. It does nothing if the process is not running.
 func (p *Process) Stop() error { return p.wrap("stop", p.runner.stop(stopGrace)) }
 
-// Kill ends the part at once (SIGKILL) and waits until it is gone.
+// Kill sends SIGKILL and waits for the process to exit.
 func (p *Process) Kill() error { return p.wrap("kill", p.runner.kill()) }
 
-// Pause freezes the part (SIGSTOP): connections stay open, and nothing answers.
+// Pause sends SIGSTOP. Connections stay open, but requests hang.
 func (p *Process) Pause() error { return p.wrap("pause", p.runner.pause()) }
 
 // Resume ends a Pause.
 func (p *Process) Resume() error { return p.wrap("resume", p.runner.resume()) }
 
-// Running says whether the part runs; a paused one does.
+// Running reports whether the process is running or paused.
 func (p *Process) Running() bool { return p.runner.running() }
 
-// PID is the process id, or 0 when the part does not run or is a server inside this process.
+// PID returns the process ID, or 0 for a stopped process or an in-process server.
 func (p *Process) PID() int { return p.runner.pid() }
 
 func (p *Process) wrap(verb string, err error) error {
@@ -77,21 +76,21 @@ func (p *Process) wrap(verb string, err error) error {
 
 var errNotRunning = errors.New("not running")
 
-// child is a part that is a program.
+// child runs an executable.
 type child struct {
 	spawner *spawner
 	path    string
 	args    []string
-	env     []string // beside this process' own
+	env     []string // added to this process's environment
 	dir     string
 	log     string
-	ready   func(context.Context) error // one try; nil: ready once started
+	ready   func(context.Context) error // optional readiness check
 
-	op sync.Mutex // held by start and stop as a whole
+	op sync.Mutex // serializes start and stop
 
 	mu   sync.Mutex
 	cmd  *exec.Cmd     // nil while not running
-	done chan struct{} // closed when cmd was waited for
+	done chan struct{} // closed when cmd has exited
 	exit error         // of the last run; valid once done is closed
 }
 
@@ -114,8 +113,8 @@ func (c *child) start(ctx context.Context) error {
 	cmd.Dir, cmd.Stdout, cmd.Stderr = c.dir, log, log
 	cmd.Env = append(os.Environ(), c.env...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{
-		Setpgid:   true,            // an interrupt at the terminal is for us: children end in order
-		Pdeathsig: syscall.SIGKILL, // and they never outlive us
+		Setpgid:   true,            // Ctrl-C reaches only the parent, which stops children in order
+		Pdeathsig: syscall.SIGKILL, // children never outlive the parent
 	}
 	if err := c.spawner.start(cmd); err != nil {
 		return err
@@ -137,7 +136,7 @@ func (c *child) start(ctx context.Context) error {
 	return nil
 }
 
-// waitReady polls until the program serves, ends, or ctx is done.
+// waitReady polls until the program is ready or exits, or ctx is done.
 func (c *child) waitReady(ctx context.Context, done chan struct{}, from int64) error {
 	if c.ready == nil {
 		return nil
@@ -168,11 +167,11 @@ func (c *child) stop(grace time.Duration) error {
 }
 
 func (c *child) kill() error {
-	// Not after a start or stop in progress: a kill is for now.
+	// Skip c.op, so that a kill interrupts a start or stop in progress.
 	return c.terminate(syscall.SIGKILL, 0)
 }
 
-// terminate signals the program and waits until it is gone, with a SIGKILL after grace.
+// terminate sends sig and waits for the program to exit, sending SIGKILL after grace.
 func (c *child) terminate(sig syscall.Signal, grace time.Duration) error {
 	c.mu.Lock()
 	cmd, done := c.cmd, c.done
@@ -184,7 +183,7 @@ func (c *child) terminate(sig syscall.Signal, grace time.Duration) error {
 		return err
 	}
 	if sig != syscall.SIGKILL {
-		_ = cmd.Process.Signal(syscall.SIGCONT) // a paused one would never see the first; one that has ended needs none
+		_ = cmd.Process.Signal(syscall.SIGCONT) // a paused process cannot handle sig
 		select {
 		case <-done:
 			return nil
@@ -198,7 +197,7 @@ func (c *child) terminate(sig syscall.Signal, grace time.Duration) error {
 	return nil
 }
 
-// pause returns when all threads of the program stand still: one that has a processor goes on until it sees the signal.
+// pause waits until all threads have stopped, because SIGSTOP is delivered asynchronously.
 func (c *child) pause() error {
 	if err := c.signal(syscall.SIGSTOP); err != nil {
 		return err
@@ -238,7 +237,7 @@ func (c *child) pid() int {
 	return c.cmd.Process.Pid
 }
 
-// exitError is a program that ended before it was ready.
+// exitError reports that a program exited before it was ready.
 type exitError struct {
 	log  string
 	tail []byte
@@ -250,30 +249,25 @@ func (e *exitError) Error() string {
 	if e.err != nil {
 		status = e.err.Error()
 	}
-	return fmt.Sprintf("ended before it was ready (%s), see %s:\n%s", status, e.log, e.tail)
+	return fmt.Sprintf("exited before it was ready (%s), see %s:\n%s", status, e.log, e.tail)
 }
 
-// addressInUse says whether another process took the program's port between the choice and the use.
+// addressInUse reports whether another process took the program's port.
 func (e *exitError) addressInUse() bool {
 	return bytes.Contains(e.tail, []byte("address already in use"))
 }
 
-// tail is the end of what was logged after from.
+// tail returns at most the last 4 KiB that were logged after offset from.
 func tail(path string, from int64) []byte {
-	const most = 4 << 10
 	data, err := os.ReadFile(path)
 	if err != nil || int64(len(data)) < from {
 		return nil
 	}
-	data = data[from:]
-	if len(data) > most {
-		data = data[len(data)-most:]
-	}
-	return bytes.TrimSpace(data)
+	return bytes.TrimSpace(data[max(int(from), len(data)-4<<10):])
 }
 
-// spawner starts programs from one OS thread that lives as long as they do: the kernel sends the parent-death signal
-// when the thread that forked ends, and Go ends threads as it likes.
+// spawner starts programs from one long-lived OS thread. The kernel sends Pdeathsig when the forking thread exits, and
+// Go may terminate other threads at any time.
 type spawner struct {
 	requests chan func()
 	quit     chan struct{}
@@ -309,13 +303,13 @@ func (s *spawner) start(cmd *exec.Cmd) error {
 	}
 }
 
-// stop ends the thread, and with it every child that is left.
+// stop terminates the thread, which kills any remaining children.
 func (s *spawner) stop() {
 	close(s.quit)
 	<-s.ended
 }
 
-// inProcess is a part that is a server in this process.
+// inProcess runs a server in this process.
 type inProcess struct{ *server.Server }
 
 func (p inProcess) start(context.Context) error    { return p.Start() }

@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// helperEnv makes the test binary a parent with one child that waits to be killed.
+// helperEnv makes the test binary start a child and block.
 const helperEnv = "TESTBED_TEST_PARENT"
 
 func TestMain(m *testing.M) {
@@ -67,7 +67,7 @@ func TestProcess_DiesWithParent(t *testing.T) {
 	}
 }
 
-// exited says whether a process has ended; a zombie that nobody waits for has.
+// exited reports whether a process has exited, including as a zombie.
 func exited(pid int) bool {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {

@@ -19,11 +19,9 @@ import (
 	"zaentrum.io/zae/testbed/internal/server"
 )
 
-// ProxyAPIServer starts a server that passes every request on to the API server through wrap, which may count, delay,
-// change or drop it, and returns its URL for [Redirect]. It has the API server's certificate and speaks HTTP/2 as well, so
-// that a client sees no difference. It is a part of the Bed with this name.
-//
-// Where the API server does not answer, the proxy cuts the connection, as the API server's end would.
+// ProxyAPIServer starts a named reverse proxy to the API server and returns its URL for [Redirect]. wrap can observe,
+// delay or drop requests. The proxy is transparent to clients: it uses the API server's certificate, supports HTTP/2,
+// and aborts the connection if the API server is unavailable.
 func (b *Bed) ProxyAPIServer(name string, wrap func(http.Handler) http.Handler) (string, error) {
 	target, err := url.Parse(b.APIServer)
 	if err != nil {
@@ -46,7 +44,7 @@ func (b *Bed) ProxyAPIServer(name string, wrap func(http.Handler) http.Handler) 
 			ForceAttemptHTTP2:  true,
 			DisableCompression: true,
 		},
-		FlushInterval: -1, // a watch's events are passed on as they come
+		FlushInterval: -1, // do not buffer watches
 		ErrorHandler:  func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) },
 	}
 	out, err := b.openLog(name)
@@ -62,7 +60,7 @@ func (b *Bed) ProxyAPIServer(name string, wrap func(http.Handler) http.Handler) 
 	return "https://" + s.Addr(), nil
 }
 
-// Redirect makes the kubeconfig in a file lead to another URL of the same cluster.
+// Redirect changes the server URL in a kubeconfig file.
 func Redirect(kubeconfig, url string) error {
 	config, err := clientcmd.LoadFromFile(kubeconfig)
 	if err != nil {
@@ -74,8 +72,8 @@ func Redirect(kubeconfig, url string) error {
 	return clientcmd.WriteToFile(*config, kubeconfig)
 }
 
-// CredentialID is what the API server's audit log calls the token in a kubeconfig that [Bed.KubeconfigFor] wrote:
-// user.extra["authentication.kubernetes.io/credential-id"]. Each token has another.
+// CredentialID returns the unique ID of a kubeconfig's token, as the audit log records it in
+// user.extra["authentication.kubernetes.io/credential-id"].
 func CredentialID(kubeconfig string) (string, error) {
 	config, err := clientcmd.LoadFromFile(kubeconfig)
 	if err != nil {

@@ -3,6 +3,7 @@ package e2e
 import (
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -85,6 +86,7 @@ func TestHostileCharts_AreIsolated(t *testing.T) {
 		}
 		charts[name] = struct{ message, phase string }{message: a.message}
 	}
+	h.pushRemoteSchema()
 	if len(charts) < len(hostile)+8 {
 		t.Fatalf("%d charts", len(charts))
 	}
@@ -194,4 +196,19 @@ func hostileArchives(t *testing.T) map[string]hostileArchive {
 		"large-schema": {tarball(t, chartYAML("large-schema"), tarEntry{name: "large-schema/values.schema.json", text: `{"title":"` + strings.Repeat("x", 300<<10) + `"}`}), "256 KiB"},
 		"crds":         {tarball(t, chartYAML("crds"), tarEntry{name: "crds/crds/x.yaml", text: "x: y\n"}), "crds"},
 	}
+}
+
+// pushRemoteSchema replaces the schema-remote chart with one whose references would resolve if zae followed them.
+func (h *harness) pushRemoteSchema() {
+	h.Helper()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		h.Error("a remote schema was fetched")
+		fmt.Fprint(w, "{}")
+	}))
+	h.Cleanup(server.Close)
+	file := filepath.Join(h.TempDir(), "schema.json")
+	h.must(os.WriteFile(file, []byte("{}"), 0o600))
+	h.push("schema-remote", "1.0.0", map[string]string{
+		"values.schema.json": fmt.Sprintf(`{"properties":{"a":{"$ref":%q},"b":{"$ref":%q}}}`, server.URL, "file://"+file),
+	})
 }

@@ -10,8 +10,7 @@ import (
 	"strings"
 )
 
-// Authorize does what a person and a browser do with an authorization URL: it opens it, signs in as user, and returns
-// the redirect URI the client is called back with. Nothing is sent to the client.
+// Authorize opens an authorization URL, signs in as user, and returns the callback URL without requesting it.
 func Authorize(ctx context.Context, authorizationURL, user string) (callback string, err error) {
 	client := &http.Client{
 		Transport:     &http.Transport{DisableKeepAlives: true},
@@ -48,8 +47,7 @@ func Authorize(ctx context.Context, authorizationURL, user string) (callback str
 	return back.String(), nil
 }
 
-// PostForm posts a form to the provider of an issuer and returns the answer's text: for programs that have no Provider
-// at hand, with [TestbedTokenPath] or [TestbedDevicePath].
+// PostForm posts a form to a provider, which may run in another process, and returns the response body.
 func PostForm(ctx context.Context, issuer, path string, form url.Values) (string, error) {
 	req, err := formRequest(ctx, strings.TrimSuffix(issuer, "/")+path, form)
 	if err != nil {
@@ -69,7 +67,7 @@ func PostForm(ctx context.Context, issuer, path string, form url.Values) (string
 		if path == TestbedTokenPath {
 			return "", errors.New(strings.TrimSpace(string(body)))
 		}
-		return "", fmt.Errorf("the provider answered %s", resp.Status)
+		return "", fmt.Errorf("the provider returned %s", resp.Status)
 	}
 	return strings.TrimSpace(string(body)), nil
 }

@@ -10,7 +10,7 @@ import (
 	zoidc "github.com/zitadel/oidc/v3/pkg/oidc"
 )
 
-// User is somebody who can sign in.
+// User is an account at the provider.
 type User struct {
 	Name     string // preferred_username
 	Subject  string // sub; empty: derived from the name
@@ -38,25 +38,24 @@ func DefaultUsers() []User {
 	}
 }
 
-// Client is a program that signs users in.
+// Client is an OAuth client.
 type Client struct {
 	ID string
 	// Secret makes the client confidential. A public one has to use PKCE.
 	Secret string
-	// Grants are what it may use at the token endpoint.
+	// Grants are the allowed grant types.
 	Grants []zoidc.GrantType
-	// RedirectURIs are exact, but for the port of a loopback address, which is free. * and ** stand for a part of a URI
-	// and for any number of them.
+	// RedirectURIs may contain the globs * and **.
 	RedirectURIs []string
-	// Roles are those of its service account, for client credentials.
+	// Roles apply to the client credentials grant.
 	Roles []string
 }
 
 // CISecret is the secret of the client ci.
 const CISecret = "ci-secret"
 
-// DefaultClients are the platform's: a command line (zae), a web page (zaentrum-web), a player whose tokens must not
-// count as an admin's (media-player), and a machine (ci).
+// DefaultClients returns the CLI (zae), the settings page (zaentrum-web), a client whose tokens must never grant admin
+// access (media-player), and a confidential client (ci).
 func DefaultClients() []Client {
 	loopback := []string{"http://127.0.0.1:*/**", "http://localhost:*/**", "http://127.0.0.1/**", "http://localhost/**"}
 	return []Client{{
@@ -79,7 +78,7 @@ func DefaultClients() []Client {
 	}}
 }
 
-// serviceAccount is the user a client is for itself, named as in Keycloak.
+// serviceAccount returns the client's own user, named as in Keycloak.
 func (c Client) serviceAccount() User {
 	name := "service-account-" + strings.ToLower(c.ID)
 	return User{Name: name, Subject: subject(name), Roles: c.Roles}
@@ -87,7 +86,7 @@ func (c Client) serviceAccount() User {
 
 func (c Client) allows(g zoidc.GrantType) bool { return slices.Contains(c.Grants, g) }
 
-// libraryClient is a Client as the library's checks want it.
+// libraryClient adapts Client to op.Client.
 type libraryClient struct{ c Client }
 
 var _ op.HasRedirectGlobs = libraryClient{}

@@ -16,7 +16,6 @@ import (
 	zoidc "github.com/zitadel/oidc/v3/pkg/oidc"
 )
 
-// The provider's paths. Clients learn the first ones from the discovery document; people see the others.
 const (
 	authorizePath  = "/authorize"
 	tokenPath      = "/token"
@@ -32,16 +31,16 @@ const (
 
 // Paths for scripts, see [PostForm].
 const (
-	// TestbedTokenPath takes user and client, and answers with an access token as text.
+	// TestbedTokenPath takes user and client, and returns an access token as text.
 	TestbedTokenPath = "/testbed/token"
 	// TestbedDevicePath takes user_code, user and action (approve or deny): the verification page's form.
 	TestbedDevicePath = devicePath
 )
 
-// maxForm is the size of a request, in bytes, that is read.
+// maxForm limits request bodies, in bytes.
 const maxForm = 1 << 20
 
-// logEntry is what the log says about a request beside its path: never anything that was sent, unless it is known.
+// logEntry holds only validated values, so that secrets in a request never reach the log.
 type logEntry struct {
 	client, grant, user string
 	err                 error
@@ -86,7 +85,7 @@ func (p *Provider) handler() http.Handler {
 	})
 }
 
-// allowedOrigin tells whether pages of an origin may read what is answered: those to which a client may send people back.
+// allowedOrigin allows CORS for origins that match a client's redirect URIs.
 func (p *Provider) allowedOrigin(origin string) bool {
 	if u, err := url.Parse(origin); err != nil || u.Host == "" || u.Path != "" {
 		return false
@@ -148,20 +147,20 @@ func (p *Provider) jwks(w http.ResponseWriter, r *http.Request) logEntry {
 	return logEntry{}
 }
 
-// authorize checks an authorization request and sends the person to the login page.
+// authorize validates an authorization request and redirects to the login page.
 func (p *Provider) authorize(w http.ResponseWriter, r *http.Request) logEntry {
 	req, err := op.ParseAuthorizeRequest(r, p.decoder)
 	if err != nil {
-		return p.page(w, http.StatusBadRequest, "Sign in", "The request cannot be read.", logEntry{err: err})
+		return p.page(w, http.StatusBadRequest, "Sign in", "Invalid request.", logEntry{err: err})
 	}
 	c, ok := p.clients[req.ClientID]
 	if !ok {
-		return p.page(w, http.StatusBadRequest, "Sign in", "There is no such client.", logEntry{err: zoidc.ErrInvalidClient()})
+		return p.page(w, http.StatusBadRequest, "Sign in", "Unknown client.", logEntry{err: zoidc.ErrInvalidClient()})
 	}
 	n := logEntry{client: c.ID}
 	if err := checkRedirect(c, req.RedirectURI); err != nil {
 		n.err = err
-		return p.page(w, http.StatusBadRequest, "Sign in", "The client may not send you there.", n)
+		return p.page(w, http.StatusBadRequest, "Sign in", "The redirect URI is not allowed.", n)
 	}
 	if err := checkAuthorize(c, req); err != nil {
 		n.err = err
@@ -178,16 +177,15 @@ func (p *Provider) authorize(w http.ResponseWriter, r *http.Request) logEntry {
 	return n
 }
 
-// checkRedirect says whether a client may send a person to an address.
 func checkRedirect(c Client, uri string) error {
-	// Patterns are compared with the text: a port could be a password, and what follows it the real host.
+	// Globs match the raw string, so http://127.0.0.1:80@example.com would pass as loopback.
 	if u, err := url.Parse(uri); err != nil || u.User != nil || u.Fragment != "" {
 		return zoidc.ErrInvalidRequestRedirectURI()
 	}
 	return op.ValidateAuthReqRedirectURI(libraryClient{c}, uri, zoidc.ResponseTypeCode)
 }
 
-// checkAuthorize finds what is wrong with a request whose redirect URI is right.
+// checkAuthorize validates everything except the redirect URI.
 func checkAuthorize(c Client, req *zoidc.AuthRequest) *zoidc.Error {
 	switch {
 	case req.ResponseType != zoidc.ResponseTypeCode:
@@ -208,7 +206,7 @@ func checkAuthorize(c Client, req *zoidc.AuthRequest) *zoidc.Error {
 	return nil
 }
 
-// redirectURL is the client's redirect URI with an answer.
+// redirectURL adds an authorization response to the client's redirect URI.
 func (p *Provider) redirectURL(req *zoidc.AuthRequest, response url.Values) string {
 	response.Set("iss", p.issuer) // RFC 9207
 	if req.State != "" {
@@ -216,7 +214,7 @@ func (p *Provider) redirectURL(req *zoidc.AuthRequest, response url.Values) stri
 	}
 	u, err := url.Parse(req.RedirectURI)
 	if err != nil {
-		return p.issuer // cannot be: it was compared with the registered ones
+		return p.issuer // unreachable: checkRedirect has parsed it
 	}
 	if req.ResponseMode == zoidc.ResponseModeFragment {
 		u.Fragment = ""
@@ -230,15 +228,15 @@ func (p *Provider) redirectURL(req *zoidc.AuthRequest, response url.Values) stri
 	return u.String()
 }
 
-// login is the form's answer: id and user.
+// login handles the login form.
 func (p *Provider) login(w http.ResponseWriter, r *http.Request) logEntry {
 	u, ok := p.users[r.PostFormValue("user")]
 	p.mu.Lock()
-	defer func() { p.mu.Unlock() }()
+	defer p.mu.Unlock()
 	id := r.PostFormValue("id")
 	l := p.logins[id]
 	if l == nil || !ok {
-		return p.page(w, http.StatusBadRequest, "Sign in", "This sign-in is not known any more, or there is no such user.", logEntry{err: errUserCode})
+		return p.page(w, http.StatusBadRequest, "Sign in", "The sign-in has expired or the user is unknown.", logEntry{err: errUserCode})
 	}
 	n := logEntry{client: l.client.ID, user: u.Name}
 	delete(p.logins, id)
@@ -267,7 +265,7 @@ func (p *Provider) client(r *http.Request) (Client, *zoidc.Error) {
 		basicID, err1 = url.QueryUnescape(basicID)
 		basicSecret, err2 = url.QueryUnescape(basicSecret)
 		if err1 != nil || err2 != nil || secret != "" || (id != "" && id != basicID) {
-			return Client{}, zoidc.ErrInvalidRequest().WithDescription("one way to authenticate, please")
+			return Client{}, zoidc.ErrInvalidRequest().WithDescription("invalid or conflicting client credentials")
 		}
 		id, secret = basicID, basicSecret
 	}
@@ -278,7 +276,7 @@ func (p *Provider) client(r *http.Request) (Client, *zoidc.Error) {
 	return c, nil
 }
 
-// deviceAuthorization begins the device grant; RFC 8628, with PKCE as Keycloak has it.
+// deviceAuthorization starts a device grant (RFC 8628), with optional PKCE as in Keycloak.
 func (p *Provider) deviceAuthorization(w http.ResponseWriter, r *http.Request) logEntry {
 	c, oe := p.client(r)
 	if oe != nil {
@@ -307,7 +305,7 @@ func (p *Provider) deviceAuthorization(w http.ResponseWriter, r *http.Request) l
 	p.mu.Lock()
 	for code, d := range p.devices {
 		if !p.o.Now().Before(d.expires.Add(p.o.DeviceLifetime)) {
-			delete(p.devices, code) // long forgotten
+			delete(p.devices, code)
 		}
 	}
 	p.devices[deviceCode] = d
@@ -363,7 +361,7 @@ func (p *Provider) token(w http.ResponseWriter, r *http.Request) logEntry {
 	return n
 }
 
-// tokens are the answer of the token endpoint. The caller holds mu.
+// tokens builds a token response. The caller holds mu.
 func (p *Provider) tokens(s *session, grant zoidc.GrantType) (*zoidc.AccessTokenResponse, *zoidc.Error) {
 	access, expires, err := p.accessToken(s)
 	if err != nil {
@@ -378,7 +376,7 @@ func (p *Provider) tokens(s *session, grant zoidc.GrantType) (*zoidc.AccessToken
 	if grant == zoidc.GrantTypeClientCredentials {
 		return response, nil
 	}
-	// As in Keycloak, whoever signs in gets a refresh token, offline_access or not.
+	// Keycloak issues refresh tokens even without offline_access.
 	if s.client.allows(zoidc.GrantTypeRefreshToken) {
 		s.refresh, s.expires = random(), p.o.Now().Add(p.o.RefreshTokenLifetime)
 		p.refresh[s.refresh] = s
@@ -398,12 +396,12 @@ func (p *Provider) exchangeCode(c Client, form url.Values) (*session, *zoidc.Err
 		return nil, zoidc.ErrInvalidGrant().WithDescription("the code is not known or has expired")
 	}
 	if grant.used {
-		grant.session.ended = true // RFC 6749, 4.1.2: whoever got the first tokens may be a thief
+		grant.session.ended = true // RFC 6749, 4.1.2: the code may have been stolen
 		return nil, zoidc.ErrInvalidGrant().WithDescription("the code was used before")
 	}
 	grant.used = true
 	if form.Get("redirect_uri") != grant.redirect {
-		return nil, zoidc.ErrInvalidGrant().WithDescription("redirect_uri is another one than before")
+		return nil, zoidc.ErrInvalidGrant().WithDescription("redirect_uri does not match the authorization request")
 	}
 	if oe := checkVerifier(grant.challenge, form.Get("code_verifier")); oe != nil {
 		return nil, oe
@@ -468,7 +466,7 @@ func (p *Provider) exchangeCredentials(c Client, form url.Values) (*session, *zo
 	return p.newSession(c, c.serviceAccount(), strings.Fields(form.Get("scope")), ""), nil
 }
 
-// checkVerifier compares what PKCE sent first with what it sends now.
+// checkVerifier verifies PKCE.
 func checkVerifier(challenge *zoidc.CodeChallenge, verifier string) *zoidc.Error {
 	switch {
 	case challenge == nil && verifier == "":
@@ -512,7 +510,7 @@ func (p *Provider) revoke(w http.ResponseWriter, r *http.Request) logEntry {
 	token := r.PostForm.Get("token")
 	access, claims, isAccess := p.sessionOf(token)
 	p.mu.Lock()
-	defer func() { p.mu.Unlock() }()
+	defer p.mu.Unlock()
 	switch s := p.refresh[token]; {
 	case s != nil && s.client.ID == c.ID:
 		s.ended = true
@@ -562,9 +560,9 @@ func (p *Provider) endSession(w http.ResponseWriter, r *http.Request) logEntry {
 	}
 	n.client = c.ID
 	if to := r.FormValue("post_logout_redirect_uri"); to != "" && known {
-		// The rules for where a person may be sent are those of signing in.
+		// Logout uses the same redirect URIs as login.
 		if n.err = checkRedirect(c, to); n.err != nil {
-			return p.page(w, http.StatusBadRequest, "Sign out", "The client may not send you there.", n)
+			return p.page(w, http.StatusBadRequest, "Sign out", "The redirect URI is not allowed.", n)
 		}
 		if u, err := url.Parse(to); err == nil {
 			if state := r.FormValue("state"); state != "" {
@@ -579,7 +577,7 @@ func (p *Provider) endSession(w http.ResponseWriter, r *http.Request) logEntry {
 	return p.page(w, http.StatusOK, "Sign out", "You are signed out.", n)
 }
 
-// testbedToken is for scripts that want to be somebody without a flow.
+// testbedToken issues a token without an OAuth flow, for scripts.
 func (p *Provider) testbedToken(w http.ResponseWriter, r *http.Request) logEntry {
 	user, client := r.PostFormValue("user"), r.PostFormValue("client")
 	token, err := p.Token(user, client)
@@ -589,10 +587,10 @@ func (p *Provider) testbedToken(w http.ResponseWriter, r *http.Request) logEntry
 	}
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	fmt.Fprintln(w, token)
-	return logEntry{client: client, user: user} // both are known, or there would be no token
+	return logEntry{client: client, user: user} // Token has validated both
 }
 
-// fail answers with an OAuth error.
+// fail writes an OAuth error.
 func (p *Provider) fail(w http.ResponseWriter, n logEntry) logEntry {
 	status := http.StatusBadRequest
 	var oe *zoidc.Error
@@ -613,12 +611,10 @@ func (p *Provider) fail(w http.ResponseWriter, n logEntry) logEntry {
 func writeJSON(w http.ResponseWriter, status int, v any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(v) // the client is gone, or it works
+	_ = json.NewEncoder(w).Encode(v) // the client may have disconnected
 }
 
-func scopeString(scopes []string) string { return strings.Join(scopes, " ") }
-
-// normalizeUserCode is a user code without what people get wrong.
+// normalizeUserCode ignores case, dashes and spaces.
 func normalizeUserCode(s string) string {
 	return strings.ToUpper(strings.NewReplacer("-", "", " ", "").Replace(s))
 }

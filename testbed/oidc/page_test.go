@@ -12,10 +12,10 @@ import (
 	"zaentrum.io/zae/testbed/oidc"
 )
 
-// page is the address of a page that signs people in as the client zaentrum-web.
+// page is a redirect URI of the zaentrum-web client.
 const page = "http://127.0.0.1:4712/portal/settings/addons"
 
-// response is what a browser makes of an response that it shows nothing of.
+// response omits the body.
 type response struct {
 	StatusCode int
 	Status     string
@@ -67,7 +67,7 @@ func TestCORS_AllowsOnlyClientOrigins(t *testing.T) {
 		}
 	}
 	for origin, allowed := range map[string]bool{"http://127.0.0.1:4712": true, "https://evil.example.org": false} {
-		// What is refused must be readable too: that is how a page learns that its session has ended.
+		// Errors need CORS headers too, or the page cannot detect an expired session.
 		refused := b.send(t, http.MethodPost, b.Issuer()+"/token", map[string]string{"Origin": origin},
 			url.Values{"grant_type": {"refresh_token"}, "client_id": {"zaentrum-web"}, "refresh_token": {"none"}})
 		if got := refused.Header.Get("Access-Control-Allow-Origin"); (got == origin) != allowed || refused.StatusCode != http.StatusBadRequest {

@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// The pages are plain forms: a test fills them in with a POST, a browser with a click.
+// The pages are plain forms, so that tests can submit them without a browser.
 var pages = template.Must(template.New("").Parse(`
 {{define "head"}}<!DOCTYPE html>
 <html lang="en">
@@ -21,7 +21,7 @@ var pages = template.Must(template.New("").Parse(`
 {{end}}
 
 {{define "login"}}{{template "head" "Sign in"}}
-<p>{{.Client}} wants to know who you are.</p>
+<p>Choose a user for {{.Client}}.</p>
 <form method="post" action="/login">
 <input type="hidden" name="id" value="{{.ID}}">
 {{range .Users}}<p><button name="user" value="{{.}}">Sign in as {{.}}</button></p>
@@ -40,10 +40,10 @@ var pages = template.Must(template.New("").Parse(`
 
 func (p *Provider) render(w http.ResponseWriter, status int, name string, data any) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	// Other pages must not show these in a frame and have them clicked.
+	// Prevent clickjacking.
 	w.Header().Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
 	w.WriteHeader(status)
-	_ = pages.ExecuteTemplate(w, name, data) // the browser is gone, or it works
+	_ = pages.ExecuteTemplate(w, name, data) // the browser may have disconnected
 }
 
 // page shows a message.
@@ -60,7 +60,7 @@ func (p *Provider) loginPage(w http.ResponseWriter, r *http.Request) logEntry {
 	l := p.logins[id]
 	p.mu.Unlock()
 	if l == nil {
-		return p.page(w, http.StatusNotFound, "Sign in", "This sign-in is not known any more.", logEntry{})
+		return p.page(w, http.StatusNotFound, "Sign in", "The sign-in has expired.", logEntry{})
 	}
 	p.render(w, http.StatusOK, "login", struct {
 		ID, Client string

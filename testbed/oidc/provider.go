@@ -1,10 +1,10 @@
-// Package oidc is an OpenID provider for tests. It speaks what a Keycloak realm speaks to the clients of a platform:
-// authorization code with PKCE, the device grant, refresh with rotation, revocation, client credentials, and signed
-// access tokens with realm roles. It asks nobody for a password: whoever reaches it may be anybody. It must never be
-// more than a test's.
+// Package oidc is an OpenID provider that behaves like a Keycloak realm: authorization code with PKCE, device grant,
+// refresh token rotation, revocation, client credentials, and JWT access tokens with realm roles. It has no passwords
+// and is for tests only.
 package oidc
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/rsa"
@@ -17,6 +17,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -29,38 +30,37 @@ import (
 	"zaentrum.io/zae/testbed/internal/server"
 )
 
-// Options of a provider. The zero value is complete.
+// Options configure a provider. All fields are optional.
 type Options struct {
 	// Addr is the loopback address to listen on; empty takes a free port.
 	Addr string
 	// Log gets one line per request, never with a token, a code or a secret. May be nil.
 	Log io.Writer
-	// Clients and Users are who may ask and who may log in; nil: [DefaultClients] and [DefaultUsers].
+	// Clients and Users default to [DefaultClients] and [DefaultUsers].
 	Clients []Client
 	Users   []User
-	// Audience is the aud of access tokens; nil: "account", as in Keycloak.
+	// Audience is the aud claim of access tokens. It defaults to "account", as in Keycloak.
 	Audience []string
 	// AccessTokenLifetime is 5 minutes when zero.
 	AccessTokenLifetime time.Duration
 	// RefreshTokenLifetime is 30 minutes from the last use when zero.
 	RefreshTokenLifetime time.Duration
-	// DeviceLifetime is how long a person has to approve a device; 10 minutes when zero.
+	// DeviceLifetime is the lifetime of a device code. It defaults to 10 minutes.
 	DeviceLifetime time.Duration
-	// DeviceInterval is how often a device may ask; 1 second when zero. One that asks more often is told to slow down.
+	// DeviceInterval is the polling interval that slow_down enforces. It defaults to 1 second.
 	DeviceInterval time.Duration
-	// DeviceAnnounced is how often a device is told that it may ask; DeviceInterval when zero.
+	// DeviceAnnounced is the polling interval sent to clients. It defaults to DeviceInterval.
 	DeviceAnnounced time.Duration
-	// EndSessionOnReuse ends a session when a refresh token is used a second time. Otherwise the old token is refused,
-	// and the new one still holds.
+	// EndSessionOnReuse ends a session when a refresh token is reused. Otherwise only the reused token is rejected.
 	EndSessionOnReuse bool
-	// Now is the clock; nil: the real one.
+	// Now defaults to time.Now.
 	Now func() time.Time
 }
 
-// codeLifetime is how long an authorization code holds.
+// codeLifetime applies to authorization codes.
 const codeLifetime = time.Minute
 
-// Provider is a running OpenID provider. Stopped and started again, it has the same issuer, keys and sessions.
+// Provider is a running OpenID provider. Its issuer, keys and sessions survive a restart.
 type Provider struct {
 	*server.Server
 
@@ -80,13 +80,13 @@ type Provider struct {
 	revoked  map[string]bool     // ids of access tokens
 }
 
-// login is an authorization request that waits for a person.
+// login is a pending authorization request.
 type login struct {
 	client  Client
 	request *zoidc.AuthRequest
 }
 
-// code is what an authorization code stands for.
+// code is an issued authorization code.
 type code struct {
 	session   *session
 	redirect  string
@@ -95,7 +95,7 @@ type code struct {
 	used      bool
 }
 
-// device is a device that waits for a person.
+// device is a pending device authorization.
 type device struct {
 	client    Client
 	userCode  string
@@ -115,12 +115,12 @@ type session struct {
 	scopes   []string
 	nonce    string
 	authTime time.Time
-	refresh  string // the one refresh token that holds
+	refresh  string // the current refresh token
 	expires  time.Time
 	ended    bool
 }
 
-// Serve starts a provider; plain http. It runs until its Stop or Kill, or until ctx is done.
+// Serve starts a plain HTTP provider that runs until it is stopped or ctx is done.
 func Serve(ctx context.Context, o Options) (*Provider, error) {
 	if o.Log == nil {
 		o.Log = io.Discard
@@ -137,19 +137,11 @@ func Serve(ctx context.Context, o Options) (*Provider, error) {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	for d, def := range map[*time.Duration]time.Duration{
-		&o.AccessTokenLifetime:  5 * time.Minute,
-		&o.RefreshTokenLifetime: 30 * time.Minute,
-		&o.DeviceLifetime:       10 * time.Minute,
-		&o.DeviceInterval:       time.Second,
-	} {
-		if *d == 0 {
-			*d = def
-		}
-	}
-	if o.DeviceAnnounced == 0 {
-		o.DeviceAnnounced = o.DeviceInterval
-	}
+	o.AccessTokenLifetime = cmp.Or(o.AccessTokenLifetime, 5*time.Minute)
+	o.RefreshTokenLifetime = cmp.Or(o.RefreshTokenLifetime, 30*time.Minute)
+	o.DeviceLifetime = cmp.Or(o.DeviceLifetime, 10*time.Minute)
+	o.DeviceInterval = cmp.Or(o.DeviceInterval, time.Second)
+	o.DeviceAnnounced = cmp.Or(o.DeviceAnnounced, o.DeviceInterval)
 	p := &Provider{
 		o:        o,
 		clients:  map[string]Client{},
@@ -181,11 +173,11 @@ func Serve(ctx context.Context, o Options) (*Provider, error) {
 	}
 	p.Server = s
 	p.issuer = "http://" + s.Addr()
-	context.AfterFunc(ctx, func() { _ = s.Kill() }) // it is gone either way, and nobody waits for it
+	context.AfterFunc(ctx, func() { _ = s.Kill() })
 	return p, nil
 }
 
-// Issuer is the provider's issuer; its discovery document is below.
+// Issuer returns the issuer URL.
 func (p *Provider) Issuer() string { return p.issuer }
 
 // RotateKey signs with a new key from now on. Earlier keys stay published.
@@ -200,19 +192,18 @@ func (p *Provider) RotateKey() error {
 	return nil
 }
 
-// Token is an access token of a user as the provider would issue it to a client. For a confidential client user may be
-// empty: its service account.
+// Token issues an access token for a user and client. An empty user means a confidential client's service account.
 func (p *Provider) Token(user, clientID string) (string, error) {
 	c, ok := p.clients[clientID]
 	if !ok {
-		return "", fmt.Errorf("no client %q; there are %v", clientID, slices.Sorted(maps.Keys(p.clients)))
+		return "", fmt.Errorf("unknown client %q; available: %v", clientID, slices.Sorted(maps.Keys(p.clients)))
 	}
 	u, ok := p.users[user]
 	if !ok && user == "" && c.Secret != "" {
 		u, ok = c.serviceAccount(), true
 	}
 	if !ok {
-		return "", fmt.Errorf("no user %q; there are %v", user, slices.Sorted(maps.Keys(p.users)))
+		return "", fmt.Errorf("unknown user %q; available: %v", user, slices.Sorted(maps.Keys(p.users)))
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -221,14 +212,14 @@ func (p *Provider) Token(user, clientID string) (string, error) {
 	return token, err
 }
 
-// Sign makes a token of any claims with the provider's key: for tests of what must be refused.
+// Sign signs arbitrary claims, for testing token validation.
 func (p *Provider) Sign(claims map[string]any) (string, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.sign(claims)
 }
 
-// Claims are what an access token of that user and client says now, for a test to change before [Provider.Sign].
+// Claims returns the claims of a valid access token, to modify and pass to [Provider.Sign].
 func (p *Provider) Claims(user, clientID string) (map[string]any, error) {
 	token, err := p.Token(user, clientID)
 	if err != nil {
@@ -237,8 +228,7 @@ func (p *Provider) Claims(user, clientID string) (map[string]any, error) {
 	return p.verify(token)
 }
 
-// EndSessions ends every session of a user: refresh tokens no longer hold, and access tokens of them are no longer
-// answered at the userinfo endpoint.
+// EndSessions invalidates a user's refresh tokens and makes the userinfo endpoint reject their access tokens.
 func (p *Provider) EndSessions(user string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -249,7 +239,7 @@ func (p *Provider) EndSessions(user string) {
 	}
 }
 
-// ApproveDevice lets the device that showed userCode in, as a user would in the browser.
+// ApproveDevice approves a device login as user.
 func (p *Provider) ApproveDevice(userCode, user string) error {
 	u, ok := p.users[user]
 	if !ok {
@@ -258,7 +248,7 @@ func (p *Provider) ApproveDevice(userCode, user string) error {
 	return p.decideDevice(userCode, func(d *device) { d.user = &u })
 }
 
-// DenyDevice refuses the device that showed userCode.
+// DenyDevice denies a device login.
 func (p *Provider) DenyDevice(userCode string) error {
 	return p.decideDevice(userCode, func(d *device) { d.denied = true })
 }
@@ -277,7 +267,7 @@ func (p *Provider) decideDevice(userCode string, decide func(*device)) error {
 	return errUserCode
 }
 
-// newSession makes a session. The caller holds mu.
+// newSession starts a session. The caller holds mu.
 func (p *Provider) newSession(c Client, u User, scopes []string, nonce string) *session {
 	s := &session{id: random(), client: c, user: u, scopes: scopes, nonce: nonce, authTime: p.o.Now()}
 	p.sessions[s.id] = s
@@ -291,10 +281,10 @@ func (p *Provider) accessToken(s *session) (token string, expires time.Time, err
 	claims := p.claims(s, "Bearer", now)
 	claims["aud"] = zoidc.Audience(p.o.Audience)
 	if len(p.o.Audience) == 1 {
-		claims["aud"] = p.o.Audience[0] // as Keycloak has it
+		claims["aud"] = p.o.Audience[0] // as in Keycloak
 	}
 	claims["client_id"] = s.client.ID
-	claims["scope"] = scopeString(s.scopes)
+	claims["scope"] = strings.Join(s.scopes, " ")
 	claims["realm_access"] = map[string]any{"roles": s.user.Roles}
 	token, err = p.sign(claims)
 	return token, expires, err
@@ -316,7 +306,7 @@ func (p *Provider) idToken(s *session, accessToken string) (string, error) {
 	return p.sign(claims)
 }
 
-// claims are those both kinds of token have.
+// claims returns the claims common to access and ID tokens.
 func (p *Provider) claims(s *session, typ string, now time.Time) map[string]any {
 	claims := s.user.claims()
 	maps.Copy(claims, map[string]any{
@@ -357,7 +347,7 @@ func (p *Provider) verify(token string) (map[string]any, error) {
 	}
 	payload, err := jws.Verify(p.publicKeys())
 	if err != nil {
-		return nil, errors.New("signed by somebody else")
+		return nil, errors.New("invalid signature")
 	}
 	var claims map[string]any
 	if err := json.Unmarshal(payload, &claims); err != nil {
@@ -369,7 +359,7 @@ func (p *Provider) verify(token string) (map[string]any, error) {
 	return claims, nil
 }
 
-// sessionOf is the session an access token belongs to, while both hold.
+// sessionOf returns an access token's session and claims, and whether both are still valid.
 func (p *Provider) sessionOf(token string) (*session, map[string]any, bool) {
 	claims, err := p.verify(token)
 	if err != nil || claims["typ"] != "Bearer" {
@@ -393,22 +383,20 @@ func (p *Provider) publicKeys() jose.JSONWebKeySet {
 	return set
 }
 
-// random is a name nobody guesses.
+// random returns an unguessable ID.
 func random() string {
 	b := make([]byte, 24)
 	rand.Read(b) // never fails
 	return base64.RawURLEncoding.EncodeToString(b)
 }
 
-// subject makes an identifier that is always the same for a name, and does not look like it: a name mistaken for a
-// subject should show.
+// subject derives a stable UUID from a name, so that tests notice code that confuses the two.
 func subject(name string) string {
 	sum := sha256.Sum256([]byte("testbed user " + name))
 	h := hex.EncodeToString(sum[:16])
 	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
 }
 
-// newUserCode is a code a person can type.
 func newUserCode() (string, error) {
 	c := op.UserCodeBase20
 	return op.NewUserCode([]rune(c.CharSet), c.CharAmount, c.DashInterval)

@@ -34,7 +34,7 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// fixture is a provider with what a client needs to use it.
+// fixture is a provider and a client for it.
 type fixture struct {
 	*oidc.Provider
 	ctx  context.Context // with the HTTP client
@@ -124,7 +124,7 @@ func TestCodeFlow(t *testing.T) {
 		}
 	}
 	if life := claims["exp"].(float64) - claims["iat"].(float64); life != 300 {
-		t.Errorf("access token holds %v s", life)
+		t.Errorf("access token lifetime = %v s, want 300", life)
 	}
 
 	raw, _ := token.Extra("id_token").(string)
@@ -163,7 +163,7 @@ func TestCodeFlow_Errors(t *testing.T) {
 	}
 	c := b.config("zae")
 
-	// At the authorization endpoint: what concerns the client comes back to it, the rest is a page.
+	// An invalid client or redirect URI shows an error page. Other errors are redirected to the client.
 	for name, refused := range map[string]struct {
 		url, want string
 	}{
@@ -214,7 +214,7 @@ func TestCodeFlow_Errors(t *testing.T) {
 
 func TestDeviceFlow(t *testing.T) {
 	t.Parallel()
-	now := newClock() // which stands still: what is too fast is not the machine's matter
+	now := newClock() // a fake clock makes slow_down deterministic
 	b := serve(t, oidc.Options{Now: now.now})
 	c := b.config("zae")
 	verifier := oauth2.GenerateVerifier()
@@ -231,7 +231,7 @@ func TestDeviceFlow(t *testing.T) {
 	wantError(t, "another verifier", poll(b, "zae", d.DeviceCode, oauth2.GenerateVerifier()), "invalid_grant")
 	wantError(t, "another client", poll(b, "media-player", d.DeviceCode, verifier), "invalid_grant")
 
-	// People type codes as they like; the form is what the page has.
+	// The form accepts lower case and spaces.
 	if page := get(t, b.ctx, d.VerificationURIComplete); !strings.Contains(page, d.UserCode) || !strings.Contains(page, ">admin<") {
 		t.Errorf("verification page: %s", page)
 	}
@@ -263,11 +263,11 @@ func TestDeviceFlow_Outcomes(t *testing.T) {
 	b := serve(t, oidc.Options{Now: now.now, DeviceInterval: time.Millisecond})
 	c := b.config("zae")
 
-	plain, err := c.DeviceAuth(b.ctx) // PKCE is not demanded
+	plain, err := c.DeviceAuth(b.ctx) // PKCE is optional
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantError(t, "a verifier out of nothing", poll(b, "zae", plain.DeviceCode, oauth2.GenerateVerifier()), "invalid_grant")
+	wantError(t, "a verifier without a challenge", poll(b, "zae", plain.DeviceCode, oauth2.GenerateVerifier()), "invalid_grant")
 	if err := b.ApproveDevice(plain.UserCode, "viewer"); err != nil {
 		t.Error(err)
 	}
@@ -314,10 +314,10 @@ func TestRefreshTokensRotate(t *testing.T) {
 		t.Fatal(err)
 	}
 	if second.RefreshToken == first.RefreshToken || second.AccessToken == first.AccessToken || second.Extra("id_token") == nil {
-		t.Error("nothing new")
+		t.Error("the tokens were not rotated")
 	}
 	if second.ExpiresIn != 60 {
-		t.Errorf("holds %d s, want 60", second.ExpiresIn)
+		t.Errorf("expires_in = %d, want 60", second.ExpiresIn)
 	}
 	_, err = refresh(b.ctx, c, first.RefreshToken)
 	wantError(t, "the old refresh token", err, "invalid_grant")
@@ -375,7 +375,7 @@ func TestRevocation(t *testing.T) {
 	_, err := refresh(b.ctx, c, token.RefreshToken)
 	wantError(t, "a revoked refresh token", err, "invalid_grant")
 	if info(token.AccessToken) == nil {
-		t.Error("an access token of an ended session still holds")
+		t.Error("an ended session's access token is still valid")
 	}
 
 	token = b.signIn(t, c, "viewer")
@@ -383,7 +383,7 @@ func TestRevocation(t *testing.T) {
 		t.Fatal(err)
 	}
 	if info(token.AccessToken) == nil {
-		t.Error("a revoked access token still holds")
+		t.Error("a revoked access token is still valid")
 	}
 	token, err = refresh(b.ctx, c, token.RefreshToken)
 	if err != nil {
@@ -514,7 +514,7 @@ func TestServeOnlyOnLoopback(t *testing.T) {
 	}
 }
 
-// poll asks once for a device's token.
+// poll polls the token endpoint once.
 func poll(b *fixture, client, deviceCode, verifier string) error {
 	form := url.Values{
 		"grant_type": {"urn:ietf:params:oauth:grant-type:device_code"}, "client_id": {client}, "device_code": {deviceCode},
@@ -530,7 +530,7 @@ func refresh(ctx context.Context, c *oauth2.Config, token string) (*oauth2.Token
 	return c.TokenSource(ctx, &oauth2.Token{RefreshToken: token}).Token()
 }
 
-// post posts a form; an OAuth error comes back as the library's.
+// post posts a form and returns OAuth errors as *oauth2.RetrieveError.
 func post(ctx context.Context, url string, form url.Values) (string, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, url, strings.NewReader(form.Encode()))
 	if err != nil {
@@ -575,7 +575,7 @@ func query(t *testing.T, rawURL string) url.Values {
 	return u.Query()
 }
 
-// wantError wants an OAuth error code.
+// wantError checks an OAuth error code.
 func wantError(t *testing.T, what string, err error, code string) {
 	t.Helper()
 	var re *oauth2.RetrieveError
@@ -596,7 +596,7 @@ func wantError(t *testing.T, what string, err error, code string) {
 	}
 }
 
-// clock is a clock a test sets.
+// clock is a fake clock.
 type clock struct {
 	mu sync.Mutex
 	t  time.Time
@@ -616,7 +616,7 @@ func (c *clock) add(d time.Duration) {
 	c.t = c.t.Add(d)
 }
 
-// buffer is a log several goroutines write.
+// buffer is safe for concurrent use.
 type buffer struct {
 	mu  sync.Mutex
 	buf bytes.Buffer

@@ -25,22 +25,21 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// The media types of a chart in a registry, as Helm has them.
+// Helm's OCI media types.
 const (
 	ConfigMediaType = types.MediaType("application/vnd.cncf.helm.config.v1+json")
 	ChartMediaType  = types.MediaType("application/vnd.cncf.helm.chart.content.v1.tar+gzip")
 )
 
-// chart is what Chart.yaml says about itself.
+// chart is a subset of Chart.yaml.
 type chart struct {
 	Name        string `json:"name"`
 	Version     string `json:"version"`
 	Description string `json:"description"`
 }
 
-// Package makes a chart archive of a directory: the same bytes for the same files. Entries are sorted, have no times
-// or owners, and lie below a folder named after the chart. All regular files are taken (.helmignore is not read);
-// anything else, such as a symbolic link, is an error.
+// Package returns a reproducible archive of a chart directory. It ignores .helmignore and rejects symlinks and other
+// special files.
 func Package(dir string) ([]byte, error) {
 	meta, err := os.ReadFile(filepath.Join(dir, "Chart.yaml"))
 	if err != nil {
@@ -57,7 +56,7 @@ func Package(dir string) ([]byte, error) {
 	zip := gzip.NewWriter(&out)
 	archive := tar.NewWriter(zip)
 	root := os.DirFS(dir)
-	// WalkDir goes in lexical order.
+	// WalkDir's lexical order keeps the archive reproducible.
 	err = fs.WalkDir(root, ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -90,9 +89,8 @@ func Package(dir string) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// Push puts a chart archive into a registry under ref (host:port/path:tag), as Helm does, and returns the manifest's
-// digest. A loopback registry is spoken to in plain http, any other in https, without credentials. Without a tag the
-// chart's version is taken, with _ for +.
+// Push pushes a chart archive to ref (host:port/path[:tag]) without credentials and returns the manifest's digest.
+// Loopback registries use plain HTTP. The tag defaults to the chart's version, with + replaced by _.
 func Push(ctx context.Context, ref string, archive []byte) (manifestDigest string, err error) {
 	config, err := chartConfig(archive)
 	if err != nil {
@@ -128,7 +126,7 @@ func Push(ctx context.Context, ref string, archive []byte) (manifestDigest strin
 	return digest.String(), nil
 }
 
-// Digest is the digest of a chart archive, as a reference names it.
+// Digest returns an archive's digest as sha256:HEX.
 func Digest(archive []byte) string {
 	h, _, _ := v1.SHA256(bytes.NewReader(archive)) // reading from memory does not fail
 	return h.String()
@@ -159,7 +157,7 @@ func chartConfig(archive []byte) ([]byte, error) {
 	}
 }
 
-// artifact is a chart as an image of one layer: what the client library can push.
+// artifact presents a chart to go-containerregistry as a single-layer image.
 type artifact struct {
 	config, archive, manifest []byte
 }

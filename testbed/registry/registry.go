@@ -1,6 +1,4 @@
-// Package registry is an OCI registry for tests, and what is needed to put a Helm chart into one: a deterministic
-// archive and its push. The registry keeps everything in memory and lets everybody in; it must never be more than a
-// test's.
+// Package registry provides an in-memory, unauthenticated OCI registry for tests, and packages and pushes charts.
 package registry
 
 import (
@@ -14,20 +12,20 @@ import (
 	"zaentrum.io/zae/testbed/internal/server"
 )
 
-// Options of a registry. The zero value is a quiet one on a free port.
+// Options configure a registry. All fields are optional.
 type Options struct {
 	// Addr is the loopback address to listen on; empty takes a free port.
 	Addr string
 	// Log gets one line per request. May be nil.
 	Log io.Writer
-	// Wrap is put around every request when set: for tests that count, delay or break them.
+	// Wrap is middleware for observing requests or injecting faults.
 	Wrap func(http.Handler) http.Handler
 }
 
-// Server is a running registry. Stopped and started again, it has the same address and content.
+// Server is a running registry. Its address and content survive a restart.
 type Server struct{ *server.Server }
 
-// Serve starts a registry; plain http. It runs until its Stop or Kill, or until ctx is done.
+// Serve starts a plain HTTP registry that runs until it is stopped or ctx is done.
 func Serve(ctx context.Context, o Options) (*Server, error) {
 	if o.Log == nil {
 		o.Log = io.Discard
@@ -40,6 +38,6 @@ func Serve(ctx context.Context, o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	context.AfterFunc(ctx, func() { _ = s.Kill() }) // it is gone either way, and nobody waits for it
+	context.AfterFunc(ctx, func() { _ = s.Kill() })
 	return &Server{s}, nil
 }

@@ -23,7 +23,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// chartDir makes a chart; files come in an order that is not the archive's.
+// chartDir writes a chart's files in random order.
 func chartDir(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -98,7 +98,7 @@ func TestPackage_RejectsInvalidCharts(t *testing.T) {
 		t.Fatal(err)
 	}
 	linked := chartDir(t)
-	if err := os.Symlink("/etc/passwd", filepath.Join(linked, "templates/link.yaml")); err != nil {
+	if err := os.Symlink(filepath.Join(outside, "Chart.yaml"), filepath.Join(linked, "templates/link.yaml")); err != nil {
 		t.Fatal(err)
 	}
 	for name, dir := range map[string]string{"empty": empty, "nameless": nameless, "outside": outside, "linked": linked} {
@@ -127,13 +127,13 @@ func TestPushAndPull(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Without a tag the version is taken; + is no character of a tag.
+	// The tag defaults to the version, with + replaced.
 	again, err := registry.Push(t.Context(), "oci://"+s.Addr()+"/charts/example", archive)
 	if err != nil || again != digest {
 		t.Errorf("%s, %v; want %s", again, err, digest)
 	}
 
-	// A pull as a client without this package's code does it.
+	// Pull with plain HTTP, independently of this package.
 	base := "http://" + s.Addr() + "/v2/charts/example/"
 	for _, tag := range []string{"1.2.3", "1.2.3_b.4", digest} {
 		raw, header := fetch(t, base+"manifests/"+tag)
@@ -163,7 +163,7 @@ func TestPushAndPull(t *testing.T) {
 			t.Errorf("config: %s", config)
 		}
 		if got, _ := fetch(t, base+"blobs/"+m.Layers[0].Digest); !bytes.Equal(got, archive) {
-			t.Error("another archive came back")
+			t.Error("the pulled archive differs")
 		}
 	}
 
@@ -208,7 +208,7 @@ func TestRestart_KeepsContent(t *testing.T) {
 	}
 	if resp, err := http.Get("http://" + s.Addr() + "/v2/"); err == nil {
 		resp.Body.Close()
-		t.Error("a stopped registry answers")
+		t.Error("a stopped registry responds")
 	}
 	if err := s.Start(); err != nil {
 		t.Fatal(err)

@@ -13,28 +13,28 @@ import (
 	"sync"
 )
 
-// Result is what a run of the command line left.
+// Result is the outcome of a CLI command.
 type Result struct {
 	Args           []string
 	Exit           int
 	Stdout, Stderr string
 }
 
-// String is the whole run, for failure messages.
+// String formats the result for failure messages.
 func (r Result) String() string {
 	return fmt.Sprintf("zae %s\nexit %d\n--- stdout\n%s--- stderr\n%s", strings.Join(r.Args, " "), r.Exit, r.Stdout, r.Stderr)
 }
 
-// Call is one run of the command line.
+// Call describes a CLI command.
 type Call struct {
 	Args  []string
-	Env   []string // added to the stack's
+	Env   []string // added to Stack.Env
 	Stdin string
-	// Echo, when set, gets stdout and stderr as they come.
+	// Echo, if set, receives stdout and stderr as they are written.
 	Echo io.Writer
 }
 
-// Zae runs the command line without a terminal, as a script does. An error means that it could not be run.
+// Zae runs the CLI without a terminal. A non-zero exit code is not an error.
 func (s *Stack) Zae(ctx context.Context, c Call) (Result, error) {
 	cmd := exec.CommandContext(ctx, s.options.Zae, c.Args...)
 	cmd.Env = append(s.Env(), c.Env...)
@@ -67,8 +67,7 @@ func (l *syncWriter) Write(p []byte) (int, error) {
 
 var userCode = regexp.MustCompile(`\b[A-Z0-9]{4}-[A-Z0-9]{4}\b`)
 
-// Login signs a user in by the device grant: it runs zae login, reads the code that zae shows, and approves it as the
-// person would in a browser.
+// Login runs zae login --device and approves the printed code as user.
 func (s *Stack) Login(ctx context.Context, user string, echo io.Writer) (Result, error) {
 	args := []string{"login", "--device", "--url", s.URL}
 	cmd := exec.CommandContext(ctx, s.options.Zae, args...)

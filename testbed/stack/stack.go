@@ -1,7 +1,5 @@
-// Package stack runs the product on a testbed, the way a platform runs it: CRDs, a platform resource, the shipped
-// roles, one operator and one API, each with its own service account's rights, and the example's primary.
-//
-// It only drives the product from outside: the zae binary, its HTTP API and the cluster's.
+// Package stack runs zae's operator and API on a testbed, each under its shipped ServiceAccount and Role. It uses only
+// public interfaces: the zae binary, its HTTP API and the Kubernetes API.
 package stack
 
 import (
@@ -15,52 +13,50 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/registry"
 )
 
-// Options say what to run.
+// Options configure a Stack.
 type Options struct {
 	Bed *testbed.Bed
 	// Zae is the path of the zae binary.
 	Zae string
 	// Manifests is the directory with the RBAC manifests. It defaults to deploy.
 	Manifests string
-	// Namespace is created, and becomes the platform's.
+	// Namespace is the platform namespace to create.
 	Namespace string
 	// Primary is the path of the example's primary server, built from examples/example/primary.
 	Primary string
 	// OperatorArgs and APIArgs are added to the programs' arguments.
 	OperatorArgs, APIArgs []string
-	// OperatorProxy is put between the operator and the API server when set.
+	// OperatorProxy and APIProxy, if set, intercept the servers' requests to the cluster.
 	OperatorProxy func(http.Handler) http.Handler
-	// APIProxy is put between the API and the API server when set.
-	APIProxy func(http.Handler) http.Handler
+	APIProxy      func(http.Handler) http.Handler
 	// Progress gets one line per step. May be nil.
 	Progress io.Writer
 }
 
-// Stack is the running product.
+// Stack is a running zae installation.
 type Stack struct {
 	Bed       *testbed.Bed
 	Namespace string
 	URL       string           // of the API
-	Home      string           // a home directory for the command line: configuration and sessions
+	Home      string           // the CLI's home directory
 	Operator  *testbed.Process // the first one
 	API       *testbed.Process
 	Primary   *testbed.Process
-	// MetricsURL is the operator's.
+	// MetricsURL and Credential belong to the first operator; see [Operator].
 	MetricsURL string
-	// Credential is the operator's, as in [Operator].
 	Credential string
 
 	options        Options
-	extraOperators []*testbed.Process // operators that were started besides
+	extraOperators []*testbed.Process
 }
 
-// Start runs zae on a testbed that has the CRDs; see [InstallCRDs]. After an error nothing of it is left running; the namespace stays.
+// Start runs zae on a testbed that has the CRDs; see [InstallCRDs]. On error it stops the processes but leaves the
+// namespace.
 func Start(ctx context.Context, o Options) (_ *Stack, err error) {
 	s := &Stack{Bed: o.Bed, Namespace: o.Namespace, options: o}
 	defer func() {
@@ -71,7 +67,7 @@ func Start(ctx context.Context, o Options) (_ *Stack, err error) {
 	if s.Home, err = os.MkdirTemp(o.Bed.Dir, "home-"+o.Namespace+"-"); err != nil {
 		return nil, err
 	}
-	s.logf("namespace %s with a Zaentrum resource and roles", o.Namespace)
+	s.logf("creating namespace %s with a Zaentrum resource and RBAC", o.Namespace)
 	if err = s.prepare(ctx); err != nil {
 		return nil, err
 	}
@@ -84,10 +80,10 @@ func Start(ctx context.Context, o Options) (_ *Stack, err error) {
 	return s, nil
 }
 
-// Page is the address of the settings page.
+// Page returns the URL of the settings page.
 func (s *Stack) Page() string { return s.URL + "/portal/settings/addons" }
 
-// Binary is the path of the zae binary.
+// Binary returns the path of the zae binary.
 func (s *Stack) Binary() string { return s.options.Zae }
 
 func (s *Stack) logf(format string, args ...any) {
@@ -96,7 +92,7 @@ func (s *Stack) logf(format string, args ...any) {
 	}
 }
 
-// Stop ends the operator, the API and the primary.
+// Stop stops all of the stack's processes.
 func (s *Stack) Stop() error {
 	var errs []error
 	for _, p := range append([]*testbed.Process{s.API, s.Operator, s.Primary}, s.extraOperators...) {
@@ -129,7 +125,7 @@ func (s *Stack) Apply(ctx context.Context, yaml string) error {
 }
 
 func (s *Stack) startOperator(ctx context.Context) error {
-	s.logf("operator, as service account zae-operator")
+	s.logf("starting the operator as ServiceAccount zae-operator")
 	o, err := s.runOperator(ctx, OperatorOptions{Name: "zae-operator-" + s.Namespace, Proxy: s.options.OperatorProxy})
 	if err != nil {
 		return err
@@ -138,27 +134,27 @@ func (s *Stack) startOperator(ctx context.Context) error {
 	return nil
 }
 
-// OperatorOptions say how one more operator differs from the first.
+// OperatorOptions configure an additional operator.
 type OperatorOptions struct {
-	// Name is the process'; it must be new.
+	// Name is a unique process name.
 	Name string
-	// Args are added to those of every operator of the stack.
+	// Args are appended to Options.OperatorArgs.
 	Args []string
-	// Proxy is put between this operator and the API server when set.
+	// Proxy, if set, intercepts the operator's requests to the cluster.
 	Proxy func(http.Handler) http.Handler
-	// Admin gives it the rights of a cluster-admin, in place of those of the namespace's Role, which go with the namespace.
+	// Admin runs it as cluster-admin, so that its permissions survive the deletion of the namespace.
 	Admin bool
 }
 
-// Operator is one that runs. It has a token of its own, a cache of its own, and the rights of the others.
+// Operator is a running operator with its own token and chart cache.
 type Operator struct {
 	*testbed.Process
 	MetricsURL string
-	// Credential is the id of its token, which the API server's audit log names with each request; empty for an admin.
+	// Credential identifies its token in the audit log. It is empty with Admin.
 	Credential string
 }
 
-// AddOperator starts one more operator, which ends with the stack.
+// AddOperator starts another operator, which stops with the stack.
 func (s *Stack) AddOperator(ctx context.Context, o OperatorOptions) (*Operator, error) {
 	operator, err := s.runOperator(ctx, o)
 	if err == nil {
@@ -178,14 +174,8 @@ func (s *Stack) runOperator(ctx context.Context, o OperatorOptions) (*Operator, 
 			return nil, err
 		}
 	}
-	if o.Proxy != nil {
-		url, err := s.Bed.ProxyAPIServer("gate-of-"+o.Name, o.Proxy)
-		if err != nil {
-			return nil, err
-		}
-		if err := testbed.Redirect(kubeconfig, url); err != nil {
-			return nil, err
-		}
+	if err := s.intercept(o.Name, kubeconfig, o.Proxy); err != nil {
+		return nil, err
 	}
 	metrics, err := s.Bed.FreeAddr()
 	if err != nil {
@@ -203,12 +193,12 @@ func (s *Stack) runOperator(ctx context.Context, o OperatorOptions) (*Operator, 
 	}
 	args = append(append(args, s.options.OperatorArgs...), o.Args...)
 	process, err := s.Bed.Run(ctx, testbed.Program{
-		Name: o.Name, Path: s.options.Zae, Args: args, Ready: answers("http://" + probes + "/readyz"),
+		Name: o.Name, Path: s.options.Zae, Args: args, Ready: testbed.HTTPReady(http.DefaultClient, "http://"+probes+"/readyz"),
 	})
 	return &Operator{process, "http://" + metrics + "/metrics", credential}, err
 }
 
-// CacheDir is where an operator keeps its charts.
+// CacheDir returns an operator's chart cache directory.
 func (s *Stack) CacheDir(operator string) string {
 	return filepath.Join(s.Bed.Dir, "charts-"+operator)
 }
@@ -218,14 +208,8 @@ func (s *Stack) startAPI(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if s.options.APIProxy != nil {
-		url, err := s.Bed.ProxyAPIServer("gate-of-zae-api-"+s.Namespace, s.options.APIProxy)
-		if err != nil {
-			return err
-		}
-		if err := testbed.Redirect(kubeconfig, url); err != nil {
-			return err
-		}
+	if err := s.intercept("zae-api-"+s.Namespace, kubeconfig, s.options.APIProxy); err != nil {
+		return err
 	}
 	addr, err := s.Bed.FreeAddr()
 	if err != nil {
@@ -243,53 +227,43 @@ func (s *Stack) startAPI(ctx context.Context) error {
 		}
 		if s.Primary, err = s.Bed.Run(ctx, testbed.Program{
 			Name: "primary-" + s.Namespace, Path: s.options.Primary, Args: []string{"-addr", primary},
-			Ready: answers("http://" + primary + "/.well-known/zaentrum-capability.json"),
+			Ready: testbed.HTTPReady(http.DefaultClient, "http://"+primary+"/.well-known/zaentrum-capability.json"),
 		}); err != nil {
 			return err
 		}
 		args = append(args, "--resolve", "example="+primary)
 	}
 	s.URL = "http://" + addr
-	s.logf("API at %s, as service account zae-api", s.URL)
+	s.logf("starting the API at %s as ServiceAccount zae-api", s.URL)
 	s.API, err = s.Bed.Run(ctx, testbed.Program{
 		Name: "zae-api-" + s.Namespace, Path: s.options.Zae, Args: append(args, s.options.APIArgs...),
-		Ready: answers(s.URL + "/readyz"),
+		Ready: testbed.HTTPReady(http.DefaultClient, s.URL+"/readyz"),
 	})
 	return err
 }
 
-// answers is a try that succeeds when a URL answers 200.
-func answers(url string) func(context.Context) error {
-	return func(ctx context.Context) error {
-		ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
-		defer cancel()
-		req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
-		if err != nil {
-			return err
-		}
-		resp, err := http.DefaultClient.Do(req)
-		if err != nil {
-			return err
-		}
-		defer resp.Body.Close()
-		if resp.StatusCode != http.StatusOK {
-			return fmt.Errorf("%s answers %s", url, resp.Status)
-		}
+// intercept routes a kubeconfig's requests through proxy, unless proxy is nil.
+func (s *Stack) intercept(name, kubeconfig string, proxy func(http.Handler) http.Handler) error {
+	if proxy == nil {
 		return nil
 	}
+	url, err := s.Bed.ProxyAPIServer("proxy-"+name, proxy)
+	if err != nil {
+		return err
+	}
+	return testbed.Redirect(kubeconfig, url)
 }
 
-// Env is the environment of a command line on this stack: a home of its own, and nothing of the caller's that would
-// change what zae does.
+// Env returns an environment for the CLI that is isolated from the caller's configuration.
 func (s *Stack) Env() []string {
 	return []string{
 		"HOME=" + s.Home, "XDG_CONFIG_HOME=" + filepath.Join(s.Home, ".config"), "ZAE_URL=" + s.URL, "PATH=" + os.Getenv("PATH"), "LANG=C.UTF-8",
-		"ZAE_SESSIONS=file", // the keyring is that of whoever runs this
+		"ZAE_SESSIONS=file", // keep out of the developer's keyring
 	}
 }
 
-// PushChart packages the chart in a directory of the product's module and pushes it. It answers with the reference to
-// install it by, which has no tag, and the archive's digest.
+// PushChart packages and pushes the chart in dir, which is relative to the checkout. It returns the untagged reference
+// and the archive's digest.
 func (s *Stack) PushChart(ctx context.Context, dir, name, version string) (ref, digest string, err error) {
 	archive, err := registry.Package(filepath.Join(testbed.Root(), dir))
 	if err != nil {

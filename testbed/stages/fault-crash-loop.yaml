@@ -1,4 +1,4 @@
-# testbed.zaentrum.io/fault=crash-loop: the containers exit with 1 again and again.
+# testbed.zaentrum.io/fault=crash-loop: the containers repeatedly exit with code 1.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

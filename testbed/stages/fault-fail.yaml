@@ -1,4 +1,4 @@
-# testbed.zaentrum.io/fault=fail: the pod of a Job ends with exit code 1 after a second.
+# testbed.zaentrum.io/fault=fail: a Job's pod exits with code 1 after a second.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

@@ -1,4 +1,4 @@
-# testbed.zaentrum.io/fault=image-pull: the image cannot be pulled; the pod stays Pending.
+# testbed.zaentrum.io/fault=image-pull: the image is not found; the pod stays Pending.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

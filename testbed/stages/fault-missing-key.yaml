@@ -1,5 +1,4 @@
-# testbed.zaentrum.io/fault=missing-key: a key of a Secret that a variable is to have is not there; the pod stays
-# Pending. It is the first such variable of each container that is said to be missing.
+# testbed.zaentrum.io/fault=missing-key: each container's first secretKeyRef is missing; the pod stays Pending.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

@@ -12,7 +12,7 @@ spec:
     - jq: {key: '.metadata.deletionTimestamp', operator: DoesNotExist}
     - jq: {key: '.metadata.annotations["testbed.zaentrum.io/fault"]', operator: In, values: [never-ready]}
     - jq: {key: '.status.phase', operator: In, values: [Pending, Running]}
-    # Containers that run without being ready are what this stage makes: not again.
+    # Skip pods that this stage has already changed.
     - jq: {key: '.status.containerStatuses.[] | select(.state.running and (.ready | not)) | .name', operator: DoesNotExist}
   steps:
   - patch:

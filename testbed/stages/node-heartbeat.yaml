@@ -1,4 +1,4 @@
-# The lease keeps a node alive; its status is refreshed as rarely as a kubelet does it.
+# The Lease keeps the node Ready, so status updates are as infrequent as a kubelet's.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

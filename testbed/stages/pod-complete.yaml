@@ -1,4 +1,4 @@
-# A pod of a Job has done its work after a second.
+# A Job's pod succeeds after a second.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

@@ -1,5 +1,4 @@
-# A deleted pod goes at once. One that still has finalizers is left to whoever set them: the deletion is then only
-# made final (grace period 0), and the API server removes the pod with its last finalizer.
+# A deleted pod terminates immediately (grace period 0). Finalizers still delay its removal.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

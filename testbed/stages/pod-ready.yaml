@@ -1,4 +1,4 @@
-# A scheduled pod runs and is ready at once. The same stage heals a pod whose fault annotation was taken off.
+# A scheduled pod becomes ready immediately, as does a pod whose fault annotation is removed.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

@@ -1,4 +1,4 @@
-# The volume of a deleted claim goes too.
+# Delete the PersistentVolume of a deleted PVC.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

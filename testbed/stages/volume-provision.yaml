@@ -1,5 +1,4 @@
-# A claim of the testbed's storage class gets a volume. Binding, releasing and protecting are done for real, by the
-# controller manager: the volume names its claim, which is what a provisioner does too.
+# Provision a PersistentVolume for each PVC of the testbed StorageClass. The controller manager binds it.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

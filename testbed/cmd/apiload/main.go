@@ -1,5 +1,4 @@
-// Command apiload says what the API costs where there are many addons: how long its answers take at a given rate and at
-// most, with many event streams open, and its memory.
+// Command apiload measures the API's latency, throughput and memory with many addons and open event streams.
 package main
 
 import (
@@ -28,10 +27,10 @@ import (
 
 func main() {
 	zae := flag.String("zae", "", "path of the zae binary")
-	addons := flag.Int("addons", 1000, "addons that there are")
-	streams := flag.Int("streams", 200, "event streams that are open")
-	rate := flag.Int("rate", 50, "requests a second")
-	duration := flag.Duration("for", 30*time.Second, "how long each kind of request is made")
+	addons := flag.Int("addons", 1000, "number of addons")
+	streams := flag.Int("streams", 200, "number of open event streams")
+	rate := flag.Int("rate", 50, "requests per second")
+	duration := flag.Duration("for", 30*time.Second, "duration of the measurement for each route")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	err := run(ctx, *zae, *addons, *streams, *rate, *duration)
@@ -44,7 +43,7 @@ func main() {
 
 const (
 	namespace = "apiload"
-	// secret is the value that each addon's secret input has.
+	// secret is every addon's secret input.
 	secret = "c4n4ry-apiload-value"
 	charts = "/api/portal/addon-charts"
 )
@@ -85,7 +84,7 @@ func run(ctx context.Context, zae string, n, streams, rate int, duration time.Du
 	if err != nil {
 		return err
 	}
-	fmt.Printf("  memory of the API, peak       %d MiB\n", peak>>20)
+	fmt.Printf("  API peak memory               %d MiB\n", peak>>20)
 	closeStreams, err := l.streams(ctx, streams)
 	if err != nil {
 		return err
@@ -101,12 +100,12 @@ func run(ctx context.Context, zae string, n, streams, rate int, duration time.Du
 		if err != nil {
 			return err
 		}
-		fmt.Printf("%s\n  at %d requests a second      %s\n", route.name, rate, paced)
+		fmt.Printf("%s\n  at %d requests/s              %s\n", route.name, rate, paced)
 		latency, perSecond, err := l.saturate(ctx, route.path, duration/3)
 		if err != nil {
 			return err
 		}
-		fmt.Printf("  8 callers, one after another  %.0f requests a second, %s\n", perSecond, latency)
+		fmt.Printf("  8 concurrent clients          %.0f requests/s, %s\n", perSecond, latency)
 	}
 	events := l.events.Load()
 	if err := closeStreams(); err != nil {
@@ -116,7 +115,7 @@ func run(ctx context.Context, zae string, n, streams, rate int, duration time.Du
 	if peak, err = testbed.PeakMemory(s.API.PID()); err != nil {
 		return err
 	}
-	fmt.Printf("  memory of the API, peak       %d MiB\n", peak>>20)
+	fmt.Printf("  API peak memory               %d MiB\n", peak>>20)
 	return l.checkNoLeak()
 }
 
@@ -130,7 +129,6 @@ type load struct {
 	events atomic.Int64
 }
 
-// call makes one request and reads its answer.
 func (l *load) call(ctx context.Context, method, path, body string) (int, []byte, error) {
 	req, err := http.NewRequestWithContext(ctx, method, l.stack.URL+path, strings.NewReader(body))
 	if err != nil {
@@ -149,7 +147,7 @@ func (l *load) call(ctx context.Context, method, path, body string) (int, []byte
 	return resp.StatusCode, response, err
 }
 
-// create adds all addons, suspended, each with a secret of its own, and waits until the last one is planned.
+// create adds the addons and waits until all are planned.
 func (l *load) create(ctx context.Context) error {
 	start := time.Now()
 	var took []time.Duration
@@ -184,8 +182,8 @@ func (l *load) create(ctx context.Context) error {
 	return nil
 }
 
-// streams opens event streams and waits for the first event of each. What it answers with closes them, and tells whether
-// one had ended before.
+// streams opens n event streams and waits for the first event of each. The returned function closes them and fails if
+// any closed early.
 func (l *load) streams(ctx context.Context, n int) (func() error, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
@@ -242,13 +240,13 @@ func (l *load) streams(ctx context.Context, n int) (func() error, error) {
 		cancel()
 		running.Wait()
 		if early > 0 {
-			return fmt.Errorf("%d event streams ended by themselves", early)
+			return fmt.Errorf("%d event streams closed early", early)
 		}
 		return nil
 	}, nil
 }
 
-// paced makes requests at a rate, however long the answers take: a late answer holds up no request after it.
+// paced sends requests at a fixed rate, regardless of response times.
 func (l *load) paced(ctx context.Context, path func(int) string, rate int, duration time.Duration) (string, error) {
 	total := int(duration.Seconds() * float64(rate))
 	took := make([]time.Duration, total)
@@ -279,7 +277,7 @@ func (l *load) paced(ctx context.Context, path func(int) string, rate int, durat
 	return percentiles(took), <-errs
 }
 
-// saturate has eight callers make requests one after another.
+// saturate sends requests back to back from eight clients.
 func (l *load) saturate(ctx context.Context, path func(int) string, duration time.Duration) (string, float64, error) {
 	start := time.Now()
 	var mu sync.Mutex
@@ -307,16 +305,15 @@ func (l *load) saturate(ctx context.Context, path func(int) string, duration tim
 	return percentiles(took), float64(len(took)) / time.Since(start).Seconds(), failed
 }
 
-// percentiles tells how long things took.
 func percentiles(took []time.Duration) string {
 	slices.Sort(took)
 	at := func(q float64) time.Duration {
 		return took[min(int(q*float64(len(took))), len(took)-1)].Round(100 * time.Microsecond)
 	}
-	return fmt.Sprintf("p50 %s, p99 %s, longest %s, of %d", at(0.5), at(0.99), at(1), len(took))
+	return fmt.Sprintf("p50 %s, p99 %s, max %s, n=%d", at(0.5), at(0.99), at(1), len(took))
 }
 
-// checkNoLeak looks for the secret inputs' value in what the API said and wrote.
+// checkNoLeak searches the API's log and responses for the secret.
 func (l *load) checkNoLeak() error {
 	log, err := os.ReadFile(l.stack.API.Log())
 	if err != nil {
@@ -332,11 +329,11 @@ func (l *load) checkNoLeak() error {
 	}
 	var doc struct{ SecretKeys []string }
 	if err := json.Unmarshal(one, &doc); err != nil || len(doc.SecretKeys) != 1 {
-		return fmt.Errorf("not the addon that was made: %s", one)
+		return fmt.Errorf("unexpected addon: %s", one)
 	}
 	for _, text := range [][]byte{log, list, one} {
 		if bytes.Contains(text, []byte(secret)) {
-			return errors.New("the secret input was shown")
+			return errors.New("the secret input leaked")
 		}
 	}
 	return nil

@@ -1,6 +1,5 @@
-// Command demo shows the main job with the real programs on a local control plane: sign in, add a chart, read its
-// plan, install it, see it Ready, upgrade it, remove it with its values kept. Only the addon example can register there:
-// pods are simulated, and its primary is the one that is served.
+// Command demo installs, upgrades and removes an addon on a local control plane. Pods are simulated, so only the
+// example addon, whose server runs as a local process, can register.
 package main
 
 import (
@@ -35,7 +34,7 @@ func main() {
 
 const namespace = "zaentrum"
 
-// secret is the value of the demo's secret input. It must show up nowhere; the demo checks that.
+// secret must not appear in any output.
 const secret = "postgres://example:demo-p4ssw0rd@postgres:5432/example"
 
 func run(ctx context.Context, zae, chart, values string, keep bool) (err error) {
@@ -56,7 +55,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	}
 	defer func() { err = errors.Join(err, bed.Stop()) }()
 
-	title("The product on it: the operator and the API under their own shipped roles")
+	title("Start the operator and the API")
 	primary, err := stack.BuildPrimary(ctx, bed.Dir)
 	if err != nil {
 		return err
@@ -72,10 +71,10 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	ref := d.push("1.2.0")
 	d.push("1.3.0")
 
-	title("Sign in (device grant; the demo approves the code as the person in the browser would)")
+	title("Sign in (the demo approves the device code for you)")
 	d.login()
 
-	title("Add: the plan, then the install, until Ready and registered")
+	title("Plan and install the example addon")
 	fmt.Println("(the secret input comes from the environment variable DATABASE_URL)")
 	d.zae("addon", "add", ref, "--version", "1.2.0", "--set", "worker.replicas=2",
 		"--set-secret", "database.url=env:DATABASE_URL", "--yes", "--wait")
@@ -83,7 +82,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	d.kubectl("get", "zaddon")
 	d.kubectl("get", "deploy,job,secret,configmap,pvc,svc", "-l", "zaentrum.io/addon=example")
 
-	title("Upgrade: the plan lists the changes")
+	title("Upgrade to 1.3.0")
 	d.zae("addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 	d.zae("addon", "list")
 
@@ -94,20 +93,20 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 		return keepRunning(ctx, s)
 	}
 	d.page()
-	title("Remove, with the values kept")
+	title("Remove the addon and keep its values")
 	d.zae("addon", "remove", "example", "--keep-values", "--yes")
 	d.waitDeleted("example")
 	if d.err != nil {
 		return d.err
 	}
-	title("Nothing the chart created is left; the kept values Secrets are")
+	title("Check that only the kept Secrets remain")
 	d.kubectl("get", "deploy,job,svc,configmap,pvc,serviceaccount", "-l", "zaentrum.io/addon=example")
 	kept := d.kubectl("get", "secret", "-l", "zaentrum.io/addon=example,zaentrum.io/keep=true", "-o", "custom-columns=KEPT:.metadata.name,OWNERS:.metadata.ownerReferences")
 	if d.err == nil && strings.Count(kept, "zaentrum-addon-example-") != 2 {
 		d.err = errors.New("the values Secret and the generated one should have been kept")
 	}
 	if d.err == nil && strings.Contains(d.output.String(), secret) {
-		d.err = errors.New("the secret input was shown")
+		d.err = errors.New("the secret input leaked")
 	}
 	if chart != "" {
 		name := d.installChart(chart, values)
@@ -122,7 +121,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 
 func title(text string) { fmt.Printf("\n== %s\n", text) }
 
-// demo runs commands visibly, until one fails.
+// demo prints and runs commands. After the first error it skips the rest.
 type demo struct {
 	ctx    context.Context
 	stack  *stack.Stack
@@ -186,16 +185,15 @@ func (d *demo) kubectl(args ...string) string {
 	return out
 }
 
-// page tells where the same is done in a browser.
 func (d *demo) page() {
 	if d.err != nil {
 		return
 	}
-	title("The settings page does the same in a browser")
+	title("Manage addons in a browser")
 	d.err = printPageURL(d.ctx, d.stack)
 }
 
-// printPageURL prints the address of the settings page, or that the binary has none.
+// printPageURL prints the settings page's URL, if the binary includes the page.
 func printPageURL(ctx context.Context, s *stack.Stack) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.Page(), nil)
 	if err != nil {
@@ -210,9 +208,9 @@ func printPageURL(ctx context.Context, s *stack.Stack) error {
 	case http.StatusOK:
 		fmt.Println("settings page: " + s.Page() + "  (sign in as admin; KEEP=1 make demo leaves it up)")
 	case http.StatusNotImplemented:
-		fmt.Println("settings page: this binary was built without it: make build leaves it out where there is no Node.js, or with PAGE=no")
+		fmt.Println("settings page: not included in this binary; install Node.js and run make build without PAGE=no")
 	default:
-		return fmt.Errorf("%s answers %s", s.Page(), resp.Status)
+		return fmt.Errorf("GET %s: %s", s.Page(), resp.Status)
 	}
 	return nil
 }
@@ -232,14 +230,14 @@ func (d *demo) waitDeleted(addon string) {
 			return
 		}
 		if time.Now().After(deadline) {
-			d.err = fmt.Errorf("still there after 90 s:\n%s", left)
+			d.err = fmt.Errorf("objects remain after 90 s:\n%s", left)
 			return
 		}
 		time.Sleep(200 * time.Millisecond)
 	}
 }
 
-// keepRunning keeps everything up and says how to go on by hand.
+// keepRunning prints connection details and blocks until ctx is done.
 func keepRunning(ctx context.Context, s *stack.Stack) error {
 	title("It stays up until Ctrl-C. To go on by hand, in another terminal:")
 	for _, e := range s.Env() {
@@ -254,8 +252,8 @@ func keepRunning(ctx context.Context, s *stack.Stack) error {
 		return err
 	}
 	fmt.Println("registry: " + s.Bed.Registry + "  issuer: " + s.Bed.Issuer + "  logs: " + s.Bed.LogDir)
-	fmt.Println("Pods are simulated here, and one primary is served: the example's. Another addon can be planned, installed and")
-	fmt.Println("removed, and becomes Ready, but only one called example registers; for any other, leave --wait out.")
+	fmt.Println("Pods are simulated. Any addon can be installed and become Ready, but only the one named example can register,")
+	fmt.Println("so omit --wait for other addons.")
 	<-ctx.Done()
 	return nil
 }

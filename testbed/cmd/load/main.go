@@ -1,5 +1,5 @@
-// Command load installs many addons on a local control plane and says what that costs: the time until all are Ready,
-// the operator's processor time and memory, and its requests, also those of a pass in which nothing is to be done.
+// Command load measures the operator's time, CPU, memory and requests while it installs many addons, and during an idle
+// resync.
 package main
 
 import (
@@ -15,7 +15,6 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"syscall"
@@ -28,8 +27,8 @@ import (
 func main() {
 	zae := flag.String("zae", "", "path of the zae binary")
 	addons := flag.Int("addons", 500, "addons to install")
-	resync := flag.Duration("resync", 5*time.Minute, "the operator's resync; an idle pass is that long")
-	timeout := flag.Duration("within", 30*time.Minute, "longest time until all are Ready")
+	resync := flag.Duration("resync", 5*time.Minute, "the operator's resync period, and the length of the idle measurement")
+	timeout := flag.Duration("within", 30*time.Minute, "timeout for all addons to become Ready")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	err := run(ctx, *zae, *addons, *resync, *timeout)
@@ -42,8 +41,8 @@ func main() {
 
 const (
 	namespace = "load"
-	objects   = 10 // of each addon
-	// secret is the value that each addon's secret input has.
+	objects   = 10 // per addon
+	// secret is every addon's secret input.
 	secret = "c4n4ry-load-value"
 )
 
@@ -51,7 +50,9 @@ func run(ctx context.Context, zae string, n int, resync, timeout time.Duration) 
 	if zae == "" {
 		return errors.New("-zae is missing: run make load")
 	}
-	bed, err := testbed.Start(ctx, options())
+	o := testbed.Full()
+	o.Progress = os.Stdout
+	bed, err := testbed.Start(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -84,12 +85,6 @@ func run(ctx context.Context, zae string, n int, resync, timeout time.Duration) 
 		return err
 	}
 	return l.checkNoLeak()
-}
-
-func options() testbed.Options {
-	o := testbed.Full()
-	o.Progress = os.Stdout
-	return o
 }
 
 func name(i int) string { return fmt.Sprintf("load-%03d", i) }
@@ -136,22 +131,22 @@ func (l *load) install(ctx context.Context, timeout time.Duration) error {
 		}
 	}
 	took := time.Since(start)
-	time.Sleep(5 * time.Second) // for what Ready addons still do
+	time.Sleep(5 * time.Second) // include trailing status updates and events
 	after, err := l.measure()
 	if err != nil {
 		return err
 	}
 	used := after.since(before)
-	// What the chart renders, the Secret of generated values, and the Secret of inputs, which gets an owner.
+	// The rendered objects, the generated values Secret, and the adopted values Secret.
 	written := float64(l.n * (objects + 2))
 	fmt.Printf("\n%d addons of %d objects: created in %.0f s, all Ready after %.0f s\n", l.n, objects, created.Seconds(), took.Seconds())
 	used.print(l.n)
-	fmt.Printf("  writes per object             %.2f of %d objects, 2 Secrets of values among them, status included; with events %.2f\n",
+	fmt.Printf("  writes per object             %.2f (%d objects including 2 values Secrets; counts status writes), %.2f with events\n",
 		float64(used.writes-used.byVerb["create event"]-used.byVerb["patch event"])/written, objects+2, float64(used.writes)/written)
 	return nil
 }
 
-// idle watches a whole pass over all addons in which nothing is to be done.
+// idle measures one resync period with no changes.
 func (l *load) idle(ctx context.Context, resync time.Duration) error {
 	before, err := l.measure()
 	if err != nil {
@@ -167,7 +162,7 @@ func (l *load) idle(ctx context.Context, resync time.Duration) error {
 		return err
 	}
 	used := after.since(before)
-	fmt.Printf("\na pass of %s over %d Ready addons\n", resync, l.n)
+	fmt.Printf("\nidle for %s with %d Ready addons\n", resync, l.n)
 	used.print(l.n)
 	return nil
 }
@@ -184,11 +179,11 @@ func (l *load) phases(ctx context.Context) (map[string]int, error) {
 	return phases, nil
 }
 
-// usage are what the operator has used until now.
+// usage is the operator's cumulative resource use.
 type usage struct {
-	cpu, workers time.Duration // of the operator and of its render workers, those that have ended included
-	peak         int64         // bytes the operator has held at most
-	reads        int           // requests at the API server's audit log, without watches and leases
+	cpu, workers time.Duration // workers includes those that have exited
+	peak         int64         // memory in bytes
+	reads        int           // from the audit log, excluding watches and leases
 	writes       int
 	reconciles   float64
 	byVerb       map[string]int
@@ -208,8 +203,8 @@ func (f usage) since(b usage) usage {
 }
 
 func (f usage) print(addons int) {
-	fmt.Printf("  operator's processor time     %.2f s, and %.2f s of its render workers\n", f.cpu.Seconds(), f.workers.Seconds())
-	fmt.Printf("  operator's memory, peak       %d MiB\n", f.peak>>20)
+	fmt.Printf("  operator CPU time             %.2f s, plus %.2f s in render workers\n", f.cpu.Seconds(), f.workers.Seconds())
+	fmt.Printf("  operator peak memory          %d MiB\n", f.peak>>20)
 	fmt.Printf("  reconciles                    %.0f, %.1f per addon\n", f.reconciles, f.reconciles/float64(addons))
 	fmt.Printf("  requests                      %d reads and dry runs, %d writes; per addon %.1f and %.1f: %v\n", f.reads, f.writes,
 		float64(f.reads)/float64(addons), float64(f.writes)/float64(addons), f.byVerb)
@@ -275,7 +270,7 @@ func (l *load) requests(f *usage) error {
 	return lines.Err()
 }
 
-// cpuTime is what a process has used, and its children, living and ended.
+// cpuTime returns the CPU time of a process and of its running and exited children.
 func cpuTime(pid int) (own, children time.Duration, err error) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
@@ -284,34 +279,22 @@ func cpuTime(pid int) (own, children time.Duration, err error) {
 	_, rest, ok := strings.Cut(string(text), ") ")
 	fields := strings.Fields(rest)
 	if !ok || len(fields) < 15 {
-		return 0, 0, errors.New("/proc holds something else than expected")
+		return 0, 0, errors.New("unexpected format of /proc/PID/stat")
 	}
 	ticks := func(i int) time.Duration { // fields after the name count from 3 (proc(5))
 		n, _ := strconv.ParseInt(fields[i-3], 10, 64)
 		return time.Duration(n) * time.Second / 100
 	}
 	own, children = ticks(14)+ticks(15), ticks(16)+ticks(17)
-	files, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/children", pid))
-	if err != nil {
-		return 0, 0, err
-	}
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			continue
-		}
-		for _, f := range strings.Fields(string(text)) {
-			if child, err := strconv.Atoi(f); err == nil {
-				if c, _, err := cpuTime(child); err == nil {
-					children += c
-				}
-			}
+	for _, child := range testbed.Children(pid) {
+		if c, _, err := cpuTime(child); err == nil {
+			children += c
 		}
 	}
 	return own, children, nil
 }
 
-// metric is the sum of the series that start so.
+// metric returns the sum of the series with the given prefix.
 func metric(url, prefix string) (float64, error) {
 	resp, err := http.Get(url) //nolint:gosec,noctx // the operator's own address
 	if err != nil {
@@ -333,7 +316,7 @@ func metric(url, prefix string) (float64, error) {
 	return sum, lines.Err()
 }
 
-// checkNoLeak looks for the secret input's value in the operator's log and in the resources.
+// checkNoLeak searches the operator's log and the addons for the secret.
 func (l *load) checkNoLeak() error {
 	log, err := os.ReadFile(l.stack.Operator.Log())
 	if err != nil {
@@ -344,7 +327,7 @@ func (l *load) checkNoLeak() error {
 		return err
 	}
 	if strings.Contains(string(log)+resources, secret) {
-		return errors.New("the secret input was shown")
+		return errors.New("the secret input leaked")
 	}
 	return nil
 }

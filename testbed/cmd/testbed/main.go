@@ -1,5 +1,4 @@
-// Command testbed starts a local Kubernetes control plane with an OCI registry and an OpenID provider, for tests and
-// for trying things out. It listens on loopback only, and nothing in it is safe.
+// Command testbed runs an insecure, loopback-only Kubernetes control plane with an OCI registry and an OpenID provider.
 package main
 
 import (
@@ -21,16 +20,16 @@ import (
 )
 
 const usage = `usage:
-  testbed build                                    build what a testbed consists of, once
+  testbed build                                    install or build the control plane binaries
   testbed assets                                   print the directory for KUBEBUILDER_ASSETS; builds what is missing
   testbed up [--dir D] [--env-file F] [--nodes N]  run a testbed until interrupted
   testbed approve USER_CODE --issuer URL [--user admin]
   testbed token --issuer URL [--user admin] [--client zae]
   testbed kubeconfig --dir D --namespace N --service-account S -o FILE
-  testbed package DIR OUT.tgz                      make a chart archive, the same bytes for the same files
+  testbed package DIR OUT.tgz                      create a reproducible chart archive
   testbed push CHART.tgz host:port/repo:tag        push a chart archive
 
-The issuer is also taken from TESTBED_ISSUER, the directory from TESTBED_DIR: see the file of --env-file.
+--issuer defaults to TESTBED_ISSUER and --dir to TESTBED_DIR. up --env-file writes both.
 `
 
 func main() {
@@ -72,12 +71,12 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	return command(ctx, args[1:], stdout, stderr)
 }
 
-// parse reads flags wherever they stand and returns the other arguments, which have to be n.
+// parse accepts flags in any position and returns exactly n positional arguments.
 func parse(fs *flag.FlagSet, args []string, n int) ([]string, error) {
 	var rest []string
 	for {
 		if err := fs.Parse(args); err != nil {
-			return nil, flag.ErrHelp // the flag set has said why
+			return nil, flag.ErrHelp // the flag set has printed the error
 		}
 		if fs.NArg() == 0 {
 			break
@@ -122,8 +121,8 @@ func build(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 
 func up(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("up", flag.ContinueOnError)
-	dir := fs.String("dir", "", "directory for data and logs; default: a temporary one, removed in the end")
-	envFile := fs.String("env-file", "", "file to write with where everything is, for a shell to read")
+	dir := fs.String("dir", "", "directory for data and logs (default: a temporary directory)")
+	envFile := fs.String("env-file", "", "write the testbed's addresses and paths to this file as shell variables")
 	nodes := fs.Int("nodes", 1, "number of simulated nodes")
 	if _, err := parse(fs, args, 0); err != nil {
 		return err
@@ -143,7 +142,7 @@ func up(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 			if err := writeEnv(*envFile, env); err != nil {
 				return err
 			}
-			defer os.Remove(*envFile) // what it names is gone
+			defer os.Remove(*envFile)
 		}
 		fmt.Fprintln(stdout, "testbed is up")
 		<-ctx.Done()
@@ -166,7 +165,7 @@ func environment(b *testbed.Bed) [][2]string {
 	}
 }
 
-// writeEnv writes the file in one step: a script may wait for it to appear.
+// writeEnv writes atomically, because scripts wait for the file to appear.
 func writeEnv(path string, env [][2]string) error {
 	var s strings.Builder
 	for _, e := range env {
@@ -179,7 +178,7 @@ func writeEnv(path string, env [][2]string) error {
 	return os.Rename(tmp, path)
 }
 
-// shellQuote leaves plain words alone: other readers of the file know no quotes.
+// shellQuote quotes only when necessary, for consumers that do not parse quotes.
 func shellQuote(s string) string {
 	if strings.ContainsAny(s, " \t\n'\"$`\\*?[]{}()<>|&;#~!") {
 		return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
@@ -190,7 +189,7 @@ func shellQuote(s string) string {
 func approve(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("approve", flag.ContinueOnError)
 	issuer := fs.String("issuer", os.Getenv("TESTBED_ISSUER"), "issuer of the provider")
-	user := fs.String("user", "admin", "who approves")
+	user := fs.String("user", "admin", "user who approves")
 	rest, err := parse(fs, args, 1)
 	if err != nil {
 		return err
@@ -209,8 +208,8 @@ func approve(ctx context.Context, args []string, stdout, stderr io.Writer) error
 func token(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("token", flag.ContinueOnError)
 	issuer := fs.String("issuer", os.Getenv("TESTBED_ISSUER"), "issuer of the provider")
-	user := fs.String("user", "admin", "whose token; empty with a confidential client: its service account")
-	client := fs.String("client", "zae", "client it is issued to")
+	user := fs.String("user", "admin", "user name; empty for a confidential client's service account")
+	client := fs.String("client", "zae", "OAuth client ID")
 	if _, err := parse(fs, args, 0); err != nil {
 		return err
 	}

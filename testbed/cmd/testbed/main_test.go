@@ -32,11 +32,11 @@ func TestCommands(t *testing.T) {
 		}
 		for _, line := range []string{"testbed is up\n", "stopping\n", "stopped\n"} {
 			if !strings.Contains(out.String(), line) {
-				t.Errorf("never said %q:\n%s", line, out.String())
+				t.Errorf("output lacks %q:\n%s", line, out.String())
 			}
 		}
 		if _, err := os.Stat(envFile); !os.IsNotExist(err) {
-			t.Error("the environment's file is still there")
+			t.Error("the env file was not removed")
 		}
 	}()
 	env := map[string]string{}
@@ -122,7 +122,7 @@ func mustRun(t *testing.T, args ...string) string {
 	return out.String()
 }
 
-// buffer is a log one goroutine writes and another reads.
+// buffer is safe for concurrent use.
 type buffer struct {
 	mu  sync.Mutex
 	buf bytes.Buffer

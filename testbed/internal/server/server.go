@@ -1,5 +1,4 @@
-// Package server runs an HTTP handler on a loopback port that stays the same over restarts, so that tests can take a
-// part away, bring it back, or let it hang. It never listens on anything but a loopback address.
+// Package server runs an HTTP server on a fixed loopback port that tests can stop, pause and restart.
 package server
 
 import (
@@ -15,7 +14,7 @@ import (
 	"time"
 )
 
-// Server is one handler on one address. Its methods may be called from several goroutines.
+// Server is a restartable HTTP server. It is safe for concurrent use.
 type Server struct {
 	handler http.Handler
 	addr    string
@@ -30,7 +29,7 @@ type Server struct {
 // Listen starts serving h on addr, which must be a loopback address; port 0 takes a free one.
 func Listen(addr string, h http.Handler) (*Server, error) { return listen(addr, h, nil) }
 
-// ListenTLS is Listen with a certificate, and so with HTTP/2.
+// ListenTLS is like Listen, with TLS and HTTP/2.
 func ListenTLS(addr string, h http.Handler, certificate tls.Certificate) (*Server, error) {
 	return listen(addr, h, &tls.Config{Certificates: []tls.Certificate{certificate}, MinVersion: tls.VersionTLS12})
 }
@@ -53,21 +52,21 @@ func listen(addr string, h http.Handler, config *tls.Config) (*Server, error) {
 	return s, nil
 }
 
-// Addr is the host:port the server has, running or not.
+// Addr returns the server's host:port, even while it is stopped.
 func (s *Server) Addr() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.addr
 }
 
-// Running says whether the server accepts connections.
+// Running reports whether the server accepts connections.
 func (s *Server) Running() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.http != nil
 }
 
-// Start serves again after Stop or Kill, on the same address. A running server is left alone.
+// Start restarts a stopped server on the same address.
 func (s *Server) Start() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -83,7 +82,7 @@ func (s *Server) Start() error {
 	serve := h.Serve
 	if s.tls != nil {
 		h.TLSConfig = s.tls.Clone()
-		h.ErrorLog = log.New(io.Discard, "", 0) // a client that was killed ends no handshake
+		h.ErrorLog = log.New(io.Discard, "", 0) // killed clients cause handshake errors
 		serve = func(ln net.Listener) error { return h.ServeTLS(ln, "", "") }
 	}
 	s.http, s.served = h, make(chan struct{})
@@ -94,7 +93,7 @@ func (s *Server) Start() error {
 	return nil
 }
 
-// Stop ends the server: it waits for running requests up to grace, then cuts them off.
+// Stop waits up to grace for active requests, then closes their connections.
 func (s *Server) Stop(grace time.Duration) error {
 	h, served := s.take()
 	if h == nil {
@@ -110,7 +109,7 @@ func (s *Server) Stop(grace time.Duration) error {
 	return err
 }
 
-// Kill ends the server at once, with every connection.
+// Kill closes the listener and all connections immediately.
 func (s *Server) Kill() error {
 	h, served := s.take()
 	if h == nil {
@@ -121,7 +120,7 @@ func (s *Server) Kill() error {
 	return err
 }
 
-// Pause lets every request from now on hang until Resume, Stop or Kill.
+// Pause blocks new requests until Resume, Stop or Kill.
 func (s *Server) Pause() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
