@@ -44,14 +44,14 @@ type Cluster struct {
 	PruneLabels map[string]string
 	// ReservedPrefix, if set, excludes objects with this name prefix from being observed, written or pruned.
 	ReservedPrefix string
-	// Alive, if set, checks on the API server that the owner exists and is not terminating. It runs before a Job is
+	// OwnerExists, if set, checks on the API server that the owner exists and is not terminating. It runs before a Job is
 	// created, so that a garbage-collected Job does not run again.
-	Alive func(context.Context, Owner) (bool, error)
-	// Known, if set, is the same check against a cache. It runs before every create, so that a slow apply recreates
+	OwnerExists func(context.Context, Owner) (bool, error)
+	// OwnerExistsCached, if set, is the same check against a cache. It runs before every create, so that a slow apply recreates
 	// nothing for a deleted owner.
-	Known func(context.Context, Owner) (bool, error)
-	// OwnPods, if set, returns an owner's cached pods.
-	OwnPods func(namespace, owner string) []*corev1.Pod
+	OwnerExistsCached func(context.Context, Owner) (bool, error)
+	// CachedPods, if set, returns an owner's cached pods.
+	CachedPods func(namespace, owner string) []*corev1.Pod
 	// Types provides schemas and defaults to the built-in kinds. Objects without a schema are applied every time.
 	Types managedfields.TypeConverter
 
@@ -80,10 +80,10 @@ func (c *Cluster) Forget(owner types.UID) { c.owners.Delete(owner) }
 
 // Pods returns the owner's cached pods, if pods are watched.
 func (c *Cluster) Pods(o Owner) []*corev1.Pod {
-	if c.OwnPods == nil {
+	if c.CachedPods == nil {
 		return nil
 	}
-	return c.OwnPods(o.Namespace, o.Name)
+	return c.CachedPods(o.Namespace, o.Name)
 }
 
 func (c *Cluster) manages(gvk schema.GroupVersionKind) bool { return slices.Contains(c.Kinds, gvk) }

@@ -18,9 +18,9 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Glance returns the owner's objects from the cache, in apply order, without copying: callers must not modify them. ok
+// Cached returns the owner's objects from the cache, in apply order, without copying: callers must not modify them. ok
 // is false until the cache has seen all our writes.
-func (c *Cluster) Glance(ctx context.Context, o Owner) (owned manifest.Set, ok bool, err error) {
+func (c *Cluster) Cached(ctx context.Context, o Owner) (owned manifest.Set, ok bool, err error) {
 	if len(c.state(o.UID).writes.Pending(nil)) > 0 {
 		return nil, false, nil
 	}
@@ -66,17 +66,17 @@ func listKind(ctx context.Context, r client.Reader, gvk schema.GroupVersionKind,
 	return list.Items, list.GetContinue(), nil
 }
 
-// Print holds hashes of an owner's objects, to detect cheaply whether they need to be applied again.
-type Print map[manifest.ID]objectHash
+// Fingerprint holds hashes of an owner's objects, to detect cheaply whether they need to be applied again.
+type Fingerprint map[manifest.ID]objectHash
 
 type objectHash struct {
 	version string // uid/resourceVersion
 	sum     [sha256.Size]byte
 }
 
-// NewPrint hashes the objects.
-func (c *Cluster) NewPrint(owned manifest.Set) Print {
-	p := make(Print, len(owned))
+// Fingerprint hashes the objects.
+func (c *Cluster) Fingerprint(owned manifest.Set) Fingerprint {
+	p := make(Fingerprint, len(owned))
 	for _, o := range owned {
 		u := o.Unstructured()
 		p[o.ID()] = objectHash{versionOf(u), c.hash(u)}
@@ -84,9 +84,9 @@ func (c *Cluster) NewPrint(owned manifest.Set) Print {
 	return p
 }
 
-// Holds reports whether the objects are unchanged as far as Apply is concerned. Status and foreign fields are ignored
+// Matches reports whether the objects are unchanged as far as Apply is concerned. Status and foreign fields are ignored
 // unless exact is set.
-func (p Print) Holds(c *Cluster, owned manifest.Set, exact bool) bool {
+func (p Fingerprint) Matches(c *Cluster, owned manifest.Set, exact bool) bool {
 	if len(owned) != len(p) {
 		return false
 	}

@@ -15,7 +15,7 @@ import (
 func (b *fixture) cached() manifest.Set {
 	b.t.Helper()
 	b.observe(b.decorate(example)) // marks our writes as seen
-	owned, ok, err := b.cluster.Glance(b.ctx, b.owner)
+	owned, ok, err := b.cluster.Cached(b.ctx, b.owner)
 	if err != nil || !ok {
 		b.t.Fatalf("ok %v, error %v", ok, err)
 	}
@@ -23,11 +23,11 @@ func (b *fixture) cached() manifest.Set {
 }
 
 // matches compares earlier hashes with the current objects, in both modes.
-func (b *fixture) matches(p apply.Print) (same, exact bool) {
+func (b *fixture) matches(p apply.Fingerprint) (same, exact bool) {
 	b.t.Helper()
 	owned := b.cached()
-	exact = maps.Clone(p).Holds(b.cluster, owned, true)
-	same = maps.Clone(p).Holds(b.cluster, owned, false)
+	exact = maps.Clone(p).Matches(b.cluster, owned, true)
+	same = maps.Clone(p).Matches(b.cluster, owned, false)
 	if !same && exact {
 		b.t.Error("matches exactly but not loosely")
 	}
@@ -37,7 +37,7 @@ func (b *fixture) matches(p apply.Print) (same, exact bool) {
 func TestCached_ReturnsOwnedObjects(t *testing.T) {
 	b := newFixture(t)
 	b.mustApply(example)
-	if _, ok, err := b.cluster.Glance(b.ctx, b.owner); ok || err != nil {
+	if _, ok, err := b.cluster.Cached(b.ctx, b.owner); ok || err != nil {
 		t.Errorf("ok with pending writes: %v, %v", ok, err)
 	}
 	b.create(`{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs, labels: {zaentrum.io/addon: example}}}`)
@@ -50,7 +50,7 @@ func TestCached_ReturnsOwnedObjects(t *testing.T) {
 func TestFingerprint_IgnoresForeignFields(t *testing.T) {
 	b := newFixture(t)
 	b.mustApply(example)
-	p := b.cluster.NewPrint(b.cached())
+	p := b.cluster.Fingerprint(b.cached())
 	if same, exact := b.matches(p); !same || !exact {
 		t.Fatalf("same %v, exact %v for untouched objects", same, exact)
 	}
@@ -68,7 +68,7 @@ func TestFingerprint_IgnoresForeignFields(t *testing.T) {
 
 	// One object added or removed.
 	owned := b.cached()
-	if p.Holds(b.cluster, owned[1:], false) || b.cluster.NewPrint(owned[1:]).Holds(b.cluster, owned, false) {
+	if p.Matches(b.cluster, owned[1:], false) || b.cluster.Fingerprint(owned[1:]).Matches(b.cluster, owned, false) {
 		t.Error("a missing object not detected")
 	}
 }
@@ -88,7 +88,7 @@ func TestFingerprint_DetectsHandEdits(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := newFixture(t)
 			b.mustApply(example)
-			p := b.cluster.NewPrint(b.cached())
+			p := b.cluster.Fingerprint(b.cached())
 			tc := edits[name]
 			u := b.get(tc.apiVersion, tc.kind, tc.name)
 			b.patch(u, tc.patch)

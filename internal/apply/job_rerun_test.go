@@ -208,7 +208,7 @@ func TestJob_WaitsForPreviousPods(t *testing.T) {
 		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{OwnerReferences: []metav1.OwnerReference{{Kind: kind, Name: name, Controller: new(true)}}}}
 	}
 	pods := []*corev1.Pod{pod("Job", "setup"), pod("Job", "other"), pod("ReplicaSet", "setup")}
-	b.cluster.OwnPods = func(namespace, owner string) []*corev1.Pod {
+	b.cluster.CachedPods = func(namespace, owner string) []*corev1.Pod {
 		if namespace != b.owner.Namespace || owner != b.owner.Name {
 			t.Errorf("asked for pods of %s/%s", namespace, owner)
 		}

@@ -29,8 +29,8 @@ type Observation struct {
 	ForeignTerminating []manifest.ID
 	// Terminating are the Owned objects that are being deleted.
 	Terminating []manifest.ID
-	// Asked is set if a desired object was not cached and had to be looked up on the API server.
-	Asked bool
+	// CacheMiss is set if a desired object was not cached and had to be looked up on the API server.
+	CacheMiss bool
 }
 
 func (o *Observation) live(id manifest.ID) (*unstructured.Unstructured, bool) {
@@ -74,7 +74,7 @@ func (c *Cluster) Observe(ctx context.Context, o Owner, desired []manifest.ID) (
 			continue
 		}
 		seen[id] = true
-		obs.Asked = true
+		obs.CacheMiss = true
 		if err := c.getLive(ctx, o, id, obs); err != nil {
 			return nil, err
 		}

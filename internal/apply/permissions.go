@@ -11,8 +11,8 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// Right is an RBAC permission.
-type Right struct {
+// Permission is an RBAC permission.
+type Permission struct {
 	Verb string
 	// Resource is in kubectl's form, such as deployments.apps or zaentrumaddons.zaentrum.io/status.
 	Resource string
@@ -24,7 +24,7 @@ type Right struct {
 const AllNamespaces = "*"
 
 // String returns, for example, "patch deployments.apps in namespace zaentrum".
-func (r Right) String() string {
+func (r Permission) String() string {
 	switch r.Namespace {
 	case "":
 		return r.Verb + " " + r.Resource
@@ -50,28 +50,28 @@ const (
 // OwnerFinalizers is a placeholder resource for the finalizers subresource of the written object's owner.
 const OwnerFinalizers = "the owner's finalizers"
 
-// Denied returns the permission whose absence caused err. It returns false for other errors, including admission and
+// MissingPermission returns the permission whose absence caused err. It returns false for other errors, including admission and
 // quota rejections.
-func Denied(err error) (Right, bool) {
+func MissingPermission(err error) (Permission, bool) {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) || !apierrors.IsForbidden(err) {
-		return Right{}, false
+		return Permission{}, false
 	}
 	s := status.Status()
 	if m := rbacDenial().FindStringSubmatch(s.Message); m != nil {
-		return Right{Verb: m[1], Resource: ResourceName(m[3], m[2]), Namespace: cmp.Or(m[4], AllNamespaces)}, true
+		return Permission{Verb: m[1], Resource: ResourceName(m[3], m[2]), Namespace: cmp.Or(m[4], AllNamespaces)}, true
 	}
 	switch {
 	case strings.Contains(s.Message, noDelete) && s.Details != nil:
-		return Right{Verb: "delete", Resource: ResourceName(s.Details.Group, s.Details.Kind)}, true
+		return Permission{Verb: "delete", Resource: ResourceName(s.Details.Group, s.Details.Kind)}, true
 	case strings.Contains(s.Message, noFinalizers):
-		return Right{Verb: "update", Resource: OwnerFinalizers}, true
+		return Permission{Verb: "update", Resource: OwnerFinalizers}, true
 	}
-	return Right{}, false
+	return Permission{}, false
 }
 
 func denied(err error) bool {
-	_, ok := Denied(err)
+	_, ok := MissingPermission(err)
 	return ok
 }
 

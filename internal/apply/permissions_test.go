@@ -28,7 +28,7 @@ func TestDenied_NamesPermission(t *testing.T) {
 		"update the owner's finalizers": apierrors.NewForbidden(deployments, "x",
 			errors.New(noFinalizers+": , <nil>")),
 	} {
-		permission, ok := Denied(err)
+		permission, ok := MissingPermission(err)
 		if !ok || permission.String() != want {
 			t.Errorf("%v: got %q, %t, want %q", err, permission, ok, want)
 		}
@@ -54,7 +54,7 @@ func TestDenied_IgnoresAdmissionErrors(t *testing.T) {
 		apierrors.NewBadRequest("pods is forbidden: " + words),
 		apierrors.NewForbidden(pods, "x", errors.New(`User "x" cannot get path "/healthz"`)),
 	} {
-		if permission, ok := Denied(err); ok {
+		if permission, ok := MissingPermission(err); ok {
 			t.Errorf("%v: denies %s", err, permission)
 		}
 	}

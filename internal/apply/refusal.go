@@ -207,9 +207,9 @@ func fieldPath(raw string) string {
 // clusterError reports a failed request without the API server's message.
 func clusterError(err error, format string, args ...any) error {
 	what := fmt.Sprintf(format, args...)
-	if permission, ok := Denied(err); ok {
+	if permission, ok := MissingPermission(err); ok {
 		return fault.New(fault.Cluster, "failed to %s: missing permission to %s", what, permission).
-			WithHint("grant this permission to the operator's ServiceAccount").Because(err)
+			WithHint("grant this permission to the operator's ServiceAccount").WithCause(err)
 	}
 	var status apierrors.APIStatus
 	if reason := object.SafeReason(string(apierrors.ReasonForError(err))); reason != "" {
@@ -217,7 +217,7 @@ func clusterError(err error, format string, args ...any) error {
 	} else if errors.As(err, &status) && status.Status().Code != 0 {
 		what += fmt.Sprintf(": status %d", status.Status().Code)
 	}
-	return fault.New(fault.Cluster, "failed to %s", what).Because(err)
+	return fault.New(fault.Cluster, "failed to %s", what).WithCause(err)
 }
 
 func conflictError(id manifest.ID) error {

@@ -125,9 +125,9 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 
 // checkOwnerExists returns a conflict if the owner is deleted or terminating.
 func (c *Cluster) checkOwnerExists(ctx context.Context, o Owner, want manifest.Object) error {
-	checks := []func(context.Context, Owner) (bool, error){c.Known}
+	checks := []func(context.Context, Owner) (bool, error){c.OwnerExistsCached}
 	if object.IsJob(want) {
-		checks = append(checks, c.Alive)
+		checks = append(checks, c.OwnerExists)
 	}
 	for _, check := range checks {
 		if check == nil {

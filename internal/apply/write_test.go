@@ -463,7 +463,7 @@ func TestApply_CreatesNothingForDeletedOwner(t *testing.T) {
 	const text = `{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {a: ours}}` + "\n---\n" + `{apiVersion: v1, kind: Secret, metadata: {name: env}}`
 	b := newFixture(t)
 	asked := 0
-	b.cluster.Known = func(_ context.Context, o apply.Owner) (bool, error) {
+	b.cluster.OwnerExistsCached = func(_ context.Context, o apply.Owner) (bool, error) {
 		asked++
 		return o.UID == b.owner.UID && asked == 1, nil // the owner is deleted after the first object
 	}
@@ -478,9 +478,9 @@ func TestApply_CreatesNothingForDeletedOwner(t *testing.T) {
 	if _, err := b.find("v1", "ConfigMap", "config"); !apierrors.IsNotFound(err) {
 		t.Errorf("the second object was created: %v", err)
 	}
-	b.cluster.Known = nil
+	b.cluster.OwnerExistsCached = nil
 	b.mustApply(text)
-	b.cluster.Known = func(context.Context, apply.Owner) (bool, error) {
+	b.cluster.OwnerExistsCached = func(context.Context, apply.Owner) (bool, error) {
 		return false, errors.New("must not be called for an update")
 	}
 	b.mustApply(strings.Replace(text, "ours", "newer", 1))

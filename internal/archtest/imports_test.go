@@ -37,7 +37,7 @@ var sideways = map[string]string{"internal/render": "internal/chart"}
 // exempt lists test-only packages.
 var exempt = []string{
 	"internal/archtest", "internal/compat",
-	"internal/testutil", "internal/telemetry/otlptest",
+	"internal/testutil", "internal/apply/applytest", "internal/telemetry/otlptest",
 }
 
 // pure lists the packages that do no I/O.

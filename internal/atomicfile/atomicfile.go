@@ -49,8 +49,8 @@ func removeStale(path string) {
 	}
 }
 
-// Fill reserves size bytes of disk space for Commit.
-func (p *Pending) Fill(size int64) error {
+// Reserve reserves size bytes of disk space for Commit.
+func (p *Pending) Reserve(size int64) error {
 	_, err := p.f.Write(bytes.Repeat([]byte{' '}, int(size)))
 	return errors.Join(err, p.f.Sync())
 }
@@ -105,8 +105,8 @@ const maxLinks = 40
 
 var errLinks = errors.New("too many levels of symbolic links")
 
-// End follows symlinks to their target, which need not exist, so that a write replaces the file and not the link.
-func End(path string) (string, error) {
+// Resolve follows symlinks to their target, which need not exist, so that a write replaces the file and not the link.
+func Resolve(path string) (string, error) {
 	for range maxLinks {
 		info, err := os.Lstat(path)
 		if errors.Is(err, fs.ErrNotExist) {

@@ -62,7 +62,7 @@ func TestCommit_RecreatesRemovedTempFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer p.Drop()
-	if err := errors.Join(p.Fill(100), os.Remove(p.f.Name()), p.Commit([]byte("short"), 0o600)); err != nil {
+	if err := errors.Join(p.Reserve(100), os.Remove(p.f.Name()), p.Commit([]byte("short"), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	want(t, filepath.Join(dir, "a"), "short")
@@ -88,12 +88,12 @@ func TestResolve_FollowsSymlinks(t *testing.T) {
 	for path, want := range map[string]string{
 		"plain": "plain", "short/link": "real/file", "far": "real/file", "real/sub": "real/sub",
 	} {
-		if got, err := End(at(path)); err != nil || got != at(want) {
+		if got, err := Resolve(at(path)); err != nil || got != at(want) {
 			t.Errorf("%s leads to %s, %v", path, got, err)
 		}
 	}
 	var pe *fs.PathError
-	if _, err := End(at("loop")); !errors.As(err, &pe) {
+	if _, err := Resolve(at("loop")); !errors.As(err, &pe) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -81,7 +81,7 @@ func readDockerConfig(path string) (*configfile.ConfigFile, error) {
 		data, err = values.ToUTF8(data)
 	}
 	if err != nil {
-		return nil, configError(path, cmp.Or(errors.Unwrap(err), err).Error()).Because(err)
+		return nil, configError(path, cmp.Or(errors.Unwrap(err), err).Error()).WithCause(err)
 	}
 	file, err := config.LoadFromReader(bytes.NewReader(data))
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {

@@ -36,10 +36,10 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 		return own, own.Code == fault.Registry
 	}
 	if refused, ok := errors.AsType[*refusal](err); ok {
-		return fault.New(fault.Chart, "chart %s: %s", req, refused).WithHint("%s", refused.hint).Because(err), refused.oversized
+		return fault.New(fault.Chart, "chart %s: %s", req, refused).WithHint("%s", refused.hint).WithCause(err), refused.oversized
 	}
 	if proxy, ok := errors.AsType[*proxyError](err); ok {
-		return registryFault(req, "cannot be reached: %s", proxy).WithHint("allow the registry in the proxy").Because(err), isTransient(proxy.status)
+		return registryFault(req, "cannot be reached: %s", proxy).WithHint("allow the registry in the proxy").WithCause(err), isTransient(proxy.status)
 	}
 	status := statusOf(err)
 	flt = registryFault(req, "returned status %d", status)
@@ -60,7 +60,7 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 	case isTransient(status):
 		hint = hintWait
 	}
-	return flt.WithHint("%s", hint).Because(err), isTransient(status)
+	return flt.WithHint("%s", hint).WithCause(err), isTransient(status)
 }
 
 // errorCode matches OCI error codes such as DENIED, the only part of a response body that is safe to display.
@@ -72,7 +72,7 @@ func explainPush(ref Reference, err error) error {
 		return own
 	}
 	if refused, ok := errors.AsType[*refusal](err); ok {
-		return fault.New(fault.Registry, "chart %s: %s", ref, refused).WithHint("%s", refused.hint).Because(err)
+		return fault.New(fault.Registry, "chart %s: %s", ref, refused).WithHint("%s", refused.hint).WithCause(err)
 	}
 	if errors.Is(err, context.Canceled) {
 		return err
@@ -100,7 +100,7 @@ func explainPush(ref Reference, err error) error {
 		http.StatusRequestEntityTooLarge: hintSize,
 	}[resp.StatusCode]
 	return registryFault(request{ref: ref}, "rejected the push (status %d%s)", resp.StatusCode, code).
-		WithHint("%s", cmp.Or(hint, "check the registry's logs")).Because(err)
+		WithHint("%s", cmp.Or(hint, "check the registry's logs")).WithCause(err)
 }
 
 func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
@@ -131,7 +131,7 @@ func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 	case errors.As(err, &netErr) && netErr.Timeout():
 		what, hint = "timed out", hintReach
 	}
-	return registryFault(req, "%s", what).WithHint("%s", hint).Because(err)
+	return registryFault(req, "%s", what).WithHint("%s", hint).WithCause(err)
 }
 
 func registryFault(req request, format string, args ...any) *fault.Fault {

@@ -158,8 +158,8 @@ func (f *Fetcher) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*Archive
 	return f.wait(ctx, src, false)
 }
 
-// Look is like Fetch, but does not read a cached archive, so Bytes may be nil.
-func (f *Fetcher) Look(ctx context.Context, src v1alpha1.ChartSource) (*Archive, error) {
+// Resolve is like Fetch, but does not read a cached archive, so Bytes may be nil.
+func (f *Fetcher) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*Archive, error) {
 	return f.wait(ctx, src, true)
 }
 
@@ -177,7 +177,7 @@ func (f *Fetcher) wait(ctx context.Context, src v1alpha1.ChartSource, digestOnly
 	case <-fl.done:
 		return fl.archive, fl.err
 	case <-ctx.Done():
-		return nil, fault.New(fault.Registry, "chart %s: fetch canceled", req).WithHint(hintWait).Because(ctx.Err())
+		return nil, fault.New(fault.Registry, "chart %s: fetch canceled", req).WithHint(hintWait).WithCause(ctx.Err())
 	}
 }
 
@@ -297,15 +297,15 @@ type result struct {
 	outcome outcome
 }
 
-// AtHand is the phrase that identifies an Archive.Stale warning in a status message.
-const AtHand = "using the cached archive"
+// StaleMarker is the phrase that identifies an Archive.Stale warning in a status message.
+const StaleMarker = "using the cached archive"
 
 // staleArchive returns the newest cached archive with a warning, or nil if there is none.
 func (f *Fetcher) staleArchive(known []record, req request, why *fault.Fault) *Archive {
 	for _, r := range known {
 		if data, ok := f.cache.blob(r.Archive, req); ok {
 			a := f.archive(data, r.Archive)
-			a.Stale = fmt.Sprintf("%s; "+AtHand+", %s", why.Message, r.Archive)
+			a.Stale = fmt.Sprintf("%s; "+StaleMarker+", %s", why.Message, r.Archive)
 			return a
 		}
 	}

@@ -101,7 +101,7 @@ func chartLayers(ctx context.Context, req request, puller *remote.Puller, repo n
 		Layers, Manifests []v1.Descriptor
 	}
 	if err := json.Unmarshal(manifest, &m); err != nil {
-		return nil, fault.New(fault.Chart, "chart %s: invalid OCI manifest", req).WithHint("push the chart again").Because(err)
+		return nil, fault.New(fault.Chart, "chart %s: invalid OCI manifest", req).WithHint("push the chart again").WithCause(err)
 	}
 	found := slices.DeleteFunc(m.Layers, func(l v1.Descriptor) bool {
 		return l.MediaType != chartMediaType && (l.MediaType != legacyMediaType || m.Config.MediaType != configMediaType)

@@ -22,7 +22,7 @@ import (
 // timestamps or owners. Names and sizes are checked here, and the content is checked by Load.
 func Pack(dir string) ([]byte, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-		return nil, fault.New(fault.Chart, "chart %s is not a readable directory", printable(dir)).Because(err)
+		return nil, fault.New(fault.Chart, "chart %s is not a readable directory", printable(dir)).WithCause(err)
 	}
 	files, err := walk(dir, newBudget())
 	if err != nil {
@@ -75,7 +75,7 @@ func writeArchive(root string, files []File, level int) ([]byte, error) {
 			_, err = archive.Write(f.Data)
 		}
 		if err != nil {
-			return nil, badEntry("", f.Name, "cannot be packaged").Because(err)
+			return nil, badEntry("", f.Name, "cannot be packaged").WithCause(err)
 		}
 	}
 	err = errors.Join(archive.Close(), zipped.Close())
@@ -115,7 +115,7 @@ func ReadLocal(name string) (*Archive, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, err
 	case err != nil:
-		return nil, fault.New(fault.Chart, "chart %s cannot be read", printable(name)).Because(err)
+		return nil, fault.New(fault.Chart, "chart %s cannot be read", printable(name)).WithCause(err)
 	case info.IsDir():
 		data, err := Pack(name)
 		if err != nil {
@@ -129,7 +129,7 @@ func ReadLocal(name string) (*Archive, error) {
 	}
 	data, err := os.ReadFile(name)
 	if err != nil {
-		return nil, fault.New(fault.Chart, "chart %s cannot be read", printable(name)).Because(err)
+		return nil, fault.New(fault.Chart, "chart %s cannot be read", printable(name)).WithCause(err)
 	}
 	return NewArchive(data)
 }

@@ -92,7 +92,7 @@ func parseOCI(rest string) (Reference, error) {
 		return Reference{}, hasCredentials()
 	}
 	if strings.Contains(path, "@") {
-		return Reference{}, badReference("has a digest").WithHint("remove @sha256:… from the reference and set the digest separately").Because(ErrDigest)
+		return Reference{}, badReference("has a digest").WithHint("remove @sha256:… from the reference and set the digest separately").WithCause(ErrDigest)
 	}
 	if strings.ContainsAny(rest, "?#") {
 		return Reference{}, badReference("has a query or fragment, which oci:// does not support")
@@ -201,7 +201,7 @@ var (
 )
 
 func needsVersion(r Reference) *fault.Fault {
-	return fault.New(fault.Invalid, "chart %s needs a version", r).WithHint("set the version to the chart's tag").Because(ErrNoVersion)
+	return fault.New(fault.Invalid, "chart %s needs a version", r).WithHint("set the version to the chart's tag").WithCause(ErrNoVersion)
 }
 
 func checkVersion(version string) error {

@@ -18,7 +18,7 @@ import (
 func mustResolve(t *testing.T, f *Fetcher, s *server, src v1alpha1.ChartSource, want []byte, requests ...string) *Archive {
 	t.Helper()
 	s.requests()
-	a, err := f.Look(t.Context(), src)
+	a, err := f.Resolve(t.Context(), src)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,17 +61,17 @@ func TestResolve_DoesNotReadArchive(t *testing.T) {
 
 			reg.fail(http.StatusServiceUnavailable)
 			reg.requests()
-			a, err := f.Look(t.Context(), src)
+			a, err := f.Resolve(t.Context(), src)
 			if err != nil || a.Digest != digestOf(two) || a.Bytes != nil || !strings.Contains(a.Stale, "cached") {
 				t.Errorf("%+v, %v", a, err)
 			}
 			if a := mustFetch(t, f, src, two); a.Stale == "" {
 				t.Error("it is not stale")
 			}
-			if _, err := f.Look(t.Context(), reg.source("example", "1.3.0", "")); fault.From(err).Code != fault.Registry {
+			if _, err := f.Resolve(t.Context(), reg.source("example", "1.3.0", "")); fault.From(err).Code != fault.Registry {
 				t.Error(err)
 			}
-			if _, err := f.Look(t.Context(), v1alpha1.ChartSource{Ref: "oci://example.org/a"}); fault.From(err).Code != fault.Invalid {
+			if _, err := f.Resolve(t.Context(), v1alpha1.ChartSource{Ref: "oci://example.org/a"}); fault.From(err).Code != fault.Invalid {
 				t.Error(err)
 			}
 		})

@@ -19,10 +19,10 @@ import (
 // reportError prints err and returns the exit code. After a signal, the signal determines the code.
 func reportError(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, err error) int {
 	f := fault.From(err)
-	exit := f.Code.Means().Exit
+	exit := f.Code.Meaning().Exit
 	if ctx.Err() != nil {
 		cause := fault.From(context.Cause(ctx))
-		exit = cause.Code.Means().Exit
+		exit = cause.Code.Meaning().Exit
 		if errors.Is(err, context.Canceled) {
 			f = cause
 		}
@@ -50,7 +50,7 @@ func printError(a *cmdutil.App, cmd *cobra.Command, f *fault.Fault, exit int, er
 
 // diagnoseURL replaces err with a clearer error if the server URL has a wrong path, such as that of the settings page.
 func diagnoseURL(ctx context.Context, a *cmdutil.App, err error) error {
-	if code := fault.CodeOf(err); code != fault.NotFound && code != fault.NoBearer {
+	if code := fault.CodeOf(err); code != fault.NotFound && code != fault.Unauthenticated {
 		return err
 	}
 	i, unknown := a.Instance()
@@ -172,15 +172,15 @@ func flagError(cmd *cobra.Command, err error) error {
 	var bad *pflag.InvalidValueError
 	if errors.As(err, &bad) {
 		if _, ok := bad.GetFlag().Value.(*guard.AllowList); ok {
-			return fault.New(fault.Usage, "--allow-rule must be one of %s", strings.Join(guard.AllowableIDs(), ", ")).Because(err)
+			return fault.New(fault.Usage, "--allow-rule must be one of %s", strings.Join(guard.AllowableIDs(), ", ")).WithCause(err)
 		}
-		return fault.New(fault.Usage, "--%s must be %s", bad.GetFlag().Name, expected(bad.GetFlag())).Because(err)
+		return fault.New(fault.Usage, "--%s must be %s", bad.GetFlag().Name, expected(bad.GetFlag())).WithCause(err)
 	}
 	var missing *pflag.ValueRequiredError
 	if errors.As(err, &missing) {
-		return fault.New(fault.Usage, "%s requires a value", flagName(missing.GetSpecifiedName())).Because(err)
+		return fault.New(fault.Usage, "%s requires a value", flagName(missing.GetSpecifiedName())).WithCause(err)
 	}
-	return fault.New(fault.Usage, "invalid flag syntax").Because(err).WithHint("see: %s --help", cmd.CommandPath())
+	return fault.New(fault.Usage, "invalid flag syntax").WithCause(err).WithHint("see: %s --help", cmd.CommandPath())
 }
 
 func flagName(name string) string {
@@ -212,5 +212,5 @@ func asUsage(err error) error {
 	if errors.As(err, &f) {
 		return err
 	}
-	return fault.New(fault.Usage, "%s", strings.SplitN(err.Error(), "\n", 2)[0]).Because(err)
+	return fault.New(fault.Usage, "%s", strings.SplitN(err.Error(), "\n", 2)[0]).WithCause(err)
 }

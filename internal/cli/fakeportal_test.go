@@ -203,7 +203,7 @@ func (p *fakePortal) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	bearer := strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
 	if bearer != fakeToken && !strings.HasPrefix(bearer, "access-"+issuertest.Canary) {
-		problem(w, fault.NoBearer, "the bearer is not valid")
+		problem(w, fault.Unauthenticated, "the bearer is not valid")
 		return
 	}
 	if r.URL.Path == apitype.PathAddons+"/events" {
@@ -650,7 +650,7 @@ func writeJSON(w http.ResponseWriter, status int, doc any) {
 }
 
 func problem(w http.ResponseWriter, code fault.Code, detail string) {
-	m := code.Means()
+	m := code.Meaning()
 	w.Header().Set("Content-Type", apitype.ProblemType)
 	w.WriteHeader(m.HTTP)
 	_ = json.NewEncoder(w).Encode(apitype.Problem{Type: "about:blank", Title: m.Title, Status: m.HTTP, Detail: detail, Code: string(code)})

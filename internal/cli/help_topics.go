@@ -35,7 +35,7 @@ var exitCodes = map[int]string{
 func exitCodesText() string {
 	codes := map[int][]string{}
 	for _, c := range fault.Codes() {
-		exit := c.Means().Exit
+		exit := c.Meaning().Exit
 		codes[exit] = append(codes[exit], string(c))
 	}
 	var b strings.Builder

@@ -52,7 +52,7 @@ func run(p Process, timing cmdutil.Timing) int {
 		return exitBrokenPipe
 	}
 	if err == nil && a.Out.Err() != nil {
-		err = fault.New(fault.Internal, "cannot write output").Because(a.Out.Err())
+		err = fault.New(fault.Internal, "cannot write output").WithCause(a.Out.Err())
 	}
 	if err == nil {
 		a.Err.Flush()

@@ -43,7 +43,7 @@ func testKeyring() session.Keyring {
 	case "":
 		return nil
 	case "system":
-		return session.System(os.LookupEnv)
+		return session.SystemKeyring(os.LookupEnv)
 	default:
 		return fakeKeyring{where}
 	}
@@ -188,7 +188,7 @@ func cmdIssuer(ts *testscript.TestScript, _ bool, args []string) {
 
 // issuer-fails CODE makes the issuer return this error.
 func cmdIssuerFails(ts *testscript.TestScript, _ bool, args []string) {
-	portalOf(ts).issuer.Break(args[0])
+	portalOf(ts).issuer.SetFail(args[0])
 }
 
 // issuer-answers flood|hang|right|STATUS CODE|block FILE sets the token endpoint's behavior. With block it responds
@@ -197,18 +197,18 @@ func cmdIssuerAnswers(ts *testscript.TestScript, _ bool, args []string) {
 	p := portalOf(ts)
 	switch status, err := strconv.Atoi(args[0]); {
 	case err == nil:
-		p.issuer.Answer(issuertest.Refusal(status, args[1]))
+		p.issuer.SetOnToken(issuertest.ErrorResponse(status, args[1]))
 	case args[0] == "right":
-		p.issuer.Answer(nil)
+		p.issuer.SetOnToken(nil)
 	case args[0] == "block":
 		file := ts.MkAbs(args[1])
-		p.issuer.Answer(func(http.ResponseWriter, *http.Request) bool {
+		p.issuer.SetOnToken(func(http.ResponseWriter, *http.Request) bool {
 			_ = os.Remove(file)
 			_ = os.MkdirAll(filepath.Join(file, "in the way"), 0o700)
 			return false
 		})
 	default:
-		p.issuer.Answer(faultyEndpoint(p, args[0]))
+		p.issuer.SetOnToken(faultyEndpoint(p, args[0]))
 	}
 }
 
@@ -216,7 +216,7 @@ func cmdIssuerAnswers(ts *testscript.TestScript, _ bool, args []string) {
 func cmdIssuerGives(ts *testscript.TestScript, _ bool, args []string) {
 	life, err := time.ParseDuration(args[0])
 	ts.Check(err)
-	portalOf(ts).issuer.Give(life)
+	portalOf(ts).issuer.SetLifetime(life)
 }
 
 var expiry = regexp.MustCompile(`"expiry": ?"[^"]*"`)

@@ -65,7 +65,7 @@ func testZae() {
 		WriteGrace: testWait("TEST_GRACE_WAIT", time.Minute), Revert: time.Minute,
 		Keyring: testWait("TEST_KEYRING_WAIT", time.Minute), Browser: testWait("TEST_BROWSER_WAIT", time.Minute),
 		Request: testWait("TEST_ANSWER_WAIT", time.Minute), Completion: testWait("TEST_COMPLETE_WAIT", time.Minute),
-		Versions: testTimeout, PlanNotice: testWait("TEST_QUIET_WAIT", time.Minute), Render: workertest.Patient(),
+		Versions: testTimeout, PlanNotice: testWait("TEST_QUIET_WAIT", time.Minute), Render: workertest.GenerousLimits(),
 	}))
 }
 

@@ -37,7 +37,7 @@ func staticClient(t *testing.T) *client.Client {
 
 func TestWatch_StopsOnTimeoutOrInterrupt(t *testing.T) {
 	t.Parallel()
-	type answer = client.Answer[apitype.AddonChart]
+	type answer = client.Response[apitype.AddonChart]
 	never := func(*answer) (bool, error) { return false, nil }
 	if err := watch.Addon(t.Context(), testApp(), staticClient(t), "example", 50*time.Millisecond, never); !errors.Is(err, watch.ErrTimeout) {
 		t.Errorf("got %v", err)

@@ -32,8 +32,8 @@ const (
 	DefaultPoll = 2 * time.Second
 	// DefaultPollList is the same for the addon list.
 	DefaultPollList = 5 * time.Second
-	// DefaultSilence is three server heartbeats.
-	DefaultSilence = 45 * time.Second
+	// DefaultIdleTimeout is three server heartbeats.
+	DefaultIdleTimeout = 45 * time.Second
 
 	maxResponse = 8 << 20   // a list can hold many statuses of up to 512 KiB
 	maxProblem  = 256 << 10 // an error body
@@ -54,9 +54,9 @@ type Options struct {
 	// Poll and PollList default to DefaultPoll and DefaultPollList.
 	Poll     time.Duration
 	PollList time.Duration
-	// Silence is the idle timeout for event streams. It defaults to DefaultSilence.
-	Silence   time.Duration
-	UserAgent string
+	// IdleTimeout is the idle timeout for event streams. It defaults to DefaultSilence.
+	IdleTimeout time.Duration
+	UserAgent   string
 	// Debug receives each call's request line, status, duration and trace id, but no headers or bodies.
 	Debug func(line string)
 	// Trace returns the parent span for a call.
@@ -74,7 +74,7 @@ func New(o Options) *Client {
 	o.Timeout = cmp.Or(max(o.Timeout, 0), DefaultTimeout)
 	o.Poll = cmp.Or(max(o.Poll, 0), DefaultPoll)
 	o.PollList = cmp.Or(max(o.PollList, 0), DefaultPollList)
-	o.Silence = cmp.Or(max(o.Silence, 0), DefaultSilence)
+	o.IdleTimeout = cmp.Or(max(o.IdleTimeout, 0), DefaultIdleTimeout)
 	if o.NewKey == nil {
 		o.NewKey = rand.Text
 	}
@@ -105,8 +105,8 @@ func NewTransport() *http.Transport {
 // Close drops idle connections.
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
-// Answer is a successful API response.
-type Answer[T any] struct {
+// Response is a successful API response.
+type Response[T any] struct {
 	Doc T
 	// Raw is the original JSON, including fields unknown to this client.
 	Raw json.RawMessage
@@ -125,14 +125,14 @@ type request struct {
 	lastEvent    string // Last-Event-ID
 }
 
-func call[T any](ctx context.Context, c *Client, r request) (*Answer[T], error) {
+func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error) {
 	raw, header, err := c.sendWithRetry(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	a := &Answer[T]{Raw: raw, ETag: strongETag(header.Get("ETag"))}
+	a := &Response[T]{Raw: raw, ETag: strongETag(header.Get("ETag"))}
 	if err := decode(raw, &a.Doc); err != nil {
-		return nil, c.unreachable("returned unexpected JSON for %s %s", r.method, r.path).Because(err)
+		return nil, c.unreachable("returned unexpected JSON for %s %s", r.method, r.path).WithCause(err)
 	}
 	return a, nil
 }
@@ -147,7 +147,7 @@ func decode(raw []byte, into any) error {
 // but it still identifies the same plan.
 func strongETag(tag string) string {
 	tag = strings.TrimPrefix(tag, "W/")
-	if len(tag) < 2 || len(tag) > 200 || tag[0] != '"' || tag[len(tag)-1] != '"' || !Sendable(tag) || strings.Contains(tag[1:len(tag)-1], `"`) {
+	if len(tag) < 2 || len(tag) > 200 || tag[0] != '"' || tag[len(tag)-1] != '"' || !ValidToken(tag) || strings.Contains(tag[1:len(tag)-1], `"`) {
 		return ""
 	}
 	return tag
@@ -187,8 +187,8 @@ func (c *Client) prepare(ctx, limited context.Context, r request) (_ *http.Reque
 		if token, err = c.o.Bearer(ctx); err != nil {
 			return nil, "", err
 		}
-		if !Sendable(token) {
-			return nil, "", fault.New(fault.NoBearer, "the token contains invalid characters")
+		if !ValidToken(token) {
+			return nil, "", fault.New(fault.Unauthenticated, "the token contains invalid characters")
 		}
 	}
 	req, err := c.build(limited, r, token)
@@ -209,7 +209,7 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 		text, err := json.Marshal(r.body)
 		if err != nil {
 			// The encoder's message may quote a value.
-			return nil, fault.New(fault.Internal, "cannot encode the request for %s %s as JSON", r.method, r.path).Because(err)
+			return nil, fault.New(fault.Internal, "cannot encode the request for %s %s as JSON", r.method, r.path).WithCause(err)
 		}
 		body = bytes.NewReader(text)
 	}
@@ -219,7 +219,7 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 	}
 	req, err := http.NewRequestWithContext(ctx, r.method, target, body)
 	if err != nil {
-		return nil, fault.New(fault.Internal, "cannot build the request for %s %s", r.method, r.path).Because(err)
+		return nil, fault.New(fault.Internal, "cannot build the request for %s %s", r.method, r.path).WithCause(err)
 	}
 	req.Header.Set("Accept", firstNonBlank(r.accept, "application/json")+", "+apitype.ProblemType)
 	if r.lastEvent != "" {
@@ -277,9 +277,9 @@ func (c *Client) readBody(what string, body io.Reader, limit int64) ([]byte, err
 	raw, err := io.ReadAll(io.LimitReader(body, limit+1))
 	if err != nil {
 		if errors.Is(err, context.DeadlineExceeded) {
-			return nil, c.unreachable("did not finish responding to %s within %s", what, c.o.Timeout).Because(err)
+			return nil, c.unreachable("did not finish responding to %s within %s", what, c.o.Timeout).WithCause(err)
 		}
-		return nil, c.unreachable("sent a truncated response to %s", what).Because(err)
+		return nil, c.unreachable("sent a truncated response to %s", what).WithCause(err)
 	}
 	if int64(len(raw)) > limit {
 		return nil, c.unreachable("responded to %s with more than %d KiB", what, limit>>10)
@@ -297,8 +297,8 @@ func (c *Client) debug(req *http.Request, status string, start time.Time) {
 	}
 }
 
-// Sendable reports whether token is non-empty and valid in a header.
-func Sendable(token string) bool {
+// ValidToken reports whether token is non-empty and valid in a header.
+func ValidToken(token string) bool {
 	return token != "" && !strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r >= 0x7f })
 }
 

@@ -172,7 +172,7 @@ func TestClient_ReturnsCancelCause(t *testing.T) {
 func TestProblem_PreservesCode(t *testing.T) {
 	t.Parallel()
 	for _, code := range fault.Codes() {
-		m := code.Means()
+		m := code.Meaning()
 		body, _ := json.Marshal(apitype.Problem{Status: m.HTTP, Code: string(code), Detail: "why", Hint: "do this"})
 		_, err := newTestClient(t, send(m.HTTP, apitype.ProblemType, string(body))).Get(t.Context(), "example")
 		f := fault.From(err)
@@ -180,7 +180,7 @@ func TestProblem_PreservesCode(t *testing.T) {
 			t.Errorf("%s: got %q, hint %q", code, f.Message, f.Hint)
 		}
 		if localCodes[code] {
-			if got := f.Code.Means().Exit; got == 2 || got >= 130 {
+			if got := f.Code.Meaning().Exit; got == 2 || got >= 130 {
 				t.Errorf("a server decided on exit %d with %s", got, code)
 			}
 			continue
@@ -194,7 +194,7 @@ func TestProblem_PreservesCode(t *testing.T) {
 func TestProblem_UnknownCodeUsesStatus(t *testing.T) {
 	t.Parallel()
 	for status, want := range map[int]fault.Code{
-		400: fault.Invalid, 401: fault.NoBearer, 403: fault.Forbidden, 404: fault.NotFound, 409: fault.Conflict, 413: fault.TooLarge,
+		400: fault.Invalid, 401: fault.Unauthenticated, 403: fault.Forbidden, 404: fault.NotFound, 409: fault.Conflict, 413: fault.TooLarge,
 		415: fault.NotJSON, 418: fault.Invalid, 422: fault.Refused, 429: fault.RateLimited, 500: fault.Internal, 501: fault.Internal,
 		502: fault.Cluster, 503: fault.Unavailable,
 	} {
@@ -244,7 +244,7 @@ func TestToken_InvalidIsNotSent(t *testing.T) {
 			o.Bearer = func(context.Context) (string, error) { return bad, nil }
 		})
 		_, err := c.List(t.Context())
-		wantFault(t, err, fault.NoBearer)
+		wantFault(t, err, fault.Unauthenticated)
 		if calls.Load() != 0 {
 			t.Errorf("%q was sent", bad)
 		}
@@ -253,7 +253,7 @@ func TestToken_InvalidIsNotSent(t *testing.T) {
 
 func TestToken_SourceErrorIsReturned(t *testing.T) {
 	t.Parallel()
-	gone := fault.New(fault.NoBearer, "not signed in")
+	gone := fault.New(fault.Unauthenticated, "not signed in")
 	c := newTestClient(t, send(200, "application/json", "{}"), func(o *Options) {
 		o.Bearer = func(context.Context) (string, error) { return "", gone }
 	})
@@ -516,7 +516,7 @@ func FuzzResponse(f *testing.F) {
 			return
 		}
 		g := fault.From(redactToken(err, token))
-		if strings.Contains(g.Message+g.Hint, token) || g.Code.Means().Exit == 0 || g.Code.Means().Exit >= 130 {
+		if strings.Contains(g.Message+g.Hint, token) || g.Code.Meaning().Exit == 0 || g.Code.Meaning().Exit >= 130 {
 			t.Fatalf("%+v", g)
 		}
 	})

@@ -13,63 +13,63 @@ import (
 )
 
 // Availability reports whether the server can manage chart addons.
-func (c *Client) Availability(ctx context.Context) (*Answer[apitype.Availability], error) {
+func (c *Client) Availability(ctx context.Context) (*Response[apitype.Availability], error) {
 	return call[apitype.Availability](ctx, c, request{method: http.MethodGet, path: apitype.PathAddonCharts})
 }
 
 // Create creates or updates a chart addon and suspends it for planning.
-func (c *Client) Create(ctx context.Context, body apitype.CreateRequest) (*Answer[apitype.WriteAnswer], error) {
+func (c *Client) Create(ctx context.Context, body apitype.CreateRequest) (*Response[apitype.WriteAnswer], error) {
 	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPost, path: apitype.PathAddonCharts, body: body})
 }
 
 // Get reads one chart addon.
-func (c *Client) Get(ctx context.Context, name string) (*Answer[apitype.AddonChart], error) {
+func (c *Client) Get(ctx context.Context, name string) (*Response[apitype.AddonChart], error) {
 	return call[apitype.AddonChart](ctx, c, request{method: http.MethodGet, path: addonPath(name)})
 }
 
 // ValuesSecrets lists the addon's values Secrets, without their data.
-func (c *Client) ValuesSecrets(ctx context.Context, name string) (*Answer[apitype.ValuesSecrets], error) {
+func (c *Client) ValuesSecrets(ctx context.Context, name string) (*Response[apitype.ValuesSecrets], error) {
 	return call[apitype.ValuesSecrets](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/values-secrets"})
 }
 
 // Resource exports the addon's ZaentrumAddon for kubectl apply.
-func (c *Client) Resource(ctx context.Context, name string) (*Answer[apitype.Resource], error) {
+func (c *Client) Resource(ctx context.Context, name string) (*Response[apitype.Resource], error) {
 	return call[apitype.Resource](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/resource"})
 }
 
 // History lists the addon's revisions, newest first.
-func (c *Client) History(ctx context.Context, name string) (*Answer[apitype.History], error) {
+func (c *Client) History(ctx context.Context, name string) (*Response[apitype.History], error) {
 	return call[apitype.History](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/history"})
 }
 
 // Versions asks the server for the available versions of the addon's chart.
-func (c *Client) Versions(ctx context.Context, name string) (*Answer[apitype.ChartVersions], error) {
+func (c *Client) Versions(ctx context.Context, name string) (*Response[apitype.ChartVersions], error) {
 	return call[apitype.ChartVersions](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/versions"})
 }
 
 // EventLog lists the operator's Kubernetes events for the addon, oldest first.
-func (c *Client) EventLog(ctx context.Context, name string) (*Answer[apitype.EventLog], error) {
+func (c *Client) EventLog(ctx context.Context, name string) (*Response[apitype.EventLog], error) {
 	return call[apitype.EventLog](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/event-log"})
 }
 
 // Check runs the server's diagnostics.
-func (c *Client) Check(ctx context.Context) (*Answer[apitype.Checks], error) {
+func (c *Client) Check(ctx context.Context) (*Response[apitype.Checks], error) {
 	return call[apitype.Checks](ctx, c, request{method: http.MethodGet, path: apitype.PathCheck})
 }
 
 // Install unsuspends the addon to apply its plan. If etag is set and the plan has changed, it fails with
 // fault.Conflict.
-func (c *Client) Install(ctx context.Context, name, etag string) (*Answer[apitype.WriteAnswer], error) {
+func (c *Client) Install(ctx context.Context, name, etag string) (*Response[apitype.WriteAnswer], error) {
 	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/install", ifMatch: etag})
 }
 
 // Patch updates the fields that are set in body.
-func (c *Client) Patch(ctx context.Context, name string, body apitype.PatchRequest) (*Answer[apitype.WriteAnswer], error) {
+func (c *Client) Patch(ctx context.Context, name string, body apitype.PatchRequest) (*Response[apitype.WriteAnswer], error) {
 	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPatch, path: addonPath(name), body: body})
 }
 
 // Delete deletes and unregisters the addon. If generation is not 0 and does not match, it fails with fault.Conflict.
-func (c *Client) Delete(ctx context.Context, name string, keepValues bool, generation int64) (*Answer[apitype.DeleteAnswer], error) {
+func (c *Client) Delete(ctx context.Context, name string, keepValues bool, generation int64) (*Response[apitype.DeleteAnswer], error) {
 	query := url.Values{"keepValues": {fmt.Sprint(keepValues)}}
 	if generation != 0 {
 		query.Set("generation", fmt.Sprint(generation))
@@ -78,15 +78,15 @@ func (c *Client) Delete(ctx context.Context, name string, keepValues bool, gener
 }
 
 // List returns all addons, whether installed from a chart or registered by address.
-func (c *Client) List(ctx context.Context) (*Answer[apitype.Addons], error) {
+func (c *Client) List(ctx context.Context) (*Response[apitype.Addons], error) {
 	return call[apitype.Addons](ctx, c, request{method: http.MethodGet, path: apitype.PathAddons})
 }
 
 // Discovery returns the sign-in settings. It sends no token.
-func (c *Client) Discovery(ctx context.Context) (*Answer[apitype.Discovery], error) {
+func (c *Client) Discovery(ctx context.Context) (*Response[apitype.Discovery], error) {
 	got, err := call[apitype.Discovery](ctx, c, request{method: http.MethodGet, path: apitype.PathDiscovery, anonymous: true})
 	if fault.CodeOf(err) == fault.NotFound { // every zae server has this endpoint
-		return nil, c.unreachable("is not a zae server: %s not found", apitype.PathDiscovery).Because(err).
+		return nil, c.unreachable("is not a zae server: %s not found", apitype.PathDiscovery).WithCause(err).
 			WithHint("%s", c.o.Instance.notFoundHint())
 	}
 	return got, err
@@ -95,17 +95,17 @@ func (c *Client) Discovery(ctx context.Context) (*Answer[apitype.Discovery], err
 func addonPath(name string) string { return apitype.PathAddonCharts + "/" + url.PathEscape(name) }
 
 // AddAddress registers an addon by address, or refreshes its manifest.
-func (c *Client) AddAddress(ctx context.Context, body apitype.AddressRequest) (*Answer[apitype.AddressAnswer], error) {
+func (c *Client) AddAddress(ctx context.Context, body apitype.AddressRequest) (*Response[apitype.AddressAnswer], error) {
 	return call[apitype.AddressAnswer](ctx, c, request{method: http.MethodPost, path: apitype.PathAddons, body: body})
 }
 
 // RemoveAddress unregisters an addon that was added by address.
-func (c *Client) RemoveAddress(ctx context.Context, name string) (*Answer[apitype.DeleteAnswer], error) {
+func (c *Client) RemoveAddress(ctx context.Context, name string) (*Response[apitype.DeleteAnswer], error) {
 	return call[apitype.DeleteAnswer](ctx, c, request{method: http.MethodDelete, path: apitype.PathAddons + "/" + url.PathEscape(name)})
 }
 
 // Audit returns a page of the audit log. Zero arguments mean all addons, the newest entries and the default page size.
-func (c *Client) Audit(ctx context.Context, addon string, before int64, limit int) (*Answer[apitype.Audit], error) {
+func (c *Client) Audit(ctx context.Context, addon string, before int64, limit int) (*Response[apitype.Audit], error) {
 	query := url.Values{}
 	if addon != "" {
 		query.Set("addon", addon)
@@ -120,17 +120,17 @@ func (c *Client) Audit(ctx context.Context, addon string, before int64, limit in
 }
 
 // Apps reads all registered apps.
-func (c *Client) Apps(ctx context.Context) (*Answer[apitype.Apps], error) {
+func (c *Client) Apps(ctx context.Context) (*Response[apitype.Apps], error) {
 	return call[apitype.Apps](ctx, c, request{method: http.MethodGet, path: apitype.PathApps})
 }
 
 // Tiles lists the launchpad tiles in display order.
-func (c *Client) Tiles(ctx context.Context) (*Answer[apitype.Tiles], error) {
+func (c *Client) Tiles(ctx context.Context) (*Response[apitype.Tiles], error) {
 	return call[apitype.Tiles](ctx, c, request{method: http.MethodGet, path: apitype.PathTiles})
 }
 
 // Slots lists the entries for one slot, or for all slots if slot is empty.
-func (c *Client) Slots(ctx context.Context, slot string) (*Answer[apitype.Slots], error) {
+func (c *Client) Slots(ctx context.Context, slot string) (*Response[apitype.Slots], error) {
 	r := request{method: http.MethodGet, path: apitype.PathSlots}
 	if slot != "" {
 		r.query = url.Values{"slot": {slot}}
@@ -140,7 +140,7 @@ func (c *Client) Slots(ctx context.Context, slot string) (*Answer[apitype.Slots]
 
 // Setup returns an addon's setup checklist. It fails with fault.NotFound if the addon is not registered or has none. An
 // unresponsive addon is not an error; its state is unknown.
-func (c *Client) Setup(ctx context.Context, name string) (*Answer[apitype.Setup], error) {
+func (c *Client) Setup(ctx context.Context, name string) (*Response[apitype.Setup], error) {
 	path := strings.Replace(apitype.PathSetup, "{name}", url.PathEscape(name), 1)
 	return call[apitype.Setup](ctx, c, request{method: http.MethodGet, path: path})
 }

@@ -50,14 +50,14 @@ func (c *Client) transportError(ctx context.Context, err error) error {
 		return context.Cause(ctx)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		return c.unreachable("did not respond within %s", c.o.Timeout).Because(err)
+		return c.unreachable("did not respond within %s", c.o.Timeout).WithCause(err)
 	}
 	why := err
 	var ue *url.Error
 	if errors.As(err, &ue) { // its message repeats the method and URL
 		why = ue.Err
 	}
-	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, truncate(why.Error())).Because(err)
+	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, truncate(why.Error())).WithCause(err)
 }
 
 func (c *Client) unreachable(format string, args ...any) *fault.Fault {
@@ -71,7 +71,7 @@ var localCodes = map[fault.Code]bool{
 
 // codeByStatus is the fallback for problems without a known code.
 var codeByStatus = map[int]fault.Code{
-	http.StatusUnauthorized:          fault.NoBearer,
+	http.StatusUnauthorized:          fault.Unauthenticated,
 	http.StatusForbidden:             fault.Forbidden,
 	http.StatusNotFound:              fault.NotFound,
 	http.StatusConflict:              fault.Conflict,

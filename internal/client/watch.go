@@ -26,17 +26,17 @@ const (
 // Watch calls onUpdate with the addon's current state and after each change, until onUpdate is done or fails, the addon
 // is deleted (fault.NotFound) or ctx is done. It resumes broken streams, retries transient errors, and falls back to
 // polling if streaming is unavailable. Intermediate states may be skipped.
-func (c *Client) Watch(ctx context.Context, name string, onUpdate func(*Answer[apitype.AddonChart]) (done bool, err error)) error {
+func (c *Client) Watch(ctx context.Context, name string, onUpdate func(*Response[apitype.AddonChart]) (done bool, err error)) error {
 	w := &watcher[apitype.AddonChart]{
 		c: c, path: addonPath(name) + "/events", kind: apitype.EventAddon, interval: c.o.Poll, onUpdate: onUpdate,
-		read:       func(ctx context.Context) (*Answer[apitype.AddonChart], error) { return c.Get(ctx, name) },
+		read:       func(ctx context.Context) (*Response[apitype.AddonChart], error) { return c.Get(ctx, name) },
 		errDeleted: fault.New(fault.NotFound, "addon %s was removed", name),
 	}
 	return w.run(ctx)
 }
 
 // WatchList is like Watch, for the list of all addons.
-func (c *Client) WatchList(ctx context.Context, onUpdate func(*Answer[apitype.Addons]) (done bool, err error)) error {
+func (c *Client) WatchList(ctx context.Context, onUpdate func(*Response[apitype.Addons]) (done bool, err error)) error {
 	w := &watcher[apitype.Addons]{
 		c: c, path: apitype.PathAddons + "/events", kind: apitype.EventAddons, interval: c.o.PollList, onUpdate: onUpdate, read: c.List,
 	}
@@ -54,9 +54,9 @@ type watcher[T any] struct {
 	// kind is the name of the events that carry a T.
 	path, kind string
 	// read and interval are used for polling.
-	read     func(context.Context) (*Answer[T], error)
+	read     func(context.Context) (*Response[T], error)
 	interval time.Duration
-	onUpdate func(*Answer[T]) (bool, error)
+	onUpdate func(*Response[T]) (bool, error)
 	// errDeleted is returned after a deleted event. It is nil for the list.
 	errDeleted error
 	lastID     string
@@ -95,7 +95,7 @@ func (w *watcher[T]) stop(err error) error {
 	return errStop
 }
 
-func (w *watcher[T]) emit(a *Answer[T]) error {
+func (w *watcher[T]) emit(a *Response[T]) error {
 	if done, err := w.onUpdate(a); done || err != nil {
 		return w.stop(err)
 	}
@@ -131,7 +131,7 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 	defer cancel(nil)
 	// The watchdog cancels an idle stream. Every read resets it.
 	errIdle := w.c.unreachable("stopped sending heartbeats")
-	watchdog := time.AfterFunc(min(firstByteTimeout, w.c.o.Silence), func() { cancel(errIdle) })
+	watchdog := time.AfterFunc(min(firstByteTimeout, w.c.o.IdleTimeout), func() { cancel(errIdle) })
 	defer watchdog.Stop()
 	r := request{method: http.MethodGet, path: w.path, accept: apitype.EventStreamType, lastEvent: w.lastID}
 	req, token, err := w.c.prepare(ctx, limited, r)
@@ -153,13 +153,13 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 		return false, "", w.handleNonStream(ctx, r, res, token)
 	}
 	gotData := false
-	body := &notifyingReader{Reader: res.Body, onRead: func() { gotData = true; watchdog.Reset(w.c.o.Silence) }}
+	body := &notifyingReader{Reader: res.Body, onRead: func() { gotData = true; watchdog.Reset(w.c.o.IdleTimeout) }}
 	err = readEvents(body, func(kind, id string, data []byte) error {
 		switch {
 		case kind == w.kind:
-			a := &Answer[T]{Raw: data}
+			a := &Response[T]{Raw: data}
 			if err := decode(data, &a.Doc); err != nil {
-				return w.c.unreachable("sent a malformed event").Because(err)
+				return w.c.unreachable("sent a malformed event").WithCause(err)
 			}
 			w.lastID, gotEvent = id, true
 			return w.emit(a)

@@ -19,7 +19,9 @@ import (
 func fastPolling(o *Options) { idleTimeout(time.Minute)(o) }
 
 func idleTimeout(silence time.Duration) func(*Options) {
-	return func(o *Options) { o.Poll, o.PollList, o.Silence = 10*time.Millisecond, 10*time.Millisecond, silence }
+	return func(o *Options) {
+		o.Poll, o.PollList, o.IdleTimeout = 10*time.Millisecond, 10*time.Millisecond, silence
+	}
 }
 
 // eventServer serves the scripts as successive streams. It also serves the addon, and counts those reads.
@@ -50,7 +52,7 @@ func generations(t *testing.T, c *Client, last int64) ([]int64, error) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	var all []int64
-	err := c.Watch(ctx, "example", func(a *Answer[apitype.AddonChart]) (bool, error) {
+	err := c.Watch(ctx, "example", func(a *Response[apitype.AddonChart]) (bool, error) {
 		all = append(all, a.Doc.Generation)
 		return a.Doc.Generation == last, nil
 	})
@@ -89,7 +91,7 @@ func TestWatch_ReturnsCallbackError(t *testing.T) {
 	t.Parallel()
 	enough := errors.New("enough")
 	c, _ := eventServer(t, events(addonEvent("a", 1)))
-	err := c.Watch(t.Context(), "example", func(*Answer[apitype.AddonChart]) (bool, error) { return false, enough })
+	err := c.Watch(t.Context(), "example", func(*Response[apitype.AddonChart]) (bool, error) { return false, enough })
 	if !errors.Is(err, enough) {
 		t.Errorf("got %v", err)
 	}
@@ -163,7 +165,7 @@ func TestWatch_StopsOnCancel(t *testing.T) {
 		_ = http.NewResponseController(w).Flush()
 		<-r.Context().Done()
 	})
-	err := c.Watch(ctx, "example", func(*Answer[apitype.AddonChart]) (bool, error) {
+	err := c.Watch(ctx, "example", func(*Response[apitype.AddonChart]) (bool, error) {
 		cancel(why)
 		return false, nil
 	})
@@ -178,7 +180,7 @@ func lists(t *testing.T, c *Client, last string) ([]string, error) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	var all []string
-	err := c.WatchList(ctx, func(a *Answer[apitype.Addons]) (bool, error) {
+	err := c.WatchList(ctx, func(a *Response[apitype.Addons]) (bool, error) {
 		var names []string
 		for _, one := range a.Doc.Addons {
 			names = append(names, one.Name)

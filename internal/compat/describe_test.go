@@ -28,7 +28,7 @@ func describeInterface(t *testing.T) []string {
 	var e entries
 	e.addCommand(cli.Commands())
 	for _, code := range fault.Codes() {
-		m := code.Means()
+		m := code.Meaning()
 		e.add("error", code, "exit", m.Exit, "http", m.HTTP, "retry", m.Retry)
 	}
 	var rules []struct{ ID string }

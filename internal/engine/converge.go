@@ -55,8 +55,8 @@ func (e *Engine) converge(ctx context.Context, r Request, owner apply.Owner, out
 	end := e.step(ctx, StepApply)
 	out.Report, err = e.Cluster.Apply(ctx, owner, out.Changeset)
 	end(err)
-	if r.Did != nil {
-		r.Did(out.Report)
+	if r.OnApplied != nil {
+		r.OnApplied(out.Report)
 	}
 	if err != nil {
 		return err
@@ -69,7 +69,7 @@ func (e *Engine) converge(ctx context.Context, r Request, owner apply.Owner, out
 		return nil
 	}
 	end = e.step(ctx, StepPrune)
-	out.Pruned, err = e.Cluster.Prune(ctx, owner, out.Wanted.IDs(), out.Observed)
+	out.Pruned, err = e.Cluster.Prune(ctx, owner, out.Desired.IDs(), out.Observed)
 	end(err)
 	out.Applied = err == nil
 	return err

@@ -51,12 +51,12 @@ type Request struct {
 	Verbatim bool
 	// Jobs are the runs recorded in the addon's status.
 	Jobs []v1alpha1.JobRun
-	// Steady, if set, replaces the rendered objects, to keep the output of a nondeterministic chart stable.
-	Steady func(*Checked) manifest.Set
-	// Depends, if set, receives Checked.Dependence right after rendering, so that all later output can be redacted.
-	Depends func(*worker.Dependence)
-	// Did, if set, receives the apply report, even after a partial failure.
-	Did func(apply.Report)
+	// Stabilize, if set, replaces the rendered objects, to keep the output of a nondeterministic chart stable.
+	Stabilize func(*Checked) manifest.Set
+	// OnTaint, if set, receives Checked.Taint right after rendering, so that all later output can be redacted.
+	OnTaint func(*worker.Taint)
+	// OnApplied, if set, receives the apply report, even after a partial failure.
+	OnApplied func(apply.Report)
 }
 
 // Checked is the result of Check.
@@ -71,12 +71,12 @@ type Checked struct {
 	// ValuesErrors are sorted and contain no values.
 	ValuesErrors []string
 	Warnings     []string
-	// Dependence describes the parts of the objects that derive from secrets, if any.
-	Dependence *worker.Dependence
-	// Varies is set if the chart renders differently each time.
-	Varies bool
-	// Again is set if rendering was aborted for a reason that may be temporary, such as a busy machine.
-	Again bool
+	// Taint describes the parts of the objects that derive from secrets, if any.
+	Taint *worker.Taint
+	// Nondeterministic is set if the chart renders differently each time.
+	Nondeterministic bool
+	// Retryable is set if rendering was aborted for a reason that may be temporary, such as a busy machine.
+	Retryable bool
 	// PartOf is the value of the label app.kubernetes.io/part-of.
 	PartOf string
 	// Objects are the rendered, undecorated objects; nil if there are values errors.
@@ -95,12 +95,12 @@ func isRefusal(f guard.Finding) bool { return f.Level == guard.Refuse }
 
 // Waiting is returned when work cannot continue yet. It is not a failure; the caller should retry within After.
 type Waiting struct {
-	What  string
-	After time.Duration
+	Reason string
+	After  time.Duration
 }
 
 // Error describes what is being waited for.
-func (w *Waiting) Error() string { return w.What }
+func (w *Waiting) Error() string { return w.Reason }
 
 // deletionPollInterval applies to terminating foreign objects, which may not be watched.
 const deletionPollInterval = time.Second
@@ -120,8 +120,8 @@ type Engine struct {
 	AllowRules guard.AllowList
 	// Now defaults to time.Now.
 	Now func() time.Time
-	// Watch, if set, is called when a step starts; the function it returns is called when the step ends.
-	Watch func(context.Context, Step) (end func(error))
+	// OnStep, if set, is called when a step starts; the function it returns is called when the step ends.
+	OnStep func(context.Context, Step) (end func(error))
 }
 
 // Step names a pipeline step in metrics and traces. The Fetcher measures fetches itself, because they are shared and
@@ -142,10 +142,10 @@ const (
 var Steps = []Step{StepInspect, StepRender, StepObserve, StepDryRun, StepApply, StepPrune}
 
 func (e *Engine) step(ctx context.Context, s Step) (end func(error)) {
-	if e.Watch == nil {
+	if e.OnStep == nil {
 		return func(error) {}
 	}
-	return e.Watch(ctx, s)
+	return e.OnStep(ctx, s)
 }
 
 // Check fetches, renders and validates the chart without a cluster. It returns an error if the chart cannot be fetched
@@ -177,22 +177,22 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		Name: r.Name, Namespace: r.Namespace, Spec: r.Spec, From: r.From, Generated: generated, Platform: platform,
 		ValidateOnly: len(r.FromErrors) > 0, // rendering would report the missing values again
 		Verbatim:     r.Verbatim,
-		Dependence:   true,
+		Taint:        true,
 	})
 	end(err)
 	var over *worker.Overrun
 	switch {
 	case errors.As(err, &over):
-		out.Again = over.Again
-		result = &worker.Result{ValuesErrors: []string{"rendering the chart was stopped: " + over.What}}
+		out.Retryable = over.Retryable
+		result = &worker.Result{ValuesErrors: []string{"rendering the chart was stopped: " + over.Message}}
 	case err != nil:
 		return nil, err
 	}
 	out.Checksum, out.Inputs = result.Checksum, result.Inputs
-	if out.Dependence = result.Dependence; r.Depends != nil {
-		r.Depends(out.Dependence)
+	if out.Taint = result.Taint; r.OnTaint != nil {
+		r.OnTaint(out.Taint)
 	}
-	out.Varies = len(result.Warnings) > 0
+	out.Nondeterministic = len(result.Warnings) > 0
 	out.Warnings = slices.Concat(result.Warnings, result.Leaks, result.Notes)
 	out.ValuesErrors = append(out.ValuesErrors, result.ValuesErrors...)
 	if len(out.ValuesErrors) == 0 {
@@ -211,7 +211,7 @@ func inspectError(src v1alpha1.ChartSource, err error) error {
 	if !errors.As(err, &over) {
 		return err
 	}
-	return fault.New(fault.Overrun, "chart %s: loading was aborted: %s", src.Ref, over.What).Because(err)
+	return fault.New(fault.Overrun, "chart %s: loading was aborted: %s", src.Ref, over.Message).WithCause(err)
 }
 
 // generated returns values for the generated inputs that the user did not set.
@@ -219,7 +219,7 @@ func (e *Engine) generated(ctx context.Context, r Request, in []inputs.Input) (m
 	layers := values.Layers{Spec: r.Spec, From: r.From}
 	var wanted []inputs.Input
 	for _, input := range in {
-		if input.Generate != "" && !layers.Given(input.Path) {
+		if input.Generate != "" && !layers.IsSet(input.Path) {
 			wanted = append(wanted, input)
 		}
 	}

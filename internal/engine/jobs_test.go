@@ -56,7 +56,7 @@ func TestSkippedJobs(t *testing.T) {
 
 func TestCurrentRuns_DropsRunsOfChangedJobs(t *testing.T) {
 	c := &Converged{Previewed: &Previewed{Checked: &Checked{Objects: applytest.Parse(t, applytest.Job)}}}
-	runs := []v1alpha1.JobRun{{Run: "old"}, {Run: decorate.RunID(c.Objects[0], Marks(applytest.Owner, "", ""))}}
+	runs := []v1alpha1.JobRun{{Run: "old"}, {Run: decorate.RunID(c.Objects[0], Decoration(applytest.Owner, "", ""))}}
 	if d := cmp.Diff(runs[1:], c.currentRuns(Request{Jobs: runs}, applytest.Owner)); d != "" {
 		t.Error(d)
 	}

@@ -26,5 +26,5 @@ func TestMain(m *testing.M) {
 
 func newPool(tb testing.TB) *worker.Pool {
 	tb.Helper()
-	return workertest.Pool(tb, worker.Options{Limits: workertest.Patient()})
+	return workertest.Pool(tb, worker.Options{Limits: workertest.GenerousLimits()})
 }

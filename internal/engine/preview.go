@@ -17,8 +17,8 @@ import (
 // Previewed is the result of Preview.
 type Previewed struct {
 	*Checked
-	// Wanted are the decorated objects in apply order; nil if the plan is blocked before the dry run.
-	Wanted   manifest.Set
+	// Desired are the decorated objects in apply order; nil if the plan is blocked before the dry run.
+	Desired  manifest.Set
 	Observed *apply.Observation
 	// Changeset is the result of the dry run, if there was one.
 	Changeset *apply.Changeset
@@ -34,8 +34,8 @@ func (p *Previewed) Blocked() bool { return p.Checked.Blocked() || p.Refused() }
 // Refused reports whether the cluster rejected an object in the dry run.
 func (p *Previewed) Refused() bool { return p.Changeset != nil && len(p.Changeset.Refused) > 0 }
 
-// Marks returns the labels and annotations that mark an addon's objects (contract §3).
-func Marks(owner apply.Owner, partOf, checksum string) decorate.Options {
+// Decoration returns the labels and annotations that mark an addon's objects (contract §3).
+func Decoration(owner apply.Owner, partOf, checksum string) decorate.Options {
 	return decorate.Options{
 		Owner: owner,
 		Labels: map[string]string{
@@ -67,11 +67,11 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useC
 	if err != nil {
 		return nil, err
 	}
-	if r.Steady != nil {
-		checked.Objects = r.Steady(checked)
+	if r.Stabilize != nil {
+		checked.Objects = r.Stabilize(checked)
 	}
 	out := &Previewed{Checked: checked}
-	marks := Marks(owner, checked.PartOf, checked.Checksum)
+	marks := Decoration(owner, checked.PartOf, checked.Checksum)
 	// Finished Jobs need no live lookup: they are either cached, or deleted and not to be recreated.
 	ids := without(checked.Objects, skippedJobs(checked.Objects, marks, r.Jobs, nil)).IDs()
 	end := e.step(ctx, StepObserve)
@@ -83,7 +83,7 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useC
 	out.SkippedJobs = skippedJobs(checked.Objects, marks, r.Jobs, out.Observed.Owned)
 	if n := len(out.Observed.Foreign); n > 0 && n == len(out.Observed.ForeignTerminating) && !checked.Blocked() {
 		// The only conflicts are objects that are about to be deleted.
-		return nil, &Waiting{What: fmt.Sprintf("waiting for the previous %s to be deleted", out.Observed.ForeignTerminating[0]), After: deletionPollInterval}
+		return nil, &Waiting{Reason: fmt.Sprintf("waiting for the previous %s to be deleted", out.Observed.ForeignTerminating[0]), After: deletionPollInterval}
 	}
 	checked.Findings = append(checked.Findings, guard.CheckOwnership(out.Observed.Foreign, out.Observed.ForeignOwners)...)
 	out.Plan = checked.Plan(out.Observed.Owned)
@@ -91,19 +91,19 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useC
 	if checked.Blocked() {
 		return out, nil
 	}
-	out.Wanted = decorate.Objects(without(checked.Objects, out.SkippedJobs), marks)
-	conflicts, err := e.checkTraffic(ctx, owner, out.Wanted, out.Observed.Owned, useCache)
+	out.Desired = decorate.Objects(without(checked.Objects, out.SkippedJobs), marks)
+	conflicts, err := e.checkTraffic(ctx, owner, out.Desired, out.Observed.Owned, useCache)
 	if err != nil {
 		return nil, err
 	}
 	checked.Findings = append(checked.Findings, conflicts...)
 	setFindings(out.Plan, checked)
 	if checked.Blocked() {
-		out.Wanted = nil
+		out.Desired = nil
 		return out, nil
 	}
 	end = e.step(ctx, StepDryRun)
-	out.Changeset, err = e.Cluster.DryRun(ctx, owner, out.Wanted, out.Observed, useCache)
+	out.Changeset, err = e.Cluster.DryRun(ctx, owner, out.Desired, out.Observed, useCache)
 	end(err)
 	if err != nil {
 		return nil, err

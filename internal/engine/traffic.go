@@ -22,13 +22,13 @@ var trafficKinds = []schema.GroupVersionKind{
 // checkTraffic checks new selectors, labels and names against foreign objects in the namespace. It sends no request if
 // there are none or, with useCache, if the same ones passed last time.
 func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired, live manifest.Set, useCache bool) ([]guard.Finding, error) {
-	changed := guard.NewTraffic(desired, live)
+	changed := guard.NeedNeighborCheck(desired, live)
 	if len(changed) == 0 {
 		return nil, nil
 	}
 	var all []any
 	for _, o := range changed {
-		all = append(all, o.ID(), guard.Selector(o), guard.Apart(o))
+		all = append(all, o.ID(), guard.Selector(o), guard.AntiAffinity(o))
 	}
 	text, err := json.Marshal(all)
 	if err != nil {
@@ -41,7 +41,7 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired, l
 	if err != nil {
 		return nil, err
 	}
-	found := guard.CheckNeighbours(changed, near)
+	found := guard.CheckNeighbors(changed, near)
 	if len(found) == 0 {
 		e.Cluster.MarkChecked(owner.UID, text)
 	}
@@ -50,8 +50,8 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired, l
 
 // neighbours lists the foreign Services and workloads. Workloads other than Deployments and Jobs are visible only while
 // they have pods.
-func (e *Engine) neighbours(ctx context.Context, owner apply.Owner, live manifest.Set) (guard.Neighbours, error) {
-	var near guard.Neighbours
+func (e *Engine) neighbours(ctx context.Context, owner apply.Owner, live manifest.Set) (guard.Neighbors, error) {
+	var near guard.Neighbors
 	pods, err := e.Cluster.ForeignPods(ctx, owner)
 	if err != nil {
 		return near, err
@@ -61,7 +61,7 @@ func (e *Engine) neighbours(ctx context.Context, owner apply.Owner, live manifes
 		return near, err
 	}
 	for _, o := range others {
-		n := guard.Neighbour{Kind: o.ID().Kind, Name: o.ID().Name, Labels: guard.Selector(o), Refers: guard.References(o)}
+		n := guard.Neighbor{Kind: o.ID().Kind, Name: o.ID().Name, Labels: guard.Selector(o), References: guard.References(o)}
 		if n.Kind == "Service" {
 			near.Services = append(near.Services, n)
 		} else {
@@ -73,7 +73,7 @@ func (e *Engine) neighbours(ctx context.Context, owner apply.Owner, live manifes
 		if own[p.Owner] || !theirs[p.Owner] && awaitsCollection(p) {
 			continue
 		}
-		n := guard.Neighbour{Kind: p.Owner.Kind, Name: p.Owner.Name, Labels: p.Labels}
+		n := guard.Neighbor{Kind: p.Owner.Kind, Name: p.Owner.Name, Labels: p.Labels}
 		if n.Kind == "" {
 			n.Kind, n.Name = "Pod", p.Name
 		}

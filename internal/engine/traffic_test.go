@@ -226,7 +226,7 @@ func TestTraffic_RechecksConflict(t *testing.T) {
 		got := s.preview(request)
 		s.expectLists("a plan that is refused", trafficKinds)
 		want := []string{"Deployment/app: its pods would receive traffic for Service/portal (spec.template.metadata.labels)"}
-		if d := cmp.Diff(want, got.Plan.Violations); d != "" || !got.Blocked() || len(got.Wanted) > 0 {
+		if d := cmp.Diff(want, got.Plan.Violations); d != "" || !got.Blocked() || len(got.Desired) > 0 {
 			t.Errorf("violations: %s", d)
 		}
 		rule, _ := guard.RuleByID("no-foreign-traffic")
@@ -315,7 +315,7 @@ func TestTraffic_RefusesReferencedNamesAndAntiAffinity(t *testing.T) {
 		"ConfigMap/portal-extra: Deployment/portal already references this name and would use this object (metadata.name)",
 		"Deployment/app: blocks scheduling of the pods of Deployment/portal (spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector)",
 	}
-	if d := cmp.Diff(want, got.Plan.Violations); d != "" || len(got.Wanted) > 0 {
+	if d := cmp.Diff(want, got.Plan.Violations); d != "" || len(got.Desired) > 0 {
 		t.Errorf("violations (-want +got):\n%s", d)
 	}
 	near := strings.ReplaceAll(repelling, "matchLabels: {tier: web}", "matchLabels: {own: app}") + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: app-extra}}\n"

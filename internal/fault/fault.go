@@ -16,42 +16,42 @@ type Code string
 
 // The error codes.
 const (
-	Internal     Code = "internal"            // a bug in zae
-	Usage        Code = "usage"               // invalid command line
-	Malformed    Code = "malformed"           // the request or document cannot be parsed
-	Invalid      Code = "invalid"             // well-formed but not acceptable
-	TooLarge     Code = "too-large"           // over a stated limit
-	NotJSON      Code = "not-json"            // the body is not declared as JSON
-	NoBearer     Code = "no-bearer"           // no valid bearer token
-	Forbidden    Code = "forbidden"           // a valid token without the permission
-	NotFound     Code = "not-found"           // no such addon
-	Conflict     Code = "conflict"            // modified concurrently
-	NameTaken    Code = "name-taken"          // the name is in use
-	NoPlan       Code = "no-current-plan"     // no plan for the current generation
-	PlanBlocked  Code = "plan-blocked"        // the plan has violations or values errors
-	Deleting     Code = "being-deleted"       // the resource is terminating
-	Refused      Code = "refused-by-cluster"  // the cluster refused the object
-	Cluster      Code = "cluster-failed"      // the API server failed or is unreachable
-	Unavailable  Code = "unavailable"         // this instance cannot manage chart addons
-	NotReady     Code = "not-ready"           // not Ready in time
-	Declined     Code = "declined"            // the user declined a prompt
-	Database     Code = "database-failed"     // the portal database failed or is unreachable
-	SignIn       Code = "sign-in-unavailable" // the issuer is unreachable, so tokens cannot be verified
-	Unreachable  Code = "unreachable"         // the server is unreachable or is not a zae server
-	Chart        Code = "chart"               // the chart cannot be used
-	Manifest     Code = "manifest"            // the addon's manifest cannot be used
-	Overrun      Code = "chart-overrun"       // the chart exceeded its time or memory limit
-	ChartMissing Code = "chart-not-found"     // there is no such chart or version
-	Registry     Code = "registry"            // the chart's registry failed
-	Digest       Code = "digest-mismatch"     // the archive does not have the requested digest
-	AddonDown    Code = "addon-unreachable"   // the addon's server is unreachable or overloaded
-	AddonFailed  Code = "addon-failed"        // the addon's server misbehaved
-	KeyReused    Code = "key-reused"          // the idempotency key was used for a different request
-	InFlight     Code = "in-flight"           // the same request is still in progress
-	RateLimited  Code = "rate-limited"        // too many requests
-	Busy         Code = "busy"                // the server is at capacity
-	Interrupted  Code = "interrupted"         // SIGINT
-	Terminated   Code = "terminated"          // SIGTERM
+	Internal        Code = "internal"            // a bug in zae
+	Usage           Code = "usage"               // invalid command line
+	Malformed       Code = "malformed"           // the request or document cannot be parsed
+	Invalid         Code = "invalid"             // well-formed but not acceptable
+	TooLarge        Code = "too-large"           // over a stated limit
+	NotJSON         Code = "not-json"            // the body is not declared as JSON
+	Unauthenticated Code = "no-bearer"           // no valid bearer token
+	Forbidden       Code = "forbidden"           // a valid token without the permission
+	NotFound        Code = "not-found"           // no such addon
+	Conflict        Code = "conflict"            // modified concurrently
+	NameTaken       Code = "name-taken"          // the name is in use
+	NoPlan          Code = "no-current-plan"     // no plan for the current generation
+	PlanBlocked     Code = "plan-blocked"        // the plan has violations or values errors
+	Deleting        Code = "being-deleted"       // the resource is terminating
+	Refused         Code = "refused-by-cluster"  // the cluster refused the object
+	Cluster         Code = "cluster-failed"      // the API server failed or is unreachable
+	Unavailable     Code = "unavailable"         // this instance cannot manage chart addons
+	NotReady        Code = "not-ready"           // not Ready in time
+	Declined        Code = "declined"            // the user declined a prompt
+	Database        Code = "database-failed"     // the portal database failed or is unreachable
+	SignIn          Code = "sign-in-unavailable" // the issuer is unreachable, so tokens cannot be verified
+	Unreachable     Code = "unreachable"         // the server is unreachable or is not a zae server
+	Chart           Code = "chart"               // the chart cannot be used
+	Manifest        Code = "manifest"            // the addon's manifest cannot be used
+	Overrun         Code = "chart-overrun"       // the chart exceeded its time or memory limit
+	ChartMissing    Code = "chart-not-found"     // there is no such chart or version
+	Registry        Code = "registry"            // the chart's registry failed
+	Digest          Code = "digest-mismatch"     // the archive does not have the requested digest
+	AddonDown       Code = "addon-unreachable"   // the addon's server is unreachable or overloaded
+	AddonFailed     Code = "addon-failed"        // the addon's server misbehaved
+	KeyReused       Code = "key-reused"          // the idempotency key was used for a different request
+	InFlight        Code = "in-flight"           // the same request is still in progress
+	RateLimited     Code = "rate-limited"        // too many requests
+	Busy            Code = "busy"                // the server is at capacity
+	Interrupted     Code = "interrupted"         // SIGINT
+	Terminated      Code = "terminated"          // SIGTERM
 )
 
 // Meaning says how a code is reported.
@@ -63,49 +63,49 @@ type Meaning struct {
 }
 
 var table = map[Code]Meaning{
-	Internal:     {1, 500, "internal error", false},
-	Usage:        {2, 400, "invalid usage", false},
-	Malformed:    {1, 400, "malformed request", false},
-	Invalid:      {1, 400, "invalid request", false},
-	TooLarge:     {1, 413, "too large", false},
-	NotJSON:      {1, 415, "not JSON", false},
-	NoBearer:     {5, 401, "missing or invalid token", false},
-	Forbidden:    {5, 403, "not allowed", false},
-	NotFound:     {3, 404, "no such addon", false},
-	Conflict:     {1, 409, "modified concurrently", true},
-	NameTaken:    {1, 409, "name taken", false},
-	NoPlan:       {1, 409, "no current plan", true},
-	PlanBlocked:  {1, 409, "plan blocked", false},
-	Deleting:     {1, 409, "being deleted", true},
-	Refused:      {1, 422, "refused by the cluster", false},
-	Cluster:      {1, 502, "cluster failed", true},
-	Unavailable:  {3, 503, "chart addons not available", true},
-	NotReady:     {1, 504, "not ready in time", true},
-	Declined:     {1, 400, "declined", false},
-	Database:     {1, 503, "database failed", true},
-	SignIn:       {4, 503, "sign-in not available", true},
-	Unreachable:  {4, 502, "unreachable", true},
-	Chart:        {1, 422, "chart unusable", false},
-	Manifest:     {1, 422, "manifest unusable", false},
-	Overrun:      {1, 422, "chart exceeds resource limits", true},
-	ChartMissing: {1, 422, "chart not found", true},
-	Registry:     {1, 502, "chart registry failed", true},
-	Digest:       {1, 422, "digest mismatch", false},
-	AddonDown:    {1, 503, "addon unreachable", true},
-	AddonFailed:  {1, 502, "addon failed", true},
-	KeyReused:    {1, 422, "idempotency key reused", false},
-	InFlight:     {1, 409, "request in flight", true},
-	RateLimited:  {1, 429, "too many requests", true},
-	Busy:         {4, 503, "busy", true},
-	Interrupted:  {130, 500, "interrupted", true},
-	Terminated:   {143, 500, "terminated", true},
+	Internal:        {1, 500, "internal error", false},
+	Usage:           {2, 400, "invalid usage", false},
+	Malformed:       {1, 400, "malformed request", false},
+	Invalid:         {1, 400, "invalid request", false},
+	TooLarge:        {1, 413, "too large", false},
+	NotJSON:         {1, 415, "not JSON", false},
+	Unauthenticated: {5, 401, "missing or invalid token", false},
+	Forbidden:       {5, 403, "not allowed", false},
+	NotFound:        {3, 404, "no such addon", false},
+	Conflict:        {1, 409, "modified concurrently", true},
+	NameTaken:       {1, 409, "name taken", false},
+	NoPlan:          {1, 409, "no current plan", true},
+	PlanBlocked:     {1, 409, "plan blocked", false},
+	Deleting:        {1, 409, "being deleted", true},
+	Refused:         {1, 422, "refused by the cluster", false},
+	Cluster:         {1, 502, "cluster failed", true},
+	Unavailable:     {3, 503, "chart addons not available", true},
+	NotReady:        {1, 504, "not ready in time", true},
+	Declined:        {1, 400, "declined", false},
+	Database:        {1, 503, "database failed", true},
+	SignIn:          {4, 503, "sign-in not available", true},
+	Unreachable:     {4, 502, "unreachable", true},
+	Chart:           {1, 422, "chart unusable", false},
+	Manifest:        {1, 422, "manifest unusable", false},
+	Overrun:         {1, 422, "chart exceeds resource limits", true},
+	ChartMissing:    {1, 422, "chart not found", true},
+	Registry:        {1, 502, "chart registry failed", true},
+	Digest:          {1, 422, "digest mismatch", false},
+	AddonDown:       {1, 503, "addon unreachable", true},
+	AddonFailed:     {1, 502, "addon failed", true},
+	KeyReused:       {1, 422, "idempotency key reused", false},
+	InFlight:        {1, 409, "request in flight", true},
+	RateLimited:     {1, 429, "too many requests", true},
+	Busy:            {4, 503, "busy", true},
+	Interrupted:     {130, 500, "interrupted", true},
+	Terminated:      {143, 500, "terminated", true},
 }
 
 // Codes returns all codes, sorted.
 func Codes() []Code { return slices.Sorted(maps.Keys(table)) }
 
-// Means returns how c is reported. Unknown codes are treated as Internal.
-func (c Code) Means() Meaning {
+// Meaning returns how c is reported. Unknown codes are treated as Internal.
+func (c Code) Meaning() Meaning {
 	if m, ok := table[c]; ok {
 		return m
 	}
@@ -140,8 +140,8 @@ func (f *Fault) WithTrace(id string) *Fault {
 	return &g
 }
 
-// Because returns a copy of f that wraps err, whose text is not shown.
-func (f *Fault) Because(err error) *Fault {
+// WithCause returns a copy of f that wraps err, whose text is not shown.
+func (f *Fault) WithCause(err error) *Fault {
 	g := *f
 	g.cause = err
 	return &g

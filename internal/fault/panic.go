@@ -19,5 +19,5 @@ func (p *Panic) Error() string { return "panic with a " + p.Type }
 func Recovered(value any, format string, args ...any) *Fault {
 	return New(Internal, format, args...).
 		WithHint("this is a bug in zae; see the log for the stack trace").
-		Because(&Panic{Type: fmt.Sprintf("%T", value), Stack: string(debug.Stack())})
+		WithCause(&Panic{Type: fmt.Sprintf("%T", value), Stack: string(debug.Stack())})
 }

@@ -7,8 +7,8 @@ import (
 
 const maxListed = 8
 
-// Some joins the first few items for a message and counts the rest.
-func Some(list []string) string {
+// JoinFirst joins the first few items for a message and counts the rest.
+func JoinFirst(list []string) string {
 	if len(list) <= maxListed {
 		return strings.Join(list, ", ")
 	}

@@ -52,8 +52,8 @@ func TestDocumentedRules(t *testing.T) {
 		title string
 		has   func(Rule) bool
 	}{
-		{"Contract rules", func(r Rule) bool { return r.Level == Refuse && !r.Ours }},
-		{"Additional rules that cannot be allowed", func(r Rule) bool { return r.Level == Refuse && r.Ours && !r.Allowable }},
+		{"Contract rules", func(r Rule) bool { return r.Level == Refuse && !r.BeyondContract }},
+		{"Additional rules that cannot be allowed", func(r Rule) bool { return r.Level == Refuse && r.BeyondContract && !r.Allowable }},
 		{"Additional rules that can be allowed", func(r Rule) bool { return r.Allowable }},
 		{"Warnings", func(r Rule) bool { return r.Level == Warn }},
 	} {

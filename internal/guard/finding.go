@@ -20,8 +20,8 @@ type Rule struct {
 	Title string   `json:"title"` // the requirement in a few words
 	Level Level    `json:"level"`
 	Kinds []string `json:"kinds,omitempty"` // empty means every kind
-	// Ours marks a rule that zae adds to the addon contract.
-	Ours bool `json:"ours,omitempty"`
+	// BeyondContract marks a rule that zae adds to the addon contract.
+	BeyondContract bool `json:"ours,omitempty"`
 	// Allowable marks a rule that an AllowList can downgrade. Contract rules, Pod Security baseline rules and
 	// rules that the other checks depend on are never allowable.
 	Allowable bool `json:"allowable,omitempty"`
@@ -34,7 +34,7 @@ type Rule struct {
 	chart     func(*scope) []hit
 	object    func(*scope, *object) []hit
 	observed  bool
-	neighbors func(Neighbours, *object) []hit
+	neighbors func(Neighbors, *object) []hit
 }
 
 func (r Rule) covers(kind string) bool {
@@ -45,7 +45,7 @@ func (r Rule) finding(kind, name, source string, h hit) Finding {
 	return Finding{
 		Rule: r.ID, Level: r.Level,
 		Kind: sanitize(kind, maxKind), Name: sanitize(name, maxName),
-		Path: h.path, What: h.message, Source: sanitize(source, maxName),
+		Path: h.path, Message: h.message, Source: sanitize(source, maxName),
 	}
 }
 
@@ -61,13 +61,13 @@ func RuleByID(id string) (Rule, bool) {
 
 // Finding is one violation of a rule. Its strings are safe to print.
 type Finding struct {
-	Rule   string `json:"rule"`
-	Level  Level  `json:"level"`
-	Kind   string `json:"kind"`             // Chart for the chart itself; empty when the object has none
-	Name   string `json:"name,omitempty"`   // empty for the chart, and when the object has none
-	Path   string `json:"path,omitempty"`   // the field, such as spec.template.spec.volumes[1]
-	What   string `json:"what"`             // the problem
-	Source string `json:"source,omitempty"` // the template the object comes from
+	Rule    string `json:"rule"`
+	Level   Level  `json:"level"`
+	Kind    string `json:"kind"`             // Chart for the chart itself; empty when the object has none
+	Name    string `json:"name,omitempty"`   // empty for the chart, and when the object has none
+	Path    string `json:"path,omitempty"`   // the field, such as spec.template.spec.volumes[1]
+	Message string `json:"what"`             // the problem
+	Source  string `json:"source,omitempty"` // the template the object comes from
 }
 
 // String returns "Kind/name: problem (path)", or "Chart: problem".
@@ -76,7 +76,7 @@ func (f Finding) String() string {
 	if f.Kind == ChartKind && f.Name == "" {
 		subject = f.Kind
 	}
-	s := subject + ": " + f.What
+	s := subject + ": " + f.Message
 	if f.Path != "" {
 		s += " (" + f.Path + ")"
 	}

@@ -27,7 +27,7 @@ type fixture struct {
 	facts      Facts
 	taken      []manifest.ID
 	holders    map[manifest.ID]string
-	near       Neighbours
+	near       Neighbors
 	want       map[string][]string // rule id → findings
 }
 
@@ -283,12 +283,12 @@ func goodWorkload(kind string) map[string]any {
 	return map[string]any{"apiVersion": allowedVersion(kind), "kind": kind, "metadata": map[string]any{"name": "app"}, "spec": spec}
 }
 
-func neighbours(list value) []Neighbour {
-	var out []Neighbour
+func neighbours(list value) []Neighbor {
+	var out []Neighbor
 	for _, e := range list.items() {
-		n := Neighbour{Kind: e.at("kind").text(), Name: e.at("name").text(), Labels: stringMap(e.at("labels"))}
+		n := Neighbor{Kind: e.at("kind").text(), Name: e.at("name").text(), Labels: stringMap(e.at("labels"))}
 		for _, r := range e.at("refers").items() {
-			n.Refers = append(n.Refers, [2]string(texts(r)))
+			n.References = append(n.References, [2]string(texts(r)))
 		}
 		out = append(out, n)
 	}

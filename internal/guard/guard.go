@@ -20,8 +20,8 @@ type Facts struct {
 	Objects   manifest.Set // as rendered, in the chart's order
 	// NotRendered means that rendering failed, so missing objects are not reported.
 	NotRendered bool
-	// MadeUp optionally reports whether a string is a placeholder from lint, whose format is not validated.
-	MadeUp func(text string) bool
+	// IsPlaceholder optionally reports whether a string is a placeholder from lint, whose format is not validated.
+	IsPlaceholder func(text string) bool
 
 	// Platform objects that a chart may reference without rendering them.
 	MediaClaim       string   // zaentrum.media.claimName
@@ -127,7 +127,7 @@ func newScope(f Facts) *scope {
 				names[o.id.Name] = true
 			}
 		}
-		o.schemaErrors = validateSchema(o.id, o.root, f.MadeUp)
+		o.schemaErrors = validateSchema(o.id, o.root, f.IsPlaceholder)
 		s.objects = append(s.objects, o)
 	}
 	return s

@@ -107,22 +107,22 @@ func TestNotices_Example(t *testing.T) {
 func TestNeighborCheck_SkipsUnchangedObjects(t *testing.T) {
 	t.Parallel()
 	f := goodFacts()
-	if got := NewTraffic(f.Objects, nil); len(got) != 2 {
+	if got := NeedNeighborCheck(f.Objects, nil); len(got) != 2 {
 		t.Errorf("new addon: %v", got.IDs())
 	}
-	if got := NewTraffic(f.Objects, f.Objects.Clone()); len(got) != 0 {
+	if got := NeedNeighborCheck(f.Objects, f.Objects.Clone()); len(got) != 0 {
 		t.Errorf("unchanged addon: %v", got.IDs())
 	}
 	changed := f.Objects.Clone()
 	changed[0].Tree["spec"].(map[string]any)["selector"] = map[string]any{"app": "app", "x": "y"}
-	if got := NewTraffic(changed, f.Objects); len(got) != 1 || got[0].ID().Kind != kindService {
+	if got := NeedNeighborCheck(changed, f.Objects); len(got) != 1 || got[0].ID().Kind != kindService {
 		t.Errorf("changed selector: %v", got.IDs())
 	}
 	plain := manifest.Set{{Tree: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "a"}}}}
-	if got := NewTraffic(plain, nil); len(got) != 1 {
+	if got := NeedNeighborCheck(plain, nil); len(got) != 1 {
 		t.Errorf("new ConfigMap: %v", got.IDs())
 	}
-	if got := NewTraffic(plain, plain.Clone()); len(got) != 0 {
+	if got := NeedNeighborCheck(plain, plain.Clone()); len(got) != 0 {
 		t.Errorf("existing ConfigMap: %v", got.IDs())
 	}
 	apart := f.Objects.Clone()
@@ -130,10 +130,10 @@ func TestNeighborCheck_SkipsUnchangedObjects(t *testing.T) {
 	pod["affinity"] = map[string]any{"podAntiAffinity": map[string]any{"requiredDuringSchedulingIgnoredDuringExecution": []any{
 		map[string]any{"topologyKey": "zone", "labelSelector": map[string]any{"matchLabels": map[string]any{"app": "app"}}},
 	}}}
-	if got := NewTraffic(apart, f.Objects); len(got) != 1 || got[0].ID().Kind != kindDeployment {
+	if got := NeedNeighborCheck(apart, f.Objects); len(got) != 1 || got[0].ID().Kind != kindDeployment {
 		t.Errorf("new anti-affinity: %v", got.IDs())
 	}
-	if got := NewTraffic(apart, apart.Clone()); len(got) != 0 {
+	if got := NeedNeighborCheck(apart, apart.Clone()); len(got) != 0 {
 		t.Errorf("unchanged anti-affinity: %v", got.IDs())
 	}
 }
@@ -191,12 +191,12 @@ func TestFinding_String(t *testing.T) {
 	t.Parallel()
 	for want, f := range map[string]Finding{
 		"Deployment/example-worker: hostPath volume not allowed (spec.template.spec.volumes[1])": {
-			Kind: "Deployment", Name: "example-worker", What: "hostPath volume not allowed", Path: "spec.template.spec.volumes[1]",
+			Kind: "Deployment", Name: "example-worker", Message: "hostPath volume not allowed", Path: "spec.template.spec.volumes[1]",
 		},
-		"Chart: apiVersion must be v2": {Kind: ChartKind, What: "apiVersion must be v2"},
-		"(no kind)/(no name): no kind": {What: "no kind"},
-		"Secret/a: rendered twice":     {Kind: "Secret", Name: "a", What: "rendered twice"},
-		"Chart/mine: kind not allowed": {Kind: ChartKind, Name: "mine", What: "kind not allowed"},
+		"Chart: apiVersion must be v2": {Kind: ChartKind, Message: "apiVersion must be v2"},
+		"(no kind)/(no name): no kind": {Message: "no kind"},
+		"Secret/a: rendered twice":     {Kind: "Secret", Name: "a", Message: "rendered twice"},
+		"Chart/mine: kind not allowed": {Kind: ChartKind, Name: "mine", Message: "kind not allowed"},
 	} {
 		if got := f.String(); got != want {
 			t.Errorf("got %q, want %q", got, want)
@@ -373,7 +373,7 @@ func FuzzCheck(f *testing.F) {
 
 func assertPrintable(t *testing.T, f Finding) {
 	t.Helper()
-	for _, s := range []string{f.Kind, f.Name, f.Path, f.What, f.Source, f.String()} {
+	for _, s := range []string{f.Kind, f.Name, f.Path, f.Message, f.Source, f.String()} {
 		if i := strings.IndexFunc(s, func(r rune) bool { return !unicode.IsPrint(r) }); i >= 0 {
 			t.Errorf("%s: control characters in %q", f.Rule, s)
 		}
@@ -381,7 +381,7 @@ func assertPrintable(t *testing.T, f Finding) {
 			t.Errorf("%s: not UTF-8: %q", f.Rule, s)
 		}
 	}
-	if n := utf8.RuneCountInString(f.Name) + utf8.RuneCountInString(f.Kind) + utf8.RuneCountInString(f.What); n > 800 {
+	if n := utf8.RuneCountInString(f.Name) + utf8.RuneCountInString(f.Kind) + utf8.RuneCountInString(f.Message); n > 800 {
 		t.Errorf("%s: %d characters", f.Rule, n)
 	}
 }

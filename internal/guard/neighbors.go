@@ -10,27 +10,27 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Neighbours are the Services and workloads in the namespace that do not belong to the addon.
-type Neighbours struct {
-	Services  []Neighbour // with their selectors
-	Workloads []Neighbour // with their pod labels; a workload may appear once per pod
+// Neighbors are the Services and workloads in the namespace that do not belong to the addon.
+type Neighbors struct {
+	Services  []Neighbor // with their selectors
+	Workloads []Neighbor // with their pod labels; a workload may appear once per pod
 }
 
-// Neighbour is a Service or workload that does not belong to the addon.
-type Neighbour struct {
+// Neighbor is a Service or workload that does not belong to the addon.
+type Neighbor struct {
 	Kind, Name string
 	Labels     map[string]string
-	// Refers lists the kind and name of each object that its pods reference, whether or not it exists.
-	Refers [][2]string
+	// References lists the kind and name of each object that its pods reference, whether or not it exists.
+	References [][2]string
 }
 
-// CheckNeighbours reports interference with other workloads: misrouted traffic, anti-affinity and name collisions. Pass
-// the decorated objects that NewTraffic returns; unchanged objects were checked before they were deployed.
-func CheckNeighbours(objects manifest.Set, n Neighbours) []Finding {
+// CheckNeighbors reports interference with other workloads: misrouted traffic, anti-affinity and name collisions. Pass
+// the decorated objects that NeedNeighborCheck returns; unchanged objects were checked before they were deployed.
+func CheckNeighbors(objects manifest.Set, n Neighbors) []Finding {
 	return checkNeighbors(Rules(), objects, n)
 }
 
-func checkNeighbors(rules []Rule, objects manifest.Set, n Neighbours) []Finding {
+func checkNeighbors(rules []Rule, objects manifest.Set, n Neighbors) []Finding {
 	var found []Finding
 	for _, m := range objects {
 		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree}}
@@ -58,8 +58,8 @@ func Selector(o manifest.Object) map[string]string {
 	return nil
 }
 
-// Apart returns the object's required pod anti-affinity terms.
-func Apart(o manifest.Object) []any {
+// AntiAffinity returns the object's required pod anti-affinity terms.
+func AntiAffinity(o manifest.Object) []any {
 	obj := &object{id: o.ID(), root: value{raw: o.Tree}}
 	var out []any
 	for _, t := range obj.antiAffinityTerms() {
@@ -89,9 +89,9 @@ func References(o manifest.Object) [][2]string {
 	return slices.Compact(out)
 }
 
-// NewTraffic returns the desired objects that could newly affect other workloads: those with a changed selector, pod
+// NeedNeighborCheck returns the desired objects that could newly affect other workloads: those with a changed selector, pod
 // label or anti-affinity, and new objects that pods can reference.
-func NewTraffic(desired, live manifest.Set) manifest.Set {
+func NeedNeighborCheck(desired, live manifest.Set) manifest.Set {
 	liveByID := map[manifest.ID]manifest.Object{}
 	for _, o := range live {
 		liveByID[o.ID()] = o
@@ -102,17 +102,17 @@ func NewTraffic(desired, live manifest.Set) manifest.Set {
 		switch kind := o.ID().Kind; {
 		case kind == kindServiceAccount, kind == kindSecret, kind == kindConfigMap, kind == kindClaim:
 			return ok
-		case len(current)+len(Apart(o)) == 0:
+		case len(current)+len(AntiAffinity(o)) == 0:
 			return true
 		case kind == kindService: // removing a key widens the selector
 			return ok && maps.Equal(current, Selector(old))
 		default: // other controllers may have added pod labels
-			return ok && (len(current) == 0 || selectorMatches(current, Selector(old))) && reflect.DeepEqual(Apart(o), Apart(old))
+			return ok && (len(current) == 0 || selectorMatches(current, Selector(old))) && reflect.DeepEqual(AntiAffinity(o), AntiAffinity(old))
 		}
 	})
 }
 
-func noForeignTraffic(n Neighbours, o *object) []hit {
+func noForeignTraffic(n Neighbors, o *object) []hit {
 	pods := o.template().at("metadata", "labels")
 	var hits []hit
 	for _, s := range n.Services {
@@ -123,7 +123,7 @@ func noForeignTraffic(n Neighbours, o *object) []hit {
 	return hits
 }
 
-func noForeignPods(n Neighbours, o *object) []hit {
+func noForeignPods(n Neighbors, o *object) []hit {
 	selector := o.root.at("spec", "selector")
 	var hits []hit
 	seen := map[[2]string]bool{}
@@ -136,7 +136,7 @@ func noForeignPods(n Neighbours, o *object) []hit {
 	return hits
 }
 
-func noForeignAntiAffinity(n Neighbours, o *object) []hit {
+func noForeignAntiAffinity(n Neighbors, o *object) []hit {
 	var hits []hit
 	for _, t := range o.antiAffinityTerms() {
 		selector := t.at("labelSelector")
@@ -155,9 +155,9 @@ func noForeignAntiAffinity(n Neighbours, o *object) []hit {
 	return hits
 }
 
-func noReferencedName(n Neighbours, o *object) []hit {
+func noReferencedName(n Neighbors, o *object) []hit {
 	for _, w := range n.Workloads {
-		if slices.Contains(w.Refers, [2]string{o.id.Kind, o.id.Name}) {
+		if slices.Contains(w.References, [2]string{o.id.Kind, o.id.Name}) {
 			return []hit{o.root.at("metadata", "name").hit("%s/%s already references this name and would use this object", sanitize(w.Kind, maxKind), sanitize(w.Name, maxName))}
 		}
 	}

@@ -186,7 +186,7 @@ func validObject(s *scope, o *object) []hit {
 		decoded, err := base64.StdEncoding.DecodeString(config.text())
 		text, ok = string(decoded), err == nil && config.raw != nil
 	}
-	if ok && (s.MadeUp == nil || !s.MadeUp(text)) && json.Unmarshal([]byte(text), &map[string]any{}) != nil {
+	if ok && (s.IsPlaceholder == nil || !s.IsPlaceholder(text)) && json.Unmarshal([]byte(text), &map[string]any{}) != nil {
 		hits = append(hits, config.hit("must be a JSON object"))
 	}
 	return hits

@@ -144,7 +144,7 @@ func TestConstraints_AreAllExercised(t *testing.T) {
 func TestConstraints_SkipPlaceholders(t *testing.T) {
 	t.Parallel()
 	f := goodFacts()
-	f.MadeUp = func(text string) bool { return strings.Contains(text, "Zs0Qx") }
+	f.IsPlaceholder = func(text string) bool { return strings.Contains(text, "Zs0Qx") }
 	for _, o := range decodeText(t, `
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -169,7 +169,7 @@ stringData: {tls.crt: Zs0Qx}
 	if len(found) != 1 || found[0].Name != "b" {
 		t.Errorf("findings: %v", found)
 	}
-	f.MadeUp = nil
+	f.IsPlaceholder = nil
 	if found := Refused(Check(f)); len(found) != 3 {
 		t.Errorf("without placeholders: %v", found)
 	}

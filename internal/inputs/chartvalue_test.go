@@ -77,13 +77,13 @@ func TestStates_LimitsChartValues(t *testing.T) {
 func TestAlignStates_DuplicatePaths(t *testing.T) {
 	s := parse(t, `{"properties":{"a.b":{"type":"string","writeOnly":true},"a":{"properties":{"b":{"type":"string"}}},"c":{"type":"string"}}}`)
 	plan := s.States(decode(t, `{"a.b":"secret","a":{"b":"x"}}`), at(nil))
-	if d := cmp.Diff(plan, s.Told(append([]v1alpha1.PlanInput{{Path: "gone", ChartValue: "1"}}, plan...))); d != "" {
+	if d := cmp.Diff(plan, s.AlignStates(append([]v1alpha1.PlanInput{{Path: "gone", ChartValue: "1"}}, plan...))); d != "" {
 		t.Error(d)
 	}
-	if d := cmp.Diff([]v1alpha1.PlanInput{plan[0], {}, {}}, s.Told(plan[:1])); d != "" {
+	if d := cmp.Diff([]v1alpha1.PlanInput{plan[0], {}, {}}, s.AlignStates(plan[:1])); d != "" {
 		t.Errorf("a plan that was cut: %s", d)
 	}
-	if (*Schema)(nil).Told(plan) != nil {
+	if (*Schema)(nil).AlignStates(plan) != nil {
 		t.Error("a nil schema has inputs")
 	}
 }

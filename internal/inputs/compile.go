@@ -38,7 +38,7 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	doc := map[string]any{"definitions": definitions}
 	text, err := json.Marshal(doc)
 	if err != nil {
-		return nil, invalid("", "cannot be compiled").Because(err)
+		return nil, invalid("", "cannot be compiled").WithCause(err)
 	}
 	c := jsonschema.NewCompiler()
 	c.Draft = jsonschema.Draft7
@@ -50,7 +50,7 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	}
 	c.RegisterExtension("zae", nil, exitHook(e.visits))
 	if err := c.AddResource(document, bytes.NewReader(text)); err != nil {
-		return nil, invalid("", "cannot be compiled").Because(err)
+		return nil, invalid("", "cannot be compiled").WithCause(err)
 	}
 	schema, err := c.Compile(e.ref(g.root.target))
 	if err != nil {
@@ -240,7 +240,7 @@ func (l exitHook) Compile(_ jsonschema.CompilerContext, schema map[string]any) (
 func (e *emitter) explain(doc map[string]any, err error) *fault.Fault {
 	var verr *jsonschema.ValidationError
 	if !errors.As(err, &verr) {
-		return invalid("", "cannot be compiled").Because(err)
+		return invalid("", "cannot be compiled").WithCause(err)
 	}
 	return notDraft07(doc, verr, e.placeOf)
 }
@@ -254,7 +254,7 @@ var metaSchema = sync.OnceValues(func() (*jsonschema.Schema, error) {
 func notDraft07(doc any, verr *jsonschema.ValidationError, placeOf func([]string) string) *fault.Fault {
 	meta, err := metaSchema()
 	if err != nil {
-		return invalid("", "not a draft-07 schema").Because(err)
+		return invalid("", "not a draft-07 schema").WithCause(err)
 	}
 	_, empty := longest(doc)
 	r := reader{index{}, doc, empty}
@@ -263,7 +263,7 @@ func notDraft07(doc any, verr *jsonschema.ValidationError, placeOf func([]string
 	m.collect(r.read(verr))
 	list := m.sorted()
 	if len(list) == 0 {
-		return invalid("", "not a draft-07 schema").Because(verr)
+		return invalid("", "not a draft-07 schema").WithCause(verr)
 	}
 	return invalid(list[0], "not a draft-07 schema")
 }

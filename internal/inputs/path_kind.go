@@ -6,42 +6,42 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// Standing classifies a values path relative to a schema.
-type Standing int
+// PathKind classifies a values path relative to a schema.
+type PathKind int
 
 const (
-	// Undeclared is a path that the schema does not mention.
-	Undeclared Standing = iota
-	// Allowed is an undeclared path under additionalProperties or patternProperties, or in a schema without inputs.
-	Allowed
-	// OfGroup is an object that contains inputs.
-	OfGroup
-	// OfInput is an input.
-	OfInput
-	// InsideInput is part of a TypeJSON input.
-	InsideInput
+	// PathUndeclared is a path that the schema does not mention.
+	PathUndeclared PathKind = iota
+	// PathAllowed is an undeclared path under additionalProperties or patternProperties, or in a schema without inputs.
+	PathAllowed
+	// PathGroup is an object that contains inputs.
+	PathGroup
+	// PathInput is an input.
+	PathInput
+	// PathInsideInput is part of a TypeJSON input.
+	PathInsideInput
 )
 
-// Standing classifies a path. An Undeclared path may still be valid, since most schemas allow unknown keys.
-func (s *Schema) Standing(path []string) Standing {
+// PathKind classifies a path. An Undeclared path may still be valid, since most schemas allow unknown keys.
+func (s *Schema) PathKind(path []string) PathKind {
 	if s == nil || len(s.inputs) == 0 {
-		return Allowed
+		return PathAllowed
 	}
 	if len(path) > 0 && path[0] == v1alpha1.PlatformKey {
-		return Undeclared
+		return PathUndeclared
 	}
 	deepest := 0 // depth of the innermost group on the path
 	for i := range s.inputs {
 		switch at := s.details[i].path; {
 		case slices.Equal(at, path):
-			return OfInput
+			return PathInput
 		case len(at) < len(path) && slices.Equal(at, path[:len(at)]):
 			if s.inputs[i].Type == TypeJSON {
-				return InsideInput
+				return PathInsideInput
 			}
-			return Undeclared
+			return PathUndeclared
 		case len(at) > len(path) && slices.Equal(at[:len(path)], path):
-			return OfGroup
+			return PathGroup
 		default:
 			common := 0
 			for common < len(at)-1 && common < len(path) && at[common] == path[common] {
@@ -51,9 +51,9 @@ func (s *Schema) Standing(path []string) Standing {
 		}
 	}
 	if s.allowsExtra[pathKey(path[:deepest])] {
-		return Allowed
+		return PathAllowed
 	}
-	return Undeclared
+	return PathUndeclared
 }
 
 // allowsExtra reports whether the object explicitly allows undeclared keys. Omitting additionalProperties does not

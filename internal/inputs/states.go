@@ -23,9 +23,9 @@ func (s *Schema) States(defaults map[string]any, user func(path []string) (any, 
 	return out
 }
 
-// Told returns a plan's entries in the order of Inputs, with a zero entry for any input that the plan lacks. Inputs
+// AlignStates returns a plan's entries in the order of Inputs, with a zero entry for any input that the plan lacks. Inputs
 // with the same dotted path are matched in order.
-func (s *Schema) Told(plan []v1alpha1.PlanInput) []v1alpha1.PlanInput {
+func (s *Schema) AlignStates(plan []v1alpha1.PlanInput) []v1alpha1.PlanInput {
 	if s == nil {
 		return nil
 	}

@@ -71,7 +71,7 @@ func BenchmarkChart(b *testing.B) {
 			var rep *report.Report
 			start := cpuTime(b)
 			for b.Loop() {
-				pool, err := worker.NewPool(worker.Options{Max: 1, Limits: workertest.Patient()})
+				pool, err := worker.NewPool(worker.Options{Max: 1, Limits: workertest.GenerousLimits()})
 				if err != nil {
 					b.Fatal(err)
 				}

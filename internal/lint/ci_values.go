@@ -26,21 +26,21 @@ const maxExtra = 1 << 20
 func Extra(dir string) (map[string][]byte, error) {
 	names, err := fs.Glob(os.DirFS(dir), ciPattern)
 	if err != nil {
-		return nil, fault.New(fault.Chart, "cannot read the chart's ci directory").Because(err)
+		return nil, fault.New(fault.Chart, "cannot read the chart's ci directory").WithCause(err)
 	}
 	out := map[string][]byte{}
-	for _, inside := range append(names, ExceptionsFile) {
+	for _, inside := range append(names, ConfigFile) {
 		name := filepath.Join(dir, inside)
 		info, err := os.Lstat(name)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		if err != nil || !info.Mode().IsRegular() || info.Size() > maxExtra {
-			return nil, fault.New(fault.Chart, "%s must be a regular file of at most 1 MiB", inside).Because(err)
+			return nil, fault.New(fault.Chart, "%s must be a regular file of at most 1 MiB", inside).WithCause(err)
 		}
 		text, err := os.ReadFile(name)
 		if err != nil {
-			return nil, fault.New(fault.Chart, "cannot read %s", inside).Because(err)
+			return nil, fault.New(fault.Chart, "cannot read %s", inside).WithCause(err)
 		}
 		out[inside] = text
 	}

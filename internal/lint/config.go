@@ -15,8 +15,8 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// ExceptionsFile is the chart's lint configuration.
-const ExceptionsFile = ".zaelint.yaml"
+// ConfigFile is the chart's lint configuration.
+const ConfigFile = ".zaelint.yaml"
 
 // config is the content of ExceptionsFile.
 type config struct {
@@ -45,7 +45,7 @@ func (l *linter) applyIgnores() {
 		}
 		if !used && l.fullyChecked(e.rule) {
 			message := fmt.Sprintf("the entry for %s (line %d) ignores nothing", e.rule, e.at.Line)
-			l.findings.add(report.Finding{Rule: "ignore-unused", File: ExceptionsFile, Path: e.rule, Message: message}.At(e.at), explore.Always)
+			l.findings.add(report.Finding{Rule: "ignore-unused", File: ConfigFile, Path: e.rule, Message: message}.At(e.at), explore.Always)
 		}
 	}
 }
@@ -65,7 +65,7 @@ func (l *linter) fullyChecked(rule string) bool {
 func parseConfig(text []byte) (c config) {
 	bad := func(n *yaml.Node, fix, format string, args ...any) {
 		message := fmt.Sprintf(format, args...) + fmt.Sprintf(" (line %d)", n.Line)
-		c.invalid = append(c.invalid, report.Finding{Rule: "ignore-invalid", File: ExceptionsFile, Line: n.Line, Column: n.Column, Message: message, Fix: fix})
+		c.invalid = append(c.invalid, report.Finding{Rule: "ignore-invalid", File: ConfigFile, Line: n.Line, Column: n.Column, Message: message, Fix: fix})
 	}
 	var doc yaml.Node
 	if err := yaml.Unmarshal(text, &doc); err != nil {

@@ -27,8 +27,8 @@ func Example(schema *inputs.Schema, in inputs.Input) (any, bool) {
 	return m.Value(in)
 }
 
-// Other returns a valid stand-in for a secret or generated input. Each salt gives a different one.
-func Other(schema *inputs.Schema, in inputs.Input, salt string) (string, bool) {
+// SampleSecret returns a valid stand-in for a secret or generated input. Each salt gives a different one.
+func SampleSecret(schema *inputs.Schema, in inputs.Input, salt string) (string, bool) {
 	m := explore.Sampler{Schema: schema, Salt: salt}
 	if in.Generate != "" {
 		return m.Generated(in), true

@@ -165,7 +165,7 @@ func (l *linter) applyScope(e *entry) {
 		e.scenarios = declared
 	case e.Severity == rules.Error:
 		e.Severity = rules.Warning
-		e.Fix += " If the addon does not support this setting, list its path under unsupported in " + ExceptionsFile + "."
+		e.Fix += " If the addon does not support this setting, list its path under unsupported in " + ConfigFile + "."
 	default:
 		e.Severity = rules.Info
 	}

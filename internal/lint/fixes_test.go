@@ -273,7 +273,7 @@ func sourceOfFiles(t *testing.T, name string, files map[string]string) lint.Sour
 	var all []chart.File
 	for _, file := range slices.Sorted(maps.Keys(files)) {
 		all = append(all, chart.File{Name: file, Data: []byte(files[file])})
-		if strings.HasPrefix(file, "ci/") || file == lint.ExceptionsFile {
+		if strings.HasPrefix(file, "ci/") || file == lint.ConfigFile {
 			src.Extra[file] = []byte(files[file])
 		}
 	}

@@ -29,7 +29,7 @@ func (l *linter) checkGuardrails(set manifest.Set, notRendered bool, index int, 
 			continue // reported against the input
 		case g.Rule == "service-selects-own-pods" && g.Name == l.primary():
 			continue // reported as the more severe service-without-pods
-		case g.Rule == "valid-object" && strings.HasPrefix(g.What, "no volume"):
+		case g.Rule == "valid-object" && strings.HasPrefix(g.Message, "no volume"):
 			continue // reported as missing-volume, with the name
 		case g.Rule == "resource-policy-keep":
 			continue // reported as helm-annotation
@@ -49,7 +49,7 @@ var chartRules = map[string][]string{
 
 // addGuardrail records a guardrail violation.
 func (l *linter) addGuardrail(g guard.Finding, index int) {
-	f := report.Finding{Rule: g.Rule, Severity: rules.SeverityOf(g.Level), File: g.Source, Path: g.Path, Message: g.What}
+	f := report.Finding{Rule: g.Rule, Severity: rules.SeverityOf(g.Level), File: g.Source, Path: g.Path, Message: g.Message}
 	at := l.LocateField(g.Source, cmp.Or(g.Path, "kind"))
 	switch {
 	case g.Kind != guard.ChartKind:
@@ -66,7 +66,7 @@ const quantityFix = `Add "pattern": "^[0-9]+(\\.[0-9]+)?(m|[kMGTPE]|[KMGTPE]i)?$
 
 // blameQuantityInput reports an unconstrained string input whose sample ended up in a quantity field.
 func (l *linter) blameQuantityInput(g guard.Finding, set manifest.Set, index int) bool {
-	if g.Rule != "wrong-type" || !strings.HasSuffix(g.What, "a quantity") || index < 0 && index != explore.OnAltPlatform {
+	if g.Rule != "wrong-type" || !strings.HasSuffix(g.Message, "a quantity") || index < 0 && index != explore.OnAltPlatform {
 		return false
 	}
 	for _, o := range set {
@@ -84,7 +84,7 @@ func (l *linter) blameQuantityInput(g guard.Finding, set manifest.Set, index int
 			for _, s := range l.slots(set) {
 				if s.text == leaf.text && !s.secret {
 					l.probed["text-not-narrowed\x00"+s.path] = true
-					e := l.addField("text-not-narrowed", o, g.Path, s.path+": "+allowsAnyString+invalidField+g.What, explore.Always)
+					e := l.addField("text-not-narrowed", o, g.Path, s.path+": "+allowsAnyString+invalidField+g.Message, explore.Always)
 					e.Fix, e.values = quantityFix, &set
 					return true
 				}
@@ -97,7 +97,7 @@ func (l *linter) blameQuantityInput(g guard.Finding, set manifest.Set, index int
 func (l *linter) facts(set manifest.Set, notRendered bool, platform map[string]any) guard.Facts {
 	namespace, _ := platform["namespace"].(string)
 	f := engine.Facts(l.name(), namespace, l.chart, set, platform, !notRendered)
-	f.MadeUp = explore.SentinelPattern().MatchString
+	f.IsPlaceholder = explore.SentinelPattern().MatchString
 	return f
 }
 

@@ -26,7 +26,7 @@ func (l *linter) runHelmLint(ctx context.Context, vals explore.ValueSet, platfor
 		return ctx.Err()
 	}
 	for _, h := range all {
-		l.findings.add(report.Finding{Rule: "helm-lint", Severity: rules.Severity(h.Severity), File: h.File, Message: h.What}.At(l.locateHelmFinding(h.File, h.What)), explore.Always)
+		l.findings.add(report.Finding{Rule: "helm-lint", Severity: rules.Severity(h.Severity), File: h.File, Message: h.Message}.At(l.locateHelmFinding(h.File, h.Message)), explore.Always)
 	}
 	return cmp.Or(ctx.Err(), err)
 }

@@ -125,7 +125,7 @@ func newLinter(src Source, o Options) *linter {
 
 func (l *linter) run(ctx context.Context) error {
 	loaded, err := l.load(ctx)
-	l.config = parseConfig(l.auxFiles(ExceptionsFile)[ExceptionsFile])
+	l.config = parseConfig(l.auxFiles(ConfigFile)[ConfigFile])
 	if err != nil {
 		return cmp.Or(ctx.Err(), l.addLoadError(err))
 	}

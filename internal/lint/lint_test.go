@@ -358,7 +358,7 @@ func TestIgnore_UnusedNeedsFullCoverage(t *testing.T) {
 	pool := newPool(t)
 	const entry = "ignore:\n- {rule: hook, reason: x}\n- {rule: input-removed, file: ./values.schema.json, reason: x}\n"
 	unused := func(src lint.Source, o lint.Options) string {
-		src.Extra = map[string][]byte{lint.ExceptionsFile: []byte(entry)}
+		src.Extra = map[string][]byte{lint.ConfigFile: []byte(entry)}
 		var out []string
 		for _, f := range check(t, pool, src, o).Findings {
 			if f.Rule == "ignore-unused" {

@@ -28,7 +28,7 @@ func newPool(tb testing.TB) *worker.Pool {
 	if testing.Short() {
 		tb.Skip("starts render workers")
 	}
-	return workertest.Pool(tb, worker.Options{Max: 2, Limits: workertest.Patient()})
+	return workertest.Pool(tb, worker.Options{Max: 2, Limits: workertest.GenerousLimits()})
 }
 
 // sourceOf reads a chart directory as the CLI does.

@@ -230,11 +230,11 @@ func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trial
 			continue
 		}
 		p.probed[rule+"\x00"+t.path] = true
-		found := report.Finding{Rule: rule, File: f.Source, Object: object, Path: f.Path, Message: t.path + ": " + cause + invalidField + f.What}
+		found := report.Finding{Rule: rule, File: f.Source, Object: object, Path: f.Path, Message: t.path + ": " + cause + invalidField + f.Message}
 		switch {
 		case cause == allowsFractions:
 			found.Severity, found.Fix = rules.Warning, "Declare the input as an integer, or pipe it through int."
-		case rule == "text-not-narrowed" && strings.HasSuffix(f.What, "a quantity"):
+		case rule == "text-not-narrowed" && strings.HasSuffix(f.Message, "a quantity"):
 			found.Fix = quantityFix
 		}
 		p.addLocated(found, explore.Always).values = &p.values

@@ -179,7 +179,7 @@ func (l *linter) remaining() int { return l.opts.MaxRenders - l.out.Renders - l.
 // overrunOf describes the resource limit that err reports, or returns "".
 func overrunOf(err error) string {
 	if over := (*worker.Overrun)(nil); errors.As(err, &over) {
-		return over.What
+		return over.Message
 	}
 	return ""
 }

@@ -20,7 +20,7 @@ func TestCheck_Scope(t *testing.T) {
 	type files = map[string]string
 	const (
 		defaults, schema, tpl = "values.yaml", "values.schema.json", "templates/more.yaml"
-		ci, config            = "ci/a-values.yaml", lint.ExceptionsFile
+		ci, config            = "ci/a-values.yaml", lint.ConfigFile
 		off, on               = "live: false\n", "live: true\n"
 	)
 	declared, behind := schemaOf(`"live": {"type": "boolean"}`), pod(".Values.live")

@@ -15,17 +15,17 @@ import (
 
 // DecodeError is a YAML error with its line. Its message never quotes the input.
 type DecodeError struct {
-	Line int // 1-based line in the decoded text; 0 when unknown
-	What string
-	Key  string // the duplicate key, if any; it may derive from a secret
+	Line    int // 1-based line in the decoded text; 0 when unknown
+	Message string
+	Key     string // the duplicate key, if any; it may derive from a secret
 }
 
 // Error implements error.
 func (e *DecodeError) Error() string {
 	if e.Line == 0 {
-		return e.What
+		return e.Message
 	}
-	return fmt.Sprintf("line %d: %s", e.Line, e.What)
+	return fmt.Sprintf("line %d: %s", e.Line, e.Message)
 }
 
 const (
@@ -66,15 +66,15 @@ func syntaxError(err error) *DecodeError {
 	_, rest, _ := strings.Cut(err.Error(), "line ")
 	digits, _, _ := strings.Cut(rest, ":")
 	line, _ := strconv.Atoi(digits)
-	return &DecodeError{Line: line, What: "not valid YAML"}
+	return &DecodeError{Line: line, Message: "not valid YAML"}
 }
 
 func convert(n *yaml.Node, depth int, budget *int) (any, error) {
 	if depth > maxDepth {
-		return nil, &DecodeError{Line: n.Line, What: fmt.Sprintf("nested deeper than %d levels", maxDepth)}
+		return nil, &DecodeError{Line: n.Line, Message: fmt.Sprintf("nested deeper than %d levels", maxDepth)}
 	}
 	if *budget--; *budget < 0 {
-		return nil, &DecodeError{Line: n.Line, What: "too many alias expansions"}
+		return nil, &DecodeError{Line: n.Line, Message: "too many alias expansions"}
 	}
 	switch n.Kind {
 	case yaml.DocumentNode:
@@ -116,11 +116,11 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 			key = key.Alias
 		}
 		if key.Kind != yaml.ScalarNode {
-			return nil, &DecodeError{Line: key.Line, What: "map key is not a string"}
+			return nil, &DecodeError{Line: key.Line, Message: "map key is not a string"}
 		}
 		if key.Tag == "!!merge" {
 			if first, dup := lines[mergeKey]; dup {
-				return nil, &DecodeError{Line: key.Line, What: fmt.Sprintf("duplicate key, first set on line %d", first)}
+				return nil, &DecodeError{Line: key.Line, Message: fmt.Sprintf("duplicate key, first set on line %d", first)}
 			}
 			lines[mergeKey] = key.Line
 			merges = append(merges, value)
@@ -133,7 +133,7 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 		if first, dup := lines[key.Value]; !dup {
 			lines[key.Value], out[key.Value] = key.Line, v
 		} else if !reflect.DeepEqual(out[key.Value], v) {
-			return nil, &DecodeError{Line: key.Line, What: fmt.Sprintf("duplicate key, first set on line %d", first), Key: key.Value}
+			return nil, &DecodeError{Line: key.Line, Message: fmt.Sprintf("duplicate key, first set on line %d", first), Key: key.Value}
 		}
 	}
 	for _, m := range merges {
@@ -157,7 +157,7 @@ func merge(out map[string]any, n *yaml.Node, depth int, budget *int) error {
 	for _, item := range list {
 		m, ok := item.(map[string]any)
 		if !ok {
-			return &DecodeError{Line: n.Line, What: "merge value is not a map"}
+			return &DecodeError{Line: n.Line, Message: "merge value is not a map"}
 		}
 		for k, v := range m {
 			if _, set := out[k]; !set {
@@ -184,7 +184,7 @@ func convertScalar(n *yaml.Node) (any, error) {
 	case "!!bool":
 		var b bool
 		if err := n.Decode(&b); err != nil {
-			return nil, &DecodeError{Line: n.Line, What: "not a boolean"}
+			return nil, &DecodeError{Line: n.Line, Message: "not a boolean"}
 		}
 		return b, nil
 	case "!!int":
@@ -192,14 +192,14 @@ func convertScalar(n *yaml.Node) (any, error) {
 	case "!!float":
 		var f float64
 		if err := n.Decode(&f); err != nil {
-			return nil, &DecodeError{Line: n.Line, What: "not a number"}
+			return nil, &DecodeError{Line: n.Line, Message: "not a number"}
 		}
 		if math.IsInf(f, 0) || math.IsNaN(f) {
-			return nil, &DecodeError{Line: n.Line, What: "number cannot be represented in JSON"}
+			return nil, &DecodeError{Line: n.Line, Message: "number cannot be represented in JSON"}
 		}
 		return f, nil
 	case "!!binary":
-		return nil, &DecodeError{Line: n.Line, What: "binary values are not supported: write base64 text"}
+		return nil, &DecodeError{Line: n.Line, Message: "binary values are not supported: write base64 text"}
 	default: // strings, timestamps and custom tags
 		return n.Value, nil
 	}
@@ -220,5 +220,5 @@ func convertInt(n *yaml.Node) (any, error) {
 			return f, nil
 		}
 	}
-	return nil, &DecodeError{Line: n.Line, What: "number cannot be represented in JSON"}
+	return nil, &DecodeError{Line: n.Line, Message: "number cannot be represented in JSON"}
 }

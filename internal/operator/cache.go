@@ -46,7 +46,7 @@ func (s *Cache) synced() bool {
 
 // Usable reports whether the cache is synced and receiving updates. If RBAC prevents that, it also returns the missing
 // permission.
-func (s *Cache) Usable() (bool, *apply.Right) {
+func (s *Cache) Usable() (bool, *apply.Permission) {
 	synced := s.synced()
 	if permission, missing := s.rbac.missingForCache(synced); missing {
 		return false, &permission

@@ -30,7 +30,7 @@ type RBAC struct {
 	now                     func() time.Time
 
 	mu          sync.Mutex
-	missing     map[apply.Right]denial
+	missing     map[apply.Permission]denial
 	wake        chan struct{} // signals a new denial
 	cacheDenied chan struct{} // closed once a permission that the cache needs was denied
 }
@@ -52,17 +52,17 @@ func newRBAC(watched, leaseNamespace string, required []Permission, log *slog.Lo
 	required = slices.DeleteFunc(required, func(n Permission) bool { return n.NamespacedOnly && watched == "" })
 	return &RBAC{
 		watched: watched, leaseNamespace: leaseNamespace, required: required, log: log, now: now,
-		missing: map[apply.Right]denial{}, wake: make(chan struct{}, 1), cacheDenied: make(chan struct{}),
+		missing: map[apply.Permission]denial{}, wake: make(chan struct{}, 1), cacheDenied: make(chan struct{}),
 	}
 }
 
 // scoped binds a permission to the namespace in which this shard needs it.
-func (x *RBAC) scoped(n Permission) apply.Right {
+func (x *RBAC) scoped(n Permission) apply.Permission {
 	namespace := cmp.Or(x.watched, apply.AllNamespaces)
 	if n.LeaseNamespace {
 		namespace = x.leaseNamespace
 	}
-	return apply.Right{Verb: n.Verb, Resource: apply.ResourceName(n.Group, n.Resource), Namespace: namespace}
+	return apply.Permission{Verb: n.Verb, Resource: apply.ResourceName(n.Group, n.Resource), Namespace: namespace}
 }
 
 // accessReviewer creates SelfSubjectAccessReviews. They change nothing, so standby replicas may send them too.
@@ -129,7 +129,7 @@ func (x *RBAC) missingPermissions() []Permission {
 	return out
 }
 
-func (x *RBAC) recordDenial(right apply.Right) {
+func (x *RBAC) recordDenial(right apply.Permission) {
 	right, n := x.lookup(right)
 	x.record(right, n, true)
 	select {
@@ -139,13 +139,13 @@ func (x *RBAC) recordDenial(right apply.Right) {
 }
 
 // Explain returns a user-facing message for a denied permission.
-func (x *RBAC) Explain(right apply.Right) string {
+func (x *RBAC) Explain(right apply.Permission) string {
 	right, _ = x.lookup(right)
 	return fmt.Sprintf("the operator is missing permission to %s; add it to the operator's Role", right)
 }
 
 // lookup matches a denial to a declared permission, and returns it with that permission's name and scope.
-func (x *RBAC) lookup(right apply.Right) (apply.Right, Permission) {
+func (x *RBAC) lookup(right apply.Permission) (apply.Permission, Permission) {
 	for _, n := range x.required {
 		r := x.scoped(n)
 		same := r.Verb == right.Verb && (r.Resource == right.Resource ||
@@ -159,7 +159,7 @@ func (x *RBAC) lookup(right apply.Right) (apply.Right, Permission) {
 }
 
 // record stores whether a permission is missing and logs any change.
-func (x *RBAC) record(right apply.Right, n Permission, missing bool) {
+func (x *RBAC) record(right apply.Permission, n Permission, missing bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	_, was := x.missing[right]
@@ -184,11 +184,11 @@ func (x *RBAC) record(right apply.Right, n Permission, missing bool) {
 
 // missingForCache returns a missing permission that makes the cache unreliable. A synced cache only needs watch,
 // because the API server can stream the initial list.
-func (x *RBAC) missingForCache(filled bool) (apply.Right, bool) {
+func (x *RBAC) missingForCache(filled bool) (apply.Permission, bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if len(x.missing) == 0 {
-		return apply.Right{}, false
+		return apply.Permission{}, false
 	}
 	for _, n := range x.required {
 		right := x.scoped(n)
@@ -196,7 +196,7 @@ func (x *RBAC) missingForCache(filled bool) (apply.Right, bool) {
 			return right, true
 		}
 	}
-	return apply.Right{}, false
+	return apply.Permission{}, false
 }
 
 // Denies reports whether any permission on a core resource is missing.
@@ -255,7 +255,7 @@ func (d *denialTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 		return resp, nil //nolint:nilerr // not from the API server; the caller handles it
 	}
 	if status, ok := decoded.(*metav1.Status); ok {
-		if right, ok := apply.Denied(apierrors.FromObject(status)); ok {
+		if right, ok := apply.MissingPermission(apierrors.FromObject(status)); ok {
 			d.rbac.recordDenial(right)
 		}
 	}

@@ -43,10 +43,10 @@ func TestRBAC_DenialsExpire(t *testing.T) {
 	var log bytes.Buffer
 	now := time.Unix(1e9, 0)
 	x := newRBAC("zaentrum", "zaentrum", RequiredPermissions(fakeController{}, false), slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })
-	x.recordDenial(apply.Right{Verb: "list", Resource: "nodes", Namespace: apply.AllNamespaces})
-	x.recordDenial(apply.Right{Verb: "update", Resource: apply.OwnerFinalizers})
-	x.recordDenial(apply.Right{Verb: "create", Resource: "events.events.k8s.io", Namespace: "zaentrum"})
-	x.recordDenial(apply.Right{Verb: "patch", Resource: "events.events.k8s.io", Namespace: "zaentrum"}) // not declared
+	x.recordDenial(apply.Permission{Verb: "list", Resource: "nodes", Namespace: apply.AllNamespaces})
+	x.recordDenial(apply.Permission{Verb: "update", Resource: apply.OwnerFinalizers})
+	x.recordDenial(apply.Permission{Verb: "create", Resource: "events.events.k8s.io", Namespace: "zaentrum"})
+	x.recordDenial(apply.Permission{Verb: "patch", Resource: "events.events.k8s.io", Namespace: "zaentrum"}) // not declared
 	want := "missing permission to list nodes in all namespaces\nmissing permission to update zaentrumaddons.zaentrum.io/finalizers in namespace zaentrum"
 	if got := strings.Join(x.Problems(), "\n"); got != want {
 		t.Fatalf("got %q", got)

@@ -505,7 +505,7 @@ func (f racingStore) Remove(ctx context.Context, key string, source store.Source
 
 func TestDelete_ReportsConcurrentlyRemovedRows(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t, func(o *portal.Options) { o.Registry = racingStore{o.Registry} })
+	b := newFixture(t, func(o *portal.Options) { o.Store = racingStore{o.Store} })
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	b.must(b.db.Register(t.Context(), store.Registration{
 		Source: store.SourceChart, Manifest: &appmanifest.Manifest{Service: "example"}, Place: appmanifest.Place{ProxyURL: "http://example", Workload: "example"},

@@ -173,7 +173,7 @@ func TestAudit_LogsDuringDatabaseOutage(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = db.Close() })
-	b := newFixture(t, func(o *portal.Options) { o.Registry = db })
+	b := newFixture(t, func(o *portal.Options) { o.Store = db })
 	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	pg.Stop(t)
 	var write apitype.WriteAnswer

@@ -243,13 +243,13 @@ func TestNew_RejectsInvalidOptions(t *testing.T) {
 	db := newClusterlessFixture(t).db
 	for name, o := range map[string]portal.Options{
 		"no registry":           {},
-		"a symmetric algorithm": {Registry: db, Auth: auth.Config{Algorithms: []string{"HS256"}}},
-		"no signature":          {Registry: db, Auth: auth.Config{Algorithms: []string{"none"}}},
+		"a symmetric algorithm": {Store: db, Auth: auth.Config{Algorithms: []string{"HS256"}}},
+		"no signature":          {Store: db, Auth: auth.Config{Algorithms: []string{"none"}}},
 		"an issuer that is invalid": {
-			Registry: db, Auth: auth.Config{Issuer: "example.org"},
+			Store: db, Auth: auth.Config{Issuer: "example.org"},
 		},
-		"an origin with a path":  {Registry: db, PublicOrigin: "https://example.org/portal"},
-		"a name without a place": {Registry: db, Resolve: map[string]string{"example": "127.0.0.1"}},
+		"an origin with a path":  {Store: db, PublicOrigin: "https://example.org/portal"},
+		"a name without a place": {Store: db, Resolve: map[string]string{"example": "127.0.0.1"}},
 	} {
 		if _, err := portal.New(o); err == nil {
 			t.Errorf("%s was accepted", name)

@@ -39,7 +39,7 @@ func (s *Server) discovery(c *httpx.Call, _ httpx.Empty) (apitype.Discovery, err
 	if a := s.auth.Config; a.Issuer != "" {
 		out.Auth = &apitype.DiscoveryAuth{Issuer: a.Issuer, ClientID: a.ClientID}
 	}
-	all, err := s.o.Registry.Addons(c.Ctx)
+	all, err := s.o.Store.Addons(c.Ctx)
 	if err != nil {
 		return out, err
 	}

@@ -47,7 +47,7 @@ func (s *Server) ready(w http.ResponseWriter, r *http.Request) {
 	defer cancel()
 	asJSON := wantsJSON(r)
 	out := apitype.Readiness{Checks: map[string]apitype.Check{}, Development: s.Development()}
-	if err := s.o.Registry.Ping(ctx); err != nil {
+	if err := s.o.Store.Ping(ctx); err != nil {
 		s.log.Error("cannot read the database", "error", err)
 		out.Checks["database"] = apitype.Check{Note: "cannot read the database"}
 	} else {
@@ -109,7 +109,7 @@ func (s *Server) clusterCheck(ctx context.Context) apitype.Check {
 }
 
 func (s *Server) serveMetrics(w http.ResponseWriter, r *http.Request) {
-	if s.o.MetricsElsewhere {
+	if s.o.SeparateMetrics {
 		s.notFound(w, r)
 		return
 	}

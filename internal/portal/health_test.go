@@ -130,7 +130,7 @@ func TestReadiness_ListsDevelopmentSettings(t *testing.T) {
 
 func TestMetrics_SeparateServer(t *testing.T) {
 	t.Parallel()
-	b := newClusterlessFixture(t, func(o *portal.Options) { o.MetricsElsewhere = true })
+	b := newClusterlessFixture(t, func(o *portal.Options) { o.SeparateMetrics = true })
 	b.expectProblem(b.do("GET", "/metrics", nil), 404, "not-found")
 	elsewhere := httptest.NewUnstartedServer(nil)
 	elsewhere.Config = b.portal.MetricsServer()

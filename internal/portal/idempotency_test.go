@@ -157,7 +157,7 @@ func TestIdempotency_AcrossReplicas(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { _ = db.Close() })
-		o.Registry = db
+		o.Store = db
 	}
 	a := newFixture(t, shared, func(o *portal.Options) { o.RequestTimeout = time.Minute }) // the first attempt stays in flight this long
 	second := a.replica(shared)

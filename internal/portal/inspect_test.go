@@ -193,7 +193,7 @@ func TestCheck_ReportsComponents(t *testing.T) {
 		}}
 	})
 	b.wantCheck("registry bad.example:5000", apitype.CheckFailed, "for two")
-	b.setStatus("one", func(a *v1alpha1.ZaentrumAddon) { running(a); a.Status.Message += " (down; " + chart.AtHand + ")" })
+	b.setStatus("one", func(a *v1alpha1.ZaentrumAddon) { running(a); a.Status.Message += " (down; " + chart.StaleMarker + ")" })
 	b.wantCheck("registry good.example", apitype.CheckFailed, "for one")
 
 	// Without permission to read the Lease, only the operator check is unknown.

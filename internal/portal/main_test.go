@@ -278,7 +278,7 @@ func (b *fixture) serve(adjust ...func(*portal.Options)) {
 	t.Helper()
 	var err error
 	o := portal.Options{
-		Registry: b.db, Auth: auth.Config{Issuer: b.issuer.url}, PublicOrigin: "https://media.example.org",
+		Store: b.db, Auth: auth.Config{Issuer: b.issuer.url}, PublicOrigin: "https://media.example.org",
 		PlatformServices: []string{"kafka", "portal-api"},
 		Now:              func() time.Time { return time.Now().Add(time.Duration(b.skew.Load())) },
 		Log:              slog.New(slog.NewTextHandler(b.log, &slog.HandlerOptions{Level: slog.LevelDebug})),

@@ -37,7 +37,7 @@ func TestOpenAPI_IsUpToDate(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
-	s, err := New(Options{Registry: db})
+	s, err := New(Options{Store: db})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,15 +85,15 @@ func tableOfCodes(routes []route) string {
 		all = append(all, r.problems()...)
 	}
 	slices.SortFunc(all, func(a, b fault.Code) int {
-		return cmp.Or(cmp.Compare(a.Means().HTTP, b.Means().HTTP), cmp.Compare(a, b))
+		return cmp.Or(cmp.Compare(a.Meaning().HTTP, b.Meaning().HTTP), cmp.Compare(a, b))
 	})
 	out := "| Status | Code | Title | Retryable |\n|---|---|---|---|\n"
 	for _, code := range slices.Compact(all) {
 		again := ""
-		if code.Means().Retry {
+		if code.Meaning().Retry {
 			again = "yes"
 		}
-		out += fmt.Sprintf("| %d | `%s` | %s | %s |\n", code.Means().HTTP, code, code.Means().Title, again)
+		out += fmt.Sprintf("| %d | `%s` | %s | %s |\n", code.Meaning().HTTP, code, code.Meaning().Title, again)
 	}
 	return out
 }
@@ -323,7 +323,7 @@ func (d *openAPIGenerator) responses(r route) map[string]any {
 	}
 	byStatus := map[int][]string{}
 	for _, code := range r.problems() {
-		byStatus[code.Means().HTTP] = append(byStatus[code.Means().HTTP], string(code))
+		byStatus[code.Meaning().HTTP] = append(byStatus[code.Meaning().HTTP], string(code))
 	}
 	for _, status := range slices.Sorted(maps.Keys(byStatus)) {
 		out[strconv.Itoa(status)] = d.problem(status, byStatus[status], header)
@@ -334,7 +334,7 @@ func (d *openAPIGenerator) responses(r route) map[string]any {
 func (d *openAPIGenerator) problem(status int, codes []string, header func(map[string]any, string, string)) map[string]any {
 	var means []string
 	for _, code := range codes {
-		means = append(means, fmt.Sprintf("%s: %s", code, fault.Code(code).Means().Title))
+		means = append(means, fmt.Sprintf("%s: %s", code, fault.Code(code).Meaning().Title))
 	}
 	p := map[string]any{
 		"description": strings.Join(means, "; "),

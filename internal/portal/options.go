@@ -38,9 +38,9 @@ type Options struct {
 	Client client.WithWatch
 	// Namespace is the platform's namespace.
 	Namespace string
-	// Registry is the database. The caller closes it after Run returns.
-	Registry store.Store
-	Auth     auth.Config
+	// Store is the database. The caller closes it after Run returns.
+	Store store.Store
+	Auth  auth.Config
 	// Page holds the settings page from web.Files, or nil if the binary was built without it.
 	Page fs.FS
 	// WebClient is the settings page's OAuth client. Default zaentrum-web.
@@ -58,10 +58,10 @@ type Options struct {
 	FetchProxy         string
 	RegistryConfig     string
 	LoopbackRegistries []string
-	// MetricsElsewhere removes /metrics from Handler, for use with MetricsServer.
-	MetricsElsewhere bool
-	Proxy            proxy.Limits
-	Audit            audit.Limits
+	// SeparateMetrics removes /metrics from Handler, for use with MetricsServer.
+	SeparateMetrics bool
+	Proxy           proxy.Limits
+	Audit           audit.Limits
 	// Election is nil for a single replica, which always registers addons.
 	Election *registration.Election
 	// RefreshInterval is how often a registered addon's manifest is fetched. Default 5 minutes.
@@ -98,7 +98,7 @@ func Scheme() (*runtime.Scheme, error) {
 }
 
 func (o *Options) validate() error {
-	if o.Registry == nil {
+	if o.Store == nil {
 		return errors.New("portal: a database is required")
 	}
 	if o.Client != nil {

@@ -302,7 +302,7 @@ func TestPage_RequiresIndex(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
-	_, err = portal.New(portal.Options{Registry: db, Page: fstest.MapFS{"assets/a.js": {}}})
+	_, err = portal.New(portal.Options{Store: db, Page: fstest.MapFS{"assets/a.js": {}}})
 	if err == nil || !strings.Contains(err.Error(), "index.html") {
 		t.Errorf("got %v", err)
 	}

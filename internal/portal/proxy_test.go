@@ -907,7 +907,7 @@ func BenchmarkProxy(b *testing.B) {
 		b.Fatal(err)
 	}
 	server, err := portal.New(portal.Options{
-		Registry: db, Auth: auth.Config{Issuer: issuer.url}, Resolve: map[string]string{"example": strings.TrimPrefix(app.URL, "http://")},
+		Store: db, Auth: auth.Config{Issuer: issuer.url}, Resolve: map[string]string{"example": strings.TrimPrefix(app.URL, "http://")},
 	})
 	if err != nil {
 		b.Fatal(err)

@@ -33,7 +33,7 @@ import (
 // permissionsOf flattens rules into strings of the form "verb resource.group [name]".
 func permissionsOf(rules []rbacv1.PolicyRule) map[string]bool {
 	out := map[string]bool{}
-	for _, a := range clustertest.Rights(rules) {
+	for _, a := range clustertest.Permissions(rules) {
 		out[permission(a.Verb, a.Group, path.Join(a.Resource, a.Subresource), a.Name)] = true
 	}
 	return out

@@ -43,7 +43,7 @@ func (r route) problems() []fault.Code {
 	}
 	all := append([]fault.Code{fault.Internal}, r.codes...)
 	if r.access != public {
-		all = append(all, fault.NoBearer, fault.SignIn, fault.Database)
+		all = append(all, fault.Unauthenticated, fault.SignIn, fault.Database)
 	}
 	if r.access == admin || r.access == chartAdmin {
 		all = append(all, fault.Forbidden, fault.Cluster)

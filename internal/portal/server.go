@@ -54,8 +54,8 @@ func New(o Options) (*Server, error) {
 	s := &Server{
 		o: o, log: o.Log, metrics: telemetry.NewPortal(), crossOrigin: http.NewCrossOriginProtection(),
 		rates:   newRateLimiter(o.WritesPerSecond, o.WriteBurst, o.Now),
-		audit:   &audit.Logger{Store: o.Registry, Limits: o.Audit, Log: o.Log, Now: o.Now},
-		keys:    &idempotency.Keys{Store: o.Registry, RequestTimeout: o.RequestTimeout, Log: o.Log, Now: o.Now, Random: o.Random},
+		audit:   &audit.Logger{Store: o.Store, Limits: o.Audit, Log: o.Log, Now: o.Now},
+		keys:    &idempotency.Keys{Store: o.Store, RequestTimeout: o.RequestTimeout, Log: o.Log, Now: o.Now, Random: o.Random},
 		cluster: &cluster.Client{API: o.Client, Namespace: o.Namespace, PlatformServices: o.PlatformServices, Log: o.Log, Now: o.Now},
 	}
 	origin, err := s.trustPublicOrigin()
@@ -79,7 +79,7 @@ func New(o Options) (*Server, error) {
 		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller,
 		Heartbeat: o.Heartbeat, RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Now: o.Now,
 	})
-	db := s.events.Observe(o.Registry)
+	db := s.events.Observe(o.Store)
 	s.addons.Store = db
 	dialer := &proxy.Dialer{Resolve: o.Resolve, Deny: o.Deny}
 	if o.Client != nil {

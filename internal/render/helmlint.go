@@ -17,7 +17,7 @@ import (
 type HelmFinding struct {
 	Severity string // error, warning or info
 	File     string // chart-relative; empty for the whole chart
-	What     string // rewritten, because Helm's messages quote values
+	Message  string // rewritten, because Helm's messages quote values
 }
 
 // UnpackForHelm writes a chart to a temporary directory for HelmLint. It omits schemas, because Helm would fetch their
@@ -25,12 +25,12 @@ type HelmFinding struct {
 func UnpackForHelm(name string, files []chart.File) (root string, remove func(), err error) {
 	dir, err := os.MkdirTemp("", "zae-lint-")
 	if err != nil {
-		return "", nil, fault.New(fault.Internal, "helm lint: cannot create a temporary directory").Because(err)
+		return "", nil, fault.New(fault.Internal, "helm lint: cannot create a temporary directory").WithCause(err)
 	}
 	remove = func() { _ = os.RemoveAll(dir) }
 	fail := func(err error) (string, func(), error) {
 		remove()
-		return "", nil, fault.New(fault.Internal, "helm lint: cannot unpack the chart").Because(err)
+		return "", nil, fault.New(fault.Internal, "helm lint: cannot unpack the chart").WithCause(err)
 	}
 	if root, err = filepath.Abs(filepath.Join(dir, filepath.Base(filepath.FromSlash(name)))); err != nil {
 		return fail(err)
@@ -55,7 +55,7 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 func HelmLint(root string, values map[string]any, namespace string) (found []HelmFinding) {
 	defer func() {
 		if recover() != nil { // the panic may quote a value
-			found = []HelmFinding{{Severity: "error", File: "Chart.yaml", What: "helm lint panicked"}}
+			found = []HelmFinding{{Severity: "error", File: "Chart.yaml", Message: "helm lint panicked"}}
 		}
 	}()
 	version := &chartutil.KubeVersion{Version: KubeVersion, Major: kubeMajor, Minor: kubeMinor}
@@ -111,7 +111,7 @@ func helmFinding(root string, m support.Message) (HelmFinding, bool) {
 	if strings.HasPrefix(text, "icon is recommended") || m.Severity == support.InfoSev && strings.HasPrefix(text, "file does not exist") {
 		return HelmFinding{}, false // an addon's icon is an annotation, and values.yaml is optional
 	}
-	f := HelmFinding{Severity: "info", File: m.Path, What: "helm lint reported a problem; run it for details"}
+	f := HelmFinding{Severity: "info", File: m.Path, Message: "helm lint reported a problem; run it for details"}
 	switch m.Severity {
 	case support.ErrorSev:
 		f.Severity = "error"
@@ -125,7 +125,7 @@ func helmFinding(root string, m support.Message) (HelmFinding, bool) {
 	for _, w := range helmMessages {
 		part, inside := strings.CutPrefix(w.theirs, "…")
 		if strings.HasPrefix(text, part) || inside && strings.Contains(text, part) {
-			f.What = w.ours
+			f.Message = w.ours
 			break
 		}
 	}

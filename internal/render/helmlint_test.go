@@ -33,7 +33,7 @@ func TestHelmLint_RewritesMessages(t *testing.T) {
 	remove()
 	var got []string
 	for _, f := range found {
-		got = append(got, f.Severity+" "+f.File+": "+f.What)
+		got = append(got, f.Severity+" "+f.File+": "+f.Message)
 	}
 	slices.Sort(got)
 	want := []string{

@@ -55,7 +55,7 @@ func describeYAMLError(err error, in Input) string {
 	if !errors.As(err, &d) || d.Line == 0 {
 		return err.Error()
 	}
-	message := d.What
+	message := d.Message
 	if d.Key != "" && (in.Verbatim || isTemplateKey(in, d.Key) || hasKey(in.Chart.Defaults, d.Key) || hasKey(in.PlainValues, d.Key)) {
 		message = strings.Replace(message, "key", fmt.Sprintf("key %q", truncate(d.Key)), 1)
 	}

@@ -60,7 +60,7 @@ func (f fetcher) Fetch(context.Context, v1alpha1.ChartSource) (*chart.Archive, e
 }
 
 func TestFiles_PassGuardrails(t *testing.T) {
-	pool, err := worker.NewPool(worker.Options{Limits: workertest.Patient()})
+	pool, err := worker.NewPool(worker.Options{Limits: workertest.GenerousLimits()})
 	if err != nil {
 		t.Fatal(err)
 	}

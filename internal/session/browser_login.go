@@ -20,29 +20,29 @@ import (
 // ErrNoBrowser means that the browser or the loopback listener could not be started.
 var ErrNoBrowser = errors.New("no browser")
 
-// Browse configures a browser sign-in.
-type Browse struct {
+// BrowserOptions configures a browser sign-in.
+type BrowserOptions struct {
 	// Open opens the URL in a browser. The channel receives the launcher's exit status.
 	Open func(address string) <-chan error
-	// Wait is how long the user has to sign in.
-	Wait time.Duration
+	// Timeout is how long the user has to sign in.
+	Timeout time.Duration
 }
 
-// WithCode reports whether the issuer supports the authorization code flow.
-func (p *Provider) WithCode() bool { return p.config.Endpoint.AuthURL != "" }
+// SupportsBrowser reports whether the issuer supports the authorization code flow.
+func (p *Provider) SupportsBrowser() bool { return p.config.Endpoint.AuthURL != "" }
 
-// WithDevice reports whether the issuer supports the device flow.
-func (p *Provider) WithDevice() bool { return p.config.Endpoint.DeviceAuthURL != "" }
+// SupportsDevice reports whether the issuer supports the device flow.
+func (p *Provider) SupportsDevice() bool { return p.config.Endpoint.DeviceAuthURL != "" }
 
-// Code signs in with the authorization code flow and PKCE on a loopback port (RFC 8252). On ErrNoBrowser the caller
+// BrowserLogin signs in with the authorization code flow and PKCE on a loopback port (RFC 8252). On ErrNoBrowser the caller
 // should try another flow.
-func (p *Provider) Code(ctx context.Context, b Browse) (*oauth2.Token, error) {
-	if !p.WithCode() {
+func (p *Provider) BrowserLogin(ctx context.Context, b BrowserOptions) (*oauth2.Token, error) {
+	if !p.SupportsBrowser() {
 		return nil, fault.New(fault.Unreachable, "issuer %s does not support browser sign-in", p.issuer)
 	}
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp4", "127.0.0.1:0")
 	if err != nil {
-		return nil, fault.New(fault.Internal, "cannot listen on a loopback port").Because(errors.Join(ErrNoBrowser, err))
+		return nil, fault.New(fault.Internal, "cannot listen on a loopback port").WithCause(errors.Join(ErrNoBrowser, err))
 	}
 	state, verifier := rand.Text(), oauth2.GenerateVerifier()
 	config := p.config
@@ -60,7 +60,7 @@ func (p *Provider) Code(ctx context.Context, b Browse) (*oauth2.Token, error) {
 	case isTransient(code, 0):
 		return nil, fault.New(fault.Unreachable, "issuer %s is temporarily unavailable: %s", p.issuer, code).WithHint("try again later")
 	case code != "":
-		return nil, fault.New(fault.NoBearer, "issuer %s rejected the sign-in: %s", p.issuer, errorCode(code))
+		return nil, fault.New(fault.Unauthenticated, "issuer %s rejected the sign-in: %s", p.issuer, errorCode(code))
 	}
 	ctx = context.WithValue(ctx, oauth2.HTTPClient, p.web.client(ctx))
 	token, err := config.Exchange(ctx, answer.Get("code"), oauth2.VerifierOption(verifier))
@@ -105,8 +105,8 @@ func (c *callback) serve(l net.Listener) (stop func()) {
 }
 
 // wait opens the browser and waits for the redirect.
-func (c *callback) wait(ctx context.Context, b Browse, address string) (url.Values, error) {
-	timer := time.NewTimer(b.Wait)
+func (c *callback) wait(ctx context.Context, b BrowserOptions, address string) (url.Values, error) {
+	timer := time.NewTimer(b.Timeout)
 	defer timer.Stop()
 	ended := b.Open(address)
 	for {
@@ -115,11 +115,11 @@ func (c *callback) wait(ctx context.Context, b Browse, address string) (url.Valu
 			return answer, nil
 		case err := <-ended:
 			if err != nil {
-				return nil, fault.New(fault.Internal, "cannot open the browser").Because(errors.Join(ErrNoBrowser, err))
+				return nil, fault.New(fault.Internal, "cannot open the browser").WithCause(errors.Join(ErrNoBrowser, err))
 			}
 			ended = nil // the launcher passed the URL to a running browser
 		case <-timer.C:
-			return nil, fault.New(fault.NoBearer, "browser sign-in timed out after %s", b.Wait).
+			return nil, fault.New(fault.Unauthenticated, "browser sign-in timed out after %s", b.Timeout).
 				WithHint("run zae login again, or pass --device to sign in from another device")
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)

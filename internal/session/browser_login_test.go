@@ -50,7 +50,7 @@ func visit(t *testing.T, address string, change ...func(*http.Request)) page {
 }
 
 // browserSignIn runs the authorization code flow with a fake browser.
-func browserSignIn(t *testing.T, i *issuertest.Issuer, web Web, wait time.Duration, browser func(address string) error) (*oauth2.Token, error) {
+func browserSignIn(t *testing.T, i *issuertest.Issuer, web HTTPConfig, wait time.Duration, browser func(address string) error) (*oauth2.Token, error) {
 	t.Helper()
 	p, err := Discover(t.Context(), web, i.URL, "zae")
 	if err != nil {
@@ -59,7 +59,7 @@ func browserSignIn(t *testing.T, i *issuertest.Issuer, web Web, wait time.Durati
 	done := make(chan error, 1)
 	var open sync.WaitGroup
 	defer open.Wait()
-	return p.Code(t.Context(), Browse{Wait: wait, Open: func(address string) <-chan error {
+	return p.BrowserLogin(t.Context(), BrowserOptions{Timeout: wait, Open: func(address string) <-chan error {
 		open.Go(func() { done <- browser(address) })
 		return done
 	}})
@@ -155,9 +155,9 @@ func TestBrowserLogin_Errors(t *testing.T) {
 		message string
 	}{
 		"refused":         {func(i *issuertest.Issuer) { i.Fail = "access_denied" }, fault.Forbidden, "denied by the issuer"},
-		"another error":   {func(i *issuertest.Issuer) { i.Fail = "unauthorized_client" }, fault.NoBearer, "unauthorized_client"},
+		"another error":   {func(i *issuertest.Issuer) { i.Fail = "unauthorized_client" }, fault.Unauthenticated, "unauthorized_client"},
 		"transient error": {func(i *issuertest.Issuer) { i.Fail = "temporarily_unavailable" }, fault.Unreachable, "temporarily_unavailable"},
-		"a hostile error": {func(i *issuertest.Issuer) { i.Fail = "\x1b[31m" + issuertest.Canary }, fault.NoBearer, "unrecognized error"},
+		"a hostile error": {func(i *issuertest.Issuer) { i.Fail = "\x1b[31m" + issuertest.Canary }, fault.Unauthenticated, "unrecognized error"},
 		"HTML":            {func(i *issuertest.Issuer) { i.FailStatus = 502 }, fault.Unreachable, "status 502"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -171,7 +171,7 @@ func TestBrowserLogin_Errors(t *testing.T) {
 		t.Parallel()
 		i, web := newIssuer(t)
 		_, err := browserSignIn(t, i, web, 50*time.Millisecond, func(string) error { return nil })
-		wantFault(t, err, fault.NoBearer, "after 50ms", "--device")
+		wantFault(t, err, fault.Unauthenticated, "after 50ms", "--device")
 	})
 	t.Run("no browser", func(t *testing.T) {
 		t.Parallel()
@@ -199,7 +199,7 @@ func TestBrowserLogin_Cancellation(t *testing.T) {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancelCause(t.Context())
-	_, err = p.Code(ctx, Browse{Wait: time.Minute, Open: func(string) <-chan error {
+	_, err = p.BrowserLogin(ctx, BrowserOptions{Timeout: time.Minute, Open: func(string) <-chan error {
 		cancel(fault.New(fault.Interrupted, "interrupted"))
 		return nil
 	}})
@@ -217,12 +217,12 @@ func TestParseClaims(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, ok := Read(token.AccessToken)
+	c, ok := ParseClaims(token.AccessToken)
 	if !ok || c.User != "ada" || c.Subject != "1" || c.Client != "zae" || strings.Join(c.Roles, ",") != "b,a" || c.Expires.IsZero() {
 		t.Errorf("%v %+v", ok, c)
 	}
 	for _, odd := range []string{"", "opaque", "a.b", "a.!.c", "a.e30", "a.bnVsbA.c.d", "a.eyJleHAiOiJ4In0.c", "a.WzFd.c"} {
-		if c, ok := Read(odd); ok && !c.Expires.IsZero() {
+		if c, ok := ParseClaims(odd); ok && !c.Expires.IsZero() {
 			t.Errorf("%q: %+v", odd, c)
 		}
 	}
@@ -230,5 +230,5 @@ func TestParseClaims(t *testing.T) {
 
 func FuzzRead(f *testing.F) {
 	f.Add("a.eyJleHAiOjFlOTk5fQ.c")
-	f.Fuzz(func(_ *testing.T, token string) { Read(token) })
+	f.Fuzz(func(_ *testing.T, token string) { ParseClaims(token) })
 }

@@ -19,8 +19,8 @@ type Claims struct {
 	Expires time.Time // zero if the token has no exp claim
 }
 
-// Read parses the claims of a JWT without verifying its signature. It returns false for opaque tokens.
-func Read(token string) (Claims, bool) {
+// ParseClaims parses the claims of a JWT without verifying its signature. It returns false for opaque tokens.
+func ParseClaims(token string) (Claims, bool) {
 	parts := strings.Split(token, ".")
 	if len(parts) != 3 {
 		return Claims{}, false

@@ -54,9 +54,9 @@ func TestRefresh_KeyringNeedsNoWritableDisk(t *testing.T) {
 				t.Fatal(err)
 			}
 			var reported []error
-			b.Unwritten = func(_ string, why error) { reported = append(reported, why) }
-			b.Unkept = func(_ string, why error) { t.Errorf("unkept: %v", why) }
-			got, err := b.Bearer(t.Context(), instance)
+			b.OnMetadataError = func(_ string, why error) { reported = append(reported, why) }
+			b.OnSaveError = func(_ string, why error) { t.Errorf("unkept: %v", why) }
+			got, err := b.Token(t.Context(), instance)
 			if err != nil || got == "old-access" || i.Refreshes() != 1 {
 				t.Fatalf("got %q, %v, after %d refreshes", got, err, i.Refreshes())
 			}
@@ -68,7 +68,7 @@ func TestRefresh_KeyringNeedsNoWritableDisk(t *testing.T) {
 			}
 			wantNoTempFiles(t, b.Store)
 			// Another command finds it in the keyring.
-			if again, err := b.Bearer(t.Context(), instance); err != nil || again != got || i.Refreshes() != 1 {
+			if again, err := b.Token(t.Context(), instance); err != nil || again != got || i.Refreshes() != 1 {
 				t.Errorf("then got %q, %v", again, err)
 			}
 		})
@@ -80,12 +80,12 @@ func TestRefresh_FullDiskPreservesRefreshToken(t *testing.T) {
 	dir := smallDisk(t)
 	i, web := newIssuer(t)
 	b := stored(t, i, web, -time.Minute)
-	sess, _, err := b.Store.Of(instance)
+	sess, _, err := b.Store.Get(instance)
 	if err != nil {
 		t.Fatal(err)
 	}
 	b.Store = NewStore(dir)
-	if _, err := b.Store.Keep(t.Context(), sess); err != nil {
+	if _, err := b.Store.Save(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
 	if err := b.Store.withRefreshLock(t.Context(), Session{}, func() error { return nil }); err != nil { // creates the lock file
@@ -96,8 +96,8 @@ func TestRefresh_FullDiskPreservesRefreshToken(t *testing.T) {
 	if err := os.WriteFile(filler, make([]byte, 1<<20), 0o600); !errors.Is(err, syscall.ENOSPC) {
 		t.Fatalf("not full: %v", err)
 	}
-	_, err = b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "cannot refresh", "no space left on device", "the session was kept")
+	_, err = b.Token(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "cannot refresh", "no space left on device", "the session was kept")
 	if fileText(t, b.Store) != before || i.Refreshes() != 0 {
 		t.Errorf("after %d refreshes the file has changed: %v", i.Refreshes(), fileText(t, b.Store) != before)
 	}
@@ -105,7 +105,7 @@ func TestRefresh_FullDiskPreservesRefreshToken(t *testing.T) {
 	if err := os.Remove(filler); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := b.Bearer(t.Context(), instance); err != nil || got == "old-access" || i.Refreshes() != 1 {
+	if got, err := b.Token(t.Context(), instance); err != nil || got == "old-access" || i.Refreshes() != 1 {
 		t.Errorf("with room got %q, %v, after %d refreshes", got, err, i.Refreshes())
 	}
 }

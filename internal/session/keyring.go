@@ -31,11 +31,11 @@ var (
 	errNoKeyring      = errors.New("no keyring is available")
 )
 
-// KeyringWait is the timeout of one keyring call. D-Bus can take a second or two to start the service.
-const KeyringWait = 5 * time.Second
+// KeyringTimeout is the timeout of one keyring call. D-Bus can take a second or two to start the service.
+const KeyringTimeout = 5 * time.Second
 
-// System returns the operating system's keyring, or nil if there is none. It connects on first use.
-func System(env func(string) (string, bool)) Keyring {
+// SystemKeyring returns the operating system's keyring, or nil if there is none. It connects on first use.
+func SystemKeyring(env func(string) (string, bool)) Keyring {
 	if !keyringAvailable(env, runtime.GOOS, os.Getuid(), exists) {
 		return nil
 	}

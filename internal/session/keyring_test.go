@@ -97,20 +97,20 @@ func (k *fakeKeyring) size() int {
 }
 
 // inKeyring stores one session in a keyring, with a token that expires after left.
-func inKeyring(t *testing.T, i *issuertest.Issuer, web Web, left time.Duration) (Bearers, *fakeKeyring) {
+func inKeyring(t *testing.T, i *issuertest.Issuer, web HTTPConfig, left time.Duration) (TokenSource, *fakeKeyring) {
 	t.Helper()
 	return inKeyringAt(t, i, web, filepath.Join(t.TempDir(), "zae"), left)
 }
 
-func inKeyringAt(t *testing.T, i *issuertest.Issuer, web Web, dir string, left time.Duration) (Bearers, *fakeKeyring) {
+func inKeyringAt(t *testing.T, i *issuertest.Issuer, web HTTPConfig, dir string, left time.Duration) (TokenSource, *fakeKeyring) {
 	t.Helper()
 	k := newFakeKeyring()
-	b := Bearers{Store: NewStore(dir).WithKeyring(k, time.Minute), Web: web, Now: time.Now}
-	at, err := b.Store.Keep(t.Context(), Session{
-		Instance: instance, Issuer: i.URL, ClientID: "zae", AccessToken: "old-access", RefreshToken: i.SignedIn(),
+	b := TokenSource{Store: NewStore(dir).WithKeyring(k, time.Minute), HTTP: web, Now: time.Now}
+	at, err := b.Store.Save(t.Context(), Session{
+		Instance: instance, Issuer: i.URL, ClientID: "zae", AccessToken: "old-access", RefreshToken: i.NewSession(),
 		Expiry: time.Now().Add(left), SignedIn: time.Now(),
 	})
-	if err != nil || at != (Place{}) || k.size() != 1 {
+	if err != nil || at != (Location{}) || k.size() != 1 {
 		t.Fatalf("saved at %+v, %v", at, err)
 	}
 	return b, k
@@ -130,14 +130,14 @@ func TestKeyring_KeepsTokensOutOfFile(t *testing.T) {
 	i, web := newIssuer(t)
 	b, k := inKeyring(t, i, web, -time.Minute)
 	for range 2 { // the first call refreshes, the second reuses the token
-		if got, err := b.Bearer(t.Context(), instance); err != nil || got == "old-access" {
+		if got, err := b.Token(t.Context(), instance); err != nil || got == "old-access" {
 			t.Fatalf("got %q, %v", got, err)
 		}
 	}
 	if text := fileText(t, b.Store); strings.Contains(text, issuertest.Canary) || strings.Contains(text, "old-access") || i.Refreshes() != 1 {
 		t.Errorf("after %d refreshes the file holds %s", i.Refreshes(), text)
 	}
-	deleted, err := b.Store.Forget(t.Context(), instance)
+	deleted, err := b.Store.Delete(t.Context(), instance)
 	if err != nil || len(deleted) != 1 || deleted[0].RefreshToken == "" || k.size() != 0 {
 		t.Errorf("deleted %d, %v; %d items left", len(deleted), err, k.size())
 	}
@@ -148,25 +148,25 @@ func TestKeyring_UnusedForFileSessions(t *testing.T) {
 	k := newFakeKeyring()
 	s := NewStore(t.TempDir())
 	sess := Session{Instance: instance, Issuer: "i", AccessToken: "a", Expiry: time.Now().Add(time.Hour)}
-	if _, err := s.Keep(t.Context(), sess); err != nil {
+	if _, err := s.Save(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
-	b := Bearers{Store: s.WithKeyring(k, time.Minute), Now: time.Now}
-	if got, err := b.Bearer(t.Context(), instance); err != nil || got != "a" {
+	b := TokenSource{Store: s.WithKeyring(k, time.Minute), Now: time.Now}
+	if got, err := b.Token(t.Context(), instance); err != nil || got != "a" {
 		t.Errorf("got %q, %v", got, err)
 	}
-	_, err := b.Bearer(t.Context(), "https://other")
-	wantFault(t, err, fault.NoBearer, "not signed in")
-	if _, err := b.Store.All(); err != nil {
+	_, err := b.Token(t.Context(), "https://other")
+	wantFault(t, err, fault.Unauthenticated, "not signed in")
+	if _, err := b.Store.List(); err != nil {
 		t.Error(err)
 	}
-	if _, err := b.Store.Forget(t.Context(), instance); err != nil {
+	if _, err := b.Store.Delete(t.Context(), instance); err != nil {
 		t.Error(err)
 	}
 	if k.calls != 0 {
 		t.Errorf("%d keyring calls", k.calls)
 	}
-	if at, err := b.Store.FileOnly().Keep(t.Context(), sess); err != nil || at.File == "" || k.calls != 0 {
+	if at, err := b.Store.FileOnly().Save(t.Context(), sess); err != nil || at.File == "" || k.calls != 0 {
 		t.Errorf("saved at %+v, %v, after %d calls", at, err, k.calls)
 	}
 }
@@ -191,11 +191,11 @@ func TestKeyring_FallsBackToFile(t *testing.T) {
 			}
 			s := NewStore(t.TempDir()).WithKeyring(k, wait)
 			start := time.Now()
-			at, err := s.Keep(t.Context(), Session{Instance: instance, Issuer: "i", AccessToken: "a"})
-			if err != nil || at.File != s.Path() || !strings.Contains(at.Why, tc.message) {
+			at, err := s.Save(t.Context(), Session{Instance: instance, Issuer: "i", AccessToken: "a"})
+			if err != nil || at.File != s.Path() || !strings.Contains(at.FallbackReason, tc.message) {
 				t.Errorf("saved at %+v, %v", at, err)
 			}
-			if sess, ok, err := s.Of(instance); err != nil || !ok || sess.InKeyring || sess.AccessToken != "a" {
+			if sess, ok, err := s.Get(instance); err != nil || !ok || sess.InKeyring || sess.AccessToken != "a" {
 				t.Errorf("the file has %+v, %v", sess, err)
 			}
 			if took := time.Since(start); took > 30*time.Second {
@@ -214,12 +214,12 @@ func TestKeyring_TimesOutOnce(t *testing.T) {
 	b.Store = NewStore(b.Store.dir).WithKeyring(k, 50*time.Millisecond)
 	before := k.calls
 	for range 3 {
-		_, err := b.Bearer(t.Context(), instance)
-		wantFault(t, err, fault.NoBearer, "timed out after 50ms", "ZAE_SESSIONS=file", "ZAE_TOKEN")
+		_, err := b.Token(t.Context(), instance)
+		wantFault(t, err, fault.Unauthenticated, "timed out after 50ms", "ZAE_SESSIONS=file", "ZAE_TOKEN")
 	}
-	_, err := b.Store.Forget(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "timed out")
-	if _, ok, _ := b.Store.Of(instance); !ok {
+	_, err := b.Store.Delete(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "timed out")
+	if _, ok, _ := b.Store.Get(instance); !ok {
 		t.Error("a session that is still in the keyring was forgotten")
 	}
 	for called := false; !called; runtime.Gosched() { // the abandoned call may not have started yet
@@ -238,7 +238,7 @@ func TestKeyring_Cancellation(t *testing.T) {
 	defer close(k.hang)
 	ctx, cancel := context.WithCancelCause(t.Context())
 	time.AfterFunc(20*time.Millisecond, func() { cancel(fault.New(fault.Interrupted, "interrupted")) })
-	_, err := b.Bearer(ctx, instance)
+	_, err := b.Token(ctx, instance)
 	wantFault(t, err, fault.Interrupted)
 }
 
@@ -251,14 +251,14 @@ func TestKeyring_FailureDuringRefreshKeepsSession(t *testing.T) {
 		k.set(func() { k.refuse = errors.New("locked") })
 		return false
 	}
-	var moved []Place
-	b.Moved = func(p Place) { moved = append(moved, p) }
+	var moved []Location
+	b.OnFileFallback = func(p Location) { moved = append(moved, p) }
 	for range 2 {
-		if got, err := b.Bearer(t.Context(), instance); err != nil || got == "old-access" {
+		if got, err := b.Token(t.Context(), instance); err != nil || got == "old-access" {
 			t.Fatalf("got %q, %v", got, err)
 		}
 	}
-	sess, _, err := b.Store.Of(instance)
+	sess, _, err := b.Store.Get(instance)
 	if err != nil || sess.InKeyring || sess.RefreshToken == "" || len(moved) != 1 || moved[0].File != b.Store.Path() || i.Refreshes() != 1 {
 		t.Errorf("%+v, %v, reported %+v, %d refreshes", sess, err, moved, i.Refreshes())
 	}
@@ -269,18 +269,18 @@ func TestKeyring_MissingOrCorruptEntry(t *testing.T) {
 	i, web := newIssuer(t)
 	b, k := inKeyring(t, i, web, time.Hour)
 	k.set(func() { clear(k.items) })
-	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "no longer in the keyring", "zae login")
+	_, err := b.Token(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "no longer in the keyring", "zae login")
 	k.set(func() {
 		k.items[b.Store.account(Session{Instance: instance, Issuer: i.URL})] = `{"instance":"` + issuertest.Canary
 	})
-	_, err = b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "not a valid session", "zae login")
-	if deleted, err := b.Store.Forget(t.Context(), instance); err != nil || len(deleted) != 1 || k.size() != 0 {
+	_, err = b.Token(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "not a valid session", "zae login")
+	if deleted, err := b.Store.Delete(t.Context(), instance); err != nil || len(deleted) != 1 || k.size() != 0 {
 		t.Errorf("deleted %d, %v; %d left", len(deleted), err, k.size())
 	}
-	_, err = Bearers{Store: NewStore(b.Store.dir), Now: time.Now}.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "not signed in")
+	_, err = TokenSource{Store: NewStore(b.Store.dir), Now: time.Now}.Token(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "not signed in")
 }
 
 func TestKeyring_Unavailable(t *testing.T) {
@@ -288,17 +288,17 @@ func TestKeyring_Unavailable(t *testing.T) {
 	i, web := newIssuer(t)
 	b, _ := inKeyring(t, i, web, time.Hour)
 	b.Store = NewStore(b.Store.dir)
-	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "no keyring is available", "ZAE_SESSIONS=file")
+	_, err := b.Token(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "no keyring is available", "ZAE_SESSIONS=file")
 }
 
 func TestKeyring_DeletesExpiredSession(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.Fail = "invalid_grant" })
 	b, k := inKeyring(t, i, web, -time.Minute)
-	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "has expired")
-	if k.size() != 0 || !errors.Is(err, ErrEnded) {
+	_, err := b.Token(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "has expired")
+	if k.size() != 0 || !errors.Is(err, ErrExpired) {
 		t.Errorf("%d left, %v", k.size(), err)
 	}
 }
@@ -307,8 +307,8 @@ func TestKeyring_ConcurrentRefresh(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t)
 	b, k := inKeyring(t, i, web, -time.Minute)
-	wantSingleRefresh(t, i, func() Bearers {
-		return Bearers{Store: NewStore(b.Store.dir).WithKeyring(k, time.Minute), Web: web, Now: time.Now}
+	wantSingleRefresh(t, i, func() TokenSource {
+		return TokenSource{Store: NewStore(b.Store.dir).WithKeyring(k, time.Minute), HTTP: web, Now: time.Now}
 	})
 }
 
@@ -317,7 +317,7 @@ func TestKeyring_SeparatesStores(t *testing.T) {
 	k := newFakeKeyring()
 	sess := Session{Instance: instance, Issuer: "i", AccessToken: "a"}
 	for range 2 {
-		if _, err := NewStore(t.TempDir()).WithKeyring(k, time.Minute).Keep(t.Context(), sess); err != nil {
+		if _, err := NewStore(t.TempDir()).WithKeyring(k, time.Minute).Save(t.Context(), sess); err != nil {
 			t.Fatal(err)
 		}
 	}

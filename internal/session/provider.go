@@ -27,8 +27,8 @@ const (
 	callTimeout     = 30 * time.Second
 )
 
-// Web configures HTTP requests to an issuer.
-type Web struct {
+// HTTPConfig configures HTTP requests to an issuer.
+type HTTPConfig struct {
 	// Transport defaults to http.DefaultTransport.
 	Transport http.RoundTripper
 	// Safe reports whether tokens may be sent to a URL. If nil, only https is allowed.
@@ -41,7 +41,7 @@ type Web struct {
 
 // client returns a client that does not follow redirects, which could leak a token. Cancelling ctx aborts its requests,
 // even those that a library makes with another context.
-func (w Web) client(ctx context.Context) *http.Client {
+func (w HTTPConfig) client(ctx context.Context) *http.Client {
 	if w.Transport == nil {
 		w.Transport = http.DefaultTransport
 	}
@@ -60,7 +60,7 @@ func (w Web) client(ctx context.Context) *http.Client {
 // libraries never close it.
 type guardedTransport struct {
 	ctx context.Context //nolint:containedctx // the client lives for a single operation
-	w   Web
+	w   HTTPConfig
 }
 
 var errUnsafe = errors.New("not https")
@@ -92,7 +92,7 @@ func (g guardedTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return res, nil
 }
 
-func (w Web) safe(u *url.URL) bool {
+func (w HTTPConfig) safe(u *url.URL) bool {
 	if w.Safe == nil {
 		return u.Scheme == "https"
 	}
@@ -104,7 +104,7 @@ type Provider struct {
 	issuer string
 	config oauth2.Config
 	revoke string
-	web    Web
+	web    HTTPConfig
 	// sendsIss is true if authorization responses include the iss parameter (RFC 9207).
 	sendsIss bool
 }
@@ -121,7 +121,7 @@ type metadata struct {
 }
 
 // Discover fetches an issuer's endpoints and checks that tokens may be sent to all of them.
-func Discover(ctx context.Context, w Web, issuer, clientID string) (*Provider, error) {
+func Discover(ctx context.Context, w HTTPConfig, issuer, clientID string) (*Provider, error) {
 	u, err := url.Parse(issuer)
 	if err != nil || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
 		return nil, fault.New(fault.Unreachable, "the server's issuer URL is invalid")
@@ -168,12 +168,12 @@ func Discover(ctx context.Context, w Web, issuer, clientID string) (*Provider, e
 	}, nil
 }
 
-func fetchMetadata(ctx context.Context, w Web, issuer string) (metadata, error) {
+func fetchMetadata(ctx context.Context, w HTTPConfig, issuer string) (metadata, error) {
 	var doc metadata
 	where := strings.TrimSuffix(issuer, "/") + "/.well-known/openid-configuration"
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, where, nil)
 	if err != nil {
-		return doc, fault.New(fault.Unreachable, "the server's issuer URL is invalid").Because(err)
+		return doc, fault.New(fault.Unreachable, "the server's issuer URL is invalid").WithCause(err)
 	}
 	req.Header.Set("Accept", "application/json")
 	res, err := w.client(ctx).Do(req)
@@ -189,13 +189,13 @@ func fetchMetadata(ctx context.Context, w Web, issuer string) (metadata, error) 
 		return doc, unreachable(ctx, issuer, err)
 	}
 	if err := json.Unmarshal(text, &doc); err != nil {
-		return doc, fault.New(fault.Unreachable, "issuer %s returned an invalid discovery document", issuer).Because(err)
+		return doc, fault.New(fault.Unreachable, "issuer %s returned an invalid discovery document", issuer).WithCause(err)
 	}
 	return doc, nil
 }
 
-// Revokes reports whether the issuer supports token revocation.
-func (p *Provider) Revokes() bool { return p.revoke != "" }
+// SupportsRevocation reports whether the issuer supports token revocation.
+func (p *Provider) SupportsRevocation() bool { return p.revoke != "" }
 
 // Prompt holds the instructions to show for a device sign-in.
 type Prompt struct {
@@ -205,10 +205,10 @@ type Prompt struct {
 	Expires  time.Time
 }
 
-// Device signs in with the device flow and PKCE. It calls show once, then polls until the user approves or denies the
+// DeviceLogin signs in with the device flow and PKCE. It calls show once, then polls until the user approves or denies the
 // request, or the code expires.
-func (p *Provider) Device(ctx context.Context, show func(Prompt)) (*oauth2.Token, error) {
-	if !p.WithDevice() {
+func (p *Provider) DeviceLogin(ctx context.Context, show func(Prompt)) (*oauth2.Token, error) {
+	if !p.SupportsDevice() {
 		return nil, fault.New(fault.Unreachable, "issuer %s does not support device code sign-in", p.issuer).
 			WithHint("sign in on a machine with a browser, or pass a token with zae login --token-stdin")
 	}
@@ -229,7 +229,7 @@ func (p *Provider) Device(ctx context.Context, show func(Prompt)) (*oauth2.Token
 	token, err := p.config.DeviceAccessToken(ctx, da, oauth2.VerifierOption(verifier))
 	if err != nil {
 		if ctx.Err() == nil && errors.Is(err, context.DeadlineExceeded) && !da.Expiry.IsZero() && !time.Now().Before(da.Expiry) {
-			return nil, fault.New(fault.NoBearer, "the device code has expired").WithHint("run zae login again")
+			return nil, fault.New(fault.Unauthenticated, "the device code has expired").WithHint("run zae login again")
 		}
 		return nil, p.signInError(ctx, "finish the sign-in", err)
 	}
@@ -259,7 +259,7 @@ func (p *Provider) Revoke(ctx context.Context, s Session) error {
 	form := url.Values{"token": {token}, "token_type_hint": {hint}, "client_id": {p.config.ClientID}}
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, p.revoke, strings.NewReader(form.Encode()))
 	if err != nil {
-		return fault.New(fault.Unreachable, "issuer %s has an invalid revocation endpoint", p.issuer).Because(err)
+		return fault.New(fault.Unreachable, "issuer %s has an invalid revocation endpoint", p.issuer).WithCause(err)
 	}
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	res, err := p.web.client(ctx).Do(req)
@@ -284,11 +284,11 @@ func (p *Provider) signInError(ctx context.Context, action string, err error) er
 	case code == "" || isTransient(code, statusOf(re)):
 		return p.statusError(action, re)
 	case code == "access_denied":
-		return fault.New(fault.Forbidden, "sign-in was denied by the issuer").Because(err)
+		return fault.New(fault.Forbidden, "sign-in was denied by the issuer").WithCause(err)
 	case code == "expired_token":
-		return fault.New(fault.NoBearer, "the device code has expired").Because(err).WithHint("run zae login again")
+		return fault.New(fault.Unauthenticated, "the device code has expired").WithCause(err).WithHint("run zae login again")
 	default:
-		return fault.New(fault.NoBearer, "issuer %s refused to %s: %s", p.issuer, action, errorCode(code)).Because(err)
+		return fault.New(fault.Unauthenticated, "issuer %s refused to %s: %s", p.issuer, action, errorCode(code)).WithCause(err)
 	}
 }
 
@@ -303,13 +303,13 @@ func (p *Provider) refreshError(ctx context.Context, sess Session, err error) er
 	refusal := status == http.StatusBadRequest || status == http.StatusUnauthorized
 	switch {
 	case refusal && code == "invalid_grant":
-		return sessionExpired(sess.Instance).Because(errors.Join(ErrEnded, err))
+		return sessionExpired(sess.Instance).WithCause(errors.Join(ErrExpired, err))
 	case code == "" || status < http.StatusBadRequest || isTransient(code, status) || code == "invalid_grant":
 		return p.statusError("refresh the session", re).
 			WithHint("the session was kept; try again later, or run %s", loginHint(sess.Instance))
 	default:
-		return fault.New(fault.NoBearer, "issuer %s refused to refresh the session for %s: %s", p.issuer, sess.Instance, errorCode(code)).
-			Because(err).WithHint("the session was kept; ask an admin to check the issuer's settings for client %s, "+
+		return fault.New(fault.Unauthenticated, "issuer %s refused to refresh the session for %s: %s", p.issuer, sess.Instance, errorCode(code)).
+			WithCause(err).WithHint("the session was kept; ask an admin to check the issuer's settings for client %s, "+
 			"or run %s", p.config.ClientID, loginHint(sess.Instance))
 	}
 }
@@ -320,7 +320,7 @@ func (p *Provider) statusError(action string, re *oauth2.RetrieveError) *fault.F
 	if re.ErrorCode != "" {
 		f.Message += ": " + errorCode(re.ErrorCode)
 	}
-	return f.Because(re)
+	return f.WithCause(re)
 }
 
 // isTransient reports whether the error is a temporary failure of the issuer, not a rejection.
@@ -355,7 +355,7 @@ func unreachable(ctx context.Context, issuer string, err error) error {
 		return context.Cause(ctx)
 	}
 	if errors.Is(err, errUnsafe) {
-		return fault.New(fault.Unreachable, "issuer %s points to a URL that is not https", issuer).Because(err)
+		return fault.New(fault.Unreachable, "issuer %s points to a URL that is not https", issuer).WithCause(err)
 	}
 	why := "invalid response"
 	var ue *url.Error
@@ -365,5 +365,5 @@ func unreachable(ctx context.Context, issuer string, err error) error {
 			why = "timed out"
 		}
 	}
-	return fault.New(fault.Unreachable, "cannot reach issuer %s: %s", issuer, why).Because(err)
+	return fault.New(fault.Unreachable, "cannot reach issuer %s: %s", issuer, why).WithCause(err)
 }

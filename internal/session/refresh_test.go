@@ -18,7 +18,7 @@ import (
 )
 
 func respondWith(status int, code string) func(*issuertest.Issuer) {
-	return func(i *issuertest.Issuer) { i.OnToken = issuertest.Refusal(status, code) }
+	return func(i *issuertest.Issuer) { i.OnToken = issuertest.ErrorResponse(status, code) }
 }
 
 func TestRefresh_OnlyInvalidGrantEndsSession(t *testing.T) {
@@ -30,8 +30,8 @@ func TestRefresh_OnlyInvalidGrantEndsSession(t *testing.T) {
 		ends    bool
 		message string
 	}{
-		{400, "invalid_grant", fault.NoBearer, true, "has expired"},
-		{401, "invalid_grant", fault.NoBearer, true, "has expired"},
+		{400, "invalid_grant", fault.Unauthenticated, true, "has expired"},
+		{401, "invalid_grant", fault.Unauthenticated, true, "has expired"},
 		{503, "temporarily_unavailable", fault.Unreachable, false, "status 503: temporarily_unavailable"},
 		{400, "temporarily_unavailable", fault.Unreachable, false, "try again later"},
 		{500, "server_error", fault.Unreachable, false, "server_error"},
@@ -45,23 +45,23 @@ func TestRefresh_OnlyInvalidGrantEndsSession(t *testing.T) {
 		{200, "invalid_grant", fault.Unreachable, false, "zae login --url " + instance},
 		{200, "invalid_client", fault.Unreachable, false, "status 200"},
 		{503, "invalid_client", fault.Unreachable, false, "status 503"},
-		{400, "invalid_request", fault.NoBearer, false, "the session was kept"},
-		{401, "invalid_client", fault.NoBearer, false, "zae login --url " + instance},
-		{400, "unauthorized_client", fault.NoBearer, false, "client zae"},
-		{400, "unsupported_grant_type", fault.NoBearer, false, "unsupported_grant_type"},
-		{403, "access_denied", fault.NoBearer, false, "access_denied"},
-		{400, "expired_token", fault.NoBearer, false, "expired_token"},
-		{400, "because " + issuertest.Canary, fault.NoBearer, false, "unrecognized error"},
+		{400, "invalid_request", fault.Unauthenticated, false, "the session was kept"},
+		{401, "invalid_client", fault.Unauthenticated, false, "zae login --url " + instance},
+		{400, "unauthorized_client", fault.Unauthenticated, false, "client zae"},
+		{400, "unsupported_grant_type", fault.Unauthenticated, false, "unsupported_grant_type"},
+		{403, "access_denied", fault.Unauthenticated, false, "access_denied"},
+		{400, "expired_token", fault.Unauthenticated, false, "expired_token"},
+		{400, "because " + issuertest.Canary, fault.Unauthenticated, false, "unrecognized error"},
 	} {
 		t.Run(fmt.Sprint(tc.status, " ", tc.code), func(t *testing.T) {
 			t.Parallel()
 			i, web := newIssuer(t, respondWith(tc.status, tc.code))
 			b := stored(t, i, web, -time.Minute)
 			before := fileText(t, b.Store)
-			_, err := b.Bearer(t.Context(), instance)
+			_, err := b.Token(t.Context(), instance)
 			wantFault(t, err, tc.want, tc.message)
-			if errors.Is(err, ErrEnded) != tc.ends {
-				t.Errorf("ended: %v", errors.Is(err, ErrEnded))
+			if errors.Is(err, ErrExpired) != tc.ends {
+				t.Errorf("ended: %v", errors.Is(err, ErrExpired))
 			}
 			if kept := fileText(t, b.Store) == before; kept == tc.ends {
 				t.Errorf("session unchanged: %v", kept)
@@ -70,8 +70,8 @@ func TestRefresh_OnlyInvalidGrantEndsSession(t *testing.T) {
 			if tc.ends {
 				return
 			}
-			i.Answer(nil)
-			if got, err := b.Bearer(t.Context(), instance); err != nil || got == "old-access" {
+			i.SetOnToken(nil)
+			if got, err := b.Token(t.Context(), instance); err != nil || got == "old-access" {
 				t.Errorf("afterwards got %q, %v", got, err)
 			}
 		})
@@ -83,7 +83,7 @@ func TestRefresh_FallsBackToValidToken(t *testing.T) {
 	for _, code := range []string{"temporarily_unavailable", "invalid_client"} {
 		i, web := newIssuer(t, respondWith(400, code))
 		b := stored(t, i, web, leeway/2)
-		if got, err := b.Bearer(t.Context(), instance); err != nil || got != "old-access" {
+		if got, err := b.Token(t.Context(), instance); err != nil || got != "old-access" {
 			t.Errorf("%s: got %q, %v", code, got, err)
 		}
 	}
@@ -107,7 +107,7 @@ func TestRefresh_RemovesStaleTempFiles(t *testing.T) {
 	if err := errors.Join(os.WriteFile(left, []byte("{}"), 0o600), os.Chtimes(left, long, long)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Bearer(t.Context(), instance); err != nil || i.Refreshes() != 1 {
+	if _, err := b.Token(t.Context(), instance); err != nil || i.Refreshes() != 1 {
 		t.Fatalf("after %d refreshes: %v", i.Refreshes(), err)
 	}
 	wantNoTempFiles(t, b.Store)
@@ -120,7 +120,7 @@ func TestRefresh_ReportsSaveFailure(t *testing.T) {
 	now := time.Now()
 	b.Now = func() time.Time { return now }
 	var reported []string
-	b.Unkept = func(of string, why error) { reported = append(reported, of+": "+why.Error()) }
+	b.OnSaveError = func(of string, why error) { reported = append(reported, of+": "+why.Error()) }
 	old := fileText(t, b.Store)
 	breakDisk := func(http.ResponseWriter, *http.Request) bool {
 		_ = os.Remove(b.Store.Path())
@@ -129,8 +129,8 @@ func TestRefresh_ReportsSaveFailure(t *testing.T) {
 		}
 		return false
 	}
-	i.Answer(breakDisk)
-	first, err := b.Bearer(t.Context(), instance)
+	i.SetOnToken(breakDisk)
+	first, err := b.Token(t.Context(), instance)
 	if err != nil || first == "old-access" {
 		t.Fatalf("got %q, %v", first, err)
 	}
@@ -138,20 +138,20 @@ func TestRefresh_ReportsSaveFailure(t *testing.T) {
 		t.Errorf("reported %q", reported)
 	}
 	// Commands get the token again for every request.
-	if again, err := b.Bearer(t.Context(), instance); err != nil || again != first || i.Refreshes() != 1 {
+	if again, err := b.Token(t.Context(), instance); err != nil || again != first || i.Refreshes() != 1 {
 		t.Errorf("then got %q, %v, after %d refreshes", again, err, i.Refreshes())
 	}
 	// Once the file is restored, the in-memory refresh token is used, not the stale one on disk.
 	if err := errors.Join(os.RemoveAll(b.Store.Path()), os.WriteFile(b.Store.Path(), []byte(old), 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	i.Answer(nil)
+	i.SetOnToken(nil)
 	now = now.Add(time.Minute)
-	if got, err := b.Bearer(t.Context(), instance); err != nil || got == first || len(reported) != 1 {
+	if got, err := b.Token(t.Context(), instance); err != nil || got == first || len(reported) != 1 {
 		t.Errorf("after a minute got %q, %v, reported %q", got, err, reported)
 	}
-	fresh := Bearers{Store: NewStore(b.Store.dir), Web: web, Now: b.Now}
-	if got, err := fresh.Bearer(t.Context(), instance); err != nil || i.Refreshes() != 3 { // the saved refresh token is valid
+	fresh := TokenSource{Store: NewStore(b.Store.dir), HTTP: web, Now: b.Now}
+	if got, err := fresh.Token(t.Context(), instance); err != nil || i.Refreshes() != 3 { // the saved refresh token is valid
 		t.Errorf("another process got %q, %v, after %d refreshes", got, err, i.Refreshes())
 	}
 	wantNoTempFiles(t, b.Store)
@@ -188,11 +188,11 @@ func TestRefresh_GracePeriod(t *testing.T) {
 			before := fileText(t, b.Store)
 			b.Grace = 100 * time.Millisecond
 			reported := make(chan string, 1)
-			b.Waiting = func(issuer string, timeout time.Duration) { reported <- fmt.Sprint(issuer, timeout) }
+			b.OnGracePeriod = func(issuer string, timeout time.Duration) { reported <- fmt.Sprint(issuer, timeout) }
 			ctx, cancel := context.WithCancelCause(t.Context())
 			go func() { <-requested; cancel(cause) }()
 			start := time.Now()
-			_, err := b.Bearer(ctx, instance)
+			_, err := b.Token(ctx, instance)
 			wantFault(t, err, fault.CodeOf(cause), name)
 			if took := time.Since(start); took > time.Minute {
 				t.Errorf("it took %s", took)
@@ -214,18 +214,18 @@ func TestRefresh_ConcurrentLogout(t *testing.T) {
 	requested, release := blockTokenEndpoint(i)
 	b := stored(t, i, web, -time.Minute)
 	got := make(chan error, 1)
-	go func() { _, err := b.Bearer(t.Context(), instance); got <- err }()
+	go func() { _, err := b.Token(t.Context(), instance); got <- err }()
 	<-requested
 	other := NewStore(b.Store.dir)
 	other.refreshWait = 50 * time.Millisecond
 	start := time.Now()
-	deleted, err := other.Forget(t.Context(), instance)
+	deleted, err := other.Delete(t.Context(), instance)
 	if err != nil || len(deleted) != 1 || time.Since(start) > 20*time.Second {
 		t.Fatalf("deleted %d after %s, %v", len(deleted), time.Since(start), err)
 	}
 	close(release)
-	wantFault(t, <-got, fault.NoBearer, "not signed in")
-	if _, ok, err := other.Of(instance); ok || err != nil {
+	wantFault(t, <-got, fault.Unauthenticated, "not signed in")
+	if _, ok, err := other.Get(instance); ok || err != nil {
 		t.Errorf("the refresh restored the session: %v", err)
 	}
 	if revoked := i.Revoked(); len(revoked) != 1 || slices.Contains(revoked, deleted[0].RefreshToken) {
@@ -244,10 +244,10 @@ func TestRefresh_ConcurrentLogin(t *testing.T) {
 		err   error
 	}
 	got := make(chan answer, 1)
-	go func() { token, err := b.Bearer(t.Context(), instance); got <- answer{token, err} }()
+	go func() { token, err := b.Token(t.Context(), instance); got <- answer{token, err} }()
 	<-requested
 	sess := Session{Instance: instance, Issuer: i.URL, ClientID: "zae", AccessToken: "newer", Expiry: time.Now().Add(time.Hour), SignedIn: time.Now()}
-	if _, err := NewStore(b.Store.dir).Keep(t.Context(), sess); err != nil {
+	if _, err := NewStore(b.Store.dir).Save(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
 	close(release)

@@ -28,7 +28,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const instance = "https://media.example.org"
 
-func newIssuer(t *testing.T, change ...func(*issuertest.Issuer)) (*issuertest.Issuer, Web) {
+func newIssuer(t *testing.T, change ...func(*issuertest.Issuer)) (*issuertest.Issuer, HTTPConfig) {
 	t.Helper()
 	i := issuertest.New()
 	for _, c := range change {
@@ -40,7 +40,7 @@ func newIssuer(t *testing.T, change ...func(*issuertest.Issuer)) (*issuertest.Is
 		i.CloseClientConnections()
 		i.Close()
 	})
-	return i, Web{Transport: transport, Safe: issuertest.Loopback, Timeout: time.Minute}
+	return i, HTTPConfig{Transport: transport, Safe: issuertest.Loopback, Timeout: time.Minute}
 }
 
 func wantFault(t *testing.T, err error, code fault.Code, texts ...string) {
@@ -60,7 +60,7 @@ func wantFault(t *testing.T, err error, code fault.Code, texts ...string) {
 }
 
 // deviceSignIn runs the device flow on a fake clock, so polling takes no real time.
-func deviceSignIn(t *testing.T, i *issuertest.Issuer, web Web, show func(Prompt)) (token *oauth2.Token, err error) {
+func deviceSignIn(t *testing.T, i *issuertest.Issuer, web HTTPConfig, show func(Prompt)) (token *oauth2.Token, err error) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		web.Transport = &http.Transport{DisableKeepAlives: true} // an idle connection would stop the clock
@@ -68,7 +68,7 @@ func deviceSignIn(t *testing.T, i *issuertest.Issuer, web Web, show func(Prompt)
 		if p, err = Discover(t.Context(), web, i.URL, "zae"); err != nil {
 			t.Fatal(err)
 		}
-		token, err = p.Device(t.Context(), show)
+		token, err = p.DeviceLogin(t.Context(), show)
 	})
 	return token, err
 }
@@ -99,11 +99,11 @@ func TestDeviceLogin_Errors(t *testing.T) {
 		message string
 	}{
 		"refused":           {func(i *issuertest.Issuer) { i.Fail = "access_denied" }, fault.Forbidden, "denied by the issuer"},
-		"too late":          {func(i *issuertest.Issuer) { i.Fail = "expired_token" }, fault.NoBearer, "code has expired"},
-		"code ended":        {func(i *issuertest.Issuer) { i.Pending, i.CodeLifetime = 99, time.Second }, fault.NoBearer, "code has expired"},
-		"another error":     {func(i *issuertest.Issuer) { i.Fail = "invalid_client" }, fault.NoBearer, "invalid_client"},
+		"too late":          {func(i *issuertest.Issuer) { i.Fail = "expired_token" }, fault.Unauthenticated, "code has expired"},
+		"code ended":        {func(i *issuertest.Issuer) { i.Pending, i.CodeLifetime = 99, time.Second }, fault.Unauthenticated, "code has expired"},
+		"another error":     {func(i *issuertest.Issuer) { i.Fail = "invalid_client" }, fault.Unauthenticated, "invalid_client"},
 		"transient error":   {func(i *issuertest.Issuer) { i.Fail = "temporarily_unavailable" }, fault.Unreachable, "status 400: temporarily_unavailable"},
-		"a hostile error":   {func(i *issuertest.Issuer) { i.Fail = "\x1b[31m" + issuertest.Canary }, fault.NoBearer, "unrecognized error"},
+		"a hostile error":   {func(i *issuertest.Issuer) { i.Fail = "\x1b[31m" + issuertest.Canary }, fault.Unauthenticated, "unrecognized error"},
 		"HTML":              {func(i *issuertest.Issuer) { i.FailStatus = 502 }, fault.Unreachable, "status 502"},
 		"HTML with success": {func(i *issuertest.Issuer) { i.FailStatus = 200 }, fault.Unreachable, "invalid response"},
 		"a closed connection": {func(i *issuertest.Issuer) {
@@ -133,7 +133,7 @@ func TestDeviceLogin_CancelWhilePolling(t *testing.T) {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancelCause(t.Context())
-	_, err = p.Device(ctx, func(Prompt) { cancel(fault.New(fault.Interrupted, "interrupted")) })
+	_, err = p.DeviceLogin(ctx, func(Prompt) { cancel(fault.New(fault.Interrupted, "interrupted")) })
 	wantFault(t, err, fault.Interrupted)
 }
 
@@ -153,7 +153,7 @@ func TestDeviceLogin_CancelWhileStarting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = p.Device(ctx, func(Prompt) { t.Error("shown") })
+	_, err = p.DeviceLogin(ctx, func(Prompt) { t.Error("shown") })
 	wantFault(t, err, fault.Interrupted)
 }
 
@@ -188,7 +188,7 @@ func TestDiscover_RejectsInvalidMetadata(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, err = p.Device(t.Context(), func(Prompt) { t.Error("shown") })
+		_, err = p.DeviceLogin(t.Context(), func(Prompt) { t.Error("shown") })
 		wantFault(t, err, fault.Unreachable, "does not support device code sign-in", "zae login --token-stdin")
 	})
 }
@@ -196,10 +196,10 @@ func TestDiscover_RejectsInvalidMetadata(t *testing.T) {
 func TestDiscover_RequiresHTTPS(t *testing.T) {
 	t.Parallel()
 	for _, issuer := range []string{"http://issuer.example.org", "http://127.0.0.1:1", "ftp://x", "", "issuer", "https://u:p@issuer.example.org", "https://i?x"} {
-		_, err := Discover(t.Context(), Web{}, issuer, "zae")
+		_, err := Discover(t.Context(), HTTPConfig{}, issuer, "zae")
 		wantFault(t, err, fault.Unreachable)
 	}
-	_, err := Discover(t.Context(), Web{}, "https://issuer.example.org", "")
+	_, err := Discover(t.Context(), HTTPConfig{}, "https://issuer.example.org", "")
 	wantFault(t, err, fault.Unreachable, "no client")
 }
 
@@ -226,7 +226,7 @@ func TestDiscover_LimitsRedirectsSizeAndTime(t *testing.T) {
 	})
 	srv := httptest.NewServer(mux)
 	defer srv.Close()
-	web := Web{Transport: &http.Transport{DisableKeepAlives: true}, Safe: issuertest.Loopback}
+	web := HTTPConfig{Transport: &http.Transport{DisableKeepAlives: true}, Safe: issuertest.Loopback}
 	for path, message := range map[string]string{"/r": "status 302", "/flood": "invalid discovery document", "/hang": "timed out", "/half": "timed out"} {
 		if web.Timeout = 30 * time.Second; path == "/hang" || path == "/half" {
 			web.Timeout = 100 * time.Millisecond
@@ -240,14 +240,14 @@ func TestDiscover_LimitsRedirectsSizeAndTime(t *testing.T) {
 }
 
 // stored saves one session with a token that expires after left.
-func stored(t *testing.T, i *issuertest.Issuer, web Web, left time.Duration) Bearers {
+func stored(t *testing.T, i *issuertest.Issuer, web HTTPConfig, left time.Duration) TokenSource {
 	t.Helper()
-	b := Bearers{Store: NewStore(filepath.Join(t.TempDir(), "zae")), Web: web, Now: time.Now}
+	b := TokenSource{Store: NewStore(filepath.Join(t.TempDir(), "zae")), HTTP: web, Now: time.Now}
 	sess := Session{
-		Instance: instance, Issuer: i.URL, ClientID: "zae", AccessToken: "old-access", RefreshToken: i.SignedIn(),
+		Instance: instance, Issuer: i.URL, ClientID: "zae", AccessToken: "old-access", RefreshToken: i.NewSession(),
 		Expiry: time.Now().Add(left), SignedIn: time.Now(),
 	}
-	if _, err := b.Store.Keep(t.Context(), sess); err != nil {
+	if _, err := b.Store.Save(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
 	return b
@@ -258,7 +258,7 @@ func TestToken_ReusesValidToken(t *testing.T) {
 	i, web := newIssuer(t)
 	b := stored(t, i, web, time.Hour)
 	i.Close()
-	if got, err := b.Bearer(t.Context(), instance); err != nil || got != "old-access" {
+	if got, err := b.Token(t.Context(), instance); err != nil || got != "old-access" {
 		t.Errorf("got %q, %v", got, err)
 	}
 }
@@ -269,11 +269,11 @@ func TestToken_RefreshesBeforeExpiry(t *testing.T) {
 		i, web := newIssuer(t, func(i *issuertest.Issuer) { i.KeepRefresh = keep })
 		b := stored(t, i, web, leeway-time.Second)
 		for range 2 { // the second time it is fresh
-			if got, err := b.Bearer(t.Context(), instance); err != nil || got == "old-access" {
+			if got, err := b.Token(t.Context(), instance); err != nil || got == "old-access" {
 				t.Fatalf("got %q, %v", got, err)
 			}
 		}
-		sess, _, _ := b.Store.Of(instance)
+		sess, _, _ := b.Store.Get(instance)
 		if sess.RefreshToken == "" || i.Refreshes() != 1 {
 			t.Errorf("refresh token %q after %d refreshes", sess.RefreshToken, i.Refreshes())
 		}
@@ -291,7 +291,7 @@ func TestToken_ReusesShortLivedToken(t *testing.T) {
 		want  int
 	}{{0, 1}, {50 * time.Second, 1}, {20 * time.Second, 1}, {29 * time.Second, 2}} {
 		now = now.Add(step.later)
-		if _, err := b.Bearer(t.Context(), instance); err != nil {
+		if _, err := b.Token(t.Context(), instance); err != nil {
 			t.Fatal(err)
 		}
 		if i.Refreshes() != step.want {
@@ -306,21 +306,21 @@ func TestToken_ConcurrentRefresh(t *testing.T) {
 		i.OnToken = func(http.ResponseWriter, *http.Request) bool { time.Sleep(50 * time.Millisecond); return false }
 	})
 	b := stored(t, i, web, -time.Minute)
-	wantSingleRefresh(t, i, func() Bearers {
+	wantSingleRefresh(t, i, func() TokenSource {
 		// A separate store opens its own lock file, like another process.
-		return Bearers{Store: NewStore(filepath.Dir(b.Store.Path())), Web: web, Now: time.Now}
+		return TokenSource{Store: NewStore(filepath.Dir(b.Store.Path())), HTTP: web, Now: time.Now}
 	})
 }
 
 // wantSingleRefresh checks that eight concurrent callers share one refresh.
-func wantSingleRefresh(t *testing.T, i *issuertest.Issuer, another func() Bearers) {
+func wantSingleRefresh(t *testing.T, i *issuertest.Issuer, another func() TokenSource) {
 	t.Helper()
 	var wg sync.WaitGroup
 	got := make([]string, 8)
 	for n := range got {
 		wg.Go(func() {
 			var err error
-			if got[n], err = another().Bearer(t.Context(), instance); err != nil {
+			if got[n], err = another().Token(t.Context(), instance); err != nil {
 				t.Error(err)
 			}
 		})
@@ -340,10 +340,10 @@ func TestToken_DeletesRejectedSession(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.Fail = "invalid_grant" })
 	b := stored(t, i, web, -time.Minute)
-	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "has expired", "zae login --url "+instance)
-	_, err = b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "not signed in", "zae login --url "+instance)
+	_, err := b.Token(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "has expired", "zae login --url "+instance)
+	_, err = b.Token(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "not signed in", "zae login --url "+instance)
 	if i.Refreshes() != 1 {
 		t.Errorf("%d refreshes", i.Refreshes())
 	}
@@ -353,33 +353,33 @@ func TestToken_IssuerUnavailable(t *testing.T) {
 	t.Parallel()
 	i, web := newIssuer(t, func(i *issuertest.Issuer) { i.FailStatus = 503 })
 	b := stored(t, i, web, leeway/2)
-	if got, err := b.Bearer(t.Context(), instance); err != nil || got != "old-access" {
+	if got, err := b.Token(t.Context(), instance); err != nil || got != "old-access" {
 		t.Errorf("a still-valid token was not used: %q, %v", got, err)
 	}
 	b = stored(t, i, web, -time.Minute)
-	_, err := b.Bearer(t.Context(), instance)
+	_, err := b.Token(t.Context(), instance)
 	wantFault(t, err, fault.Unreachable, "status 503")
-	if _, ok, _ := b.Store.Of(instance); !ok {
+	if _, ok, _ := b.Store.Get(instance); !ok {
 		t.Error("the session was deleted during an issuer outage")
 	}
 }
 
 func TestToken_ExpiresWithoutRefreshToken(t *testing.T) {
 	t.Parallel()
-	b := Bearers{Store: NewStore(t.TempDir()), Now: time.Now}
+	b := TokenSource{Store: NewStore(t.TempDir()), Now: time.Now}
 	sess := Session{Instance: instance, Issuer: "https://i", AccessToken: "a", Expiry: time.Now().Add(leeway / 2)}
-	if _, err := b.Store.Keep(t.Context(), sess); err != nil {
+	if _, err := b.Store.Save(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := b.Bearer(t.Context(), instance); err != nil || got != "a" {
+	if got, err := b.Token(t.Context(), instance); err != nil || got != "a" {
 		t.Errorf("got %q, %v", got, err)
 	}
 	sess.Expiry = time.Now().Add(-time.Second)
-	if _, err := b.Store.Keep(t.Context(), sess); err != nil {
+	if _, err := b.Store.Save(t.Context(), sess); err != nil {
 		t.Fatal(err)
 	}
-	_, err := b.Bearer(t.Context(), instance)
-	wantFault(t, err, fault.NoBearer, "has expired")
+	_, err := b.Token(t.Context(), instance)
+	wantFault(t, err, fault.Unauthenticated, "has expired")
 }
 
 func TestToken_SavesInterruptedRefresh(t *testing.T) {
@@ -394,10 +394,10 @@ func TestToken_SavesInterruptedRefresh(t *testing.T) {
 	})
 	b := stored(t, i, web, -time.Minute)
 	b.Grace = time.Minute
-	before, _, _ := b.Store.Of(instance)
-	_, err := b.Bearer(ctx, instance)
+	before, _, _ := b.Store.Get(instance)
+	_, err := b.Token(ctx, instance)
 	wantFault(t, err, fault.Interrupted)
-	after, _, _ := b.Store.Of(instance)
+	after, _, _ := b.Store.Get(instance)
 	if after.RefreshToken == before.RefreshToken || after.AccessToken == before.AccessToken {
 		t.Error("the renewed session was lost: its refresh token is spent")
 	}
@@ -414,7 +414,7 @@ func TestToken_IgnoresRedirects(t *testing.T) {
 		return true
 	}
 	b := stored(t, i, web, -time.Minute)
-	_, err := b.Bearer(t.Context(), instance)
+	_, err := b.Token(t.Context(), instance)
 	wantFault(t, err, fault.Unreachable)
 	if visited.Load() {
 		t.Error("the redirect was followed")
@@ -443,7 +443,7 @@ func TestStore_OwnerOnlyPermissions(t *testing.T) {
 	t.Parallel()
 	s := NewStore(filepath.Join(t.TempDir(), "a", "zae"))
 	for range 2 {
-		if _, err := s.Keep(t.Context(), Session{Instance: instance, Issuer: "i", AccessToken: "x"}); err != nil {
+		if _, err := s.Save(t.Context(), Session{Instance: instance, Issuer: "i", AccessToken: "x"}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -462,13 +462,13 @@ func TestStore_OwnerOnlyPermissions(t *testing.T) {
 func TestStore_TightensPermissions(t *testing.T) {
 	t.Parallel()
 	s := NewStore(t.TempDir())
-	if _, err := s.Keep(t.Context(), Session{Instance: instance, Issuer: "i"}); err != nil {
+	if _, err := s.Save(t.Context(), Session{Instance: instance, Issuer: "i"}); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.Chmod(s.Path(), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Keep(t.Context(), Session{Instance: instance, Issuer: "i"}); err != nil {
+	if _, err := s.Save(t.Context(), Session{Instance: instance, Issuer: "i"}); err != nil {
 		t.Fatal(err)
 	}
 	if info, err := os.Stat(s.Path()); err != nil || info.Mode().Perm() != 0o600 {
@@ -487,24 +487,24 @@ func TestStore_KeysByInstanceAndIssuer(t *testing.T) {
 		{Instance: instance, Issuer: "a", AccessToken: "4"},
 	} {
 		sess.SignedIn = now.Add(time.Duration(n) * time.Second)
-		if _, err := s.Keep(t.Context(), sess); err != nil {
+		if _, err := s.Save(t.Context(), sess); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if sess, ok, err := s.Of(instance); err != nil || !ok || sess.AccessToken != "4" {
+	if sess, ok, err := s.Get(instance); err != nil || !ok || sess.AccessToken != "4" {
 		t.Errorf("got %+v, %v, %v", sess, ok, err)
 	}
-	deleted, err := s.Forget(t.Context(), instance)
+	deleted, err := s.Delete(t.Context(), instance)
 	if err != nil || len(deleted) != 2 {
 		t.Errorf("deleted %d, %v", len(deleted), err)
 	}
-	if _, ok, _ := s.Of(instance); ok {
+	if _, ok, _ := s.Get(instance); ok {
 		t.Error("still there")
 	}
-	if sess, ok, _ := s.Of("https://other"); !ok || sess.AccessToken != "3" {
+	if sess, ok, _ := s.Get("https://other"); !ok || sess.AccessToken != "3" {
 		t.Error("another instance's session is gone")
 	}
-	if deleted, err := s.Forget(t.Context(), instance); err != nil || len(deleted) != 0 {
+	if deleted, err := s.Delete(t.Context(), instance); err != nil || len(deleted) != 0 {
 		t.Errorf("deleted %d, %v", len(deleted), err)
 	}
 }
@@ -512,7 +512,7 @@ func TestStore_KeysByInstanceAndIssuer(t *testing.T) {
 func TestStore_DeleteCreatesNoDirectory(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "zae")
-	if _, err := NewStore(dir).Forget(t.Context(), instance); err != nil {
+	if _, err := NewStore(dir).Delete(t.Context(), instance); err != nil {
 		t.Error(err)
 	}
 	if _, err := os.Stat(dir); !os.IsNotExist(err) {
@@ -527,10 +527,10 @@ func TestStore_PreservesCorruptFile(t *testing.T) {
 		if err := os.WriteFile(s.Path(), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		_, _, err := s.Of(instance)
-		wantFault(t, err, fault.NoBearer, s.Path(), "sign in again")
-		_, err = s.Keep(t.Context(), Session{})
-		wantFault(t, err, fault.NoBearer)
+		_, _, err := s.Get(instance)
+		wantFault(t, err, fault.Unauthenticated, s.Path(), "sign in again")
+		_, err = s.Save(t.Context(), Session{})
+		wantFault(t, err, fault.Unauthenticated)
 		if now, _ := os.ReadFile(s.Path()); string(now) != text {
 			t.Error("it was overwritten")
 		}
@@ -543,7 +543,7 @@ func TestStore_CancelWhileLocked(t *testing.T) {
 	ctx, cancel := context.WithCancelCause(t.Context())
 	err := s.withWriteLock(t.Context(), func() error {
 		cancel(fault.New(fault.Interrupted, "interrupted"))
-		_, err := NewStore(s.dir).Keep(ctx, Session{})
+		_, err := NewStore(s.dir).Save(ctx, Session{})
 		return err
 	})
 	wantFault(t, err, fault.Interrupted)

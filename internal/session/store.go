@@ -94,22 +94,22 @@ func (s *Store) unsavedSession(instance string) (Session, bool) {
 	return sess, ok
 }
 
-// Place describes where a session's tokens are stored.
-type Place struct {
+// Location describes where a session's tokens are stored.
+type Location struct {
 	// File is empty if the tokens are in the keyring.
 	File string
-	// Why explains a fallback from the keyring to the file.
-	Why string
-	// Unwritten is set if the keyring was updated but the file could not be.
-	Unwritten error
+	// FallbackReason explains a fallback from the keyring to the file.
+	FallbackReason string
+	// MetadataErr is set if the keyring was updated but the file could not be.
+	MetadataErr error
 }
 
-// Place returns where the session's tokens are stored.
-func (s *Store) Place(sess Session) Place {
+// Location returns where the session's tokens are stored.
+func (s *Store) Location(sess Session) Location {
 	if sess.InKeyring {
-		return Place{}
+		return Location{}
 	}
-	return Place{File: s.Path()}
+	return Location{File: s.Path()}
 }
 
 // account returns the session's keyring account. It depends on the directory because two stores share no lock, so they
@@ -126,8 +126,8 @@ type document struct {
 	Sessions []Session `json:"sessions"`
 }
 
-// Of returns the newest session of an instance, without reading its tokens from the keyring.
-func (s *Store) Of(instance string) (Session, bool, error) {
+// Get returns the newest session of an instance, without reading its tokens from the keyring.
+func (s *Store) Get(instance string) (Session, bool, error) {
 	doc, err := s.read()
 	if err != nil {
 		return Session{}, false, err
@@ -147,13 +147,13 @@ func newest(doc document, instance string) (Session, bool) {
 	return found, ok
 }
 
-// All returns the sessions in the order they were saved, without reading the keyring.
-func (s *Store) All() ([]Session, error) {
+// List returns the sessions in the order they were saved, without reading the keyring.
+func (s *Store) List() ([]Session, error) {
 	doc, err := s.read()
 	return doc.Sessions, err
 }
 
-// loadTokens returns the session with its tokens, or fault.NoBearer if they are unavailable.
+// loadTokens returns the session with its tokens, or fault.Unauthenticated if they are unavailable.
 func (s *Store) loadTokens(ctx context.Context, sess Session) (Session, error) {
 	if newer, ok := s.unsavedSession(sess.Instance); ok && newer.sameSignIn(sess) {
 		return newer, nil
@@ -170,14 +170,14 @@ func (s *Store) loadTokens(ctx context.Context, sess Session) (Session, error) {
 	case ctx.Err() != nil:
 		return Session{}, context.Cause(ctx)
 	case errors.Is(err, ErrNoItem):
-		return Session{}, fault.New(fault.NoBearer, "session for %s is no longer in the keyring", sess.Instance).
-			WithHint("%s", loginHint(sess.Instance)).Because(err)
+		return Session{}, fault.New(fault.Unauthenticated, "session for %s is no longer in the keyring", sess.Instance).
+			WithHint("%s", loginHint(sess.Instance)).WithCause(err)
 	case err != nil:
 		return Session{}, s.keyringError(sess, err)
 	}
 	var inside Session
 	if err := json.Unmarshal([]byte(text), &inside); err != nil || !inside.sameKey(sess) {
-		return Session{}, fault.New(fault.NoBearer, "keyring entry for %s is not a valid session", sess.Instance).
+		return Session{}, fault.New(fault.Unauthenticated, "keyring entry for %s is not a valid session", sess.Instance).
 			WithHint("%s", loginHint(sess.Instance))
 	}
 	inside.InKeyring = true
@@ -185,14 +185,14 @@ func (s *Store) loadTokens(ctx context.Context, sess Session) (Session, error) {
 }
 
 func (s *Store) keyringError(sess Session, err error) error {
-	return fault.New(fault.NoBearer, "cannot read the session for %s from the system keyring: %s", sess.Instance, s.keyring.describe(err)).
-		WithHint("unlock the keyring, sign in again with ZAE_SESSIONS=file set, or set ZAE_TOKEN").Because(err)
+	return fault.New(fault.Unauthenticated, "cannot read the session for %s from the system keyring: %s", sess.Instance, s.keyring.describe(err)).
+		WithHint("unlock the keyring, sign in again with ZAE_SESSIONS=file set, or set ZAE_TOKEN").WithCause(err)
 }
 
-// Keep saves a session, replacing any with the same key, and returns where its tokens are stored.
-func (s *Store) Keep(ctx context.Context, sess Session) (Place, error) {
+// Save saves a session, replacing any with the same key, and returns where its tokens are stored.
+func (s *Store) Save(ctx context.Context, sess Session) (Location, error) {
 	sess.InKeyring = s.keyring != nil && !s.fileOnly
-	var loc Place
+	var loc Location
 	err := s.withWriteLock(ctx, func() error {
 		doc, err := s.read()
 		if err != nil {
@@ -213,8 +213,8 @@ func (s *Store) Keep(ctx context.Context, sess Session) (Place, error) {
 var errReplaced = errors.New("session no longer exists")
 
 // saveRefreshed replaces a session with its refreshed version, if it still exists. pending may be nil.
-func (s *Store) saveRefreshed(ctx context.Context, sess Session, pending *atomicfile.Pending) (Place, error) {
-	var loc Place
+func (s *Store) saveRefreshed(ctx context.Context, sess Session, pending *atomicfile.Pending) (Location, error) {
+	var loc Location
 	err := s.withLock(ctx, writeLockName, writeLockWait, s.usesKeyring(sess), func() error {
 		doc, err := s.read()
 		if err != nil {
@@ -249,8 +249,8 @@ func (s *Store) reserve(sess Session) (*atomicfile.Pending, error) {
 
 func (s *Store) allocate(sess Session) (*atomicfile.Pending, error) {
 	wrap := func(err error) error {
-		return fault.New(fault.NoBearer, "cannot refresh the session for %s: cannot write to %s%s", sess.Instance, s.dir, osReason(err)).
-			Because(err).WithHint("the session was kept; free up space or make the directory writable and try again, or set ZAE_TOKEN")
+		return fault.New(fault.Unauthenticated, "cannot refresh the session for %s: cannot write to %s%s", sess.Instance, s.dir, osReason(err)).
+			WithCause(err).WithHint("the session was kept; free up space or make the directory writable and try again, or set ZAE_TOKEN")
 	}
 	pending, err := s.begin()
 	if err != nil {
@@ -260,16 +260,16 @@ func (s *Store) allocate(sess Session) (*atomicfile.Pending, error) {
 	if info, err := os.Stat(s.Path()); err == nil {
 		size += 2 * info.Size()
 	}
-	if err := pending.Fill(size); err != nil {
+	if err := pending.Reserve(size); err != nil {
 		pending.Drop()
 		return nil, wrap(err)
 	}
 	return pending, nil
 }
 
-// Forget removes an instance's sessions and returns them with their tokens. It fails if they cannot be removed from the
+// Delete removes an instance's sessions and returns them with their tokens. It fails if they cannot be removed from the
 // keyring. It waits only briefly for an in-flight refresh, which never restores a deleted session.
-func (s *Store) Forget(ctx context.Context, instance string) ([]Session, error) {
+func (s *Store) Delete(ctx context.Context, instance string) ([]Session, error) {
 	if _, err := os.Stat(s.Path()); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil // avoid creating the directory
 	}
@@ -331,7 +331,7 @@ func (s *Store) removeFromKeyring(ctx context.Context, sess Session) (Session, e
 }
 
 // replace saves a session over the one with the same key. The caller must have held the write lock since reading doc.
-func (s *Store) replace(ctx context.Context, doc document, sess Session, pending *atomicfile.Pending) (Place, error) {
+func (s *Store) replace(ctx context.Context, doc document, sess Session, pending *atomicfile.Pending) (Location, error) {
 	kept, loc := s.moveToKeyring(ctx, sess)
 	i := slices.IndexFunc(doc.Sessions, sess.sameKey)
 	wasInKeyring := i >= 0 && doc.Sessions[i].InKeyring
@@ -351,15 +351,15 @@ func (s *Store) replace(ctx context.Context, doc document, sess Session, pending
 		err = s.commit(pending, doc)
 	}
 	if known && wasInKeyring && kept.InKeyring {
-		loc.Unwritten, err = err, nil // the old file still points to the keyring entry
+		loc.MetadataErr, err = err, nil // the old file still points to the keyring entry
 	}
 	return loc, err
 }
 
 // moveToKeyring saves the tokens of an InKeyring session and returns the record for the file. If the keyring fails, the
 // tokens stay in the record so that a refreshed session is not lost.
-func (s *Store) moveToKeyring(ctx context.Context, sess Session) (Session, Place) {
-	loc := Place{File: s.Path()}
+func (s *Store) moveToKeyring(ctx context.Context, sess Session) (Session, Location) {
+	loc := Location{File: s.Path()}
 	if !sess.InKeyring {
 		return sess, loc
 	}
@@ -371,12 +371,12 @@ func (s *Store) moveToKeyring(ctx context.Context, sess Session) (Session, Place
 		}
 	}
 	if err != nil {
-		loc.Why = s.keyring.describe(err)
+		loc.FallbackReason = s.keyring.describe(err)
 		sess.InKeyring = false
 		return sess, loc
 	}
 	sess.AccessToken, sess.RefreshToken = "", ""
-	return sess, Place{}
+	return sess, Location{}
 }
 
 // drop removes a session unless a newer sign-in has replaced it.
@@ -443,7 +443,7 @@ func (s *Store) lock(ctx context.Context, name string, timeout time.Duration) (r
 		return nil, s.fileError("lock", errors.Join(errNoLock, err))
 	case !held:
 		return nil, fault.New(fault.Internal, "sessions in %s are locked by another zae process", s.dir).
-			WithHint("wait for it to exit, or set ZAE_TOKEN").Because(errHeld)
+			WithHint("wait for it to exit, or set ZAE_TOKEN").WithCause(errHeld)
 	}
 	return func() { _ = lock.Unlock() }, nil
 }
@@ -500,8 +500,8 @@ func (s *Store) commit(next *atomicfile.Pending, doc document) error {
 }
 
 func (s *Store) fileError(verb string, err error) error {
-	return fault.New(fault.NoBearer, "cannot %s sessions file %s%s", verb, s.Path(), osReason(err)).
-		Because(err).WithHint("fix or delete the file and sign in again, or set ZAE_TOKEN")
+	return fault.New(fault.Unauthenticated, "cannot %s sessions file %s%s", verb, s.Path(), osReason(err)).
+		WithCause(err).WithHint("fix or delete the file and sign in again, or set ZAE_TOKEN")
 }
 
 // osReason returns ": " and the OS error in err, if any. Other errors are omitted because they may quote the file.

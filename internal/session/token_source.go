@@ -19,32 +19,32 @@ const leeway = 30 * time.Second
 var (
 	// ErrNoSession means that the user has not signed in to the instance.
 	ErrNoSession = errors.New("no session")
-	// ErrEnded means that the session can no longer be refreshed.
-	ErrEnded = errors.New("session expired")
+	// ErrExpired means that the session can no longer be refreshed.
+	ErrExpired = errors.New("session expired")
 )
 
-// Bearers returns the access tokens of stored sessions, refreshing them as needed. All callbacks are optional.
-type Bearers struct {
+// TokenSource returns the access tokens of stored sessions, refreshing them as needed. All callbacks are optional.
+type TokenSource struct {
 	Store *Store
-	Web   Web
+	HTTP  HTTPConfig
 	Now   func() time.Time
-	// Moved is called when a refreshed session falls back from the keyring to the file.
-	Moved func(Place)
-	// Unkept is called when a refreshed session cannot be saved. This process can still use it, but the stored refresh
+	// OnFileFallback is called when a refreshed session falls back from the keyring to the file.
+	OnFileFallback func(Location)
+	// OnSaveError is called when a refreshed session cannot be saved. This process can still use it, but the stored refresh
 	// token is now invalid.
-	Unkept func(instance string, why error)
-	// Unwritten is called when a refreshed session was saved to the keyring but the file could not be updated.
-	Unwritten func(instance string, why error)
+	OnSaveError func(instance string, why error)
+	// OnMetadataError is called when a refreshed session was saved to the keyring but the file could not be updated.
+	OnMetadataError func(instance string, why error)
 	// Grace is how long to wait for an in-flight refresh after cancellation. It defaults to 5s.
 	Grace time.Duration
-	// Waiting is called when the grace period starts.
-	Waiting func(issuer string, timeout time.Duration)
+	// OnGracePeriod is called when the grace period starts.
+	OnGracePeriod func(issuer string, timeout time.Duration)
 }
 
 const defaultGrace = 5 * time.Second
 
-// From builds a session from the tokens of a sign-in.
-func (b Bearers) From(instance, issuer, clientID string, t *oauth2.Token) Session {
+// NewSession builds a session from the tokens of a sign-in.
+func (b TokenSource) NewSession(instance, issuer, clientID string, t *oauth2.Token) Session {
 	return Session{
 		Instance: instance, Issuer: issuer, ClientID: clientID,
 		AccessToken: t.AccessToken, RefreshToken: t.RefreshToken, Expiry: t.Expiry, Obtained: b.Now().UTC(), SignedIn: b.Now().UTC(),
@@ -59,13 +59,13 @@ func (s Session) refreshMargin() time.Duration {
 	return min(leeway, s.Expiry.Sub(s.Obtained)/4)
 }
 
-// Bearer returns a valid access token for the instance, or fault.NoBearer if the session is missing or expired. It
+// Token returns a valid access token for the instance, or fault.Unauthenticated if the session is missing or expired. It
 // refreshes under a file lock, because two processes that use the same rotating refresh token sign each other out.
-func (b Bearers) Bearer(ctx context.Context, instance string) (string, error) {
+func (b TokenSource) Token(ctx context.Context, instance string) (string, error) {
 	if sess, ok := b.Store.unsavedSession(instance); ok && b.validFor(sess, sess.refreshMargin()) {
 		return sess.AccessToken, nil
 	}
-	sess, ok, err := b.Store.Of(instance)
+	sess, ok, err := b.Store.Get(instance)
 	if err != nil {
 		return "", err
 	}
@@ -92,10 +92,10 @@ func (b Bearers) Bearer(ctx context.Context, instance string) (string, error) {
 	return token, nil
 }
 
-// AtHand returns the stored access token, or "" if it is missing or expired. It never refreshes, for callers that
+// CachedToken returns the stored access token, or "" if it is missing or expired. It never refreshes, for callers that
 // cannot wait or may be killed mid-request.
-func (b Bearers) AtHand(ctx context.Context, instance string) string {
-	sess, ok, err := b.Store.Of(instance)
+func (b TokenSource) CachedToken(ctx context.Context, instance string) string {
+	sess, ok, err := b.Store.Get(instance)
 	if err != nil || !ok {
 		return ""
 	}
@@ -106,7 +106,7 @@ func (b Bearers) AtHand(ctx context.Context, instance string) string {
 }
 
 // refresh rereads the session and refreshes it if still needed. The caller must hold the refresh lock.
-func (b Bearers) refresh(ctx context.Context, instance string) (string, error) {
+func (b TokenSource) refresh(ctx context.Context, instance string) (string, error) {
 	doc, err := b.Store.read()
 	if err != nil {
 		return "", err
@@ -132,7 +132,7 @@ func (b Bearers) refresh(ctx context.Context, instance string) (string, error) {
 		return b.refreshFailed(ctx, sess, err)
 	}
 	defer pending.Drop()
-	next := b.From(sess.Instance, sess.Issuer, sess.ClientID, token)
+	next := b.NewSession(sess.Instance, sess.Issuer, sess.ClientID, token)
 	next.SignedIn, next.InKeyring = sess.SignedIn, sess.InKeyring
 	if next.RefreshToken == "" {
 		next.RefreshToken = sess.RefreshToken // the issuer does not rotate
@@ -150,22 +150,22 @@ func (b Bearers) refresh(ctx context.Context, instance string) (string, error) {
 		return newer, err
 	case err != nil:
 		b.Store.unsaved.Store(next.Instance, next)
-		if b.Unkept != nil {
-			b.Unkept(instance, err)
+		if b.OnSaveError != nil {
+			b.OnSaveError(instance, err)
 		}
-	case loc.Unwritten != nil && b.Unwritten != nil:
-		b.Unwritten(instance, loc.Unwritten)
-	case loc.Why != "" && b.Moved != nil:
-		b.Moved(loc)
+	case loc.MetadataErr != nil && b.OnMetadataError != nil:
+		b.OnMetadataError(instance, loc.MetadataErr)
+	case loc.FallbackReason != "" && b.OnFileFallback != nil:
+		b.OnFileFallback(loc)
 	}
 	return next.AccessToken, nil
 }
 
 // exchange redeems the refresh token, after reserving disk space for the result.
-func (b Bearers) exchange(ctx context.Context, sess Session) (*Provider, *oauth2.Token, *atomicfile.Pending, error) {
+func (b TokenSource) exchange(ctx context.Context, sess Session) (*Provider, *oauth2.Token, *atomicfile.Pending, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	p, err := Discover(ctx, b.Web, sess.Issuer, sess.ClientID)
+	p, err := Discover(ctx, b.HTTP, sess.Issuer, sess.ClientID)
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -189,7 +189,7 @@ func (b Bearers) exchange(ctx context.Context, sess Session) (*Provider, *oauth2
 
 // withGrace returns a context that outlives the cancellation of ctx by the grace period. A refresh token is used up
 // once the issuer receives it, so dropping the response would lose the session.
-func (b Bearers) withGrace(ctx context.Context, issuer string) (context.Context, func()) {
+func (b TokenSource) withGrace(ctx context.Context, issuer string) (context.Context, func()) {
 	out, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {
 		cause := context.Cause(ctx)
@@ -197,8 +197,8 @@ func (b Bearers) withGrace(ctx context.Context, issuer string) (context.Context,
 			cancel(cause) // timeouts get no grace period
 			return
 		}
-		if b.Waiting != nil {
-			b.Waiting(issuer, b.grace())
+		if b.OnGracePeriod != nil {
+			b.OnGracePeriod(issuer, b.grace())
 		}
 		late := time.NewTimer(b.grace())
 		defer late.Stop()
@@ -214,12 +214,12 @@ func (b Bearers) withGrace(ctx context.Context, issuer string) (context.Context,
 	}
 }
 
-func (b Bearers) grace() time.Duration { return cmp.Or(b.Grace, defaultGrace) }
+func (b TokenSource) grace() time.Duration { return cmp.Or(b.Grace, defaultGrace) }
 
 // refreshFailed deletes a session that the issuer rejected. After any other error it falls back to the current access
 // token if that is still valid.
-func (b Bearers) refreshFailed(ctx context.Context, sess Session, err error) (string, error) {
-	if errors.Is(err, ErrEnded) {
+func (b TokenSource) refreshFailed(ctx context.Context, sess Session, err error) (string, error) {
+	if errors.Is(err, ErrExpired) {
 		_ = b.Store.drop(context.WithoutCancel(ctx), sess) // on failure, the next refresh tries again
 		return "", err
 	}
@@ -229,16 +229,16 @@ func (b Bearers) refreshFailed(ctx context.Context, sess Session, err error) (st
 	return "", err
 }
 
-func (b Bearers) validFor(s Session, ahead time.Duration) bool {
+func (b TokenSource) validFor(s Session, ahead time.Duration) bool {
 	return s.AccessToken != "" && (s.Expiry.IsZero() || b.Now().Add(ahead).Before(s.Expiry))
 }
 
 func notSignedIn(instance string) *fault.Fault {
-	return fault.New(fault.NoBearer, "not signed in to %s", instance).WithHint("%s", loginHint(instance)).Because(ErrNoSession)
+	return fault.New(fault.Unauthenticated, "not signed in to %s", instance).WithHint("%s", loginHint(instance)).WithCause(ErrNoSession)
 }
 
 func sessionExpired(instance string) *fault.Fault {
-	return fault.New(fault.NoBearer, "session for %s has expired", instance).WithHint("%s", loginHint(instance)).Because(ErrEnded)
+	return fault.New(fault.Unauthenticated, "session for %s has expired", instance).WithHint("%s", loginHint(instance)).WithCause(ErrExpired)
 }
 
 func loginHint(instance string) string { return "zae login --url " + instance }

@@ -35,7 +35,7 @@ func Copy(ctx context.Context, from, to string) (int, error) {
 func openExisting(ctx context.Context, dsn string) (*sqlStore, error) {
 	if !strings.Contains(dsn, "://") {
 		if _, err := os.Stat(dsn); err != nil {
-			return nil, fault.New(fault.Usage, "database %s not found", dsn).Because(err)
+			return nil, fault.New(fault.Usage, "database %s not found", dsn).WithCause(err)
 		}
 	}
 	s, err := open(dsn)

@@ -41,13 +41,13 @@ func (s *sqlStore) classify(err error) error {
 	dbErr := &driverError{text: s.scrub(describeError(err)), err: err}
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), pgconn.Timeout(err):
-		return fault.New(fault.Database, "the database timed out").Because(dbErr)
+		return fault.New(fault.Database, "the database timed out").WithCause(dbErr)
 	case errors.Is(err, context.Canceled):
-		return fault.New(fault.Database, "the request was cancelled before the database responded").Because(dbErr)
+		return fault.New(fault.Database, "the request was cancelled before the database responded").WithCause(dbErr)
 	case isConnectionError(err):
-		return fault.New(fault.Database, "the database is unreachable").Because(dbErr)
+		return fault.New(fault.Database, "the database is unreachable").WithCause(dbErr)
 	case isUnavailable(err):
-		return fault.New(fault.Database, "the database rejected the request").Because(dbErr)
+		return fault.New(fault.Database, "the database rejected the request").WithCause(dbErr)
 	}
 	return dbErr
 }

@@ -35,11 +35,11 @@ const (
 
 // RequestStatus is the result of BeginRequest.
 type RequestStatus struct {
-	Standing RequestState
+	State RequestState
 	// Suffix is set for RequestNew and RequestResumed.
 	Suffix string
-	// Answer is set for RequestDone.
-	Answer []byte
+	// Response is set for RequestDone.
+	Response []byte
 }
 
 func (s *sqlStore) BeginRequest(ctx context.Context, r Request) (b RequestStatus, _ error) {
@@ -63,16 +63,16 @@ func (s *sqlStore) BeginRequest(ctx context.Context, r Request) (b RequestStatus
 		case attempt == r.Attempt:
 			return nil // a retry of this same transaction
 		case fingerprint != r.Fingerprint:
-			b = RequestStatus{Standing: RequestMismatch}
+			b = RequestStatus{State: RequestMismatch}
 			return nil
 		case response != "":
-			b = RequestStatus{Standing: RequestDone, Answer: []byte(response)}
+			b = RequestStatus{State: RequestDone, Response: []byte(response)}
 			return nil
 		case busy > now:
-			b = RequestStatus{Standing: RequestBusy}
+			b = RequestStatus{State: RequestBusy}
 			return nil
 		}
-		b = RequestStatus{Standing: RequestResumed, Suffix: suffix}
+		b = RequestStatus{State: RequestResumed, Suffix: suffix}
 		_, err = tx.ExecContext(ctx, "UPDATE requests SET attempt = $1, busy_until = $2 WHERE id = $3", r.Attempt, r.BusyUntil.UnixMilli(), r.ID)
 		return err
 	})

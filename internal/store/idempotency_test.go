@@ -25,7 +25,7 @@ func TestBeginRequest_States(t *testing.T) {
 		begin := func(r store.Request, want store.RequestStatus) {
 			t.Helper()
 			got, err := s.BeginRequest(t.Context(), r)
-			if err != nil || got.Standing != want.Standing || got.Suffix != want.Suffix || string(got.Answer) != string(want.Answer) {
+			if err != nil || got.State != want.State || got.Suffix != want.Suffix || string(got.Response) != string(want.Response) {
 				t.Fatalf("got %+v, %v, want %+v", got, err, want)
 			}
 		}
@@ -36,26 +36,26 @@ func TestBeginRequest_States(t *testing.T) {
 			}
 		}
 		ctx := t.Context()
-		begin(sent("a", "x", "1", 0), store.RequestStatus{Standing: store.RequestNew, Suffix: "suffix-1"})
-		begin(sent("a", "x", "1", 0), store.RequestStatus{Standing: store.RequestNew, Suffix: "suffix-1"}) // the same attempt
-		begin(sent("a", "x", "2", 0), store.RequestStatus{Standing: store.RequestBusy})
-		begin(sent("a", "y", "3", 0), store.RequestStatus{Standing: store.RequestMismatch})
-		begin(sent("b", "y", "4", 0), store.RequestStatus{Standing: store.RequestNew, Suffix: "suffix-4"})
+		begin(sent("a", "x", "1", 0), store.RequestStatus{State: store.RequestNew, Suffix: "suffix-1"})
+		begin(sent("a", "x", "1", 0), store.RequestStatus{State: store.RequestNew, Suffix: "suffix-1"}) // the same attempt
+		begin(sent("a", "x", "2", 0), store.RequestStatus{State: store.RequestBusy})
+		begin(sent("a", "y", "3", 0), store.RequestStatus{State: store.RequestMismatch})
+		begin(sent("b", "y", "4", 0), store.RequestStatus{State: store.RequestNew, Suffix: "suffix-4"})
 		// After the first attempt times out, the next resumes with the same suffix.
-		begin(sent("a", "x", "5", 1), store.RequestStatus{Standing: store.RequestResumed, Suffix: "suffix-1"})
+		begin(sent("a", "x", "5", 1), store.RequestStatus{State: store.RequestResumed, Suffix: "suffix-1"})
 		// The first attempt can no longer change the record.
 		do(s.CompleteRequest(ctx, "a", "1", []byte("late")))
 		do(s.DeleteRequest(ctx, "a", "1"))
-		begin(sent("a", "x", "6", 1), store.RequestStatus{Standing: store.RequestBusy})
+		begin(sent("a", "x", "6", 1), store.RequestStatus{State: store.RequestBusy})
 		do(s.ReleaseRequest(ctx, "a", "5"))
-		begin(sent("a", "x", "6", 1), store.RequestStatus{Standing: store.RequestResumed, Suffix: "suffix-1"})
+		begin(sent("a", "x", "6", 1), store.RequestStatus{State: store.RequestResumed, Suffix: "suffix-1"})
 		do(s.CompleteRequest(ctx, "a", "6", []byte(`{"a":1}`)))
-		begin(sent("a", "x", "7", 2), store.RequestStatus{Standing: store.RequestDone, Answer: []byte(`{"a":1}`)})
-		begin(sent("a", "y", "8", 2), store.RequestStatus{Standing: store.RequestMismatch})
+		begin(sent("a", "x", "7", 2), store.RequestStatus{State: store.RequestDone, Response: []byte(`{"a":1}`)})
+		begin(sent("a", "y", "8", 2), store.RequestStatus{State: store.RequestMismatch})
 		do(s.DeleteRequest(ctx, "b", "4"))
-		begin(sent("b", "z", "9", 2), store.RequestStatus{Standing: store.RequestNew, Suffix: "suffix-9"})
+		begin(sent("b", "z", "9", 2), store.RequestStatus{State: store.RequestNew, Suffix: "suffix-9"})
 		// The key expires after a day.
-		begin(sent("a", "y", "10", 24*60), store.RequestStatus{Standing: store.RequestNew, Suffix: "suffix-10"})
+		begin(sent("a", "y", "10", 24*60), store.RequestStatus{State: store.RequestNew, Suffix: "suffix-10"})
 	})
 }
 
@@ -75,7 +75,7 @@ func TestBeginRequest_Concurrently(t *testing.T) {
 				if err != nil {
 					t.Error(err)
 				}
-				got[b.Standing]++
+				got[b.State]++
 			})
 		}
 		all.Wait()

@@ -42,7 +42,7 @@ func (s *sqlStore) startupError(err error) error {
 	err = s.classify(err)
 	switch f, ok := errors.AsType[*fault.Fault](err); {
 	case ok && f.Code == fault.Database:
-		return fault.New(fault.Database, "database %s: %s", s.name, Cause(err)).Because(err)
+		return fault.New(fault.Database, "database %s: %s", s.name, Cause(err)).WithCause(err)
 	case ok && strings.Contains(f.Message, s.name):
 		return err
 	}

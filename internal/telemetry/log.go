@@ -124,7 +124,7 @@ func ErrorText(err error) string {
 func summarizeStatus(err error, status apierrors.APIStatus) string {
 	s := status.Status()
 	summary := "the API server returned " + wordOf(string(s.Reason), fmt.Sprint(s.Code))
-	if permission, ok := apply.Denied(err); ok {
+	if permission, ok := apply.MissingPermission(err); ok {
 		return summary + ": missing permission to " + permission.String()
 	}
 	if s.Details == nil {

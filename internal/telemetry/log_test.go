@@ -56,7 +56,7 @@ func TestLog_StripsAPIServerMessages(t *testing.T) {
 		"admission that quotes":       {apierrors.NewForbidden(pods, canary, errors.New("exceeded quota, requested "+canary)), "the API server returned Forbidden for deployments.apps"},
 		"missing permission": {apierrors.NewForbidden(pods, "x", errors.New(`User "system:serviceaccount:a:b" cannot patch resource "deployments" in API group "apps" in the namespace "zaentrum"`)),
 			"the API server returned Forbidden: missing permission to patch deployments.apps in namespace zaentrum"},
-		"unquoted cause": {fault.New(fault.Cluster, "the cluster failed to list").Because(invalid), "the cluster failed to list"},
+		"unquoted cause": {fault.New(fault.Cluster, "the cluster failed to list").WithCause(invalid), "the cluster failed to list"},
 		"any other":      {errors.New("disk full"), "disk full"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -55,7 +55,7 @@ func (w workerStats) Describe(ch chan<- *prometheus.Desc) { prometheus.DescribeB
 func (w workerStats) Collect(ch chan<- prometheus.Metric) {
 	s := w.stats()
 	ch <- sample(renderJobs, prometheus.CounterValue, float64(s.Jobs))
-	for _, bound := range worker.Bounds {
+	for _, bound := range worker.OverrunCauses {
 		ch <- sample(renderOverruns, prometheus.CounterValue, float64(s.Overruns[bound]), bound)
 	}
 	ch <- sample(renderStarts, prometheus.CounterValue, float64(s.Started))

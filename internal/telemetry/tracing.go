@@ -38,8 +38,8 @@ type TracingOptions struct {
 	Log              *slog.Logger
 }
 
-// Asked reports whether an endpoint is configured and the environment does not disable tracing.
-func Asked(endpoint string, env func(string) string) bool {
+// TracingEnabled reports whether an endpoint is configured and the environment does not disable tracing.
+func TracingEnabled(endpoint string, env func(string) string) bool {
 	if strings.EqualFold(env("OTEL_SDK_DISABLED"), "true") || strings.EqualFold(env("OTEL_TRACES_EXPORTER"), "none") {
 		return false
 	}

@@ -72,7 +72,7 @@ func TestTracing_DisabledByDefault(t *testing.T) {
 		"nothing but a name":  {"", map[string]string{"OTEL_SERVICE_NAME": "x"}, false},
 		"switched on, no end": {"", map[string]string{"OTEL_SDK_DISABLED": "false"}, false},
 	} {
-		if got := telemetry.Asked(tc.flag, func(name string) string { return tc.env[name] }); got != tc.want {
+		if got := telemetry.TracingEnabled(tc.flag, func(name string) string { return tc.env[name] }); got != tc.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

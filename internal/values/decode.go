@@ -34,7 +34,7 @@ func decode(data []byte, multiple bool) (map[string]any, error) {
 	}
 	docs, err := manifest.Decode(data)
 	if err != nil {
-		return nil, fault.New(fault.Malformed, "%s%s%s", err, syntaxCause(data), pasteError(data)).Because(err)
+		return nil, fault.New(fault.Malformed, "%s%s%s", err, syntaxCause(data), pasteError(data)).WithCause(err)
 	}
 	if len(docs) > 1 && !multiple {
 		return nil, fault.New(fault.Malformed, "expected one document, found %d", len(docs))

@@ -48,7 +48,7 @@ func FuzzLayers(f *testing.F) {
 				}
 			}
 		}
-		if keys, err := ParsePath(generated); err == nil && keys[0] != "zaentrum" && !l.Given(generated) && !blocked(l, keys) {
+		if keys, err := ParsePath(generated); err == nil && keys[0] != "zaentrum" && !l.IsSet(generated) && !blocked(l, keys) {
 			if v, _ := Get(merged, keys); v != "made" {
 				if below, ok := v.(map[string]any); !ok || len(below) == 0 { // a user's object is kept
 					t.Errorf("%q is not generated: %v", generated, v)

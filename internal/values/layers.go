@@ -61,9 +61,9 @@ func (l Layers) Merged() map[string]any {
 	return merged
 }
 
-// Given reports whether Spec or From sets the path, or replaces one of its parents with a non-object. Null and the
+// IsSet reports whether Spec or From sets the path, or replaces one of its parents with a non-object. Null and the
 // empty string count as unset.
-func (l Layers) Given(path string) bool {
+func (l Layers) IsSet(path string) bool {
 	keys, err := ParsePath(path)
 	return err == nil && !isUnset(l.userValues(), keys)
 }

@@ -129,7 +129,7 @@ func TestGiven(t *testing.T) {
 		"s": true, "v": true, "w": true, "o.k": true, "o": true, "z": true, "f": true,
 		"d": false, "g": false, "n": false, "e": false, "taken": false, "missing": false, "s.below": true, "": false, "a..b": false,
 	} {
-		if got := l.Given(path); got != want {
+		if got := l.IsSet(path); got != want {
 			t.Errorf("Given(%q) = %t", path, got)
 		}
 	}

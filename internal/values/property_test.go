@@ -89,7 +89,7 @@ func TestMerged_RandomLayers(t *testing.T) {
 			t.Fatalf("%s\nthe platform does not win: %s", before, d)
 		}
 		for dotted := range l.Generated {
-			if _, nested := l.Generated[dotted+".a"]; nested || l.Given(dotted) || len(l.Generated) > 1 {
+			if _, nested := l.Generated[dotted+".a"]; nested || l.IsSet(dotted) || len(l.Generated) > 1 {
 				continue
 			}
 			path, _ := ParsePath(dotted)

@@ -50,8 +50,8 @@ type Job struct {
 	ValidateOnly bool
 	// Verbatim keeps the original message in template errors; see render.Input.
 	Verbatim bool
-	// Dependence requests Result.Dependence.
-	Dependence bool
+	// Taint requests Result.Taint.
+	Taint bool
 	// Texts requests the raw template output instead of objects.
 	Texts bool
 }
@@ -74,24 +74,24 @@ type Result struct {
 	Leaks []string
 	// Notes are warnings about how the output was adjusted, such as a dropped duplicate env entry.
 	Notes []string
-	// Dependence is nil unless it was requested and there are secrets.
-	Dependence *Dependence
+	// Taint is nil unless it was requested and there are secrets.
+	Taint *Taint
 }
 
 // Overrun reports that a worker was stopped because a chart exceeded a limit.
 type Overrun struct {
-	// What is the message for users.
-	What string
-	// Bound is one of Bounds.
-	Bound string
-	// Again means that a retry may succeed, because the machine may have been the cause.
-	Again bool
+	// Message is the message for users.
+	Message string
+	// Cause is one of Bounds.
+	Cause string
+	// Retryable means that a retry may succeed, because the machine may have been the cause.
+	Retryable bool
 
 	retryFresh bool // something other than this job may have killed the process
 }
 
-// Bounds lists the causes of an Overrun, for use as metric labels.
-var Bounds = []string{boundTime, boundProcessor, boundMemory, boundRecursion, boundCrash, boundKilled}
+// OverrunCauses lists the causes of an Overrun, for use as metric labels.
+var OverrunCauses = []string{boundTime, boundProcessor, boundMemory, boundRecursion, boundCrash, boundKilled}
 
 const (
 	boundTime      = "time"
@@ -103,7 +103,7 @@ const (
 )
 
 // Error implements error.
-func (o *Overrun) Error() string { return o.What }
+func (o *Overrun) Error() string { return o.Message }
 
 // Limits on a chart's rendered objects and on their total fields and list items.
 const (
@@ -214,8 +214,8 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 		out.Texts, out.ValuesErrors = render.Texts(ctx, in)
 	default:
 		l.objects(ctx, in, out, twice)
-		if twice && j.Dependence && len(out.ValuesErrors) == 0 {
-			out.Dependence = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), until)
+		if twice && j.Taint && len(out.ValuesErrors) == 0 {
+			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), until)
 		}
 	}
 	slices.Sort(out.ValuesErrors)

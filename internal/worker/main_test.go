@@ -20,7 +20,7 @@ func TestMain(m *testing.M) { workertest.Main(m) }
 // search short.
 func newPool(tb testing.TB, o worker.Options) *worker.Pool {
 	tb.Helper()
-	patient := workertest.Patient()
+	patient := workertest.GenerousLimits()
 	o.Limits.CPU, o.Limits.Wall = cmp.Or(o.Limits.CPU, patient.CPU), cmp.Or(o.Limits.Wall, patient.Wall)
 	return workertest.Pool(tb, o)
 }

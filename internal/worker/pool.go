@@ -61,14 +61,14 @@ type Pool struct {
 // analysis holds the results that are computed only on a job's first render.
 type analysis struct {
 	warnings   []string
-	dependence *Dependence
+	dependence *Taint
 }
 
 func (t analysis) size() int {
 	n := textSize(t.warnings)
 	if d := t.dependence; d != nil {
-		n += textSize(d.Texts) + textSize(d.Blind) + 8*len(d.Numbers)
-		for path, text := range d.Others {
+		n += textSize(d.Strings) + textSize(d.Untraceable) + 8*len(d.Numbers)
+		for path, text := range d.Decoys {
 			n += len(path) + len(text)
 		}
 	}
@@ -85,7 +85,7 @@ func NewPool(o Options) (*Pool, error) {
 	if o.Program == "" {
 		var err error
 		if o.Program, err = executable(); err != nil {
-			return nil, fault.New(fault.Internal, "render worker: cannot find the current executable").Because(err)
+			return nil, fault.New(fault.Internal, "render worker: cannot find the current executable").WithCause(err)
 		}
 	}
 	if o.Max <= 0 {
@@ -146,7 +146,7 @@ func (p *Pool) Inspect(ctx context.Context, a *chart.Archive) (*Chart, error) {
 func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, error) {
 	text, err := sorted.Marshal(j)
 	if err != nil {
-		return nil, fault.New(fault.Invalid, "cannot encode the values for the renderer").Because(err)
+		return nil, fault.New(fault.Invalid, "cannot encode the values for the renderer").WithCause(err)
 	}
 	q := &request{Digest: a.Digest, Job: text}
 	sum := sha256.Sum256(append([]byte(a.Digest+"\x00"), text...))
@@ -161,9 +161,9 @@ func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, er
 		return nil, errInvalidResponse
 	}
 	if known {
-		r.Result.Warnings, r.Result.Dependence = slices.Clone(before.warnings), before.dependence
+		r.Result.Warnings, r.Result.Taint = slices.Clone(before.warnings), before.dependence
 	} else {
-		first := analysis{slices.Clone(r.Result.Warnings), r.Result.Dependence}
+		first := analysis{slices.Clone(r.Result.Warnings), r.Result.Taint}
 		p.analyses.put(key, first, first.size(), maxCacheBytes)
 	}
 	return r.Result, nil
@@ -174,7 +174,7 @@ func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, er
 func (p *Pool) HelmLint(ctx context.Context, a *chart.Archive, j Job, root string) ([]render.HelmFinding, error) {
 	text, err := sorted.Marshal(j)
 	if err != nil {
-		return nil, fault.New(fault.Invalid, "cannot encode the values for the renderer").Because(err)
+		return nil, fault.New(fault.Invalid, "cannot encode the values for the renderer").WithCause(err)
 	}
 	r, err := p.submit(ctx, a, &request{Digest: a.Digest, Job: text, Lint: root}, "")
 	if err != nil {
@@ -212,14 +212,14 @@ func (p *Pool) submit(ctx context.Context, a *chart.Archive, q *request, key str
 		s.Working--
 		s.Jobs++
 		if over != nil {
-			s.Overruns[over.Bound]++
+			s.Overruns[over.Cause]++
 		}
 	})
 	if over != nil && key != "" {
 		switch {
-		case !over.Again:
+		case !over.Retryable:
 			p.overruns.put(key, overrun{over, p.o.Now().Add(overrunTTL)}, 256, maxCacheBytes)
-		case over.Bound == boundTime:
+		case over.Cause == boundTime:
 			p.overruns.put(key, overrun{over, p.o.Now().Add(timeoutTTL)}, 256, maxCacheBytes)
 		}
 	}
@@ -269,7 +269,7 @@ func (p *Pool) acquire(mustBeNew bool) (w *process, fresh bool, err error) {
 	}
 	w, err = start(exec.Command(p.o.Program, p.o.Limits.args()...)) //nolint:gosec,noctx // our own binary; Close kills it
 	if err != nil {
-		return nil, false, fault.New(fault.Internal, "render worker: failed to start").Because(err)
+		return nil, false, fault.New(fault.Internal, "render worker: failed to start").WithCause(err)
 	}
 	p.live[w] = true
 	p.counts.Started++

@@ -63,7 +63,7 @@ func (w *process) kill() {
 // call runs one request. After an error the process cannot be reused.
 func (w *process) call(ctx context.Context, a *chart.Archive, q *request, wall time.Duration) (*response, error) {
 	late := time.AfterFunc(wall, func() {
-		w.killed.Store(&Overrun{What: "timed out after " + wall.String(), Bound: boundTime, Again: true})
+		w.killed.Store(&Overrun{Message: "timed out after " + wall.String(), Cause: boundTime, Retryable: true})
 		w.kill()
 	})
 	defer late.Stop()
@@ -122,7 +122,7 @@ func (w *process) reap() *Overrun {
 	state := w.cmd.ProcessState
 	switch state.ExitCode() {
 	case exitCPU:
-		return &Overrun{What: "CPU time limit exceeded", Bound: boundProcessor}
+		return &Overrun{Message: "CPU time limit exceeded", Cause: boundProcessor}
 	case exitMemory:
 		return tooMuchMemory()
 	case exitGo:
@@ -130,21 +130,21 @@ func (w *process) reap() *Overrun {
 		contains := func(what string) bool { return strings.Contains(text, what) }
 		switch {
 		case slices.ContainsFunc(stackErrors, contains):
-			return &Overrun{What: "recursion limit exceeded", Bound: boundRecursion}
+			return &Overrun{Message: "recursion limit exceeded", Cause: boundRecursion}
 		case slices.ContainsFunc(memoryErrors, contains):
 			return tooMuchMemory()
 		}
-		return &Overrun{What: "the renderer crashed", Bound: boundCrash, Again: true}
+		return &Overrun{Message: "the renderer crashed", Cause: boundCrash, Retryable: true}
 	}
 	if status, ok := state.Sys().(syscall.WaitStatus); ok && status.Signaled() && status.Signal() == syscall.SIGKILL && !ours {
-		return &Overrun{What: "the renderer was killed, probably for lack of memory", Bound: boundKilled, Again: true, retryFresh: true}
+		return &Overrun{Message: "the renderer was killed, probably for lack of memory", Cause: boundKilled, Retryable: true, retryFresh: true}
 	}
 	return nil
 }
 
 // tooMuchMemory returns an overrun that is retried in a new process, because earlier jobs may hold some of the memory.
 func tooMuchMemory() *Overrun {
-	return &Overrun{What: "memory limit exceeded", Bound: boundMemory, retryFresh: true}
+	return &Overrun{Message: "memory limit exceeded", Cause: boundMemory, retryFresh: true}
 }
 
 // exitGo is the exit status of a Go program that crashed.

@@ -17,27 +17,27 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// Dependence lists the rendered data that derives from secret inputs, such as substrings, encodings and hashes. It is
+// Taint lists the rendered data that derives from secret inputs, such as substrings, encodings and hashes. It is
 // found by rendering again with decoy secrets of the same format and comparing the output. It excludes Secret data and
 // strings that contain a secret verbatim, which plain redaction already covers.
 //
 // It is as sensitive as the secrets themselves.
-type Dependence struct {
-	// Texts are the derived values and keys, sorted and unique.
-	Texts []string
+type Taint struct {
+	// Strings are the derived values and keys, sorted and unique.
+	Strings []string
 	// Numbers are the derived integers.
 	Numbers []int64
-	// Others are the decoys, by input path.
-	Others map[string]string
-	// Blind lists the inputs for which no decoy renders. If there are any, Texts has every string that is not in the
+	// Decoys are the decoys, by input path.
+	Decoys map[string]string
+	// Untraceable lists the inputs for which no decoy renders. If there are any, Texts has every string that is not in the
 	// chart's source.
-	Blind []string
+	Untraceable []string
 }
 
 const (
 	// maxTries limits the renders with decoys.
 	maxTries = 24
-	// maxTainted and maxDependentText limit the count and byte length of Dependence.Texts.
+	// maxTainted and maxDependentText limit the count and byte length of Taint.Strings.
 	maxTainted    = 4096
 	maxTaintedLen = 4096
 )
@@ -70,7 +70,7 @@ func (l *loaded) secretsIn(j Job, merged map[string]any) map[string]string {
 }
 
 // findTaint finds the data in set that derives from secrets. It stops trying decoys at the CPU time until.
-func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Set, secrets map[string]string, until time.Duration) *Dependence {
+func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Set, secrets map[string]string, until time.Duration) *Taint {
 	if len(secrets) == 0 {
 		return nil
 	}
@@ -79,30 +79,30 @@ func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Se
 		t.decoys[path] = newDecoy(text)
 	}
 	other := t.find(ctx)
-	out := &Dependence{Others: map[string]string{}}
+	out := &Taint{Decoys: map[string]string{}}
 	c := &taintDiff{tainted: map[string]bool{}, clean: map[string]bool{}, numbers: map[int64]bool{}, sources: l.sourceText()}
 	for _, path := range slices.Sorted(maps.Keys(secrets)) {
 		text := t.decoys[path].text()
 		if text == secrets[path] {
-			out.Blind = append(out.Blind, path)
+			out.Untraceable = append(out.Untraceable, path)
 			continue
 		}
-		out.Others[path] = text
+		out.Decoys[path] = text
 		for _, part := range t.decoys[path].kept() {
 			if !strings.Contains(c.sources, part) { // a string in the chart's source is not secret
 				c.kept = append(c.kept, strings.ToLower(part))
 			}
 		}
 	}
-	c.maskSecrets, c.maskDecoys = replacer(secrets), replacer(out.Others)
-	if len(out.Blind) > 0 {
+	c.maskSecrets, c.maskDecoys = replacer(secrets), replacer(out.Decoys)
+	if len(out.Untraceable) > 0 {
 		for _, o := range set {
 			c.object(o, nil)
 		}
 	} else {
 		c.sets(set, other)
 	}
-	out.Texts, out.Numbers = c.result()
+	out.Strings, out.Numbers = c.result()
 	return out
 }
 

@@ -36,14 +36,14 @@ func secretChart(t *testing.T, input, templates string) *chart.Archive {
 	return archive(t, dir)
 }
 
-func dependence(t *testing.T, pool *worker.Pool, a *chart.Archive, secret string) *worker.Dependence {
+func dependence(t *testing.T, pool *worker.Pool, a *chart.Archive, secret string) *worker.Taint {
 	t.Helper()
-	j := worker.Job{Name: "made", Namespace: "zaentrum", From: []values.From{{TargetPath: "s", Text: secret, Secret: true}}, Dependence: true}
+	j := worker.Job{Name: "made", Namespace: "zaentrum", From: []values.From{{TargetPath: "s", Text: secret, Secret: true}}, Taint: true}
 	got, err := pool.Render(t.Context(), a, j)
 	if err != nil || len(got.ValuesErrors) > 0 {
 		t.Fatal(err, got)
 	}
-	return got.Dependence
+	return got.Taint
 }
 
 const anyString = `{"type":"string","writeOnly":true}`
@@ -123,7 +123,7 @@ metadata: {name: "a-{{ .Values.s }}"}`, nil, nil},
 				t.Fatal("got nil")
 			}
 			// Ignore the seven-character hash key that secretChart always renders.
-			texts := slices.DeleteFunc(slices.Clone(got.Texts), func(s string) bool { return len(s) == 7 && !slices.Contains(c.want, s) })
+			texts := slices.DeleteFunc(slices.Clone(got.Strings), func(s string) bool { return len(s) == 7 && !slices.Contains(c.want, s) })
 			if name == "a key and a number" {
 				if !slices.Contains(texts, "30201") || len(texts) != 2 {
 					t.Errorf("texts: %v", texts)
@@ -136,8 +136,8 @@ metadata: {name: "a-{{ .Values.s }}"}`, nil, nil},
 			if d := cmp.Diff(c.numbers, got.Numbers, cmpEmpty); d != "" {
 				t.Errorf("numbers: %s", d)
 			}
-			if len(got.Blind) > 0 {
-				t.Errorf("blind: %v", got.Blind)
+			if len(got.Untraceable) > 0 {
+				t.Errorf("blind: %v", got.Untraceable)
 			}
 		})
 	}
@@ -155,11 +155,11 @@ kind: ConfigMap
 metadata: {name: settings}
 data: {part: {{ .Values.s | trunc 6 }}, image: "{{ .Values.image }}", made: "{{ .Release.Name }}-{{ 1 }}"}`)
 	got := dependence(t, pool, a, "only-this-1")
-	if d := cmp.Diff([]string{"s"}, got.Blind); d != "" {
+	if d := cmp.Diff([]string{"s"}, got.Untraceable); d != "" {
 		t.Error(d)
 	}
 	for text, want := range map[string]bool{"only-t": true, "made-1": true, "settings": false, "ghcr.io/example/app": false, "ConfigMap": false} {
-		if slices.Contains(got.Texts, text) != want {
+		if slices.Contains(got.Strings, text) != want {
 			t.Errorf("%s: found %v, want %v", text, !want, want)
 		}
 	}
@@ -172,16 +172,16 @@ func TestTaint_IsCachedAndOptional(t *testing.T) {
 	if again := dependence(t, pool, a, "s3cret-word"); again != first {
 		t.Error("the result was not cached")
 	}
-	if other := dependence(t, pool, a, "an0ther-word"); cmp.Equal(other.Texts, first.Texts) {
+	if other := dependence(t, pool, a, "an0ther-word"); cmp.Equal(other.Strings, first.Strings) {
 		t.Error("got the cached result for different values")
 	}
 	none, err := pool.Render(t.Context(), a, worker.Job{Name: "made", From: []values.From{{TargetPath: "s", Text: "s3cret-word"}}})
-	if err != nil || none.Dependence != nil {
+	if err != nil || none.Taint != nil {
 		t.Error("got a result that was not requested", err)
 	}
 	without := secretChart(t, `{"type":"string"}`, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\n")
-	plain, err := pool.Render(t.Context(), without, worker.Job{Name: "made", Spec: map[string]any{"s": "plain-word"}, Dependence: true})
-	if err != nil || plain.Dependence != nil {
+	plain, err := pool.Render(t.Context(), without, worker.Job{Name: "made", Spec: map[string]any{"s": "plain-word"}, Taint: true})
+	if err != nil || plain.Taint != nil {
 		t.Error("got a result without secrets", err)
 	}
 }

@@ -133,7 +133,7 @@ func tryAll(t *testing.T, pool *worker.Pool, a *chart.Archive) (string, *worker.
 	var over *worker.Overrun
 	switch {
 	case errors.As(err, &over):
-		return over.What, nil
+		return over.Message, nil
 	case err != nil:
 		t.Fatal(err)
 	}

@@ -64,7 +64,7 @@ func (ch *change) patch(ctx context.Context, patch apitype.PatchRequest) error {
 	patch.Generation = &generation
 	previous := ch.sent
 	ch.sent = sentWrite{base: over, patch: patch}
-	err := ch.write(ctx, func(ctx context.Context) (*client.Answer[apitype.WriteAnswer], error) {
+	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return ch.c.Patch(ctx, ch.name, patch)
 	})
 	if err != nil && !cmdutil.MayHaveApplied(err) {
@@ -87,7 +87,7 @@ func (ch *change) create(ctx context.Context, body apitype.CreateRequest) error 
 	ch.sent = sentWrite{base: ch.before, patch: apitype.PatchRequest{
 		Chart: &body.Chart, Version: &body.Version, Digest: &body.Digest, Values: &tree, SecretValues: body.SecretValues, SecretRefs: body.SecretRefs,
 	}}
-	err := ch.write(ctx, func(ctx context.Context) (*client.Answer[apitype.WriteAnswer], error) {
+	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return ch.c.Create(ctx, body)
 	})
 	return ch.explainConflict(ctx, err, generation)
@@ -110,7 +110,7 @@ func (ch *change) explainConflict(ctx context.Context, err error, expected int64
 }
 
 // write sends a request and records the resulting generation.
-func (ch *change) write(ctx context.Context, send func(context.Context) (*client.Answer[apitype.WriteAnswer], error)) error {
+func (ch *change) write(ctx context.Context, send func(context.Context) (*client.Response[apitype.WriteAnswer], error)) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
@@ -190,7 +190,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			ch.printPlan(v)
 		}
 		if err := ch.a.Out.Err(); err != nil { // never install a plan that the user could not see
-			return fault.New(fault.Internal, "cannot print the plan; nothing was installed").Because(err)
+			return fault.New(fault.Internal, "cannot print the plan; nothing was installed").WithCause(err)
 		}
 		if err := ch.values.CheckPaths(v.Schema, "nothing was installed"); err != nil {
 			return ch.blockedIfCreated(err)
@@ -244,7 +244,7 @@ func (ch *change) resendRetyped(ctx context.Context, doc *apitype.AddonChart, ch
 		return err
 	}
 	ch.values.Reapply(tree, changed)
-	ch.a.Err.Printf("note: adjusted %s to the chart's keys and types; planning again\n", fault.Some(cmdutil.Names(changed, values.JoinPath)))
+	ch.a.Err.Printf("note: adjusted %s to the chart's keys and types; planning again\n", fault.JoinFirst(cmdutil.Names(changed, values.JoinPath)))
 	return ch.patch(ctx, apitype.PatchRequest{Values: &tree})
 }
 
@@ -332,7 +332,7 @@ func (ch *change) install(ctx context.Context, tag string, confirmed bool) (repl
 	}
 	planned := ch.generation
 	ch.installSent = true
-	err := ch.write(ctx, func(ctx context.Context) (*client.Answer[apitype.WriteAnswer], error) {
+	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return ch.c.Install(ctx, ch.name, tag)
 	})
 	switch {

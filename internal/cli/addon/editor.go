@@ -60,7 +60,7 @@ func newEdit(ch *change, editor, resume string) (*edit, error) {
 	e := &edit{ch: ch, editor: editor, file: resume, before: before, schema: valueflags.PlannedSchema(ch.before)}
 	if resume != "" {
 		if _, err := os.Stat(resume); err != nil {
-			return nil, fault.New(fault.Usage, "--resume %s: no such file", ui.Printable(resume)).Because(err)
+			return nil, fault.New(fault.Usage, "--resume %s: no such file", ui.Printable(resume)).WithCause(err)
 		}
 		return e, nil
 	}
@@ -70,11 +70,11 @@ func newEdit(ch *change, editor, resume string) (*edit, error) {
 	}
 	dir, err := os.MkdirTemp(ch.a.Env("TMPDIR"), "zae-values-") // mode 0700
 	if err != nil {
-		return nil, fault.New(fault.Usage, "cannot create a temporary file").Because(err).WithHint("set TMPDIR to a writable directory")
+		return nil, fault.New(fault.Usage, "cannot create a temporary file").WithCause(err).WithHint("set TMPDIR to a writable directory")
 	}
 	e.file, e.temporary, e.original = filepath.Join(dir, ch.name+".yaml"), true, text
 	if err := os.WriteFile(e.file, []byte(text), 0o600); err != nil {
-		return nil, errors.Join(fault.New(fault.Usage, "cannot create a temporary file").Because(err), os.RemoveAll(dir))
+		return nil, errors.Join(fault.New(fault.Usage, "cannot create a temporary file").WithCause(err), os.RemoveAll(dir))
 	}
 	return e, nil
 }
@@ -152,7 +152,7 @@ func (e *edit) run(ctx context.Context) error {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case err != nil:
-		return fault.New(fault.Declined, "the editor exited with an error").Because(err).WithHint("set EDITOR or VISUAL to use another editor")
+		return fault.New(fault.Declined, "the editor exited with an error").WithCause(err).WithHint("set EDITOR or VISUAL to use another editor")
 	}
 	return nil
 }
@@ -201,7 +201,7 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 	}
 	for _, path := range valueflags.LeafPaths(tree, nil) {
 		dotted := values.JoinPath(path)
-		if _, previous := values.Get(e.before, path); previous || e.schema.Standing(path) != inputs.Undeclared {
+		if _, previous := values.Get(e.before, path); previous || e.schema.PathKind(path) != inputs.PathUndeclared {
 			continue
 		}
 		if near := valueflags.NearPath(dotted, valueflags.InputPaths(e.schema, false)); near != "" {
@@ -227,7 +227,7 @@ func (e *edit) annotate(ctx context.Context, why error) error {
 		}
 	}
 	if err := os.WriteFile(e.file, []byte(out.String()), 0o600); err != nil {
-		return fault.New(fault.Usage, "cannot write values file %s", ui.Printable(e.file)).Because(err)
+		return fault.New(fault.Usage, "cannot write values file %s", ui.Printable(e.file)).WithCause(err)
 	}
 	return nil
 }

@@ -52,7 +52,7 @@ func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 	switch {
 	case err != nil && o.watch && fault.CodeOf(err) == fault.Unavailable:
 		a.Err.Printf("note: %s\n", fault.From(err).Message) // state changes can still be streamed
-		got = &client.Answer[apitype.EventLog]{}
+		got = &client.Response[apitype.EventLog]{}
 	case err != nil:
 		return err
 	}
@@ -145,7 +145,7 @@ func watchEvents(ctx context.Context, a *cmdutil.App, c *client.Client, name str
 	states := &watch.Progress{Name: name}
 	shown := map[string]string{}
 	phase, generation := "", int64(0)
-	err := c.Watch(ctx, name, func(got *client.Answer[apitype.AddonChart]) (bool, error) {
+	err := c.Watch(ctx, name, func(got *client.Response[apitype.AddonChart]) (bool, error) {
 		doc := &got.Doc
 		if now := string(doc.Phase); now != phase || doc.Generation != generation {
 			phase, generation = now, doc.Generation

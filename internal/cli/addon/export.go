@@ -191,7 +191,7 @@ func (x *export) encode(f cmdutil.Format) (string, error) {
 	if f == "json" {
 		raw, err := json.MarshalIndent(map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, "", "  ")
 		if err != nil {
-			return "", fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
+			return "", fault.New(fault.Internal, "cannot encode output as JSON").WithCause(err)
 		}
 		return ui.EscapeControls(string(raw)) + "\n", nil
 	}

@@ -132,7 +132,7 @@ func registeredText(registered bool, why string) string {
 func watchList(ctx context.Context, a *cmdutil.App, c *client.Client, out cmdutil.Format) error {
 	view := &listView{p: a.Out}
 	var last json.RawMessage
-	return c.WatchList(ctx, func(got *client.Answer[apitype.Addons]) (bool, error) {
+	return c.WatchList(ctx, func(got *client.Response[apitype.Addons]) (bool, error) {
 		switch {
 		case last != nil && bytes.Equal(last, got.Raw): // unchanged
 			return false, a.Out.Err()

@@ -108,7 +108,7 @@ func notRegisteredError(ctx context.Context, c *client.Client, name string) erro
 func consoleAddress(i client.Instance, path string) (string, error) {
 	origin, err := url.Parse(i.String())
 	if err != nil {
-		return "", fault.New(fault.Internal, "invalid server URL").Because(err)
+		return "", fault.New(fault.Internal, "invalid server URL").WithCause(err)
 	}
 	to, err := url.Parse(path)
 	if err != nil || to.Scheme != "" || to.Host != "" || to.User != nil || !strings.HasPrefix(path, "/") || strings.HasPrefix(path, "//") ||

@@ -250,7 +250,7 @@ func confirmRemoval(ctx context.Context, a *cmdutil.App, name string, l *removal
 
 // waitDeleted waits until the resource's finalizers have run and it no longer exists.
 func waitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, name string, o *removeOptions) error {
-	err := watch.Addon(ctx, a, c, name, o.timeout, func(*client.Answer[apitype.AddonChart]) (bool, error) { return false, nil })
+	err := watch.Addon(ctx, a, c, name, o.timeout, func(*client.Response[apitype.AddonChart]) (bool, error) { return false, nil })
 	switch {
 	case fault.CodeOf(err) == fault.NotFound:
 		return nil

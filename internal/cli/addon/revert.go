@@ -71,7 +71,7 @@ func (ch *change) abort(ctx context.Context) {
 }
 
 // reportNew prints the state of a new addon after an aborted change.
-func (ch *change) reportNew(now *client.Answer[apitype.AddonChart], err error) {
+func (ch *change) reportNew(now *client.Response[apitype.AddonChart], err error) {
 	switch {
 	case fault.CodeOf(err) == fault.NotFound:
 		ch.a.Err.Printf("%s was not created\n", ch.name)

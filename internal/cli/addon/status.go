@@ -176,8 +176,8 @@ func (o *viewOptions) check() error {
 // watchStatus prints the status and then each change, until the addon is deleted or ctx is done.
 func watchStatus(ctx context.Context, a *cmdutil.App, c *client.Client, name string, out cmdutil.Format) error {
 	view := &watch.Progress{Printer: a.Out, Now: a.Process.Now, Name: name}
-	var last *client.Answer[apitype.AddonChart]
-	err := watch.Addon(ctx, a, c, name, 0, func(update *client.Answer[apitype.AddonChart]) (bool, error) {
+	var last *client.Response[apitype.AddonChart]
+	err := watch.Addon(ctx, a, c, name, 0, func(update *client.Response[apitype.AddonChart]) (bool, error) {
 		changed := last != update
 		first := last == nil
 		last = update

@@ -175,7 +175,7 @@ func (ch *change) checkClearSecrets(schema *inputs.Schema) error {
 		case len(ch.before.SecretKeys) == 0:
 			return refusal.WithHint("no secret inputs are set")
 		default:
-			return refusal.WithHint("secret inputs that are set: %s", fault.Some(ch.before.SecretKeys))
+			return refusal.WithHint("secret inputs that are set: %s", fault.JoinFirst(ch.before.SecretKeys))
 		}
 	}
 	return nil

@@ -182,11 +182,11 @@ func (ch *change) noteUnknownRefs(ctx context.Context) {
 		case !ok || !s.Seen:
 			note := fmt.Sprintf("Secret %s not found for %s", ref.Name, ch.name)
 			if len(names) > 0 {
-				note += "; available: " + fault.Some(names)
+				note += "; available: " + fault.JoinFirst(names)
 			}
 			ch.a.Err.Printf("note: %s\n", note)
 		case !slices.Contains(s.Keys, key):
-			ch.a.Err.Printf("note: Secret %s has no key %s; available: %s\n", ref.Name, key, ui.OrDash(fault.Some(s.Keys)))
+			ch.a.Err.Printf("note: Secret %s has no key %s; available: %s\n", ref.Name, key, ui.OrDash(fault.JoinFirst(s.Keys)))
 		}
 	}
 }

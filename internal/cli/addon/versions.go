@@ -119,7 +119,7 @@ func noteNewerVersion(ctx context.Context, a *cmdutil.App, c *client.Client, doc
 
 func askVersion(ctx context.Context, a *cmdutil.App, newer *newerVersions) (string, error) {
 	options := slices.Clone(newer.Versions[:min(len(newer.Versions), offeredVersions)])
-	a.Err.Printf("%s is at %s; newer versions: %s (%s)\n", newer.Name, newer.Chart.Version, fault.Some(newer.Versions), a.Prompter().KeyHelp())
+	a.Err.Printf("%s is at %s; newer versions: %s (%s)\n", newer.Name, newer.Chart.Version, fault.JoinFirst(newer.Versions), a.Prompter().KeyHelp())
 	i, err := a.Prompter().Choose(ctx, prompt.Question{Label: "Version:", Help: "newest first"}, options)
 	if err != nil {
 		a.Err.Printf("nothing was sent; %s is unchanged\n", newer.Name)

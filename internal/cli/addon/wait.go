@@ -68,7 +68,7 @@ func (f *readyWaiter) elapsed() time.Duration {
 	return f.ch.a.Process.Now().Sub(f.start).Round(time.Second)
 }
 
-func (f *readyWaiter) observe(got *client.Answer[apitype.AddonChart]) (bool, error) {
+func (f *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, error) {
 	doc := &got.Doc
 	f.last = doc
 	if doc.Generation > f.ch.generation {

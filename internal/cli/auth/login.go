@@ -98,7 +98,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if err != nil {
 		return err
 	}
-	location, err := b.Store.Keep(ctx, sess)
+	location, err := b.Store.Save(ctx, sess)
 	if err != nil {
 		return err
 	}
@@ -114,14 +114,14 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	return a.Print(o.output, doc, ui.NonEmpty(doc.User), func() {})
 }
 
-func newLoginResult(i client.Instance, sess session.Session, location session.Place) loginResult {
+func newLoginResult(i client.Instance, sess session.Session, location session.Location) loginResult {
 	doc := loginResult{
 		Instance: i.String(), Source: "keyring", File: location.File, Issuer: sess.Issuer, Client: sess.ClientID, Renewed: sess.RefreshToken != "",
 	}
 	if location.File != "" {
 		doc.Source = "file"
 	}
-	if c, ok := session.Read(sess.AccessToken); ok {
+	if c, ok := session.ParseClaims(sess.AccessToken); ok {
 		doc.User = c.User
 	}
 	if !sess.Expiry.IsZero() {
@@ -132,12 +132,12 @@ func newLoginResult(i client.Instance, sess session.Session, location session.Pl
 }
 
 // locationText describes where a session is stored and, for a file, why.
-func locationText(a *cmdutil.App, location session.Place) string {
+func locationText(a *cmdutil.App, location session.Location) string {
 	switch {
 	case location.File == "":
 		return "the system keyring"
-	case location.Why != "":
-		return location.File + " (system keyring: " + location.Why + ")"
+	case location.FallbackReason != "":
+		return location.File + " (system keyring: " + location.FallbackReason + ")"
 	case a.Keyring() == nil:
 		return location.File + " (no system keyring found)"
 	default:
@@ -145,7 +145,7 @@ func locationText(a *cmdutil.App, location session.Place) string {
 	}
 }
 
-func signIn(ctx context.Context, a *cmdutil.App, b session.Bearers, i client.Instance, o loginOptions) (session.Session, error) {
+func signIn(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client.Instance, o loginOptions) (session.Session, error) {
 	found, err := a.AnonymousClient(i).Discovery(ctx)
 	if err != nil {
 		return session.Session{}, err
@@ -155,7 +155,7 @@ func signIn(ctx context.Context, a *cmdutil.App, b session.Bearers, i client.Ins
 		return session.Session{}, fault.New(fault.Unavailable, "%s has no sign-in issuer configured", i).
 			WithHint("set ZAE_TOKEN to an admin token")
 	}
-	p, err := session.Discover(ctx, b.Web, auth.Issuer, auth.ClientID)
+	p, err := session.Discover(ctx, b.HTTP, auth.Issuer, auth.ClientID)
 	if err != nil {
 		return session.Session{}, err
 	}
@@ -164,10 +164,10 @@ func signIn(ctx context.Context, a *cmdutil.App, b session.Bearers, i client.Ins
 		return session.Session{}, err
 	}
 	a.Err.Redactor.Add(token.AccessToken)
-	if !client.Sendable(token.AccessToken) {
+	if !client.ValidToken(token.AccessToken) {
 		return session.Session{}, fault.New(fault.Unreachable, "issuer %s returned a token with invalid characters", auth.Issuer)
 	}
-	return b.From(i.String(), auth.Issuer, auth.ClientID, token), nil
+	return b.NewSession(i.String(), auth.Issuer, auth.ClientID, token), nil
 }
 
 // authorize chooses the browser or device flow and prints the reason.
@@ -176,15 +176,15 @@ func authorize(ctx context.Context, a *cmdutil.App, p *session.Provider, where s
 	switch {
 	case o.device:
 		why = "--device is set"
-	case !p.WithCode():
+	case !p.SupportsBrowser():
 		why = "the issuer supports no other method"
-	case browser == nil && !p.WithDevice():
+	case browser == nil && !p.SupportsDevice():
 		return nil, fault.New(fault.Unavailable, "the issuer supports only browser sign-in, but %s", why).
 			WithHint("set BROWSER, use a machine with a browser, or pass a token: zae login --token-stdin")
 	case browser != nil:
 		a.Err.Printf("signing in to %s with a browser: %s\n", where, why)
 		token, err := browserFlow(ctx, a, p, browser)
-		if !errors.Is(err, session.ErrNoBrowser) || !p.WithDevice() {
+		if !errors.Is(err, session.ErrNoBrowser) || !p.SupportsDevice() {
 			return token, err
 		}
 		a.Err.Printf("falling back to a device code: %s\n", browserFailure(err))
@@ -195,8 +195,8 @@ func authorize(ctx context.Context, a *cmdutil.App, p *session.Provider, where s
 }
 
 func browserFlow(ctx context.Context, a *cmdutil.App, p *session.Provider, browser cmdutil.Opener) (*oauth2.Token, error) {
-	return p.Code(ctx, session.Browse{
-		Wait: a.Timing.Browser,
+	return p.BrowserLogin(ctx, session.BrowserOptions{
+		Timeout: a.Timing.Browser,
 		Open: func(address string) <-chan error {
 			a.Err.Printf("\n  if no browser opens, visit this URL on this machine:\n  %s\n\nwaiting for sign-in (expires %s) …\n",
 				address, a.Until(a.Process.Now().Add(a.Timing.Browser)))
@@ -218,7 +218,7 @@ func deviceFlow(ctx context.Context, a *cmdutil.App, p *session.Provider) (*oaut
 	defer running.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	return p.Device(ctx, func(device session.Prompt) {
+	return p.DeviceLogin(ctx, func(device session.Prompt) {
 		code := device.Code
 		if a.Err.TTY { // keep piped output parsable
 			code = spaced(code)
@@ -254,7 +254,7 @@ func countdown(ctx context.Context, a *cmdutil.App, expires time.Time) {
 const maxTokenText = 64 << 10
 
 // signInWithToken reads a token from stdin and verifies it with the server.
-func signInWithToken(ctx context.Context, a *cmdutil.App, b session.Bearers, i client.Instance, _ loginOptions) (session.Session, error) {
+func signInWithToken(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client.Instance, _ loginOptions) (session.Session, error) {
 	text, err := readToken(ctx, a)
 	token := strings.TrimSpace(text)
 	none := fault.New(fault.Usage, "no token on stdin").WithHint("zae login --token-stdin < token.txt")
@@ -265,19 +265,19 @@ func signInWithToken(ctx context.Context, a *cmdutil.App, b session.Bearers, i c
 		return session.Session{}, none
 	}
 	a.Err.Redactor.Add(token)
-	if !client.Sendable(token) {
+	if !client.ValidToken(token) {
 		return session.Session{}, fault.New(fault.Usage, "the token on stdin contains invalid characters").WithHint(tokenAlone)
 	}
 	a.Err.Printf("signing in to %s with the token from stdin\n", i)
-	claims, _ := session.Read(token)
+	claims, _ := session.ParseClaims(token)
 	if !claims.Expires.IsZero() && !claims.Expires.After(a.Process.Now()) {
-		return session.Session{}, fault.New(fault.NoBearer, "the token expired at %s", claims.Expires.UTC().Format(time.RFC3339)).
+		return session.Session{}, fault.New(fault.Unauthenticated, "the token expired at %s", claims.Expires.UTC().Format(time.RFC3339)).
 			WithHint("pass a valid token, or sign in without --token-stdin")
 	}
 	if _, err := verifyToken(ctx, a, i, token); err != nil {
 		return session.Session{}, err
 	}
-	return b.From(i.String(), claims.Issuer, claims.Client, &oauth2.Token{AccessToken: token, Expiry: claims.Expires}), nil
+	return b.NewSession(i.String(), claims.Issuer, claims.Client, &oauth2.Token{AccessToken: token, Expiry: claims.Expires}), nil
 }
 
 // readToken reads stdin, with hidden input on a terminal.

@@ -47,7 +47,7 @@ func runLogout(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
 	if err != nil {
 		return err
 	}
-	removed, err := b.Store.Forget(ctx, i.String())
+	removed, err := b.Store.Delete(ctx, i.String())
 	if err != nil {
 		return err
 	}
@@ -67,14 +67,14 @@ func runLogout(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
 }
 
 // revoke revokes a session at the issuer. On failure it prints a note and returns false.
-func revoke(ctx context.Context, a *cmdutil.App, b session.Bearers, s session.Session) bool {
+func revoke(ctx context.Context, a *cmdutil.App, b session.TokenSource, s session.Session) bool {
 	if s.RefreshToken == "" && s.AccessToken == "" {
 		return false // the keyring entry is missing
 	}
 	ctx, cancel := context.WithTimeout(ctx, revokeTimeout)
 	defer cancel()
-	p, err := session.Discover(ctx, b.Web, s.Issuer, s.ClientID)
-	if err == nil && !p.Revokes() {
+	p, err := session.Discover(ctx, b.HTTP, s.Issuer, s.ClientID)
+	if err == nil && !p.SupportsRevocation() {
 		a.Err.Printf("note: session deleted locally; issuer %s does not support revocation, so it remains valid until it expires\n", s.Issuer)
 		return false
 	}

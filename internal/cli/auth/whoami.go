@@ -105,9 +105,9 @@ func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *iden
 	}
 	token, err := cmdutil.SessionToken(ctx, b, i)
 	// Read the store afterwards: renewal may have deleted or moved the session.
-	if sess, ok, ferr := b.Store.Of(i.String()); ferr == nil && ok {
+	if sess, ok, ferr := b.Store.Get(i.String()); ferr == nil && ok {
 		who.Source, who.Renewed = "keyring", true
-		if location := b.Store.Place(sess); location.File != "" {
+		if location := b.Store.Location(sess); location.File != "" {
 			who.Source, who.File, who.Renewed = "file", location.File, sess.RefreshToken != ""
 		}
 		who.Issuer, who.Client = sess.Issuer, sess.ClientID
@@ -119,7 +119,7 @@ func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *iden
 }
 
 func (w *identity) setClaims(token string) {
-	c, ok := session.Read(token)
+	c, ok := session.ParseClaims(token)
 	if !ok {
 		return
 	}
@@ -137,20 +137,20 @@ func (w *identity) setState(err error, hasToken bool, now time.Time) error {
 	switch {
 	case err == nil && expired: // the server's clock is behind, or it ignores expiry
 		w.State = stateExpired
-		return fault.New(fault.NoBearer, "the token expired at %s", w.Expires.UTC().Format(time.RFC3339))
+		return fault.New(fault.Unauthenticated, "the token expired at %s", w.Expires.UTC().Format(time.RFC3339))
 	case err == nil:
 		w.State = stateValid
-	case errors.Is(err, session.ErrEnded), hasToken && f.Code == fault.NoBearer && expired:
+	case errors.Is(err, session.ErrExpired), hasToken && f.Code == fault.Unauthenticated && expired:
 		w.State = stateExpired
-	case f.Code == fault.NoBearer && hasToken:
+	case f.Code == fault.Unauthenticated && hasToken:
 		w.State = stateRefused
-	case f.Code == fault.NoBearer:
+	case f.Code == fault.Unauthenticated:
 		w.State = stateNone
-	case f.Code.Means().Exit == fault.Unreachable.Means().Exit:
+	case f.Code.Meaning().Exit == fault.Unreachable.Meaning().Exit:
 		w.State = stateUnreachable
 	default:
 		w.State = stateUnreachable
-		return fault.New(fault.Unreachable, "%s could not verify the token: %s", w.Instance, f.Message).Because(err)
+		return fault.New(fault.Unreachable, "%s could not verify the token: %s", w.Instance, f.Message).WithCause(err)
 	}
 	return err
 }

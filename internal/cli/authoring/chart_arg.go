@@ -129,7 +129,7 @@ func couldBeName(word string) bool {
 	return word != "" && !strings.ContainsAny(word, `/\.:`) && cmdutil.CheckName(word) == nil
 }
 
-func readAddon(ctx context.Context, a *cmdutil.App, name string) (*client.Client, *client.Answer[apitype.AddonChart], error) {
+func readAddon(ctx context.Context, a *cmdutil.App, name string) (*client.Client, *client.Response[apitype.AddonChart], error) {
 	c, got, err := a.GetAddon(ctx, name)
 	if f := fault.From(err); f != nil && f.Code == fault.NotFound && f.Hint == "" {
 		err = f.WithHint("there is no local chart %s either; see: zae addon list", name)

@@ -59,7 +59,7 @@ func runInit(a *cmdutil.App, name, dir string, out cmdutil.Format) error {
 		return fault.New(fault.Usage, "%s already exists and is not empty; nothing was written", dir).WithHint("pass --dir or choose another name")
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return fault.New(fault.Usage, "%s already exists and is not a readable directory; nothing was written", dir).
-			WithHint("pass --dir or choose another name").Because(err)
+			WithHint("pass --dir or choose another name").WithCause(err)
 	}
 	files, err := scaffold.Files(name)
 	if err != nil {
@@ -67,7 +67,7 @@ func runInit(a *cmdutil.App, name, dir string, out cmdutil.Format) error {
 	}
 	for _, f := range files {
 		if err := writeNew(filepath.Join(dir, filepath.FromSlash(f.Name)), f.Text); err != nil {
-			return fault.New(fault.Usage, "cannot write %s; the chart is incomplete", filepath.Join(dir, f.Name)).Because(err)
+			return fault.New(fault.Usage, "cannot write %s; the chart is incomplete", filepath.Join(dir, f.Name)).WithCause(err)
 		}
 	}
 	a.Err.Printf("to see what it would install: %s\n", ui.CommandLine("zae addon plan", dir))

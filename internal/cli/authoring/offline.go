@@ -221,7 +221,7 @@ func (env *offlineEnv) inspect(ctx context.Context, arg string) (*chart.Archive,
 	facts, err := env.pool.Inspect(ctx, found)
 	var over *worker.Overrun
 	if errors.As(err, &over) {
-		err = fault.New(fault.Overrun, "chart %s: loading aborted: %s", ui.DisplayRef(arg), over.What).Because(err)
+		err = fault.New(fault.Overrun, "chart %s: loading aborted: %s", ui.DisplayRef(arg), over.Message).WithCause(err)
 	}
 	return found, facts, err
 }
@@ -269,17 +269,17 @@ func (c *offlineChart) placeholder(_ context.Context, wanted []inputs.Input) (ma
 func (c *offlineChart) check(ctx context.Context) (*engine.Checked, error) {
 	checked, err := c.engine.Check(ctx, c.request)
 	if err == nil {
-		redactDerived(c.a.Err.Redactor, checked.Dependence)
+		redactDerived(c.a.Err.Redactor, checked.Taint)
 	}
 	return checked, err
 }
 
 // redactDerived registers the values that the chart derives from secrets for redaction.
-func redactDerived(r *ui.Redactor, d *worker.Dependence) {
+func redactDerived(r *ui.Redactor, d *worker.Taint) {
 	if d == nil {
 		return
 	}
-	for _, text := range d.Texts {
+	for _, text := range d.Strings {
 		r.AddDerived(text)
 		r.AddDerived(ui.Printable(text))
 		for _, limit := range []int{maxShownName, maxShownKind} { // findings truncate names and kinds

@@ -39,7 +39,7 @@ func TestMain(m *testing.M) {
 func offlineApp(t *testing.T) *cmdutil.App {
 	t.Helper()
 	pace := cmdutil.DefaultTiming
-	pace.Render = workertest.Patient()
+	pace.Render = workertest.GenerousLimits()
 	return cmdutil.NewApp(cmdutil.Process{
 		Stdin: strings.NewReader(""), Stdout: new(bytes.Buffer), Stderr: new(bytes.Buffer), Now: time.Now,
 		Env: func(string) (string, bool) { return "", false },
@@ -230,7 +230,7 @@ func TestRender_MatchesOperator(t *testing.T) {
 		if err != nil || control.Blocked() {
 			t.Fatal(control, err)
 		}
-		want := decorate.Objects(control.Objects, engine.Marks(apply.Owner{
+		want := decorate.Objects(control.Objects, engine.Decoration(apply.Owner{
 			APIVersion: "zaentrum.io/v1alpha1", Kind: "ZaentrumAddon", Namespace: "home", Name: c.request.Name, UID: "0b8a0f0e",
 		}, control.PartOf, control.Checksum))
 		if len(got) != len(want) || len(got) == 0 {

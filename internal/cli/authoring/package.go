@@ -39,7 +39,7 @@ limits for pulled charts apply.`,
 func runPackage(ctx context.Context, a *cmdutil.App, dir string, o *packageOptions) error {
 	switch info, err := os.Stat(dir); {
 	case err != nil:
-		return fault.New(fault.Usage, "chart %s not found: no such directory", dir).WithHint("to create one: zae addon init NAME").Because(err)
+		return fault.New(fault.Usage, "chart %s not found: no such directory", dir).WithHint("to create one: zae addon init NAME").WithCause(err)
 	case !info.IsDir():
 		return fault.New(fault.Usage, "%s is not a directory", dir).WithHint("pass the directory that contains Chart.yaml")
 	}
@@ -53,13 +53,13 @@ func runPackage(ctx context.Context, a *cmdutil.App, dir string, o *packageOptio
 	}
 	path := filepath.Join(o.dir, name)
 	if err := os.MkdirAll(o.dir, 0o755); err != nil { //nolint:gosec // charts are not secret
-		return fault.New(fault.Usage, "cannot create %s", o.dir).Because(err)
+		return fault.New(fault.Usage, "cannot create %s", o.dir).WithCause(err)
 	}
 	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
 		return fault.New(fault.Usage, "%s exists and is not a regular file", path)
 	}
 	if err := writeAtomic(path, found.Bytes, 0o644); err != nil {
-		return fault.New(fault.Usage, "cannot write %s", path).Because(err)
+		return fault.New(fault.Usage, "cannot write %s", path).WithCause(err)
 	}
 	return printFields(a, o.output, []field{{"archive", path}, {"digest", found.Digest}})
 }

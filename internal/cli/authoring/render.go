@@ -69,7 +69,7 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 	m := &masker{redactor: a.Out.Redactor.WithoutDerived(), show: o.show}
 	var blind []string
 	if !o.show {
-		if m.controls, blind, err = c.controlRenders(ctx, checked.Dependence); err != nil {
+		if m.controls, blind, err = c.controlRenders(ctx, checked.Taint); err != nil {
 			return err
 		}
 		m.blind = len(blind) > 0
@@ -88,7 +88,7 @@ func runRender(ctx context.Context, a *cmdutil.App, arg string, o *renderOptions
 	}
 	switch {
 	case m.blind:
-		a.Err.Printf("note: all fields are masked: the chart does not render with another value of %s, so zae cannot tell which fields depend on it\n", fault.Some(blind))
+		a.Err.Printf("note: all fields are masked: the chart does not render with another value of %s, so zae cannot tell which fields depend on it\n", fault.JoinFirst(blind))
 	case m.elsewhere > 0:
 		a.Err.Printf("note: masked %s outside Secrets as [secret] (derived from a secret input)\n", ui.Count(m.elsewhere, "value"))
 	}
@@ -103,7 +103,7 @@ func checkOutput(a *cmdutil.App, o *renderOptions) error {
 		case errors.Is(err, fs.ErrNotExist):
 			return nil
 		case err != nil:
-			return fault.New(fault.Usage, "cannot write --output %s", o.output).Because(err)
+			return fault.New(fault.Usage, "cannot write --output %s", o.output).WithCause(err)
 		case !info.Mode().IsRegular():
 			return fault.New(fault.Usage, "--output %s is not a regular file", o.output)
 		}
@@ -126,7 +126,7 @@ func writeManifests(a *cmdutil.App, o *renderOptions, text string) error {
 		mode = 0o600
 	}
 	if err := writeAtomic(o.output, []byte(text), mode); err != nil {
-		return fault.New(fault.Usage, "cannot write --output %s", o.output).Because(err)
+		return fault.New(fault.Usage, "cannot write --output %s", o.output).WithCause(err)
 	}
 	a.Err.Printf("written to %s\n", o.output)
 	return nil
@@ -134,7 +134,7 @@ func writeManifests(a *cmdutil.App, o *renderOptions, text string) error {
 
 // writeAtomic replaces a file atomically, following symlinks.
 func writeAtomic(name string, data []byte, mode fs.FileMode) error {
-	name, err := atomicfile.End(name)
+	name, err := atomicfile.Resolve(name)
 	if err != nil {
 		return err
 	}

@@ -270,7 +270,7 @@ type controlRender struct {
 
 // controlRenders renders with two sets of substitutes: one derived from the schema, and one shaped like the real
 // secrets, for charts that parse them. blind lists the inputs for which no substitute renders.
-func (c *offlineChart) controlRenders(ctx context.Context, d *worker.Dependence) (found []*controlRender, blind []string, _ error) {
+func (c *offlineChart) controlRenders(ctx context.Context, d *worker.Taint) (found []*controlRender, blind []string, _ error) {
 	if d == nil {
 		return nil, nil, nil
 	}
@@ -281,12 +281,12 @@ func (c *offlineChart) controlRenders(ctx context.Context, d *worker.Dependence)
 	if fromSchema != nil && len(fromSchema.errors) == 0 {
 		found = append(found, fromSchema)
 	} else {
-		blind = d.Blind
+		blind = d.Untraceable
 	}
-	if len(d.Others) == 0 {
+	if len(d.Decoys) == 0 {
 		return found, blind, nil
 	}
-	similar, err := c.renderControl(ctx, d.Others, false)
+	similar, err := c.renderControl(ctx, d.Decoys, false)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -305,7 +305,7 @@ func (c *offlineChart) schemaSecrets() map[string]string {
 		if !known {
 			in = inputs.Input{Path: path, Type: inputs.TypeString}
 		}
-		text, _ := lint.Other(schema, in, "another")
+		text, _ := lint.SampleSecret(schema, in, "another")
 		if text == "" || text == secret {
 			return nil
 		}

@@ -163,7 +163,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 	switch code := fault.CodeOf(err); {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
-	case code == fault.Forbidden || code == fault.NoBearer:
+	case code == fault.Forbidden || code == fault.Unauthenticated:
 		k.failed("role", err)
 		return nil
 	case code == fault.NotFound:

@@ -60,7 +60,7 @@ var DefaultTiming = Timing{
 	Poll: client.DefaultPoll, PollList: client.DefaultPollList, Tick: time.Second,
 	Degraded: 5 * time.Second, Registration: 30 * time.Second,
 	WriteGrace: 5 * time.Second, Revert: 30 * time.Second,
-	Keyring: session.KeyringWait, Browser: 5 * time.Minute,
+	Keyring: session.KeyringTimeout, Browser: 5 * time.Minute,
 	Versions: 3 * time.Second, Completion: 250 * time.Millisecond, PlanNotice: 2 * time.Second,
 }
 
@@ -154,7 +154,7 @@ func (a *App) Token() string { return strings.TrimSpace(a.Env("ZAE_TOKEN")) }
 func (a *App) configDir() (string, error) {
 	dir, err := a.Process.ConfigDir()
 	if err != nil {
-		return "", fault.New(fault.Usage, "cannot find the config directory: %s", err).Because(err).
+		return "", fault.New(fault.Usage, "cannot find the config directory: %s", err).WithCause(err).
 			WithHint("set HOME, or pass --url and set ZAE_TOKEN")
 	}
 	return filepath.Join(dir, "zae"), nil
@@ -163,11 +163,11 @@ func (a *App) configDir() (string, error) {
 // Hint returns the next step for f, adding CLI-specific advice to authentication errors.
 func (a *App) Hint(f *fault.Fault) string {
 	switch {
-	case f.Hint != "" && (f.Code != fault.NoBearer || a.Token() == "" || !strings.Contains(f.Hint, "zae login")):
+	case f.Hint != "" && (f.Code != fault.Unauthenticated || a.Token() == "" || !strings.Contains(f.Hint, "zae login")):
 		return f.Hint
-	case f.Code == fault.NoBearer && a.Token() != "":
+	case f.Code == fault.Unauthenticated && a.Token() != "":
 		return "set ZAE_TOKEN to a valid admin token, or unset it and run zae login"
-	case f.Code == fault.NoBearer:
+	case f.Code == fault.Unauthenticated:
 		return "zae login --url " + a.instanceText()
 	case f.Code == fault.Forbidden:
 		return "sign in as an admin: zae login --url " + a.instanceText()

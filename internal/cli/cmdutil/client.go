@@ -75,28 +75,28 @@ func (a *App) clientOptions(i client.Instance) client.Options {
 }
 
 // Sessions returns the stored sessions, which are renewed on use.
-func (a *App) Sessions() (session.Bearers, error) {
+func (a *App) Sessions() (session.TokenSource, error) {
 	dir, err := a.configDir()
 	if err != nil {
-		return session.Bearers{}, err
+		return session.TokenSource{}, err
 	}
 	store, err := a.withKeyring(session.NewStore(dir))
 	if err != nil {
-		return session.Bearers{}, err
+		return session.TokenSource{}, err
 	}
-	return session.Bearers{
-		Store: store, Web: a.web(), Now: a.Process.Now, Grace: a.Timing.WriteGrace,
-		Moved: func(to session.Place) {
-			a.Err.Printf("note: the renewed session was saved to %s (system keyring: %s)\n", to.File, to.Why)
+	return session.TokenSource{
+		Store: store, HTTP: a.web(), Now: a.Process.Now, Grace: a.Timing.WriteGrace,
+		OnFileFallback: func(to session.Location) {
+			a.Err.Printf("note: the renewed session was saved to %s (system keyring: %s)\n", to.File, to.FallbackReason)
 		},
-		Unkept: func(instance string, why error) {
+		OnSaveError: func(instance string, why error) {
 			a.Err.Printf("%s cannot save the renewed session: %s; after this command, sign in again: zae login --url %s\n",
 				ui.Style(ui.Bad, "warning:"), why, instance)
 		},
-		Unwritten: func(_ string, why error) {
+		OnMetadataError: func(_ string, why error) {
 			a.Err.Printf("note: the renewed session was saved to the system keyring; %s\n", fault.From(why).Message)
 		},
-		Waiting: func(issuer string, limit time.Duration) {
+		OnGracePeriod: func(issuer string, limit time.Duration) {
 			a.Err.Printf("waiting up to %s for %s to renew the session …\n", limit, issuer)
 		},
 	}, nil
@@ -124,11 +124,11 @@ func (a *App) Keyring() session.Keyring {
 	if a.Process.Keyring != nil {
 		return a.Process.Keyring()
 	}
-	return session.System(a.Process.Env)
+	return session.SystemKeyring(a.Process.Env)
 }
 
-func (a *App) web() session.Web {
-	return session.Web{Transport: a.roundTripper(), Safe: client.SafeScheme, Debug: a.debugHook(), Timeout: a.Timing.Request}
+func (a *App) web() session.HTTPConfig {
+	return session.HTTPConfig{Transport: a.roundTripper(), Safe: client.SafeScheme, Debug: a.debugHook(), Timeout: a.Timing.Request}
 }
 
 // Connect returns an authenticated client. It fetches the token immediately, so that a command fails before it prompts
@@ -159,18 +159,18 @@ func (a *App) Connect(ctx context.Context) (*client.Client, error) {
 
 // CheckEnvToken rejects a ZAE_TOKEN that cannot be sent in a header.
 func CheckEnvToken(token string) error {
-	if client.Sendable(token) {
+	if client.ValidToken(token) {
 		return nil
 	}
-	return fault.New(fault.NoBearer, "ZAE_TOKEN contains invalid characters").
+	return fault.New(fault.Unauthenticated, "ZAE_TOKEN contains invalid characters").
 		WithHint("set it to the token alone, without \"Bearer\", quotes or line breaks")
 }
 
 // SessionToken returns the access token of the stored session.
-func SessionToken(ctx context.Context, b session.Bearers, i client.Instance) (string, error) {
-	token, err := b.Bearer(ctx, i.String())
-	if err == nil && !client.Sendable(token) {
-		return "", fault.New(fault.NoBearer, "the stored token for %s contains invalid characters", i).
+func SessionToken(ctx context.Context, b session.TokenSource, i client.Instance) (string, error) {
+	token, err := b.Token(ctx, i.String())
+	if err == nil && !client.ValidToken(token) {
+		return "", fault.New(fault.Unauthenticated, "the stored token for %s contains invalid characters", i).
 			WithHint("sign in again: zae login --url %s", i)
 	}
 	return token, err

@@ -13,7 +13,7 @@ import (
 )
 
 // FindAddon gets an addon. If it is not found, the error suggests a similar name.
-func FindAddon(ctx context.Context, c *client.Client, name string) (*client.Answer[apitype.AddonChart], error) {
+func FindAddon(ctx context.Context, c *client.Client, name string) (*client.Response[apitype.AddonChart], error) {
 	got, err := c.Get(ctx, name)
 	if code := fault.CodeOf(err); code != fault.NotFound && code != fault.Unavailable {
 		return got, err
@@ -54,7 +54,7 @@ func (external *ExternalAddonError) Unwrap() error {
 }
 
 // FindExternal returns the named addon if it was registered by address, or nil.
-func FindExternal(list *client.Answer[apitype.Addons], name string) *ExternalAddonError {
+func FindExternal(list *client.Response[apitype.Addons], name string) *ExternalAddonError {
 	var whole struct {
 		Addons []json.RawMessage `json:"addons"`
 	}
@@ -73,7 +73,7 @@ func RevisionText(item apitype.Install) string {
 }
 
 // GetAddon connects to the server and calls FindAddon.
-func (a *App) GetAddon(ctx context.Context, name string) (*client.Client, *client.Answer[apitype.AddonChart], error) {
+func (a *App) GetAddon(ctx context.Context, name string) (*client.Client, *client.Response[apitype.AddonChart], error) {
 	c, err := a.Connect(ctx)
 	if err != nil {
 		return nil, nil, err

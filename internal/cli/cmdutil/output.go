@@ -76,7 +76,7 @@ func (a *App) Print(f Format, doc any, names []string, table func()) error {
 	}
 	raw, err := ui.JSON(doc)
 	if err != nil {
-		return fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as JSON").WithCause(err)
 	}
 	return a.PrintDocument(f, raw)
 }
@@ -100,12 +100,12 @@ func Names[T any](items []T, name func(T) string) []string {
 func (a *App) printRaw(f Format, raw json.RawMessage) error {
 	var text bytes.Buffer
 	if err := json.Indent(&text, bytes.TrimSpace(raw), "", "  "); err != nil {
-		return fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as JSON").WithCause(err)
 	}
 	if f == FormatYAML {
 		out, err := yaml.JSONToYAML(text.Bytes())
 		if err != nil {
-			return fault.New(fault.Internal, "cannot encode output as YAML").Because(err)
+			return fault.New(fault.Internal, "cannot encode output as YAML").WithCause(err)
 		}
 		if !strings.ContainsFunc(string(out), func(r rune) bool { return r != '\n' && ui.IsControl(r) }) {
 			a.Out.Raw(string(out))
@@ -149,7 +149,7 @@ func (a *App) PrintDocument(f Format, raw []byte) error {
 		tree, err = values.Normalize(tree)
 	}
 	if err != nil {
-		return fault.New(fault.Internal, "cannot encode output as YAML").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as YAML").WithCause(err)
 	}
 	text, err := ui.YAML(tree)
 	if err != nil {
@@ -163,7 +163,7 @@ func (a *App) PrintDocument(f Format, raw []byte) error {
 func (a *App) Stream(f Format, doc any) error {
 	raw, err := ui.JSON(doc)
 	if err != nil {
-		return fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as JSON").WithCause(err)
 	}
 	return a.StreamRaw(f, raw)
 }
@@ -180,7 +180,7 @@ func (a *App) StreamRaw(f Format, raw json.RawMessage) error {
 	}
 	var line bytes.Buffer
 	if err := json.Compact(&line, raw); err != nil {
-		return fault.New(fault.Internal, "cannot encode output as JSON").Because(err)
+		return fault.New(fault.Internal, "cannot encode output as JSON").WithCause(err)
 	}
 	a.Out.Raw(ui.EscapeControls(line.String()) + "\n")
 	return a.Out.Err()

@@ -55,7 +55,7 @@ func ReadError(err error, otherwise *fault.Fault) error {
 	if errors.As(err, &f) {
 		return err
 	}
-	return otherwise.Because(err)
+	return otherwise.WithCause(err)
 }
 
 // ReadFailure describes a read error as a phrase that follows the file name.

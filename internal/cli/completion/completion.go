@@ -172,7 +172,7 @@ func cachedClient(ctx context.Context, a *cmdutil.App) *client.Client {
 		if err != nil {
 			return nil
 		}
-		if token = b.AtHand(ctx, i.String()); token == "" {
+		if token = b.CachedToken(ctx, i.String()); token == "" {
 			return nil
 		}
 	}

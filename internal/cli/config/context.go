@@ -31,7 +31,7 @@ func sessionLocations(a *cmdutil.App) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := b.Store.All()
+	all, err := b.Store.List()
 	if err != nil {
 		return nil, err
 	}

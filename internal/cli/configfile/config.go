@@ -51,7 +51,7 @@ type Config struct {
 func readError(path string, err error) error {
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
-		return fault.New(fault.Usage, "cannot read config file %s: %s", path, pe.Err).Because(err).
+		return fault.New(fault.Usage, "cannot read config file %s: %s", path, pe.Err).WithCause(err).
 			WithHint("set HOME or XDG_CONFIG_HOME to a readable directory, or pass --url and set ZAE_TOKEN")
 	}
 	return syntaxError(path, err)
@@ -61,7 +61,7 @@ var yamlLine = lazy.Regexp(`(?s)\bline (\d+): (.*)`)
 
 // syntaxError reports invalid YAML, with the line number if known.
 func syntaxError(path string, err error) error {
-	f := fault.New(fault.Usage, "config file %s: invalid YAML", path).Because(err).
+	f := fault.New(fault.Usage, "config file %s: invalid YAML", path).WithCause(err).
 		WithHint("fix the file, or bypass it with --url and ZAE_TOKEN")
 	at := yamlLine().FindStringSubmatch(err.Error())
 	if at == nil {
@@ -141,7 +141,7 @@ func updateError(path string, err error) error {
 	if errors.As(err, &pe) {
 		f.Message += ": " + pe.Err.Error()
 	}
-	return f.Because(err).WithHint("pass --url, or set ZAE_URL or ZAE_CONTEXT")
+	return f.WithCause(err).WithHint("pass --url, or set ZAE_URL or ZAE_CONTEXT")
 }
 
 // Load reads the config file in dir.
@@ -162,7 +162,7 @@ func Load(dir string) (*Config, error) {
 		}
 	}
 	if err := c.settings.UnmarshalKey(keyContexts, &c.Contexts); err != nil || !c.validContexts() {
-		return nil, fault.New(fault.Usage, "config file %s:%d: contexts must be a list of unique names with URLs", c.Path, f.lineOf(keyContexts)).Because(err).
+		return nil, fault.New(fault.Usage, "config file %s:%d: contexts must be a list of unique names with URLs", c.Path, f.lineOf(keyContexts)).WithCause(err).
 			WithHint("example entry: {name: home, url: https://media.example.org}")
 	}
 	c.file = f
@@ -182,7 +182,7 @@ func Update(ctx context.Context, dir string, change func(*Config, *File) error) 
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case !held:
-		return fault.New(fault.Internal, "cannot lock the config in %s", dir).Because(err)
+		return fault.New(fault.Internal, "cannot lock the config in %s", dir).WithCause(err)
 	}
 	defer func() { _ = lock.Unlock() }()
 	c, err := Load(dir)

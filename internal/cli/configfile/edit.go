@@ -31,7 +31,7 @@ type File struct {
 func open(path string) (*File, error) {
 	f := new(File)
 	var err error
-	if f.path, err = atomicfile.End(path); err != nil {
+	if f.path, err = atomicfile.Resolve(path); err != nil {
 		return nil, updateError(path, err)
 	}
 	if f.original, err = os.ReadFile(f.path); err != nil && !errors.Is(err, fs.ErrNotExist) || len(f.original) > maxConfig {

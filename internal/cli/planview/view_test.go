@@ -103,7 +103,7 @@ func TestMarkdown_EscapesChartText(t *testing.T) {
 		Inputs:    []v1alpha1.PlanInput{{Path: evil, State: v1alpha1.InputUnset}},
 	}
 	v := &View{Doc: &apitype.AddonChart{Name: evil, Plan: p}, Inputs: []inputs.Input{{Path: evil, Type: "string", Title: evil}}}
-	got := Markdown(ui.Printable, v, []guard.Finding{{Rule: "r", Level: guard.Refuse, Kind: evil, Name: evil, What: evil, Source: evil}})
+	got := Markdown(ui.Printable, v, []guard.Finding{{Rule: "r", Level: guard.Refuse, Kind: evil, Name: evil, Message: evil, Source: evil}})
 	columns := 0
 	for line := range strings.Lines(got) {
 		line = strings.TrimSuffix(line, "\n")

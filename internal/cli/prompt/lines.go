@@ -136,7 +136,7 @@ func (l *Lines) Hidden(ctx context.Context, label string, read func(io.Reader) (
 	}
 	before, err := term.MakeRaw(int(f.Fd()))
 	if err != nil {
-		return "", fault.New(fault.Usage, "cannot disable terminal echo").Because(err)
+		return "", fault.New(fault.Usage, "cannot disable terminal echo").WithCause(err)
 	}
 	text, err := l.wait(ctx, label, func() (string, error) { return read(f) })
 	_ = term.Restore(int(f.Fd()), before)

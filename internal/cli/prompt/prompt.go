@@ -33,7 +33,7 @@ type Question struct {
 }
 
 func noAnswer(because error) error {
-	return fault.New(fault.Declined, "no answer").Because(because)
+	return fault.New(fault.Declined, "no answer").WithCause(because)
 }
 
 var errRequired = errors.New("value is required")

@@ -85,7 +85,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 			if err != nil {
 				return err
 			}
-			o.Registry = db
+			o.Store = db
 			err = serveAPI(ctx, o, listen, metrics)
 			return ignoreShutdown(ctx, errors.Join(err, db.Close()))
 		}),
@@ -169,7 +169,7 @@ func portalClient(config *rest.Config) (client.WithWatch, error) {
 
 // serveAPI serves until ctx is done, then drains in-flight requests. Streams and WebSockets are closed immediately.
 func serveAPI(ctx context.Context, o portal.Options, listen, metrics string) error {
-	o.MetricsElsewhere = metrics != ""
+	o.SeparateMetrics = metrics != ""
 	server, err := portal.New(o)
 	if err != nil {
 		return err
@@ -220,7 +220,7 @@ func serveAPI(ctx context.Context, o portal.Options, listen, metrics string) err
 func listenOn(ctx context.Context, flag, address string) (net.Listener, error) {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if err != nil {
-		return nil, fault.New(fault.Usage, "%s %s: %s", flag, address, strings.TrimPrefix(err.Error(), "listen tcp: ")).Because(err)
+		return nil, fault.New(fault.Usage, "%s %s: %s", flag, address, strings.TrimPrefix(err.Error(), "listen tcp: ")).WithCause(err)
 	}
 	return listener, nil
 }

@@ -81,7 +81,7 @@ func TestServeAPI_GracefulShutdown(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() {
 		ended <- serveAPI(ctx, portal.Options{
-			Registry: db, Resolve: map[string]string{"example": strings.TrimPrefix(app.URL, "http://")}, Log: slog.New(slog.NewJSONHandler(log, nil)),
+			Store: db, Resolve: map[string]string{"example": strings.TrimPrefix(app.URL, "http://")}, Log: slog.New(slog.NewJSONHandler(log, nil)),
 		}, "127.0.0.1:0", "127.0.0.1:0")
 	}()
 	serving, metrics := log.until(t, "serving"), log.until(t, "serving metrics")

@@ -28,7 +28,7 @@ func newLogger(a *cmdutil.App) *slog.Logger {
 
 // newTracing sets up OpenTelemetry if the flag or environment configures an endpoint. Otherwise it returns nil.
 func newTracing(ctx context.Context, a *cmdutil.App, endpoint, service string, log *slog.Logger) (*telemetry.Tracing, error) {
-	if !telemetry.Asked(endpoint, a.Env) {
+	if !telemetry.TracingEnabled(endpoint, a.Env) {
 		return nil, nil
 	}
 	return telemetry.NewTracing(ctx, telemetry.TracingOptions{Endpoint: endpoint, Service: service, Version: a.Version, Log: log})
@@ -44,7 +44,7 @@ func clusterConfig(a *cmdutil.App, kubeconfig string) (*rest.Config, error) {
 	if kubeconfig != "" {
 		config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 		if err != nil {
-			return nil, fault.New(fault.Usage, "cannot load kubeconfig %s: %s", kubeconfig, err).Because(err)
+			return nil, fault.New(fault.Usage, "cannot load kubeconfig %s: %s", kubeconfig, err).WithCause(err)
 		}
 		return config, nil
 	}

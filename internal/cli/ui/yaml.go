@@ -25,7 +25,7 @@ func YAML(tree any) (string, error) {
 	enc := yaml.NewEncoder(&out)
 	enc.SetIndent(2)
 	if err := enc.Encode(n); err != nil {
-		return "", fault.New(fault.Internal, "cannot encode output as YAML").Because(err)
+		return "", fault.New(fault.Internal, "cannot encode output as YAML").WithCause(err)
 	}
 	return EscapeControls(out.String()), nil
 }
@@ -47,7 +47,7 @@ func yamlNode(v any) (*yaml.Node, error) {
 	case float64:
 		text, err := json.Marshal(v)
 		if err != nil {
-			return nil, fault.New(fault.Internal, "cannot encode a number as YAML").Because(err)
+			return nil, fault.New(fault.Internal, "cannot encode a number as YAML").WithCause(err)
 		}
 		return scalar("!!float", string(text)), nil
 	case string:

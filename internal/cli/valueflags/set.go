@@ -182,8 +182,8 @@ func (p *valueParser) scalarEnd(text string, anyPath bool) int {
 // in a nested key be reported, instead of becoming part of the previous value.
 func (p *valueParser) knows(path setPath) bool {
 	_, hasDefault := p.schema.Outline()[path.keys()[0]]
-	kind := p.schema.Standing(path.keys()[:1])
-	return hasDefault || kind == inputs.OfInput || kind == inputs.OfGroup
+	kind := p.schema.PathKind(path.keys()[:1])
+	return hasDefault || kind == inputs.PathInput || kind == inputs.PathGroup
 }
 
 // typeAt returns the type from the schema, else from the chart's default, else "". An empty string default has no

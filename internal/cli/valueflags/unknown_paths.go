@@ -46,11 +46,11 @@ func (g *Values) UnknownPaths(schema *inputs.Schema) []UnknownPath {
 }
 
 func unknownValue(schema *inputs.Schema, path []string) bool {
-	return schema.Standing(path) == inputs.Undeclared && !inDefaults(schema, path)
+	return schema.PathKind(path) == inputs.PathUndeclared && !inDefaults(schema, path)
 }
 
 func unknownSecret(schema *inputs.Schema, path []string) bool {
-	return unknownValue(schema, path) || schema.Standing(path) == inputs.OfGroup
+	return unknownValue(schema, path) || schema.PathKind(path) == inputs.PathGroup
 }
 
 // inDefaults reports whether values.yaml has the path, or leaves room for it with an empty placeholder such as
@@ -59,7 +59,7 @@ func inDefaults(schema *inputs.Schema, path []string) bool {
 	for n := len(path); n > 0; n-- {
 		if v, exists := values.Get(schema.Outline(), path[:n]); exists {
 			object, isObject := v.(map[string]any)
-			return n == len(path) || (v == nil || isObject && len(object) == 0) && schema.Standing(path[:n]) != inputs.OfGroup
+			return n == len(path) || (v == nil || isObject && len(object) == 0) && schema.PathKind(path[:n]) != inputs.PathGroup
 		}
 	}
 	return false
@@ -69,7 +69,7 @@ func inDefaults(schema *inputs.Schema, path []string) bool {
 func knownPaths(schema *inputs.Schema) []string {
 	known := InputPaths(schema, false)
 	for _, path := range LeafPaths(schema.Outline(), nil) {
-		if schema.Standing(path) == inputs.Undeclared && path[0] != v1alpha1.PlatformKey {
+		if schema.PathKind(path) == inputs.PathUndeclared && path[0] != v1alpha1.PlatformKey {
 			known = append(known, formatKeys(path))
 		}
 	}
@@ -136,11 +136,11 @@ func (s UnknownPath) hint(schema *inputs.Schema) string {
 	case len(known) == 0 && s.secret:
 		return "the chart has no secret inputs"
 	case s.secret:
-		return "secret inputs: " + fault.Some(known)
+		return "secret inputs: " + fault.JoinFirst(known)
 	case len(known) == 0:
 		return "use --values FILE to set undeclared keys"
 	default:
-		return "inputs: " + fault.Some(known) + "; use --values FILE to set undeclared keys"
+		return "inputs: " + fault.JoinFirst(known) + "; use --values FILE to set undeclared keys"
 	}
 }
 
@@ -193,30 +193,30 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 		if g.floatForString(schema, path) {
 			out = append(out, values.JoinPath(path)+" is a number, but the chart's default is a string; quote it to keep trailing zeros")
 		}
-		kind := schema.Standing(path)
-		if kind != inputs.Undeclared && kind != inputs.Allowed || inDefaults(schema, path) {
+		kind := schema.PathKind(path)
+		if kind != inputs.PathUndeclared && kind != inputs.PathAllowed || inDefaults(schema, path) {
 			continue
 		}
 		dotted := values.JoinPath(path)
-		if near := NearPath(dotted, known); kind == inputs.Undeclared && near != "" {
+		if near := NearPath(dotted, known); kind == inputs.PathUndeclared && near != "" {
 			out = append(out, dotted+" is not in the chart's schema; did you mean "+near+"?")
 		} else {
 			more = append(more, dotted)
 		}
 	}
 	for _, path := range LeafPaths(g.FromFlags, nil) {
-		if schema.Standing(path) == inputs.Allowed && !inDefaults(schema, path) {
+		if schema.PathKind(path) == inputs.PathAllowed && !inDefaults(schema, path) {
 			more = append(more, values.JoinPath(path))
 		}
 	}
 	for _, flag := range []string{"--set-secret", "--secret-ref"} {
 		for _, path := range g.secretPaths(flag) {
-			switch schema.Standing(strings.Split(path, ".")) {
-			case inputs.Allowed:
+			switch schema.PathKind(strings.Split(path, ".")) {
+			case inputs.PathAllowed:
 				if !inDefaults(schema, strings.Split(path, ".")) {
 					more = append(more, path)
 				}
-			case inputs.OfInput:
+			case inputs.PathInput:
 				if in, _ := schema.Input(path); !in.Secret && !in.HoldsSecrets {
 					out = append(out, path+" is not a secret input, but will be stored in a Secret as a string")
 				}
@@ -227,9 +227,9 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 	switch more = slices.Compact(more); {
 	case len(more) == 0:
 	case len(schema.Inputs()) == 0:
-		out = append(out, "the chart declares no inputs and may ignore "+fault.Some(more))
+		out = append(out, "the chart declares no inputs and may ignore "+fault.JoinFirst(more))
 	default:
-		out = append(out, "not in the chart's schema, but allowed: "+fault.Some(more))
+		out = append(out, "not in the chart's schema, but allowed: "+fault.JoinFirst(more))
 	}
 	return out
 }
@@ -240,7 +240,7 @@ func (g *Values) floatForString(schema *inputs.Schema, path []string) bool {
 	placeholder, _ := values.Get(schema.Outline(), path)
 	_, isFloat := v.(float64)
 	_, wantsString := placeholder.(string)
-	return isFloat && wantsString && schema.Standing(path) != inputs.OfInput
+	return isFloat && wantsString && schema.PathKind(path) != inputs.PathInput
 }
 
 // NearPath returns the known path closest to a mistyped one, or else the only one with a similar last key, or "".

@@ -24,7 +24,7 @@ func (g *Values) Validate(schema *inputs.Schema) error {
 	var lines []ui.Detail
 	for _, a := range g.assigned {
 		if inside := replacedInputs(schema, a); len(inside) > 0 {
-			lines = append(lines, ui.Detail{Message: a.flag + " " + a.path.String() + ": must be an object", Fix: "set its keys: " + fault.Some(inside)})
+			lines = append(lines, ui.Detail{Message: a.flag + " " + a.path.String() + ": must be an object", Fix: "set its keys: " + fault.JoinFirst(inside)})
 		}
 	}
 	for _, in := range schema.Inputs() {
@@ -49,7 +49,7 @@ func (g *Values) Validate(schema *inputs.Schema) error {
 // replacedInputs returns the inputs of the group that a would overwrite with a non-object, if any.
 func replacedInputs(schema *inputs.Schema, a assignment) []string {
 	at := a.path.String()
-	if _, isObject := a.value.(map[string]any); isObject || a.value == nil || schema.Standing(a.path.keys()) != inputs.OfGroup {
+	if _, isObject := a.value.(map[string]any); isObject || a.value == nil || schema.PathKind(a.path.keys()) != inputs.PathGroup {
 		return nil
 	}
 	var inside []string

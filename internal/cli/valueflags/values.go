@@ -166,7 +166,7 @@ func (g *Values) ApplyUnset(tree map[string]any, what string) (map[string]any, e
 		case len(known) == 0:
 			return nil, refusal.WithHint("no values are set")
 		default:
-			return nil, refusal.WithHint("values that are set: %s", fault.Some(known))
+			return nil, refusal.WithHint("values that are set: %s", fault.JoinFirst(known))
 		}
 	}
 	return out, nil
@@ -207,7 +207,7 @@ func decodeValues(a *cmdutil.App, what, name string, text []byte, err error) (ma
 	}
 	doc, err := values.DecodeFile(text)
 	if err != nil {
-		return nil, fault.New(fault.Usage, "the %s %s: %s", what, shownName(name), fault.From(err).Message).Because(err)
+		return nil, fault.New(fault.Usage, "the %s %s: %s", what, shownName(name), fault.From(err).Message).WithCause(err)
 	}
 	if line := RoundedLine(text); line > 0 {
 		return nil, fault.New(fault.Usage, "the %s %s: line %d: integer is too large to store exactly", what, shownName(name), line).

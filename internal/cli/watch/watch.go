@@ -17,14 +17,14 @@ var ErrTimeout = errors.New("timed out")
 
 // Addon calls observe on every change and every tick, until it returns true or an error. It also stops if the addon is
 // deleted (fault.NotFound), ctx is done or the timeout expires. A zero timeout means no limit.
-func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, timeout time.Duration, observe func(*client.Answer[apitype.AddonChart]) (bool, error)) error {
+func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, timeout time.Duration, observe func(*client.Response[apitype.AddonChart]) (bool, error)) error {
 	limited, cancel := context.WithCancel(ctx)
-	seen := make(chan *client.Answer[apitype.AddonChart])
+	seen := make(chan *client.Response[apitype.AddonChart])
 	ended := make(chan struct{})
 	var end error
 	go func() {
 		defer close(ended)
-		end = c.Watch(limited, name, func(update *client.Answer[apitype.AddonChart]) (bool, error) {
+		end = c.Watch(limited, name, func(update *client.Response[apitype.AddonChart]) (bool, error) {
 			select {
 			case seen <- update:
 				return false, nil
@@ -45,7 +45,7 @@ func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, t
 	}
 	tick := time.NewTicker(a.Timing.Tick) // lets observe notice that a state persists
 	defer tick.Stop()
-	var last *client.Answer[apitype.AddonChart]
+	var last *client.Response[apitype.AddonChart]
 	for {
 		select {
 		case <-ctx.Done():
@@ -81,9 +81,9 @@ func ConflictError(name string, actual, expected int64) error {
 }
 
 // Plan waits until the operator has planned the given generation.
-func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, generation int64, timeout time.Duration) (*client.Answer[apitype.AddonChart], error) {
-	var got *client.Answer[apitype.AddonChart]
-	current := func(update *client.Answer[apitype.AddonChart]) (bool, error) {
+func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, generation int64, timeout time.Duration) (*client.Response[apitype.AddonChart], error) {
+	var got *client.Response[apitype.AddonChart]
+	current := func(update *client.Response[apitype.AddonChart]) (bool, error) {
 		got = update
 		if update.Doc.Generation > generation {
 			return false, ConflictError(name, update.Doc.Generation, generation)
@@ -91,7 +91,7 @@ func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, ge
 		return update.Doc.ObservedGeneration >= generation, nil
 	}
 	noticeAt := time.Now().Add(a.Timing.PlanNotice)
-	err := Addon(ctx, a, c, name, timeout, func(update *client.Answer[apitype.AddonChart]) (bool, error) {
+	err := Addon(ctx, a, c, name, timeout, func(update *client.Response[apitype.AddonChart]) (bool, error) {
 		done, err := current(update)
 		if !done && err == nil && !noticeAt.IsZero() && time.Now().After(noticeAt) {
 			a.Err.Printf("waiting for the plan of generation %d …\n", generation)
@@ -104,7 +104,7 @@ func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, ge
 			WithHint("is the operator running? to check: zae addon status %s", name)
 	}
 	if err == nil && got.ETag == "" { // stream events carry no ETag
-		var update *client.Answer[apitype.AddonChart]
+		var update *client.Response[apitype.AddonChart]
 		if update, err = c.Get(ctx, name); err == nil {
 			_, err = current(update)
 		}

@@ -51,7 +51,7 @@ func (f *asyncFetcher) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*ch
 	return f.wait(ctx, fetchKey{src: src})
 }
 
-func (f *asyncFetcher) Look(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
+func (f *asyncFetcher) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
 	return f.wait(ctx, fetchKey{src: src, digestOnly: true})
 }
 
@@ -73,7 +73,7 @@ func (f *asyncFetcher) wait(ctx context.Context, w fetchKey) (*chart.Archive, er
 		f.mu.Unlock()
 		return p.archive, p.err
 	default:
-		return nil, &engine.Waiting{What: "waiting for the registry of " + displayRef(w.src), After: fetchPollInterval}
+		return nil, &engine.Waiting{Reason: "waiting for the registry of " + displayRef(w.src), After: fetchPollInterval}
 	}
 }
 
@@ -103,7 +103,7 @@ func (f *asyncFetcher) join(ctx context.Context, w fetchKey) *pendingFetch {
 		end := f.observe(ctx) // ctx only identifies the trace
 		get := f.fetcher.Fetch
 		if w.digestOnly {
-			get = f.fetcher.Look
+			get = f.fetcher.Resolve
 		}
 		p.archive, p.err = get(f.base, w.src)
 		end(p.err)

@@ -22,7 +22,7 @@ type gated struct {
 	requested int
 }
 
-func (g *gated) Look(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
+func (g *gated) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
 	return g.Fetch(ctx, src)
 }
 
@@ -55,7 +55,7 @@ func TestAsyncFetcher_ContinuesInBackground(t *testing.T) {
 		src := v1alpha1.ChartSource{Ref: "oci://registry.example.org/example", Version: "1"}
 		_, err := f.Fetch(t.Context(), src)
 		var waiting *engine.Waiting
-		if !errors.As(err, &waiting) || waiting.What != "waiting for the registry of oci://registry.example.org/example 1" {
+		if !errors.As(err, &waiting) || waiting.Reason != "waiting for the registry of oci://registry.example.org/example 1" {
 			t.Fatalf("got %v", err)
 		}
 		// A second call returns immediately.
@@ -91,7 +91,7 @@ func (brokenFetcher) Fetch(context.Context, v1alpha1.ChartSource) (*chart.Archiv
 	panic("hunter2")
 }
 
-func (b brokenFetcher) Look(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
+func (b brokenFetcher) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
 	return b.Fetch(ctx, src)
 }
 

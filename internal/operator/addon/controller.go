@@ -55,8 +55,8 @@ const LeaderElectionID = "zae-operator"
 // Fetcher fetches chart archives. *chart.Fetcher implements it.
 type Fetcher interface {
 	engine.Fetcher
-	// Look is like Fetch, but may omit the archive's bytes.
-	Look(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error)
+	// Resolve is like Fetch, but may omit the archive's bytes.
+	Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error)
 }
 
 // Options configures the addon controller and its runtime.
@@ -135,7 +135,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		shard: s, client: mgr.GetClient(), live: mgr.GetAPIReader(), charts: fetcher, telemetry: c.Telemetry, log: c.Log,
 		now: c.Now, resync: c.Resync, maxRetryDelay: c.MaxRetryDelay,
 		engine: &engine.Engine{
-			Fetch: fetcher, Worker: c.Worker, Cluster: newCluster(mgr, pods), Watch: c.Telemetry.Step,
+			Fetch: fetcher, Worker: c.Worker, Cluster: newCluster(mgr, pods), OnStep: c.Telemetry.Step,
 			Now: c.Now, AllowRules: c.AllowRules,
 		},
 		shuttingDown: func() bool { return ctx.Err() != nil },
@@ -179,18 +179,18 @@ func setupCache(ctx context.Context, c *operator.Cache) error {
 
 func newCluster(mgr ctrl.Manager, pods *podWatch) *apply.Cluster {
 	return &apply.Cluster{
-		Cache:          mgr.GetCache(),
-		Live:           mgr.GetAPIReader(),
-		Client:         mgr.GetClient(),
-		FieldManager:   v1alpha1.FieldManager,
-		Kinds:          kinds,
-		OwnerLabel:     v1alpha1.LabelAddon,
-		OwnerIndex:     indexAddon,
-		PruneLabels:    map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
-		Alive:          addonExists(mgr.GetAPIReader(), metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))),
-		Known:          addonExists(mgr.GetCache(), &v1alpha1.ZaentrumAddon{}),
-		ReservedPrefix: v1alpha1.ReservedPrefix, // values objects have the addon label too, but are managed here
-		OwnPods:        pods.list,
+		Cache:             mgr.GetCache(),
+		Live:              mgr.GetAPIReader(),
+		Client:            mgr.GetClient(),
+		FieldManager:      v1alpha1.FieldManager,
+		Kinds:             kinds,
+		OwnerLabel:        v1alpha1.LabelAddon,
+		OwnerIndex:        indexAddon,
+		PruneLabels:       map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
+		OwnerExists:       addonExists(mgr.GetAPIReader(), metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))),
+		OwnerExistsCached: addonExists(mgr.GetCache(), &v1alpha1.ZaentrumAddon{}),
+		ReservedPrefix:    v1alpha1.ReservedPrefix, // values objects have the addon label too, but are managed here
+		CachedPods:        pods.list,
 	}
 }
 

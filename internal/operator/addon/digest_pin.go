@@ -19,13 +19,13 @@ type resolvedChart struct {
 // resolveChart looks up the digest of the addon's chart without reading the archive.
 func (r *reconciler) resolveChart(ctx context.Context, a *v1alpha1.ZaentrumAddon) (resolvedChart, error) {
 	src := a.Spec.Chart
-	archive, err := r.charts.Look(ctx, src)
+	archive, err := r.charts.Resolve(ctx, src)
 	if fault.CodeOf(err) == fault.ChartMissing && !a.Spec.Suspend && src.Digest == "" && matchesSpec(a, a.Status.LastAppliedChart) {
 		// Retention policies, expired URLs and firewalls also cause 403 and 404, so keep maintaining a deployed addon.
 		// The fetcher serves a pinned digest from its cache.
 		src.Digest = plannedDigest(a)
-		stale := fmt.Sprintf("%s; %s, %s", err, chart.AtHand, src.Digest)
-		if _, err = r.charts.Look(ctx, src); err == nil {
+		stale := fmt.Sprintf("%s; %s, %s", err, chart.StaleMarker, src.Digest)
+		if _, err = r.charts.Resolve(ctx, src); err == nil {
 			return resolvedChart{src.Digest, stale}, nil
 		}
 	}
@@ -77,7 +77,7 @@ func (p digestPin) explain(a *v1alpha1.ZaentrumAddon, err error) error {
 		return err
 	}
 	lost := republished{p.digest, p.resolved.digest, "the reviewed content is no longer cached"}
-	return fault.New(fault.Digest, "%s", lost.message(a)).WithHint("the deployed objects are unchanged; %s", replanHint(a)).Because(err)
+	return fault.New(fault.Digest, "%s", lost.message(a)).WithHint("the deployed objects are unchanged; %s", replanHint(a)).WithCause(err)
 }
 
 // addPin records the decision in the outcome of an apply.

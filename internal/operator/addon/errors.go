@@ -34,13 +34,13 @@ func (r *reconciler) outcomeOfError(ctx context.Context, a *v1alpha1.ZaentrumAdd
 		return nil, errShuttingDown
 	}
 	if wait, ok := errors.AsType[*engine.Waiting](err); ok {
-		return &outcome{waiting: wait.What, retryAfter: wait.After}, nil
+		return &outcome{waiting: wait.Reason, retryAfter: wait.After}, nil
 	}
 	var o *outcome
 	if e, ok := errors.AsType[*preconditionError](err); ok {
 		o = failedOutcome(a, e.reason, e.Error(), 0)
 		o.phase = v1alpha1.PhaseFailed
-	} else if permission, ok := apply.Denied(err); ok {
+	} else if permission, ok := apply.MissingPermission(err); ok {
 		o = failedOutcome(a, reasonRBAC, r.shard.RBAC.Explain(permission), operator.RBACRetry)
 	} else if f, ok := errors.AsType[*fault.Fault](err); ok && f.Code != fault.Conflict {
 		o = faultOutcome(a, err.Error(), f)
@@ -65,7 +65,7 @@ func faultOutcome(a *v1alpha1.ZaentrumAddon, message string, f *fault.Fault) *ou
 		return failedOutcome(a, reasonCluster, message, clusterRetry)
 	case f.Code == fault.Registry:
 		return failedOutcome(a, v1alpha1.ReasonRegistry, message, slowRetry)
-	case f.Code.Means().Retry:
+	case f.Code.Meaning().Retry:
 		return failedOutcome(a, reasonChart, message, slowRetry)
 	}
 	return failedOutcome(a, reasonChart, message, 0)
@@ -82,16 +82,16 @@ func (r *reconciler) finish(ctx context.Context, a *v1alpha1.ZaentrumAddon, span
 		*err = nil
 	}
 	*err = span.End(a.Status.Phase, *err)
-	if permission, denied := apply.Denied(*err); denied {
+	if permission, denied := apply.MissingPermission(*err); denied {
 		*result, *err = r.reportDenial(ctx, a, permission)
 	}
 }
 
 // reportDenial reports a missing permission in the status or, if patching the status is denied, in an event.
-func (r *reconciler) reportDenial(ctx context.Context, a *v1alpha1.ZaentrumAddon, permission apply.Right) (ctrl.Result, error) {
+func (r *reconciler) reportDenial(ctx context.Context, a *v1alpha1.ZaentrumAddon, permission apply.Permission) (ctrl.Result, error) {
 	o := failedOutcome(a, reasonRBAC, r.shard.RBAC.Explain(permission), operator.RBACRetry)
 	patch, err := r.patchStatus(ctx, a, o, &secretSet{}) // the outcome contains nothing rendered
-	if permission, denied := apply.Denied(err); denied {
+	if permission, denied := apply.MissingPermission(err); denied {
 		if s, message := r.state(a), r.shard.RBAC.Explain(permission); s.reportedDenial != message {
 			s.reportedDenial = message
 			r.recordEvent(a, nil, corev1.EventTypeWarning, reasonRBAC, message)

@@ -59,7 +59,7 @@ func TestMain(m *testing.M) {
 	utilruntime.Must(os.Setenv("GOGC", "400"))
 	ctrl.SetLogger(logr.Discard())
 	var err error
-	renderPool, err = worker.NewPool(worker.Options{Limits: workertest.Patient()})
+	renderPool, err = worker.NewPool(worker.Options{Limits: workertest.GenerousLimits()})
 	utilruntime.Must(err)
 	code := clustertest.Run(m, configure)
 	if err := errors.Join(renderPool.Close(), goleak.Find()); err != nil && code == 0 {

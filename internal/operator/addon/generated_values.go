@@ -87,7 +87,7 @@ func (r *reconciler) listGenerated(a *v1alpha1.ZaentrumAddon, o *outcome, paths 
 }
 
 // errGeneratedConflict means that another writer stored generated values first. Theirs win.
-var errGeneratedConflict = &engine.Waiting{What: "reloading the generated values", After: 100 * time.Millisecond}
+var errGeneratedConflict = &engine.Waiting{Reason: "reloading the generated values", After: 100 * time.Millisecond}
 
 // generatedSecret returns the Secret with the generated values, or nil if it does not exist.
 func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*unstructured.Unstructured, error) {
@@ -105,7 +105,7 @@ func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAd
 	}
 	// It belongs to a deleted addon of the same name. Wait for garbage collection, so that old and new values never
 	// mix.
-	return nil, &engine.Waiting{What: fmt.Sprintf("waiting for Secret %s of the removed addon to be deleted", name), After: time.Second}
+	return nil, &engine.Waiting{Reason: fmt.Sprintf("waiting for Secret %s of the removed addon to be deleted", name), After: time.Second}
 }
 
 func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAddon, data map[string][]byte) error {
@@ -121,11 +121,11 @@ func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAd
 		s.OwnerReferences = []metav1.OwnerReference{ownerReference(a)}
 	}
 	// The Secret may have been garbage collected after a deletion that the cache has not seen yet.
-	switch there, err := r.engine.Cluster.Alive(ctx, owner(a)); {
+	switch there, err := r.engine.Cluster.OwnerExists(ctx, owner(a)); {
 	case err != nil:
 		return storeError(s.Name, err)
 	case !there:
-		return &engine.Waiting{What: "waiting for the addon to be deleted", After: 100 * time.Millisecond}
+		return &engine.Waiting{Reason: "waiting for the addon to be deleted", After: 100 * time.Millisecond}
 	}
 	err := r.client.Create(ctx, s)
 	if apierrors.IsAlreadyExists(err) {
@@ -139,7 +139,7 @@ func storeError(name string, err error) error {
 	if err == nil {
 		return nil
 	}
-	return fault.New(fault.Cluster, "cannot write Secret %s: %s", name, reasonOf(err)).Because(err)
+	return fault.New(fault.Cluster, "cannot write Secret %s: %s", name, reasonOf(err)).WithCause(err)
 }
 
 func (r *reconciler) extendGenerated(ctx context.Context, s *unstructured.Unstructured, data map[string][]byte) error {

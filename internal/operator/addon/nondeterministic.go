@@ -26,7 +26,7 @@ func (l *lastRender) stabilize(generation int64, c *engine.Checked, now time.Tim
 	key := renderKey{generation, c.Chart.Facts.Digest, c.Checksum}
 	switch {
 	case c.Blocked():
-	case !c.Varies:
+	case !c.Nondeterministic:
 		*l = lastRender{}
 	case l.key == key && now.Sub(l.at) < resync*3/4: // jitter makes a resync up to 20% early
 		return l.objects

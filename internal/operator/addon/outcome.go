@@ -92,7 +92,7 @@ func blockedOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 		reason = reasonRefused
 	}
 	o := failedOutcome(a, reason, "plan blocked by "+strings.Join(parts, "; "), 0)
-	if p.Refused() || p.Again {
+	if p.Refused() || p.Retryable {
 		o.retryAfter = slowRetry // no watch event reports a raised quota or a less busy node
 	}
 	return o
@@ -165,7 +165,7 @@ func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 
 // markUnchanged enables the steady state, unless the plan depends on randomness or on uncached reads.
 func (o *outcome) markUnchanged(p *engine.Previewed) {
-	if !p.Varies && !p.Observed.Asked {
+	if !p.Nondeterministic && !p.Observed.CacheMiss {
 		o.unchanged = &unchanged{resolvedChart{p.Chart.Facts.Digest, p.Stale}, p.Observed.Owned}
 	}
 }
@@ -197,7 +197,7 @@ func countAndFirst(n int, noun, first string) string {
 
 // terminatingNote lists the pruned objects that still exist, with their finalizers.
 func terminatingNote(c *engine.Converged) string {
-	desired := c.Wanted.IDs()
+	desired := c.Desired.IDs()
 	var terminating []string
 	for _, id := range c.Observed.Terminating {
 		if slices.Contains(desired, id) {

@@ -135,7 +135,7 @@ type requests struct {
 
 	mu        sync.Mutex
 	requested []string // "GET /api/v1/…?…"
-	denied    []apply.Right
+	denied    []apply.Permission
 }
 
 func (r *requests) RoundTrip(req *http.Request) (*http.Response, error) {
@@ -160,7 +160,7 @@ func (r *requests) RoundTrip(req *http.Request) (*http.Response, error) {
 	resp.Body = io.NopCloser(bytes.NewReader(body))
 	if response, _, err := clientgoscheme.Codecs.UniversalDeserializer().Decode(body, nil, nil); err == nil {
 		if status, ok := response.(*metav1.Status); ok {
-			if permission, ok := apply.Denied(apierrors.FromObject(status)); ok {
+			if permission, ok := apply.MissingPermission(apierrors.FromObject(status)); ok {
 				r.denied = append(r.denied, permission)
 			}
 		}
@@ -195,7 +195,7 @@ func noStream(req *http.Request) *http.Response {
 func (r *requests) wasDenied(g granted) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return slices.ContainsFunc(r.denied, func(permission apply.Right) bool {
+	return slices.ContainsFunc(r.denied, func(permission apply.Permission) bool {
 		return permission.Verb == g.verb && (permission.Resource == g.resource ||
 			permission.Resource == apply.OwnerFinalizers && strings.HasSuffix(g.resource, "/finalizers"))
 	})
@@ -351,7 +351,7 @@ func (h *fixture) waitAllowed(want bool, all []authorizationv1.ResourceAttribute
 
 // attributesOf expands rules for access reviews. An empty namespace means cluster-wide.
 func attributesOf(rules []rbacv1.PolicyRule, namespace string) []authorizationv1.ResourceAttributes {
-	out := clustertest.Rights(rules)
+	out := clustertest.Permissions(rules)
 	for i := range out {
 		out[i].Namespace = namespace
 	}

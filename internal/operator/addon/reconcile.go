@@ -192,8 +192,8 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	return engine.Request{
 		Name: a.Name, Namespace: a.Namespace, Chart: a.Spec.Chart, Platform: platform, Jobs: a.Status.Jobs,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
-		Did: func(report apply.Report) { r.recordApply(ctx, a, known, report) },
-		Depends: func(found *worker.Dependence) {
+		OnApplied: func(report apply.Report) { r.recordApply(ctx, a, known, report) },
+		OnTaint: func(found *worker.Taint) {
 			derived := &r.state(a).derived
 			derived.update(found)
 			known.setDerived(*derived)
@@ -219,7 +219,7 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		return nil, err
 	}
 	request.Chart.Digest = pin.digest
-	request.Steady = func(c *engine.Checked) manifest.Set {
+	request.Stabilize = func(c *engine.Checked) manifest.Set {
 		return r.state(a).render.stabilize(a.Generation, c, r.now(), r.resync)
 	}
 	converged, err := r.engine.Converge(ctx, request, owner(a))

@@ -87,16 +87,16 @@ func (s *secretSet) tooMany() bool { return len(s.values) > maxSecrets }
 
 // derivedValues holds the secret-dependent output of the last two distinct renders. Objects of the previous render
 // may still be deployed, and a failed render reports nothing.
-type derivedValues struct{ current, previous worker.Dependence }
+type derivedValues struct{ current, previous worker.Taint }
 
-func (d *derivedValues) update(found *worker.Dependence) {
-	if found != nil && (!slices.Equal(d.current.Texts, found.Texts) || !slices.Equal(d.current.Numbers, found.Numbers)) {
+func (d *derivedValues) update(found *worker.Taint) {
+	if found != nil && (!slices.Equal(d.current.Strings, found.Strings) || !slices.Equal(d.current.Numbers, found.Numbers)) {
 		d.current, d.previous = *found, d.current
 	}
 }
 
 func (s *secretSet) setDerived(d derivedValues) {
-	s.derived = slices.Concat(d.current.Texts, d.previous.Texts)
+	s.derived = slices.Concat(d.current.Strings, d.previous.Strings)
 	s.numbers = slices.Concat(d.current.Numbers, d.previous.Numbers)
 }
 

@@ -55,7 +55,7 @@ func (c *secretCollector) Reconcile(ctx context.Context, req ctrl.Request) (ctrl
 		return ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
 	}
 	result, err := c.reconcile(ctx, req)
-	if _, denied := apply.Denied(err); denied { // the runtime reports the denial
+	if _, denied := apply.MissingPermission(err); denied { // the runtime reports the denial
 		return ctrl.Result{RequeueAfter: operator.RBACRetry}, nil
 	}
 	return result, err

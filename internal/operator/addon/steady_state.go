@@ -30,7 +30,7 @@ type steadyState struct {
 	addonVersion string
 	versions     inputVersions
 	chart        resolvedChart
-	objects      apply.Print
+	objects      apply.Fingerprint
 	since        time.Time
 
 	health        health.Status // as last written to the status
@@ -82,8 +82,8 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 		return 0, nil
 	}
 	// A suspended addon's plan lists individual fields, so its objects must match exactly.
-	owned, ok, err := r.engine.Cluster.Glance(ctx, owner(a))
-	if err != nil || !ok || !last.objects.Holds(r.engine.Cluster, owned, a.Spec.Suspend) {
+	owned, ok, err := r.engine.Cluster.Cached(ctx, owner(a))
+	if err != nil || !ok || !last.objects.Matches(r.engine.Cluster, owned, a.Spec.Suspend) {
 		return 0, err
 	}
 	current, err := r.resolveChart(ctx, a)
@@ -134,6 +134,6 @@ func (r *reconciler) saveSteadyState(a *v1alpha1.ZaentrumAddon, o *outcome, vers
 	}
 	s.steady = &steadyState{
 		addonVersion: a.ResourceVersion, versions: versions, chart: o.unchanged.chart,
-		objects: r.engine.Cluster.NewPrint(o.unchanged.owned), since: r.now(), health: *o.health, messageSuffix: suffix,
+		objects: r.engine.Cluster.Fingerprint(o.unchanged.owned), since: r.now(), health: *o.health, messageSuffix: suffix,
 	}
 }

@@ -43,7 +43,7 @@ func (c *counting) Render(ctx context.Context, a *chart.Archive, j worker.Job) (
 		panic("cannot render " + canary)
 	}
 	if c.busy.Load() {
-		return nil, &worker.Overrun{What: "it took longer than 30s", Bound: "time", Again: true}
+		return nil, &worker.Overrun{Message: "it took longer than 30s", Cause: "time", Retryable: true}
 	}
 	return c.Worker.Render(ctx, a, j)
 }
@@ -52,8 +52,8 @@ func (c *counting) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*chart.
 	return c.get(ctx, src, c.Fetcher.Fetch)
 }
 
-func (c *counting) Look(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
-	return c.get(ctx, src, c.Fetcher.Look)
+func (c *counting) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error) {
+	return c.get(ctx, src, c.Fetcher.Resolve)
 }
 
 func (c *counting) get(ctx context.Context, src v1alpha1.ChartSource, get func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error)) (*chart.Archive, error) {
@@ -67,7 +67,7 @@ func (c *counting) get(ctx context.Context, src v1alpha1.ChartSource, get func(c
 	}
 	if c.cutOff.Load() {
 		<-ctx.Done()
-		return nil, fault.New(fault.Registry, "the registry does not answer").Because(ctx.Err())
+		return nil, fault.New(fault.Registry, "the registry does not answer").WithCause(ctx.Err())
 	}
 	return get(ctx, src)
 }

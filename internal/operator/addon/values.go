@@ -192,7 +192,7 @@ func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumA
 		case apierrors.ReasonForError(err) == metav1.StatusReasonUnknown: // no response: retry without failing the addon
 			return fmt.Errorf("owner of Secret %s: %w", s.GetName(), err)
 		default:
-			return fault.New(fault.Cluster, "cannot update the owners of values Secret %s: %s", s.GetName(), reasonOf(err)).Because(err)
+			return fault.New(fault.Cluster, "cannot update the owners of values Secret %s: %s", s.GetName(), reasonOf(err)).WithCause(err)
 		}
 	}
 	return nil

@@ -88,7 +88,7 @@ func (s *Service) operatorCheck(ctx context.Context, addons []*v1alpha1.Zaentrum
 		out.State, out.Note = apitype.CheckOK, "running and renewing Lease "+operatorLease
 	}
 	if len(waiting) > 0 {
-		out.Note += fmt.Sprintf("; not planned yet: %s", fault.Some(waiting))
+		out.Note += fmt.Sprintf("; not planned yet: %s", fault.JoinFirst(waiting))
 	}
 	return out
 }
@@ -124,9 +124,9 @@ func registryChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
 		item := apitype.PartCheck{Name: "registry", About: host}
 		switch {
 		case len(f.failing) > 0:
-			item.State, item.Note = apitype.CheckFailed, "last pull failed for "+fault.Some(f.failing)
+			item.State, item.Note = apitype.CheckFailed, "last pull failed for "+fault.JoinFirst(f.failing)
 		case len(f.pulled) > 0:
-			item.State, item.Note = apitype.CheckOK, "last pull succeeded for "+fault.Some(f.pulled)
+			item.State, item.Note = apitype.CheckOK, "last pull succeeded for "+fault.JoinFirst(f.pulled)
 		default:
 			item.State, item.Note = apitype.CheckUnknown, "no addon from this registry has been planned"
 		}
@@ -143,5 +143,5 @@ func registryChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
 // registryFailed reports whether the last pull failed, even if the operator fell back to a cached chart.
 func registryFailed(a *v1alpha1.ZaentrumAddon) bool {
 	c := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionPlanned)
-	return c != nil && c.Reason == v1alpha1.ReasonRegistry || strings.Contains(a.Status.Message, chart.AtHand)
+	return c != nil && c.Reason == v1alpha1.ReasonRegistry || strings.Contains(a.Status.Message, chart.StaleMarker)
 }

@@ -20,7 +20,7 @@ func chartInputs(plan *v1alpha1.Plan) ([]apitype.Input, []schema.Group) {
 		return nil, nil
 	}
 	list := described.Inputs()
-	planned := described.Told(plan.Inputs)
+	planned := described.AlignStates(plan.Inputs)
 	out := make([]apitype.Input, len(list))
 	for i, in := range list {
 		out[i] = apitype.Input{Input: in, Order: i, State: planned[i].State, ChartValue: chartValue(planned[i])}

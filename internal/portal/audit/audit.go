@@ -138,7 +138,7 @@ func (a *Logger) End(r *http.Request, n *Entry, status int, replayed bool, err e
 // requests appear only in the request log, so that they cannot fill the database.
 func (a *Logger) Rejected(r *http.Request, from auth.Caller, verb string, err error) {
 	switch fault.CodeOf(err) {
-	case fault.NoBearer, fault.SignIn, fault.RateLimited:
+	case fault.Unauthenticated, fault.SignIn, fault.RateLimited:
 		return
 	}
 	if from == (auth.Caller{}) {

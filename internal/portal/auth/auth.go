@@ -128,7 +128,7 @@ func (a *Authenticator) RequireAdmin(ctx context.Context, r *http.Request) (Call
 	return who, a.checkAdmin(claims)
 }
 
-// Authenticate returns the caller. It fails with fault.NoBearer if the token is missing or invalid, and with
+// Authenticate returns the caller. It fails with fault.Unauthenticated if the token is missing or invalid, and with
 // fault.SignIn if the issuer is unavailable.
 func (a *Authenticator) Authenticate(ctx context.Context, r *http.Request) (Caller, error) {
 	who, _, err := a.verify(ctx, r)
@@ -237,7 +237,7 @@ func roles(claims map[string]any, path string) (all []string) {
 
 func unauthorized(challenge, message string) error {
 	return &httpx.Error{
-		Fault:  fault.New(fault.NoBearer, "%s", message).WithHint("sign in again: zae login"),
+		Fault:  fault.New(fault.Unauthenticated, "%s", message).WithHint("sign in again: zae login"),
 		Header: http.Header{"Www-Authenticate": {challenge}},
 	}
 }

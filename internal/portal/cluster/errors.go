@@ -46,24 +46,24 @@ func Fault(err error, action string) error {
 	case kindMissing(err):
 		return fault.New(fault.Unavailable, noteNoCRD)
 	case errors.Is(err, context.DeadlineExceeded), apierrors.IsTimeout(err), apierrors.IsServerTimeout(err):
-		return fault.New(fault.Cluster, "cannot %s: the Kubernetes API server timed out", action).Because(err)
+		return fault.New(fault.Cluster, "cannot %s: the Kubernetes API server timed out", action).WithCause(err)
 	case errors.Is(err, context.Canceled):
-		return fault.New(fault.Cluster, "cannot %s: the request was cancelled", action).Because(err)
+		return fault.New(fault.Cluster, "cannot %s: the request was cancelled", action).WithCause(err)
 	case apierrors.IsConflict(err), apierrors.IsAlreadyExists(err):
-		return fault.New(fault.Conflict, "cannot %s: the resource was modified concurrently", action).Because(err)
+		return fault.New(fault.Conflict, "cannot %s: the resource was modified concurrently", action).WithCause(err)
 	case apierrors.IsRequestEntityTooLargeError(err):
-		return fault.New(fault.TooLarge, "cannot %s: the object is too large for the cluster", action).Because(err)
+		return fault.New(fault.TooLarge, "cannot %s: the object is too large for the cluster", action).WithCause(err)
 	case apierrors.IsForbidden(err):
 		return fault.New(fault.Refused, "cannot %s: denied by the cluster (%s)", action, apierrors.ReasonForError(err)).
-			WithHint("check for a resource quota, an admission policy or a terminating namespace").Because(err)
+			WithHint("check for a resource quota, an admission policy or a terminating namespace").WithCause(err)
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		return fault.New(fault.Refused, "cannot %s: rejected by the cluster (%s)", action, rejectedFields(err)).Because(err)
+		return fault.New(fault.Refused, "cannot %s: rejected by the cluster (%s)", action, rejectedFields(err)).WithCause(err)
 	}
 	reason := apierrors.ReasonForError(err)
 	if reason == metav1.StatusReasonUnknown {
-		return fault.New(fault.Cluster, "cannot %s: the Kubernetes API server is unreachable", action).Because(err)
+		return fault.New(fault.Cluster, "cannot %s: the Kubernetes API server is unreachable", action).WithCause(err)
 	}
-	return fault.New(fault.Cluster, "cannot %s: Kubernetes API server error (%s)", action, reason).Because(err)
+	return fault.New(fault.Cluster, "cannot %s: Kubernetes API server error (%s)", action, reason).WithCause(err)
 }
 
 // rejectedFields returns the reason and the field paths of a validation error, without its messages.

@@ -44,7 +44,7 @@ func (r *Resource) Decode() error {
 	}
 	r.Addon = v1alpha1.ZaentrumAddon{}
 	if err := json.Unmarshal(raw, &r.Addon); err != nil {
-		return fault.New(fault.Cluster, "cannot decode %s as a ZaentrumAddon", r.Object.GetName()).Because(err)
+		return fault.New(fault.Cluster, "cannot decode %s as a ZaentrumAddon", r.Object.GetName()).WithCause(err)
 	}
 	return nil
 }

@@ -41,7 +41,7 @@ func StatusOf(err error) int {
 	if e, ok := errors.AsType[*Error](err); ok && e.Status != 0 {
 		return e.Status
 	}
-	return fault.CodeOf(err).Means().HTTP
+	return fault.CodeOf(err).Meaning().HTTP
 }
 
 // AddonNotFound is the error for a missing chart addon.

@@ -28,7 +28,7 @@ func Reject(log *slog.Logger, w http.ResponseWriter, r *http.Request, err error)
 // WriteProblem writes err as an RFC 9457 problem.
 func WriteProblem(log *slog.Logger, w http.ResponseWriter, r *http.Request, err error) {
 	f := fault.From(err)
-	meaning := f.Code.Means()
+	meaning := f.Code.Meaning()
 	p := apitype.Problem{
 		Type: "about:blank", Title: meaning.Title, Status: meaning.HTTP, Detail: f.Error(), Code: string(f.Code), Hint: f.Hint,
 		Trace: trace.From(r.Context()).ID(),

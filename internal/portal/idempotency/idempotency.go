@@ -86,21 +86,21 @@ func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Ou
 	if err != nil {
 		return out, err
 	}
-	switch begun.Standing {
+	switch begun.State {
 	case store.RequestMismatch:
 		return out, fault.New(fault.KeyReused, "the %s was already used for a different request", apitype.HeaderIdempotencyKey).
 			WithHint("use a new key for each request, and reuse it only for retries")
 	case store.RequestBusy:
 		return out, httpx.RetryAfter(fault.New(fault.InFlight, "a request with this key is still in progress").WithHint("retry in a moment"), time.Second)
 	case store.RequestDone:
-		if err := json.Unmarshal(begun.Answer, &out); err != nil {
+		if err := json.Unmarshal(begun.Response, &out); err != nil {
 			return out, fmt.Errorf("decode stored response: %w", err)
 		}
 		c.Header.Set(apitype.HeaderReplayed, "true")
 		return out, nil
 	case store.RequestNew, store.RequestResumed:
 	}
-	a.resumed, a.suffix = begun.Standing == store.RequestResumed, begun.Suffix
+	a.resumed, a.suffix = begun.State == store.RequestResumed, begun.Suffix
 	c.WriteCtx = context.WithValue(c.WriteCtx, attemptKey{}, a)
 	var response []byte
 	err = fault.New(fault.Internal, "panic") // overwritten unless the handler panics

@@ -103,9 +103,9 @@ func manifestFault(err error) error {
 	f := fault.From(err)
 	switch f.Code {
 	case fault.Unreachable:
-		return fault.New(fault.AddonDown, "%s", f.Message).Because(err).WithHint("check that the Service has ready pods and serves a manifest")
+		return fault.New(fault.AddonDown, "%s", f.Message).WithCause(err).WithHint("check that the Service has ready pods and serves a manifest")
 	case fault.Invalid:
-		return fault.New(fault.Manifest, "%s", f.Message).Because(err)
+		return fault.New(fault.Manifest, "%s", f.Message).WithCause(err)
 	}
 	return err
 }

@@ -74,10 +74,10 @@ func (f *Fetcher) read(ctx context.Context, span trace.Context, address string) 
 	}
 	response, err := f.client.Do(request)
 	if errors.Is(err, errRedirect) {
-		return 0, nil, fault.New(fault.Unreachable, "%s %s", address, errRedirect).Because(err)
+		return 0, nil, fault.New(fault.Unreachable, "%s %s", address, errRedirect).WithCause(err)
 	}
 	if err != nil {
-		return 0, nil, fault.New(fault.Unreachable, "%s %s", address, proxy.DescribeError(err)).Because(err)
+		return 0, nil, fault.New(fault.Unreachable, "%s %s", address, proxy.DescribeError(err)).WithCause(err)
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode != http.StatusOK {
@@ -85,7 +85,7 @@ func (f *Fetcher) read(ctx context.Context, span trace.Context, address string) 
 	}
 	raw, err := io.ReadAll(io.LimitReader(response.Body, appmanifest.MaxBytes+1))
 	if err != nil {
-		return response.StatusCode, nil, fault.New(fault.Unreachable, "%s %s", address, proxy.DescribeError(err)).Because(err)
+		return response.StatusCode, nil, fault.New(fault.Unreachable, "%s %s", address, proxy.DescribeError(err)).WithCause(err)
 	}
 	manifest, err := appmanifest.Parse(raw)
 	return response.StatusCode, manifest, err

@@ -71,29 +71,29 @@ func (i *Issuer) Refreshes() int {
 	return i.refreshes
 }
 
-// Break sets Fail on a running issuer.
-func (i *Issuer) Break(code string) {
+// SetFail sets Fail on a running issuer.
+func (i *Issuer) SetFail(code string) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.Fail = code
 }
 
-// Give sets Lifetime on a running issuer.
-func (i *Issuer) Give(lifetime time.Duration) {
+// SetLifetime sets Lifetime on a running issuer.
+func (i *Issuer) SetLifetime(lifetime time.Duration) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.Lifetime = lifetime
 }
 
-// Answer sets OnToken on a running issuer.
-func (i *Issuer) Answer(how func(http.ResponseWriter, *http.Request) bool) {
+// SetOnToken sets OnToken on a running issuer.
+func (i *Issuer) SetOnToken(how func(http.ResponseWriter, *http.Request) bool) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.OnToken = how
 }
 
-// Refusal returns an OnToken hook that responds with an OAuth error.
-func Refusal(status int, code string) func(http.ResponseWriter, *http.Request) bool {
+// ErrorResponse returns an OnToken hook that responds with an OAuth error.
+func ErrorResponse(status int, code string) func(http.ResponseWriter, *http.Request) bool {
 	return func(w http.ResponseWriter, _ *http.Request) bool {
 		answer(w, status, map[string]any{"error": code, "error_description": "because " + Canary})
 		return true
@@ -107,8 +107,8 @@ func (i *Issuer) Revoked() []string {
 	return append([]string(nil), i.revoked...)
 }
 
-// SignedIn creates a session directly and returns its refresh token.
-func (i *Issuer) SignedIn() string {
+// NewSession creates a session directly and returns its refresh token.
+func (i *Issuer) NewSession() string {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return i.newRefresh()
@@ -287,7 +287,7 @@ func (i *Issuer) revoke(w http.ResponseWriter, r *http.Request) {
 	w.WriteHeader(http.StatusOK)
 }
 
-func refuse(w http.ResponseWriter, code string) { Refusal(http.StatusBadRequest, code)(w, nil) }
+func refuse(w http.ResponseWriter, code string) { ErrorResponse(http.StatusBadRequest, code)(w, nil) }
 
 func answer(w http.ResponseWriter, status int, doc any) {
 	w.Header().Set("Content-Type", "application/json")

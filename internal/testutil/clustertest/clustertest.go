@@ -51,8 +51,8 @@ func Start(configure ...func(*envtest.Environment)) (*envtest.Environment, *rest
 	}
 }
 
-// Rights expands RBAC rules into the attributes of cluster-wide access reviews.
-func Rights(rules []rbacv1.PolicyRule) []authorizationv1.ResourceAttributes {
+// Permissions expands RBAC rules into the attributes of cluster-wide access reviews.
+func Permissions(rules []rbacv1.PolicyRule) []authorizationv1.ResourceAttributes {
 	var out []authorizationv1.ResourceAttributes
 	for _, rule := range rules {
 		names := rule.ResourceNames

@@ -32,8 +32,8 @@ func Main(m *testing.M) {
 	os.Exit(code)
 }
 
-// Patient returns limits that a valid chart does not reach, even on a busy machine with the race detector.
-func Patient() worker.Limits { return worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute} }
+// GenerousLimits returns limits that a valid chart does not reach, even on a busy machine with the race detector.
+func GenerousLimits() worker.Limits { return worker.Limits{CPU: time.Minute, Wall: 5 * time.Minute} }
 
 // Pool returns a pool that is closed when the test finishes.
 func Pool(tb testing.TB, o worker.Options) *worker.Pool {
