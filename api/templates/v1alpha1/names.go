@@ -1,0 +1,39 @@
+package v1alpha1
+
+// The kinds of this API group.
+const (
+	KindTemplate         = "Template"
+	KindTemplateInstance = "TemplateInstance"
+)
+
+// Labels and annotations of rendered objects.
+const (
+	// LabelOwner holds the UID of the instance that manages the object.
+	LabelOwner = "templates.zaentrum.io/owner"
+	// AnnotationOwner holds the namespace/name of the instance that rendered the object.
+	AnnotationOwner = "templates.zaentrum.io/instance"
+	// AnnotationAdopt holds the namespace/name of an instance that may take over an existing object.
+	AnnotationAdopt = "templates.zaentrum.io/adopt"
+	// AnnotationDeletionPolicy is DeletionPolicyDelete (the default) or DeletionPolicyOrphan.
+	AnnotationDeletionPolicy = "templates.zaentrum.io/deletion-policy"
+	// AnnotationDeletionPolicyCompat is an alias of AnnotationDeletionPolicy.
+	AnnotationDeletionPolicyCompat = "templates.v2.stakater.com/deletion-policy"
+)
+
+// The values of AnnotationDeletionPolicy.
+const (
+	DeletionPolicyDelete = "Delete"
+	DeletionPolicyOrphan = "Orphan"
+)
+
+// Annotations of a TemplateInstance.
+const (
+	// AnnotationApprovePrune releases the held deletions if it equals status.heldPrune.digest.
+	AnnotationApprovePrune = "templates.zaentrum.io/approve-prune"
+	// AnnotationSensitiveParameters lists, separated by commas, the parameters to treat like values from a Secret. It is
+	// set on a child when its parent passes such a value down.
+	AnnotationSensitiveParameters = "templates.zaentrum.io/sensitive-parameters"
+)
+
+// MaxDepth is the longest allowed chain of nested instances, including the root.
+const MaxDepth = 4

@@ -1,0 +1,266 @@
+package v1alpha1
+
+import (
+	"cmp"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// TemplateInstance renders a Template with a set of parameters and manages the resulting objects.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
+// +kubebuilder:resource:shortName=zti
+// +kubebuilder:printcolumn:name="Template",type=string,JSONPath=`.spec.templateRef.name`
+// +kubebuilder:printcolumn:name="Phase",type=string,JSONPath=`.status.phase`
+// +kubebuilder:printcolumn:name="Objects",type=integer,JSONPath=`.status.objects`
+// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.message`
+type TemplateInstance struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	Spec   TemplateInstanceSpec   `json:"spec"`
+	Status TemplateInstanceStatus `json:"status,omitempty"`
+}
+
+// Key returns namespace/name, as used in AnnotationOwner and AnnotationAdopt.
+func (i *TemplateInstance) Key() string { return i.Namespace + "/" + i.Name }
+
+// Parent returns the Key of the instance that manages this one, or "" for a root or an orphan.
+func (i *TemplateInstance) Parent() string {
+	if i.Labels[LabelOwner] == "" {
+		return ""
+	}
+	return i.Annotations[AnnotationOwner]
+}
+
+// TemplateKey returns the namespace and name of the instance's Template.
+func (i *TemplateInstance) TemplateKey() types.NamespacedName {
+	return types.NamespacedName{Namespace: cmp.Or(i.Spec.TemplateRef.Namespace, i.Namespace), Name: i.Spec.TemplateRef.Name}
+}
+
+// TemplateInstanceList is a list of TemplateInstances.
+//
+// +kubebuilder:object:root=true
+type TemplateInstanceList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+
+	Items []TemplateInstance `json:"items"`
+}
+
+// TemplateInstanceSpec selects a Template and sets its parameters.
+type TemplateInstanceSpec struct {
+	TemplateRef TemplateRef `json:"templateRef"`
+
+	// Suspend computes status.plan without changing any object.
+	Suspend bool `json:"suspend,omitempty"`
+
+	// Parameters set parameters that the Template declares.
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=256
+	Parameters []Parameter `json:"parameters,omitempty"`
+}
+
+// TemplateRef references a Template.
+type TemplateRef struct {
+	// +kubebuilder:validation:MinLength=1
+	Name string `json:"name"`
+
+	// Namespace defaults to the namespace of the instance.
+	Namespace string `json:"namespace,omitempty"`
+}
+
+// Parameter sets a parameter with exactly one of value and valueFrom.
+type Parameter struct {
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+
+	// Value is a literal of any JSON type.
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:pruning:PreserveUnknownFields
+	Value *runtime.RawExtension `json:"value,omitempty"`
+
+	// ValueFrom reads the value from the cluster.
+	ValueFrom *ValueSource `json:"valueFrom,omitempty"`
+
+	// DefaultValue is used if the object or field in valueFrom does not exist. It is never used for a failed read.
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:pruning:PreserveUnknownFields
+	DefaultValue *runtime.RawExtension `json:"defaultValue,omitempty"`
+}
+
+// ValueSource holds exactly one reference.
+//
+// +kubebuilder:validation:MinProperties=1
+// +kubebuilder:validation:MaxProperties=1
+type ValueSource struct {
+	SecretKeyRef    *KeyRef         `json:"secretKeyRef,omitempty"`
+	ConfigMapKeyRef *KeyRef         `json:"configMapKeyRef,omitempty"`
+	ObjectFieldRef  *ObjectFieldRef `json:"objectFieldRef,omitempty"`
+}
+
+// KeyRef selects a key of a Secret or ConfigMap.
+type KeyRef struct {
+	// +kubebuilder:validation:MinLength=1
+	Name string `json:"name"`
+	// +kubebuilder:validation:MinLength=1
+	Key string `json:"key"`
+
+	// Namespace defaults to the namespace of the instance.
+	Namespace string `json:"namespace,omitempty"`
+}
+
+// ObjectFieldRef selects a field of an object or of a list of objects.
+type ObjectFieldRef struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+
+	// Name selects one object. Without it, the objects are listed under .items, sorted by namespace and name.
+	Name string `json:"name,omitempty"`
+
+	// Namespace defaults to the namespace of the instance if name is set, and to all namespaces otherwise.
+	Namespace string `json:"namespace,omitempty"`
+
+	// NamespaceSelector limits a list to the matching namespaces. The instance fails if none matches.
+	NamespaceSelector *metav1.LabelSelector `json:"namespaceSelector,omitempty"`
+
+	// JSONPath selects the field, in kubectl's syntax. A path with a wildcard, slice or filter yields a list.
+	// +kubebuilder:validation:MinLength=1
+	JSONPath string `json:"jsonPath"`
+}
+
+// Phase is the lifecycle phase of an instance.
+type Phase string
+
+// The phases of an instance.
+const (
+	PhasePending  Phase = "Pending"
+	PhasePlanned  Phase = "Planned"
+	PhaseReady    Phase = "Ready"
+	PhaseFailed   Phase = "Failed"
+	PhaseDeleting Phase = "Deleting"
+)
+
+// The condition types of an instance.
+const (
+	ConditionReady     = "Ready"
+	ConditionPruneHeld = "PruneHeld"
+)
+
+// TemplateInstanceStatus is the observed state of an instance.
+type TemplateInstanceStatus struct {
+	Phase Phase `json:"phase,omitempty"`
+
+	// Message is a one-line summary.
+	Message string `json:"message,omitempty"`
+
+	// ObservedGeneration is the generation that the status describes.
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// Applied is true once an apply has succeeded.
+	Applied bool `json:"applied,omitempty"`
+
+	// Objects is the number of managed objects.
+	Objects int `json:"objects,omitempty"`
+
+	// Kinds are the kinds that prune and teardown search. A kind is recorded before its first object is written.
+	// +listType=atomic
+	Kinds []RenderedKind `json:"kinds,omitempty"`
+
+	// Plan describes what resuming a suspended instance would change.
+	Plan *Plan `json:"plan,omitempty"`
+
+	// HeldPrune describes a mass deletion that needs approval.
+	HeldPrune *HeldPrune `json:"heldPrune,omitempty"`
+
+	// Outputs holds the values of each output by namespace/name, or by name for cluster-scoped objects.
+	Outputs map[string]map[string]string `json:"outputs,omitempty"`
+
+	// OutputsOmitted counts the output values that exceed the size limit of the status.
+	OutputsOmitted int `json:"outputsOmitted,omitempty"`
+
+	// +listType=map
+	// +listMapKey=type
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+}
+
+// RenderedKind is a kind of which an instance may manage objects.
+type RenderedKind struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+
+	// Namespaces is set for Secrets, which are never listed cluster-wide.
+	// +listType=atomic
+	Namespaces []string `json:"namespaces,omitempty"`
+}
+
+// HeldPrune is a set of deletions that needs approval.
+type HeldPrune struct {
+	// Digest identifies the set. An approval applies to one digest.
+	Digest string `json:"digest"`
+
+	// Count is the number of objects in the set.
+	Count int `json:"count"`
+
+	// Objects names the first objects of the set.
+	// +listType=atomic
+	Objects []string `json:"objects,omitempty"`
+}
+
+// Plan counts objects by action and lists the changes.
+type Plan struct {
+	Create    int `json:"create"`
+	Update    int `json:"update"`
+	Delete    int `json:"delete"`
+	Orphan    int `json:"orphan"`
+	Unchanged int `json:"unchanged"`
+
+	// Changes may be truncated. The counts are always complete.
+	// +listType=atomic
+	Changes []Change `json:"changes,omitempty"`
+}
+
+// Add records and counts a change.
+func (p *Plan) Add(c Change) {
+	p.Changes = append(p.Changes, c)
+	switch c.Action {
+	case ActionCreate:
+		p.Create++
+	case ActionUpdate:
+		p.Update++
+	case ActionDelete:
+		p.Delete++
+	case ActionOrphan:
+		p.Orphan++
+	}
+}
+
+// Action is what a plan does to an object.
+type Action string
+
+// The actions of a plan.
+const (
+	ActionCreate Action = "create"
+	ActionUpdate Action = "update"
+	ActionDelete Action = "delete"
+	ActionOrphan Action = "orphan"
+)
+
+// Change is a planned change to one object.
+type Change struct {
+	Action     Action `json:"action"`
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Namespace  string `json:"namespace,omitempty"`
+	Name       string `json:"name"`
+
+	// Fields are the paths of the fields that an update changes, without their values.
+	// +listType=atomic
+	Fields []string `json:"fields,omitempty"`
+}

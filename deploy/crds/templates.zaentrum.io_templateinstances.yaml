@@ -1,0 +1,414 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.23.0
+  name: templateinstances.templates.zaentrum.io
+spec:
+  group: templates.zaentrum.io
+  names:
+    kind: TemplateInstance
+    listKind: TemplateInstanceList
+    plural: templateinstances
+    shortNames:
+    - zti
+    singular: templateinstance
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.templateRef.name
+      name: Template
+      type: string
+    - jsonPath: .status.phase
+      name: Phase
+      type: string
+    - jsonPath: .status.objects
+      name: Objects
+      type: integer
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: TemplateInstance renders a Template with a set of parameters
+          and manages the resulting objects.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: TemplateInstanceSpec selects a Template and sets its parameters.
+            properties:
+              parameters:
+                description: Parameters set parameters that the Template declares.
+                items:
+                  description: Parameter sets a parameter with exactly one of value
+                    and valueFrom.
+                  properties:
+                    defaultValue:
+                      description: DefaultValue is used if the object or field in
+                        valueFrom does not exist. It is never used for a failed read.
+                      x-kubernetes-preserve-unknown-fields: true
+                    name:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    value:
+                      description: Value is a literal of any JSON type.
+                      x-kubernetes-preserve-unknown-fields: true
+                    valueFrom:
+                      description: ValueFrom reads the value from the cluster.
+                      maxProperties: 1
+                      minProperties: 1
+                      properties:
+                        configMapKeyRef:
+                          description: KeyRef selects a key of a Secret or ConfigMap.
+                          properties:
+                            key:
+                              minLength: 1
+                              type: string
+                            name:
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Namespace defaults to the namespace of
+                                the instance.
+                              type: string
+                          required:
+                          - key
+                          - name
+                          type: object
+                        objectFieldRef:
+                          description: ObjectFieldRef selects a field of an object
+                            or of a list of objects.
+                          properties:
+                            apiVersion:
+                              type: string
+                            jsonPath:
+                              description: JSONPath selects the field, in kubectl's
+                                syntax. A path with a wildcard, slice or filter yields
+                                a list.
+                              minLength: 1
+                              type: string
+                            kind:
+                              type: string
+                            name:
+                              description: Name selects one object. Without it, the
+                                objects are listed under .items, sorted by namespace
+                                and name.
+                              type: string
+                            namespace:
+                              description: Namespace defaults to the namespace of
+                                the instance if name is set, and to all namespaces
+                                otherwise.
+                              type: string
+                            namespaceSelector:
+                              description: NamespaceSelector limits a list to the
+                                matching namespaces. The instance fails if none matches.
+                              properties:
+                                matchExpressions:
+                                  description: matchExpressions is a list of label
+                                    selector requirements. The requirements are ANDed.
+                                  items:
+                                    description: |-
+                                      A label selector requirement is a selector that contains values, a key, and an operator that
+                                      relates the key and values.
+                                    properties:
+                                      key:
+                                        description: key is the label key that the
+                                          selector applies to.
+                                        type: string
+                                      operator:
+                                        description: |-
+                                          operator represents a key's relationship to a set of values.
+                                          Valid operators are In, NotIn, Exists and DoesNotExist.
+                                        type: string
+                                      values:
+                                        description: |-
+                                          values is an array of string values. If the operator is In or NotIn,
+                                          the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                          the values array must be empty. This array is replaced during a strategic
+                                          merge patch.
+                                        items:
+                                          type: string
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                    map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                    operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                  type: object
+                              type: object
+                              x-kubernetes-map-type: atomic
+                          required:
+                          - apiVersion
+                          - jsonPath
+                          - kind
+                          type: object
+                        secretKeyRef:
+                          description: KeyRef selects a key of a Secret or ConfigMap.
+                          properties:
+                            key:
+                              minLength: 1
+                              type: string
+                            name:
+                              minLength: 1
+                              type: string
+                            namespace:
+                              description: Namespace defaults to the namespace of
+                                the instance.
+                              type: string
+                          required:
+                          - key
+                          - name
+                          type: object
+                      type: object
+                  required:
+                  - name
+                  type: object
+                maxItems: 256
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              suspend:
+                description: Suspend computes status.plan without changing any object.
+                type: boolean
+              templateRef:
+                description: TemplateRef references a Template.
+                properties:
+                  name:
+                    minLength: 1
+                    type: string
+                  namespace:
+                    description: Namespace defaults to the namespace of the instance.
+                    type: string
+                required:
+                - name
+                type: object
+            required:
+            - templateRef
+            type: object
+          status:
+            description: TemplateInstanceStatus is the observed state of an instance.
+            properties:
+              applied:
+                description: Applied is true once an apply has succeeded.
+                type: boolean
+              conditions:
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              heldPrune:
+                description: HeldPrune describes a mass deletion that needs approval.
+                properties:
+                  count:
+                    description: Count is the number of objects in the set.
+                    type: integer
+                  digest:
+                    description: Digest identifies the set. An approval applies to
+                      one digest.
+                    type: string
+                  objects:
+                    description: Objects names the first objects of the set.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - count
+                - digest
+                type: object
+              kinds:
+                description: Kinds are the kinds that prune and teardown search. A
+                  kind is recorded before its first object is written.
+                items:
+                  description: RenderedKind is a kind of which an instance may manage
+                    objects.
+                  properties:
+                    apiVersion:
+                      type: string
+                    kind:
+                      type: string
+                    namespaces:
+                      description: Namespaces is set for Secrets, which are never
+                        listed cluster-wide.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - apiVersion
+                  - kind
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              message:
+                description: Message is a one-line summary.
+                type: string
+              objects:
+                description: Objects is the number of managed objects.
+                type: integer
+              observedGeneration:
+                description: ObservedGeneration is the generation that the status
+                  describes.
+                format: int64
+                type: integer
+              outputs:
+                additionalProperties:
+                  additionalProperties:
+                    type: string
+                  type: object
+                description: Outputs holds the values of each output by namespace/name,
+                  or by name for cluster-scoped objects.
+                type: object
+              outputsOmitted:
+                description: OutputsOmitted counts the output values that exceed the
+                  size limit of the status.
+                type: integer
+              phase:
+                description: Phase is the lifecycle phase of an instance.
+                type: string
+              plan:
+                description: Plan describes what resuming a suspended instance would
+                  change.
+                properties:
+                  changes:
+                    description: Changes may be truncated. The counts are always complete.
+                    items:
+                      description: Change is a planned change to one object.
+                      properties:
+                        action:
+                          description: Action is what a plan does to an object.
+                          type: string
+                        apiVersion:
+                          type: string
+                        fields:
+                          description: Fields are the paths of the fields that an
+                            update changes, without their values.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        kind:
+                          type: string
+                        name:
+                          type: string
+                        namespace:
+                          type: string
+                      required:
+                      - action
+                      - apiVersion
+                      - kind
+                      - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  create:
+                    type: integer
+                  delete:
+                    type: integer
+                  orphan:
+                    type: integer
+                  unchanged:
+                    type: integer
+                  update:
+                    type: integer
+                required:
+                - create
+                - delete
+                - orphan
+                - unchanged
+                - update
+                type: object
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
