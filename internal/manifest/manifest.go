@@ -11,15 +11,31 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// ID identifies an object within a namespace.
+// ID identifies an object.
 type ID struct {
 	APIVersion string
 	Kind       string
 	Name       string
+	// Namespace is set only by QualifiedID, because all objects of an addon share one namespace.
+	Namespace string
 }
 
-// String returns Kind/name.
-func (id ID) String() string { return id.Kind + "/" + id.Name }
+// String returns Kind/name or Kind/namespace/name.
+func (id ID) String() string { return id.Kind + "/" + id.Key() }
+
+// Key returns name or namespace/name.
+func (id ID) Key() string {
+	if id.Namespace == "" {
+		return id.Name
+	}
+	return id.Namespace + "/" + id.Name
+}
+
+// Unversioned returns an ID that is equal for all API versions of an object.
+func (id ID) Unversioned() ID {
+	id.APIVersion = id.GVK().Group + "/"
+	return id
+}
 
 // GVK is the group, version and kind. A malformed apiVersion yields an empty group and version.
 func (id ID) GVK() schema.GroupVersionKind {
@@ -41,6 +57,13 @@ func (o Object) ID() ID {
 	if m, ok := o.Tree["metadata"].(map[string]any); ok {
 		id.Name, _ = m["name"].(string)
 	}
+	return id
+}
+
+// QualifiedID is like ID but includes the namespace.
+func (o Object) QualifiedID() ID {
+	id := o.ID()
+	id.Namespace = o.Unstructured().GetNamespace()
 	return id
 }
 
@@ -88,11 +111,12 @@ func (s Set) IDs() []ID {
 // applyOrder puts referenced kinds before the kinds that reference them.
 var applyOrder = []string{"ServiceAccount", "Secret", "ConfigMap", "PersistentVolumeClaim", "Service", "Deployment", "Job"}
 
-// CompareIDs sorts by apply order, with unknown kinds last, and then by kind, name and apiVersion.
+// CompareIDs sorts by apply order, with unknown kinds last, and then by kind, namespace, name and apiVersion.
 func CompareIDs(a, b ID) int {
 	return cmp.Or(
 		cmp.Compare(rank(a.Kind), rank(b.Kind)),
 		cmp.Compare(a.Kind, b.Kind),
+		cmp.Compare(a.Namespace, b.Namespace),
 		cmp.Compare(a.Name, b.Name),
 		cmp.Compare(a.APIVersion, b.APIVersion),
 	)
