@@ -1,0 +1,91 @@
+package v1alpha1
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	addons "zaentrum.io/zae/api/v1alpha1"
+)
+
+// The keys of a connection Secret. The last three are only present where they apply.
+const (
+	KeyType     = "type"
+	KeyURI      = "uri"
+	KeyHost     = "host"
+	KeyPort     = "port"
+	KeyUsername = "username"
+	KeyPassword = "password"
+	KeyDatabase = "database"
+)
+
+// ConnectionKeys returns the keys that a connection Secret can have.
+func ConnectionKeys() []string {
+	return []string{KeyType, KeyURI, KeyHost, KeyPort, KeyUsername, KeyPassword, KeyDatabase}
+}
+
+// ConnectionSecretName returns the name of the service's connection Secret.
+func (r Ref) ConnectionSecretName() string { return r.Name + "-" + r.Kind.Alias() + "-connection" }
+
+// BindingSecretName returns the name of the values Secret that holds an addon's copy of the connection Secret.
+func (r Ref) BindingSecretName(addon string) string {
+	return bindingPrefix(addon) + r.Kind.Alias() + "." + r.Name
+}
+
+func bindingPrefix(addon string) string { return addons.ValuesObjectPrefix(addon) + "bind." }
+
+// Binding feeds an addon's input from a service. It is declared by a valuesFrom entry that names the binding Secret.
+//
+// +kubebuilder:object:generate=false
+type Binding struct {
+	Path    string // the input's dotted path
+	Service Ref
+	Key     string
+}
+
+// ParseBinding parses the source of an input, KIND/NAME[:KEY]. The key defaults to uri.
+func ParseBinding(path, source string) (Binding, error) {
+	service, key, ok := strings.Cut(source, ":")
+	if !ok {
+		key = KeyURI
+	}
+	if !slices.Contains(ConnectionKeys(), key) { // not quoted: source could be a pasted URI with a password
+		return Binding{}, fmt.Errorf("invalid binding: use KIND/NAME[:KEY], where KEY is one of %s", strings.Join(ConnectionKeys(), ", "))
+	}
+	ref, err := ParseRef(service)
+	return Binding{path, ref, key}, err
+}
+
+// Source returns the form that ParseBinding accepts.
+func (b Binding) Source() string { return b.Service.String() + ":" + b.Key }
+
+// ValuesSource returns the valuesFrom entry that declares b.
+func (b Binding) ValuesSource(addon string) addons.ValuesSource {
+	return addons.ValuesSource{
+		Kind: addons.ValuesFromSecret, Name: b.Service.BindingSecretName(addon), ValuesKey: b.Key, TargetPath: b.Path,
+	}
+}
+
+// BindingOf returns the binding that a valuesFrom entry declares, if any.
+func BindingOf(addon string, src addons.ValuesSource) (Binding, bool) {
+	ref, err := ParseRef(strings.Replace(strings.TrimPrefix(src.Name, bindingPrefix(addon)), ".", "/", 1))
+	if err != nil || src.Kind != addons.ValuesFromSecret || src.Name != ref.BindingSecretName(addon) {
+		return Binding{}, false
+	}
+	return Binding{src.TargetPath, ref, src.Key()}, true
+}
+
+// Bindings returns the bindings of an addon's spec and of its deployed revision, which uses them until it is replaced.
+func Bindings(a *addons.ZaentrumAddon) []Binding {
+	sources := a.Spec.ValuesFrom
+	if len(a.Status.History) > 0 {
+		sources = slices.Concat(sources, a.Status.History[0].ValuesFrom)
+	}
+	var out []Binding
+	for _, src := range sources {
+		if b, ok := BindingOf(a.Name, src); ok && !slices.Contains(out, b) {
+			out = append(out, b)
+		}
+	}
+	return out
+}

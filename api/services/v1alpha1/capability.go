@@ -1,0 +1,109 @@
+package v1alpha1
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// The values of a provenance field.
+const (
+	ProvenanceOwned         = "owned"
+	ProvenanceAdopted       = "adopted"
+	ProvenanceAbsent        = "absent"
+	ProvenanceIndeterminate = "indeterminate"
+	ProvenanceExternal      = "external"
+)
+
+// Condition types of a Capability, in addition to ConditionReady.
+const (
+	ConditionConflict         = "Conflict"
+	ConditionNameOccupied     = "NameOccupied"
+	ConditionUninstallBlocked = "UninstallBlocked"
+)
+
+// AnnotationClaim on a Capability requests ownership of its Helm release. Its value identifies the request. The
+// controller removes the annotation and reports the result in status.claim.
+const AnnotationClaim = "zaentrum.io/claim"
+
+// MaxUsedBy is the maximum length of a Capability's status.usedBy.
+const MaxUsedBy = 100
+
+// Capability reports on a third-party operator. The controller maintains one per catalog entry. Deleting it has no
+// effect on the operator.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
+// +kubebuilder:resource:scope=Cluster,categories=zaentrum
+// +kubebuilder:printcolumn:name=Provenance,type=string,JSONPath=`.status.provenance`
+// +kubebuilder:printcolumn:name=Ready,type=boolean,JSONPath=`.status.ready`
+// +kubebuilder:printcolumn:name=Installed,type=string,JSONPath=`.status.installedChartVersion`
+// +kubebuilder:printcolumn:name=Pinned,type=string,JSONPath=`.status.bundledChartVersion`
+// +kubebuilder:printcolumn:name=Consumers,type=integer,JSONPath=`.status.consumers`
+type Capability struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	Status CapabilityStatus `json:"status,omitempty"`
+}
+
+// CapabilityList is a list of Capability resources.
+//
+// +kubebuilder:object:root=true
+type CapabilityList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+	Items           []Capability `json:"items"`
+}
+
+// CapabilityState is the provenance and readiness of an operator. It is informational: the controller never decides
+// from it.
+type CapabilityState struct {
+	Name string `json:"name"`
+	// Provenance is owned, adopted, absent or indeterminate.
+	Provenance       string `json:"provenance"`
+	ReleaseName      string `json:"releaseName,omitempty"`
+	ReleaseNamespace string `json:"releaseNamespace,omitempty"`
+	// BundledChartVersion is the version that the catalog pins.
+	BundledChartVersion   string      `json:"bundledChartVersion,omitempty"`
+	InstalledChartVersion string      `json:"installedChartVersion,omitempty"`
+	Controller            *Controller `json:"controller,omitempty"`
+	Ready                 bool        `json:"ready"`
+	Reason                string      `json:"reason,omitempty"`
+	Message               string      `json:"message,omitempty"`
+	// LastTransitionTime is when provenance or readiness last changed.
+	LastTransitionTime *metav1.Time `json:"lastTransitionTime,omitempty"`
+	// Consumers is the number of services in the cluster that need the operator, directly or as a prerequisite.
+	Consumers int32 `json:"consumers"`
+}
+
+// Controller is the workload that runs an operator.
+type Controller struct {
+	Namespace string `json:"namespace"`
+	Kind      string `json:"kind"`
+	Name      string `json:"name"`
+	Image     string `json:"image,omitempty"`
+}
+
+// CapabilityStatus is the observed state of an operator.
+type CapabilityStatus struct {
+	CapabilityState `json:",inline"`
+
+	// Prerequisites are all capabilities that are installed first, in order.
+	Prerequisites []string `json:"prerequisites,omitempty"`
+	// Evidence lists the observations behind the provenance.
+	Evidence []string `json:"evidence,omitempty"`
+	// UsedBy lists the first 100 consumers, such as default/postgres/main.
+	UsedBy []string `json:"usedBy,omitempty"`
+	// Claimable is true if zae can take ownership of the release.
+	Claimable bool         `json:"claimable,omitempty"`
+	Claim     *ClaimResult `json:"claim,omitempty"`
+
+	// +listType=map
+	// +listMapKey=type
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+}
+
+// ClaimResult is the result of the last claim request.
+type ClaimResult struct {
+	// Request is the value of the zaentrum.io/claim annotation.
+	Request string `json:"request"`
+	// Error is empty if the claim succeeded.
+	Error string `json:"error,omitempty"`
+}

@@ -1,0 +1,132 @@
+package v1alpha1
+
+import "k8s.io/apimachinery/pkg/runtime"
+
+// Mode selects who owns a datastore.
+//
+// +kubebuilder:validation:Enum=managed;adopt;external
+type Mode string
+
+// The modes of a datastore.
+const (
+	ModeManaged  Mode = "managed"
+	ModeAdopt    Mode = "adopt"
+	ModeExternal Mode = "external"
+)
+
+// DeletionPolicy selects what happens to a managed datastore that is no longer needed.
+//
+// +kubebuilder:validation:Enum=Delete;Retain
+type DeletionPolicy string
+
+// The deletion policies.
+const (
+	DeletionDelete DeletionPolicy = "Delete"
+	DeletionRetain DeletionPolicy = "Retain"
+)
+
+// The types of a RedisInstance.
+const (
+	RedisStandalone  = "standalone"
+	RedisReplication = "replication"
+)
+
+// CommonSpec holds the fields that every kind has.
+type CommonSpec struct {
+	// Managed configures the objects that zae creates. Other modes ignore it.
+	Managed *Managed `json:"managed,omitempty"`
+
+	// DeletionPolicy applies on deletion and on migration. Retain hands the managed objects over to the user.
+	// +kubebuilder:default=Delete
+	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
+}
+
+// DatastoreSpec is the desired state of a datastore.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.mode) || self.mode != 'adopt' || has(self.adopt)",message="mode adopt requires adopt.name"
+// +kubebuilder:validation:XValidation:rule="!has(self.mode) || self.mode != 'external' || has(self.external)",message="mode external requires external.secretName"
+type DatastoreSpec struct {
+	CommonSpec `json:",inline"`
+
+	// Mode is managed (zae creates the datastore), adopt (it exists in this namespace) or external (it runs elsewhere).
+	// Changing it does not copy data.
+	// +kubebuilder:default=managed
+	Mode Mode `json:"mode,omitempty"`
+
+	// Adopt names the upstream resource, or for Meilisearch the Helm release. It is never modified.
+	Adopt *LocalReference `json:"adopt,omitempty"`
+
+	External *External `json:"external,omitempty"`
+}
+
+// RedisSpec is the desired state of a RedisInstance.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.type) && self.type == 'replication' || !has(self.managed) || !has(self.managed.instances) || self.managed.instances == 1",message="more than one instance requires type replication"
+type RedisSpec struct {
+	DatastoreSpec `json:",inline"`
+
+	// Type selects the upstream kind: Redis or RedisReplication. Changing it replaces a managed datastore.
+	// +kubebuilder:validation:Enum=standalone;replication
+	// +kubebuilder:default=standalone
+	Type string `json:"type,omitempty"`
+}
+
+// GatewaySpec is the desired state of a Gateway.
+type GatewaySpec struct {
+	CommonSpec `json:",inline"`
+
+	// PostgresRef names the PostgresCluster that stores the gateway's data.
+	PostgresRef LocalReference `json:"postgresRef"`
+}
+
+// ChatUISpec is the desired state of a ChatUI.
+type ChatUISpec struct {
+	CommonSpec `json:",inline"`
+
+	// GatewayRef names the Gateway that serves the models.
+	GatewayRef LocalReference `json:"gatewayRef"`
+	// MeilisearchRef names a MeilisearchInstance, which enables search.
+	MeilisearchRef *LocalReference `json:"meilisearchRef,omitempty"`
+}
+
+// Managed configures the objects that zae creates.
+type Managed struct {
+	// Name replaces the service's name in the names of the objects. Changing it replaces the datastore.
+	// +kubebuilder:validation:MaxLength=40
+	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name,omitempty"`
+
+	// Instances is the number of replicas. The default is 1, or 2 for Redis replication.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=99
+	Instances int32 `json:"instances,omitempty"`
+
+	// Storage is the volume size per instance. The default is 1Gi.
+	// +kubebuilder:validation:MaxLength=16
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[1-9][0-9]*([.][0-9]+)?[MGT]i?$')",message="must be a size such as 500Mi or 10Gi"
+	Storage string `json:"storage,omitempty"`
+
+	// StorageClass defaults to the cluster's default class.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	StorageClass string `json:"storageClass,omitempty"`
+
+	// Overrides is merged into the upstream spec or the chart's values. It must not contain credentials.
+	// +kubebuilder:pruning:PreserveUnknownFields
+	Overrides *runtime.RawExtension `json:"overrides,omitempty"`
+}
+
+// External describes a datastore that runs elsewhere.
+type External struct {
+	// SecretName names a Secret in the same namespace with the key uri. It is never modified.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	SecretName string `json:"secretName"`
+}
+
+// LocalReference names an object in the same namespace.
+type LocalReference struct {
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
+}

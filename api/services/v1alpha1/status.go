@@ -1,0 +1,98 @@
+package v1alpha1
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// Phase summarizes the conditions of a service. It is empty before the first reconcile.
+type Phase string
+
+// The phases of a service.
+const (
+	PhaseProgressing Phase = "Progressing"
+	PhaseMigrating   Phase = "Migrating"
+	PhaseReady       Phase = "Ready"
+	// PhaseBlocked needs action from the user. The service recovers by itself once the cause is fixed.
+	PhaseBlocked  Phase = "Blocked"
+	PhaseDeleting Phase = "Deleting"
+)
+
+// Condition types of a service.
+const (
+	ConditionReady             = "Ready"
+	ConditionCapabilitiesReady = "CapabilitiesReady"
+	ConditionDatastoreReady    = "DatastoreReady"
+	ConditionMigrating         = "Migrating"
+	ConditionDeleting          = "Deleting"
+	ConditionLicensed          = "Licensed" // only set if a license is required
+)
+
+// ReasonInUse is the reason of ConditionDeleting while consumers block the deletion.
+const ReasonInUse = "InUse"
+
+// ServiceStatus is the observed state of a service.
+type ServiceStatus struct {
+	Phase Phase `json:"phase,omitempty"`
+	// Message is a one-line, human-readable summary.
+	Message            string `json:"message,omitempty"`
+	ObservedGeneration int64  `json:"observedGeneration,omitempty"`
+
+	// Binding names the connection Secret. The name is the same in every mode.
+	Binding *LocalReference `json:"binding,omitempty"`
+	// Capabilities are the operators that the service needs, in install order.
+	Capabilities []CapabilityState `json:"capabilities,omitempty"`
+	// Datastore is the datastore that the spec selects.
+	Datastore *Datastore `json:"datastore,omitempty"`
+	Applied   *Applied   `json:"applied,omitempty"`
+	// UsedBy lists the addons and services that block deletion, such as addon/notes or gateway/llm.
+	UsedBy []string `json:"usedBy,omitempty"`
+
+	// +listType=map
+	// +listMapKey=type
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+}
+
+// Target identifies a datastore. A change of target is a migration.
+type Target struct {
+	Mode Mode   `json:"mode,omitempty"`
+	Type string `json:"type,omitempty"`
+	// Ref is the upstream resource, Helm release or external Secret, as KIND/NAME.
+	Ref string `json:"ref,omitempty"`
+}
+
+// Datastore describes a datastore and who owns it.
+type Datastore struct {
+	Target `json:",inline"`
+	// Provenance is owned, adopted or external.
+	Provenance string `json:"provenance,omitempty"`
+	ObjectUID  string `json:"objectUID,omitempty"`
+	// ChartVersion is set if the datastore is a Helm release.
+	ChartVersion string `json:"chartVersion,omitempty"`
+}
+
+// Applied records the target of the connection Secret and everything that must be cleaned up. Objects are recorded
+// before they are created, so a crash loses none.
+type Applied struct {
+	Target `json:",inline"`
+	// References maps each referenced service to the revision of its connection that is in use.
+	References map[string]string `json:"references,omitempty"`
+	// Objects are the objects that the spec needs, in creation order.
+	Objects []ObjectReference `json:"objects,omitempty"`
+	// Orphans are objects of an earlier spec that have yet to be deleted or handed over.
+	Orphans []ObjectReference `json:"orphans,omitempty"`
+	// Capabilities have been requested and not yet released.
+	Capabilities []string `json:"capabilities,omitempty"`
+}
+
+// ObjectReference identifies an object in the service's namespace. A Helm release has the kind HelmRelease.
+type ObjectReference struct {
+	Kind string `json:"kind"`
+	Name string `json:"name"`
+	UID  string `json:"uid,omitempty"`
+}
+
+// String returns KIND/NAME.
+func (o ObjectReference) String() string { return o.Kind + "/" + o.Name }
+
+// Is reports whether two references have the same kind and name.
+func (o ObjectReference) Is(other ObjectReference) bool {
+	return o.Kind == other.Kind && o.Name == other.Name
+}

@@ -1,0 +1,385 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.23.0
+  name: chatuis.services.zaentrum.io
+spec:
+  group: services.zaentrum.io
+  names:
+    categories:
+    - zaentrum
+    kind: ChatUI
+    listKind: ChatUIList
+    plural: chatuis
+    singular: chatui
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.datastore.mode
+      name: Mode
+      type: string
+    - jsonPath: .status.phase
+      name: Phase
+      type: string
+    - jsonPath: .status.message
+      name: Message
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: ChatUI is a LibreChat installation.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: ChatUISpec is the desired state of a ChatUI.
+            properties:
+              deletionPolicy:
+                default: Delete
+                description: DeletionPolicy applies on deletion and on migration.
+                  Retain hands the managed objects over to the user.
+                enum:
+                - Delete
+                - Retain
+                type: string
+              gatewayRef:
+                description: GatewayRef names the Gateway that serves the models.
+                properties:
+                  name:
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                    type: string
+                required:
+                - name
+                type: object
+              managed:
+                description: Managed configures the objects that zae creates. Other
+                  modes ignore it.
+                properties:
+                  instances:
+                    description: Instances is the number of replicas. The default
+                      is 1, or 2 for Redis replication.
+                    format: int32
+                    maximum: 99
+                    minimum: 1
+                    type: integer
+                  name:
+                    description: Name replaces the service's name in the names of
+                      the objects. Changing it replaces the datastore.
+                    maxLength: 40
+                    pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                  overrides:
+                    description: Overrides is merged into the upstream spec or the
+                      chart's values. It must not contain credentials.
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  storage:
+                    description: Storage is the volume size per instance. The default
+                      is 1Gi.
+                    maxLength: 16
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a size such as 500Mi or 10Gi
+                      rule: self.matches('^[1-9][0-9]*([.][0-9]+)?[MGT]i?$')
+                  storageClass:
+                    description: StorageClass defaults to the cluster's default class.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                    type: string
+                type: object
+              meilisearchRef:
+                description: MeilisearchRef names a MeilisearchInstance, which enables
+                  search.
+                properties:
+                  name:
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                    type: string
+                required:
+                - name
+                type: object
+            required:
+            - gatewayRef
+            type: object
+            x-kubernetes-validations:
+            - message: managed.name is not supported for this kind
+              rule: '!has(self.managed) || !has(self.managed.name)'
+            - message: managed.storage is not supported for this kind
+              rule: '!has(self.managed) || !has(self.managed.storage)'
+            - message: managed.storageClass is not supported for this kind
+              rule: '!has(self.managed) || !has(self.managed.storageClass)'
+          status:
+            description: ServiceStatus is the observed state of a service.
+            properties:
+              applied:
+                description: |-
+                  Applied records the target of the connection Secret and everything that must be cleaned up. Objects are recorded
+                  before they are created, so a crash loses none.
+                properties:
+                  capabilities:
+                    description: Capabilities have been requested and not yet released.
+                    items:
+                      type: string
+                    type: array
+                  mode:
+                    description: Mode selects who owns a datastore.
+                    enum:
+                    - managed
+                    - adopt
+                    - external
+                    type: string
+                  objects:
+                    description: Objects are the objects that the spec needs, in creation
+                      order.
+                    items:
+                      description: ObjectReference identifies an object in the service's
+                        namespace. A Helm release has the kind HelmRelease.
+                      properties:
+                        kind:
+                          type: string
+                        name:
+                          type: string
+                        uid:
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      type: object
+                    type: array
+                  orphans:
+                    description: Orphans are objects of an earlier spec that have
+                      yet to be deleted or handed over.
+                    items:
+                      description: ObjectReference identifies an object in the service's
+                        namespace. A Helm release has the kind HelmRelease.
+                      properties:
+                        kind:
+                          type: string
+                        name:
+                          type: string
+                        uid:
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      type: object
+                    type: array
+                  ref:
+                    description: Ref is the upstream resource, Helm release or external
+                      Secret, as KIND/NAME.
+                    type: string
+                  references:
+                    additionalProperties:
+                      type: string
+                    description: References maps each referenced service to the revision
+                      of its connection that is in use.
+                    type: object
+                  type:
+                    type: string
+                type: object
+              binding:
+                description: Binding names the connection Secret. The name is the
+                  same in every mode.
+                properties:
+                  name:
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                    type: string
+                required:
+                - name
+                type: object
+              capabilities:
+                description: Capabilities are the operators that the service needs,
+                  in install order.
+                items:
+                  description: |-
+                    CapabilityState is the provenance and readiness of an operator. It is informational: the controller never decides
+                    from it.
+                  properties:
+                    bundledChartVersion:
+                      description: BundledChartVersion is the version that the catalog
+                        pins.
+                      type: string
+                    consumers:
+                      description: Consumers is the number of services in the cluster
+                        that need the operator, directly or as a prerequisite.
+                      format: int32
+                      type: integer
+                    controller:
+                      description: Controller is the workload that runs an operator.
+                      properties:
+                        image:
+                          type: string
+                        kind:
+                          type: string
+                        name:
+                          type: string
+                        namespace:
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      - namespace
+                      type: object
+                    installedChartVersion:
+                      type: string
+                    lastTransitionTime:
+                      description: LastTransitionTime is when provenance or readiness
+                        last changed.
+                      format: date-time
+                      type: string
+                    message:
+                      type: string
+                    name:
+                      type: string
+                    provenance:
+                      description: Provenance is owned, adopted, absent or indeterminate.
+                      type: string
+                    ready:
+                      type: boolean
+                    reason:
+                      type: string
+                    releaseName:
+                      type: string
+                    releaseNamespace:
+                      type: string
+                  required:
+                  - consumers
+                  - name
+                  - provenance
+                  - ready
+                  type: object
+                type: array
+              conditions:
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              datastore:
+                description: Datastore is the datastore that the spec selects.
+                properties:
+                  chartVersion:
+                    description: ChartVersion is set if the datastore is a Helm release.
+                    type: string
+                  mode:
+                    description: Mode selects who owns a datastore.
+                    enum:
+                    - managed
+                    - adopt
+                    - external
+                    type: string
+                  objectUID:
+                    type: string
+                  provenance:
+                    description: Provenance is owned, adopted or external.
+                    type: string
+                  ref:
+                    description: Ref is the upstream resource, Helm release or external
+                      Secret, as KIND/NAME.
+                    type: string
+                  type:
+                    type: string
+                type: object
+              message:
+                description: Message is a one-line, human-readable summary.
+                type: string
+              observedGeneration:
+                format: int64
+                type: integer
+              phase:
+                description: Phase summarizes the conditions of a service. It is empty
+                  before the first reconcile.
+                type: string
+              usedBy:
+                description: UsedBy lists the addons and services that block deletion,
+                  such as addon/notes or gateway/llm.
+                items:
+                  type: string
+                type: array
+            type: object
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - message: the name must be a DNS label of at most 40 characters that starts
+            with a letter
+          rule: self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')
+    served: true
+    storage: true
+    subresources:
+      status: {}

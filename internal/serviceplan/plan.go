@@ -1,0 +1,189 @@
+// Package serviceplan decides which objects and operators a service needs, and predicts the effect of a change. It does
+// no I/O. The controller and the API share it, so plans follow the rules that the controller acts on.
+package serviceplan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+)
+
+// Action is what a step does.
+type Action string
+
+// The actions of a plan.
+const (
+	Install   Action = "install"
+	Adopt     Action = "adopt"
+	Use       Action = "use"
+	Wait      Action = "wait"
+	Create    Action = "create"
+	Update    Action = "update"
+	Delete    Action = "delete"
+	HandOver  Action = "hand-over"
+	Uninstall Action = "uninstall"
+	Keep      Action = "keep"
+)
+
+// KindCapability is the kind of the steps that concern an operator.
+const KindCapability = "Capability"
+
+// Step is the effect of a change on one object or operator.
+type Step struct {
+	Action      Action `json:"action"`
+	Kind        string `json:"kind"`
+	Name        string `json:"name"`
+	Detail      string `json:"detail,omitempty"`
+	DeletesData bool   `json:"deletesData,omitempty"`
+}
+
+// Plan is the predicted effect of a change.
+type Plan struct {
+	// Steps are in execution order. There are none if the spec is unchanged.
+	Steps       []Step `json:"steps"`
+	DeletesData bool   `json:"deletesData"`
+	// BlockedBy lists the consumers that prevent a deletion.
+	BlockedBy []string `json:"blockedBy,omitempty"`
+	Warnings  []string `json:"warnings,omitempty"`
+}
+
+// Compute plans the change from current to desired. current is nil for a creation, and desired is nil for a deletion.
+// Both must have the CRD's defaults.
+func Compute(current, desired *services.Service, capabilities []services.Capability) Plan {
+	p := planner{Plan: Plan{Steps: []Step{}}, capabilities: map[string]services.CapabilityStatus{}}
+	if current != nil && desired != nil && equality.Semantic.DeepEqual(current.Spec, desired.Spec) {
+		return p.Plan
+	}
+	for _, c := range capabilities {
+		p.capabilities[c.Name] = c.Status
+	}
+	next := *cmp.Or(desired, current)
+	next.Status.Applied = nil
+	if current != nil { // the status may lag behind the current spec
+		next.Status.Applied = &services.Applied{Objects: Desired(current), Orphans: Orphans(current)}
+	}
+	if desired == nil {
+		next.DeletionTimestamp = &metav1.Time{}
+		p.BlockedBy = current.Status.UsedBy
+	} else {
+		p.provision(&next)
+	}
+	if current != nil {
+		p.cleanUp(current, &next)
+	}
+	return p.Plan
+}
+
+type planner struct {
+	Plan
+	capabilities map[string]services.CapabilityStatus
+}
+
+func (p *planner) add(action Action, o services.ObjectReference, detail string) {
+	data := action == Delete && o.Kind != KindSecret && o.Kind != KindLiteLLM
+	p.DeletesData = p.DeletesData || data
+	p.Steps = append(p.Steps, Step{action, o.Kind, o.Name, detail, data})
+}
+
+// operators returns the capabilities of a kind in install order.
+func (p *planner) operators(kind services.Kind) []services.ObjectReference {
+	id := Capability(kind)
+	if id == "" {
+		return nil
+	}
+	var out []services.ObjectReference
+	for _, name := range slices.Concat(p.capabilities[id].Prerequisites, []string{id}) {
+		out = append(out, services.ObjectReference{Kind: KindCapability, Name: name})
+	}
+	return out
+}
+
+func (p *planner) provision(s *services.Service) {
+	switch s.Mode() {
+	case services.ModeAdopt:
+		p.add(Adopt, Primary(s), "never modified or deleted")
+	case services.ModeExternal:
+		p.add(Use, Primary(s), "never modified or deleted")
+	case services.ModeManaged:
+		for _, o := range p.operators(s.Kind) {
+			p.ensure(o)
+		}
+		for _, o := range Desired(s) {
+			if !slices.ContainsFunc(Owned(s), o.Is) {
+				p.add(Create, o, "")
+			} else if o.Kind != KindSecret {
+				p.add(Update, o, "")
+			}
+		}
+	}
+}
+
+func (p *planner) ensure(o services.ObjectReference) {
+	switch c := p.capabilities[o.Name]; c.Provenance {
+	case services.ProvenanceAbsent:
+		p.add(Install, o, "version "+c.BundledChartVersion)
+	case services.ProvenanceOwned:
+		p.add(Use, o, "already installed by zae")
+	case services.ProvenanceAdopted:
+		p.add(Adopt, o, "already installed; never modified or uninstalled")
+	default:
+		p.add(Wait, o, cmp.Or(c.Message, "state unknown; check that the services controller is running"))
+	}
+}
+
+func (p *planner) cleanUp(current, next *services.Service) {
+	from, to := Primary(current), Primary(next)
+	if from != to && current.Kind.IsDatastore() {
+		p.Warnings = append(p.Warnings, fmt.Sprintf("consumers switch from %s to %s; data is not copied", from, to))
+	}
+	if current.Mode() != services.ModeManaged && (from != to || next.DeletionTimestamp != nil) {
+		p.add(Keep, from, "not created by zae")
+	}
+	retained := false
+	for _, o := range slices.Backward(Orphans(next)) {
+		if HandsOver(next, o) {
+			retained = true
+			p.add(HandOver, o, "kept, and no longer managed by zae")
+		} else {
+			p.add(Delete, o, "")
+		}
+	}
+	if NeedsCapability(current) && len(Desired(next)) == 0 {
+		p.release(current.Kind, retained || next.Mode() == services.ModeAdopt)
+	}
+}
+
+// release plans the removal of one consumer. resourcesRemain is true if the operator still has a datastore to run.
+func (p *planner) release(kind services.Kind, resourcesRemain bool) {
+	for _, o := range slices.Backward(p.operators(kind)) {
+		switch c, dependent := p.capabilities[o.Name], p.ownedDependent(o.Name); {
+		case c.Provenance == services.ProvenanceAbsent:
+		case c.Provenance != services.ProvenanceOwned:
+			p.add(Keep, o, "not owned by zae")
+		case c.Consumers > 1:
+			p.add(Keep, o, "other services need it")
+		case dependent != "":
+			p.add(Keep, o, dependent+" needs it")
+		case resourcesRemain && o.Name == Capability(kind):
+			p.add(Keep, o, "the remaining datastore needs it")
+		default:
+			p.add(Uninstall, o, "unless other resources use it; CRDs are kept")
+			delete(p.capabilities, o.Name)
+		}
+	}
+}
+
+// ownedDependent returns the first owned capability, by name, that has id as a prerequisite.
+func (p *planner) ownedDependent(id string) (first string) {
+	for name, c := range p.capabilities {
+		if c.Provenance == services.ProvenanceOwned && slices.Contains(c.Prerequisites, id) {
+			first = min(cmp.Or(first, name), name)
+		}
+	}
+	return first
+}
