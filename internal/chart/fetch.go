@@ -11,6 +11,7 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/netip"
+	"path"
 	"sync"
 	"time"
 
@@ -169,6 +170,10 @@ func (f *Fetcher) wait(ctx context.Context, src v1alpha1.ChartSource, digestOnly
 		return nil, err
 	}
 	req.digestOnly = digestOnly
+	return f.await(ctx, req)
+}
+
+func (f *Fetcher) await(ctx context.Context, req request) (*Archive, error) {
 	fl, err := f.join(req)
 	if err != nil {
 		return nil, err
@@ -215,7 +220,8 @@ func (f *Fetcher) join(req request) (*flight, error) {
 // request is a validated chart source.
 type request struct {
 	ref        Reference
-	version    string // empty for https
+	name       string // set if ref is a repository index
+	version    string // empty for an archive URL
 	digest     string // empty if not pinned
 	digestOnly bool   // the caller does not need the bytes
 }
@@ -242,10 +248,15 @@ func newRequest(src v1alpha1.ChartSource) (request, error) {
 }
 
 // key is the cache key, which excludes the digest.
-func (req request) key() string { return req.ref.url() + "\x00" + tagOf(req.version) }
+func (req request) key() string {
+	return req.ref.url() + "\x00" + path.Join(req.name, tagOf(req.version))
+}
 
 // String returns the reference and version for display.
 func (req request) String() string {
+	if req.name != "" {
+		return req.name + " " + req.version + " in " + req.ref.String()
+	}
 	if req.version == "" {
 		return req.ref.String()
 	}
@@ -268,9 +279,12 @@ func (f *Fetcher) fetch(ctx context.Context, req request) (*Archive, outcome, er
 	}
 	var g result
 	var err error
-	if req.ref.Scheme == SchemeOCI {
+	switch {
+	case req.name != "":
+		g, err = f.fetchIndexed(ctx, req, known)
+	case req.ref.Scheme == SchemeOCI:
 		g, err = f.fetchOCI(ctx, req, known)
-	} else {
+	default:
 		g, err = f.fetchHTTPS(ctx, req, known)
 	}
 	if err != nil {

@@ -41,8 +41,8 @@ func refuse(hint, format string, args ...any) *refusal {
 	return &refusal{reason: fmt.Sprintf(format, args...), hint: hint}
 }
 
-func responseTooLarge(atLeast string, n int64) *refusal {
-	r := refuse(hintSize, "a response of %s%s is over the limit of %s", atLeast, formatSize(n), formatSize(maxResponse))
+func responseTooLarge(atLeast string, n, limit int64) *refusal {
+	r := refuse(hintSize, "a response of %s%s is over the limit of %s", atLeast, formatSize(n), formatSize(limit))
 	r.oversized = true
 	return r
 }
@@ -259,19 +259,32 @@ func (c *guardedTransport) send(req *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	if req.Method != http.MethodHead && resp.ContentLength > maxResponse {
-		_ = resp.Body.Close()
-		return nil, responseTooLarge("", resp.ContentLength)
+	limit, ok := req.Context().Value(responseLimitKey{}).(int64)
+	if !ok {
+		limit = maxResponse
 	}
-	resp.Body = &limitedBody{body: resp.Body, left: maxResponse}
+	if req.Method != http.MethodHead && resp.ContentLength > limit {
+		_ = resp.Body.Close()
+		return nil, responseTooLarge("", resp.ContentLength, limit)
+	}
+	resp.Body = limitBody(resp.Body, limit)
 	return resp, nil
+}
+
+type responseLimitKey struct{}
+
+// withResponseLimit replaces maxResponse for the requests made with the returned context.
+func withResponseLimit(ctx context.Context, limit int64) context.Context {
+	return context.WithValue(ctx, responseLimitKey{}, limit)
 }
 
 // limitedBody fails once a response exceeds the size limit.
 type limitedBody struct {
-	body io.ReadCloser
-	left int64
+	body        io.ReadCloser
+	limit, left int64
 }
+
+func limitBody(body io.ReadCloser, limit int64) *limitedBody { return &limitedBody{body, limit, limit} }
 
 func (l *limitedBody) Read(p []byte) (int, error) {
 	if int64(len(p)) > l.left+1 {
@@ -280,7 +293,7 @@ func (l *limitedBody) Read(p []byte) (int, error) {
 	n, err := l.body.Read(p)
 	l.left -= int64(n)
 	if l.left < 0 {
-		return 0, responseTooLarge("at least ", maxResponse-l.left)
+		return 0, responseTooLarge("at least ", l.limit-l.left, l.limit)
 	}
 	return n, err
 }

@@ -1,0 +1,134 @@
+package chart
+
+import (
+	"cmp"
+	"compress/gzip"
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
+)
+
+var chartNamePattern = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9._-]{0,249}$`)
+
+// FetchFromRepository is like Fetch for a chart in a repository, which is an https:// URL that serves an index.yaml or
+// an oci:// prefix. The version must be exact, and the digest is optional.
+func (f *Fetcher) FetchFromRepository(ctx context.Context, repository, name, version, digest string) (*Archive, error) {
+	if !chartNamePattern().MatchString(name) {
+		return nil, fault.New(fault.Invalid, "invalid chart name: use letters, digits, '_', '.' and '-'")
+	}
+	base, query, _ := strings.Cut(repository, "?")
+	base = strings.TrimSuffix(base, "/")
+	if strings.HasPrefix(base, SchemeOCI+"://") {
+		return f.Fetch(ctx, v1alpha1.ChartSource{Ref: base + "/" + name, Version: version, Digest: digest})
+	}
+	req, err := newRequest(v1alpha1.ChartSource{Ref: base + "/index.yaml?" + query, Version: version, Digest: digest})
+	if err != nil {
+		return nil, err
+	}
+	if version == "" {
+		return nil, fault.New(fault.Invalid, "chart %s needs a version", name)
+	}
+	req.name, req.version = name, version
+	return f.await(ctx, req)
+}
+
+// fetchIndexed finds a chart in a repository index and downloads it, unless the listed digest is cached.
+func (f *Fetcher) fetchIndexed(ctx context.Context, req request, known []record) (result, error) {
+	entries, err := f.readIndex(ctx, req)
+	if err != nil {
+		return result{}, err
+	}
+	entry, err := selectVersion(entries, req)
+	if err != nil {
+		return result{}, err
+	}
+	listed := "sha256:" + strings.TrimPrefix(entry.Digest, "sha256:")
+	if checkDigest(listed) != nil {
+		listed = "" // the digest is optional
+	}
+	if last, data, ok := f.cache.newest(known, req); ok && last.Archive == listed {
+		return result{data, last, revalidated}, nil
+	}
+	ref, err := resolveURL(req.ref, entry.URLs[0])
+	if err != nil {
+		return result{}, fault.New(fault.Chart, "chart %s: the index has an unusable URL: %v", req, err)
+	}
+	download, fetch := request{ref: ref, digest: cmp.Or(req.digest, listed)}, f.fetchHTTPS
+	if ref.Scheme == SchemeOCI {
+		download.version, fetch = cmp.Or(ref.Tag, entry.Version), f.fetchOCI
+	}
+	got, err := fetch(ctx, download, nil)
+	if err == nil && download.digest != "" && !got.record.matches(download.digest) {
+		return result{}, digestMismatch(download, got.record)
+	}
+	return got, err
+}
+
+// readIndex downloads an index and returns the versions of the requested chart.
+func (f *Fetcher) readIndex(ctx context.Context, req request) ([]indexEntry, error) {
+	get, err := http.NewRequestWithContext(withResponseLimit(ctx, maxIndex), http.MethodGet, req.ref.url(), nil)
+	if err != nil {
+		return nil, badReference("is not a valid URL")
+	}
+	get.Header.Set("User-Agent", userAgent)
+	get.Header.Set("Accept-Encoding", "gzip")
+	resp, err := f.transport.client.Do(get)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = resp.Body.Close() }()
+	if resp.StatusCode != http.StatusOK {
+		return nil, &statusError{resp.StatusCode}
+	}
+	var body io.Reader = resp.Body
+	if resp.Header.Get("Content-Encoding") == "gzip" {
+		unzipped, err := gzip.NewReader(body)
+		if err != nil {
+			return nil, err
+		}
+		body = limitBody(unzipped, maxIndex)
+	}
+	entries, err := parseIndex(body, req.name)
+	if errors.Is(err, errInvalidIndex) {
+		return nil, registryFault(req, "returned an invalid index.yaml").WithHint("check that the URL is a Helm repository")
+	}
+	return entries, err
+}
+
+// selectVersion ignores a leading v, as Helm does.
+func selectVersion(entries []indexEntry, req request) (indexEntry, error) {
+	var available []string
+	for _, entry := range entries {
+		if len(entry.URLs) == 0 {
+			continue
+		}
+		if strings.TrimPrefix(entry.Version, "v") == strings.TrimPrefix(req.version, "v") {
+			return entry, nil
+		}
+		available = append(available, entry.Version)
+	}
+	if available = sortVersions(available); len(available) > 0 {
+		return indexEntry{}, fault.New(fault.ChartMissing, "chart %s: version not found; available: %s", req, fault.JoinFirst(available))
+	}
+	return indexEntry{}, fault.New(fault.ChartMissing, "chart %s not found", req).WithHint("check the chart name and the repository URL")
+}
+
+// resolveURL resolves an archive URL against the index. Only a relative URL inherits the query, which may be a token.
+func resolveURL(index Reference, archive string) (Reference, error) {
+	base, baseErr := url.Parse(index.String())
+	target, err := url.Parse(archive)
+	if baseErr != nil || err != nil {
+		return Reference{}, badReference("is not a valid URL")
+	}
+	if target.Host == "" {
+		target.RawQuery = cmp.Or(target.RawQuery, index.query)
+	}
+	return ParseReference(base.ResolveReference(target).String())
+}
