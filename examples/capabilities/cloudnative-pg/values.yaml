@@ -1,0 +1,4 @@
+standIn:
+  version: v1
+  crds:
+    clusters.postgresql.cnpg.io: Cluster

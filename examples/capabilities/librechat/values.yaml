@@ -1,0 +1,3 @@
+standIn:
+  kind: Deployment
+  port: 3080

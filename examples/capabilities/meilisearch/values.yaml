@@ -1,0 +1,3 @@
+standIn:
+  kind: StatefulSet
+  port: 7700

@@ -1,0 +1,164 @@
+# The built-in catalog. docs/capabilities.md describes the fields and how to override them.
+capabilities:
+  - id: cert-manager
+    release: {name: cert-manager, namespace: cert-manager}
+    chart:
+      ref: oci://quay.io/jetstack/charts/cert-manager
+      version: v1.21.1
+    values:
+      crds: {enabled: true}
+    identity:
+      labels: [{app.kubernetes.io/name: cert-manager}]
+      images: [quay.io/jetstack/cert-manager-controller]
+    readiness: {crdVersion: v1, webhooks: [webhook.cert-manager.io]}
+    crdsRequired: [certificates.cert-manager.io, issuers.cert-manager.io]
+    crds:
+      - certificaterequests.cert-manager.io
+      - certificates.cert-manager.io
+      - challenges.acme.cert-manager.io
+      - clusterissuers.cert-manager.io
+      - issuers.cert-manager.io
+      - orders.acme.cert-manager.io
+
+  - id: cloudnative-pg
+    release: {name: cnpg, namespace: cnpg-system}
+    chart:
+      repo: https://cloudnative-pg.github.io/charts
+      version: 0.29.0
+      digest: sha256:668e065ff53508d58238788fd35b355a925060843629a951df0e6a9362e6d32f
+    identity:
+      labels: [{app.kubernetes.io/name: cloudnative-pg}]
+      images: [ghcr.io/cloudnative-pg/cloudnative-pg]
+    scopeHints: {env: [WATCH_NAMESPACE]}
+    readiness: {crdVersion: v1}
+    crdsRequired: [clusters.postgresql.cnpg.io]
+    crds:
+      - backups.postgresql.cnpg.io
+      - clusterimagecatalogs.postgresql.cnpg.io
+      - clusters.postgresql.cnpg.io
+      - databaseroles.postgresql.cnpg.io
+      - databases.postgresql.cnpg.io
+      - failoverquorums.postgresql.cnpg.io
+      - imagecatalogs.postgresql.cnpg.io
+      - poolers.postgresql.cnpg.io
+      - publications.postgresql.cnpg.io
+      - scheduledbackups.postgresql.cnpg.io
+      - subscriptions.postgresql.cnpg.io
+
+  - id: clickhouse-operator
+    release: {name: clickhouse-operator, namespace: clickhouse-operator-system}
+    chart:
+      ref: oci://ghcr.io/clickhouse/clickhouse-operator-helm
+      name: clickhouse-operator-helm
+      version: 0.0.2
+    values:
+      manager: {image: {tag: v0.0.2}} # the chart's default tag is outdated
+    identity:
+      labels: [{app.kubernetes.io/name: clickhouse-operator, control-plane: controller-manager}]
+      images: [ghcr.io/clickhouse/clickhouse-operator]
+      excludeImages: [docker.io/altinity/clickhouse-operator]
+    scopeHints: {env: [WATCH_NAMESPACE]}
+    readiness: {crdVersion: v1alpha1}
+    crdsRequired: [clickhouseclusters.clickhouse.com, keeperclusters.clickhouse.com]
+    crds:
+      - clickhouseclusters.clickhouse.com
+      - keeperclusters.clickhouse.com
+
+  - id: redis-operator
+    release: {name: redis-operator, namespace: redis-operator}
+    chart:
+      repo: https://ot-container-kit.github.io/helm-charts
+      version: 0.24.0
+      digest: sha256:7d56503fcf2e37ecb945034d83b7425fd93bf9b6249d9c1110c732711efe93ec
+    values:
+      redisOperator: {webhook: true}
+      certmanager: {enabled: true}
+      service: {namespace: redis-operator} # must equal release.namespace; it is part of the webhook certificate
+    identity:
+      labels: [{app.kubernetes.io/name: redis-operator}, {name: redis-operator}]
+      images: [quay.io/opstree/redis-operator]
+      excludeImages: [quay.io/spotahome/redis-operator]
+    scopeHints: {env: [WATCH_NAMESPACE]}
+    readiness: {crdVersion: v1beta2}
+    crdsRequired: [redis.redis.redis.opstreelabs.in, redisreplications.redis.redis.opstreelabs.in]
+    crds:
+      - redis.redis.redis.opstreelabs.in
+      - redisclusters.redis.redis.opstreelabs.in
+      - redisreplications.redis.redis.opstreelabs.in
+      - redissentinels.redis.redis.opstreelabs.in
+
+  - id: litellm-operator
+    release: {name: litellm-operator, namespace: litellm-operator-system}
+    chart:
+      ref: oci://ghcr.io/palenaai/charts/litellm-operator
+      version: 0.21.0
+    identity:
+      labels: [{app.kubernetes.io/name: litellm-operator, control-plane: controller-manager}]
+      images: [ghcr.io/palenaai/litellm-operator]
+      excludeImages: [ghcr.io/bbdsoftware/litellm-operator]
+    readiness: {crdVersion: v1alpha1}
+    crdsRequired: [litellminstances.litellm.palena.ai]
+    crds:
+      - litellminstances.litellm.palena.ai
+      - litellmmodels.litellm.palena.ai
+      - litellmteams.litellm.palena.ai
+      - litellmusers.litellm.palena.ai
+      - litellmvirtualkeys.litellm.palena.ai
+
+  - id: external-secrets
+    release: {name: external-secrets, namespace: external-secrets}
+    chart:
+      repo: https://charts.external-secrets.io
+      version: 2.9.0
+      digest: sha256:da2d5c126a103b4c1b16a9dc1c168c4332a3687144e88ac070e594f81a0b6578
+    values:
+      leaderElect: true
+    identity:
+      labels: [{app.kubernetes.io/name: external-secrets}]
+      images: [ghcr.io/external-secrets/external-secrets]
+    readiness: {crdVersion: v1}
+    crdsRequired: [externalsecrets.external-secrets.io, secretstores.external-secrets.io]
+    crds:
+      - externalsecrets.external-secrets.io
+      - secretstores.external-secrets.io
+
+  - id: vault-config-operator
+    release: {name: vault-config-operator, namespace: vault-config-operator}
+    chart:
+      repo: https://redhat-cop.github.io/vault-config-operator
+      version: v1.0.3
+    values: # an override must add VAULT_ADDR to the list env
+      enableCertManager: true
+      enableMonitoring: false
+    identity:
+      labels: [{app.kubernetes.io/name: vault-config-operator}]
+      images: [quay.io/redhat-cop/vault-config-operator]
+    readiness: {crdVersion: v1alpha1, crdFields: [spec.authentication.targetNamespace]}
+    crdsRequired: [policies.redhatcop.redhat.io, secretenginemounts.redhatcop.redhat.io]
+    crds:
+      - authenginemounts.redhatcop.redhat.io
+      - jwtoidcauthengineconfigs.redhatcop.redhat.io
+      - jwtoidcauthengineroles.redhatcop.redhat.io
+      - kubernetesauthengineconfigs.redhatcop.redhat.io
+      - kubernetesauthengineroles.redhatcop.redhat.io
+      - namespaces.redhatcop.redhat.io
+      - policies.redhatcop.redhat.io
+      - secretenginemounts.redhatcop.redhat.io
+
+workloads:
+  - id: meilisearch
+    chart:
+      repo: https://meilisearch.github.io/meilisearch-kubernetes
+      version: 0.34.0
+      digest: sha256:bba8483c0c3e7184bba05f8d73819165424f9d8af9e2ccf41f71789764ef585c
+    values:
+      environment: {MEILI_ENV: production}
+      persistence: {enabled: true}
+
+  - id: librechat
+    chart:
+      ref: oci://ghcr.io/danny-avila/librechat-chart/librechat
+      version: 2.0.7
+    values:
+      ingress: {enabled: false}
+      meilisearch: {enabled: false}
