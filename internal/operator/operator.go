@@ -45,6 +45,10 @@ type Options struct {
 	MetricsAddr string // "0" disables metrics
 	ProbeAddr   string // "0" disables probes
 
+	// UndeclaredPermissionsOptional keeps the operator ready when it is denied a permission that the controller did not
+	// declare. It suits controllers whose needs depend on the resources that they reconcile.
+	UndeclaredPermissionsOptional bool
+
 	// SkipNameValidation allows several operators in one process. They share controller-runtime's metrics.
 	SkipNameValidation bool
 

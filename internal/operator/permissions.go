@@ -8,6 +8,7 @@ import (
 type Permission struct {
 	Group, Resource, Verb string // Resource may include a subresource
 	Name                  string // restricts the permission to one object
+	Namespace             string // where it is needed, if not in the watched namespace
 
 	LeaseNamespace bool // needed in the Lease's namespace instead of the watched one
 	NamespacedOnly bool // not needed by a cluster-wide shard

@@ -26,6 +26,7 @@ import (
 type RBAC struct {
 	watched, leaseNamespace string // watched is empty for all namespaces
 	required                []Permission
+	undeclaredOptional      bool
 	log                     *slog.Logger
 	now                     func() time.Time
 
@@ -58,7 +59,7 @@ func newRBAC(watched, leaseNamespace string, required []Permission, log *slog.Lo
 
 // scoped binds a permission to the namespace in which this shard needs it.
 func (x *RBAC) scoped(n Permission) apply.Permission {
-	namespace := cmp.Or(x.watched, apply.AllNamespaces)
+	namespace := cmp.Or(n.Namespace, x.watched, apply.AllNamespaces)
 	if n.LeaseNamespace {
 		namespace = x.leaseNamespace
 	}
@@ -155,7 +156,7 @@ func (x *RBAC) lookup(right apply.Permission) (apply.Permission, Permission) {
 		}
 	}
 	group := strings.TrimPrefix(right.Resource, "events")
-	return right, Permission{Optional: group == "" || group == ".events.k8s.io"}
+	return right, Permission{Optional: x.undeclaredOptional || group == "" || group == ".events.k8s.io"}
 }
 
 // record stores whether a permission is missing and logs any change.

@@ -42,6 +42,7 @@ func newShard(o Options, c Controller, namespace string) (*Shard, error) {
 		o.SkipNameValidation = true
 	}
 	rbac := newRBAC(namespace, leaseNamespace, RequiredPermissions(c, o.LeaderElection), log, o.Now)
+	rbac.undeclaredOptional = o.UndeclaredPermissionsOptional
 	s := &Shard{Namespace: namespace, RBAC: rbac, options: o}
 
 	cluster := rest.CopyConfig(o.Config)

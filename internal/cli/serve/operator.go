@@ -2,121 +2,158 @@ package serve
 
 import (
 	"context"
+	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/api/validate/content"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator"
-	"zaentrum.io/zae/internal/operator/addon"
-	"zaentrum.io/zae/internal/telemetry"
 )
+
+// runController runs one controller until ctx is canceled.
+type runController func(ctx context.Context, o *operatorOptions) error
+
+// controllers are the values of --controllers. Each registers the flags that only it accepts.
+var controllers = map[string]func(*pflag.FlagSet) runController{
+	"addons": addonsController,
+}
+
+// operatorOptions holds the flags and dependencies that the controllers share.
+type operatorOptions struct {
+	operator.Options
+
+	app                    *cmdutil.App
+	controller, kubeconfig string
+	workers, renderWorkers int
+	renderMemory, traces   string
+	resync                 time.Duration
+	cacheSize              string
+	fetch                  chart.FetcherOptions
+}
 
 // NewOperator returns the zae serve-operator command.
 func NewOperator(a *cmdutil.App) *cobra.Command {
-	var (
-		kubeconfig, cacheDir, cacheSize string
-		renderMemory                    string
-		renderWorkers                   int
-		proxy, traces, registryConfig   string
-		loopback                        []string
-		o                               addon.Options
-	)
+	o := &operatorOptions{app: a}
 	cmd := &cobra.Command{
 		Use:   "serve-operator",
-		Short: "run the addon operator",
-		Long: `Run the operator that reconciles ZaentrumAddon resources. It pulls and renders each chart, checks
-the guardrails and writes a plan. Unless the addon is suspended, it applies the plan and corrects
-drift. With several replicas, only the leader is active.`,
-		Example: `  zae serve-operator --watch-namespace zaentrum --cache-dir /var/cache/zae`,
-		Args:    cmdutil.ExactArgs(),
-		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error {
-			config, err := clusterConfig(a, kubeconfig)
-			if err != nil {
-				return err
-			}
-			if config == nil {
-				return fault.New(fault.Usage, "no cluster is configured").
-					WithHint("pass --kubeconfig, set KUBECONFIG or run inside a cluster")
-			}
-			if o.Namespaces, err = watchNamespaces(o); err != nil {
-				return err
-			}
-			size, err := resource.ParseQuantity(cacheSize)
-			if err != nil || size.Value() <= 0 {
-				return fault.New(fault.Usage, "--cache-size must be a size such as 512Mi")
-			}
-			if cacheDir == "" {
-				if cacheDir, err = a.Process.CacheDir(); err != nil {
-					return fault.New(fault.Usage, "cannot find the cache directory: %s", err).WithHint("pass --cache-dir")
-				}
-				cacheDir = filepath.Join(cacheDir, "zae", "charts")
-			}
-			o.Log = newLogger(a)
-			for _, registry := range loopback {
-				o.Log.Warn("development only: allowing plain HTTP to a loopback registry", "registry", registry)
-			}
-			guard := operator.NewAPIServerGuard(ctx, config, a.Env("KUBERNETES_SERVICE_HOST"), o.Log)
-			defer startGuard(ctx, guard)()
-			fetcher, err := chart.NewFetcher(chart.FetcherOptions{
-				CacheDir: cacheDir, CacheBytes: size.Value(), AllowLoopback: loopback,
-				Deny: guard.Deny, Proxy: proxy, RegistryConfig: registryConfig,
-			})
-			if err != nil {
-				return fault.New(fault.Usage, "%s", err).WithHint("see --cache-dir, --fetch-proxy, --registry-config and --allow-loopback-registry")
-			}
-			defer func() { _ = fetcher.Close() }()
-			pool, err := a.NewWorkers(renderMemory, renderWorkers)
-			if err != nil {
-				return err
-			}
-			defer func() { _ = pool.Close() }()
-			tracing, err := newTracing(ctx, a, traces, "zae-operator", o.Log)
-			if err != nil {
-				return err
-			}
-			defer tracing.Close()
-			o.Telemetry, err = telemetry.NewOperator(telemetry.OperatorOptions{
-				Registerer: metrics.Registry, Tracing: tracing, Chart: fetcher.Stats, Worker: pool.Stats,
-			})
-			if err != nil {
-				return err
-			}
-			o.Config, o.Fetcher, o.Worker = config, fetcher, pool
-			return ignoreShutdown(ctx, addon.Run(ctx, o))
-		}),
+		Short: "run the addons, services or templates controller",
+		Long: `Run one of zae's controllers. Each needs its own Deployment and ServiceAccount. With several
+replicas, only the leader is active.
+
+  addons     plans and applies ZaentrumAddon resources, and corrects drift
+  services   provides databases and other services, and installs the operators that they need
+  templates  renders and applies TemplateInstance resources`,
+		Example: `  zae serve-operator --watch-namespace zaentrum --cache-dir /var/cache/zae
+  zae serve-operator --controllers services --leader-elect-namespace zaentrum-system`,
+		Args: cmdutil.ExactArgs(),
 	}
-	flags := cmd.Flags()
+	o.register(cmd.Flags())
+	selectController := registerControllers(cmd.Flags())
+	cmd.RunE = cmdutil.RunE(func(ctx context.Context, _ []string) error {
+		run, err := selectController(o.controller)
+		if err != nil {
+			return err
+		}
+		if o.Config, err = clusterConfig(a, o.kubeconfig); err != nil {
+			return err
+		}
+		if o.Config == nil {
+			return fault.New(fault.Usage, "no cluster is configured").
+				WithHint("pass --kubeconfig, set KUBECONFIG or run inside a cluster")
+		}
+		o.Log = newLogger(a)
+		return ignoreShutdown(ctx, run(ctx, o))
+	})
+	return cmd
+}
+
+func (o *operatorOptions) register(flags *pflag.FlagSet) {
+	flags.StringVar(&o.controller, "controllers", "addons", "`NAME` of the controller to run: addons, services or templates")
 	flags.StringSliceVar(&o.Namespaces, "watch-namespace", nil, "`NAMESPACES` to watch, each with its own lease (default: all, with one lease)")
-	flags.StringVar(&kubeconfig, "kubeconfig", "", "kubeconfig `FILE` (default: KUBECONFIG or the in-cluster config)")
-	flags.StringVar(&cacheDir, "cache-dir", "", "cache chart archives in `DIR` across restarts")
-	flags.StringVar(&cacheSize, "cache-size", "512Mi", "maximum `SIZE` of the chart cache")
+	flags.StringVar(&o.kubeconfig, "kubeconfig", "", "kubeconfig `FILE` (default: KUBECONFIG or the in-cluster config)")
+	flags.StringVar(&o.fetch.CacheDir, "cache-dir", "", "cache chart archives in `DIR` across restarts")
+	flags.StringVar(&o.cacheSize, "cache-size", "512Mi", "maximum `SIZE` of the chart cache")
 	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "elect one active replica per namespace")
 	flags.StringVar(&o.LeaderElectionNamespace, "leader-elect-namespace", "", "`NAMESPACE` of the lease when watching all namespaces")
 	flags.StringVar(&o.MetricsAddr, "metrics-addr", ":8080", "`ADDRESS` for metrics; 0 to disable")
 	flags.StringVar(&o.ProbeAddr, "probe-addr", ":8081", "`ADDRESS` for /healthz and /readyz; 0 to disable")
-	flags.StringVar(&traces, "otlp-endpoint", "", tracesUsage)
-	flags.DurationVar(&o.Resync, "resync", 5*time.Minute, "maximum `DURATION` between reconciles of an addon")
-	flags.IntVar(&o.Workers, "workers", 8, "reconcile up to `N` addons concurrently per namespace")
-	flags.IntVar(&renderWorkers, "render-workers", 2, "render up to `N` charts concurrently, each in its own process")
-	flags.StringVar(&renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
-	flags.StringVar(&proxy, "fetch-proxy", "", "proxy `URL` for chart pulls; the proxy must block cluster-internal addresses")
-	cmdutil.RegisterLoopback(flags, &loopback)
-	cmdutil.RegisterRegistryConfig(flags, &registryConfig)
-	cmdutil.RegisterAllowRules(flags, &o.AllowRules)
-	return cmd
+	flags.StringVar(&o.traces, "otlp-endpoint", "", tracesUsage)
+	flags.DurationVar(&o.resync, "resync", 5*time.Minute, "maximum `DURATION` between reconciles of an addon")
+	flags.IntVar(&o.workers, "workers", 8, "reconcile up to `N` resources concurrently per namespace")
+	flags.IntVar(&o.renderWorkers, "render-workers", 2, "render up to `N` charts concurrently, each in its own process")
+	flags.StringVar(&o.renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
+	flags.StringVar(&o.fetch.Proxy, "fetch-proxy", "", "proxy `URL` for chart pulls; the proxy must block cluster-internal addresses")
+	cmdutil.RegisterLoopback(flags, &o.fetch.AllowLoopback)
+	cmdutil.RegisterRegistryConfig(flags, &o.fetch.RegistryConfig)
+}
+
+// registerControllers adds every controller's flags. The returned function selects a controller, and fails if a flag of
+// another one was set.
+func registerControllers(flags *pflag.FlagSet) func(name string) (runController, error) {
+	runs, owners := map[string]runController{}, map[string]string{}
+	for _, name := range slices.Sorted(maps.Keys(controllers)) {
+		own := pflag.NewFlagSet(name, pflag.ContinueOnError)
+		runs[name] = controllers[name](own)
+		own.VisitAll(func(f *pflag.Flag) {
+			owners[f.Name], f.Usage = name, name+": "+f.Usage
+			flags.AddFlag(f)
+		})
+	}
+	return func(name string) (_ runController, err error) {
+		if runs[name] == nil {
+			return nil, fault.New(fault.Usage, "--controllers: unknown controller %q", name).
+				WithHint("pass exactly one of %s", strings.Join(slices.Sorted(maps.Keys(runs)), ", "))
+		}
+		flags.Visit(func(f *pflag.Flag) {
+			if owner := owners[f.Name]; owner != "" && owner != name {
+				err = fault.New(fault.Usage, "--%s requires --controllers=%s", f.Name, owner)
+			}
+		})
+		return runs[name], err
+	}
+}
+
+// newFetcher returns a chart fetcher that cannot reach the API server. The caller must call stop.
+func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chart.Fetcher, stop func(), _ error) {
+	size, err := resource.ParseQuantity(o.cacheSize)
+	if err != nil || size.Value() <= 0 {
+		return nil, nil, fault.New(fault.Usage, "--cache-size must be a size such as 512Mi")
+	}
+	if o.fetch.CacheDir == "" {
+		dir, err := o.app.Process.CacheDir()
+		if err != nil {
+			return nil, nil, fault.New(fault.Usage, "cannot find the cache directory: %s", err).WithHint("pass --cache-dir")
+		}
+		o.fetch.CacheDir = filepath.Join(dir, "zae", "charts")
+	}
+	for _, registry := range o.fetch.AllowLoopback {
+		o.Log.Warn("development only: allowing plain HTTP to a loopback registry", "registry", registry)
+	}
+	guard := operator.NewAPIServerGuard(ctx, o.Config, o.app.Env("KUBERNETES_SERVICE_HOST"), o.Log)
+	o.fetch.CacheBytes, o.fetch.Deny = size.Value(), guard.Deny
+	fetcher, err := chart.NewFetcher(o.fetch)
+	if err != nil {
+		return nil, nil, fault.New(fault.Usage, "%s", err).WithHint("see --cache-dir, --fetch-proxy, --registry-config and --allow-loopback-registry")
+	}
+	stopGuard := startGuard(ctx, guard)
+	return fetcher, func() {
+		_ = fetcher.Close()
+		stopGuard()
+	}, nil
 }
 
 // watchNamespaces validates the namespace flags and returns the namespaces without duplicates.
-func watchNamespaces(o addon.Options) ([]string, error) {
+func watchNamespaces(o operator.Options) ([]string, error) {
 	for _, namespace := range o.Namespaces {
 		if msgs := content.IsDNS1123Label(namespace); len(msgs) > 0 {
 			return nil, fault.New(fault.Usage, "--watch-namespace: invalid namespace %q", namespace)
