@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,6 +44,8 @@ type Input struct {
 	// Verbatim appends the original message to template errors. It can quote any value, so set it only when the values
 	// hold no secrets.
 	Verbatim bool
+	// MaxOutput overrides the default limit on the total output, in bytes.
+	MaxOutput int
 	// Warn, if set, receives the warnings of a successful Render before it returns.
 	Warn func([]string)
 }
@@ -137,8 +140,8 @@ func renderFiles(in Input) (output, []string) {
 	for _, text := range out.files {
 		size += len(text)
 	}
-	if size > maxOutput {
-		return output{}, []string{fmt.Sprintf("the templates render %d bytes, the limit is %d", size, maxOutput)}
+	if limit := cmp.Or(in.MaxOutput, maxOutput); size > limit {
+		return output{}, []string{fmt.Sprintf("the templates render %d bytes, the limit is %d", size, limit)}
 	}
 	if errs := findRenderedErrors(out.files, out.chart, out.values); len(errs) > 0 {
 		return output{}, errs

@@ -28,7 +28,10 @@ const maxMessage = 1000
 
 // verbatimError returns the location and the original message on one line.
 func verbatimError(err error, h *helmchart.Chart) string {
-	location, message := splitError(err, h)
+	return withMessage(splitError(err, h))
+}
+
+func withMessage(location, message string) string {
 	message = strings.Join(strings.Fields(message), " ")
 	if message == "" {
 		return location

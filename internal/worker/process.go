@@ -87,7 +87,7 @@ func (w *process) call(ctx context.Context, a *chart.Archive, q *request, wall t
 }
 
 func (w *process) exchange(q *request) (*response, error) {
-	frame, err := encode(q)
+	frame, err := encode(q, maxFrame)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +96,7 @@ func (w *process) exchange(q *request) (*response, error) {
 	}
 	w.sent = true
 	r := &response{}
-	if err := receive(w.out, r); err != nil {
+	if err := receive(w.out, r, q.responseLimit()); err != nil {
 		return nil, err
 	}
 	return r, nil

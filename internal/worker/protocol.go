@@ -21,7 +21,14 @@ type request struct {
 	Twice bool
 	// Lint, if set, is a directory to run helm lint on instead of rendering.
 	Lint string
+	// Template means that Job is a TemplateJob. Digest is empty if it needs no chart.
+	Template bool
+	// MaxOutput is the output limit of a TemplateJob.
+	MaxOutput int
 }
+
+// responseLimit returns the size limit of the response to q.
+func (q *request) responseLimit() int { return maxFrame + q.MaxOutput }
 
 type response struct {
 	// NeedArchive requests the archive after a cache miss.
@@ -36,7 +43,7 @@ type response struct {
 
 type lintResult struct{ Findings []render.HelmFinding }
 
-// maxFrame limits a message. It fits the largest archive and the largest render.
+// maxFrame limits a message. It fits the largest archive and the largest addon.
 const maxFrame = 64 << 20
 
 // Unlike JSON, CBOR preserves integer types and non-UTF-8 strings, which Secrets can contain.
@@ -60,12 +67,12 @@ func must[T any](v T, err error) T {
 var errTooLong = errors.New("worker: message too large")
 
 // encode returns a length-prefixed message.
-func encode(v any) ([]byte, error) {
+func encode(v any, limit int) ([]byte, error) {
 	body, err := encoding.Marshal(v)
 	if err != nil {
 		return nil, fmt.Errorf("worker: %w", err)
 	}
-	if len(body) > maxFrame {
+	if len(body) > limit {
 		return nil, errTooLong
 	}
 	frame := make([]byte, 4, 4+len(body))
@@ -74,13 +81,13 @@ func encode(v any) ([]byte, error) {
 }
 
 // receive reads one message.
-func receive(r io.Reader, v any) error {
+func receive(r io.Reader, v any, limit int) error {
 	var length [4]byte
 	if _, err := io.ReadFull(r, length[:]); err != nil {
 		return err
 	}
 	n := binary.BigEndian.Uint32(length[:])
-	if n > maxFrame {
+	if int64(n) > int64(limit) {
 		return errTooLong
 	}
 	body := make([]byte, n)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/render"
 )
 
 // argument selects worker mode. The CPU and memory limits follow it.
@@ -41,7 +42,7 @@ func Serve(args []string, in io.Reader, out io.Writer) int {
 		r := bufio.NewReaderSize(in, 64<<10)
 		for {
 			q := &request{}
-			err := receive(r, q)
+			err := receive(r, q, maxFrame)
 			if err != nil {
 				os.Exit(0)
 			}
@@ -73,6 +74,7 @@ type server struct {
 	limits Limits
 	out    io.Writer
 	charts chartCache
+	parsed cache[*render.GoTemplate]
 }
 
 // handle handles one request and reports whether the response was sent.
@@ -85,9 +87,9 @@ func (s *server) handle(q *request) bool {
 		os.Exit(exitMemory) // on a busy machine the job can finish before the watchdog runs
 	}
 	r.Retire = inUse() > s.limits.Memory/3
-	frame, err := encode(r)
+	frame, err := encode(r, q.responseLimit())
 	if err != nil {
-		frame, err = encode(&response{Result: &Result{ValuesErrors: []string{"the rendered output is too large"}}})
+		frame, err = encode(&response{Result: &Result{ValuesErrors: []string{"the rendered output is too large"}}}, maxFrame)
 	}
 	close(done)
 	if err != nil {
@@ -98,6 +100,9 @@ func (s *server) handle(q *request) bool {
 }
 
 func (s *server) do(q *request) *response {
+	if q.Template && q.Digest == "" {
+		return s.renderTemplate(q, nil)
+	}
 	l, ok := s.charts.get(q.Digest)
 	if !ok && q.Archive == nil {
 		return &response{NeedArchive: true}
@@ -107,6 +112,9 @@ func (s *server) do(q *request) *response {
 		if l, err = s.charts.load(&chart.Archive{Bytes: q.Archive, Digest: q.Digest}); err != nil {
 			return &response{Fault: toWire(err)}
 		}
+	}
+	if q.Template {
+		return s.renderTemplate(q, l)
 	}
 	if q.Job == nil {
 		return &response{Chart: l.describe()}

@@ -1,0 +1,117 @@
+package render
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"text/template"
+	"text/template/parse"
+
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// GoTemplate is a parsed standalone Go template, in which reading a missing key or printing nil is an error.
+type GoTemplate struct{ t *template.Template }
+
+// ParseGoTemplate parses text. The name appears in errors.
+func ParseGoTemplate(name, text string) (*GoTemplate, error) {
+	t, err := template.New(name).Option("missingkey=error").Funcs(goTemplateFuncs()).Parse(text)
+	if err != nil {
+		return nil, goTemplateError(name, err, true) // no value has been read yet
+	}
+	for _, defined := range t.Templates() {
+		addNilChecks(defined.Root)
+	}
+	return &GoTemplate{t}, nil
+}
+
+// addNilChecks pipes the value of every action that prints through nilCheck.
+func addNilChecks(lists ...*parse.ListNode) {
+	for _, list := range lists {
+		if list == nil {
+			continue
+		}
+		for _, node := range list.Nodes {
+			switch n := node.(type) {
+			case *parse.IfNode:
+				addNilChecks(n.List, n.ElseList)
+			case *parse.RangeNode:
+				addNilChecks(n.List, n.ElseList)
+			case *parse.WithNode:
+				addNilChecks(n.List, n.ElseList)
+			case *parse.ActionNode:
+				if len(n.Pipe.Decl) == 0 {
+					check := []parse.Node{parse.NewIdentifier(nilCheck).SetPos(n.Pos)}
+					n.Pipe.Cmds = append(n.Pipe.Cmds, &parse.CommandNode{NodeType: parse.NodeCommand, Pos: n.Pos, Args: check})
+				}
+			}
+		}
+	}
+}
+
+// Execute renders at most limit bytes and returns the YAML documents. The template can modify data. Unless verbatim is
+// set, errors hold only a location.
+func (g *GoTemplate) Execute(data any, limit int, verbatim bool) ([]any, error) {
+	out := limitedBuffer{limit: limit}
+	if err := g.t.Execute(&out, data); errors.Is(err, errOutputLimit) {
+		return nil, fmt.Errorf("%s: the output exceeds the limit of %d bytes", g.t.Name(), limit)
+	} else if err != nil {
+		return nil, goTemplateError(g.t.Name(), err, verbatim)
+	}
+	docs, err := manifest.DecodeRendered(out.text.String())
+	if err != nil {
+		return nil, fmt.Errorf("output of %s: %w", g.t.Name(), err)
+	}
+	return docs, nil
+}
+
+// Objects is like Execute, but expands Lists and normalizes the objects as Render does.
+func (g *GoTemplate) Objects(data any, limit int, verbatim bool) (manifest.Set, error) {
+	docs, err := g.Execute(data, limit, verbatim)
+	if err != nil {
+		return nil, err
+	}
+	var set manifest.Set
+	for _, doc := range docs {
+		if set, err = appendObjects(set, g.t.Name(), doc); err != nil {
+			return nil, fmt.Errorf("output of %s: %w", g.t.Name(), err)
+		}
+	}
+	for _, o := range set {
+		normalize(o)
+	}
+	return set, nil
+}
+
+// goTemplateError shortens an error of text/template to its location and cause.
+func goTemplateError(name string, err error, verbatim bool) error {
+	location, message := name, strings.TrimPrefix(err.Error(), "template: "+name)
+	if match := position().FindStringSubmatch(message); match != nil {
+		location, message = name+match[1], strings.TrimPrefix(message[len(match[0]):], `executing "`+name+`" `)
+	}
+	var failed failError
+	switch {
+	case errors.Is(err, errNilPrinted):
+		message = errNilPrinted.Error()
+	case !verbatim:
+		message = ""
+	case errors.As(err, &failed):
+		message = string(failed)
+	}
+	return errors.New(withMessage("template error at "+location, message))
+}
+
+var errOutputLimit = errors.New("output limit exceeded")
+
+type limitedBuffer struct {
+	text  strings.Builder
+	limit int
+}
+
+func (b *limitedBuffer) Write(p []byte) (int, error) {
+	if b.text.Len()+len(p) > b.limit {
+		return 0, errOutputLimit
+	}
+	b.text.Grow(len(p)) // doubles the capacity, which leaves less garbage than append
+	return b.text.Write(p)
+}

@@ -1,0 +1,97 @@
+package template
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/validation"
+	kjson "sigs.k8s.io/json"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values"
+)
+
+// DecodeFile parses the objects in a YAML or JSON file and expands lists, such as the output of kubectl get.
+func DecodeFile(name string, data []byte) (manifest.Set, error) {
+	data, err := values.ToYAML(data)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	docs, err := manifest.Decode(data)
+	if err != nil {
+		_, explained := values.DecodeFile(data) // adds the cause of a syntax error
+		return nil, fmt.Errorf("%s: %w", name, cmp.Or(explained, err))
+	}
+	var set manifest.Set
+	for i, doc := range docs {
+		items := []any{doc}
+		if list, ok := doc.(map[string]any); ok && strings.HasSuffix(toText(list["kind"]), "List") {
+			if listed, ok := list["items"].([]any); ok {
+				items = listed
+			}
+		}
+		for _, item := range items {
+			tree, _ := item.(map[string]any)
+			o := manifest.Object{Source: name, Tree: tree}
+			if err := checkMetadata(o); err != nil {
+				return nil, fmt.Errorf("%s: document %d: %w", name, i+1, err)
+			}
+			set = append(set, o)
+		}
+	}
+	return set, nil
+}
+
+// Resources are the Templates and TemplateInstances among a set of objects.
+type Resources struct {
+	Templates map[types.NamespacedName]*templates.Template
+	Instances []*templates.TemplateInstance
+}
+
+// FindResources decodes the Templates and TemplateInstances in set. Unknown fields are errors.
+func FindResources(set manifest.Set) (Resources, error) {
+	found := Resources{Templates: map[types.NamespacedName]*templates.Template{}}
+	for _, o := range set {
+		var err error
+		switch id := o.QualifiedID(); {
+		case id.GVK() == templateKind:
+			t := new(templates.Template)
+			if err = decodeStrict(o, t); err == nil {
+				err = validateSpec(t.Spec)
+			}
+			found.Templates[types.NamespacedName{Namespace: id.Namespace, Name: id.Name}] = t
+		case id.GVK() == instanceKind:
+			instance := new(templates.TemplateInstance)
+			err = decodeStrict(o, instance)
+			found.Instances = append(found.Instances, instance)
+		case id.GVK().Group == templates.GroupVersion.Group:
+			err = fmt.Errorf("expected a Template or TemplateInstance of %s", templates.GroupVersion)
+		}
+		if err != nil {
+			return Resources{}, fmt.Errorf("%s: %s: %w", o.Source, o.ID(), err)
+		}
+	}
+	return found, nil
+}
+
+func decodeStrict(o manifest.Object, into metav1.Object) error {
+	unknown, err := kjson.UnmarshalStrict([]byte(toText(o.Tree)), into)
+	var mismatch *json.UnmarshalTypeError
+	switch {
+	case errors.As(err, &mismatch):
+		return fmt.Errorf("%s has the wrong type: found %s, expected %s", mismatch.Field, mismatch.Value, mismatch.Type.Kind())
+	case err != nil:
+		return err
+	case len(unknown) > 0:
+		return unknown[0]
+	case len(validation.IsDNS1123Subdomain(into.GetName())) > 0:
+		return errors.New("metadata.name must be at most 253 lowercase letters, digits, '-' and '.'")
+	}
+	return nil
+}

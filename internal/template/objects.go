@@ -1,0 +1,112 @@
+package template
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// prepare validates rendered objects, sets their namespaces and sorts them into apply order, in place.
+func prepare(set manifest.Set, src Source, namespace string, params *Parameters) error {
+	scopes := map[schema.GroupVersionKind]bool{}
+	for i, o := range set {
+		if id := o.QualifiedID(); params.reveals(id.APIVersion + " " + id.String()) {
+			return fmt.Errorf("%s: object %d has a value from a Secret in its name, namespace or kind", o.Source, i+1)
+		}
+		if err := checkMetadata(o); err != nil {
+			return fmt.Errorf("%s: object %d: %w", o.Source, i+1, err)
+		}
+		maps.Copy(scopes, definedKinds(o))
+	}
+	seen := make(map[manifest.ID]bool, len(set))
+	for _, o := range set {
+		gvk := o.ID().GVK()
+		if _, known := scopes[gvk]; !known {
+			var err error
+			if scopes[gvk], err = src.Namespaced(gvk); err != nil {
+				return fmt.Errorf("%s: %w", o.ID(), err)
+			}
+		}
+		setNamespace(o, scopes[gvk], namespace)
+		id := o.QualifiedID().Unversioned()
+		if seen[id] {
+			return fmt.Errorf("%s is rendered more than once", id)
+		}
+		seen[id] = true
+		if _, err := Orphaned(o.Unstructured().GetAnnotations()); err != nil {
+			return fmt.Errorf("%s: %w", id, err)
+		}
+		if gvk == instanceKind && params.Sensitive() {
+			params.markSensitive(o)
+		}
+	}
+	slices.SortStableFunc(set, func(a, b manifest.Object) int { return applyRank(a) - applyRank(b) })
+	return nil
+}
+
+// checkMetadata refuses missing identity fields, and wrong types that the unstructured getters would read as empty.
+func checkMetadata(o manifest.Object) error {
+	id := o.ID()
+	if id.GVK().Version == "" || id.Kind == "" {
+		return errors.New("apiVersion and kind are required")
+	}
+	if id.Name == "" {
+		return fmt.Errorf("%s: metadata.name is required and must be a string", id.Kind)
+	}
+	metadata, _ := o.Tree["metadata"].(map[string]any)
+	if _, ok := metadata["namespace"].(string); !ok && metadata["namespace"] != nil {
+		return fmt.Errorf("%s: metadata.namespace must be a string; quote it", id)
+	}
+	for _, field := range []string{"labels", "annotations"} {
+		if _, _, err := unstructured.NestedNullCoercingStringMap(metadata, field); err != nil && metadata[field] != nil {
+			return fmt.Errorf("%s: metadata.%s must map strings to strings; quote numbers and booleans", id, field)
+		}
+	}
+	return nil
+}
+
+// setNamespace defaults the namespace of a namespaced object and removes that of a cluster-scoped one.
+func setNamespace(o manifest.Object, namespaced bool, fallback string) {
+	if u := o.Unstructured(); !namespaced {
+		u.SetNamespace("")
+	} else if u.GetNamespace() == "" {
+		u.SetNamespace(fallback)
+	}
+}
+
+// definedKinds returns the kinds that o serves if it is a CRD, and whether they are namespaced.
+func definedKinds(o manifest.Object) map[schema.GroupVersionKind]bool {
+	if o.ID().GVK() != crdKind {
+		return nil
+	}
+	spec, _ := o.Tree["spec"].(map[string]any)
+	group, _ := spec["group"].(string)
+	kind, _, _ := unstructured.NestedString(spec, "names", "kind")
+	versions, _ := spec["versions"].([]any)
+	kinds := map[schema.GroupVersionKind]bool{}
+	for _, item := range versions {
+		version, _ := item.(map[string]any)
+		if served, _ := version["served"].(bool); served {
+			kinds[schema.GroupVersionKind{Group: group, Version: toText(version["name"]), Kind: kind}] = spec["scope"] != "Cluster"
+		}
+	}
+	return kinds
+}
+
+// applyRank puts namespaces and CRDs first and instances last. Other objects keep the order of the template.
+func applyRank(o manifest.Object) int {
+	switch o.ID().GVK() {
+	case namespaceKind, crdKind:
+		return 0
+	case instanceKind:
+		return 2
+	default:
+		return 1
+	}
+}

@@ -1,0 +1,107 @@
+package template
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	kjson "sigs.k8s.io/json"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+)
+
+// Source reads cluster state. Its objects are never modified. A read that is forbidden, times out or finds an unsynced
+// cache must return an error other than NotFound, because an empty result would prune objects.
+type Source interface {
+	// Namespaced reports the scope of a kind, or a meta.NoKindMatchError if the kind is not served.
+	Namespaced(gvk schema.GroupVersionKind) (bool, error)
+	// Get returns one object. The namespace is empty for a cluster-scoped kind.
+	Get(ctx context.Context, gvk schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error)
+	// List returns the matching objects in any order. An empty namespace means all. It is never called for Secrets.
+	List(ctx context.Context, gvk schema.GroupVersionKind, namespace string, selector labels.Selector) ([]*unstructured.Unstructured, error)
+}
+
+// Parameters are the resolved parameters of an instance.
+type Parameters struct {
+	// Values share memory with the Source and must not be modified.
+	Values map[string]any
+
+	sensitive bool
+	secrets   []string // longest first
+}
+
+// Resolve validates a template and its instance and reads the parameters. It wraps the errors of src.
+func Resolve(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance) (*Parameters, error) {
+	if err := Validate(t); err != nil {
+		return nil, err
+	}
+	declared, err := mergeParameters(t, instance)
+	if err != nil {
+		return nil, err
+	}
+	p := &Parameters{Values: make(map[string]any, len(declared))}
+	inherited := strings.Split(instance.Annotations[templates.AnnotationSensitiveParameters], ",")
+	r := resolver{src, instance.Namespace, p}
+	for _, param := range declared {
+		v, err := r.value(ctx, param)
+		if err != nil {
+			return nil, fmt.Errorf("parameter %q: %w", param.Name, err)
+		}
+		if slices.Contains(inherited, param.Name) {
+			p.addSecret(v)
+		}
+		p.Values[param.Name] = v
+	}
+	return p, nil
+}
+
+// mergeParameters returns the override or the default of every declared parameter.
+func mergeParameters(t *templates.Template, instance *templates.TemplateInstance) ([]templates.Parameter, error) {
+	overrides := map[string]templates.Parameter{}
+	for _, p := range instance.Spec.Parameters {
+		if !slices.ContainsFunc(t.Spec.Parameters, func(d templates.ParameterDefinition) bool { return d.Name == p.Name }) {
+			return nil, fmt.Errorf("parameter %q is not declared by template %q", p.Name, t.Name)
+		}
+		if _, ok := overrides[p.Name]; ok {
+			return nil, fmt.Errorf("parameter %q is set more than once", p.Name)
+		}
+		if err := validateParameter(p); err != nil {
+			return nil, fmt.Errorf("parameter %q: %w", p.Name, err)
+		}
+		overrides[p.Name] = p
+	}
+	var merged []templates.Parameter
+	var missing []string
+	for _, d := range t.Spec.Parameters {
+		p, ok := overrides[d.Name]
+		if !ok {
+			p = templates.Parameter{Name: d.Name, Value: d.Value}
+		}
+		if d.Required && !ok && d.Value == nil {
+			missing = append(missing, d.Name)
+		}
+		merged = append(merged, p)
+	}
+	if len(missing) > 0 {
+		return nil, fmt.Errorf("required parameters are not set: %s", strings.Join(missing, ", "))
+	}
+	return merged, nil
+}
+
+// literal decodes a JSON value. An unset value is the empty string.
+func literal(raw *runtime.RawExtension) (any, error) {
+	if raw == nil {
+		return "", nil
+	}
+	var v any
+	if kjson.UnmarshalCaseSensitivePreserveInts(raw.Raw, &v) != nil {
+		return nil, errors.New("the value is not valid JSON")
+	}
+	return v, nil
+}

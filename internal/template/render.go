@@ -1,0 +1,101 @@
+package template
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/worker"
+)
+
+// Limits apply to each render. Zero fields use DefaultLimits.
+type Limits struct {
+	Objects     int
+	OutputBytes int64
+	MemoryBytes int64
+	CPU         time.Duration
+}
+
+// DefaultLimits are the limits that apply unless a flag changes them.
+var DefaultLimits = Limits{Objects: 50_000, OutputBytes: 64 << 20, MemoryBytes: 512 << 20, CPU: 30 * time.Second}
+
+// Worker returns the limits for the pool of a Renderer.
+func (l Limits) Worker() worker.Limits {
+	cpu := cmp.Or(l.CPU, DefaultLimits.CPU)
+	return worker.Limits{CPU: cpu, Wall: 2*time.Minute + 4*cpu, Memory: cmp.Or(l.MemoryBytes, DefaultLimits.MemoryBytes)}
+}
+
+// Charts fetches and caches chart archives, as *chart.Fetcher does.
+type Charts interface {
+	FetchFromRepository(ctx context.Context, repoURL, name, version, digest string) (*chart.Archive, error)
+}
+
+// Renderer renders templates in worker processes. It is safe for concurrent use.
+type Renderer struct {
+	Workers *worker.Pool
+	Charts  Charts
+	Limits  Limits
+}
+
+// Render returns an instance's objects in apply order, each with the namespace that its scope requires.
+func (r Renderer) Render(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance, params *Parameters) (manifest.Set, error) {
+	set, err := r.execute(ctx, t.Spec, instance, params)
+	if err == nil {
+		err = prepare(set, src, instance.Namespace, params)
+	}
+	if err != nil {
+		return nil, redactedError{err, params}
+	}
+	return set, nil
+}
+
+func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, instance *templates.TemplateInstance, params *Parameters) (manifest.Set, error) {
+	job := worker.TemplateJob{
+		Text: spec.GoTemplate,
+		Data: map[string]any{
+			"parameters": params.Values,
+			"instance":   map[string]any{"name": instance.Name, "namespace": instance.Namespace, "labels": UserLabels(instance)},
+		},
+		Namespace:  instance.Namespace,
+		Verbatim:   !params.Sensitive(),
+		MaxObjects: cmp.Or(r.Limits.Objects, DefaultLimits.Objects),
+		MaxOutput:  int(cmp.Or(r.Limits.OutputBytes, DefaultLimits.OutputBytes)),
+	}
+	var archive *chart.Archive
+	if h := spec.Helm; h != nil {
+		repo := h.Chart.Repository
+		var err error
+		if archive, err = r.Charts.FetchFromRepository(ctx, repo.URL, repo.Name, repo.Version, ""); err != nil {
+			return nil, err
+		}
+		job.Text, job.ReleaseName = h.ValuesTemplate, cmp.Or(h.ReleaseName, instance.Name)
+	}
+	set, err := r.Workers.RenderTemplate(ctx, archive, job)
+	var overrun *worker.Overrun
+	switch {
+	case errors.As(err, &overrun):
+		limits := r.Limits.Worker()
+		return nil, fmt.Errorf("%w (--template-max-cpu is %s, --template-max-memory is %dMi)", err, limits.CPU, limits.Memory>>20)
+	case err != nil && params.Sensitive() && fault.CodeOf(err) == fault.Invalid:
+		return nil, fault.New(fault.Invalid, "%s (details are hidden because a parameter comes from a Secret)", params.Redact(err.Error()))
+	}
+	return set, err
+}
+
+// UserLabels returns .instance.labels. It omits the controller's labels, so that a child renders the same offline.
+func UserLabels(instance *templates.TemplateInstance) map[string]string {
+	out := map[string]string{}
+	for key, value := range instance.Labels {
+		if !strings.HasPrefix(key, templates.GroupVersion.Group+"/") {
+			out[key] = value
+		}
+	}
+	return out
+}

@@ -1,0 +1,71 @@
+package template
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// clusterScoped lists the cluster-scoped kinds of every built-in API group, for rendering without discovery.
+var clusterScoped = map[string][]string{
+	"": {"ComponentStatus", "Namespace", "Node", "PersistentVolume"},
+	"admissionregistration.k8s.io": {
+		"MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding", "MutatingWebhookConfiguration",
+		"ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration",
+	},
+	"apiextensions.k8s.io":         {"CustomResourceDefinition"},
+	"apiregistration.k8s.io":       {"APIService"},
+	"apps":                         nil,
+	"autoscaling":                  nil,
+	"batch":                        nil,
+	"certificates.k8s.io":          {"CertificateSigningRequest", "ClusterTrustBundle"},
+	"coordination.k8s.io":          nil,
+	"discovery.k8s.io":             nil,
+	"events.k8s.io":                nil,
+	"flowcontrol.apiserver.k8s.io": {"FlowSchema", "PriorityLevelConfiguration"},
+	"networking.k8s.io":            {"IPAddress", "IngressClass", "ServiceCIDR"},
+	"node.k8s.io":                  {"RuntimeClass"},
+	"policy":                       nil,
+	"rbac.authorization.k8s.io":    {"ClusterRole", "ClusterRoleBinding"},
+	"resource.k8s.io":              {"DeviceClass", "DeviceTaintRule", "ResourceSlice"},
+	"scheduling.k8s.io":            {"PriorityClass"},
+	"storage.k8s.io":               {"CSIDriver", "CSINode", "StorageClass", "VolumeAttachment", "VolumeAttributesClass"},
+	"storagemigration.k8s.io":      {"StorageVersionMigration"},
+	"templates.zaentrum.io":        nil,
+}
+
+// Knows reports whether a kind is built in, or the snapshot has its CRD or one of its objects.
+func (s *Snapshot) Knows(kind schema.GroupKind) bool {
+	_, builtIn := clusterScoped[kind.Group]
+	_, seen := s.namespaced[kind]
+	return builtIn || seen
+}
+
+// Namespaced implements Source. A custom kind has the scope of its CRD, or else of its objects, or else is namespaced.
+// A kind counts as unserved only if its CRD lacks the version.
+func (s *Snapshot) Namespaced(gvk schema.GroupVersionKind) (bool, error) {
+	kind := gvk.GroupKind()
+	if kinds, builtIn := clusterScoped[kind.Group]; builtIn {
+		return !slices.Contains(kinds, kind.Kind), nil
+	}
+	if versions := s.served[kind]; versions != nil && !slices.Contains(versions, gvk.Version) {
+		return false, &meta.NoKindMatchError{GroupKind: kind, SearchedVersions: []string{gvk.Version}}
+	}
+	namespaced, seen := s.namespaced[kind]
+	return namespaced || !seen, nil
+}
+
+// learnScope records what an object implies about the scope of kinds.
+func (s *Snapshot) learnScope(o manifest.Object) {
+	for gvk, namespaced := range definedKinds(o) {
+		kind := gvk.GroupKind()
+		s.namespaced[kind], s.served[kind] = namespaced, append(s.served[kind], gvk.Version)
+	}
+	id := o.QualifiedID()
+	if kind := id.GVK().GroupKind(); s.served[kind] == nil {
+		s.namespaced[kind] = s.namespaced[kind] || id.Namespace != ""
+	}
+}

@@ -1,0 +1,119 @@
+package template
+
+import (
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values"
+)
+
+// minDistinct is the length from which a secret is unlikely to occur in other text by accident.
+const minDistinct = 8
+
+// Sensitive reports whether any parameter came from a Secret.
+func (p *Parameters) Sensitive() bool { return p != nil && p.sensitive }
+
+// Redact masks the values that came from Secrets, including their common encodings.
+func (p *Parameters) Redact(text string) string {
+	if !p.Sensitive() {
+		return text
+	}
+	var pairs []string
+	for _, secret := range p.secrets {
+		pairs = append(pairs, secret, "[redacted]")
+	}
+	return strings.NewReplacer(pairs...).Replace(text)
+}
+
+// addSecret records a secret value. If it is a YAML or JSON document, the longer strings in it are secrets too.
+func (p *Parameters) addSecret(v any) {
+	p.sensitive = true
+	text := toText(v)
+	found := []string{text, strings.TrimSpace(text)}
+	docs, _ := manifest.Decode([]byte(text)) // most secrets are not documents
+	for _, s := range stringsIn(docs) {
+		if len(s) >= minDistinct {
+			found = append(found, s)
+		}
+	}
+	for _, s := range found {
+		if s == "" {
+			continue
+		}
+		asJSON, _ := json.Marshal(s) // strings always encode
+		quoted := strconv.Quote(s)
+		p.secrets = append(p.secrets, s, strings.ToLower(s), strings.ToUpper(s), url.QueryEscape(s),
+			base64.StdEncoding.EncodeToString([]byte(s)), string(asJSON[1:len(asJSON)-1]), quoted[1:len(quoted)-1])
+	}
+	slices.SortFunc(p.secrets, func(a, b string) int { return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) })
+	p.secrets = slices.Compact(p.secrets)
+}
+
+// addSecretData records every value of a Secret.
+func (p *Parameters) addSecretData(secret map[string]any) {
+	p.sensitive = true
+	for _, encoded := range stringsIn(secret["data"]) {
+		data, _ := base64.StdEncoding.DecodeString(encoded) // the API server has validated it
+		p.addSecret(string(data))
+	}
+}
+
+// reveals reports whether text contains a secret that is too long to match by accident.
+func (p *Parameters) reveals(text string) bool {
+	return slices.ContainsFunc(p.secrets, func(s string) bool { return len(s) >= minDistinct && strings.Contains(text, s) })
+}
+
+// markSensitive annotates a child instance with the parameters that hold a secret, so that the child hides it too.
+func (p *Parameters) markSensitive(child manifest.Object) {
+	u := child.Unstructured()
+	params, _, _ := unstructured.NestedSlice(u.Object, "spec", "parameters")
+	var names []string
+	for _, item := range params {
+		param, _ := item.(map[string]any)
+		texts := stringsIn([]any{param["value"], param["defaultValue"], toText(param["value"])})
+		if slices.ContainsFunc(texts, func(s string) bool { return p.reveals(s) || slices.Contains(p.secrets, s) }) {
+			names = append(names, toText(param["name"]))
+		}
+	}
+	if len(names) == 0 {
+		return
+	}
+	if explicit := u.GetAnnotations()[templates.AnnotationSensitiveParameters]; explicit != "" {
+		names = append(names, explicit)
+	}
+	values.Set(u.Object, []string{"metadata", "annotations", templates.AnnotationSensitiveParameters}, strings.Join(names, ","))
+}
+
+// stringsIn returns the string values in a tree, in any order.
+func stringsIn(v any) (found []string) {
+	switch v := v.(type) {
+	case string:
+		return []string{v}
+	case map[string]any:
+		return stringsIn(slices.Collect(maps.Values(v)))
+	case []any:
+		for _, item := range v {
+			found = append(found, stringsIn(item)...)
+		}
+	}
+	return found
+}
+
+// redactedError masks secrets in the message of an error that callers can still inspect.
+type redactedError struct {
+	cause  error
+	params *Parameters
+}
+
+func (e redactedError) Error() string { return e.params.Redact(e.cause.Error()) }
+func (e redactedError) Unwrap() error { return e.cause }
