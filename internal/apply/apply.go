@@ -34,7 +34,7 @@ type Cluster struct {
 	Client client.Client
 	// FieldManager is the server-side apply field manager.
 	FieldManager string
-	// Kinds are the namespaced kinds to manage. Other kinds are never written.
+	// Kinds are the kinds to manage. Other kinds are never written.
 	Kinds []schema.GroupVersionKind
 	// OwnerLabel is the key of the label that holds the owner's name.
 	OwnerLabel string
@@ -52,8 +52,13 @@ type Cluster struct {
 	OwnerExistsCached func(context.Context, Owner) (bool, error)
 	// CachedPods, if set, returns an owner's cached pods.
 	CachedPods func(namespace, owner string) []*corev1.Pod
-	// Types provides schemas and defaults to the built-in kinds. Objects without a schema are applied every time.
+	// Types provides schemas and defaults to the built-in kinds.
 	Types managedfields.TypeConverter
+	// Ownership, if set, lets objects be cluster-scoped or in any namespace. IDs then include the namespace, and
+	// OwnerLabel holds the owner's UID.
+	Ownership Ownership
+	// Preserve, if set, copies the fields that an update must not change from live to want.
+	Preserve func(want, live map[string]any)
 
 	owners sync.Map // types.UID to *ownerState
 }
@@ -67,7 +72,7 @@ type ownerState struct {
 
 type write struct {
 	lastwrite.Write
-	object *unstructured.Unstructured // the server's response; nil for a deletion
+	object *unstructured.Unstructured // the server's response; nil if deleted or released
 }
 
 func (c *Cluster) state(owner types.UID) *ownerState {

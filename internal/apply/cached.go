@@ -30,7 +30,7 @@ func (c *Cluster) Cached(ctx context.Context, o Owner) (owned manifest.Set, ok b
 			return nil, false, err
 		}
 		for i := range items {
-			if u := &items[i]; !c.reserved(u.GetName()) && controlledBy(u, o.UID) {
+			if u := &items[i]; !c.reserved(u.GetName()) && c.controls(o, c.id(manifest.Object{Tree: u.Object}), u) {
 				owned = append(owned, manifest.Object{Tree: u.Object})
 			}
 		}
@@ -40,11 +40,11 @@ func (c *Cluster) Cached(ctx context.Context, o Owner) (owned manifest.Set, ok b
 
 // list returns the cached objects of one kind that have the owner's label.
 func (c *Cluster) list(ctx context.Context, o Owner, gvk schema.GroupVersionKind, opts ...client.ListOption) ([]unstructured.Unstructured, error) {
-	opts = append(opts, client.InNamespace(o.Namespace))
+	opts = append(opts, client.InNamespace(c.namespace(o, manifest.ID{})))
 	if c.OwnerIndex != "" {
-		opts = append(opts, client.MatchingFields{c.OwnerIndex: o.Name})
+		opts = append(opts, client.MatchingFields{c.OwnerIndex: c.labelValue(o)})
 	} else {
-		opts = append(opts, client.MatchingLabels{c.OwnerLabel: o.Name})
+		opts = append(opts, client.MatchingLabels{c.OwnerLabel: c.labelValue(o)})
 	}
 	items, _, err := listKind(ctx, c.Cache, gvk, opts...)
 	return items, err
@@ -55,7 +55,7 @@ func listKind(ctx context.Context, r client.Reader, gvk schema.GroupVersionKind,
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
 	if err := r.List(ctx, list, opts...); err != nil && !meta.IsNoMatchError(err) {
-		return nil, "", clusterError(err, "list %s objects", gvk.Kind)
+		return nil, "", RequestError(err, "list %s objects", gvk.Kind)
 	}
 	for i := range list.Items {
 		if u := &list.Items[i]; u.GetKind() == "" {
@@ -79,7 +79,7 @@ func (c *Cluster) Fingerprint(owned manifest.Set) Fingerprint {
 	p := make(Fingerprint, len(owned))
 	for _, o := range owned {
 		u := o.Unstructured()
-		p[o.ID()] = objectHash{versionOf(u), c.hash(u)}
+		p[c.id(o)] = objectHash{versionOf(u), c.hash(u)}
 	}
 	return p
 }
@@ -91,7 +91,7 @@ func (p Fingerprint) Matches(c *Cluster, owned manifest.Set, exact bool) bool {
 		return false
 	}
 	for _, o := range owned {
-		id, u := o.ID(), o.Unstructured()
+		id, u := c.id(o), o.Unstructured()
 		was, known := p[id]
 		if !known {
 			return false

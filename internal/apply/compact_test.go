@@ -75,7 +75,7 @@ func TestCompact_KeepsWhatApplyReads(t *testing.T) {
 		if c.hash(u) != c.hash(small) {
 			t.Errorf("%s %s: hash differs", u.GetKind(), u.GetName())
 		}
-		if changed := changedFields(small.Object, u.Object); len(changed) > 0 {
+		if changed := ChangedFields(small.Object, u.Object); len(changed) > 0 {
 			t.Errorf("%s %s: differs in %s", u.GetKind(), u.GetName(), changed)
 		}
 		if diff := cmp.Diff(map[string]string{v1alpha1.AnnotationApplied: "digest"}, small.GetAnnotations()); diff != "" {
@@ -116,7 +116,7 @@ func TestCompact_DigestsDetectSecretChanges(t *testing.T) {
 	}
 	live := compacted(t, &unstructured.Unstructured{Object: secret(map[string]any{"same": "YQ==", "changed": "YQ==", "removed": "", "theirs": "eA=="})})
 	next := secret(map[string]any{"same": "YQ==", "changed": "Yg==", "added": "YQ==", "theirs": "eA=="})
-	if diff := cmp.Diff([]string{"data.added", "data.changed", "data.removed"}, changedFields(live.Object, next)); diff != "" {
+	if diff := cmp.Diff([]string{"data.added", "data.changed", "data.removed"}, ChangedFields(live.Object, next)); diff != "" {
 		t.Error(diff)
 	}
 	for _, tc := range []struct {

@@ -29,10 +29,10 @@ func (c *Cluster) resolveConflicts(ctx context.Context, s *step) (*unstructured.
 	live := &unstructured.Unstructured{} // the cached copy may be stale or compacted
 	live.SetGroupVersionKind(s.live.GroupVersionKind())
 	if err := c.Live.Get(ctx, client.ObjectKeyFromObject(s.live), live); client.IgnoreNotFound(err) != nil {
-		return nil, clusterError(err, "get %s", s.want.ID())
+		return nil, RequestError(err, "get %s", s.id)
 	}
-	if live.GetUID() != s.live.GetUID() {
-		return nil, conflictError(s.want.ID())
+	if live.GetUID() != s.live.GetUID() || s.version != "" && s.version != live.GetResourceVersion() {
+		return nil, conflictError(s.id)
 	}
 	base, desired, leftovers := c.splitFields(live, s.want)
 	if base == nil {

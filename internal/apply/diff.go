@@ -18,12 +18,12 @@ import (
 // maxPath limits the length of a field path in bytes, since the names in it are untrusted.
 const maxPath = 512
 
-// changedFields returns the sorted paths at which two server responses for one object differ, ignoring status,
+// ChangedFields returns the sorted paths at which two server responses for one object differ, ignoring status,
 // server-set metadata and our own annotations.
 //
 // Items of keyed lists appear by key, as in spec.template.spec.containers[worker].image; others by index if the length
 // is unchanged. An added or removed subtree is a single path, except in freeFormMaps.
-func changedFields(live, next map[string]any) []string {
+func ChangedFields(live, next map[string]any) []string {
 	var d differ
 	for _, key := range keys(live, next) {
 		switch key {

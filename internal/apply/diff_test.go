@@ -60,7 +60,7 @@ func TestChangedFields(t *testing.T) {
 		"a truncated path":                     {`{}`, `{data: {` + strings.Repeat("k", 600) + `: c4n4ry}}`, []string{"data." + strings.Repeat("k", maxPath-5) + "…"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := changedFields(tree(t, tc.live), tree(t, tc.next))
+			got := ChangedFields(tree(t, tc.live), tree(t, tc.next))
 			if d := cmp.Diff(tc.want, got); d != "" {
 				t.Error(d)
 			}
@@ -88,7 +88,7 @@ spec:
     metadata: {labels: {l: a, controller-uid: y, batch.kubernetes.io/job-name: a-y}}
     spec: {containers: [{name: a, image: b}]}
 `)
-	if d := cmp.Diff([]string{"spec.template.spec.containers[a].image"}, changedFields(withoutGeneratedFields(live), withoutGeneratedFields(next))); d != "" {
+	if d := cmp.Diff([]string{"spec.template.spec.containers[a].image"}, ChangedFields(withoutGeneratedFields(live), withoutGeneratedFields(next))); d != "" {
 		t.Error(d)
 	}
 	if live["spec"].(map[string]any)["selector"] == nil {

@@ -39,7 +39,7 @@ func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *
 	mine, ok := ownedFields(live, c.FieldManager, want.ID().APIVersion)
 	if !ok {
 		if unchanged && !slices.ContainsFunc(managedEntries(live), c.ours) {
-			return &Drift{ID: want.ID(), Fields: []DriftedField{{Path: "metadata.managedFields"}}}
+			return &Drift{ID: c.id(want), Fields: []DriftedField{{Path: "metadata.managedFields"}}}
 		}
 		return nil // applied under another API version
 	}
@@ -62,7 +62,7 @@ func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *
 	if len(found) == 0 {
 		return nil
 	}
-	d := &Drift{ID: want.ID()}
+	d := &Drift{ID: c.id(want)}
 	for path, manager := range found {
 		d.Fields = append(d.Fields, DriftedField{Path: path, Manager: manager})
 	}

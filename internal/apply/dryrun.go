@@ -21,6 +21,8 @@ import (
 
 // Changeset is the result of DryRun and the input to one Apply. Lists are in the order of the desired set.
 type Changeset struct {
+	// Creates are the objects that do not exist yet.
+	Creates []manifest.ID
 	// Changes are the existing objects that Apply would change or wait for.
 	Changes []Change
 	// Refused are the objects that the cluster rejects.
@@ -50,10 +52,13 @@ type Change struct {
 
 // step is an object that has to be written.
 type step struct {
+	id   manifest.ID
 	want manifest.Object
 	live *unstructured.Unstructured // nil: to be created
 	dryRunResult
 	refusal *Refusal
+	missing prerequisite
+	version string // resourceVersion precondition, if any
 	patch   []byte // sent before the apply; see resolveConflicts
 }
 
@@ -72,40 +77,56 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 	r := &Changeset{desired: desired, live: map[manifest.ID]*unstructured.Unstructured{}}
 	for _, want := range desired {
 		if reason := c.validate(o, want); reason != "" {
-			r.Refused = append(r.Refused, Refusal{ID: want.ID(), Reason: reason})
+			r.Refused = append(r.Refused, Refusal{ID: c.id(want), Reason: reason})
 		}
-		if slices.Contains(obs.Foreign, want.ID()) {
-			r.Foreign = append(r.Foreign, want.ID())
+		if slices.Contains(obs.Foreign, c.id(want)) {
+			r.Foreign = append(r.Foreign, c.id(want))
 		}
 	}
 	if !r.Accepted() {
 		return r, nil
 	}
+	owned := make(map[manifest.ID]*unstructured.Unstructured, len(obs.Owned))
+	for _, obj := range obs.Owned {
+		owned[c.id(obj)] = obj.Unstructured()
+	}
 	pods := c.Pods(o)
 	changes := map[manifest.ID]Change{}
 	for _, want := range desired {
 		want = withoutEmptyPullSecrets(want)
-		id := want.ID()
-		u, exists := obs.live(id)
+		id := c.id(want)
+		u, exists := owned[id]
+		s, upToDate, err := c.newStep(ctx, o, want, u)
 		switch {
+		case err != nil:
+			return nil, err
 		case exists && u.GetDeletionTimestamp() != nil:
 			r.waiting = append(r.waiting, id)
 			changes[id] = Change{ID: id, Terminating: true, Rerun: object.IsJob(want)}
 		case !exists && object.IsJob(want) && slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return object.ActiveJob(p) == id.Name }):
 			// The previous Job is deleted but its pods still run. Two runs must not overlap.
 			r.waiting = append(r.waiting, id)
-		case exists && c.upToDate(want, u):
+		case upToDate:
 			r.live[id] = u
 			r.unchanged = append(r.unchanged, id)
 		default:
 			r.live[id] = u
-			r.steps = append(r.steps, step{want: want, live: u})
+			r.steps = append(r.steps, s)
 		}
 	}
 	if err := c.dryRunSteps(ctx, o, r.steps, useCache); err != nil {
 		return nil, err
 	}
+	deferDependents(r.steps)
+	if c.Ownership != nil { // one terminating namespace must not block the others
+		r.steps = slices.DeleteFunc(r.steps, func(s step) bool {
+			return s.refusal != nil && s.refusal.Reason == string(corev1.NamespaceTerminatingCause)
+		})
+	}
 	for _, s := range r.steps {
+		if s.live == nil {
+			r.Creates = append(r.Creates, s.id)
+		}
 		if s.refusal != nil {
 			r.Refused = append(r.Refused, *s.refusal)
 		}
@@ -114,12 +135,35 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 		}
 	}
 	for _, want := range desired {
-		if change, ok := changes[want.ID()]; ok {
+		if change, ok := changes[c.id(want)]; ok {
 			r.Changes = append(r.Changes, change)
 		}
 	}
 	c.state(o.UID).dryRuns = cacheable(r.steps)
 	return r, nil
+}
+
+// newStep returns the write that turns live, which may be nil, into want.
+func (c *Cluster) newStep(ctx context.Context, o Owner, want manifest.Object, live *unstructured.Unstructured) (s step, upToDate bool, err error) {
+	s = step{id: c.id(want), want: want, live: live}
+	if live == nil || c.upToDate(want, live) {
+		return s, live != nil, nil
+	}
+	if c.Preserve != nil || !c.controls(o, s.id, live) {
+		s.version = live.GetResourceVersion()
+	}
+	if c.Preserve == nil {
+		return s, false, nil
+	}
+	if object.IsSecret(live.Object) { // the cache holds only digests
+		live = live.DeepCopy()
+		if err := c.Live.Get(ctx, client.ObjectKeyFromObject(live), live); err != nil {
+			return s, false, RequestError(err, "get %s", s.id)
+		}
+	}
+	s.want = want.Clone()
+	c.Preserve(s.want.Tree, live.Object)
+	return s, c.upToDate(s.want, live), nil
 }
 
 // dryRunConcurrency speeds up large sets; API Priority and Fairness still applies.
@@ -147,7 +191,7 @@ func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, useCac
 }
 
 func (s step) change() Change {
-	return Change{ID: s.want.ID(), Fields: s.fields, Rerun: s.rerun, Unknown: s.unknown, Refused: s.refusal != nil}
+	return Change{ID: s.id, Fields: s.fields, Rerun: s.rerun, Unknown: s.unknown, Refused: s.refusal != nil}
 }
 
 // visible reports whether anything besides field ownership changes.
@@ -172,7 +216,7 @@ func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, useCache boo
 	}
 	switch {
 	case err == nil && s.live != nil:
-		s.fields = changedFields(s.live.Object, result.Object)
+		s.fields = ChangedFields(s.live.Object, result.Object)
 		return nil
 	case isDryRunUnsupported(err):
 		s.unknown = true
@@ -182,13 +226,14 @@ func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, useCache boo
 		result, err = c.dryRunJobCreate(ctx, o, s.want)
 		switch {
 		case err == nil:
-			s.rerun, s.fields = true, changedFields(withoutGeneratedFields(s.live.Object), withoutGeneratedFields(result.Object))
+			s.rerun, s.fields = true, ChangedFields(withoutGeneratedFields(s.live.Object), withoutGeneratedFields(result.Object))
 			return nil
 		case isDryRunUnsupported(err), isQuotaExceeded(err): // deleting the old Job frees the quota
 			s.rerun = true
 			return nil
 		}
 	}
+	s.missing = s.missingPrerequisite(err)
 	s.refusal, err = c.interpret(err, *s, "dry-run")
 	return err
 }
@@ -222,7 +267,7 @@ func (c *Cluster) dryRunJobCreate(ctx context.Context, o Owner, want manifest.Ob
 	u := want.Clone().Unstructured()
 	u.SetGenerateName(u.GetName() + "-")
 	u.SetName("")
-	u.SetNamespace(o.Namespace)
+	u.SetNamespace(c.namespace(o, c.id(want)))
 	return u, c.Client.Create(ctx, u, client.DryRunAll, client.FieldOwner(c.FieldManager))
 }
 

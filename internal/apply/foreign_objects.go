@@ -76,7 +76,7 @@ func (c *Cluster) ForeignPods(ctx context.Context, o Owner) ([]Pod, error) {
 		list.SetGroupVersionKind(schema.GroupVersionKind{Version: "v1", Kind: "PodList"})
 		err := c.Live.List(ctx, list, client.InNamespace(o.Namespace), c.unowned(), notFinished, client.Limit(pageSize), client.Continue(next))
 		if err != nil {
-			return nil, clusterError(err, "list pods")
+			return nil, RequestError(err, "list pods")
 		}
 		for i := range list.Items {
 			if pod := &list.Items[i]; pod.DeletionTimestamp == nil {

@@ -67,6 +67,9 @@ func (c *Cluster) upToDate(want manifest.Object, live *unstructured.Unstructured
 	if !ok {
 		return false
 	}
+	if c.Types == nil && !scheme.Scheme.Recognizes(want.ID().GVK()) {
+		return intact(want.Tree, live.Object, mine) && !c.needsTakeover(live, mine)
+	}
 	fields, err := c.fieldSet(want)
 	return err == nil && fields.Equals(mine) && !c.needsTakeover(live, mine)
 }

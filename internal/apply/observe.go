@@ -18,7 +18,7 @@ import (
 
 // Observation is a snapshot of an owner's objects. Writes based on it carry preconditions.
 type Observation struct {
-	// Owned are the live objects that the owner controls, in apply order.
+	// Owned are the live objects that the owner controls or is about to adopt, in apply order.
 	Owned manifest.Set
 	// Foreign are desired objects that exist but are not controlled by the owner.
 	Foreign []manifest.ID
@@ -33,14 +33,6 @@ type Observation struct {
 	CacheMiss bool
 }
 
-func (o *Observation) live(id manifest.ID) (*unstructured.Unstructured, bool) {
-	obj, ok := o.Owned.Find(id)
-	if !ok {
-		return nil, false
-	}
-	return obj.Unstructured(), true
-}
-
 // Observe reads the owner's objects from the cache, and from the API server only for desired objects that are not
 // cached. For foreign objects it fetches only metadata. IDs with an unmanaged or unserved kind or an invalid name are
 // treated as absent.
@@ -53,22 +45,22 @@ func (c *Cluster) Observe(ctx context.Context, o Owner, desired []manifest.ID) (
 			return nil, err
 		}
 		for i := range items {
-			id := manifest.Object{Tree: items[i].Object}.ID()
+			id := c.id(manifest.Object{Tree: items[i].Object})
 			listed[id] = true
 			u := c.newest(o, id, &items[i])
 			if u == nil || c.reserved(id.Name) {
 				continue
 			}
-			if controlledBy(u, o.UID) {
+			if c.controls(o, id, u) || c.mayWrite(o, id, u) && slices.Contains(desired, id) {
 				seen[id] = true
-				obs.addOwned(u)
+				obs.addOwned(id, u)
 			} else if slices.Contains(desired, id) {
 				seen[id] = true
 				obs.addForeign(id, u, o)
 			}
 		}
 	}
-	c.state(o.UID).writes.Pending(func(id manifest.ID, w write) bool { return w.Deleted && !listed[id] })
+	c.state(o.UID).writes.Pending(func(id manifest.ID, w write) bool { return w.object == nil && !listed[id] })
 	for _, id := range desired {
 		if seen[id] {
 			continue
@@ -103,7 +95,7 @@ func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Obs
 	if !c.manages(gvk) || id.Name == "" || len(content.IsPathSegmentName(id.Name)) > 0 {
 		return nil
 	}
-	key := client.ObjectKey{Namespace: o.Namespace, Name: id.Name}
+	key := client.ObjectKey{Namespace: c.namespace(o, id), Name: id.Name}
 	head := &metav1.PartialObjectMetadata{}
 	head.SetGroupVersionKind(gvk)
 	err := c.Live.Get(ctx, key, head)
@@ -112,14 +104,14 @@ func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Obs
 		return nil
 	}
 	if err != nil {
-		return clusterError(err, "get %s", id)
+		return RequestError(err, "get %s", id)
 	}
-	if !controlledBy(head, o.UID) {
+	if !c.mayWrite(o, id, head) {
 		obs.addForeign(id, head, o)
 		return nil
 	}
 	if w := c.state(o.UID).writes.Last(id); w.object != nil && w.ResourceVersion == head.ResourceVersion {
-		obs.addOwned(w.object.DeepCopy())
+		obs.addOwned(id, w.object.DeepCopy())
 		return nil
 	}
 	u := &unstructured.Unstructured{}
@@ -129,21 +121,21 @@ func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Obs
 		return nil
 	}
 	if err != nil {
-		return clusterError(err, "read %s", id)
+		return RequestError(err, "read %s", id)
 	}
-	if controlledBy(u, o.UID) {
-		obs.addOwned(u)
+	if c.mayWrite(o, id, u) {
+		obs.addOwned(id, u)
 	} else {
 		obs.addForeign(id, u, o)
 	}
 	return nil
 }
 
-func (o *Observation) addOwned(u *unstructured.Unstructured) {
+func (o *Observation) addOwned(id manifest.ID, u *unstructured.Unstructured) {
 	obj := manifest.Object{Tree: u.Object}
 	o.Owned = append(o.Owned, obj)
 	if u.GetDeletionTimestamp() != nil {
-		o.Terminating = append(o.Terminating, obj.ID())
+		o.Terminating = append(o.Terminating, id)
 	}
 }
 

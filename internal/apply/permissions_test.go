@@ -35,7 +35,7 @@ func TestDenied_NamesPermission(t *testing.T) {
 		if classify(err) != requestFailed {
 			t.Errorf("%v: classified as a refusal", err)
 		}
-		if f := fault.From(clusterError(err, "apply Deployment/x")); f.Code != fault.Cluster || !strings.Contains(f.Message, "missing permission to "+want) || f.Hint == "" {
+		if f := fault.From(RequestError(err, "apply Deployment/x")); f.Code != fault.Cluster || !strings.Contains(f.Message, "missing permission to "+want) || f.Hint == "" {
 			t.Errorf("%v: got %s %q, hint %q", err, f.Code, f.Message, f.Hint)
 		}
 	}

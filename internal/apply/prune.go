@@ -9,18 +9,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lastwrite"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Prune deletes owned objects that are no longer desired, in reverse apply order, and returns them. It deletes only
+// Prune removes owned objects that are no longer desired, in reverse apply order, and returns them. It deletes only
 // objects that the owner controls and that have the OwnerLabel and PruneLabels. Call it after a complete Apply.
 func (c *Cluster) Prune(ctx context.Context, o Owner, desired []manifest.ID, obs *Observation) ([]manifest.ID, error) {
 	var pruned []manifest.ID
-	for _, obj := range slices.Backward(obs.Owned) {
-		id := obj.ID()
-		if slices.Contains(desired, id) {
-			continue
-		}
+	for _, obj := range slices.Backward(c.Obsolete(o, desired, obs)) {
+		id := c.id(obj)
 		deleted, err := c.pruneOne(ctx, o, id, obj.Unstructured())
 		if err != nil {
 			return pruned, err
@@ -32,6 +30,22 @@ func (c *Cluster) Prune(ctx context.Context, o Owner, desired []manifest.ID, obs
 	return pruned, nil
 }
 
+// Obsolete returns the objects that Prune would delete or release.
+func (c *Cluster) Obsolete(o Owner, desired []manifest.ID, obs *Observation) manifest.Set {
+	skip := make(map[manifest.ID]bool, len(desired))
+	for _, id := range desired {
+		skip[id.Unversioned()] = true
+	}
+	var out manifest.Set
+	for _, obj := range obs.Owned {
+		if id := c.id(obj); !skip[id.Unversioned()] && c.prunable(o, id, obj.Unstructured()) {
+			skip[id.Unversioned()] = true
+			out = append(out, obj)
+		}
+	}
+	return out
+}
+
 // pruneTries limits the attempts to delete an object that keeps changing.
 const pruneTries = 5
 
@@ -40,7 +54,7 @@ func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u clien
 		if !c.prunable(o, id, u) {
 			return false, nil
 		}
-		err := c.remove(ctx, o, id, u, true)
+		err := c.removeOrRelease(ctx, o, id, u)
 		if err == nil {
 			return true, nil
 		}
@@ -55,9 +69,33 @@ func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u clien
 			return true, nil
 		}
 		if err != nil {
-			return false, clusterError(err, "get %s", id)
+			return false, RequestError(err, "get %s", id)
 		}
 		u = head
+	}
+}
+
+func (c *Cluster) removeOrRelease(ctx context.Context, o Owner, id manifest.ID, u client.Object) error {
+	if c.Ownership == nil {
+		return c.remove(ctx, o, id, u, true)
+	}
+	released := u.DeepCopyObject().(client.Object)
+	orphan, err := c.Ownership.Release(released)
+	if err != nil {
+		return fault.New(fault.Invalid, "%s: %s", id, err)
+	}
+	if !orphan {
+		return c.remove(ctx, o, id, u, true)
+	}
+	err = c.Client.Patch(ctx, released, client.MergeFromWithOptions(u, client.MergeFromWithOptimisticLock{}), client.FieldOwner(c.FieldManager))
+	switch {
+	case err == nil, apierrors.IsNotFound(err):
+		c.state(o.UID).writes.Record(id, write{Write: lastwrite.Of(released)})
+		return nil
+	case apierrors.IsConflict(err):
+		return conflictError(id)
+	default:
+		return RequestError(err, "release %s", id)
 	}
 }
 
@@ -68,8 +106,8 @@ func (c *Cluster) prunable(o Owner, id manifest.ID, u client.Object) bool {
 			return false
 		}
 	}
-	return labels[c.OwnerLabel] == o.Name &&
-		controlledBy(u, o.UID) &&
+	return labels[c.OwnerLabel] == c.labelValue(o) &&
+		c.controls(o, id, u) &&
 		c.manages(id.GVK()) &&
 		!c.reserved(id.Name) &&
 		u.GetDeletionTimestamp() == nil

@@ -101,7 +101,7 @@ func hasCause(s metav1.Status, field string) bool {
 
 // refusal extracts the parts of err that are safe to show. live is nil for a create.
 func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured, err error) Refusal {
-	r := Refusal{ID: want.ID()}
+	r := Refusal{ID: c.id(want)}
 	var status apierrors.APIStatus
 	switch {
 	case meta.IsNoMatchError(err):
@@ -111,6 +111,9 @@ func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured,
 		r.Paths = c.schemaErrors(want)
 	case errors.As(err, &status):
 		s := status.Status()
+		if strings.Contains(s.Message, "is attempting to grant RBAC permissions not currently held") {
+			r.Hint = "the controller needs the bind or escalate permission on the role"
+		}
 		r.Reason = object.SafeReason(string(s.Reason))
 		if s.Details == nil {
 			break
@@ -204,8 +207,8 @@ func fieldPath(raw string) string {
 	return p
 }
 
-// clusterError reports a failed request without the API server's message.
-func clusterError(err error, format string, args ...any) error {
+// RequestError reports a failed request without the API server's message.
+func RequestError(err error, format string, args ...any) error {
 	what := fmt.Sprintf(format, args...)
 	if permission, ok := MissingPermission(err); ok {
 		return fault.New(fault.Cluster, "failed to %s: missing permission to %s", what, permission).

@@ -101,7 +101,7 @@ func TestClusterError_OmitsServerMessage(t *testing.T) {
 		"failed to apply x: status 507":    &apierrors.StatusError{ErrStatus: metav1.Status{Code: 507, Message: "c4n4ry"}},
 		"failed to apply x":                errors.New("c4n4ry"),
 	} {
-		got := clusterError(err, "apply %s", "x")
+		got := RequestError(err, "apply %s", "x")
 		if got.Error() != want || fault.CodeOf(got) != fault.Cluster || !errors.Is(got, err) {
 			t.Errorf("got %q, want %q", got, want)
 		}

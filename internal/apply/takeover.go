@@ -56,7 +56,7 @@ func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) er
 	if err != nil {
 		return err
 	}
-	id := manifest.Object{Tree: u.Object}.ID()
+	id := c.id(manifest.Object{Tree: u.Object})
 	err = c.Client.Patch(ctx, u, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(c.FieldManager))
 	switch classify(err) {
 	case accepted:
@@ -64,6 +64,6 @@ func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) er
 	case conflict:
 		return conflictError(id)
 	default:
-		return clusterError(err, "take over %s", id)
+		return RequestError(err, "take over %s", id)
 	}
 }

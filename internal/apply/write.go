@@ -51,7 +51,7 @@ func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Repor
 	err := c.applySteps(ctx, o, steps, &r, live)
 	slices.SortFunc(r.Waiting, manifest.CompareIDs)
 	for _, want := range changes.desired {
-		if u := live[want.ID()]; u != nil {
+		if u := live[c.id(want)]; u != nil {
 			r.Live = append(r.Live, manifest.Object{Source: want.Source, Tree: u.Object})
 		}
 	}
@@ -60,12 +60,12 @@ func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Repor
 
 // validate returns the reason why want must never be written for the owner, regardless of the caller's own checks.
 func (c *Cluster) validate(o Owner, want manifest.Object) string {
-	switch id := want.ID(); {
+	switch id := c.id(want); {
 	case !c.manages(id.GVK()):
 		return "KindNotAllowed"
 	case c.reserved(id.Name):
 		return "NameReserved"
-	case !controlledBy(want.Unstructured(), o.UID):
+	case !c.controls(o, id, want.Unstructured()):
 		return "NotOwned"
 	}
 	return ""
@@ -74,7 +74,7 @@ func (c *Cluster) validate(o Owner, want manifest.Object) string {
 // applySteps stops at the first failure, unless that is a refused drift repair.
 func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Report, live map[manifest.ID]*unstructured.Unstructured) error {
 	for _, s := range steps {
-		id := s.want.ID()
+		id := s.id
 		var drifted *Drift
 		if s.live != nil {
 			drifted = c.drift(s.want, s.live)
@@ -84,7 +84,10 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 		var written *unstructured.Unstructured
 		var err error
 		if s.patch != nil {
-			err = c.patch(ctx, s.live.DeepCopy(), s.patch)
+			patched := s.live.DeepCopy()
+			if err = c.patch(ctx, patched, s.patch); s.version != "" {
+				s.version = patched.GetResourceVersion()
+			}
 		}
 		if err == nil && !s.rerun {
 			written, err = c.write(ctx, o, s)
@@ -136,9 +139,9 @@ func (c *Cluster) checkOwnerExists(ctx context.Context, o Owner, want manifest.O
 		exists, err := check(ctx, o)
 		switch {
 		case err != nil:
-			return clusterError(err, "get the owner of %s", want.ID())
+			return RequestError(err, "get the owner of %s", c.id(want))
 		case !exists:
-			return conflictError(want.ID())
+			return conflictError(c.id(want))
 		}
 	}
 	return nil
@@ -161,11 +164,12 @@ const absentVersion = "1"
 // write force-applies one object. It fails with a conflict if the object was created or replaced since it was observed.
 func (c *Cluster) write(ctx context.Context, o Owner, s step, opts ...client.ApplyOption) (*unstructured.Unstructured, error) {
 	u := s.want.Clone().Unstructured()
-	u.SetNamespace(o.Namespace)
+	u.SetNamespace(c.namespace(o, s.id))
 	if s.live == nil {
 		u.SetResourceVersion(absentVersion)
 	} else {
 		u.SetUID(s.live.GetUID())
+		u.SetResourceVersion(s.version)
 	}
 	opts = append(opts, client.FieldOwner(c.FieldManager), client.ForceOwnership)
 	err := c.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(u), opts...)
@@ -181,9 +185,9 @@ func (c *Cluster) interpret(err error, s step, verb string) (*Refusal, error) {
 		r := c.refusal(s.want, s.live, err)
 		return &r, nil
 	case conflict:
-		return nil, conflictError(s.want.ID())
+		return nil, conflictError(s.id)
 	default:
-		return nil, clusterError(err, "%s %s", verb, s.want.ID())
+		return nil, RequestError(err, "%s %s", verb, s.id)
 	}
 }
 
@@ -204,6 +208,6 @@ func (c *Cluster) remove(ctx context.Context, o Owner, id manifest.ID, u client.
 	case apierrors.IsConflict(err):
 		return conflictError(id)
 	default:
-		return clusterError(err, "delete %s", id)
+		return RequestError(err, "delete %s", id)
 	}
 }

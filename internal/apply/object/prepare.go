@@ -29,8 +29,8 @@ var serverSetMetadata = []string{
 	"uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "selfLink", "managedFields",
 }
 
-// Prepare sets o's namespace and sole owner reference, and removes fields that server-side apply mishandles.
-func Prepare(o manifest.Object, owner Owner) {
+// Normalize removes the fields that server-side apply mishandles.
+func Normalize(o manifest.Object) {
 	dropNulls(o.Tree)
 	if !strings.Contains(o.ID().GVK().Group, ".") { // a custom resource may have no status subresource
 		delete(o.Tree, "status")
@@ -42,6 +42,12 @@ func Prepare(o manifest.Object, owner Owner) {
 	for _, field := range serverSetMetadata {
 		delete(metadata, field)
 	}
+}
+
+// Prepare normalizes o and sets its namespace and sole owner reference.
+func Prepare(o manifest.Object, owner Owner) {
+	Normalize(o)
+	metadata := Child(o.Tree, "metadata")
 	metadata["namespace"] = owner.Namespace
 	metadata["ownerReferences"] = []any{map[string]any{
 		"apiVersion":         owner.APIVersion,
