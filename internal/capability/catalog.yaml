@@ -121,6 +121,29 @@ capabilities:
     crds:
       - externalsecrets.external-secrets.io
       - secretstores.external-secrets.io
+      - clusterexternalsecrets.external-secrets.io
+      - clusterpushsecrets.external-secrets.io
+      - clustersecretstores.external-secrets.io
+      - pushsecrets.external-secrets.io
+      - acraccesstokens.generators.external-secrets.io
+      - beyondtrustworkloadcredentialsdynamicsecrets.generators.external-secrets.io
+      - cloudsmithaccesstokens.generators.external-secrets.io
+      - clustergenerators.generators.external-secrets.io
+      - ecrauthorizationtokens.generators.external-secrets.io
+      - fakes.generators.external-secrets.io
+      - gcraccesstokens.generators.external-secrets.io
+      - generatorstates.generators.external-secrets.io
+      - githubaccesstokens.generators.external-secrets.io
+      - gitlabdeploytokens.generators.external-secrets.io
+      - grafanas.generators.external-secrets.io
+      - mfas.generators.external-secrets.io
+      - passwords.generators.external-secrets.io
+      - quayaccesstokens.generators.external-secrets.io
+      - sshkeys.generators.external-secrets.io
+      - stssessiontokens.generators.external-secrets.io
+      - uuids.generators.external-secrets.io
+      - vaultdynamicsecrets.generators.external-secrets.io
+      - webhooks.generators.external-secrets.io
 
   - id: vault-config-operator
     release: {name: vault-config-operator, namespace: vault-config-operator}

@@ -57,6 +57,9 @@ func detect(d *Descriptor, o *observation) Status {
 		return detectWithoutRelease(s, d, o, controllers)
 	}
 	s.ReleaseName, s.ReleaseNamespace, s.InstalledChartVersion = d.Release.Name, d.Release.Namespace, o.record.Version
+	if d.isWorkload() {
+		s.Controller = describeController(d, o.releaseWorkloads())
+	}
 	if o.record.Owned() {
 		return detectOwned(s, d, o, controllers)
 	}
@@ -156,7 +159,7 @@ func evidence(d *Descriptor, o *observation, controllers []*liveWorkload) []stri
 	if r := o.record; r != nil {
 		lines[0] = fmt.Sprintf("Helm release %s (%s %s, revision %d, %s) has %s", d.Release, r.Chart, r.Version, r.Revision, r.Status, describeMarks(r))
 	}
-	if len(d.CRDs) == 0 {
+	if d.isWorkload() {
 		return lines
 	}
 	lines = append(lines, fmt.Sprintf("%d of %d CRDs exist", len(o.crds), len(d.CRDs)))

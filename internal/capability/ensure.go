@@ -38,7 +38,11 @@ func (m *Manager) ensure(ctx context.Context, d *Descriptor, state *releaseState
 	if err != nil {
 		return Status{}, err
 	}
-	switch op := plan(d, &state.observed, m.opts.Upgrade); {
+	op := plan(d, &state.observed, m.opts.Upgrade)
+	if op.verb == reconfigure && d.isWorkload() {
+		s = s.notReady(ReasonInstalling, "applying new values to %s", d.ID)
+	}
+	switch {
 	case op.verb == nothing:
 		state.clearFailure()
 	case waitingFor == "":
@@ -77,7 +81,7 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 	if plan(d, o, m.opts.Upgrade) != op {
 		return errPostponed
 	}
-	if op.verb == install && state.capability != "" {
+	if op.verb == install && !d.isWorkload() {
 		if err := m.ensureNamespace(ctx, d.Release.Namespace); err != nil {
 			return err
 		}

@@ -89,7 +89,7 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 		return operation{}
 	}
 	// A capability's values belong to the pin and may select its image, so other versions keep their own.
-	if len(d.CRDs) > 0 && op.version != d.Chart.Version {
+	if !d.isWorkload() && op.version != d.Chart.Version {
 		if op.verb == reconfigure {
 			return operation{}
 		}

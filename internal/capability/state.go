@@ -106,7 +106,7 @@ func (m *Manager) refresh(ctx context.Context, d *Descriptor, state *releaseStat
 // observeLive observes without relying on any watch. It precedes every write.
 func (m *Manager) observeLive(ctx context.Context, d *Descriptor, state *releaseState) (o *observation, err error) {
 	var controllers map[string][]helmrelease.ObjectRef
-	if state.capability != "" {
+	if !d.isWorkload() {
 		if controllers, err = m.findControllers(ctx, *d); err != nil {
 			return nil, detectionFailed(d.ID, err)
 		}

@@ -89,6 +89,8 @@ func (m *Manager) lookupWorkload(w Workload) (*Descriptor, *releaseState, error)
 	return &Descriptor{ID: entry.ID, Release: w.Release, Chart: entry.Chart, Values: merged}, state, nil
 }
 
+func (d *Descriptor) isWorkload() bool { return len(d.CRDs) == 0 }
+
 // releaseState returns the state of a release, and starts tracking it as a workload if it is unknown.
 func (m *Manager) releaseState(release types.NamespacedName) *releaseState {
 	m.mu.Lock()

@@ -88,7 +88,7 @@ func (c *Client) restConfig(ctx context.Context, namespace string) *rest.Config 
 }
 
 // resourcePath captures the API group and the rest of a resource URL. It does not match discovery URLs.
-var resourcePath = lazy.Regexp(`/(?:api|apis/([^/]+))/v[^/]+/(.+)`)
+var resourcePath = lazy.Regexp(`/(?:api|apis/([^/]+))/[^/]+/(.+)`)
 
 func withinNamespace(path, namespace string) bool {
 	match := resourcePath().FindStringSubmatch(path)

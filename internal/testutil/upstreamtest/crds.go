@@ -68,10 +68,8 @@ func InstallCRDs(tb testing.TB, config *rest.Config, projects ...string) {
 
 // Schemaless returns a namespaced CRD that accepts any object.
 func Schemaless(gvk schema.GroupVersionKind) *apiextensionsv1.CustomResourceDefinition {
-	plural, singular := meta.UnsafeGuessKindToResource(gvk)
-	if gvk.Kind == "Redis" {
-		plural = singular
-	}
+	plural, _ := meta.UnsafeGuessKindToResource(gvk)
+	plural.Resource = strings.NewReplacer("redises", "redis", "keies", "keys").Replace(plural.Resource) // wrong guesses
 	version := apiextensionsv1.CustomResourceDefinitionVersion{
 		Name: gvk.Version, Served: true, Storage: true,
 		Schema: &apiextensionsv1.CustomResourceValidation{
