@@ -1,5 +1,5 @@
 # A cluster-wide operator. Apply this instead of operator.yaml, in a dedicated namespace.
-# docs/operating.md explains each permission.
+# docs/permissions.md explains each permission.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -9,7 +9,7 @@ metadata:
   name: zae-operator
   labels:
     app.kubernetes.io/component: role # select by this label to apply the Role to more namespaces
-# docs/operating.md explains each permission.
+# docs/permissions.md explains each permission.
 rules:
   - apiGroups: [zaentrum.io]
     resources: [zaentrumaddons]

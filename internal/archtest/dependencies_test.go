@@ -14,7 +14,7 @@ func TestGoDependencies_AreDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	product, _, _ := strings.Cut(string(text), "The testbed (")
+	product, _, _ := strings.Cut(string(text), "## Testbed")
 	out, err := exec.CommandContext(t.Context(), "go", "mod", "edit", "-json").Output()
 	if err != nil {
 		t.Fatal(err)
@@ -62,7 +62,7 @@ func TestPageDependencies_AreDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, page, _ := strings.Cut(string(text), "The settings page (")
+	_, page, _ := strings.Cut(string(text), "## Settings page")
 	raw, err := os.ReadFile("../../web/package.json")
 	if err != nil {
 		t.Fatal(err)
@@ -86,7 +86,7 @@ func TestPageDependencies_AreDocumented(t *testing.T) {
 	told := map[string]bool{}
 	for line := range strings.Lines(page) {
 		packages, _, _ := strings.Cut(strings.TrimPrefix(line, "| "), " |")
-		if !strings.HasPrefix(line, "| ") || packages == "package" {
+		if !strings.HasPrefix(line, "| ") || packages == "Package" {
 			continue
 		}
 		for _, name := range strings.Split(packages, ", ") {

@@ -87,13 +87,13 @@ var withoutFormats = regexp.MustCompile(`^zae (completion .*|help|serve-api|serv
 
 func TestExitCodes_MatchDocs(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../docs/cli.md")
+	text, err := os.ReadFile("../../docs/scripting.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for exit, means := range exitCodes {
 		if row := fmt.Sprintf("| %d | %s |", exit, strings.ReplaceAll(means, "|", `\|`)); !strings.Contains(string(text), row+"\n") {
-			t.Errorf("docs/cli.md has no line %s", row)
+			t.Errorf("docs/scripting.md has no line %s", row)
 		}
 	}
 }

@@ -161,7 +161,7 @@ func queries(t *testing.T) map[string]string {
 		t.Fatal(err)
 	}
 	out := map[string]string{}
-	operating, err := os.ReadFile(filepath.Join(testbed.Root(), "docs", "operating.md"))
+	runbook, err := os.ReadFile(filepath.Join(testbed.Root(), "docs", "monitoring.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -170,8 +170,8 @@ func queries(t *testing.T) map[string]string {
 			if r.Alert == "" || r.Annotations["summary"] == "" || r.Annotations["description"] == "" || r.Labels["severity"] == "" {
 				t.Errorf("incomplete alert: %+v", r)
 			}
-			if !bytes.Contains(operating, []byte("| "+r.Alert+" |")) {
-				t.Errorf("docs/operating.md does not say what to do about %s", r.Alert)
+			if !bytes.Contains(runbook, []byte("| "+r.Alert+" |")) {
+				t.Errorf("docs/monitoring.md does not say what to do about %s", r.Alert)
 			}
 			out["alert "+r.Alert] = r.Expr
 		}

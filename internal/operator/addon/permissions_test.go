@@ -19,7 +19,7 @@ import (
 	"zaentrum.io/zae/internal/operator"
 )
 
-var update = flag.Bool("update", false, "regenerate the permissions table in docs/operating.md")
+var update = flag.Bool("update", false, "regenerate the permissions table in docs/permissions.md")
 
 func TestPermissions_Documented(t *testing.T) {
 	type row struct{ verb, what, without string }
@@ -38,7 +38,7 @@ func TestPermissions_Documented(t *testing.T) {
 		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", strings.Join(resources[r], " "), r.verb, r.what, r.without)
 	}
 
-	const file, begin, end = "../../../docs/operating.md", "<!-- rights: begin -->\n", "<!-- rights: end -->\n"
+	const file, begin, end = "../../../docs/permissions.md", "<!-- permissions: begin -->\n", "<!-- permissions: end -->\n"
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
