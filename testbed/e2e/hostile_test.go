@@ -57,7 +57,7 @@ var hostile = map[string]struct{ message, phase string }{
 // source of the figures in docs/performance.md.
 func TestHostileCharts_AreIsolated(t *testing.T) {
 	slow(t)
-	h := newHarness(t, "--resync", "2s")
+	h := newHarnessWith(t, options{first: true, operatorArgs: []string{"--resync", "2s"}})
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 
