@@ -25,10 +25,15 @@ import (
 // Owner is the resource that controls a set of objects.
 type Owner = object.Owner
 
+// Lister is the part of client.Reader that a cache must provide.
+type Lister interface {
+	List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error
+}
+
 // Cluster reads and writes owned objects. It is safe for concurrent use, but calls for the same owner must not overlap.
 type Cluster struct {
 	// Cache must hold every object of Kinds that has the OwnerLabel, optionally transformed by Compact. It may lag.
-	Cache client.Reader
+	Cache Lister
 	// Live reads from the API server.
 	Live   client.Reader
 	Client client.Client

@@ -51,7 +51,7 @@ func (c *Cluster) list(ctx context.Context, o Owner, gvk schema.GroupVersionKind
 }
 
 // listKind returns one page of objects and the continue token. A kind that is not served has no objects.
-func listKind(ctx context.Context, r client.Reader, gvk schema.GroupVersionKind, opts ...client.ListOption) ([]unstructured.Unstructured, string, error) {
+func listKind(ctx context.Context, r Lister, gvk schema.GroupVersionKind, opts ...client.ListOption) ([]unstructured.Unstructured, string, error) {
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
 	if err := r.List(ctx, list, opts...); err != nil && !meta.IsNoMatchError(err) {

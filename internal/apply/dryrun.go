@@ -117,7 +117,7 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 	if err := c.dryRunSteps(ctx, o, r.steps, useCache); err != nil {
 		return nil, err
 	}
-	deferDependents(r.steps)
+	r.steps = deferDependents(r.steps)
 	if c.Ownership != nil { // one terminating namespace must not block the others
 		r.steps = slices.DeleteFunc(r.steps, func(s step) bool {
 			return s.refusal != nil && s.refusal.Reason == string(corev1.NamespaceTerminatingCause)

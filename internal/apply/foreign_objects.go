@@ -22,7 +22,7 @@ const pageSize = 250
 // with the OwnerLabel come from the cache and must not be modified; the rest come from the API server.
 func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, kinds ...schema.GroupVersionKind) (manifest.Set, error) {
 	var out manifest.Set
-	add := func(r client.Reader, gvk schema.GroupVersionKind, opts ...client.ListOption) (string, error) {
+	add := func(r Lister, gvk schema.GroupVersionKind, opts ...client.ListOption) (string, error) {
 		items, next, err := listKind(ctx, r, gvk, append(opts, client.InNamespace(o.Namespace))...)
 		for i := range items {
 			if u := &items[i]; !controlledBy(u, o.UID) && u.GetDeletionTimestamp() == nil {

@@ -42,12 +42,12 @@ func TestForeignObjects(t *testing.T) {
 
 // recordingReader records the objects it lists.
 type recordingReader struct {
-	client.Reader
+	apply.Lister
 	names *[]string
 }
 
 func (s recordingReader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
-	if err := s.Reader.List(ctx, list, opts...); err != nil {
+	if err := s.Lister.List(ctx, list, opts...); err != nil {
 		return err
 	}
 	for _, u := range list.(*unstructured.UnstructuredList).Items {

@@ -30,25 +30,33 @@ func (s step) missingPrerequisite(err error) prerequisite {
 	return prerequisite{kind: s.id.GVK().GroupKind()}
 }
 
-// deferDependents accepts the steps that were refused only because another step has not been applied yet.
-func deferDependents(steps []step) {
-	provided := map[prerequisite]bool{}
-	for _, s := range steps {
+// deferDependents accepts the steps that were refused only because another step has not been applied yet. It moves
+// them behind that step if they precede it.
+func deferDependents(steps []step) []step {
+	provided := map[prerequisite]int{}
+	for i, s := range steps {
 		switch s.id.GVK().GroupKind().String() {
 		case "Namespace", "Role.rbac.authorization.k8s.io", "ClusterRole.rbac.authorization.k8s.io":
 			if s.live == nil {
-				provided[prerequisite{name: s.id.Name}] = true
+				provided[prerequisite{name: s.id.Name}] = i
 			}
 		case "CustomResourceDefinition.apiextensions.k8s.io":
 			spec := object.Map(s.want.Tree["spec"])
 			group, _ := spec["group"].(string)
 			kind, _ := object.Map(spec["names"])["kind"].(string)
-			provided[prerequisite{kind: schema.GroupKind{Group: group, Kind: kind}}] = true
+			provided[prerequisite{kind: schema.GroupKind{Group: group, Kind: kind}}] = i
 		}
 	}
-	for i := range steps {
-		if s := &steps[i]; s.missing != (prerequisite{}) && provided[s.missing] {
+	ordered, after := make([]step, 0, len(steps)), map[int][]step{}
+	for i, s := range steps {
+		if provider, ok := provided[s.missing]; ok && s.missing != (prerequisite{}) {
 			s.refusal, s.unknown = nil, true
+			if provider > i {
+				after[provider] = append(append(after[provider], s), after[i]...)
+				continue
+			}
 		}
+		ordered = append(append(ordered, s), after[i]...)
 	}
+	return ordered
 }

@@ -118,6 +118,9 @@ func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured,
 		if s.Details == nil {
 			break
 		}
+		if apierrors.IsNotFound(err) && s.Details.Kind == "namespaces" {
+			r.Hint = "its namespace does not exist"
+		}
 		immutable := 0
 		for _, cause := range s.Details.Causes {
 			if cause.Type == "NamespaceTerminating" {

@@ -101,7 +101,7 @@ func TestApply_NoRequestsWhenIdle(t *testing.T) {
 
 // frozenCache keeps returning the first result of each list.
 type frozenCache struct {
-	client.Reader
+	apply.Lister
 	mu    sync.Mutex
 	lists map[string]*unstructured.UnstructuredList
 }
@@ -114,7 +114,7 @@ func (f *frozenCache) List(ctx context.Context, list client.ObjectList, opts ...
 		old.DeepCopyInto(u)
 		return nil
 	}
-	if err := f.Reader.List(ctx, list, opts...); err != nil {
+	if err := f.Lister.List(ctx, list, opts...); err != nil {
 		return err
 	}
 	f.lists[u.GetKind()] = u.DeepCopy()
@@ -125,7 +125,7 @@ func TestApply_StaleCacheCausesNoSecondWrite(t *testing.T) {
 	b := newFixture(t)
 	live := b.cluster.Cache
 	freeze := func() {
-		b.cluster.Cache = &frozenCache{Reader: live, lists: map[string]*unstructured.UnstructuredList{}}
+		b.cluster.Cache = &frozenCache{Lister: live, lists: map[string]*unstructured.UnstructuredList{}}
 	}
 	noWrite := func(t *testing.T, text string) {
 		t.Helper()
