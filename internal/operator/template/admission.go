@@ -1,0 +1,77 @@
+package template
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	admissionv1 "k8s.io/api/admission/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/ignore"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// admit decides an update or delete of a strict object. The webhook's match conditions exempt the controller itself.
+func (r *reconciler) admit(ctx context.Context, req admission.Request) admission.Response {
+	var before, after unstructured.Unstructured
+	err := before.UnmarshalJSON(req.OldObject.Raw)
+	if err == nil && req.Operation == admissionv1.Update {
+		err = after.UnmarshalJSON(req.Object.Raw)
+	}
+	if err != nil {
+		return admission.Errored(http.StatusBadRequest, errors.New("cannot decode the object"))
+	}
+	problem := violation(&before, &after)
+	if problem == "" || before.GetNamespace() != "" && r.namespaceDeleted(ctx, before.GetNamespace()) {
+		return admission.Allowed("")
+	}
+	// An instance that was deleted without a teardown must not lock its objects forever.
+	owner := before.GetAnnotations()[v1alpha1.AnnotationOwner]
+	if apierrors.IsNotFound(r.live.Get(ctx, parseKey(owner), &v1alpha1.TemplateInstance{})) {
+		return admission.Allowed("")
+	}
+	r.Telemetry.Denied()
+	return admission.Denied(fmt.Sprintf("%s: the object is managed by TemplateInstance %s with sync: strict; change the instance or its Template instead", problem, owner))
+}
+
+// violation returns what strict sync forbids about a change, or "". after is empty for a delete, and is modified.
+func violation(before, after *unstructured.Unstructured) string {
+	annotations := before.GetAnnotations()
+	if before.GetLabels()[labelStrict] == "" || annotations[annotationObject] != (manifest.Object{Tree: before.Object}).QualifiedID().String() {
+		return ""
+	}
+	terminating := before.GetDeletionTimestamp() != nil
+	if after.Object == nil {
+		if terminating {
+			return ""
+		}
+		return "cannot delete"
+	}
+	if terminating { // the API server lets finalizers only be removed
+		after.SetFinalizers(before.GetFinalizers())
+	}
+	ignored, _ := ignore.Parse(strings.Split(annotations[annotationIgnore], "\n")) // if empty, nothing is ignored
+	exceptMarks(ignored.Copy)(after.Object, before.Object)
+
+	annotation := func(key string) string { return "metadata.annotations[" + key + "]" }
+	changed := slices.DeleteFunc(apply.ChangedFields(before.Object, after.Object), func(path string) bool {
+		return before.GroupVersionKind() == instanceKind && path == annotation(v1alpha1.AnnotationApprovePrune)
+	})
+	if key := addonv1alpha1.AnnotationApplied; annotations[key] != after.GetAnnotations()[key] { // ChangedFields omits it
+		changed = append(changed, annotation(key))
+	}
+	if len(changed) == 0 {
+		return ""
+	}
+	return "cannot change " + fault.JoinFirst(changed)
+}

@@ -1,0 +1,105 @@
+package template
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+)
+
+// BenchmarkConvergence compares the controller with kubectl apply --server-side of the same children and AppProjects.
+// TENANTS sets the size, with eight namespaces each. Run it with -benchtime 1x.
+func BenchmarkConvergence(b *testing.B) {
+	f := newFixture(b)
+	tenants := numbered("bench", envInt("TENANTS", 100))
+	f.useTenants(tenants, 8)
+	cmd, _ := f.spawn(0)
+	f.template("warm-up", configMaps)
+	f.instance("warm-up", literal())
+	f.await("warm-up", "Ready")
+	f.idle()
+
+	start := time.Now()
+	f.apply(f.file("testdata/projects.yaml"))
+	f.awaitReady(len(tenants) + 2)
+	converge := time.Since(start)
+	countRequests := func(output []string) float64 { return float64(strings.Count(strings.Join(output, ""), "\n")) }
+	b.ReportMetric(countRequests(f.idle())/float64(len(tenants)), "requests/tenant")
+	kubectl := f.kubectlApply(slices.Concat(f.list(instanceKind, client.HasLabels{v1alpha1.LabelOwner}), f.list(projectKind)))
+	f.idle()
+
+	start = time.Now()
+	f.addNamespace("bench-extra", tenants[0])
+	f.awaitDestinations(tenants[0], 9)
+	b.ReportMetric(time.Since(start).Seconds(), "change-s")
+	f.idle()
+	time.Sleep(10 * time.Second)
+	b.ReportMetric(countRequests(f.requests.take()), "idle-requests")
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(converge.Seconds(), "converge-s")
+	b.ReportMetric(kubectl.Seconds(), "kubectl-s")
+	b.ReportMetric(converge.Seconds()/kubectl.Seconds(), "x-kubectl")
+
+	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", cmd.Process.Pid)) // Linux only
+	_, peak, _ := strings.Cut(string(status), "VmHWM:")
+	var kib float64
+	if _, err := fmt.Sscan(peak, &kib); err == nil {
+		b.ReportMetric(kib/1024, "peak-MiB")
+	}
+}
+
+// awaitReady uses a watch, because polling would slow down the API server.
+func (f *fixture) awaitReady(n int) {
+	events, err := f.admin.Watch(f.Context(), &v1alpha1.TemplateInstanceList{}, client.InNamespace(f.ns))
+	f.must(err)
+	defer events.Stop()
+	for ready := sets.New[string](); ready.Len() < n; {
+		instance, ok := (<-events.ResultChan()).Object.(*v1alpha1.TemplateInstance)
+		if !ok {
+			f.Fatal("the watch ended early")
+		}
+		if instance.Status.Phase == v1alpha1.PhaseReady {
+			ready.Insert(instance.Name)
+		}
+	}
+}
+
+// kubectlApply times the creation of copies of the objects in a namespace that the controller ignores.
+func (f *fixture) kubectlApply(objects []unstructured.Unstructured) time.Duration {
+	namespace, dir, config := clustertest.Namespace(f, f.admin), f.TempDir(), f.options.Config
+	var input bytes.Buffer
+	for _, u := range objects {
+		object.Normalize(manifest.Object{Tree: u.Object})
+		delete(u.Object, "status")
+		u.SetLabels(nil)
+		u.SetNamespace(namespace)
+		f.must(json.NewEncoder(&input).Encode(u.Object))
+	}
+	args := []string{"apply", "--server-side", "-f", "-", "--kubeconfig", os.DevNull, "--cache-dir", dir, "--server", config.Host}
+	for flag, data := range map[string][]byte{"certificate-authority": config.CAData, "client-certificate": config.CertData, "client-key": config.KeyData} {
+		f.must(os.WriteFile(filepath.Join(dir, flag), data, 0o600))
+		args = append(args, "--"+flag, filepath.Join(dir, flag))
+	}
+	cmd := exec.Command(filepath.Join(os.Getenv("KUBEBUILDER_ASSETS"), "kubectl"), args...)
+	cmd.Stdin = &input
+	start := time.Now()
+	if output, err := cmd.CombinedOutput(); err != nil {
+		f.Fatalf("kubectl: %v\n%s", err, output)
+	}
+	return time.Since(start)
+}

@@ -1,0 +1,110 @@
+package template
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// converge applies the desired objects and prunes the rest. Every check precedes the first write.
+func (p *pass) converge(ctx context.Context, scopes inventory) error {
+	if p.template.Spec.Sync == v1alpha1.SyncStrict {
+		if err := p.webhook.ready(ctx); err != nil {
+			return because("WebhookUnavailable", err)
+		}
+	}
+	changes, err := p.dryRun(ctx)
+	if err != nil {
+		return err
+	}
+	removal, err := classify(p.obsolete())
+	if err != nil {
+		return err
+	}
+	if err := p.recordInventory(ctx, scopes); err != nil {
+		return err
+	}
+	live, err := p.apply(ctx, changes)
+	if err != nil {
+		return err
+	}
+	if err := p.setOutputs(live); err != nil {
+		return err
+	}
+	if held := p.hold(removal.deletes); held != nil {
+		p.setHeld(held)
+		return nil
+	}
+	if err := p.prune(ctx, removal); err != nil {
+		return err
+	}
+	if p.unwatched { // its CRD has been created since
+		p.requeue(coalesceDelay)
+	}
+	p.status.Applied, p.status.Objects = true, len(p.desired)
+	p.setReady()
+	return p.shrinkInventory(ctx, scopes)
+}
+
+// dryRun first assumes that uncached objects do not exist, which saves a GET for each. That is safe because a create
+// fails if the object exists.
+func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
+	changes, err := p.cluster.DryRun(ctx, p.owner, p.desired, p.observed, p.instance.Spec.Suspend)
+	if isConflict(err) {
+		if p.observed, err = p.cluster.Observe(ctx, p.owner, p.ids); err != nil {
+			return nil, err
+		}
+		changes, err = p.cluster.DryRun(ctx, p.owner, p.desired, p.observed, false)
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case len(changes.Foreign) > 0:
+		return nil, because("OwnershipConflict", fmt.Errorf("%s: already exists and is not managed by this instance; to adopt it, annotate it with %s=%s",
+			summarize(changes.Foreign), v1alpha1.AnnotationAdopt, p.instance.Key()))
+	case len(changes.Refused) > 0:
+		return nil, errors.New(summarize(changes.Refused))
+	}
+	return changes, nil
+}
+
+// recordInventory stores what a teardown needs, in case the controller crashes during the apply.
+func (p *pass) recordInventory(ctx context.Context, scopes inventory) error {
+	if err := p.setFinalizer(ctx, p.instance, finalizerTeardown, true); err != nil {
+		return err
+	}
+	kinds := statusKinds(scopes)
+	if reflect.DeepEqual(kinds, p.status.Kinds) {
+		return nil
+	}
+	p.status.Kinds = kinds
+	p.setPhase(v1alpha1.PhasePending, "Applying", "applying "+countObjects(len(p.desired)))
+	return p.writeStatus(ctx)
+}
+
+func (p *pass) apply(ctx context.Context, changes *apply.Changeset) (live manifest.Set, err error) {
+	report, err := p.cluster.Apply(ctx, p.owner, changes)
+	p.Telemetry.Changed("applied", report.Applied)
+	if p.state.drift.converged && len(report.Applied) > 0 && len(changes.Creates)+len(changes.Changes) > 0 {
+		p.state.drift.record(p.Now())
+		p.Telemetry.Changed("reverted", report.Applied)
+		p.event(corev1.EventTypeWarning, "DriftCorrected", "restored "+summarize(report.Applied))
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case len(report.Refused) > 0:
+		return nil, errors.New(summarize(report.Refused))
+	case len(report.Waiting) > 0:
+		return nil, waitingError("waiting for the deletion of " + summarize(report.Waiting) + " before recreating it")
+	}
+	p.state.drift.converged = true
+	return report.Live, nil
+}

@@ -1,0 +1,55 @@
+package template
+
+import (
+	"errors"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// waitingError ends a pass without failing the instance.
+type waitingError string
+
+func (e waitingError) Error() string { return string(e) }
+
+// reasonError carries the reason for the Ready condition.
+type reasonError struct {
+	error
+	reason string
+}
+
+func (e reasonError) Unwrap() error { return e.error }
+
+// because attaches a reason to err, which may be nil.
+func because(reason string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return reasonError{err, reason}
+}
+
+func reasonOf(err error) string {
+	if _, missing := apply.MissingPermission(err); missing {
+		return "MissingPermission"
+	}
+	if e, ok := errors.AsType[reasonError](err); ok {
+		return e.reason
+	}
+	return "ApplyFailed"
+}
+
+func isConflict(err error) bool { return err != nil && fault.CodeOf(err) == fault.Conflict }
+
+// patchError describes the result of patching a cached object.
+func patchError(err error, what string) error {
+	switch {
+	case err == nil:
+		return nil
+	case apierrors.IsConflict(err), apierrors.IsNotFound(err):
+		return fault.New(fault.Conflict, "failed to update %s: the object was modified concurrently", what)
+	default:
+		return apply.RequestError(err, "update %s", what)
+	}
+}

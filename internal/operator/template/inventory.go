@@ -1,0 +1,178 @@
+package template
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+var (
+	secretKind    = corev1.SchemeGroupVersion.WithKind("Secret")
+	namespaceKind = corev1.SchemeGroupVersion.WithKind("Namespace")
+	instanceKind  = v1alpha1.GroupVersion.WithKind(v1alpha1.KindTemplateInstance)
+)
+
+// inventory is the set of scopes in which an instance may own objects. It is stored as status.kinds.
+type inventory = sets.Set[scope]
+
+func inventoryOf(ids []manifest.ID) inventory {
+	out := inventory{}
+	for _, id := range ids {
+		s := scope{kind: id.GVK(), owned: true}
+		if s.kind == secretKind {
+			s.namespace = id.Namespace
+		}
+		out.Insert(s)
+	}
+	return out
+}
+
+func sorted(scopes inventory) []scope {
+	return slices.SortedFunc(maps.Keys(scopes), func(a, b scope) int {
+		return cmp.Or(cmp.Compare(a.kind.String(), b.kind.String()), cmp.Compare(a.namespace, b.namespace))
+	})
+}
+
+func statusKinds(scopes inventory) (kinds []v1alpha1.RenderedKind) {
+	var previous schema.GroupVersionKind
+	for _, s := range sorted(scopes) {
+		if s.kind != previous {
+			kinds, previous = append(kinds, v1alpha1.RenderedKind{APIVersion: s.kind.GroupVersion().String(), Kind: s.kind.Kind}), s.kind
+		}
+		if last := &kinds[len(kinds)-1]; s.namespace != "" {
+			last.Namespaces = append(last.Namespaces, s.namespace)
+		}
+	}
+	return kinds
+}
+
+// recorded returns the inventory in the status. A version that is no longer served is replaced by one that is.
+func (p *pass) recorded() (inventory, error) {
+	out := inventory{}
+	for _, k := range p.status.Kinds {
+		s := scope{kind: schema.FromAPIVersionAndKind(k.APIVersion, k.Kind), owned: true}
+		mapping, err := p.watches.mapping(s.kind.GroupKind(), s.kind.Version)
+		if meta.IsNoMatchError(err) {
+			mapping, err = p.watches.mapping(s.kind.GroupKind())
+		}
+		if err == nil {
+			s.kind = mapping.GroupVersionKind
+		} else if !meta.IsNoMatchError(err) {
+			return nil, apply.RequestError(err, "discover %s", k.Kind)
+		}
+		if s.kind != secretKind {
+			out.Insert(s)
+		}
+		for _, s.namespace = range k.Namespaces {
+			out.Insert(s)
+		}
+	}
+	return out, nil
+}
+
+// lister returns the instance's objects in one scope.
+type lister func(context.Context, scope) ([]unstructured.Unstructured, error)
+
+// listCached also subscribes to the objects. They are shared with the cache and must not be modified.
+func (p *pass) listCached(ctx context.Context, s scope) (out []unstructured.Unstructured, err error) {
+	uid := string(p.instance.UID)
+	hasOutputs := slices.ContainsFunc(p.template.Spec.Outputs, func(o v1alpha1.Output) bool { return o.Kind == s.kind.Kind })
+	store, err := p.state.subscriber.read(ctx, s, func(e *event) bool {
+		return (hasOutputs || !e.statusOnly) && slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set[v1alpha1.LabelOwner] == uid })
+	})
+	if err != nil {
+		return nil, err
+	}
+	items, err := store.ByIndex(indexLabel, v1alpha1.LabelOwner+"="+uid)
+	for _, o := range items {
+		out = append(out, *o.(*unstructured.Unstructured))
+	}
+	return out, err
+}
+
+func (p *pass) listLive(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
+	mapping, err := p.watches.mapping(s.kind.GroupKind(), s.kind.Version)
+	if err != nil {
+		return nil, err
+	}
+	list, err := p.watches.client.Resource(mapping.Resource).Namespace(s.namespace).
+		List(ctx, metav1.ListOptions{LabelSelector: v1alpha1.LabelOwner + "=" + string(p.instance.UID)})
+	if err != nil {
+		return nil, p.watches.listError(s.kind, err)
+	}
+	return list.Items, nil
+}
+
+// namespaceDeleted reports whether a namespace is known to be terminating or gone.
+func (r *reconciler) namespaceDeleted(ctx context.Context, name string) bool {
+	var namespace corev1.Namespace
+	err := r.live.Get(ctx, client.ObjectKey{Name: name}, &namespace)
+	return apierrors.IsNotFound(err) || namespace.DeletionTimestamp != nil
+}
+
+// snapshot is the applier's cache: the objects of one instance, by kind.
+type snapshot map[schema.GroupVersionKind][]unstructured.Unstructured
+
+func (s snapshot) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	kind := list.GetObjectKind().GroupVersionKind()
+	kind.Kind = strings.TrimSuffix(kind.Kind, "List")
+	list.(*unstructured.UnstructuredList).Items = s[kind]
+	return nil
+}
+
+// observe loads the instance's objects into p.observed. A kind that is not served has none.
+func (p *pass) observe(ctx context.Context, scopes inventory, list lister) (err error) {
+	objects := snapshot{}
+	for _, s := range sorted(scopes) {
+		items, err := list(ctx, s)
+		switch {
+		case meta.IsNoMatchError(err):
+			p.unwatched = true
+		case apierrors.IsForbidden(err) && s.namespace != "" && p.namespaceDeleted(ctx, s.namespace):
+			// The RoleBinding was deleted with the namespace, and so are the objects.
+		case err != nil:
+			return err
+		}
+		objects[s.kind] = append(objects[s.kind], items...)
+	}
+	p.cluster.Cache, p.cluster.Kinds = objects, slices.Collect(maps.Keys(objects))
+	p.observed, err = p.cluster.Observe(ctx, p.owner, nil)
+	return err
+}
+
+// shrinkInventory forgets the scopes that are no longer rendered, once the API server confirms that they are empty.
+func (p *pass) shrinkInventory(ctx context.Context, scopes inventory) error {
+	rendered := inventoryOf(p.ids)
+	if rendered.Equal(scopes) {
+		return nil
+	}
+	if err := p.observe(ctx, scopes.Difference(rendered), p.listLive); err != nil {
+		return err
+	}
+	p.status.Kinds = statusKinds(rendered.Union(inventoryOf(qualifiedIDs(p.obsolete()))))
+	return nil
+}
+
+func qualifiedIDs(objects manifest.Set) []manifest.ID {
+	ids := make([]manifest.ID, len(objects))
+	for i, o := range objects {
+		ids[i] = o.QualifiedID()
+	}
+	return ids
+}

@@ -1,0 +1,39 @@
+package template
+
+import (
+	"context"
+	"slices"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+func (p *pass) setOutputs(live manifest.Set) (err error) {
+	p.status.Outputs, p.status.OutputsOmitted, err = template.Outputs(p.template.Spec.Outputs, live, p.parameters)
+	return because("InvalidOutputs", err)
+}
+
+// refreshOutputs reads the outputs of objects that this pass has not applied. Those may hold a Secret's previous value,
+// which can no longer be redacted.
+func (p *pass) refreshOutputs(ctx context.Context, scopes inventory) error {
+	if len(p.template.Spec.Outputs) == 0 {
+		return p.setOutputs(nil)
+	}
+	if readsSecrets(p.instance) {
+		p.status.Message += "; outputs are not refreshed because a parameter comes from a Secret"
+		return nil
+	}
+	if err := p.observe(ctx, scopes, p.listCached); err != nil {
+		return err
+	}
+	return p.setOutputs(p.observed.Owned)
+}
+
+func readsSecrets(instance *v1alpha1.TemplateInstance) bool {
+	return instance.Annotations[v1alpha1.AnnotationSensitiveParameters] != "" ||
+		slices.ContainsFunc(instance.Spec.Parameters, func(p v1alpha1.Parameter) bool {
+			from := p.ValueFrom
+			return from != nil && (from.SecretKeyRef != nil || from.ObjectFieldRef != nil && from.ObjectFieldRef.Kind == secretKind.Kind)
+		})
+}

@@ -1,0 +1,101 @@
+package template
+
+import (
+	"maps"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+const (
+	markPrefix = "templates.zaentrum.io/"
+
+	finalizerTeardown = markPrefix + "teardown"
+	finalizerInUse    = markPrefix + "in-use"
+
+	// labelStrict selects the objects that the webhook protects.
+	labelStrict = markPrefix + "strict"
+	// annotationIgnore holds ignoreFields, one per line, so that the webhook needs no Template.
+	annotationIgnore = markPrefix + "ignore-fields"
+	// annotationObject holds the object's own ID. Many controllers copy labels and annotations to the objects that they
+	// create, and those copies must be neither pruned nor protected.
+	annotationObject = markPrefix + "object"
+)
+
+// ownership implements apply.Ownership.
+type ownership struct{}
+
+func (ownership) Controls(o apply.Owner, id manifest.ID, m metav1.Object) bool {
+	return m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID) && m.GetAnnotations()[annotationObject] == id.String()
+}
+
+func (ownership) Adopts(o apply.Owner, m metav1.Object) bool {
+	key, annotations := o.Namespace+"/"+o.Name, m.GetAnnotations()
+	return annotations[v1alpha1.AnnotationOwner] == key || annotations[v1alpha1.AnnotationAdopt] == key ||
+		m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID)
+}
+
+// Release keeps the owner annotation, by which an instance of the same name takes the object back.
+func (ownership) Release(m metav1.Object) (bool, error) {
+	orphan, err := template.Orphaned(m.GetAnnotations())
+	if orphan {
+		set := m.GetLabels()
+		delete(set, v1alpha1.LabelOwner)
+		delete(set, labelStrict)
+		m.SetLabels(set)
+	}
+	return orphan, err
+}
+
+// mark prepares a rendered object for the applier.
+func (p *pass) mark(o manifest.Object) {
+	object.Normalize(o)
+	id := o.QualifiedID()
+	set, annotations := object.Child(o.Tree, "metadata", "labels"), object.Child(o.Tree, "metadata", "annotations")
+	set[v1alpha1.LabelOwner] = string(p.instance.UID)
+	annotations[v1alpha1.AnnotationOwner] = p.instance.Key()
+	annotations[annotationObject] = id.String()
+	delete(set, labelStrict) // may have been copied from a source object
+	if p.template.Spec.Sync == v1alpha1.SyncStrict {
+		set[labelStrict] = "true"
+		annotations[annotationIgnore] = strings.Join(p.template.Spec.IgnoreFields, "\n")
+	}
+	if id.GVK() == instanceKind { // saves one write per child
+		controllerutil.AddFinalizer(o.Unstructured(), finalizerTeardown)
+	}
+	object.Stamp(o)
+}
+
+// marks returns zae's own labels or annotations, which can never be ignored.
+func marks(tree map[string]any, field string) map[string]any {
+	out := map[string]any{}
+	for key, value := range object.Map(object.Map(tree["metadata"])[field]) {
+		if strings.HasPrefix(key, markPrefix) || key == v1alpha1.AnnotationDeletionPolicyCompat || key == addonv1alpha1.AnnotationApplied {
+			out[key] = value
+		}
+	}
+	return out
+}
+
+// exceptMarks wraps a function that copies fields to dst, so that it leaves zae's marks as they are.
+func exceptMarks(copyFields func(dst, src map[string]any)) func(dst, src map[string]any) {
+	return func(dst, src map[string]any) {
+		saved := map[string]map[string]any{"labels": marks(dst, "labels"), "annotations": marks(dst, "annotations")}
+		copyFields(dst, src)
+		for field, before := range saved {
+			entries := object.Child(dst, "metadata", field)
+			for key := range marks(dst, field) {
+				delete(entries, key)
+			}
+			maps.Copy(entries, before)
+		}
+	}
+}

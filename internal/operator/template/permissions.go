@@ -1,0 +1,37 @@
+package template
+
+import (
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/operator"
+)
+
+// Permissions lists what the controller itself needs. Extensions grant access to the kinds that they read and render.
+func (c templateController) Permissions() (all []operator.Permission) {
+	add := func(p operator.Permission, verbs ...string) {
+		for _, p.Verb = range verbs {
+			all = append(all, p)
+		}
+	}
+	for _, namespace := range c.TemplateNamespaces {
+		p := operator.Permission{Group: v1alpha1.GroupVersion.Group, Namespace: namespace, Purpose: "reconcile instances", Impact: "instances are not reconciled"}
+		for _, p.Resource = range []string{"templates", "templateinstances", "templateinstances/status"} {
+			add(p, "patch")
+		}
+		p.Cache = true
+		for _, p.Resource = range []string{"templates", "templateinstances"} {
+			add(p, "list", "watch")
+		}
+	}
+	if c.Webhook != nil {
+		add(operator.Permission{
+			Resource: "secrets", Name: certificateSecret, Namespace: c.Namespace,
+			Optional: true, // a denial of any other Secret in this namespace would match too
+			Purpose:  "store the webhook's certificate", Impact: "strict instances fail",
+		}, "list", "watch", "patch")
+		add(operator.Permission{
+			Group: webhookKind.Group, Resource: "validatingwebhookconfigurations", Name: Name, Purpose: "register the webhook", Impact: "strict instances fail",
+		}, "list", "watch", "patch")
+		add(operator.Permission{Resource: "namespaces", Purpose: "detect terminating namespaces", Impact: "strict objects stay protected in them"}, "get")
+	}
+	return all
+}

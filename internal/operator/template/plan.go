@@ -1,0 +1,54 @@
+package template
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// plan reports what converge would do.
+func (p *pass) plan(ctx context.Context, scopes inventory) error {
+	p.state.drift = driftBackoff{}
+	changes, err := p.dryRun(ctx)
+	if err != nil {
+		return err
+	}
+	removal, err := classify(p.obsolete())
+	if err != nil {
+		return err
+	}
+	plan := &v1alpha1.Plan{Unchanged: len(p.desired) - len(changes.Creates) - len(changes.Changes)}
+	add := func(action v1alpha1.Action, paths []string, ids ...manifest.ID) {
+		for _, id := range ids {
+			plan.Add(v1alpha1.Change{
+				Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: slices.Clone(first(paths, maxFields)),
+			})
+		}
+	}
+	// Deletions come first, so that they survive truncation.
+	add(v1alpha1.ActionDelete, nil, qualifiedIDs(removal.deletes)...)
+	add(v1alpha1.ActionOrphan, nil, qualifiedIDs(removal.orphans)...)
+	for _, change := range changes.Changes {
+		add(v1alpha1.ActionUpdate, change.Fields, change.ID)
+	}
+	add(v1alpha1.ActionCreate, nil, changes.Creates...)
+	plan.Changes = first(plan.Changes, maxListed)
+	for i := range plan.Changes {
+		c := &plan.Changes[i]
+		c.Namespace, c.Name = p.redact(c.Namespace), p.redact(c.Name)
+		for j := range c.Fields {
+			c.Fields[j] = p.redact(c.Fields[j])
+		}
+	}
+
+	message := fmt.Sprintf("suspended: %d to create, %d to update, %d to delete, %d to orphan", plan.Create, plan.Update, plan.Delete, plan.Orphan)
+	if p.hold(removal.deletes) != nil {
+		message += "; the deletions will need approval"
+	}
+	p.setPhase(v1alpha1.PhasePlanned, "Suspended", message)
+	p.status.Plan = plan
+	return p.refreshOutputs(ctx, scopes)
+}

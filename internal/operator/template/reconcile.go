@@ -1,0 +1,108 @@
+package template
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/template"
+)
+
+type reconciler struct {
+	Options
+	shard   *operator.Shard
+	client  client.Client
+	live    client.Reader
+	queue   queue
+	watches *watches
+	charts  *sharedCharts
+	webhook *webhookServer // nil if disabled
+	states  sync.Map       // client.ObjectKey to *instanceState
+}
+
+// pass is one reconcile of one instance. Its steps fill in the fields from top to bottom.
+type pass struct {
+	*reconciler
+	state    *instanceState
+	cluster  *apply.Cluster
+	owner    apply.Owner
+	instance *v1alpha1.TemplateInstance       // as stored
+	status   *v1alpha1.TemplateInstanceStatus // to be stored
+
+	template   v1alpha1.Template
+	parameters *template.Parameters
+	desired    manifest.Set
+	ids        []manifest.ID // of desired
+	observed   *apply.Observation
+	unwatched  bool // a kind was not served, so no event will report its objects
+}
+
+// Reconcile brings one instance's objects to their desired state, or removes them, and writes its status.
+func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	if usable, _ := r.shard.Cache.Usable(); !usable {
+		return ctrl.Result{RequeueAfter: time.Second}, nil
+	}
+	instance := &v1alpha1.TemplateInstance{}
+	if err := r.client.Get(ctx, req.NamespacedName, instance); err != nil {
+		r.forget(req.NamespacedName)
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	state := r.stateOf(instance)
+	if state.lastWrite.AheadOf(instance) {
+		return ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
+	}
+	defer state.subscriber.commit()
+	p := &pass{
+		reconciler: r, state: state, cluster: state.cluster, instance: instance, status: instance.Status.DeepCopy(),
+		owner: apply.Owner{Namespace: instance.Namespace, Name: instance.Name, UID: instance.UID},
+	}
+	step := p.sync
+	if instance.DeletionTimestamp != nil {
+		step = p.teardown
+	}
+	return ctrl.Result{RequeueAfter: p.report(ctx, step(ctx))}, nil
+}
+
+func (p *pass) sync(ctx context.Context) error {
+	if err := p.loadTemplate(ctx); err != nil {
+		return because("InvalidTemplate", err)
+	}
+	scopes, err := p.recorded()
+	if err != nil {
+		return err
+	}
+	if p.template.Spec.Sync == v1alpha1.SyncOnce && p.status.Applied {
+		p.setReady()
+		return p.refreshOutputs(ctx, scopes)
+	}
+	if err := p.resolve(ctx); err != nil {
+		return err
+	}
+	if err := p.render(ctx); err != nil {
+		return because("RenderFailed", err)
+	}
+	scopes = scopes.Union(inventoryOf(p.ids))
+	if err := p.observe(ctx, scopes, p.listCached); err != nil {
+		return err
+	}
+	if p.instance.Spec.Suspend {
+		return p.plan(ctx, scopes)
+	}
+	if delay := p.state.drift.remaining(p.Now()); delay > 0 {
+		p.requeue(delay)
+		return nil
+	}
+	return p.converge(ctx, scopes)
+}
+
+func (p *pass) requeue(after time.Duration) {
+	p.queue.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.instance)}, after)
+}

@@ -1,0 +1,136 @@
+package template
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply/ignore"
+	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/worker"
+)
+
+func (r *reconciler) checkTrusted(what, namespace string) error {
+	if !slices.Contains(r.TemplateNamespaces, namespace) {
+		return fmt.Errorf("%s is outside the template namespaces (%s); see --template-namespace", what, strings.Join(r.TemplateNamespaces, ", "))
+	}
+	return nil
+}
+
+func (p *pass) loadTemplate(ctx context.Context) error {
+	key := p.instance.TemplateKey()
+	if err := p.checkTrusted("Template/"+key.String(), key.Namespace); err != nil {
+		return err
+	}
+	if err := p.client.Get(ctx, key, &p.template); err != nil {
+		return err
+	}
+	ignored, err := ignore.Parse(p.template.Spec.IgnoreFields)
+	if err != nil {
+		return fmt.Errorf("ignoreFields: %w", err)
+	}
+	p.cluster.Preserve = nil
+	if len(ignored) > 0 {
+		p.cluster.Preserve = exceptMarks(ignored.Preserve)
+	}
+	return nil
+}
+
+func (p *pass) source() cachedSource { return cachedSource{p.state.subscriber, p.TemplateNamespaces} }
+
+func (p *pass) resolve(ctx context.Context) (err error) {
+	p.parameters, err = template.Resolve(ctx, p.source(), &p.template, p.instance)
+	return because("InvalidParameters", err)
+}
+
+// rendering is the result of the last render. Reusing it also keeps random functions from causing an update loop.
+type rendering struct {
+	inputs  string
+	objects []byte // JSON, which needs a fraction of the memory of the trees
+	err     error
+	retryAt time.Time
+}
+
+// overrunRetry is how long a template that exceeded its limits stays out of the workers, unless its inputs change.
+const overrunRetry = 10 * time.Minute
+
+// render sets p.desired and p.ids.
+func (p *pass) render(ctx context.Context) error {
+	last := &p.state.rendered
+	inputs := object.Hash([]any{p.template.Spec, p.instance.Generation, p.instance.Labels, p.parameters.Sensitive(), p.parameters.Values})
+	if inputs != last.inputs || last.err != nil && !p.Now().Before(last.retryAt) {
+		objects, err := p.renderObjects(ctx)
+		if !bytes.Equal(objects, last.objects) {
+			p.state.drift = driftBackoff{}
+		}
+		*last = rendering{inputs: inputs, objects: objects, err: err}
+		if _, overrun := errors.AsType[*worker.Overrun](err); overrun {
+			last.retryAt = p.Now().Add(overrunRetry)
+		}
+	}
+	if last.err != nil {
+		return last.err
+	}
+	if err := json.Unmarshal(last.objects, &p.desired); err != nil {
+		return err
+	}
+	p.ids = qualifiedIDs(p.desired)
+	return p.checkChildren(ctx)
+}
+
+func (p *pass) renderObjects(ctx context.Context) ([]byte, error) {
+	start := time.Now()
+	objects, err := p.Renderer.Render(ctx, p.source(), &p.template, p.instance, p.parameters)
+	p.Telemetry.Rendered(time.Since(start), err)
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range objects {
+		p.mark(o)
+	}
+	return json.Marshal(objects)
+}
+
+// checkChildren refuses instances that would never be reconciled, be nested too deeply or form a cycle.
+func (p *pass) checkChildren(ctx context.Context) error {
+	lineage := sync.OnceValue(func() []string { return p.lineage(ctx) })
+	for _, id := range p.ids {
+		if id.GVK() != instanceKind {
+			continue
+		}
+		if err := cmp.Or(p.checkTrusted(id.String(), id.Namespace), template.CheckNesting(lineage(), id.Key())); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// lineage returns the keys of the instance and its ancestors, root first.
+func (p *pass) lineage(ctx context.Context) []string {
+	keys := []string{p.instance.Key()}
+	for key := p.instance.Parent(); key != "" && len(keys) <= v1alpha1.MaxDepth; {
+		keys = slices.Insert(keys, 0, key)
+		var parent v1alpha1.TemplateInstance
+		if p.client.Get(ctx, parseKey(key), &parent) != nil {
+			break
+		}
+		key = parent.Parent()
+	}
+	return keys
+}
+
+func parseKey(key string) client.ObjectKey {
+	namespace, name, _ := strings.Cut(key, "/")
+	return client.ObjectKey{Namespace: namespace, Name: name}
+}

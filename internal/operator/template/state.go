@@ -1,0 +1,78 @@
+package template
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/lastwrite"
+)
+
+// instanceState is kept between reconciles. It only saves work: a restart loses nothing.
+type instanceState struct {
+	uid        types.UID
+	subscriber *subscriber
+	cluster    *apply.Cluster
+	lastWrite  lastwrite.Write
+	rendered   rendering
+	drift      driftBackoff
+	failures   int
+}
+
+// coalesceDelay turns a burst of events into one reconcile.
+const coalesceDelay = 100 * time.Millisecond
+
+func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState {
+	key := client.ObjectKeyFromObject(instance)
+	if s, ok := r.states.Load(key); ok && s.(*instanceState).uid == instance.UID {
+		return s.(*instanceState)
+	}
+	r.forget(key)
+	s := &instanceState{
+		uid:        instance.UID,
+		subscriber: r.watches.newSubscriber(func() { r.queue.AddAfter(reconcile.Request{NamespacedName: key}, coalesceDelay) }),
+		cluster:    &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: v1alpha1.LabelOwner, Ownership: ownership{}},
+	}
+	r.states.Store(key, s)
+	return s
+}
+
+func (r *reconciler) forget(key client.ObjectKey) {
+	if s, ok := r.states.LoadAndDelete(key); ok {
+		s.(*instanceState).subscriber.commit() // nothing was read, so this releases every watch
+	}
+}
+
+// driftBackoff slows down a fight with a competing writer. It is reset when the rendered objects change.
+type driftBackoff struct {
+	converged bool // the rendered objects were applied, so any further change is drift
+	reverts   int
+	last      time.Time
+}
+
+const (
+	immediateReverts = 3
+	maxRevertDelay   = time.Minute
+)
+
+func (b *driftBackoff) record(now time.Time) {
+	if now.Sub(b.last) > 2*maxRevertDelay {
+		b.reverts = 0
+	}
+	b.reverts, b.last = b.reverts+1, now
+}
+
+func (b *driftBackoff) remaining(now time.Time) time.Duration {
+	if b.reverts < immediateReverts {
+		return 0
+	}
+	return b.last.Add(exponential(time.Second, b.reverts-immediateReverts, maxRevertDelay)).Sub(now)
+}
+
+func exponential(base time.Duration, doublings int, limit time.Duration) time.Duration {
+	return min(base<<min(doublings, 16), limit)
+}

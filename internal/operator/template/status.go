@@ -1,0 +1,153 @@
+package template
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lastwrite"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// Limits that keep the status far below the size that etcd accepts.
+const (
+	maxListed  = 100
+	maxFields  = 8
+	maxMessage = 1000 // an event's note is limited to 1 KiB
+)
+
+// report writes the outcome of a pass to the status. It returns the delay before a retry, or 0 if none is needed.
+func (p *pass) report(ctx context.Context, err error) time.Duration {
+	if errors.Is(err, errFinalized) || ctx.Err() != nil {
+		return 0
+	}
+	limit := p.MaxRetryDelay
+	waiting, isWaiting := errors.AsType[waitingError](err)
+	switch {
+	case isWaiting:
+		p.setPhase(v1alpha1.PhasePending, "Waiting", waiting.Error())
+		if p.instance.DeletionTimestamp == nil { // these retries read only caches
+			limit = min(limit, failedPullTTL/2)
+		}
+	case err != nil && !isConflict(err):
+		message := err.Error()
+		if f, ok := errors.AsType[*fault.Fault](err); ok && f.Hint != "" {
+			message += "; " + f.Hint
+		}
+		p.setPhase(v1alpha1.PhaseFailed, reasonOf(err), message)
+	}
+	writeErr := p.writeStatus(ctx)
+	if writeErr != nil && !isConflict(writeErr) {
+		p.Log.Error("cannot write the status", "instance", p.instance.Key(), telemetry.KeyError, writeErr)
+	}
+	if err == nil && writeErr == nil {
+		p.state.failures = 0
+		return 0
+	}
+	p.state.failures++
+	return exponential(50*time.Millisecond, p.state.failures, limit)
+}
+
+// setPhase replaces everything in the status that describes the previous pass.
+func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
+	if p.instance.DeletionTimestamp != nil {
+		phase = v1alpha1.PhaseDeleting
+	}
+	s := p.status
+	s.Phase, s.Message, s.ObservedGeneration = phase, p.redact(message), p.instance.Generation
+	s.Plan, s.HeldPrune, s.Conditions = nil, nil, nil
+	p.addCondition(v1alpha1.ConditionReady, phase == v1alpha1.PhaseReady, reason)
+}
+
+func (p *pass) addCondition(kind string, value bool, reason string) {
+	c := metav1.Condition{
+		Type: kind, Status: metav1.ConditionFalse, Reason: reason, Message: p.status.Message,
+		ObservedGeneration: p.instance.Generation, LastTransitionTime: metav1.NewTime(p.Now()).Rfc3339Copy(),
+	}
+	if value {
+		c.Status = metav1.ConditionTrue
+	}
+	if old := meta.FindStatusCondition(p.instance.Status.Conditions, kind); old != nil && old.Status == c.Status {
+		c.LastTransitionTime = old.LastTransitionTime
+	}
+	p.status.Conditions = append(p.status.Conditions, c)
+}
+
+func (p *pass) setReady() {
+	p.setPhase(v1alpha1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects))
+}
+
+func (p *pass) setHeld(held *v1alpha1.HeldPrune) {
+	p.setPhase(v1alpha1.PhasePending, v1alpha1.ConditionPruneHeld,
+		fmt.Sprintf("deleting %s needs approval: run zae template approve %s -n %s", countObjects(held.Count), p.instance.Name, p.instance.Namespace))
+	p.addCondition(v1alpha1.ConditionPruneHeld, true, "MassDeletion")
+	p.status.HeldPrune = held
+}
+
+// writeStatus stores the status if it has changed, and records an event for a new problem or a recovery.
+func (p *pass) writeStatus(ctx context.Context) error {
+	before, after := p.instance.Status, p.status
+	if equality.Semantic.DeepEqual(&before, after) {
+		return nil
+	}
+	updated := p.instance.DeepCopy()
+	after.DeepCopyInto(&updated.Status)
+	if err := p.client.Status().Patch(ctx, updated, lockedPatch(p.instance)); err != nil {
+		return patchError(err, "the status")
+	}
+	p.instance, p.state.lastWrite = updated, lastwrite.Of(updated)
+	switch {
+	case needsAttention(after) && after.Message != before.Message:
+		p.event(corev1.EventTypeWarning, after.Conditions[0].Reason, after.Message)
+	case needsAttention(&before) && after.Phase == v1alpha1.PhaseReady:
+		p.event(corev1.EventTypeNormal, "Recovered", after.Message)
+	}
+	return nil
+}
+
+func needsAttention(s *v1alpha1.TemplateInstanceStatus) bool {
+	return s.Phase == v1alpha1.PhaseFailed || s.HeldPrune != nil
+}
+
+// event records and logs an event.
+func (p *pass) event(kind, reason, message string) {
+	message = p.redact(message)
+	p.instance.SetGroupVersionKind(instanceKind)
+	p.shard.Events().Eventf(p.instance, nil, kind, reason, "Reconcile", "%s", message)
+	p.Log.Info(message, "instance", p.instance.Key(), "reason", reason)
+}
+
+// redact removes secrets from a string that leaves the controller, and limits its length.
+func (p *pass) redact(s string) string {
+	s = p.parameters.Redact(s)
+	if len(s) > maxMessage {
+		return strings.ToValidUTF8(s[:maxMessage], "") + "…"
+	}
+	return s
+}
+
+func first[S ~[]E, E any](items S, n int) S { return items[:min(len(items), n)] }
+
+func summarize[T fmt.Stringer](items []T) string {
+	names := make([]string, len(items))
+	for i, item := range items {
+		names[i] = item.String()
+	}
+	return fault.JoinFirst(names)
+}
+
+func countObjects(n int) string {
+	if n == 1 {
+		return "1 object"
+	}
+	return fmt.Sprintf("%d objects", n)
+}

@@ -1,0 +1,88 @@
+package template
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// errFinalized ends a pass that has no status to write, because the teardown is complete.
+var errFinalized = errors.New("the instance is finalized")
+
+// teardown removes the instance's objects stage by stage. It relies only on status.kinds, and lists from the API
+// server, since a lagging cache could leak an object.
+func (p *pass) teardown(ctx context.Context) error {
+	scopes, err := p.recorded()
+	if err != nil {
+		return err
+	}
+	for {
+		if err := p.observe(ctx, scopes, p.listLive); err != nil {
+			return err
+		}
+		if len(p.observed.Owned) == 0 {
+			return cmp.Or(p.setFinalizer(ctx, p.instance, finalizerTeardown, false), errFinalized)
+		}
+		current := 0
+		for _, o := range p.observed.Owned {
+			current = max(current, stage(o.ID()))
+		}
+		objects := slices.DeleteFunc(p.obsolete(), func(o manifest.Object) bool { return stage(o.ID()) < current })
+		if len(objects) == 0 {
+			return waitingError("waiting for the finalizers of " + summarize(p.observed.Terminating))
+		}
+		removal, err := classify(objects)
+		if err != nil {
+			return err
+		}
+		if err := p.prune(ctx, removal); err != nil {
+			return err
+		}
+	}
+}
+
+// protectTemplate keeps a finalizer on a Template for as long as an instance references it.
+func (r *reconciler) protectTemplate(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	if !slices.Contains(r.TemplateNamespaces, req.Namespace) {
+		return ctrl.Result{}, nil
+	}
+	var tmpl v1alpha1.Template
+	if err := r.client.Get(ctx, req.NamespacedName, &tmpl); err != nil {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	users, err := r.instances(ctx, client.MatchingFields{indexTemplate: req.String()}, client.Limit(1))
+	inUse := len(users) > 0
+	if err != nil || inUse && tmpl.DeletionTimestamp != nil {
+		return ctrl.Result{}, err
+	}
+	if err := r.setFinalizer(ctx, &tmpl, finalizerInUse, inUse); !isConflict(err) { // a conflict is followed by an event
+		return ctrl.Result{}, err
+	}
+	return ctrl.Result{}, nil
+}
+
+func (r *reconciler) setFinalizer(ctx context.Context, o client.Object, name string, present bool) error {
+	if controllerutil.ContainsFinalizer(o, name) == present {
+		return nil
+	}
+	patch := lockedPatch(o)
+	if present {
+		controllerutil.AddFinalizer(o, name)
+	} else {
+		controllerutil.RemoveFinalizer(o, name)
+	}
+	return patchError(r.client.Patch(ctx, o, patch), "the finalizers")
+}
+
+// lockedPatch returns a merge patch from the current state of o, with a resourceVersion precondition.
+func lockedPatch(o client.Object) client.Patch {
+	return client.MergeFromWithOptions(o.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
+}

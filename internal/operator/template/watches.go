@@ -1,0 +1,161 @@
+package template
+
+import (
+	"context"
+	"fmt"
+	"reflect"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/dynamic"
+	toolscache "k8s.io/client-go/tools/cache"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+
+	"zaentrum.io/zae/internal/apply"
+)
+
+// watches runs one informer per scope for as long as the scope has a subscriber.
+type watches struct {
+	base      context.Context
+	client    dynamic.Interface
+	newMapper func() (meta.RESTMapper, error)
+	mapper    atomic.Value // meta.RESTMapper
+	running   sync.WaitGroup
+
+	mu     sync.Mutex
+	scopes map[scope]*sharedWatch
+}
+
+type sharedWatch struct {
+	informer    *informer
+	subscribers map[*subscriber][]filter
+}
+
+// event is a change to an object. Its labels are decoded once for all subscribers.
+type event struct {
+	namespace, name string
+	labels          []labels.Set // before and after
+	statusOnly      bool
+}
+
+// filter reports whether an event affects a subscriber.
+type filter func(*event) bool
+
+func newWatches(ctx context.Context, mgr ctrl.Manager) (*watches, error) {
+	c, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+	w := &watches{base: ctx, client: c, scopes: map[scope]*sharedWatch{}, newMapper: func() (meta.RESTMapper, error) {
+		return apiutil.NewDynamicRESTMapper(mgr.GetConfig(), mgr.GetHTTPClient())
+	}}
+	w.mapper.Store(mgr.GetRESTMapper())
+	return w, err
+}
+
+func (w *watches) mapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
+	return w.mapper.Load().(meta.RESTMapper).RESTMapping(kind, versions...)
+}
+
+// listError describes a failed list or watch. NotFound means that discovery is out of date, and must not be mistaken
+// for a missing object.
+func (w *watches) listError(kind schema.GroupVersionKind, err error) error {
+	if !apierrors.IsNotFound(err) {
+		return apply.RequestError(err, "list %s objects", kind.Kind)
+	}
+	if mapper, err := w.newMapper(); err == nil {
+		w.mapper.Store(mapper)
+	}
+	return fmt.Errorf("the cluster no longer serves %s %s", kind.GroupVersion(), kind.Kind)
+}
+
+func (w *watches) count() int {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return len(w.scopes)
+}
+
+// notify wakes the subscribers that a change affects, or all of them if both objects are nil.
+func (w *watches) notify(s scope, before, after *unstructured.Unstructured) {
+	e := &event{statusOnly: s.owned && before != nil && after != nil && statusOnly(before, after)}
+	for _, u := range []*unstructured.Unstructured{before, after} {
+		if u != nil {
+			e.namespace, e.name, e.labels = u.GetNamespace(), u.GetName(), append(e.labels, u.GetLabels())
+		}
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if shared := w.scopes[s]; shared != nil {
+		for sub, filters := range shared.subscribers {
+			if e.labels == nil || slices.ContainsFunc(filters, func(affects filter) bool { return affects(e) }) {
+				sub.wake()
+			}
+		}
+	}
+}
+
+func statusOnly(before, after *unstructured.Unstructured) bool {
+	return !reflect.DeepEqual(before.Object["status"], after.Object["status"]) && len(apply.ChangedFields(before.Object, after.Object)) == 0
+}
+
+// subscriber is woken when something changes that it read in its last reconcile. It is not safe for concurrent use.
+type subscriber struct {
+	watches           *watches
+	wake              func()
+	previous, current map[scope][]filter
+}
+
+func (w *watches) newSubscriber(wake func()) *subscriber {
+	return &subscriber{watches: w, wake: wake, current: map[scope][]filter{}}
+}
+
+// restartDelay keeps the subscribers of a failed informer from each restarting it.
+const restartDelay = time.Second
+
+// read returns the cache of a scope. It subscribes first, so that no event is missed.
+func (sub *subscriber) read(ctx context.Context, s scope, affects filter) (toolscache.Indexer, error) {
+	w := sub.watches
+	mapping, err := w.mapping(s.kind.GroupKind(), s.kind.Version)
+	if err != nil {
+		return nil, err
+	}
+	w.mu.Lock()
+	shared := w.scopes[s]
+	if shared == nil {
+		shared = &sharedWatch{subscribers: map[*subscriber][]filter{}}
+		w.scopes[s] = shared
+	}
+	i := shared.informer
+	if i == nil || isClosed(i.failed) && time.Since(i.started) > restartDelay {
+		i = w.start(s, w.client.Resource(mapping.Resource).Namespace(s.namespace))
+		shared.informer = i
+	}
+	shared.subscribers[sub] = append(shared.subscribers[sub], affects)
+	w.mu.Unlock()
+	sub.current[s] = append(sub.current[s], affects)
+	return i.store, i.wait(ctx, s.kind.Kind)
+}
+
+// commit unsubscribes from everything that was not read since the last commit.
+func (sub *subscriber) commit() {
+	w := sub.watches
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for s, filters := range sub.current {
+		w.scopes[s].subscribers[sub] = filters
+		delete(sub.previous, s)
+	}
+	for s := range sub.previous {
+		shared := w.scopes[s]
+		if delete(shared.subscribers, sub); len(shared.subscribers) == 0 {
+			shared.informer.stop()
+			delete(w.scopes, s)
+		}
+	}
+	sub.previous, sub.current = sub.current, map[scope][]filter{}
+}
