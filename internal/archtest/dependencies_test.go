@@ -78,7 +78,7 @@ func TestPageDependencies_AreDocumented(t *testing.T) {
 	for _, all := range []map[string]string{manifest.Dependencies, manifest.DevDependencies} {
 		for name, version := range all {
 			direct[name] = true
-			if strings.Trim(version, "0123456789.") != "" {
+			if strings.Trim(version[strings.LastIndex(version, "@")+1:], "0123456789.") != "" {
 				t.Errorf("%s is %s: pin an exact version", name, version)
 			}
 		}

@@ -48,6 +48,7 @@ func describeInterface(t *testing.T) []string {
 		}
 	}
 	e.addSource(t)
+	e.addOutput(t)
 	slices.Sort(e)
 	return slices.Compact(e)
 }

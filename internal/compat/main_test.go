@@ -8,12 +8,16 @@ import (
 
 	"zaentrum.io/zae/internal/cli"
 	"zaentrum.io/zae/internal/testutil/postgrestest"
+	"zaentrum.io/zae/internal/testutil/workertest"
 )
 
 // recordedAt is the clock with which the stored data was written.
 var recordedAt = time.Date(2026, time.December, 1, 12, 0, 0, 0, time.UTC)
 
-func TestMain(m *testing.M) { os.Exit(postgrestest.Run(m)) }
+func TestMain(m *testing.M) {
+	workertest.Serve()
+	os.Exit(postgrestest.Run(m))
+}
 
 // zae runs the CLI with a user configuration directory and returns its standard output.
 func zae(t *testing.T, configDir string, args ...string) string {

@@ -23,7 +23,7 @@ func NewPush(a *cmdutil.App) *cobra.Command {
 		SuggestFor: []string{"publish"},
 		Short:      "push a chart to an OCI registry",
 		Long: `Push a chart to REGISTRY/PATH/<name>:<version> over HTTPS, as helm push does. CHART is an archive or
-a chart directory. Credentials come from the Docker config (docker login).
+a chart directory. Credentials come from helm registry login, else from docker login.
 
 Servers pull charts anonymously unless they run with --registry-config. Do not overwrite a published
 version: increase the version in Chart.yaml with every change.`,
