@@ -10,7 +10,7 @@ import (
 // addOutput adds the JSON paths and types that commands print from maps, where no struct lists the fields.
 func (e *entries) addOutput(t *testing.T) {
 	for _, command := range []string{"lint -o json", "lint -o sarif", "package -o json"} {
-		args := strings.Fields("addon " + command + " " + root + "examples/example/1.2.0")
+		args := strings.Fields("addon " + command + " " + root + "examples/lint/unpinned")
 		if args[1] == "package" {
 			args = append(args, "--destination", t.TempDir())
 		}
