@@ -17,11 +17,11 @@ import (
 // LoadDir loads a local chart directory within the limits of Load. Like Helm, it honors .helmignore and follows symlinks.
 func LoadDir(dir string) (*Chart, error) {
 	b := newBudget()
-	files, err := walk(dir, b)
+	w, err := walk(dir, b)
 	if err != nil {
 		return nil, err
 	}
-	return load(files, b)
+	return load(w.files, b)
 }
 
 type dirWalker struct {
@@ -29,9 +29,10 @@ type dirWalker struct {
 	rules  *ignore.Rules
 	budget *budget
 	files  []File
+	links  []string
 }
 
-func walk(dir string, b *budget) ([]File, error) {
+func walk(dir string, b *budget) (*dirWalker, error) {
 	w := &dirWalker{root: dir, rules: ignore.Empty(), budget: b}
 	if data, err := os.ReadFile(filepath.Join(dir, ignore.HelmIgnore)); err == nil {
 		if w.rules, err = ignore.Parse(bytes.NewReader(data)); err != nil {
@@ -39,8 +40,7 @@ func walk(dir string, b *budget) ([]File, error) {
 		}
 	}
 	w.rules.AddDefaults()
-	err := w.visit(".", nil)
-	return w.files, err
+	return w, w.visit(".", nil)
 }
 
 // visit reads a file or directory. parents are the directories above it, for detecting symlink loops.
@@ -58,6 +58,9 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 	}
 	if err := w.budget.entry(); err != nil {
 		return err
+	}
+	if target, err := os.Readlink(full); err == nil && name != "." {
+		w.links = append(w.links, printable(name)+" -> "+printable(target))
 	}
 	switch {
 	case info.Mode().IsRegular():

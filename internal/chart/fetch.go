@@ -107,6 +107,8 @@ type Archive struct {
 	Digest string // sha256:… of Bytes
 	// Stale is a warning, set when the archive came from the cache because the registry was unavailable.
 	Stale string
+	// Symlinks lists the links that Pack followed, as "name -> target".
+	Symlinks []string
 
 	parsed *lru[*Chart] // the fetcher's cache of loaded charts, or nil
 }

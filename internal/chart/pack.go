@@ -20,14 +20,15 @@ import (
 
 // Pack packages a chart directory, honoring .helmignore. The archive is reproducible: entries are sorted and have no
 // timestamps or owners. Names and sizes are checked here, and the content is checked by Load.
-func Pack(dir string) ([]byte, error) {
+func Pack(dir string) (*Archive, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
 		return nil, fault.New(fault.Chart, "chart %s is not a readable directory", printable(dir)).WithCause(err)
 	}
-	files, err := walk(dir, newBudget())
+	w, err := walk(dir, newBudget())
 	if err != nil {
 		return nil, err
 	}
+	files := w.files
 	meta := slices.IndexFunc(files, func(f File) bool { return f.Name == "Chart.yaml" })
 	if meta < 0 {
 		return nil, fault.New(fault.Chart, "chart %s: Chart.yaml is missing", printable(dir)).
@@ -44,10 +45,14 @@ func Pack(dir string) ([]byte, error) {
 		}
 	}
 	data, err := writeArchive(folder, files, gzip.BestCompression)
-	if len(data) > maxArchive {
-		return nil, archiveTooLarge(len(data))
+	if err != nil {
+		return nil, err
 	}
-	return data, err
+	archive, err := NewArchive(data)
+	if err == nil {
+		archive.Symlinks = w.links
+	}
+	return archive, err
 }
 
 // Repack builds a reproducible archive with the files under the top-level directory root.
@@ -117,11 +122,7 @@ func ReadLocal(name string) (*Archive, error) {
 	case err != nil:
 		return nil, fault.New(fault.Chart, "chart %s cannot be read", printable(name)).WithCause(err)
 	case info.IsDir():
-		data, err := Pack(name)
-		if err != nil {
-			return nil, err
-		}
-		return NewArchive(data)
+		return Pack(name)
 	case !info.Mode().IsRegular():
 		return nil, fault.New(fault.Chart, "chart %s is not a regular file or directory", printable(name))
 	case info.Size() > maxArchive:

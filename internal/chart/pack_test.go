@@ -46,7 +46,7 @@ func packed(t testing.TB, dir string) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return data
+	return data.Bytes
 }
 
 // entries lists an archive in order.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
@@ -43,7 +44,7 @@ func runPackage(ctx context.Context, a *cmdutil.App, dir string, o *packageOptio
 	case !info.IsDir():
 		return fault.New(fault.Usage, "%s is not a directory", dir).WithHint("pass the directory that contains Chart.yaml")
 	}
-	found, _, err := inspectChart(ctx, a, dir, chartFlags{}) // never publish a chart that does not load
+	found, err := loadForPublishing(ctx, a, dir)
 	if err != nil {
 		return err
 	}
@@ -62,6 +63,18 @@ func runPackage(ctx context.Context, a *cmdutil.App, dir string, o *packageOptio
 		return fault.New(fault.Usage, "cannot write %s", path).WithCause(err)
 	}
 	return printFields(a, o.output, []field{{"archive", path}, {"digest", found.Digest}})
+}
+
+// loadForPublishing checks that a chart loads. It warns about symlinks, which may lead to private files.
+func loadForPublishing(ctx context.Context, a *cmdutil.App, arg string) (*chart.Archive, error) {
+	found, _, err := inspectChart(ctx, a, arg, chartFlags{})
+	if err != nil {
+		return nil, err
+	}
+	for _, link := range found.Symlinks {
+		a.Err.Printf("warning: the archive includes the target of the symlink %s\n", link)
+	}
+	return found, nil
 }
 
 type field struct{ name, value string }

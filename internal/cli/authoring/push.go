@@ -45,7 +45,7 @@ func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions
 	} else if ref.Scheme != chart.SchemeOCI {
 		return fault.New(fault.Usage, "the destination must be oci://registry/path")
 	}
-	found, _, err := inspectChart(ctx, a, arg, chartFlags{}) // never publish a chart that does not load
+	found, err := loadForPublishing(ctx, a, arg)
 	if err != nil {
 		return err
 	}
