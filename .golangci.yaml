@@ -1,6 +1,6 @@
 version: "2"
 run:
-  timeout: 15m
+  timeout: 45m
 linters:
   default: standard
   enable:
@@ -37,3 +37,6 @@ linters:
         linters: [noctx]
 formatters:
   enable: [gofmt]
+issues:
+  max-issues-per-linter: 0
+  max-same-issues: 0

@@ -168,7 +168,7 @@ func TestFiles_Deterministic(t *testing.T) {
 		t.Fatal(err)
 	}
 	two, err := chart.Pack(write(t, "example"))
-	if err != nil || !bytes.Equal(one, two) {
+	if err != nil || !bytes.Equal(one.Bytes, two.Bytes) {
 		t.Errorf("differs, %v", err)
 	}
 }
