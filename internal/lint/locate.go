@@ -54,7 +54,7 @@ func (l *linter) locateFindings(ctx context.Context) error {
 			}
 		}
 	}
-	return nil
+	return nil //nolint:nilerr // line numbers are optional
 }
 
 // locateBatch is a render and the findings that it reproduces.

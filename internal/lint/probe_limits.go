@@ -212,7 +212,7 @@ func (p *trialProbe) run(ctx context.Context, rule, cause string, trials []trial
 
 // renderTrials reports the fields that the trials make invalid, and returns any render errors.
 func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trials []trial) ([]string, error) {
-	result, problems, err := p.linter.renderProbe(ctx, withTrials(p.values, trials...), p.platform, false)
+	result, problems, err := p.renderProbe(ctx, withTrials(p.values, trials...), p.platform, false)
 	if err != nil || len(problems) > 0 {
 		return problems, err
 	}

@@ -69,7 +69,7 @@ func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 	if err := printer.print(got.Doc.Events); err != nil {
 		return err
 	}
-	return watchEvents(ctx, a, c, name, printer)
+	return watchEvents(ctx, c, name, printer)
 }
 
 // eventPrinter prints each occurrence of an event once.
@@ -131,7 +131,7 @@ const reasonWidth = 14
 func printEvent(p *ui.Printer, when string, reason ui.Styled, note string) {
 	text := p.Sanitize(reason.Text)
 	pad := strings.Repeat(" ", max(reasonWidth-ui.Width(text), 0)+ui.ColumnGap)
-	head := when + "  " + fmt.Sprint(p.Safe(ui.Styled{reason.Role, text}))
+	head := when + "  " + fmt.Sprint(p.Safe(ui.Styled{Role: reason.Role, Text: text}))
 	if p.Width == 0 || ui.Width(head+pad) <= p.Width/2 {
 		p.Wrapped(head+pad, note)
 		return
@@ -141,7 +141,7 @@ func printEvent(p *ui.Printer, when string, reason ui.Styled, note string) {
 }
 
 // watchEvents prints state changes and new events until the addon is deleted or ctx is done.
-func watchEvents(ctx context.Context, a *cmdutil.App, c *client.Client, name string, printer *eventPrinter) error {
+func watchEvents(ctx context.Context, c *client.Client, name string, printer *eventPrinter) error {
 	states := &watch.Progress{Name: name}
 	shown := map[string]string{}
 	phase, generation := "", int64(0)

@@ -127,7 +127,7 @@ func (p *valueParser) parse(text string) (int, error) {
 // parseHelm reads the value of --set or --set-string: JSON (--set only), a {list} or a scalar.
 func (p *valueParser) parseHelm(text string) int {
 	kind := p.typeAt(p.path)
-	if n := jsonEnd(text); p.flag == flagSet && n > 0 && strings.Contains(`{["`, text[:1]) && endsValue(text[n:]) {
+	if n := jsonEnd(text); p.flag == flagSet && n > 0 && strings.ContainsAny(text[:1], `{["`) && endsValue(text[n:]) {
 		switch {
 		case kind == inputs.TypeString && text[0] != '"':
 			p.value = text[:n]
