@@ -12,6 +12,8 @@ RELEASER      := v2.15.1
 GORELEASER    := $(CACHE)/goreleaser-$(RELEASER)/goreleaser
 GOMOD         := v1.10.0
 CYCLONEDX     := $(CACHE)/cyclonedx-gomod-$(GOMOD)/cyclonedx-gomod
+HELM          := v3.22.1
+export ZAE_HELM ?= $(or $(shell command -v helm),$(CACHE)/helm-$(HELM)/helm)
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
 # The commit that compatibility is tested against, and the oldest supported Kubernetes.
@@ -101,7 +103,8 @@ $(GOLANGCI_LINT):
 
 $(GORELEASER): FROM := github.com/goreleaser/goreleaser/v2@$(RELEASER)
 $(CYCLONEDX): FROM := github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@$(GOMOD)
-$(GORELEASER) $(CYCLONEDX):
+$(ZAE_HELM): FROM := helm.sh/helm/v3/cmd/helm@$(HELM)
+$(GORELEASER) $(CYCLONEDX) $(ZAE_HELM):
 	@echo "building $(@F) $(lastword $(subst @, ,$(FROM))), once"
 	@mkdir -p $(@D)
 	@GOBIN=$(@D) go install $(FROM)
@@ -154,12 +157,12 @@ test: need need-browser lint page-check testbed bin/zae ## lint and run unit, AP
 
 .PHONY: test-all
 test-all: export ZAE_TEST_ALL := 1
-test-all: $(ZAE_RELEASED)/bin/zae test test-race test-oldest crosscheck ## also run the slow tests and release checks
+test-all: $(ZAE_HELM) $(ZAE_RELEASED)/bin/zae test test-race test-oldest crosscheck ## also run the slow tests and release checks
 	@$(MAKE) --no-print-directory verify-release RELEASE_ONLY=linux_$$(go env GOARCH)
 
 .PHONY: test-race
 test-race: need testbed ## run the API server tests of concurrent packages with the race detector
-	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race $(CONCURRENT) $(patsubst %,./internal/%/...,apply engine store worker)
+	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race $(CONCURRENT) $(patsubst %,./internal/%/...,apply capability engine store worker)
 
 .PHONY: test-oldest
 test-oldest: bin/zae ## run the main end-to-end tests on the oldest supported Kubernetes

@@ -22,12 +22,12 @@ var layers = [][]string{
 	{"internal/cli"},
 	{"internal/operator", "internal/portal", "internal/lint"},
 	{"internal/telemetry"},
-	{"internal/engine"},
-	{"internal/worker"},
+	{"internal/engine", "internal/capability", "internal/template"},
+	{"internal/worker", "internal/helmrelease"},
 	{"internal/chart", "internal/render", "internal/apply", "internal/client", "internal/session", "internal/store"},
 	{"internal/apitype"},
-	{"internal/inputs", "internal/values", "internal/guard", "internal/plan"},
-	{"hack/epoch", "internal/fault", "internal/manifest", "internal/trace", "internal/lazy", "internal/lastwrite", "internal/atomicfile", "api/v1alpha1"},
+	{"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan"},
+	{"hack/epoch", "internal/fault", "internal/manifest", "internal/trace", "internal/lazy", "internal/lastwrite", "internal/atomicfile", "api"},
 	{"web", "deploy", "docs", "examples", "internal/scaffold"}, // embedded files
 }
 
@@ -42,8 +42,8 @@ var exempt = []string{
 
 // pure lists the packages that do no I/O.
 var pure = []string{
-	"internal/inputs", "internal/values", "internal/guard", "internal/plan",
-	"internal/fault", "internal/manifest", "api/v1alpha1",
+	"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan",
+	"internal/fault", "internal/manifest", "api",
 }
 
 // impure lists the imports that pure packages must not have.
@@ -64,7 +64,7 @@ var restricted = []struct {
 	libraries []string
 	trees     []string
 }{
-	{[]string{"helm.sh/helm"}, []string{"internal/chart", "internal/render"}},
+	{[]string{"helm.sh/helm"}, []string{"internal/chart", "internal/render", "internal/helmrelease"}},
 	{[]string{
 		"github.com/spf13/cobra", "github.com/spf13/viper", "github.com/spf13/pflag",
 		"charm.land/huh", "charm.land/lipgloss", "charm.land/bubbletea",
@@ -189,7 +189,7 @@ func TestProblemsAreFound(t *testing.T) {
 		"upward, from inside":              {pkg{m + "internal/guard/x", []string{m + "internal/apitype"}, nil}, "internal/guard/x imports upward: internal/apitype"},
 		"sideways":                         {pkg{m + "internal/plan", []string{m + "internal/values"}, nil}, "internal/plan imports sideways: internal/values"},
 		"chart must not import render":     {pkg{m + "internal/chart", []string{m + "internal/render"}, nil}, "internal/chart imports sideways: internal/render"},
-		"Helm elsewhere":                   {pkg{m + "internal/engine", []string{"helm.sh/helm/v3/pkg/chart"}, nil}, "internal/engine imports helm.sh/helm/v3/pkg/chart, which only internal/chart and internal/render may"},
+		"Helm elsewhere":                   {pkg{m + "internal/engine", []string{"helm.sh/helm/v3/pkg/chart"}, nil}, "internal/engine imports helm.sh/helm/v3/pkg/chart, which only internal/chart and internal/render and internal/helmrelease may"},
 		"cobra elsewhere":                  {pkg{m + "internal/portal", []string{"github.com/spf13/cobra"}, nil}, "internal/portal imports github.com/spf13/cobra, which only internal/cli and hack/gendocs may"},
 		"a clock in a pure package":        {pkg{m + "internal/values", []string{"time"}, nil}, "internal/values is pure and imports time"},
 		"a client deep in a pure package":  {pkg{m + "internal/plan", nil, []string{"k8s.io/client-go/rest"}}, "internal/plan is pure and depends on k8s.io/client-go/rest"},
