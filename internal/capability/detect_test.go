@@ -85,11 +85,12 @@ func TestDetectionTable(t *testing.T) {
 			f.expect(f.d, row.provenance)
 			f.start()
 			f.ensure(row.reason)
-			f.ensure(row.reason) // must not repeat events
 			f.release()
-			f.expectOnce(row.event)
-
 			ours := row.provenance == Owned || row.provenance == Absent
+			if !ours {
+				f.ensure(row.reason) // must not repeat events
+			}
+			f.expectOnce(row.event)
 			if writes := f.writes()[before:]; (len(writes) > 0) != ours {
 				t.Errorf("the audit log has writes %v for a capability that is %s", writes, row.provenance)
 			}

@@ -85,11 +85,11 @@ func (m *Manager) remove(ctx context.Context, d *Descriptor, state *releaseState
 	if err := m.refresh(ctx, d, state); err != nil {
 		return ReleaseResult{}, err
 	}
-	state.reported = Status{}
 	if record := state.observed.record; !state.running && (record == nil || !record.Owned()) {
 		state.clearFailure()
 		return ReleaseResult{Done: true}, nil
 	}
+	state.reported = Status{} // a reinstall is not a loss of readiness
 	m.launch(d, state, operation{verb: uninstall}, run)
 	if blocked, ok := errors.AsType[blockedError](state.err); ok {
 		return ReleaseResult{Done: true, Blocked: string(blocked)}, nil
