@@ -25,7 +25,8 @@ type runController func(ctx context.Context, o *operatorOptions) error
 
 // controllers are the values of --controllers. Each registers the flags that only it accepts.
 var controllers = map[string]func(*pflag.FlagSet) runController{
-	"addons": addonsController,
+	"addons":   addonsController,
+	"services": servicesController,
 }
 
 // operatorOptions holds the flags and dependencies that the controllers share.

@@ -1,0 +1,104 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/license"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// licenseKey is the key of the token in the license Secret.
+const licenseKey = "license"
+
+// admit checks the license, then records the service and its capability in status.applied. The license is never
+// enforced against what is already recorded there, so it cannot stop a running service.
+func (p *pass) admit(ctx context.Context) error {
+	next := applied(p.svc)
+	id := p.desiredCapability()
+	if slices.Contains(next.Capabilities, id) {
+		id = ""
+	}
+	if p.LicenseKey == nil {
+		meta.RemoveStatusCondition(&p.svc.Status.Conditions, services.ConditionLicensed)
+	} else {
+		p.admission.Lock() // held until the status is saved, so that the next check counts this service
+		defer p.admission.Unlock()
+		if err := p.checkLicense(ctx, id); err != nil {
+			return err
+		}
+	}
+	if id != "" {
+		next.Capabilities = append(next.Capabilities, id)
+	}
+	p.svc.Status.Applied = &next
+	return p.save(ctx)
+}
+
+func (p *pass) checkLicense(ctx context.Context, newCapability string) error {
+	grant, source, err := p.readLicense(ctx)
+	if err != nil {
+		return err
+	}
+	if newCapability != "" && !grant.Allows(newCapability) {
+		return blocked("LicenseSkipped", "%s is not allowed by %s", newCapability, source)
+	}
+	limit, limited := grant.Limit(string(p.svc.Kind))
+	if !limited || p.svc.Status.Applied != nil {
+		return nil
+	}
+	p.tracker.track(p.key, instancesKey(p.svc.Kind))
+	all, err := listServices(ctx, p.live, p.svc.Kind)
+	if err == nil && instancesAhead(p.svc, all, grant) >= limit {
+		return blocked("InstanceLimitExceeded", "%s resources are limited to %d by %s", p.svc.Kind, limit, source)
+	}
+	return err
+}
+
+// instancesAhead counts the services that take precedence over s: those admitted, and older ones that can be.
+func instancesAhead(s *services.Service, all []*services.Service, grant license.Grant) (n int) {
+	for _, other := range all {
+		older := cmp.Or(other.CreationTimestamp.Compare(s.CreationTimestamp.Time),
+			cmp.Compare(other.Namespace, s.Namespace), cmp.Compare(other.Name, s.Name)) < 0
+		eligible := !serviceplan.NeedsCapability(other) || grant.Allows(serviceplan.Capability(other.Kind))
+		if other.Status.Applied != nil || older && eligible {
+			n++
+		}
+	}
+	return n
+}
+
+// readLicense returns the current grant and a description of its source, and sets the Licensed condition.
+func (p *pass) readLicense(ctx context.Context) (_ license.Grant, source string, _ error) {
+	p.tracker.track(p.key, key{serviceplan.KindSecret, p.LicenseSecret.Namespace, p.LicenseSecret.Name})
+	var secret corev1.Secret
+	if err := p.live.Get(ctx, p.LicenseSecret, &secret); client.IgnoreNotFound(err) != nil {
+		return license.Grant{}, "", err
+	}
+	warn := func(reason, message string) {
+		if p.setCondition(services.ConditionLicensed, false, reason, message) {
+			p.event(corev1.EventTypeWarning, reason, "", message)
+		}
+	}
+	l, err := license.Parse(secret.Data[licenseKey], p.LicenseKey)
+	if err != nil {
+		warn("LicenseInvalid", fmt.Sprintf("Secret %s, key %s: %v", p.LicenseSecret, licenseKey, err))
+		return license.Nothing(), "the missing or invalid license in Secret " + p.LicenseSecret.String(), nil
+	}
+	expiry := l.Expiry.Time().UTC()
+	if left := expiry.Sub(p.Now()); left > 0 {
+		p.requeueWithin(left)
+		p.setCondition(services.ConditionLicensed, true, "LicenseValid", "expires at "+expiry.Format(time.RFC3339))
+		return l.Grant, "the license", nil
+	}
+	warn("LicenseExpiredDowngrade", "the license expired at "+expiry.Format(time.RFC3339)+"; its fallback limits apply to new services")
+	return *l.Fallback, "the expired license", nil
+}

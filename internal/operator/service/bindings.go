@@ -1,0 +1,107 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/values"
+)
+
+// When a binding Secret changes, these annotations record what the addon was running: the values checksum of its pods,
+// and a digest of the bound values. The addon has picked up the change once its pods have another checksum.
+const (
+	annotationPreviousChecksum = "zaentrum.io/previous-values-checksum"
+	annotationPreviousDigest   = "zaentrum.io/previous-binding-digest"
+)
+
+// syncBindings copies the connection Secret to a values Secret of each bound addon.
+func (p *pass) syncBindings(ctx context.Context) (err error) {
+	if p.connection == nil && len(p.consumers.addons) > 0 {
+		p.connection, err = p.getSecret(ctx, p.svc.Ref().ConnectionSecretName())
+	}
+	if p.connection == nil || !p.owns(p.connection) {
+		return err
+	}
+	for i := range p.consumers.addons {
+		err = cmp.Or(err, p.syncBinding(ctx, &p.consumers.addons[i]))
+	}
+	return err
+}
+
+func (p *pass) syncBinding(ctx context.Context, a *addons.ZaentrumAddon) error {
+	_, err := p.writeSecret(ctx, p.svc.Ref().BindingSecretName(a.Name), func(s *corev1.Secret) error {
+		if previous := p.boundDigest(a, s); len(s.Data) > 0 && previous != p.boundDigest(a, p.connection) {
+			checksums, _, err := p.addonRollout(ctx, a)
+			if err != nil {
+				return err
+			}
+			if len(checksums) > 0 && !slices.Contains(checksums, s.Annotations[annotationPreviousChecksum]) {
+				annotate(s, annotationPreviousChecksum, checksums[0])
+				annotate(s, annotationPreviousDigest, previous)
+			}
+		}
+		s.Labels[addons.LabelAddon], s.Data = a.Name, maps.Clone(p.connection.Data)
+		return nil
+	})
+	return err
+}
+
+// pruneBindings deletes the binding Secrets of addons that are no longer consumers.
+func (p *pass) pruneBindings(ctx context.Context, current []string) error {
+	for _, consumer := range p.svc.Status.UsedBy {
+		if name, ok := strings.CutPrefix(consumer, addonPrefix); ok && !slices.Contains(current, consumer) {
+			if err := p.remove(ctx, secretRef(p.svc.Ref().BindingSecretName(name))); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// boundDigest hashes the keys of s that an addon reads.
+func (p *pass) boundDigest(a *addons.ZaentrumAddon, s *corev1.Secret) string {
+	bound := tree{"salt": string(a.UID)}
+	for _, b := range services.Bindings(a) {
+		if b.Service == p.svc.Ref() {
+			bound[b.Key] = string(s.Data[b.Key])
+		}
+	}
+	return values.Checksum(bound)
+}
+
+// addonSwitched reports whether all of an addon's Deployments are available with the current connection.
+func (p *pass) addonSwitched(ctx context.Context, a *addons.ZaentrumAddon) (bool, error) {
+	s, err := p.getSecret(ctx, p.svc.Ref().BindingSecretName(a.Name))
+	if s == nil {
+		return false, err
+	}
+	checksums, complete, err := p.addonRollout(ctx, a)
+	outdated := slices.Contains(checksums, s.Annotations[annotationPreviousChecksum]) &&
+		s.Annotations[annotationPreviousDigest] != p.boundDigest(a, s)
+	return complete && !outdated, err
+}
+
+// addonRollout returns the values checksums of an addon's Deployments, and whether all of them are rolled out.
+func (p *pass) addonRollout(ctx context.Context, a *addons.ZaentrumAddon) (checksums []string, complete bool, _ error) {
+	var list appsv1.DeploymentList
+	if err := p.live.List(ctx, &list, client.InNamespace(a.Namespace), client.MatchingLabels{addons.LabelAddon: a.Name}); err != nil {
+		return nil, false, err
+	}
+	complete = true
+	for _, d := range list.Items {
+		checksums = append(checksums, d.Spec.Template.Annotations[addons.AnnotationValuesChecksum])
+		s, desired := d.Status, *d.Spec.Replicas
+		complete = complete && s.ObservedGeneration == d.Generation &&
+			s.Replicas == desired && s.UpdatedReplicas == desired && s.AvailableReplicas == desired
+	}
+	return checksums, complete, nil
+}

@@ -1,0 +1,107 @@
+package service
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// consumers are the users of a service.
+type consumers struct {
+	addons     []addons.ZaentrumAddon
+	dependents []*services.Service // refer to the service
+	adopters   []*services.Service // adopt one of its objects
+}
+
+// addonPrefix starts the entries of status.usedBy that name an addon.
+const addonPrefix = "addon/"
+
+func (c consumers) names() []string {
+	names := sets.New[string]()
+	for _, a := range c.addons {
+		names.Insert(addonPrefix + a.Name)
+	}
+	for _, s := range slices.Concat(c.dependents, c.adopters) {
+		names.Insert(s.Ref().String())
+	}
+	return sets.List(names)
+}
+
+// uses returns the services, objects and capabilities that an addon or a service consumes.
+func uses(o client.Object) (keys []key) {
+	switch o := o.(type) {
+	case *addons.ZaentrumAddon:
+		for _, b := range services.Bindings(o) {
+			keys = append(keys, serviceKey(o.Namespace, b.Service))
+		}
+	case *unstructured.Unstructured:
+		if s, err := services.FromUnstructured(o); err == nil {
+			return serviceUses(s)
+		}
+	}
+	return keys
+}
+
+func serviceUses(s *services.Service) (keys []key) {
+	for _, ref := range s.References() {
+		keys = append(keys, serviceKey(s.Namespace, ref))
+	}
+	for deployed := range applied(s).References {
+		if ref, err := services.ParseRef(deployed); err == nil {
+			keys = append(keys, serviceKey(s.Namespace, ref))
+		}
+	}
+	if s.Mode() == services.ModeAdopt {
+		target := serviceplan.Primary(s)
+		keys = append(keys, key{target.Kind, s.Namespace, target.Name})
+	}
+	if serviceplan.NeedsCapability(s) {
+		keys = append(keys, capabilityKey(serviceplan.Capability(s.Kind)))
+	}
+	return keys
+}
+
+func using(k key) client.ListOption { return client.MatchingFields{indexUses: k.String()} }
+
+func (p *pass) findConsumers(ctx context.Context) error {
+	p.tracker.track(p.key, p.key.consumers())
+	from, filter := client.Reader(p.shard.Cache), using(p.key)
+	if p.svc.DeletionTimestamp != nil || len(serviceplan.Orphans(p.svc)) > 0 { // do not rely on the cache before deleting data
+		from, filter = p.live, client.InNamespace(p.svc.Namespace)
+	}
+	var list addons.ZaentrumAddonList
+	if err := from.List(ctx, &list, filter); err != nil {
+		return err
+	}
+	p.consumers.addons = slices.DeleteFunc(list.Items, func(a addons.ZaentrumAddon) bool { return !slices.Contains(uses(&a), p.key) })
+	if kind := p.driver.referencedBy; kind != "" {
+		all, err := listServices(ctx, from, kind, filter)
+		if err != nil {
+			return err
+		}
+		p.consumers.dependents = slices.DeleteFunc(all, func(s *services.Service) bool { return !slices.Contains(serviceUses(s), p.key) })
+	}
+	for _, o := range slices.Concat(serviceplan.Desired(p.svc), serviceplan.Orphans(p.svc)) {
+		k := key{o.Kind, p.svc.Namespace, o.Name}
+		p.tracker.track(p.key, k.consumers())
+		all, err := listServices(ctx, p.shard.Cache, p.svc.Kind, using(k))
+		if err != nil {
+			return err
+		}
+		others := slices.DeleteFunc(all, func(s *services.Service) bool { return s.Name == p.svc.Name })
+		p.consumers.adopters = append(p.consumers.adopters, others...)
+	}
+	names := p.consumers.names()
+	if err := p.pruneBindings(ctx, names); err != nil {
+		return err
+	}
+	p.svc.Status.UsedBy = names
+	return nil
+}

@@ -1,0 +1,188 @@
+// Package service is the controller for platform services. One reconciler serves all six kinds, with a driver per kind.
+// Start reading at Reconcile.
+//
+// A reconcile reads its objects from the API server, and watches only decide when it runs. No Secret data is cached, and
+// none is written to a status, event or log.
+package service
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// LeaderElectionID is the name of the controller's Lease. It is also its field manager.
+const LeaderElectionID = "zae-services"
+
+// Options configures the services controller, which always watches all namespaces.
+type Options struct {
+	operator.Options
+
+	// Capabilities configures the installer. The controller sets its Config and callbacks.
+	Capabilities capability.Options
+	// LicenseKey verifies the license in LicenseSecret. Without it, nothing is limited.
+	LicenseKey    ed25519.PublicKey
+	LicenseSecret types.NamespacedName
+
+	Metrics prometheus.Registerer // optional
+	Workers int                   // concurrent reconciles; default 8
+}
+
+// Run runs the services controller until ctx is canceled.
+func Run(ctx context.Context, o Options) error {
+	o.Namespaces = nil // a partial view would undercount consumers
+	o.SetDefaults()
+	o.Capabilities.Marks = cmp.Or(o.Capabilities.Marks, helmrelease.DefaultMarks())
+	err := operator.Run(ctx, o.Options, &reconciler{Options: o, marks: o.Capabilities.Marks, catalog: o.Capabilities.Catalog})
+	if meta.IsNoMatchError(err) {
+		return fmt.Errorf("%w; install the CRDs with kubectl apply -R -f deploy/crds", err)
+	}
+	return err
+}
+
+// reconciler implements operator.Controller.
+type reconciler struct {
+	Options
+	marks   helmrelease.Marks
+	catalog *capability.Catalog
+
+	shard     *operator.Shard
+	live      client.Client
+	dynamic   dynamic.Interface // needs no discovery, so a missing CRD is an ordinary NotFound
+	installer *capability.Manager
+	tracker   *tracker
+	counts    consumerCounts
+	metrics   *telemetry.Services
+	admission sync.Mutex // serializes license checks
+}
+
+func (*reconciler) Name() string { return LeaderElectionID }
+
+func (*reconciler) Permissions() []operator.Permission {
+	return []operator.Permission{{
+		Group: "*", Resource: "*", Verb: "*", Optional: true,
+		Purpose: "install operators, with their CRDs, ClusterRoles and webhooks", Impact: "installing an operator may fail",
+	}}
+}
+
+func (*reconciler) CacheOptions() cache.Options { return cache.Options{DefaultTransform: compact} }
+
+func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(), err error) {
+	mgr := s.Manager
+	r.shard, r.tracker = s, newTracker()
+	context.AfterFunc(ctx, r.tracker.queue.ShutDown)
+	if err := r.setupClients(mgr); err != nil {
+		return nil, err
+	}
+	if r.metrics, err = telemetry.NewServices(r.Metrics, r.Capabilities.Fetcher.Stats, r.snapshot); err != nil {
+		return nil, err
+	}
+	c, err := controller.NewTypedUnmanaged("service", controller.TypedOptions[key]{
+		Reconciler:              r,
+		Logger:                  mgr.GetLogger(),
+		MaxConcurrentReconciles: cmp.Or(r.Workers, 8),
+		ReconciliationTimeout:   time.Minute,
+		SkipNameValidation:      &r.SkipNameValidation,
+		NewQueue: func(string, workqueue.TypedRateLimiter[key]) workqueue.TypedRateLimitingInterface[key] {
+			return r.tracker.queue
+		},
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range r.catalog.Capabilities {
+		r.tracker.queue.Add(capabilityKey(d.ID))
+	}
+	if wait, err = r.watchUpstream(ctx); err != nil {
+		return nil, err
+	}
+	return wait, errors.Join(r.watch(ctx), mgr.Add(r.installer), mgr.Add(c))
+}
+
+func (r *reconciler) setupClients(mgr ctrl.Manager) (err error) {
+	if err := services.AddToScheme(mgr.GetScheme()); err != nil {
+		return err
+	}
+	r.live, err = client.New(mgr.GetConfig(), client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
+	if err != nil {
+		return err
+	}
+	if r.dynamic, err = dynamic.NewForConfig(mgr.GetConfig()); err != nil {
+		return err
+	}
+	o := r.Capabilities
+	o.Config, o.InUse, o.OnEvent = mgr.GetConfig(), r.capabilityInUse, r.capabilityEvent
+	o.OnChange = func(id string) {
+		r.tracker.queue.AddAfter(capabilityKey(id), batchDelay)
+		r.tracker.notify(capabilityKey(id))
+	}
+	o.OnWorkloadChange = func(release types.NamespacedName) {
+		r.tracker.notify(key{serviceplan.KindRelease, release.Namespace, release.Name})
+	}
+	r.installer, err = capability.NewManager(o)
+	return err
+}
+
+// snapshot reads the cache for a metrics scrape. A standby replica reports nothing.
+func (r *reconciler) snapshot(ctx context.Context) (all []*services.Service, _ []services.Capability) {
+	var capabilities services.CapabilityList
+	if !r.shard.IsLeader() || r.shard.Cache.List(ctx, &capabilities) != nil {
+		return nil, nil
+	}
+	for _, kind := range services.Kinds() {
+		if list, err := listServices(ctx, r.shard.Cache, kind); err == nil {
+			all = append(all, list...)
+		}
+	}
+	return all, capabilities.Items
+}
+
+func listServices(ctx context.Context, from client.Reader, kind services.Kind, opts ...client.ListOption) ([]*services.Service, error) {
+	list := newList(kind)
+	if err := from.List(ctx, list, append(opts, client.UnsafeDisableDeepCopy)...); err != nil {
+		return nil, err
+	}
+	var out []*services.Service
+	for i := range list.Items {
+		s, err := services.FromUnstructured(&list.Items[i])
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, s)
+	}
+	return out, nil
+}
+
+func newObject(kind services.Kind) *unstructured.Unstructured {
+	u := &unstructured.Unstructured{}
+	u.SetGroupVersionKind(kind.GVK())
+	return u
+}
+
+func newList(kind services.Kind) *unstructured.UnstructuredList {
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(services.GroupVersion.WithKind(string(kind) + "List"))
+	return list
+}

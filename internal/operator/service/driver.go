@@ -1,0 +1,94 @@
+package service
+
+import (
+	"cmp"
+	"context"
+
+	corev1 "k8s.io/api/core/v1"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/values"
+)
+
+// tree is a JSON object.
+type tree = map[string]any
+
+// driver holds what differs between the kinds of service. Package serviceplan names their objects.
+type driver struct {
+	bindingType  string   // the connection Secret's type key
+	schemes      []scheme // accepted in external URIs; the first is used in the cluster
+	chart        string   // catalog ID, if the managed form is a Helm release
+	referencedBy services.Kind
+
+	// credentials completes the generated Secret, if the kind has one.
+	credentials func(in input, data secretData)
+	// spec returns the spec of an upstream resource, or the values of a release.
+	spec func(in input, kind string) tree
+	// connect returns the connection of a managed or adopted datastore, with the name of its Service as the host.
+	connect func(ctx context.Context, r reader, d *datastore) (connection, error)
+}
+
+// scheme is a URI scheme and its default port.
+type scheme struct{ name, port string }
+
+var httpSchemes = []scheme{{"http", "80"}, {"https", "443"}}
+
+var drivers = map[services.Kind]driver{
+	services.KindPostgres:    postgresDriver,
+	services.KindClickHouse:  clickHouseDriver,
+	services.KindRedis:       redisDriver,
+	services.KindMeilisearch: meilisearchDriver,
+	services.KindGateway:     gatewayDriver,
+	services.KindChatUI:      chatUIDriver,
+}
+
+// input is what a driver builds the managed form from.
+type input struct {
+	services.Managed // Name is that of the primary object
+	authSecret       string
+	overrides        tree
+	references       map[services.Kind]*corev1.Secret
+	// revision changes with the referenced connections. Putting it in a pod template restarts the pods.
+	revision string
+}
+
+func newInput(s *services.Service, references map[services.Ref]*corev1.Secret) (in input, err error) {
+	primary := serviceplan.Primary(s)
+	in.Managed = *cmp.Or(s.Spec.Managed, &services.Managed{})
+	in.Name, in.Storage, in.authSecret = primary.Name, cmp.Or(in.Storage, "1Gi"), serviceplan.AuthSecretName(primary)
+	in.references = map[services.Kind]*corev1.Secret{}
+	for _, ref := range s.References() {
+		in.references[ref.Kind] = references[ref]
+		in.revision += references[ref].Annotations[annotationRevision]
+	}
+	if in.Overrides != nil {
+		err = utiljson.Unmarshal(in.Overrides.Raw, &in.overrides)
+	}
+	return in, err
+}
+
+// merge applies the user's overrides to defaults. They cannot change fixed, which the connection depends on.
+func (in input) merge(defaults, fixed tree) tree {
+	return values.Overlay(values.Overlay(defaults, in.overrides), fixed)
+}
+
+func (in input) replicas(fallback int32) int64 { return int64(cmp.Or(in.Instances, fallback)) }
+
+func (in input) withStorageClass(field string, t tree) tree {
+	if in.StorageClass != "" {
+		t[field] = in.StorageClass
+	}
+	return t
+}
+
+func (in input) pvcSpec() tree {
+	return in.withStorageClass("storageClassName", tree{
+		"accessModes": []any{"ReadWriteOnce"}, "resources": tree{"requests": tree{"storage": in.Storage}},
+	})
+}
+
+func (in input) passwordRef() tree { return tree{"name": in.authSecret, "key": services.KeyPassword} }
+
+func generatePassword(_ input, data secretData) { generate(data, services.KeyPassword, 32) }

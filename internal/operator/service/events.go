@@ -1,0 +1,40 @@
+package service
+
+import (
+	"context"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+// event records an event on the service. Events with different subjects are never merged into a series.
+func (p *pass) event(eventType, reason, subject, message string) {
+	p.recordEvent(string(p.svc.Kind), p.svc, eventType, reason, subject, message)
+}
+
+func (r *reconciler) capabilityEvent(e capability.Event) {
+	c := &services.Capability{ObjectMeta: metav1.ObjectMeta{Name: e.Capability}}
+	_ = r.shard.Cache.Get(context.Background(), client.ObjectKeyFromObject(c), c) // only adds the UID, for kubectl describe
+	r.recordEvent(serviceplan.KindCapability, c, e.Type, e.Reason, "", e.Message)
+}
+
+func (r *reconciler) recordEvent(kind string, o metav1.Object, eventType, reason, subject, message string) {
+	regarding := &corev1.ObjectReference{
+		APIVersion: services.GroupVersion.String(), Kind: kind, Namespace: o.GetNamespace(), Name: o.GetName(),
+		UID: o.GetUID(), ResourceVersion: o.GetResourceVersion(),
+	}
+	r.shard.Events().Eventf(regarding, nil, eventType, reason, strings.TrimSpace("Reconcile "+subject), "%s", truncate(message))
+	r.metrics.CountEvent(reason)
+	log := r.Log.Info
+	if eventType == corev1.EventTypeWarning {
+		log = r.Log.Warn
+	}
+	log(reason, "kind", kind, telemetry.KeyNamespace, o.GetNamespace(), "name", o.GetName(), "detail", message)
+}

@@ -1,0 +1,168 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/dynamic"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/values"
+)
+
+const (
+	kindStatefulSet          = "StatefulSet"
+	reasonWaitingForDeletion = "WaitingForDeletion"
+)
+
+var upstreamResources = map[string]schema.GroupVersionResource{
+	serviceplan.KindCluster:          {Group: "postgresql.cnpg.io", Version: "v1", Resource: "clusters"},
+	serviceplan.KindKeeper:           {Group: "clickhouse.com", Version: "v1alpha1", Resource: "keeperclusters"},
+	serviceplan.KindClickHouse:       {Group: "clickhouse.com", Version: "v1alpha1", Resource: "clickhouseclusters"},
+	serviceplan.KindRedis:            {Group: "redis.redis.opstreelabs.in", Version: "v1beta2", Resource: "redis"},
+	serviceplan.KindRedisReplication: {Group: "redis.redis.opstreelabs.in", Version: "v1beta2", Resource: "redisreplications"},
+	serviceplan.KindLiteLLM:          {Group: "litellm.palena.ai", Version: "v1alpha1", Resource: "litellminstances"},
+}
+
+// resource returns a client for an upstream kind or for Secrets.
+func (p *pass) resource(kind string) dynamic.ResourceInterface {
+	resource := upstreamResources[kind]
+	if kind == serviceplan.KindSecret {
+		resource = corev1.SchemeGroupVersion.WithResource("secrets")
+	}
+	return p.dynamic.Resource(resource).Namespace(p.svc.Namespace)
+}
+
+// getObject returns nil if the object or its CRD does not exist.
+func (p *pass) getObject(ctx context.Context, o services.ObjectReference) (*unstructured.Unstructured, error) {
+	p.track(o.Kind, o.Name)
+	u, err := p.resource(o.Kind).Get(ctx, o.Name, metav1.GetOptions{})
+	return u, client.IgnoreNotFound(err)
+}
+
+// recordObjects saves the desired objects and the orphans before any of them is created or deleted. It records nothing
+// if a name is taken, so that no part of a conflicting datastore is created.
+func (p *pass) recordObjects(ctx context.Context) error {
+	desired, owned := serviceplan.Desired(p.svc), serviceplan.Owned(p.svc)
+	for i, o := range slices.Backward(desired) {
+		if j := slices.IndexFunc(owned, o.Is); j >= 0 {
+			desired[i] = owned[j]
+		} else if foreign, err := p.isForeign(ctx, o); foreign || err != nil {
+			return cmp.Or(err, nameConflict(o))
+		}
+	}
+	record := p.svc.Status.Applied
+	record.Objects, record.Orphans = desired, serviceplan.Orphans(p.svc)
+	return p.save(ctx)
+}
+
+// isForeign reports whether an object exists and does not belong to the service.
+func (p *pass) isForeign(ctx context.Context, o services.ObjectReference) (bool, error) {
+	if o.Kind == serviceplan.KindRelease {
+		status, err := p.installer.WorkloadStatus(ctx, p.driver.chart, p.track(o.Kind, o.Name))
+		return status.Provenance == capability.Adopted, err
+	}
+	live, err := p.getObject(ctx, o)
+	return live != nil && !p.owns(live), err
+}
+
+// applyObjects creates or updates the objects of a managed service.
+func (p *pass) applyObjects(ctx context.Context) error {
+	in, err := newInput(p.svc, p.references)
+	if err != nil {
+		return err
+	}
+	for i := range p.svc.Status.Applied.Objects {
+		switch o := &p.svc.Status.Applied.Objects[i]; o.Kind {
+		case serviceplan.KindSecret:
+			_, err = p.writeSecret(ctx, o.Name, func(s *corev1.Secret) error {
+				p.driver.credentials(in, s.Data)
+				return nil
+			})
+		case serviceplan.KindRelease:
+			err = p.applyRelease(ctx, *o, p.driver.spec(in, o.Kind))
+		default:
+			err = p.applyResource(ctx, o, p.driver.spec(in, o.Kind))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, chartValues tree) error {
+	status, err := p.installer.EnsureWorkload(ctx, capability.Workload{Chart: p.driver.chart, Release: p.track(o.Kind, o.Name), Values: chartValues})
+	switch {
+	case err != nil:
+		return err
+	case status.Provenance == capability.Adopted:
+		return nameConflict(o)
+	case needsUser(status.Reason):
+		return blocked(status.Reason, "%s: %s", o, status.Message)
+	case !status.Ready:
+		return notReady(o, status.Message)
+	}
+	return nil
+}
+
+// applyResource applies an upstream resource unless it is up to date, and stores its UID in o.
+func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, spec tree) error {
+	desired := &unstructured.Unstructured{Object: tree{"spec": spec}}
+	desired.SetGroupVersionKind(upstreamResources[o.Kind].GroupVersion().WithKind(o.Kind))
+	desired.SetName(o.Name)
+	p.mark(desired)
+	annotate(desired, addons.AnnotationApplied, values.Checksum(desired.Object)) // detects removed fields
+
+	live, err := p.getObject(ctx, *o)
+	switch {
+	case err != nil:
+		return err
+	case live == nil:
+		// Apply ignores the version when it creates. If the user created the object meanwhile, it conflicts.
+		desired.SetResourceVersion("1")
+	case !p.owns(live):
+		return nameConflict(*o)
+	case live.GetDeletionTimestamp() != nil:
+		return waiting(reasonWaitingForDeletion, "%s is being deleted and will be recreated", o)
+	case isSubset(desired.Object, live.Object):
+		o.UID = string(live.GetUID())
+		return nil
+	default:
+		desired.SetResourceVersion(live.GetResourceVersion())
+	}
+	live, err = p.resource(o.Kind).Apply(ctx, o.Name, desired, metav1.ApplyOptions{FieldManager: LeaderElectionID, Force: true})
+	if err != nil {
+		return fmt.Errorf("apply %s: %w", o, err)
+	}
+	o.UID = string(live.GetUID())
+	return nil
+}
+
+// isSubset reports whether live has every field of desired.
+func isSubset(desired, live any) bool {
+	switch desired := desired.(type) {
+	case tree:
+		live, _ := live.(tree)
+		for name, v := range desired {
+			if !isSubset(v, live[name]) {
+				return false
+			}
+		}
+		return true
+	case []any:
+		live, _ := live.([]any)
+		return slices.EqualFunc(desired, live, isSubset)
+	}
+	return desired == live
+}

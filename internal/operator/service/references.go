@@ -1,0 +1,50 @@
+package service
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+)
+
+// resolveReferences reads the connection Secrets of the services that the spec refers to.
+func (p *pass) resolveReferences(ctx context.Context) error {
+	p.references = map[services.Ref]*corev1.Secret{}
+	for _, ref := range p.svc.References() {
+		err := p.live.Get(ctx, p.track(string(ref.Kind), ref.Name), newObject(ref.Kind))
+		if apierrors.IsNotFound(err) {
+			return blocked("ReferenceNotFound", "service %s not found", ref)
+		} else if err != nil {
+			return err
+		}
+		secret, err := p.getSecret(ctx, ref.ConnectionSecretName())
+		if err != nil {
+			return err
+		}
+		if secret == nil || !p.marks.Owns(secret) {
+			return waiting("WaitingForReference", "waiting for service %s", ref)
+		}
+		p.references[ref] = secret
+	}
+	return nil
+}
+
+// recordReferences reports to the referenced services that their current connection is in use.
+func (p *pass) recordReferences(context.Context) error {
+	revisions := map[string]string{}
+	for ref, secret := range p.references {
+		revisions[ref.String()] = secret.Annotations[annotationRevision]
+	}
+	p.svc.Status.Applied.References = revisions
+	return nil
+}
+
+// referencesChanged reports whether the spec refers to other services than those in use.
+func referencesChanged(s *services.Service) bool {
+	deployed, desired := applied(s).References, s.References()
+	isNew := func(ref services.Ref) bool { return deployed[ref.String()] == "" }
+	return len(deployed) > 0 && (len(deployed) != len(desired) || slices.ContainsFunc(desired, isNew))
+}

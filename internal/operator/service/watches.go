@@ -1,0 +1,181 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/metadata"
+	"k8s.io/client-go/metadata/metadatainformer"
+	toolscache "k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+const (
+	// indexUses indexes addons and services by the keys that they consume.
+	indexUses = "uses"
+	// batchDelay combines a burst of changes into one update of a Capability.
+	batchDelay = 200 * time.Millisecond
+)
+
+// compact drops the fields that are never read from the cache.
+func compact(item any) (any, error) {
+	switch o := item.(type) {
+	case *metav1.PartialObjectMetadata: // annotations can hold a copy of a Secret's data
+		return &metav1.PartialObjectMetadata{TypeMeta: o.TypeMeta, ObjectMeta: identity(o)}, nil
+	case *addons.ZaentrumAddon:
+		a := &addons.ZaentrumAddon{ObjectMeta: identity(o), Spec: addons.ZaentrumAddonSpec{ValuesFrom: o.Spec.ValuesFrom}}
+		if history := o.Status.History; len(history) > 0 {
+			a.Status.History = []addons.Installation{{ValuesFrom: history[0].ValuesFrom}}
+		}
+		return a, nil
+	}
+	return cache.TransformStripManagedFields()(item)
+}
+
+func identity(o metav1.Object) metav1.ObjectMeta {
+	return metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), ResourceVersion: o.GetResourceVersion()}
+}
+
+func metadataOnly(apiVersion, kind string) client.Object {
+	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: apiVersion, Kind: kind}}
+}
+
+// changeHandler receives informer events. before is nil for a creation, and after is nil for a deletion.
+type changeHandler func(before, after client.Object)
+
+func (h changeHandler) OnAdd(o any, _ bool) { h(nil, o.(client.Object)) }
+
+func (h changeHandler) OnUpdate(before, after any) { h(before.(client.Object), after.(client.Object)) }
+
+func (h changeHandler) OnDelete(o any) {
+	if tombstone, ok := o.(toolscache.DeletedFinalStateUnknown); ok {
+		o = tombstone.Obj
+	}
+	if before, ok := o.(client.Object); ok {
+		h(before, nil)
+	}
+}
+
+func (r *reconciler) handle(ctx context.Context, o client.Object, h changeHandler) error {
+	informer, err := r.shard.Cache.GetInformer(ctx, o)
+	if err == nil {
+		_, err = informer.AddEventHandler(h)
+	}
+	return err
+}
+
+// watch registers the watches on zae's own and built-in types.
+func (r *reconciler) watch(ctx context.Context) error {
+	handlers := map[client.Object]changeHandler{&addons.ZaentrumAddon{}: r.consumerChanged}
+	for _, kind := range services.Kinds() {
+		handlers[newObject(kind)] = r.serviceChanged(kind)
+	}
+	for o := range handlers {
+		err := r.shard.Cache.IndexField(ctx, o, indexUses, func(o client.Object) (out []string) {
+			for _, k := range uses(o) {
+				out = append(out, k.String())
+			}
+			return out
+		})
+		if err != nil {
+			return err
+		}
+	}
+	handlers[metadataOnly("v1", serviceplan.KindSecret)] = r.dependencyChanged(serviceplan.KindSecret)
+	handlers[metadataOnly("apps/v1", kindStatefulSet)] = r.dependencyChanged(kindStatefulSet)
+	handlers[&services.Capability{}] = func(before, after client.Object) {
+		r.tracker.queue.AddAfter(capabilityKey(cmp.Or(after, before).GetName()), batchDelay)
+	}
+	for o, h := range handlers {
+		if err := r.handle(ctx, o, h); err != nil {
+			return err
+		}
+	}
+	return r.shard.Cache.Require(ctx, slices.Collect(maps.Keys(handlers))...)
+}
+
+func (r *reconciler) dependencyChanged(kind string) changeHandler {
+	return func(before, after client.Object) {
+		o := cmp.Or(after, before)
+		r.tracker.notify(key{kind, o.GetNamespace(), o.GetName()})
+	}
+}
+
+func (r *reconciler) consumerChanged(before, after client.Object) {
+	for _, k := range slices.Concat(uses(before), uses(after)) {
+		r.tracker.notify(k.consumers())
+		if k.Kind == serviceplan.KindCapability {
+			for _, id := range r.catalog.WithPrerequisites(k.Name) {
+				r.tracker.queue.AddAfter(capabilityKey(id), batchDelay)
+			}
+		}
+	}
+}
+
+func (r *reconciler) serviceChanged(kind services.Kind) changeHandler {
+	return func(before, after client.Object) {
+		r.consumerChanged(before, after)
+		if after == nil {
+			r.tracker.notify(instancesKey(kind))
+		} else if before != nil && onlyStatusChanged(before, after) {
+			return
+		}
+		o := cmp.Or(after, before)
+		k := key{string(kind), o.GetNamespace(), o.GetName()}
+		r.tracker.queue.Add(k)
+		r.tracker.notify(k)
+	}
+}
+
+func onlyStatusChanged(a, b client.Object) bool {
+	return a.GetUID() == b.GetUID() && a.GetGeneration() == b.GetGeneration() &&
+		maps.Equal(a.GetAnnotations(), b.GetAnnotations()) && slices.Equal(a.GetFinalizers(), b.GetFinalizers())
+}
+
+// watchUpstream watches each upstream kind for as long as its CRD exists.
+func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
+	c, err := metadata.NewForConfig(r.shard.Manager.GetConfig())
+	if err != nil {
+		return nil, err
+	}
+	var running sync.WaitGroup
+	stops := map[string]context.CancelFunc{} // needs no lock: a handler is called sequentially
+	crd := metadataOnly("apiextensions.k8s.io/v1", "CustomResourceDefinition")
+	return running.Wait, r.handle(ctx, crd, func(before, after client.Object) {
+		for kind, resource := range upstreamResources {
+			if resource.GroupResource().String() != cmp.Or(after, before).GetName() {
+				continue
+			}
+			// Restarting on every change skips the backoff of a watch that began before the CRD was established.
+			if stop := stops[kind]; stop != nil {
+				stop()
+			}
+			if after == nil {
+				r.tracker.notifyKind(kind)
+				return
+			}
+			ctx, stop := context.WithCancel(ctx)
+			stops[kind] = stop
+			informer := metadatainformer.NewFilteredMetadataInformer(c, resource, metav1.NamespaceAll, 0, nil, nil).Informer()
+			// These calls only fail on an informer that has been started.
+			_ = informer.SetTransform(compact)
+			_, _ = informer.AddEventHandler(r.dependencyChanged(kind))
+			running.Go(func() { informer.RunWithContext(ctx) })
+			running.Go(func() {
+				if toolscache.WaitForCacheSync(ctx.Done(), informer.HasSynced) {
+					r.tracker.notifyKind(kind) // covers deletions from before the watch began
+				}
+			})
+		}
+	})
+}
