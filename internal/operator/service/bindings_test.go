@@ -1,0 +1,67 @@
+package service_test
+
+import (
+	"context"
+	"fmt"
+
+	"zaentrum.io/zae/internal/operator/addon"
+	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/workertest"
+	"zaentrum.io/zae/internal/worker"
+)
+
+const notes = "ZaentrumAddon/notes"
+
+// installAddon runs the real addon controller in the namespace, and creates an addon that is bound to db.
+func (f *fixture) installAddon() {
+	registry := charttest.Serve(f)
+	ref, version := registry.Push("testdata/notes")
+	o := addon.Options{
+		Options: f.options.Options, Fetcher: f.fetcher(registry.Host),
+		Worker: workertest.Pool(f, worker.Options{Limits: workertest.GenerousLimits()}),
+	}
+	o.Config, o.Namespaces = clustertest.Config(f), []string{f.namespace}
+	f.Cleanup(f.background(func(ctx context.Context) error { return addon.Run(ctx, o) }))
+	f.create("Zaentrum/platform", "spec: {hostname: example.org}")
+	f.create(notes, fmt.Sprintf(`spec: {chart: {ref: %q, version: %q}, valuesFrom: [
+		{kind: Secret, name: zaentrum-addon-notes-bind.postgres.main, valuesKey: uri, targetPath: database.url}]}`, ref, version))
+}
+
+func (f *fixture) waitAddonURI(want string) {
+	f.Helper()
+	f.eventually("the addon's URI", want, func() any { return f.secret("notes", "uri") })
+	f.waitField(notes, "status.phase", "Ready")
+}
+
+var bindingTests = map[string]func(*fixture){
+	"binding/follows rotation and migration and blocks deletion": func(f *fixture) {
+		f.installAddon()
+		f.provision(db, "")
+		f.waitAddonURI("postgresql://app:" + canary + "@main-rw.NS.svc:5432/app")
+		f.waitField(db, "status.usedBy", "[addon/notes]")
+		f.waitField("Cluster/main", "metadata.ownerReferences", nil) // safe from foreground deletion
+
+		f.patch("Secret/main-app", "stringData: {password: "+canary+"2}")
+		f.waitAddonURI("postgresql://app:" + canary + "2@main-rw.NS.svc:5432/app")
+
+		// A suspended addon keeps using the old database, which must therefore stay.
+		f.patch(notes, "spec: {suspend: true}")
+		f.waitField(notes, "status.observedGeneration", 2)
+		f.createExternalSecret()
+		f.update(db, external, "WaitingForConsumers")
+		f.checkExists(true, "Cluster/main")
+		f.patch(notes, "spec: {suspend: false}")
+		f.wait(db, "Ready")
+		f.equal("the addon's URI", externalURI, f.secret("notes", "uri"))
+		f.checkExists(false, "Cluster/main")
+
+		f.delete(db)
+		f.wait(db, "InUse")
+		f.patch("Secret/their-secret", "stringData: {uri: 'postgres://rotated.example.org'}")
+		f.waitAddonURI("postgres://rotated.example.org")
+		f.patch(notes, "spec: {valuesFrom: null, values: {database: {url: none}}}")
+		f.wait(db, gone)
+		f.checkExists(false, "Secret/zaentrum-addon-notes-bind.postgres.main")
+	},
+}

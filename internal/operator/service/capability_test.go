@@ -1,0 +1,130 @@
+package service_test
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/testutil/upstreamtest"
+)
+
+const (
+	cnpg          = "Capability/cloudnative-pg"
+	bothInstalled = "[cert-manager:deployed cnpg:deployed]"
+)
+
+func TestCapability_TwentyServicesShareOneInstall(t *testing.T) {
+	f := startCluster(t)
+	audit := f.audit()
+	f.createExternalSecret()
+	f.provision(db, external)
+	f.waitField(cnpg, "status.provenance", "absent")
+	f.equal("releases without a managed service", "[]", f.releases())
+
+	var refs []string
+	for i := range 20 {
+		refs = append(refs, fmt.Sprint("postgres/db", i))
+		f.create(refs[i], "")
+	}
+	for _, ref := range refs {
+		f.wait(ref, "Ready")
+	}
+	var installs []string
+	requests, _ := audit()
+	for _, r := range requests {
+		if record, ok := strings.CutPrefix(r.ObjectRef.Name, "sh.helm.release.v1."); ok && r.Verb == "create" {
+			installs = append(installs, record)
+		}
+	}
+	f.equal("installs", "[cert-manager.v1 cnpg.v1]", installs)
+	f.waitField(cnpg, "status.consumers", 20)
+	f.waitField("Capability/cert-manager", "status.consumers", 20)
+	f.eventually("zae_capability_consumers", 40, func() any { return f.metricSum("zae_capability_consumers") })
+	f.equal("zae_service_phase", 21, f.metricSum("zae_service_phase"))
+
+	// The operator stays while a datastore waits for its finalizer.
+	f.patch("Cluster/db0", "metadata: {finalizers: [example.org/stuck]}")
+	for _, ref := range refs {
+		f.delete(ref)
+	}
+	f.waitField(refs[0], "status.message", "waiting for cloudnative-pg to finalize Cluster/db0 (example.org/stuck)")
+	f.waitField(cnpg, "status.consumers", 1)
+	f.equal("releases", bothInstalled, f.releases())
+	f.patch("Cluster/db0", "metadata: {finalizers: null}")
+	f.wait(refs[0], gone)
+	f.equal("releases after the last service", "[]", f.releases())
+}
+
+func (f *fixture) metricSum(name string) (sum float64) {
+	families, err := f.metrics.Gather()
+	f.must(err)
+	for _, family := range families {
+		for _, m := range family.GetMetric() {
+			if family.GetName() == name {
+				sum += m.GetGauge().GetValue()
+			}
+		}
+	}
+	return sum
+}
+
+func TestCapability_AdoptedOperatorIsNeverModified(t *testing.T) {
+	f := newCluster(t)
+	const deployment = "Deployment/their-operator"
+	f.create(deployment, "metadata: {labels: {app.kubernetes.io/name: cloudnative-pg}}, "+workloadSpec)
+	defer f.delete(deployment)
+	allow := f.deny(http.MethodGet, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/clusters.postgresql.cnpg.io")
+	f.start(nil)
+	f.create(db, "")
+	f.create("postgres/pending", "")
+	f.wait("postgres/pending", "DetectionFailed")
+	f.waitField(cnpg, "status.provenance", "indeterminate")
+	f.remove("postgres/pending") // nothing was created, so the finalizer does not wait
+	allow()
+
+	f.wait(db, "Ready")
+	f.waitEvents("DetectionFailed", "CapabilityAdopted")
+	f.equal("provenance", "adopted", f.service(db).Status.Capabilities[0].Provenance)
+	f.equal("releases", "[]", f.releases())
+	f.patch(cnpg, "metadata: {annotations: {zaentrum.io/claim: first}}")
+	f.waitField(cnpg, "status.claim.request", "first")
+	f.equal("claim refused", true, f.field(cnpg, "status.claim.error") != nil)
+	f.remove(db)
+}
+
+func TestCapability_ClaimAndBlockedUninstall(t *testing.T) {
+	f := startCluster(t)
+	f.provision(db, "deletionPolicy: Retain")
+	// A manual helm upgrade has the same effect on the record.
+	(&fixture{t, f.cluster, "cnpg-system"}).patch("Secret/sh.helm.release.v1.cnpg.v1", "metadata: {annotations: null}")
+	f.waitField(cnpg, "status.claimable", true)
+	f.patch(cnpg, "metadata: {annotations: {zaentrum.io/claim: second}}")
+	f.waitField(cnpg, "status.claim", "map[request:second]")
+	f.waitField(cnpg, "status.provenance", "owned")
+	f.remove(db)
+	f.waitEvents("UninstallBlocked")
+	f.equal("operator kept", true, slices.Contains(f.releases(), "cnpg:deployed"))
+}
+
+func TestCapability_AdoptsHelmInstallations(t *testing.T) {
+	tier.Slow(t)
+	if os.Getenv("ZAE_HELM") == "" {
+		t.Skip("needs the helm command: set ZAE_HELM to its path")
+	}
+	f, config := startCluster(t), clustertest.Config(t)
+	for _, id := range []string{capability.CloudNativePG, capability.Meilisearch} {
+		upstreamtest.Helm(t, config, "install", "-n", f.namespace, "their-"+id, upstreamtest.ChartDir(t, id), "--set", "standIn.crds=null")
+		defer upstreamtest.Helm(t, config, "uninstall", "-n", f.namespace, "their-"+id)
+	}
+	f.provision(db, "")
+	f.provision("meilisearch/search", "mode: adopt, adopt: {name: their-meilisearch}")
+	f.equal("releases", "[]", f.releases())
+	f.remove(db)
+	f.remove("meilisearch/search")
+}

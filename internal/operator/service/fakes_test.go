@@ -1,0 +1,87 @@
+package service_test
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/dynamic/dynamicinformer"
+	toolscache "k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/testutil/clustertest"
+)
+
+const upstreamKinds = "Cluster KeeperCluster ClickHouseCluster Redis RedisReplication LiteLLMInstance"
+
+// fakeOperators stands in for the upstream operators. A resource whose name starts with "slow" gets its Secret but does
+// not become ready until the test calls fakeReady.
+func (f *fixture) fakeOperators() {
+	factory := dynamicinformer.NewDynamicSharedInformerFactory(dynamic.NewForConfigOrDie(clustertest.Config(f)), 0)
+	for kind := range strings.FieldsSeq(upstreamKinds) {
+		mapping, err := server.admin.RESTMapper().RESTMapping(f.object(kind, "").GroupVersionKind().GroupKind())
+		f.must(err)
+		_, err = factory.ForResource(mapping.Resource).Informer().AddEventHandler(toolscache.ResourceEventHandlerFuncs{AddFunc: func(item any) {
+			o := item.(client.Object)
+			if err := (&fixture{f.TB, f.cluster, o.GetNamespace()}).fakeReconcile(kind, o.GetName()); client.IgnoreNotFound(err) != nil {
+				f.Errorf("fake operator: %v", err)
+			}
+		}})
+		f.must(err)
+	}
+	factory.Start(f.Context().Done())
+	f.Cleanup(factory.Shutdown)
+}
+
+func (f *fixture) fakeReconcile(kind, name string) (err error) {
+	create := func(ref, fields string) error {
+		return client.IgnoreAlreadyExists(server.admin.Create(context.Background(), f.object(ref, fields)))
+	}
+	switch kind {
+	case "Redis", "RedisReplication":
+		return create("StatefulSet/"+name, workloadSpec)
+	case "Cluster":
+		err = create("Secret/"+name+"-app", "stringData: {username: app, password: "+canary+"}")
+	case "LiteLLMInstance":
+		err = create("Secret/"+name+"-master-key", "stringData: {master-key: sk-"+canary+"}")
+	}
+	if err != nil || strings.HasPrefix(name, "slow") {
+		return err
+	}
+	return f.fakeReady(kind + "/" + name)
+}
+
+func (f *fixture) fakeReady(ref string) error {
+	if strings.HasPrefix(ref, "LiteLLMInstance/") {
+		return f.fakeStatus(ref, "ready: true")
+	}
+	return f.fakeStatus(ref, `conditions: [{type: Ready, status: "True", reason: Fake, message: "", lastTransitionTime: "2026-01-01T00:00:00Z"}]`)
+}
+
+func (f *fixture) fakeStatus(ref, fields string) error {
+	return server.admin.Status().Patch(context.Background(), f.object(ref, ""), f.mergePatch("status: {"+fields+"}"))
+}
+
+type roundTripper func(*http.Request) (*http.Response, error)
+
+func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+func (c *cluster) fakeDenials(next http.RoundTripper) http.RoundTripper {
+	return roundTripper(func(r *http.Request) (*http.Response, error) {
+		if _, ok := c.denied.Load(r.Method + " " + r.URL.Path); ok {
+			return &http.Response{StatusCode: http.StatusForbidden, Header: http.Header{}, Body: http.NoBody, Request: r}, nil
+		}
+		return next.RoundTrip(r)
+	})
+}
+
+// deny makes a request of the controller fail until allow is called.
+func (f *fixture) deny(method, path string) (allow func()) {
+	f.denied.Store(method+" "+path, true)
+	return func() { f.denied.Delete(method + " " + path) }
+}
+
+func (f *fixture) clusterPath(name string) string {
+	return "/apis/postgresql.cnpg.io/v1/namespaces/" + f.namespace + "/clusters/" + name
+}

@@ -1,0 +1,88 @@
+package service_test
+
+import (
+	"fmt"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// migrate checks a change of spec: the connection moves to host, and exactly the listed Clusters remain.
+func migrate(from, to, host string, remaining ...string) func(*fixture) {
+	return func(f *fixture) {
+		f.createExternalSecret()
+		f.create("Cluster/their-db", clusterSpec)
+		f.provision(db, from)
+		f.update(db, to, "Ready")
+		f.equal("host", host, f.secret("main-postgres-connection", "host"))
+		var names []string
+		for _, u := range f.list("Cluster", client.InNamespace(f.namespace)) {
+			names = append(names, u.GetName())
+		}
+		f.equal("Clusters", remaining, names)
+		f.waitEvents("MigrationStarted", "MigrationCompleted")
+	}
+}
+
+var migrationTests = map[string]func(*fixture){
+	"migration/managed to adopt":    migrate(managed, adopt, "their-db-rw.NS.svc", "their-db"),
+	"migration/adopt to managed":    migrate(adopt, managed, "main-rw.NS.svc", "main", "their-db"),
+	"migration/external to managed": migrate(external, managed, "main-rw.NS.svc", "main", "their-db"),
+	"migration/external to adopt":   migrate(external, adopt, "their-db-rw.NS.svc", "their-db"),
+	"migration/adopt to external":   migrate(adopt, external, "db.example.org", "their-db"),
+	"migration/managed to external": func(f *fixture) {
+		migrate(managed, external, "db.example.org", "their-db")(f)
+		f.waitEvents("GarbageCollected", "CapabilityReleased")
+	},
+	"migration/managed to adopt of the same object": func(f *fixture) {
+		migrate(managed, "mode: adopt, adopt: {name: main}", "main-rw.NS.svc", "main", "their-db")(f)
+		f.waitEvents("HandedOver")
+		f.remove(db)
+		f.checkHandedOver("Cluster/main")
+	},
+	"migration/type change": func(f *fixture) {
+		const ref = "redis/cache"
+		f.provision(ref, "")
+		f.checkExists(true, "Redis/cache-redis")
+		f.update(ref, "type: replication", "Ready")
+		f.equal("uri", "redis://:"+f.secret("cache-redis-repl-auth", "password")+"@cache-redis-repl-master.NS.svc:6379", f.connection(ref, "uri"))
+		f.checkExists(false, "Redis/cache-redis", "Secret/cache-redis-auth")
+	},
+	"migration/rename waits for the new datastore": func(f *fixture) {
+		f.provision(db, "")
+		f.update(db, "managed: {name: slow}", "DatastoreNotReady")
+		f.equal("host", "main-rw.NS.svc", f.connection(db, "host"))
+		f.equal("orphans", "[Cluster/main]", f.service(db).Status.Applied.Orphans)
+		f.checkExists(true, "Cluster/main")
+		f.must(f.fakeReady("Cluster/slow"))
+		f.wait(db, "Ready")
+		f.equal("host", "slow-rw.NS.svc", f.connection(db, "host"))
+		f.checkExists(false, "Cluster/main")
+	},
+	"migration/reverted before cleanup": func(f *fixture) {
+		f.provision(db, "")
+		uid := f.get("Cluster/main").GetUID()
+		f.update(db, external, "SecretNotFound")
+		f.update(db, managed, "Ready")
+		f.equal("UID", uid, f.get("Cluster/main").GetUID())
+	},
+	"migration/external URI of the managed datastore": func(f *fixture) {
+		f.provision(db, "")
+		f.create("Secret/their-secret", "stringData: {uri: 'postgres://main-rw/app'}")
+		f.update(db, external, "DatastoreInUse")
+		f.update(db, "deletionPolicy: Retain", "Ready")
+		f.checkHandedOver("Cluster/main")
+	},
+	"migration/waits for a gateway": func(f *fixture) {
+		const instance = "LiteLLMInstance/llm-gateway"
+		f.createExternalSecret()
+		f.provision(db, "")
+		f.provision("gateway/llm", "postgresRef: {name: main}")
+		env := fmt.Sprint(f.field(instance, "spec.extraEnvVars"))
+		f.must(f.fakeStatus(instance, "ready: false"))
+		f.update(db, external, "WaitingForConsumers")
+		f.eventually("gateway restarted", true, func() any { return fmt.Sprint(f.field(instance, "spec.extraEnvVars")) != env })
+		f.checkExists(true, "Cluster/main")
+		f.must(f.fakeReady(instance))
+		f.wait(db, "Ready")
+	},
+}
