@@ -31,6 +31,8 @@ export function groupWarnings({ warnings = [], findings = [] }: Plan): WarningGr
     if (!finding || group.length === 1) return [{ finding, summary: line, lines: [line] }]
     if (entry !== group[0]) return []
     const objects = new Set(group.flatMap((e) => (e.finding ? [subject(e.finding.object)] : [])))
-    return [{ finding, summary: `${[...objects].join(', ')}: ${finding.title}`, lines: group.map((e) => e.line) }]
+    // The rule's title states the requirement, so it would read as the opposite of the warning.
+    const problems = new Set(group.map((e) => e.line.replace(/^\S+: /, '').replace(` (${e.finding?.path ?? ''})`, '')))
+    return [{ finding, summary: `${[...objects].join(', ')}: ${[...problems].join('; ')}`, lines: group.map((e) => e.line) }]
   })
 }

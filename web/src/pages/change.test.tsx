@@ -72,7 +72,7 @@ describe('plan', () => {
     const list = await screen.findByRole('list', { name: 'warnings' })
     expect([...list.children].map((li) => [li.firstChild?.textContent, li.querySelector('a')?.textContent])).toEqual([
       ['output is not deterministic', undefined],
-      ['Job/a, Job/b: title of limits', 'limits'],
+      ['Job/a, Job/b: no limits', 'limits'],
       ['Job/a: no probe (spec)', 'probes'],
     ])
     expect([...list.querySelectorAll('details p')].map((p) => p.textContent)).toEqual([warnings[1], warnings[3]])
