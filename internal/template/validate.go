@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply/ignore"
 )
 
 // Validate checks a Template. It repeats the main rules of the CRD, because files do not pass through an API server.
@@ -34,6 +35,9 @@ func validateSpec(spec templates.TemplateSpec) error {
 		if !slices.Contains([]string{"", "v3", "v4"}, h.Version) {
 			return fmt.Errorf("helm.version must be v3 or v4, got %q; the chart version belongs in helm.chart.repository", h.Version)
 		}
+	}
+	if _, err := ignore.Parse(spec.IgnoreFields); err != nil {
+		return fmt.Errorf("ignoreFields: %w", err)
 	}
 	seen := map[string]bool{}
 	for _, p := range spec.Parameters {

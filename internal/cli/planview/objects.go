@@ -88,16 +88,19 @@ var moreFields = lazy.Regexp(`^… and (\d+) more$`)
 
 // changedFields returns the first changed fields and a count of the rest. Images are listed separately.
 func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string {
-	images := len(imageChanges(changes.Images, m.Ref())) > 0
+	return summarizeFields(m.Fields, len(imageChanges(changes.Images, m.Ref())) > 0)
+}
+
+func summarizeFields(fields []string, skipImages bool) []string {
 	var out []string
 	more := 0
-	for _, f := range m.Fields {
+	for _, f := range fields {
 		counted := moreFields().FindStringSubmatch(f)
 		switch {
 		case counted != nil:
 			n, _ := strconv.Atoi(counted[1])
 			more += n
-		case images && strings.HasPrefix(f, "spec.template.spec.") && strings.HasSuffix(f, "].image"):
+		case skipImages && strings.HasPrefix(f, "spec.template.spec.") && strings.HasSuffix(f, "].image"):
 		case len(out) < shownFields:
 			out = append(out, shortField(f))
 		default:

@@ -1,0 +1,38 @@
+package planview
+
+import (
+	"fmt"
+	"strings"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// PrintTemplateChanges prints one row per change in the plan of a template instance.
+func PrintTemplateChanges(p *ui.Printer, plan *templates.Plan) {
+	t := ui.Table{Indent: "  "}
+	for _, c := range plan.Changes {
+		id := manifest.ID{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}
+		switch c.Action {
+		case templates.ActionCreate:
+			t.Row(ui.Style(ui.Good, "add"), id)
+		case templates.ActionDelete:
+			t.Row(ui.Style(ui.Bad, "delete"), id, "no longer rendered")
+		case templates.ActionOrphan:
+			t.Row(ui.Style(ui.Changed, "orphan"), id, "kept, but no longer managed")
+		default:
+			t.Row(ui.Style(ui.Changed, string(c.Action)), id, strings.Join(summarizeFields(c.Fields, false), ", "))
+		}
+	}
+	t.Print(p)
+	if more := plan.Create + plan.Update + plan.Delete + plan.Orphan - len(plan.Changes); more > 0 {
+		p.Printf("  … and %d more\n", more)
+	}
+}
+
+// PrintTemplateSummary prints the last line of a template plan.
+func PrintTemplateSummary(p *ui.Printer, plan *templates.Plan) {
+	line := fmt.Sprintf("plan: %d add, %d update, %d delete, %d orphan, %d keep", plan.Create, plan.Update, plan.Delete, plan.Orphan, plan.Unchanged)
+	p.Printf("%s\n", ui.Style(ui.Strong, line))
+}

@@ -1,0 +1,89 @@
+package template
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+)
+
+type approveOptions struct {
+	clusterFlags
+	digest string
+	yes    bool
+	output cmdutil.Format
+}
+
+func newApprove(a *cmdutil.App) *cobra.Command {
+	var o approveOptions
+	cmd := &cobra.Command{
+		Use:   "approve INSTANCE",
+		Short: "approve the deletions that an instance is holding",
+		Long: `Approve a mass deletion. The controller holds any change that would delete more than 10 objects and
+more than half of an instance's objects. The approval covers exactly the set that is held now; a
+different set needs a new approval.`,
+		Example: `  zae template approve tenants -n zaentrum`,
+		Args:    cmdutil.ExactArgs("INSTANCE"),
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runApprove(ctx, a, args[0], &o) }),
+	}
+	o.register(cmd.Flags())
+	o.output.Register(cmd.Flags())
+	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "skip confirmation")
+	cmd.Flags().StringVar(&o.digest, "digest", "", "approve only if the held set still has the `DIGEST` that status printed")
+	return cmd
+}
+
+func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOptions) error {
+	c, err := o.connect(a)
+	if err != nil {
+		return err
+	}
+	instance, err := c.instance(ctx, name)
+	if err != nil {
+		return err
+	}
+	key, held := instance.Key(), instance.Status.HeldPrune
+	switch {
+	case held == nil && instance.Spec.Suspend:
+		return fault.New(fault.NoPlan, "%s has no held deletions", key).WithHint("to apply its plan, set spec.suspend to false")
+	case held == nil:
+		return fault.New(fault.NoPlan, "%s has no held deletions", key).WithHint("see: %s", c.command("status", key))
+	case o.digest != "" && o.digest != held.Digest:
+		return fault.New(fault.Conflict, "the held deletions of %s do not match --digest", key).WithHint("review them: %s", c.command("status", key))
+	}
+	printHeld(a.Err, key, held)
+	if err := a.RequireConfirmable(o.yes); err != nil {
+		return err
+	}
+	if !o.yes {
+		if err := a.Confirm(ctx, "Permanently delete "+ui.Count(held.Count, "object")+"?"); err != nil {
+			return err
+		}
+	}
+	// The digest is the precondition: the controller ignores the approval if the set has changed during the prompt.
+	approved := instance.DeepCopy()
+	metav1.SetMetaDataAnnotation(&approved.ObjectMeta, templates.AnnotationApprovePrune, held.Digest)
+	if err := c.client.Patch(ctx, approved, client.MergeFrom(instance)); err != nil {
+		return clusterError(err)
+	}
+	return a.Print(o.output, map[string]any{"namespace": instance.Namespace, "name": instance.Name, "approved": held}, []string{key}, func() {
+		a.Out.Printf("approved the deletion of %s\n", ui.Count(held.Count, "object"))
+		a.Err.Printf("see: %s\n", c.command("status", key))
+	})
+}
+
+func printHeld(p *ui.Printer, key string, held *templates.HeldPrune) {
+	p.Printf("%s  digest %s\n", ui.Style(ui.Strong, "Held deletions of "+key), held.Digest)
+	for _, object := range held.Objects {
+		p.Printf("  %s  %s\n", ui.Style(ui.Bad, "delete"), object)
+	}
+	if more := held.Count - len(held.Objects); more > 0 {
+		p.Printf("  … and %d more\n", more)
+	}
+}

@@ -1,0 +1,204 @@
+package template
+
+import (
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/workertest"
+	"zaentrum.io/zae/internal/worker"
+)
+
+// kubeconfig returns a --kubeconfig argument for config, with zaentrum as the namespace.
+func kubeconfig(t *testing.T, config *rest.Config) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "kubeconfig")
+	check(t, clientcmd.WriteToFile(clientcmdapi.Config{
+		Clusters: map[string]*clientcmdapi.Cluster{"c": {Server: config.Host, CertificateAuthorityData: config.CAData}},
+		AuthInfos: map[string]*clientcmdapi.AuthInfo{
+			"u": {ClientCertificateData: config.CertData, ClientKeyData: config.KeyData, Impersonate: config.Impersonate.UserName},
+		},
+		Contexts: map[string]*clientcmdapi.Context{"x": {Cluster: "c", AuthInfo: "u", Namespace: "zaentrum"}}, CurrentContext: "x",
+	}, path))
+	return " --kubeconfig " + path
+}
+
+// fakeController creates the input and its rendered objects, and marks the instances as Ready.
+func fakeController(t *testing.T, c client.Client, input string) {
+	t.Helper()
+	objects, err := template.DecodeFile("input", []byte(input))
+	check(t, err)
+	snapshot, resources, err := load(objects, "zaentrum")
+	check(t, err)
+	r := template.Renderer{Workers: workertest.Pool(t, worker.Options{Limits: workertest.GenerousLimits()})}
+	results, err := r.RenderTree(t.Context(), snapshot, resources, true)
+	check(t, err)
+	for _, o := range objects {
+		check(t, c.Create(t.Context(), o.Unstructured()))
+	}
+	for _, result := range results {
+		updateStatus(t, c, result.Instance.Name, func(i *templates.TemplateInstance) {
+			i.Status = templates.TemplateInstanceStatus{Phase: templates.PhaseReady, ObservedGeneration: 1, Applied: true, Objects: len(result.Objects)}
+			for _, o := range result.Objects {
+				u := o.Unstructured()
+				u.SetLabels(map[string]string{templates.LabelOwner: string(i.UID)})
+				u.SetAnnotations(map[string]string{templates.AnnotationOwner: i.Key()})
+				check(t, c.Create(t.Context(), u))
+				i.Status.Kinds = append(i.Status.Kinds, templates.RenderedKind{APIVersion: u.GetAPIVersion(), Kind: u.GetKind()})
+			}
+		})
+	}
+}
+
+func updateStatus(t *testing.T, c client.Client, name string, change func(*templates.TemplateInstance)) {
+	t.Helper()
+	var i templates.TemplateInstance
+	check(t, c.Get(t.Context(), client.ObjectKey{Namespace: "zaentrum", Name: name}, &i))
+	change(&i)
+	check(t, c.Status().Update(t.Context(), &i))
+}
+
+func TestClusterCommands(t *testing.T) {
+	config := clustertest.Config(t)
+	c, err := newClient(config)
+	check(t, err)
+	k, original := kubeconfig(t, config), readExample(t, "templates.yaml")
+	run(t, "", "list"+k).expect(t, 0, "no template instances in namespace zaentrum")
+	fakeController(t, c, "{apiVersion: v1, kind: Namespace, metadata: {name: zaentrum}}\n---\n"+original+tenantNamespaces(24, 1))
+	updateStatus(t, c, "tenant-t23", func(i *templates.TemplateInstance) {
+		i.Status.Phase, i.Status.Message = templates.PhaseFailed, "broken\x1b[2J"
+	})
+
+	t.Run("diff", func(t *testing.T) {
+		diff := func(pairs ...string) outcome {
+			return run(t, strings.NewReplacer(pairs...).Replace(original), "diff -f -"+k)
+		}
+		diff().expect(t, 0, "0 of 25 instances would change", "0 add, 0 update, 0 delete, 0 orphan, 72 keep")
+		diff("small: 10", "small: 20").expect(t, 0, "update ResourceQuota/ns-0/tenant hard.pods", "4 more instances", "24 of 25")
+		diff("small: 10", "small: 20", "  outputs:", "  ignoreFields: [spec.hard]\n  outputs:").expect(t, 0, "0 of 25")
+		diff("small: 10", "small: 20", "  outputs:", "  sync: once\n  outputs:").expect(t, 0, "0 of 25")
+		diff(`"small" .metadata`, `"large" .metadata`).expect(t, 0, "25 of 25", "48 update")
+		diff("tenant-viewers", "renamed").expect(t, 0, "24 add, 0 update, 24 delete")
+		diff("io/tenant", "io/typo").expect(t, 0, "would be held", "72 delete")
+		diff("small: 10", "tiny: 10").expect(t, 1, "would fail:", "23 instances would fail")
+		child := strings.Replace(strings.Split(original, "\n---\n")[1], "small: 10", "small: 20", 1)
+		run(t, child, "diff -o json -f -"+k).expect(t, 0, `"checked": 24, "changed": 24`, "spec.hard.pods")
+	})
+	t.Run("list and status", func(t *testing.T) {
+		run(t, "", "list"+k).expect(t, 0, "MESSAGE tenant-t23 tenant tenants Failed 2 broken[2J tenant-t00")
+		run(t, "", "list -A -n other -o json"+k).expect(t, 0, `"parent": "zaentrum/tenants"`)
+		run(t, "", "status tenants"+k).expect(t, 0, "tenants Ready 24 |- tenant-t23", "|- 4 more")
+		run(t, "", "status zaentrum/tenants --all"+k).expect(t, 0, "tenant-t22")
+		run(t, "", "status missing"+k).expect(t, 3, "not found")
+		updateStatus(t, c, "tenant-t00", func(i *templates.TemplateInstance) {
+			i.Status.Outputs = map[string]map[string]string{"podsUsed": {"ns-0/tenant": "3"}}
+			i.Status.Plan = &templates.Plan{Create: 3, Changes: []templates.Change{{Action: templates.ActionCreate, Kind: "Namespace", Name: "a"}}}
+		})
+		run(t, "", "status tenant-t00"+k).expect(t, 0, "podsUsed ns-0/tenant 3", "add Namespace/a … and 2 more plan: 3 add")
+		updateStatus(t, c, "tenant-t00", func(i *templates.TemplateInstance) { i.Status.ObservedGeneration = 0 })
+		run(t, "", "status tenant-t00"+k).expect(t, 0, "Pending")
+	})
+	t.Run("approve", func(t *testing.T) {
+		expectApproval := func(want string) {
+			var i templates.TemplateInstance
+			check(t, c.Get(t.Context(), client.ObjectKey{Namespace: "zaentrum", Name: "tenants"}, &i))
+			if got := i.Annotations[templates.AnnotationApprovePrune]; got != want {
+				t.Errorf("approval = %q, want %q", got, want)
+			}
+		}
+		run(t, "", "approve tenants -y"+k).expect(t, 1, "no held deletions")
+		updateStatus(t, c, "tenants", func(i *templates.TemplateInstance) {
+			i.Status.HeldPrune = &templates.HeldPrune{Digest: "abc", Count: 24, Objects: []string{"first"}}
+		})
+		run(t, "", "status tenants"+k).expect(t, 0, "PruneHeld", "digest abc", "zae template approve zaentrum/tenants --kubeconfig")
+		run(t, "", "approve tenants"+k).expect(t, 2, "delete first … and 23 more", "--yes")
+		run(t, "", "approve tenants -y --digest old"+k).expect(t, 1, "do not match")
+		expectApproval("")
+		run(t, "", "approve tenants -y --digest abc"+k).expect(t, 0, "24 objects")
+		expectApproval("abc")
+	})
+	t.Run("forbidden", func(t *testing.T) {
+		config.Impersonate.UserName = "reader"
+		reader := kubeconfig(t, config)
+		run(t, "", "list"+reader).expect(t, 5, "cannot list")
+		fakeController(t, c, `{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: reader},
+ roleRef: {kind: ClusterRole, name: cluster-admin}, subjects: [{kind: User, name: reader}]}`)
+		for deadline := time.Now().Add(time.Minute); run(t, "", "list"+reader).exit != 0 && time.Now().Before(deadline); {
+			time.Sleep(50 * time.Millisecond)
+		}
+		run(t, "", "status tenants"+reader).expect(t, 0, "tenant-t23", "only namespace zaentrum")
+		if got := run(t, original, "diff -f -"+reader).expect(t, 5, `cannot list resource "namespaces"`); got.stdout != "" {
+			t.Errorf("a forbidden read produced a plan:\n%s", got.stdout)
+		}
+	})
+}
+
+func TestList_ExitCodesWithFakeServer(t *testing.T) {
+	t.Parallel()
+	for exit, handler := range map[int]http.HandlerFunc{
+		3: func(w http.ResponseWriter, r *http.Request) {
+			if strings.HasPrefix(r.URL.Path, "/apis/") {
+				http.NotFound(w, r)
+				return
+			}
+			_, _ = io.WriteString(w, "{}") // no API groups
+		},
+		4: func(http.ResponseWriter, *http.Request) {},
+		5: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) },
+	} {
+		server := httptest.NewServer(handler)
+		t.Cleanup(server.Close)
+		host := server.URL
+		if exit == 4 {
+			host = strings.Replace(host, "http:", "https:", 1) // the handshake fails
+		}
+		run(t, "", "list"+kubeconfig(t, &rest.Config{Host: host})).expect(t, exit)
+	}
+}
+
+func TestCRDs_RejectInvalidSpecs(t *testing.T) {
+	c, err := newClient(clustertest.Config(t))
+	check(t, err)
+	for spec, want := range map[string]string{
+		"Template, spec: {}":                           "exactly one of gotemplate and helm",
+		"Template, spec: {gotemplate: x, sync: never}": "Unsupported value",
+		"Template, spec: {gotemplate: x, outputs: [{name: a, apiVersion: v1, kind: Secret, jsonPath: .data}]}": "cannot read Secrets",
+		"TemplateInstance, spec: {templateRef: {name: a}, parameters: [{name: a, valueFrom: {}}]}":             "at least 1",
+	} {
+		set, err := template.DecodeFile("input", []byte("{apiVersion: templates.zaentrum.io/v1alpha1, metadata: {name: a, namespace: default}, kind: "+spec+"}"))
+		check(t, err)
+		if err := c.Create(t.Context(), set[0].Unstructured(), client.DryRunAll); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", spec, err, want)
+		}
+	}
+}
+
+func TestOfflineScope_MatchesDiscovery(t *testing.T) {
+	lists, err := discovery.NewDiscoveryClientForConfigOrDie(clustertest.Config(t)).ServerPreferredResources()
+	check(t, err)
+	snapshot, err := template.NewSnapshot(nil, "")
+	check(t, err)
+	for _, list := range lists {
+		for _, r := range list.APIResources {
+			gvk := schema.FromAPIVersionAndKind(list.GroupVersion, r.Kind)
+			if got, _ := snapshot.Namespaced(gvk); got != r.Namespaced && slices.Contains(r.Verbs, "list") {
+				t.Errorf("%s: namespaced = %t offline", gvk, got)
+			}
+		}
+	}
+}

@@ -1,0 +1,80 @@
+package template
+
+import (
+	"maps"
+	"slices"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/ignore"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// compare plans the change from an instance's live objects to the render after an edit. Updates are found by comparing
+// with the render before the edit where possible, because live objects also hold defaults and other writers' fields.
+func compare(live map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) templates.Plan {
+	var plan templates.Plan
+	add := func(action templates.Action, o manifest.Object, fields []string) {
+		for i, field := range fields {
+			fields[i] = before.Parameters.Redact(after.Parameters.Redact(field))
+		}
+		id := o.QualifiedID()
+		plan.Add(templates.Change{Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: fields})
+	}
+	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
+	deployed := map[manifest.ID]map[string]any{}
+	for _, o := range before.Objects {
+		deployed[o.QualifiedID().Unversioned()] = template.AsStored(o)
+	}
+	stale := maps.Clone(live)
+	for _, o := range after.Objects {
+		id := o.QualifiedID().Unversioned()
+		if _, exists := live[id]; !exists {
+			add(templates.ActionCreate, o, nil)
+			continue
+		}
+		delete(stale, id)
+		current, desired := deployed[id], template.AsStored(o.Clone())
+		if current == nil {
+			current, _ = project(live[id].Tree, desired).(map[string]any)
+		}
+		ignored.Copy(desired, current)
+		if fields := apply.ChangedFields(current, desired); len(fields) > 0 {
+			add(templates.ActionUpdate, o, fields)
+		} else {
+			plan.Unchanged++
+		}
+	}
+	for _, id := range slices.SortedFunc(maps.Keys(stale), manifest.CompareIDs) {
+		action := templates.ActionDelete
+		if orphan, _ := template.Orphaned(stale[id].Unstructured().GetAnnotations()); orphan {
+			action = templates.ActionOrphan
+		}
+		add(action, stale[id], nil)
+	}
+	return plan
+}
+
+// project returns the parts of live that desired sets.
+func project(live, desired any) any {
+	switch desired := desired.(type) {
+	case map[string]any:
+		fields, _ := live.(map[string]any)
+		out := map[string]any{}
+		for key, value := range desired {
+			if value != nil && fields[key] != nil {
+				out[key] = project(fields[key], value)
+			}
+		}
+		return out
+	case []any:
+		items, _ := live.([]any)
+		out := slices.Clone(items)
+		for i := range min(len(out), len(desired)) {
+			out[i] = project(out[i], desired[i])
+		}
+		return out
+	}
+	return live
+}

@@ -1,0 +1,68 @@
+package template
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+type listOptions struct {
+	clusterFlags
+	allNamespaces bool
+	output        cmdutil.Format
+}
+
+func newList(a *cmdutil.App) *cobra.Command {
+	var o listOptions
+	cmd := &cobra.Command{
+		Use:     "list",
+		Aliases: []string{"ls"},
+		Short:   "list template instances, failures first",
+		Long:    `List the TemplateInstances in a namespace, starting with those that need attention.`,
+		Example: `  zae template list -n zaentrum
+  zae template list -A -o json`,
+		Args: cmdutil.ExactArgs(),
+		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runList(ctx, a, &o) }),
+	}
+	o.register(cmd.Flags())
+	o.output.Register(cmd.Flags())
+	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "list the instances in all namespaces")
+	return cmd
+}
+
+func runList(ctx context.Context, a *cmdutil.App, o *listOptions) error {
+	c, err := o.connect(a)
+	if err != nil {
+		return err
+	}
+	namespace, where := c.namespace, "namespace "+c.namespace+"; pass -A to search all namespaces"
+	if o.allNamespaces {
+		namespace, where = "", "any namespace"
+	}
+	all, err := c.instances(ctx, namespace)
+	if err != nil {
+		return err
+	}
+	list := make([]summary, len(all))
+	for i, instance := range all {
+		list[i] = summarize(instance)
+	}
+	sortFailuresFirst(list)
+	short := func(key string) string { return strings.TrimPrefix(key, namespace+"/") }
+	return a.Print(o.output, map[string]any{"instances": list}, cmdutil.Names(list, summary.key), func() {
+		if len(list) == 0 {
+			a.Err.Printf("no template instances in %s\n", where)
+			return
+		}
+		var t ui.Table
+		t.Header("NAME", "TEMPLATE", "PARENT", "PHASE", "OBJECTS", "MESSAGE")
+		for _, s := range list {
+			t.Row(short(s.key()), s.Template, ui.OrDash(short(s.Parent)), s.phase(), s.Objects, s.Message)
+		}
+		t.Print(a.Out)
+	})
+}

@@ -1,0 +1,135 @@
+package template
+
+import (
+	"context"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// liveSource is a template.Source that sends each request once. Renders before and after an edit therefore see the same
+// state, and the number of lists does not grow with the number of tenants. It is not safe for concurrent use.
+type liveSource struct {
+	client  client.Client
+	objects memo[readKey, *unstructured.Unstructured]
+	lists   memo[readKey, *template.Snapshot]
+	managed memo[readKey, map[types.UID]manifest.Set]
+	// err is the first read that failed for the caller, and so predicts nothing about the controller.
+	err error
+}
+
+type readKey struct {
+	gvk             schema.GroupVersionKind
+	namespace, name string
+}
+
+func (s *liveSource) record(err error) error {
+	if s.err == nil && !apierrors.IsNotFound(err) && !meta.IsNoMatchError(err) {
+		s.err = clusterError(err)
+	}
+	return err
+}
+
+func (s *liveSource) Namespaced(gvk schema.GroupVersionKind) (bool, error) {
+	mapping, err := s.client.RESTMapper().RESTMapping(gvk.GroupKind(), gvk.Version)
+	if err != nil {
+		return false, s.record(err)
+	}
+	return mapping.Scope.Name() == meta.RESTScopeNameNamespace, nil
+}
+
+func (s *liveSource) Get(ctx context.Context, gvk schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
+	return s.objects.get(readKey{gvk, namespace, name}, func() (*unstructured.Unstructured, error) {
+		u := new(unstructured.Unstructured)
+		u.SetGroupVersionKind(gvk)
+		return u, s.record(s.client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, u))
+	})
+}
+
+func (s *liveSource) List(ctx context.Context, gvk schema.GroupVersionKind, namespace string, selector labels.Selector) ([]*unstructured.Unstructured, error) {
+	snapshot, err := s.snapshot(ctx, readKey{gvk: gvk})
+	if apierrors.IsForbidden(err) {
+		snapshot, err = s.snapshot(ctx, readKey{gvk: gvk, namespace: namespace})
+	}
+	if err != nil {
+		return nil, s.record(err)
+	}
+	return snapshot.List(ctx, gvk, namespace, selector)
+}
+
+func (s *liveSource) snapshot(ctx context.Context, key readKey) (*template.Snapshot, error) {
+	return s.lists.get(key, func() (*template.Snapshot, error) {
+		set, err := s.list(ctx, key)
+		if err != nil {
+			return nil, err
+		}
+		return template.NewSnapshot(set, "")
+	})
+}
+
+// owned returns the live objects of an instance by unversioned ID. A failed read sets s.err.
+func (s *liveSource) owned(ctx context.Context, instance *templates.TemplateInstance) map[manifest.ID]manifest.Object {
+	out := map[manifest.ID]manifest.Object{}
+	for _, kind := range instance.Status.Kinds {
+		namespaces := kind.Namespaces
+		if len(namespaces) == 0 {
+			namespaces = []string{""}
+		}
+		for _, namespace := range namespaces {
+			key := readKey{gvk: schema.FromAPIVersionAndKind(kind.APIVersion, kind.Kind), namespace: namespace}
+			byOwner, _ := s.managed.get(key, func() (map[types.UID]manifest.Set, error) { return s.listByOwner(ctx, key) })
+			for _, o := range byOwner[instance.UID] {
+				out[o.QualifiedID().Unversioned()] = o
+			}
+		}
+	}
+	return out
+}
+
+func (s *liveSource) listByOwner(ctx context.Context, key readKey) (map[types.UID]manifest.Set, error) {
+	set, err := s.list(ctx, key, client.HasLabels{templates.LabelOwner})
+	byOwner := map[types.UID]manifest.Set{}
+	for _, o := range set {
+		owner := types.UID(o.Unstructured().GetLabels()[templates.LabelOwner])
+		byOwner[owner] = append(byOwner[owner], o)
+	}
+	return byOwner, s.record(err)
+}
+
+func (s *liveSource) list(ctx context.Context, key readKey, options ...client.ListOption) (manifest.Set, error) {
+	var set manifest.Set
+	for token := ""; ; {
+		var page unstructured.UnstructuredList
+		page.SetGroupVersionKind(key.gvk.GroupVersion().WithKind(key.gvk.Kind + "List"))
+		if err := s.client.List(ctx, &page, append(options, client.InNamespace(key.namespace), client.Limit(1000), client.Continue(token))...); err != nil {
+			return nil, err
+		}
+		for _, u := range page.Items {
+			u.SetManagedFields(nil)
+			set = append(set, manifest.Object{Tree: u.Object})
+		}
+		if token = page.GetContinue(); token == "" {
+			return set, nil
+		}
+	}
+}
+
+// template returns a Template, or nil if it does not exist. A failed read sets s.err.
+func (s *liveSource) template(ctx context.Context, key types.NamespacedName) *templates.Template {
+	u, err := s.Get(ctx, templates.GroupVersion.WithKind(templates.KindTemplate), key.Namespace, key.Name)
+	t := new(templates.Template)
+	if err != nil || s.record(runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, t)) != nil {
+		return nil
+	}
+	return t
+}

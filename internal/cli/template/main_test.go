@@ -1,0 +1,93 @@
+package template
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/controller-runtime/pkg/envtest"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/workertest"
+)
+
+const example = "../../../examples/templates/"
+
+func TestMain(m *testing.M) {
+	workertest.Serve()
+	os.Exit(clustertest.Run(m, func(e *envtest.Environment) { e.CRDDirectoryPaths = []string{"../../../deploy/crds"} }))
+}
+
+// outcome is the result of a command.
+type outcome struct {
+	stdout, stderr string
+	exit           int
+}
+
+// run runs zae template with space-separated arguments.
+func run(t *testing.T, stdin, args string) outcome {
+	t.Helper()
+	var stdout, stderr strings.Builder
+	a := cmdutil.NewApp(cmdutil.Process{
+		Env: func(string) (string, bool) { return "", false }, Stdin: strings.NewReader(stdin), Stdout: &stdout, Stderr: &stderr,
+	}, cmdutil.DefaultTiming)
+	cmd := New(a)
+	cmd.SilenceErrors, cmd.SilenceUsage = true, true
+	cmd.SetArgs(strings.Fields(args))
+	exit := 0
+	if err := cmd.ExecuteContext(t.Context()); err != nil {
+		a.PrintError(fault.From(err), err, nil)
+		exit = fault.CodeOf(err).Meaning().Exit
+	}
+	return outcome{stdout.String(), stderr.String(), exit}
+}
+
+// expect checks the exit code, and that stdout and then stderr contain parts in order, ignoring spacing.
+func (o outcome) expect(t *testing.T, exit int, parts ...string) outcome {
+	t.Helper()
+	if o.exit != exit {
+		t.Errorf("exit code = %d, want %d:\n%s%s", o.exit, exit, o.stdout, o.stderr)
+	}
+	rest := strings.Join(strings.Fields(o.stdout+o.stderr), " ")
+	for _, part := range parts {
+		var found bool
+		if _, rest, found = strings.Cut(rest, part); !found {
+			t.Errorf("missing %q in:\n%s%s", part, o.stdout, o.stderr)
+			break
+		}
+	}
+	return o
+}
+
+func check(tb testing.TB, err error) {
+	tb.Helper()
+	if err != nil {
+		tb.Fatal(err)
+	}
+}
+
+func readExample(tb testing.TB, name string) string {
+	tb.Helper()
+	data, err := os.ReadFile(example + name)
+	check(tb, err)
+	return string(data)
+}
+
+func write(tb testing.TB, path, text string) {
+	tb.Helper()
+	check(tb, os.MkdirAll(filepath.Dir(path), 0o750))
+	check(tb, os.WriteFile(path, []byte(text), 0o600))
+}
+
+// tenantNamespaces returns namespaces for the example's templates.
+func tenantNamespaces(tenants, each int) string {
+	var b strings.Builder
+	for i := range tenants * each {
+		fmt.Fprintf(&b, "---\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: ns-%d\n  labels:\n    example.zaentrum.io/tenant: t%02d\n", i, i/each)
+	}
+	return b.String()
+}

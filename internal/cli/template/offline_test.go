@@ -1,0 +1,66 @@
+package template
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/internal/testutil/charttest"
+)
+
+func TestExample_MatchesGoldenFiles(t *testing.T) {
+	t.Parallel()
+	run(t, "", "test "+example+"tests -f "+example+"templates.yaml").expect(t, 0, "3 passed, 0 failed")
+}
+
+func TestRender(t *testing.T) {
+	t.Parallel()
+	if got := run(t, "", "render -o name -f "+example).stdout; got != "TemplateInstance/zaentrum/tenant-acme\nTemplateInstance/zaentrum/tenant-globex\n" {
+		t.Errorf("without --recursive: got %q", got)
+	}
+	render := "render --recursive -f " + example + "templates.yaml "
+	run(t, "", render+example+"tenants.yaml -o json").expect(t, 0, `"pods": "50"`, `"kind": "List"`)
+	run(t, readExample(t, "tests/invalid-size.yaml"), render+"-f -").
+		expect(t, 1, "# Instance: zaentrum/tenant-globex", "1 of 3 instances failed", "zaentrum/tenant-acme:", `got "huge"`)
+	run(t, tenantNamespaces(3, 1), render+"-f - --template-max-objects 2").expect(t, 1, "renders 3 objects, the limit is 2")
+	run(t, "", render+"missing.yaml").expect(t, 2, "missing.yaml cannot be read")
+	run(t, "", render+example).expect(t, 1, "defined more than once")
+	run(t, "", "render").expect(t, 2, "-f FILE is required")
+	run(t, "", "render -f -").expect(t, 1, "no TemplateInstance")
+	edit := func(from, to string) string { return strings.Replace(readExample(t, "templates.yaml"), from, to, 1) }
+	run(t, edit("required:", "require:"), "render -f -").expect(t, 1, `stdin: Template/tenants: unknown field "spec.parameters[0].require"`)
+	run(t, edit("v1, kind: Namespace", "example.org/v1, kind: Tennant"), "render -f -").expect(t, 0, "warning", "Tennant.example.org")
+}
+
+func TestRender_PullsChartOrUsesLocalOne(t *testing.T) {
+	t.Parallel()
+	dir, registry := t.TempDir(), charttest.Serve(t)
+	write(t, dir+"/Chart.yaml", "{apiVersion: v2, name: child, version: 1.0.0}")
+	write(t, dir+"/templates/a.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: published}}")
+	registry.Push(dir)
+	write(t, dir+"/templates/a.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: local}}")
+	input := `{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: a}, spec: {templateRef: {name: a}}}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: Template, metadata: {name: a},
+ spec: {helm: {chart: {repository: {url: "oci://` + registry.Host + `/charts", name: child, version: 1.0.0}}}}}`
+	run(t, input, "render -o name -f - --allow-loopback-registry "+registry.Host).expect(t, 0, "ConfigMap/default/published")
+	run(t, input, "render -o name -f - -n x --chart "+dir).expect(t, 0, "ConfigMap/x/local")
+	run(t, strings.Replace(input, "1.0.0", "2.0.0", 1), "render -f - --chart "+dir).expect(t, 1, "needs version 2.0.0")
+}
+
+func TestTest_GoldenLifecycle(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	write(t, dir+"/_templates.yaml", readExample(t, "templates.yaml"))
+	run(t, "", "test "+dir).expect(t, 2, "no fixtures")
+	write(t, dir+"/sub/a.yaml", readExample(t, "tests/sizes.yaml"))
+	run(t, "", "test "+dir).expect(t, 1, "create it with --update")
+	run(t, "", "test --update "+dir).expect(t, 0, "1 updated")
+	run(t, "", "test -o json "+dir).expect(t, 0, `"result": "passed"`)
+	write(t, dir+"/sub/a.golden.yaml", strings.ReplaceAll(readExample(t, "tests/sizes.golden.yaml"), "\n", "\r\n"))
+	run(t, "", "test "+dir).expect(t, 0, "1 passed")
+	write(t, dir+"/_templates.yaml", strings.Replace(readExample(t, "templates.yaml"), "large: 50", "large: 60", 1))
+	run(t, "", "test "+dir).expect(t, 1, `- pods: "50" + pods: "60"`)
+	check(t, os.Remove(dir+"/sub/a.yaml"))
+	run(t, "", "test "+dir).expect(t, 1, "has no fixture")
+}

@@ -1,0 +1,121 @@
+package template
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/template"
+)
+
+// predictor follows an edit through the tree of instances.
+type predictor struct {
+	renderer template.Renderer
+	source   *liveSource
+	edited   map[types.NamespacedName]*templates.Template // from the files, or rendered by an affected instance
+	inFiles  map[string]*templates.TemplateInstance
+	live     map[string]*templates.TemplateInstance
+	children map[string][]*templates.TemplateInstance
+	visited  map[string]bool
+	report   diffReport
+}
+
+// predict reports what the controller would do if edited were applied.
+func predict(ctx context.Context, r template.Renderer, source *liveSource, live []*templates.TemplateInstance, edited template.Resources) (*diffReport, error) {
+	p := &predictor{
+		renderer: r, source: source, edited: edited.Templates, inFiles: byKey(edited.Instances), live: byKey(live),
+		children: byParent(live), visited: map[string]bool{}, report: diffReport{Instances: []instanceDiff{}},
+	}
+	p.visitExisting(ctx, append(template.Roots(live), edited.Instances...), nil)
+	slices.SortStableFunc(p.report.Instances, func(a, b instanceDiff) int { return b.severity() - a.severity() })
+	return &p.report, cmp.Or(ctx.Err(), source.err)
+}
+
+func byKey(instances []*templates.TemplateInstance) map[string]*templates.TemplateInstance {
+	out := make(map[string]*templates.TemplateInstance, len(instances))
+	for _, i := range instances {
+		out[i.Key()] = i
+	}
+	return out
+}
+
+// enter reports whether an instance still needs to be visited, and marks it as visited.
+func (p *predictor) enter(ctx context.Context, key string) bool {
+	first := !p.visited[key]
+	p.visited[key] = true
+	return first && ctx.Err() == nil && p.source.err == nil
+}
+
+// visitExisting visits instances that no parent rewrites. It renders only those that the edit affects.
+func (p *predictor) visitExisting(ctx context.Context, instances []*templates.TemplateInstance, ancestors []string) {
+	for _, i := range instances {
+		switch key := i.Key(); {
+		case i.DeletionTimestamp != nil:
+		case p.inFiles[key] != nil || p.edited[i.TemplateKey()] != nil:
+			p.visit(ctx, cmp.Or(p.inFiles[key], i), ancestors)
+		case p.enter(ctx, key):
+			p.visitExisting(ctx, p.children[key], append(slices.Clone(ancestors), key))
+		}
+	}
+}
+
+// visit plans the desired state of an instance and then its descendants.
+func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstance, ancestors []string) {
+	key := desired.Key()
+	if !p.enter(ctx, key) {
+		return
+	}
+	// Children that are neither rewritten nor deleted below may still use an edited template.
+	defer p.visitExisting(ctx, p.children[key], append(slices.Clone(ancestors), key))
+	live := cmp.Or(p.live[key], new(templates.TemplateInstance))
+	t := cmp.Or(p.edited[desired.TemplateKey()], p.source.template(ctx, desired.TemplateKey()))
+	if t != nil && t.Spec.Sync == templates.SyncOnce && live.Status.Applied {
+		p.report.add(instanceDiff{Instance: key, Plan: templates.Plan{Unchanged: live.Status.Objects}})
+		return
+	}
+	after := p.renderer.Evaluate(ctx, p.source, t, desired, ancestors)
+	if after.Err != nil {
+		p.report.add(instanceDiff{Instance: key, Error: after.Err.Error(), AlreadyFailing: live.Status.Phase == templates.PhaseFailed})
+		return
+	}
+	owned := p.source.owned(ctx, live)
+	plan := compare(owned, p.deployed(ctx, live, ancestors), after, t.Spec.IgnoreFields)
+	p.report.add(instanceDiff{Instance: key, Plan: plan, Suspended: desired.Spec.Suspend, PruneHeld: template.HoldsPrune(plan.Delete, len(owned))})
+	maps.Copy(p.edited, after.Nested.Templates)
+	for _, child := range after.Nested.Instances {
+		p.visit(ctx, child, after.Path())
+	}
+	p.visitDeleted(ctx, plan)
+}
+
+// deployed renders an instance without the edit. The result is empty unless it is what the controller has applied.
+func (p *predictor) deployed(ctx context.Context, live *templates.TemplateInstance, ancestors []string) template.Result {
+	if summarize(live).Phase != templates.PhaseReady {
+		return template.Result{}
+	}
+	t, r := p.source.template(ctx, live.TemplateKey()), p.renderer
+	if t == nil || t.Spec.Sync == templates.SyncOnce {
+		return template.Result{}
+	}
+	if charts, ok := r.Charts.(localCharts); ok {
+		r.Charts = charts.fallback // --chart is part of the edit
+	}
+	return r.Evaluate(ctx, p.source, t, live, ancestors)
+}
+
+// visitDeleted plans the teardown of the instances that plan deletes.
+func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan) {
+	for _, c := range plan.Changes {
+		key := c.Namespace + "/" + c.Name
+		isInstance := c.APIVersion == templates.GroupVersion.String() && c.Kind == templates.KindTemplateInstance
+		if c.Action == templates.ActionDelete && isInstance && p.live[key] != nil && p.enter(ctx, key) {
+			teardown := compare(p.source.owned(ctx, p.live[key]), template.Result{}, template.Result{}, nil)
+			p.report.add(instanceDiff{Instance: key, Plan: teardown})
+			p.visitDeleted(ctx, teardown)
+		}
+	}
+}

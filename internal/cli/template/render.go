@@ -1,0 +1,142 @@
+package template
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// offlineFlags are shared by render and test.
+type offlineFlags struct {
+	rendererFlags
+	files     fileFlags
+	namespace string
+	output    cmdutil.Format
+}
+
+func (f *offlineFlags) register(flags *pflag.FlagSet, formats ...string) {
+	f.rendererFlags.register(flags)
+	f.files.register(flags)
+	f.output.Register(flags, formats...)
+	flags.StringVarP(&f.namespace, "namespace", "n", "default", "`NAMESPACE` of the input objects that have none")
+}
+
+type renderOptions struct {
+	offlineFlags
+	recursive bool
+}
+
+func newRender(a *cmdutil.App) *cobra.Command {
+	var o renderOptions
+	cmd := &cobra.Command{
+		Use:   "render -f FILE…",
+		Short: "render template instances without a cluster",
+		Long: `Render every TemplateInstance in the files and print the objects, including Secrets. The files also
+hold the Templates and the objects that parameters read. If an instance fails, the others are still
+printed and the exit status is 1.`,
+		Example: `  zae template render -f templates.yaml -f tenants.yaml --recursive
+  zae template render -f templates.yaml -f tenants.yaml -o name`,
+		Args: cobra.ArbitraryArgs, // more files, as in -f *.yaml
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
+			if o.files = append(o.files, args...); len(o.files) == 0 {
+				return errNoFiles
+			}
+			return o.withRenderer(ctx, func(r template.Renderer) error { return runRender(ctx, a, r, &o) })
+		}),
+	}
+	o.register(cmd.Flags(), "json", "yaml", "name")
+	cmd.Flags().BoolVar(&o.recursive, "recursive", false, "also render the instances that templates render")
+	return cmd
+}
+
+func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *renderOptions) error {
+	objects, err := readObjects(ctx, a, o.files)
+	if err != nil {
+		return err
+	}
+	results, err := renderOffline(ctx, a, r, objects, o.namespace, o.recursive)
+	if err != nil {
+		return err
+	}
+	items := []any{}
+	var names []string
+	var failures []ui.Detail
+	for _, result := range results {
+		if result.Err != nil {
+			failures = append(failures, ui.Detail{Message: result.Instance.Key() + ": " + result.Err.Error()})
+		}
+		for _, object := range result.Objects {
+			items, names = append(items, object.Tree), append(names, object.QualifiedID().String())
+		}
+	}
+	if o.output == cmdutil.FormatJSON || o.output == cmdutil.FormatName {
+		err = a.Print(o.output, map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, names, nil)
+	} else {
+		err = writeYAML(a.Out.Raw, results)
+	}
+	if err != nil || len(failures) == 0 {
+		return err
+	}
+	return &ui.DetailedError{Fault: fault.New(fault.Invalid, "%d of %s failed", len(failures), ui.Count(len(results), "instance")), Details: failures}
+}
+
+// renderOffline renders the instances among objects, which also stand for the cluster.
+func renderOffline(ctx context.Context, a *cmdutil.App, r template.Renderer, objects manifest.Set, namespace string, recursive bool) ([]template.Result, error) {
+	snapshot, resources, err := load(objects, namespace)
+	if err != nil {
+		return nil, err
+	}
+	results, err := r.RenderTree(ctx, snapshot, resources, recursive)
+	if err == nil && len(results) == 0 {
+		return nil, fault.New(fault.Invalid, "the input has no TemplateInstance of %s", templates.GroupVersion).
+			WithHint("pass the Templates and at least one instance with -f")
+	}
+	for _, kind := range unknownKinds(snapshot, results) {
+		a.Err.Printf("warning: the input has no objects or CRD of %s; assuming that the cluster serves it\n", kind)
+	}
+	return results, err
+}
+
+// unknownKinds returns the kinds that parameters read as empty, although they may be misspelled.
+func unknownKinds(snapshot *template.Snapshot, results []template.Result) []string {
+	unknown := sets.New[string]()
+	for _, result := range results {
+		for _, p := range result.Instance.Spec.Parameters {
+			if result.Err != nil || p.ValueFrom == nil || p.ValueFrom.ObjectFieldRef == nil {
+				continue
+			}
+			ref := p.ValueFrom.ObjectFieldRef
+			if kind := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind(); !snapshot.Knows(kind) {
+				unknown.Insert(kind.String())
+			}
+		}
+	}
+	return sets.List(unknown)
+}
+
+// writeYAML writes the objects as a YAML stream, each under a comment that names its instance.
+func writeYAML(write func(string), results []template.Result) error {
+	for _, result := range results {
+		var out strings.Builder
+		for _, o := range result.Objects {
+			text, err := ui.YAML(o.Tree)
+			if err != nil {
+				return err
+			}
+			out.WriteString("---\n# Instance: " + ui.Printable(result.Instance.Key()) + "\n" + text)
+		}
+		write(out.String())
+	}
+	return nil
+}

@@ -1,0 +1,92 @@
+package template
+
+import (
+	"cmp"
+	"slices"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+// summary is the output form of an instance. It omits the parameters, which may be large or sensitive.
+type summary struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	Template  string `json:"template"`
+	Parent    string `json:"parent,omitempty"`
+	Suspended bool   `json:"suspended"`
+	templates.TemplateInstanceStatus
+	Children []summary `json:"children,omitempty"`
+}
+
+func summarize(i *templates.TemplateInstance) summary {
+	s := summary{
+		Namespace: i.Namespace, Name: i.Name, Template: i.Spec.TemplateRef.Name, Parent: i.Parent(),
+		Suspended: i.Spec.Suspend, TemplateInstanceStatus: i.Status,
+	}
+	if s.ObservedGeneration != i.Generation {
+		s.Phase, s.Message, s.Plan = templates.PhasePending, "waiting for the controller", nil
+	}
+	if i.DeletionTimestamp != nil {
+		s.Phase = templates.PhaseDeleting
+	}
+	return s
+}
+
+func (s summary) key() string { return s.Namespace + "/" + s.Name }
+
+// Ranks order instances by how much attention they need.
+const (
+	rankFailed = iota
+	rankHeld
+	rankUnready
+	rankReady
+)
+
+// rank returns the lowest rank of s and its descendants.
+func (s summary) rank() int {
+	rank := rankUnready
+	switch {
+	case s.Phase == templates.PhaseFailed:
+		rank = rankFailed
+	case s.HeldPrune != nil:
+		rank = rankHeld
+	case s.Phase == templates.PhaseReady:
+		rank = rankReady
+	}
+	if len(s.Children) > 0 {
+		return min(rank, s.Children[0].rank()) // children are sorted
+	}
+	return rank
+}
+
+func sortFailuresFirst(list []summary) {
+	slices.SortFunc(list, func(a, b summary) int { return cmp.Or(a.rank()-b.rank(), cmp.Compare(a.key(), b.key())) })
+}
+
+func (s summary) phase() ui.Styled {
+	if s.HeldPrune != nil {
+		return ui.Style(ui.Bad, string(s.Phase)+","+templates.ConditionPruneHeld)
+	}
+	return ui.Style(map[templates.Phase]ui.Role{templates.PhaseReady: ui.Good, templates.PhaseFailed: ui.Bad}[s.Phase], string(s.Phase))
+}
+
+// byParent groups instances by the key of their parent.
+func byParent(all []*templates.TemplateInstance) map[string][]*templates.TemplateInstance {
+	children := map[string][]*templates.TemplateInstance{}
+	for _, i := range all {
+		children[i.Parent()] = append(children[i.Parent()], i)
+	}
+	return children
+}
+
+// summarizeTree summarizes an instance and its descendants. It consumes children, so that a cycle cannot recurse.
+func summarizeTree(i *templates.TemplateInstance, children map[string][]*templates.TemplateInstance) summary {
+	s, own := summarize(i), children[i.Key()]
+	delete(children, i.Key())
+	for _, child := range own {
+		s.Children = append(s.Children, summarizeTree(child, children))
+	}
+	sortFailuresFirst(s.Children)
+	return s
+}

@@ -1,0 +1,1 @@
+zaentrum: {region: eu}
