@@ -2,6 +2,7 @@ package serve
 
 import (
 	"context"
+	"time"
 
 	"github.com/spf13/pflag"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -13,6 +14,10 @@ import (
 
 func addonsController(flags *pflag.FlagSet) runController {
 	var c addon.Options
+	var traces, renderMemory string
+	flags.StringVar(&traces, "otlp-endpoint", "", tracesUsage)
+	flags.DurationVar(&c.Resync, "resync", 5*time.Minute, "maximum `DURATION` between reconciles of an addon")
+	flags.StringVar(&renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
 	cmdutil.RegisterAllowRules(flags, &c.AllowRules)
 	return func(ctx context.Context, o *operatorOptions) (err error) {
 		if o.Namespaces, err = watchNamespaces(o.Options); err != nil {
@@ -23,12 +28,12 @@ func addonsController(flags *pflag.FlagSet) runController {
 			return err
 		}
 		defer stop()
-		pool, err := o.app.NewWorkers(o.renderMemory, o.renderWorkers)
+		pool, err := o.app.NewWorkers(renderMemory, o.renderWorkers)
 		if err != nil {
 			return err
 		}
 		defer func() { _ = pool.Close() }()
-		tracing, err := newTracing(ctx, o.app, o.traces, "zae-operator", o.Log)
+		tracing, err := newTracing(ctx, o.app, traces, "zae-operator", o.Log)
 		if err != nil {
 			return err
 		}
@@ -39,7 +44,7 @@ func addonsController(flags *pflag.FlagSet) runController {
 		if err != nil {
 			return err
 		}
-		c.Options, c.Workers, c.Resync, c.Fetcher, c.Worker = o.Options, o.workers, o.resync, fetcher, pool
+		c.Options, c.Workers, c.Fetcher, c.Worker = o.Options, o.workers, fetcher, pool
 		return addon.Run(ctx, c)
 	}
 }

@@ -25,8 +25,9 @@ type runController func(ctx context.Context, o *operatorOptions) error
 
 // controllers are the values of --controllers. Each registers the flags that only it accepts.
 var controllers = map[string]func(*pflag.FlagSet) runController{
-	"addons":   addonsController,
-	"services": servicesController,
+	"addons":    addonsController,
+	"services":  servicesController,
+	"templates": templatesController,
 }
 
 // operatorOptions holds the flags and dependencies that the controllers share.
@@ -36,8 +37,6 @@ type operatorOptions struct {
 	app                    *cmdutil.App
 	controller, kubeconfig string
 	workers, renderWorkers int
-	renderMemory, traces   string
-	resync                 time.Duration
 	cacheSize              string
 	fetch                  chart.FetcherOptions
 }
@@ -48,12 +47,13 @@ func NewOperator(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "serve-operator",
 		Short: "run the addons, services or templates controller",
-		Long: `Run one of zae's controllers. Each needs its own Deployment and ServiceAccount. With several
-replicas, only the leader is active.
+		Long: `Run one of zae's controllers:
 
   addons     plans and applies ZaentrumAddon resources, and corrects drift
   services   provides databases and other services, and installs the operators that they need
-  templates  renders and applies TemplateInstance resources`,
+  templates  renders and applies TemplateInstance resources
+
+Each needs its own Deployment and ServiceAccount. With several replicas, only the leader is active.`,
 		Example: `  zae serve-operator --watch-namespace zaentrum --cache-dir /var/cache/zae
   zae serve-operator --controllers services --leader-elect-namespace zaentrum-system`,
 		Args: cmdutil.ExactArgs(),
@@ -88,11 +88,8 @@ func (o *operatorOptions) register(flags *pflag.FlagSet) {
 	flags.StringVar(&o.LeaderElectionNamespace, "leader-elect-namespace", "", "`NAMESPACE` of the lease when watching all namespaces")
 	flags.StringVar(&o.MetricsAddr, "metrics-addr", ":8080", "`ADDRESS` for metrics; 0 to disable")
 	flags.StringVar(&o.ProbeAddr, "probe-addr", ":8081", "`ADDRESS` for /healthz and /readyz; 0 to disable")
-	flags.StringVar(&o.traces, "otlp-endpoint", "", tracesUsage)
-	flags.DurationVar(&o.resync, "resync", 5*time.Minute, "maximum `DURATION` between reconciles of an addon")
 	flags.IntVar(&o.workers, "workers", 8, "reconcile up to `N` resources concurrently per namespace")
 	flags.IntVar(&o.renderWorkers, "render-workers", 2, "render up to `N` charts concurrently, each in its own process")
-	flags.StringVar(&o.renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
 	flags.StringVar(&o.fetch.Proxy, "fetch-proxy", "", "proxy `URL` for chart pulls; the proxy must block cluster-internal addresses")
 	cmdutil.RegisterLoopback(flags, &o.fetch.AllowLoopback)
 	cmdutil.RegisterRegistryConfig(flags, &o.fetch.RegistryConfig)
