@@ -297,8 +297,8 @@ components:
           description: The state before the write. Omitted if the addon did not exist
             or was not read.
         changed:
-          description: The sorted paths of the inputs that were added, removed or
-            changed.
+          description: The sorted paths of the inputs or spec fields that were added,
+            removed or changed.
           items:
             type: string
           type: array
@@ -307,6 +307,9 @@ components:
         code:
           description: The error code, if the request failed.
           type: string
+        deletesData:
+          description: Whether the plan for a service deletes data.
+          type: boolean
         id:
           description: Later entries have higher ids.
           type: integer
@@ -314,6 +317,10 @@ components:
           description: One of done, replayed (an idempotent retry), refused (nothing
             changed), forbidden, dry-run, failed (possibly applied in part) or begun
             (in progress or interrupted).
+          type: string
+        resource:
+          description: The target if it is not an addon, such as services/postgres/main
+            or capabilities/cert-manager.
           type: string
         status:
           type: integer
@@ -373,6 +380,133 @@ components:
           type: string
       required:
       - available
+      type: object
+    CapabilityClaim:
+      description: CapabilityClaim is the response to POST /api/portal/capabilities/{name}/claim.
+      properties:
+        plan:
+          $ref: '#/components/schemas/ServicePlan'
+          description: It has no steps if the capability is already owned.
+        request:
+          description: The capability's claim.request has this value once the claim
+            is processed. Omitted if nothing was requested.
+          type: string
+      required:
+      - plan
+      type: object
+    CapabilityList:
+      description: CapabilityList is the response to GET /api/portal/capabilities.
+      properties:
+        capabilities:
+          items:
+            $ref: '#/components/schemas/CapabilityStatus'
+          type: array
+      required:
+      - capabilities
+      type: object
+    CapabilityState:
+      description: 'CapabilityState is the provenance and readiness of an operator.
+        It is informational: the controller never decides from it.'
+      properties:
+        bundledChartVersion:
+          description: BundledChartVersion is the version that the catalog pins.
+          type: string
+        consumers:
+          description: Consumers is the number of services in the cluster that need
+            the operator, directly or as a prerequisite.
+          type: integer
+        controller:
+          $ref: '#/components/schemas/ServiceController'
+        installedChartVersion:
+          type: string
+        lastTransitionTime:
+          description: LastTransitionTime is when provenance or readiness last changed.
+          format: date-time
+          type: string
+        message:
+          type: string
+        name:
+          type: string
+        provenance:
+          description: Provenance is owned, adopted, absent or indeterminate.
+          type: string
+        ready:
+          type: boolean
+        reason:
+          type: string
+        releaseName:
+          type: string
+        releaseNamespace:
+          type: string
+      required:
+      - name
+      - provenance
+      - ready
+      - consumers
+      type: object
+    CapabilityStatus:
+      description: CapabilityStatus is the observed state of an operator.
+      properties:
+        bundledChartVersion:
+          description: BundledChartVersion is the version that the catalog pins.
+          type: string
+        claim:
+          $ref: '#/components/schemas/ServiceClaimResult'
+        claimable:
+          description: Claimable is true if zae can take ownership of the release.
+          type: boolean
+        conditions:
+          items:
+            $ref: '#/components/schemas/Condition'
+          type: array
+        consumers:
+          description: Consumers is the number of services in the cluster that need
+            the operator, directly or as a prerequisite.
+          type: integer
+        controller:
+          $ref: '#/components/schemas/ServiceController'
+        evidence:
+          description: Evidence lists the observations behind the provenance.
+          items:
+            type: string
+          type: array
+        installedChartVersion:
+          type: string
+        lastTransitionTime:
+          description: LastTransitionTime is when provenance or readiness last changed.
+          format: date-time
+          type: string
+        message:
+          type: string
+        name:
+          type: string
+        prerequisites:
+          description: Prerequisites are all capabilities that are installed first,
+            in order.
+          items:
+            type: string
+          type: array
+        provenance:
+          description: Provenance is owned, adopted, absent or indeterminate.
+          type: string
+        ready:
+          type: boolean
+        reason:
+          type: string
+        releaseName:
+          type: string
+        releaseNamespace:
+          type: string
+        usedBy:
+          description: UsedBy lists the first 100 consumers, such as default/postgres/main.
+          items:
+            type: string
+          type: array
+      required:
+      - name
+      - provenance
+      - ready
+      - consumers
       type: object
     Changes:
       description: Changes are the differences between the plan and the deployed objects.
@@ -481,6 +615,28 @@ components:
       - ready
       - desired
       type: object
+    Condition:
+      properties:
+        lastTransitionTime:
+          format: date-time
+          type: string
+        message:
+          type: string
+        observedGeneration:
+          type: integer
+        reason:
+          type: string
+        status:
+          type: string
+        type:
+          type: string
+      required:
+      - type
+      - status
+      - lastTransitionTime
+      - reason
+      - message
+      type: object
     CreateRequest:
       additionalProperties: false
       description: CreateRequest is the body of POST /api/portal/addon-charts.
@@ -513,6 +669,21 @@ components:
           type: string
       required:
       - chart
+      type: object
+    CreateServiceRequest:
+      additionalProperties: false
+      description: CreateServiceRequest is the body of POST /api/portal/services.
+      properties:
+        kind:
+          type: string
+        name:
+          type: string
+        spec:
+          description: The resource's spec. It must not set managed.overrides.
+          type: object
+      required:
+      - kind
+      - name
       type: object
     DeleteAnswer:
       description: DeleteAnswer is the response to deleting an addon.
@@ -584,6 +755,18 @@ components:
       required:
       - name
       - events
+      type: object
+    FieldChange:
+      description: FieldChange is a change to one field of a spec.
+      properties:
+        from:
+          type: string
+        path:
+          type: string
+        to:
+          type: string
+      required:
+      - path
       type: object
     Finding:
       description: Finding is one guardrail violation or warning.
@@ -971,6 +1154,17 @@ components:
         version:
           type: string
       type: object
+    PatchServiceRequest:
+      additionalProperties: false
+      description: PatchServiceRequest is the body of PATCH /api/portal/services/{kind}/{name}.
+      properties:
+        spec:
+          description: A JSON merge patch (RFC 7386) for the resource's spec. It must
+            not change managed.overrides.
+          type: object
+      required:
+      - spec
+      type: object
     Plan:
       description: Plan describes what applying the spec would change, and any errors
         that block it.
@@ -1089,7 +1283,7 @@ components:
           description: How to fix the problem.
           type: string
         note:
-          description: Why chart addons are unavailable. Set only for the code unavailable.
+          description: Why the feature is unavailable. Set only for the code unavailable.
           type: string
         status:
           type: integer
@@ -1188,6 +1382,304 @@ components:
         name:
           type: string
       required:
+      - name
+      type: object
+    Service:
+      description: Service is a platform service.
+      properties:
+        generation:
+          type: integer
+        kind:
+          description: One of postgres, clickhouse, redis, meilisearch, gateway or
+            chatui.
+          type: string
+        name:
+          type: string
+        spec:
+          $ref: '#/components/schemas/ServiceSpec'
+          description: The resource's spec, without managed.overrides.
+        status:
+          $ref: '#/components/schemas/ServiceStatus'
+          description: The resource's status. The phase is Progressing or Deleting
+            until the controller has observed the latest change.
+      required:
+      - kind
+      - name
+      - generation
+      - spec
+      - status
+      type: object
+    ServiceApplied:
+      description: Applied records the target of the connection Secret and everything
+        that must be cleaned up. Objects are recorded before they are created, so
+        a crash loses none.
+      properties:
+        capabilities:
+          description: Capabilities have been requested and not yet released.
+          items:
+            type: string
+          type: array
+        mode:
+          type: string
+        objects:
+          description: Objects are the objects that the spec needs, in creation order.
+          items:
+            $ref: '#/components/schemas/ServiceObjectReference'
+          type: array
+        orphans:
+          description: Orphans are objects of an earlier spec that have yet to be
+            deleted or handed over.
+          items:
+            $ref: '#/components/schemas/ServiceObjectReference'
+          type: array
+        ref:
+          description: Ref is the upstream resource, Helm release or external Secret,
+            as KIND/NAME.
+          type: string
+        references:
+          additionalProperties:
+            type: string
+          description: References maps each referenced service to the revision of
+            its connection that is in use.
+          type: object
+        type:
+          type: string
+      type: object
+    ServiceChange:
+      description: ServiceChange is the response to creating, updating or deleting
+        a service, and to a dry run of these.
+      properties:
+        confirm:
+          description: Pass this as the confirm parameter to apply the plan of a dry
+            run.
+          type: string
+        fields:
+          description: The spec fields that change, sorted by path. Empty for a deletion.
+          items:
+            $ref: '#/components/schemas/FieldChange'
+          type: array
+        plan:
+          $ref: '#/components/schemas/ServicePlan'
+        service:
+          $ref: '#/components/schemas/Service'
+          description: The service after the change, or before its deletion.
+      required:
+      - service
+      - plan
+      - fields
+      - confirm
+      type: object
+    ServiceClaimResult:
+      description: ClaimResult is the result of the last claim request.
+      properties:
+        error:
+          description: Error is empty if the claim succeeded.
+          type: string
+        request:
+          description: Request is the value of the zaentrum.io/claim annotation.
+          type: string
+      required:
+      - request
+      type: object
+    ServiceController:
+      description: Controller is the workload that runs an operator.
+      properties:
+        image:
+          type: string
+        kind:
+          type: string
+        name:
+          type: string
+        namespace:
+          type: string
+      required:
+      - namespace
+      - kind
+      - name
+      type: object
+    ServiceDatastore:
+      description: Datastore describes a datastore and who owns it.
+      properties:
+        chartVersion:
+          description: ChartVersion is set if the datastore is a Helm release.
+          type: string
+        mode:
+          type: string
+        objectUID:
+          type: string
+        provenance:
+          description: Provenance is owned, adopted or external.
+          type: string
+        ref:
+          description: Ref is the upstream resource, Helm release or external Secret,
+            as KIND/NAME.
+          type: string
+        type:
+          type: string
+      type: object
+    ServiceExternal:
+      description: External describes a datastore that runs elsewhere.
+      properties:
+        secretName:
+          description: SecretName names a Secret in the same namespace with the key
+            uri. It is never modified.
+          type: string
+      required:
+      - secretName
+      type: object
+    ServiceList:
+      description: ServiceList is the response to GET /api/portal/services.
+      properties:
+        services:
+          description: Grouped by kind and sorted by name.
+          items:
+            $ref: '#/components/schemas/Service'
+          type: array
+      required:
+      - services
+      type: object
+    ServiceLocalReference:
+      description: LocalReference names an object in the same namespace.
+      properties:
+        name:
+          type: string
+      required:
+      - name
+      type: object
+    ServiceManaged:
+      description: Managed configures the objects that zae creates.
+      properties:
+        instances:
+          description: Instances is the number of replicas. The default is 1, or 2
+            for Redis replication.
+          type: integer
+        name:
+          description: Name replaces the service's name in the names of the objects.
+            Changing it replaces the datastore.
+          type: string
+        overrides:
+          description: Overrides is merged into the upstream spec or the chart's values.
+            It must not contain credentials.
+          type: object
+        storage:
+          description: Storage is the volume size per instance. The default is 1Gi.
+          type: string
+        storageClass:
+          description: StorageClass defaults to the cluster's default class.
+          type: string
+      type: object
+    ServiceObjectReference:
+      description: ObjectReference identifies an object in the service's namespace.
+        A Helm release has the kind HelmRelease.
+      properties:
+        kind:
+          type: string
+        name:
+          type: string
+        uid:
+          type: string
+      required:
+      - kind
+      - name
+      type: object
+    ServicePlan:
+      description: Plan is the predicted effect of a change.
+      properties:
+        blockedBy:
+          description: BlockedBy lists the consumers that prevent a deletion.
+          items:
+            type: string
+          type: array
+        deletesData:
+          type: boolean
+        steps:
+          description: Steps are in execution order. There are none if the spec is
+            unchanged.
+          items:
+            $ref: '#/components/schemas/ServiceStep'
+          type: array
+        warnings:
+          items:
+            type: string
+          type: array
+      required:
+      - steps
+      - deletesData
+      type: object
+    ServiceSpec:
+      description: ServiceSpec is the union of the specs of all kinds.
+      properties:
+        adopt:
+          $ref: '#/components/schemas/ServiceLocalReference'
+        deletionPolicy:
+          type: string
+        external:
+          $ref: '#/components/schemas/ServiceExternal'
+        gatewayRef:
+          $ref: '#/components/schemas/ServiceLocalReference'
+        managed:
+          $ref: '#/components/schemas/ServiceManaged'
+        meilisearchRef:
+          $ref: '#/components/schemas/ServiceLocalReference'
+        mode:
+          type: string
+        postgresRef:
+          $ref: '#/components/schemas/ServiceLocalReference'
+        type:
+          type: string
+      type: object
+    ServiceStatus:
+      description: ServiceStatus is the observed state of a service.
+      properties:
+        applied:
+          $ref: '#/components/schemas/ServiceApplied'
+        binding:
+          $ref: '#/components/schemas/ServiceLocalReference'
+          description: Binding names the connection Secret. The name is the same in
+            every mode.
+        capabilities:
+          description: Capabilities are the operators that the service needs, in install
+            order.
+          items:
+            $ref: '#/components/schemas/CapabilityState'
+          type: array
+        conditions:
+          items:
+            $ref: '#/components/schemas/Condition'
+          type: array
+        datastore:
+          $ref: '#/components/schemas/ServiceDatastore'
+          description: Datastore is the datastore that the spec selects.
+        message:
+          description: Message is a one-line, human-readable summary.
+          type: string
+        observedGeneration:
+          type: integer
+        phase:
+          type: string
+        usedBy:
+          description: UsedBy lists the addons and services that block deletion, such
+            as addon/notes or gateway/llm.
+          items:
+            type: string
+          type: array
+      type: object
+    ServiceStep:
+      description: Step is the effect of a change on one object or operator.
+      properties:
+        action:
+          type: string
+        deletesData:
+          type: boolean
+        detail:
+          type: string
+        kind:
+          type: string
+        name:
+          type: string
+      required:
+      - action
+      - kind
       - name
       type: object
     Setup:
@@ -1304,6 +1796,110 @@ components:
           type: string
       required:
       - reason
+      type: object
+    TemplateInstance:
+      description: TemplateInstance is the response to GET /api/portal/template-instances/{name}.
+        Parameters are never returned, because a parent can pass secret values to
+        its children.
+      properties:
+        heldDeletions:
+          description: The number of deletions that are waiting for approval.
+          type: integer
+        message:
+          type: string
+        name:
+          type: string
+        namespace:
+          type: string
+        objects:
+          description: The number of managed objects.
+          type: integer
+        outputs:
+          description: The output values, sorted by name and object.
+          items:
+            $ref: '#/components/schemas/TemplateOutput'
+          type: array
+        outputsOmitted:
+          description: The number of output values that did not fit in the status.
+          type: integer
+        parent:
+          description: The instance that rendered this one. It is namespace/name if
+            it is in another namespace.
+          type: string
+        phase:
+          description: One of Pending, Planned, Ready, Failed or Deleting.
+          type: string
+        template:
+          type: string
+      required:
+      - name
+      - template
+      - phase
+      - objects
+      - namespace
+      - outputs
+      type: object
+    TemplateInstanceSummary:
+      description: TemplateInstanceSummary is an entry in the list of template instances.
+      properties:
+        heldDeletions:
+          description: The number of deletions that are waiting for approval.
+          type: integer
+        message:
+          type: string
+        name:
+          type: string
+        objects:
+          description: The number of managed objects.
+          type: integer
+        parent:
+          description: The instance that rendered this one. It is namespace/name if
+            it is in another namespace.
+          type: string
+        phase:
+          description: One of Pending, Planned, Ready, Failed or Deleting.
+          type: string
+        template:
+          type: string
+      required:
+      - name
+      - template
+      - phase
+      - objects
+      type: object
+    TemplateInstances:
+      description: TemplateInstances is the response to GET /api/portal/template-instances.
+      properties:
+        failed:
+          description: The number of matching instances that have failed.
+          type: integer
+        instances:
+          description: 'The matching instances, up to the limit: failures first, then
+            parents, then by name.'
+          items:
+            $ref: '#/components/schemas/TemplateInstanceSummary'
+          type: array
+        matched:
+          description: The number of matching instances, regardless of the limit.
+          type: integer
+      required:
+      - instances
+      - matched
+      - failed
+      type: object
+    TemplateOutput:
+      description: TemplateOutput is a value that was read from a rendered object.
+      properties:
+        name:
+          type: string
+        object:
+          type: string
+        value:
+          type: string
+      required:
+      - name
+      - object
+      - value
       type: object
     Tile:
       description: Tile is one tile on the launchpad.
@@ -1474,7 +2070,7 @@ info:
   license:
     identifier: Apache-2.0
     name: Apache-2.0
-  summary: Manage the addons and registered apps of a zaentrum platform.
+  summary: Manage the addons, services and registered apps of a zaentrum platform.
   title: portal-api
   version: "1"
 openapi: 3.1.0
@@ -1778,7 +2374,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -1794,7 +2390,7 @@ paths:
         you read it.
       operationId: deleteAddonChart
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -1880,7 +2476,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "409":
           content:
             application/problem+json:
@@ -1985,7 +2581,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -1998,7 +2594,7 @@ paths:
     get:
       operationId: getAddonChart
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -2064,7 +2660,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "500":
           content:
             application/problem+json:
@@ -2106,7 +2702,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -2122,7 +2718,7 @@ paths:
         the digest, unless the body sets one.'
       operationId: patchAddonChart
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -2215,7 +2811,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "409":
           content:
             application/problem+json:
@@ -2337,7 +2933,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -2352,7 +2948,7 @@ paths:
       description: By default, a cluster keeps events for one hour.
       operationId: getAddonEventLog
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -2413,7 +3009,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "500":
           content:
             application/problem+json:
@@ -2455,7 +3051,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -2470,7 +3066,7 @@ paths:
     get:
       operationId: watchAddonChart
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -2544,7 +3140,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "429":
           content:
             application/problem+json:
@@ -2605,7 +3201,7 @@ paths:
                   status:
                     const: 503
           description: 'busy: busy; database-failed: database failed; sign-in-unavailable:
-            sign-in not available; unavailable: chart addons not available'
+            sign-in not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -2621,7 +3217,7 @@ paths:
         or secret references. To roll back, send a revision's settings in a PATCH.
       operationId: getAddonHistory
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -2682,7 +3278,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "500":
           content:
             application/problem+json:
@@ -2724,7 +3320,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -2740,7 +3336,7 @@ paths:
         plan has changed since you read it.
       operationId: installAddonChart
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -2839,7 +3435,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "409":
           content:
             application/problem+json:
@@ -2964,7 +3560,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -2979,7 +3575,7 @@ paths:
       description: Secret inputs appear as references, never as values.
       operationId: getAddonResource
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -3040,7 +3636,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "500":
           content:
             application/problem+json:
@@ -3082,7 +3678,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -3099,7 +3695,7 @@ paths:
         with the same name exists, even a suspended one.
       operationId: listValuesSecrets
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -3160,7 +3756,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "500":
           content:
             application/problem+json:
@@ -3202,7 +3798,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -3220,7 +3816,7 @@ paths:
         no versions; the response has a note instead.
       operationId: getChartVersions
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -3281,7 +3877,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "422":
           content:
             application/problem+json:
@@ -3338,7 +3934,7 @@ paths:
                   status:
                     const: 503
           description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available; unavailable: chart addons not available'
+            not available; unavailable: not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -3669,7 +4265,7 @@ paths:
     delete:
       operationId: removeAddon
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -3743,7 +4339,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "409":
           content:
             application/problem+json:
@@ -3835,7 +4431,7 @@ paths:
     get:
       operationId: getSetup
       parameters:
-      - description: The addon name.
+      - description: The resource's name.
         in: path
         name: name
         required: true
@@ -3896,7 +4492,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
         "500":
           content:
             application/problem+json:
@@ -4298,6 +4894,457 @@ paths:
       - bearer: []
       summary: List audited write requests, newest first.
       x-access: an admin's token
+  /api/portal/capabilities:
+    get:
+      operationId: listCapabilities
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CapabilityList'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: List the operators that services can need.
+      x-access: an admin's token
+  /api/portal/capabilities/{name}:
+    get:
+      operationId: getCapability
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CapabilityStatus'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Get an operator's provenance, versions and consumers.
+      x-access: an admin's token
+  /api/portal/capabilities/{name}/claim:
+    post:
+      operationId: claimCapability
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: Set to true to return the plan and change nothing.
+        in: query
+        name: dryRun
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CapabilityClaim'
+          description: 'Dry run: shows the plan.'
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CapabilityClaim'
+          description: Accepted.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - in-flight
+                    - plan-blocked
+                  status:
+                    const: 409
+          description: 'in-flight: request in flight; plan-blocked: plan blocked'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Request ownership of an operator's Helm release.
+      x-access: an admin's token
   /api/portal/check:
     get:
       description: 'Only the cluster is queried: the operator is checked through its
@@ -4503,6 +5550,931 @@ paths:
           description: 'internal: internal error'
       security: []
       summary: Get this document as YAML.
+  /api/portal/services:
+    get:
+      operationId: listServices
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceList'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: List platform services.
+      x-access: an admin's token
+    post:
+      operationId: createService
+      parameters:
+      - description: Set to true to return the plan and change nothing.
+        in: query
+        name: dryRun
+        schema:
+          type: string
+      - description: The confirm value of a dry run. Required if the plan deletes
+          data.
+        in: query
+        name: confirm
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CreateServiceRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceChange'
+          description: 'Dry run: shows the plan.'
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceChange'
+          description: Accepted.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                    - in-flight
+                    - name-taken
+                    - plan-blocked
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
+            in-flight: request in flight; name-taken: name taken; plan-blocked: plan
+            blocked'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Create a service.
+      x-access: an admin's token
+  /api/portal/services/{kind}/{name}:
+    delete:
+      operationId: deleteService
+      parameters:
+      - description: The resource's kind.
+        in: path
+        name: kind
+        required: true
+        schema:
+          type: string
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: Set to true to return the plan and change nothing.
+        in: query
+        name: dryRun
+        schema:
+          type: string
+      - description: The confirm value of a dry run. Required if the plan deletes
+          data.
+        in: query
+        name: confirm
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceChange'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                    - plan-blocked
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
+            plan-blocked: plan blocked'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'refused-by-cluster: refused by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Delete a service that is not in use.
+      x-access: an admin's token
+    get:
+      operationId: getService
+      parameters:
+      - description: The resource's kind.
+        in: path
+        name: kind
+        required: true
+        schema:
+          type: string
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Service'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                  status:
+                    const: 400
+          description: 'invalid: invalid request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Get a service's spec and status.
+      x-access: an admin's token
+    patch:
+      operationId: patchService
+      parameters:
+      - description: The resource's kind.
+        in: path
+        name: kind
+        required: true
+        schema:
+          type: string
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: Set to true to return the plan and change nothing.
+        in: query
+        name: dryRun
+        schema:
+          type: string
+      - description: The confirm value of a dry run. Required if the plan deletes
+          data.
+        in: query
+        name: confirm
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PatchServiceRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceChange'
+          description: 'Dry run: shows the plan.'
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceChange'
+          description: Accepted.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                    - in-flight
+                    - plan-blocked
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
+            in-flight: request in flight; plan-blocked: plan blocked'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Update a service, or switch it to another datastore.
+      x-access: an admin's token
   /api/portal/slots:
     get:
       operationId: listSlots
@@ -4604,6 +6576,250 @@ paths:
       - bearer: []
       summary: List the entries that apps add to slots in other user interfaces.
       x-access: any valid token
+  /api/portal/template-instances:
+    get:
+      operationId: listTemplateInstances
+      parameters:
+      - description: Words that must all occur in the name, template, phase, message
+          or outputs (as name=value), in any case.
+        in: query
+        name: q
+        schema:
+          type: string
+      - description: Only list the children of this instance.
+        in: query
+        name: parent
+        schema:
+          type: string
+      - description: Maximum number of instances, from 1 to 10000. Defaults to 100.
+        in: query
+        name: limit
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TemplateInstances'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Search template instances, failures first.
+      x-access: an admin's token
+  /api/portal/template-instances/{name}:
+    get:
+      operationId: getTemplateInstance
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TemplateInstance'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Get a template instance's state and outputs.
+      x-access: an admin's token
   /api/portal/tiles:
     get:
       operationId: listTiles
@@ -4734,7 +6950,7 @@ paths:
                     - not-found
                   status:
                     const: 404
-          description: 'not-found: no such addon'
+          description: 'not-found: not found'
       security: []
       summary: Get Prometheus metrics, unless they are served on a separate address.
   /readyz:

@@ -275,7 +275,7 @@ type Problem struct {
 	Code string `json:"code"`
 	// How to fix the problem.
 	Hint string `json:"hint,omitempty"`
-	// Why chart addons are unavailable. Set only for the code unavailable.
+	// Why the feature is unavailable. Set only for the code unavailable.
 	Note string `json:"note,omitempty"`
 	// The request's trace id, which also appears in the server log.
 	Trace string `json:"trace,omitempty"`

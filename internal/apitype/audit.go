@@ -36,10 +36,14 @@ type AuditEntry struct {
 
 // AuditChanges describes the effect of a write, without input values.
 type AuditChanges struct {
+	// The target if it is not an addon, such as services/postgres/main or capabilities/cert-manager.
+	Resource string `json:"resource,omitempty"`
+	// Whether the plan for a service deletes data.
+	DeletesData bool `json:"deletesData,omitempty"`
 	// The state before the write. Omitted if the addon did not exist or was not read.
 	Before *AuditState `json:"before,omitempty"`
 	After  *AuditState `json:"after,omitempty"`
-	// The sorted paths of the inputs that were added, removed or changed.
+	// The sorted paths of the inputs or spec fields that were added, removed or changed.
 	Changed []string `json:"changed,omitempty"`
 }
 

@@ -24,7 +24,7 @@ const (
 	NotJSON         Code = "not-json"            // the body is not declared as JSON
 	Unauthenticated Code = "no-bearer"           // no valid bearer token
 	Forbidden       Code = "forbidden"           // a valid token without the permission
-	NotFound        Code = "not-found"           // no such addon
+	NotFound        Code = "not-found"           // no such resource
 	Conflict        Code = "conflict"            // modified concurrently
 	NameTaken       Code = "name-taken"          // the name is in use
 	NoPlan          Code = "no-current-plan"     // no plan for the current generation
@@ -32,7 +32,7 @@ const (
 	Deleting        Code = "being-deleted"       // the resource is terminating
 	Refused         Code = "refused-by-cluster"  // the cluster refused the object
 	Cluster         Code = "cluster-failed"      // the API server failed or is unreachable
-	Unavailable     Code = "unavailable"         // this instance cannot manage chart addons
+	Unavailable     Code = "unavailable"         // this server lacks the CRDs or permissions for a feature
 	NotReady        Code = "not-ready"           // not Ready in time
 	Declined        Code = "declined"            // the user declined a prompt
 	Database        Code = "database-failed"     // the portal database failed or is unreachable
@@ -71,7 +71,7 @@ var table = map[Code]Meaning{
 	NotJSON:         {1, 415, "not JSON", false},
 	Unauthenticated: {5, 401, "missing or invalid token", false},
 	Forbidden:       {5, 403, "not allowed", false},
-	NotFound:        {3, 404, "no such addon", false},
+	NotFound:        {3, 404, "not found", false},
 	Conflict:        {1, 409, "modified concurrently", true},
 	NameTaken:       {1, 409, "name taken", false},
 	NoPlan:          {1, 409, "no current plan", true},
@@ -79,7 +79,7 @@ var table = map[Code]Meaning{
 	Deleting:        {1, 409, "being deleted", true},
 	Refused:         {1, 422, "refused by the cluster", false},
 	Cluster:         {1, 502, "cluster failed", true},
-	Unavailable:     {3, 503, "chart addons not available", true},
+	Unavailable:     {3, 503, "not available", true},
 	NotReady:        {1, 504, "not ready in time", true},
 	Declined:        {1, 400, "declined", false},
 	Database:        {1, 503, "database failed", true},

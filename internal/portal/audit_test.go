@@ -61,8 +61,12 @@ func TestAudit_CoversEveryWrite(t *testing.T) {
 		if e.Verb != id || e.Subject != "5f0c" || e.Client != "zae" || e.User != "admin" || e.Outcome != "refused" || e.Code != p.Code || e.Status != r.status || e.Trace != p.Trace || e.Trace == "" {
 			t.Errorf("%s %s: %+v, and the answer is %s", method, path, e, r)
 		}
-		if strings.Contains(path, "missing") && e.Addon != "missing" {
-			t.Errorf("%s %s is about %q", method, path, e.Addon)
+		addon, resource := "missing", ""
+		if !strings.Contains(path, "/addon") {
+			addon, resource = "", strings.TrimSuffix(strings.TrimPrefix(path, "/api/portal/"), "/claim")
+		}
+		if strings.Contains(path, "missing") && (e.Addon != addon || e.Resource != resource) {
+			t.Errorf("%s %s is about addon %q, resource %q", method, path, e.Addon, e.Resource)
 		}
 		// A non-admin's request is audited as forbidden.
 		before = b.audit("?limit=1000")

@@ -19,14 +19,15 @@ import (
 	"zaentrum.io/zae/internal/portal/sse"
 )
 
-// access is the authorization that an endpoint requires.
+// access is the authorization that an endpoint requires. Each level includes the ones before it.
 type access int
 
 const (
-	public     access = iota
-	signedIn          // any valid token
-	admin             // an admin token
-	chartAdmin        // an admin token, and chart addons must be available
+	public         access = iota
+	signedIn              // any valid token
+	admin                 // an admin token
+	inClusterAdmin        // an admin token, and the server must run in a cluster
+	chartAdmin            // an admin token, and chart addons must be available
 )
 
 type handlerFunc[In, Out any] func(*httpx.Call, In) (Out, error)
@@ -99,7 +100,7 @@ func decodeAndHandle[In, Out any](s *Server, rt route, c *httpx.Call, w http.Res
 		return out, err
 	}
 	if c.Name != "" && !httpx.ValidName(c.Name) {
-		return out, httpx.AddonNotFound(c.Name)
+		return out, fault.New(fault.NotFound, "%s not found: the name is not valid", httpx.Sanitize(c.Name))
 	}
 	if rt.idempotent() {
 		return idempotency.Do(s.keys, c, in, do)
@@ -158,6 +159,9 @@ func (s *Server) authorize(ctx context.Context, who access, r *http.Request) (fr
 		if err := s.rates.allow(from); err != nil {
 			return from, err
 		}
+	}
+	if who == inClusterAdmin && s.o.Client == nil {
+		return from, fault.New(fault.Unavailable, "portal-api is not running in a cluster")
 	}
 	if who == chartAdmin {
 		return from, s.cluster.RequireAvailable(ctx)

@@ -101,7 +101,7 @@ func startServer() error {
 		return err
 	}
 	env, config, err := clustertest.Start(func(env *envtest.Environment) {
-		env.CRDDirectoryPaths, env.ErrorIfCRDPathMissing = []string{filepath.Join("..", "..", "deploy", "crds")}, true
+		env.CRDDirectoryPaths, env.ErrorIfCRDPathMissing = []string{"../../deploy/crds", "../../deploy/crds/services"}, true
 	})
 	server.env = env
 	if err != nil {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/invopop/jsonschema"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -109,7 +110,7 @@ func newOpenAPIGenerator(t *testing.T) *openAPIGenerator {
 	t.Helper()
 	d := &openAPIGenerator{t: t, schemas: map[string]any{}, names: map[string]reflect.Type{}}
 	d.reflect = &jsonschema.Reflector{Anonymous: true, Mapper: d.special, Namer: d.name}
-	for _, dir := range []string{"../apitype", "../inputs", "../../api/v1alpha1"} {
+	for _, dir := range []string{"../apitype", "../inputs", "../serviceplan", "../../api/v1alpha1", "../../api/services/v1alpha1"} {
 		if err := d.reflect.AddGoComments("zaentrum.io/zae/internal/portal", dir, jsonschema.WithFullComment()); err != nil {
 			t.Fatal(err)
 		}
@@ -130,11 +131,15 @@ func (d *openAPIGenerator) name(t reflect.Type) string {
 	if t.Name() == "" {
 		return "" // anonymous types are inlined
 	}
-	if other, taken := d.names[t.Name()]; taken && other != t {
-		d.t.Errorf("two types are named %s: %s and %s", t.Name(), other, t)
+	name := t.Name()
+	if strings.Contains(t.PkgPath(), "/service") && !strings.HasPrefix(name, "Capability") { // addons also have a Plan and a Phase
+		name = "Service" + strings.TrimPrefix(name, "Service")
 	}
-	d.names[t.Name()] = t
-	return t.Name()
+	if other, taken := d.names[name]; taken && other != t {
+		d.t.Errorf("two types are named %s: %s and %s", name, other, t)
+	}
+	d.names[name] = t
+	return name
 }
 
 // special returns schemas for types that reflection would get wrong.
@@ -143,6 +148,8 @@ func (d *openAPIGenerator) special(t reflect.Type) *jsonschema.Schema {
 	switch t {
 	case reflect.TypeFor[json.Number]():
 		return &jsonschema.Schema{Type: "number"}
+	case reflect.TypeFor[runtime.RawExtension]():
+		return &jsonschema.Schema{Type: "object"}
 	case reflect.TypeFor[metav1.Time]():
 		return &jsonschema.Schema{Type: "string", Format: "date-time"}
 	case reflect.TypeFor[v1alpha1.Phase]():
@@ -203,7 +210,7 @@ func (d *openAPIGenerator) document(routes []route) map[string]any {
 		"openapi": "3.1.0",
 		"info": map[string]any{
 			"title": "portal-api", "version": "1",
-			"summary": "Manage the addons and registered apps of a zaentrum platform.",
+			"summary": "Manage the addons, services and registered apps of a zaentrum platform.",
 			"description": "Requests to /api/portal/apps/{key}/… are proxied to the app and are not described here. " +
 				"See docs/api.md for events, idempotency and limits.",
 			"license": map[string]any{"name": "Apache-2.0", "identifier": "Apache-2.0"},
@@ -242,7 +249,7 @@ func (d *openAPIGenerator) operation(r route) map[string]any {
 		params = append(params, p)
 	}
 	for _, m := range inPath.FindAllStringSubmatch(r.path, -1) {
-		param("path", m[1], "The addon name.", true)
+		param("path", m[1], "The resource's "+m[1]+".", true)
 	}
 	for _, q := range r.query {
 		param("query", q.name, q.description, false)

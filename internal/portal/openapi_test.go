@@ -107,10 +107,9 @@ func documentedPath(path string) string {
 		return path
 	}
 	for documented := range contract.paths {
-		before, after, pattern := strings.Cut(documented, "{name}")
-		name, fits := strings.CutPrefix(path, before)
-		name, end := strings.CutSuffix(name, after)
-		if pattern && fits && end && name != "" && !strings.Contains(name, "/") {
+		if slices.EqualFunc(strings.Split(documented, "/"), strings.Split(path, "/"), func(pattern, segment string) bool {
+			return pattern == segment || strings.HasPrefix(pattern, "{") && segment != ""
+		}) {
 			return documented
 		}
 	}

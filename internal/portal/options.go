@@ -19,6 +19,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
@@ -91,10 +93,10 @@ type Options struct {
 // Scheme returns the types that Options.Client must know.
 func Scheme() (*runtime.Scheme, error) {
 	s := runtime.NewScheme()
-	if err := errors.Join(v1alpha1.AddToScheme(s), coordinationv1.AddToScheme(s), corev1.AddToScheme(s), eventsv1.AddToScheme(s), authorizationv1.AddToScheme(s)); err != nil {
-		return nil, err
-	}
-	return s, nil
+	return s, errors.Join(
+		v1alpha1.AddToScheme(s), servicesv1.AddToScheme(s), templatesv1.AddToScheme(s),
+		coordinationv1.AddToScheme(s), corev1.AddToScheme(s), eventsv1.AddToScheme(s), authorizationv1.AddToScheme(s),
+	)
 }
 
 func (o *Options) validate() error {

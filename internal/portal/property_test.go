@@ -14,7 +14,9 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/testutil/tier"
 )
 
 var (
@@ -34,6 +36,7 @@ type generator struct {
 var validStrings = map[string][]string{
 	"chart": {exampleRef, exampleRef, exampleRef + ":1.2.0"}, "version": {"1.2.0", "1.3.0"}, "digest": {digestA}, "name": {"example", "other"},
 	"key": {"k", "database.url"}, "proxyUrl": {"http://my-addon", "http://other:8080"}, "space": {"own", "media"},
+	"kind": {"postgres", "redis"},
 }
 
 // paths holds plausible input paths.
@@ -214,6 +217,7 @@ func TestAPI_RandomRequests(t *testing.T) {
 		o.WritesPerSecond, o.WriteBurst = 1e6, 1e6
 		o.Resolve = map[string]string{"my-addon": down, "other": down}
 	})
+	b.grant("api-services.yaml", apitype.PathServices, apitype.PathCapabilities)
 	m := &generator{Rand: rand.New(rand.NewPCG(*propertySeed, 0)), schemas: doc.Components.Schemas} //nolint:gosec // the same each time
 	statuses, calls := map[int]int{}, 0
 	for _, path := range slices.Sorted(maps.Keys(doc.Paths)) {
@@ -224,7 +228,12 @@ func TestAPI_RandomRequests(t *testing.T) {
 			}
 			schema := doc.Paths[path][strings.ToLower(method)].RequestBody.Content["application/json"].Schema
 			calls++
-			for range *propertyRuns {
+			runs := *propertyRuns
+			if !strings.Contains(path, "/addon") {
+				runs /= tier.Pick(10, 1)
+			}
+			path := strings.ReplaceAll(path, "{kind}", "postgres")
+			for range runs {
 				body := ""
 				m.valid = m.IntN(2) == 0
 				if schema != nil {

@@ -45,10 +45,10 @@ func (r route) problems() []fault.Code {
 	if r.access != public {
 		all = append(all, fault.Unauthenticated, fault.SignIn, fault.Database)
 	}
-	if r.access == admin || r.access == chartAdmin {
+	if r.access >= admin {
 		all = append(all, fault.Forbidden, fault.Cluster)
 	}
-	if r.access == chartAdmin {
+	if r.access >= inClusterAdmin {
 		all = append(all, fault.Unavailable)
 	}
 	if strings.Contains(r.path, "{name}") {

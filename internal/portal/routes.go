@@ -2,13 +2,20 @@ package portal
 
 import (
 	"net/http"
+	"slices"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/services"
+	"zaentrum.io/zae/internal/portal/templates"
 )
 
 // routes returns all endpoints of the API.
 func (s *Server) routes() []route {
+	return slices.Concat(s.coreRoutes(), s.serviceRoutes(), s.templateRoutes())
+}
+
+func (s *Server) coreRoutes() []route {
 	const charts, chart = apitype.PathAddonCharts, apitype.PathAddonCharts + "/{name}"
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.TooLarge, fault.Invalid}
 	return []route{
@@ -162,5 +169,69 @@ func (s *Server) routes() []route {
 			method: "GET", path: "/metrics", id: "getMetrics", status: http.StatusOK, media: textPlain, codes: []fault.Code{fault.NotFound},
 			summary: "Get Prometheus metrics, unless they are served on a separate address.", handler: s.serveMetrics,
 		},
+	}
+}
+
+func (s *Server) serviceRoutes() []route {
+	const service, capability = apitype.PathServices + "/{kind}/{name}", apitype.PathCapabilities + "/{name}"
+	h := &services.Handlers{Cluster: s.cluster, Random: s.o.Random}
+	dryRun := parameter{"dryRun", "Set to true to return the plan and change nothing."}
+	write := []parameter{dryRun, {"confirm", "The confirm value of a dry run. Required if the plan deletes data."}}
+	planned := map[int]string{http.StatusOK: "Dry run: shows the plan."}
+	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.Invalid, fault.PlanBlocked}
+	return []route{
+		endpoint(s, route{
+			method: "GET", path: apitype.PathServices, id: "listServices", access: inClusterAdmin, status: http.StatusOK,
+			summary: "List platform services.",
+		}, h.List),
+		endpoint(s, route{
+			method: "POST", path: apitype.PathServices, id: "createService", access: inClusterAdmin, status: http.StatusAccepted,
+			summary: "Create a service.", query: write, otherStatuses: planned, codes: append(refused, fault.NameTaken),
+		}, h.Create),
+		endpoint(s, route{
+			method: "GET", path: service, id: "getService", access: inClusterAdmin, status: http.StatusOK,
+			summary: "Get a service's spec and status.", codes: []fault.Code{fault.Invalid},
+		}, h.Get),
+		endpoint(s, route{
+			method: "PATCH", path: service, id: "patchService", access: inClusterAdmin, status: http.StatusAccepted,
+			summary: "Update a service, or switch it to another datastore.", query: write, otherStatuses: planned, codes: refused,
+		}, h.Patch),
+		endpoint(s, route{
+			method: "DELETE", path: service, id: "deleteService", access: inClusterAdmin, status: http.StatusOK,
+			summary: "Delete a service that is not in use.", query: write, codes: refused,
+		}, h.Delete),
+		endpoint(s, route{
+			method: "GET", path: apitype.PathCapabilities, id: "listCapabilities", access: inClusterAdmin, status: http.StatusOK,
+			summary: "List the operators that services can need.",
+		}, h.Capabilities),
+		endpoint(s, route{
+			method: "GET", path: capability, id: "getCapability", access: inClusterAdmin, status: http.StatusOK,
+			summary: "Get an operator's provenance, versions and consumers.",
+		}, h.Capability),
+		endpoint(s, route{
+			method: "POST", path: capability + "/claim", id: "claimCapability", access: inClusterAdmin, status: http.StatusAccepted,
+			summary: "Request ownership of an operator's Helm release.", query: []parameter{dryRun}, otherStatuses: planned,
+			codes: []fault.Code{fault.PlanBlocked, fault.Refused, fault.NotJSON, fault.TooLarge},
+		}, h.Claim),
+	}
+}
+
+func (s *Server) templateRoutes() []route {
+	h := &templates.Handlers{Cluster: s.cluster}
+	return []route{
+		endpoint(s, route{
+			method: "GET", path: apitype.PathTemplateInstances, id: "listTemplateInstances", access: inClusterAdmin, status: http.StatusOK,
+			summary: "Search template instances, failures first.",
+			query: []parameter{
+				{"q", "Words that must all occur in the name, template, phase, message or outputs (as name=value), in any case."},
+				{"parent", "Only list the children of this instance."},
+				{"limit", "Maximum number of instances, from 1 to 10000. Defaults to 100."},
+			},
+			codes: []fault.Code{fault.Malformed},
+		}, h.List),
+		endpoint(s, route{
+			method: "GET", path: apitype.PathTemplateInstances + "/{name}", id: "getTemplateInstance", access: inClusterAdmin, status: http.StatusOK,
+			summary: "Get a template instance's state and outputs.",
+		}, h.Get),
 	}
 }

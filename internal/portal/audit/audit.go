@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
-	"strconv"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -83,14 +83,21 @@ func (a *Logger) Begin(c *httpx.Call, from auth.Caller, verb string) *Entry {
 }
 
 func (a *Logger) newEntry(r *http.Request, from auth.Caller, verb string) *Entry {
-	addon := r.PathValue("name")
-	if !httpx.ValidName(addon) {
-		addon = ""
-	}
-	return &Entry{row: store.AuditEntry{
+	n := &Entry{row: store.AuditEntry{
 		At: a.Now(), Subject: httpx.Sanitize(from.Subject), Client: httpx.Sanitize(from.Client), Username: httpx.Sanitize(from.Name),
-		Verb: verb, Addon: addon, Outcome: store.AuditBegun, Trace: trace.From(r.Context()).ID(),
+		Verb: verb, Outcome: store.AuditBegun, Trace: trace.From(r.Context()).ID(),
 	}}
+	switch name := r.PathValue("name"); {
+	case !httpx.ValidName(name):
+	case strings.HasPrefix(r.URL.Path, apitype.PathServices):
+		n.changes.Resource = "services/" + httpx.Sanitize(r.PathValue("kind")) + "/" + name
+	case strings.HasPrefix(r.URL.Path, apitype.PathCapabilities):
+		n.changes.Resource = "capabilities/" + name
+	default:
+		n.row.Addon = name
+	}
+	n.row.Changes, _ = json.Marshal(n.changes) // API types always encode
+	return n
 }
 
 // End records the outcome of a write; status applies if err is nil. It logs first, because the database may fail.
@@ -154,6 +161,9 @@ func (a *Logger) writeLog(ctx context.Context, n *Entry) {
 		slog.String("user", e.Username), slog.String("outcome", string(e.Outcome)), slog.Int("status", e.Status), slog.String("code", e.Code),
 		slog.String(telemetry.KeyTrace, e.Trace),
 	}
+	if c := n.changes; c.Resource != "" {
+		attrs = append(attrs, slog.String("resource", c.Resource), slog.Bool("deletesData", c.DeletesData))
+	}
 	if c := n.changes; c.Before != nil {
 		attrs = append(attrs, slog.Any("before", c.Before))
 	}
@@ -194,11 +204,11 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 		return out, err
 	}
 	query := c.Request.URL.Query()
-	before, err := positiveParam(query, "before", 0, 1<<53)
+	before, err := httpx.PositiveParam(query, "before", 0, 1<<53)
 	if err != nil {
 		return out, err
 	}
-	limit, err := positiveParam(query, "limit", defaultPageSize, maxPageSize)
+	limit, err := httpx.PositiveParam(query, "limit", defaultPageSize, maxPageSize)
 	if err != nil {
 		return out, err
 	}
@@ -225,16 +235,4 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 		out.Entries = append(out.Entries, wire)
 	}
 	return out, nil
-}
-
-func positiveParam(query map[string][]string, name string, otherwise, limit int64) (int64, error) {
-	values, ok := query[name]
-	if !ok {
-		return otherwise, nil
-	}
-	n, err := strconv.ParseInt(values[0], 10, 64)
-	if err != nil || n < 1 || n > limit || strconv.FormatInt(n, 10) != values[0] {
-		return 0, httpx.Malformed("%s must be a number from 1 to %d", name, limit)
-	}
-	return n, nil
 }

@@ -52,6 +52,14 @@ func (entry *Entry) SetAddress(before, after string) {
 	entry.changes.Before, entry.changes.After = state(before), state(after)
 }
 
+// SetService records the planned change to a service.
+func (entry *Entry) SetService(id string, change apitype.ServiceChange) {
+	entry.changes.Resource, entry.changes.DeletesData = "services/"+id, change.Plan.DeletesData
+	for _, field := range change.Fields {
+		entry.changes.Changed = append(entry.changes.Changed, field.Path)
+	}
+}
+
 func stateWithoutValues(a *v1alpha1.ZaentrumAddon) *apitype.AuditState {
 	chart := cluster.APIChart(a.Spec.Chart)
 	chart.Ref = cluster.RedactRef(chart.Ref)

@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -54,7 +53,7 @@ func (c *Client) CheckNotReserved(field, name string) error {
 func (c *Client) Get(ctx context.Context, name string) (*Resource, error) {
 	r := NewResource(c.Namespace, name)
 	if err := c.API.Get(ctx, client.ObjectKeyFromObject(r.Object), r.Object); err != nil {
-		if apierrors.IsNotFound(err) && !kindMissing(err) {
+		if IsObjectMissing(err) {
 			return nil, httpx.AddonNotFound(name)
 		}
 		return nil, c.Diagnose(ctx, err, "read addon "+name)

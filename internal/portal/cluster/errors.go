@@ -88,5 +88,5 @@ func rejectedFields(err error) string {
 
 // IsWriteConflict reports whether a concurrent write caused err, so that a retry may succeed.
 func IsWriteConflict(err error) bool {
-	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) && !kindMissing(err)
+	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || IsObjectMissing(err)
 }

@@ -13,6 +13,7 @@ import (
 	"mime"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -30,7 +31,7 @@ type Call struct {
 	Request *http.Request
 	// Caller is the caller's auth.Caller.Key.
 	Caller string
-	// Name is the addon name in the path.
+	// Name is the resource name in the path.
 	Name string
 	// Header holds the response headers.
 	Header http.Header
@@ -178,4 +179,17 @@ func queryHint(allowed []string) string {
 		return "this endpoint has no query parameters"
 	}
 	return "supported parameters: " + strings.Join(allowed, ", ")
+}
+
+// PositiveParam parses an optional query parameter as a number from 1 to limit.
+func PositiveParam(query map[string][]string, name string, otherwise, limit int64) (int64, error) {
+	values, ok := query[name]
+	if !ok {
+		return otherwise, nil
+	}
+	n, err := strconv.ParseInt(values[0], 10, 64)
+	if err != nil || n < 1 || n > limit || strconv.FormatInt(n, 10) != values[0] {
+		return 0, Malformed("%s must be a number from 1 to %d", name, limit)
+	}
+	return n, nil
 }

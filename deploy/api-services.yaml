@@ -1,0 +1,44 @@
+# Optional. Lets portal admins manage the platform services in this namespace, and view and claim capabilities.
+# Platforms share the ClusterRole. Create one ClusterRoleBinding per platform, and set its name and subject namespace.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: zae-api-services
+rules:
+  - apiGroups: [services.zaentrum.io]
+    resources: [postgresclusters, clickhouseinstances, redisinstances, meilisearchinstances, gateways, chatuis]
+    verbs: [get, list, create, patch, delete]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: zae-api-services
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: zae-api-services
+subjects:
+  - kind: ServiceAccount
+    name: zae-api
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: zae-api-capabilities
+rules:
+  - apiGroups: [services.zaentrum.io]
+    resources: [capabilities]
+    verbs: [list, patch] # remove patch to disable zae capability claim
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: zae-api-capabilities-zaentrum
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: zae-api-capabilities
+subjects:
+  - kind: ServiceAccount
+    name: zae-api
+    namespace: zaentrum

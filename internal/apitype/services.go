@@ -1,0 +1,84 @@
+package apitype
+
+import (
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// Paths of the endpoints for platform services.
+const (
+	PathServices     = "/api/portal/services"
+	PathCapabilities = "/api/portal/capabilities"
+)
+
+// ServiceList is the response to GET /api/portal/services.
+type ServiceList struct {
+	// Grouped by kind and sorted by name.
+	Services []Service `json:"services"`
+}
+
+// Service is a platform service.
+type Service struct {
+	// One of postgres, clickhouse, redis, meilisearch, gateway or chatui.
+	Kind       string `json:"kind"`
+	Name       string `json:"name"`
+	Generation int64  `json:"generation"`
+	// The resource's spec, without managed.overrides.
+	Spec servicesv1.ServiceSpec `json:"spec"`
+	// The resource's status. The phase is Progressing or Deleting until the controller has observed the latest change.
+	Status servicesv1.ServiceStatus `json:"status"`
+}
+
+// ID returns KIND/NAME.
+func (s Service) ID() string { return s.Kind + "/" + s.Name }
+
+// CreateServiceRequest is the body of POST /api/portal/services.
+type CreateServiceRequest struct {
+	Kind string `json:"kind"`
+	Name string `json:"name"`
+	// The resource's spec. It must not set managed.overrides.
+	Spec map[string]any `json:"spec,omitempty"`
+}
+
+// PatchServiceRequest is the body of PATCH /api/portal/services/{kind}/{name}.
+type PatchServiceRequest struct {
+	// A JSON merge patch (RFC 7386) for the resource's spec. It must not change managed.overrides.
+	Spec map[string]any `json:"spec"`
+}
+
+// ServiceChange is the response to creating, updating or deleting a service, and to a dry run of these.
+type ServiceChange struct {
+	// The service after the change, or before its deletion.
+	Service Service          `json:"service"`
+	Plan    serviceplan.Plan `json:"plan"`
+	// The spec fields that change, sorted by path. Empty for a deletion.
+	Fields []FieldChange `json:"fields"`
+	// Pass this as the confirm parameter to apply the plan of a dry run.
+	Confirm string `json:"confirm"`
+}
+
+// FieldChange is a change to one field of a spec.
+type FieldChange struct {
+	Path string `json:"path"`
+	From string `json:"from,omitempty"`
+	To   string `json:"to,omitempty"`
+}
+
+// CapabilityList is the response to GET /api/portal/capabilities.
+type CapabilityList struct {
+	Capabilities []servicesv1.CapabilityStatus `json:"capabilities"`
+}
+
+// CapabilityClaim is the response to POST /api/portal/capabilities/{name}/claim.
+type CapabilityClaim struct {
+	// It has no steps if the capability is already owned.
+	Plan serviceplan.Plan `json:"plan"`
+	// The capability's claim.request has this value once the claim is processed. Omitted if nothing was requested.
+	Request string `json:"request,omitempty"`
+}
+
+// Binding returns the service binding that r declares for an addon's input, if any.
+func (r SecretRef) Binding(addon, path string) (servicesv1.Binding, bool) {
+	return servicesv1.BindingOf(addon, v1alpha1.ValuesSource{Kind: v1alpha1.ValuesFromSecret, Name: r.Name, ValuesKey: r.Key, TargetPath: path})
+}

@@ -1,0 +1,47 @@
+package apitype
+
+// PathTemplateInstances is the read-only endpoint for template instances.
+const PathTemplateInstances = "/api/portal/template-instances"
+
+// TemplateInstances is the response to GET /api/portal/template-instances.
+type TemplateInstances struct {
+	// The matching instances, up to the limit: failures first, then parents, then by name.
+	Instances []TemplateInstanceSummary `json:"instances"`
+	// The number of matching instances, regardless of the limit.
+	Matched int `json:"matched"`
+	// The number of matching instances that have failed.
+	Failed int `json:"failed"`
+}
+
+// TemplateInstanceSummary is an entry in the list of template instances.
+type TemplateInstanceSummary struct {
+	Name     string `json:"name"`
+	Template string `json:"template"`
+	// The instance that rendered this one. It is namespace/name if it is in another namespace.
+	Parent string `json:"parent,omitempty"`
+	// One of Pending, Planned, Ready, Failed or Deleting.
+	Phase   string `json:"phase"`
+	Message string `json:"message,omitempty"`
+	// The number of managed objects.
+	Objects int `json:"objects"`
+	// The number of deletions that are waiting for approval.
+	HeldDeletions int `json:"heldDeletions,omitempty"`
+}
+
+// TemplateInstance is the response to GET /api/portal/template-instances/{name}. Parameters are never returned, because
+// a parent can pass secret values to its children.
+type TemplateInstance struct {
+	TemplateInstanceSummary
+	Namespace string `json:"namespace"`
+	// The output values, sorted by name and object.
+	Outputs []TemplateOutput `json:"outputs"`
+	// The number of output values that did not fit in the status.
+	OutputsOmitted int `json:"outputsOmitted,omitempty"`
+}
+
+// TemplateOutput is a value that was read from a rendered object.
+type TemplateOutput struct {
+	Name   string `json:"name"`
+	Object string `json:"object"`
+	Value  string `json:"value"`
+}

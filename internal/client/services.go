@@ -1,0 +1,76 @@
+package client
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+)
+
+// WriteOptions selects between planning a change and applying it.
+type WriteOptions struct {
+	DryRun bool
+	// Confirm comes from a dry run. It is required to delete data.
+	Confirm string
+}
+
+func (o WriteOptions) query() url.Values {
+	query := url.Values{}
+	if o.DryRun {
+		query.Set("dryRun", "true")
+	}
+	if o.Confirm != "" {
+		query.Set("confirm", o.Confirm)
+	}
+	return query
+}
+
+// Services lists the platform services.
+func (c *Client) Services(ctx context.Context) (*Response[apitype.ServiceList], error) {
+	return call[apitype.ServiceList](ctx, c, request{method: http.MethodGet, path: apitype.PathServices})
+}
+
+// Service reads one service.
+func (c *Client) Service(ctx context.Context, ref servicesv1.Ref) (*Response[apitype.Service], error) {
+	return call[apitype.Service](ctx, c, request{method: http.MethodGet, path: servicePath(ref)})
+}
+
+// CreateService creates a service. It fails with fault.NameTaken if it exists.
+func (c *Client) CreateService(ctx context.Context, ref servicesv1.Ref, spec map[string]any, o WriteOptions) (*Response[apitype.ServiceChange], error) {
+	body := apitype.CreateServiceRequest{Kind: ref.Kind.Alias(), Name: ref.Name, Spec: spec}
+	return call[apitype.ServiceChange](ctx, c, request{method: http.MethodPost, path: apitype.PathServices, query: o.query(), body: body})
+}
+
+// PatchService merges spec into a service's spec. A nil value removes a field.
+func (c *Client) PatchService(ctx context.Context, ref servicesv1.Ref, spec map[string]any, o WriteOptions) (*Response[apitype.ServiceChange], error) {
+	body := apitype.PatchServiceRequest{Spec: spec}
+	return call[apitype.ServiceChange](ctx, c, request{method: http.MethodPatch, path: servicePath(ref), query: o.query(), body: body})
+}
+
+// DeleteService starts deleting a service. It fails with fault.PlanBlocked if the service is in use.
+func (c *Client) DeleteService(ctx context.Context, ref servicesv1.Ref, o WriteOptions) (*Response[apitype.ServiceChange], error) {
+	return call[apitype.ServiceChange](ctx, c, request{method: http.MethodDelete, path: servicePath(ref), query: o.query()})
+}
+
+// Capabilities lists the operators in the catalog.
+func (c *Client) Capabilities(ctx context.Context) (*Response[apitype.CapabilityList], error) {
+	return call[apitype.CapabilityList](ctx, c, request{method: http.MethodGet, path: apitype.PathCapabilities})
+}
+
+// Capability reads the state of one operator.
+func (c *Client) Capability(ctx context.Context, id string) (*Response[servicesv1.CapabilityStatus], error) {
+	return call[servicesv1.CapabilityStatus](ctx, c, request{method: http.MethodGet, path: capabilityPath(id)})
+}
+
+// ClaimCapability asks the controller to take ownership of an operator's Helm release.
+func (c *Client) ClaimCapability(ctx context.Context, id string, o WriteOptions) (*Response[apitype.CapabilityClaim], error) {
+	return call[apitype.CapabilityClaim](ctx, c, request{method: http.MethodPost, path: capabilityPath(id) + "/claim", query: o.query()})
+}
+
+func servicePath(ref servicesv1.Ref) string {
+	return apitype.PathServices + "/" + ref.Kind.Alias() + "/" + url.PathEscape(ref.Name)
+}
+
+func capabilityPath(id string) string { return apitype.PathCapabilities + "/" + url.PathEscape(id) }

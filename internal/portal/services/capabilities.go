@@ -1,0 +1,104 @@
+package services
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/idempotency"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// Capabilities serves GET /api/portal/capabilities.
+func (h *Handlers) Capabilities(c *httpx.Call, _ httpx.Empty) (apitype.CapabilityList, error) {
+	out := apitype.CapabilityList{Capabilities: []servicesv1.CapabilityStatus{}}
+	all, err := h.capabilities(c.Ctx)
+	for _, item := range all {
+		out.Capabilities = append(out.Capabilities, item.Status)
+	}
+	return out, err
+}
+
+// Capability serves GET /api/portal/capabilities/{name}.
+func (h *Handlers) Capability(c *httpx.Call, _ httpx.Empty) (servicesv1.CapabilityStatus, error) {
+	item, err := h.capability(c.Ctx, c.Name)
+	return item.Status, err
+}
+
+// Claim serves POST /api/portal/capabilities/{name}/claim. It leaves the work to the controller, because a Helm release
+// is stored in a Secret.
+func (h *Handlers) Claim(c *httpx.Call, _ httpx.Empty) (out apitype.CapabilityClaim, _ error) {
+	dryRun, err := parseDryRun(c)
+	if err != nil {
+		return out, err
+	}
+	item, err := h.capability(c.Ctx, c.Name)
+	if err != nil {
+		return out, err
+	}
+	if out.Plan, err = planClaim(item.Status); err != nil || dryRun || len(out.Plan.Steps) == 0 {
+		return out, err
+	}
+	if out.Request, err = idempotency.RandomSuffix(h.Random); err != nil {
+		return out, err
+	}
+	patch := client.MergeFrom(item.DeepCopy())
+	metav1.SetMetaDataAnnotation(&item.ObjectMeta, servicesv1.AnnotationClaim, out.Request)
+	if err := h.Cluster.API.Patch(c.WriteCtx, &item, patch, cluster.FieldManager); err != nil {
+		return out, cluster.Services.Fault(err, "claim capabilities")
+	}
+	return out, nil
+}
+
+func planClaim(c servicesv1.CapabilityStatus) (serviceplan.Plan, error) {
+	plan := serviceplan.Plan{Steps: []serviceplan.Step{}}
+	add := func(action serviceplan.Action, detail string) {
+		plan.Steps = append(plan.Steps, serviceplan.Step{Action: action, Kind: serviceplan.KindCapability, Name: c.Name, Detail: detail})
+	}
+	switch {
+	case c.Provenance == servicesv1.ProvenanceOwned:
+		return plan, nil
+	case !c.Claimable:
+		return plan, fault.New(fault.PlanBlocked, "capability %s is %s and cannot be claimed", c.Name, c.Provenance).
+			WithHint("only a Helm release with the catalog's chart, name and namespace can be claimed")
+	}
+	add("claim", fmt.Sprintf("Helm release %s/%s", c.ReleaseNamespace, c.ReleaseName))
+	if c.Consumers == 0 {
+		add(serviceplan.Uninstall, "no service needs it; kept only if other resources use it")
+	}
+	plan.Warnings = []string{fmt.Sprintf("zae may upgrade this release to %s, and uninstalls it when no service needs it", c.BundledChartVersion)}
+	return plan, nil
+}
+
+func (h *Handlers) capabilities(ctx context.Context) ([]servicesv1.Capability, error) {
+	var list servicesv1.CapabilityList
+	if err := h.Cluster.API.List(ctx, &list); err != nil {
+		return nil, cluster.Services.Fault(err, "list capabilities")
+	}
+	for i, item := range list.Items { // a new Capability has no status yet
+		list.Items[i].Status.Name = item.Name
+		list.Items[i].Status.Provenance = cmp.Or(item.Status.Provenance, servicesv1.ProvenanceIndeterminate)
+	}
+	return list.Items, nil
+}
+
+func (h *Handlers) capability(ctx context.Context, name string) (servicesv1.Capability, error) {
+	all, err := h.capabilities(ctx)
+	if err != nil {
+		return servicesv1.Capability{}, err
+	}
+	for _, item := range all {
+		if item.Name == name {
+			return item, nil
+		}
+	}
+	return servicesv1.Capability{}, fault.New(fault.NotFound, "capability %s not found", name).WithHint("run zae capability list to see the catalog")
+}

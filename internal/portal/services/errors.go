@@ -1,0 +1,44 @@
+package services
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+var (
+	unknownField = lazy.Regexp(`unknown field "(spec\.[\w.]+)"`)
+	// violatedRule matches the end of a validation message, after any rejected value. Only the choices of an enum may be
+	// quoted, so the match cannot start inside a string value.
+	violatedRule = lazy.Regexp(`(?:^|: )(?:\S+ in body )?(supported values: (?:"\w+"(?:, )?)+|[A-Za-z][^":]*)$`)
+)
+
+// writeFault is like cluster.Fault, but includes the CRD's validation rules. It omits the rejected values, since a
+// connection URI is easily pasted in place of a Secret's name.
+func writeFault(err error, m mutation) error {
+	action := fmt.Sprintf("%s service %s", m.verb, m.ref)
+	if match := unknownField().FindStringSubmatch(err.Error()); match != nil {
+		return fault.New(fault.Refused, "cannot %s: %s is not a field of %s", action, httpx.Sanitize(match[1]), m.ref.Kind)
+	}
+	var rules []string
+	if status, ok := errors.AsType[*apierrors.StatusError](err); ok && apierrors.IsInvalid(err) && status.ErrStatus.Details != nil {
+		for _, cause := range status.ErrStatus.Details.Causes {
+			if match := violatedRule().FindStringSubmatch(cause.Message); match != nil && strings.HasPrefix(cause.Field, "spec") {
+				rules = append(rules, httpx.Sanitize(cause.Field+": "+match[1]))
+			}
+		}
+	}
+	if len(rules) == 0 {
+		return cluster.Fault(err, action)
+	}
+	slices.Sort(rules)
+	return fault.New(fault.Refused, "cannot %s: %s", action, strings.Join(rules, "; "))
+}

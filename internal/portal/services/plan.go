@@ -1,0 +1,91 @@
+package services
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// planChange describes the change from current to desired, one of which may be nil.
+func planChange(current, desired *servicesv1.Service, capabilities []servicesv1.Capability) (apitype.ServiceChange, error) {
+	before, after := cmp.Or(current, &servicesv1.Service{}), cmp.Or(desired, current)
+	// Overrides can set arbitrary pod fields, which would let a portal admin bypass the addon guardrails.
+	if !reflect.DeepEqual(overrides(before), overrides(after)) {
+		return apitype.ServiceChange{}, httpx.Invalid("managed.overrides cannot be changed through the API").WithHint("use kubectl")
+	}
+	out := apitype.ServiceChange{
+		Service: document(after), Plan: serviceplan.Compute(current, desired, capabilities), Fields: changedFields(before.Spec, after.Spec),
+	}
+	out.Confirm = confirmation(before, out)
+	return out, nil
+}
+
+func overrides(s *servicesv1.Service) *runtime.RawExtension {
+	return cmp.Or(s.Spec.Managed, &servicesv1.Managed{}).Overrides
+}
+
+// confirmation identifies the service's generation, the change and the data that it deletes. It omits the operator
+// steps, which change whenever another service is created or deleted.
+func confirmation(before *servicesv1.Service, change apitype.ServiceChange) string {
+	destructive := slices.DeleteFunc(slices.Clone(change.Plan.Steps), func(s serviceplan.Step) bool { return !s.DeletesData })
+	sum := sha256.Sum256(fmt.Appendln(nil, change.Service.ID(), before.UID, before.Generation, change.Fields, destructive))
+	return hex.EncodeToString(sum[:16])
+}
+
+// checkConfirmed rejects a plan that is blocked, is not the confirmed one, or deletes data without confirmation.
+func checkConfirmed(change apitype.ServiceChange, confirm string) error {
+	switch id := change.Service.ID(); {
+	case len(change.Plan.BlockedBy) > 0:
+		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(change.Plan.BlockedBy)).WithHint("unbind or remove its consumers first")
+	case confirm != "" && confirm != change.Confirm:
+		return fault.New(fault.Conflict, "service %s changed after the plan was made; nothing was applied", id).WithHint("review a new plan and try again")
+	case confirm == "" && change.Plan.DeletesData:
+		return fault.New(fault.PlanBlocked, "this change deletes the data of service %s and must be confirmed", id).
+			WithHint("send it with dryRun=true, then pass the returned confirm value")
+	}
+	return nil
+}
+
+func changedFields(before, after servicesv1.ServiceSpec) []apitype.FieldChange {
+	from, to := flatten(before), flatten(after)
+	all := maps.Clone(from)
+	maps.Copy(all, to)
+	out := []apitype.FieldChange{}
+	for _, path := range slices.Sorted(maps.Keys(all)) {
+		if from[path] != to[path] {
+			out = append(out, apitype.FieldChange{Path: path, From: from[path], To: to[path]})
+		}
+	}
+	return out
+}
+
+func flatten(spec servicesv1.ServiceSpec) map[string]string {
+	out := map[string]string{}
+	var walk func(path string, value any)
+	walk = func(path string, value any) {
+		object, ok := value.(map[string]any)
+		if !ok {
+			out[strings.TrimPrefix(path, ".")] = fmt.Sprint(value)
+		}
+		for key, child := range object {
+			walk(path+"."+key, child)
+		}
+	}
+	tree, _ := cluster.JSONTree(spec) // decoded from JSON, so it cannot fail
+	walk("", tree)
+	return out
+}

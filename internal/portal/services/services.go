@@ -1,0 +1,100 @@
+// Package services implements the endpoints for platform services and their capabilities. It uses only what the
+// services controller publishes in status, and reads no Secret.
+package services
+
+import (
+	"context"
+	"io"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+// Handlers serves the services in the platform's namespace.
+type Handlers struct {
+	Cluster *cluster.Client
+	Random  io.Reader
+}
+
+// List serves GET /api/portal/services.
+func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.ServiceList, error) {
+	out := apitype.ServiceList{Services: []apitype.Service{}}
+	for _, kind := range servicesv1.Kinds() {
+		var list unstructured.UnstructuredList
+		list.SetGroupVersionKind(kind.GVK())
+		if err := h.Cluster.API.List(c.Ctx, &list, client.InNamespace(h.Cluster.Namespace)); err != nil {
+			return out, cluster.Services.Fault(err, "list "+kind.GVR().Resource)
+		}
+		for i := range list.Items {
+			s, err := servicesv1.FromUnstructured(&list.Items[i])
+			if err != nil {
+				return out, err
+			}
+			out.Services = append(out.Services, document(s))
+		}
+	}
+	return out, nil
+}
+
+// Get serves GET /api/portal/services/{kind}/{name}.
+func (h *Handlers) Get(c *httpx.Call, _ httpx.Empty) (apitype.Service, error) {
+	ref, err := parseRef(c.Request.PathValue("kind"), c.Name)
+	if err != nil {
+		return apitype.Service{}, err
+	}
+	s, err := h.get(c.Ctx, ref)
+	if err != nil {
+		return apitype.Service{}, err
+	}
+	return document(s), nil
+}
+
+func (h *Handlers) get(ctx context.Context, ref servicesv1.Ref) (*servicesv1.Service, error) {
+	u := h.object(ref)
+	switch err := h.Cluster.API.Get(ctx, client.ObjectKeyFromObject(u), u); {
+	case cluster.IsObjectMissing(err):
+		return nil, fault.New(fault.NotFound, "service %s not found", ref).WithHint("run zae service list to see all services")
+	case err != nil:
+		return nil, cluster.Services.Fault(err, "get "+ref.Kind.GVR().Resource)
+	}
+	return servicesv1.FromUnstructured(u)
+}
+
+func (h *Handlers) object(ref servicesv1.Ref) *unstructured.Unstructured {
+	u := &unstructured.Unstructured{}
+	u.SetGroupVersionKind(ref.Kind.GVK())
+	u.SetNamespace(h.Cluster.Namespace)
+	u.SetName(ref.Name)
+	return u
+}
+
+// parseRef does not quote invalid input, which could be a misplaced secret.
+func parseRef(kind, name string) (servicesv1.Ref, error) {
+	ref, err := servicesv1.ParseRef(kind + "/" + name)
+	if err != nil {
+		return ref, httpx.Invalid("invalid service kind or name").
+			WithHint("the kind is postgres, clickhouse, redis, meilisearch, gateway or chatui; the name has up to 40 lowercase letters, digits and hyphens, and starts with a letter")
+	}
+	return ref, nil
+}
+
+func document(s *servicesv1.Service) apitype.Service {
+	out := apitype.Service{Kind: s.Kind.Alias(), Name: s.Name, Generation: s.Generation, Spec: *s.Spec.DeepCopy(), Status: s.Status}
+	if out.Spec.Managed != nil {
+		out.Spec.Managed.Overrides = nil
+	}
+	// A stale Ready must not be mistaken for the result of the latest change.
+	if s.Status.ObservedGeneration < s.Generation {
+		out.Status.Phase, out.Status.Message = servicesv1.PhaseProgressing, "waiting for the services controller"
+	}
+	if s.DeletionTimestamp != nil {
+		out.Status.Phase = servicesv1.PhaseDeleting
+	}
+	return out
+}

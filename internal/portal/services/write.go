@@ -1,0 +1,169 @@
+package services
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+type verb string
+
+const (
+	verbCreate verb = "create"
+	verbUpdate verb = "update"
+	verbDelete verb = "delete"
+)
+
+// mutation is a requested change to one service.
+type mutation struct {
+	verb    verb
+	ref     servicesv1.Ref
+	spec    map[string]any
+	dryRun  bool
+	confirm string
+}
+
+// Create serves POST /api/portal/services.
+func (h *Handlers) Create(c *httpx.Call, in apitype.CreateServiceRequest) (apitype.ServiceChange, error) {
+	if in.Spec == nil {
+		in.Spec = map[string]any{} // so that validation names the required fields
+	}
+	return h.write(c, verbCreate, in.Kind, in.Name, in.Spec)
+}
+
+// Patch serves PATCH /api/portal/services/{kind}/{name}.
+func (h *Handlers) Patch(c *httpx.Call, in apitype.PatchServiceRequest) (apitype.ServiceChange, error) {
+	if len(in.Spec) == 0 {
+		return apitype.ServiceChange{}, httpx.Invalid("the patch is empty").WithHint("set the fields to change in spec")
+	}
+	return h.write(c, verbUpdate, c.Request.PathValue("kind"), c.Name, in.Spec)
+}
+
+// Delete serves DELETE /api/portal/services/{kind}/{name}.
+func (h *Handlers) Delete(c *httpx.Call, _ httpx.Empty) (apitype.ServiceChange, error) {
+	return h.write(c, verbDelete, c.Request.PathValue("kind"), c.Name, nil)
+}
+
+func (h *Handlers) write(c *httpx.Call, v verb, kind, name string, spec map[string]any) (out apitype.ServiceChange, err error) {
+	m := mutation{verb: v, spec: spec, confirm: c.Request.URL.Query().Get("confirm")}
+	if m.dryRun, err = parseDryRun(c); err != nil {
+		return out, err
+	}
+	if m.ref, err = parseRef(kind, name); err != nil {
+		return out, err
+	}
+	// A status update by the controller also causes a conflict.
+	err = retry.OnError(retry.DefaultBackoff, apierrors.IsConflict, func() (err error) {
+		out, err = h.attempt(c.WriteCtx, m)
+		return err
+	})
+	audit.From(c.WriteCtx).SetService(m.ref.String(), out)
+	return out, err
+}
+
+// attempt plans the mutation from a dry run, which validates it and adds the CRD's defaults, and then applies it.
+func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.ServiceChange, _ error) {
+	current, err := h.current(ctx, m)
+	if err != nil {
+		return out, err
+	}
+	capabilities, err := h.capabilities(ctx)
+	if err != nil {
+		return out, err
+	}
+	desired, err := h.send(ctx, client.NewDryRunClient(h.Cluster.API), m, current)
+	if err != nil {
+		return out, err
+	}
+	if out, err = planChange(current, desired, capabilities); err != nil || m.dryRun {
+		return out, err
+	}
+	if err := checkConfirmed(out, m.confirm); err != nil {
+		return out, err
+	}
+	_, err = h.send(ctx, h.Cluster.API, m, current)
+	return out, err
+}
+
+// current reads the service that m applies to. It is nil for a creation.
+func (h *Handlers) current(ctx context.Context, m mutation) (*servicesv1.Service, error) {
+	s, err := h.get(ctx, m.ref)
+	switch {
+	case m.verb == verbCreate && fault.CodeOf(err) == fault.NotFound:
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case m.verb == verbDelete:
+		return s, h.refreshBoundAddons(ctx, s)
+	case s.DeletionTimestamp != nil:
+		return nil, fault.New(fault.Deleting, "service %s is being deleted", m.ref).WithHint("retry after the deletion finishes")
+	case m.verb == verbCreate:
+		return nil, fault.New(fault.NameTaken, "service %s already exists", m.ref).WithHint("choose another name, or change it with zae service update")
+	}
+	return s, nil
+}
+
+// refreshBoundAddons replaces the addons in status.usedBy with a live list. The status can lag, and a deletion cannot
+// be cancelled.
+func (h *Handlers) refreshBoundAddons(ctx context.Context, s *servicesv1.Service) error {
+	addons, err := h.Cluster.ListLive(ctx)
+	users := slices.DeleteFunc(s.Status.UsedBy, func(user string) bool { return strings.HasPrefix(user, "addon/") })
+	for _, a := range addons {
+		if slices.ContainsFunc(servicesv1.Bindings(a), func(b servicesv1.Binding) bool { return b.Service == s.Ref() }) {
+			users = append(users, "addon/"+a.Name)
+		}
+	}
+	slices.Sort(users)
+	s.Status.UsedBy = users
+	return err
+}
+
+// send applies m to exactly the version in current. It returns the resulting service, or nil for a deletion.
+func (h *Handlers) send(ctx context.Context, w client.Writer, m mutation, current *servicesv1.Service) (*servicesv1.Service, error) {
+	const strict = client.FieldValidation(metav1.FieldValidationStrict)
+	u := h.object(m.ref)
+	u.Object["spec"] = m.spec
+	var err error
+	switch m.verb {
+	case verbCreate:
+		err = w.Create(ctx, u, cluster.FieldManager, strict)
+	case verbUpdate:
+		u.SetResourceVersion(current.ResourceVersion)
+		err = w.Patch(ctx, u, client.Merge, cluster.FieldManager, strict)
+	case verbDelete:
+		err = w.Delete(ctx, u, client.Preconditions{UID: &current.UID, ResourceVersion: &current.ResourceVersion})
+	}
+	if err != nil {
+		return nil, writeFault(err, m)
+	}
+	if m.verb == verbDelete {
+		return nil, nil
+	}
+	return servicesv1.FromUnstructured(u)
+}
+
+// parseDryRun reads the dryRun parameter, and sets the response status and audit outcome to match.
+func parseDryRun(c *httpx.Call) (bool, error) {
+	switch query := c.Request.URL.Query(); {
+	case !query.Has("dryRun") || query.Get("dryRun") == "false":
+		return false, nil
+	case query.Get("dryRun") != "true":
+		return false, httpx.Malformed("dryRun must be true or false")
+	}
+	c.Status = http.StatusOK
+	audit.From(c.WriteCtx).SetDryRun()
+	return true, nil
+}
