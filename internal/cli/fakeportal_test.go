@@ -43,8 +43,9 @@ type fakePortal struct {
 	freed  chan struct{}
 	// signalled holds a value once zae has been sent a signal.
 	signalled chan struct{}
-	serves    map[string]string  // canned GET responses by path
-	issuer    *issuertest.Issuer // may be nil
+	serves    map[string]string   // canned GET responses by path
+	scripted  map[string][]string // see cmdResponds
+	issuer    *issuertest.Issuer  // may be nil
 }
 
 type fakePlan struct {
@@ -66,6 +67,7 @@ type fakeAddon struct {
 
 func newFakePortal() *fakePortal {
 	p := &fakePortal{addons: map[string]*fakeAddon{}, plans: map[string]fakePlan{}, serves: map[string]string{}, sends: map[string]int{}, freed: make(chan struct{}), signalled: make(chan struct{}, 1)}
+	p.scripted = map[string][]string{}
 	p.srv = httptest.NewServer(p)
 	return p
 }
@@ -312,6 +314,8 @@ func (p *fakePortal) route(w http.ResponseWriter, r *http.Request, body []byte) 
 	name, install := strings.CutSuffix(strings.TrimPrefix(rest, "/"), "/install")
 	addon := p.chartAddon(name)
 	switch {
+	case p.scripted[r.Method+" "+r.URL.Path] != nil:
+		p.serveScripted(w, r.Method+" "+r.URL.Path)
 	case r.Method == "GET" && p.serves[r.URL.Path] != "":
 		writeJSON(w, http.StatusOK, json.RawMessage(p.serves[r.URL.Path]))
 	case r.Method == "GET" && r.URL.Path == apitype.PathAddons:

@@ -155,6 +155,8 @@ func exampleScript(example string) string {
 	case strings.HasPrefix(run, "zae serve-"), strings.HasPrefix(run, "zae registry copy"): // no PostgreSQL runs here
 		mode += " --help" // parses all flags without starting a server
 		mode = strings.Replace(mode, "' --help", " --help'", 1)
+	case regexp.MustCompile(`^zae (service|capability|template) `).MatchString(run): // their own scripts run them
+		mode = "exec sh -c '" + run + " --help'"
 	case strings.HasSuffix(run, " --watch"): // would never exit
 		mode = strings.Replace(mode, " --watch'", " --watch --help'", 1)
 	case strings.HasPrefix(run, "zae login"):
@@ -194,6 +196,7 @@ serves /api/portal/addon-charts/example/event-log none.json
 serves /api/portal/addon-charts/example/history history.json
 serves /api/portal/addon-charts/example/resource resource.json
 serves /api/portal/addon-charts/example/values-secrets none.json
+serves /api/portal/services/postgres/main service.json
 ADDON
 `
 
@@ -215,6 +218,8 @@ t0ken-c4n4ry
 "secretRefs": {"database.url": {"name": "zaentrum-addon-example-values-a", "key": "database.url"}}}
 -- secrets.yaml --
 database: {url: "postgres://c4n4ry"}
+-- service.json --
+{"status": {"phase": "Ready", "binding": {"name": "main-postgres-connection"}}}
 -- none.json --
 {"name": "example", "events": [], "secrets": []}
 -- apps.json --

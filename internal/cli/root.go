@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/cli/completion"
 	"zaentrum.io/zae/internal/cli/config"
 	"zaentrum.io/zae/internal/cli/serve"
+	"zaentrum.io/zae/internal/cli/service"
 )
 
 func newRoot(a *cmdutil.App) *cobra.Command {
@@ -53,7 +54,8 @@ interrupted. See zae help exit-codes.`,
 		return help(cmd, args)
 	}
 	root.AddCommand(
-		newAddon(a), check.New(a), config.NewContext(a), newVersion(a),
+		newAddon(a), service.New(a), service.NewCapability(a),
+		check.New(a), config.NewContext(a), newVersion(a),
 		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a),
 		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a),
 	)

@@ -161,6 +161,7 @@ func scripts(t *testing.T) testscript.Params {
 			"bus":            cmdBus,
 			"shows":          cmdShows,
 
+			"responds": cmdResponds,
 			"config":   cmdConfig,
 			"nowhere":  cmdNowhere,
 			"offline":  cmdOffline,

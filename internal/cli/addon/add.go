@@ -43,6 +43,7 @@ running there. Run the command again to reload its manifest.`,
 		Example: `  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 \
     --set worker.replicas=2 --set-secret database.url
   zae addon add oci://ghcr.io/example/charts/example:1.2.0 --plan-only --yes
+  zae addon add oci://ghcr.io/example/charts/example:1.2.0 --bind database.url=postgres/main
   zae addon add https://example.org/charts/example-1.2.0.tgz --values values.yaml --yes --wait
   zae addon add http://my-addon`,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -91,6 +92,9 @@ func runAdd(ctx context.Context, a *cmdutil.App, ref string, o *addOptions) erro
 		return err
 	}
 	if ch.before, err = getIfExists(ctx, ch.c, name); err != nil {
+		return ch.noteCancelled(err)
+	}
+	if err := ch.resolveBindings(ctx); err != nil {
 		return ch.noteCancelled(err)
 	}
 	if ch.before != nil {

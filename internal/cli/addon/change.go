@@ -163,7 +163,7 @@ const maxReplans = 5
 func (ch *change) reviewPlan(ctx context.Context) error {
 	replanned, announced, confirmedPlan, replans := false, false, "", 0
 	for {
-		got, err := watch.Plan(ctx, ch.a, ch.c, ch.name, ch.generation, ch.flags.timeout)
+		got, err := ch.waitForPlan(ctx)
 		if err != nil {
 			return err
 		}
@@ -496,7 +496,7 @@ func newChangeToExisting(ctx context.Context, a *cmdutil.App, name string, flags
 		return nil, ch.noteCancelled(err)
 	}
 	ch.before = &got.Doc
-	return ch, nil
+	return ch, ch.noteCancelled(ch.resolveBindings(ctx))
 }
 
 // printAddon prints the addon's current state in the -o format.

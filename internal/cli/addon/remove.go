@@ -3,7 +3,6 @@ package addon
 import (
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -13,7 +12,6 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/watch"
@@ -159,7 +157,7 @@ func planRemoval(doc *apitype.AddonChart, keep bool, retained map[string]bool) *
 		}
 	}
 	for _, path := range doc.SecretKeys {
-		if !retained[doc.SecretRefs[path].Name] {
+		if !retained[doc.SecretRefs[path].Name] && !isBound(doc, path) {
 			l.secrets = append(l.secrets, path)
 		}
 	}
@@ -238,14 +236,7 @@ func confirmRemoval(ctx context.Context, a *cmdutil.App, name string, l *removal
 	if !l.losesData() {
 		return a.Confirm(ctx, "Remove "+name+"?")
 	}
-	text, err := a.Prompter().Text(ctx, prompt.Question{Label: fmt.Sprintf("This permanently deletes data. Type %q to confirm:", name)})
-	if err != nil {
-		return err
-	}
-	if strings.TrimSpace(text) != name {
-		return fault.New(fault.Declined, "the name does not match")
-	}
-	return nil
+	return a.ConfirmDataLoss(ctx, name)
 }
 
 // waitDeleted waits until the resource's finalizers have run and it no longer exists.
@@ -292,8 +283,9 @@ func valuesSecrets(doc *apitype.AddonChart, retained map[string]bool) []keptSecr
 	}
 	in := map[string][]string{}
 	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
-		name := doc.SecretRefs[path].Name
-		in[name] = append(in[name], path)
+		if name := doc.SecretRefs[path].Name; !isBound(doc, path) {
+			in[name] = append(in[name], path)
+		}
 	}
 	name := v1alpha1.GeneratedSecretName(doc.Name)
 	if retained[name] {
@@ -327,9 +319,9 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 	args = append(args, plain...)
 	anyKept := kept(v1alpha1.GeneratedSecretName(doc.Name))
 	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
-		if kept(doc.SecretRefs[path].Name) {
-			anyKept = true
-			args = append(args, "--secret-ref", valueflags.FormatRef(path, doc.SecretRefs[path]))
+		if bound := isBound(doc, path); bound || kept(doc.SecretRefs[path].Name) {
+			anyKept = anyKept || !bound
+			args = append(args, valueflags.RefArgs(doc.Name, path, doc.SecretRefs[path])...)
 		} else {
 			args = append(args, "--set-secret", path)
 		}

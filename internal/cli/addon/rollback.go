@@ -185,7 +185,7 @@ func (ch *change) rollbackPatch(ctx context.Context, revision apitype.Install) (
 	for _, path := range slices.Sorted(maps.Keys(target.SecretRefs)) {
 		ref := target.SecretRefs[path]
 		now, set := ch.before.SecretRefs[path]
-		if set && now == ref {
+		if _, bound := ref.Binding(ch.name, path); bound || set && now == ref { // a binding Secret is recreated on demand
 			continue
 		}
 		if slices.ContainsFunc(known.Doc.Secrets, func(s apitype.ValuesSecret) bool {

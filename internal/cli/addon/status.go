@@ -93,6 +93,11 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	if len(doc.SecretKeys) > 0 {
 		t.Row("secrets set", strings.Join(doc.SecretKeys, ", "))
 	}
+	for _, path := range doc.SecretKeys {
+		if b, ok := doc.SecretRefs[path].Binding(doc.Name, path); ok {
+			t.Row("binding", path+"="+b.Source())
+		}
+	}
 	t.Print(a.Out)
 	if len(doc.Components) > 0 {
 		a.Out.Printf("\n")

@@ -91,7 +91,7 @@ func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
 	}
 	for _, path := range slices.Sorted(maps.Keys(ch.before.SecretRefs)) {
 		if previous := ch.before.SecretRefs[path]; now.SecretRefs[path] != previous {
-			args = append(args, "--secret-ref", valueflags.FormatRef(path, previous))
+			args = append(args, valueflags.RefArgs(ch.name, path, previous)...)
 		}
 	}
 	if len(args) == 1 || valueflags.AnyUnknown(ch.before, args[1:]) {

@@ -179,6 +179,7 @@ func (ch *change) noteUnknownRefs(ctx context.Context) {
 		ref := ch.values.Refs[path]
 		key := cmp.Or(ref.Key, path)
 		switch s, ok := known[ref.Name]; {
+		case ch.values.Bindings[path].Path != "": // its Secret is created after the write
 		case !ok || !s.Seen:
 			note := fmt.Sprintf("Secret %s not found for %s", ref.Name, ch.name)
 			if len(names) > 0 {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
@@ -27,6 +28,7 @@ type Flags struct {
 	secrets, refs []string
 	secretFiles   []string
 	clear         []string
+	bind, unbind  []string
 }
 
 // RegisterInputs adds the flags shared by all commands that accept values.
@@ -46,7 +48,9 @@ func (g *Flags) RegisterUnset(flags *pflag.FlagSet, from string) {
 func (g *Flags) Register(flags *pflag.FlagSet, change bool) {
 	g.RegisterInputs(flags)
 	flags.StringArrayVar(&g.refs, "secret-ref", nil, "read a secret from a kept values Secret: `PATH=SECRET[/KEY]`")
+	flags.StringArrayVar(&g.bind, "bind", nil, "read a secret from a service: `PATH=SERVICE[:KEY]`, such as database.url=postgres/main")
 	if change {
+		flags.StringArrayVar(&g.unbind, "unbind", nil, "remove the service binding at `PATH`")
 		g.RegisterUnset(flags, "the addon's values")
 		flags.StringArrayVar(&g.clear, "clear-secret", nil, "clear the secret at `PATH`")
 	}
@@ -68,6 +72,8 @@ type Parsed struct {
 	secrets []source
 	refs    map[string]apitype.SecretRef
 	clear   []string
+	bind    map[string]servicesv1.Binding
+	unbind  []string
 	Stdin   bool
 
 	secretFiles []string
@@ -76,14 +82,14 @@ type Parsed struct {
 
 // Empty reports whether no value flag was passed.
 func (a *Parsed) Empty() bool {
-	return len(a.files)+len(a.Set)+len(a.unset)+len(a.secrets)+len(a.secretFiles)+len(a.refs)+len(a.clear) == 0
+	return len(a.files)+len(a.Set)+len(a.unset)+len(a.secretFiles)+len(a.owner) == 0
 }
 
 // Parse checks the flags for syntax errors and conflicts, without doing I/O.
 func (g *Flags) Parse() (*Parsed, error) {
 	out := &Parsed{
 		files: g.values, Set: g.set, clear: g.clear, secretFiles: g.secretFiles, offline: g.Offline,
-		refs: map[string]apitype.SecretRef{}, owner: map[string]string{},
+		refs: map[string]apitype.SecretRef{}, owner: map[string]string{}, bind: map[string]servicesv1.Binding{}, unbind: g.unbind,
 	}
 	assigned, err := parseSettings(g.set, nil)
 	if err != nil {
@@ -139,6 +145,17 @@ func (g *Flags) parseSecrets(out *Parsed) error {
 		}
 		out.refs[path] = ref
 		claims = append(claims, setting{"--secret-ref", path})
+	}
+	for _, text := range g.bind {
+		b, err := parseBinding(text)
+		if err != nil {
+			return err
+		}
+		out.bind[b.Path] = b
+		claims = append(claims, setting{"--bind", b.Path})
+	}
+	for _, path := range g.unbind {
+		claims = append(claims, setting{"--unbind", path})
 	}
 	for _, path := range g.clear {
 		claims = append(claims, setting{"--clear-secret", path})

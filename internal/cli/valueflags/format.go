@@ -37,7 +37,7 @@ func AnyUnknown(doc *apitype.AddonChart, flags []string) bool {
 		if err != nil {
 			continue // not a value flag
 		}
-		if (flags[i] == flagSet || flags[i] == flagSetJSON) && unknownValue(schema, path) || flags[i] == "--secret-ref" && unknownSecret(schema, path) {
+		if (flags[i] == flagSet || flags[i] == flagSetJSON) && unknownValue(schema, path) || (flags[i] == "--secret-ref" || flags[i] == "--bind") && unknownSecret(schema, path) {
 			return true
 		}
 	}

@@ -35,7 +35,7 @@ func (g *Values) UnknownPaths(schema *inputs.Schema) []UnknownPath {
 		}
 	}
 	known = InputPaths(schema, true)
-	for _, flag := range []string{"--set-secret", "--secret-ref"} {
+	for _, flag := range []string{"--set-secret", "--secret-ref", "--bind"} {
 		for _, path := range g.secretPaths(flag) {
 			if unknownSecret(schema, strings.Split(path, ".")) {
 				out = append(out, UnknownPath{flag, path, NearPath(path, known), true})
@@ -76,10 +76,13 @@ func knownPaths(schema *inputs.Schema) []string {
 	return known
 }
 
-// secretPaths returns the sorted paths set by --set-secret or --secret-ref.
+// secretPaths returns the sorted paths set by --set-secret, --secret-ref or --bind.
 func (g *Values) secretPaths(flag string) []string {
-	if flag == "--secret-ref" {
-		return slices.Sorted(maps.Keys(g.Refs))
+	switch flag {
+	case "--bind":
+		return slices.Sorted(maps.Keys(g.Bindings))
+	case "--secret-ref":
+		return slices.DeleteFunc(slices.Sorted(maps.Keys(g.Refs)), func(path string) bool { return g.Bindings[path].Path != "" })
 	}
 	paths := append(slices.Collect(maps.Keys(g.Secrets)), g.toPrompt...)
 	slices.Sort(paths)
@@ -161,6 +164,11 @@ func (g *Values) Corrections(unknown []UnknownPath, schema *inputs.Schema) []str
 					args = append(args, "--set", s.near+"="+text)
 				}
 			}
+		case s.flag == "--bind":
+			args = append(args, "--unbind", s.path)
+			if s.near != "" {
+				args = append(args, "--bind", s.near+"="+g.Bindings[s.path].Source())
+			}
 		case s.flag == "--secret-ref":
 			args = append(args, "--clear-secret", s.path)
 			if s.near != "" {
@@ -209,7 +217,7 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 			more = append(more, values.JoinPath(path))
 		}
 	}
-	for _, flag := range []string{"--set-secret", "--secret-ref"} {
+	for _, flag := range []string{"--set-secret", "--secret-ref", "--bind"} {
 		for _, path := range g.secretPaths(flag) {
 			switch schema.PathKind(strings.Split(path, ".")) {
 			case inputs.PathAllowed:

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -24,6 +25,8 @@ type Values struct {
 	Secrets   map[string]string
 	Refs      map[string]apitype.SecretRef
 	Clear     []string
+	Bindings  map[string]servicesv1.Binding // by path
+	Unbind    []string
 
 	toPrompt []string // secret paths for PromptSecrets
 	settings []setting
@@ -36,7 +39,7 @@ type Values struct {
 // Load reads the files, variables and stdin that the flags name. Prompts are deferred to PromptSecrets, so that the
 // user does not type a secret for a command that then fails validation.
 func Load(ctx context.Context, a *cmdutil.App, p *Parsed) (*Values, error) {
-	g := &Values{Refs: p.refs, Clear: p.clear, Unset: p.unset, contents: map[string]string{}}
+	g := &Values{Refs: p.refs, Clear: p.clear, Bindings: p.bind, Unbind: p.unbind, Unset: p.unset, contents: map[string]string{}}
 	for _, name := range p.files {
 		data, err := a.ReadInput(ctx, name, "values")
 		doc, err := decodeValues(a, "values file", name, data, err)

@@ -1,0 +1,82 @@
+package addon
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// bindingTimeout limits the wait for the services controller to create a binding Secret.
+const bindingTimeout = time.Minute
+
+// resolveBindings turns --bind and --unbind into changes to secret references, which is all that a binding is.
+func (ch *change) resolveBindings(ctx context.Context) error {
+	for _, path := range ch.values.Unbind {
+		if !isBound(ch.before, path) {
+			return fault.New(fault.Usage, "--unbind %s: the input is not bound to a service; %s", path, valueflags.NothingSent).
+				WithHint("see: zae addon status %s", ch.name)
+		}
+		ch.values.Clear = append(ch.values.Clear, path)
+	}
+	for _, path := range slices.Sorted(maps.Keys(ch.values.Bindings)) {
+		b := ch.values.Bindings[path]
+		switch got, err := ch.c.Service(ctx, b.Service); {
+		case err != nil:
+			return err
+		case got.Doc.Status.Phase == servicesv1.PhaseDeleting:
+			return fault.New(fault.Deleting, "service %s is being deleted; %s", b.Service, valueflags.NothingSent)
+		case got.Doc.Status.Binding == nil:
+			return fault.New(fault.NotReady, "service %s has no connection yet; %s", b.Service, valueflags.NothingSent).
+				WithHint("to wait for it: zae service status %s --wait", b.Service)
+		}
+		ch.values.Refs[path] = apitype.SecretRef{Name: b.Service.BindingSecretName(ch.name), Key: b.Key}
+	}
+	return nil
+}
+
+// waitForPlan waits for the plan of the last write. A binding Secret is created only after the addon references it, so
+// a plan that lacks one is about to be replaced.
+func (ch *change) waitForPlan(ctx context.Context) (*client.Response[apitype.AddonChart], error) {
+	got, err := watch.Plan(ctx, ch.a, ch.c, ch.name, ch.generation, ch.flags.timeout)
+	if err != nil || !lacksBindingSecret(&got.Doc) {
+		return got, err
+	}
+	ch.a.Err.Printf("waiting for the service connection …\n")
+	err = watch.Addon(ctx, ch.a, ch.c, ch.name, min(ch.flags.timeout, bindingTimeout), func(update *client.Response[apitype.AddonChart]) (bool, error) {
+		return !lacksBindingSecret(&update.Doc), nil
+	})
+	if errors.Is(err, watch.ErrTimeout) {
+		ch.a.Err.Printf("note: no binding Secret was created; check the service and that the services controller is running\n")
+	} else if err != nil {
+		return nil, err
+	}
+	return watch.Plan(ctx, ch.a, ch.c, ch.name, ch.generation, ch.flags.timeout)
+}
+
+func lacksBindingSecret(doc *apitype.AddonChart) bool {
+	if doc.Plan == nil {
+		return false
+	}
+	problems := strings.Join(doc.Plan.ValuesErrors, "\n")
+	for path, ref := range doc.SecretRefs {
+		if isBound(doc, path) && strings.Contains(problems, ref.Name+" not found") {
+			return true
+		}
+	}
+	return false
+}
+
+func isBound(doc *apitype.AddonChart, path string) bool {
+	_, ok := doc.SecretRefs[path].Binding(doc.Name, path)
+	return ok
+}

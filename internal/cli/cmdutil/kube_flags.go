@@ -1,0 +1,62 @@
+package cmdutil
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"path/filepath"
+	"time"
+
+	"github.com/spf13/pflag"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+
+	"zaentrum.io/zae/internal/fault"
+)
+
+// KubeFlags select a cluster as kubectl does, for commands that use the caller's credentials instead of the API.
+type KubeFlags struct{ Kubeconfig, Context string }
+
+// Register adds --kubeconfig and --context.
+func (f *KubeFlags) Register(flags *pflag.FlagSet) {
+	flags.StringVar(&f.Kubeconfig, "kubeconfig", "", "kubeconfig `FILE` (default: KUBECONFIG or ~/.kube/config)")
+	flags.StringVar(&f.Context, "context", "", "`NAME` of the kubeconfig context (default: the current one)")
+}
+
+// Load returns the client configuration and the context's namespace.
+func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err error) {
+	rules := &clientcmd.ClientConfigLoadingRules{
+		ExplicitPath: f.Kubeconfig,
+		Precedence:   filepath.SplitList(cmp.Or(a.Env("KUBECONFIG"), clientcmd.RecommendedHomeFile)),
+	}
+	loader := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{CurrentContext: f.Context})
+	if config, err = loader.ClientConfig(); err == nil {
+		namespace, _, err = loader.Namespace()
+	}
+	switch {
+	case clientcmd.IsEmptyConfig(err):
+		return nil, "", fault.New(fault.Usage, "no cluster is configured").WithHint("pass --kubeconfig or set KUBECONFIG")
+	case err != nil:
+		return nil, "", fault.New(fault.Usage, "cannot load the kubeconfig: %s", err).WithCause(err)
+	}
+	config.QPS, config.Timeout, config.WarningHandler = -1, time.Minute, rest.NoWarnings{}
+	return config, namespace, nil
+}
+
+// KubeError assigns an exit code to an error of a Kubernetes client.
+func KubeError(err error) error {
+	var unreachable *url.Error
+	switch {
+	case err == nil:
+		return nil
+	case apierrors.IsUnauthorized(err):
+		return fault.New(fault.Forbidden, "the cluster rejected your credentials").WithHint("check your kubeconfig: kubectl auth whoami")
+	case apierrors.IsForbidden(err):
+		return fault.New(fault.Forbidden, "%s", err).WithCause(err).WithHint("check your permissions: kubectl auth can-i --list")
+	case errors.As(err, &unreachable):
+		return fault.New(fault.Unreachable, "cannot reach the cluster: %s", unreachable.Err).WithCause(err)
+	default:
+		return fault.New(fault.Cluster, "%s", err).WithCause(err)
+	}
+}

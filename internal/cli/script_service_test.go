@@ -1,0 +1,85 @@
+package cli
+
+import (
+	"cmp"
+	"encoding/json"
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/testscript"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/envtest"
+
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/testutil/upstreamtest"
+)
+
+// responds METHOD PATH RESPONSE... sets the responses to a route below /api/portal, one per request. The last one
+// repeats. A response is a JSON file or an error code.
+func cmdResponds(ts *testscript.TestScript, _ bool, args []string) {
+	var queue []string
+	for _, response := range args[2:] {
+		if strings.HasSuffix(response, ".json") {
+			response = ts.ReadFile(response)
+		}
+		queue = append(queue, response)
+	}
+	p := portalOf(ts)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.scripted[args[0]+" /api/portal"+args[1]] = queue
+}
+
+func (p *fakePortal) serveScripted(w http.ResponseWriter, route string) {
+	queue := p.scripted[route]
+	if len(queue) > 1 {
+		p.scripted[route] = queue[1:]
+	}
+	if json.Valid([]byte(queue[0])) {
+		writeJSON(w, http.StatusOK, json.RawMessage(queue[0]))
+		return
+	}
+	problem(w, fault.Code(queue[0]), "scripted "+queue[0])
+}
+
+// The cluster has no zae CRDs, and runs a CloudNativePG from plain manifests.
+func TestCapabilityScan_RealCluster(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	env, config, err := clustertest.Start(func(*envtest.Environment) {})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = env.Stop() })
+	upstreamtest.InstallCRDs(t, config, "cloudnative-pg", "cert-manager")
+	kube, err := client.New(config, client.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	meta := metav1.ObjectMeta{Namespace: "default", Name: "theirs", Labels: map[string]string{"app": "theirs"}}
+	pod := corev1.PodSpec{Containers: []corev1.Container{{Name: "manager", Image: "ghcr.io/cloudnative-pg/cloudnative-pg:1.25.0"}}}
+	if err := kube.Create(t.Context(), &appsv1.Deployment{ObjectMeta: meta, Spec: appsv1.DeploymentSpec{
+		Selector: &metav1.LabelSelector{MatchLabels: meta.Labels}, Template: corev1.PodTemplateSpec{ObjectMeta: meta, Spec: pod},
+	}}); err != nil {
+		t.Fatal(err)
+	}
+	guest, err := env.AddUser(envtest.User{Name: "guest"}, config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := scripts(t)
+	setup := p.Setup
+	p.Files = []string{"testdata/capability_scan.txtar"}
+	p.Setup = func(e *testscript.Env) error {
+		restricted, err := guest.KubeConfig()
+		return cmp.Or(err, setup(e), os.WriteFile(e.WorkDir+"/admin", env.KubeConfig, 0o600), os.WriteFile(e.WorkDir+"/guest", restricted, 0o600))
+	}
+	testscript.Run(t, p)
+}

@@ -1,0 +1,37 @@
+package service
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/client"
+)
+
+func newCreate(a *cmdutil.App) *cobra.Command {
+	ch := change{a: a, outcome: "created"}
+	cmd := &cobra.Command{
+		Use:   "create KIND/NAME",
+		Short: "create a service",
+		Long: `Create a service. KIND is postgres, clickhouse, redis, meilisearch, gateway or chatui.
+
+By default, zae creates the datastore and installs its operator, unless the cluster already has one.
+With --adopt or --external, it only connects to an existing datastore. zae shows the plan first.`,
+		Example: `  zae service create postgres/main --storage 10Gi --wait
+  zae service create postgres/legacy --external legacy-db --yes
+  zae service create gateway/llm --postgres main --dry-run`,
+	}
+	registerSpecFlags(cmd.Flags())
+	ch.register(cmd.Flags(), "the service is Ready")
+	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error {
+		spec, err := specFromFlags(cmd.Flags())
+		if err != nil {
+			return err
+		}
+		return ch.run(ctx, ref, func(ctx context.Context, c *client.Client, o client.WriteOptions) (*changeResponse, error) {
+			return c.CreateService(ctx, ref, spec, o)
+		})
+	})
+}

@@ -1,0 +1,53 @@
+package service
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/spf13/cobra"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+func newList(a *cmdutil.App) *cobra.Command {
+	var output cmdutil.Format
+	cmd := &cobra.Command{
+		Use:     "list",
+		Aliases: []string{"ls"},
+		Short:   "list services",
+		Long:    `List the services in the platform's namespace, and the addons and services that use them.`,
+		Example: `  zae service list -o json`,
+		Args:    cmdutil.ExactArgs(),
+		RunE:    cmdutil.RunE(func(ctx context.Context, _ []string) error { return runList(ctx, a, output) }),
+	}
+	output.Register(cmd.Flags())
+	return cmd
+}
+
+func runList(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	got, err := c.Services(ctx)
+	if err != nil {
+		return err
+	}
+	return a.Print(output, got.Raw, cmdutil.Names(got.Doc.Services, apitype.Service.ID), func() {
+		if len(got.Doc.Services) == 0 {
+			a.Err.Printf("no services found; to create one: zae service create postgres/main\n")
+			return
+		}
+		var t ui.Table
+		t.Header("SERVICE", "MODE", "PHASE", "USED BY", "MESSAGE")
+		for _, s := range got.Doc.Services {
+			t.Row(s.ID(), modeText(s), phaseText(s.Status.Phase), listText(s.Status.UsedBy), ui.OrDash(s.Status.Message))
+		}
+		t.Print(a.Out)
+	})
+}
+
+func modeText(s apitype.Service) string { return string(cmp.Or(s.Spec.Mode, servicesv1.ModeManaged)) }

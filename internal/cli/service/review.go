@@ -1,0 +1,91 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// writeFlags are shared by the commands that show a plan and apply it.
+type writeFlags struct {
+	waitFlags
+	yes, dryRun bool
+}
+
+func (f *writeFlags) register(flags *pflag.FlagSet, until string) {
+	flags.BoolVarP(&f.yes, "yes", "y", false, "skip the confirmation prompt")
+	flags.BoolVar(&f.dryRun, "dry-run", false, "show the plan and change nothing")
+	f.waitFlags.register(flags, until)
+}
+
+// connect validates the flags before anything is sent.
+func (f *writeFlags) connect(ctx context.Context, a *cmdutil.App) (*client.Client, error) {
+	if f.dryRun && f.wait {
+		return nil, fault.New(fault.Usage, "--dry-run and --wait are mutually exclusive")
+	}
+	if err := a.RequireConfirmable(f.yes || f.dryRun); err != nil {
+		return nil, err
+	}
+	return f.waitFlags.connect(ctx, a)
+}
+
+// review prints a plan and returns nil if it may be applied. To confirm data loss, the user types id.
+func (f *writeFlags) review(ctx context.Context, a *cmdutil.App, id string, plan serviceplan.Plan, fields []apitype.FieldChange) error {
+	to := a.Out
+	if f.output != cmdutil.FormatTable {
+		to = a.Err
+	}
+	printPlan(to, id, plan, fields)
+	switch {
+	case to.Err() != nil:
+		return fault.New(fault.Internal, "cannot print the plan; nothing was changed").WithCause(to.Err())
+	case len(plan.BlockedBy) > 0:
+		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(plan.BlockedBy)).
+			WithHint("remove its consumers, or unbind an addon with zae addon upgrade NAME --unbind PATH")
+	case f.yes || f.dryRun:
+		return context.Cause(ctx)
+	case plan.DeletesData:
+		return a.ConfirmDataLoss(ctx, id)
+	default:
+		return a.Confirm(ctx, "Apply this plan?")
+	}
+}
+
+var actionRoles = map[serviceplan.Action]ui.Role{
+	serviceplan.Install: ui.Good, serviceplan.Create: ui.Good,
+	serviceplan.Update: ui.Changed, serviceplan.HandOver: ui.Changed, serviceplan.Wait: ui.Changed,
+	serviceplan.Delete: ui.Bad, serviceplan.Uninstall: ui.Bad,
+}
+
+func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype.FieldChange) {
+	p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+id))
+	steps := ui.Table{Indent: "  "}
+	for _, s := range plan.Steps {
+		var detail any = s.Detail
+		if s.DeletesData {
+			detail = ui.Style(ui.Bad, "its data is permanently deleted")
+		}
+		steps.Row(ui.Style(actionRoles[s.Action], string(s.Action)), s.Kind+"/"+s.Name, detail)
+	}
+	steps.Print(p)
+	if len(fields) > 0 {
+		p.Printf("%s\n", ui.Style(ui.Strong, "Settings"))
+		settings := ui.Table{Indent: "  "}
+		for _, f := range fields {
+			settings.Row(f.Path, strings.Join(ui.NonEmpty(f.From, cmp.Or(f.To, "not set")), " → "))
+		}
+		settings.Print(p)
+	}
+	for _, warning := range plan.Warnings {
+		p.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), warning)
+	}
+}

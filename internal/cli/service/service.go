@@ -1,0 +1,65 @@
+// Package service implements the zae service and zae capability commands.
+package service
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+// New returns the zae service command.
+func New(a *cmdutil.App) *cobra.Command {
+	cmd := cmdutil.Group(&cobra.Command{
+		Use:   "service COMMAND",
+		Short: "manage databases and other platform services",
+		Long: `Manage the services that addons use. A service is named KIND/NAME, where KIND is postgres,
+clickhouse, redis, meilisearch, gateway or chatui.
+
+To connect an addon, pass --bind PATH=KIND/NAME to zae addon add or zae addon upgrade.`,
+		Example: `  zae service list
+  zae service create postgres/main --storage 10Gi`,
+	})
+	cmd.AddCommand(newCreate(a), newList(a), newStatus(a), newUpdate(a), newDelete(a))
+	return cmd
+}
+
+// withRef makes cmd take one KIND/NAME argument.
+func withRef(cmd *cobra.Command, run func(context.Context, servicesv1.Ref) error) *cobra.Command {
+	cmd.Args = cmdutil.ExactArgs("KIND/NAME")
+	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
+		ref, err := servicesv1.ParseRef(args[0])
+		if err != nil {
+			return cmdutil.UsageError(err)
+		}
+		return run(ctx, ref)
+	})
+	return cmd
+}
+
+func statusHint(ref servicesv1.Ref) string { return "to check: zae service status " + ref.String() }
+
+func phaseText(phase servicesv1.Phase) ui.Styled {
+	switch phase {
+	case servicesv1.PhaseReady:
+		return ui.Style(ui.Good, string(phase))
+	case servicesv1.PhaseBlocked:
+		return ui.Style(ui.Bad, string(phase))
+	default:
+		return ui.Style(ui.Changed, string(phase))
+	}
+}
+
+func listText(items []string) string { return ui.OrDash(strings.Join(items, ", ")) }
+
+// addRows adds a row for each non-empty text, and labels the first.
+func addRows(t *ui.Table, label string, texts ...string) {
+	for _, text := range ui.NonEmpty(texts...) {
+		t.Row(label, text)
+		label = ""
+	}
+}

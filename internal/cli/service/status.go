@@ -1,0 +1,68 @@
+package service
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+func newStatus(a *cmdutil.App) *cobra.Command {
+	var o waitFlags
+	cmd := &cobra.Command{
+		Use:        "status KIND/NAME",
+		SuggestFor: []string{"get", "show", "describe"},
+		Short:      "show a service's status",
+		Long:       `Show a service's datastore, consumers and operators. Credentials are never shown.`,
+		Example: `  zae service status postgres/main
+  zae service status postgres/main --wait -o json`,
+	}
+	o.register(cmd.Flags(), "the service is Ready")
+	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error { return runStatus(ctx, a, ref, &o) })
+}
+
+func runStatus(ctx context.Context, a *cmdutil.App, ref servicesv1.Ref, o *waitFlags) error {
+	c, err := o.connect(ctx, a)
+	if err != nil {
+		return err
+	}
+	got, err := c.Service(ctx, ref)
+	if err != nil {
+		return err
+	}
+	doc := got.Doc
+	if o.wait {
+		if doc, err = o.waitReady(ctx, a, c, ref); err != nil {
+			return err
+		}
+	}
+	return a.Print(o.output, doc, []string{doc.ID()}, func() { printStatus(a.Out, doc) })
+}
+
+func printStatus(p *ui.Printer, s apitype.Service) {
+	var t ui.Table
+	t.Row("service", s.ID())
+	t.Row("phase", phaseText(s.Status.Phase))
+	addRows(&t, "message", s.Status.Message)
+	t.Row("mode", modeText(s))
+	if d := s.Status.Datastore; d != nil {
+		addRows(&t, "datastore", strings.Join(ui.NonEmpty(d.Ref, d.Provenance, d.ChartVersion), ", "))
+	}
+	if modeText(s) == string(servicesv1.ModeManaged) {
+		addRows(&t, "deletion policy", string(s.Spec.DeletionPolicy))
+	}
+	if s.Status.Binding != nil {
+		t.Row("connection", "Secret/"+s.Status.Binding.Name)
+	}
+	t.Row("used by", listText(s.Status.UsedBy))
+	t.Print(p)
+	if len(s.Status.Capabilities) > 0 {
+		p.Printf("\n")
+		printCapabilities(p, s.Status.Capabilities)
+	}
+}
