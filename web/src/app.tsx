@@ -22,6 +22,10 @@ const lazyPages = {
   remove: () => import('./pages/remove'),
   setup: () => import('./pages/setup'),
   rules: () => import('./pages/rules'),
+  services: () => import('./pages/services/list'),
+  service: () => import('./pages/services/detail'),
+  createService: () => import('./pages/services/create'),
+  templates: () => import('./pages/templates'),
 }
 const AddPage = lazy(lazyPages.add)
 const AddonPage = lazy(lazyPages.addon)
@@ -30,6 +34,10 @@ const UpgradePage = lazy(lazyPages.upgrade)
 const RemovePage = lazy(lazyPages.remove)
 const SetupPage = lazy(lazyPages.setup)
 const RulesPage = lazy(lazyPages.rules)
+const ServiceListPage = lazy(lazyPages.services)
+const ServicePage = lazy(lazyPages.service)
+const CreateServicePage = lazy(lazyPages.createService)
+const TemplatesPage = lazy(lazyPages.templates)
 
 /** Lazy pages are preloaded after this delay so that navigation is instant. */
 const preloadDelayMs = 2000
@@ -212,6 +220,16 @@ function Page({ availability }: { availability: Availability | undefined }) {
       return <RemovePage key={route.name} name={route.name} />
     case 'setup':
       return <SetupPage key={route.name} name={route.name} />
+    case 'services':
+      return <ServiceListPage />
+    case 'service':
+      return <ServicePage kind={route.kind} name={route.name} />
+    case 'create-service':
+      return <CreateServicePage />
+    case 'templates':
+      return <TemplatesPage name={undefined} />
+    case 'template':
+      return <TemplatesPage name={route.name} />
     case 'rules':
       return <RulesPage id={undefined} />
     case 'rule':

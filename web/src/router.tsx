@@ -6,12 +6,16 @@ export type Route =
   | { page: 'list' }
   | { page: 'add' }
   | { page: 'addon' | 'plan' | 'upgrade' | 'values' | 'remove' | 'setup'; name: string }
+  | { page: 'services' | 'create-service' | 'templates' }
+  | { page: 'service'; kind: string; name: string }
+  | { page: 'template'; name: string }
   | { page: 'rules' }
   | { page: 'rule'; id: string }
   | { page: 'signed-in' }
   | { page: 'signed-out' }
   | { page: 'not-found' }
 
+const topLevel = ['add', 'services', 'create-service', 'templates', 'signed-in', 'signed-out'] as const
 const parts = new Set(['plan', 'upgrade', 'values', 'remove', 'setup'])
 
 export function routeOf(pathname: string): Route {
@@ -33,10 +37,11 @@ export function routeOf(pathname: string): Route {
     if (third === undefined) return { page: 'addon', name: second }
     return parts.has(third) ? { page: third as 'plan', name: second } : { page: 'not-found' }
   }
+  if (first === 'services' && second !== undefined && third !== undefined) return { page: 'service', kind: second, name: third }
   if (third !== undefined) return { page: 'not-found' }
+  if (first === 'templates' && second !== undefined) return { page: 'template', name: second }
   if (first === 'rules') return second === undefined ? { page: 'rules' } : { page: 'rule', id: second }
-  if (second === undefined && (first === 'add' || first === 'signed-in' || first === 'signed-out')) return { page: first }
-  return { page: 'not-found' }
+  return { page: topLevel.find((page) => page === first && second === undefined) ?? 'not-found' }
 }
 
 export function pathOf(route: Route): string {
@@ -52,6 +57,10 @@ export function pathOf(route: Route): string {
     case 'remove':
     case 'setup':
       return `${base}/addon/${encodeURIComponent(route.name)}/${route.page}`
+    case 'service':
+      return `${base}/services/${encodeURIComponent(route.kind)}/${encodeURIComponent(route.name)}`
+    case 'template':
+      return `${base}/templates/${encodeURIComponent(route.name)}`
     case 'rule':
       return `${base}/rules/${encodeURIComponent(route.id)}`
     default:

@@ -41,6 +41,12 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
             <span>Addons</span>
           </Link>
           <nav aria-label="settings" className="row tight">
+            <Link to={{ page: 'services' }} className="top-link">
+              Services
+            </Link>
+            <Link to={{ page: 'templates' }} className="top-link">
+              Templates
+            </Link>
             <Link to={{ page: 'rules' }} className="top-link">
               Rules
             </Link>

@@ -6,13 +6,20 @@ import type {
   Apps,
   Audit,
   Availability,
+  CapabilityList,
   ChartVersions,
   CreateRequest,
+  CreateServiceRequest,
   DeleteAnswer,
   EventLog,
   History,
   PatchRequest,
+  Service,
+  ServiceChange,
+  ServiceList,
   Setup,
+  TemplateInstance,
+  TemplateInstances,
   ValuesSecrets,
   WriteAnswer,
 } from './types'
@@ -44,6 +51,9 @@ export interface WithETag<T> {
   etag: string | undefined
 }
 
+/** Either plans a change to a service, or applies the plan of an earlier dry run. */
+export type WriteMode = { dryRun: 'true' } | { confirm: string }
+
 interface ApiRequest {
   method: 'GET' | 'POST' | 'PATCH' | 'DELETE'
   path: string
@@ -66,6 +76,8 @@ const retryDelaysMs = [400, 1600]
 
 const charts = (name: string) => `${root}/addon-charts/${encodeURIComponent(name)}`
 const registered = (name: string) => `${root}/addons/${encodeURIComponent(name)}`
+const servicePath = (kind: string, name: string) => `${root}/services/${encodeURIComponent(kind)}/${encodeURIComponent(name)}`
+const withQuery = (path: string, query: Record<string, string>) => `${path}?${new URLSearchParams(query).toString()}`
 
 export const addonStreamPath = (name: string) => `${charts(name)}/events`
 export const listStreamPath = `${root}/addons/events`
@@ -94,6 +106,11 @@ export class Api {
   versions = (name: string, signal?: AbortSignal) => this.read<ChartVersions>(`${charts(name)}/versions`, signal)
   valuesSecrets = (name: string, signal?: AbortSignal) => this.read<ValuesSecrets>(`${charts(name)}/values-secrets`, signal)
   setup = (name: string, signal?: AbortSignal) => this.read<Setup>(`${registered(name)}/setup`, signal)
+  services = (signal?: AbortSignal) => this.read<ServiceList>(`${root}/services`, signal)
+  service = (kind: string, name: string, signal?: AbortSignal) => this.read<Service>(servicePath(kind, name), signal)
+  capabilities = (signal?: AbortSignal) => this.read<CapabilityList>(`${root}/capabilities`, signal)
+  templateInstances = (query: Record<string, string>, signal?: AbortSignal) => this.read<TemplateInstances>(withQuery(`${root}/template-instances`, query), signal)
+  templateInstance = (name: string, signal?: AbortSignal) => this.read<TemplateInstance>(`${root}/template-instances/${encodeURIComponent(name)}`, signal)
 
   async addon(name: string, signal?: AbortSignal): Promise<WithETag<AddonChart>> {
     const res = await this.send({ method: 'GET', path: charts(name), signal })
@@ -117,6 +134,12 @@ export class Api {
 
   async removeAddress(name: string): Promise<DeleteAnswer> {
     return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: registered(name) }))
+  }
+
+  createService = (body: CreateServiceRequest, mode: WriteMode) => this.write<ServiceChange>({ method: 'POST', path: withQuery(`${root}/services`, mode), body })
+
+  async deleteService(kind: string, name: string, mode: WriteMode): Promise<ServiceChange> {
+    return readJson<ServiceChange>(await this.send({ method: 'DELETE', path: withQuery(servicePath(kind, name), mode) }))
   }
 
   /** Opens an event stream. The caller reads the body. */

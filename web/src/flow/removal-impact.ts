@@ -1,5 +1,6 @@
 import { getOwn } from '../api/json'
 import type { AddonChart, ObjectRef, ValuesSecret } from '../api/types'
+import { boundService } from './binding'
 
 /** What removing an addon deletes. Matches the list that zae addon remove prints. */
 export interface RemovalImpact {
@@ -27,7 +28,7 @@ export function removalImpact(doc: AddonChart, keep: boolean, known: ValuesSecre
   const loss: RemovalImpact = {
     objects: [],
     claims: [],
-    secrets: doc.secretKeys.filter((path) => !kept.some((s) => s.name === getOwn(doc.secretRefs, path)?.name)),
+    secrets: doc.secretKeys.filter((path) => !boundService(getOwn(doc.secretRefs, path)) && !kept.some((s) => s.name === getOwn(doc.secretRefs, path)?.name)),
     generated: [],
     retained: kept.filter((s) => s.generated || read.includes(s.name)).map((s) => s.name),
     unknown: false,

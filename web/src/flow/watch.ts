@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
+import { signedInAgain } from '../api/auth-events'
 import { addonStreamPath, listStreamPath } from '../api/client'
 import { deepEqual } from '../api/json'
 import { asApiError, type ApiError } from '../api/problem'
@@ -166,7 +167,7 @@ export function useDelayedFlag(condition: boolean, seconds: number): boolean {
 }
 
 /** Fetches on mount, whenever `read` changes, and on demand. */
-export function useFetch<T>(read: ((signal: AbortSignal) => Promise<T>) | undefined): { doc: T | undefined; error: ApiError | undefined; reload: () => void } {
+export function useFetch<T>(read: ((signal: AbortSignal) => Promise<T>) | undefined): Fetched<T> {
   const [result, setResult] = useState<{ doc?: T; error?: ApiError }>({})
   const [attempt, setAttempt] = useState(0)
   useEffect(() => {
@@ -184,4 +185,32 @@ export function useFetch<T>(read: ((signal: AbortSignal) => Promise<T>) | undefi
   }, [read, attempt])
   const reload = useCallback(() => setAttempt((n) => n + 1), [])
   return { doc: result.doc, error: result.error, reload }
+}
+
+export interface Fetched<T> {
+  doc: T | undefined
+  error: ApiError | undefined
+  reload: () => void
+}
+
+const pollIntervalMs = 3000
+
+/** Like useFetch, but reloads shortly after each response while the tab is visible. */
+export function usePolled<T>(read: (signal: AbortSignal) => Promise<T>): Fetched<T> {
+  const { doc, error, reload } = useFetch(read)
+  useEffect(() => {
+    window.addEventListener(signedInAgain, reload)
+    return () => window.removeEventListener(signedInAgain, reload)
+  }, [reload])
+  useEffect(() => {
+    // Polling without a session would keep reopening the sign-in dialog.
+    if ((doc === undefined && !error) || error?.status === 401) return
+    const tick = () => {
+      if (document.hidden) timer = setTimeout(tick, pollIntervalMs)
+      else reload()
+    }
+    let timer = setTimeout(tick, pollIntervalMs)
+    return () => clearTimeout(timer)
+  }, [doc, error, reload])
+  return { doc, error, reload }
 }

@@ -1,8 +1,10 @@
-import { memo, useCallback, useEffect, useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react'
+import { memo, useCallback, useContext, useEffect, useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react'
 import type { Change, InputState, SecretRef, ValuesSecret } from '../api/types'
+import { boundService } from '../flow/binding'
 import { Icon } from '../ui'
 import type { Field } from './fields'
 import { Action, FieldLayout } from './field-layout'
+import { Bindable, ServicePicker } from './service-picker'
 import { parseInput } from './validate'
 import type { UnsavedTracker } from './unsaved'
 import { limitsText, requiredText, unsavedText } from './messages'
@@ -49,7 +51,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
   /** The reference at submit time. The stream may deliver the new one before the write returns. */
   const from = useRef('')
   const [replacing, setReplacing] = useState(false)
-  const [choosing, setChoosing] = useState(false)
+  const [choosing, setChoosing] = useState<'secret' | 'service'>()
   const [multiline, setMultiline] = useState(false)
   const [problem, setProblem] = useState<string>()
   const [pending, setPending] = useState<PendingAction>()
@@ -129,6 +131,21 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
 
   const choices = secretChoices(kept, path, ref)
   const changed = compared && !sameRef(before, ref, path)
+  const { services } = useContext(Bindable)
+  const bound = boundService(ref)
+  const setText = bound ? `Bound to ${bound} (${ref?.key ?? path})` : 'Set'
+  const closePicker = () => {
+    setChoosing(undefined)
+    focus()
+  }
+  const choose = (choice: SecretRef) => {
+    drop()
+    closePicker()
+    if (sameRef(ref, choice, path)) return
+    setPending('kept')
+    onChange({ secretRefs: { [path]: choice } })
+  }
+  const picker = { label: field.label, path, disabled, onChoose: choose, onCancel: closePicker }
   const actions = (
     <>
       {replacing ? (
@@ -148,13 +165,14 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           label={field.label}
           disabled={disabled}
           onPress={() => {
-            setChoosing(false)
+            setChoosing(undefined)
             setReplacing(true)
             focus()
           }}
         />
       ) : null}
-      {choices.length > 0 && !choosing ? <Action text="Use existing Secret" label={field.label} disabled={disabled} onPress={() => setChoosing(true)} /> : null}
+      {choices.length > 0 && !choosing ? <Action text="Use existing Secret" label={field.label} disabled={disabled} onPress={() => setChoosing('secret')} /> : null}
+      {services.length > 0 && !choosing ? <Action text="Bind to service" label={field.label} disabled={disabled} onPress={() => setChoosing('service')} /> : null}
       {changed && before !== undefined ? (
         <Action
           text="Revert"
@@ -170,7 +188,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       ) : null}
       {set ? (
         <Action
-          text="Clear"
+          text={bound ? 'Unbind' : 'Clear'}
           label={field.label}
           disabled={disabled}
           onPress={() => {
@@ -228,7 +246,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           ) : (
             <p {...wiring} aria-invalid={undefined} tabIndex={-1} className="form-secret">
               <Icon name={plain === undefined ? 'key' : 'warn'} />
-              <span>{plain !== undefined ? 'Set as a plain value' : set || pending === 'sent' ? 'Set' : 'Generated'}</span>
+              <span>{plain !== undefined ? 'Set as a plain value' : set || pending === 'sent' ? setText : 'Generated'}</span>
             </p>
           )
         }
@@ -240,25 +258,8 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           <Action text="Remove value" label={field.label} disabled={disabled} onPress={() => onMove(field, undefined)} />
         </div>
       ) : null}
-      {choosing ? (
-        <SecretPicker
-          label={field.label}
-          path={path}
-          choices={choices}
-          disabled={disabled}
-          onChoose={(choice) => {
-            drop()
-            setChoosing(false)
-            setPending('kept')
-            onChange({ secretRefs: { [path]: choice } })
-            focus()
-          }}
-          onCancel={() => {
-            setChoosing(false)
-            focus()
-          }}
-        />
-      ) : null}
+      {choosing === 'secret' ? <SecretPicker {...picker} choices={choices} /> : null}
+      {choosing === 'service' ? <ServicePicker {...picker} /> : null}
     </div>
   )
 })
@@ -355,7 +356,7 @@ interface Choice extends SecretRef {
 /** Lists the Secret keys that an input can reference: matching keys first, then newest first. */
 export function secretChoices(secrets: ValuesSecret[], path: string, now: SecretRef | undefined): Choice[] {
   const all = secrets
-    .filter((s) => !s.generated)
+    .filter((s) => !s.generated && !boundService(s))
     .sort((a, b) => createdAt(b) - createdAt(a))
     .flatMap((of) => of.keys.map((key) => ({ name: of.name, key, of })))
     .filter((c) => !sameRef(now, c, path))

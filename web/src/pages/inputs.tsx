@@ -4,7 +4,7 @@ import type { ChangeController } from '../flow/change-controller'
 import { parseValuesErrors } from '../flow/plan-errors'
 import type { AddonSpec } from '../flow/revert'
 import { useFetch } from '../flow/watch'
-import { InstallForm, type UnsavedTracker } from '../form'
+import { Bindable, InstallForm, type UnsavedTracker } from '../form'
 import { useServices } from '../services'
 import { Notice } from '../ui'
 
@@ -32,11 +32,14 @@ export function Inputs({ doc, values, controller, before, unsaved, failure, busy
   const kept = useFetch(useMemo(() => (secret ? (signal: AbortSignal) => api.valuesSecrets(name, signal) : undefined), [api, name, secret]))
   const errors = useMemo(() => parseValuesErrors(doc.plan), [doc.plan])
   const secrets = kept.doc?.secrets ?? none
+  // If services are unavailable, the form simply offers no binding.
+  const services = useFetch(secret ? api.services : undefined).doc?.services
+  const bindable = useMemo(() => ({ addon: name, services: (services ?? []).filter((s) => s.status.binding && s.status.phase !== 'Deleting') }), [name, services])
   return (
-    <>
+    <Bindable value={bindable}>
       {doc.lastAppliedChart ? null : <KeptSecretsNotice doc={doc} secrets={secrets} />}
       <InstallForm doc={doc} values={values} errors={errors} kept={secrets} before={before} unsaved={unsaved} failure={failure} busy={busy} disabled={disabled} onSent={controller.onSent} onChange={controller.edit} />
-    </>
+    </Bindable>
   )
 }
 

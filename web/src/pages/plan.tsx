@@ -1,11 +1,11 @@
-import type { MouseEvent, ReactNode } from 'react'
+import type { MouseEvent } from 'react'
 import type { AddonChart, Finding, Plan } from '../api/types'
 import { chartFailed, parseValuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { groupWarnings, matchFindings } from '../flow/findings'
 import { isOlder, redactReference } from '../flow/reference'
 import { summarizeKinds, countByOp, sortObjects, nameOf, planRows, type Row } from '../flow/plan-rows'
 import { Link } from '../router'
-import { Badge, Card, count, Notice } from '../ui'
+import { Badge, Card, count, Notice, TableFrame } from '../ui'
 import { sanitize } from '../ui/text'
 
 export function shortDigest(digest: string | undefined): string {
@@ -209,31 +209,10 @@ function ChangesCard({ plan }: { plan: Plan }) {
   )
 }
 
-function Table({ label, heads, children }: { label: string; heads: string[]; children: ReactNode }) {
-  return (
-    // A scrollable region must be reachable by keyboard.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <div className="table-frame" role="region" aria-label={label} tabIndex={0}>
-      <table className="table">
-        <thead>
-          <tr>
-            {heads.map((head) => (
-              <th key={head} scope="col">
-                {head}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>{children}</tbody>
-      </table>
-    </div>
-  )
-}
-
 /** The operations of a refused plan are not colored, since none of them will run. */
 function Objects({ label, rows, refused }: { label: string; rows: Row[]; refused: boolean }) {
   return (
-    <Table label={label} heads={['Op', 'Object', 'Reason', 'Waits for']}>
+    <TableFrame label={label} heads={['Op', 'Object', 'Reason', 'Waits for']}>
       {rows.map((r) => (
         <tr key={`${r.op} ${nameOf(r.object)}`}>
           <td data-label="Op">
@@ -253,7 +232,7 @@ function Objects({ label, rows, refused }: { label: string; rows: Row[]; refused
           </td>
         </tr>
       ))}
-    </Table>
+    </TableFrame>
   )
 }
 
@@ -286,7 +265,7 @@ function Workloads({ plan }: { plan: Plan }) {
   if (workloads.length === 0) return null
   return (
     <Card title="Workloads">
-      <Table label="Images and ports" heads={['Workload', 'Images', 'Ports']}>
+      <TableFrame label="Images and ports" heads={['Workload', 'Images', 'Ports']}>
         {workloads.map((w) => (
           <tr key={nameOf(w)}>
             <td data-label="Workload">
@@ -305,7 +284,7 @@ function Workloads({ plan }: { plan: Plan }) {
             <td data-label="Ports">{(w.ports ?? []).join(', ') || <span className="faint">None</span>}</td>
           </tr>
         ))}
-      </Table>
+      </TableFrame>
     </Card>
   )
 }

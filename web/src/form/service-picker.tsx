@@ -1,0 +1,49 @@
+import { createContext, useContext, useEffect, useId, useState } from 'react'
+import type { SecretRef, Service } from '../api/types'
+import { bindingRef, connectionKeys, serviceId } from '../flow/binding'
+import { Select } from '../ui'
+
+/** The services that the addon's secret inputs can be bound to. */
+export const Bindable = createContext<{ addon: string; services: Service[] }>({ addon: '', services: [] })
+
+interface Props {
+  label: string
+  path: string
+  disabled: boolean
+  onChoose: (ref: SecretRef) => void
+  onCancel: () => void
+}
+
+/** Selects a service and a key of its connection. */
+export function ServicePicker({ label, path, disabled, onChoose, onCancel }: Props) {
+  const { addon, services } = useContext(Bindable)
+  const id = useId()
+  const [chosen, setChosen] = useState(0)
+  const [key, setKey] = useState(path.toLowerCase().endsWith('password') ? 'password' : 'uri')
+  useEffect(() => document.getElementById(id)?.focus(), [id])
+  const service = services[chosen]
+  return (
+    <div className="form-secret-picker stack tight">
+      <Select id={id} label={`Service for ${label}`} value={chosen} disabled={disabled} onChange={(e) => setChosen(Number(e.target.value))}>
+        {services.map((s, i) => (
+          <option key={serviceId(s)} value={i}>
+            {serviceId(s)}
+          </option>
+        ))}
+      </Select>
+      <Select label="Connection key" help="The input follows password rotations and migrations" value={key} disabled={disabled} onChange={(e) => setKey(e.target.value)}>
+        {connectionKeys.map((k) => (
+          <option key={k}>{k}</option>
+        ))}
+      </Select>
+      <div className="form-row">
+        <button type="button" className="button small" disabled={disabled} onClick={() => (service ? onChoose(bindingRef(addon, service, key)) : undefined)}>
+          Bind
+        </button>
+        <button type="button" className="button quiet small" onClick={onCancel}>
+          Back
+        </button>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,77 @@
+import type { CapabilityStatus, Service } from '../../api/types'
+import { Link } from '../../router'
+import { Badge, Table, type Tone } from '../../ui'
+import { capitalize, sanitize } from '../../ui/text'
+
+export const backToServices = { to: { page: 'services' }, text: 'Services' } as const
+
+const phaseTones: Record<string, Tone> = { Ready: 'good', Blocked: 'bad' }
+
+export function ServicePhase({ service }: { service: Service }) {
+  const { phase = 'Progressing' } = service.status
+  return <Badge tone={phaseTones[phase] ?? 'busy'}>{phase}</Badge>
+}
+
+/** Links to consumers such as addon/notes or gateway/llm. */
+export function Consumers({ ids = [] }: { ids: string[] | undefined }) {
+  if (ids.length === 0) return <span className="faint">None</span>
+  return (
+    <span className="row tight">
+      {ids.map((id) => {
+        const [kind = '', name = ''] = id.split('/')
+        return (
+          <Link key={id} to={kind === 'addon' ? { page: 'addon', name } : { page: 'service', kind, name }}>
+            {id}
+          </Link>
+        )
+      })}
+    </span>
+  )
+}
+
+const capabilityColumns = {
+  Operator: (c: CapabilityStatus) => c.name,
+  Provenance: (c: CapabilityStatus) => <Expandable summary={capitalize(c.provenance)} items={c.evidence} />,
+  Installed: (c: CapabilityStatus) => c.installedChartVersion ?? '–',
+  Pinned: (c: CapabilityStatus) => c.bundledChartVersion ?? '–',
+  Consumers: (c: CapabilityStatus) => <Expandable summary={String(c.consumers)} items={c.usedBy} />,
+  State: (c: CapabilityStatus) => <CapabilityState capability={c} />,
+}
+
+export function CapabilityTable({ capabilities }: { capabilities: CapabilityStatus[] }) {
+  return (
+    <div className="stack">
+      <p className="small soft">zae upgrades and uninstalls the operators that it owns. It never changes an adopted operator.</p>
+      <Table label="Capabilities" rows={capabilities} rowKey={(c) => c.name} columns={capabilityColumns} />
+    </div>
+  )
+}
+
+function CapabilityState({ capability: c }: { capability: CapabilityStatus }) {
+  if (c.provenance === 'absent' && c.consumers === 0) return <span className="faint">Installed on demand</span>
+  const warnings = (c.conditions ?? []).filter((w) => w.type !== 'Ready' && w.status === 'True').map((w) => w.message)
+  return (
+    <>
+      <Badge tone={c.ready ? 'good' : 'warn'}>{c.ready ? 'Ready' : 'Not ready'}</Badge>
+      {[...new Set(c.ready || !c.message ? warnings : [c.message, ...warnings])].map((text) => (
+        <p key={text} className="warn-text">
+          {sanitize(text)}
+        </p>
+      ))}
+    </>
+  )
+}
+
+function Expandable({ summary, items = [] }: { summary: string; items: string[] | undefined }) {
+  if (items.length === 0) return summary
+  return (
+    <details>
+      <summary>{summary}</summary>
+      <ul className="list-plain soft">
+        {items.map((item) => (
+          <li key={item}>{sanitize(item)}</li>
+        ))}
+      </ul>
+    </details>
+  )
+}

@@ -1,0 +1,51 @@
+import type { Service } from '../../api/types'
+import { serviceId } from '../../flow/binding'
+import { usePolled } from '../../flow/watch'
+import { Link, useRouter } from '../../router'
+import { useServices } from '../../services'
+import { Button, Card, Table } from '../../ui'
+import { sanitize } from '../../ui/text'
+import { PageHeader } from '../common'
+import { Loaded } from '../loaded'
+import { CapabilityTable, Consumers, ServicePhase } from './common'
+
+const columns = {
+  Service: (s: Service) => <Link to={{ page: 'service', kind: s.kind, name: s.name }}>{serviceId(s)}</Link>,
+  Mode: (s: Service) => s.spec.mode ?? 'managed',
+  State: (s: Service) => <ServicePhase service={s} />,
+  'Used by': (s: Service) => <Consumers ids={s.status.usedBy} />,
+  Message: (s: Service) => sanitize(s.status.message ?? '–'),
+}
+
+/** Lists the platform's services and the operators behind them. */
+export default function ServiceListPage() {
+  const { api } = useServices()
+  const { go } = useRouter()
+  const list = usePolled(api.services)
+  return (
+    <>
+      <PageHeader title="Services" pageKey="services">
+        <Button variant="primary" icon="plus" disabledReason={list.error?.code === 'unavailable' ? list.error.message : undefined} showReason={false} onClick={() => go({ page: 'create-service' })}>
+          Create
+        </Button>
+      </PageHeader>
+      <Loaded from={list}>
+        {({ services }) => (
+          <>
+            <Card>{services.length > 0 ? <Table label="Services" rows={services} rowKey={serviceId} columns={columns} /> : <p className="soft">No services yet. Create a database, then bind an addon to it.</p>}</Card>
+            <Capabilities />
+          </>
+        )}
+      </Loaded>
+    </>
+  )
+}
+
+function Capabilities() {
+  const list = usePolled(useServices().api.capabilities)
+  return (
+    <Card title="Capabilities">
+      <Loaded from={list}>{({ capabilities }) => (capabilities.length > 0 ? <CapabilityTable capabilities={capabilities} /> : <p className="soft">None found. Check that the services controller is running.</p>)}</Loaded>
+    </Card>
+  )
+}

@@ -1,0 +1,101 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react'
+import { beforeEach, describe, expect, it } from 'vitest'
+import type { CapabilityStatus, Service, ServicePlan } from '../../api/types'
+import { fakeClock } from '../../testing/clock'
+import { FakeServer, json, problem } from '../../testing/fake-server'
+import { visit, waitForPage } from '../../testing/visit'
+
+const main: Service = { kind: 'postgres', name: 'main', generation: 1, spec: {}, status: { phase: 'Ready', binding: { name: 'main-postgres-connection' }, usedBy: ['addon/notes'] } }
+const cache: Service = { kind: 'redis', name: 'cache', generation: 1, spec: {}, status: { phase: 'Progressing' } }
+const operator: CapabilityStatus = { name: 'cloudnative-pg', provenance: 'adopted', installedChartVersion: '0.28.0', bundledChartVersion: '0.29.0', ready: true, consumers: 2 }
+const destructive: ServicePlan = { deletesData: true, steps: [{ action: 'delete', kind: 'Cluster', name: 'main', deletesData: true }] }
+
+let server: FakeServer
+let listed: () => Response
+
+beforeEach(fakeClock)
+beforeEach(() => {
+  server = new FakeServer()
+  listed = () => json({ services: [main, cache] })
+  server.always('GET /services/postgres/main', () => json(main))
+  server.always('GET /services', () => listed())
+  server.always('GET /capabilities', () => json({ capabilities: [operator] }))
+})
+
+const planned = (plan: ServicePlan, confirm: string) => () => json({ service: main, plan, fields: [], confirm })
+const press = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }))
+const type = async (label: string | RegExp, value: string) => fireEvent.change(await screen.findByLabelText(label), { target: { value } })
+
+describe('services', () => {
+  it('shows consumers, provenance and versions, and follows changes', async () => {
+    visit(server, { page: 'services' })
+    await screen.findByRole('row', { name: 'cloudnative-pg Adopted 0.28.0 0.29.0 2 Ready' })
+    expect(screen.getByText('addon/notes').getAttribute('href')).toMatch(/\/addon\/notes$/)
+    listed = () => json({ services: [] })
+    await screen.findByText(/No services yet/)
+  })
+
+  it('explains why services are unavailable', async () => {
+    listed = () => problem(503, 'unavailable', 'not allowed', { hint: 'apply deploy/api-services.yaml' })
+    visit(server, { page: 'services' })
+    await screen.findByText('Apply deploy/api-services.yaml')
+    expect(screen.getByRole('button', { name: 'Create' }).getAttribute('aria-disabled')).toBe('true')
+  })
+
+  it('creates from the visible fields after showing the plan', async () => {
+    server.always('POST /services', planned({ deletesData: false, steps: [{ action: 'install', kind: 'Capability', name: 'cloudnative-pg' }] }, 'c1'))
+    visit(server, { page: 'create-service' })
+    await type('Name', 'main')
+    await type('Mode', 'external')
+    await type('Secret name', 'abandoned')
+    await type('Mode', 'managed')
+    await type('Instances', '2')
+    await type('Storage', '5Gi')
+    await press('Plan')
+    await screen.findByText('Capability/cloudnative-pg')
+    const body = { kind: 'postgres', name: 'main', spec: { mode: 'managed', managed: { instances: 2, storage: '5Gi' } } }
+    expect(server.writes()).toEqual([['POST /services?dryRun=true', body]])
+    await press('Create service')
+    await waitForPage('postgres/main')
+    expect(server.writes()[1]).toEqual(['POST /services?confirm=c1', body])
+  })
+
+  it('needs the typed name to delete data, and again after a conflict', async () => {
+    server.once('DELETE', planned(destructive, 'c1'))
+    server.once('DELETE', () => problem(409, 'conflict', 'the service changed'))
+    server.always('DELETE', planned(destructive, 'c2'))
+    const sent = () => server.requests.filter((r) => r.query.includes('confirm')).map((r) => r.query)
+    visit(server, { page: 'service', kind: 'postgres', name: 'main' })
+    await press('Delete')
+    await press('Delete service')
+    await type(/permanently deletes data/, 'postgres/main')
+    expect(sent()).toEqual([])
+    await press('Delete service')
+    await screen.findByText('the service changed')
+    await press('Delete service')
+    await type(/permanently deletes data/, 'postgres/main')
+    await press('Delete service')
+    await waitForPage('Services')
+    expect(sent()).toEqual(['?confirm=c1', '?confirm=c2'])
+  })
+
+  it('does not offer to delete a service that is in use', async () => {
+    server.always('DELETE', planned({ ...destructive, blockedBy: ['addon/notes'] }, 'c1'))
+    visit(server, { page: 'service', kind: 'postgres', name: 'main' })
+    await press('Delete')
+    await screen.findByText('This service is in use')
+    expect(screen.queryByText('Delete service')).toBeNull()
+  })
+
+  it('binds and unbinds an input from the install form', async () => {
+    server.put('notes', { suspended: true, phase: 'Planned', inputs: [{ path: 'dsn', type: 'string', secret: true, required: true, requiredInGroup: true, order: 0 }] })
+    visit(server, { page: 'plan', name: 'notes' })
+    await press(/Bind to service/)
+    expect(screen.queryByText('redis/cache')).toBeNull() // it has no connection yet
+    await press('Bind')
+    await screen.findByText('Bound to postgres/main (uri)')
+    expect(server.get('notes').secretRefs).toEqual({ dsn: { name: 'zaentrum-addon-notes-bind.postgres.main', key: 'uri' } })
+    await press(/Unbind/)
+    await waitFor(() => expect(server.get('notes').secretRefs).toEqual({}))
+  })
+})

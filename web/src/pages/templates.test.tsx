@@ -1,0 +1,41 @@
+import { fireEvent, screen } from '@testing-library/react'
+import { beforeEach, describe, expect, it } from 'vitest'
+import { fakeClock } from '../testing/clock'
+import { FakeServer, json } from '../testing/fake-server'
+import { visit } from '../testing/visit'
+
+const children = Array.from({ length: 1000 }, (_, n) => ({ name: `tenant-${n}`, template: 'quota', parent: 'root', phase: 'Ready', objects: 8 }))
+
+let server: FakeServer
+
+beforeEach(fakeClock)
+beforeEach(() => {
+  server = new FakeServer()
+  const outputs = [{ name: 'synced', object: 'acme/app', value: 'False' }]
+  server.always('GET /template-instances/root', () => json({ name: 'root', namespace: 'zaentrum', template: 'parent', phase: 'Failed', message: 'forbidden', objects: 1000, heldDeletions: 12, outputs }))
+  server.always('GET /template-instances', ({ query }) => {
+    const params = new URLSearchParams(query)
+    const found = children.filter((c) => c.name.includes(params.get('q') ?? ''))
+    return json({ instances: found.slice(0, Number(params.get('limit'))), matched: found.length, failed: 0 })
+  })
+})
+
+const queries = () => server.requests.filter((r) => r.path === '/template-instances').map((r) => r.query)
+
+describe('template instances', () => {
+  it('pages through 1,000 children and searches once typing pauses', async () => {
+    visit(server, { page: 'templates' })
+    fireEvent.click(await screen.findByText('Show more'))
+    await screen.findByText('Showing 200 of 1000 instances, 0 failed')
+    const search = screen.getByPlaceholderText(/^Name/)
+    for (const value of ['9', '99', '999']) fireEvent.change(search, { target: { value } })
+    await screen.findByText('tenant-999')
+    expect(queries()).toEqual(['?q=&limit=100', '?q=&limit=200', '?q=999&limit=100'])
+  })
+
+  it('shows the failure, outputs and children of an instance', async () => {
+    visit(server, { page: 'template', name: 'root' })
+    for (const text of ['forbidden', 'acme/app', '12 deletions waiting for approval', 'tenant-0']) await screen.findByText(text)
+    expect(queries()).toEqual(['?q=&limit=100&parent=root'])
+  })
+})

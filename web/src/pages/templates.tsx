@@ -1,0 +1,140 @@
+import { useCallback, useEffect, useState } from 'react'
+import type { TemplateInstance, TemplateInstanceSummary } from '../api/types'
+import { useFetch } from '../flow/watch'
+import { Link } from '../router'
+import { useServices } from '../services'
+import { Badge, Button, Card, count, Notice, Table, TextInput, type Tone } from '../ui'
+import { sanitize } from '../ui/text'
+import { PageHeader } from './common'
+import { Loaded } from './loaded'
+
+const pageSize = 100
+const searchDelayMs = 300
+const tones: Record<string, Tone> = { Ready: 'good', Failed: 'bad', Planned: 'neutral' }
+
+/** Shows all template instances, or one instance with its outputs and children. */
+export default function TemplatesPage({ name }: { name: string | undefined }) {
+  if (name !== undefined) return <InstancePage name={name} />
+  return (
+    <>
+      <PageHeader title="Template instances" pageKey="templates" sub="This view is read-only. Use kubectl or zae template to make changes." />
+      <InstanceList title="Instances" />
+    </>
+  )
+}
+
+function InstancePage({ name }: { name: string }) {
+  const { api } = useServices()
+  const instance = useFetch(useCallback((signal: AbortSignal) => api.templateInstance(name, signal), [api, name]))
+  return (
+    <>
+      <PageHeader title={name} pageKey={`templates/${name}`} back={{ to: { page: 'templates' }, text: 'Template instances' }} badge={instance.doc && <InstanceState instance={instance.doc} />} />
+      <Loaded from={instance}>
+        {(doc) => (
+          <>
+            <Overview doc={doc} onRefresh={instance.reload} />
+            <Outputs doc={doc} />
+            <InstanceList title="Children" parent={name} />
+          </>
+        )}
+      </Loaded>
+    </>
+  )
+}
+
+function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => void }) {
+  return (
+    <>
+      {doc.heldDeletions ? (
+        <Notice kind="warn" title={`${count(doc.heldDeletions, 'deletion')} waiting for approval`}>
+          <p>
+            To review them, run <code>{`zae template approve ${doc.name} --namespace ${doc.namespace}`}</code>
+          </p>
+        </Notice>
+      ) : null}
+      <Card title="Overview" aside={<Refresh onClick={onRefresh} />}>
+        <dl className="facts">
+          <dt>Template</dt>
+          <dd>{doc.template}</dd>
+          <dt>Parent</dt>
+          <dd>{instanceLink(doc.parent)}</dd>
+          <dt>Objects</dt>
+          <dd>{doc.objects}</dd>
+          <dt>Message</dt>
+          <dd>{message(doc)}</dd>
+        </dl>
+      </Card>
+    </>
+  )
+}
+
+function Outputs({ doc }: { doc: TemplateInstance }) {
+  if (doc.outputs.length === 0 && !doc.outputsOmitted) return null
+  return (
+    <Card title="Outputs" foot={doc.outputsOmitted ? `${count(doc.outputsOmitted, 'more value')} did not fit in the status` : undefined}>
+      <Table label="Outputs" rows={doc.outputs} rowKey={(o) => `${o.name} ${o.object}`} columns={{ Output: (o) => o.name, Object: (o) => o.object, Value: (o) => sanitize(o.value) }} />
+    </Card>
+  )
+}
+
+const columns = {
+  Name: (i: TemplateInstanceSummary) => instanceLink(i.name),
+  State: (i: TemplateInstanceSummary) => <InstanceState instance={i} />,
+  Parent: (i: TemplateInstanceSummary) => instanceLink(i.parent),
+  Objects: (i: TemplateInstanceSummary) => i.objects,
+  Message: message,
+}
+
+/** The server searches and sorts, so only the visible rows are downloaded. */
+function InstanceList({ title, parent }: { title: string; parent?: string }) {
+  const { api } = useServices()
+  const [typed, setTyped] = useState('')
+  const [{ q, limit }, setSearch] = useState({ q: '', limit: pageSize })
+  useEffect(() => {
+    if (typed === q) return
+    const timer = setTimeout(() => setSearch({ q: typed, limit: pageSize }), searchDelayMs)
+    return () => clearTimeout(timer)
+  }, [typed, q])
+  const list = useFetch(useCallback((signal: AbortSignal) => api.templateInstances({ q, limit: String(limit), ...(parent ? { parent } : {}) }, signal), [api, q, limit, parent]))
+  return (
+    <Loaded from={list}>
+      {({ instances, matched, failed }) => (
+        <Card title={title} aside={<Refresh onClick={list.reload} />} foot={instances.length < matched && <Button onClick={() => setSearch({ q, limit: limit + pageSize })}>Show more</Button>}>
+          <div className="stack">
+            <TextInput type="search" label="Search" placeholder="Name, template, state, message or output" value={typed} onChange={(e) => setTyped(e.target.value)} />
+            <p role="status" className="small soft">
+              {matched === 0 ? 'No instances found' : `Showing ${instances.length} of ${count(matched, 'instance')}, ${failed} failed`}
+            </p>
+            {matched > 0 ? <Table label={title} rows={instances} rowKey={(i) => i.name} columns={columns} /> : null}
+          </div>
+        </Card>
+      )}
+    </Loaded>
+  )
+}
+
+function InstanceState({ instance }: { instance: TemplateInstanceSummary }) {
+  return (
+    <span className="row tight">
+      <Badge tone={tones[instance.phase] ?? 'busy'}>{instance.phase}</Badge>
+      {instance.heldDeletions ? <Badge tone="warn">Needs approval</Badge> : null}
+    </span>
+  )
+}
+
+function Refresh({ onClick }: { onClick: () => void }) {
+  return (
+    <Button small variant="quiet" icon="again" onClick={onClick}>
+      Refresh
+    </Button>
+  )
+}
+
+/** An instance in another namespace has no page. */
+function instanceLink(name: string | undefined) {
+  return name === undefined || name.includes('/') ? (name ?? '–') : <Link to={{ page: 'template', name }}>{name}</Link>
+}
+
+function message(instance: TemplateInstanceSummary) {
+  return <span className={instance.phase === 'Failed' ? 'bad-text' : 'soft'}>{sanitize(instance.message ?? '–')}</span>
+}
