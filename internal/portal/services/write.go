@@ -84,9 +84,11 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 	if err != nil {
 		return out, err
 	}
-	desired, err := h.send(ctx, client.NewDryRunClient(h.Cluster.API), m, current)
-	if err != nil {
-		return out, err
+	var desired *servicesv1.Service
+	if m.verb != verbDelete {
+		if desired, err = h.send(ctx, client.NewDryRunClient(h.Cluster.API), m, current); err != nil {
+			return out, err
+		}
 	}
 	if out, err = planChange(current, desired, capabilities); err != nil || m.dryRun {
 		return out, err
