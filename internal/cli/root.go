@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/cli/config"
 	"zaentrum.io/zae/internal/cli/serve"
 	"zaentrum.io/zae/internal/cli/service"
+	"zaentrum.io/zae/internal/cli/template"
 )
 
 func newRoot(a *cmdutil.App) *cobra.Command {
@@ -54,7 +55,7 @@ interrupted. See zae help exit-codes.`,
 		return help(cmd, args)
 	}
 	root.AddCommand(
-		newAddon(a), service.New(a), service.NewCapability(a),
+		newAddon(a), service.New(a), service.NewCapability(a), template.New(a),
 		check.New(a), config.NewContext(a), newVersion(a),
 		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a),
 		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a),
