@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply/ignore"
 	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -62,8 +63,8 @@ type rendering struct {
 	retryAt time.Time
 }
 
-// overrunRetry is how long a template that exceeded its limits stays out of the workers, unless its inputs change.
-const overrunRetry = 10 * time.Minute
+// brokenRetry is how long a broken or runaway template stays out of the workers, unless its inputs change.
+const brokenRetry = 10 * time.Minute
 
 // render sets p.desired and p.ids.
 func (p *pass) render(ctx context.Context) error {
@@ -75,8 +76,8 @@ func (p *pass) render(ctx context.Context) error {
 			p.state.drift = driftBackoff{}
 		}
 		*last = rendering{inputs: inputs, objects: objects, err: err}
-		if _, overrun := errors.AsType[*worker.Overrun](err); overrun {
-			last.retryAt = p.Now().Add(overrunRetry)
+		if _, overrun := errors.AsType[*worker.Overrun](err); overrun || err != nil && fault.CodeOf(err) == fault.Invalid {
+			last.retryAt = p.Now().Add(brokenRetry)
 		}
 	}
 	if last.err != nil {

@@ -149,3 +149,19 @@ func TestHelm_OneDownloadAndTeardownWithoutRegistry(t *testing.T) {
 	f.awaitGone(instanceKind, "parent")
 	f.equal(len(f.list(configMapKind))+len(f.list(instanceKind)), 0)
 }
+
+func TestTutorial_WorksWithItsOwnRole(t *testing.T) {
+	f := newFixture(t)
+	for _, name := range []string{"rbac", "tenants", "templates"} {
+		f.apply(strings.ReplaceAll(f.file("../../../examples/templates/"+name+".yaml"), "namespace: zaentrum", "namespace: $NS"))
+	}
+	// Stands in for role aggregation, which needs the controller manager.
+	f.apply(`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: $NS},
+  roleRef: {kind: ClusterRole, name: zae-templates-example}, subjects: [{kind: ServiceAccount, name: zae-templates, namespace: $NS}]}`)
+	f.start()
+	f.await("tenants", "Ready", "2 objects")
+	for _, child := range f.owned(instanceKind) {
+		f.await(child, "Ready")
+	}
+	f.idle()
+}
