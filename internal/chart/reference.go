@@ -197,7 +197,7 @@ var (
 	// ErrNoVersion is an oci reference without a version.
 	ErrNoVersion = errors.New("no version")
 	// ErrDigest is an oci reference with a digest in it.
-	ErrDigest = errors.New("a digest in the reference")
+	ErrDigest = errors.New("the chart reference must not contain a digest")
 )
 
 func needsVersion(r Reference) *fault.Fault {

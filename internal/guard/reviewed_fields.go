@@ -94,7 +94,7 @@ func reviewedFields() map[reflect.Type]map[string]string {
 			"runtime-class":           "runtimeClassName",
 			"scheduler-name":          "schedulerName",
 			"resource-requests":       "resources",
-			// hostUsers: false only adds isolation. The cluster validates overhead.
+			// hostUsers: false only adds isolation. Admission checks spec.overhead against the RuntimeClass.
 			plain: "restartPolicy terminationGracePeriodSeconds activeDeadlineSeconds dnsPolicy " +
 				"shareProcessNamespace hostname dnsConfig readinessGates " +
 				"enableServiceLinks preemptionPolicy overhead topologySpreadConstraints setHostnameAsFQDN hostUsers " +

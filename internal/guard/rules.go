@@ -101,7 +101,7 @@ func Rules() []Rule {
 		{
 			ID: "wrong-type", Title: "fields have the correct type", Level: Refuse, BeyondContract: true, object: wrongType,
 			Why: "A value of the wrong type cannot be checked, and the API server rejects or misreads it.",
-			Fix: "Quote strings that look like numbers or booleans, including labels and annotations. Do not quote numbers and booleans.",
+			Fix: "Quote strings that look like numbers or booleans, including labels and annotations. On the command line, use --set-string. Do not quote numbers and booleans.",
 		},
 		{
 			ID: "unknown-field", Title: "no unknown fields", Level: Refuse, BeyondContract: true, object: unknownField,

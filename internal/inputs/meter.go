@@ -56,8 +56,8 @@ func (m *meter) problem() int {
 	return m.parts/perPart + m.parts*m.length/2/perCopied + (m.length+m.longest)/perKept
 }
 
-// visit is the cost of evaluating a schema. It includes the cost of entering the children, because the validator skips
-// their format hook when the type is wrong.
+// visit is the cost of evaluating a schema. Costs are charged from the validator's "format" callback, which does not
+// run for a value of the wrong type, so a parent also pays the base cost of its child schemas.
 type visit struct {
 	meter *meter
 	own   func(any) bool // the schema's real format, or nil

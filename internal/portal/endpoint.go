@@ -32,7 +32,7 @@ const (
 
 type handlerFunc[In, Out any] func(*httpx.Call, In) (Out, error)
 
-// endpoint completes a route with a JSON handler.
+// endpoint returns r with a handler that decodes a JSON request, calls do and encodes the response.
 func endpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
 	r.in, r.out = bodyType[In](), bodyType[Out]()
 	r.handler = func(w http.ResponseWriter, req *http.Request) {
@@ -46,7 +46,7 @@ func endpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
 	return r
 }
 
-// streamEndpoint completes a route with a server-sent event stream. The request timeout covers only subscribing.
+// streamEndpoint returns r with a handler for server-sent events. The request timeout covers only subscribing.
 func streamEndpoint(s *Server, r route, subscribe func(context.Context, *http.Request, auth.Caller) (*sse.Subscriber, error)) route {
 	r.media, r.codes = apitype.EventStreamType, []fault.Code{fault.Busy, fault.RateLimited}
 	r.header = []parameter{{"Last-Event-ID", "The id of the last event received, to resume a stream."}}

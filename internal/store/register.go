@@ -282,7 +282,7 @@ func (s *sqlStore) PutApp(ctx context.Context, app appmanifest.App) error {
 			return err
 		}
 		if owner != Unowned && owner != OwnedByManualApp {
-			return fault.New(fault.NameTaken, "%s belongs to an addon", app.Key).WithHint("remove it first")
+			return fault.New(fault.NameTaken, "the name %s is used by an addon", app.Key).WithHint("remove that addon, or choose another name")
 		}
 		if _, err := tx.ExecContext(ctx, "DELETE FROM apps WHERE key = $1", app.Key); err != nil {
 			return fmt.Errorf("database: %w", err)

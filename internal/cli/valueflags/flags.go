@@ -2,6 +2,7 @@
 package valueflags
 
 import (
+	"os"
 	"slices"
 	"strings"
 
@@ -85,8 +86,9 @@ func (a *Parsed) Empty() bool {
 	return len(a.files)+len(a.Set)+len(a.unset)+len(a.secretFiles)+len(a.owner) == 0
 }
 
-// Parse checks the flags for syntax errors and conflicts, without doing I/O.
+// Parse checks the flags for syntax errors and conflicts, without reading any file.
 func (g *Flags) Parse() (*Parsed, error) {
+	g.values = splitFileLists(g.values)
 	out := &Parsed{
 		files: g.values, Set: g.set, clear: g.clear, secretFiles: g.secretFiles, offline: g.Offline,
 		refs: map[string]apitype.SecretRef{}, owner: map[string]string{}, bind: map[string]servicesv1.Binding{}, unbind: g.unbind,
@@ -225,4 +227,16 @@ func parseRef(text string) (string, apitype.SecretRef, error) {
 			WithHint("for example --secret-ref database.url=zaentrum-addon-example-values-abcde")
 	}
 	return path, apitype.SecretRef{Name: name, Key: key}, nil
+}
+
+// splitFileLists expands Helm's "-f a.yaml,b.yaml", unless a file has that whole name.
+func splitFileLists(args []string) (files []string) {
+	for _, arg := range args {
+		if _, err := os.Stat(arg); err == nil {
+			files = append(files, arg)
+		} else {
+			files = append(files, strings.Split(arg, ",")...)
+		}
+	}
+	return files
 }

@@ -61,6 +61,8 @@ var (
 	listItem    = lazy.Regexp(`(?s)((?:[^\\,}]|\\.)*)[,}]`)
 	objectStart = lazy.Regexp(`^\{\s*"[^"]*"\s*:`)
 	valueEscape = lazy.Regexp(`\\([\\,{}])`)
+	// intOrString matches keys for Kubernetes fields that take a number even if the default is "http" or "25%".
+	intOrString = lazy.Regexp(`((^|\.)port|Port|maxSurge|maxUnavailable|minAvailable)$`)
 )
 
 // parseSettings splits settings into typed assignments. schema is nil while the chart is unknown. Errors do not depend
@@ -200,7 +202,7 @@ func (p *valueParser) typeAt(path setPath) string {
 	case []any:
 		return "array"
 	case string:
-		if v != "" {
+		if v != "" && !intOrString().MatchString(path.String()) {
 			return inputs.TypeString
 		}
 	}

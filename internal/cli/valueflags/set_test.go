@@ -25,7 +25,8 @@ const (
 		"worker": {"properties": {"count": {"type": "integer"}}},
 		"env": {"type": "array", "items": {"properties": {"value": {"type": "string"}}}},
 		"labels": {"type": "object", "additionalProperties": {"type": "string"}}}}`
-	testDefaults = `{image: {tag: "1.0"}, version: 1.2, blank: "", dsn: x, debug: false, args: [--quiet], ann: {}, worker: {}, surge: 25%}`
+	testDefaults = `{image: {tag: "1.0"}, version: 1.2, blank: "", dsn: x, debug: false, args: [--quiet], ann: {}, worker: {}, surge: 25%,
+		probe: {port: http}, maxSurge: 25%, transport: tcp}`
 )
 
 func decode(t testing.TB, text string) map[string]any {
@@ -74,6 +75,7 @@ func TestSet(t *testing.T) {
 		{`--set dsn=host=a,debug=true`, `{dsn: host=a, debug: true}`, "debug was read as a separate key"},
 		{`--set replicas=3,x=1,debug=True,`, `{replicas: 3, x: 1, debug: true}`, ""},
 		{`--set ratio=1.50`, `{ratio: 1.5}`, ""},
+		{`--set probe.port=8080,maxSurge=1,transport=1`, `{probe: {port: 8080}, maxSurge: 1, transport: "1"}`, ""},
 		{`--set surge=1,mode=1`, `{surge: 1, mode: "1"}`, ""},
 		{`--set image.tag=2`, `{image: {tag: "2"}}`, ""},
 		{`--set version=1.30`, `{version: "1.30"}`, ""},

@@ -147,7 +147,7 @@ func (s UnknownPath) hint(schema *inputs.Schema) string {
 	}
 }
 
-// Corrections returns the upgrade flags that remove the unknown paths and set the closest inputs instead.
+// Corrections returns the upgrade flags that replace each mistyped path with its suggested spelling.
 func (g *Values) Corrections(unknown []UnknownPath, schema *inputs.Schema) []string {
 	var args []string
 	for _, s := range unknown {
