@@ -92,7 +92,7 @@ func (p *pass) writeSecret(ctx context.Context, name string, mutate func(*corev1
 func generate(data secretData, name string, size int) {
 	if len(data[name]) == 0 {
 		raw := make([]byte, size)
-		rand.Read(raw)
+		_, _ = rand.Read(raw) // never fails
 		data[name] = hex.AppendEncode(nil, raw)
 	}
 }
