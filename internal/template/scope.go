@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -45,17 +46,24 @@ func (s *Snapshot) Knows(kind schema.GroupKind) bool {
 }
 
 // Namespaced implements Source. A custom kind has the scope of its CRD, or else of its objects, or else is namespaced.
-// A kind counts as unserved only if its CRD lacks the version.
 func (s *Snapshot) Namespaced(gvk schema.GroupVersionKind) (bool, error) {
 	kind := gvk.GroupKind()
+	if !s.serves(gvk) {
+		return false, &meta.NoKindMatchError{GroupKind: kind, SearchedVersions: []string{gvk.Version}}
+	}
 	if kinds, builtIn := clusterScoped[kind.Group]; builtIn {
 		return !slices.Contains(kinds, kind.Kind), nil
 	}
-	if versions := s.served[kind]; versions != nil && !slices.Contains(versions, gvk.Version) {
-		return false, &meta.NoKindMatchError{GroupKind: kind, SearchedVersions: []string{gvk.Version}}
-	}
 	namespaced, seen := s.namespaced[kind]
 	return namespaced || !seen, nil
+}
+
+// serves is false for a version that a CRD lacks and for a misspelled built-in kind.
+func (s *Snapshot) serves(gvk schema.GroupVersionKind) bool {
+	if versions := s.served[gvk.GroupKind()]; versions != nil {
+		return slices.Contains(versions, gvk.Version)
+	}
+	return clientgoscheme.Scheme.Recognizes(gvk) || !clientgoscheme.Scheme.IsGroupRegistered(gvk.Group)
 }
 
 // learnScope records what an object implies about the scope of kinds.

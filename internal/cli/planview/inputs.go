@@ -33,6 +33,9 @@ func (v *View) printInputs(p *ui.Printer) {
 
 // SecretState describes whether a secret input is set, never its value.
 func (v *View) SecretState(in inputs.Input) any {
+	if b, ok := v.Doc.SecretRefs[in.Path].Binding(v.Doc.Name, in.Path); ok {
+		return "bound to " + b.Source()
+	}
 	set := slices.Contains(v.Doc.SecretKeys, in.Path)
 	_, plain := values.Get(v.Doc.Values, strings.Split(in.Path, "."))
 	now := v.Values != nil && v.Values.Secrets[in.Path] != ""

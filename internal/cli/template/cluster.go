@@ -3,11 +3,7 @@ package template
 import (
 	"cmp"
 	"context"
-	"errors"
-	"net/url"
-	"path/filepath"
 	"strings"
-	"time"
 
 	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -15,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
@@ -25,21 +20,23 @@ import (
 )
 
 // clusterFlags select a cluster and namespace as kubectl does.
-type clusterFlags struct{ kubeconfig, context, namespace string }
+type clusterFlags struct {
+	cmdutil.KubeFlags
+	namespace string
+}
 
 func (f *clusterFlags) register(flags *pflag.FlagSet) {
-	flags.StringVar(&f.kubeconfig, "kubeconfig", "", "kubeconfig `FILE` (default: KUBECONFIG or ~/.kube/config)")
-	flags.StringVar(&f.context, "context", "", "`NAME` of the kubeconfig context (default: the current one)")
+	f.Register(flags)
 	flags.StringVarP(&f.namespace, "namespace", "n", "", "template `NAMESPACE` (default: that of the context)")
 }
 
 // command returns a zae template command line that reaches the same cluster.
 func (f *clusterFlags) command(args ...string) string {
-	if f.kubeconfig != "" {
-		args = append(args, "--kubeconfig", f.kubeconfig)
+	if f.Kubeconfig != "" {
+		args = append(args, "--kubeconfig", f.Kubeconfig)
 	}
-	if f.context != "" {
-		args = append(args, "--context", f.context)
+	if f.Context != "" {
+		args = append(args, "--context", f.Context)
 	}
 	return "zae template " + strings.Join(cmdutil.Names(args, ui.ShellQuote), " ")
 }
@@ -51,30 +48,18 @@ type cluster struct {
 }
 
 func (f *clusterFlags) connect(a *cmdutil.App) (*cluster, error) {
-	rules := &clientcmd.ClientConfigLoadingRules{
-		ExplicitPath: f.kubeconfig,
-		Precedence:   filepath.SplitList(cmp.Or(a.Env("KUBECONFIG"), clientcmd.RecommendedHomeFile)),
+	config, namespace, err := f.Load(a)
+	if err != nil {
+		return nil, err
 	}
-	loader := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{CurrentContext: f.context})
-	config, err := loader.ClientConfig()
-	c := &cluster{clusterFlags: *f}
-	if err == nil && c.namespace == "" {
-		c.namespace, _, err = loader.Namespace()
-	}
-	if err == nil {
-		c.client, err = newClient(config)
-	}
-	switch {
-	case clientcmd.IsEmptyConfig(err):
-		return nil, fault.New(fault.Usage, "no cluster is configured").WithHint("pass --kubeconfig or set KUBECONFIG")
-	case err != nil:
+	c := &cluster{clusterFlags: clusterFlags{f.KubeFlags, cmp.Or(f.namespace, namespace)}}
+	if c.client, err = newClient(config); err != nil {
 		return nil, fault.New(fault.Usage, "cannot load the kubeconfig: %s", err).WithCause(err)
 	}
 	return c, nil
 }
 
 func newClient(config *rest.Config) (client.Client, error) {
-	config.QPS, config.Timeout, config.WarningHandler = -1, time.Minute, rest.NoWarnings{}
 	scheme := runtime.NewScheme()
 	if err := templates.AddToScheme(scheme); err != nil {
 		return nil, err
@@ -122,19 +107,8 @@ func (c *cluster) visibleInstances(ctx context.Context, a *cmdutil.App) ([]*temp
 
 // clusterError assigns an exit code to an error of the Kubernetes client.
 func clusterError(err error) error {
-	var unreachable *url.Error
-	switch {
-	case err == nil:
-		return nil
-	case meta.IsNoMatchError(err):
+	if meta.IsNoMatchError(err) {
 		return fault.New(fault.Unavailable, "the cluster does not serve %s", templates.GroupVersion).WithHint("install the CRDs in deploy/crds")
-	case apierrors.IsUnauthorized(err):
-		return fault.New(fault.Forbidden, "the cluster rejected your credentials").WithHint("check your kubeconfig: kubectl auth whoami")
-	case apierrors.IsForbidden(err):
-		return fault.New(fault.Forbidden, "%s", err).WithCause(err).WithHint("check your permissions: kubectl auth can-i --list")
-	case errors.As(err, &unreachable):
-		return fault.New(fault.Unreachable, "cannot reach the cluster: %s", unreachable.Err).WithCause(err)
-	default:
-		return fault.New(fault.Cluster, "%s", err).WithCause(err)
 	}
+	return cmdutil.KubeError(err)
 }

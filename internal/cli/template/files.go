@@ -45,6 +45,9 @@ func readObjects(ctx context.Context, a *cmdutil.App, paths []string) (manifest.
 			if err != nil {
 				return nil, invalid(err)
 			}
+			if len(data) == 0 { // as a failed export leaves it
+				a.Err.Printf("warning: %s is empty\n", name)
+			}
 			all = append(all, set...)
 		}
 	}

@@ -91,3 +91,18 @@ func tenantNamespaces(tenants, each int) string {
 	}
 	return b.String()
 }
+
+const projects = "../../template/testdata/projects.yaml"
+
+// projectCluster returns the objects that projects reads, with eight namespaces per tenant.
+func projectCluster(tenants int) string {
+	var b strings.Builder
+	b.WriteString(`{apiVersion: tenantoperator.stakater.com/v1beta1, kind: IntegrationConfig,
+ metadata: {name: tenant-operator-config, namespace: multi-tenant-operator},
+ spec: {accessControl: {privileged: {namespaces: [^kube-, ^openshift-, ^default$]}}}}
+`)
+	for i := range tenants {
+		fmt.Fprintf(&b, "---\n{apiVersion: tenantoperator.stakater.com/v1beta3, kind: Tenant, metadata: {name: t%02d}}\n", i)
+	}
+	return b.String() + strings.ReplaceAll(tenantNamespaces(tenants, 8), "example.zaentrum.io", "stakater.com")
+}

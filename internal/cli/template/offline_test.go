@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/testutil/charttest"
 )
 
@@ -26,7 +28,9 @@ func TestRender(t *testing.T) {
 	run(t, "", render+"missing.yaml").expect(t, 2, "missing.yaml cannot be read")
 	run(t, "", render+example).expect(t, 1, "defined more than once")
 	run(t, "", "render").expect(t, 2, "-f FILE is required")
-	run(t, "", "render -f -").expect(t, 1, "no TemplateInstance")
+	run(t, projectCluster(2), "render --recursive -f - "+projects).expect(t, 0, "kind: AppProject", "name: t01", "- ns-15")
+	run(t, "", "render -f -").expect(t, 1, "stdin is empty", "no TemplateInstance")
+	run(t, "{apiVersion: v1, kind: namespace, metadata: {name: a}}", render+"-f -").expect(t, 1, `no matches for kind "namespace"`)
 	edit := func(from, to string) string { return strings.Replace(readExample(t, "templates.yaml"), from, to, 1) }
 	run(t, edit("required:", "require:"), "render -f -").expect(t, 1, `stdin: Template/tenants: unknown field "spec.parameters[0].require"`)
 	run(t, edit("v1, kind: Namespace", "example.org/v1, kind: Tennant"), "render -f -").expect(t, 0, "warning", "Tennant.example.org")
@@ -63,4 +67,22 @@ func TestTest_GoldenLifecycle(t *testing.T) {
 	run(t, "", "test "+dir).expect(t, 1, `- pods: "50" + pods: "60"`)
 	check(t, os.Remove(dir+"/sub/a.yaml"))
 	run(t, "", "test "+dir).expect(t, 1, "has no fixture")
+}
+
+func FuzzBulkEncoder(f *testing.F) {
+	for _, seed := range []string{
+		`[[1, [], {}], {a: [{b: 1.5, c: null}], "": "on", "1": true}, "a: b", "é #", "---", 2.0]`,
+		`{a: "x\ny\n"}`, `{"a\rb": "\e"}`, "{" + strings.Repeat("k", 129) + ": 1}", "[" + strings.Repeat("word ", 24) + "]",
+	} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		docs, _ := manifest.Decode([]byte(text))
+		tree := map[string]any{"docs": docs, "text": strings.ToValidUTF8(text, "")}
+		want, _ := ui.YAML(tree)
+		encoder := bulkEncoder{scalars: map[any]string{}}
+		if got, _ := encoder.encode(tree); got != want {
+			t.Errorf("got:\n%s\nwant:\n%s", got, want)
+		}
+	})
 }

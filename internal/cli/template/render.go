@@ -2,7 +2,6 @@ package template
 
 import (
 	"context"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -123,20 +122,4 @@ func unknownKinds(snapshot *template.Snapshot, results []template.Result) []stri
 		}
 	}
 	return sets.List(unknown)
-}
-
-// writeYAML writes the objects as a YAML stream, each under a comment that names its instance.
-func writeYAML(write func(string), results []template.Result) error {
-	for _, result := range results {
-		var out strings.Builder
-		for _, o := range result.Objects {
-			text, err := ui.YAML(o.Tree)
-			if err != nil {
-				return err
-			}
-			out.WriteString("---\n# Instance: " + ui.Printable(result.Instance.Key()) + "\n" + text)
-		}
-		write(out.String())
-	}
-	return nil
 }
