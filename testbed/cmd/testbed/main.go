@@ -122,7 +122,7 @@ func build(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 func up(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("up", flag.ContinueOnError)
 	dir := fs.String("dir", "", "directory for data and logs (default: a temporary directory)")
-	envFile := fs.String("env-file", "", "write the testbed's addresses and paths to this file as shell variables")
+	envFile := fs.String("env-file", "", "write the testbed's addresses and paths to this file as shell export commands")
 	nodes := fs.Int("nodes", 1, "number of simulated nodes")
 	if _, err := parse(fs, args, 0); err != nil {
 		return err
@@ -169,7 +169,7 @@ func environment(b *testbed.Bed) [][2]string {
 func writeEnv(path string, env [][2]string) error {
 	var s strings.Builder
 	for _, e := range env {
-		fmt.Fprintf(&s, "%s=%s\n", e[0], shellQuote(e[1]))
+		fmt.Fprintf(&s, "export %s=%s\n", e[0], shellQuote(e[1]))
 	}
 	tmp := path + ".new"
 	if err := os.WriteFile(tmp, []byte(s.String()), 0o600); err != nil {

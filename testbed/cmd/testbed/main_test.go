@@ -50,7 +50,11 @@ func TestCommands(t *testing.T) {
 		data, _ := os.ReadFile(envFile)
 		for line := range strings.Lines(string(data)) {
 			k, v, _ := strings.Cut(strings.TrimSpace(line), "=")
-			env[k] = v
+			name, exported := strings.CutPrefix(k, "export ")
+			if !exported {
+				t.Errorf("%s is not exported", name)
+			}
+			env[name] = v
 		}
 	}
 	for _, k := range []string{"KUBECONFIG", "TESTBED_API_SERVER", "TESTBED_REGISTRY", "TESTBED_ISSUER", "TESTBED_AUDIT_LOG", "TESTBED_DIR", "TESTBED_LOGS", "KUBECTL"} {
