@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"zaentrum.io/zae/testbed"
@@ -39,10 +40,10 @@ func InstallCRDs(ctx context.Context, bed *testbed.Bed) error {
 	s := &Stack{Bed: bed, Namespace: "default"}
 	crds := filepath.Join(testbed.Root(), "deploy", "crds")
 	for _, args := range [][]string{
-		{"apply", "--server-side", "-f", crds},
-		{"wait", "--for=condition=Established", "--timeout=2m", "-f", crds},
+		{"apply", "--server-side", "-Rf", crds},
+		{"wait", "--for=condition=Established", "--timeout=2m", "-Rf", crds},
 		// Clients use aggregated discovery, which lags behind the Established condition.
-		{"wait", "--for=condition=Available", "--timeout=2m", "apiservice/v1alpha1.zaentrum.io"},
+		{"wait", "--for=condition=Available", "--timeout=2m", "apiservice", "v1alpha1.zaentrum.io", "v1alpha1.services.zaentrum.io", "v1alpha1.templates.zaentrum.io"},
 	} {
 		if _, err := s.Kubectl(ctx, "", args...); err != nil {
 			return err
@@ -56,32 +57,52 @@ func InstallCRDs(ctx context.Context, bed *testbed.Bed) error {
 	return controllers.Start(ctx)
 }
 
-var rbacKind = regexp.MustCompile(`(?m)^kind: (ServiceAccount|Role|RoleBinding)$`)
+const separator = "\n---\n"
 
-// prepare creates the namespace, the platform's objects and the shipped RBAC objects. It skips the shipped
-// Deployments, because the servers run as local processes.
+var (
+	accessKind = regexp.MustCompile(`(?m)^kind: (ServiceAccount|(Cluster)?Role(Binding)?|Secret|ValidatingWebhookConfiguration)$`)
+	// defaultNamespace matches the shipped namespace in subjects and in the names of per-platform objects.
+	defaultNamespace = regexp.MustCompile(`(namespace: |name: [a-z-]+-)zaentrum\b`)
+)
+
+// prepare creates the namespace, the platform's objects and the shipped RBAC objects.
 func (s *Stack) prepare(ctx context.Context) error {
-	dir := cmp.Or(s.options.Manifests, filepath.Join(testbed.Root(), "deploy"))
-	docs := []string{"apiVersion: v1\nkind: Namespace\nmetadata:\n  name: " + s.Namespace, Platform, mediaPVC}
-	for _, file := range []string{"operator.yaml", "api.yaml"} {
-		data, err := os.ReadFile(filepath.Join(dir, file))
-		if err != nil {
-			return err
-		}
-		for doc := range strings.SplitSeq(string(data), "\n---\n") {
-			if rbacKind.MatchString(doc) {
-				docs = append(docs, doc)
-			}
-		}
-	}
-	if err := s.Apply(ctx, strings.Join(docs, "\n---\n")); err != nil {
-		return err
-	}
-	endpoints, err := os.ReadFile(filepath.Join(dir, "apiserver-endpoints.yaml"))
+	shipped, err := s.shipped("operator.yaml", "api.yaml")
 	if err != nil {
 		return err
 	}
-	rename := strings.NewReplacer("apiserver-zaentrum", "apiserver-"+s.Namespace, "namespace: zaentrum", "namespace: "+s.Namespace)
-	_, err = s.Kubectl(ctx, rename.Replace(string(endpoints)), "apply", "-n", "default", "--server-side", "-f", "-")
+	docs := []string{namespaceManifest(s.Namespace), Platform, mediaPVC, shipped}
+	if err := s.Apply(ctx, strings.Join(docs, separator)); err != nil {
+		return err
+	}
+	endpoints, err := s.shipped("apiserver-endpoints.yaml")
+	if err != nil {
+		return err
+	}
+	return s.applyIn(ctx, "default", endpoints)
+}
+
+func namespaceManifest(name string) string {
+	return "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: " + name
+}
+
+// shipped returns the objects in the shipped manifest files, adapted to the stack's namespace. It skips the workloads,
+// because the servers run as local processes.
+func (s *Stack) shipped(files ...string) (string, error) {
+	dir := cmp.Or(s.options.Manifests, filepath.Join(testbed.Root(), "deploy"))
+	var docs []string
+	for _, file := range files {
+		data, err := os.ReadFile(filepath.Join(dir, file))
+		if err != nil {
+			return "", err
+		}
+		docs = append(docs, strings.Split(string(data), separator)...)
+	}
+	docs = slices.DeleteFunc(docs, func(doc string) bool { return !accessKind.MatchString(doc) })
+	return defaultNamespace.ReplaceAllString(strings.Join(docs, separator), "${1}"+s.Namespace), nil
+}
+
+func (s *Stack) applyIn(ctx context.Context, namespace, yaml string) error {
+	_, err := s.Kubectl(ctx, yaml, "apply", "-n", namespace, "--server-side", "-f", "-")
 	return err
 }

@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"zaentrum.io/zae/testbed"
@@ -120,8 +121,7 @@ func (s *Stack) Kubectl(ctx context.Context, stdin string, args ...string) (stri
 
 // Apply applies YAML as cluster-admin.
 func (s *Stack) Apply(ctx context.Context, yaml string) error {
-	_, err := s.Kubectl(ctx, yaml, "apply", "--server-side", "-f", "-")
-	return err
+	return s.applyIn(ctx, s.Namespace, yaml)
 }
 
 func (s *Stack) startOperator(ctx context.Context) error {
@@ -150,7 +150,7 @@ type OperatorOptions struct {
 type Operator struct {
 	*testbed.Process
 	MetricsURL string
-	// Credential identifies its token in the audit log. It is empty with Admin.
+	// Credential identifies its token in the audit log. It is set only for addon operators without Admin.
 	Credential string
 }
 
@@ -177,6 +177,17 @@ func (s *Stack) runOperator(ctx context.Context, o OperatorOptions) (*Operator, 
 	if err := s.intercept(o.Name, kubeconfig, o.Proxy); err != nil {
 		return nil, err
 	}
+	args := slices.Concat([]string{"--watch-namespace", s.Namespace}, s.options.OperatorArgs, o.Args)
+	operator, err := s.serveOperator(ctx, o.Name, kubeconfig, args)
+	if err != nil {
+		return nil, err
+	}
+	operator.Credential = credential
+	return operator, nil
+}
+
+// serveOperator runs zae serve-operator and waits until it is ready.
+func (s *Stack) serveOperator(ctx context.Context, name, kubeconfig string, extraArgs []string) (*Operator, error) {
 	metrics, err := s.Bed.FreeAddr()
 	if err != nil {
 		return nil, err
@@ -186,16 +197,15 @@ func (s *Stack) runOperator(ctx context.Context, o OperatorOptions) (*Operator, 
 		return nil, err
 	}
 	args := []string{
-		"serve-operator", "--kubeconfig", kubeconfig, "--watch-namespace", s.Namespace,
-		"--cache-dir", s.CacheDir(o.Name),
+		"serve-operator", "--kubeconfig", kubeconfig, "--cache-dir", s.CacheDir(name),
 		"--allow-loopback-registry", s.Bed.Registry,
 		"--metrics-addr", metrics, "--probe-addr", probes,
 	}
-	args = append(append(args, s.options.OperatorArgs...), o.Args...)
+	args = append(args, extraArgs...)
 	process, err := s.Bed.Run(ctx, testbed.Program{
-		Name: o.Name, Path: s.options.Zae, Args: args, Ready: testbed.HTTPReady(http.DefaultClient, "http://"+probes+"/readyz"),
+		Name: name, Path: s.options.Zae, Args: args, Ready: testbed.HTTPReady(http.DefaultClient, "http://"+probes+"/readyz"),
 	})
-	return &Operator{process, "http://" + metrics + "/metrics", credential}, err
+	return &Operator{Process: process, MetricsURL: "http://" + metrics + "/metrics"}, err
 }
 
 // CacheDir returns an operator's chart cache directory.

@@ -1,5 +1,5 @@
-// Command demo installs, upgrades and removes an addon on a local control plane. Pods are simulated, so only the
-// example addon, whose server runs as a local process, can register.
+// Command demo installs, upgrades and removes an addon on a local control plane, and shows services and tenant
+// templates. Pods are simulated, so only the example addon, whose server runs as a local process, can register.
 package main
 
 import (
@@ -55,6 +55,9 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	}
 	defer func() { err = errors.Join(err, bed.Stop()) }()
 
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel() // stops the fake operator before the control plane
+
 	title("Start the operator and the API")
 	primary, err := stack.BuildPrimary(ctx, bed.Dir)
 	if err != nil {
@@ -85,6 +88,9 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	title("Upgrade to 1.3.0")
 	d.zae("addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 	d.zae("addon", "list")
+
+	d.services()
+	d.templates()
 
 	if keep && chart != "" {
 		d.installChart(chart, values)
@@ -156,7 +162,7 @@ func (d *demo) zae(args ...string) string {
 		return ""
 	}
 	fmt.Printf("\n$ zae %s\n", strings.Join(args, " "))
-	r, err := d.stack.Zae(d.ctx, stack.Call{Args: args, Env: []string{"DATABASE_URL=" + secret}, Echo: os.Stdout})
+	r, err := d.stack.Zae(d.ctx, stack.Call{Args: args, Env: []string{"DATABASE_URL=" + secret, "KUBECONFIG=" + d.stack.Bed.Kubeconfig}, Echo: os.Stdout})
 	d.record(r, err)
 	return r.Stdout
 }
@@ -183,6 +189,15 @@ func (d *demo) kubectl(args ...string) string {
 	fmt.Print(out)
 	d.err = err
 	return out
+}
+
+// waitFor runs kubectl wait without printing it.
+func (d *demo) waitFor(condition string, objects ...string) {
+	for _, object := range objects {
+		if d.err == nil {
+			_, d.err = d.stack.Kubectl(d.ctx, "", "wait", "--timeout=3m", "--for="+condition, object)
+		}
+	}
 }
 
 func (d *demo) page() {
@@ -254,6 +269,8 @@ func keepRunning(ctx context.Context, s *stack.Stack) error {
 	fmt.Println("registry: " + s.Bed.Registry + "  issuer: " + s.Bed.Issuer + "  logs: " + s.Bed.LogDir)
 	fmt.Println("Pods are simulated. Any addon can be installed and become Ready, but only the one named example can register,")
 	fmt.Println("so omit --wait for other addons.")
+	fmt.Println("The services and template controllers are running. Operators are stand-ins, and only PostgreSQL's has a fake,")
+	fmt.Println("so managed clickhouse, redis and gateway services do not become Ready.")
 	<-ctx.Done()
 	return nil
 }

@@ -1,0 +1,62 @@
+package stack
+
+import "context"
+
+const servicesNamespace = "zae-services"
+
+// StartServices starts the services controller with the stand-in charts, and lets the API manage services. Run at most
+// one per testbed. A fake CloudNativePG operator runs until ctx is done.
+func (s *Stack) StartServices(ctx context.Context) (*Operator, error) {
+	catalog, err := s.pushStandIns(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.install(ctx, servicesNamespace, "services.yaml"); err != nil {
+		return nil, err
+	}
+	if err := s.install(ctx, s.Namespace, "api-services.yaml"); err != nil {
+		return nil, err
+	}
+	if err := s.startFakePostgresOperator(ctx); err != nil {
+		return nil, err
+	}
+	return s.startController(ctx, "services", servicesNamespace, "--capability-catalog", catalog)
+}
+
+// StartTemplates starts the template controller and its webhook for the stack's namespace, and lets the API read
+// instances. Run at most one per testbed.
+func (s *Stack) StartTemplates(ctx context.Context) (*Operator, error) {
+	if err := s.install(ctx, s.Namespace, "templates.yaml", "api-templates.yaml"); err != nil {
+		return nil, err
+	}
+	webhook, err := s.Bed.FreeAddr()
+	if err != nil {
+		return nil, err
+	}
+	return s.startController(ctx, "templates", s.Namespace, "--webhook-addr", webhook, "--webhook-url", "https://"+webhook)
+}
+
+// install creates a namespace and applies shipped manifests in it.
+func (s *Stack) install(ctx context.Context, namespace string, files ...string) error {
+	shipped, err := s.shipped(files...)
+	if err != nil {
+		return err
+	}
+	return s.applyIn(ctx, namespace, namespaceManifest(namespace)+separator+shipped)
+}
+
+func (s *Stack) startController(ctx context.Context, controller, namespace string, args ...string) (*Operator, error) {
+	account := "zae-" + controller
+	s.logf("starting the %s controller as ServiceAccount %s", controller, account)
+	kubeconfig, err := s.Bed.KubeconfigFor(ctx, namespace, account)
+	if err != nil {
+		return nil, err
+	}
+	args = append(args, "--controllers", controller, "--leader-elect-namespace", namespace)
+	operator, err := s.serveOperator(ctx, account+"-"+s.Namespace, kubeconfig, args)
+	if err != nil {
+		return nil, err
+	}
+	s.extraOperators = append(s.extraOperators, operator.Process)
+	return operator, nil
+}

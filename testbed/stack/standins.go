@@ -1,0 +1,57 @@
+package stack
+
+import (
+	"context"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/registry"
+)
+
+// pushStandIns pushes the charts in examples/capabilities and returns the path of a catalog that points to them.
+func (s *Stack) pushStandIns(ctx context.Context) (string, error) {
+	dir := filepath.Join(s.Home, "stand-ins")
+	if err := copyResolved(dir, os.DirFS(filepath.Join(testbed.Root(), "examples", "capabilities"))); err != nil {
+		return "", err
+	}
+	charts, err := fs.Glob(os.DirFS(dir), "*/Chart.yaml")
+	if err != nil {
+		return "", err
+	}
+	for _, chart := range charts {
+		name := filepath.Dir(chart)
+		archive, err := registry.Package(filepath.Join(dir, name))
+		if err != nil {
+			return "", err
+		}
+		if _, _, err := s.PushArchive(ctx, archive, name, "0.1.0"); err != nil {
+			return "", err
+		}
+	}
+	catalog := filepath.Join(dir, "catalog.yaml")
+	data, err := os.ReadFile(catalog)
+	if err != nil {
+		return "", err
+	}
+	return catalog, os.WriteFile(catalog, []byte(strings.ReplaceAll(string(data), "REGISTRY", s.Bed.Registry)), 0o600)
+}
+
+// copyResolved copies a tree and replaces symlinks, which registry.Package rejects, with their targets.
+func copyResolved(dir string, source fs.FS) error {
+	return fs.WalkDir(source, ".", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if entry.IsDir() {
+			return os.MkdirAll(filepath.Join(dir, path), 0o700)
+		}
+		data, err := fs.ReadFile(source, path)
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(filepath.Join(dir, path), data, 0o600)
+	})
+}
