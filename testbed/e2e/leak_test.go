@@ -18,7 +18,7 @@ func encodings(secret string) [][]byte {
 	quoted, _ := json.Marshal(secret)
 	out := [][]byte{
 		[]byte(secret), quoted[1 : len(quoted)-1],
-		[]byte(url.QueryEscape(secret)), []byte(url.PathEscape(secret)),
+		[]byte(url.QueryEscape(secret)), []byte(url.PathEscape(secret)), []byte(url.User(secret).String()),
 	}
 	for _, encoding := range []*base64.Encoding{base64.StdEncoding, base64.URLEncoding} {
 		for pad := range 3 {
@@ -49,7 +49,7 @@ func (h *harness) checkNoLeak() {
 		}
 		texts[path] = text
 	}
-	for kind := range strings.SplitSeq(allKinds+",zaddon,zaentrum,rs,pod,lease,events", ",") {
+	for kind := range strings.SplitSeq(allKinds+",zaddon,zaentrum,rs,pod,lease,events,postgresclusters,capabilities,templateinstances", ",") {
 		path := ".items"
 		if kind == "secret" {
 			path = ".items[*].metadata"

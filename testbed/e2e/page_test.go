@@ -243,6 +243,13 @@ func TestPage_Live(t *testing.T) {
 	h.browse("live.test.ts")
 }
 
+func TestPage_ServicesAndTemplates(t *testing.T) {
+	h := newPageHarness(t, oidc.Options{})
+	h.startServices()
+	h.startTemplates()
+	h.browse("services.test.ts")
+}
+
 // setProcessGroup makes cancelling cmd also kill its children.
 func setProcessGroup(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}

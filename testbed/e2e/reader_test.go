@@ -42,7 +42,7 @@ func (r objectReader) read(ctx context.Context, namespace, object, selector stri
 	if err != nil {
 		return nil, err
 	}
-	if resource.Resource == "namespaces" {
+	if resource.Resource == "namespaces" || resource.Resource == "capabilities" {
 		namespace = ""
 	}
 	client := r.client.Resource(resource).Namespace(namespace)

@@ -135,7 +135,7 @@ export class Visitor {
   }
 
   /** Saves a screenshot for the docs if SCREENSHOTS is set. */
-  async screenshot(name: 'addons' | 'install-form' | 'plan'): Promise<void> {
+  async screenshot(name: 'addons' | 'install-form' | 'plan' | 'services' | 'templates'): Promise<void> {
     if (testbed.screenshots === '') return
     mkdirSync(testbed.screenshots, { recursive: true })
     const size = this.page.viewportSize() ?? { width: 1280, height: 900 }

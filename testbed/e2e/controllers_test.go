@@ -1,0 +1,83 @@
+package e2e
+
+import (
+	"context"
+	"os"
+	"regexp"
+	"sync"
+
+	"zaentrum.io/zae/testbed/stack"
+)
+
+// A cluster runs one services controller and one template controller. A test that needs both starts services first.
+var servicesLock, templatesLock sync.Mutex
+
+// startController runs a cluster-wide controller until the test ends, and holds lock meanwhile.
+func (h *harness) startController(lock *sync.Mutex, start func(context.Context) (*stack.Operator, error)) {
+	h.Helper()
+	lock.Lock()
+	h.Cleanup(lock.Unlock)
+	ctx, cancel := context.WithCancel(h.ctx)
+	h.Cleanup(cancel)
+	controller, err := start(ctx)
+	h.must(err)
+	h.Cleanup(func() {
+		h.record(string(httpGet(h, controller.MetricsURL, "")))
+		h.must(controller.Stop())
+		if log, err := os.ReadFile(controller.Log()); err == nil && h.Failed() {
+			h.Logf("%s:\n%s", controller.Name(), log[max(0, len(log)-8000):])
+		}
+	})
+}
+
+// startServices starts the services controller on a cluster without operators, and restores that state afterwards.
+func (h *harness) startServices() {
+	h.Helper()
+	h.startController(&servicesLock, h.StartServices)
+	h.Cleanup(func() {
+		h.kubectl("delete", "zaddon,postgresclusters", "--all", "--timeout="+waitTimeout.String())
+		h.waitOperatorsAbsent()
+	})
+	h.waitOperatorsAbsent()
+}
+
+func (h *harness) waitOperatorsAbsent() {
+	h.Helper()
+	h.waitField("capability/cloudnative-pg", ".status.provenance", "absent")
+	h.waitField("capability/cert-manager", ".status.provenance", "absent")
+}
+
+// startTemplates starts the template controller, applies the tutorial and waits until its instances are Ready.
+func (h *harness) startTemplates() {
+	h.Helper()
+	h.startController(&templatesLock, h.StartTemplates)
+	h.Cleanup(func() {
+		h.kubectl("delete", "templateinstance/tenants", "--ignore-not-found", "--timeout="+waitTimeout.String())
+		h.kubectl("annotate", "namespace", "-l", tenantLabel, sizeAnnotation+"-")
+		h.kubectl("label", "namespace", "-l", tenantLabel, tenantLabel+"-")
+	})
+	h.kubectl("apply", "-f", h.tutorialFile("rbac.yaml"), "-f", h.tutorialFile("tenants.yaml"), "-f", h.tutorialFile("templates.yaml"))
+	h.waitField("templateinstances", ".items[*].status.phase", "Ready Ready Ready")
+}
+
+func (h *harness) tutorialFile(name string, edits ...string) string {
+	h.Helper()
+	path, err := h.TutorialFile(name, edits...)
+	h.must(err)
+	return path
+}
+
+func (h *harness) waitField(object, path, want string) {
+	h.Helper()
+	h.eventually(object+" has "+path+" = "+want, func() bool { return h.get(object, path) == want })
+}
+
+// checkOutput checks that a command's output matches each regular expression.
+func (h *harness) checkOutput(r stack.Result, patterns ...string) {
+	h.Helper()
+	for _, pattern := range patterns {
+		if !regexp.MustCompile(pattern).MatchString(r.Stdout + r.Stderr) {
+			h.Errorf("no match for %q in\n%s", pattern, r)
+		}
+	}
+}

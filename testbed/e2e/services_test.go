@@ -1,0 +1,71 @@
+package e2e
+
+import (
+	"encoding/base64"
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+)
+
+// The operator charts are stand-ins, and CloudNativePG is a fake; see stack.StartServices.
+func TestServices_Lifecycle(t *testing.T) {
+	h := newHarness(t)
+	h.startServices()
+	h.login()
+	scan := []string{"capability", "scan", "--kubeconfig", bed.Kubeconfig}
+
+	h.checkOutput(h.zae(0, "service", "create", "postgres/main", "--yes", "--wait"),
+		`(?s)install +\S*cert-manager.*install +\S*cloudnative-pg`, "postgres/main is Ready")
+	h.checkOutput(h.zae(0, scan...), "cert-manager: owned", "cloudnative-pg: owned", "redis-operator: absent")
+
+	h.zae(0, "addon", "add", h.ref("example"), "--version", "1.2.0", "--bind", "database.url=postgres/main", "--yes", "--wait")
+	pods := h.waitConnection("main-rw", h.secretValue("main-app", "password"), "")
+
+	t.Log("rotate the password")
+	h.kubectl("patch", "secret/main-app", "-p", fmt.Sprintf(`{"stringData": {"password": %q}}`, h.canary))
+	pods = h.waitConnection("main-rw", h.canary, pods)
+	h.checkOutput(h.zae(0, "service", "status", "postgres/main", "-o", "json"), `"addon/example"`)
+	h.checkOutput(h.zae(1, "service", "delete", "postgres/main", "--yes"), "in use by addon/example")
+
+	t.Log("migrate to an external database")
+	external := url.URL{Scheme: "postgresql", User: url.UserPassword("app", h.canary), Host: "db.example.org:5432", Path: "app"}
+	h.kubectl("create", "secret", "generic", "company-db", "--from-literal=uri="+external.String())
+	version := h.get("secret/company-db", ".metadata.resourceVersion")
+	h.checkOutput(h.zae(0, "service", "update", "postgres/main", "--external", "company-db", "--yes", "--wait"),
+		"permanently deleted", `uninstall +\S*cloudnative-pg`)
+	h.waitConnection("db.example.org", h.canary, pods)
+	h.waitOperatorsAbsent()
+	h.checkOutput(h.zae(0, scan...), "cert-manager: absent", "cloudnative-pg: absent")
+	h.checkOutput(h.zae(0, "service", "list"), `postgres/main .*external .*addon/example`)
+	h.checkNoLeak() // while the service and the addon exist
+
+	h.zae(0, "addon", "remove", "example", "--yes")
+	h.zae(0, "service", "delete", "postgres/main", "--yes", "--wait")
+	h.waitField("secret/main-postgres-connection", ".metadata.name", "")
+	h.waitField("secret/zaentrum-addon-example-bind.postgres.main", ".metadata.name", "")
+	if h.get("secret/company-db", ".metadata.resourceVersion") != version {
+		t.Error("the user's Secret was changed or deleted")
+	}
+}
+
+// waitConnection waits until the example addon has a database's URL and its pod annotations differ from previous,
+// which restarts its pods. It returns the new annotations.
+func (h *harness) waitConnection(host, password, previous string) (annotations string) {
+	h.Helper()
+	h.eventually("the addon restarts with the current password of "+host, func() bool {
+		u, err := url.Parse(h.secretValue("example-env", "database-url"))
+		h.must(err)
+		got, _ := u.User.Password()
+		annotations = h.get("deploy/example", ".spec.template.metadata.annotations")
+		return strings.HasPrefix(u.Host, host) && got == password && annotations != previous
+	})
+	return annotations
+}
+
+func (h *harness) secretValue(name, key string) string {
+	h.Helper()
+	value, err := base64.StdEncoding.DecodeString(h.get("secret/"+name, ".data."+key))
+	h.must(err)
+	return string(value)
+}

@@ -1,0 +1,72 @@
+import type { Locator } from 'playwright-core'
+import { expect, test } from 'vitest'
+import { browserFixture, waitVisible, type Visitor } from './browser'
+import { control, testbed } from './testbed'
+
+// The operator charts are stand-ins, and CloudNativePG is a fake. The templates tutorial is already applied.
+
+const visit = browserFixture()
+
+const row = (v: Visitor, text: RegExp): Locator => v.page.getByRole('row', { name: text })
+
+test('creates a service, binds an addon to it, and deletes it once unused', async () => {
+  const v = await visit()
+  await v.signIn('admin', '/services')
+  await v.button('Create').click()
+  await v.page.getByRole('textbox', { name: 'Name' }).fill('main')
+  await v.button('Plan').click()
+  await waitVisible(row(v, /Install .*cloudnative-pg/))
+  await v.checkPage()
+  await v.button('Create service').click()
+  await waitVisible(row(v, /cloudnative-pg .*Ready/).filter({ hasText: 'Owned' }))
+  await waitVisible(v.page.getByText('main-postgres-connection'))
+
+  await v.go('/add')
+  await v.textbox('Chart').fill(testbed.registry + 'example')
+  await v.textbox('Version').fill('1.2.0')
+  await v.button('Plan').click()
+  await (await v.field('database.url')).getByRole('button', { name: /^Bind to service/ }).click()
+  await v.button('Bind').click()
+  await waitVisible(v.page.getByText('Bound to postgres/main (uri)'))
+  await v.enabledButton('Install')
+  await v.waitForIdle()
+  await v.button('Install').click()
+  await waitVisible(v.page.getByText('Ready and registered'))
+  const { out = '' } = await control({ do: 'kubectl', args: ['get', 'secret/example-env', '-o', 'jsonpath={.data.database-url}'] })
+  expect(new URL(atob(out)).hostname).toMatch(/^main-rw/)
+
+  await v.link('Services').click()
+  await waitVisible(row(v, /postgres\/main .*Ready .*addon\/example/))
+  await waitVisible(row(v, /cert-manager/).filter({ hasText: 'Owned' }))
+  await v.checkPage()
+  await v.screenshot('services')
+  await v.link('postgres/main').click()
+  await v.button('Delete').click()
+  await waitVisible(v.page.getByText('This service is in use'))
+  expect(await v.button('Delete service').count()).toBe(0)
+  await v.button('Cancel').click()
+
+  expect((await control({ do: 'zae', args: ['addon', 'remove', 'example', '--yes'] })).exit).toBe(0)
+  await v.link('addon/example').waitFor({ state: 'detached' })
+  await v.button('Delete').click()
+  await waitVisible(row(v, /Uninstall .*cloudnative-pg/))
+  expect(await v.button('Delete service').isDisabled()).toBe(true)
+  await v.page.getByRole('dialog').getByRole('textbox').fill('postgres/main')
+  await v.button('Delete service').click()
+  await waitVisible(v.page.getByText('No services yet'))
+  await waitVisible(row(v, /cloudnative-pg .*Installed on demand/))
+})
+
+test('lists failed template instances first, searches them and shows outputs', async () => {
+  await control({ do: 'kubectl', args: ['annotate', 'namespace/globex-dev', 'example.zaentrum.io/size=huge'] })
+  await control({ do: 'kubectl', args: ['wait', 'templateinstance/tenant-globex', '--for=jsonpath={.status.phase}=Failed', '--timeout=2m'] })
+  const v = await visit()
+  await v.signIn('admin', '/templates')
+  expect(await row(v, /tenant/).first().innerText()).toMatch(/tenant-globex.*Failed.*huge/s)
+  await v.checkPage()
+  await v.screenshot('templates')
+  await v.page.getByRole('searchbox').fill('acme')
+  await v.link('tenant-globex').waitFor({ state: 'detached' })
+  await v.link('tenant-acme').click()
+  await waitVisible(row(v, /podsUsed .*acme-prod.* 0/))
+})
