@@ -23,7 +23,7 @@ var layers = [][]string{
 	{"internal/operator", "internal/portal", "internal/lint"},
 	{"internal/telemetry"},
 	{"internal/engine", "internal/capability", "internal/template"},
-	{"internal/worker", "internal/helmrelease"},
+	{"internal/worker", "internal/helmrelease", "extensions"},
 	{"internal/chart", "internal/render", "internal/apply", "internal/client", "internal/session", "internal/store"},
 	{"internal/apitype"},
 	{"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan"},

@@ -1,0 +1,30 @@
+// Package extensions embeds the charts of the tenant extensions.
+package extensions
+
+import (
+	"embed"
+	"io/fs"
+	"strings"
+
+	"zaentrum.io/zae/internal/chart"
+)
+
+//go:embed */Chart.yaml */values.* all:*/templates all:*/files
+var charts embed.FS
+
+// Archive packages the chart in the directory dir.
+func Archive(dir string) (*chart.Archive, error) {
+	var files []chart.File
+	err := fs.WalkDir(charts, dir, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		data, err := charts.ReadFile(path)
+		files = append(files, chart.File{Name: strings.TrimPrefix(path, dir+"/"), Data: data})
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return chart.Repack(dir, files)
+}

@@ -1,0 +1,64 @@
+package helmrelease
+
+import (
+	"context"
+
+	"helm.sh/helm/v3/pkg/action"
+	"helm.sh/helm/v3/pkg/kube"
+	"helm.sh/helm/v3/pkg/release"
+	"k8s.io/apimachinery/pkg/types"
+
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// Rendered is the content of a revision, excluding hooks.
+type Rendered struct {
+	Objects manifest.Set
+	// Values are the user's values, without the chart's defaults.
+	Values map[string]any
+	Notes  string
+}
+
+// Preview validates the values and renders a release without a cluster, like helm template. The chart must be trusted:
+// it renders in this process, its schema can refer to any URL, and errors are not redacted.
+func Preview(spec Spec) (*Rendered, error) {
+	loaded, vals, err := load(spec)
+	if err != nil {
+		return nil, err
+	}
+	install := action.NewInstall(&action.Configuration{Log: func(string, ...any) {}})
+	install.ReleaseName, install.Namespace = spec.Release.Name, spec.Release.Namespace
+	install.DryRun, install.ClientOnly = true, true
+	rel, err := install.Run(loaded, vals)
+	if err != nil {
+		return nil, err
+	}
+	return rendered(rel)
+}
+
+// Stored returns the newest revision of a release that exists.
+func (c *Client) Stored(ctx context.Context, key types.NamespacedName) (*Rendered, error) {
+	var rel *release.Release
+	err := c.run(ctx, Spec{Release: key}, func(cfg *action.Configuration) (err error) {
+		rel, err = cfg.Releases.Last(key.Name)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return rendered(rel)
+}
+
+// Kept reports whether Helm leaves an object in place when it is removed from its release.
+func Kept(o manifest.Object) bool {
+	return o.Unstructured().GetAnnotations()[kube.ResourcePolicyAnno] == kube.KeepPolicy
+}
+
+func rendered(rel *release.Release) (*Rendered, error) {
+	out := &Rendered{Values: rel.Config, Notes: rel.Info.Notes}
+	docs, err := parse(rel.Manifest)
+	for _, doc := range docs {
+		out.Objects = append(out.Objects, manifest.Object{Source: rel.Name, Tree: doc.Object})
+	}
+	return out, err
+}
