@@ -39,7 +39,7 @@ func allCommands(t *testing.T) []*cobra.Command {
 
 const widestHelp = 102
 
-var placeholder = regexp.MustCompile(`^[A-Z][A-Z=:/\[\]]*$`)
+var placeholder = regexp.MustCompile(`^\[?[A-Z][A-Z=:/\[\]]*$`)
 
 func TestHelp_ConsistentStyle(t *testing.T) {
 	t.Parallel()
