@@ -39,7 +39,9 @@ func describeInterface(t *testing.T) []string {
 	// Other tests keep these generated documents in sync with the code.
 	files, err := filepath.Glob(root + "deploy/crds/*.yaml")
 	must(t, err)
-	for _, file := range append(files, root+"docs/openapi.yaml") {
+	nested, err := filepath.Glob(root + "deploy/crds/*/*.yaml")
+	must(t, err)
+	for _, file := range append(append(files, nested...), root+"docs/openapi.yaml") {
 		var doc map[string]any
 		must(t, yaml.Unmarshal([]byte(read(t, file)), &doc))
 		name := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(file), "zaentrum.io_"), ".yaml")
