@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"sync"
 
+	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -17,17 +18,20 @@ func (h *harness) startController(lock *sync.Mutex, start func(context.Context) 
 	h.Helper()
 	lock.Lock()
 	h.Cleanup(lock.Unlock)
-	ctx, cancel := context.WithCancel(h.ctx)
-	h.Cleanup(cancel)
-	controller, err := start(ctx)
+	controller, err := start(h.ctx)
 	h.must(err)
 	h.Cleanup(func() {
 		h.record(string(httpGet(h, controller.MetricsURL, "")))
-		h.must(controller.Stop())
-		if log, err := os.ReadFile(controller.Log()); err == nil && h.Failed() {
-			h.Logf("%s:\n%s", controller.Name(), log[max(0, len(log)-8000):])
-		}
+		h.stopAndLog(controller.Process)
 	})
+}
+
+// stopAndLog stops a process and, if the test failed, logs the end of its output.
+func (h *harness) stopAndLog(p *testbed.Process) {
+	if log, err := os.ReadFile(p.Log()); err == nil && h.Failed() {
+		h.Logf("%s:\n%s", p.Name(), log[max(0, len(log)-8000):])
+	}
+	h.must(p.Stop())
 }
 
 // startServices starts the services controller on a cluster without operators, and restores that state afterwards.

@@ -246,6 +246,7 @@ func TestPage_Live(t *testing.T) {
 func TestPage_ServicesAndTemplates(t *testing.T) {
 	h := newPageHarness(t, oidc.Options{})
 	h.startServices()
+	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.startTemplates()
 	h.browse("services.test.ts")
 }

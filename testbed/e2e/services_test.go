@@ -8,10 +8,11 @@ import (
 	"testing"
 )
 
-// The operator charts are stand-ins, and CloudNativePG is a fake; see stack.StartServices.
+// The operator charts are stand-ins, and CloudNativePG is a fake.
 func TestServices_Lifecycle(t *testing.T) {
 	h := newHarness(t)
 	h.startServices()
+	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.login()
 	scan := []string{"capability", "scan", "--kubeconfig", bed.Kubeconfig}
 

@@ -5,7 +5,7 @@ import "context"
 const servicesNamespace = "zae-services"
 
 // StartServices starts the services controller with the stand-in charts, and lets the API manage services. Run at most
-// one per testbed. A fake CloudNativePG operator runs until ctx is done.
+// one per testbed. Managed PostgreSQL also needs [Stack.StartFakePostgresOperator].
 func (s *Stack) StartServices(ctx context.Context) (*Operator, error) {
 	catalog, err := s.pushStandIns(ctx)
 	if err != nil {
@@ -15,9 +15,6 @@ func (s *Stack) StartServices(ctx context.Context) (*Operator, error) {
 		return nil, err
 	}
 	if err := s.install(ctx, s.Namespace, "api-services.yaml"); err != nil {
-		return nil, err
-	}
-	if err := s.startFakePostgresOperator(ctx); err != nil {
 		return nil, err
 	}
 	return s.startController(ctx, "services", servicesNamespace, "--capability-catalog", catalog)

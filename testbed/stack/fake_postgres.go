@@ -27,7 +27,8 @@ const fakeReadyStatus = `{"status": {"phase": "Simulated by a fake operator", "c
 // It runs no database.
 type fakePostgresOperator struct{ client dynamic.Interface }
 
-func (s *Stack) startFakePostgresOperator(ctx context.Context) error {
+// StartFakePostgresOperator runs a fake CloudNativePG operator for all namespaces until ctx is done.
+func (s *Stack) StartFakePostgresOperator(ctx context.Context) error {
 	config, err := s.Bed.RestConfig()
 	if err != nil {
 		return err

@@ -14,6 +14,9 @@ func (d *demo) services() {
 	if _, d.err = d.stack.StartServices(d.ctx); d.err != nil {
 		return
 	}
+	if d.err = d.stack.StartFakePostgresOperator(d.ctx); d.err != nil {
+		return
+	}
 	var chart string
 	chart, _, d.err = d.stack.PushChart(d.ctx, "testbed/cmd/demo/guestbook", "guestbook", "0.1.0")
 	d.waitFor("create", "capability/cert-manager", "capability/cloudnative-pg")

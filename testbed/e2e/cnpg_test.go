@@ -1,0 +1,79 @@
+package e2e
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/testbed"
+)
+
+const cnpgModule = "github.com/cloudnative-pg/cloudnative-pg"
+
+// The real CloudNativePG manager accepts zae's Cluster and creates its Secret, Services and PVC. The Cluster cannot
+// become Ready, because PostgreSQL does not run. The manager's Helm release is still the stand-in.
+func TestServices_RealCloudNativePG(t *testing.T) {
+	slow(t)
+	h := newHarnessWith(t, options{serial: true}) // it replaces CRDs
+	// The manager would connect to the IPs of its simulated pods, which can belong to real hosts. Its pods request no
+	// resources, so this quota rejects them and admits the addon's.
+	h.kubectl("create", "quota", "no-database-pods", "--hard=pods=0", "--scopes=BestEffort")
+	h.waitField("resourcequota/no-database-pods", ".status.hard.pods", "0")
+	h.startCloudNativePG()
+	h.startServices()
+	h.login()
+
+	h.zae(0, "service", "create", "postgres/main", "--storage", "2Gi", "--yes")
+	h.waitField("secret/main-app", ".metadata.ownerReferences[0].kind", "Cluster")
+	h.waitField("svc/main-rw", ".spec.ports[0].port", "5432")
+	h.waitField("pvc/main-1", ".spec.resources.requests.storage", "2Gi")
+	h.waitField("job/main-1-initdb", ".metadata.ownerReferences[0].kind", "Cluster")
+	h.canary = h.secretValue("main-app", "password")
+
+	h.zae(0, "addon", "add", h.ref("example"), "--version", "1.2.0", "--bind", "database.url=postgres/main", "--yes", "--wait")
+	want := strings.Replace(h.secretValue("main-app", "fqdn-uri"), ".cluster.local", "", 1)
+	if h.secretValue("example-env", "database-url") != want {
+		t.Error("the addon's URL differs from the one that CloudNativePG published")
+	}
+	h.checkOutput(h.zae(0, "service", "status", "postgres/main"), "Progressing", "Setting up primary")
+}
+
+// startCloudNativePG builds the manager that testbed/cnpg pins, installs its CRDs and runs it without any listener.
+func (h *harness) startCloudNativePG() {
+	h.Helper()
+	dir, empty := h.TempDir(), h.TempDir()
+	manager := filepath.Join(dir, "operator", "manager_"+runtime.GOARCH) // the manager hashes the binary at this path
+	h.goInCNPGModule("build", "-trimpath", "-ldflags=-s -w", "-o", manager, cnpgModule+"/cmd/manager")
+
+	crds := filepath.Join(h.goInCNPGModule("list", "-m", "-f", "{{.Dir}}", cnpgModule), "config", "crd", "bases")
+	deleteCRDs := func() { h.kubectl("delete", "--ignore-not-found", "-f", crds) }
+	deleteCRDs() // an earlier test may have left the stand-in's
+	h.Cleanup(deleteCRDs)
+	h.kubectl("create", "-f", crds)
+	h.kubectl("wait", "--for=condition=Established", "--timeout=2m", "-f", crds)
+	h.kubectl("wait", "--for=condition=Available", "--timeout=2m", "apiservice/v1.postgresql.cnpg.io")
+
+	process, err := bed.Run(h.ctx, testbed.Program{
+		Name: "cloudnative-pg", Path: manager, Dir: dir,
+		Args: []string{"controller", "--webhook-port=-1", "--metrics-bind-address=0"},
+		Env: []string{
+			"KUBECONFIG=" + bed.Kubeconfig, "WATCH_NAMESPACE=" + h.Namespace, "OPERATOR_NAMESPACE=" + h.Namespace,
+			"WEBHOOK_CERT_DIR=" + empty, "PLUGIN_SOCKET_DIR=" + empty,
+		},
+	})
+	h.must(err)
+	h.Cleanup(func() { h.stopAndLog(process) })
+}
+
+func (h *harness) goInCNPGModule(args ...string) string {
+	h.Helper()
+	cmd := exec.CommandContext(h.ctx, "go", args...)
+	cmd.Dir = filepath.Join(testbed.Root(), "testbed", "cnpg")
+	cmd.Env, cmd.Stderr = append(os.Environ(), "GOWORK=off", "CGO_ENABLED=0"), h.Output()
+	out, err := cmd.Output()
+	h.must(err)
+	return strings.TrimSpace(string(out))
+}
