@@ -78,13 +78,16 @@ func TestWorkload_IsConfinedToItsNamespace(t *testing.T) {
 		"apiVersion: v1\nkind: Namespace\nmetadata: {name: %s-new}",
 		"apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: %s}",
 		"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x, namespace: %s}",
-		"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x, namespace: %s, annotations: {helm.sh/hook: pre-install}}",
+		"apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: %s}",
 		`{{ lookup "v1" "ConfigMap" %q "x" }}`,
 	} {
 		w.Values = map[string]any{"extra": fmt.Sprintf(extra, other)}
 		f.expectContains(f.ensureWorkload(w, ReasonInstallFailed).Message, "may not access")
 		f.removeWorkload(w)
 	}
+	w.Values = map[string]any{"extra": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x, annotations: {helm.sh/hook: 'pre-install,pre-delete'}}"}
+	f.ensureWorkload(w, ReasonNoWorkloads)
+	f.removeWorkload(w)
 	for _, write := range f.writes() {
 		f.expectContains(write, f.d.ID+"/secrets")
 	}

@@ -5,13 +5,13 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 
 	"helm.sh/helm/v3/pkg/action"
 	"helm.sh/helm/v3/pkg/kube"
 	"helm.sh/helm/v3/pkg/storage"
 	"helm.sh/helm/v3/pkg/storage/driver"
-	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/discovery/cached/memory"
@@ -77,7 +77,7 @@ func (c *Client) restConfig(ctx context.Context, namespace string) *rest.Config 
 			case ctx.Err() != nil:
 				return nil, ctx.Err()
 			case c.confined && !withinNamespace(req.URL.Path, namespace):
-				return nil, errors.New("this release may not access RBAC objects or objects outside its namespace")
+				return nil, errors.New("this release may not access other namespaces, or kinds that workloads do not need")
 			case req.Context().Done() == nil:
 				req = req.WithContext(ctx)
 			}
@@ -90,9 +90,27 @@ func (c *Client) restConfig(ctx context.Context, namespace string) *rest.Config 
 // resourcePath captures the API group and the rest of a resource URL. It does not match discovery URLs.
 var resourcePath = lazy.Regexp(`/(?:api|apis/([^/]+))/[^/]+/(.+)`)
 
+// confinedResources lists by API group what a confined release may access. It omits RBAC, quotas and most custom
+// resources, because admission would check them against the controller's permissions instead of the user's.
+var confinedResources = map[string][]string{
+	"":                          {"configmaps", "persistentvolumeclaims", "secrets", "serviceaccounts", "services"},
+	"apps":                      {"deployments", "statefulsets"},
+	"autoscaling":               {"horizontalpodautoscalers"},
+	"batch":                     {"cronjobs", "jobs"},
+	"gateway.networking.k8s.io": {"httproutes"},
+	"monitoring.coreos.com":     {"podmonitors", "prometheusrules", "servicemonitors"},
+	"networking.k8s.io":         {"ingresses", "networkpolicies"},
+	"policy":                    {"poddisruptionbudgets"},
+}
+
 func withinNamespace(path, namespace string) bool {
 	match := resourcePath().FindStringSubmatch(path)
-	return match == nil || match[1] != rbacv1.GroupName && strings.HasPrefix(match[2], "namespaces/"+namespace+"/")
+	if match == nil {
+		return true
+	}
+	object, ok := strings.CutPrefix(match[2], "namespaces/"+namespace+"/")
+	resource, _, _ := strings.Cut(object, "/")
+	return ok && slices.Contains(confinedResources[match[1]], resource)
 }
 
 // clientGetter provides Helm's clients for one action, so discovery data is never stale.

@@ -39,8 +39,8 @@ func New(config *rest.Config, kube client.Client, marks Marks) *Client {
 	return &Client{config: config, kube: kube, marks: marks}
 }
 
-// Confined returns a client for releases whose values come from less privileged users. Their templates and hooks
-// can access only the release namespace, and no RBAC objects.
+// Confined returns a client for releases whose values come from less privileged users. They can access only
+// workload kinds in their namespace. Hooks are skipped, because Helm deletes any object that has the name of a hook.
 func (c *Client) Confined() *Client {
 	confined := *c
 	confined.confined = true
@@ -112,6 +112,7 @@ func (c *Client) deploy(cfg *action.Configuration, spec Spec, loaded *helmchart.
 		install.ReleaseName, install.Namespace = spec.Release.Name, spec.Release.Namespace
 		install.Labels, install.Timeout, install.PostRenderer = labels, spec.Timeout, keepCRDs{}
 		install.Replace, install.SkipCRDs, install.SkipSchemaValidation = true, true, true
+		install.DisableHooks = c.confined
 		_, err = install.Run(loaded, vals)
 		return err
 	}
@@ -124,6 +125,7 @@ func (c *Client) deploy(cfg *action.Configuration, spec Spec, loaded *helmchart.
 	upgrade.Labels, upgrade.Timeout, upgrade.PostRenderer = labels, spec.Timeout, keepCRDs{}
 	upgrade.ResetThenReuseValues = current.Labels[claimedLabel] != ""
 	upgrade.ResetValues = !upgrade.ResetThenReuseValues
+	upgrade.DisableHooks = c.confined
 	_, err = upgrade.Run(spec.Release.Name, loaded, vals)
 	return err
 }
@@ -161,7 +163,7 @@ func (c *Client) Uninstall(ctx context.Context, key types.NamespacedName, timeou
 	}
 	return c.run(ctx, Spec{Release: key}, func(cfg *action.Configuration) error {
 		uninstall := action.NewUninstall(cfg)
-		uninstall.Timeout = timeout
+		uninstall.Timeout, uninstall.DisableHooks = timeout, c.confined
 		_, err := uninstall.Run(key.Name)
 		return err
 	})

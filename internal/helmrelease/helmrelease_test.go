@@ -43,6 +43,8 @@ func TestWithinNamespace(t *testing.T) {
 		"/proxy/api/v1/secrets":                                    false,
 		"/api/v1/namespaces/team":                                  false,
 		"/api/v1/namespaces/team2/secrets":                         false,
+		"/api/v1/namespaces/team/resourcequotas":                   false,
+		"/apis/example.com/v1/namespaces/team/secrets":             false,
 		"/apis/example.com/stable/widgets":                         false,
 		"/apis/rbac.authorization.k8s.io/v1/namespaces/team/roles": false,
 	} {
