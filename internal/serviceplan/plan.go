@@ -4,10 +4,10 @@ package serviceplan
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
@@ -64,8 +64,8 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 	}
 	next := *cmp.Or(desired, current)
 	next.Status.Applied = nil
-	if current != nil { // the status may lag behind the current spec
-		next.Status.Applied = &services.Applied{Objects: Desired(current), Orphans: Orphans(current)}
+	if current != nil {
+		next.Status.Applied = expectedObjects(current)
 	}
 	if desired == nil {
 		next.DeletionTimestamp = &metav1.Time{}
@@ -76,7 +76,20 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 	if current != nil {
 		p.cleanUp(current, &next)
 	}
+	if desired != nil {
+		p.addWarnings(current, desired)
+	}
 	return p.Plan
+}
+
+// expectedObjects returns what s may own by the time a change is applied. The status may lag behind the spec, unless it
+// reports that the desired name belongs to a foreign object.
+func expectedObjects(s *services.Service) *services.Applied {
+	ready := meta.FindStatusCondition(s.Status.Conditions, services.ConditionReady)
+	if ready != nil && ready.Reason == services.ReasonNameConflict && ready.ObservedGeneration == s.Generation {
+		return s.Status.Applied
+	}
+	return &services.Applied{Objects: Desired(s), Orphans: Orphans(s)}
 }
 
 type planner struct {
@@ -138,9 +151,6 @@ func (p *planner) ensure(o services.ObjectReference) {
 
 func (p *planner) cleanUp(current, next *services.Service) {
 	from, to := Primary(current), Primary(next)
-	if from != to && current.Kind.IsDatastore() {
-		p.Warnings = append(p.Warnings, fmt.Sprintf("consumers switch from %s to %s; data is not copied", from, to))
-	}
 	if current.Mode() != services.ModeManaged && (from != to || next.DeletionTimestamp != nil) {
 		p.add(Keep, from, "not created by zae")
 	}

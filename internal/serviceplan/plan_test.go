@@ -75,3 +75,30 @@ func TestCompute_DeletionDuringMigration(t *testing.T) {
 		t.Errorf("got %+v", plan)
 	}
 }
+
+func TestCompute_NameConflictDeletesNothing(t *testing.T) {
+	s := postgres(t, "mode: managed")
+	s.Status.Conditions = []metav1.Condition{{Type: services.ConditionReady, Reason: services.ReasonNameConflict}}
+	if plan := serviceplan.Compute(s, nil, nil); plan.DeletesData {
+		t.Errorf("got %+v", plan)
+	}
+	s.Generation++
+	if plan := serviceplan.Compute(s, nil, nil); !plan.DeletesData {
+		t.Errorf("with an outdated condition: got %+v", plan)
+	}
+}
+
+func TestCompute_Warnings(t *testing.T) {
+	for _, test := range []struct{ from, to, want string }{
+		{"mode: managed", "mode: external, external: {secretName: theirs}", "not tested"},
+		{"", "mode: adopt, adopt: {name: theirs}, managed: {instances: 2}", "no effect"},
+		{"mode: managed", "managed: {storage: 500Mi}", "cannot shrink"},
+		{"mode: managed", "managed: {storage: 2Gi}", ""},
+		{"postgresRef: {name: a}", "postgresRef: {name: b}", "another database"},
+	} {
+		got := strings.Join(serviceplan.Compute(postgres(t, test.from), postgres(t, test.to), nil).Warnings, "; ")
+		if !strings.Contains(got, test.want) || test.want == "" && got != "" {
+			t.Errorf("%+v: got %q", test, got)
+		}
+	}
+}

@@ -28,6 +28,9 @@ const (
 // ReasonInUse is the reason of ConditionDeleting while consumers block the deletion.
 const ReasonInUse = "InUse"
 
+// ReasonNameConflict is the reason of ConditionReady while a foreign object has a name that the service needs.
+const ReasonNameConflict = "NameConflict"
+
 // ServiceStatus is the observed state of a service.
 type ServiceStatus struct {
 	Phase Phase `json:"phase,omitempty"`

@@ -57,7 +57,7 @@ type input struct {
 func newInput(s *services.Service, references map[services.Ref]*corev1.Secret) (in input, err error) {
 	primary := serviceplan.Primary(s)
 	in.Managed = *cmp.Or(s.Spec.Managed, &services.Managed{})
-	in.Name, in.Storage, in.authSecret = primary.Name, cmp.Or(in.Storage, "1Gi"), serviceplan.AuthSecretName(primary)
+	in.Name, in.Storage, in.authSecret = primary.Name, cmp.Or(in.Storage, serviceplan.DefaultStorage), serviceplan.AuthSecretName(primary)
 	in.references = map[services.Kind]*corev1.Secret{}
 	for _, ref := range s.References() {
 		in.references[ref.Kind] = references[ref]

@@ -61,9 +61,9 @@ func annotate(o metav1.Object, name, value string) {
 
 func nameConflict(o services.ObjectReference) error {
 	if o.Kind == serviceplan.KindSecret {
-		return blocked("NameConflict", "%s exists and does not belong to this service; delete it or use another name", o)
+		return blocked(services.ReasonNameConflict, "%s exists and does not belong to this service; delete it or use another name", o)
 	}
-	return blocked("NameConflict", "%s exists and does not belong to this service; adopt it or use another name", o)
+	return blocked(services.ReasonNameConflict, "%s exists and does not belong to this service; adopt it or use another name", o)
 }
 
 // handOver leaves an owned object to the user.
