@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/serviceplan"
 )
@@ -59,6 +60,9 @@ func (p *pass) connect(ctx context.Context) error {
 func (p *pass) observe(ctx context.Context) (connection, error) {
 	primary := serviceplan.Primary(p.svc)
 	if p.svc.Mode() == services.ModeExternal {
+		if p.publishes(primary.Name) {
+			return connection{}, blocked(reasonInvalidSecret, "Secret %s is published by this service; use a Secret of your own", primary.Name)
+		}
 		data, err := p.requireSecret(ctx, primary.Name, services.KeyURI)
 		if err != nil {
 			return connection{}, err
@@ -77,6 +81,13 @@ func (p *pass) observe(ctx context.Context) (connection, error) {
 	c, err := p.driver.connect(ctx, p, d)
 	c.notReady = cmp.Or(d.notReady, c.notReady)
 	return c.inCluster(p.svc.Namespace, p.driver.schemes[0]), err
+}
+
+// publishes reports whether a Secret is the service's connection Secret or an addon's copy of it.
+func (p *pass) publishes(secret string) bool {
+	ref := p.svc.Ref()
+	return secret == ref.ConnectionSecretName() ||
+		slices.ContainsFunc(p.consumers.addons, func(a addons.ZaentrumAddon) bool { return secret == ref.BindingSecretName(a.Name) })
 }
 
 // getDatastore returns nil if the object does not exist.
@@ -124,7 +135,7 @@ func parseExternal(name string, data secretData, schemes []scheme) (connection, 
 	uri := strings.TrimSpace(string(data[services.KeyURI]))
 	u, err := url.Parse(uri)
 	i := slices.IndexFunc(schemes, func(s scheme) bool { return err == nil && s.name == u.Scheme })
-	if i < 0 || u.Hostname() == "" {
+	if i < 0 || u.Hostname() == "" || hasUnescapedPassword(u) {
 		return connection{}, blocked(reasonInvalidSecret,
 			"key uri of Secret %s must have the form %s://[USER:PASSWORD@]HOST[:PORT], with special characters percent-encoded", name, schemes[0].name)
 	}
@@ -135,6 +146,12 @@ func parseExternal(name string, data secretData, schemes []scheme) (connection, 
 		password: cmp.Or(password, string(data[services.KeyPassword])),
 		database: cmp.Or(strings.TrimPrefix(u.Path, "/"), string(data[services.KeyDatabase])),
 	}, nil
+}
+
+// hasUnescapedPassword detects a "/", "?" or "#" in the password, which turns part of the credentials into the host.
+func hasUnescapedPassword(u *url.URL) bool {
+	parameter, _, _ := strings.Cut(u.RawQuery, "=")
+	return strings.Contains(u.EscapedPath()+parameter+u.Fragment, "@")
 }
 
 func (c connection) data(bindingType string) secretData {

@@ -101,6 +101,11 @@ var driverTests = map[string]func(*fixture){
 		f.remove(ref)
 		f.checkExists(true, "StatefulSet/search-meilisearch")
 	},
+	"meilisearch/rejects templates in overrides": func(f *fixture) {
+		f.create("meilisearch/search", "spec: {managed: {overrides: {extra: ['{{ now }}']}}}")
+		f.wait("meilisearch/search", "Rejected")
+		f.checkExists(false, "StatefulSet/search-meilisearch")
+	},
 	"chatui/is wired to the gateway and search": func(f *fixture) {
 		f.create("chatui/chat", "spec: {gatewayRef: {name: llm}, meilisearchRef: {name: search}}")
 		f.wait("chatui/chat", "ReferenceNotFound")

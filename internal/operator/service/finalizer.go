@@ -92,17 +92,27 @@ func (p *pass) removeConnection(ctx context.Context) error {
 	return p.remove(ctx, secretRef(p.svc.Ref().ConnectionSecretName()))
 }
 
-// abandon skips the cleanup. It tries to hand the objects over, because Kubernetes would otherwise delete them with
-// their owner, but only a write conflict delays it.
+// abandon skips the cleanup and hands the objects over. A failed handover is retried if it would lose data, for example
+// while the operator's webhook is unavailable.
 func (p *pass) abandon(ctx context.Context) error {
 	message := "Deleted without cleanup"
 	for _, o := range serviceplan.Owned(p.svc) {
-		if err := p.handOver(ctx, o); isStale(err) {
-			return err
-		} else if err != nil {
+		if err := p.handOver(ctx, o); err != nil {
+			if isStale(err) || p.deletedWithService(ctx, o) {
+				return fmt.Errorf("cannot hand over %s: %w", o, err)
+			}
 			message += fmt.Sprintf("; cannot hand over %s: %v", o, err)
 		}
 	}
 	p.event(corev1.EventTypeWarning, "Abandoned", "", message)
 	return nil
+}
+
+// deletedWithService reports whether Kubernetes may start to garbage-collect o once the service is gone.
+func (p *pass) deletedWithService(ctx context.Context, o services.ObjectReference) bool {
+	if o.Kind == serviceplan.KindRelease {
+		return false
+	}
+	live, err := p.getObject(ctx, o)
+	return err != nil || live != nil && live.GetDeletionTimestamp() == nil && len(live.GetOwnerReferences()) > 0
 }

@@ -45,7 +45,11 @@ var finalizerTests = map[string]func(*fixture){
 	"finalizer/abandon": func(f *fixture) {
 		f.provision(db, "")
 		f.patch(db, `metadata: {annotations: {zaentrum.io/abandon: "true"}}`)
-		f.remove(db)
+		allow := f.deny(http.MethodPut, f.clusterPath("main"))
+		f.delete(db)
+		f.wait(db, "Forbidden") // the Cluster still has its owner reference
+		allow()
+		f.wait(db, gone)
 		f.checkHandedOver("Cluster/main")
 		f.waitEvents("Abandoned")
 	},

@@ -65,10 +65,10 @@ func (p *pass) checkOrphansUnused(ctx context.Context) error {
 	if len(deleting) == 0 {
 		return nil
 	}
+	if err := p.checkExternalHost(ctx, deleting); err != nil {
+		return err
+	}
 	for _, o := range deleting {
-		if p.svc.Mode() == services.ModeExternal && servesHost(o, p.svc.Namespace, string(p.connection.Data[services.KeyHost])) {
-			return blocked("DatastoreInUse", "the external URI points to %s, which would be deleted; change the URI or set deletionPolicy to Retain", o)
-		}
 		for _, s := range p.consumers.adopters {
 			if serviceplan.Primary(s).Is(o) {
 				return blocked("DatastoreInUse", "%s adopts %s, which would be deleted; change that service or set deletionPolicy to Retain", s.Ref(), o)
@@ -99,14 +99,6 @@ func (p *pass) checkConsumersSwitched(ctx context.Context) error {
 		return waiting("WaitingForConsumers", "waiting for %s to become ready with the new connection", strings.Join(names, ", "))
 	}
 	return nil
-}
-
-// servesHost reports whether host is one of the Services that the operators create for a datastore.
-func servesHost(o services.ObjectReference, namespace, host string) bool {
-	name, domain, _ := strings.Cut(strings.ToLower(host), ".")
-	suffix, ok := strings.CutPrefix(name, o.Name)
-	return ok && (domain == "" || domain == namespace || strings.HasPrefix(domain, namespace+".svc")) &&
-		slices.Contains([]string{"", "-rw", "-ro", "-r", "-master", "-replica", "-headless", "-additional", "-clickhouse-headless"}, suffix)
 }
 
 // removeOrphans deletes or hands over the orphans one at a time, in reverse order of creation.

@@ -72,6 +72,11 @@ var migrationTests = map[string]func(*fixture){
 		f.update(db, "deletionPolicy: Retain", "Ready")
 		f.checkHandedOver("Cluster/main")
 	},
+	"migration/own connection Secret as the external Secret": func(f *fixture) {
+		f.provision(db, "deletionPolicy: Retain")
+		f.update(db, "mode: external, external: {secretName: main-postgres-connection}", "InvalidSecret")
+		f.update(db, managed, "Ready")
+	},
 	"migration/waits for a gateway": func(f *fixture) {
 		const instance = "LiteLLMInstance/llm-gateway"
 		f.createExternalSecret()

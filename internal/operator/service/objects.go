@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -102,6 +103,10 @@ func (p *pass) applyObjects(ctx context.Context) error {
 }
 
 func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, chartValues tree) error {
+	// Charts pass values to tpl, which would run the user's template in this process without resource limits.
+	if strings.Contains(fmt.Sprint(chartValues), "{{") {
+		return blocked("Rejected", `managed.overrides must not contain templates ("{{")`)
+	}
 	status, err := p.installer.EnsureWorkload(ctx, capability.Workload{Chart: p.driver.chart, Release: p.track(o.Kind, o.Name), Values: chartValues})
 	switch {
 	case err != nil:

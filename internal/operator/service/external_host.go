@@ -1,0 +1,69 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// checkExternalHost blocks the deletion of a datastore that the external URI still points to.
+func (p *pass) checkExternalHost(ctx context.Context, deleting []services.ObjectReference) error {
+	if p.svc.Mode() != services.ModeExternal {
+		return nil
+	}
+	var list corev1.ServiceList
+	if err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace)); err != nil {
+		return err
+	}
+	for _, o := range deleting {
+		if o.Kind != serviceplan.KindSecret && servesHost(o.Name, p.svc.Namespace, string(p.connection.Data[services.KeyHost]), list.Items) {
+			return blocked("DatastoreInUse", "the external URI points to %s, which would be deleted; change the URI or set deletionPolicy to Retain", o)
+		}
+	}
+	return nil
+}
+
+// serviceSuffixes are what the operators append to a datastore's name to name its Services.
+var serviceSuffixes = []string{"", "-rw", "-ro", "-r", "-any", "-master", "-replica", "-headless", "-additional", "-clickhouse-headless"}
+
+// cnpgClusterLabel is set on the pods of a CloudNativePG cluster and on the Services of its poolers.
+const cnpgClusterLabel = "cnpg.io/cluster"
+
+// servesHost reports whether host is a name or address of a Service that leads to a datastore.
+func servesHost(datastore, namespace, host string, all []corev1.Service) bool {
+	var names []string
+	for _, suffix := range serviceSuffixes {
+		names = append(names, datastore+suffix)
+	}
+	for _, s := range all {
+		if slices.Contains(names, s.Name) || s.Labels[cnpgClusterLabel] == datastore || s.Spec.Selector[cnpgClusterLabel] == datastore ||
+			resolvesTo(s.Spec.ExternalName, namespace, names) {
+			if hasAddress(&s, host) {
+				return true
+			}
+			names = append(names, s.Name)
+		}
+	}
+	return resolvesTo(host, namespace, names)
+}
+
+func hasAddress(s *corev1.Service, host string) bool {
+	return slices.Contains(s.Spec.ClusterIPs, host) || slices.Contains(s.Spec.ExternalIPs, host) ||
+		slices.ContainsFunc(s.Status.LoadBalancer.Ingress, func(in corev1.LoadBalancerIngress) bool { return in.IP == host || in.Hostname == host })
+}
+
+// resolvesTo reports whether host has the form [POD.]SERVICE[.NAMESPACE[.svc[.DOMAIN]]] for one of the named Services.
+func resolvesTo(host, namespace string, names []string) bool {
+	host = strings.TrimSuffix(strings.ToLower(host), ".")
+	_, withoutPod, _ := strings.Cut(host, ".")
+	return slices.ContainsFunc([]string{host, withoutPod}, func(candidate string) bool {
+		name, domain, _ := strings.Cut(candidate, ".")
+		return slices.Contains(names, name) && (domain == "" || domain == namespace || strings.HasPrefix(domain, namespace+".svc"))
+	})
+}
