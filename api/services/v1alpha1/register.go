@@ -19,6 +19,7 @@ func AddToScheme(s *runtime.Scheme) error {
 		&Gateway{}, &GatewayList{},
 		&ChatUI{}, &ChatUIList{},
 		&Capability{}, &CapabilityList{},
+		&CapabilityRequest{}, &CapabilityRequestList{},
 	)
 	metav1.AddToGroupVersion(s, GroupVersion)
 	return nil

@@ -19,6 +19,8 @@ import (
 // licenseKey is the key of the token in the license Secret.
 const licenseKey = "license"
 
+const reasonLicenseSkipped = "LicenseSkipped"
+
 // admit checks the license, then records the service and its capability in status.applied. The license is never
 // enforced against what is already recorded there, so it cannot stop a running service.
 func (p *pass) admit(ctx context.Context) error {
@@ -49,7 +51,7 @@ func (p *pass) checkLicense(ctx context.Context, newCapability string) error {
 		return err
 	}
 	if newCapability != "" && !grant.Allows(newCapability) {
-		return blocked("LicenseSkipped", "%s is not allowed by %s", newCapability, source)
+		return blocked(reasonLicenseSkipped, "%s is not allowed by %s", newCapability, source)
 	}
 	limit, limited := grant.Limit(string(p.svc.Kind))
 	if !limited || p.svc.Status.Applied != nil {
@@ -78,9 +80,8 @@ func instancesAhead(s *services.Service, all []*services.Service, grant license.
 
 // readLicense returns the current grant and a description of its source, and sets the Licensed condition.
 func (p *pass) readLicense(ctx context.Context) (_ license.Grant, source string, _ error) {
-	p.tracker.track(p.key, key{serviceplan.KindSecret, p.LicenseSecret.Namespace, p.LicenseSecret.Name})
-	var secret corev1.Secret
-	if err := p.live.Get(ctx, p.LicenseSecret, &secret); client.IgnoreNotFound(err) != nil {
+	token, err := p.licenseToken(ctx, p.key)
+	if err != nil {
 		return license.Grant{}, "", err
 	}
 	warn := func(reason, message string) {
@@ -88,7 +89,7 @@ func (p *pass) readLicense(ctx context.Context) (_ license.Grant, source string,
 			p.event(corev1.EventTypeWarning, reason, "", message)
 		}
 	}
-	l, err := license.Parse(secret.Data[licenseKey], p.LicenseKey)
+	l, err := license.Parse(token, p.LicenseKey)
 	if err != nil {
 		warn("LicenseInvalid", fmt.Sprintf("Secret %s, key %s: %v", p.LicenseSecret, licenseKey, err))
 		return license.Nothing(), "the missing or invalid license in Secret " + p.LicenseSecret.String(), nil
@@ -101,4 +102,12 @@ func (p *pass) readLicense(ctx context.Context) (_ license.Grant, source string,
 	}
 	warn("LicenseExpiredDowngrade", "the license expired at "+expiry.Format(time.RFC3339)+"; its fallback limits apply to new services")
 	return *l.Fallback, "the expired license", nil
+}
+
+// licenseToken returns the token, or nil if there is none. A change of the Secret reconciles dependent again.
+func (r *reconciler) licenseToken(ctx context.Context, dependent key) ([]byte, error) {
+	r.tracker.track(dependent, key{serviceplan.KindSecret, r.LicenseSecret.Namespace, r.LicenseSecret.Name})
+	var secret corev1.Secret
+	err := r.live.Get(ctx, r.LicenseSecret, &secret)
+	return secret.Data[licenseKey], client.IgnoreNotFound(err)
 }

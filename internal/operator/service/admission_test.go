@@ -44,6 +44,9 @@ func TestLicense_LimitsOnlyNewServices(t *testing.T) {
 	f.wait("postgres/c", "Ready")
 	f.waitField("postgres/a", "status.message", "cloudnative-pg is not allowed by the license")
 	f.waitField("postgres/d", "status.message", "PostgresCluster resources are limited to 2 by the license")
+	f.create("CapabilityRequest/cache", "spec: {capabilities: [redis-operator]}")
+	f.waitField("Capability/redis-operator", "status.reason", "LicenseSkipped")
+	f.delete("CapabilityRequest/cache")
 	f.remove("postgres/b")
 	f.wait("postgres/d", "Ready")
 

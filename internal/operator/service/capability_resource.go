@@ -70,15 +70,15 @@ func (r *reconciler) claim(ctx context.Context, c *services.Capability) error {
 
 func (r *reconciler) refreshCapability(ctx context.Context, c *services.Capability) error {
 	users, err := r.allConsumers(ctx, c.Name)
-	s, detectErr := r.installer.Status(ctx, c.Name)
+	s, detectErr := r.ensureRequested(ctx, c.Name)
 	switch {
 	case detectErr != nil:
 		s = capability.Status{Name: c.Name, Provenance: capability.Indeterminate, Reason: reasonDetectionFailed, Message: detectErr.Error()}
-		if c.Status.Reason != s.Reason {
-			r.recordEvent(serviceplan.KindCapability, c, corev1.EventTypeWarning, s.Reason, "", s.Message)
-		}
 	case err == nil && len(users) == 0 && (s.Provenance == capability.Owned || s.Reason == capability.ReasonInstallFailed):
 		_, err = r.installer.Release(ctx, c.Name)
+	}
+	if c.Status.Reason != s.Reason && (s.Reason == reasonDetectionFailed || s.Reason == reasonLicenseSkipped) {
+		r.recordEvent(serviceplan.KindCapability, c, corev1.EventTypeWarning, s.Reason, "", s.Message)
 	}
 	status := &c.Status
 	status.CapabilityState = r.capabilityState(s, status.CapabilityState)

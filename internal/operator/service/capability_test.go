@@ -128,3 +128,16 @@ func TestCapability_AdoptsHelmInstallations(t *testing.T) {
 	f.remove(db)
 	f.remove("meilisearch/search")
 }
+
+func TestCapabilityRequest_CountsAsConsumer(t *testing.T) {
+	const request, requested = "CapabilityRequest/tenants", "Capability/cloudnative-pg"
+	f := startCluster(t)
+	f.create(request, "spec: {capabilities: [cloudnative-pg, unknown]}")
+	f.waitField(requested, "status.usedBy", "[request/tenants]")
+	f.waitField(requested, "status.ready", true)
+	f.provision(db, "")
+	f.remove(db)
+	f.equal("releases", "[cert-manager:deployed cnpg:deployed]", f.releases())
+	f.delete(request)
+	f.waitField(requested, "status.provenance", "absent")
+}

@@ -34,12 +34,16 @@ func (c consumers) names() []string {
 	return sets.List(names)
 }
 
-// uses returns the services, objects and capabilities that an addon or a service consumes.
+// uses returns the services, objects and capabilities that an addon, a service or a request consumes.
 func uses(o client.Object) (keys []key) {
 	switch o := o.(type) {
 	case *addons.ZaentrumAddon:
 		for _, b := range services.Bindings(o) {
 			keys = append(keys, serviceKey(o.Namespace, b.Service))
+		}
+	case *services.CapabilityRequest:
+		for _, id := range o.Spec.Capabilities {
+			keys = append(keys, capabilityKey(id))
 		}
 	case *unstructured.Unstructured:
 		if s, err := services.FromUnstructured(o); err == nil {

@@ -30,6 +30,7 @@ var apiVersions = map[string]string{
 	"StatefulSet":              "apps/v1",
 	"CustomResourceDefinition": "apiextensions.k8s.io/v1",
 	"Capability":               services.GroupVersion.String(),
+	"CapabilityRequest":        services.GroupVersion.String(),
 	"Zaentrum":                 addons.GroupVersion.String(),
 	"ZaentrumAddon":            addons.GroupVersion.String(),
 }

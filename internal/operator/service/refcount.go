@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
-// capabilityInUse asks the API server whether any service needs a capability directly. It guards every uninstall.
+// capabilityInUse asks the API server whether a service or request needs a capability directly. It guards every uninstall.
 func (r *reconciler) capabilityInUse(ctx context.Context, id string) (bool, error) {
 	for _, kind := range kindsUsing(id) {
 		all, err := listServices(ctx, r.live, kind)
@@ -22,7 +22,8 @@ func (r *reconciler) capabilityInUse(ctx context.Context, id string) (bool, erro
 			return true, err
 		}
 	}
-	return false, nil
+	requests, err := listRequests(ctx, r.live, id)
+	return len(requests) > 0 || err != nil, err
 }
 
 func kindsUsing(id string) []services.Kind {
@@ -33,7 +34,7 @@ func consumerName(kind services.Kind, o metav1.Object) string {
 	return o.GetNamespace() + "/" + kind.Alias() + "/" + o.GetName()
 }
 
-// directConsumers lists the cached services that need a capability.
+// directConsumers lists the cached services and requests that need a capability.
 func (r *reconciler) directConsumers(ctx context.Context, id string) (names []string, _ error) {
 	for _, kind := range kindsUsing(id) {
 		list := newList(kind)
@@ -44,7 +45,8 @@ func (r *reconciler) directConsumers(ctx context.Context, id string) (names []st
 			names = append(names, consumerName(kind, &list.Items[i]))
 		}
 	}
-	return names, nil
+	requests, err := listRequests(ctx, r.shard.Cache, id)
+	return append(names, requests...), err
 }
 
 // allConsumers also includes the services that need a capability as a prerequisite. The result is sorted.

@@ -93,6 +93,7 @@ func (r *reconciler) watch(ctx context.Context) error {
 	}
 	handlers[metadataOnly("v1", serviceplan.KindSecret)] = r.dependencyChanged(serviceplan.KindSecret)
 	handlers[metadataOnly("apps/v1", kindStatefulSet)] = r.dependencyChanged(kindStatefulSet)
+	handlers[&services.CapabilityRequest{}] = r.requestChanged
 	handlers[&services.Capability{}] = func(before, after client.Object) {
 		r.tracker.queue.AddAfter(capabilityKey(cmp.Or(after, before).GetName()), batchDelay)
 	}

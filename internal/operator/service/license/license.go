@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"time"
 
 	jose "github.com/go-jose/go-jose/v4"
 	"github.com/go-jose/go-jose/v4/jwt"
@@ -48,6 +49,14 @@ type License struct {
 	Expiry *jwt.NumericDate `json:"exp"`
 	// Fallback applies after Expiry. It defaults to Nothing.
 	Fallback *Grant `json:"fallback"`
+}
+
+// At returns the grant that applies at a time.
+func (l *License) At(now time.Time) Grant {
+	if now.Before(l.Expiry.Time()) {
+		return l.Grant
+	}
+	return *l.Fallback
 }
 
 // Parse verifies a token, which may have expired. Its errors never quote the token.

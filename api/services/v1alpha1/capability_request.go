@@ -1,0 +1,36 @@
+package v1alpha1
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// CapabilityRequest keeps operators installed without a service. It counts as one consumer of each, and their
+// Capability resources report the result.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:resource:scope=Cluster,categories=zaentrum
+// +kubebuilder:printcolumn:name=Capabilities,type=string,JSONPath=`.spec.capabilities`
+// +kubebuilder:printcolumn:name=Age,type=date,JSONPath=`.metadata.creationTimestamp`
+type CapabilityRequest struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	Spec CapabilityRequestSpec `json:"spec"`
+}
+
+// CapabilityRequestSpec lists the requested operators.
+type CapabilityRequestSpec struct {
+	// Capabilities are catalog IDs, such as external-secrets.
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:Pattern=`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`
+	Capabilities []string `json:"capabilities"`
+}
+
+// CapabilityRequestList is a list of CapabilityRequest resources.
+//
+// +kubebuilder:object:root=true
+type CapabilityRequestList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+	Items           []CapabilityRequest `json:"items"`
+}
