@@ -1,0 +1,33 @@
+{{/* The settings that the parent and the tenant chart share. */}}
+{{- define "vault.settings" -}}
+version: {{ .Chart.Version | quote }}
+address: {{ .Values.vault.address | required "vault.address is required" | trimSuffix "/" | quote }}
+annotationPrefix: {{ .Values.annotationPrefix | quote }}
+configNamespace: {{ .Values.configNamespace.name | quote }}
+sharedNamespace: {{ .Values.vault.sharedNamespace | quote }}
+authentication:
+  path: {{ .Values.vault.authPath | quote }}
+  role: {{ .Values.vault.role | quote }}
+  serviceAccount: {name: zae-vault}
+{{- end }}
+
+{{/* Teardown continues after helm uninstall or an Argo CD prune, and needs the objects with these annotations. */}}
+{{- define "vault.keep" -}}
+annotations:
+  helm.sh/resource-policy: keep
+  argocd.argoproj.io/sync-options: Prune=false,Delete=false
+{{- end }}
+
+{{/* The two health outputs for each vault-config-operator kind in a list. */}}
+{{- define "vault.outputs" }}
+{{- range . }}
+- name: {{ untitle . | replace "jWTOIDC" "oidc" }}EverReconciled
+  apiVersion: redhatcop.redhat.io/v1alpha1
+  kind: {{ . }}
+  jsonPath: '.status.conditions[?(@.type=="ReconcileSuccessful")].status'
+- name: {{ untitle . | replace "jWTOIDC" "oidc" }}LastError
+  apiVersion: redhatcop.redhat.io/v1alpha1
+  kind: {{ . }}
+  jsonPath: '.status.conditions[?(@.type=="ReconcileFailed")].message'
+{{- end }}
+{{- end }}

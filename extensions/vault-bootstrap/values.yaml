@@ -1,0 +1,51 @@
+vault:
+  # Required. The URL at which the operators and workloads reach Vault.
+  address: ""
+  # The Kubernetes auth mount and role in Vault's root namespace that vault-config-operator logs in with.
+  authPath: kubernetes
+  role: zae-vault
+  # The Vault namespace for secrets that tenants share.
+  sharedNamespace: shared
+  # Existing Vault namespaces that a tenant of the same name must not take over.
+  reservedNamespaces: []
+
+tenantChart:
+  # Required. The repository that holds the tenant chart, such as oci://registry.example.org/charts.
+  registry: ""
+  name: vault-tenant
+  # Must equal this chart's version.
+  version: 0.1.0
+  releaseName: vault
+
+# Settings for every tenant: kubernetes, sso, eso and tokenTTL. See vault-tenant/values.yaml.
+tenantValues: {}
+
+# Holds the vault-config-operator objects and their ServiceAccount. Write access to it is admin access to Vault.
+configNamespace:
+  name: zae-vault
+  create: true
+
+# What happens to the Namespace and SecretEngineMount objects when a Tenant or this release is deleted.
+# Delete: they stay in Terminating until an administrator decides. Orphan: they are released unchanged.
+dataDeletionPolicy: Delete
+
+eso:
+  # Render SecretStores and ExternalSecrets for the External Secrets Operator.
+  enabled: true
+
+capabilities:
+  # Ask zae's services controller to install or adopt the operators.
+  request: false
+
+annotationPrefix: vault.stakater.com
+
+tenants:
+  apiVersion: tenantoperator.stakater.com/v1beta3
+  kind: Tenant
+  resource: tenants
+  namespaceLabel: stakater.com/tenant
+
+# The template controller. The namespace defaults to the release's.
+controller:
+  serviceAccount: zae-templates
+  namespace: ""
