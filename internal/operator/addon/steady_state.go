@@ -97,7 +97,7 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if slow {
 		o.retryAfter = wait.After
 	}
-	if equality.Semantic.DeepEqual(last.health, *o.health) {
+	if sameHealth(last.health, *o.health) {
 		return r.nextReconcile(o, patchResult{}), nil
 	}
 	known, err := r.knownSecrets(ctx, a)
@@ -136,4 +136,10 @@ func (r *reconciler) saveSteadyState(a *v1alpha1.ZaentrumAddon, o *outcome, vers
 		addonVersion: a.ResourceVersion, versions: versions, chart: o.unchanged.chart,
 		objects: r.engine.Cluster.Fingerprint(o.unchanged.owned), since: r.now(), health: *o.health, messageSuffix: suffix,
 	}
+}
+
+// sameHealth compares the fields that the status shows. Semantic.DeepEqual would panic on RecheckAt, a time.Time.
+func sameHealth(a, b health.Status) bool {
+	return a.State == b.State && a.Reason == b.Reason &&
+		equality.Semantic.DeepEqual(a.Components, b.Components) && equality.Semantic.DeepEqual(a.Jobs, b.Jobs)
 }
