@@ -161,8 +161,11 @@ func TestServices_EveryKindThroughTheClient(t *testing.T) {
 	specs := map[servicesv1.Kind]map[string]any{servicesv1.KindGateway: {"postgresRef": main}, servicesv1.KindChatUI: {"gatewayRef": main}}
 	for _, kind := range servicesv1.Kinds() {
 		ref := servicesv1.Ref{Kind: kind, Name: "main"}
-		_, err := c.CreateService(t.Context(), ref, specs[kind], apiclient.WriteOptions{})
+		created, err := c.CreateService(t.Context(), ref, specs[kind], apiclient.WriteOptions{})
 		b.must(err)
+		if warnings := created.Doc.Plan.Warnings; len(warnings) != len(specs[kind]) {
+			t.Errorf("%s: want one warning per missing reference, got %q", ref, warnings)
+		}
 		_, err = c.PatchService(t.Context(), ref, map[string]any{"deletionPolicy": "Retain"}, apiclient.WriteOptions{})
 		b.must(err)
 		list, err := c.Services(t.Context())

@@ -8,7 +8,10 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
 )
+
+var requiredFlags = map[servicesv1.Kind]string{servicesv1.KindGateway: "postgres", servicesv1.KindChatUI: "gateway"}
 
 func newCreate(a *cmdutil.App) *cobra.Command {
 	ch := change{a: a, outcome: "created"}
@@ -29,6 +32,9 @@ With --adopt or --external, it only connects to an existing datastore. zae shows
 		spec, err := specFromFlags(cmd.Flags())
 		if err != nil {
 			return err
+		}
+		if flag := requiredFlags[ref.Kind]; flag != "" && !cmd.Flags().Changed(flag) {
+			return fault.New(fault.Usage, "a %s service requires --%s NAME", ref.Kind.Alias(), flag)
 		}
 		return ch.run(ctx, ref, func(ctx context.Context, c *client.Client, o client.WriteOptions) (*changeResponse, error) {
 			return c.CreateService(ctx, ref, spec, o)

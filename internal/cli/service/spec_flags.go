@@ -59,6 +59,8 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 		case f.name == "external" && len(validation.IsDNS1123Subdomain(text)) > 0:
 			return nil, fault.New(fault.Usage, "--external takes the name of a Secret; nothing was sent").
 				WithHint("to create one: kubectl create secret generic NAME --from-file=uri=FILE")
+		case strings.HasSuffix(f.path, "Ref.name"): // also accept KIND/NAME, as zae service list prints it
+			value = strings.TrimPrefix(text, f.name+"/")
 		case f.mode != "":
 			if mode, set := spec["mode"]; set && mode != string(f.mode) {
 				return nil, fault.New(fault.Usage, "--%s cannot be combined with mode %s", f.name, mode)

@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/serviceplan"
 )
 
 func newStatus(a *cmdutil.App) *cobra.Command {
@@ -56,6 +57,7 @@ func printStatus(p *ui.Printer, s apitype.Service) {
 	if modeText(s) == string(servicesv1.ModeManaged) {
 		addRows(&t, "deletion policy", string(s.Spec.DeletionPolicy))
 	}
+	addRows(&t, "to be deleted", pendingDeletions(s)...)
 	if s.Status.Binding != nil {
 		t.Row("connection", "Secret/"+s.Status.Binding.Name)
 	}
@@ -65,4 +67,20 @@ func printStatus(p *ui.Printer, s apitype.Service) {
 		p.Printf("\n")
 		printCapabilities(p, s.Status.Capabilities)
 	}
+}
+
+// pendingDeletions lists the objects that an unfinished migration will delete.
+func pendingDeletions(doc apitype.Service) (names []string) {
+	kind, err := servicesv1.ParseKind(doc.Kind)
+	if err != nil { // a kind that only a newer server has
+		return nil
+	}
+	s := &servicesv1.Service{Kind: kind, Spec: doc.Spec, Status: doc.Status}
+	s.Name = doc.Name
+	for _, o := range serviceplan.Orphans(s) {
+		if !serviceplan.HandsOver(s, o) {
+			names = append(names, o.String())
+		}
+	}
+	return names
 }

@@ -90,14 +90,31 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 			return out, err
 		}
 	}
-	if out, err = planChange(current, desired, capabilities); err != nil || m.dryRun {
+	if out, err = planChange(current, desired, capabilities); err != nil {
 		return out, err
+	}
+	out.Plan.Warnings = append(out.Plan.Warnings, h.referenceWarnings(ctx, desired)...)
+	if m.dryRun {
+		return out, nil
 	}
 	if err := checkConfirmed(out, m.confirm); err != nil {
 		return out, err
 	}
 	_, err = h.send(ctx, h.Cluster.API, m, current)
 	return out, err
+}
+
+// referenceWarnings reports references to missing services. They are not errors, so services can be created in any order.
+func (h *Handlers) referenceWarnings(ctx context.Context, desired *servicesv1.Service) (warnings []string) {
+	if desired == nil {
+		return nil
+	}
+	for _, ref := range desired.References() {
+		if _, err := h.get(ctx, ref); fault.CodeOf(err) == fault.NotFound {
+			warnings = append(warnings, "service "+ref.String()+" does not exist; this service is blocked until you create it")
+		}
+	}
+	return warnings
 }
 
 // current reads the service that m applies to. It is nil for a creation.
