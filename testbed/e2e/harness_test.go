@@ -83,6 +83,7 @@ func newHarnessWith(t *testing.T, o options) *harness {
 	h.audit.offset = offsets[bed.AuditLog]
 	t.Cleanup(func() {
 		h.checkNoLeak()
+		h.checkNoPanic()
 		if t.Failed() {
 			h.dumpState()
 		}
