@@ -35,7 +35,7 @@ project:
   sourceRepos: []
   clusterResourceWhitelist: []
   clusterResourceBlacklist: []
-  namespaceResourceWhitelist: []
+  namespaceResourceWhitelist: [{group: "*", kind: "*"}]
   namespaceResourceBlacklist: []
   syncWindows: []
   onDeletePurge: false
