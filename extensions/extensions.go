@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/inputs"
 )
 
 //go:embed */Chart.yaml */values.* all:*/templates all:*/files
@@ -27,4 +28,13 @@ func Archive(dir string) (*chart.Archive, error) {
 		return nil, err
 	}
 	return chart.Repack(dir, files)
+}
+
+// Schema returns the values schema of the chart in the directory dir.
+func Schema(dir string) (*inputs.Schema, error) {
+	data, err := charts.ReadFile(dir + "/values.schema.json")
+	if err != nil {
+		return nil, err
+	}
+	return inputs.Parse(data)
 }

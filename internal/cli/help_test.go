@@ -155,7 +155,7 @@ func exampleScript(example string) string {
 	case strings.HasPrefix(run, "zae serve-"), strings.HasPrefix(run, "zae registry copy"): // no PostgreSQL runs here
 		mode += " --help" // parses all flags without starting a server
 		mode = strings.Replace(mode, "' --help", " --help'", 1)
-	case regexp.MustCompile(`^zae (service|capability|template) `).MatchString(run): // their own scripts run them
+	case regexp.MustCompile(`^zae (service|capability|template|extension) `).MatchString(run): // their own scripts run them
 		mode = "exec sh -c '" + run + " --help'"
 	case strings.HasSuffix(run, " --watch"): // would never exit
 		mode = strings.Replace(mode, " --watch'", " --watch --help'", 1)

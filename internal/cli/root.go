@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/completion"
 	"zaentrum.io/zae/internal/cli/config"
+	"zaentrum.io/zae/internal/cli/extension"
 	"zaentrum.io/zae/internal/cli/serve"
 	"zaentrum.io/zae/internal/cli/service"
 	"zaentrum.io/zae/internal/cli/template"
@@ -55,7 +56,7 @@ interrupted. See zae help exit-codes.`,
 		return help(cmd, args)
 	}
 	root.AddCommand(
-		newAddon(a), service.New(a), service.NewCapability(a), template.New(a),
+		newAddon(a), service.New(a), service.NewCapability(a), template.New(a), extension.New(a),
 		check.New(a), config.NewContext(a), newVersion(a),
 		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a),
 		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a),

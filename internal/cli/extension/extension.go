@@ -1,0 +1,65 @@
+// Package extension implements the zae extension commands, which manage the embedded charts as Helm releases with the
+// caller's kubeconfig.
+package extension
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// extension describes a built-in extension.
+type extension struct {
+	name, description string
+	// chart is installed. tenantChart, if set, is published for the controller to pull.
+	chart, tenantChart string
+	// operator provides kind, which the templates render.
+	operator string
+	kind     schema.GroupVersionKind
+	// teardown is the effect of an uninstall on tenants.
+	teardown    string
+	deletesData bool
+}
+
+var catalog = []extension{
+	{
+		name: "argocd", description: "an Argo CD project per tenant", chart: "argocd",
+		operator: "Argo CD", kind: schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "AppProject"},
+		teardown: "AppProjects with on-delete-purge are deleted. The others are kept, with their roles.",
+	},
+	{
+		name: "vault", description: "a Vault Enterprise namespace per tenant", chart: "vault-bootstrap", tenantChart: "vault-tenant",
+		operator: "vault-config-operator", kind: schema.GroupVersionKind{Group: "redhatcop.redhat.io", Version: "v1alpha1", Kind: "Namespace"},
+		teardown:    "All tenants lose access to Vault. Their secrets are deleted unless the operator's Vault policy denies it.",
+		deletesData: true,
+	},
+}
+
+// New returns the zae extension command.
+func New(a *cmdutil.App) *cobra.Command {
+	cmd := cmdutil.Group(&cobra.Command{
+		Use:   "extension COMMAND",
+		Short: "install the Argo CD and Vault tenant extensions",
+		Long: `Manage the built-in extensions, argocd and vault, which configure those tools for each tenant. They
+need the template controller. These commands use your kubeconfig.`,
+		Example: `  zae extension list -n zaentrum
+  zae extension install argocd -n zaentrum`,
+	})
+	cmd.AddCommand(newInstall(a), newList(a), newPush(a), newUninstall(a))
+	return cmd
+}
+
+func names() []string { return cmdutil.Names(catalog, func(e extension) string { return e.name }) }
+
+func find(name string) (extension, error) {
+	for _, e := range catalog {
+		if e.name == name {
+			return e, nil
+		}
+	}
+	return extension{}, fault.New(fault.NotFound, "unknown extension %q", name).WithHint("available: %s", strings.Join(names(), ", "))
+}

@@ -1,0 +1,98 @@
+package extension
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/helmrelease"
+)
+
+// summary is one row of zae extension list.
+type summary struct {
+	Name        string `json:"name"`
+	Description string `json:"description"`
+	Version     string `json:"version,omitempty"`
+	Status      string `json:"status"`
+	Instances   int    `json:"instances"`
+	Ready       int    `json:"ready"`
+}
+
+func newList(a *cmdutil.App) *cobra.Command {
+	var o clusterFlags
+	cmd := &cobra.Command{
+		Use:     "list",
+		Aliases: []string{"ls"},
+		Short:   "list the extensions and their status",
+		Long:    `List the extensions, the status of their Helm releases and how many of their instances are ready.`,
+		Example: `  zae extension list -n zaentrum`,
+		Args:    cmdutil.ExactArgs(),
+		RunE:    cmdutil.RunE(func(ctx context.Context, _ []string) error { return runList(ctx, a, &o) }),
+	}
+	o.register(cmd.Flags())
+	return cmd
+}
+
+func runList(ctx context.Context, a *cmdutil.App, o *clusterFlags) error {
+	c, err := o.connect(a)
+	if err != nil {
+		return err
+	}
+	list := make([]summary, len(catalog))
+	for i, e := range catalog {
+		if list[i], err = c.summarize(ctx, e); err != nil {
+			return err
+		}
+	}
+	return a.Print(o.output, map[string]any{"extensions": list}, names(), func() {
+		var t ui.Table
+		t.Header("NAME", "VERSION", "STATUS", "READY", "DESCRIPTION")
+		for _, s := range list {
+			t.Row(s.Name, ui.OrDash(s.Version), s.Status, fmt.Sprintf("%d/%d", s.Ready, s.Instances), s.Description)
+		}
+		t.Print(a.Out)
+	})
+}
+
+func (c *cluster) summarize(ctx context.Context, e extension) (summary, error) {
+	record, err := c.helm.Get(ctx, c.releaseKey(e), nil)
+	if err != nil {
+		return summary{}, cmdutil.KubeError(err)
+	}
+	instances, err := c.instances(ctx, c.releaseKey(e))
+	s := summary{Name: e.name, Description: e.description, Status: "not-installed", Instances: len(instances)}
+	if record != nil {
+		s.Version, s.Status = record.Version, record.Status
+	} else if len(instances) > 0 {
+		s.Status = "uninstalling"
+	}
+	for _, instance := range instances {
+		if instance.Status.Phase == templates.PhaseReady && instance.Status.ObservedGeneration == instance.Generation {
+			s.Ready++
+		}
+	}
+	return s, err
+}
+
+// instances returns the instances of a release, followed by their children.
+func (c *cluster) instances(ctx context.Context, key client.ObjectKey) ([]templates.TemplateInstance, error) {
+	var list templates.TemplateInstanceList
+	if err := c.kube.List(ctx, &list, client.InNamespace(key.Namespace)); err != nil && !meta.IsNoMatchError(err) {
+		return nil, cmdutil.KubeError(err)
+	}
+	var roots []templates.TemplateInstance
+	isRoot := map[string]bool{}
+	for _, instance := range list.Items {
+		if helmrelease.ReleaseOf(&instance) == key {
+			roots, isRoot[instance.Key()] = append(roots, instance), true
+		}
+	}
+	return append(roots, slices.DeleteFunc(list.Items, func(i templates.TemplateInstance) bool { return !isRoot[i.Parent()] })...), nil
+}

@@ -1,0 +1,106 @@
+package extension
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// prerequisites maps what a release needs to the fix for its absence. An ID without a name is a kind.
+type prerequisites map[manifest.ID]string
+
+// prerequisitesOf derives the prerequisites from the rendered objects, so that they follow the values.
+func prerequisitesOf(e extension, objects manifest.Set) (prerequisites, error) {
+	needs := prerequisites{}
+	if !slices.ContainsFunc(objects, requestsCapability) {
+		needs[manifest.ID{APIVersion: e.kind.GroupVersion().String(), Kind: e.kind.Kind}] = "install " + e.operator
+	}
+	for _, o := range objects {
+		if err := needs.addObject(o); err != nil {
+			return nil, err
+		}
+	}
+	resources, err := template.FindResources(objects)
+	for _, instance := range resources.Instances {
+		for _, p := range instance.Spec.Parameters {
+			if p.ValueFrom != nil && p.ValueFrom.ObjectFieldRef != nil {
+				ref := p.ValueFrom.ObjectFieldRef
+				needs[manifest.ID{APIVersion: ref.APIVersion, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}] = "create it, or change the values under " + p.Name
+			}
+		}
+	}
+	maps.DeleteFunc(needs, func(id manifest.ID, _ string) bool { return index(objects, id) >= 0 })
+	return needs, err
+}
+
+func requestsCapability(o manifest.Object) bool { return o.ID().GVK().Group == "services.zaentrum.io" }
+
+// addObject adds an object's kind, its namespace and the ServiceAccounts that it binds.
+func (p prerequisites) addObject(o manifest.Object) error {
+	id := o.QualifiedID()
+	p[manifest.ID{APIVersion: id.APIVersion, Kind: id.Kind}] = "install its CRD from deploy/crds"
+	if id.Namespace != "" {
+		p[manifest.ID{APIVersion: "v1", Kind: "Namespace", Name: id.Namespace}] = "create it, or choose another namespace"
+	}
+	if !strings.HasSuffix(id.Kind, "RoleBinding") {
+		return nil
+	}
+	var binding rbacv1.RoleBinding
+	err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Tree, &binding)
+	for _, s := range binding.Subjects {
+		if s.Kind == rbacv1.ServiceAccountKind {
+			p[manifest.ID{APIVersion: "v1", Kind: s.Kind, Namespace: s.Namespace, Name: s.Name}] = "install the template controller, or pass its namespace with -n"
+		}
+	}
+	return err
+}
+
+// checkPrerequisites prints every missing prerequisite, and fails if there is one.
+func (r *release) checkPrerequisites(ctx context.Context, p *ui.Printer, objects manifest.Set) error {
+	needs, err := prerequisitesOf(r.extension, objects)
+	if err != nil {
+		return err
+	}
+	missing := 0
+	for _, id := range slices.SortedFunc(maps.Keys(needs), manifest.CompareIDs) {
+		what := id.String()
+		switch err := r.lookup(ctx, id); {
+		case err == nil:
+			continue
+		case meta.IsNoMatchError(err):
+			what = fmt.Sprintf("kind %s (%s)", id.Kind, id.APIVersion)
+		case !apierrors.IsNotFound(err):
+			return cmdutil.KubeError(err)
+		}
+		p.Printf("%s %s: %s\n", ui.Style(ui.Bad, "missing"), what, needs[id])
+		missing++
+	}
+	if missing > 0 {
+		return fault.New(fault.Refused, "%s missing; nothing was changed", ui.Count(missing, "prerequisite")).WithHint("see docs/%s.md", r.name)
+	}
+	return nil
+}
+
+// lookup checks that an object exists or, if id has no name, that its kind is served.
+func (c *cluster) lookup(ctx context.Context, id manifest.ID) error {
+	if _, err := c.kube.RESTMapper().RESTMapping(id.GVK().GroupKind(), id.GVK().Version); err != nil || id.Name == "" {
+		return err
+	}
+	object := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: id.APIVersion, Kind: id.Kind}}
+	return c.kube.Get(ctx, client.ObjectKey{Namespace: id.Namespace, Name: id.Name}, object)
+}

@@ -1,0 +1,79 @@
+package extension
+
+import (
+	"context"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/wait"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/fault"
+)
+
+type uninstallOptions struct {
+	changeFlags
+	timeout time.Duration
+}
+
+func newUninstall(a *cmdutil.App) *cobra.Command {
+	var o uninstallOptions
+	cmd := &cobra.Command{
+		Use:        "uninstall EXTENSION",
+		SuggestFor: []string{"remove", "delete"},
+		Short:      "uninstall an extension",
+		Long: `Uninstall an extension and wait until the template controller has deleted or orphaned the tenants'
+objects. The extension's RBAC objects are kept, because teardown needs them.`,
+		Example:   `  zae extension uninstall argocd -n zaentrum`,
+		Args:      cmdutil.ExactArgs("EXTENSION"),
+		ValidArgs: names(),
+		RunE:      cmdutil.RunE(func(ctx context.Context, args []string) error { return runUninstall(ctx, a, args[0], &o) }),
+	}
+	o.register(cmd.Flags())
+	cmd.Flags().DurationVar(&o.timeout, "timeout", 5*time.Minute, "wait up to `DURATION` for teardown")
+	return cmd
+}
+
+func runUninstall(ctx context.Context, a *cmdutil.App, name string, o *uninstallOptions) error {
+	if err := cmdutil.CheckTimeout(o.timeout); err != nil {
+		return err
+	}
+	r, err := o.open(ctx, a, name)
+	if err != nil {
+		return err
+	}
+	if r.record == nil {
+		return fault.New(fault.NotFound, "%s is not installed in namespace %q", name, r.namespace).WithHint("pass its namespace with -n")
+	}
+	plan := r.showPlan(a.Err, nil)
+	a.Err.Printf("%s\n", r.teardown)
+	if o.dryRun {
+		return o.printResult(a, r, plan, "planned")
+	}
+	if err := o.confirm(ctx, a, "Uninstall", name, r.deletesData); err != nil {
+		return err
+	}
+	if err := r.helm.Uninstall(ctx, r.key, o.timeout); err != nil {
+		return cmdutil.KubeError(err)
+	}
+	a.Err.Printf("waiting for teardown\n")
+	if err := r.awaitTeardown(ctx, o.timeout); err != nil {
+		return err
+	}
+	return o.printResult(a, r, plan, "uninstalled")
+}
+
+func (r *release) awaitTeardown(ctx context.Context, timeout time.Duration) error {
+	err := wait.PollUntilContextTimeout(ctx, time.Second, timeout, true, func(ctx context.Context) (bool, error) {
+		instances, err := r.instances(ctx, r.key)
+		return len(instances) == 0, err
+	})
+	switch {
+	case ctx.Err() != nil:
+		return context.Cause(ctx)
+	case wait.Interrupted(err):
+		return fault.New(fault.NotReady, "the release was deleted, but teardown is still running after %s", timeout).
+			WithHint("see: zae template list -n %s", r.namespace)
+	}
+	return err
+}
