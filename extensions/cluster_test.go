@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
@@ -43,6 +44,7 @@ func newCluster(tb testing.TB) *cluster {
 	c := &cluster{TB: tb, config: clustertest.Config(tb), kubeconfig: filepath.Join(tb.TempDir(), "kubeconfig")}
 	scheme := operator.Scheme()
 	check(tb, templates.AddToScheme(scheme))
+	check(tb, apiextensionsv1.AddToScheme(scheme))
 	var err error
 	c.admin, err = client.New(c.config, client.Options{Scheme: scheme})
 	check(tb, err)

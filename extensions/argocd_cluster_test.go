@@ -1,0 +1,119 @@
+package extensions_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/cli/extension"
+	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/testutil/upstreamtest"
+)
+
+const argoInstall = "install argocd -f argocd/zae-tenancy.yaml "
+
+// newArgoCluster returns a cluster with the tenants argo-a and argo-b. Only argo-b has on-delete-purge.
+func newArgoCluster(t *testing.T) *cluster {
+	t.Helper()
+	c := newCluster(t)
+	upstreamtest.InstallCRDs(t, c.config, "argo-cd")
+	c.apply(readFile(t, "testdata/argocd-cluster.yaml"))
+	return c
+}
+
+func (c *cluster) deleteArgoTenants() {
+	for _, name := range []string{"argo-a", "argo-b"} {
+		check(c, c.admin.Delete(c.Context(), &unstructured.Unstructured{Object: map[string]any{
+			"apiVersion": "tenancy.zaentrum.io/v1alpha1", "kind": "Tenant", "metadata": map[string]any{"name": name},
+		}}))
+	}
+}
+
+func (c *cluster) zaeExtension(args string) string {
+	return runCommand(c, extension.New, "", append(strings.Fields(args), "--kubeconfig", c.kubeconfig)...)
+}
+
+func argoProject(name string) *unstructured.Unstructured {
+	return &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "argoproj.io/v1alpha1", "kind": "AppProject", "metadata": map[string]any{"name": name, "namespace": "argocd"},
+	}}
+}
+
+// awaitProject waits until a project's spec, or the error from reading it, contains want.
+func (c *cluster) awaitProject(name, want string) {
+	c.Helper()
+	c.eventually(want, func() any {
+		project := argoProject(name)
+		err := c.admin.Get(c.Context(), client.ObjectKeyFromObject(project), project)
+		return fmt.Sprint(err, project.Object["spec"])
+	})
+}
+
+func TestArgoCD_FixturesPassCRDs(t *testing.T) {
+	c := newArgoCluster(t)
+	defer c.deleteArgoTenants()
+	files, err := filepath.Glob("testdata/argocd/*.golden.yaml")
+	check(t, err)
+	for _, file := range files {
+		objects, err := template.DecodeFile(file, []byte(readFile(t, file)))
+		check(t, err)
+		for _, o := range objects {
+			check(t, c.admin.Create(t.Context(), o.Unstructured(), client.DryRunAll, client.FieldValidation("Strict")))
+		}
+	}
+}
+
+func TestArgoCD_InstallAndUninstall(t *testing.T) {
+	c := newArgoCluster(t)
+	defer c.deleteArgoTenants()
+	expect(t, c.zaeExtension(argoInstall+"-y -n default --set tenants.kind=Team,argocd.namespace=absent,integrationConfig.name=absent"),
+		"missing kind Team", "missing Namespace/absent", "missing IntegrationConfig/zaentrum/absent", "missing ServiceAccount/default/zae-templates", "exit 1")
+	expect(t, c.zaeExtension(argoInstall+"-y --set scafolding.mode=Never"), "scaffolding.mode", "exit 2")
+	expect(t, c.zaeExtension(argoInstall+"-y --set scaffolding.mode=never"), "OnAnnotation", "exit 1")
+	expect(t, c.zaeExtension(argoInstall+"--dry-run"), "add TemplateInstance/zaentrum/zae-argocd", "exit 0")
+	expect(t, c.zaeExtension(argoInstall), "--yes", "exit 2")
+	expect(t, c.zaeExtension("uninstall argocd -y"), "not installed", "exit 3")
+
+	expect(t, c.zaeExtension(argoInstall+"-y"), "plan: 9 add", "exit 0")
+	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+	c.awaitProject("argo-a", "destinations:[map[namespace:argo-a-dev ")
+
+	t.Log("an upgrade keeps the values, and Never still cleans up")
+	expect(t, c.zaeExtension("install argocd -y --set scaffolding.mode=Never"), "0 add, 2 update", "exit 0")
+	c.awaitProject("argo-b", "not found")
+	c.await("zae-argocd-argo-a", "not found")
+	expect(t, c.zaeExtension(argoInstall+"-y --reset-values"), "exit 0")
+	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+
+	expect(t, c.zaeExtension("uninstall argocd -y"), "3 delete, 6 orphan", "exit 0")
+	c.awaitProject("argo-b", "not found")
+	c.awaitProject("argo-a", "argo-a-dev")
+	expect(t, c.zaeExtension("list"), "argocd - not-installed 0/0")
+	c.awaitArgoTeardown()
+}
+
+func (c *cluster) awaitArgoTeardown() {
+	c.Helper()
+	for _, name := range []string{"zae-argocd", "zae-argocd-project"} {
+		c.eventually("not found", func() any {
+			return c.admin.Get(c.Context(), client.ObjectKey{Namespace: home, Name: name}, &templates.Template{})
+		})
+	}
+}
+
+func TestArgoCD_HelmUninstallFinishesTeardown(t *testing.T) {
+	c := newArgoCluster(t)
+	defer c.deleteArgoTenants()
+	c.helm("install", "zae-argocd", "./argocd", "-f", "argocd/zae-tenancy.yaml")
+	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+	expect(t, c.zaeExtension("uninstall argocd -y"), "managed with Helm", "exit 1")
+	c.helm("uninstall", "zae-argocd")
+	c.awaitArgoTeardown()
+	c.awaitProject("argo-b", "not found")
+	c.awaitProject("argo-a", "argo-a-dev")
+}

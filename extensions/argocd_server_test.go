@@ -1,0 +1,147 @@
+package extensions_test
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/testutil/upstreamtest"
+)
+
+// argoServer is a real argocd-server on loopback, without a repository server or Dex.
+type argoServer struct {
+	*cluster
+	address string
+}
+
+func startArgoServer(c *cluster) argoServer {
+	sets := upstreamtest.Schemaless(schema.FromAPIVersionAndKind("argoproj.io/v1alpha1", "ApplicationSet"))
+	check(c, client.IgnoreAlreadyExists(c.admin.Create(c.Context(), sets)))
+	c.apply(readFile(c, "testdata/argocd-server.yaml"))
+	s := argoServer{cluster: c}
+	port, redis := s.freePort(), s.freePort()
+	s.address = "127.0.0.1:" + port
+	s.start("redis-server", "--bind 127.0.0.1 --port "+redis)
+	s.start("argocd", fmt.Sprintf(`-n argocd --insecure --loglevel warn --address 127.0.0.1 --port %s --metrics-address 127.0.0.1 --metrics-port 0
+		--redis %s --repo-server-redis %[2]s --repo-server %s --dex-server %[3]s`, port, "127.0.0.1:"+redis, "127.0.0.1:"+s.freePort()))
+	return s
+}
+
+func (s argoServer) freePort() string {
+	listener, err := new(net.ListenConfig).Listen(s.Context(), "tcp", "127.0.0.1:0")
+	check(s, err)
+	check(s, listener.Close())
+	return strings.TrimPrefix(listener.Addr().String(), "127.0.0.1:")
+}
+
+func (s argoServer) command(name, args string) *exec.Cmd {
+	cmd := exec.CommandContext(s.Context(), program(s, name), strings.Fields(args)...)
+	cmd.Dir = s.TempDir()
+	cmd.Env = []string{"HOME=" + cmd.Dir, "KUBECONFIG=" + s.kubeconfig}
+	return cmd
+}
+
+func (s argoServer) start(name, args string) {
+	cmd := s.command(name, args)
+	cmd.Env, cmd.Stderr = append(cmd.Env, "ARGOCD_BINARY_NAME=argocd-server"), s.Output()
+	check(s, cmd.Start())
+	s.Cleanup(func() { _ = cmd.Wait() }) // killed when the test's context is canceled
+}
+
+// session stands in for single sign-on: it signs a session with the key in testdata/argocd-server.yaml.
+func (s argoServer) session(user string, groups ...string) string {
+	encode := base64.RawURLEncoding.EncodeToString
+	claims := map[string]any{"iss": "argocd", "sub": user + ":login", "jti": user, "iat": time.Now().Unix(), "groups": groups}
+	payload := encode([]byte(`{"alg":"HS256","typ":"JWT"}`)) + "." + encode([]byte(toJSON(s, claims)))
+	mac := hmac.New(sha256.New, []byte("test-only"))
+	mac.Write([]byte(payload))
+	return payload + "." + encode(mac.Sum(nil))
+}
+
+// canI returns the server's response, or the error.
+func (s argoServer) canI(token, action, project string) string {
+	req, err := http.NewRequestWithContext(s.Context(), http.MethodGet, "http://"+s.address+"/api/v1/account/can-i/"+action+"/"+project+"/app", http.NoBody)
+	check(s, err)
+	req.Header.Set("Authorization", "Bearer "+token)
+	resp, err := http.DefaultClient.Do(req)
+	if err != nil {
+		return err.Error()
+	}
+	defer func() { _ = resp.Body.Close() }()
+	body, err := io.ReadAll(resp.Body)
+	check(s, err)
+	return string(body)
+}
+
+// cli runs the argocd command as an Argo CD admin.
+func (s argoServer) cli(args string) string {
+	s.Helper()
+	cmd := s.command("argocd", args+" --plaintext --server "+s.address+" --auth-token "+s.session("member", "root"))
+	cmd.Stderr = s.Output()
+	out, err := cmd.Output()
+	check(s, err)
+	return strings.TrimSpace(string(out))
+}
+
+func (s argoServer) checkRoles() {
+	const (
+		view  = "applications/get logs/get repositories/get "
+		edit  = view + "applications/create applications/update applications/sync "
+		owner = edit + "applications/delete applications/override exec/create repositories/create "
+	)
+	for _, tc := range []struct{ user, group, allowed string }{
+		{"member", "owners", owner},
+		{"member", "admins", owner},
+		{"member", "cn=dev,dc=example", edit},
+		{"member", "viewers", view},
+		{"ann", "other", view},
+		{"member", "cn=dev", ""},
+	} {
+		for action := range strings.FieldsSeq(owner + "clusters/create applicationsets/create") {
+			allowed := strings.Contains(tc.allowed, action)
+			for project, want := range map[string]bool{"argo-a": allowed, "argo-b": allowed && tc.group == "admins"} {
+				if got := s.canI(s.session(tc.user, tc.group), action, project); !strings.Contains(got, map[bool]string{true: `"yes"`, false: `"no"`}[want]) {
+					s.Errorf("%s in %s, %s in %s: got %s, want %t", tc.user, tc.group, action, project, got, want)
+				}
+			}
+		}
+	}
+}
+
+func TestArgoCD_RealServer(t *testing.T) {
+	tier.Slow(t)
+	program(t, "argocd")
+	program(t, "redis-server")
+	c := newArgoCluster(t)
+	defer c.deleteArgoTenants()
+	expect(t, c.zaeExtension(argoInstall+"-y"), "exit 0")
+	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+	s := startArgoServer(c)
+	c.eventually(`"yes"`, func() any { return s.canI(s.session("member", "owners"), "applications/get", "argo-a") })
+	s.checkRoles()
+
+	t.Log("strict sync allows a token, which survives an apply")
+	c.eventually("cannot delete", func() any { return c.admin.Delete(t.Context(), argoProject("argo-a"), client.DryRunAll) })
+	s.cli("proj role create-token argo-b argo-b-view")
+	token := s.cli("proj role create-token argo-a argo-a-edit --id pipeline --token-only")
+	expect(t, c.zaeExtension("install argocd -y --set project.sourceRepos[0]=https://git.example.org/new"), "exit 0")
+	c.awaitProject("argo-a", "git.example.org/new")
+	c.awaitProject("argo-a", "id:pipeline")
+	expect(t, s.cli("proj role list-tokens argo-a argo-a-edit"), "pipeline")
+	expect(t, s.canI(token, "applications/sync", "argo-a"), `"yes"`)
+	expect(t, s.canI(token, "applications/sync", "argo-b"), `"no"`)
+	expect(t, c.zaeExtension("uninstall argocd -y"), "exit 0")
+	c.awaitArgoTeardown()
+}
