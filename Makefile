@@ -14,6 +14,7 @@ GOMOD         := v1.10.0
 CYCLONEDX     := $(CACHE)/cyclonedx-gomod-$(GOMOD)/cyclonedx-gomod
 HELM          := v3.22.1
 export ZAE_HELM ?= $(or $(shell command -v helm),$(CACHE)/helm-$(HELM)/helm)
+SERVERS       := $(CACHE)/servers
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
 # The commit that compatibility is tested against, and the oldest supported Kubernetes.
@@ -157,7 +158,8 @@ test: need need-browser lint page-check testbed bin/zae ## lint and run unit, AP
 
 .PHONY: test-all
 test-all: export ZAE_TEST_ALL := 1
-test-all: $(ZAE_HELM) $(ZAE_RELEASED)/bin/zae test test-race test-oldest crosscheck ## also run the slow tests and release checks
+test-all: export PATH := $(PATH):$(SERVERS)/bin
+test-all: $(SERVERS)/bin/vault $(ZAE_HELM) $(ZAE_RELEASED)/bin/zae test test-race test-oldest crosscheck ## also run the slow tests and release checks
 	@$(MAKE) --no-print-directory verify-release RELEASE_ONLY=linux_$$(go env GOARCH)
 
 .PHONY: test-race
@@ -175,6 +177,12 @@ test-upgrade: $(ZAE_RELEASED)/bin/zae bin/zae ## upgrade from the released binar
 $(ZAE_RELEASED)/bin/zae:
 	mkdir -p $(ZAE_RELEASED) && git archive $(RELEASED) | tar -x -C $(ZAE_RELEASED)
 	cd $(ZAE_RELEASED) && go build -buildvcs=false -o $@ ./cmd/zae
+
+# The real servers for the extensions' slow tests.
+$(SERVERS)/bin/vault:
+	@conda=$$(command -v micromamba || command -v mamba || command -v conda) \
+		|| { echo "no conda: tests that need argocd, redis-server or vault are skipped unless these are in PATH"; exit 0; }; \
+		"$$conda" create -qy -p $(SERVERS) --override-channels -c conda-forge argocd-cli=3.4.3 redis-server vault=2.0.1
 
 .PHONY: crosscheck
 crosscheck: ## type-check the source for every released platform

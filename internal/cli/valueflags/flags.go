@@ -32,10 +32,15 @@ type Flags struct {
 	bind, unbind  []string
 }
 
-// RegisterInputs adds the flags shared by all commands that accept values.
-func (g *Flags) RegisterInputs(flags *pflag.FlagSet) {
+// RegisterPlain adds --values and the --set flags, for charts that have no secret inputs.
+func (g *Flags) RegisterPlain(flags *pflag.FlagSet) {
 	flags.StringArrayVarP(&g.values, "values", "f", nil, "read values from a YAML or JSON `FILE`, or - for stdin (repeatable; later files win)")
 	registerSettings(flags, &g.set)
+}
+
+// RegisterInputs adds the flags shared by all commands that accept values.
+func (g *Flags) RegisterInputs(flags *pflag.FlagSet) {
+	g.RegisterPlain(flags)
 	flags.StringArrayVar(&g.secrets, "set-secret", nil, "set the secret at `PATH`: prompt with hidden input, or use PATH"+SecretSources)
 	flags.StringArrayVar(&g.secretFiles, "secret-values", nil, "read secrets from a YAML or JSON `FILE`, or - for stdin (repeatable)")
 }

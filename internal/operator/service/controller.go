@@ -14,7 +14,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -24,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
@@ -46,8 +46,8 @@ type Options struct {
 	LicenseKey    ed25519.PublicKey
 	LicenseSecret types.NamespacedName
 
-	Metrics prometheus.Registerer // optional
-	Workers int                   // concurrent reconciles; default 8
+	Metrics metrics.RegistererGatherer // optional
+	Workers int                        // concurrent reconciles; default 8
 }
 
 // Run runs the services controller until ctx is canceled.
