@@ -30,7 +30,10 @@ var vaultKinds = []string{
 }
 
 // vaultCluster is a cluster with the extension and the objects of vaultFixture.
-type vaultCluster struct{ *cluster }
+type vaultCluster struct {
+	*cluster
+	useHelm bool // instead of zae extension
+}
 
 func (c vaultCluster) install(values string) {
 	c.Helper()
@@ -38,14 +41,22 @@ func (c vaultCluster) install(values string) {
 	check(c, os.WriteFile(file, []byte(vaultValues+values), 0o600))
 	upstreamtest.InstallCRDs(c, c.config, "vault-config-operator")
 	c.apply(readFile(c, vaultFixture))
-	c.helm("install", vaultRelease, "./vault-bootstrap", "-f", file)
+	if c.useHelm {
+		c.helm("install", vaultRelease, "./vault-bootstrap", "-f", file)
+	} else {
+		expect(c, c.zaeExtension("install vault --yes -f "+file), "exit 0")
+	}
 	c.await("zae-vault-shop", "Ready")
 	c.await("zae-vault-bank", "Ready")
 }
 
 func (c vaultCluster) uninstall() {
 	c.Helper()
-	c.helm("uninstall", vaultRelease)
+	if c.useHelm {
+		c.helm("uninstall", vaultRelease)
+	} else {
+		expect(c, c.zaeExtension("uninstall vault --yes"), "exit 0")
+	}
 	c.await(vaultRelease, "not found")
 	for _, suffix := range []string{"", "-core", "-eso"} {
 		c.awaitObject("not found", vaultRef(templates.GroupVersion.String(), "Template", home, vaultRelease+suffix))
@@ -79,7 +90,7 @@ func (c vaultCluster) objects(kind string) []unstructured.Unstructured {
 }
 
 func TestVault_Lifecycle(t *testing.T) {
-	c := vaultCluster{newCluster(t)}
+	c := vaultCluster{newCluster(t), true}
 	patch := func(text string) client.Patch { return client.RawPatch(types.MergePatchType, []byte(text)) }
 	// All optional fields are set, so that the CRDs validate them.
 	c.install(`tenantValues: {sso: {issuer: "https://id.invalid"}, eso: {caCert: pem}, kubernetes: {caCert: pem, tokenReviewer: r, audience: vault}}`)
@@ -113,10 +124,13 @@ func TestVault_Lifecycle(t *testing.T) {
 	c.apply(vaultNamespace("late-prod", ""))
 	c.await("zae-vault-late", "not found")
 
-	t.Log("nor does it once its Tenant is recreated")
+	t.Log("if its Tenant is recreated, new tenants proceed and pruning resumes once the mount is gone")
 	c.apply(vaultTenant("shop") + vaultNamespace("late-prod", "late"))
 	c.await("zae-vault-late", "Ready")
+	c.apply(vaultNamespace("late-prod", ""))
+	c.await(vaultRelease, "waiting for the deletion")
 	check(t, c.admin.Patch(t.Context(), mount, patch(`{"metadata": {"finalizers": null}}`)))
+	c.await("zae-vault-late", "not found")
 	c.awaitObject("shop/bank/api/orders", secret)
 
 	c.uninstall()
@@ -131,9 +145,9 @@ func TestVault_Lifecycle(t *testing.T) {
 
 func TestVault_RealServer(t *testing.T) {
 	program(t, "vault")
-	c, provider := vaultCluster{newCluster(t)}, newVaultFakeProvider(t)
-	c.install(fmt.Sprintf(`dataDeletionPolicy: Orphan
-eso: {enabled: false}
+	c, provider := vaultCluster{cluster: newCluster(t)}, newVaultFakeProvider(t)
+	c.apply(readFile(t, "../deploy/crds/services/services.zaentrum.io_capabilityrequests.yaml"))
+	c.install(fmt.Sprintf(`eso: {enabled: false}
 tenantValues: {sso: {issuer: %q}, kubernetes: {host: %q, caCert: %q, tokenReviewer: reviewer}}`,
 		provider.url, strings.TrimSuffix(c.config.Host, "/"), c.config.CAData))
 	c.apply(vaultAccount(vaultRelease, "reviewer", "") + `---
@@ -200,7 +214,14 @@ tenantValues: {sso: {issuer: %q}, kubernetes: {host: %q, caCert: %q, tokenReview
 	expect(t, web.must(http.MethodGet, own, nil), vaultSecret)
 
 	t.Log("so does an uninstall that orphans the data")
+	expect(t, c.zaeExtension("install vault --yes --set dataDeletionPolicy=Orphan --set capabilities.request=true"), "vault policy write", "exit 0")
+	request := vaultRef("services.zaentrum.io/v1alpha1", "CapabilityRequest", "", vaultRelease)
+	c.awaitObject("[vault-config-operator]", request)
+	for _, u := range append(c.objects("Namespace"), c.objects("SecretEngineMount")...) {
+		c.awaitObject("deletion-policy:Orphan", &u)
+	}
 	c.uninstall()
+	c.awaitObject("not found", request)
 	o.sync()
 	web.denied("GET " + own)
 	expect(t, web.as(vaultRootToken).must(http.MethodGet, own, nil), vaultSecret)

@@ -107,6 +107,7 @@ func TestVault_MistakeYieldsOnlyAnErrorConfigMap(t *testing.T) {
 		{vaultAccount(ns, "bad", "@access: read, @read-from: shop"), `"shop" is not the name of another tenant`},
 		{vaultAccount(ns, "bad", "@access: read, @read-from: '"+strings.Repeat("bank,", 100)+"bank'"), "more than 100 entries"},
 		{vaultDeployment(ns, "bad", "@secrets: a=b", ""), "ServiceAccount default has no Vault access"},
+		{vaultAccount(ns, "default", "@access: all") + vaultDeployment(ns, "bad", "@secrets: a=b", ""), "has no Vault access"},
 		{app("bad", "@secrets: a=b, @secret: c", ""), "unknown annotation"},
 		{app("bad", "", "metadata: {annotations: {@secrets: a=b}}"), "no effect on the pod template"},
 		{app("bad", "@secrets: 'a=b,c=../d'", ""), "expected NAME=PATH"},
@@ -125,7 +126,7 @@ func TestVault_MistakeYieldsOnlyAnErrorConfigMap(t *testing.T) {
 	objects := vaultRender(t, newRenderer(t), strings.Join(input, ""))
 	for i, c := range cases {
 		got := slices.DeleteFunc(slices.Clone(objects), func(u *unstructured.Unstructured) bool {
-			return !strings.Contains(u.GetNamespace()+u.GetName(), fmt.Sprintf("case%02d", i)) || strings.HasSuffix(u.GetName(), "default")
+			return !strings.Contains(u.GetNamespace()+u.GetName(), fmt.Sprintf("case%02d", i)) || strings.Contains(u.GetName(), "default")
 		})
 		if len(got) != 1 || !strings.HasSuffix(got[0].GetName(), ".error") || len(got[0].GetName()) > 253 {
 			t.Fatalf("%s: got %s, want one error ConfigMap", c.want, toJSON(t, got))
