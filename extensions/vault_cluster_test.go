@@ -124,13 +124,13 @@ func TestVault_Lifecycle(t *testing.T) {
 	c.apply(vaultNamespace("late-prod", ""))
 	c.await("zae-vault-late", "not found")
 
-	t.Log("if its Tenant is recreated, new tenants proceed and pruning resumes once the mount is gone")
+	t.Log("if its Tenant is recreated, other tenants are still added and pruned")
 	c.apply(vaultTenant("shop") + vaultNamespace("late-prod", "late"))
 	c.await("zae-vault-late", "Ready")
 	c.apply(vaultNamespace("late-prod", ""))
 	c.await(vaultRelease, "waiting for the deletion")
-	check(t, c.admin.Patch(t.Context(), mount, patch(`{"metadata": {"finalizers": null}}`)))
 	c.await("zae-vault-late", "not found")
+	check(t, c.admin.Patch(t.Context(), mount, patch(`{"metadata": {"finalizers": null}}`)))
 	c.awaitObject("shop/bank/api/orders", secret)
 
 	c.uninstall()

@@ -10,7 +10,6 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/manifest"
 )
 
 // converge applies the desired objects and prunes the rest. Every check precedes the first write.
@@ -31,19 +30,25 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err := p.recordInventory(ctx, scopes); err != nil {
 		return err
 	}
-	live, err := p.apply(ctx, changes)
+	report, err := p.apply(ctx, changes)
 	if err != nil {
 		return err
 	}
-	if err := p.setOutputs(live); err != nil {
+	if err := p.setOutputs(report.Live); err != nil {
 		return err
 	}
+	// A desired object can stay Terminating for days. It delays pruning only for its own kind, which it may be replacing,
+	// so that other revocations take effect.
+	removal = removal.exceptKindsOf(report.Waiting)
 	if held := p.hold(removal.deletes); held != nil {
 		p.setHeld(held)
 		return nil
 	}
 	if err := p.prune(ctx, removal); err != nil {
 		return err
+	}
+	if len(report.Waiting) > 0 {
+		return waitingError("waiting for the deletion of " + summarize(report.Waiting) + " before recreating it")
 	}
 	if p.unwatched { // its CRD has been created since
 		p.requeue(coalesceDelay)
@@ -89,7 +94,7 @@ func (p *pass) recordInventory(ctx context.Context, scopes inventory) error {
 	return p.writeStatus(ctx)
 }
 
-func (p *pass) apply(ctx context.Context, changes *apply.Changeset) (live manifest.Set, err error) {
+func (p *pass) apply(ctx context.Context, changes *apply.Changeset) (apply.Report, error) {
 	report, err := p.cluster.Apply(ctx, p.owner, changes)
 	p.Telemetry.Changed("applied", report.Applied)
 	if p.state.drift.converged && len(report.Applied) > 0 && len(changes.Creates)+len(changes.Changes) > 0 {
@@ -99,12 +104,11 @@ func (p *pass) apply(ctx context.Context, changes *apply.Changeset) (live manife
 	}
 	switch {
 	case err != nil:
-		return nil, err
+		return report, err
 	case len(report.Refused) > 0:
-		return nil, errors.New(summarize(report.Refused))
-	case len(report.Waiting) > 0:
-		return nil, waitingError("waiting for the deletion of " + summarize(report.Waiting) + " before recreating it")
+		return report, errors.New(summarize(report.Refused))
+	case len(report.Waiting) == 0:
+		p.state.drift.converged = true
 	}
-	p.state.drift.converged = true
-	return report.Live, nil
+	return report, nil
 }

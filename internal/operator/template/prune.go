@@ -20,6 +20,13 @@ import (
 // removal is the objects to prune, by deletion policy.
 type removal struct{ deletes, orphans manifest.Set }
 
+func (r removal) exceptKindsOf(ids []manifest.ID) removal {
+	listed := func(o manifest.Object) bool {
+		return slices.ContainsFunc(ids, func(id manifest.ID) bool { return id.GVK().GroupKind() == o.ID().GVK().GroupKind() })
+	}
+	return removal{slices.DeleteFunc(r.deletes, listed), slices.DeleteFunc(r.orphans, listed)}
+}
+
 func (p *pass) obsolete() manifest.Set { return p.cluster.Obsolete(p.owner, p.ids, p.observed) }
 
 func classify(objects manifest.Set) (r removal, _ error) {
