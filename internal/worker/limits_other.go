@@ -9,10 +9,10 @@ import (
 
 // On other systems only the memory watchdog and the pool's timeout limit a worker.
 
-func confine(int64) {}
+func setRlimits(int64) {}
 
-func apart(*exec.Cmd) {}
+func setProcessGroup(*exec.Cmd) {}
 
-func processorTime() time.Duration { return 0 }
+func cpuTime() time.Duration { return 0 }
 
-func peak() int64 { return 0 }
+func peakMemory() int64 { return 0 }
