@@ -29,7 +29,9 @@ GOTEST        := go test -vet=off -timeout 45m
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 # End-to-end tests mostly wait, so more of them run at once than there are cores.
 E2E           := cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 6
-CONCURRENT    := $(patsubst %,./internal/%/...,chart client lastwrite operator portal session telemetry)
+# Packages with concurrency. "make test" uses the race detector only where it is cheap.
+RACE_FAST     := $(patsubst %,./internal/%,client lastwrite operator operator/addon portal/sse session)
+RACE_ALL      := $(patsubst %,./internal/%/...,apply capability chart client engine lastwrite operator portal session store telemetry worker)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
 PAGE          ?= $(if $(NODE)$(filter test test-all test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
@@ -151,8 +153,8 @@ check: need lint web/node_modules/.checked ## lint and run the unit tests affect
 
 .PHONY: test
 test: need need-browser lint page-check testbed bin/zae ## lint and run unit, API server and end-to-end tests
-	$(ASSETS) $(GOTEST) -count=1 -p 3 ./...
-	CGO_ENABLED=1 $(GOTEST) -count=1 -race -short $(CONCURRENT)
+	$(ASSETS) $(GOTEST) -count=1 -p 4 ./...
+	CGO_ENABLED=1 $(GOTEST) -count=1 -race -short $(RACE_FAST)
 	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -v /e2e)
 	$(E2E)
 
@@ -164,7 +166,7 @@ test-all: $(SERVERS)/bin/vault $(ZAE_HELM) $(ZAE_RELEASED)/bin/zae test test-rac
 
 .PHONY: test-race
 test-race: need testbed ## run the API server tests of concurrent packages with the race detector
-	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race $(CONCURRENT) $(patsubst %,./internal/%/...,apply capability engine store worker)
+	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race $(RACE_ALL)
 
 .PHONY: test-oldest
 test-oldest: bin/zae ## run the main end-to-end tests on the oldest supported Kubernetes
