@@ -85,15 +85,15 @@ type ownerState struct {
 
 type write struct {
 	lastwrite.Write
-	object map[string]any // the server's response, packed; nil if deleted or released
+	object string // the server's response, encoded; empty if deleted or released
 }
 
 // response returns a copy of the server's response, or nil.
 func (w write) response() *unstructured.Unstructured {
-	if w.object == nil {
+	if w.object == "" {
 		return nil
 	}
-	return &unstructured.Unstructured{Object: Unpack(w.object)}
+	return &unstructured.Unstructured{Object: decode(w.object)}
 }
 
 func (c *Cluster) state(owner types.UID) *ownerState {

@@ -148,7 +148,7 @@ func BenchmarkCachedAddon(b *testing.B) {
 	for name, keep := range map[string]func(*unstructured.Unstructured){
 		"as-they-are": func(*unstructured.Unstructured) {},
 		"compacted":   func(u *unstructured.Unstructured) { compacted(b, u) },
-		"packed":      func(u *unstructured.Unstructured) { u.Object = pack(compacted(b, u).Object, "zaentrum.io/addon") },
+		"packed":      func(u *unstructured.Unstructured) { _, _ = Pack("zaentrum-addon-", "zaentrum.io/addon")(u) },
 		"without-managed-fields": func(u *unstructured.Unstructured) {
 			u.SetManagedFields(nil)
 		},

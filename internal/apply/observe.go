@@ -75,14 +75,14 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 			}
 		}
 	}
-	c.state(o.UID).writes.Pending(func(id manifest.ID, w write) bool { return w.object == nil && !listed[id] })
+	c.state(o.UID).writes.Pending(func(id manifest.ID, w write) bool { return w.object == "" && !listed[id] })
 	for _, id := range desired {
 		if seen[id] {
 			continue
 		}
 		seen[id] = true
 		obs.CacheMiss = true
-		if assumeAbsent && !listed[id] && c.state(o.UID).writes.Last(id).object == nil {
+		if assumeAbsent && !listed[id] && c.state(o.UID).writes.Last(id).object == "" {
 			continue
 		}
 		if err := c.getLive(ctx, o, id, obs); err != nil {
@@ -128,7 +128,7 @@ func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Obs
 		obs.addForeign(id, head, o)
 		return nil
 	}
-	if w := c.state(o.UID).writes.Last(id); w.object != nil && w.ResourceVersion == head.ResourceVersion {
+	if w := c.state(o.UID).writes.Last(id); w.object != "" && w.ResourceVersion == head.ResourceVersion {
 		obs.addOwned(id, w.response())
 		return nil
 	}

@@ -27,21 +27,30 @@ func Pack(keep, ownerLabel string) func(any) (any, error) {
 		if _, err := compact(u); err != nil || strings.HasPrefix(u.GetName(), keep) {
 			return u, err
 		}
-		u.Object = pack(u.Object, ownerLabel)
+		encoded, err := encode(u.Object)
+		if err != nil {
+			return u, nil //nolint:nilerr // the object is cached unpacked
+		}
+		metadata := object.Map(u.Object["metadata"])
+		head := pick(metadata, "name", "namespace", "uid", "resourceVersion", "deletionTimestamp")
+		head["labels"] = pick(object.Map(metadata["labels"]), ownerLabel)
+		head[packedField] = encoded
+		u.Object = map[string]any{"apiVersion": u.Object["apiVersion"], "kind": u.Object["kind"], "metadata": head}
 		return u, nil
 	}
 }
 
-func pack(tree map[string]any, ownerLabel string) map[string]any {
+func encode(tree map[string]any) (string, error) {
 	encoded, err := cbor.Marshal(tree)
-	if err != nil {
-		return tree
+	return string(s2.EncodeBetter(nil, encoded)), err
+}
+
+// decode reverses encode. It returns nil for any other input.
+func decode(compressed string) (tree map[string]any) {
+	if encoded, err := s2.Decode(nil, []byte(compressed)); err != nil || cbor.Unmarshal(encoded, &tree) != nil {
+		return nil
 	}
-	metadata := object.Map(tree["metadata"])
-	head := pick(metadata, "name", "namespace", "uid", "resourceVersion", "deletionTimestamp")
-	head["labels"] = pick(object.Map(metadata["labels"]), ownerLabel)
-	head[packedField] = string(s2.EncodeBetter(nil, encoded))
-	return map[string]any{"apiVersion": tree["apiVersion"], "kind": tree["kind"], "metadata": head}
+	return tree
 }
 
 func pick(from map[string]any, keys ...string) map[string]any {
@@ -56,13 +65,10 @@ func pick(from map[string]any, keys ...string) map[string]any {
 
 // Unpack decodes a packed object into a new tree. It returns other objects as they are.
 func Unpack(tree map[string]any) map[string]any {
-	compressed, ok := object.Map(tree["metadata"])[packedField].(string)
-	if !ok {
-		return tree
+	if compressed, ok := object.Map(tree["metadata"])[packedField].(string); ok {
+		if out := decode(compressed); out != nil {
+			return out
+		}
 	}
-	var out map[string]any
-	if encoded, err := s2.Decode(nil, []byte(compressed)); err != nil || cbor.Unmarshal(encoded, &out) != nil {
-		return tree
-	}
-	return out
+	return tree
 }

@@ -123,7 +123,11 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 				return err
 			}
 		}
-		c.state(o.UID).writes.Record(id, write{lastwrite.Of(written), pack(written.Object, c.OwnerLabel)})
+		response, err := encode(written.Object)
+		if err != nil {
+			return err
+		}
+		c.state(o.UID).writes.Record(id, write{lastwrite.Of(written), response})
 		live[id] = written
 		r.addApplied(id, drifted, s.live == nil)
 	}
