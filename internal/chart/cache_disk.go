@@ -23,9 +23,11 @@ type diskStore struct {
 	bytes    int64
 	now      func() time.Time
 	overflow *memoryStore // holds what could not be written because the disk is full
-	mu       sync.Mutex   // serializes eviction
 
-	archives, size, evicted atomic.Int64 // as of the last eviction
+	mu        sync.Mutex // serializes eviction
+	unscanned int        // blobs added since the last scan of the directory
+
+	archives, size, evicted atomic.Int64
 }
 
 const overflowBytes = 32 << 20
@@ -107,7 +109,18 @@ func (d *diskStore) putBlob(digest string, data []byte) {
 		return
 	}
 	d.overflow.blobs.remove(digest)
-	d.evict(blobFile(digest))
+	d.countBlob(blobFile(digest), int64(len(data)))
+}
+
+// countBlob adds a new blob to the totals. A scan takes time linear in the number of files, so it runs only when the
+// cache is full or has grown by a tenth. The scan also corrects the totals for files that were replaced or deleted.
+func (d *diskStore) countBlob(name string, size int64) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.unscanned++
+	if archives, total := d.archives.Add(1), d.size.Add(size); total > d.bytes || int64(d.unscanned) > archives/10 {
+		d.evict(name)
+	}
 }
 
 func (d *diskStore) getRecords(id string) []record {
@@ -169,9 +182,9 @@ func (d *diskStore) write(name string, data []byte) (err error) {
 }
 
 // evict removes the least recently used blobs and records until the cache is within its limits. It never removes keep.
+// The caller must hold mu once the store is shared.
 func (d *diskStore) evict(keep string) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
+	d.unscanned = 0
 	blobs := d.list(blobsDir)
 	var total int64
 	for _, b := range blobs {

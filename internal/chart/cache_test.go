@@ -175,6 +175,22 @@ func TestCache_LimitsRecords(t *testing.T) {
 	}
 }
 
+func TestCache_EnforcesSizeBetweenScans(t *testing.T) {
+	const size, fit = 4, 50
+	d, err := newDiskStore(t.TempDir(), size*fit, time.Now)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for n := int64(1); n <= fit+10; n++ {
+		data := fmt.Appendf(nil, "%0*d", size, n)
+		d.putBlob(digestOf(data), data)
+		want, files := min(n, fit), int64(len(d.list(blobsDir)))
+		if archives, used, evicted := d.usage(); files != want || archives != want || used != want*size || evicted != n-want {
+			t.Fatalf("after %d blobs: %d files, %d archives, %d bytes, %d evicted", n, files, archives, used, evicted)
+		}
+	}
+}
+
 func TestCache_KeepsPinnedDigest(t *testing.T) {
 	for _, dir := range []string{"", t.TempDir()} {
 		reg := newRegistry(t, false)
