@@ -40,7 +40,7 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired ma
 	if reuse.results && e.Cluster.Checked(owner.UID, text) {
 		return nil, nil
 	}
-	near, err := e.neighbours(ctx, owner, obs.Owned, reuse.listsSince)
+	near, err := e.neighbors(ctx, owner, obs.Owned, reuse.listsSince)
 	if err != nil {
 		return nil, err
 	}
@@ -55,9 +55,9 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired ma
 	return e.AllowRules.Apply(guard.CheckNeighbors(changed, near)), nil
 }
 
-// neighbours lists the foreign Services and workloads. Workloads other than Deployments and Jobs are visible only while
+// neighbors lists the foreign Services and workloads. Workloads other than Deployments and Jobs are visible only while
 // they have pods.
-func (e *Engine) neighbours(ctx context.Context, owner apply.Owner, live manifest.Set, since time.Time) (guard.Neighbors, error) {
+func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest.Set, since time.Time) (guard.Neighbors, error) {
 	var near guard.Neighbors
 	pods, err := e.Cluster.ForeignPods(ctx, owner, since)
 	if err != nil {

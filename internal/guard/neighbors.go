@@ -114,9 +114,10 @@ func NeedNeighborCheck(desired, live manifest.Set) manifest.Set {
 
 func noForeignTraffic(n Neighbors, o *object) []hit {
 	pods := o.template().at("metadata", "labels")
+	podLabels := stringMap(pods)
 	var hits []hit
 	for _, s := range n.Services {
-		if selectorMatches(s.Labels, stringMap(pods)) {
+		if selectorMatches(s.Labels, podLabels) {
 			hits = append(hits, pods.hit("its pods would receive traffic for %s/%s", sanitize(s.Kind, maxKind), sanitize(s.Name, maxName)))
 		}
 	}
@@ -125,10 +126,11 @@ func noForeignTraffic(n Neighbors, o *object) []hit {
 
 func noForeignPods(n Neighbors, o *object) []hit {
 	selector := o.root.at("spec", "selector")
+	want := stringMap(selector)
 	var hits []hit
 	seen := map[[2]string]bool{}
 	for _, w := range n.Workloads {
-		if id := [2]string{w.Kind, w.Name}; selectorMatches(stringMap(selector), w.Labels) && !seen[id] {
+		if id := [2]string{w.Kind, w.Name}; selectorMatches(want, w.Labels) && !seen[id] {
 			seen[id] = true
 			hits = append(hits, selector.hit("selects pods of %s/%s", sanitize(w.Kind, maxKind), sanitize(w.Name, maxName)))
 		}
