@@ -33,6 +33,11 @@ func (c *Client) ValuesSecrets(ctx context.Context, name string) (*Response[apit
 	return call[apitype.ValuesSecrets](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/values-secrets"})
 }
 
+// Removal returns what deleting the addon would delete.
+func (c *Client) Removal(ctx context.Context, name string) (*Response[apitype.Removal], error) {
+	return call[apitype.Removal](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/removal"})
+}
+
 // Resource exports the addon's ZaentrumAddon for kubectl apply.
 func (c *Client) Resource(ctx context.Context, name string) (*Response[apitype.Resource], error) {
 	return call[apitype.Resource](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/resource"})

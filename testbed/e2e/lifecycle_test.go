@@ -135,6 +135,10 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 	uid := d.get("pvc/archive", ".metadata.uid")
 	d.run(1, "add --yes "+d.ref("archive"), "zae addon adopt")
 	d.run(0, "adopt archive --dry-run", "adopt PersistentVolumeClaim/archive")
+	d.run(0, "adopt archive --plan-only --yes")
+	if got := d.get("zaddon/archive", ".status.volumeClaims"); got != "" {
+		d.Errorf("volumeClaims = %s before the adoption, want none", got)
+	}
 	d.run(0, "adopt archive --yes", "adopt PersistentVolumeClaim/archive", "resource-policy")
 	if got := d.get("pvc/archive", ".metadata.uid} {.metadata.ownerReferences[0].name"); got != uid+" archive" {
 		d.Errorf("UID and owner = %q, want %s archive", got, uid)
@@ -143,7 +147,8 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 		d.Errorf("the annotation was left behind: %s", got)
 	}
 
-	// The PVC is named even if the current plan has failed.
+	// The PVC is named even if no revision can be planned.
+	d.kubectl("delete", "zaentrum", "--all")
 	d.kubectl("patch", "zaddon/archive", "--type=merge", "-p", `{"spec": {"suspend": true, "chart": {"version": "9.9.9"}}}`)
 	d.waitPhase("archive", "PlanFailed")
 	d.run(0, "remove archive --yes", "deleting PersistentVolumeClaim/archive")

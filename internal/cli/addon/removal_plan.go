@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 )
 
 // removal describes what removing an addon deletes.
@@ -27,38 +27,44 @@ type removal struct {
 
 // losesData reports whether something irreplaceable is deleted.
 func (l *removal) losesData() bool {
-	return l.deployed && (len(l.claims) > 0 || l.incomplete || !l.kept && (len(l.generated) > 0 || l.unknown))
+	return len(l.claims) > 0 || l.deployed && (l.incomplete || !l.kept && (len(l.generated) > 0 || l.unknown))
 }
-
-// removalPreviewTimeout keeps an unavailable operator from delaying a removal for long.
-const removalPreviewTimeout = 30 * time.Second
 
 // listsObjects reports whether the addon's plan accounts for all deployed objects.
 func listsObjects(doc *apitype.AddonChart) bool {
 	return doc.Plan != nil && !doc.Plan.Blocked() && doc.Phase != v1alpha1.PhasePlanFailed && (doc.Phase != v1alpha1.PhaseFailed || len(doc.Plan.Objects) > 0)
 }
 
-// withDeployedPlan replaces a failed plan with a preview of the deployed revision, which names its PVCs. It is best
-// effort, and doc may be nil.
-func (ch *change) withDeployedPlan(ctx context.Context, doc *apitype.AddonChart) *apitype.AddonChart {
-	if doc == nil || doc.LastAppliedChart == nil || listsObjects(doc) || ch.deployedRevision(ctx) == nil {
-		return doc
+// addDeployed adds the PVCs and workloads that the addon's status records, which an unusable plan may omit. It is best
+// effort, because older servers lack the endpoint.
+func (l *removal) addDeployed(ctx context.Context, c *client.Client, name string) {
+	got, err := c.Removal(ctx, name)
+	if err != nil {
+		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, removalPreviewTimeout)
-	defer cancel()
-	patch := restorePatch(doc, &apitype.AddonChart{Chart: apitype.Chart(ch.deployed.Chart), Values: ch.deployed.Values, SecretRefs: ch.deployed.SecretRefs})
-	got, err := ch.c.Preview(ctx, apitype.PreviewRequest{Name: ch.name, Patch: &patch})
-	if err != nil || !listsObjects(&got.Doc.Addon) {
-		return doc
+	l.add(got.Doc.Objects...)
+	for _, claim := range got.Doc.PVCs {
+		l.add(v1alpha1.ObjectRef{Kind: kindPVC, Name: claim})
 	}
-	deployed := *doc
-	deployed.Plan, deployed.Phase, deployed.Suspended = got.Doc.Addon.Plan, v1alpha1.PhasePlanned, true
-	return &deployed
+}
+
+const kindPVC = "PersistentVolumeClaim"
+
+func (l *removal) add(objects ...v1alpha1.ObjectRef) {
+	for _, o := range objects {
+		list := &l.objects
+		if o.Kind == kindPVC {
+			list = &l.claims
+		}
+		if !slices.Contains(*list, o) {
+			*list = append(*list, o)
+		}
+	}
 }
 
 func (l *removal) printIncomplete(p *ui.Printer, name string) {
 	if l.incomplete {
-		p.Printf("%s %s has no usable plan; removal deletes all its PVCs, listed by: kubectl get pvc -l %s=%s\n", ui.Style(ui.Changed, "warning:"), name, v1alpha1.LabelAddon, name)
+		p.Printf("%s %s has no usable plan, so the list may be incomplete; to check its PVCs: kubectl get pvc -l %s=%s\n", ui.Style(ui.Changed, "warning:"), name, v1alpha1.LabelAddon, name)
 	}
 }
 
@@ -94,18 +100,12 @@ func planRemoval(doc *apitype.AddonChart, keep bool, retained map[string]bool) *
 		return l
 	}
 	objects := slices.DeleteFunc(slices.Clone(doc.Plan.Objects), func(o v1alpha1.ObjectRef) bool { return isForeign(doc.Plan, o) })
-	if doc.Suspended { // the plan is pending: added objects do not exist yet, and removed ones still do
+	if doc.Suspended || doc.Plan.Blocked() { // not applied: added objects do not exist yet, and removed ones still do
 		added := slices.Concat(doc.Plan.Changes.Added, doc.Plan.Changes.Adopted)
 		objects = slices.DeleteFunc(objects, func(o v1alpha1.ObjectRef) bool { return slices.Contains(added, o) })
 		objects = append(objects, doc.Plan.Changes.Removed...)
 	}
-	for _, o := range objects {
-		if o.Kind == "PersistentVolumeClaim" {
-			l.claims = append(l.claims, o)
-		} else {
-			l.objects = append(l.objects, o)
-		}
-	}
+	l.add(objects...)
 	return l
 }
 

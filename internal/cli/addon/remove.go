@@ -75,7 +75,12 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		}
 	}
 	warnManaged(a, before, reapplyRecreates)
-	l := planRemoval(ch.withDeployedPlan(ctx, before), o.keep, retained)
+	l := planRemoval(before, o.keep, retained)
+	if before != nil && !listsObjects(before) {
+		if l.addDeployed(ctx, ch.c, name); ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+	}
 	if o.dryRun {
 		if before == nil {
 			return fault.New(fault.NotFound, "addon %s not found", name).WithHint("see: zae addon list")

@@ -55,7 +55,7 @@ func (r *reconciler) outcomeOfError(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if err != nil {
 		return nil, err
 	}
-	o.claims = claimNames(observed.Owned)
+	o.claims = claimNames(a, observed.Owned)
 	o.health = new(r.engine.Health(owner(a), observed.Owned, a.Status.Jobs))
 	return o, nil
 }

@@ -77,7 +77,7 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 		o = blockedOutcome(a, p)
 	}
 	o.plan, o.health = p.Plan, &p.Health
-	o.claims = claimNames(p.Observed.Owned)
+	o.claims = claimNames(a, p.Observed.Owned)
 	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan)...)
 	o.plan.Effects = append(o.plan.Effects, policyEffects(a, p)...)
 	o.plan.Chart.Requested = chartAt(a, a.Spec.Chart.Digest)
@@ -122,7 +122,7 @@ func previewOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 // convergeOutcome is the outcome for an addon that is not suspended.
 func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 	o := planOutcome(a, c.Previewed)
-	o.claims = claimNames(slices.Concat(c.Observed.Owned, c.Live))
+	o.claims = claimNames(a, slices.Concat(c.Observed.Owned, c.Live))
 	if c.Blocked() {
 		if c.Refused() && isDeployed(a.Status.History, a.Generation, chartAt(a, c.Chart.Facts.Digest)) {
 			o.appendMessage("drift in the other objects is still corrected")
@@ -196,11 +196,11 @@ func chartAt(a *v1alpha1.ZaentrumAddon, digest string) *v1alpha1.AppliedChart {
 	return &v1alpha1.AppliedChart{Ref: a.Spec.Chart.Ref, Version: a.Spec.Chart.Version, Digest: digest}
 }
 
-// claimNames returns the sorted names of the PVCs among objects. It is never nil.
-func claimNames(objects manifest.Set) []string {
+// claimNames returns the sorted names of the PVCs among objects, except those that await adoption. It is never nil.
+func claimNames(a *v1alpha1.ZaentrumAddon, objects manifest.Set) []string {
 	names := []string{}
-	for _, id := range objects.IDs() {
-		if id.Kind == "PersistentVolumeClaim" {
+	for _, o := range objects {
+		if id := o.ID(); id.Kind == "PersistentVolumeClaim" && ownedBy(o.Unstructured(), a) {
 			names = append(names, id.Name)
 		}
 	}
