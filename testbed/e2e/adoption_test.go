@@ -46,7 +46,7 @@ spec:
 // newAdoptionHarness signs in and pushes a chart with a PVC and a generated input.
 func newAdoptionHarness(t *testing.T, name string) *harness {
 	t.Helper()
-	h := newHarnessWith(t, options{apiArgs: []string{"--resolve", name + "=" + bed.Registry}})
+	h := newHarness(t)
 	h.login()
 	h.push(name, "1.0.0", map[string]string{
 		"values.schema.json": `{"type":"object","properties":{"key":{"type":"string","writeOnly":true,"x-zaentrum-generate":"random-hex-32"}}}`,

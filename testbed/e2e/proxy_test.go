@@ -70,7 +70,7 @@ func TestProxy_ReachesAddon(t *testing.T) {
 		sections, _ := doc["sections"].([]any)
 		return doc["state"] == "needs-setup" && len(sections) == 3 && doc["note"] == nil
 	})
-	if _, _, body := h.call("", http.MethodGet, "/readyz?verbose"); !strings.Contains(body, "development only: resolve: Service addresses are overridden: example\n") ||
+	if _, _, body := h.call("", http.MethodGet, "/readyz?verbose"); !strings.Contains(body, "development only: resolve: Service addresses are overridden: *, example\n") ||
 		!strings.Contains(body, "cluster: ok\ndatabase: ok\nissuer: ok\n") {
 		t.Errorf("readyz:\n%s", body)
 	}

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -225,10 +226,16 @@ func (s *Stack) startAPI(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	issuer, err := url.Parse(s.Bed.Issuer)
+	if err != nil {
+		return err
+	}
 	args := []string{
 		"serve-api", "--kubeconfig", kubeconfig, "--namespace", s.Namespace, "--listen", addr,
 		"--issuer", s.Bed.Issuer, "--database", filepath.Join(s.Bed.Dir, "registry-"+s.Namespace+".db"),
 		"--allow-loopback-registry", s.Bed.Registry,
+		// Pods are simulated. Requests for their Services get a 404 from the issuer instead of causing DNS lookups.
+		"--resolve", "*=" + issuer.Host,
 	}
 	if s.options.Primary != "" {
 		primary, err := s.startPrimary(ctx)

@@ -126,7 +126,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.StringVar(&o.FetchProxy, "fetch-proxy", "", "proxy `URL` for registry requests; the proxy must block cluster-internal addresses")
 	cmdutil.RegisterLoopback(flags, &o.LoopbackRegistries)
 	cmdutil.RegisterRegistryConfig(flags, &o.RegistryConfig)
-	flags.StringToStringVar(&resolve, "resolve", nil, "override a Service address with `NAME=HOST:PORT` (development only)")
+	flags.StringToStringVar(&resolve, "resolve", nil, "override a Service address with `NAME=HOST:PORT`; * matches any name (development only)")
 	return cmd
 }
 

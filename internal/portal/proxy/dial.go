@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net"
@@ -21,7 +22,8 @@ var errBlockedAddress = errors.New("resolves to a blocked address")
 type Dialer struct {
 	// Namespace, if set, qualifies single-label names.
 	Namespace string
-	// Resolve maps Service names to host:port overrides for development. These are not checked.
+	// Resolve maps Service names to host:port overrides for development; "*" matches any other name. The
+	// addresses are not checked.
 	Resolve map[string]string
 	// Deny optionally blocks additional addresses.
 	Deny func(netip.Addr) (string, bool)
@@ -35,11 +37,11 @@ func (d *Dialer) Dial(ctx context.Context, network, addr string) (net.Conn, erro
 	if err != nil {
 		return nil, errBlockedAddress
 	}
-	if to, ok := d.Resolve[host]; ok {
-		return (&net.Dialer{Timeout: dialTimeout}).DialContext(ctx, network, to)
-	}
 	if _, err := netip.ParseAddr(host); err == nil || host == "" {
 		return nil, errBlockedAddress
+	}
+	if to := cmp.Or(d.Resolve[host], d.Resolve["*"]); to != "" {
+		return (&net.Dialer{Timeout: dialTimeout}).DialContext(ctx, network, to)
 	}
 	if !strings.Contains(host, ".") && d.Namespace != "" {
 		// An unqualified name would also be looked up in the node's search domains.

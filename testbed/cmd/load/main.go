@@ -47,7 +47,7 @@ func run(ctx context.Context, zae string, n int, resync, timeout time.Duration) 
 		return err
 	}
 	defer func() { err = errors.Join(err, bed.Stop()) }()
-	s, err := bench.StartZae(ctx, bed, zae, n, "--resync", resync.String())
+	s, err := bench.StartZae(ctx, bed, zae, "--resync", resync.String())
 	if err != nil {
 		return err
 	}

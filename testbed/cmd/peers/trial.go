@@ -70,7 +70,7 @@ func (t *trial) run(ctx context.Context) (_ []result, err error) {
 	defer func() { err = errors.Join(err, t.bed.Stop()) }()
 	t.kubectl = cmp.Or(t.kubectl, t.bed.Binaries.Kubectl)
 	if t.tool == "zae" {
-		s, err := bench.StartZae(ctx, t.bed, t.zae, t.addons)
+		s, err := bench.StartZae(ctx, t.bed, t.zae)
 		if err != nil {
 			return nil, err
 		}

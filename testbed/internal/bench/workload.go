@@ -35,16 +35,11 @@ func Ref(bed *testbed.Bed, i int) string { return "oci://" + bed.Registry + "/ch
 func Nodes(addons int) int { return 1 + 2*Deployments*addons/1000 }
 
 // StartZae runs zae in Namespace until the testbed stops.
-func StartZae(ctx context.Context, bed *testbed.Bed, zae string, addons int, operatorArgs ...string) (*stack.Stack, error) {
+func StartZae(ctx context.Context, bed *testbed.Bed, zae string, operatorArgs ...string) (*stack.Stack, error) {
 	if err := stack.InstallCRDs(ctx, bed); err != nil {
 		return nil, err
 	}
-	// The pods are simulated, so the API's requests for addon manifests go to a local server that has none.
-	var apiArgs []string
-	for i := range addons {
-		apiArgs = append(apiArgs, "--resolve", Name(i)+"="+bed.Registry)
-	}
-	return stack.Start(ctx, stack.Options{Bed: bed, Zae: zae, Namespace: Namespace, OperatorArgs: operatorArgs, APIArgs: apiArgs})
+	return stack.Start(ctx, stack.Options{Bed: bed, Zae: zae, Namespace: Namespace, OperatorArgs: operatorArgs})
 }
 
 // PushCharts pushes one version of the first n charts.
