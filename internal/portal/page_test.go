@@ -312,7 +312,7 @@ func TestPage_BuildSatisfiesPolicy(t *testing.T) {
 	t.Parallel()
 	files, built := web.Files()
 	if !built {
-		t.Skip("this checkout has no page: make build, where Node.js is")
+		t.Skip("needs the settings page: install Node.js and run make build")
 	}
 	b := newClusterlessFixture(t, func(o *portal.Options) { o.Page = files })
 	r := b.do(http.MethodGet, pageAt, nil, asABrowser, withHeader("Accept-Encoding", "identity"))

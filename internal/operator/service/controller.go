@@ -57,7 +57,7 @@ func Run(ctx context.Context, o Options) error {
 	o.Capabilities.Marks = cmp.Or(o.Capabilities.Marks, helmrelease.DefaultMarks())
 	err := operator.Run(ctx, o.Options, &reconciler{Options: o, marks: o.Capabilities.Marks, catalog: o.Capabilities.Catalog})
 	if meta.IsNoMatchError(err) {
-		return fmt.Errorf("%w; install the CRDs with kubectl apply -R -f deploy/crds", err)
+		return fmt.Errorf("%w; run zae install --set services.enabled=true, or kubectl apply -R -f deploy/crds", err)
 	}
 	return err
 }

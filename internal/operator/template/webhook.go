@@ -190,7 +190,7 @@ func readInstalled(ctx context.Context, sub *subscriber, s scope, into client.Ob
 	}
 	items := store.List()
 	if len(items) == 0 {
-		return fmt.Errorf("%s %q not found; apply deploy/templates.yaml", s.kind.Kind, s.name)
+		return fmt.Errorf("%s %q not found; run zae install --set templates.enabled=true, or apply deploy/templates.yaml", s.kind.Kind, s.name)
 	}
 	return runtime.DefaultUnstructuredConverter.FromUnstructured(items[0].(*unstructured.Unstructured).Object, into)
 }

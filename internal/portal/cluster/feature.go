@@ -17,11 +17,12 @@ const (
 
 // Fault is like the function Fault, but reports missing CRDs and permissions as fault.Unavailable.
 func (f Feature) Fault(err error, action string) error {
+	const enable = "run zae install --set %s.enabled=true"
 	switch {
 	case kindMissing(err):
-		return fault.New(fault.Unavailable, "%s are not available: their CRDs are not installed", f).WithHint("install the %s controller", f)
+		return fault.New(fault.Unavailable, "%s are not available: their CRDs are not installed", f).WithHint(enable, f)
 	case apierrors.IsForbidden(err):
-		return fault.New(fault.Unavailable, "portal-api is not allowed to %s", action).WithHint("apply deploy/api-%s.yaml", f)
+		return fault.New(fault.Unavailable, "portal-api is not allowed to %s", action).WithHint(enable+", or apply deploy/api-%s.yaml", f, f)
 	}
 	return Fault(err, action)
 }
