@@ -15,7 +15,7 @@ import (
 
 //go:generate go run ../hack/gendeploy .
 
-// The chart links to crds and monitoring, and embed does not follow links.
+// crds and monitoring are embedded separately, because the chart has symlinks to them, which embed does not follow.
 //
 //go:embed chart/Chart.yaml chart/values.* all:chart/templates crds/*.yaml crds/services monitoring
 var files embed.FS

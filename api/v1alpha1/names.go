@@ -37,12 +37,13 @@ const (
 	AnnotationValuesChecksum = "zaentrum.io/values-checksum"
 	// AnnotationApplied on an applied object is the digest of what was applied, without Secret data.
 	AnnotationApplied = "zaentrum.io/applied"
-	// AnnotationRun on a Job is a digest of its inputs. The Job runs again when it changes.
+	// AnnotationRun on a Job is a digest of its inputs. The Job runs again when the digest changes.
 	AnnotationRun = "zaentrum.io/run"
 	// AnnotationUnreferencedSince on a values Secret is the RFC 3339 time at which it lost its last reference.
 	AnnotationUnreferencedSince = "zaentrum.io/unreferenced-since"
 	// AnnotationTraceparent on a ZaentrumAddon is the W3C traceparent of the last spec change.
-	// AnnotationTracedGeneration limits it to one generation; if absent, the trace applies to all.
+	// AnnotationTracedGeneration names the generation that the trace belongs to; if absent, the trace applies to every
+	// generation.
 	AnnotationTraceparent      = "zaentrum.io/traceparent"
 	AnnotationTracedGeneration = "zaentrum.io/traced-generation"
 	// AnnotationRequest on a ZaentrumAddon identifies the last idempotent request that changed it, as
@@ -55,7 +56,7 @@ const (
 
 // Values of AnnotationAdopt.
 const (
-	// AdoptRestored selects objects with the addon's labels, such as those restored from a backup.
+	// AdoptRestored selects objects that carry the addon's labels, such as those restored from a backup.
 	AdoptRestored = "restored"
 	// AdoptHelmPrefix, followed by a release name, selects the objects of that Helm release.
 	AdoptHelmPrefix = "helm:"

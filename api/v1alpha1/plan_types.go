@@ -29,7 +29,7 @@ type Plan struct {
 	Violations []string `json:"violations,omitempty"`
 
 	// Findings are the guardrail violations and warnings with their rule IDs, in the order of Violations and Warnings.
-	// Rejections by the API server are not included.
+	// Rejections by the Kubernetes API server are not included.
 	// +optional
 	// +listType=atomic
 	Findings []Finding `json:"findings,omitempty"`
@@ -50,8 +50,8 @@ type Plan struct {
 	// +optional
 	Changes Changes `json:"changes,omitempty"`
 
-	// Adopt is the value of the zaentrum.io/adopt annotation that this plan was computed with. Clients wait for it,
-	// because changing an annotation does not change the generation.
+	// Adopt is the value of the zaentrum.io/adopt annotation that this plan was computed with. Clients wait until it
+	// matches the annotation, because changing an annotation does not change the generation.
 	// +optional
 	Adopt string `json:"adopt,omitempty"`
 

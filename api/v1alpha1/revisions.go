@@ -10,7 +10,7 @@ import (
 )
 
 // NumberRevisions numbers the entries of a history that have no revision yet, counting up from the oldest. zae calls it
-// on every read, so history stored by an earlier release has the numbers that the operator later persists.
+// on every read, so history stored by an earlier zae version gets the same numbers that the operator later persists.
 func NumberRevisions(history []Installation) {
 	var previous int64
 	for i := range slices.Backward(history) {

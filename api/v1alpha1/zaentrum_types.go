@@ -66,7 +66,7 @@ type ZaentrumSpec struct {
 	// +kubebuilder:pruning:PreserveUnknownFields
 	EventStreaming ZaentrumEventStreaming `json:"eventStreaming,omitempty"`
 
-	// TLS, when set, makes the derived issuer use https.
+	// TLS, when set, makes the issuer URL that is derived from the hostname use https.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	TLS *ZaentrumTLS `json:"tls,omitempty"`

@@ -29,8 +29,8 @@ type ZaentrumAddon struct {
 	// +kubebuilder:default={observedGeneration:0}
 	Status ZaentrumAddonStatus `json:"status,omitempty"`
 
-	// SpecError is set only by zae's own clients, if they cannot decode the spec. Spec then has at most ValuesFrom, and
-	// must not be applied or written back.
+	// SpecError is set only by zae's own clients, if they cannot decode the spec. Spec is then empty except possibly
+	// for ValuesFrom, and must not be applied or written back.
 	SpecError string `json:"-"`
 	// StatusError is set likewise if fields of the status cannot be decoded. Those fields are empty.
 	StatusError string `json:"-"`
@@ -92,7 +92,8 @@ type ChartSource struct {
 	// +kubebuilder:validation:Pattern=`^(oci|https)://[^\s]+$`
 	Ref string `json:"ref"`
 
-	// Version is the tag, required for an oci:// chart. An https archive is one version and ignores it.
+	// Version is the tag, required for an oci:// chart. It is ignored for an https:// archive, whose URL determines the
+	// version.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
@@ -106,7 +107,7 @@ type ChartSource struct {
 	Digest string `json:"digest,omitempty"`
 }
 
-// AppliedChart is a chart that was applied. Unlike in a ChartSource, Digest is always the archive's.
+// AppliedChart is a chart that was applied. Unlike in a ChartSource, Digest is always the digest of the chart archive.
 type AppliedChart struct {
 	Ref string `json:"ref"`
 	// +optional
@@ -138,14 +139,15 @@ type ValuesSource struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 
-	// ValuesKey is the key to read, values.yaml by default: a whole YAML or JSON values document unless
-	// TargetPath is set.
+	// ValuesKey is the key to read, values.yaml by default. The key must hold a complete YAML or JSON values document
+	// unless TargetPath is set.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	ValuesKey string `json:"valuesKey,omitempty"`
 
-	// TargetPath sets this dotted path to the key's raw string instead.
+	// TargetPath is a dotted values path. If set, the key's content is assigned to that path as a string instead of
+	// being parsed as a values document.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
@@ -209,7 +211,7 @@ type ZaentrumAddonStatus struct {
 	// +optional
 	Message string `json:"message,omitempty"`
 
-	// ObservedGeneration is the generation the status was written for. A plan is current when it equals
+	// ObservedGeneration is the generation the status was written for. The plan is current when this field equals
 	// metadata.generation.
 	//
 	// +optional
@@ -220,7 +222,7 @@ type ZaentrumAddonStatus struct {
 	LastAppliedChart *AppliedChart `json:"lastAppliedChart,omitempty"`
 
 	// Reviewed is the chart last planned while the addon was suspended. When set, content republished under the same
-	// version is not applied until it has been planned too. It is retained when a later plan fails.
+	// version is not applied until it has been planned too. The field is retained when a later plan fails.
 	// +optional
 	Reviewed *AppliedChart `json:"reviewed,omitempty"`
 
@@ -245,7 +247,7 @@ type ZaentrumAddonStatus struct {
 	Jobs []JobRun `json:"jobs,omitempty"`
 
 	// ValuesSecrets lists the addon's values Secrets without their data, sorted by name. It includes unreferenced
-	// Secrets, those kept from a previous addon of the same name, and the generated one.
+	// Secrets, those kept from a previous addon of the same name, and the Secret with the generated values.
 	// +optional
 	// +listType=atomic
 	ValuesSecrets []ValuesSecret `json:"valuesSecrets,omitempty"`
@@ -282,7 +284,7 @@ type Installation struct {
 	// +optional
 	DigestPinned bool `json:"digestPinned,omitempty"`
 
-	// Values are spec.values at that time.
+	// Values are the spec.values of this revision.
 	//
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
@@ -292,7 +294,7 @@ type Installation struct {
 	// +optional
 	ValuesLeftOut bool `json:"valuesLeftOut,omitempty"`
 
-	// ValuesFrom is spec.valuesFrom at that time. It holds references only, never secret data.
+	// ValuesFrom is the spec.valuesFrom of this revision. It holds references only, never secret data.
 	// +optional
 	// +listType=atomic
 	ValuesFrom []ValuesSource `json:"valuesFrom,omitempty"`
@@ -300,7 +302,7 @@ type Installation struct {
 	// InstalledAt is when the revision was first applied.
 	InstalledAt metav1.Time `json:"installedAt"`
 
-	// Generation is metadata.generation at that time.
+	// Generation is the addon's metadata.generation when the revision was applied.
 	// +optional
 	Generation int64 `json:"generation,omitempty"`
 
@@ -360,7 +362,7 @@ type JobRun struct {
 	// +optional
 	Deleted bool `json:"deleted,omitempty"`
 
-	// Run is a digest of the Job's inputs. The Job runs again when it changes.
+	// Run is a digest of the Job's inputs. The Job runs again when the digest changes.
 	// +optional
 	Run string `json:"run,omitempty"`
 }

@@ -9,7 +9,7 @@ const (
 	KindZaentrumAddonPreview = "ZaentrumAddonPreview"
 	// PreviewTTLSeconds is how long after its creation the operator deletes a preview.
 	PreviewTTLSeconds = 120
-	// MaxPreviews limits the previews in a namespace.
+	// MaxPreviews limits the number of previews in a namespace.
 	MaxPreviews = 20
 )
 

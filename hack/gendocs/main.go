@@ -1,6 +1,6 @@
 // Command gendocs generates the man pages and shell completion scripts. Its output is reproducible.
 //
-//	SOURCE_DATE_EPOCH=$(git log -1 --format=%ct) go run ./hack/gendocs dist/beside
+//	SOURCE_DATE_EPOCH=$(git log -1 --format=%ct) go run ./hack/gendocs dist-docs
 package main
 
 import (

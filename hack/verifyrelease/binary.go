@@ -53,7 +53,7 @@ func checkHeader(t target, b []byte) error {
 			return err
 		}
 		if want := map[string]elf.Machine{"amd64": elf.EM_X86_64, "arm64": elf.EM_AARCH64}[t.arch]; f.Machine != want || f.Class != elf.ELFCLASS64 {
-			return fmt.Errorf("is for %v, %v", f.Machine, f.Class)
+			return fmt.Errorf("was built for the wrong architecture: %v, %v", f.Machine, f.Class)
 		}
 		for _, p := range f.Progs {
 			if p.Type == elf.PT_INTERP {
@@ -66,7 +66,7 @@ func checkHeader(t target, b []byte) error {
 			return err
 		}
 		if want := map[string]macho.Cpu{"amd64": macho.CpuAmd64, "arm64": macho.CpuArm64}[t.arch]; f.Cpu != want || f.Type != macho.TypeExec {
-			return fmt.Errorf("is a %v for %v", f.Type, f.Cpu)
+			return fmt.Errorf("has the wrong file type or architecture: %v, %v", f.Type, f.Cpu)
 		}
 		if !hasUUID(f) {
 			return fmt.Errorf("has no UUID, which macOS 26 requires")
@@ -77,10 +77,10 @@ func checkHeader(t target, b []byte) error {
 			return err
 		}
 		if want := map[string]uint16{"amd64": pe.IMAGE_FILE_MACHINE_AMD64, "arm64": pe.IMAGE_FILE_MACHINE_ARM64}[t.arch]; f.Machine != want {
-			return fmt.Errorf("is for machine %#x", f.Machine)
+			return fmt.Errorf("was built for the wrong machine type %#x", f.Machine)
 		}
 	default:
-		return fmt.Errorf("no format is known for %s", t.os)
+		return fmt.Errorf("no executable format is known for %s", t.os)
 	}
 	return nil
 }

@@ -84,7 +84,7 @@ func (r *release) checkChecksums() {
 		}
 		listed[name] = true
 		if is, err := digestOf(filepath.Join(r.dir, name)); err == nil && is != digest(reported) {
-			r.errorf("checksums.txt: %s is %s", name, is)
+			r.errorf("checksums.txt: %s is listed with the wrong digest; the actual digest is %s", name, is)
 		}
 	}
 	for _, name := range r.files() {

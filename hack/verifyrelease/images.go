@@ -40,7 +40,7 @@ func (r *release) checkImages(ctx context.Context, temp string) {
 		}
 		const authorities = "etc/ssl/certs/ca-certificates.crt"
 		if n, err := countCertificates(have[authorities].body); n < 100 || err != nil {
-			r.errorf("%s: %d certificate authorities: %v", name, n, err)
+			r.errorf("%s: found %d valid CA certificates, want at least 100 and no parse error: %v", name, n, err)
 		}
 		r.checkTree(name, have, map[string]want{
 			"usr/bin/zae": {r.binary[t], 0o755}, authorities: {sum(have[authorities].body), 0o644},

@@ -80,7 +80,7 @@ type release struct {
 	dir         string
 	version     string
 	commit      string
-	time        time.Time // commit time, which every file must have
+	time        time.Time // commit time, which must be the mtime of every file
 	docs        map[string]digest
 	manPages    map[string]digest // man pages
 	completions map[string]digest // completions
@@ -174,7 +174,7 @@ func open(ctx context.Context, source, dist string) (*release, error) {
 		return nil, err
 	}
 	if _, ok := r.manPages["zae.1"]; !ok || len(r.manPages) < 20 {
-		r.errorf("%d man pages, zae.1 among them: %t", len(r.manPages), ok)
+		r.errorf("found %d man pages (zae.1 present: %t), want at least 20 including zae.1", len(r.manPages), ok)
 	}
 	if len(r.completions) != 4 {
 		r.errorf("found completions for %d shells, want 4", len(r.completions))

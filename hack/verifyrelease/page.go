@@ -33,7 +33,7 @@ func (r *release) checkEmbeddedPage(where string, binary []byte) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.page)) {
 		if !bytes.Contains(binary, r.page[name]) {
-			r.errorf("%s: the binary has no %s of the settings page", where, name)
+			r.errorf("%s: the binary does not embed the settings page file %s", where, name)
 		}
 	}
 }

@@ -49,7 +49,7 @@ func (r *release) checkSBOM(t target, binary []byte) {
 		return // reported by checkBinary
 	}
 	if c := bom.Metadata.Component; c.Name != info.Main.Path || strings.TrimPrefix(c.Version, "v") != r.version {
-		r.errorf("%s describes %s %s", name, c.Name, c.Version)
+		r.errorf("%s describes %s %s, which is not the released module and version", name, c.Name, c.Version)
 	}
 	reported := map[string]component{}
 	for _, c := range bom.Components {

@@ -77,7 +77,8 @@ type CreateRequest struct {
 // PatchRequest is the body of PATCH /api/portal/addon-charts/{name}. Omitted fields are left unchanged.
 type PatchRequest struct {
 	Chart *string `json:"chart,omitempty"`
-	// A chart repository. If set, chart is a name in it, and defaults to the name of the current chart.
+	// A chart repository. If set, chart is the name of a chart in this repository, and defaults to the name of the
+	// current chart.
 	Repo string `json:"repo,omitempty"`
 	// An exact version or a semver range; * is the latest stable version. The exact version is stored.
 	Version *string `json:"version,omitempty"`
@@ -135,7 +136,7 @@ type AddonChart struct {
 	Values           map[string]any         `json:"values"`
 	// The planned chart's inputs, in schema order. Omitted if the chart has no usable schema.
 	Inputs []Input `json:"inputs,omitzero"`
-	// The objects that contain the inputs, in schema order, parents first.
+	// The schema objects that group the inputs, in schema order, parents first.
 	Groups []inputs.Group `json:"groups,omitzero"`
 	// The sorted paths of the secret inputs that are set.
 	SecretKeys []string `json:"secretKeys"`
@@ -145,13 +146,14 @@ type AddonChart struct {
 	RegistrationError string               `json:"registrationError,omitempty"`
 	// The deployed chart's version. Omitted until the addon is installed.
 	DeployedVersion string `json:"deployedVersion,omitempty"`
-	// The version in the spec or, for an archive URL, in its plan.
+	// The chart version in the spec or, for an archive URL, the chart version in the plan.
 	DesiredVersion string `json:"desiredVersion,omitempty"`
 	// Set if the addon is installed and suspended, and its spec differs from the deployed revision.
 	Pending *PendingChange `json:"pending,omitempty"`
-	// The tool that applies the resource and will revert other changes: Flux, Argo CD, Helm, kubectl or a field manager.
+	// The tool that applies the resource and will revert changes made elsewhere: Flux, Argo CD, Helm, kubectl or the
+	// name of another field manager.
 	ManagedBy string `json:"managedBy,omitempty"`
-	// Identifies what the plan does. Equal digests mean that a stored plan matches a previewed one.
+	// A digest of the plan's content. Equal digests mean that a stored plan matches a previewed one.
 	PlanDigest string `json:"planDigest,omitempty"`
 	// The index.yaml repository that the archive URL came from. If set, a patch needs only a version.
 	Repo string `json:"repo,omitempty"`
@@ -267,15 +269,17 @@ type Addon struct {
 	Registered        bool                 `json:"registered"`
 	RegistrationError string               `json:"registrationError,omitempty"`
 	Components        []v1alpha1.Component `json:"components"`
-	// When the addon was last installed or, if never, created. For an address addon, when it was last registered.
+	// When the addon was last installed, or when it was created if it was never installed. For an addon registered by
+	// address, when it was last registered.
 	ChangedAt *metav1.Time `json:"changedAt,omitempty"`
 	// The deployed chart's version. Omitted until the addon is installed.
 	DeployedVersion string `json:"deployedVersion,omitempty"`
-	// The version in the spec or, for an archive URL, in its plan.
+	// The chart version in the spec or, for an archive URL, the chart version in the plan.
 	DesiredVersion string `json:"desiredVersion,omitempty"`
 	// Set if the addon is installed and suspended, and its spec differs from the deployed revision.
 	Pending *PendingChange `json:"pending,omitempty"`
-	// The tool that applies the resource and will revert other changes: Flux, Argo CD, Helm, kubectl or a field manager.
+	// The tool that applies the resource and will revert changes made elsewhere: Flux, Argo CD, Helm, kubectl or the
+	// name of another field manager.
 	ManagedBy string `json:"managedBy,omitempty"`
 }
 
@@ -319,7 +323,7 @@ type Problem struct {
 	Code string `json:"code"`
 	// How to fix the problem.
 	Hint string `json:"hint,omitempty"`
-	// Why the feature is unavailable. Set only for the code unavailable.
+	// Why the feature is unavailable. Set only if code is "unavailable".
 	Note string `json:"note,omitempty"`
 	// The request's trace id, which also appears in the server log.
 	Trace string `json:"trace,omitempty"`

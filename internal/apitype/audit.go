@@ -49,7 +49,7 @@ type AuditChanges struct {
 
 // AuditState is an addon's state before or after a write.
 type AuditState struct {
-	// The desired chart. URL queries are removed.
+	// The desired chart. Any query string is removed from its URL.
 	Chart     *Chart `json:"chart,omitempty"`
 	Suspended bool   `json:"suspended,omitempty"`
 	// The sorted paths of the plain values.

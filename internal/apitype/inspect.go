@@ -76,7 +76,7 @@ type EventLog struct {
 
 // LoggedEvent is one Kubernetes event.
 type LoggedEvent struct {
-	// The last occurrence. For a repeated event, since is the first.
+	// The time of the last occurrence. For a repeated event, the since field holds the time of the first.
 	At    metav1.Time  `json:"at"`
 	Since *metav1.Time `json:"since,omitempty"`
 	Count int32        `json:"count"`

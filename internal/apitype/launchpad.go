@@ -25,8 +25,8 @@ type App struct {
 	Icon        string `json:"icon,omitempty"`
 }
 
-// Tiles is the response to GET /api/portal/tiles, sorted by the space's ord and key, then the tile's. The default space
-// has ord 0 and no key.
+// Tiles is the response to GET /api/portal/tiles, sorted by the space's ord and key, then by the tile's ord and key.
+// The default space has ord 0 and no key.
 type Tiles struct {
 	Tiles []Tile `json:"tiles"`
 }

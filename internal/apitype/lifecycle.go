@@ -39,7 +39,7 @@ type Rollback struct {
 	Target Install `json:"target"`
 	// The patch that restores the revision and suspends the addon. Preview it, or send it and install the plan.
 	Patch PatchRequest `json:"patch"`
-	// What cannot be restored.
+	// Notes on the parts of the revision that cannot be restored.
 	Notes []string `json:"notes"`
 }
 
@@ -52,10 +52,10 @@ type Removal struct {
 	Objects []v1alpha1.ObjectRef `json:"objects"`
 	// The PersistentVolumeClaims, whose data may be lost.
 	PVCs []string `json:"pvcs"`
-	// The Secrets with secret inputs and generated values. keepValues keeps them.
+	// The Secrets with secret inputs and generated values. They are not deleted if keepValues is set.
 	ValuesSecrets []string `json:"valuesSecrets"`
 	// The registration rows, as kind/key.
 	Rows []string `json:"rows"`
-	// Whether objects may be missing, because the addon has no usable plan.
+	// Whether the list of objects may be incomplete, because the addon has no usable plan.
 	Incomplete bool `json:"incomplete,omitempty"`
 }

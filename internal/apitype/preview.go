@@ -42,7 +42,7 @@ func PlanDigest(p *v1alpha1.Plan) string {
 	if p == nil {
 		return ""
 	}
-	// The chart's digest covers its schema and defaults, which a large status omits.
+	// The chart's digest covers its schema and defaults, which are omitted from a status that is too large.
 	essence := v1alpha1.Plan{
 		Chart:        v1alpha1.PlanChart{Digest: p.Chart.Digest},
 		ValuesErrors: p.ValuesErrors, Violations: p.Violations, Findings: p.Findings,

@@ -72,9 +72,10 @@ type CapabilityList struct {
 
 // CapabilityClaim is the response to POST /api/portal/capabilities/{name}/claim.
 type CapabilityClaim struct {
-	// It has no steps if the capability is already owned.
+	// The plan for the claim. It has no steps if the capability is already owned.
 	Plan serviceplan.Plan `json:"plan"`
-	// The capability's claim.request has this value once the claim is processed. Omitted if nothing was requested.
+	// The ID of the claim request. It appears in the capability's claim.request once the claim is processed. Omitted if
+	// nothing was requested.
 	Request string `json:"request,omitempty"`
 }
 

@@ -17,7 +17,7 @@ type TemplateInstances struct {
 type TemplateInstanceSummary struct {
 	Name     string `json:"name"`
 	Template string `json:"template"`
-	// The instance that rendered this one. It is namespace/name if it is in another namespace.
+	// The instance that rendered this one. Formatted as namespace/name if the parent is in another namespace.
 	Parent string `json:"parent,omitempty"`
 	// One of Pending, Planned, Ready, Failed or Deleting.
 	Phase   string `json:"phase"`

@@ -1,7 +1,8 @@
 // Package apply reconciles a set of objects with the cluster: Observe, DryRun, Apply (server-side) and Prune.
 //
-// It never overwrites an object that the owner does not control, never waits (watches wake the caller), and never
-// repeats API server messages, which can quote values. Labels, kinds, owner and field manager are parameters.
+// It never overwrites an object that the owner does not control, never waits (watch events trigger the caller's next
+// reconcile), and never repeats API server messages, which can quote values. Labels, kinds, owner and field manager are
+// parameters.
 package apply
 
 import (
@@ -52,20 +53,20 @@ type Cluster struct {
 	// OwnerExists, if set, checks on the API server that the owner exists and is not terminating. It runs before a Job is
 	// created, so that a garbage-collected Job does not run again.
 	OwnerExists func(context.Context, Owner) (bool, error)
-	// OwnerExistsCached, if set, is the same check against a cache. It runs before every create, so that a slow apply recreates
-	// nothing for a deleted owner.
+	// OwnerExistsCached, if set, is the same check against a cache. It runs before every create, so that a slow apply
+	// does not recreate objects for a deleted owner.
 	OwnerExistsCached func(context.Context, Owner) (bool, error)
 	// CachedPods, if set, returns an owner's cached pods.
 	CachedPods func(namespace, owner string) []*corev1.Pod
-	// Types provides schemas and defaults to the built-in kinds.
+	// Types provides the object schemas. If nil, the schemas of the built-in kinds are used.
 	Types managedfields.TypeConverter
 	// Ownership, if set, lets objects be cluster-scoped or in any namespace. IDs then include the namespace, and
 	// OwnerLabel holds the owner's UID.
 	Ownership Ownership
 	// Preserve, if set, copies the fields that an update must not change from live to want.
 	Preserve func(want, live map[string]any)
-	// SkipSingleCreateDryRun omits the dry run if the only write is a create, which changes nothing when it fails. Apply
-	// then reports the refusal or conflict. Do not set it for a plan.
+	// SkipSingleCreateDryRun omits the dry run if the only write is a create, because a failed create leaves nothing
+	// partly applied. Apply then reports the refusal or conflict. Do not set it when only planning.
 	SkipSingleCreateDryRun bool
 
 	owners sync.Map // types.UID to *ownerState

@@ -23,7 +23,8 @@ func Compact(keep string) func(any) (any, error) {
 		if !ok {
 			return o, nil
 		}
-		// Cached objects pass through again and are shared by then, so write only what still has to change.
+		// The transform can run again on an object that is already cached and shared, so skip writes that change
+		// nothing.
 		metadata := object.Map(u.Object["metadata"])
 		if annotations := object.Map(metadata["annotations"]); annotations[lastApplied] != nil {
 			delete(annotations, lastApplied)

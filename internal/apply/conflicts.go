@@ -19,7 +19,7 @@ import (
 
 // resolveConflicts handles leftovers that server-side apply cannot remove because we do not own them:
 //
-//   - defaulted or foreign fields that are invalid together with the desired ones, such as rollingUpdate with the
+//   - defaults or other managers' fields that are invalid with the desired ones, such as rollingUpdate with the
 //     Recreate strategy, or value with valueFrom;
 //   - our own list items whose merge key was edited.
 //
@@ -95,8 +95,8 @@ func patchable(tree map[string]any) *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: out}
 }
 
-// splitFields returns live without the fields that an apply would prune, want in typed form, and the paths in base
-// that want does not set. base is nil if either object does not match our schema.
+// splitFields returns base (live without the fields that an apply would prune), desired (want in typed form) and
+// leftovers (the paths in base that want does not set). base is nil if either object does not match our schema.
 func (c *Cluster) splitFields(live *unstructured.Unstructured, want manifest.Object) (base, desired *typed.TypedValue, leftovers []fieldpath.Path) {
 	base, liveErr := c.types().ObjectToTyped(patchable(live.Object), typed.AllowDuplicates)
 	desired, wantErr := c.types().ObjectToTyped(want.Unstructured())
@@ -127,8 +127,8 @@ func (c *Cluster) splitFields(live *unstructured.Unstructured, want manifest.Obj
 	return base, desired, leftovers
 }
 
-// minimize searches for a subset of items that satisfies ok and from which no item can be dropped. The last
-// successful call of ok has that subset. If the full set fails, it gives up after that one call.
+// minimize searches for a subset of items that satisfies ok and from which no item can be dropped. The result is the
+// argument of the last successful call of ok. If the full set fails, it gives up after that one call.
 func minimize[T any](items []T, ok func([]T) bool) {
 	if !ok(items) {
 		return
@@ -150,7 +150,8 @@ func minimize[T any](items []T, ok func([]T) bool) {
 }
 
 // withoutRenamedItems returns a dry-run result without the list items that were ours until their key was edited, and
-// whether there were any. Server-side apply would keep both, for example two copies of a container.
+// whether there were any. Server-side apply would keep both the edited and the desired item, for example two copies of
+// a container.
 func (s step) withoutRenamedItems(result *unstructured.Unstructured) (map[string]any, bool) {
 	if !sameDigest(s.want, s.live) { // in an upgrade, a missing item is simply new
 		return nil, false
@@ -160,7 +161,8 @@ func (s step) withoutRenamedItems(result *unstructured.Unstructured) (map[string
 	return target, !reflect.DeepEqual(target, result.Object)
 }
 
-// dropRenamed treats a foreign item as renamed if it has the position and the content of a missing desired item.
+// dropRenamed removes renamed list items from target. A live item that is not desired counts as renamed if it has the
+// position and content of a desired item that is missing from live.
 func dropRenamed(target, live, want map[string]any) {
 	for name, value := range want {
 		dropRenamed(object.Map(target[name]), object.Map(live[name]), object.Map(value))
@@ -179,7 +181,8 @@ func dropRenamed(target, live, want map[string]any) {
 			other, _ := mergeKey(name, object.Map(liveItems[i]))
 			content := maps.Clone(object.Map(after[key]))
 			maps.DeleteFunc(content, func(field string, _ any) bool { return slices.Contains(mergeKeys[name], field) })
-			// An item that is only a key, such as a pull secret, is indistinguishable from a foreign one.
+			// An item with only a merge key, such as a pull secret, cannot be distinguished from one that another
+			// manager added.
 			if desired[other] == nil && len(content) > 0 && len(mismatches("", content, after[other])) == 0 {
 				targetItems = slices.DeleteFunc(targetItems, func(item any) bool { return reflect.DeepEqual(item, after[other]) })
 				target[name] = targetItems

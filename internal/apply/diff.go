@@ -21,8 +21,8 @@ const maxPath = 512
 // ChangedFields returns the sorted paths at which two server responses for one object differ, ignoring status,
 // server-set metadata and our own annotations.
 //
-// Items of keyed lists appear by key, as in spec.template.spec.containers[worker].image; others by index if the length
-// is unchanged. An added or removed subtree is a single path, except in freeFormMaps.
+// Items of keyed lists appear by key, as in spec.template.spec.containers[worker].image; items of other lists appear by
+// index if the list's length is unchanged. An added or removed subtree is a single path, except in freeFormMaps.
 func ChangedFields(live, next map[string]any) []string {
 	var d differ
 	for _, key := range keys(live, next) {

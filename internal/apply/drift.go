@@ -28,8 +28,8 @@ type DriftedField struct {
 }
 
 // drift returns the external changes to live since the last apply, or nil if there are none or the desired object has
-// changed. It looks for desired fields that we no longer own. If our digest was edited too, only fields with a new
-// owner can be distinguished from newly desired ones.
+// changed. It looks for desired fields that we no longer own. If our digest annotation was edited too, it reports only
+// fields that another manager now owns, because a removed field looks the same as a newly desired one.
 func (c *Cluster) drift(want manifest.Object, live *unstructured.Unstructured) *Drift {
 	desired, err := c.fieldSet(want)
 	if err != nil {
@@ -111,7 +111,7 @@ func hasAncestor(s *fieldpath.Set, p fieldpath.Path) bool {
 	return false
 }
 
-// pathOf formats a field path for a plan. It stops before a set element, which is a value.
+// pathOf formats a field path for a plan. It stops before a set element, because that would reveal a value.
 func pathOf(p fieldpath.Path) string {
 	path, list := "", ""
 	for _, e := range p {
@@ -156,7 +156,8 @@ func (c *Cluster) isDrift(s step) bool {
 	if !object.IsSecret(s.want.Tree) {
 		return true
 	}
-	// The digest omits Secret values. One that differs although we still own it is a desired change.
+	// The digest omits Secret values. If a value differs although we still own its key, the desired value has changed,
+	// so this is not drift.
 	mine, ok := ownedFields(s.live, c.FieldManager, s.want.ID().APIVersion)
 	have := object.Map(digests(s.live.Object))
 	for key, value := range object.Map(digests(s.want.Tree)) {
@@ -167,8 +168,9 @@ func (c *Cluster) isDrift(s step) bool {
 	return true
 }
 
-// driftRepairs returns the steps to apply although others were refused. An install or upgrade is all or nothing, but
-// drift is corrected per object. Missing objects are recreated only if no step looks like part of an upgrade.
+// driftRepairs returns the steps that can still be applied when other steps were refused. An install or upgrade is all
+// or nothing, but drift is corrected per object. Missing objects are recreated only if no step looks like part of an
+// upgrade.
 func (c *Cluster) driftRepairs(steps []step) []step {
 	upgrade := slices.ContainsFunc(steps, func(s step) bool { return (s.live != nil || s.refusal != nil) && !c.isDrift(s) })
 	return slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return s.refusal != nil || upgrade && !c.isDrift(s) })

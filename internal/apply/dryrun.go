@@ -286,7 +286,7 @@ func withoutEmptyPullSecrets(o manifest.Object) manifest.Object {
 
 func (s step) changesJob() bool { return s.live != nil && object.IsJob(s.want) }
 
-// dryRunJobCreate validates a Job under a generated name, since its own is in use.
+// dryRunJobCreate validates a Job under a generated name, since the existing Job still has the real name.
 func (c *Cluster) dryRunJobCreate(ctx context.Context, o Owner, want manifest.Object) (*unstructured.Unstructured, error) {
 	u := want.Clone().Unstructured()
 	u.SetGenerateName(u.GetName() + "-")
@@ -312,7 +312,7 @@ func (s step) key() dryRunKey {
 	return key
 }
 
-// cacheable returns the results to reuse for an unchanged plan, within limits that bound the memory per owner.
+// cacheable returns the results to reuse for an unchanged plan, capped to limit the memory used per owner.
 func cacheable(steps []step) map[dryRunKey]dryRunResult {
 	const maxObjects, maxFields = 2048, 256
 	results := map[dryRunKey]dryRunResult{}

@@ -42,7 +42,8 @@ func summarize(u *unstructured.Unstructured) *ForeignObject {
 }
 
 // ForeignObjects lists the objects in the owner's namespace that it does not control, unordered and excluding
-// terminating ones. Those with the OwnerLabel come from the cache, and the rest from a list requested after since.
+// terminating ones. Those with the OwnerLabel come from the cache, and the rest from a list request that started after
+// the time since.
 func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, since time.Time, kinds ...schema.GroupVersionKind) ([]*ForeignObject, error) {
 	var out []*ForeignObject
 	for _, gvk := range kinds {
@@ -101,8 +102,8 @@ type Pod struct {
 	Owner manifest.ID
 }
 
-// ForeignPods returns the active pods in the owner's namespace from a list requested after since, sorted by name. It
-// skips pods with the OwnerLabel, because ForeignObjects returns their workloads.
+// ForeignPods returns the active pods in the owner's namespace sorted by name, from a list request that started after
+// the time since. It skips pods with the OwnerLabel, because ForeignObjects returns their workloads.
 func (c *Cluster) ForeignPods(ctx context.Context, o Owner, since time.Time) ([]Pod, error) {
 	return c.podLists.get(o.Namespace, since, func() ([]Pod, error) { return c.listPods(ctx, o.Namespace) })
 }

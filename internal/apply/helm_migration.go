@@ -12,8 +12,9 @@ import (
 	"zaentrum.io/zae/internal/apply/object"
 )
 
-// dryRunFromHelm dry-runs the adoption of an object from Helm. A plain apply would leave the fields that only the
-// release set, so it sets s.patch to one patch that takes over Helm's fields and makes the desired changes.
+// dryRunFromHelm dry-runs the adoption of an object from Helm. A plain apply would leave behind the fields that only
+// the Helm release sets, so this function sets s.patch to one patch that takes over Helm's fields and makes the desired
+// changes.
 func (c *Cluster) dryRunFromHelm(ctx context.Context, o Owner, s *step) (*unstructured.Unstructured, error) {
 	migrated := c.withHelmFields(s.live)
 	if base, desired, _ := c.splitFields(migrated, s.want); base != nil {
@@ -29,8 +30,8 @@ func (c *Cluster) dryRunFromHelm(ctx context.Context, o Owner, s *step) (*unstru
 	return c.write(ctx, o, *s, client.DryRunAll)
 }
 
-// withHelmFields returns a copy of live in which we have applied the fields that Helm owns, whether it used
-// client-side or server-side apply, and which no longer names the release.
+// withHelmFields returns a copy of live in which Helm's fields belong to our field manager, whether Helm used
+// client-side or server-side apply. The copy has no Helm release annotations.
 func (c *Cluster) withHelmFields(live *unstructured.Unstructured) *unstructured.Unstructured {
 	out, entries := live.DeepCopy(), live.GetManagedFields()
 	mine := fieldpath.NewSet()
@@ -43,7 +44,7 @@ func (c *Cluster) withHelmFields(live *unstructured.Unstructured) *unstructured.
 			others = append(others, entries[i])
 		}
 	}
-	fields, _ := mine.ToJSON() // it was parsed from JSON
+	fields, _ := mine.ToJSON() // cannot fail: the set was parsed from JSON
 	out.SetManagedFields(append(others, metav1.ManagedFieldsEntry{
 		Manager: c.FieldManager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: live.GetAPIVersion(),
 		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(string(fields)),

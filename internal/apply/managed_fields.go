@@ -56,8 +56,8 @@ func (e managedEntry) set() (*fieldpath.Set, bool) {
 	return set, e.fields != "" && set.FromJSON(strings.NewReader(e.fields)) == nil
 }
 
-// upToDate reports whether applying want would be a no-op: the digest and any Secret data match, and we own exactly
-// the desired fields. An edit by another manager always costs us ownership of the field, so there are no false
+// upToDate reports whether applying want would be a no-op: the digest and any Secret data match, and we own exactly the
+// desired fields. An edit by another manager always removes our ownership of the field, so there are no false
 // positives. A false negative costs one redundant write.
 func (c *Cluster) upToDate(want manifest.Object, live *unstructured.Unstructured) bool {
 	if !sameDigest(want, live) || object.IsSecret(want.Tree) && !sameData(want.Tree, live.Object) {

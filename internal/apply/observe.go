@@ -25,7 +25,7 @@ type Observation struct {
 	Adopted []manifest.ID
 	// Foreign are desired objects that exist but are not controlled by the owner.
 	Foreign []manifest.ID
-	// ForeignOwners names the controller of each Foreign object, if it has the owner's kind.
+	// ForeignOwners names the controller of each Foreign object, if that controller is of the same kind as the owner.
 	ForeignOwners map[manifest.ID]string
 	// Adoptable holds the origin of each Foreign object that could be adopted.
 	Adoptable map[manifest.ID]object.Origin
@@ -93,7 +93,8 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 	return obs, nil
 }
 
-// newest returns cached, or our last write if the cache has not seen it yet: nil if that was a deletion.
+// newest returns cached, or our last write if the cache has not seen it yet. It returns nil if that write was a
+// deletion.
 func (c *Cluster) newest(o Owner, id manifest.ID, cached *unstructured.Unstructured) *unstructured.Unstructured {
 	writes := &c.state(o.UID).writes
 	if w := writes.Last(id); w.AheadOf(cached) {

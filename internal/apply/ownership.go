@@ -6,7 +6,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Ownership replaces owner references, which cannot cross namespaces.
+// Ownership tracks the owner of objects without using owner references, which cannot cross namespaces.
 type Ownership interface {
 	// Controls reports whether the object belongs to the owner.
 	Controls(o Owner, id manifest.ID, m metav1.Object) bool

@@ -47,7 +47,8 @@ const (
 	noFinalizers = "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on"
 )
 
-// OwnerFinalizers is a placeholder resource for the finalizers subresource of the written object's owner.
+// OwnerFinalizers is a placeholder for Permission.Resource. It stands for the finalizers subresource of the resource
+// that owns the written object.
 const OwnerFinalizers = "the owner's finalizers"
 
 // MissingPermission returns the permission whose absence caused err. It returns false for other errors, including admission and

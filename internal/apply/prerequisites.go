@@ -30,8 +30,8 @@ func (s step) missingPrerequisite(err error) prerequisite {
 	return prerequisite{kind: s.id.GVK().GroupKind()}
 }
 
-// deferDependents accepts the steps that were refused only because another step has not been applied yet. It moves
-// them behind that step if they precede it.
+// deferDependents accepts the steps that were refused only because another step has not been applied yet. It reorders
+// them to run after that step if necessary.
 func deferDependents(steps []step) []step {
 	provided := map[prerequisite]int{}
 	for i, s := range steps {

@@ -129,7 +129,7 @@ func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured,
 			if p := fieldPath(cause.Field); p != "" && !slices.Contains(r.Paths, p) {
 				r.Paths = append(r.Paths, p)
 			}
-			// A quoted value could match too, but the object is refused either way.
+			// A value quoted in the message could cause a false match, but the object is refused either way.
 			if immutableCause().MatchString(cause.Message) {
 				immutable++
 			}
@@ -141,7 +141,8 @@ func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured,
 	return r
 }
 
-// explainImmutable adds the fix, and names the desired object's field where the API server names a different one.
+// explainImmutable marks r as immutable and adds a hint. If the API server reported a different field than the one that
+// want sets, it corrects the path.
 func (r *Refusal) explainImmutable(want manifest.Object, live *unstructured.Unstructured) {
 	r.Immutable, r.Hint = true, "keep the current value, or delete the object so that it is recreated"
 	spec := object.Map(want.Tree["spec"])
@@ -154,7 +155,8 @@ func (r *Refusal) explainImmutable(want manifest.Object, live *unstructured.Unst
 	r.Hint += " (this deletes its data)"
 	size := storageRequest(live.Object)
 	order := size.Cmp(storageRequest(want.Tree))
-	// The API server blames a PVC's whole spec. Sizes are compared as quantities.
+	// The API server reports a PVC's whole spec as immutable, so find the fields that differ. Sizes are compared as
+	// quantities.
 	paths := slices.DeleteFunc(mismatches("spec", spec, live.Object["spec"]), func(p string) bool {
 		return p == "spec.resources.requests.storage" && order == 0
 	})

@@ -9,8 +9,8 @@ import (
 	"zaentrum.io/zae/internal/apply/object"
 )
 
-// intact is the drift check for a kind whose schema is unknown. The values reveal edits inside keyed lists, and
-// ownership reveals additions to atomic lists and maps.
+// intact reports whether an object with an unknown schema is free of drift. Comparing values detects edits inside keyed
+// lists, and checking field ownership detects additions to atomic lists and maps.
 func intact(want, live map[string]any, mine *fieldpath.Set) bool {
 	return contains(live, want) && ownsFields(mine.Union(neverOwned()), want)
 }

@@ -18,7 +18,8 @@ const (
 // after this moment, so that a burst of changes shares a few lists. It may be called at any time.
 func (c *Cluster) MarkQueued(owner types.UID) { c.queued.Store(owner, time.Now()) }
 
-// ListsSince consumes the owner's mark, and returns the earliest request time of a list that it can reuse.
+// ListsSince returns the time after which a list must have been requested for the owner to reuse it. It clears the time
+// recorded by MarkQueued.
 func (c *Cluster) ListsSince(owner types.UID) time.Time {
 	now := time.Now()
 	if at, ok := c.queued.LoadAndDelete(owner); ok {

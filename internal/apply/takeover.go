@@ -25,9 +25,9 @@ func (c *Cluster) needsTakeover(live *unstructured.Unstructured, mine *fieldpath
 	})
 }
 
-// takeOver removes our fields from Update entries in managedFields. Unlike an applier, a manager that created or
-// restored the object never releases its fields, so they would outlive their removal from the desired object. Our own
-// Update entry, left by a conflict patch, is dropped entirely.
+// takeOver removes our fields from Update entries in managedFields. Unlike a manager that uses server-side apply, one
+// that created or restored the object never releases its fields, so they would outlive their removal from the desired
+// object. Our own Update entry, left by a patch from resolveConflicts, is dropped entirely.
 func (c *Cluster) takeOver(ctx context.Context, u *unstructured.Unstructured) error {
 	mine, ok := ownedFields(u, c.FieldManager, u.GetAPIVersion())
 	if !ok || !c.needsTakeover(u, mine) {

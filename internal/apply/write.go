@@ -24,7 +24,7 @@ type Report struct {
 	Drifted   []Drift       // subset of Applied
 	Unchanged []manifest.ID // up to date; no request was sent
 	Rerun     []manifest.ID // Jobs deleted because they changed
-	Waiting   []manifest.ID // to be created once their predecessor is gone; includes Rerun
+	Waiting   []manifest.ID // to be created once the previous object is deleted; includes Rerun
 	Foreign   []manifest.ID // not controlled by the owner; if any, nothing was written
 	Refused   []Refusal     // rejected in the dry run or in the write
 	Live      manifest.Set  // current state of the desired objects, except Waiting
@@ -60,7 +60,8 @@ func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Repor
 	return r, err
 }
 
-// validate returns the reason why want must never be written for the owner, regardless of the caller's own checks.
+// validate returns the reason why want must never be written for the owner, regardless of the caller's own checks. It
+// returns "" if want is allowed.
 func (c *Cluster) validate(o Owner, want manifest.Object) string {
 	switch id := c.id(want); {
 	case !c.manages(id.GVK()):
@@ -215,8 +216,8 @@ func (c *Cluster) interpret(err error, s step, verb string) (*Refusal, error) {
 	}
 }
 
-// remove deletes u in the background, with preconditions on its UID and optionally its version. NotFound is not an
-// error.
+// remove deletes u with background propagation, with preconditions on its UID and optionally its version. NotFound is
+// not an error.
 func (c *Cluster) remove(ctx context.Context, o Owner, id manifest.ID, u client.Object, version bool) error {
 	uid := u.GetUID()
 	only := client.Preconditions{UID: &uid}

@@ -1,3 +1,3 @@
-// Package archtest tests the structure of the repository: imports point down, third-party libraries stay in their
-// packages, and every dependency is documented.
+// Package archtest tests the structure of the repository: packages import only lower layers, third-party libraries are
+// confined to designated packages, and every dependency is documented.
 package archtest

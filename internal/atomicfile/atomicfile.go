@@ -1,5 +1,5 @@
-// Package atomicfile replaces files by renaming a temporary file, so that readers and crashes never see a partial
-// write.
+// Package atomicfile replaces files by renaming a temporary file, so that readers never see a partial write, even after
+// a crash.
 package atomicfile
 
 import (
@@ -86,7 +86,7 @@ func (p *Pending) Drop() {
 	if p == nil || p.f == nil {
 		return
 	}
-	_ = p.f.Close() // Commit may have done so
+	_ = p.f.Close() // Commit may have closed it already
 	_ = os.Remove(p.f.Name())
 	p.f = nil
 }

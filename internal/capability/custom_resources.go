@@ -41,7 +41,8 @@ func (m *Manager) findCustomResources(ctx context.Context, d *Descriptor, crds [
 			continue
 		}
 		err := eachItem(ctx, m.metadataListWatch(resource, "").ListWithContext, func(o metav1.Object) {
-			// A dependent such as a CertificateRequest is either counted through its owner or about to be collected.
+			// A dependent such as a CertificateRequest is either counted through its owner or about to be garbage
+			// collected.
 			owner := metav1.GetControllerOfNoCopy(o)
 			if helmrelease.ReleaseOf(o) == d.Release || owner != nil && strings.HasPrefix(owner.APIVersion, resource.Group+"/") {
 				return

@@ -22,7 +22,7 @@ type liveCRD struct {
 	name        string
 	terminating bool
 	release     types.NamespacedName // from Helm's annotations
-	claimed     bool                 // release is another release that still exists
+	claimed     bool                 // the CRD belongs to a different release that still exists
 
 	// Read only for required CRDs.
 	established bool

@@ -55,7 +55,8 @@ func (m *Manager) ensure(ctx context.Context, d *Descriptor, state *releaseState
 	return s, nil
 }
 
-// ensurePrerequisites describes the first prerequisite that is not ready. The user's installations need none.
+// ensurePrerequisites calls Ensure for each prerequisite and describes the first one that is not ready. It does nothing
+// for a capability that the user installed.
 func (m *Manager) ensurePrerequisites(ctx context.Context, d *Descriptor, s Status) (string, error) {
 	if s.Provenance != Absent && s.Provenance != Owned {
 		return "", nil
@@ -68,7 +69,7 @@ func (m *Manager) ensurePrerequisites(ctx context.Context, d *Descriptor, s Stat
 	return "", nil
 }
 
-// apply carries out op. It detects again after the download, so that the decision is as recent as possible.
+// apply carries out op. It repeats detection after the download, so that the decision is as recent as possible.
 func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState, op operation) error {
 	archive, err := m.fetch(ctx, d.Chart, op.version)
 	if err != nil {
@@ -114,7 +115,7 @@ func (m *Manager) fetch(ctx context.Context, c Chart, version string) (archive *
 	if err != nil {
 		return nil, err
 	}
-	// Detection would not recognize another chart, and another version would be upgraded forever.
+	// Detection would not recognize another chart, and a different version would trigger an upgrade on every reconcile.
 	if loaded.Name != c.Name || !sameVersion(loaded.Version, version) {
 		return nil, fmt.Errorf("expected chart %s %s but got %s %s; check the capability catalog", c.Name, version, loaded.Name, loaded.Version)
 	}

@@ -28,14 +28,14 @@ func (id Identity) validate() error {
 	}
 	for _, set := range id.Labels {
 		if len(set) == 0 || len(set) == 1 && set.Has("control-plane") {
-			return errors.New("identity.labels has a set that would match unrelated controllers")
+			return errors.New("identity.labels has a label set that would match unrelated controllers")
 		}
 	}
 	return nil
 }
 
 // identify returns the evidence that w is the capability's controller, or "". It ignores init containers, because
-// CloudNativePG runs the operator image in one for every database and pooler.
+// CloudNativePG runs the operator image as an init container for every database and pooler.
 func (d *Descriptor) identify(w *liveWorkload) string {
 	wrongKind := len(d.WorkloadKinds) > 0 && !slices.Contains(d.WorkloadKinds, w.Kind)
 	if wrongKind || w.terminating || w.findImage(d.Identity.ExcludeImages) != "" {
@@ -75,7 +75,7 @@ func splitImage(image string) (path, tag string) {
 	return strings.TrimPrefix(path, "library/"), tag
 }
 
-// watchedBy returns the namespaces that the controllers watch between them, or nil for all namespaces.
+// watchedBy returns the union of the namespaces that the controllers watch, or nil for all namespaces.
 func (h ScopeHints) watchedBy(controllers []*liveWorkload) (all []string) {
 	for _, w := range controllers {
 		namespaces := strings.Fields(strings.ReplaceAll(h.setting(w), ",", " "))
@@ -117,6 +117,6 @@ func (w *liveWorkload) resolve(env corev1.EnvVar) string {
 	if path == "metadata.namespace" {
 		return w.Namespace
 	}
-	// OLM passes the scope in an annotation.
+	// Operator Lifecycle Manager passes the watched namespaces in an annotation.
 	return w.pod.Annotations[strings.TrimSuffix(strings.TrimPrefix(path, "metadata.annotations['"), "']")]
 }

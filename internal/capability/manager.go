@@ -20,7 +20,8 @@ import (
 	"zaentrum.io/zae/internal/helmrelease"
 )
 
-// maxOperations limits concurrent Helm operations, and so their memory. Capabilities and workloads count separately.
+// maxOperations limits concurrent Helm operations, and with them memory use. The limit applies separately to
+// capabilities and to workload releases.
 const maxOperations = 3
 
 // Options configure a Manager. The On callbacks are optional, and must neither block nor call the Manager.

@@ -29,7 +29,7 @@ import (
 )
 
 // Scan detects every capability in the catalog. It only reads, and does not need zae in the cluster. A failed read
-// is an error with the code Forbidden or Cluster, never the result Absent.
+// returns an error with the code Forbidden or Cluster; it is never reported as Absent.
 func Scan(ctx context.Context, config *rest.Config, catalog *Catalog, marks helmrelease.Marks) ([]Status, error) {
 	c, err := newCluster(config, marks)
 	if err != nil {

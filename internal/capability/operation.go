@@ -9,7 +9,8 @@ import (
 	"zaentrum.io/zae/internal/helmrelease"
 )
 
-// UpgradePolicy controls whether owned releases follow the catalog's pin. No policy downgrades.
+// UpgradePolicy controls whether owned releases are upgraded to the version that the catalog pins. No policy
+// downgrades.
 type UpgradePolicy string
 
 // The upgrade policies.
@@ -58,7 +59,7 @@ const (
 // operation is a change to a release.
 type operation struct {
 	verb              verb
-	version, checksum string // of the chart and values to apply; no checksum keeps the deployed values
+	version, checksum string // of the chart and values to apply; an empty checksum keeps the deployed values
 }
 
 // sameGoal ignores the verb, so that the backoff continues when a failed install turns into a repair.
@@ -73,7 +74,7 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	if s.Provenance == Absent {
 		return op
 	}
-	// A repair next to a rival could start a second controller.
+	// If another installation exists, a repair could start a second controller.
 	if s.Provenance != Owned || s.hasWarning(ReasonRivalController) || s.hasWarning(ReasonNameOccupied) {
 		return operation{}
 	}
@@ -88,7 +89,8 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	default:
 		return operation{}
 	}
-	// A capability's values belong to the pin and may select its image, so other versions keep their own.
+	// The catalog's values are written for the pinned version and may select its image, so a capability at any other
+	// version keeps its deployed values.
 	if !d.isWorkload() && op.version != d.Chart.Version {
 		if op.verb == reconfigure {
 			return operation{}

@@ -12,7 +12,8 @@ import (
 
 // ReleaseResult is the progress of Manager.Release.
 type ReleaseResult struct {
-	// Done is true when there is nothing left to wait for: each capability was either uninstalled or has to stay.
+	// Done is true when there is nothing left to wait for: each capability was either uninstalled or must stay
+	// installed.
 	Done bool
 	// Blocked names the custom resources that keep an unused capability installed.
 	Blocked string
@@ -58,7 +59,8 @@ func (m *Manager) releaseOne(ctx context.Context, id string) (ReleaseResult, err
 	return m.remove(ctx, d, state, func(ctx context.Context) error { return m.uninstall(ctx, d, state) })
 }
 
-// needed reports whether a service or another capability needs id. The caller must not hold its lock.
+// needed reports whether a service or another capability needs id. The caller must not hold the lock of that
+// capability.
 func (m *Manager) needed(ctx context.Context, id string) (bool, error) {
 	users := []string{id}
 	for _, dependent := range m.opts.Catalog.dependents(id) {
@@ -78,7 +80,7 @@ func (m *Manager) needed(ctx context.Context, id string) (bool, error) {
 	return false, nil
 }
 
-// remove starts run if the release is owned, and reports the progress.
+// remove calls run in the background if the release is owned, and reports the progress.
 func (m *Manager) remove(ctx context.Context, d *Descriptor, state *releaseState, run func(context.Context) error) (ReleaseResult, error) {
 	state.mu.Lock()
 	defer state.mu.Unlock()
@@ -89,7 +91,7 @@ func (m *Manager) remove(ctx context.Context, d *Descriptor, state *releaseState
 		state.clearFailure()
 		return ReleaseResult{Done: true}, nil
 	}
-	state.reported = Status{} // a reinstall is not a loss of readiness
+	state.reported = Status{} // so that a later reinstall is not reported as a loss of readiness
 	m.launch(d, state, operation{verb: uninstall}, run)
 	if blocked, ok := errors.AsType[blockedError](state.err); ok {
 		return ReleaseResult{Done: true, Blocked: string(blocked)}, nil

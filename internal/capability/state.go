@@ -76,7 +76,7 @@ func (m *Manager) status(ctx context.Context, d *Descriptor, state *releaseState
 }
 
 // refresh updates an outdated observation, with state.mu held. It does not read during an operation, when workloads
-// could be seen without their release record and be mistaken for the user's.
+// could be seen without their release record and be mistaken for the user's own installation.
 func (m *Manager) refresh(ctx context.Context, d *Descriptor, state *releaseState) error {
 	if state.running || state.fresh.Load() {
 		return nil
@@ -135,7 +135,7 @@ func (m *Manager) launch(d *Descriptor, state *releaseState, op operation, run f
 	job := func(ctx context.Context) {
 		state.slots <- struct{}{}
 		defer func() { <-state.slots }()
-		ctx, cancel := context.WithTimeout(ctx, 3*d.timeout()) // the hooks before and after, and the rest
+		ctx, cancel := context.WithTimeout(ctx, 3*d.timeout()) // one each for pre-hooks, post-hooks and the rest
 		defer cancel()
 		m.finish(state, run(ctx))
 	}

@@ -12,7 +12,7 @@ type Provenance string
 // The results of detection.
 const (
 	Owned         Provenance = "owned"         // installed and managed by zae
-	Adopted       Provenance = "adopted"       // installed by the user or another tool, and never modified
+	Adopted       Provenance = "adopted"       // installed by the user or another tool, and never modified by zae
 	Absent        Provenance = "absent"        // not installed, although its CRDs may exist
 	Indeterminate Provenance = "indeterminate" // partly present, so installing is not safe
 )
@@ -51,7 +51,8 @@ type Status struct {
 	ReleaseNamespace string     `json:"releaseNamespace,omitempty"`
 	// BundledChartVersion is the version that the catalog pins.
 	BundledChartVersion string `json:"bundledChartVersion"`
-	// InstalledChartVersion is the controller's image tag if there is no release under the expected name.
+	// InstalledChartVersion is the release's chart version, or the controller's image tag if there is no release under
+	// the expected name.
 	InstalledChartVersion string      `json:"installedChartVersion,omitempty"`
 	Controller            *Controller `json:"controller,omitempty"`
 	Ready                 bool        `json:"ready"`
@@ -80,7 +81,8 @@ type Warning struct {
 	Message string `json:"message"`
 }
 
-// For returns the status for a consumer in a namespace, which an adopted controller may not watch.
+// For returns the status for a consumer in a namespace. The status is not ready if an adopted controller does not watch
+// that namespace.
 func (s Status) For(namespace string) Status {
 	if len(s.WatchNamespaces) == 0 || slices.Contains(s.WatchNamespaces, namespace) {
 		return s

@@ -16,11 +16,12 @@ type Workload struct {
 	Chart string
 	// Release must be unique to the service.
 	Release types.NamespacedName
-	// Values are merged over the catalog's.
+	// Values are merged over the catalog's values.
 	Values map[string]any
 }
 
-// EnsureWorkload is the equivalent of Ensure for a workload. A foreign release has the reason NameOccupied.
+// EnsureWorkload is the equivalent of Ensure for a workload. A release that zae does not own is reported with the
+// reason NameOccupied.
 func (m *Manager) EnsureWorkload(ctx context.Context, w Workload) (Status, error) {
 	d, state, err := m.lookupWorkload(w)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// maxRecords limits the archives recorded per reference and version. Older ones are kept so that a pinned plan still
-// finds its archive after the tag moves.
+// maxRecords limits the number of archives recorded per reference and version. Older ones are kept so that a pinned
+// plan still finds its archive after the tag moves.
 const maxRecords = 32
 
 // record is an archive that a reference and version resolved to.

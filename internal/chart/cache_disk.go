@@ -112,8 +112,9 @@ func (d *diskStore) putBlob(digest string, data []byte) {
 	d.countBlob(blobFile(digest), int64(len(data)))
 }
 
-// countBlob adds a new blob to the totals. A scan takes time linear in the number of files, so it runs only when the
-// cache is full or has grown by a tenth. The scan also corrects the totals for files that were replaced or deleted.
+// countBlob adds a new blob to the totals. A directory scan takes time linear in the number of files, so it runs only
+// when the cache is full or has grown by a tenth. The scan also corrects the totals for files that were replaced or
+// deleted.
 func (d *diskStore) countBlob(name string, size int64) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

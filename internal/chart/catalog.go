@@ -15,7 +15,8 @@ import (
 
 var wildcardVersion = lazy.Regexp(`^v?\d+(\.\d+)?(\.[xX])+$`)
 
-// IsRange reports whether version is a semver range, such as ^1.2, 1.x or *. A partial version such as 1.2 is a tag.
+// IsRange reports whether version is a semver range, such as ^1.2, 1.x or *. A partial version such as 1.2 is treated
+// as a tag, not a range.
 func IsRange(version string) bool {
 	if version == "" || len(version) > maxVersion || versionPattern().MatchString(version) && !wildcardVersion().MatchString(version) {
 		return false

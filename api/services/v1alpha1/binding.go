@@ -8,7 +8,7 @@ import (
 	addons "zaentrum.io/zae/api/v1alpha1"
 )
 
-// The keys of a connection Secret. The last three are only present where they apply.
+// The keys of a connection Secret. Username, password and database are present only if the service has them.
 const (
 	KeyType     = "type"
 	KeyURI      = "uri"
@@ -34,7 +34,8 @@ func (r Ref) BindingSecretName(addon string) string {
 
 func bindingPrefix(addon string) string { return addons.ValuesObjectPrefix(addon) + "bind." }
 
-// Binding feeds an addon's input from a service. It is declared by a valuesFrom entry that names the binding Secret.
+// Binding sets an addon's input from a service's connection Secret. It is declared by a valuesFrom entry that names the
+// binding Secret.
 //
 // +kubebuilder:object:generate=false
 type Binding struct {
@@ -49,7 +50,7 @@ func ParseBinding(path, source string) (Binding, error) {
 	if !ok {
 		key = KeyURI
 	}
-	if !slices.Contains(ConnectionKeys(), key) { // not quoted: source could be a pasted URI with a password
+	if !slices.Contains(ConnectionKeys(), key) { // the error omits source, which could be a URI with a password
 		return Binding{}, fmt.Errorf("invalid binding: use KIND/NAME[:KEY], where KEY is one of %s", strings.Join(ConnectionKeys(), ", "))
 	}
 	ref, err := ParseRef(service)
@@ -75,7 +76,8 @@ func BindingOf(addon string, src addons.ValuesSource) (Binding, bool) {
 	return Binding{src.TargetPath, ref, src.Key()}, true
 }
 
-// Bindings returns the bindings of an addon's spec and of its deployed revision, which uses them until it is replaced.
+// Bindings returns the bindings of an addon's spec and of its deployed revision. The deployed revision keeps using its
+// bindings until it is replaced.
 func Bindings(a *addons.ZaentrumAddon) []Binding {
 	sources := a.Spec.ValuesFrom
 	if len(a.Status.History) > 0 {

@@ -25,8 +25,8 @@ const AnnotationClaim = "zaentrum.io/claim"
 // MaxUsedBy is the maximum length of a Capability's status.usedBy.
 const MaxUsedBy = 100
 
-// Capability reports on a third-party operator. The controller maintains one per catalog entry. Deleting it has no
-// effect on the operator.
+// Capability reports the state of a third-party operator. The services controller maintains one per catalog entry.
+// Deleting a Capability does not affect the operator.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -52,8 +52,8 @@ type CapabilityList struct {
 	Items           []Capability `json:"items"`
 }
 
-// CapabilityState is the provenance and readiness of an operator. It is informational: the controller never decides
-// from it.
+// CapabilityState is the provenance and readiness of an operator. It is informational: the controller never bases a
+// decision on it.
 type CapabilityState struct {
 	Name string `json:"name"`
 	// Provenance is owned, adopted, absent or indeterminate.
@@ -85,9 +85,9 @@ type Controller struct {
 type CapabilityStatus struct {
 	CapabilityState `json:",inline"`
 
-	// Prerequisites are all capabilities that are installed first, in order.
+	// Prerequisites are all capabilities that must be installed before this one, in install order.
 	Prerequisites []string `json:"prerequisites,omitempty"`
-	// Evidence lists the observations behind the provenance.
+	// Evidence lists the observations that determined the provenance.
 	Evidence []string `json:"evidence,omitempty"`
 	// UsedBy lists the first 100 consumers, such as default/postgres/main.
 	UsedBy []string `json:"usedBy,omitempty"`

@@ -2,8 +2,8 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// CapabilityRequest keeps operators installed without a service. It counts as one consumer of each, and their
-// Capability resources report the result.
+// CapabilityRequest keeps operators installed even if no service needs them. It counts as one consumer of each listed
+// operator. Each operator's Capability resource reports the result.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Cluster,categories=zaentrum

@@ -36,7 +36,7 @@ func Kinds() []Kind {
 	return []Kind{KindPostgres, KindClickHouse, KindRedis, KindMeilisearch, KindGateway, KindChatUI}
 }
 
-// ParseKind accepts a kind or its alias, in any case.
+// ParseKind accepts a kind or its alias, ignoring case.
 func ParseKind(s string) (Kind, error) {
 	var aliases []string
 	for _, k := range Kinds() {
@@ -53,7 +53,7 @@ func (k Kind) Alias() string {
 	return strings.ToLower(strings.TrimSuffix(strings.TrimSuffix(string(k), "Cluster"), "Instance"))
 }
 
-// IsDatastore reports whether the kind has modes. The others are always managed.
+// IsDatastore reports whether the kind supports spec.mode. Other kinds are always managed.
 func (k Kind) IsDatastore() bool { return k != KindGateway && k != KindChatUI }
 
 // GVK returns the kind with its group and version.

@@ -33,10 +33,11 @@ const (
 
 // CommonSpec holds the fields that every kind has.
 type CommonSpec struct {
-	// Managed configures the objects that zae creates. Other modes ignore it.
+	// Managed configures the objects that zae creates. It is ignored in adopt and external mode.
 	Managed *Managed `json:"managed,omitempty"`
 
-	// DeletionPolicy applies on deletion and on migration. Retain hands the managed objects over to the user.
+	// DeletionPolicy applies when the service is deleted or migrated to another datastore. With Retain, zae leaves the
+	// objects in place and stops managing them.
 	// +kubebuilder:default=Delete
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
@@ -53,7 +54,8 @@ type DatastoreSpec struct {
 	// +kubebuilder:default=managed
 	Mode Mode `json:"mode,omitempty"`
 
-	// Adopt names the upstream resource, or for Meilisearch the Helm release. It is never modified.
+	// Adopt names the existing custom resource of the datastore's operator or, for Meilisearch, the existing Helm
+	// release. zae never modifies it.
 	Adopt *LocalReference `json:"adopt,omitempty"`
 
 	External *External `json:"external,omitempty"`
@@ -65,7 +67,8 @@ type DatastoreSpec struct {
 type RedisSpec struct {
 	DatastoreSpec `json:",inline"`
 
-	// Type selects the upstream kind: Redis or RedisReplication. Changing it replaces a managed datastore.
+	// Type selects the Redis operator's resource kind: Redis or RedisReplication. Changing it replaces a managed
+	// datastore.
 	// +kubebuilder:validation:Enum=standalone;replication
 	// +kubebuilder:default=standalone
 	Type string `json:"type,omitempty"`
@@ -111,14 +114,15 @@ type Managed struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	StorageClass string `json:"storageClass,omitempty"`
 
-	// Overrides is merged into the upstream spec or the chart's values. It must not contain credentials.
+	// Overrides is merged into the spec of the third-party operator's custom resource, or into the chart's values. It
+	// must not contain credentials.
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Overrides *runtime.RawExtension `json:"overrides,omitempty"`
 }
 
 // External describes a datastore that runs elsewhere.
 type External struct {
-	// SecretName names a Secret in the same namespace with the key uri. It is never modified.
+	// SecretName names a Secret in the same namespace that has the key uri. zae never modifies the Secret.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	SecretName string `json:"secretName"`

@@ -28,7 +28,8 @@ const (
 // ReasonInUse is the reason of ConditionDeleting while consumers block the deletion.
 const ReasonInUse = "InUse"
 
-// ReasonNameConflict is the reason of ConditionReady while a foreign object has a name that the service needs.
+// ReasonNameConflict is the reason of ConditionReady while a name that the service needs is taken by an object that it
+// does not own.
 const ReasonNameConflict = "NameConflict"
 
 // ServiceStatus is the observed state of a service.
@@ -57,7 +58,7 @@ type ServiceStatus struct {
 type Target struct {
 	Mode Mode   `json:"mode,omitempty"`
 	Type string `json:"type,omitempty"`
-	// Ref is the upstream resource, Helm release or external Secret, as KIND/NAME.
+	// Ref is the third-party operator's custom resource, the Helm release or the external Secret, as KIND/NAME.
 	Ref string `json:"ref,omitempty"`
 }
 
@@ -71,17 +72,18 @@ type Datastore struct {
 	ChartVersion string `json:"chartVersion,omitempty"`
 }
 
-// Applied records the target of the connection Secret and everything that must be cleaned up. Objects are recorded
-// before they are created, so a crash loses none.
+// Applied records the datastore that the connection Secret points to, and everything that must be cleaned up. Objects
+// are recorded before they are created, so a crash cannot leak any.
 type Applied struct {
 	Target `json:",inline"`
 	// References maps each referenced service to the revision of its connection that is in use.
 	References map[string]string `json:"references,omitempty"`
 	// Objects are the objects that the spec needs, in creation order.
 	Objects []ObjectReference `json:"objects,omitempty"`
-	// Orphans are objects of an earlier spec that have yet to be deleted or handed over.
+	// Orphans are objects of an earlier spec that have yet to be deleted or, with the Retain policy, handed over to the
+	// user.
 	Orphans []ObjectReference `json:"orphans,omitempty"`
-	// Capabilities have been requested and not yet released.
+	// Capabilities are the operators that this service has requested and not yet released.
 	Capabilities []string `json:"capabilities,omitempty"`
 }
 

@@ -28,10 +28,10 @@ const (
 
 // Annotations of a TemplateInstance.
 const (
-	// AnnotationApprovePrune releases the held deletions if it equals status.heldPrune.digest.
+	// AnnotationApprovePrune approves the pending deletions if its value equals status.heldPrune.digest.
 	AnnotationApprovePrune = "templates.zaentrum.io/approve-prune"
-	// AnnotationSensitiveParameters lists, separated by commas, the parameters to treat like values from a Secret. It is
-	// set on a child when its parent passes such a value down.
+	// AnnotationSensitiveParameters lists, separated by commas, the parameters to treat like values from a Secret. It
+	// is set on a child instance when its parent passes it a sensitive value.
 	AnnotationSensitiveParameters = "templates.zaentrum.io/sensitive-parameters"
 )
 

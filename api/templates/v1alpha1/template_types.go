@@ -50,7 +50,7 @@ type TemplateSpec struct {
 	// +kubebuilder:default=revert
 	Sync SyncMode `json:"sync,omitempty"`
 
-	// IgnoreFields are the fields that others may change, such as spec.roles[*].jwtTokens.
+	// IgnoreFields are the fields that users and other controllers may change, such as spec.roles[*].jwtTokens.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	IgnoreFields []string `json:"ignoreFields,omitempty"`
@@ -71,9 +71,9 @@ type SyncMode string
 const (
 	// SyncRevert corrects drift and recreates deleted objects.
 	SyncRevert SyncMode = "revert"
-	// SyncStrict also denies updates and deletes in an admission webhook.
+	// SyncStrict is like SyncRevert, but also denies updates and deletes in an admission webhook.
 	SyncStrict SyncMode = "strict"
-	// SyncOnce applies until the first success and then only refreshes outputs.
+	// SyncOnce applies the objects until one apply succeeds, and afterwards only refreshes outputs.
 	SyncOnce SyncMode = "once"
 )
 
@@ -103,7 +103,7 @@ type Helm struct {
 	// ReleaseName is .Release.Name. It defaults to the name of the instance.
 	ReleaseName string `json:"releaseName,omitempty"`
 
-	// Version is accepted for compatibility. Both values use zae's Helm library.
+	// Version is the Helm version. It is accepted only for compatibility: zae always uses its built-in Helm library.
 	// +kubebuilder:validation:Enum=v3;v4
 	Version string `json:"version,omitempty"`
 

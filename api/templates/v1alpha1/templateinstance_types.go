@@ -89,7 +89,8 @@ type Parameter struct {
 	// ValueFrom reads the value from the cluster.
 	ValueFrom *ValueSource `json:"valueFrom,omitempty"`
 
-	// DefaultValue is used if the object or field in valueFrom does not exist. It is never used for a failed read.
+	// DefaultValue is used if the object or field in valueFrom does not exist. It is not used if the read fails for
+	// another reason.
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:pruning:PreserveUnknownFields
 	DefaultValue *runtime.RawExtension `json:"defaultValue,omitempty"`
@@ -169,7 +170,8 @@ type TemplateInstanceStatus struct {
 	// Objects is the number of managed objects.
 	Objects int `json:"objects,omitempty"`
 
-	// Kinds are the kinds that prune and teardown search. A kind is recorded before its first object is written.
+	// Kinds are the kinds to search for managed objects when pruning or when the instance is deleted. A kind is
+	// recorded before its first object is written.
 	// +listType=atomic
 	Kinds []RenderedKind `json:"kinds,omitempty"`
 
@@ -182,7 +184,7 @@ type TemplateInstanceStatus struct {
 	// Outputs holds the values of each output by namespace/name, or by name for cluster-scoped objects.
 	Outputs map[string]map[string]string `json:"outputs,omitempty"`
 
-	// OutputsOmitted counts the output values that exceed the size limit of the status.
+	// OutputsOmitted counts the output values that were omitted to keep the status within its size limit.
 	OutputsOmitted int `json:"outputsOmitted,omitempty"`
 
 	// +listType=map
@@ -190,7 +192,7 @@ type TemplateInstanceStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// RenderedKind is a kind of which an instance may manage objects.
+// RenderedKind is a kind of object that an instance may manage.
 type RenderedKind struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`

@@ -158,7 +158,7 @@ func manifest(o Options) Manifest {
 		m.Topics = []string{"example.item.done"}
 		m.Components = append(m.Components, Component{
 			Name: "worker", Workload: "example-worker", Role: "required",
-			Summary: "works through what the primary accepts", Topics: m.Topics,
+			Summary: "processes the items that the primary component accepts", Topics: m.Topics,
 		})
 	}
 	return m

@@ -65,7 +65,7 @@ func run(ctx context.Context, args []string, getenv func(string) string, stderr 
 	}
 }
 
-// serve runs the server until ctx is cancelled, then shuts down gracefully.
+// serve runs the server until ctx is canceled, then shuts down gracefully.
 func serve(ctx context.Context, addr string, handler http.Handler, log *slog.Logger) error {
 	var listen net.ListenConfig
 	l, err := listen.Listen(ctx, "tcp", addr)

@@ -27,7 +27,7 @@ type rollout struct {
 	replicaSet string // the current ReplicaSet; empty if unknown
 }
 
-// owns reports whether p belongs to the current ReplicaSet or, if that is unknown, to any of the Deployment's.
+// owns reports whether p belongs to the current ReplicaSet or, if that is unknown, to any ReplicaSet of the Deployment.
 func (r rollout) owns(p *corev1.Pod) bool {
 	ref := controller(p)
 	return ref.Kind == "ReplicaSet" && p.Labels[v1alpha1.LabelComponent] == r.name && (r.replicaSet == "" || ref.Name == r.replicaSet)
@@ -70,7 +70,7 @@ func (r rollout) state(all []*corev1.Pod, live manifest.Set, grace *gracePeriods
 		})
 		worst = worse(worst, diagnoseCreate(r.failing.reason, r.failing.message, terminating))
 	}
-	// This reason persists after a rollout completes, and briefly into the next one, while old pods remain.
+	// NewReplicaSetAvailable persists after a rollout completes, and briefly into the next one, while old pods remain.
 	// The controller enforces no deadline in this state.
 	rolledOut := r.progressing.reason == "NewReplicaSetAvailable" && r.updated == r.total
 	switch {
@@ -90,8 +90,8 @@ func (r rollout) state(all []*corev1.Pod, live manifest.Set, grace *gracePeriods
 	return Installing, progress // normal startup steps are omitted, since each would cost a status write
 }
 
-// scalingUp reports whether the shortfall is explained by pods that were added after the rollout completed and are
-// younger than the progress deadline.
+// scalingUp reports whether the unavailable replicas are explained by pods that were added after the rollout completed
+// and are younger than the progress deadline.
 func (r rollout) scalingUp(pods []*corev1.Pod, grace *gracePeriods) bool {
 	established := filter(pods, func(p *corev1.Pod) bool {
 		return p.DeletionTimestamp == nil && p.Status.Phase != corev1.PodFailed && p.Status.Phase != corev1.PodSucceeded &&

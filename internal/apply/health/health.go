@@ -38,8 +38,9 @@ type Status struct {
 	RecheckAt time.Time
 }
 
-// Assess computes the health of the live Deployments and Jobs. The first of the worst objects gives the reason; a Job
-// counts only if it failed or cannot run. pods is optional. recorded are finished runs, whose Jobs may be deleted.
+// Assess computes the health of the live Deployments and Jobs. The reason comes from the first object in the worst
+// state; a Job counts only if it failed or cannot run. pods is optional. recorded are finished runs, whose Jobs may no
+// longer exist.
 func Assess(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun, now time.Time) Status {
 	var h Status
 	grace := &gracePeriods{now: now}
@@ -92,7 +93,7 @@ func (h *Status) worsen(state State, reason string) {
 	}
 }
 
-// statusCondition is a status condition. Its message must not be shown.
+// statusCondition is a status condition. Its message must not be shown, because it can quote values.
 type statusCondition struct {
 	status, reason, message string
 	since, updated          *metav1.Time

@@ -82,7 +82,7 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 		j.State = v1alpha1.JobSuspended
 	case worst.severity > starting:
 		j.Reason = worst.text
-		// A Job with failing or crashing pods ends by itself at its backoff limit.
+		// A Job with failing or crashing pods fails by itself when it reaches its backoff limit.
 		endsByItself := worst.severity == jobPodFailed || worst.severity == crashLooping
 		j.stuck = worst.permanent || !endsByItself && started != nil && grace.expired(started.Time, jobStartGrace)
 	case noPods && started != nil && intAt(u, 1, "spec", "parallelism") > 0 && grace.expired(started.Time, podCreationGrace):

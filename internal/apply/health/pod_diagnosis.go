@@ -13,8 +13,9 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// problem says why a pod is not running. Kubelet, scheduler and runtime messages are matched but never repeated,
-// because they can quote charts, registries and containers. Only object, key, container and image names are shown.
+// problem describes why a pod is not running. Kubelet, scheduler and runtime messages are matched but never repeated,
+// because they can contain text from charts, registries and containers. Only object, key, container and image names are
+// shown.
 type problem struct {
 	severity  severity
 	text      string
@@ -39,7 +40,8 @@ const (
 func transient(s severity, text string) problem { return problem{s, text, false} }
 func permanent(s severity, text string) problem { return problem{s, text, true} }
 
-// worse prefers permanent problems, so that a transient one never hides them. Text breaks ties.
+// worse returns the more severe problem. Permanent problems rank highest, so that a transient one never hides them.
+// Text breaks ties.
 func worse(a, b problem) problem {
 	if b.permanent && !a.permanent || a.permanent == b.permanent && cmp.Or(cmp.Compare(b.severity, a.severity), cmp.Compare(a.text, b.text)) > 0 {
 		return b
@@ -102,7 +104,7 @@ func diagnoseContainer(c *corev1.ContainerStatus) problem {
 		return diagnoseWaiting(c, s.Waiting)
 	case s.Terminated != nil && s.Terminated.ExitCode != 0:
 		return diagnoseCrash(c, s.Terminated)
-	// A restarted container counts as crashing until it is ready, or every restart would look like a recovery.
+	// A restarted container counts as crashing until it is ready; otherwise every restart would look like a recovery.
 	case s.Running != nil && !c.Ready && c.RestartCount >= crashLoopRestarts && last != nil:
 		return diagnoseCrash(c, last)
 	case s.Running != nil && !c.Ready:
@@ -323,7 +325,8 @@ var createErrors = []pattern{
 	{[]string{"is being terminated"}, "the namespace is being deleted"},
 }
 
-// diagnoseCreate explains a ReplicaFailure condition. Pods that are terminating will free quota.
+// diagnoseCreate explains a ReplicaFailure condition. If pods are terminating, an exceeded quota counts as transient,
+// because they will free some of it.
 func diagnoseCreate(reason, text string, terminating bool) problem {
 	summary := summarize(createErrors, text)
 	if m := exceeded().FindStringSubmatch(text); m != nil {

@@ -14,7 +14,7 @@ import (
 
 var podLabels = []string{v1alpha1.LabelAddon, v1alpha1.LabelComponent, "batch.kubernetes.io/job-name"}
 
-// maxPodText limits the kubelet and scheduler messages that are kept for pattern matching.
+// maxPodText limits the length of the kubelet and scheduler messages that are kept for pattern matching.
 const maxPodText = 1024
 
 // SlimPod reduces a pod to its owner and status, for caching. Of the chart's content, only names and images remain.

@@ -1,4 +1,4 @@
-// Package ignore handles the fields of an applied object that other writers may change.
+// Package ignore preserves the fields of an applied object that other writers may change.
 package ignore
 
 import (

@@ -28,7 +28,8 @@ func Items(list any) []map[string]any {
 	return out
 }
 
-// Child returns the map at path, creating it if needed. If another type is in the way, it returns a detached map.
+// Child returns the map at path, creating it if needed. If a value on the path is not a map, it returns an empty map
+// that is not part of tree.
 func Child(tree map[string]any, path ...string) map[string]any {
 	for _, key := range path {
 		if tree[key] == nil {

@@ -62,7 +62,7 @@ func Prepare(o manifest.Object, owner Owner) {
 }
 
 // Stamp annotates o with its own digest, by which the applier recognizes an unchanged object. Call it last. Secret
-// values are left out, or anyone who can read metadata could test guesses against the digest.
+// values are left out; otherwise anyone who can read metadata could test guesses against the digest.
 func Stamp(o manifest.Object) {
 	annotations := Child(o.Tree, "metadata", "annotations")
 	delete(annotations, v1alpha1.AnnotationApplied)
@@ -78,7 +78,7 @@ func Stamp(o manifest.Object) {
 	annotations[v1alpha1.AnnotationApplied] = Hash(tree)
 }
 
-// Hash returns the hex SHA-256 of v's JSON encoding, or "" if it has none.
+// Hash returns the hex SHA-256 of v's JSON encoding, or "" if v cannot be encoded.
 func Hash(v any) string {
 	text, err := json.Marshal(v)
 	if err != nil {
