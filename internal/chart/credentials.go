@@ -23,8 +23,8 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// registryConfig is a keychain backed by the Docker config.json at this path. The empty path is anonymous. It never
-// runs credential helpers or reads the environment.
+// registryConfig is a keychain backed by the Docker config.json at this path. An empty path means anonymous access. It
+// never runs credential helpers or reads the environment.
 type registryConfig string
 
 // Resolve implements authn.Keychain.
@@ -55,7 +55,7 @@ type loginKeychain struct{}
 func (loginKeychain) Resolve(target authn.Resource) (authn.Authenticator, error) {
 	server := target.RegistryStr()
 	if normalizeRegistry(server) == name.DefaultRegistry+"/" {
-		hub, _ := name.NewRegistry(name.DefaultRegistry) // a valid constant
+		hub, _ := name.NewRegistry(name.DefaultRegistry) // cannot fail: the name is a valid constant
 		server, target = authn.DefaultAuthKey, hub
 	}
 	path := cmp.Or(os.Getenv("HELM_REGISTRY_CONFIG"), helmpath.ConfigPath("registry", "config.json"))
@@ -87,7 +87,7 @@ func readDockerConfig(path string) (*configfile.ConfigFile, error) {
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 		return nil, configError(path, fmt.Sprintf("invalid JSON near line %d", 1+bytes.Count(data[:min(int(syntax.Offset), len(data))], []byte("\n"))))
 	}
-	if err != nil { // it may quote a credential
+	if err != nil { // the error may quote a credential
 		return nil, configError(path, `invalid JSON, or an "auth" that is not the base64 of USER:PASSWORD`)
 	}
 	return file, nil

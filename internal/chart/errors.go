@@ -125,7 +125,8 @@ func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 	case errors.As(err, new(*tls.CertificateVerificationError)):
 		what, hint = "has an expired or invalid TLS certificate", "renew the certificate, or check the system clock"
 	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET):
-		// Keep the default. For a loopback registry, err also includes the failed HTTPS attempt.
+		// Keep the default message. For a loopback registry, err also includes the failed HTTPS attempt, which would
+		// match the next case.
 	case errors.As(err, new(tls.RecordHeaderError)), errors.Is(err, http.ErrSchemeMismatch):
 		what, hint = "does not support HTTPS", "enable TLS; for a registry on this machine, use --allow-loopback-registry"
 	case errors.As(err, &netErr) && netErr.Timeout():

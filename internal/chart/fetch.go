@@ -32,9 +32,10 @@ type FetcherOptions struct {
 	CacheDir string
 	// CacheBytes limits the cache size. It defaults to DefaultCacheBytes.
 	CacheBytes int64
-	// AllowLoopback lists loopback registries (host:port) to allow, also over plain HTTP. For development only.
+	// AllowLoopback lists loopback registries (host:port) that may be contacted, even over plain HTTP. For development
+	// only.
 	AllowLoopback []string
-	// Deny optionally forbids more addresses, such as the API server's. It is called concurrently, for every
+	// Deny optionally forbids more addresses, such as the Kubernetes API server's. It is called concurrently, for every
 	// connection.
 	Deny func(netip.Addr) (why string, denied bool)
 	// Timeout limits one fetch, including all its requests. It defaults to DefaultTimeout.
@@ -162,7 +163,7 @@ func (f *Fetcher) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*Archive
 	return f.wait(ctx, src, false)
 }
 
-// Resolve is like Fetch, but does not read a cached archive, so Bytes may be nil.
+// Resolve is like Fetch, for callers that need only the digest. Bytes may be nil if the archive is cached.
 func (f *Fetcher) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*Archive, error) {
 	return f.wait(ctx, src, true)
 }

@@ -13,7 +13,7 @@ import (
 
 const (
 	maxIndex        = 256 << 20 // bytes of an index.yaml, which is streamed
-	maxIndexDecoded = 16 << 20  // bytes of it to hold in memory
+	maxIndexDecoded = 16 << 20  // bytes of an index.yaml to hold in memory
 )
 
 var errInvalidIndex = errors.New("invalid repository index")
@@ -77,7 +77,7 @@ func dropOtherCharts(r io.Reader, name string) ([]byte, error) {
 		}
 	}
 	if len(kept) > maxIndexDecoded || errors.Is(lines.Err(), bufio.ErrTooLong) {
-		return nil, refuse("use the chart's OCI reference or archive URL", "its part of the index is over the limit of %s", formatSize(maxIndexDecoded))
+		return nil, refuse("use the chart's OCI reference or archive URL", "the chart's part of the index is over the limit of %s", formatSize(maxIndexDecoded))
 	}
 	return kept, lines.Err()
 }

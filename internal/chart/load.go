@@ -158,7 +158,7 @@ func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Char
 	})
 	h.Raw = nil // unused, and doubles the memory
 	if requirements != nil {
-		// Helm reads it for charts of any apiVersion.
+		// Helm reads requirements.yaml for charts of any apiVersion.
 		if _, err := decodeMapping(at+"requirements.yaml", requirements); err != nil {
 			return nil, err
 		}
@@ -193,7 +193,7 @@ func crds(files []File, at string) []string {
 			paths = append(paths, at+f.Name)
 		}
 	}
-	if len(paths) > 1 { // the directory comes first
+	if len(paths) > 1 { // the directory is not empty, so drop its own entry
 		paths = slices.DeleteFunc(paths, func(p string) bool { return p == at+crdsDir+"/" })
 	}
 	return paths

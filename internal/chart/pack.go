@@ -91,7 +91,8 @@ func archiveTooLarge(n int) *fault.Fault {
 	return fault.New(fault.Chart, "a chart archive of %s is over the limit of %s", formatSize(int64(n)), formatSize(maxArchive)).WithHint(hintSize)
 }
 
-// rootDirName returns the chart's name, or a placeholder if it is not a valid directory name. Load reports that.
+// rootDirName returns the chart's name, or a placeholder if it is not a valid directory name. Load reports the invalid
+// name later.
 func rootDirName(meta []byte) (string, error) {
 	tree, err := decodeMapping("Chart.yaml", meta)
 	if err != nil {
@@ -112,8 +113,8 @@ func NewArchive(data []byte) (*Archive, error) {
 	return &Archive{Bytes: data, Digest: digestOf(data)}, nil
 }
 
-// ReadLocal reads a local archive, or packages a local directory. A missing path is fs.ErrNotExist, and other errors
-// have the code Chart.
+// ReadLocal reads a local archive, or packages a local directory. A missing path returns fs.ErrNotExist, and other
+// errors have the code Chart.
 func ReadLocal(name string) (*Archive, error) {
 	info, err := os.Stat(name)
 	switch {

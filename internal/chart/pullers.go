@@ -48,7 +48,7 @@ func (p *pullers) get(repo name.Repository, now time.Time, create func() (*remot
 	return known.puller, fresh, nil
 }
 
-// drop discards a puller after a failure, since its token or scheme may be outdated.
+// drop discards a puller after a failure, since its token or authentication scheme may be outdated.
 func (p *pullers) drop(repo name.Repository, failed *remote.Puller) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

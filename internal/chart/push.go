@@ -46,8 +46,8 @@ type Pushed struct {
 	Replaced string
 }
 
-// Push uploads an archive to <to>/<name>:<version>, like helm push. to is oci://registry[/path]. Error codes are
-// Invalid (bad destination), Chart and Registry.
+// Push uploads an archive to <to>/<name>:<version>, like helm push. The destination has the form oci://registry[/path].
+// Error codes are Invalid (bad destination), Chart and Registry.
 func Push(ctx context.Context, a *Archive, to string, o PushOptions) (*Pushed, error) {
 	if digestOf(a.Bytes) != a.Digest {
 		return nil, errors.New("the archive does not match its digest")

@@ -192,11 +192,11 @@ func Source(ref, version, digest string) (v1alpha1.ChartSource, error) {
 // tagOf converts a version to a tag. Tags cannot contain +, so Helm uses _ instead.
 func tagOf(version string) string { return strings.ReplaceAll(version, "+", "_") }
 
-// Causes that let the CLI suggest the right flag.
+// These errors are attached to faults as causes, so that the CLI can suggest the right flag.
 var (
-	// ErrNoVersion is an oci reference without a version.
+	// ErrNoVersion means that an OCI reference has no version.
 	ErrNoVersion = errors.New("no version")
-	// ErrDigest is an oci reference with a digest in it.
+	// ErrDigest means that an OCI reference contains a digest.
 	ErrDigest = errors.New("the chart reference must not contain a digest")
 )
 

@@ -52,7 +52,8 @@ func locate(repository, name string) (Reference, error) {
 	return ParseReference(strings.TrimSuffix(base, "/index.yaml") + "/index.yaml?" + query)
 }
 
-// fetchIndexed finds a chart in a repository index and downloads it, unless the listed digest is cached.
+// fetchIndexed finds a chart in a repository index and downloads it, unless the cached archive has the digest that the
+// index lists.
 func (f *Fetcher) fetchIndexed(ctx context.Context, req request, known []record) (result, error) {
 	entries, err := f.readIndex(ctx, req)
 	if err != nil {
@@ -112,7 +113,7 @@ func (f *Fetcher) readIndex(ctx context.Context, req request) ([]indexEntry, err
 	return entries, err
 }
 
-// selectVersion ignores a leading v, as Helm does.
+// selectVersion returns the index entry for the requested version. It ignores a leading v, as Helm does.
 func selectVersion(entries []indexEntry, req request) (indexEntry, error) {
 	var available []string
 	for _, entry := range entries {

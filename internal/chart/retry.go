@@ -13,7 +13,7 @@ import (
 const (
 	maxAttempts    = 3 // per request
 	initialBackoff = 500 * time.Millisecond
-	maxDrained     = 4 << 10 // bytes of a failed response to read so that its connection can be reused
+	maxDrained     = 4 << 10 // bytes to drain from a failed response so that its connection can be reused
 )
 
 // retries repeats a GET or HEAD request after a 429, a 5xx or a timeout. Other failures are final.
@@ -77,7 +77,7 @@ func (r retries) backoff(req *http.Request, resp *http.Response, err error, atte
 	return pause, true
 }
 
-// retryAfter parses a Retry-After header (RFC 9110 §10.2.3). It returns 0 if that is missing or invalid.
+// retryAfter parses a Retry-After header (RFC 9110 §10.2.3). It returns 0 if the header is missing or invalid.
 func retryAfter(header string, now time.Time) time.Duration {
 	if seconds, err := strconv.ParseUint(header, 10, 31); err == nil {
 		return time.Duration(seconds) * time.Second

@@ -68,7 +68,8 @@ func parseLoopback(addrs []string) (loopbackRegistries, error) {
 	return set, nil
 }
 
-// repository converts ref for the registry client, which would otherwise take a host without a dot for a Docker Hub user.
+// repository converts ref for the registry client, which would otherwise treat a host without a dot as a Docker Hub
+// namespace.
 func (l loopbackRegistries) repository(ref Reference) (name.Repository, error) {
 	opts := []name.Option{name.StrictValidation}
 	if l[ref.Host] {
@@ -187,7 +188,8 @@ func (c *guardedTransport) checkRedirect(req *http.Request, via []*http.Request)
 	if !c.schemeAllowed(req) {
 		return refuse(hintScheme, "redirected to a non-HTTPS URL")
 	}
-	// net/http keeps the token for subdomains and other ports, where it leaks and breaks presigned URLs.
+	// net/http forwards the Authorization header to subdomains and other ports, where it leaks and breaks presigned
+	// URLs.
 	if hostport(req.URL) != hostport(via[0].URL) {
 		req.Header.Del("Authorization")
 	}
@@ -212,7 +214,7 @@ func hostport(u *url.URL) string {
 var repositoryPath = lazy.Regexp(`^/v2/(.+)/(?:manifests|blobs|tags)/[^/]+$`)
 
 // RoundTrip sends a request for the registry client. If it is redirected to another registry that requires a token,
-// RoundTrip obtains an anonymous one there.
+// RoundTrip requests an anonymous token from that registry.
 func (c *guardedTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	resp, err := c.follow(req)
 	if err != nil || resp.StatusCode != http.StatusUnauthorized {
@@ -245,7 +247,7 @@ func (c *guardedTransport) follow(req *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// send makes a single attempt at a single hop.
+// send sends one request, without retrying or following redirects.
 func (c *guardedTransport) send(req *http.Request) (*http.Response, error) {
 	if !c.schemeAllowed(req) {
 		return nil, refuse(hintScheme, "refusing a non-HTTPS URL")

@@ -14,7 +14,7 @@ import (
 
 const (
 	maxTags     = 50_000 // tags to list per chart
-	minPageCost = 50     // tags to count per page, so that endless empty pages reach the limit too
+	minPageCost = 50     // each page counts as at least this many tags, so that endless empty pages reach maxTags
 )
 
 // ListVersions returns the semantic versions of an OCI chart, newest first. If the chart has too many tags, truncated
@@ -34,8 +34,8 @@ func (f *Fetcher) listTags(ctx context.Context, ref Reference) (tags []string, t
 	if err != nil {
 		return nil, false, err
 	}
-	// The client rejects a next-page link unless it has the scheme and host that it guessed, which is wrong after a
-	// redirect and for HTTPS on a private address. Keep only the link's query.
+	// The registry client rejects a next-page link unless it has the scheme and host that it guessed, which is wrong
+	// after a redirect and for HTTPS on a private address. Keep only the link's query.
 	listURL := repo.Scheme() + "://" + repo.RegistryStr() + "/v2/" + repo.RepositoryStr() + "/tags/list?"
 	puller, err := f.newPullerWith(roundTripperFunc(func(req *http.Request) (*http.Response, error) {
 		resp, err := f.transport.RoundTrip(req)
@@ -85,8 +85,8 @@ func sortParsed(tags []string, parse func(string) (*semver.Version, error)) []st
 	return slices.Compact(out)
 }
 
-// Newer returns the versions greater than than, or all of them if than is not a semantic version. Prereleases are
-// included only if than is one too.
+// Newer returns the versions newer than the specified version, or all of them if it is not a semantic version.
+// Prereleases are included only if the specified version is a prerelease.
 func Newer(versions []string, than string) []string {
 	was, err := semver.StrictNewVersion(strings.TrimPrefix(than, "v"))
 	var out []string

@@ -14,7 +14,7 @@ import (
 // maxHelpWidth is the width that help texts are written for. They are rewrapped on narrower terminals.
 const maxHelpWidth = 100
 
-// usageTemplate follows a command's description. WIDTH is replaced by the wrap width.
+// usageTemplate is printed after a command's description. WIDTH is replaced by the wrap width.
 const usageTemplate = `Usage:
   {{.UseLine}}
 {{- if .Aliases}}

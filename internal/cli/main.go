@@ -22,7 +22,7 @@ type Process = cmdutil.Process
 // Main runs a command line and returns its exit code. It is also the entry point of render workers.
 //
 // SIGINT cancels the command with fault.Interrupted, and SIGTERM and SIGHUP with fault.Terminated. A second signal
-// exits immediately. A closed stdout exits silently, as SIGPIPE would.
+// exits immediately. If stdout is closed, the command exits silently, as it would on SIGPIPE.
 func Main(p Process) int {
 	if worker.Requested(p.Args) {
 		return worker.Serve(p.Args, p.Stdin, p.Stdout)

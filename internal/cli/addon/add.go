@@ -88,7 +88,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	name := o.name
 	if o.chart.repo != "" {
 		name = cmp.Or(name, src.Ref)
-		o.name = name // the archive's URL may suggest another one
+		o.name = name // otherwise the server could derive a different name from the archive's URL
 	} else if name == "" {
 		if name, err = chart.DefaultName(o.chart.ref); err != nil {
 			return cmdutil.UsageError(err)
@@ -151,5 +151,5 @@ func warnExisting(a *cmdutil.App, doc *apitype.AddonChart) {
 	}
 	state := strings.Join(ui.NonEmpty(cmp.Or(doc.DeployedVersion, doc.LastAppliedChart.Version), string(doc.Phase)), ", ")
 	a.Err.Printf("%s %s (%s); add replaces its chart and all its plain values\n", ui.Style(ui.Changed, "warning:"), ui.Style(ui.Strong, doc.Name+" is already installed"), state)
-	a.Err.Printf("to install a second copy, pass --name; to keep its values: zae addon upgrade %s\n", doc.Name)
+	a.Err.Printf("to install a second copy, pass --name; to keep the current values: zae addon upgrade %s\n", doc.Name)
 }

@@ -63,7 +63,7 @@ func (g *changeFlags) registerDryRun(flags *pflag.FlagSet) {
 }
 
 func (g *changeFlags) registerAtomic(flags *pflag.FlagSet) {
-	flags.BoolVar(&g.atomic, "atomic", false, "wait (by default for 5m) and, on failure, roll back or remove a new addon")
+	flags.BoolVar(&g.atomic, "atomic", false, "wait (by default for 5m); on failure, roll back, or remove the addon if new")
 }
 
 func (g *changeFlags) registerIncludePending(flags *pflag.FlagSet) {

@@ -19,7 +19,8 @@ import (
 // bindingTimeout limits the wait for the services controller to create a binding Secret.
 const bindingTimeout = time.Minute
 
-// resolveBindings turns --bind and --unbind into changes to secret references, which is all that a binding is.
+// resolveBindings turns --bind and --unbind into changes to secret references. A binding is only a reference to a key
+// of a binding Secret.
 func (ch *change) resolveBindings(ctx context.Context) error {
 	for _, path := range ch.values.Unbind {
 		if !isBound(ch.before, path) {
@@ -45,7 +46,7 @@ func (ch *change) resolveBindings(ctx context.Context) error {
 }
 
 // waitForPlan waits for the plan of the last write. A binding Secret is created only after the addon references it, so
-// a plan that lacks one is about to be replaced.
+// if the plan reports that Secret as missing, it waits for the next plan.
 func (ch *change) waitForPlan(ctx context.Context) (*client.Response[apitype.AddonChart], error) {
 	got, err := watch.Plan(ctx, ch.a, ch.c, ch.name, ch.generation, ch.flags.timeout)
 	if err != nil || !lacksBindingSecret(&got.Doc) {

@@ -20,8 +20,8 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// change takes a modification of an addon through write, plan, confirmation and install. A write that is not installed
-// is reverted, or reported as pending.
+// change writes a modification of an addon, shows its plan, asks for confirmation and installs it. A write that is not
+// installed is reverted, or reported as pending.
 type change struct {
 	a      *cmdutil.App
 	c      *client.Client
@@ -41,7 +41,7 @@ type change struct {
 	noop        bool // the change turned out to change nothing
 
 	planned  *apitype.AddonChart // the latest plan; nil until there is one
-	deployed *apitype.Install    // the deployed revision if it was needed; may be nil
+	deployed *apitype.Install    // the deployed revision, loaded on demand; may be nil
 }
 
 // sentWrite is a write and the state it was based on.
@@ -77,7 +77,7 @@ func (ch *change) patch(ctx context.Context, patch apitype.PatchRequest) error {
 	return ch.explainConflict(ctx, err, generation)
 }
 
-// create creates the addon, or replaces the one that was read.
+// create creates the addon, or replaces it if it is still at the generation of ch.before.
 func (ch *change) create(ctx context.Context, body apitype.CreateRequest) error {
 	generation := int64(0)
 	if ch.before != nil {
@@ -134,7 +134,7 @@ func (ch *change) write(ctx context.Context, send func(context.Context) (*client
 	return nil
 }
 
-// run completes a change whose first write returned err.
+// run completes a change after its first write. err is the result of that write and may be nil.
 func (ch *change) run(ctx context.Context, err error) error {
 	if err == nil {
 		err = ch.reviewPlan(ctx)
@@ -142,7 +142,8 @@ func (ch *change) run(ctx context.Context, err error) error {
 	return ch.finish(ctx, err)
 }
 
-// maxReplans limits how often an identical new plan is installed without another confirmation.
+// maxReplans limits how often an install is retried without a new confirmation when the operator replans with the same
+// result.
 const maxReplans = 5
 
 // reviewPlan shows the plan and installs it. If the operator replans meanwhile, because the tag moved or the cluster
@@ -206,7 +207,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 	}
 }
 
-// checkValues checks the value flags against the planned chart. outcome ends the message.
+// checkValues checks the value flags against the planned chart. outcome is appended to the error message.
 func (ch *change) checkValues(schema *inputs.Schema, outcome string) error {
 	if err := ch.values.CheckPaths(schema, outcome); err != nil {
 		return err
@@ -348,8 +349,8 @@ func (ch *change) install(ctx context.Context, tag string, confirmed bool) (repl
 	return false, nil
 }
 
-// planChanged reports whether the plan's ETag differs from tag. A different generation is a conflict, which is the only
-// check possible on servers without ETags.
+// planChanged reports whether the plan's ETag differs from tag. It returns a conflict error if the generation changed,
+// which is the only check possible on servers without ETags.
 func (ch *change) planChanged(ctx context.Context, tag string) (bool, error) {
 	now, err := ch.c.Get(ctx, ch.name)
 	if err != nil {

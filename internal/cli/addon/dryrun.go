@@ -56,7 +56,7 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 	return ch.c.Preview(ctx, req)
 }
 
-// proposal shares the flags of zae addon upgrade with zae addon diff.
+// proposal lets zae addon diff preview a change that is described by the flags of zae addon upgrade.
 type proposal struct{ upgradeOptions }
 
 func (p *proposal) Register(flags *pflag.FlagSet) { p.registerSpec(flags) }

@@ -26,7 +26,7 @@ func warnManaged(a *cmdutil.App, doc *apitype.AddonChart, consequence string) {
 }
 
 // clearTemporary removes the digest and the adoption annotation if only this install needed them. A re-applied manifest
-// would not remove them. The operator stays on the reviewed archive without the digest.
+// would not remove them. The operator keeps using the reviewed archive after the digest is removed.
 func (ch *change) clearTemporary(ctx context.Context) error {
 	doc := ch.planned
 	patch := apitype.PatchRequest{Suspend: new(false)}

@@ -27,7 +27,7 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 	inherited := slices.ContainsFunc(pending.Changes, func(part string) bool {
 		return !slices.Contains(replaced, part) && !ch.overrides(ctx, part)
 	})
-	refused := ch.before.PlanCurrent() && !pending.Installable // the command is probably its fix
+	refused := ch.before.PlanCurrent() && !pending.Installable // this command probably fixes the refused plan
 	switch {
 	case !inherited:
 		return nil
@@ -52,8 +52,8 @@ func pendingChange(doc *apitype.AddonChart) *apitype.PendingChange {
 	}
 }
 
-// overrides reports whether the flags name every pending value or secret, as when a command is repeated without
-// --plan-only.
+// overrides reports whether the flags override every pending change to the values or secrets, as when a command is
+// repeated without --plan-only.
 func (ch *change) overrides(ctx context.Context, part string) bool {
 	if part != apitype.PendingValues && part != apitype.PendingSecrets {
 		return false
@@ -66,7 +66,7 @@ func (ch *change) overrides(ctx context.Context, part string) bool {
 		return !deployed.ValuesLeftOut && ch.values.Overrides(deployed.Values, ch.before.Values)
 	}
 	old, pending := withDefaultKeys(deployed.SecretRefs), withDefaultKeys(ch.before.SecretRefs)
-	if maps.Equal(old, pending) { // the change is in a source that no flag can name
+	if maps.Equal(old, pending) { // the change is in a values source that flags cannot override
 		return false
 	}
 	for _, path := range ch.values.ChangedSecrets() {

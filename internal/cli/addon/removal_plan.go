@@ -18,7 +18,7 @@ type removal struct {
 	claims     []v1alpha1.ObjectRef
 	secrets    []string // paths of secret inputs
 	generated  []string // paths of generated inputs
-	retained   []string // names of Secrets that are kept regardless, sorted
+	retained   []string // names of Secrets that are kept even without --keep-values, sorted
 	unknown    bool     // the plan does not list the generated inputs
 	incomplete bool     // the plan may not list all deployed objects
 	kept       bool     // --keep-values is set
@@ -114,7 +114,7 @@ func isForeign(plan *v1alpha1.Plan, o v1alpha1.ObjectRef) bool {
 	return slices.ContainsFunc(plan.Findings, func(f v1alpha1.Finding) bool { return f.ID == "ownership" && f.Object == o })
 }
 
-// printRemoval lists what will be deleted. doc is nil if at most a registration is left.
+// printRemoval lists what will be deleted. doc is nil if the addon has no resource; it may still be registered.
 func printRemoval(p *ui.Printer, name string, doc *apitype.AddonChart, l *removal) {
 	if doc == nil {
 		p.Printf("addon %s has no resource; only its registration, if any, will be deleted\n", name)

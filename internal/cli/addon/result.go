@@ -63,7 +63,7 @@ func (ch *change) afterInstall(ctx context.Context) (err error) {
 	return context.Cause(ctx)
 }
 
-// withContinueHint adds a hint to an interrupt that the operator keeps working.
+// withContinueHint adds a hint that the install continues in the background, if the command was interrupted.
 func (ch *change) withContinueHint(ctx context.Context, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err

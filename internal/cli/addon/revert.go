@@ -19,7 +19,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// noteCancelled reassures a user who cancelled before the first write.
+// noteCancelled prints that nothing was sent if the user canceled before the first write. It returns err.
 func (ch *change) noteCancelled(err error) error {
 	if err != nil && isCancelled(err) {
 		ch.a.Err.Printf("nothing was sent; %s is unchanged\n", ch.name)
@@ -219,8 +219,8 @@ func (ch *change) reportConflict() {
 	ch.emitEnd(ui.EndLeft, "")
 }
 
-// couldHaveProduced reports whether now is the state just before or after this write. An identical write by another
-// client is indistinguishable.
+// couldHaveProduced reports whether the current state, now, could be the state just before or after this write. An
+// identical write by another client is indistinguishable.
 func (s sentWrite) couldHaveProduced(now *apitype.AddonChart) bool {
 	previous := s.base
 	if previous == nil || !now.Suspended {

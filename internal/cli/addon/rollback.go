@@ -96,8 +96,9 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	return ch.run(ctx, ch.sendRollback(ctx, patch, target.Chart.Digest, ch.before.Chart.Digest != ""))
 }
 
-// sendRollback stores a rollback to the archive with the digest. Unless keepPin is set, the digest is stored only if the
-// version no longer resolves to it, because it would block the next version in a re-applied manifest.
+// sendRollback writes a rollback to the archive that digest identifies. Unless keepPin is set, the digest is pinned
+// only if the version no longer resolves to it, because a leftover pin would block a later version change made by
+// applying a manifest.
 func (ch *change) sendRollback(ctx context.Context, patch apitype.PatchRequest, digest string, keepPin bool) error {
 	if keepPin || digest == "" {
 		return ch.patch(ctx, patch)
@@ -164,7 +165,7 @@ func (ch *change) rollbackPatch(ctx context.Context, revision apitype.Install) (
 		ch.a.Err.Printf("note: the revision's plain values were not recorded; keeping the current values\n")
 	}
 	known, err := ch.c.ValuesSecrets(ctx, ch.name)
-	if errors.Is(err, errors.ErrUnsupported) { // the plan reports a missing Secret
+	if errors.Is(err, errors.ErrUnsupported) { // the server cannot list Secrets; the plan will report a missing one
 		return restorePatch(ch.before, target), nil
 	}
 	if err != nil {

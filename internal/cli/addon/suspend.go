@@ -17,7 +17,7 @@ type stateChange struct {
 	// check runs before the request. It returns a message if there is nothing to do.
 	check func(context.Context, *change) (string, error)
 	send  func(*client.Client, context.Context, string, int64) (*client.Response[apitype.WriteAnswer], error)
-	done  string // follows the addon's name
+	done  string // success message, printed after the addon's name
 	// fallback is the hint for servers without the endpoint.
 	fallback string
 	confirms bool
@@ -69,7 +69,7 @@ func (s stateChange) command(a *cmdutil.App, cmd *cobra.Command) *cobra.Command 
 	o := changeFlags{timeout: defaultTimeout}
 	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVarP(&o.yes, "yes", "y", !s.confirms, "skip the confirmation prompt")
-	cmd.Flags().Lookup("yes").Hidden = !s.confirms // accepted, since scripts pass it to every change
+	cmd.Flags().Lookup("yes").Hidden = !s.confirms // accepted even without a prompt, since scripts always pass it
 	cmd.Args, cmd.PreRunE = cmdutil.ExactArgs("NAME"), checkNameArg
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
 		ch, err := newChange(ctx, a, args[0], &o, &valueflags.Flags{})
@@ -94,7 +94,7 @@ func (s stateChange) run(ctx context.Context, ch *change, verb string) error {
 		})
 	}
 	switch {
-	case fault.CodeOf(err) == fault.NotFound: // the addon exists, so the endpoint does not
+	case fault.CodeOf(err) == fault.NotFound: // the addon exists, so the server lacks the endpoint
 		return fault.New(fault.Unavailable, "this server does not support %s", verb).WithCause(err).WithHint("%s", s.fallback)
 	case err != nil:
 		return err
@@ -106,7 +106,7 @@ func (s stateChange) run(ctx context.Context, ch *change, verb string) error {
 }
 
 func checkSuspend(_ context.Context, ch *change) (string, error) {
-	if ch.before.Suspended && ch.before.Pending == nil { // a plan's suspension would end with a discard or a re-apply
+	if ch.before.Suspended && ch.before.Pending == nil { // with a pending change, a discard or re-apply would resume it
 		return "is already suspended", nil
 	}
 	warnManaged(ch.a, ch.before, reapplyWaits)

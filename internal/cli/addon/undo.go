@@ -30,12 +30,12 @@ func (ch *change) undo() string {
 	}
 }
 
-// rollbackCommand returns the rollback to the revision that was deployed at planning time, or "".
+// rollbackCommand returns the command that rolls back to the revision that was deployed at planning time, or "".
 func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 	switch {
 	case ch.deployed == nil || ch.deployed.ValuesLeftOut || now == nil || addonview.IsDesired(now, *ch.deployed):
 		return ""
-	case !ch.installed: // it is still the latest revision
+	case !ch.installed: // the deployed revision is still the latest one
 		return "zae addon rollback " + ch.name + " --to 1"
 	case ch.deployed.Ready:
 		return "zae addon rollback " + ch.name
@@ -118,7 +118,7 @@ func chartChanged(now *apitype.AddonChart, previous *v1alpha1.AppliedChart) bool
 		now.Plan != nil && previous.Digest != "" && now.Plan.Chart.Digest != previous.Digest
 }
 
-// pinChartFlags returns the flags that select exactly the chart was, for an addon that now uses ref.
+// pinChartFlags returns the flags that select exactly the previous chart, for an addon that now uses ref.
 func pinChartFlags(ref string, previous *v1alpha1.AppliedChart) []string {
 	var args []string
 	if previous.Ref != ref {

@@ -33,8 +33,8 @@ func newUpgrade(a *cmdutil.App) *cobra.Command {
 ones, unless you pass --reset-values. The deployed version keeps running until you confirm the plan;
 if the plan is not installed, the change is reverted.
 
-Without any change, zae offers the newer versions in the chart's registry. Without a terminal, it
-lists them and exits with status 2. If the server cannot list versions, zae queries the registry
+If you specify no change, zae offers the newer versions in the chart's registry. Without a terminal,
+it lists them and exits with status 2. If the server cannot list versions, zae queries the registry
 anonymously.
 
 Pass the current --version to pull it again. If nothing changed, no update is sent.`,
@@ -110,7 +110,7 @@ func (o *upgradeOptions) prepare(ctx context.Context, ch *change) (apitype.Patch
 		return patch, err
 	}
 	ch.noteUnknownRefs(ctx)
-	return patch, valueflags.PromptSecrets(ctx, ch.a, ch.values, valueflags.PlannedSchema(ch.before)) // fills the map that the patch shares
+	return patch, valueflags.PromptSecrets(ctx, ch.a, ch.values, valueflags.PlannedSchema(ch.before)) // also fills patch.SecretValues, the same map
 }
 
 // replacedParts returns the parts of a pending change that the flags replace entirely.
@@ -182,7 +182,7 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 }
 
 // checkClearSecrets rejects unknown --clear-secret paths, since a typo would leave the intended secret in place. A
-// declared secret that is already clear is accepted.
+// declared secret that is not set is accepted.
 func (ch *change) checkClearSecrets(schema *inputs.Schema) error {
 	for _, path := range ch.values.Clear {
 		if slices.Contains(ch.before.SecretKeys, path) {

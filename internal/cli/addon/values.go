@@ -151,8 +151,8 @@ func unusedKey(list []apitype.ValuesSecret) (string, apitype.SecretRef, bool) {
 	return "", apitype.SecretRef{}, false
 }
 
-// noteUnknownRefs prints a note for each --secret-ref that the operator does not know. That is not an error, because
-// the Secret may have just been created.
+// noteUnknownRefs prints a note for each --secret-ref whose Secret or key the operator has not seen. That is not an
+// error, because the Secret may have just been created.
 func (ch *change) noteUnknownRefs(ctx context.Context) {
 	if len(ch.values.Refs) == 0 || ch.before == nil {
 		return

@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// newerVersions is the -o output of an upgrade without changes.
+// newerVersions is the -o output of zae addon upgrade when no flag requests a change.
 type newerVersions struct {
 	Name  string        `json:"name"`
 	Chart apitype.Chart `json:"chart"`
@@ -51,7 +51,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	if err != nil {
 		f := *fault.From(err)
 		if !isCancelled(&f) {
-			hint := "the registry was queried from this machine, but the operator may still reach it; pass --version"
+			hint := "the registry query failed on this machine, but the operator may still reach it; pass --version"
 			if strings.Contains(f.Hint, "--allow-loopback-registry") {
 				hint += " or --allow-loopback-registry"
 			}

@@ -17,7 +17,7 @@ import (
 )
 
 // waitReady waits until the addon is Ready and registered and its Jobs are done. It fails early only on Failed, or if
-// Degraded or a registration error persists. The operator reports problems that can heal as Installing.
+// Degraded or a registration error persists. The operator reports problems that may resolve on their own as Installing.
 func (ch *change) waitReady(ctx context.Context) error {
 	f := &readyWaiter{ch: ch, start: ch.a.Process.Now(), view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name}}
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, f.observe)

@@ -32,7 +32,7 @@ func (o *viewOptions) check() error {
 
 func checkNameArg(_ *cobra.Command, args []string) error { return cmdutil.CheckName(args[0]) }
 
-// document returns the response in zae's shape or, with --json, as the server sent it.
+// document returns the response converted to zae's format or, with --json, as the server sent it.
 func document[T any](o *viewOptions, got *client.Response[T]) json.RawMessage {
 	if o.json && got.Original != nil {
 		return got.Original

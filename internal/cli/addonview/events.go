@@ -27,7 +27,7 @@ func NewEvents(a *cmdutil.App) *cobra.Command {
 cluster keeps events for one hour.
 
 With --watch, also stream changes to the addon, its components and its Jobs until the addon is
-removed or you press Ctrl-C. With -o json, each one is a single line.`,
+removed or you press Ctrl-C. With -o json, each event or change is a single line.`,
 		Example: `  zae addon events example
   zae addon events example --watch`,
 		Args:    cmdutil.ExactArgs("NAME"),

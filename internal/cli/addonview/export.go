@@ -72,7 +72,7 @@ type export struct {
 	secret     map[string]any // nil without secret inputs
 	keys       []string
 	moved      []string // secret inputs moved out of the plain values
-	omitted    []string // plain values dropped because they contain a secret that has no path
+	omitted    []string // plain values dropped because they contain a secret that targetPath cannot address
 	configMaps []string // referenced ConfigMaps
 	documents  []string // Secrets referenced as whole values documents
 	generated  []string
@@ -235,7 +235,7 @@ func (x *export) printNotes(p *ui.Printer) {
 	}
 	list("fill in before applying", x.keys)
 	list("note: moved from the plain values to the Secret", x.moved)
-	list("note: omitted values that contain a secret which cannot be moved to the Secret", x.omitted)
+	list("note: values omitted because their secrets cannot be moved to the exported Secret", x.omitted)
 	list("note: referenced ConfigMaps are not exported", x.configMaps)
 	list("note: Secrets referenced as whole documents are not exported", x.documents)
 	list("note: a fresh install generates new values for", x.generated)

@@ -22,8 +22,8 @@ func NewHistory(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "history NAME",
 		Short: "list an addon's revisions",
-		Long: `List the last 5 revisions of an addon, newest first. A revision keeps its number; pass it to zae addon
-rollback --revision.`,
+		Long: `List the last 5 revisions of an addon, newest first. Revision numbers are stable; pass one to
+zae addon rollback --revision.`,
 		Example: `  zae addon history example`,
 		Args:    cmdutil.ExactArgs("NAME"),
 		PreRunE: checkNameArg,

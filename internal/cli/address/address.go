@@ -54,7 +54,7 @@ func (o *Options) FirstSet() string {
 // addFlags lists all flags of zae addon add that are valid with an address.
 var addFlags = []string{"yes", "wait", "timeout", "space", "replace-address", "dry-run", "json"}
 
-// Is distinguishes an address from a chart reference, which uses oci:// or https://.
+// Is reports whether ref is an http:// address rather than a chart reference, which uses oci:// or https://.
 func Is(ref string) bool {
 	return len(ref) >= len("http://") && strings.EqualFold(ref[:len("http://")], "http://")
 }
@@ -150,7 +150,7 @@ func register(ctx context.Context, a *cmdutil.App, c *client.Client, address str
 	})
 }
 
-// withFlagHint rewrites a server hint that names an API field to name the flag.
+// withFlagHint replaces a server hint about the replaceAddress API field with one about --replace-address.
 func withFlagHint(err error) error {
 	if f := fault.From(err); strings.Contains(f.Hint, "replaceAddress") {
 		return f.WithHint("pass --replace-address to move it")
@@ -187,7 +187,7 @@ func printRegistration(p *ui.Printer, got *client.Response[apitype.AddressAnswer
 		t.Row("component", part.Name, strings.Join(ui.NonEmpty(part.Role, part.Summary), ": "))
 	}
 	t.Print(p)
-	var n struct{ TileCount, SlotCount int } // the platform reports only counts
+	var n struct{ TileCount, SlotCount int } // the platform's own API reports only counts
 	if json.Unmarshal(got.Raw, &n) == nil && n.TileCount+n.SlotCount > 0 {
 		p.Printf("  %s, %s\n", ui.Count(n.TileCount, "tile"), ui.Count(n.SlotCount, "slot"))
 	}

@@ -58,7 +58,7 @@ func runRefresh(ctx context.Context, a *cmdutil.App, name string, o Options) err
 		return err
 	}
 	o.name = name
-	var row struct{ RefreshAvailable *bool } // only the platform reports it
+	var row struct{ RefreshAvailable *bool } // only the platform's own API reports it
 	if external := cmdutil.FindExternal(list, name); external != nil && json.Unmarshal(external.Raw, &row) == nil {
 		o.changed = row.RefreshAvailable
 	}

@@ -159,7 +159,7 @@ func locationText(a *cmdutil.App, location session.Location) string {
 	case a.Keyring() == nil:
 		return location.File + " (no system keyring found)"
 	default:
-		return location.File + " (sessions is set to file)"
+		return location.File + " (session storage is set to file)"
 	}
 }
 

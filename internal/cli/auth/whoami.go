@@ -47,7 +47,7 @@ Exit status: 0 valid; 5 expired, refused or not signed in; 4 the server or issue
 // Token states.
 const (
 	stateValid       = "valid"
-	stateExpired     = "expired"     // or the issuer ended the session
+	stateExpired     = "expired"     // the token expired, or the issuer ended the session
 	stateRefused     = "refused"     // rejected by the server for another reason
 	stateNone        = "none"        // not signed in
 	stateUnreachable = "unreachable" // could not be verified

@@ -45,7 +45,7 @@ enum members, booleans, limits, optional inputs and edge cases. The number of re
 unless you pass --exhaustive.
 
 A violation is an error if it occurs with the defaults, with --values or --set, or with an input
-that the schema declares. One that needs an undeclared value is a warning. In the chart's
+that the schema declares. It is a warning if only an undeclared value triggers it. In the chart's
 .zaelint.yaml, "ignore" silences advisory rules and "unsupported" lists paths that lint must not
 vary.
 
@@ -147,7 +147,8 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 	return lintResult(reports, fails)
 }
 
-// resolveLintValues fits the flag values to one chart. It rejects secrets, since findings may quote values.
+// resolveLintValues checks the flag values against one chart and converts them to its types. It rejects secrets, since
+// findings may quote values.
 func resolveLintValues(ctx context.Context, env *offlineEnv, archive *chart.Archive) error {
 	facts, err := env.pool.Inspect(ctx, archive)
 	if err != nil {

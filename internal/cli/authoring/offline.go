@@ -201,7 +201,8 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 	return c, nil
 }
 
-// resolveValues checks and types the flag values against a chart. The schema that it returns is nil if invalid.
+// resolveValues checks the flag values against a chart and converts them to its types. It returns a nil schema if the
+// chart's schema is invalid.
 func (env *offlineEnv) resolveValues(facts *worker.Chart) (schema *inputs.Schema, err error) {
 	if facts.SchemaError == "" {
 		schema, _ = inputs.DescribeWithOutline(facts.Schema, facts.ValuesOutline) // already validated by the worker

@@ -182,7 +182,7 @@ func mapStrings(v reflect.Value, clean func(string) string) {
 		for i := range v.Len() {
 			mapStrings(v.Index(i), clean)
 		}
-	default: // numbers; the only map is in Chart
+	default: // nothing to clean; the plan's only map is in Chart, which is not redacted
 	}
 }
 

@@ -27,8 +27,9 @@ func NewRender(a *cmdutil.App) *cobra.Command {
 		Use:        "render CHART",
 		SuggestFor: []string{"template"},
 		Short:      "render a chart's manifests locally",
-		Long: `Print a chart's objects as the operator would apply them, in apply order, with its labels, pod
-defaults and values checksum. The owner reference and the digests that depend on it are omitted.
+		Long: `Print a chart's objects as the operator would apply them, in apply order, with the labels, pod
+defaults and values checksum that the operator adds. The owner reference and the digests that depend
+on it are omitted.
 
 ` + chartHelp + `
 

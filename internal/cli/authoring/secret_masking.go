@@ -128,7 +128,7 @@ func (m *masker) derived(v any) string {
 }
 
 // maskDiff masks the parts of v that differ from the control. Strings that differ only by the literal secret are left
-// to redact, which keeps the surrounding text.
+// to the redact method, which keeps the surrounding text.
 func (m *masker) maskDiff(v, other any, t *controlRender) any {
 	switch v := v.(type) {
 	case map[string]any:
@@ -176,7 +176,7 @@ func (m *masker) maskMapDiff(v, control map[string]any, t *controlRender) map[st
 		case !found:
 			putUnique(out, ui.Redacted, m.derived(v[k]))
 		case k == v1alpha1.AnnotationValuesChecksum && v[k] != other:
-			out[k] = mask // covers secret inputs, but is added by the operator and not counted
+			out[k] = mask // it hashes secret inputs; not counted in m.elsewhere, since the operator adds it
 		default:
 			out[k] = m.maskDiff(v[k], other, t)
 		}
@@ -269,7 +269,8 @@ type controlRender struct {
 }
 
 // controlRenders renders with two sets of substitutes: one derived from the schema, and one shaped like the real
-// secrets, for charts that parse them. blind lists the inputs for which no substitute renders.
+// secrets, for charts that parse them. blind lists the inputs for which the chart fails to render with every
+// substitute.
 func (c *offlineChart) controlRenders(ctx context.Context, d *worker.Taint) (found []*controlRender, blind []string, _ error) {
 	if d == nil {
 		return nil, nil, nil
@@ -296,7 +297,7 @@ func (c *offlineChart) controlRenders(ctx context.Context, d *worker.Taint) (fou
 	return found, blind, nil
 }
 
-// schemaSecrets returns substitute secrets that satisfy the schema, or nil if any input has none.
+// schemaSecrets returns substitute secrets that satisfy the schema, or nil if no substitute is found for some input.
 func (c *offlineChart) schemaSecrets() map[string]string {
 	schema, _ := inputs.Parse(c.facts.Schema) // already validated by the worker
 	out := map[string]string{}

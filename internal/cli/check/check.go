@@ -32,7 +32,7 @@ not a failure.
 With a chart REF, also check that the operator can pull that chart. zae creates a temporary addon
 named check-…, which is planned but never installed, and removes it afterwards.
 
-Exit status, by the first failure: 0 all passed; 1 the operator, a registry or the database failed;
+Exit status (first failure wins): 0 all passed; 1 the operator, a registry or the database failed;
 3 chart addons or the cluster are unavailable; 4 the server or issuer is unreachable; 5 not signed
 in, or not an admin.`,
 		Example: `  zae check --url https://media.example.org
@@ -116,7 +116,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 		_, err = c.Apps(ctx)
 	}
 	if c != nil && fault.CodeOf(err) == fault.Forbidden && c.IsPlatform(ctx) {
-		err = nil // there, listing needs the admin role, which is checked next
+		err = nil // the platform's own API lists apps only for the admin role, which is checked next
 	}
 	switch {
 	case ctx.Err() != nil:

@@ -34,7 +34,7 @@ Each result is ok, warning, failed or skipped. The exit status is 1 if any check
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runDoctor(ctx, a, &o) }),
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.realm, "realm", "", "check the issuer /auth/realms/`REALM` if /api/config names none")
+	flags.StringVar(&o.realm, "realm", "", "check the issuer /auth/realms/`REALM` if /api/config has no issuer")
 	flags.StringVar(&o.image, "image", "", "check that `IMAGE` (registry/path:tag) can be pulled anonymously")
 	flags.StringVar(&o.report, "report", "", "write the results to `FILE` as one JSON line of at most 4096 bytes")
 	flags.BoolVar(&o.signIn, "sign-in", false, "not supported; use zae check")

@@ -37,7 +37,7 @@ func checkServer(ctx context.Context, a *cmdutil.App, i client.Instance, realm s
 
 	var named struct{ OIDCIssuer string }
 	if configErr == nil {
-		_ = json.Unmarshal(config.Body, &named) // there are fallbacks
+		_ = json.Unmarshal(config.Body, &named) // on failure, the issuer falls back to the values below
 	}
 	if named.OIDCIssuer == "" && realm == "" && catalogErr == nil {
 		named.OIDCIssuer = catalog.Auth.Issuer

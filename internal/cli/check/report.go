@@ -58,7 +58,7 @@ func (r *report) finish(a *cmdutil.App, out cmdutil.Format, withHints bool) erro
 		return err
 	}
 	first := r.Checks[failed]
-	if withHints && out == cmdutil.FormatTable { // the table already shows it
+	if withHints && out == cmdutil.FormatTable { // the table already shows the hint
 		first.Hint = ""
 	}
 	return fault.New(first.code, "%s check failed", first.title(" ")).WithHint("%s", first.Hint)

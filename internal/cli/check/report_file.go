@@ -20,8 +20,8 @@ func (r *report) writeFile(path, version string) error {
 	return nil
 }
 
-// compact encodes the report in the platform's format. To fit, it drops the details of the checks that did not fail.
-// It shortens the rest only if that is not enough, and never drops a check.
+// compact encodes the report in the platform's format. To fit within maxReport, it drops the details of the checks that
+// did not fail. It shortens the details of failed checks only if that is not enough, and never drops a check.
 func (r *report) compact(version string) []byte {
 	line := r.encode(version, maxReport, maxReport)
 	for limit := maxReport; len(line) > maxReport && limit > 0; limit /= 2 {

@@ -42,7 +42,7 @@ func Group(cmd *cobra.Command) *cobra.Command {
 	return cmd
 }
 
-// commandHints covers commands of other tools for which the closest spelling would mislead.
+// commandHints holds hints for command names from other tools, where suggesting the closest zae command would mislead.
 var commandHints = map[string]string{
 	"auth": "use zae login, zae logout or zae whoami",
 	"wait": "pass --wait to zae addon add, install, upgrade or rollback",

@@ -11,7 +11,8 @@ import (
 // Opener opens a URL in a browser. The channel receives the result of the command.
 type Opener func(address string) <-chan error
 
-// Browser returns an opener, or nil if there is no browser, and the reason for either. BROWSER takes precedence.
+// Browser returns an opener, or nil if there is no browser. In both cases, why explains the result. BROWSER takes
+// precedence over the system's default browser.
 func (a *App) Browser() (open Opener, why string) {
 	if list := a.Env("BROWSER"); list != "" {
 		// BROWSER lists commands to try in order, with %s for the URL. No shell is involved.

@@ -24,7 +24,7 @@ func RegisterRegistryConfig(flags *pflag.FlagSet, path *string) {
 
 // RegisterAllowRules adds --allow-rule.
 func RegisterAllowRules(flags *pflag.FlagSet, rules *guard.AllowList) {
-	flags.Var(rules, "allow-rule", "downgrade the guardrail `ID` to a warning, if it can be allowed (repeatable)")
+	flags.Var(rules, "allow-rule", "downgrade the guardrail `ID` to a warning; only some support this (repeatable)")
 }
 
 // NewFetcher creates a chart fetcher from flag values. The caller must close it.
