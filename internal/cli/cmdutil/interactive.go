@@ -70,7 +70,7 @@ func (a *App) AskSecret(ctx context.Context, q prompt.Question) (string, error) 
 	return text, nil
 }
 
-// AskValue prompts for a plain input.
+// AskValue prompts for a non-secret input.
 func (a *App) AskValue(ctx context.Context, in inputs.Input, q prompt.Question) (any, error) {
 	if values := prompt.Choices(in); len(values) > 0 {
 		var options []string

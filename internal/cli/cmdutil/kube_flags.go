@@ -15,7 +15,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// KubeFlags select a cluster as kubectl does, for commands that use the caller's credentials instead of the API.
+// KubeFlags select a cluster as kubectl does, for commands that access it directly with the caller's credentials
+// instead of through zae's API.
 type KubeFlags struct{ Kubeconfig, Context string }
 
 // Register adds --kubeconfig and --context.
@@ -44,7 +45,7 @@ func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err err
 	return config, namespace, nil
 }
 
-// KubeError assigns an exit code to an error of a Kubernetes client.
+// KubeError assigns an exit code to an error from a Kubernetes client.
 func KubeError(err error) error {
 	var unreachable *url.Error
 	switch {

@@ -49,7 +49,8 @@ func (a *App) ReadStdin(ctx context.Context, limit int64) ([]byte, error) {
 	return prompt.Interruptible(ctx, func() ([]byte, error) { return prompt.ReadAll(a.Process.Stdin, limit) })
 }
 
-// ReadError wraps err in otherwise, unless it is already a fault such as an interrupt.
+// ReadError returns err unchanged if it is already a fault, such as an interrupt. If not, it returns the fault passed
+// as otherwise, with err as its cause.
 func ReadError(err error, otherwise *fault.Fault) error {
 	var f *fault.Fault
 	if errors.As(err, &f) {

@@ -33,7 +33,7 @@ func (a *App) Setting(name string) (value string, byEnv bool, err error) {
 	return c.Get(name), false, nil
 }
 
-// ServerURL returns the first of --url, ZAE_URL, the current context and the url setting.
+// ServerURL returns the first one that is set among --url, ZAE_URL, the current context and the url setting.
 func (a *App) ServerURL() (string, error) {
 	if a.Flags.URL != "" {
 		return a.Flags.URL, nil

@@ -114,7 +114,7 @@ func takesName(cmd *cobra.Command) bool {
 	return cmd.GroupID == cmdutil.GroupAddons && firstArgument(cmd) == "NAME"
 }
 
-// withTimeout limits a completer's run time. It does not wait for a cancelled completer, as the process is about to
+// withTimeout limits a completer's run time. It does not wait for a canceled completer, as the process is about to
 // exit.
 func withTimeout(a *cmdutil.App, find completer) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
@@ -124,7 +124,7 @@ func withTimeout(a *cmdutil.App, find completer) cobra.CompletionFunc {
 		found := make(chan []cobra.Completion, 1)
 		go func() {
 			defer func() {
-				if recover() != nil { // so would a panic
+				if recover() != nil { // a stack trace would also garble the command line
 					found <- nil
 				}
 			}()
@@ -337,7 +337,7 @@ func completeVersions(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, a
 	return list
 }
 
-// completeRevisions offers stable revision numbers, or else positions in the history.
+// completeRevisions offers revision numbers if stable is true, and otherwise positions in the history.
 func completeRevisions(stable bool) completer {
 	return func(ctx context.Context, a *cmdutil.App, _ *cobra.Command, args []string, _ string) []cobra.Completion {
 		c := cachedClient(ctx, a)

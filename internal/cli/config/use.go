@@ -14,7 +14,7 @@ func newUse(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:               "use NAME",
 		Short:             "set the current context",
-		Long:              `Set the context that commands use unless --url or ZAE_URL is set.`,
+		Long:              `Set the context that commands use unless --url, ZAE_URL or ZAE_CONTEXT is set.`,
 		Example:           `  zae context use home`,
 		Args:              cmdutil.ExactArgs("NAME"),
 		ValidArgsFunction: completeContexts(a),

@@ -238,7 +238,8 @@ func onlyComments(text []byte) bool {
 	return true
 }
 
-// lostContent describes original content that is missing from text, ignoring contexts. It is empty if nothing is lost.
+// lostContent describes original content that is missing from text, ignoring the context settings that zae edits. It is
+// empty if nothing is lost.
 func (f *File) lostContent(text []byte) string {
 	before, err := Documents(f.original)
 	if err != nil {

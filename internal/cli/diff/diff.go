@@ -20,7 +20,7 @@ import (
 // Proposal is a change described by the flags of zae addon upgrade.
 type Proposal interface {
 	Register(*pflag.FlagSet)
-	// Empty reports whether none of the flags is set.
+	// Empty reports whether none of the upgrade flags is set.
 	Empty() bool
 	Preview(ctx context.Context, a *cmdutil.App, name string, timeout time.Duration) (*client.Response[apitype.Preview], error)
 }

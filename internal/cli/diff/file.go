@@ -66,7 +66,7 @@ func parseRequest(data []byte, name string) (_ apitype.PreviewRequest, ignored i
 	return request, len(all) - 1, err
 }
 
-// objects expands the lists that kubectl and zae addon export print.
+// objects returns the objects in documents, expanding the List objects that kubectl and zae addon export print.
 func objects(documents []any) []unstructured.Unstructured {
 	var out []unstructured.Unstructured
 	for _, document := range documents {

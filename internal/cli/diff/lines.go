@@ -22,7 +22,7 @@ func Print(p *ui.Printer, diff []v1alpha1.ObjectDiff) {
 	}
 }
 
-// diffLines formats a diff with the markers that code hosts highlight.
+// diffLines formats a diff with the markers that GitHub and similar sites highlight.
 func diffLines(diff []v1alpha1.ObjectDiff) []string {
 	var out []string
 	for _, o := range diff {

@@ -60,7 +60,7 @@ func (r *report) summary() string {
 	return fmt.Sprintf("%d create, %d update, %d delete", n[v1alpha1.DiffCreate], n[v1alpha1.DiffUpdate], n[v1alpha1.DiffDelete])
 }
 
-// print omits the errors, which the command returns with their fixes.
+// print writes the report without its errors, which the command returns with their fixes.
 func (r *report) print(p *ui.Printer) {
 	p.Printf("%s  %s\n", ui.Style(ui.Strong, "Diff for "+r.Name), r.versions())
 	Print(p, r.Diff)

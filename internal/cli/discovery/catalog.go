@@ -32,7 +32,7 @@ type Catalog struct {
 	raw json.RawMessage
 }
 
-// Service is the part of a manifest that the CLI uses.
+// Service is the part of an addon's manifest that the CLI uses.
 type Service struct {
 	Name     string                `json:"service"`
 	Kind     string                `json:"kind"`

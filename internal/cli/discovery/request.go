@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
-// Flags are the flags of a declared command.
+// Flags are the flags of a command that an addon declares.
 type Flags struct {
 	args, query []string
 	data        string

@@ -15,12 +15,12 @@ import (
 // extension describes a built-in extension.
 type extension struct {
 	name, description string
-	// chart is installed. tenantChart, if set, is published for the controller to pull.
+	// chart is the chart to install. tenantChart, if set, is published for the template controller to pull.
 	chart, tenantChart string
-	// operator provides kind, which the templates render.
+	// operator is the third-party operator whose CRD defines kind. The templates render objects of that kind.
 	operator string
 	kind     schema.GroupVersionKind
-	// teardown is the effect of an uninstall on tenants.
+	// teardown describes the effect of an uninstall on tenants.
 	teardown    string
 	deletesData bool
 }

@@ -92,7 +92,8 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, r *release) (
 	return spec, err
 }
 
-// checkTornDown fails during a teardown. Helm would adopt the terminating instance, which would then disappear.
+// checkTornDown fails while an earlier uninstall is still in progress. Helm would adopt the terminating
+// TemplateInstance, which would then disappear.
 func (r *release) checkTornDown(ctx context.Context) error {
 	instances, err := listInstances(ctx, r.Cluster, r.Key)
 	if len(instances) > 0 && instances[0].DeletionTimestamp != nil {

@@ -85,7 +85,7 @@ func summarize(ctx context.Context, c *helmcmd.Cluster, e extension) (summary, e
 	return s, err
 }
 
-// listInstances returns the instances of a release, followed by their children.
+// listInstances returns the TemplateInstances of a release, followed by their children.
 func listInstances(ctx context.Context, c *helmcmd.Cluster, key client.ObjectKey) ([]templates.TemplateInstance, error) {
 	var list templates.TemplateInstanceList
 	if err := c.Kube.List(ctx, &list, client.InNamespace(key.Namespace)); err != nil && !meta.IsNoMatchError(err) {

@@ -23,7 +23,8 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-// prerequisites maps what a release needs to the fix for its absence. An ID without a name is a kind.
+// prerequisites maps each object that a release needs to the fix to suggest if it is missing. An ID without a name
+// stands for a kind that the cluster must serve.
 type prerequisites map[manifest.ID]string
 
 const enableTemplates = "run zae install --set templates.enabled=true"
@@ -36,7 +37,7 @@ var groupFixes = map[string]string{
 	"tenantoperator.stakater.com": "install Multi-Tenant Operator, or pass --zae-tenancy",
 }
 
-// prerequisitesOf derives the prerequisites from the rendered objects, so that they follow the values.
+// prerequisitesOf derives the prerequisites from the rendered objects, so that they reflect the release's values.
 func prerequisitesOf(e extension, objects manifest.Set) (prerequisites, error) {
 	needs := prerequisites{}
 	if !slices.ContainsFunc(objects, requestsCapability) {

@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/internal/cli/helmcmd"
 )
 
-const namespaceUsage = "template `NAMESPACE` (default: that of the context)"
+const namespaceUsage = "template `NAMESPACE` (default: from the kubeconfig context)"
 
 // release is an extension's Helm release.
 type release struct {

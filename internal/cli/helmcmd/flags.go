@@ -21,7 +21,7 @@ type Flags struct {
 	kube      cmdutil.KubeFlags
 }
 
-// Register adds the flags. The current value of Namespace is its default.
+// Register adds the flags. The current value of Namespace is the default of --namespace.
 func (f *Flags) Register(flags *pflag.FlagSet, namespaceUsage string) {
 	f.kube.Register(flags)
 	f.Output.Register(flags)

@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Preview renders a release. hint is added to an error.
+// Preview renders a release. If that fails, hint is added to the error.
 func Preview(spec helmrelease.Spec, hint string) (*helmrelease.Rendered, error) {
 	rendered, err := helmrelease.Preview(spec)
 	if err == nil {

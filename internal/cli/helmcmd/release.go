@@ -55,7 +55,7 @@ type Release struct {
 	Stored *helmrelease.Rendered
 }
 
-// Open reads a release in order to change it.
+// Open reads a release in order to change it. It fails if the release exists and the CLI does not own it.
 func (f *Flags) Open(ctx context.Context, a *cmdutil.App, name string) (*Release, error) {
 	c, err := f.Connect(a)
 	if err != nil {

@@ -37,8 +37,8 @@ func (in *installation) apply(ctx context.Context) error {
 	return in.Helm.Apply(ctx, in.spec)
 }
 
-// takeOver replaces an object in place, unless it changed since the plan. A patch would merge Service selectors, and
-// recreating a CRD would delete every addon.
+// takeOver replaces an object in place, and fails if it has changed since the plan. A patch would merge Service
+// selectors, and recreating a CRD would delete every addon.
 func (in *installation) takeOver(ctx context.Context, t target) error {
 	next := t.live.DeepCopy()
 	next.SetOwnerReferences(nil)

@@ -18,7 +18,8 @@ import (
 	"zaentrum.io/zae/internal/image"
 )
 
-// imagePush implements --push-image. The image is built for the plan, and pushed after confirmation.
+// imagePush implements --push-image. The image is built first, because the plan needs its digest, and is pushed after
+// confirmation.
 type imagePush struct {
 	registry, binary string
 	loopback         []string
@@ -30,7 +31,7 @@ type imagePush struct {
 }
 
 func (p *imagePush) register(flags *pflag.FlagSet) {
-	flags.StringVar(&p.registry, "push-image", "", "build an image of zae, push it to `REGISTRY`/zae and run it")
+	flags.StringVar(&p.registry, "push-image", "", "build an image of zae, push it to `REGISTRY`/zae and deploy it")
 	flags.StringVar(&p.binary, "image-binary", "", "`FILE` with the Linux binary of this version, for --push-image (default: this binary)")
 	cmdutil.RegisterLoopback(flags, &p.loopback)
 }
@@ -58,7 +59,7 @@ func (p *imagePush) build(version string) (err error) {
 	if err != nil {
 		return err
 	}
-	// A unique tag never replaces another image, which the registry could then garbage-collect.
+	// Use a unique tag. Reusing one would untag an earlier image, which the registry could then garbage-collect.
 	p.ref.Tag = fmt.Sprintf("%s-%.12s", strings.ReplaceAll(version, "+", "_"), digest.Hex)
 	p.pinned, p.arch = fmt.Sprintf("%s:%s@%s", repository, p.ref.Tag, digest), config.Architecture
 	return nil

@@ -29,7 +29,7 @@ func NewInstall(a *cmdutil.App) *cobra.Command {
 		Short: "install or upgrade zae on a cluster",
 		Long: `Install zae's operator and API server as the Helm release zae, using your kubeconfig. The command
 checks the cluster, shows a plan, asks for confirmation and waits for the rollout. It changes nothing
-that is not zae's, unless you pass --take-over.
+that zae does not own, unless you pass --take-over.
 
 A first installation needs an image, the public --url and an --issuer. Run it again to upgrade; the
 previous values are kept. --export=values lists all options.`,
@@ -44,7 +44,7 @@ previous values are kept. --export=values lists all options.`,
 	o.register(flags)
 	o.values.Register(flags)
 	o.push.register(flags)
-	flags.StringVar(&o.image, "image", "", "run this `IMAGE`; the tag defaults to zae's version")
+	flags.StringVar(&o.image, "image", "", "deploy this `IMAGE`; the tag defaults to zae's version")
 	flags.StringVar(&o.issuer, "issuer", "", "OpenID issuer `URL` for sign-in")
 	flags.BoolVar(&o.skipIssuer, "skip-issuer-check", false, "do not contact the issuer from this machine")
 	flags.StringSliceVar(&o.takeOver, "take-over", nil, "replace the platform's `OBJECTS`: crd (ZaentrumAddon), service (portal-api)")

@@ -71,7 +71,8 @@ func spareForeign(ctx context.Context, r *helmcmd.Release, desired manifest.Set)
 	return nil
 }
 
-// skipExistingPlatform disables the chart's Zaentrum resource and media PVC where the namespace has its own.
+// skipExistingPlatform disables the chart's Zaentrum resource and media PVC if the namespace already has them from
+// another source, unless the values set those options explicitly.
 func (in *installation) skipExistingPlatform(ctx context.Context) error {
 	disable := func(path string, live *unstructured.Unstructured) {
 		if live != nil && helmrelease.ReleaseOf(live) != in.Key && field(in.spec.Values, path) == nil {
@@ -107,14 +108,14 @@ func (in *installation) observe(ctx context.Context, takeOver []string) error {
 	return nil
 }
 
-// usableAsIs reports whether an existing object serves zae without being changed.
+// usableAsIs reports whether zae can use an existing object without changing it.
 func (in *installation) usableAsIs(t target) bool {
 	id := t.ID()
 	if id.Kind != kindCRD || t.state != foreign {
 		return t.live != nil && id == namespaceObject(in.Namespace).ID()
 	}
 	switch id.Name {
-	case platformCRD: // the platform's operator would act on a Zaentrum resource of ours
+	case platformCRD: // usable if zae creates no Zaentrum resource, which the platform's operator would reconcile
 		if !slices.ContainsFunc(in.desired.Objects, func(o manifest.Object) bool { return o.ID().GVK() == platformKind }) {
 			return true
 		}

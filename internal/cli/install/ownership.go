@@ -37,7 +37,7 @@ func classify(desired manifest.Object, live *unstructured.Unstructured, release 
 	case live == nil:
 		return absent
 	case helmrelease.ReleaseOf(live) == release && (live.GetKind() != "Service" || fromManifests(desired, live)):
-		return owned // the platform can take back its Service without removing Helm's annotations
+		return owned // a Service's selector must match too: the platform can reclaim it and leave Helm's annotations
 	case externalManager(live) != "":
 		return foreign
 	case live.GetKind() == kindCRD && isZaeCRD(desired, live):
@@ -63,7 +63,8 @@ func externalManager(live *unstructured.Unstructured) string {
 	return ""
 }
 
-// fromManifests recognizes the objects of the plain manifests, which have no ownership label.
+// fromManifests reports whether live appears to come from zae's plain (non-Helm) manifests, which set no ownership
+// label.
 func fromManifests(desired manifest.Object, live *unstructured.Unstructured) bool {
 	same := func(path string) bool { return reflect.DeepEqual(field(desired.Tree, path), field(live.Object, path)) }
 	switch live.GetKind() {
@@ -77,7 +78,7 @@ func fromManifests(desired manifest.Object, live *unstructured.Unstructured) boo
 	return strings.HasPrefix(live.GetName(), "zae-")
 }
 
-// releasedDescriptions are the schema descriptions of earlier releases.
+// releasedDescriptions are the CRD schema descriptions of earlier zae versions.
 var releasedDescriptions = []any{
 	"ZaentrumAddon asks for one addon chart in the platform's namespace. Its name is the addon's name.",
 	"Zaentrum is the platform. Another controller owns it; zae reads the fields declared here and keeps\nevery other one.",

@@ -51,7 +51,8 @@ func change(action templates.Action, id manifest.ID, fields []string) templates.
 	return templates.Change{Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: fields}
 }
 
-// changedFields compares with the live object to find drift, and with the stored manifest to find removed fields.
+// changedFields compares the desired object with the live object to find drift, and with the stored manifest to find
+// removed fields.
 func (in *installation) changedFields(t target) []string {
 	if t.live == nil {
 		return nil
@@ -84,7 +85,7 @@ func project(live, desired any) any {
 	return live
 }
 
-// recorded reports whether the last revision succeeded, with the desired version and values.
+// recorded reports whether the release's last revision succeeded and has the desired version and values.
 func (in *installation) recorded() bool {
 	return in.Record != nil && in.Record.Deployed() &&
 		in.Record.Checksum == helmrelease.Checksum(in.spec.Values) && in.Stored.AppVersion == in.desired.AppVersion

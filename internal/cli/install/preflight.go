@@ -72,7 +72,8 @@ func (p *preflight) fail(message string, fixes ...string) {
 	p.report(ui.Bad, "failed", message, fixes...)
 }
 
-// ignoreForbidden skips a check that needs more permissions than the installation itself.
+// ignoreForbidden drops a Forbidden error, so that a check is skipped if it needs more permissions than the
+// installation itself.
 func ignoreForbidden(err error) error {
 	if apierrors.IsForbidden(err) {
 		return nil
@@ -166,7 +167,7 @@ func (p *preflight) checkIssuer(ctx context.Context) error {
 	if check := authenticator.Check(ctx); check.OK {
 		p.pass("issuer " + issuer)
 	} else {
-		p.fail(check.Note, "check --issuer; for a private CA, pass --set-file privateCA=FILE", "if only the cluster can reach it, pass --skip-issuer-check")
+		p.fail(check.Note, "check --issuer; for a private CA, pass --set-file privateCA=FILE", "if only the cluster can reach the issuer, pass --skip-issuer-check")
 	}
 	return nil
 }

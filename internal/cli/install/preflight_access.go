@@ -15,7 +15,7 @@ import (
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
-// checkPermissions reviews every write in the plan, and those to Helm's release records.
+// checkPermissions checks that the caller may perform every write in the plan, and may write Helm's release Secrets.
 func (p *preflight) checkPermissions(ctx context.Context) error {
 	type permission = authorizationv1.ResourceAttributes
 	verbs := map[templates.Action][]string{

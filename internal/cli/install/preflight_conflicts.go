@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// alternatives lists the options for the objects that a platform usually has.
+// alternatives lists, by object name, the ways to resolve a conflict with an object that a platform usually has.
 var alternatives = map[string][]string{
 	addonCRD: {
 		"to manage addons through the platform, install nothing and run zae login",
@@ -50,13 +50,14 @@ func (p *preflight) checkOwnership() {
 		case t.state == adoptable && !p.options.values.Reset:
 			if lost := lostFlags(t); len(lost) > 0 {
 				p.fail(fmt.Sprintf("%s has settings that the values would change: %s", id, strings.Join(lost, ", ")),
-					"repeat them in the values; extraArgs accepts any flag", "to discard them, pass --reset-values")
+					"to keep them, add them to the values; extraArgs accepts any flag", "to discard them, pass --reset-values")
 			}
 		}
 	}
 }
 
-// lostFlags names the flags of a live Deployment that the chart would remove or change. Their values may be secret.
+// lostFlags names the flags of a live Deployment that the chart would remove or change. It omits their values, which
+// may be secret.
 func lostFlags(t target) []string {
 	live, desired := serverFlags(t.live.Object), serverFlags(t.Tree)
 	maps.DeleteFunc(live, func(name string, values []string) bool {
@@ -85,7 +86,8 @@ func isRunningServer(deployment manifest.Object) bool {
 	return serverArgs(deployment.Tree) != nil && field(deployment.Tree, "spec.replicas") != int64(0)
 }
 
-// checkLeases warns before a takeover. It cannot fail, because a Lease does not show what its holder reconciles.
+// checkLeases warns if another controller holds a Lease before a takeover. This is only a warning, because a Lease does
+// not show what its holder reconciles.
 func (p *preflight) checkLeases(ctx context.Context) error {
 	if len(p.options.takeOver) == 0 {
 		return nil

@@ -31,7 +31,8 @@ func (p *preflight) checkDatabaseChange() {
 	}
 }
 
-// checkReferences only warns, because an object cannot be created before its namespace.
+// checkReferences reports missing Secrets and PVCs that the pods use. It only warns, because the user cannot create
+// them until the namespace exists.
 func (p *preflight) checkReferences(ctx context.Context) error {
 	for _, id := range externalReferences(p.desired.Objects) {
 		switch live, err := get(ctx, p.Kube, id); {

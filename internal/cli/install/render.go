@@ -56,7 +56,7 @@ var groupUsers = map[string][]string{
 	"templates.zaentrum.io": {"zae-templates"},
 }
 
-// render omits the CRDs of disabled components.
+// render renders the chart and omits the CRDs of disabled components.
 func render(spec helmrelease.Spec) (*helmrelease.Rendered, error) {
 	hint := "list the options with zae install --export=values"
 	if spec.Values["image"] == nil || spec.Values["url"] == nil || spec.Values["issuer"] == nil {

@@ -105,7 +105,7 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 		return cmdutil.KubeError(err)
 	case len(addons) == 0:
 	case o.addons && !managed:
-		return fault.New(fault.Refused, "this installation has no addon operator, so the addons are not its own").WithHint("omit --delete-addons")
+		return fault.New(fault.Refused, "this installation has no addon operator, so it does not manage the addons").WithHint("omit --delete-addons")
 	case o.addons:
 		r.addons = addons
 	case o.data && managed:
@@ -125,7 +125,7 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 	return cmdutil.KubeError(r.findCRDs(ctx))
 }
 
-// findData includes the objects that earlier revisions kept.
+// findData finds the release's Zaentrum resource and PVCs, including those that earlier revisions kept.
 func (r *removal) findData(ctx context.Context) error {
 	for _, kind := range []schema.GroupVersionKind{platformKind, corev1.SchemeGroupVersion.WithKind(kindPVC)} {
 		found, err := list(ctx, r.Kube, kind, client.InNamespace(r.Namespace))
@@ -229,7 +229,8 @@ func (r *removal) delete(ctx context.Context, a *cmdutil.App, o *uninstallOption
 	})
 }
 
-// deletionPolicy makes an addon outlive its objects, which cannot be garbage-collected once its CRD is gone.
+// deletionPolicy selects foreground deletion for an addon, so that its objects are deleted first. They cannot be
+// garbage-collected once the ZaentrumAddon CRD is gone.
 func deletionPolicy(o manifest.Object) metav1.DeletionPropagation {
 	if o.ID().GVK() == addonKind {
 		return metav1.DeletePropagationForeground

@@ -85,7 +85,7 @@ func rows[T any](list []T, row func(T) []string) [][]string {
 	return out
 }
 
-// markdown builds a document. Untrusted text must go through code.
+// markdown builds a document. Untrusted text must go through the code method.
 type markdown struct {
 	show func(string) string
 	out  strings.Builder
@@ -106,8 +106,8 @@ func (m *markdown) table(title string, head []string, rows [][]string) {
 	}
 }
 
-// code renders text literally. Markup characters become numeric references, and the code element prevents mentions and
-// autolinks.
+// code renders text literally. Markup characters become HTML character references, and the <code> element prevents
+// mentions and autolinks.
 func (m *markdown) code(text string) string {
 	text = m.show(text)
 	if strings.TrimSpace(text) == "" {

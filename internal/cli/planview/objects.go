@@ -78,7 +78,7 @@ func refused(plan *v1alpha1.Plan, o v1alpha1.ObjectRef) bool {
 	return slices.ContainsFunc(plan.Violations, func(text string) bool { return strings.HasPrefix(text, o.String()+": ") })
 }
 
-// runsAgain reports whether o is a Job that the plan re-runs. It assumes so if the plan lists no changed fields.
+// runsAgain reports whether o is a Job that the plan re-runs. A Job with no listed field changes is assumed to re-run.
 func runsAgain(plan *v1alpha1.Plan, m v1alpha1.ModifiedObject, o v1alpha1.ObjectRef) bool {
 	return o.Kind == "Job" && (len(m.Fields) == 0 || slices.ContainsFunc(plan.Effects, func(text string) bool {
 		return strings.HasPrefix(text, o.String()+" runs again")

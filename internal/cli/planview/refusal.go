@@ -38,7 +38,7 @@ func (v *View) Refusal() error {
 }
 
 // violationDetails pairs violations with their guardrails and fixes. Rejections by the cluster have no guardrail, and
-// older operators report none.
+// older operators do not report guardrails.
 func violationDetails(plan *v1alpha1.Plan) []ui.Detail {
 	remaining := slices.DeleteFunc(slices.Clone(plan.Findings), func(f v1alpha1.Finding) bool { return f.Level != v1alpha1.FindingRefuses })
 	var out []ui.Detail

@@ -23,7 +23,8 @@ import (
 type View struct {
 	Doc    *apitype.AddonChart
 	Values *valueflags.Values
-	// deployed holds the deployed plain values, if deployedKnown. The previous spec may never have been installed.
+	// deployed holds the deployed plain values, if deployedKnown. They can differ from the previous spec, which may
+	// never have been installed.
 	deployed      map[string]any
 	deployedKnown bool
 
@@ -47,7 +48,7 @@ func New(doc, before *apitype.AddonChart, g *valueflags.Values) *View {
 	if before != nil && (!before.Suspended || before.LastAppliedChart == nil) {
 		v.deployed, v.deployedKnown = before.Values, true
 	}
-	// A blocked plan without a schema may have an unreadable one, so treat it as unknown.
+	// If a blocked plan has no schema, the chart's schema may be unreadable rather than absent, so treat it as unknown.
 	if doc.Plan != nil && (doc.Plan.ValuesSchema != "" || !doc.Plan.Blocked()) {
 		v.SchemaText = []byte(doc.Plan.ValuesSchema)
 		v.Schema = valueflags.SchemaOf(doc)

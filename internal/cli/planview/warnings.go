@@ -21,7 +21,8 @@ func Warnings(plan *v1alpha1.Plan) []string {
 	return append(other, byRule...)
 }
 
-// PrintStatusNotices prints effects and warnings, but only counts the guardrail warnings that the plan has shown.
+// PrintStatusNotices prints effects and warnings. Guardrail warnings appear only as a count, because the plan has
+// already shown them.
 func (v *View) PrintStatusNotices(p *ui.Printer) {
 	byRule, other := groupWarnings(v.Doc.Plan)
 	if len(byRule) > 0 {

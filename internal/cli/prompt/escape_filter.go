@@ -40,7 +40,7 @@ func (q *escapeFilter) Write(b []byte) (int, error) {
 }
 
 // nextSequence returns the length of the next character or escape sequence (0 if incomplete), and whether it only
-// draws.
+// affects the display.
 func nextSequence(b []byte) (n int, draws bool) {
 	if b[0] != ansi.ESC {
 		if !utf8.FullRune(b) {

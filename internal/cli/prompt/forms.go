@@ -91,7 +91,7 @@ func (f *Forms) Choose(ctx context.Context, q Question, options []string) (int, 
 	return chosen, nil
 }
 
-// run shows a field until it is answered or cancelled, then erases it.
+// run shows a field until it is answered or canceled, then erases it.
 func (f *Forms) run(ctx context.Context, field huh.Field, label string, k *keyFilter) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)

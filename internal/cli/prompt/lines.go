@@ -18,7 +18,7 @@ import (
 
 const maxLine = 64 << 10
 
-// next reads one line without buffering, since the rest belongs to the next prompt or the shell.
+// next reads one line without buffering, since any later input belongs to the next prompt or the shell.
 func (l *Lines) next() (string, error) {
 	var text []byte
 	one := make([]byte, 1)
@@ -166,7 +166,7 @@ func ReadRawText(r io.Reader) (string, error) {
 	return text, err
 }
 
-// readRawUntil reads until one of ends. Ctrl-D also stops it if ends is empty or nothing was typed.
+// readRawUntil reads until one of the bytes in ends. Ctrl-D also stops it if ends is empty or nothing was typed.
 func readRawUntil(r io.Reader, limit int, ends ...byte) (typed string, end byte, err error) {
 	var text []byte
 	one := make([]byte, 1)

@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// Prompter asks questions on a terminal. Cancelling (Ctrl-D, Esc) returns fault.Declined, and an interrupt returns the
+// Prompter asks questions on a terminal. Canceling (Ctrl-D, Esc) returns fault.Declined, and an interrupt returns the
 // context's cause.
 type Prompter interface {
 	// Confirm asks a yes/no question that defaults to no.
@@ -75,5 +75,5 @@ func ReadAll(r io.Reader, limit int64) ([]byte, error) {
 	return text, nil
 }
 
-// MaxInput limits the size of a values file or secret to that of a request body.
+// MaxInput limits the size of a values file or secret to the maximum size of a request body.
 const MaxInput = 1 << 20

@@ -121,7 +121,7 @@ func registerControllers(flags *pflag.FlagSet) func(name string) (runController,
 	}
 }
 
-// newFetcher returns a chart fetcher that cannot reach the API server. The caller must call stop.
+// newFetcher returns a chart fetcher that cannot reach the Kubernetes API server. The caller must call stop.
 func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chart.Fetcher, stop func(), _ error) {
 	size, err := resource.ParseQuantity(o.cacheSize)
 	if err != nil || size.Value() <= 0 {
@@ -168,7 +168,7 @@ func watchNamespaces(o operator.Options) ([]string, error) {
 	return slices.Compact(slices.Sorted(slices.Values(o.Namespaces))), nil
 }
 
-// apiServerRefresh is how often the API server's addresses are resolved.
+// apiServerRefresh is how often the Kubernetes API server's addresses are resolved.
 const apiServerRefresh = 5 * time.Minute
 
 // startGuard refreshes guard in the background until stop is called.

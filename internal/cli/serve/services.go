@@ -30,7 +30,7 @@ func servicesController(flags *pflag.FlagSet) runController {
 	flags.BoolVar(&s.Capabilities.IgnoreCustomResources, "ignore-custom-resources", false, "uninstall an unused operator even if its custom resources exist")
 	flags.StringVar(&s.Capabilities.Marks.Manager, "provenance-manager", marks.Manager, "`VALUE` of the managed-by label on owned objects")
 	flags.StringVar(&s.Capabilities.Marks.Prefix, "provenance-prefix", marks.Prefix, "`PREFIX` of the provenance annotation")
-	flags.StringVar(&s.licenseKey, "license-public-key", "", "require a license signed for the Ed25519 key in `FILE`")
+	flags.StringVar(&s.licenseKey, "license-public-key", "", "require a license, verified with the Ed25519 key in `FILE`")
 	flags.StringVar(&s.licenseSecret, "license-secret", "zae-license", "`[NAMESPACE/]NAME` of the license Secret")
 	return s.run
 }
@@ -53,7 +53,7 @@ func (s *servicesOptions) validate() error {
 	switch marks := s.Capabilities.Marks; {
 	case len(s.Namespaces) > 0:
 		return fault.New(fault.Usage, "the services controller does not support --watch-namespace").
-			WithHint("operators are shared by all namespaces, so it must see every service")
+			WithHint("operators are shared by all namespaces, so the controller must see every service")
 	case s.LeaderElection && s.LeaderElectionNamespace == "":
 		return fault.New(fault.Usage, "leader election needs a namespace").WithHint("pass --leader-elect-namespace or --leader-elect=false")
 	case marks.Manager == "" || len(content.IsLabelValue(marks.Manager)) > 0:

@@ -31,7 +31,7 @@ func templatesController(flags *pflag.FlagSet) runController {
 	return t.run
 }
 
-// complete validates the flags and copies the shared ones.
+// complete validates the flags and copies the options that all controllers share.
 func (t *templatesOptions) complete(o *operatorOptions) error {
 	t.Options.Options, t.Workers = o.Options, o.workers
 	t.Namespace = cmp.Or(append([]string{o.LeaderElectionNamespace, o.app.Env("POD_NAMESPACE")}, t.TemplateNamespaces...)...)
@@ -49,7 +49,7 @@ func (t *templatesOptions) complete(o *operatorOptions) error {
 		}
 	}
 	if t.webhookURL == "" {
-		if o.app.Env("KUBERNETES_SERVICE_HOST") == "" { // no Service leads to this process
+		if o.app.Env("KUBERNETES_SERVICE_HOST") == "" { // outside a cluster, no Service routes to this process
 			t.webhookAddr = "0"
 		}
 		return nil

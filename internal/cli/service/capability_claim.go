@@ -65,7 +65,7 @@ func runClaim(ctx context.Context, a *cmdutil.App, id string, o *writeFlags) err
 	return report("was claimed")
 }
 
-// claimState is empty once the request has succeeded.
+// claimState returns a progress message for a claim request, or "" once it has succeeded.
 func claimState(ctx context.Context, c *client.Client, id, request string) (string, error) {
 	switch got, err := c.Capability(ctx, id); {
 	case err != nil:

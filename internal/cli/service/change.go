@@ -16,7 +16,7 @@ type (
 	sendFunc       func(context.Context, *client.Client, client.WriteOptions) (*changeResponse, error)
 )
 
-// change takes a write to a service through dry run, confirmation and waiting.
+// change dry-runs a write to a service, asks for confirmation, applies it and optionally waits for the result.
 type change struct {
 	writeFlags
 	a       *cmdutil.App

@@ -27,7 +27,7 @@ func (f *writeFlags) register(flags *pflag.FlagSet, until string) {
 	f.waitFlags.register(flags, until)
 }
 
-// connect validates the flags before anything is sent.
+// connect validates the flags and then connects to the server.
 func (f *writeFlags) connect(ctx context.Context, a *cmdutil.App) (*client.Client, error) {
 	if f.dryRun && f.wait {
 		return nil, fault.New(fault.Usage, "--dry-run and --wait are mutually exclusive")

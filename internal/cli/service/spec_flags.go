@@ -36,7 +36,7 @@ func registerSpecFlags(flags *pflag.FlagSet) {
 	}
 }
 
-// specFromFlags returns the flags that were passed as a merge patch.
+// specFromFlags returns a merge patch built from the flags that were passed.
 func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 	spec := map[string]any{}
 	for _, f := range specFlags {

@@ -62,7 +62,8 @@ func (f *waitFlags) poll(ctx context.Context, a *cmdutil.App, hint string, check
 	}
 }
 
-// waitReady fails early if the service stays Blocked, which needs action from the user.
+// waitReady waits until the service is Ready. It fails early if the service stays Blocked, which needs action from the
+// user.
 func (f *waitFlags) waitReady(ctx context.Context, a *cmdutil.App, c *client.Client, ref servicesv1.Ref) (doc apitype.Service, _ error) {
 	unblocked := time.Now()
 	err := f.poll(ctx, a, statusHint(ref), func() (string, error) {

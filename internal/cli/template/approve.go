@@ -35,7 +35,7 @@ different set needs a new approval.`,
 	o.register(cmd.Flags())
 	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "skip confirmation")
-	cmd.Flags().StringVar(&o.digest, "digest", "", "approve only if the held set still has the `DIGEST` that status printed")
+	cmd.Flags().StringVar(&o.digest, "digest", "", "approve only if the held deletions match this `DIGEST` from zae template status")
 	return cmd
 }
 
@@ -66,7 +66,8 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 			return err
 		}
 	}
-	// The digest is the precondition: the controller ignores the approval if the set has changed during the prompt.
+	// The digest is the precondition: the controller ignores the approval if the held deletions have changed during the
+	// prompt.
 	approved := instance.DeepCopy()
 	metav1.SetMetaDataAnnotation(&approved.ObjectMeta, templates.AnnotationApprovePrune, held.Digest)
 	if err := c.client.Patch(ctx, approved, client.MergeFrom(instance)); err != nil {

@@ -27,7 +27,7 @@ type clusterFlags struct {
 
 func (f *clusterFlags) register(flags *pflag.FlagSet) {
 	f.Register(flags)
-	flags.StringVarP(&f.namespace, "namespace", "n", "", "template `NAMESPACE` (default: that of the context)")
+	flags.StringVarP(&f.namespace, "namespace", "n", "", "template `NAMESPACE` (default: from the kubeconfig context)")
 }
 
 // command returns a zae template command line that reaches the same cluster.
@@ -94,7 +94,8 @@ func (c *cluster) instances(ctx context.Context, namespace string) ([]*templates
 	return out, clusterError(err)
 }
 
-// visibleInstances lists all instances, since children can be in other namespaces, or else those in c.namespace.
+// visibleInstances lists instances cluster-wide, since children can be in other namespaces. If that is forbidden, it
+// lists only those in c.namespace.
 func (c *cluster) visibleInstances(ctx context.Context, a *cmdutil.App) ([]*templates.TemplateInstance, error) {
 	all, err := c.instances(ctx, "")
 	if apierrors.IsForbidden(err) {
@@ -105,7 +106,7 @@ func (c *cluster) visibleInstances(ctx context.Context, a *cmdutil.App) ([]*temp
 	return all, err
 }
 
-// clusterError assigns an exit code to an error of the Kubernetes client.
+// clusterError assigns an exit code to an error from the Kubernetes client.
 func clusterError(err error) error {
 	if meta.IsNoMatchError(err) {
 		return fault.New(fault.Unavailable, "the cluster does not serve %s", templates.GroupVersion).WithHint("run zae install --set templates.enabled=true")

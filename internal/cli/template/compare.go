@@ -11,8 +11,9 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-// compare plans the change from an instance's live objects to the render after an edit. Updates are found by comparing
-// with the render before the edit where possible, because live objects also hold defaults and other writers' fields.
+// compare plans the change from an instance's live objects to the objects rendered after an edit. Where possible, it
+// finds updates by comparing the renders before and after the edit, because live objects also hold defaults and other
+// writers' fields.
 func compare(live map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) templates.Plan {
 	var plan templates.Plan
 	add := func(action templates.Action, o manifest.Object, fields []string) {

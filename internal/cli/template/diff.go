@@ -149,7 +149,7 @@ func (r *diffReport) print(p *ui.Printer, all bool) {
 		}
 		planview.PrintTemplateChanges(p, &d.Plan)
 		if d.PruneHeld {
-			p.Printf("  the deletions would be held for zae template approve\n")
+			p.Printf("  the deletions would be held until you run zae template approve\n")
 		}
 		if d.Suspended {
 			p.Printf("  suspended: nothing changes until it is resumed\n")

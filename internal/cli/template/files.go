@@ -17,7 +17,7 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-// maxFileSize fits a dump of a large cluster's namespaces.
+// maxFileSize is large enough for a dump of a large cluster's namespaces.
 const maxFileSize = 64 << 20
 
 var errNoFiles = fault.New(fault.Usage, "-f FILE is required")
@@ -45,7 +45,7 @@ func readObjects(ctx context.Context, a *cmdutil.App, paths []string) (manifest.
 			if err != nil {
 				return nil, invalid(err)
 			}
-			if len(data) == 0 { // as a failed export leaves it
+			if len(data) == 0 { // often the result of a failed export
 				a.Err.Printf("warning: %s is empty\n", name)
 			}
 			all = append(all, set...)

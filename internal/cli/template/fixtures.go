@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// fixture is an input file of zae template test, with the _ files that apply to it.
+// fixture is an input file of zae template test, with the shared files (named _*) that apply to it.
 type fixture struct {
 	path   string
 	shared []string
@@ -71,7 +71,8 @@ func goldenPath(fixture string) string {
 	return strings.TrimSuffix(fixture, filepath.Ext(fixture)) + goldenSuffix
 }
 
-// readGolden reads a golden file, which Git or an editor on Windows may have converted.
+// readGolden reads a golden file and normalizes its encoding and line endings, which Git or an editor on Windows may
+// have changed.
 func readGolden(path string) (string, error) {
 	data, err := os.ReadFile(path)
 	if err == nil {

@@ -18,13 +18,14 @@ import (
 )
 
 // liveSource is a template.Source that sends each request once. Renders before and after an edit therefore see the same
-// state, and the number of lists does not grow with the number of tenants. It is not safe for concurrent use.
+// state, and the number of list requests does not grow with the number of tenants. It is not safe for concurrent use.
 type liveSource struct {
 	client  client.Client
 	objects memo[readKey, *unstructured.Unstructured]
 	lists   memo[readKey, *template.Snapshot]
 	managed memo[readKey, map[types.UID]manifest.Set]
-	// err is the first read that failed for the caller, and so predicts nothing about the controller.
+	// err is the first read error. Reads use the caller's credentials, so it does not mean that the controller would
+	// fail.
 	err error
 }
 

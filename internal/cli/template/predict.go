@@ -50,7 +50,8 @@ func (p *predictor) enter(ctx context.Context, key string) bool {
 	return first && ctx.Err() == nil && p.source.err == nil
 }
 
-// visitExisting visits instances that no parent rewrites. It renders only those that the edit affects.
+// visitExisting visits instances that no parent re-renders as a result of the edit. It renders only those that the edit
+// affects.
 func (p *predictor) visitExisting(ctx context.Context, instances []*templates.TemplateInstance, ancestors []string) {
 	for _, i := range instances {
 		switch key := i.Key(); {
@@ -69,7 +70,7 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 	if !p.enter(ctx, key) {
 		return
 	}
-	// Children that are neither rewritten nor deleted below may still use an edited template.
+	// Children that are neither re-rendered nor deleted below may still use an edited template.
 	defer p.visitExisting(ctx, p.children[key], append(slices.Clone(ancestors), key))
 	live := cmp.Or(p.live[key], new(templates.TemplateInstance))
 	t := cmp.Or(p.edited[desired.TemplateKey()], p.source.template(ctx, desired.TemplateKey()))
@@ -92,7 +93,8 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 	p.visitDeleted(ctx, plan)
 }
 
-// deployed renders an instance without the edit. The result is empty unless it is what the controller has applied.
+// deployed renders an instance without the edit. The result is empty unless that render can be assumed to match what
+// the controller has applied.
 func (p *predictor) deployed(ctx context.Context, live *templates.TemplateInstance, ancestors []string) template.Result {
 	if summarize(live).Phase != templates.PhaseReady {
 		return template.Result{}

@@ -55,7 +55,7 @@ printed and the exit status is 1.`,
 		}),
 	}
 	o.register(cmd.Flags(), "json", "yaml", "name")
-	cmd.Flags().BoolVar(&o.recursive, "recursive", false, "also render the instances that templates render")
+	cmd.Flags().BoolVar(&o.recursive, "recursive", false, "also render the child instances that templates produce")
 	return cmd
 }
 
@@ -90,7 +90,7 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 	return &ui.DetailedError{Fault: fault.New(fault.Invalid, "%d of %s failed", len(failures), ui.Count(len(results), "instance")), Details: failures}
 }
 
-// renderOffline renders the instances among objects, which also stand for the cluster.
+// renderOffline renders the instances among objects. Parameters read from the same objects instead of a cluster.
 func renderOffline(ctx context.Context, a *cmdutil.App, r template.Renderer, objects manifest.Set, namespace string, recursive bool) ([]template.Result, error) {
 	snapshot, resources, err := load(objects, namespace)
 	if err != nil {
@@ -107,7 +107,7 @@ func renderOffline(ctx context.Context, a *cmdutil.App, r template.Renderer, obj
 	return results, err
 }
 
-// unknownKinds returns the kinds that parameters read as empty, although they may be misspelled.
+// unknownKinds returns the kinds that parameters reference but the snapshot does not know. They may be misspelled.
 func unknownKinds(snapshot *template.Snapshot, results []template.Result) []string {
 	unknown := sets.New[string]()
 	for _, result := range results {

@@ -54,7 +54,7 @@ func (f *rendererFlags) withRenderer(ctx context.Context, run func(template.Rend
 	return run(template.Renderer{Workers: pool, Charts: charts, Limits: f.limits})
 }
 
-// localCharts serves the charts of --chart by name.
+// localCharts serves the charts passed with --chart by name, and all others from fallback.
 type localCharts struct {
 	byName   map[string]localChart
 	fallback template.Charts

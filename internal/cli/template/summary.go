@@ -80,7 +80,8 @@ func byParent(all []*templates.TemplateInstance) map[string][]*templates.Templat
 	return children
 }
 
-// summarizeTree summarizes an instance and its descendants. It consumes children, so that a cycle cannot recurse.
+// summarizeTree summarizes an instance and its descendants. It deletes visited entries from children, so that a cycle
+// cannot cause infinite recursion.
 func summarizeTree(i *templates.TemplateInstance, children map[string][]*templates.TemplateInstance) summary {
 	s, own := summarize(i), children[i.Key()]
 	delete(children, i.Key())

@@ -107,7 +107,7 @@ func (o *testOptions) runFixture(ctx context.Context, a *cmdutil.App, r template
 		if result.Err != nil {
 			failure := result.Instance.Key() + ": " + result.Err.Error()
 			got.WriteString(ui.Printable("# Error: "+failure) + "\n")
-			out.Message = cmp.Or(out.Message, "expected error: "+failure) // so that --update never records one unnoticed
+			out.Message = cmp.Or(out.Message, "expected error: "+failure) // so that --update never records an error silently
 		}
 	}
 	if err := writeYAML(func(text string) { got.WriteString(text) }, results); err != nil {

@@ -28,15 +28,15 @@ func writeYAML(write func(string), results []template.Result) error {
 	return nil
 }
 
-// bulkEncoder produces the same text as ui.YAML, which would dominate a large render. Tenants' objects repeat most keys
-// and values, so it encodes each scalar once.
+// bulkEncoder produces the same text as ui.YAML, which would take most of the time of a large render. Tenants' objects
+// repeat most keys and values, so it encodes each scalar once.
 type bulkEncoder struct {
 	scalars map[any]string
 	out     bytes.Buffer
 	simple  bool // every scalar of the current object is short and has one line
 }
 
-// maxSimpleScalar is the length above which YAML writes a key differently.
+// maxSimpleScalar is the length above which the YAML encoder switches to explicit "? key" syntax.
 const maxSimpleScalar = 128
 
 func (e *bulkEncoder) encode(tree map[string]any) (string, error) {
@@ -48,7 +48,8 @@ func (e *bulkEncoder) encode(tree map[string]any) (string, error) {
 	return e.out.String() + "\n", nil
 }
 
-// value writes v. The first entry of a map or list follows first, and the others follow newline.
+// value writes v. In a map or list, first is the prefix of the initial entry, and newline is the prefix of each later
+// one.
 func (e *bulkEncoder) value(v any, first, newline string) {
 	nested := newline + "  "
 	switch v := v.(type) {
@@ -78,7 +79,7 @@ func (e *bulkEncoder) value(v any, first, newline string) {
 func (e *bulkEncoder) scalar(v any) string {
 	text, ok := e.scalars[v]
 	if s, _ := v.(string); !ok && len(s) <= maxSimpleScalar && !strings.ContainsFunc(s, ui.IsControl) {
-		text, _ = ui.YAML(v) // encode falls back to ui.YAML, which reports the error
+		text, _ = ui.YAML(v) // on error, encode falls back to ui.YAML, which reports it
 		text = strings.TrimSuffix(text, "\n")
 		e.scalars[v] = text
 	}

@@ -40,7 +40,7 @@ func (d *DetailedError) Print(p *Printer) {
 	}
 }
 
-// ExplainHint points to the explanation of the first known guardrail, or is empty.
+// ExplainHint suggests the command that explains the first known guardrail in Details. It is empty if there is none.
 func (d *DetailedError) ExplainHint() string {
 	for _, l := range d.Details {
 		if _, known := guard.RuleByID(l.Rule); known {

@@ -106,7 +106,7 @@ func (p *Printer) Redraw(n int, lines []string) {
 	p.Raw(strings.Join(lines, "\n") + "\n")
 }
 
-// write requires p.mu.
+// write writes text and records the first error. The caller must hold p.mu.
 func (p *Printer) write(text string) {
 	if _, err := io.WriteString(p.Writer, text); err != nil && p.err == nil {
 		p.err = err

@@ -8,7 +8,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// parseBinding parses --bind. A connection URI passed by mistake is never quoted.
+// parseBinding parses --bind. Errors never include a connection URI that was passed by mistake.
 func parseBinding(text string) (servicesv1.Binding, error) {
 	path, source, ok := strings.Cut(text, "=")
 	if !ok || strings.Trim(path, secretPathRunes) != "" || strings.Count(source, "/") != 1 {

@@ -52,7 +52,8 @@ func (g *Flags) RegisterUnset(flags *pflag.FlagSet, from string) {
 	flags.StringArrayVar(&g.unset, "unset", nil, "remove `PATH` from "+from+" (applied before --set)")
 }
 
-// Register adds the flags for commands that contact the server. With change, it includes those that remove values.
+// Register adds the flags for commands that contact the server. If change is true, it includes those that remove
+// values.
 func (g *Flags) Register(flags *pflag.FlagSet, change bool) {
 	g.RegisterInputs(flags)
 	flags.StringArrayVar(&g.refs, "secret-ref", nil, "read a secret from a kept values Secret: `PATH=SECRET[/KEY]`")
@@ -86,7 +87,7 @@ type Parsed struct {
 	Stdin   bool
 
 	secretFiles []string
-	owner       map[string]string // secret path to the flag that sets it
+	owner       map[string]string // maps each secret path to the flag that sets it
 }
 
 // Empty reports whether no value flag was passed.
@@ -137,7 +138,7 @@ func (g *Flags) Parse() (*Parsed, error) {
 	return out, nil
 }
 
-// parseSecrets parses the secret flags, of which only one may name each path.
+// parseSecrets parses the secret flags. Each path may appear in only one of them.
 func (g *Flags) parseSecrets(out *Parsed) error {
 	var claims []setting
 	for _, text := range g.secrets {
@@ -215,8 +216,8 @@ func reserved(where string) error {
 // secretPathRunes are the characters allowed in a secret's path, which is also its key in a Secret.
 const secretPathRunes = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-."
 
-// parseSecret parses --set-secret. It rejects a literal secret, which would show in shell history and process lists. An
-// invalid path is not quoted, since it may be the secret itself.
+// parseSecret parses --set-secret. It rejects a literal secret, which would show in shell history and process lists.
+// The error omits an invalid path, since it may be the secret itself.
 func parseSecret(text string) (source, error) {
 	path, from, hasSource := strings.Cut(text, "=")
 	switch {

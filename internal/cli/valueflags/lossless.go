@@ -53,7 +53,8 @@ func decodeJSON(text string) (v any, loss string) {
 	return v, loss
 }
 
-// CheckLossless rejects JSON in --set that would lose data. outcome ends the message, as in "nothing was sent".
+// CheckLossless rejects JSON in --set that would lose data. outcome, such as "nothing was sent", is appended to the
+// error message.
 func (g *Values) CheckLossless(outcome string) error {
 	for _, a := range g.assigned {
 		if a.loss != "" {

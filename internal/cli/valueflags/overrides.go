@@ -26,7 +26,8 @@ func (g *Values) ChangedSecrets() []string {
 	return slices.Concat(g.secretPaths("--set-secret"), slices.Collect(maps.Keys(g.Refs)), g.Clear)
 }
 
-// Unmentioned returns the stored paths that the values files and flags leave as they are. Helm would drop them.
+// Unmentioned returns the stored paths that the values files and flags leave as they are. helm upgrade would drop them.
+// The result is nil if no values file was passed.
 func (g *Values) Unmentioned(stored map[string]any) (paths []string) {
 	if g.FromFiles == nil {
 		return nil

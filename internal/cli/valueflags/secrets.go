@@ -17,8 +17,8 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// secretFiles reads the --secret-values files, whose keys may be nested or dotted. owner maps the paths that other
-// flags set.
+// secretFiles reads the --secret-values files, whose keys may be nested or dotted. owner maps each path that another
+// flag sets to that flag.
 func secretFiles(ctx context.Context, a *cmdutil.App, names []string, owner map[string]string) (map[string]string, error) {
 	out := map[string]string{}
 	for _, name := range names {
@@ -34,8 +34,8 @@ func secretFiles(ctx context.Context, a *cmdutil.App, names []string, owner map[
 	return out, nil
 }
 
-// collectSecrets flattens a tree of strings. Other types are rejected, because parsing may have changed them, as 007 to
-// 7.
+// collectSecrets flattens a tree of strings. Other types are rejected, because parsing may have changed them, for
+// example from 007 to 7.
 func collectSecrets(a *cmdutil.App, tree map[string]any, at []string, name string, owner, into map[string]string) error {
 	bad := func(path, format string, args ...any) *fault.Fault {
 		return fault.New(fault.Usage, "the secret values file %s: %s %s; %s", ui.Printable(name), path, fmt.Sprintf(format, args...), NothingSent)

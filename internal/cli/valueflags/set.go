@@ -67,8 +67,8 @@ var (
 	intOrString = lazy.Regexp(`((^|\.)port|Port|maxSurge|maxUnavailable|minAvailable)$`)
 )
 
-// parseSettings splits settings into typed assignments. schema is nil while the chart is unknown. Errors do not depend
-// on it, and never quote a value.
+// parseSettings splits settings into typed assignments. schema is nil if the chart is not known yet. Errors are the
+// same with or without a schema, and never quote a value.
 func parseSettings(settings []setting, schema *inputs.Schema) ([]assignment, error) {
 	var out []assignment
 	for _, s := range settings {
@@ -153,7 +153,7 @@ func (p *valueParser) parseHelm(text string) int {
 		}
 		p.note = "read as a string, not as an object or a list"
 	}
-	// These values cannot contain a comma, so what follows one is a key, even if it is mistyped.
+	// These values cannot contain a comma, so what follows one is a key, even if it is misspelled.
 	noComma := kind == inputs.TypeInteger || kind == inputs.TypeNumber || kind == inputs.TypeBoolean || imagePart().MatchString(p.path.String())
 	n := p.scalarEnd(text, noComma)
 	p.value = p.scalar(p.path, text[:n])
@@ -177,7 +177,7 @@ func (p *valueParser) scalarEnd(text string, anyPath bool) int {
 			}
 			return i
 		case text[i:] == "," || nextPair().MatchString(text[i:]):
-			p.note = "the comma was read as part of the value, because no key of the chart follows it; repeat the flag to set another key"
+			p.note = "the comma was read as part of the value, because it is not followed by a known chart key; repeat the flag to set another key"
 		}
 	}
 	return len(text)
@@ -212,7 +212,8 @@ func (p *valueParser) typeAt(path setPath) string {
 	return ""
 }
 
-// scalar unescapes and types a value. Unlike Helm it keeps a backslash that escapes nothing, as in \d or C:\dir.
+// scalar unescapes a value and converts it to the type for path. Unlike Helm, it keeps a backslash that escapes
+// nothing, as in \d or C:\dir.
 func (p *valueParser) scalar(path setPath, raw string) any {
 	text := valueEscape().ReplaceAllString(raw, "$1")
 	if p.note == "" && strings.Contains(text, `\`) {
@@ -238,7 +239,7 @@ func (p *valueParser) scalar(path setPath, raw string) any {
 			v, p.loss = text, loss
 		}
 	case isFloat && kind == "" && path.inOutline(p.schema.Outline()) == "":
-		return text // as in Helm, and as the default suggests: typically an image tag
+		return text // keep the string, as Helm does; the default is "", so this is typically an image tag
 	}
 	return v
 }

@@ -14,14 +14,14 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// UnknownPath is a path set by a flag that the chart does not have. In a values file, such a path only causes a note.
+// UnknownPath is a path that a flag sets but the chart does not have. In a values file, such a path only causes a note.
 type UnknownPath struct {
 	flag, path string
 	near       string // the closest input, if any
 	secret     bool
 }
 
-// UnknownPaths returns the paths set by flags that neither the schema nor values.yaml provides for.
+// UnknownPaths returns the paths set by flags that neither the schema nor values.yaml declares or allows.
 func (g *Values) UnknownPaths(schema *inputs.Schema) []UnknownPath {
 	if g == nil {
 		return nil
@@ -88,7 +88,7 @@ func InputPaths(schema *inputs.Schema, secret bool) []string {
 	return out
 }
 
-// CheckPaths interprets the flags for the chart and rejects unknown paths. outcome ends the message.
+// CheckPaths interprets the flags for the chart and rejects unknown paths. outcome is appended to the error message.
 func (g *Values) CheckPaths(schema *inputs.Schema, outcome string) error {
 	g.Retype(schema)
 	unknown := g.UnknownPaths(schema)

@@ -46,7 +46,7 @@ func (g *Values) Validate(schema *inputs.Schema) error {
 	}
 }
 
-// replacedInputs returns the inputs of the group that a would overwrite with a non-object, if any.
+// replacedInputs returns the inputs of the group that the assignment would overwrite with a non-object, if any.
 func replacedInputs(schema *inputs.Schema, a assignment) []string {
 	at := a.path.String()
 	if _, isObject := a.value.(map[string]any); isObject || a.value == nil || schema.PathKind(a.path.keys()) != inputs.PathGroup {

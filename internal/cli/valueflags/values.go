@@ -28,7 +28,8 @@ type Values struct {
 	Clear     []string
 	Bindings  map[string]servicesv1.Binding // by path
 	Unbind    []string
-	// DefaultsUnknown accepts --set paths outside the schema, because the server does not report the keys of values.yaml.
+	// DefaultsUnknown is true if the server does not report the keys of values.yaml. --set paths outside the schema are
+	// then accepted.
 	DefaultsUnknown bool
 
 	toPrompt []string // secret paths for PromptSecrets
@@ -100,7 +101,7 @@ func (g *Values) Layer(settings []setting) {
 		if a.file != "" {
 			a.value = g.contents[a.file]
 		}
-		// An index edits the stored list, unless a file or an earlier flag replaces that list.
+		// A path with a list index edits the stored list, unless a file or an earlier flag replaces that list.
 		keys := a.path.keys()
 		if _, replaced := values.Get(g.Merged, keys); !replaced && len(keys) < len(a.path) {
 			list, _ := values.Get(g.stored, keys)
@@ -189,7 +190,7 @@ func (g *Values) CheckPlainSecretsFor(before *apitype.AddonChart, ref string) er
 	return g.CheckPlainSecrets(schema, NothingSent)
 }
 
-// CheckPlainSecrets rejects a secret passed through --set or --values. outcome ends the message.
+// CheckPlainSecrets rejects a secret passed through --set or --values. outcome is appended to the error message.
 func (g *Values) CheckPlainSecrets(schema *inputs.Schema, outcome string) error {
 	if g == nil {
 		return nil
@@ -229,7 +230,8 @@ func decodeValues(a *cmdutil.App, what, name string, text []byte, err error) (ma
 	return doc, nil
 }
 
-// containsAddon detects a manifest that was passed with -f, as to kubectl. Its Secrets would become plain values.
+// containsAddon detects a ZaentrumAddon manifest that was mistakenly passed with -f, kubectl style. Its Secrets would
+// become plain values.
 func containsAddon(text []byte) bool {
 	text, _ = values.ToYAML(text) // the caller has reported any error
 	documents, _ := manifest.Decode(text)

@@ -106,7 +106,7 @@ func suggested(in inputs.Input) any {
 }
 
 // RemoveSecret deletes the secret at path and returns the path that it deleted. If the secret is not addressable, as in
-// a list, that is its closest addressable parent, or "" for the whole tree.
+// a list, it deletes the closest addressable parent. If there is none, it clears the tree and returns "".
 func RemoveSecret(tree map[string]any, path string) string {
 	for at := path; at != ""; at = at[:max(strings.LastIndexAny(at, ".["), 0)] {
 		if values.Delete(tree, strings.Split(at, ".")) {
