@@ -33,9 +33,9 @@ const (
 	DefaultTimeout = 30 * time.Second
 	// DefaultPoll is the interval for polling an addon when event streams are unavailable.
 	DefaultPoll = 2 * time.Second
-	// DefaultPollList is the same for the addon list.
+	// DefaultPollList is the polling interval for the addon list.
 	DefaultPollList = 5 * time.Second
-	// DefaultIdleTimeout is three server heartbeats.
+	// DefaultIdleTimeout is three times the server's heartbeat interval.
 	DefaultIdleTimeout = 45 * time.Second
 
 	maxResponse = 8 << 20   // a list can hold many statuses of up to 512 KiB
@@ -57,7 +57,7 @@ type Options struct {
 	// Poll and PollList default to DefaultPoll and DefaultPollList.
 	Poll     time.Duration
 	PollList time.Duration
-	// IdleTimeout is the idle timeout for event streams. It defaults to DefaultSilence.
+	// IdleTimeout is the idle timeout for event streams. It defaults to DefaultIdleTimeout.
 	IdleTimeout time.Duration
 	UserAgent   string
 	// Debug receives each call's request line, status, duration and trace id, but no headers or bodies.
@@ -112,7 +112,7 @@ func (c *Client) Close() { c.http.CloseIdleConnections() }
 // Response is a successful API response.
 type Response[T any] struct {
 	Doc T
-	// Raw is the JSON in zae's shape, including fields unknown to this client.
+	// Raw is the JSON converted to zae's response format, including fields unknown to this client.
 	Raw json.RawMessage
 	// Original is the JSON as the server sent it.
 	Original json.RawMessage
@@ -149,7 +149,7 @@ func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error
 	}
 	got.ETag = strongETag(header.Get("ETag"))
 	if addon, ok := any(&got.Doc).(*apitype.AddonChart); ok {
-		if got.ETag != "" && addon.Jobs != nil { // neither is in the contract
+		if got.ETag != "" && addon.Jobs != nil { // the platform's portal-api sends neither
 			c.server.CompareAndSwap(serverUnknown, serverZae)
 		} else if addon.Plan != nil && c.IsPlatform(ctx) {
 			completePlan(addon)
@@ -196,7 +196,7 @@ func strongETag(tag string) string {
 	return tag
 }
 
-// send makes one attempt. The header is also set if the server rejected the request.
+// send makes one attempt. It returns the response header even if the server rejected the request.
 func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Header, error) {
 	limited, cancel := context.WithTimeout(ctx, c.o.Timeout)
 	defer cancel()
@@ -225,7 +225,8 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 	return raw, res.Header, nil
 }
 
-// prepare builds a request bound to limited. The token is obtained under ctx, outside the call's timeout.
+// prepare builds a request with limited as its context. It obtains the token with ctx, so the call's timeout does not
+// cancel that step.
 func (c *Client) prepare(ctx, limited context.Context, r request) (_ *http.Request, token string, err error) {
 	if c.o.Bearer != nil && !r.anonymous {
 		if token, err = c.o.Bearer(ctx); err != nil {
@@ -252,7 +253,7 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 	if r.body != nil {
 		text, err := json.Marshal(r.body)
 		if err != nil {
-			// The encoder's message may quote a value.
+			// Omit the encoder's message, which may quote a value.
 			return nil, fault.New(fault.Internal, "cannot encode the request for %s %s as JSON", r.method, r.path).WithCause(err)
 		}
 		body = bytes.NewReader(text)

@@ -46,7 +46,8 @@ func (r request) contractCall() string {
 	return ""
 }
 
-// restrict returns the request as the platform accepts it, or an error if it needs more than the contract.
+// restrict rewrites a request for the platform's portal-api. It fails if the request uses a call or field that is not
+// listed in contract.
 func (c *Client) restrict(ctx context.Context, r request) (request, error) {
 	allowed, ok := contract[r.contractCall()]
 	if !ok {
@@ -98,8 +99,8 @@ func exactVersion(method string, body map[string]any) bool {
 	return !versionRange().MatchString(version)
 }
 
-// checkGeneration replaces the generation precondition with a read just before the write. It catches a change made
-// during a prompt, but is not atomic.
+// checkGeneration emulates the generation precondition, which the platform lacks, by reading the addon just before the
+// write. It catches a change made during a prompt, but is not atomic.
 func (c *Client) checkGeneration(ctx context.Context, name, want string) error {
 	if name == "" || want == "" {
 		return nil
@@ -114,9 +115,9 @@ func (c *Client) checkGeneration(ctx context.Context, name, want string) error {
 	return err
 }
 
-// extensions describes zae's own endpoints by a segment of their path.
+// extensions describes the endpoints that only zae serves, keyed by a segment of their path.
 var extensions = map[string]struct{ feature, hint string }{
-	"addon-previews": {"previews", "pass --plan-only to add or upgrade instead; it stores the change and suspends the addon"},
+	"addon-previews": {"previews", "run zae addon add or zae addon upgrade with --plan-only instead; this stores the change and suspends the addon"},
 	"history":        {"revision history", "to roll back, run zae addon upgrade with the previous --version and values"},
 	"event-log":      {"listing events", "use kubectl events --for zaentrumaddon/NAME"},
 	"resource":       {"exporting addons", "use kubectl get zaentrumaddon NAME -o yaml"},
@@ -134,7 +135,8 @@ func (c *Client) unsupportedCall(r request) error {
 	return c.unsupported(r.method + " " + r.path)
 }
 
-// unsupported has the code that an older zae returns for an unknown endpoint, and wraps errors.ErrUnsupported.
+// unsupported returns a NotFound fault, as an older zae server does for an unknown endpoint. It wraps
+// errors.ErrUnsupported.
 func (c *Client) unsupported(feature string) *fault.Fault {
 	return fault.New(fault.NotFound, "the platform's portal-api at %s does not support %s", c.o.Instance, feature).WithCause(errors.ErrUnsupported)
 }

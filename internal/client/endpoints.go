@@ -84,7 +84,7 @@ func (c *Client) Resume(ctx context.Context, name string, generation int64) (*Re
 	return c.action(ctx, name, "resume", generation)
 }
 
-// action fails with fault.Conflict unless the addon is at the generation.
+// action posts to the addon's endpoint for verb. It fails with fault.Conflict if the addon's generation differs.
 func (c *Client) action(ctx context.Context, name, verb string, generation int64) (*Response[apitype.WriteAnswer], error) {
 	body := apitype.InstallRequest{Generation: &generation}
 	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/" + verb, body: body})
@@ -169,8 +169,8 @@ func (c *Client) Slots(ctx context.Context, slot string) (*Response[apitype.Slot
 	return call[apitype.Slots](ctx, c, r)
 }
 
-// Setup returns an addon's setup checklist. It fails with fault.NotFound if the addon is not registered or has none. An
-// unresponsive addon is not an error; its state is unknown.
+// Setup returns an addon's setup checklist. It fails with fault.NotFound if the addon is not registered or has no
+// checklist. An unresponsive addon is not an error; its state is unknown.
 func (c *Client) Setup(ctx context.Context, name string) (*Response[apitype.Setup], error) {
 	path := strings.Replace(apitype.PathSetup, "{name}", url.PathEscape(name), 1)
 	return call[apitype.Setup](ctx, c, request{method: http.MethodGet, path: path})

@@ -24,7 +24,7 @@ func (c *Client) problem(ctx context.Context, what string, res *http.Response) e
 	if kind == apitype.ProblemType {
 		c.server.CompareAndSwap(serverUnknown, serverZae)
 	}
-	// Plain text is an API error only from the platform. Elsewhere it comes from a proxy or another server.
+	// Only the platform sends API errors as plain text. Any other plain text is from a proxy or an unrelated server.
 	plain := (kind == "text/plain" || kind == "") && c.IsPlatform(ctx)
 	if kind != apitype.ProblemType && kind != "application/json" && !plain {
 		return c.unreachable("responded to %s with status %d and %s instead of an API error", what, res.StatusCode, describeMediaType(kind)).

@@ -22,7 +22,8 @@ type RawResponse struct {
 	TLS *tls.ConnectionState
 }
 
-// Fetch gets an escaped path without a token. It fails only if there is no complete response.
+// Fetch sends a GET request without a token. path must already be escaped. Fetch fails only if there is no complete
+// response.
 func (c *Client) Fetch(ctx context.Context, path string) (*RawResponse, error) {
 	return c.fetch(ctx, request{method: http.MethodGet, path: path, anonymous: true})
 }
@@ -36,7 +37,7 @@ func (c *Client) Do(ctx context.Context, method, path string, query url.Values, 
 	return c.fetch(ctx, r)
 }
 
-// WithTimeout returns a client for the same instance with another timeout per call.
+// WithTimeout returns a client for the same instance with a different timeout per call.
 func (c *Client) WithTimeout(timeout time.Duration) *Client {
 	o := c.o
 	o.Timeout = timeout

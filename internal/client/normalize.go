@@ -76,7 +76,8 @@ func normalizeChanges(addon object) bool {
 	return false
 }
 
-// normalizeRegistration moves the numbers of tiles and slots to tileCount and slotCount, since zae has lists there.
+// normalizeRegistration moves the numbers of tiles and slots to tileCount and slotCount, because tiles and slots are
+// lists in zae's response.
 func normalizeRegistration(body object, r request) bool {
 	if body["key"] == nil {
 		return false
@@ -120,7 +121,7 @@ func completePlan(addon *apitype.AddonChart) {
 	if addon.Suspended && addon.LastAppliedChart != nil {
 		plan.Warnings = append(plan.Warnings, WarningNoFieldChanges)
 	}
-	schema, _ := inputs.DescribeWithOutline([]byte(plan.ValuesSchema), "") // the plan reports an invalid schema
+	schema, _ := inputs.DescribeWithOutline([]byte(plan.ValuesSchema), "") // the plan already reports schema errors
 	for _, in := range schema.Inputs() {
 		value, _ := values.Get(addon.Values, strings.Split(in.Path, "."))
 		if in.Generate != "" && (value == nil || value == "") && !slices.Contains(addon.SecretKeys, in.Path) {

@@ -25,7 +25,7 @@ func (c *Client) IsPlatform(ctx context.Context) bool {
 
 func (c *Client) knownPlatform() bool { return c.server.Load() == serverPlatform }
 
-// identify probes the server, unless an earlier response has identified it. A server is zae only on positive evidence,
+// identify probes the server, unless an earlier response has identified it. It never assumes that a server is zae,
 // because the platform may silently ignore zae's fields.
 func (c *Client) identify(ctx context.Context) error {
 	if c.server.Load() != serverUnknown {

@@ -12,7 +12,7 @@ import (
 // WriteOptions selects between planning a change and applying it.
 type WriteOptions struct {
 	DryRun bool
-	// Confirm comes from a dry run. It is required to delete data.
+	// Confirm is the confirmation token that a dry run returned. It is required to delete data.
 	Confirm string
 }
 
@@ -37,7 +37,7 @@ func (c *Client) Service(ctx context.Context, ref servicesv1.Ref) (*Response[api
 	return call[apitype.Service](ctx, c, request{method: http.MethodGet, path: servicePath(ref)})
 }
 
-// CreateService creates a service. It fails with fault.NameTaken if it exists.
+// CreateService creates a service. It fails with fault.NameTaken if the service already exists.
 func (c *Client) CreateService(ctx context.Context, ref servicesv1.Ref, spec map[string]any, o WriteOptions) (*Response[apitype.ServiceChange], error) {
 	body := apitype.CreateServiceRequest{Kind: ref.Kind.Alias(), Name: ref.Name, Spec: spec}
 	return call[apitype.ServiceChange](ctx, c, request{method: http.MethodPost, path: apitype.PathServices, query: o.query(), body: body})

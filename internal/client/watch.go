@@ -19,7 +19,8 @@ const (
 	firstByteTimeout = 10 * time.Second
 	maxEvent         = maxResponse
 	maxBackoff       = 30 * time.Second
-	// maxFailures limits consecutive streams without an event before polling, and then consecutive failed polls.
+	// maxFailures is the number of consecutive streams without an event after which a watch switches to polling. It
+	// also limits the consecutive retries of a failed poll.
 	maxFailures = 3
 )
 

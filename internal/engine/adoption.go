@@ -24,14 +24,15 @@ func parseAdopt(value string) object.Origin {
 
 func validRelease(name string) bool { return len(content.IsDNS1123Subdomain(name)) == 0 }
 
-// checkOwnership refuses foreign objects, and names the command for those that can be adopted.
+// checkOwnership refuses rendered objects that already exist and do not belong to the addon. If an object can be
+// adopted, its finding suggests zae addon adopt.
 func checkOwnership(addon string, obs *apply.Observation) []guard.Finding {
 	var all []guard.Finding
 	for _, id := range obs.Foreign {
 		for _, f := range guard.CheckOwnership([]manifest.ID{id}, obs.ForeignOwners) {
 			switch origin := obs.Adoptable[id]; {
 			case origin.Restored:
-				f.Message += "; it looks restored from a backup: run zae addon adopt " + addon
+				f.Message += "; it appears to have been restored from a backup: run zae addon adopt " + addon
 			case validRelease(origin.HelmRelease):
 				f.Message += fmt.Sprintf("; it belongs to a Helm release: run zae addon adopt %s --helm-release %s", addon, origin.HelmRelease)
 			}

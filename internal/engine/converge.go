@@ -13,18 +13,18 @@ import (
 // Converged is the result of Converge.
 type Converged struct {
 	*Previewed
-	// Applied is set if every object was applied and the rest pruned. It is false if the plan is blocked, a write was
-	// rejected, or an object waits for its predecessor to be deleted.
+	// Applied is set if every desired object was applied and every obsolete one was pruned. It is false if the plan is
+	// blocked, a write was rejected, or an object waits for its predecessor to be deleted.
 	Applied bool
 	Report  apply.Report
-	// Pruned were deleted because the chart no longer renders them.
+	// Pruned lists the objects that were deleted because the chart no longer renders them.
 	Pruned []manifest.ID
 	// Live are the addon's objects after the apply.
 	Live manifest.Set
 }
 
-// Converge applies the chart unless the plan is blocked. If only the cluster rejects an object, drift of the
-// other objects is still corrected.
+// Converge applies the chart unless the plan is blocked. If it is blocked only because the cluster rejects an object,
+// Converge still corrects drift in the other objects.
 func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*Converged, error) {
 	previewed, err := e.preview(ctx, r, owner, false)
 	if err != nil {

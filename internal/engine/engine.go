@@ -4,7 +4,8 @@
 //   - Preview: Check, then observe the cluster, dry-run and compute the plan. Writes nothing.
 //   - Converge: Preview, then apply, prune and assess health.
 //
-// A refused plan is a result, not an error. The engine never waits for the cluster; watches wake its caller.
+// A refused plan is a result, not an error. The engine never waits for the cluster; the caller runs it again on watch
+// events.
 package engine
 
 import (
@@ -53,7 +54,8 @@ type Request struct {
 	Verbatim bool
 	// Jobs are the runs recorded in the addon's status.
 	Jobs []v1alpha1.JobRun
-	// UID and Workloads identify the addon and its live Deployments and Jobs, if it exists. See render.
+	// UID and Workloads are the UID and the live Deployments and Jobs of an existing addon. Engine.render uses them to
+	// detect a legacy values checksum.
 	UID       types.UID
 	Workloads manifest.Set
 	// Adopt is the value of the annotation zaentrum.io/adopt.
@@ -77,7 +79,7 @@ type Checked struct {
 	Checksum string
 	// Inputs records the source of each input's value.
 	Inputs []v1alpha1.PlanInput
-	// ValuesErrors are sorted and contain no values.
+	// ValuesErrors are sorted and never quote an input's value.
 	ValuesErrors []string
 	Warnings     []string
 	// Taint describes the parts of the objects that derive from secrets, if any.
@@ -111,7 +113,8 @@ type Waiting struct {
 // Error describes what is being waited for.
 func (w *Waiting) Error() string { return w.Reason }
 
-// deletionPollInterval applies to terminating foreign objects, which may not be watched.
+// deletionPollInterval is how often to check on terminating foreign objects, whose deletion might not trigger a watch
+// event.
 const deletionPollInterval = time.Second
 
 // Worker loads and renders charts. *worker.Pool implements it with isolated processes.
@@ -120,7 +123,7 @@ type Worker interface {
 	Render(ctx context.Context, a *chart.Archive, j worker.Job) (*worker.Result, error)
 }
 
-// Engine runs the pipeline, concurrently for different addons. Check does not need Cluster.
+// Engine runs the pipeline. It is safe for concurrent use on different addons. Check does not need Cluster.
 type Engine struct {
 	Fetch   Fetcher
 	Worker  Worker
@@ -144,7 +147,7 @@ const (
 	StepInspect Step = "inspect"  // load the chart and read its schema, in a worker
 	StepRender  Step = "render"   // merge and validate values, and render, in a worker
 	StepObserve Step = "observe"  // read the live objects
-	StepDryRun  Step = "rehearse" // a released metric label
+	StepDryRun  Step = "rehearse" // the value is a published metric label and must not change
 	StepApply   Step = "apply"
 	StepPrune   Step = "prune"
 )
@@ -216,7 +219,8 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	return out, nil
 }
 
-// checkKubeVersion only warns, so that a cluster upgrade does not stop the maintenance of a deployed addon.
+// checkKubeVersion checks the chart's kubeVersion constraint. A mismatch is only a warning, so that a deployed addon is
+// still reconciled after a cluster upgrade.
 func (e *Engine) checkKubeVersion(ctx context.Context, constraint string) []string {
 	if constraint == "" || e.ServerVersion == nil {
 		return nil
@@ -227,7 +231,7 @@ func (e *Engine) checkKubeVersion(ctx context.Context, constraint string) []stri
 	return nil
 }
 
-// inspectError converts a worker's exceeded limit into a fault.
+// inspectError converts a worker.Overrun into a fault and returns other errors unchanged.
 func inspectError(src v1alpha1.ChartSource, err error) error {
 	var over *worker.Overrun
 	if !errors.As(err, &over) {

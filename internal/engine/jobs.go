@@ -52,8 +52,8 @@ func addRerunEffects(p *v1alpha1.Plan, before []v1alpha1.JobRun) {
 	}
 }
 
-// currentRuns returns the recorded runs that still count. After an apply, runs of Jobs that were changed or removed are
-// dropped, so that such a Job runs again if it comes back.
+// currentRuns returns the recorded runs that are still relevant. After an apply, runs of Jobs that were changed or
+// removed are dropped, so that such a Job runs again if a later change restores it.
 func (c *Converged) currentRuns(r Request, owner apply.Owner) []v1alpha1.JobRun {
 	if c.Blocked() || len(c.Report.Refused) > 0 || len(r.Jobs) == 0 {
 		return r.Jobs

@@ -16,9 +16,9 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// render renders a chart. Earlier releases ignored the platform's spec.vpn and spec.tls, so they computed another
-// values checksum. An addon that is deployed with that checksum keeps it until its values change or those fields affect
-// its objects; otherwise upgrading zae would roll every pod and rerun every Job.
+// render renders a chart. Earlier zae versions ignored the platform's spec.vpn and spec.tls, so they computed a
+// different values checksum. An addon that is deployed with that checksum keeps it until its values change or those
+// fields affect its objects; otherwise upgrading zae would roll every pod and rerun every Job.
 func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, job worker.Job) (_ *worker.Result, err error) {
 	if len(r.Workloads)+len(r.Jobs) > 0 {
 		if job.LegacyPlatform, err = values.LegacyPlatform(r.Platform); err != nil {
@@ -43,7 +43,8 @@ func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, 
 	return current, nil
 }
 
-// forbidsVPNKey matches the error of a schema that lists the platform's earlier keys and allows no others.
+// forbidsVPNKey reports whether a values error is about zaentrum.vpn. A schema that predates this key rejects it if it
+// allows no additional properties.
 func forbidsVPNKey(valuesError string) bool {
 	return strings.HasPrefix(valuesError, v1alpha1.PlatformKey+".vpn: ")
 }

@@ -27,7 +27,7 @@ type Previewed struct {
 	// Changeset is the result of the dry run, if there was one.
 	Changeset *apply.Changeset
 	Plan      *v1alpha1.Plan
-	// SkippedJobs finished, were deleted and have not changed, so they are not recreated.
+	// SkippedJobs are the Jobs that finished, were deleted and have not changed. They are not recreated.
 	SkippedJobs []manifest.ID
 	Health      health.Status
 }
@@ -76,7 +76,7 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useC
 	}
 	owner.Adopt = parseAdopt(r.Adopt)
 	reuse := reusable{results: useCache, listsSince: e.Cluster.ListsSince(owner.UID)}
-	// The dry run of a new object also proves that it does not exist, so most plans need no lookups.
+	// The dry run of a new object also proves that it does not exist, so most plans need no uncached reads.
 	if r.Adopt == "" && !checked.Blocked() && (!useCache || !e.Cluster.HasDryRuns(owner.UID)) {
 		out, err := e.plan(ctx, r, owner, *checked, e.Cluster.ObserveCached, reuse)
 		if !needsLookups(out, err) {
@@ -96,8 +96,8 @@ func needsLookups(p *Previewed, err error) bool {
 
 // reusable is the earlier work that a plan may reuse.
 type reusable struct {
-	results    bool      // of this addon's dry runs and neighbor checks
-	listsSince time.Time // lists of foreign objects that were requested after this time
+	results    bool      // reuse the results of this addon's dry runs and neighbor checks
+	listsSince time.Time // reuse a list of foreign objects if it was requested after this time
 }
 
 type observer func(context.Context, apply.Owner, []manifest.ID) (*apply.Observation, error)

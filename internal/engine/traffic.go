@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// trafficKinds are the Services and workloads that the operator may read. Other workloads are found by their pods.
+// trafficKinds are the Service and workload kinds that the operator may read. Other workloads are found by their pods.
 var trafficKinds = []schema.GroupVersionKind{
 	{Version: "v1", Kind: "Service"},
 	{Group: "apps", Version: "v1", Kind: "Deployment"},
@@ -23,7 +23,7 @@ var trafficKinds = []schema.GroupVersionKind{
 }
 
 // checkTraffic checks new selectors, labels and names against foreign objects in the namespace. It sends no request if
-// there are none or, with reuse.results, if the same ones passed last time.
+// nothing is new, or if reuse.results is set and the same changes passed the previous check.
 func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired manifest.Set, obs *apply.Observation, reuse reusable) ([]guard.Finding, error) {
 	changed := guard.NeedNeighborCheck(desired, without(obs.Owned, obs.Adopted)) // adopted objects were never checked
 	if len(changed) == 0 {
@@ -48,7 +48,7 @@ func (e *Engine) checkTraffic(ctx context.Context, owner apply.Owner, desired ma
 		e.Cluster.MarkChecked(owner.UID, text)
 		return nil, nil
 	}
-	// Findings need a stable order. Sorting costs more than checking, so clean plans skip it.
+	// Findings need a stable order. Sorting costs more than checking, so sort only if there are findings.
 	for _, list := range [][]guard.Neighbor{near.Services, near.Workloads} {
 		slices.SortFunc(list, func(a, b guard.Neighbor) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind)) })
 	}

@@ -1,7 +1,8 @@
 // Package fault defines the user-facing error type and maps each error code to an exit status, an HTTP status and
 // whether a retry can help.
 //
-// Create a fault where the fix is known. It must never contain an input value or Secret data.
+// Create a fault in the code that knows how the user can fix the problem. A fault must never contain an input value or
+// Secret data.
 package fault
 
 import (
@@ -31,7 +32,7 @@ const (
 	PlanBlocked     Code = "plan-blocked"        // the plan has violations or values errors
 	Deleting        Code = "being-deleted"       // the resource is terminating
 	Refused         Code = "refused-by-cluster"  // the cluster refused the object
-	Cluster         Code = "cluster-failed"      // the API server failed or is unreachable
+	Cluster         Code = "cluster-failed"      // the Kubernetes API server failed or is unreachable
 	Unavailable     Code = "unavailable"         // this server lacks the CRDs or permissions for a feature
 	NotReady        Code = "not-ready"           // not Ready in time
 	Declined        Code = "declined"            // the user declined a prompt

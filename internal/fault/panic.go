@@ -7,11 +7,11 @@ import (
 
 // Panic describes a recovered panic. It omits the panic value, which could contain a secret.
 type Panic struct {
-	Type  string // of the value
+	Type  string // Go type of the panic value
 	Stack string // arguments appear only as addresses
 }
 
-// Error names the type.
+// Error reports the type of the panic value.
 func (p *Panic) Error() string { return "panic with a " + p.Type }
 
 // Recovered converts the result of recover into an Internal fault that wraps a Panic. Call it from the deferred

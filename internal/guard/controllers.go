@@ -7,7 +7,8 @@ import (
 
 // Rules for actions of other controllers, which happen after the guardrails have run.
 
-// controllerTriggers lists the annotation and label prefixes that trigger well-known controllers. Nil kinds means all.
+// controllerTriggers lists the annotation and label prefixes that trigger well-known controllers. An entry without
+// kinds applies to every kind.
 var controllerTriggers = []struct {
 	message  string
 	kinds    []string
@@ -43,14 +44,15 @@ const (
 	clonesVolume      = "may clone or bind an existing volume"
 )
 
-// noControllerTriggers refuses annotations and labels that trigger other controllers, unless they opt out.
+// noControllerTriggers refuses annotations and labels that trigger other controllers, unless the value is an opt-out
+// ("false" or "disabled").
 func noControllerTriggers(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, metadata := range o.metadataMaps() {
 		for _, k := range metadata.keys() {
 			v := metadata.at(k)
 			message := triggeredAction(o.id.Kind, k)
-			// "false" is a valid name for a network, device or volume.
+			// "false" is a valid name for a network, device or volume, so it is not an opt-out for those keys.
 			off := (v.is("false") || v.is("disabled")) && message != attachesNetworks && message != configuresRuntime && message != clonesVolume
 			if message != "" && !off {
 				hits = append(hits, v.hit("%s, bypassing the guardrails", message))
@@ -60,7 +62,7 @@ func noControllerTriggers(_ *scope, o *object) []hit {
 	return append(hits, noOtherJobController(o)...)
 }
 
-// triggeredAction describes message a key triggers on this kind, or returns "" if nothing is known.
+// triggeredAction describes what a label or annotation key triggers on this kind, or returns "" for an unknown key.
 func triggeredAction(kind, key string) string {
 	for _, i := range controllerTriggers {
 		if i.kinds != nil && !slices.Contains(i.kinds, kind) {
@@ -83,7 +85,7 @@ func noOtherJobController(o *object) []hit {
 	return []hit{by.hit("hands the Job to another controller, bypassing the guardrails")}
 }
 
-// maxGrace is the longest allowed termination period, in seconds.
+// maxGrace is the longest allowed termination grace period, in seconds.
 const maxGrace = 86_400
 
 func limitGracePeriod(_ *scope, o *object) []hit {

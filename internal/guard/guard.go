@@ -1,6 +1,7 @@
 // Package guard checks a chart and its rendered objects against the guardrails before anything is applied.
 //
-// Rules run on the raw trees that are applied, not on typed copies, so an unknown field is refused rather than skipped.
+// Rules run on the unstructured objects that are applied, not on typed copies, so an unknown field is refused rather
+// than skipped.
 //
 // The package does no I/O. Findings contain only kinds, names and paths, truncated and stripped of control characters,
 // and never a value.
@@ -20,7 +21,8 @@ type Facts struct {
 	Objects   manifest.Set // as rendered, in the chart's order
 	// NotRendered means that rendering failed, so missing objects are not reported.
 	NotRendered bool
-	// IsPlaceholder optionally reports whether a string is a placeholder from lint, whose format is not validated.
+	// IsPlaceholder optionally reports whether a string is a placeholder that lint generated. Format checks skip such
+	// strings.
 	IsPlaceholder func(text string) bool
 
 	// Platform objects that a chart may reference without rendering them.

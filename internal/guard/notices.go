@@ -34,7 +34,8 @@ func pinnedDigest(_ *scope, o *object) []hit {
 
 var imageDigest = lazy.Regexp(`^(?:sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128})$`)
 
-// serviceAccountToken ignores the ServiceAccount's setting, because the operator overrides it with false on the pod.
+// serviceAccountToken ignores automountServiceAccountToken on the ServiceAccount, because the pod's field takes
+// precedence and the operator defaults it to false.
 func serviceAccountToken(_ *scope, o *object) []hit {
 	v := o.pod().at("automountServiceAccountToken")
 	hits := unlessBool(v, false, "mounts a service account token")
@@ -50,7 +51,7 @@ func hostAliases(_ *scope, o *object) []hit {
 	return forbidSet("overrides DNS with host aliases", o.pod().at("hostAliases"))
 }
 
-// mediaWritable checks mounts, because an unmounted volume cannot be written.
+// mediaWritable checks volume mounts rather than volumes, because an unmounted volume cannot be written.
 func mediaWritable(s *scope, o *object) []hit {
 	media := map[string]bool{}
 	for _, v := range o.pod().at("volumes").items() {

@@ -72,8 +72,9 @@ func reservedName(_ *scope, o *object) []hit {
 	return []hit{o.root.at("metadata", "name").hit("names starting with %s are reserved", v1alpha1.ReservedPrefix)}
 }
 
-// shadowsAPIServer matches Services whose NAME_PORT variable is also set for the "kubernetes" Service, such as
-// KUBERNETES_SERVICE_PORT. The kubelet injects these variables into every pod in the namespace.
+// shadowsAPIServer matches Service names whose NAME_PORT environment variable collides with a variable of the
+// "kubernetes" Service, such as KUBERNETES_SERVICE_PORT. The kubelet injects these variables into every pod in the
+// namespace.
 var shadowsAPIServer = lazy.Regexp(`^kubernetes-(service|port-[0-9]+-tcp)$`)
 
 // noWellKnownName refuses names and labels that Kubernetes, Helm or the platform look up.
@@ -147,7 +148,7 @@ func serverSetField(_ *scope, o *object) []hit {
 		o.template().at("metadata", "name"), o.template().at("metadata", "generateName"))
 }
 
-// operatorLabelPrefix starts the operator's labels. The operator drops a chart's labels with this prefix.
+// operatorLabelPrefix is the prefix of the operator's labels. The operator drops a chart's labels with this prefix.
 const operatorLabelPrefix = "zaentrum.io/"
 
 // droppedFromPods reports whether the operator drops a chart's label from a pod template.

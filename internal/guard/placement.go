@@ -40,7 +40,7 @@ func namesNode(key string) bool {
 	switch name {
 	case "hostname", "nodename", "node-name", "instance-id":
 		return true
-	case "node": // unique per node only for CSI drivers; elsewhere it is a node type
+	case "node": // unique per node only for CSI drivers; in other domains it holds a node type
 		return strings.HasPrefix(domain, "topology.") || strings.Contains(domain, "csi")
 	}
 	return false
@@ -169,7 +169,7 @@ func (o *object) antiAffinityTerms() []value {
 	return o.pod().at("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution").items()
 }
 
-// ownAntiAffinity is the offline half of the anti-affinity check; noForeignRepelled compares with live pods.
+// ownAntiAffinity is the offline half of the anti-affinity check; noForeignAntiAffinity compares with live pods.
 func ownAntiAffinity(s *scope, o *object) []hit {
 	var hits []hit
 	for _, t := range o.antiAffinityTerms() {
@@ -181,7 +181,8 @@ func ownAntiAffinity(s *scope, o *object) []hit {
 	return hits
 }
 
-// ownPods reports whether a selector requires a label of the chart's pods that is not commonly shared.
+// ownPods reports whether a selector requires a label that the chart's pods have and unrelated workloads are unlikely
+// to share.
 func (s *scope) ownPods(selector value) bool {
 	anchored := func(key string, values []value) bool {
 		if sharedLabel(key) || len(values) == 0 {
@@ -208,7 +209,7 @@ func sharedLabel(key string) bool {
 	return false
 }
 
-// ownLabel reports whether any of the chart's pods has a label, including those that the operator adds.
+// ownLabel reports whether any of the chart's pods has the label key=text, counting labels that the operator adds.
 func (s *scope) ownLabel(key, text string) bool {
 	if key == v1alpha1.LabelAddon {
 		return text == s.Addon

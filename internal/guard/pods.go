@@ -110,7 +110,8 @@ func noUnconfinedSeccomp(_ *scope, o *object) []hit {
 		"runtime/default", "docker/default")...)
 }
 
-// unconfined also refuses a profile without a type, which is invalid and would suppress the operator's default.
+// unconfined refuses a profile that is not RuntimeDefault or Localhost. This includes a profile without a type, which
+// is invalid and would suppress the operator's default.
 func unconfined(profile value, message string) []hit {
 	t := profile.at("type")
 	return t.hitIf(profile.raw != nil && !t.is("RuntimeDefault") && !t.is("Localhost"), message)
@@ -202,7 +203,7 @@ func isOSLabel(key string) bool { return key == "kubernetes.io/os" || key == "be
 
 func isLinux(v value) bool { return v.is("linux") }
 
-// noProbeHost stops the kubelet from being directed at anything but the pod.
+// noProbeHost keeps probes and lifecycle hooks from making the kubelet connect to a host other than the pod.
 func noProbeHost(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, c := range o.containers() {
@@ -225,7 +226,7 @@ func contextHits(o *object, check func(sc value) []hit) []hit {
 	return hits
 }
 
-// unlessBool reports a value that is set to anything but safe.
+// unlessBool returns a hit if v is set and does not equal the argument safe.
 func unlessBool(v value, safe bool, message string) []hit {
 	return v.hitIf(v.raw != nil && v.raw != safe, message)
 }

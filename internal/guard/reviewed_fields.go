@@ -176,7 +176,7 @@ func reviewedFields() map[reflect.Type]map[string]string {
 		{corev1.Affinity{}, fieldRules{"no-control-plane": "nodeAffinity", "own-namespace-affinity": "podAffinity podAntiAffinity"}},
 		{corev1.PodAffinityTerm{}, fieldRules{
 			"own-namespace-affinity": "namespaces namespaceSelector",
-			"own-anti-affinity":      "labelSelector", // the label keys only narrow it
+			"own-anti-affinity":      "labelSelector", // matchLabelKeys and mismatchLabelKeys only narrow it
 			plain:                    "topologyKey matchLabelKeys mismatchLabelKeys",
 		}},
 		{corev1.NodeAffinity{}, fieldRules{

@@ -153,7 +153,7 @@ func Rules() []Rule {
 		},
 		{
 			ID: "service-type", Title: "only ClusterIP Services", Level: Refuse, Kinds: services, object: serviceType,
-			Why: "Other types expose the addon without the portal or point outside the cluster.",
+			Why: "Other types either expose the addon directly, bypassing the portal, or point outside the cluster.",
 			Fix: "Set type: ClusterIP, or omit type.",
 		},
 		{
@@ -392,7 +392,7 @@ func Rules() []Rule {
 		{
 			ID: "pinned-digest", Title: "images are pinned by digest", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: pinnedDigest,
 			Why: "A tag can move at any time, so new pods may run an unreviewed image. A missing tag means latest.",
-			Fix: "Append @sha256:… to a version tag.",
+			Fix: "Append the digest (@sha256:…) to the image's version tag.",
 		},
 		{
 			ID: "service-account-token", Title: "no service account token", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: serviceAccountToken,
@@ -402,7 +402,7 @@ func Rules() []Rule {
 		{
 			ID: "host-aliases", Title: "no host aliases", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: hostAliases,
 			Why: "Host aliases override DNS inside the pod.",
-			Fix: "Alias only the issuer's host, to zaentrum.issuerHostAliasIP.",
+			Fix: "Use hostAliases only to map the OIDC issuer's host name to zaentrum.issuerHostAliasIP.",
 		},
 		{
 			ID: "media-writable", Title: "media is mounted read-only", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: mediaWritable,
@@ -447,7 +447,7 @@ func Rules() []Rule {
 		{
 			ID: "primary-reachable", Title: "primary Service routes to pods", Level: Warn, BeyondContract: true, Notice: true, Kinds: services, object: primaryReachable,
 			Why: "A headless Service does not map port 80 to the target port, and a Service without a selector has no endpoints.",
-			Fix: "Omit clusterIP, and select the primary's pods by label.",
+			Fix: "Omit clusterIP, and set a selector that matches the addon's pods.",
 		},
 
 		// Rules that need the cluster's state.

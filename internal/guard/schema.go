@@ -200,7 +200,7 @@ func editDistance(a, b string) int {
 
 // schemaBuilder derives schemas from the JSON tags of Go types.
 type schemaBuilder struct {
-	done        map[reflect.Type]*schema // also terminates recursive types
+	done        map[reflect.Type]*schema // cache; also prevents infinite recursion on recursive types
 	reviewed    map[reflect.Type]map[string]string
 	constraints map[reflect.Type]map[string]constraint
 	validators  map[reflect.Type]validator
@@ -235,7 +235,7 @@ func (b *schemaBuilder) build(t reflect.Type) *schema {
 	return s
 }
 
-// addFields adds a struct's fields, or only the reviewed ones if the type has a review.
+// addFields adds a struct's fields, or only the reviewed ones if reviewedFields lists the type.
 func (b *schemaBuilder) addFields(fields map[string]*schema, t reflect.Type, review map[string]string) {
 	for _, f := range jsonFields(t) {
 		if _, ok := review[f.name]; ok || review == nil {

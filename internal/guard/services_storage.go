@@ -49,7 +49,7 @@ func claimSelector(_ *scope, o *object) []hit {
 	return forbidSet("selects an existing volume by its labels", o.root.at("spec", "selector"))
 }
 
-// manyObjects limits the quadratic comparison of Services with workloads.
+// manyObjects is the object count above which the quadratic comparison of Services with workloads is skipped.
 const manyObjects = 1000
 
 func serviceSelectsOwnPods(s *scope, o *object) []hit {

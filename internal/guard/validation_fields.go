@@ -122,7 +122,7 @@ func fieldConstraints() map[reflect.Type]map[string]constraint {
 	return out
 }
 
-// constraint is one entry of the field table.
+// constraint is one entry of the table in fieldConstraints.
 type constraint struct {
 	required bool
 	nonEmpty bool      // rejects ""
@@ -161,7 +161,7 @@ func (v value) absent() bool {
 // validator validates a value. It ignores values of the wrong type, which the schema check reports.
 type validator func(v value) []hit
 
-// parseValidator parses a constraint of the field table.
+// parseValidator parses the enum, range or format name of an entry in fieldConstraints.
 func parseValidator(want string) validator {
 	if want == "" {
 		return nil

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// formats are the named formats of the field table. String formats accept "", which means unset.
+// formats are the named formats that fieldConstraints uses. String formats accept "", which means unset.
 var formats = map[string]validator{
 	"label":       stringFormat(msgDNSLabel, validation.IsDNS1123Label),
 	"name":        stringFormat("must consist of lowercase letters, digits, - and .", validation.IsDNS1123Subdomain),

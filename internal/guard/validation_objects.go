@@ -54,7 +54,7 @@ func structValidators() map[reflect.Type]validator {
 }
 
 func exactlyOne(fields ...string) validator {
-	message := "must have one of " + strings.Join(fields[:len(fields)-1], ", ") + " and " + fields[len(fields)-1]
+	message := "must have exactly one of " + strings.Join(fields[:len(fields)-1], ", ") + " and " + fields[len(fields)-1]
 	return func(v value) []hit {
 		n := 0
 		for _, k := range fields {

@@ -67,7 +67,7 @@ func (v value) selector() (labels.Selector, error) {
 	return metav1.LabelSelectorAsSelector(s)
 }
 
-// intOr returns the integer, or the default if the value is not one.
+// intOr returns the value if it is an integer, and fallback otherwise.
 func (v value) intOr(fallback int64) int64 {
 	if n, ok := v.raw.(int64); ok {
 		return n
@@ -136,7 +136,7 @@ func indexedJob(v value) []hit {
 	}
 	failed, perIndex := v.at("maxFailedIndexes"), v.at("backoffLimitPerIndex")
 	if failed.intOr(0) > min(total, maxIndexed) {
-		hits = append(hits, failed.hit("must be at most completions"))
+		hits = append(hits, failed.hit("must not exceed spec.completions"))
 	}
 	if failed.raw != nil && perIndex.raw == nil {
 		hits = append(hits, perIndex.hit("required when maxFailedIndexes is set"))
@@ -145,7 +145,7 @@ func indexedJob(v value) []hit {
 		count := r.at("succeededCount")
 		switch {
 		case count.intOr(0) > total:
-			hits = append(hits, count.hit("must be at most completions"))
+			hits = append(hits, count.hit("must not exceed spec.completions"))
 		case count.raw == nil && r.at("succeededIndexes").raw == nil:
 			hits = append(hits, r.hit("must have succeededCount or succeededIndexes"))
 		}

@@ -77,7 +77,7 @@ func (c *Client) restConfig(ctx context.Context, namespace string) *rest.Config 
 			case ctx.Err() != nil:
 				return nil, ctx.Err()
 			case c.confined && !withinNamespace(req.URL.Path, namespace):
-				return nil, errors.New("this release may not access other namespaces, or kinds that workloads do not need")
+				return nil, errors.New("this release may not access other namespaces or non-workload resources such as RBAC")
 			case req.Context().Done() == nil:
 				req = req.WithContext(ctx)
 			}
@@ -113,7 +113,7 @@ func withinNamespace(path, namespace string) bool {
 	return ok && slices.Contains(confinedResources[match[1]], resource)
 }
 
-// clientGetter provides Helm's clients for one action, so discovery data is never stale.
+// clientGetter provides Helm's clients for a single action. It is not reused, so discovery data is never stale.
 type clientGetter struct {
 	config    *rest.Config
 	discovery discovery.CachedDiscoveryInterface

@@ -41,15 +41,17 @@ func New(config *rest.Config, kube client.Client, marks Marks) *Client {
 	return &Client{config: config, kube: kube, marks: marks}
 }
 
-// Confined returns a client for releases whose values come from less privileged users. They can access only
-// workload kinds in their namespace. Hooks are skipped, because Helm deletes any object that has the name of a hook.
+// Confined returns a client for releases whose values come from less privileged users. These releases can access only
+// workload kinds in their namespace. Hooks are skipped, because Helm deletes any existing object with the same name as
+// a hook.
 func (c *Client) Confined() *Client {
 	confined := *c
 	confined.confined = true
 	return &confined
 }
 
-// Sparing returns a client that treats these objects as foreign, whatever their annotations say.
+// Sparing returns a client that treats the listed objects as not belonging to the release, regardless of their
+// annotations.
 func (c *Client) Sparing(ids ...manifest.ID) *Client {
 	sparing := *c
 	sparing.spared = ids
@@ -70,7 +72,7 @@ type Spec struct {
 }
 
 // Apply installs or upgrades a release, recovering from any interrupted operation. It waits for hooks but not for
-// workloads. A release that is not owned is an error with the code NameTaken.
+// workloads. It fails with fault.NameTaken if the release exists and zae does not own it.
 func (c *Client) Apply(ctx context.Context, spec Spec) error {
 	loaded, vals, err := load(spec)
 	if err != nil {
@@ -95,7 +97,7 @@ func (c *Client) Apply(ctx context.Context, spec Spec) error {
 
 // load returns private copies of the chart and values, with the number types that the helm command would use.
 func load(spec Spec) (*helmchart.Chart, chartutil.Values, error) {
-	// Helm's loader does not limit nested archives, so ours checks them first.
+	// Helm's loader does not limit the size of nested archives, so chart.Load checks them first.
 	if _, err := chart.Load(spec.Archive); err != nil {
 		return nil, nil, err
 	}
@@ -166,8 +168,8 @@ func recoverHistory(cfg *action.Configuration, name string) (*release.Release, e
 	return last, nil
 }
 
-// Uninstall removes an owned release, except for its CRDs. A missing release is not an error, and one that is not
-// owned is an error with the code NameTaken. timeout limits each hook.
+// Uninstall removes an owned release, except for its CRDs. A missing release is not an error. It fails with
+// fault.NameTaken if zae does not own the release. timeout limits each hook.
 func (c *Client) Uninstall(ctx context.Context, key types.NamespacedName, timeout time.Duration) error {
 	if record, err := c.ownedRecord(ctx, key); record == nil {
 		return err

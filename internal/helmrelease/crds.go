@@ -29,7 +29,7 @@ const (
 	separator = "\n---\n"
 )
 
-// document is one object of a manifest, with its source.
+// document is one object of a manifest, with its YAML text.
 type document struct {
 	unstructured.Unstructured
 
@@ -85,7 +85,7 @@ func (keepCRDs) Run(manifest *bytes.Buffer) (*bytes.Buffer, error) {
 	return out, nil
 }
 
-// applyCRDs applies the crds directories, which Helm would create but never upgrade.
+// applyCRDs applies the CRDs in the chart's crds directories, which Helm would create but never upgrade.
 func (c *Client) applyCRDs(ctx context.Context, spec Spec, chart *helmchart.Chart) error {
 	docs, err := parse(crdManifest(chart))
 	if err != nil {

@@ -60,7 +60,8 @@ func (c *guardedClient) DeleteWithPropagationPolicy(objects kube.ResourceList, p
 	return result, errs
 }
 
-// deletable drops foreign objects and CRDs. The manifest of a claimed release has not passed through keepCRDs.
+// deletable filters out foreign objects and CRDs. keepCRDs is not enough to protect CRDs, because it never ran on a
+// release that zae claimed rather than installed.
 func (c *guardedClient) deletable(objects kube.ResourceList) (kube.ResourceList, error) {
 	objects = objects.Filter(func(o *resource.Info) bool { return o.Mapping.GroupVersionKind.Kind != crdKind })
 	foreign, err := c.foreign(objects)

@@ -42,7 +42,7 @@ func Preview(spec Spec) (*Rendered, error) {
 	return rendered(rel)
 }
 
-// Stored returns the newest revision of a release that exists.
+// Stored returns the newest revision of a release. It fails if the release does not exist.
 func (c *Client) Stored(ctx context.Context, key types.NamespacedName) (*Rendered, error) {
 	var rel *release.Release
 	err := c.run(ctx, Spec{Release: key}, func(cfg *action.Configuration) (err error) {

@@ -30,8 +30,8 @@ func (s *markedSecrets) Create(ctx context.Context, secret *corev1.Secret, opts 
 	return s.SecretInterface.Create(ctx, secret, opts)
 }
 
-// Update skips foreign records. Helm supersedes an uninstalled record before it creates the next one, and a crash in
-// between would make the user's old release appear installed.
+// Update skips records that zae does not own. Helm marks an uninstalled record as superseded before it creates the next
+// one, and a crash in between would make the user's old release appear installed.
 func (s *markedSecrets) Update(ctx context.Context, secret *corev1.Secret, opts metav1.UpdateOptions) (*corev1.Secret, error) {
 	if !s.marks.labeled(secret) {
 		return secret, nil

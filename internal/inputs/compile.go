@@ -97,7 +97,7 @@ func newEmitter(g *graph, m *meter) *emitter {
 
 func topName(i int) string { return "s" + strconv.Itoa(i) }
 
-// ref returns an absolute reference, because the compiler rewrites relative ones.
+// ref returns the $ref for s. It is absolute, because the compiler rewrites relative ones.
 func (e *emitter) ref(s *subschema) string {
 	return document + "#/definitions/" + topName(e.number[s])
 }

@@ -9,7 +9,7 @@ import (
 type condition struct {
 	path   []string
 	values []any // matches any of these; if empty, matches when the property is set
-	not    bool  // negates values
+	not    bool  // matches anything except the listed values
 	absent bool  // also matches when the property is not set
 }
 

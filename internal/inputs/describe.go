@@ -36,7 +36,7 @@ func newDescriber() *describer {
 	return &describer{views: map[*subschema]view{}, allowsExtra: map[string]bool{}, requiredGroups: map[string]bool{}}
 }
 
-// detail is the unexported part of an Input.
+// detail holds the data about an Input that is internal to this package.
 type detail struct {
 	path []string
 	when []condition
@@ -260,10 +260,11 @@ func (d *describer) value(v, more view, at position) error {
 	return nil
 }
 
-// fieldsPerView approximates the lookups per schema that describing an input takes.
+// fieldsPerView approximates the number of keyword lookups per schema needed to describe an input.
 const fieldsPerView = 4
 
-// limitText returns text, or "" once maxText is used up. References can repeat a text any number of times.
+// limitText returns text, or "" once maxText is used up. The limit is needed because $ref can repeat a string any
+// number of times.
 func (d *describer) limitText(text string) string {
 	if d.text += len(text); d.text > maxText {
 		return ""
@@ -368,7 +369,7 @@ func (v view) isTrue(keyword string) bool {
 	return slices.ContainsFunc(v, func(s *subschema) bool { return s.src.isTrue(keyword) })
 }
 
-// forbidden reports whether the view contains the schema false.
+// forbidden reports whether the view contains the boolean schema false, which rejects every value.
 func (v view) forbidden() bool {
 	return slices.ContainsFunc(v, func(s *subschema) bool { return s.src.kind == kindBool && !s.src.truth })
 }

@@ -13,8 +13,9 @@ import (
 
 // format returns the check for a format, or nil if the format is unknown.
 //
-// Helm uses the validator's next major version, which disagrees on values such as "a@-b.example" and "P1Y1D". Those
-// formats are reimplemented here to match Helm. The library's table is global, so it must not be modified.
+// Helm uses the validator's next major version, which gives different results for values such as "a@-b.example" and
+// "P1Y1D". Those formats are reimplemented here to match Helm. The library's table is global, so it must not be
+// modified.
 func (m *meter) format(name string) func(any) bool {
 	var valid func(string) bool
 	switch name {

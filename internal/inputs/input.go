@@ -41,7 +41,7 @@ type Input struct {
 	// Conditional means that the input appears only under anyOf, oneOf, if or dependencies. It is never Required.
 	Conditional bool `json:"conditional,omitempty"`
 
-	// Default is the schema's default, which only the form applies. It is omitted for secrets.
+	// Default is the schema's default, which only the settings page's form applies. It is omitted for secrets.
 	Default any `json:"default,omitempty"`
 	// Enum lists the allowed values. Integers are int64.
 	Enum []any `json:"enum,omitempty"`

@@ -155,7 +155,7 @@ func (m *messages) alternatives(e *problem) {
 	}
 }
 
-// discriminates reports whether p is a mismatched constant on the value or one of its direct children.
+// discriminates reports whether p is a failed const, enum or false schema on the value or one of its direct children.
 func discriminates(p *problem, here []string) bool {
 	return slices.Contains([]string{"const", "enum", forbidden}, p.keyword) && len(p.at) <= len(here)+1
 }
@@ -270,7 +270,7 @@ func sortedUnique(items []string, each func(string) string) []string {
 	return slices.Compact(out)
 }
 
-// dotted formats a location as a.b[0], prefixed with the path before.
+// dotted formats a location as a.b[0]. before is an optional path prefix.
 func dotted(before string, values map[string]any, location []string) string {
 	if len(location) == 0 {
 		return rootLabel(before)

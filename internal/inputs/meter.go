@@ -16,7 +16,8 @@ type meter struct {
 	left     int
 	programs int // total size of all patterns
 
-	// The cost of reporting an error depends on the length of its locations.
+	// The cost of reporting an error depends on the length of its keyword location (path in the schema) and its
+	// instance location (path in the values).
 	parts   int // segments in the current keyword location
 	length  int // upper bound of its length in bytes
 	longest int // bytes in the longest instance location
@@ -28,12 +29,12 @@ const (
 	maxPatterns = 400_000   // instructions of all patterns of a schema together
 
 	// Amounts of work that cost one unit.
-	perProgram = 256  // steps of a pattern
+	perProgram = 256  // regexp matching steps
 	perItem    = 8    // items or keys tracked
 	perByte    = 64   // bytes scanned or quoted
 	perKept    = 256  // bytes of a location
 	perCopied  = 2048 // bytes that are only copied
-	perPart    = 16   // parts of a location
+	perPart    = 16   // segments of a keyword location
 )
 
 // exhausted is the panic value for a spent budget. Validate recovers it.
@@ -50,8 +51,8 @@ func (m *meter) start(longest int) {
 	m.left, m.programs, m.parts, m.length, m.longest = m.budget, 0, 0, 0, longest
 }
 
-// problem returns the cost of reporting an error here. It is quadratic, because the validator copies the keyword
-// location for each segment that it appends.
+// problem returns the cost of reporting an error at the current location. It is quadratic, because the validator copies
+// the keyword location for each segment that it appends.
 func (m *meter) problem() int {
 	return m.parts/perPart + m.parts*m.length/2/perCopied + (m.length+m.longest)/perKept
 }
@@ -63,12 +64,12 @@ type visit struct {
 	own   func(any) bool // the schema's real format, or nil
 
 	fixed      int  // cost of comparisons and their messages
-	keywords   int  // each can produce an error
+	keywords   int  // number of keywords, each of which can produce an error
 	inPlace    int  // schemas tried on the value itself
 	each       int  // schemas tried on each item or key
 	names      int  // size of the patterns tried on each key
 	pattern    int  // size of the pattern tried on a string
-	unique     bool // compares all items
+	unique     bool // uniqueItems is set, so all items are compared
 	maxSegment int  // longest keyword location segment that leads to a child
 }
 
@@ -139,7 +140,7 @@ func (v *visit) enter(value any) bool {
 		units += v.each * children
 		problems += v.each * len(value)
 		if v.unique {
-			// Up to 20 items are compared with each other, more by hash.
+			// The validator compares lists of up to 20 items pairwise, and longer lists by hash.
 			units += bulk(value) * min(len(value), 20) / perItem
 		}
 	}

@@ -22,7 +22,7 @@ const (
 	PathInsideInput
 )
 
-// PathKind classifies a path. An Undeclared path may still be valid, since most schemas allow unknown keys.
+// PathKind classifies a path. A PathUndeclared path may still be valid, since most schemas allow unknown keys.
 func (s *Schema) PathKind(path []string) PathKind {
 	if s == nil || len(s.inputs) == 0 {
 		return PathAllowed

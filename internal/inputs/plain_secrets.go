@@ -15,8 +15,8 @@ import (
 const maxPlain = 100
 
 // PlainSecrets returns the sorted paths of all non-null values that the schema marks writeOnly, including nested ones
-// such as users[0].password. A conditional schema counts unless type, const, enum or required rules it out. If the work
-// limit is reached, the result is partial.
+// such as users[0].password. A conditional schema is assumed to apply unless type, const, enum or required rules it
+// out. If the work limit is reached, the result is partial.
 func (s *Schema) PlainSecrets(values map[string]any) []string {
 	return slices.Sorted(maps.Keys(s.PlainSecretValues(values)))
 }

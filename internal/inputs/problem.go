@@ -14,18 +14,18 @@ import (
 // problem is a validation failure. The validator's messages quote values, so they are ignored, and the details are
 // recomputed from the schema and the values.
 type problem struct {
-	keyword string             // a draft-07 keyword, several or forbidden
-	schema  *jsonschema.Schema // contains the keyword
+	keyword string             // a draft-07 keyword, or one of the constants below
+	schema  *jsonschema.Schema // the schema that contains the keyword
 	at      []string           // location in the values
 	names   []string           // missing or unexpected properties
-	because string             // the property that another depends on
+	because string             // for dependencies: the property whose presence makes names required
 	got     string             // the actual type
 	causes  []*problem
 }
 
 const (
 	several   = ""      // a group of causes
-	forbidden = "false" // the schema false
+	forbidden = "false" // the boolean schema false
 )
 
 // index finds schemas by their location.
@@ -151,7 +151,7 @@ func (r *reader) read(e *jsonschema.ValidationError) *problem {
 	return p
 }
 
-// dependency reads dependencies/NAME/INDEX.
+// dependency sets p.because and p.names from a keyword location of the form dependencies/NAME/INDEX.
 func (p *problem) dependency(keyword []string) {
 	if len(keyword) != 3 {
 		return
@@ -223,7 +223,7 @@ func typeOf(v any) string {
 }
 
 // align restores the empty keys that the validator drops from an instance location. It derives the real depth from the
-// keyword location, ignoring the last failing segments, which name the keyword itself.
+// keyword location. failing is the number of trailing segments to ignore, because they name the failed keyword itself.
 func (r *reader) align(keywords []string, failing int, at []string) []string {
 	steps := stepsOf(keywords[:max(0, len(keywords)-failing)])
 	if len(steps) == len(at) {
@@ -269,7 +269,7 @@ func stepsOf(keywords []string) []step {
 	return out
 }
 
-// fit searches v for a path that matches steps and equals at once its empty keys are removed.
+// fit searches v for a path that matches steps and that, without its empty keys, equals the location in at.
 func fit(steps []step, at []string, v any, tries *int) ([]string, bool) {
 	if len(steps) == 0 {
 		return nil, len(at) == 0

@@ -5,8 +5,8 @@ import "zaentrum.io/zae/api/v1alpha1"
 // States reports where each input's value comes from, in document order. defaults is the chart's values.yaml, and user
 // reads the merged spec.values and spec.valuesFrom, including nulls.
 //
-// A null removes the chart's default. An empty string counts as set, except for a generated input. The missing state
-// covers only simple conditions; Validate is authoritative.
+// A null removes the chart's default. An empty string counts as set, except for a generated input. InputMissing takes
+// only simple conditions into account; Validate is authoritative.
 func (s *Schema) States(defaults map[string]any, user func(path []string) (any, bool)) []v1alpha1.PlanInput {
 	if s == nil {
 		return nil

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// maxSubschemas limits compilation, parts of which take quadratic time.
+// maxSubschemas limits the number of subschemas, because parts of the compilation take quadratic time.
 const maxSubschemas = 5_000
 
 // maxInPlace limits the nesting of schemas that apply to the same value, as through $ref and allOf. Together with
@@ -23,7 +23,7 @@ type subschema struct {
 	base     *subschema // the nearest schema with an $id, which # refers to
 	target   *subschema // the end of its $ref chain, or itself
 	children map[string][]child
-	named    map[string]*subschema // anchors ("$id": "#name"); set only on a base
+	named    map[string]*subschema // anchors ("$id": "#name"); set only on a schema that # refers to
 
 	ignored bool // a sibling of $ref: has no effect, but must be valid
 	secrets bool // contains writeOnly at any depth

@@ -22,7 +22,8 @@ func (d *describer) kind(v view, at position, text bool) string {
 	return kind
 }
 
-// kind returns the only non-null type that the view allows, or TypeJSON. If text is set, an untyped schema is a string.
+// kind returns the only non-null type that the view allows, or TypeJSON. If text is true, a schema whose type is
+// neither declared nor implied is treated as a string.
 func (v view) kind(text bool) string {
 	var allowed []string
 	typed := false

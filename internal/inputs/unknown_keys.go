@@ -7,8 +7,8 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// UnknownKeys returns the sorted, dotted paths in tree that neither the schema nor the outline of values.yaml provides
-// for. A chart that declares nothing in either has no unknown keys.
+// UnknownKeys returns the sorted, dotted paths in tree that neither the schema nor the outline of values.yaml declares
+// or allows. A chart that declares nothing in either has no unknown keys.
 func (s *Schema) UnknownKeys(tree map[string]any) []string {
 	var unknown []string
 	var walk func(node map[string]any, at []string)
@@ -30,7 +30,7 @@ func (s *Schema) undeclared(path []string) bool {
 	return s.PathKind(path) == PathUndeclared || len(s.Outline()) > 0 && len(s.inputs) == 0
 }
 
-// InDefaults reports whether values.yaml has the path, or leaves room for it with an empty placeholder such as
+// InDefaults reports whether values.yaml has the path, or one of its parents as an empty placeholder such as
 // "podAnnotations: {}". A placeholder does not count if the schema lists its keys.
 func (s *Schema) InDefaults(path []string) bool {
 	for n := len(path); n > 0; n-- {

@@ -12,11 +12,11 @@ import (
 
 // Validate returns all schema violations as sorted, unique "dotted.path: message" strings that never contain a value.
 //
-// The zaentrum key is skipped unless the schema declares it, so that a closed schema does not reject the platform
-// values.
+// The zaentrum key is skipped unless the schema declares it, so that additionalProperties: false does not reject the
+// platform values.
 func (s *Schema) Validate(values map[string]any) []string { return s.ValidateAt("", values) }
 
-// ValidateAt is Validate for a subchart's values. Reported paths are prefixed with at.
+// ValidateAt is Validate for a subchart's values. at is the subchart's path, which prefixes the reported paths.
 func (s *Schema) ValidateAt(at string, values map[string]any) []string {
 	if s == nil || s.compiled == nil {
 		return nil

@@ -60,7 +60,7 @@ func warn(g *graph, root view, inputs []Input) []Warning {
 		case in.HoldsSecrets:
 			add(in.Path, "contains secrets that cannot be set: they are not separate inputs, and plain values must not contain secrets", "make each secret a string property of an object")
 		case in.Secret && len(in.Path) > maxSecretPath:
-			add(in.Path, "the path is too long for a secret input", "keep it to 250 characters")
+			add(in.Path, "the path is too long for a secret input", "shorten the path to at most 250 characters")
 		}
 	}
 	return out

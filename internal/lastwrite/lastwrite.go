@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 )
 
-// Write identifies one write to an object. The zero value is ahead of nothing.
+// Write identifies one write to an object. For the zero value, AheadOf always returns false.
 type Write struct {
 	UID types.UID
 	// ResourceVersion is the version after the write or, for a deletion, the last one before it.

@@ -6,7 +6,8 @@ import (
 	"sync"
 )
 
-// Regexp compiles an expression on first use and panics if it is invalid. A test in archtest compiles them all.
+// Regexp compiles an expression on first use and panics if it is invalid. A test in archtest compiles every expression
+// that is passed to Regexp.
 func Regexp(expression string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expression) })
 }

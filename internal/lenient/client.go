@@ -67,7 +67,7 @@ func NewClient(config *rest.Config, o client.Options) (client.WithWatch, error) 
 	}), nil
 }
 
-// boundPatch computes a patch from the object of the public type.
+// boundPatch computes a patch from the original v1alpha1 object instead of its lenient wrapper.
 type boundPatch struct {
 	client.Patch
 	object client.Object
@@ -99,7 +99,7 @@ func NewInformer(c client.WithWatch, namespace string) func(cache.ListerWatcher,
 	}
 }
 
-// ListWatch lists and watches the type of empty in namespace through c.
+// ListWatch lists and watches resources in namespace through c. empty is an empty list of the type to read.
 func ListWatch(c client.WithWatch, namespace string, empty client.ObjectList) *cache.ListWatch {
 	return &cache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {

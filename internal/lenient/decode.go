@@ -35,7 +35,7 @@ func (a *addon) UnmarshalJSON(data []byte) error {
 		}
 		*a = addon{TypeMeta: e.TypeMeta, ObjectMeta: e.Metadata}
 		if a.SpecError = decodeFields("spec", e.Spec, &a.Spec); a.SpecError != "" {
-			a.Spec = v1alpha1.ZaentrumAddonSpec{ValuesFrom: a.Spec.ValuesFrom} // its Secrets and services are still in use
+			a.Spec = v1alpha1.ZaentrumAddonSpec{ValuesFrom: a.Spec.ValuesFrom} // the referenced Secrets and services are still in use
 		}
 		a.StatusError = decodeFields("status", e.Status, &a.Status)
 	}
@@ -79,8 +79,8 @@ func decodeList[T, Public any](data []byte, convert func(T) Public) (metav1.List
 	return list.Metadata, items, err
 }
 
-// decodeFields decodes the well-formed fields of an object. It returns a message that names the others without quoting
-// their values, or "".
+// decodeFields decodes the well-formed fields of an object. It returns a message that names the malformed fields
+// without quoting their values, or "" if there are none.
 func decodeFields[T any](name string, data []byte, into *T) string {
 	var fields map[string]json.RawMessage
 	if len(data) > 0 && json.Unmarshal(data, &fields) != nil {

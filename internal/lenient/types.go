@@ -1,5 +1,5 @@
-// Package lenient reads addons and platforms so that one malformed resource, such as one stored under another CRD, does
-// not fail the list or watch of the others. It reports what it cannot decode in SpecError and StatusError.
+// Package lenient reads addons and platforms so that one malformed resource, such as one stored under a different CRD
+// schema, does not fail the list or watch of the others. It reports what it cannot decode in SpecError and StatusError.
 package lenient
 
 import (
@@ -44,7 +44,7 @@ func scheme() *runtime.Scheme {
 	return s
 }
 
-// wrap returns the same pointer as its lenient type, or nil if there is none.
+// wrap converts the pointer o to its lenient type without copying the object. It returns nil if there is no such type.
 func wrap(o runtime.Object) runtime.Object {
 	switch o := o.(type) {
 	case *v1alpha1.ZaentrumAddon:

@@ -22,7 +22,8 @@ import (
 // maxExtra is the size limit, in bytes, of each file that Extra reads.
 const maxExtra = 1 << 20
 
-// Extra reads ci/*values.yaml and .zaelint.yaml, which .helmignore may exclude. It does not follow symlinks.
+// Extra reads ci/*values.yaml and .zaelint.yaml from dir, because .helmignore may exclude them from the archive. It
+// does not follow symlinks.
 func Extra(dir string) (map[string][]byte, error) {
 	names, err := fs.Glob(os.DirFS(dir), ciPattern)
 	if err != nil {
@@ -82,7 +83,7 @@ func (l *linter) ciScenarios() []explore.Scenario {
 	return out
 }
 
-// validateCIFile validates a file in ci/ as written. It may omit secret and generated inputs.
+// validateCIFile validates a file in ci/ as written. The file may omit secret and generated inputs.
 func (l *linter) validateCIFile(file string, tree map[string]any) {
 	spec := values.Merge(values.CloneTree(l.space.Base), tree)
 	delete(spec, v1alpha1.PlatformKey)

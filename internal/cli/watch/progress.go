@@ -67,7 +67,7 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 	for _, r := range rows {
 		state := r.Status
 		if g.Printer.Events != nil && r.component != nil {
-			state += r.component.Reason // events report every rollout step
+			state += r.component.Reason // Status hides the rollout steps, but each one gets an event
 		}
 		if g.shown[r.Subject] == state {
 			continue
@@ -157,7 +157,7 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	}
 }
 
-// JobActive reports whether a Job is running or waiting to run. An addon can be Ready meanwhile.
+// JobActive reports whether a Job is running or waiting to run. An addon can be Ready while a Job is active.
 func JobActive(j v1alpha1.JobRun) bool {
 	return !j.Deleted && (j.State == v1alpha1.JobRunning || j.State == v1alpha1.JobWaiting)
 }
@@ -173,7 +173,7 @@ func ActiveJobs(doc *apitype.AddonChart) int {
 	return n
 }
 
-// rolloutStep matches the reasons that only count pods during a normal rollout.
+// rolloutStep matches the component reasons that report normal rollout progress rather than a problem.
 var rolloutStep = lazy.Regexp(`^(\d+ of \d+ pods (updated|available)|the rollout has not started|old pods left: \d+)$`)
 
 func componentText(c v1alpha1.Component) string {

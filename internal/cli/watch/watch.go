@@ -80,7 +80,8 @@ func ConflictError(name string, actual, expected int64) error {
 		WithHint("see: zae addon status %s", name)
 }
 
-// adoptEchoTimeout limits the wait for Plan.Adopt, which older operators and CRDs never report.
+// adoptEchoTimeout limits the wait for Plan.Adopt to match the adoption annotation. Older operators and CRDs never
+// report that field.
 const adoptEchoTimeout = 30 * time.Second
 
 // Plan waits until the operator has planned the given generation.
@@ -92,7 +93,7 @@ func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, ge
 		if update.Doc.Generation > generation {
 			return false, ConflictError(name, update.Doc.Generation, generation)
 		}
-		// The adoption annotation does not change the generation, so the plan echoes it.
+		// Changing the adoption annotation does not change the generation, so also wait for Plan.Adopt to match it.
 		doc := &update.Doc
 		stale := doc.Suspended && doc.Plan != nil && doc.Plan.Adopt != doc.Adopt && time.Now().Before(echoBy)
 		return doc.ObservedGeneration >= generation && !stale, nil

@@ -67,7 +67,7 @@ func decorateTemplate(o manifest.Object, m Options) map[string]any {
 	labels := object.Child(template, "metadata", "labels")
 	vpn := labels[v1alpha1.LabelVPN] == "true"
 	m.dropReserved(labels)
-	if vpn { // the one reserved label that a chart sets
+	if vpn { // the one reserved label that a chart may set
 		labels[v1alpha1.LabelVPN] = "true"
 	}
 	if label, ok := m.Labels[m.PodLabel]; ok {
@@ -85,7 +85,7 @@ var mutableJobFields = []string{
 	"activeDeadlineSeconds", "backoffLimit", "maxFailedIndexes", "parallelism", "podReplacementPolicy", "suspend", "ttlSecondsAfterFinished",
 }
 
-// RunID identifies a run of a rendered Job: a hash of its owner and of everything that reruns it when changed,
+// RunID identifies a run of a rendered Job: a hash of its owner and of every field whose change reruns the Job,
 // including the values checksum.
 func RunID(job manifest.Object, m Options) string {
 	return Objects(manifest.Set{job}, m)[0].Unstructured().GetAnnotations()[v1alpha1.AnnotationRun]
