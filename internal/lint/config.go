@@ -18,7 +18,7 @@ import (
 // ConfigFile is the chart's lint configuration.
 const ConfigFile = ".zaelint.yaml"
 
-// config is the content of ExceptionsFile.
+// config is the content of ConfigFile.
 type config struct {
 	ignore      []ignoreEntry
 	unsupported [][]string // value paths that lint does not vary
@@ -93,7 +93,7 @@ func parseConfig(text []byte) (c config) {
 			} else if keys, err := values.ParsePath(item.Value); err == nil {
 				c.unsupported = append(c.unsupported, keys)
 			} else {
-				bad(item, "Use unsupported: [ingress, autoscaling.enabled].", "an unsupported entry must be a dotted value path")
+				bad(item, "Use unsupported: [ingress, autoscaling.enabled].", "each entry under unsupported must be a dotted value path")
 			}
 		}
 	}

@@ -43,9 +43,9 @@ func (c *collector) add(f report.Finding, index int) *entry {
 type entry struct {
 	report.Finding
 	scenarios []int
-	template  string            // Helm's path of the template that rendered the object; File may be a helper that it includes
+	template  string            // Helm's path of the object's template; File may be a helper that it includes
 	values    *explore.ValueSet // values that reproduce a probe's finding
-	located   bool              // the position comes from a marked render
+	located   bool              // the position was found by rendering with markers
 	ignored   bool
 }
 

@@ -50,7 +50,7 @@ var helmKeys = []struct{ begins, key string }{
 	{"a workload has no selector", "spec"},
 }
 
-// helmWords start a helm lint message and also appear in the offending template.
+// helmWords are prefixes of helm lint messages that also appear in the offending template.
 var helmWords = []string{".Release.Time", "crd-install", "helm.sh/resource-policy"}
 
 // locateHelmFinding guesses the position of a helm lint finding, which names only a file.

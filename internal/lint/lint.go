@@ -34,7 +34,7 @@ type Source struct {
 	// Tracked is the chart's slash-separated path in the repository, for CI reports. If empty, Dir or Label is used.
 	Tracked string
 	Archive *chart.Archive
-	// Extra holds the files read by Extra. They take precedence over those in the archive.
+	// Extra holds the files returned by the Extra function. They take precedence over those in the archive.
 	Extra map[string][]byte
 }
 
@@ -45,7 +45,8 @@ type Options struct {
 	Against *chart.Archive
 	// MaxRenders limits the renders per chart; 0 selects the default. With 1, only the baseline is rendered.
 	MaxRenders int
-	// Exhaustive raises the default render limit and also combines undeclared switches. MaxRenders still applies.
+	// Exhaustive raises the default render limit and also combines the booleans of a chart without a schema. MaxRenders
+	// still applies.
 	Exhaustive bool
 	// Values are the author's --values and --set. Every render starts from them.
 	Values map[string]any
@@ -86,10 +87,10 @@ type linter struct {
 	chart    *worker.Chart
 	checker  *static.Checker
 	space    *explore.Space
-	previous *explore.Space // of the previous version, or nil
+	previous *explore.Space // input space of the previous version, or nil
 	config   config
 	scaled   bool // the render limit was lowered because the chart is expensive to render
-	keyCost  int  // renders charged per generated key; 0 unless the default limit applies
+	keyCost  int  // cost in renders of generating one private key; 0 unless the default limit applies
 
 	scenarios    []explore.Scenario
 	baseline     int      // the first scenario that renders
@@ -103,7 +104,7 @@ type linter struct {
 	omittedFiles  int // files in ci/ that were not rendered
 	overruns      int // renders aborted at a resource limit
 	secretRenders int // renders with different secrets
-	auxiliary     int // auxiliary scenarios
+	auxiliary     int // scenarios that exist only to reproduce a finding
 
 	seenValues   map[uint64]bool // hashes of the field values rendered so far
 	seenFields   map[uint64]bool // hashes of the field paths rendered so far

@@ -120,7 +120,7 @@ func firstSetIn(t *source.Output, text, file string) string {
 	return ", first set above"
 }
 
-// locateEntry sets a finding's position from the marked output of its template.
+// locateEntry sets a finding's position from the markers in its template's output.
 func (l *linter) locateEntry(f *entry, t *source.Output) {
 	var o source.Origin
 	var found bool

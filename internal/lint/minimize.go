@@ -8,8 +8,8 @@ import (
 	"zaentrum.io/zae/internal/lint/explore"
 )
 
-// minimize reduces each finding to the fewest settings that trigger it, leaving keep renders unused. Every reduction is
-// rendered, so the reported inputs always reproduce the finding.
+// minimize reduces each finding to the fewest settings that trigger it, and stops when only keep renders remain in the
+// budget. Every reduction is rendered, so the reported inputs always reproduce the finding.
 func (l *linter) minimize(ctx context.Context, platform map[string]any, keep int) error {
 	n := &minimizer{linter: l, platform: platform, keep: keep, known: map[string]int{}}
 	for i, r := range l.scenarios {
@@ -83,8 +83,8 @@ func (n *minimizer) shrink(ctx context.Context, e *entry, settings []explore.Set
 	return nil
 }
 
-// suspect guesses the cause in a large scenario: the setting that the template mentions last before the finding, or
-// first if the finding has no line yet. A correct guess saves a bisection.
+// suspect guesses the cause in a large scenario: the setting that the template mentions last before the finding's line,
+// or the first one mentioned if that line is not known yet. A correct guess saves a bisection.
 func (n *minimizer) suspect(e *entry, settings []explore.Setting) (guess []explore.Setting) {
 	if len(settings) <= 4 {
 		return nil

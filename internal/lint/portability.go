@@ -27,7 +27,8 @@ func (l *linter) checkPortability(ctx context.Context, vals explore.ValueSet) er
 	return nil
 }
 
-// checkReleaseName verifies that the primary Service keeps its name when the addon is installed under another one.
+// checkReleaseName verifies that the primary Service keeps its name when the addon is installed under a name other than
+// the chart's.
 func (l *linter) checkReleaseName(ctx context.Context, base *worker.Result, vals explore.ValueSet, platform map[string]any) error {
 	primary := manifest.ID{APIVersion: "v1", Kind: "Service", Name: l.primary()}
 	service, found := base.Objects.Find(primary)

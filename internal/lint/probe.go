@@ -62,7 +62,7 @@ func fieldHash(scope, path string) uint64 {
 	return h.Sum64()
 }
 
-// runProbes tries edge-case strings and numbers, in as few scenarios as cover every rendered field.
+// runProbes tries edge-case strings and numbers, using as few scenarios as possible to cover every rendered field.
 func (l *linter) runProbes(ctx context.Context, platform map[string]any) error {
 	left := map[uint64]bool{}
 	for _, v := range l.coverage {
@@ -100,8 +100,8 @@ func overlap(a, b map[uint64]bool) int {
 	return n
 }
 
-// probeCoverage probes a scenario and returns the fields covered. The first call also sets all optional inputs; a
-// second call does not, because they can hide the fields that the scenario was chosen for.
+// probeCoverage probes a scenario and returns the fields covered. The first call for a scenario also sets all optional
+// inputs. A second call does not, because those inputs can hide the fields that the scenario was chosen for.
 func (l *linter) probeCoverage(ctx context.Context, i int, platform map[string]any) (map[uint64]bool, error) {
 	v := l.coverage[i]
 	if full, ok := l.space.WithOptionalInputs(l.scenarios[v.scenario]); ok && !v.filled {

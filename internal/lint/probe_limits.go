@@ -26,12 +26,12 @@ type trial struct {
 	input  string // the enclosing list or map input, if any
 }
 
-// Probe numbers exceed 32 bits or are negative. They are spaced so that each input gets its own.
+// Probe numbers exceed 32 bits or are negative. They are spaced so that each input gets a distinct number.
 const (
 	hugeNumber        = int64(3_000_000_019)
 	negativeNumber    = int64(-1_000_003)
 	trialSpacing      = int64(1_000_000)
-	exponentThreshold = int64(1_000_000) // floats from here on print with an exponent
+	exponentThreshold = int64(1_000_000) // floats at least this large print with an exponent
 )
 
 // arbitraryString is safe in YAML but is not a valid name, image or quantity.
@@ -249,7 +249,7 @@ func (l *linter) isUnquoted(object, path string) bool {
 	})
 }
 
-// blame returns the trial whose value is in the violating field, and the object.
+// blame returns the trial whose value is in the violating field, and the Kind/name of that field's object.
 func blame(set manifest.Set, f guard.Finding, trials []trial) (trial, string, bool) {
 	for _, o := range set {
 		if id := o.ID(); id.Kind != f.Kind || o.Source != f.Source {

@@ -22,7 +22,7 @@ type slot struct {
 	input  string // path of the enclosing input
 }
 
-// stringClass is a kind of string that is special in YAML. The first one that the schema accepts is used.
+// stringClass is a kind of string that is special in YAML. A probe uses the first of its texts that the schema accepts.
 type stringClass struct {
 	texts   []string
 	message string
@@ -31,7 +31,8 @@ type stringClass struct {
 // specialChars contains every kind of special character except a newline.
 const specialChars = "Zs'\"x: #{\\y}"
 
-// stringClasses starts with a class that combines all others. The rest identify the cause once that one fails.
+// stringClasses starts with a class that combines all others. The rest identify the cause if a template does not
+// preserve the combined string.
 var stringClasses = []stringClass{
 	{[]string{specialChars + "\n!Qx", specialChars + "!Qx"}, "a value with quotes, colons, backslashes or newlines is not preserved"},
 	{[]string{"yes", "0123", "1e3", "null", "true", "1.10", "0x1F", "12345678", "~"}, "not quoted: a value such as %q changes type"},

@@ -74,8 +74,8 @@ func documentRange(lines []string, i int) (start, end int) {
 // maxResync is how many lines align searches ahead for a match.
 const maxResync = 30
 
-// align maps each line of before that contains an input to the lines it became in after, where that is unambiguous.
-// changes returns the input's offset in a line, or -1.
+// align matches the lines of two renders, before and after. It maps each original line that contains an input to the
+// lines that replaced it, where that is unambiguous. The changes function returns the input's offset in a line, or -1.
 func align(before, after []string, changes func(string) int) map[int][]string {
 	holds := func(line string) bool { return changes(line) >= 0 }
 	sameStart := func(a, b string) bool {
@@ -144,7 +144,7 @@ func newProbedLine(lines []string, at int, current []string, in []slot, others m
 	return m
 }
 
-// corrupted fills in the field that receives the nth input and reports whether the probe string is damaged there.
+// corrupted sets o to the field that receives the nth input and reports whether the probe string is damaged there.
 func (o *sink) corrupted(m *probedLine, n int) bool {
 	mark := m.marks[n]
 	i := slices.IndexFunc(m.fields, func(f objectLeaf) bool { return strings.Contains(f.text, mark) })

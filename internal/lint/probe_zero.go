@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/lint/report"
 )
 
-// zeroChoices returns a choice for each input that has a value and may be "" or 0.
+// zeroChoices returns a choice for each input that has a nonzero value and that the schema allows to be "" or 0.
 func (l *linter) zeroChoices(g explore.ValueSet) []explore.Choice {
 	var out []explore.Choice
 	for _, in := range l.space.Inputs {
@@ -84,7 +84,7 @@ func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario, platfo
 	return tryBatch(all)
 }
 
-// fieldRules are violated by "" or 0 in the field itself, which probeLimits covers.
+// fieldRules are the guardrails that "" or 0 violates directly, as a field's value. They are left to probeLimits.
 var fieldRules = map[string]bool{"valid-object": true, "valid-name": true, "wrong-type": true, "unique-list-entry": true}
 
 // isReported reports whether any scenario already triggered the violation.

@@ -24,8 +24,8 @@ const (
 
 	minRenders        = 12        // default limit for the largest charts
 	exhaustiveRenders = 5000      // limit with Options.Exhaustive
-	budgetBytes       = 5 << 20   // default limit on chart size times renders
-	keyBytes          = 512 << 10 // template size that takes as long as generating one key
+	budgetBytes       = 5 << 20   // default limit on chart size multiplied by the number of renders
+	keyBytes          = 512 << 10 // template size that takes as long to render as one private key to generate
 )
 
 // setBudget chooses the render limit. Render time is roughly proportional to the size of the templates, defaults and

@@ -46,7 +46,8 @@ func (l *linter) renderFailure(text string) report.Finding {
 	return f
 }
 
-// swallowedBy matches the renderer's error for functions that return their error as output.
+// swallowedBy matches the renderer's error about a template function that wrote its error into the output instead of
+// failing.
 var swallowedBy = lazy.Regexp(`: an error of ([A-Za-z0-9]+)(?:(?:, | or )([A-Za-z0-9]+))?(?: or ([A-Za-z0-9]+))? was rendered`)
 
 // locateSwallowedError finds the call that rendered an error, if there is only one candidate.

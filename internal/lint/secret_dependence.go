@@ -153,8 +153,8 @@ func diffStructure(a, b any, path string, visit func(path string)) {
 // minFragment is the shortest string that counts as part of an encoded secret.
 const minFragment = 6
 
-// isDigest reports whether text looks like a hash: it is a short number or keeps its length when the secret's changes,
-// and it is not part of a reversible encoding.
+// isDigest reports whether text looks like a hash: it is a short number or keeps its length when the secret's length
+// changes, and it is not part of a reversible encoding of a secret.
 func isDigest(text, other string, secrets map[string]string) bool {
 	if len(text) != len(other) && (strings.Trim(text+other, "0123456789") != "" || len(text) > 10) {
 		return false
@@ -179,7 +179,7 @@ func isDigest(text, other string, secrets map[string]string) bool {
 	return true
 }
 
-// embeddedSecret returns the path of the secret whose replacement turns text into other, however short it is.
+// embeddedSecret returns the path of the secret whose replacement turns text into other, however short that secret is.
 func embeddedSecret(text, other string, before, after map[string]string) string {
 	for _, path := range slices.Sorted(maps.Keys(before)) {
 		old, updated := before[path], after[path]

@@ -29,7 +29,7 @@ func (e *DecodeError) Error() string {
 }
 
 const (
-	maxDepth   = 100       // the API server also rejects deeper nesting
+	maxDepth   = 100       // the Kubernetes API server also rejects deeper nesting
 	maxAliases = 1_000_000 // nodes after alias expansion, per document
 )
 

@@ -6,8 +6,9 @@ import (
 	"unicode"
 )
 
-// DecodeRendered decodes a template's output as Helm does: every line that starts with --- separates documents, even
-// if text follows it, and each document is trimmed and ends with one newline. Error lines refer to text.
+// DecodeRendered decodes a template's output as Helm does: every line that starts with --- separates documents, even if
+// text follows it, and each document is trimmed and ends with one newline. Line numbers in errors are relative to the
+// whole text.
 func DecodeRendered(text string) ([]any, error) {
 	var docs []any
 	rest := strings.TrimPrefix(strings.TrimLeftFunc(text, unicode.IsSpace), "---")
@@ -23,7 +24,7 @@ func DecodeRendered(text string) ([]any, error) {
 			if whole, wholeErr := Decode([]byte(text)); wholeErr == nil {
 				return whole, nil
 			}
-			// Decode again with padding so that the line numbers are those of text.
+			// Decode again with padding so that the line numbers are relative to the whole text.
 			padding := strings.Repeat("\n", strings.Count(text[:len(text)-len(rest)], "\n"))
 			_, padded := Decode([]byte(padding + part))
 			return nil, cmp.Or(padded, err)

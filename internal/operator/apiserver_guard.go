@@ -19,8 +19,8 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// APIServerGuard tracks the API server's addresses, from which charts must not be fetched (contract §3): the configured
-// host, the Service IP and its endpoints. It is safe for concurrent use.
+// APIServerGuard tracks the Kubernetes API server's addresses, from which charts must not be fetched (contract §3): the
+// configured host, the Service IP and its endpoints. It is safe for concurrent use.
 type APIServerGuard struct {
 	config *rest.Config
 	hosts  []string

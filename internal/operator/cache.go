@@ -68,8 +68,8 @@ func (s *Cache) WaitForCacheSync(ctx context.Context) bool {
 	}
 }
 
-// GetInformer does not wait for the informer to sync. After a denial its handlers report as synced, so that the
-// controllers start.
+// GetInformer does not wait for the informer to sync. Once a permission that the cache needs is denied, the informer's
+// handlers report as synced, so that the controllers start.
 func (s *Cache) GetInformer(ctx context.Context, o client.Object, opts ...cache.InformerGetOption) (cache.Informer, error) {
 	informer, err := s.Cache.GetInformer(ctx, o, append(opts, cache.BlockUntilSynced(false))...)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 )
 
 // dispatchTimeout is how long to wait for a recorded event to reach the sink. Events that only increment a series never
-// do.
+// reach it.
 const dispatchTimeout = time.Second
 
 // eventRecorder flushes pending events on shutdown. The manager's recorder drops them, and the next leader would not
@@ -42,7 +42,8 @@ func newEventRecorder(cluster *rest.Config, source string) (*eventRecorder, erro
 	return o, nil
 }
 
-// start sends events in the background and logs failures. stop flushes the pending ones.
+// start sends events in the background and logs failures. The returned function flushes pending events and stops
+// sending.
 func (o *eventRecorder) start(log *slog.Logger) (stop func(), err error) {
 	ctx, cancel := context.WithCancel(logr.NewContextWithSlogLogger(context.Background(), log))
 	if err := o.broadcaster.StartRecordingToSinkWithContext(ctx); err != nil {

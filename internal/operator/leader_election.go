@@ -16,7 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 )
 
-// Standby replicas take over leaseDuration after the last renewal. The leader steps down after renewDeadline.
+// A standby replica takes over once the Lease has not been renewed for leaseDuration. The leader steps down if it
+// cannot renew the Lease within renewDeadline.
 const (
 	leaseDuration = 15 * time.Second
 	renewDeadline = 10 * time.Second
@@ -24,8 +25,8 @@ const (
 )
 
 // fence blocks writes unless the Lease was renewed recently. Leader election alone is not enough: a process that was
-// paused past its Lease would keep writing alongside the new leader for up to renewDeadline. The fence counts from when
-// the renewal was sent, so it closes before another replica can take over, regardless of clock skew.
+// paused until after its Lease expired would keep writing alongside the new leader for up to renewDeadline. The fence
+// counts from when the renewal was sent, so it closes before another replica can take over, regardless of clock skew.
 type fence struct {
 	now func() time.Time
 
@@ -48,7 +49,7 @@ func (f *fence) leads() bool {
 		return false
 	}
 	now := f.now()
-	// Check both clocks: the monotonic one stops during suspend, and the wall clock can be set back.
+	// Check both clocks: the monotonic one stops during system suspend, and the wall clock can be set back.
 	return max(now.Sub(f.renewed), now.Round(0).Sub(f.renewed.Round(0))) < renewDeadline
 }
 
@@ -72,7 +73,7 @@ func (f *fence) wasReleased() bool {
 	return f.released
 }
 
-// wrap fences a transport. The election's own client must not use it.
+// wrap returns a transport that blocks writes while the fence is closed. The election's own client must not use it.
 func (f *fence) wrap(next http.RoundTripper) http.RoundTripper { return f.guard(next, f.open) }
 
 // wrapEvents is like wrap, but lets pending events be flushed after the Lease is released. If the Lease was lost

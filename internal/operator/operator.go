@@ -27,8 +27,8 @@ type Controller interface {
 	Permissions() []Permission
 	// CacheOptions configures the informers. The runtime restricts them to the shard's namespace.
 	CacheOptions() cache.Options
-	// Setup registers the reconcilers with a shard before it starts. ctx is canceled on shutdown, after which wait
-	// is called to wait for any background work.
+	// Setup registers the reconcilers with a shard before it starts. On shutdown, the runtime cancels ctx and calls the
+	// returned function, which must block until any background work has finished.
 	Setup(ctx context.Context, s *Shard) (wait func(), err error)
 }
 

@@ -183,8 +183,8 @@ func (x *RBAC) record(right apply.Permission, n Permission, missing bool) {
 	}
 }
 
-// missingForCache returns a missing permission that makes the cache unreliable. A synced cache only needs watch,
-// because the API server can stream the initial list.
+// missingForCache returns a missing permission that makes the cache unreliable. A synced cache needs only the watch
+// verb, because the API server can stream the initial list.
 func (x *RBAC) missingForCache(filled bool) (apply.Permission, bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -200,7 +200,7 @@ func (x *RBAC) missingForCache(filled bool) (apply.Permission, bool) {
 	return apply.Permission{}, false
 }
 
-// Denies reports whether any permission on a core resource is missing.
+// Denies reports whether any permission on the given resource of the core API group is missing.
 func (x *RBAC) Denies(resource string) bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()

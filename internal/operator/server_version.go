@@ -14,7 +14,7 @@ import (
 // serverVersionTTL is how long a cluster upgrade can go unnoticed.
 const serverVersionTTL = 24 * time.Hour
 
-// serverVersion caches the version of the API server.
+// serverVersion caches the version of the Kubernetes API server.
 type serverVersion struct {
 	client rest.Interface
 

@@ -20,7 +20,8 @@ const (
 	maxForkDepth = 6
 )
 
-// alternativeParams returns a param for each oneOf, anyOf and if on an object. Each choice satisfies one branch.
+// alternativeParams returns a param for each "oneOf", "anyOf" and "if" keyword in an object's schema. Each choice
+// satisfies one branch.
 func (s *Space) alternativeParams() []param {
 	if s.Sampler.doc == nil {
 		return nil
@@ -32,7 +33,7 @@ func (s *Space) alternativeParams() []param {
 
 type branchFinder struct {
 	space *Space
-	plain *builder // takes no alternatives
+	plain *builder // ignores anyOf and oneOf branches
 	build *builder
 	out   []param
 }
@@ -65,7 +66,8 @@ func (f *branchFinder) oneOf(path []string, parent, list []*source.JSONNode) {
 	f.add(p)
 }
 
-// condition adds a param for then and else, unless the if tests only enums and booleans, which are varied anyway.
+// condition adds a param for the "then" and "else" branches, unless the "if" schema tests only enums and booleans,
+// which are varied anyway.
 func (f *branchFinder) condition(path []string, parent []*source.JSONNode, n *source.JSONNode) {
 	if n.Fields["if"] == nil {
 		return

@@ -178,7 +178,7 @@ func (b *builder) number(nodes []*source.JSONNode, kind, at string) (any, bool) 
 	return nil, false
 }
 
-// inRange reports whether v is within those of the input's limits that fit a float64.
+// inRange reports whether v is within the input's limits. Limits that do not fit a float64 are ignored.
 func inRange(v any, in inputs.Input) bool {
 	f, err := strconv.ParseFloat(Label(v), 64)
 	holds := func(bound json.Number, updated func(b float64) bool) bool {

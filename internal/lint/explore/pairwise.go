@@ -60,7 +60,8 @@ func (p *pairs) drop(i, a, j, b int) {
 	}
 }
 
-// next returns picks that cover the first open pair, of params i and j, and greedily as many others as possible.
+// next returns picks that cover the first uncovered pair, which belongs to params i and j. The other picks are chosen
+// greedily to cover more pairs.
 func (p *pairs) next() (i, j int, picks []int) {
 	n := len(p.sizes)
 	for i := range n {

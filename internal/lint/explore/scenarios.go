@@ -17,7 +17,7 @@ type Scenario struct {
 	Tree       map[string]any // the file's values
 	Rendered   bool           // rendered successfully
 	Auxiliary  bool           // exists only to reproduce a finding
-	Batch      bool           // holds values that no other scenario covers
+	Batch      bool           // combines values that did not get a scenario of their own
 	undeclared bool           // Tree sets values that the schema does not declare
 }
 
@@ -48,9 +48,10 @@ func (s *Space) FileScenarios(name string, tree map[string]any, declares func(pa
 	return []Scenario{full}
 }
 
-// Scenarios returns up to limit distinct scenarios: the baseline, each value alone, then pairs. Values that do not fit
-// are batched, and the rest of the budget is left for minimizing. Undeclared switches are combined only with
-// Exhaustive. omitted counts the values and pairs that are not covered.
+// Scenarios returns up to limit distinct scenarios: the baseline, each value alone, then pairs. If there are too many
+// values to try each alone, the remaining ones share scenarios, and the rest of the budget is left for minimizing. The
+// booleans of a chart without a schema are combined only with Exhaustive. omitted counts the values and pairs that are
+// not covered.
 func (s *Space) Scenarios(limit int) (scenarios []Scenario, omitted int) {
 	left := s.pairs()
 	same := map[string]bool{}
@@ -172,7 +173,8 @@ func (s *Space) accepts(picks []int) bool {
 	return ok || !known && s.Exhausted
 }
 
-// WithOptionalInputs also sets every string, list and map that the schema allows. It returns false if nothing changes.
+// WithOptionalInputs extends a scenario to set every string, list and map that the schema allows. It returns false if
+// nothing changes.
 func (s *Space) WithOptionalInputs(r Scenario) (Scenario, bool) {
 	if r.File != "" {
 		return r, false

@@ -33,7 +33,7 @@ type param struct {
 type Options struct {
 	Base        map[string]any           // values that every scenario starts from
 	Unsupported [][]string               // paths that are never varied, including everything below them
-	Exhaustive  bool                     // also combine undeclared switches
+	Exhaustive  bool                     // also combine the booleans of a chart without a schema
 	Parsers     map[string]string        // by path, the template function that parses the value
 	Reads       func(path []string) bool // reports whether any template reads a value
 	Stopped     func() bool              // reports cancellation
@@ -50,10 +50,10 @@ type Space struct {
 	Params         []param
 	Overrides      []Assignment    // overrides for invalid defaults
 	accepted       map[string]bool // validation results by picks
-	maxValidations int             // size limit of accepted
+	maxValidations int             // maximum number of entries in the accepted map
 	dropped        int             // values omitted because of maxParams or maxChoices
 	Exhausted      bool            // validation is too expensive and is left to the worker
-	schemaless     bool            // all params are undeclared switches
+	schemaless     bool            // no schema, so all params are booleans from the values
 }
 
 const (
@@ -63,7 +63,7 @@ const (
 	maxPaired  = 150  // inputs to combine in pairs
 )
 
-// NewSpace builds a chart's input space. defaults includes those of subcharts.
+// NewSpace builds a chart's input space. The defaults argument includes the subcharts' defaults.
 func NewSpace(schema *inputs.Schema, c *chart.Chart, defaults map[string]any, o Options) *Space {
 	s := &Space{
 		Options: o, Schema: schema, Defaults: defaults, Subcharts: c.Subcharts, schemaless: c.Schema == nil,
@@ -243,7 +243,7 @@ func shape(v any) string {
 	}
 }
 
-// shapeLabel describes a sample value without quoting it.
+// shapeLabel describes a sample value without printing its contents.
 func shapeLabel(v any) string {
 	switch shape(v) {
 	case "list false":

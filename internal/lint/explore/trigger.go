@@ -2,7 +2,7 @@ package explore
 
 import "slices"
 
-// Pseudo scenario indexes.
+// Special scenario indexes, for findings that do not come from a listed scenario.
 const (
 	Always        = -1 // the finding does not depend on values
 	OnAltPlatform = -2 // the baseline, rendered for AltPlatform
@@ -43,7 +43,8 @@ func (s *Space) Smallest(scenarios []Scenario, at []int) (int, bool) {
 	return best, best >= 0 && !slices.Contains(at, Always)
 }
 
-// Trigger returns the labels of the smallest scenario among at, and whether others trigger the finding without them.
+// Trigger returns the labels of the smallest scenario that triggers a finding, and whether another scenario triggers it
+// without those settings. The at argument holds the indexes of the triggering scenarios.
 func (s *Space) Trigger(scenarios []Scenario, at []int) (with []string, others bool) {
 	if s == nil {
 		return nil, false
@@ -59,7 +60,7 @@ func (s *Space) Trigger(scenarios []Scenario, at []int) (with []string, others b
 	return with, slices.ContainsFunc(at, func(n int) bool { return n >= 0 && !containsAll(s.Labels(scenarios[n]), with) })
 }
 
-// Common returns the labels that all scenarios among at share.
+// Common returns the labels shared by all scenarios with the given indexes.
 func (s *Space) Common(scenarios []Scenario, at []int) []string {
 	if s == nil {
 		return nil

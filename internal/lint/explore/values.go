@@ -139,7 +139,7 @@ func (s *Space) splitSecrets(spec map[string]any) ValueSet {
 	return vals
 }
 
-// Key is equal for equal value sets.
+// Key returns a string that is the same for equal value sets.
 func (vals ValueSet) Key() string {
 	text, err := json.Marshal([]any{vals.Spec, vals.From, vals.generated})
 	if err != nil {

@@ -77,7 +77,7 @@ func (r *objectIndex) checkService(s manifest.Object, primary string) {
 			r.addFinding("service-without-pods", "", s, selector, "the primary Service selects none of the chart's pods, so the addon is unreachable")
 		case selector.empty():
 			r.addFinding("service-without-pods", rules.Warning, s, selector, "the Service has no selector, and an addon cannot create endpoints for it")
-		} // a guardrail covers the remaining case
+		} // a guardrail reports other Services whose selector matches no pods
 		return
 	}
 	for _, port := range spec.at("ports").items() {

@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/lint/source"
 )
 
-// Finding is one violation of a rule. It never quotes a template, or a value that the schema does not list.
+// Finding is one violation of a rule. It never quotes template text, and quotes a value only if the schema lists it.
 type Finding struct {
 	Rule     string         `json:"rule"`
 	Severity rules.Severity `json:"severity"`
@@ -24,7 +24,8 @@ type Finding struct {
 	Path     string         `json:"path,omitempty"`   // field path or input path
 	Message  string         `json:"message"`
 	Fix      string         `json:"fix,omitempty"`
-	// With lists the inputs that trigger the finding, such as "worker.mode=host". It is empty if the defaults do.
+	// With lists the inputs that trigger the finding, such as "worker.mode=host". It is empty if the default values
+	// trigger it.
 	With []string `json:"with,omitempty"`
 	// First is set if inputs other than With also trigger the finding.
 	First bool `json:"first,omitempty"`
@@ -75,7 +76,8 @@ func abbreviate(items []string) string {
 	return fmt.Sprintf("%s and %d more", strings.Join(items[:shown], ", "), len(items)-shown)
 }
 
-// Group folds four or more findings that differ only in their subject into the first of them. Errors stay separate.
+// Group folds four or more findings that differ only in the object, field or line that they refer to into the first of
+// them. Errors stay separate.
 func Group(findings []Finding) []Finding {
 	key := func(f Finding) string {
 		message := lineNumbers().ReplaceAllString(f.Message[strings.LastIndex(f.Message, ": ")+1:], "#")

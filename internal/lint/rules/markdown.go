@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Markdown renders the catalogue as tables for the documentation.
+// Markdown renders the catalog as tables for the documentation.
 func Markdown() string {
 	var b strings.Builder
 	table := func(guardrails, notices bool) {

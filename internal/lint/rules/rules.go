@@ -1,4 +1,4 @@
-// Package rules is the catalogue of guardrails and lint rules.
+// Package rules is the catalog of guardrails and lint rules.
 package rules
 
 import (
@@ -64,7 +64,7 @@ func SeverityOf(l guard.Level) Severity {
 
 var cachedCatalogue = sync.OnceValue(Catalogue)
 
-// RuleByID looks up a rule in the catalogue.
+// RuleByID looks up a rule in the catalog.
 func RuleByID(id string) (Rule, bool) {
 	for _, r := range cachedCatalogue() {
 		if r.ID == id {

@@ -12,7 +12,7 @@ func Rules() []Rule {
 		{
 			ID: "addon-name", Title: "the chart name is a valid addon name", Severity: Error,
 			Why: "The addon is named after the chart by default. A name has at most 40 lowercase letters, digits and hyphens.",
-			Fix: "Rename the chart and the service in the addon's manifest.",
+			Fix: "Rename the chart, and set service in the addon's manifest to the same name.",
 		},
 		{
 			ID: "helm-lint", Title: "helm lint passes", Severity: Warning,
@@ -33,7 +33,7 @@ func Rules() []Rule {
 		},
 		{
 			ID: "closed-root", Title: "a closed schema allows the zaentrum key", Severity: Warning,
-			Why: "The operator skips the zaentrum key during validation, but Helm rejects it.",
+			Why: "The operator skips the zaentrum key during validation, but Helm rejects it if the schema root forbids additional properties.",
 			Fix: "Declare a zaentrum property, or allow additional properties at the root.",
 		},
 		{
@@ -135,7 +135,7 @@ func Rules() []Rule {
 		},
 		{
 			ID: "output-adjusted", Title: "the chart renders without adjustments", Severity: Warning,
-			Why: "zae keeps only the last of repeated env entries, and falls back to integers if a template fails with Helm's floats.",
+			Why: "zae keeps only the last env entry with a given name. If a template fails because Helm parses numbers as floats, zae retries with integers.",
 			Fix: "Remove the repeated entry, or pipe the number through int.",
 		},
 		{
@@ -216,7 +216,7 @@ func Rules() []Rule {
 		{
 			ID: "name-changes", Title: "object names are stable", Severity: Warning,
 			Why: "Renaming an object deletes the old one. For a PVC, that can delete its data.",
-			Fix: "Keep versions out of object names, and give the primary Service the fixed name in zaentrum.io/primary.",
+			Fix: "Keep versions out of object names, and give the primary Service the exact name from the chart's zaentrum.io/primary annotation.",
 		},
 		{
 			ID: "image-not-pinned", Title: "images are pinned", Severity: Warning,
@@ -232,27 +232,27 @@ func Rules() []Rule {
 		},
 		{
 			ID: "pull-secret-type", Title: "image pull Secrets have the right type", Severity: Warning,
-			Why: "The kubelet ignores imagePullSecrets of other types.",
+			Why: "The kubelet ignores an image pull Secret whose type is not a registry credential type.",
 			Fix: "Use type kubernetes.io/dockerconfigjson with a .dockerconfigjson key built with toJson, or use .Values.zaentrum.imagePullSecrets.",
 		},
 		{
 			ID: "missing-volume", Title: "mounted volumes exist", Severity: Error, Fixed: true,
 			Why: "Kubernetes rejects a pod that mounts an undefined volume.",
-			Fix: "Correct the name, or add the volume under the same condition as the mount.",
+			Fix: "Correct the name, or add the volume under the same template condition as the mount.",
 		},
 		{
 			ID: "volume-unused", Title: "volumes are mounted", Severity: Warning,
 			Why: "An unmounted volume has no use but can still delay the pod's start.",
-			Fix: "Remove the volume, or mount it under the same condition.",
+			Fix: "Remove the volume, or render the volume and its volumeMount under the same template condition.",
 		},
 		{
 			ID: "missing-port", Title: "named ports exist", Severity: Error,
-			Why: "A Service resolves port names in the selected pods, and a probe only in its own container.",
+			Why: "A Service resolves port names in the selected pods, and a probe resolves them only in its own container.",
 			Fix: "Use the name of a container port, or the port number.",
 		},
 		{
 			ID: "port-differs", Title: "Services target declared ports", Severity: Warning,
-			Why: "If the containers declare other ports than the Service targets, probably nothing listens on the target.",
+			Why: "If the containers declare ports but not the Service's target port, probably nothing listens on that port.",
 			Fix: "Set targetPort to a container port's name or declare the port, and select only the pods that serve it.",
 		},
 		{
@@ -290,7 +290,7 @@ func Rules() []Rule {
 		{
 			ID: "input-newly-required", Title: "upgrades need no new inputs", Severity: Warning,
 			Why: "The upgrade is blocked until the user sets the value.",
-			Fix: "Add a default to values.yaml, or make the input optional. Generate a secret instead of giving it a default.",
+			Fix: "Add a default to values.yaml, or make the input optional. For a secret, use x-zaentrum-generate instead of a default.",
 		},
 		{
 			ID: "immutable-field", Title: "upgrades do not change immutable fields", Severity: Error,
@@ -307,7 +307,7 @@ func Rules() []Rule {
 		{
 			ID: "ignore-invalid", Title: ".zaelint.yaml is valid", Severity: Error, Fixed: true,
 			Why: "Each ignore entry needs a rule and a reason. Guardrails that the operator enforces cannot be ignored.",
-			Fix: "Use ignore: [{rule: ID, file: templates/x.yaml, reason: TEXT}]. The file is optional.",
+			Fix: "Use ignore: [{rule: ID, file: templates/x.yaml, reason: TEXT}]. The file key is optional.",
 		},
 		{
 			ID: "ignore-unused", Title: "every ignore entry is used", Severity: Warning, Fixed: true,

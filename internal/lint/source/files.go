@@ -110,7 +110,8 @@ func (c *Files) Declaration(path string) (file string, doc *SchemaDoc, n *JSONNo
 	return file, doc, doc.named(doc.Root, rest)
 }
 
-// LocateDefault finds a default in the values.yaml of the chart or a subchart, whichever has more of its path.
+// LocateDefault finds a default in the values.yaml of the chart or a subchart, whichever defines the longer prefix of
+// path.
 func (c *Files) LocateDefault(path []string) (file string, at Position) {
 	file = ValuesFile
 	at, best := c.Document(file).find(path)

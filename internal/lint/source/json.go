@@ -6,7 +6,7 @@ import (
 	"strconv"
 )
 
-// JSONNode is a JSON value with the offset of its key, or its own offset in an array.
+// JSONNode is a JSON value with a byte offset: that of its key, or that of the value itself if it is an array item.
 type JSONNode struct {
 	offset  int
 	Scalar  any

@@ -140,7 +140,7 @@ type Output struct {
 	docs  []*yaml.Node   // parsed on first use
 }
 
-// placedMark is a marker found before a 1-based column.
+// placedMark is a marker in a rendered line, with the 1-based column of the character that follows it.
 type placedMark struct {
 	column int
 	Origin

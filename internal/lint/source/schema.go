@@ -33,7 +33,8 @@ func (s *SchemaDoc) Position(n *JSONNode) Position {
 	return PositionAt(s.text, n.offset)
 }
 
-// Pointer resolves a JSON pointer such as #/properties/a as far as it exists.
+// Pointer resolves a JSON pointer such as #/properties/a to its node or, if that is missing, to the nearest existing
+// parent.
 func (s *SchemaDoc) Pointer(pointer string) *JSONNode {
 	n := s.Root
 	rest, ok := strings.CutPrefix(pointer, "#")
@@ -143,7 +144,8 @@ func (s *SchemaDoc) named(n *JSONNode, path string) *JSONNode {
 // Alternatives are the keywords that offer a choice of schemas.
 var Alternatives = []string{"anyOf", "oneOf"}
 
-// Resolve expands schemas through $ref, allOf and one branch of each anyOf and oneOf. A negative branch takes none.
+// Resolve expands schemas through $ref, allOf and one branch of each anyOf and oneOf. If branch is negative, anyOf and
+// oneOf are skipped.
 func (s *SchemaDoc) Resolve(branch int, nodes ...*JSONNode) []*JSONNode {
 	var out []*JSONNode
 	seen := map[*JSONNode]bool{}

@@ -11,7 +11,7 @@ func IsTemplate(file string) bool { return strings.Contains("/"+file, "/template
 // MainTree names the top level of a template file in the result of ParseTemplate.
 const MainTree = "zae:main"
 
-// MaxActions limits the actions in one template, and with that their nesting depth.
+// MaxActions limits the actions in one template, and therefore their nesting depth.
 const MaxActions = 20_000
 
 // ParseTemplate returns the trees of a template and its defines, or nil if it is invalid or too large.

@@ -168,7 +168,7 @@ func (s *Checker) checkMisplacedKeywords() {
 // nameMaps are the keywords whose keys are property names.
 var nameMaps = map[string]bool{"properties": true, "patternProperties": true, "dependencies": true}
 
-// rejectsObjects reports, and returns true for, a schema whose root does not accept an object.
+// rejectsObjects adds a finding and returns true if the schema root does not accept an object.
 func (s *Checker) rejectsObjects() bool {
 	root := s.document.Root
 	if root == nil {

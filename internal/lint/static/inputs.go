@@ -61,7 +61,7 @@ func (s *Checker) checkInput(in inputs.Input) {
 			found = found && chartValue != nil
 		}
 		switch {
-		case !found && slices.Contains([]string{`""`, "[]", "{}"}, explore.Label(in.Default)): // as empty as null
+		case !found && slices.Contains([]string{`""`, "[]", "{}"}, explore.Label(in.Default)): // same effect as no default
 		case !found && s.Usage.Reads(path):
 			finding("default-differs", "the schema has a default, but values.yaml does not")
 		case found && !explore.Equal(in.Default, chartValue):

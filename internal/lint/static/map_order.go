@@ -18,7 +18,7 @@ var orderInsensitive = map[string]bool{
 	"and": true, "or": true, "ternary": true, "eq": true, "ne": true, "max": true, "min": true, "maxf": true, "minf": true, "add": true, "fail": true,
 }
 
-// checkOrder reports calls of keys and values whose random order reaches the output.
+// checkOrder reports calls to Sprig's keys and values functions whose random order reaches the output.
 func (s *Checker) checkOrder(d define) (found []report.Finding) {
 	o := &orderChecker{unsorted: map[string]parse.Node{}}
 	o.list(d.tree.Root)
@@ -51,8 +51,8 @@ func (s *Checker) hasAtMostOneKey(path []string) bool {
 	})
 }
 
-// orderChecker follows the results of Sprig's keys and values through one template. Their order is random, and a few
-// renders would reveal that only by chance.
+// orderChecker follows the results of Sprig's keys and values functions through one template. Their order is random,
+// and a few renders would reveal that only by chance.
 type orderChecker struct {
 	// unsorted maps a variable to the call that produced its value.
 	unsorted map[string]parse.Node
@@ -117,7 +117,7 @@ func (o *orderChecker) node(n parse.Node) {
 		o.list(n.ElseList)
 	case *parse.RangeNode:
 		if call := o.pipe(n.Pipe); call != nil {
-			severity := rules.Warning // the order of map entries does not matter
+			severity := rules.Warning // order does not matter if the loop renders map entries
 			if listItem().MatchString(n.List.String()) {
 				severity = rules.Error
 			}
@@ -172,7 +172,8 @@ func (o *orderChecker) command(c *parse.CommandNode, piped parse.Node) parse.Nod
 	}
 }
 
-// recordListed notes the value that a call of keys or values lists, if it is always the same one.
+// recordListed notes the path of the map passed to a "keys" or "values" call, if that call always receives the same
+// map.
 func (w *walker) recordListed(call parse.Node, args []argument) {
 	var path []string
 	if len(args) == 1 && len(args[0].paths) == 1 && len(args[0].fields) == 0 {

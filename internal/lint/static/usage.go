@@ -117,7 +117,7 @@ type Usage struct {
 	seen    map[string]bool
 	defines map[string][]define
 	bodies  map[string][]define     // top-level templates by the path that Helm renders them under
-	listed  map[parse.Node][]string // the value that a call of keys or values lists; nil if ambiguous
+	listed  map[parse.Node][]string // path of the map passed to a "keys" or "values" call; nil if ambiguous
 	visited map[string]bool
 	calls   int
 	steps   int
@@ -165,7 +165,7 @@ func Analyze(sources []render.Source) *Usage {
 	return r
 }
 
-// Reads reports whether any template reads the path, a part of it, or a whole parent.
+// Reads reports whether any template reads the value at path, a value below it, or one of its parents as a whole.
 func (r *Usage) Reads(path []string) bool {
 	if r.all {
 		return true

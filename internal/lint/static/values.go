@@ -91,8 +91,9 @@ func (s *Checker) checkReads() {
 // known reports whether the schema or the defaults define a path.
 func (s *Checker) known(path []string) bool { return s.Declares(path) || defines(s.Defaults, path) }
 
-// mayBeUndefined reports whether a read needs no definition because the value has another source. A guarded read also
-// qualifies in a chart without a schema, and in a subchart, which serves other parents too.
+// mayBeUndefined reports whether a read needs no definition because the value has another source. A read that is
+// guarded by a condition or a default also qualifies if the chart has no schema, or if the read is in a subchart, whose
+// other parent charts may define the value.
 func (s *Checker) mayBeUndefined(r read) bool {
 	if r.local || r.tested && (s.facts.Schema == nil || strings.HasPrefix(r.file, "charts/")) {
 		return true

@@ -16,8 +16,8 @@ const (
 	fetchPollInterval = time.Second
 )
 
-// asyncFetcher keeps a slow registry from blocking the workers. A fetch that takes longer than maxWait continues in the
-// background, and the caller gets an engine.Waiting error.
+// asyncFetcher keeps a slow registry from blocking the reconcile workers. A fetch that takes longer than maxWait
+// continues in the background, and the caller gets an engine.Waiting error.
 type asyncFetcher struct {
 	fetcher Fetcher
 	base    context.Context //nolint:containedctx // a fetch outlives the reconcile that started it

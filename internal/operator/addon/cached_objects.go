@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// cachedObjects lists the objects of some kinds that have an addon's label, regardless of owner. They must not be
+// cachedObjects lists the objects of the given kinds that have an addon's label, regardless of owner. They must not be
 // modified.
 func cachedObjects(ctx context.Context, c client.Reader, addon types.NamespacedName, kindNames ...string) (manifest.Set, error) {
 	var objects manifest.Set
@@ -35,7 +35,7 @@ func cachedObjects(ctx context.Context, c client.Reader, addon types.NamespacedN
 }
 
 // hasRestoredData reports whether a PVC of the addon is waiting to be adopted. Its data may be useless without the
-// addon's values, so they must not be deleted before it.
+// addon's values, so the values must not be deleted while the PVC exists.
 func hasRestoredData(ctx context.Context, c client.Reader, addon types.NamespacedName) (bool, error) {
 	claims, err := cachedObjects(ctx, c, addon, "PersistentVolumeClaim")
 	return slices.ContainsFunc(claims, func(o manifest.Object) bool {

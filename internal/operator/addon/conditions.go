@@ -44,8 +44,8 @@ func setConditions(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o
 	}
 }
 
-// abnormalCondition returns the kstatus condition that a reason sets, or "". GitOps tools stop waiting at Stalled, so
-// outages that the operator retries are Reconciling.
+// abnormalCondition returns the kstatus condition that a reason sets, or "". GitOps tools stop waiting when they see
+// Stalled, so an outage that the operator retries sets Reconciling instead.
 func abnormalCondition(reason string) string {
 	switch reason {
 	case reasonReady, reasonNotApplied, v1alpha1.ReasonPlanPending:

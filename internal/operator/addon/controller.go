@@ -99,7 +99,7 @@ type addonController struct{ Options }
 
 func (addonController) Name() string { return LeaderElectionID }
 
-// CacheOptions saves memory by caching only objects with the addon label, without unused fields.
+// CacheOptions saves memory by caching only objects with the addon label and by dropping unused fields.
 func (addonController) CacheOptions() cache.Options {
 	selector, err := labels.Parse(v1alpha1.LabelAddon)
 	utilruntime.Must(err)
@@ -201,7 +201,7 @@ func newCluster(mgr ctrl.Manager, pods *podWatch) *apply.Cluster {
 		PruneLabels:       map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
 		OwnerExists:       addonExists(mgr.GetAPIReader(), metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))),
 		OwnerExistsCached: addonExists(mgr.GetCache(), &v1alpha1.ZaentrumAddon{}),
-		ReservedPrefix:    v1alpha1.ReservedPrefix, // values objects have the addon label too, but are managed here
+		ReservedPrefix:    v1alpha1.ReservedPrefix, // values objects have the addon label too, but this package manages them
 		CachedPods:        pods.list,
 	}
 }
@@ -238,7 +238,8 @@ func (c addonController) newBuilder(mgr ctrl.Manager, name string, workers int) 
 	})
 }
 
-// addonExists returns a check that an addon exists and is not being deleted. It reads into a copy of empty.
+// addonExists returns a check that an addon exists and is not being deleted. The empty argument is a blank object of
+// the type to read.
 func addonExists(r client.Reader, empty client.Object) func(context.Context, apply.Owner) (bool, error) {
 	return func(ctx context.Context, o apply.Owner) (bool, error) {
 		a := empty.DeepCopyObject().(client.Object)

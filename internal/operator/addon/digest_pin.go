@@ -13,7 +13,7 @@ import (
 // resolvedChart is what a chart reference currently points to.
 type resolvedChart struct {
 	digest string
-	stale  string // why a cached archive is used instead of the registry's, if it is
+	stale  string // why a cached archive is used instead of the registry's; empty otherwise
 }
 
 // resolveChart looks up the digest of the addon's chart without reading the archive.
@@ -80,11 +80,12 @@ func (p digestPin) explain(a *v1alpha1.ZaentrumAddon, err error) error {
 	return fault.New(fault.Digest, "%s", lost.message(a)).WithHint("the deployed objects are unchanged; %s", replanHint(a)).WithCause(err)
 }
 
-// addPin records the decision in the outcome of an apply.
+// addPin records the digest pin in the outcome of an apply.
 func (o *outcome) addPin(a *v1alpha1.ZaentrumAddon, pin digestPin) {
 	o.republished = pin.republished
 	if o.applied != nil && a.Spec.Chart.Digest != "" && matchesSpec(a, a.Status.Reviewed) {
-		// An explicit digest counts as a review, so removing it later does not roll back.
+		// An explicit digest counts as a review, so removing it from the spec later does not roll back to an archive
+		// that was reviewed earlier.
 		o.reviewed = o.applied.DeepCopy()
 	}
 	if o.unchanged != nil && pin.resolved.digest != "" {
@@ -133,7 +134,7 @@ type republished struct{ oldDigest, newDigest, consequence string }
 // republishedPrefix is matched against stored statuses, so it must not change.
 const republishedPrefix = "the chart was published again, "
 
-// message ends with the reference, which may be long enough to be truncated.
+// message describes the change. The chart reference comes last, because a long one may be truncated.
 func (m *republished) message(a *v1alpha1.ZaentrumAddon) string {
 	return fmt.Sprintf("%s%s replaces %s: %s (%s)", republishedPrefix, m.newDigest, m.oldDigest, m.consequence, displayRef(a.Spec.Chart))
 }

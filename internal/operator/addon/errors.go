@@ -130,7 +130,7 @@ func isStale(err error) bool { return apierrors.IsNotFound(err) || apierrors.IsC
 // errShuttingDown replaces an error that the shutdown itself may have caused.
 var errShuttingDown = errors.New("the operator is shutting down")
 
-// reasonOf returns an API error's reason. Its message could quote a secret.
+// reasonOf returns an API error's reason. The error's message is not used, because it could quote a secret.
 func reasonOf(err error) string {
 	if r := apierrors.ReasonForError(err); r != metav1.StatusReasonUnknown {
 		return string(r)

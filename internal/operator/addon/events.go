@@ -56,7 +56,8 @@ func (r *reconciler) logPanic(ctx context.Context, a *v1alpha1.ZaentrumAddon, er
 	}
 }
 
-// recordPhaseChange compares with the stored status, so a restart does not repeat events.
+// recordPhaseChange logs a new phase and records an event. It compares with the stored status, so a restart does not
+// repeat events.
 func (r *reconciler) recordPhaseChange(ctx context.Context, a *v1alpha1.ZaentrumAddon, before *v1alpha1.ZaentrumAddonStatus) {
 	if a.Status.Phase == before.Phase {
 		return

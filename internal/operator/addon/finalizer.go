@@ -32,7 +32,7 @@ func (r *reconciler) syncFinalizer(ctx context.Context, a *v1alpha1.ZaentrumAddo
 		if terminating, err := r.namespaceTerminating(ctx, a.Namespace); err != nil || terminating {
 			return false, err
 		}
-		// Orphan first, so that the finalizer guarantees that even a foreground deletion keeps the Secrets.
+		// Orphan the Secrets first, so that once the finalizer is set, even a foreground deletion keeps them.
 		if err := r.orphanValuesSecrets(ctx, a, false); err != nil {
 			return false, err
 		}
@@ -101,7 +101,7 @@ func (r *reconciler) namespaceTerminating(ctx context.Context, namespace string)
 // deleted.
 func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon, keep bool) error {
 	if len(a.Name) > content.LabelValueMaxLength {
-		return nil // not a valid label value, so no Secret can have it
+		return nil // the name is not a valid label value, so no Secret is labeled with it
 	}
 	var secrets metav1.PartialObjectMetadataList
 	secrets.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("SecretList"))

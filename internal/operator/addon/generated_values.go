@@ -23,9 +23,9 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// generator returns the addon's stored generated values, creating any that are missing. Writes use create or optimistic
-// locking, so concurrent operators never overwrite a value. The values, and the paths of those not yet deployed, are
-// added to known.
+// generator returns a function that reads the addon's stored generated values and creates any that are missing. Writes
+// use create or optimistic locking, so concurrent operators never overwrite a value. The values, and the paths of those
+// not yet deployed, are added to known.
 func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *secretSet) engine.Generator {
 	return func(ctx context.Context, wanted []inputs.Input) (map[string]string, error) {
 		secret, err := r.generatedSecret(ctx, a)
@@ -87,14 +87,15 @@ func (r *reconciler) listGenerated(a *v1alpha1.ZaentrumAddon, o *outcome, paths 
 	}
 }
 
-// errGeneratedConflict means that another writer stored generated values first. Theirs win.
+// errGeneratedConflict means that another writer stored generated values first. The stored values are used.
 var errGeneratedConflict = &engine.Waiting{Reason: "reloading the generated values", After: 100 * time.Millisecond}
 
 // generatedSecret returns the Secret with the generated values, or nil if it does not exist.
 func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*unstructured.Unstructured, error) {
 	name := v1alpha1.GeneratedSecretName(a.Name)
-	// A new addon rarely has the Secret, and creating it fails if it does, so the first cache miss is not confirmed.
-	// Previews, which are suspended, keep no state for a second attempt.
+	// A new addon rarely has the Secret, and Create fails if it already exists, so the first cache miss is trusted
+	// without a live read. Suspended addons are excluded, because previews are suspended and keep no state for a second
+	// attempt.
 	if state := r.state(a); !state.lookedUpGenerated && a.Status.Phase == "" && !a.Spec.Suspend {
 		state.lookedUpGenerated = true
 		if apierrors.IsNotFound(r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, object(secretKind))) {
@@ -129,7 +130,7 @@ func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if !keepsValues(a) { // see syncSecretOwners
 		s.OwnerReferences = []metav1.OwnerReference{ownerReference(a)}
 	}
-	// The Secret may have been garbage collected after a deletion that the cache has not seen yet.
+	// The Secret may have been garbage collected because the addon was deleted, which the cache may not show yet.
 	switch there, err := r.engine.Cluster.OwnerExists(ctx, owner(a)); {
 	case err != nil:
 		return storeError(s.Name, err)

@@ -59,7 +59,8 @@ func isDeployed(history []v1alpha1.Installation, generation int64, chart *v1alph
 	return len(history) > 0 && history[0].Generation == generation && history[0].Chart == *chart
 }
 
-// withPin records whether the latest revision is pinned. Earlier releases did not, and a discard would drop the digest.
+// withPin records whether the latest revision is pinned. Earlier zae versions did not record this, and without it,
+// discarding a pending change would drop the digest from the spec.
 func withPin(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon) []v1alpha1.Installation {
 	history = slices.Clone(history)
 	history[0].DigestPinned = a.Spec.Chart.Digest != ""

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// minNumber is the fewest digits to redact, which exempts ports and sizes.
+	// minNumber is the minimum number of digits for a number to be redacted. This exempts ports and sizes.
 	minNumber = 6
 	// maxSecrets limits the cost of redaction per addon.
 	maxSecrets = 4096
@@ -69,8 +69,8 @@ func (s *secretSet) addTree(v any) {
 
 func (s *secretSet) tooMany() bool { return len(s.values) > maxSecrets }
 
-// derivedValues holds the secret-dependent output of the last two distinct renders. Objects of the previous render
-// may still be deployed, and a failed render reports nothing.
+// derivedValues holds the secret-dependent output of the last two distinct renders. Objects of the previous render may
+// still be deployed, and a failed render does not report which values depend on secrets.
 type derivedValues struct{ current, previous worker.Taint }
 
 func (d *derivedValues) update(found *worker.Taint) {

@@ -20,7 +20,8 @@ import (
 
 // namespaceWatch detects the deletion of the watched namespace. Five seconds later Kubernetes deletes its contents in
 // no particular order, including the operator's Role and possibly the operator. A finalizer that is still set by then
-// blocks the namespace forever. A cluster-wide operator keeps its permissions, so its watch is nil.
+// blocks the namespace's deletion forever. A cluster-wide operator keeps its permissions, so it uses a nil
+// namespaceWatch.
 type namespaceWatch struct {
 	namespace  string
 	namespaces corev1client.CoreV1Interface

@@ -171,7 +171,8 @@ func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 	o.health, o.ready = &h, ready
 }
 
-// markUnchanged enables the steady state, unless the plan depends on randomness or on uncached reads.
+// markUnchanged lets later reconciles skip planning while nothing changes (the steady state), unless the plan depends
+// on randomness or on uncached reads.
 func (o *outcome) markUnchanged(p *engine.Previewed) {
 	if !p.Nondeterministic && !p.Observed.CacheMiss {
 		o.unchanged = &unchanged{resolvedChart{p.Chart.Facts.Digest, p.Stale}, p.Observed.Owned}
