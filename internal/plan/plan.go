@@ -19,7 +19,8 @@ type Input struct {
 	Schema       string   // the chart's values.schema.json, or empty
 	ValuesErrors []string // in report order
 	Violations   []string // in report order
-	// Desired are the rendered objects in any order. Nil means that rendering failed; empty, that there are none.
+	// Desired are the rendered objects in any order. Nil means that rendering failed, and an empty set means that the
+	// chart rendered no objects.
 	Desired manifest.Set
 	// Owned are the live objects that the addon controls.
 	Owned manifest.Set
@@ -47,7 +48,7 @@ func Compute(in Input) *v1alpha1.Plan {
 	return p
 }
 
-// owned excludes the addon's values objects, which no chart renders.
+// owned returns the live objects without the addon's values objects, which no chart renders.
 func owned(live manifest.Set) manifest.Set {
 	return slices.DeleteFunc(slices.Clone(live), func(o manifest.Object) bool {
 		return strings.HasPrefix(o.ID().Name, v1alpha1.ReservedPrefix)

@@ -8,7 +8,8 @@ import (
 	"zaentrum.io/zae/internal/portal/platform"
 )
 
-// withPlatformShapes serves the platform's shapes to every client that does not ask for zae's.
+// withPlatformShapes uses the platform's request and response formats, unless a client asks for zae's with
+// apitype.HeaderShapes.
 func (s *Server) withPlatformShapes(native http.Handler) http.Handler {
 	compat := s.router(s.mux(s.platformRoutes()))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

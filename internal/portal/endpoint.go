@@ -50,7 +50,7 @@ func endpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
 func streamEndpoint(s *Server, r route, subscribe func(context.Context, *http.Request, auth.Caller) (*sse.Subscriber, error)) route {
 	r.media, r.codes = apitype.EventStreamType, []fault.Code{fault.Busy, fault.RateLimited}
 	r.header = []parameter{{"Last-Event-ID", "The id of the last event received, to resume a stream."}}
-	r.responseHeaders = []parameter{{"X-Accel-Buffering", "Always no, so that proxies do not buffer events."}}
+	r.responseHeaders = []parameter{{"X-Accel-Buffering", "Always set to no, so that proxies do not buffer events."}}
 	r.handler = func(w http.ResponseWriter, req *http.Request) {
 		ctx, cancel := context.WithTimeout(req.Context(), s.o.RequestTimeout)
 		defer cancel()

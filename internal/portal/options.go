@@ -35,8 +35,8 @@ type Election = registration.Election
 
 // Options configures a Server. Only the database is required.
 type Options struct {
-	// Client must be uncached, since reads decide what is written, and must know the types in Scheme. It is nil outside
-	// a cluster. Create it with lenient.NewClient.
+	// Client must be uncached, since writes are based on its reads, and must know the types in Scheme. It is nil
+	// outside a cluster. Create it with lenient.NewClient.
 	Client client.WithWatch
 	// Namespace is the platform's namespace.
 	Namespace string
@@ -52,7 +52,7 @@ type Options struct {
 	PublicOrigin string
 	// PlatformServices are Service names that no addon may use.
 	PlatformServices []string
-	// PlatformCompat serves the addon calls in the shapes that the platform's own clients expect.
+	// PlatformCompat serves the addon endpoints in the formats that the platform's own clients expect.
 	PlatformCompat bool
 	// Resolve maps Service names to host:port overrides, for development.
 	Resolve map[string]string
@@ -72,7 +72,7 @@ type Options struct {
 	RefreshInterval time.Duration
 	// RetryInterval is the initial backoff after a failed registration. It doubles up to 5 minutes. Default 1 second.
 	RetryInterval time.Duration
-	// NameInterval caps the backoff while an addon waits for a taken name. Default 10 seconds.
+	// NameInterval caps the backoff while an addon waits for its name to become free. Default 10 seconds.
 	NameInterval time.Duration
 	// RequestTimeout defaults to 20 seconds.
 	RequestTimeout time.Duration

@@ -15,7 +15,7 @@ func (s *Server) previewRoutes() []route {
 			method: "POST", path: apitype.PathPreviews, id: "previewAddonChart", access: chartAdmin, status: http.StatusOK, readOnly: true,
 			summary: "Plan a change to a chart addon without storing it.",
 			detail: "The response has the plan and a diff in which secrets are masked. A refused plan is a result, not an error. " +
-				"To apply the change, send it with the returned generation and chart version, and install if the stored planDigest is the same.",
+				"To apply the change, submit it with the returned generation and chart version, then install it if the addon's planDigest matches the preview's.",
 			codes: []fault.Code{
 				fault.NotFound, fault.Conflict, fault.Deleting, fault.Refused, fault.NameTaken, fault.NotReady, fault.RateLimited,
 				fault.Registry, fault.ChartMissing, fault.Chart,

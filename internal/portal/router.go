@@ -23,13 +23,13 @@ type route struct {
 	// readOnly marks a POST that changes nothing, so it is not audited, rate limited or tracked by Idempotency-Key.
 	readOnly bool
 	status   int // on success
-	// otherStatuses describes additional responses that are not problems.
+	// otherStatuses describes additional responses that are not problem details (RFC 9457).
 	otherStatuses map[int]string
 	// media is the response type. It defaults to application/json.
 	media           string
 	query, header   []parameter
 	responseHeaders []parameter
-	// codes lists error codes beyond those that problems derives.
+	// codes lists error codes in addition to those that the problems method infers from the route.
 	codes []fault.Code
 	// in and out are the body types, or nil.
 	in, out reflect.Type
@@ -84,7 +84,7 @@ func bodyType[T any]() reflect.Type {
 // wildcardPath replaces the last path segment with {name}.
 func wildcardPath(path string) string { return path[:strings.LastIndex(path, "/")+1] + "{name}" }
 
-// mux serves the routes, and responds to unknown paths and methods with problems instead of plain text.
+// mux serves the routes, and responds to unknown paths and methods with problem details instead of plain text.
 func (s *Server) mux(routes []route) *http.ServeMux {
 	mux := http.NewServeMux()
 	methods := map[string][]string{}

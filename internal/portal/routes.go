@@ -136,7 +136,7 @@ func (s *Server) coreRoutes() []route {
 			summary: "List audited write requests, newest first.",
 			query: []parameter{
 				{"addon", "Only list entries for this addon."},
-				{"before", "Only list entries older than this id. Pass the previous page's next value."},
+				{"before", "Only list entries older than this id. Pass the value of the next field from the previous page."},
 				{"limit", "Maximum number of entries, from 1 to 1000. Defaults to 100."},
 			},
 			codes: []fault.Code{fault.Malformed},
@@ -209,7 +209,7 @@ func (s *Server) serviceRoutes() []route {
 	const service, capability = apitype.PathServices + "/{kind}/{name}", apitype.PathCapabilities + "/{name}"
 	h := &services.Handlers{Cluster: s.cluster, Random: s.o.Random}
 	dryRun := parameter{"dryRun", "Set to true to return the plan and change nothing."}
-	write := []parameter{dryRun, {"confirm", "The confirm value of a dry run. Required if the plan deletes data."}}
+	write := []parameter{dryRun, {"confirm", "The confirm value returned by a dry run. Required if the plan deletes data."}}
 	planned := map[int]string{http.StatusOK: "Dry run: shows the plan."}
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.Invalid, fault.PlanBlocked}
 	return []route{
@@ -235,7 +235,7 @@ func (s *Server) serviceRoutes() []route {
 		}, h.Delete),
 		endpoint(s, route{
 			method: "GET", path: apitype.PathCapabilities, id: "listCapabilities", access: inClusterAdmin, status: http.StatusOK,
-			summary: "List the operators that services can need.",
+			summary: "List the operators that services can depend on.",
 		}, h.Capabilities),
 		endpoint(s, route{
 			method: "GET", path: capability, id: "getCapability", access: inClusterAdmin, status: http.StatusOK,
@@ -256,7 +256,7 @@ func (s *Server) templateRoutes() []route {
 			method: "GET", path: apitype.PathTemplateInstances, id: "listTemplateInstances", access: inClusterAdmin, status: http.StatusOK,
 			summary: "Search template instances, failures first.",
 			query: []parameter{
-				{"q", "Words that must all occur in the name, template, phase, message or outputs (as name=value), in any case."},
+				{"q", "Words that must all occur in the name, template, phase, message or outputs (as name=value). Case is ignored."},
 				{"parent", "Only list the children of this instance."},
 				{"limit", "Maximum number of instances, from 1 to 10000. Defaults to 100."},
 			},

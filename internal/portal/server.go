@@ -2,7 +2,7 @@
 // package holds the server and the route table; the handlers are in its subpackages.
 //
 // The API creates Secrets but never reads them, and never writes an addon's rendered objects. Errors and logs contain
-// no input values and no API server messages, which could quote them.
+// no input values and no messages from the Kubernetes API server, which could quote those values.
 package portal
 
 import (

@@ -8,7 +8,7 @@ import (
 // Permissions lists what the addon controller needs. The table in the docs is generated from it.
 func (addonController) Permissions() []operator.Permission {
 	const (
-		noList  = "none if the API server supports streaming lists (default since Kubernetes 1.34), otherwise as for watch"
+		noList  = "none if the API server supports streaming lists (default since Kubernetes 1.34), otherwise the same as without watch"
 		noWatch = "no addon is reconciled; each reports the missing permission"
 		overlap = "; detect overlapping selectors"
 	)
@@ -61,8 +61,8 @@ func (addonController) Permissions() []operator.Permission {
 		}
 	}
 	const noPreviews = "previews, diffs and dry runs are unavailable"
-	optional(group, "zaentrumaddonpreviews", "answer and expire previews", noPreviews, "list", "watch", "delete")
-	optional(group, "zaentrumaddonpreviews/status", "answer previews", noPreviews, "patch")
+	optional(group, "zaentrumaddonpreviews", "compute previews; delete expired ones", noPreviews, "list", "watch", "delete")
+	optional(group, "zaentrumaddonpreviews/status", "report preview results", noPreviews, "patch")
 	const networking, policies = "networking.k8s.io", "networkpolicies"
 	optional(networking, policies, "restrict the egress of VPN pods", "addons with VPN pods fail and are not applied", "get", "create", "update")
 	optional(networking, policies, "detect drift of VPN policies", "drift is corrected only on resync, and unused policies remain", "list", "watch")

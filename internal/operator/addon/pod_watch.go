@@ -107,7 +107,7 @@ func (w *podWatch) run(ctx context.Context, q queue) {
 		if ctx.Err() == nil {
 			w.disable(q)
 		}
-		// Wait until the runtime's RBAC check sees the permission granted.
+		// Wait until the operator's RBAC check finds that the permission has been granted.
 		for again := false; !again; {
 			select {
 			case <-ticker.C:

@@ -19,7 +19,8 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// deployedRenderTimeout keeps the registry of the deployed chart from blocking a preview that replaces it.
+// deployedRenderTimeout limits the render of the deployed chart, so that a slow registry cannot block a preview that
+// replaces that chart.
 const deployedRenderTimeout = 8 * time.Second
 
 // previewRun plans one preview on a throwaway reconciler, which shares no state with the real one and cannot write.
@@ -125,8 +126,8 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	return o, preview.Diff(previewed, slices.Concat(proposed, deployed), func(text string) bool { return known.foundIn(text) }), nil
 }
 
-// renderDeployed returns the public render of the deployed revision, or nil. It adds what that revision derives from
-// secrets to known, because the plan names its objects and images.
+// renderDeployed renders the deployed revision with placeholder secrets, or returns nil if that fails. Values that the
+// revision derives from secrets are added to known, because the plan lists the revision's object names and images.
 func (r previewRun) renderDeployed(ctx context.Context, platform *v1alpha1.Zaentrum, known *secretSet) manifest.Set {
 	ctx, cancel := context.WithTimeout(ctx, deployedRenderTimeout)
 	defer cancel()

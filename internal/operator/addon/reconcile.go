@@ -104,8 +104,8 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	return requeue(r.nextReconcile(o, patch), nil)
 }
 
-// getAddon reads an addon from the cache. It returns nil, with the result of the reconcile, if the addon was deleted
-// or the cache cannot be relied on.
+// getAddon reads an addon from the cache. If the addon was deleted or the cache cannot be relied on, it returns a nil
+// addon and the result that Reconcile should return.
 func (r *reconciler) getAddon(ctx context.Context, key types.NamespacedName) (*v1alpha1.ZaentrumAddon, ctrl.Result, error) {
 	usable, missing := r.shard.Cache.Usable()
 	if !usable && missing == nil {
@@ -170,7 +170,7 @@ func (r *reconciler) checkContention(ctx context.Context, a *v1alpha1.ZaentrumAd
 		return err
 	}
 	if err := r.state(a).contention.Check(live, a.Generation, r.now()); err != nil {
-		// The other controller overwrites the status, but not the event.
+		// Also record an event, because the other controller overwrites the status.
 		r.warnOnce(ctx, a, v1alpha1.ReasonControllerConflict, known.redactor().Redact(err.Error()))
 		return &preconditionError{v1alpha1.ReasonControllerConflict, err}
 	}
@@ -248,7 +248,7 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 
 // converge plans and applies an addon.
 func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request) (*outcome, error) {
-	// Deployed pods need their policy even if the chart cannot be fetched or the plan is blocked.
+	// Deployed pods need their VPN policy even if the chart cannot be fetched or the plan is blocked.
 	request.BeforeApply = r.policyEnsurer(a, request.Platform.Spec.VPN)
 	if err := request.BeforeApply(ctx, request.Workloads); err != nil {
 		return nil, err

@@ -27,7 +27,8 @@ const (
 	unreferencedTTL = 10 * time.Minute
 	orphanTTL       = time.Hour // if the addon does not exist
 
-	// annotateAfter delays the annotation, saving two writes in the usual case that the reference follows at once.
+	// annotateAfter delays the unreferenced-since annotation. This saves two writes in the usual case, where a Secret
+	// is referenced right after it is created.
 	annotateAfter = 5 * time.Second
 
 	// clockSkew is the tolerated difference between replicas' clocks. A timestamp further in the future is reset, so
@@ -202,7 +203,7 @@ func references(a *v1alpha1.ZaentrumAddon, name string) bool {
 		return false
 	}
 	if len(a.Status.History) == 0 {
-		return a.Spec.Suspend // deployed before history was recorded, so it may use any of them
+		return a.Spec.Suspend // deployed before history was recorded, so it may use any values Secret
 	}
 	return slices.ContainsFunc(a.Status.History[0].ValuesFrom, reads)
 }

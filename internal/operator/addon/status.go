@@ -47,13 +47,14 @@ func computeStatus(a *v1alpha1.ZaentrumAddon, o *outcome, secrets []v1alpha1.Val
 	return s
 }
 
-// patchResult describes how the stored status falls short of an outcome.
+// patchResult reports whether a status write was truncated or deferred.
 type patchResult struct {
 	truncated   bool
 	deferredFor time.Duration // the patch was rate-limited or rejected, and is due after this long
 }
 
-// patchStatus writes the outcome to the status. If the installed CRD rejects it, it reports that instead of the plan.
+// patchStatus writes the outcome to the status. If the installed CRD rejects that status, patchStatus writes one that
+// reports the rejection and has no plan.
 func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *secretSet) (patchResult, error) {
 	result, err := r.writeStatus(ctx, a, o, known)
 	if !apierrors.IsInvalid(err) {

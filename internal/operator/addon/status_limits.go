@@ -16,7 +16,8 @@ const maxStatusBytes = 480 << 10
 
 const (
 	maxAnnotations = 64
-	// Lists are truncated to maxListEntries and then halved. Below minEntriesWithSchema, the schema is dropped.
+	// The limit per list starts at maxListEntries and is halved until the status fits. Once it is below
+	// minEntriesWithSchema, the schema is dropped too.
 	maxListEntries       = 4096
 	minEntriesWithSchema = 64
 )

@@ -17,7 +17,8 @@ const (
 )
 
 // redactStatus removes secrets, control characters and excess length from every string that comes from rendering or the
-// cluster. Chart metadata is not searched for secrets: it is public, so a redacted word would reveal the secret.
+// cluster. Chart metadata is not searched for secrets: it is public, so redacting a word in it would reveal that this
+// word is the secret.
 func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	r := s.redactor()
 	text := func(t *string) { *t = truncate(r.Redact(*t), maxMessage) }

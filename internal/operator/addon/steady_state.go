@@ -37,7 +37,7 @@ type steadyState struct {
 	messageSuffix string        // the part of the message that is not about health
 }
 
-// unchanged is the chart and live objects for which a reconcile had nothing to do.
+// unchanged holds the chart and live objects for which a reconcile had nothing to do.
 type unchanged struct {
 	chart resolvedChart
 	owned manifest.Set

@@ -190,10 +190,10 @@ func (r *reconciler) getValuesObject(ctx context.Context, a *v1alpha1.ZaentrumAd
 }
 
 // syncSecretOwners makes the addon own its values Secrets, so that they are deleted with it. With keep-values it
-// removes the ownership instead, because a foreground deletion does not wait for the finalizer. Kept Secrets are
-// skipped.
+// removes the ownership instead, because a foreground deletion removes dependents without waiting for the finalizer.
+// Secrets with the keep label are skipped.
 func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumAddon, secrets []*unstructured.Unstructured) error {
-	if a.Status.LastAppliedChart == nil && !keepsValues(a) { // removing the addon now would leave a restored PVC behind
+	if a.Status.LastAppliedChart == nil && !keepsValues(a) { // a restored PVC would outlive the addon, so its Secrets must too
 		if restored, err := hasRestoredData(ctx, r.client, client.ObjectKeyFromObject(a)); restored || err != nil {
 			return err
 		}

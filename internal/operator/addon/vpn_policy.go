@@ -52,7 +52,7 @@ func (r *reconciler) releasePolicy(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	}
 }
 
-// releaseOrphanedPolicy deletes the policy of a deleted addon after its workloads and pods.
+// releaseOrphanedPolicy deletes the policy of a deleted addon once its workloads and pods are gone.
 func (r *reconciler) releaseOrphanedPolicy(ctx context.Context, key types.NamespacedName) (ctrl.Result, error) {
 	if usable, _ := r.shard.Cache.Usable(); !usable || r.policies.Version(key) == "" {
 		return ctrl.Result{}, nil
@@ -74,7 +74,7 @@ func policyEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) []string {
 	case p.Blocked() || desired == vpn.Used(p.Observed.Owned):
 		return nil
 	case desired:
-		return []string{policy + " restricts the egress of VPN pods to the cluster"}
+		return []string{policy + " allows VPN pods to connect only to destinations inside the cluster"}
 	}
 	return []string{policy + " is deleted: no pod uses the VPN any more"}
 }

@@ -30,7 +30,7 @@ func (r *reconciler) register(b *builder.Builder, pods *podWatch) error {
 	return b.Complete(r)
 }
 
-// markQueued records when each addon was queued, and passes every event.
+// markQueued records when each addon was queued, and filters out no events.
 func (r *reconciler) markQueued() predicate.Predicate {
 	p := predicate.NewPredicateFuncs(func(o client.Object) bool {
 		r.engine.Cluster.MarkQueued(o.GetUID())

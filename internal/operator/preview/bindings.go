@@ -13,8 +13,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// withPlaceholderBindings overlays the Secrets of new service bindings, which exist only once an addon stores the
-// binding. It returns a warning for each.
+// withPlaceholderBindings returns a client that serves a placeholder Secret for each new service binding, and a warning
+// for each. The real Secret is created only after the binding is stored in the addon.
 func withPlaceholderBindings(ctx context.Context, c client.Client, p *v1alpha1.ZaentrumAddonPreview) (_ client.Client, warnings []string) {
 	for _, src := range p.Spec.Proposed.ValuesFrom {
 		binding, ok := services.BindingOf(p.Spec.Addon, src)

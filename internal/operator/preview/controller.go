@@ -1,4 +1,4 @@
-// Package preview answers and expires ZaentrumAddonPreview resources, and computes their diffs.
+// Package preview computes the plans and diffs of ZaentrumAddonPreview resources and deletes expired previews.
 package preview
 
 import (
@@ -31,8 +31,9 @@ import (
 // planTimeout keeps one preview from blocking the others.
 const planTimeout = 30 * time.Second
 
-// Planner computes the status of a preview. Its client reads from the cache and turns every write into a dry run. A
-// redacted *engine.Waiting error is reported and retried.
+// Planner computes the status of a preview. Its client reads from the cache and turns every write into a dry run. If it
+// returns an *engine.Waiting error, the preview is retried. That error's reason is written to the status, so it must
+// already be redacted.
 type Planner func(ctx context.Context, c client.Client, p *v1alpha1.ZaentrumAddonPreview) (v1alpha1.PreviewStatus, error)
 
 type reconciler struct {
@@ -60,8 +61,8 @@ func Setup(s *operator.Shard, o operator.Options, plan Planner) error {
 	)
 }
 
-// newInformer returns an informer that nothing waits for, unlike those of the manager. Without the CRD or permissions
-// it retries with backoff, so previews start to work without a restart.
+// newInformer returns an informer that, unlike the manager's, does not block startup until it has synced. Without the
+// CRD or permissions it retries with backoff, so previews start to work without a restart.
 func newInformer(c client.WithWatch, namespace string) toolscache.SharedIndexInformer {
 	informer := toolscache.NewSharedIndexInformer(lenient.ListWatch(c, namespace, &v1alpha1.ZaentrumAddonPreviewList{}),
 		&v1alpha1.ZaentrumAddonPreview{}, 0, toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc})
@@ -74,7 +75,7 @@ func newInformer(c client.WithWatch, namespace string) toolscache.SharedIndexInf
 	return informer
 }
 
-// Reconcile answers a preview once, and deletes it when it expires.
+// Reconcile computes a preview's status once, and deletes the preview when it expires.
 func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	cached, exists, err := r.previews.GetByKey(req.String())
 	if !exists {

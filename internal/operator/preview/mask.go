@@ -13,7 +13,8 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// masker is an allowlist for one object: all text that it returns comes from a public render of that object.
+// masker is an allowlist for one object: all text that it returns comes from a render of that object with placeholder
+// secrets (a public render).
 type masker struct {
 	ref      v1alpha1.ObjectRef
 	public   map[string][]any // by path

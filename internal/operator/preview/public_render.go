@@ -14,8 +14,8 @@ import (
 	"zaentrum.io/zae/internal/worker"
 )
 
-// placeholders are tried in order, because a template may parse a secret. They are constants: the decoys of
-// worker.Taint would not do, since they are computed from the secrets.
+// placeholders are tried in order, because a template may require a secret to have a certain format. They are
+// constants. The decoy values of worker.Taint cannot be used, since they are computed from the secrets.
 var placeholders = []string{
 	"cGxhY2Vob2xkZXItcGxhY2Vob2xkZXItcGxhY2Vob2w=", // 32 bytes in base64
 	"https://placeholder:placeholder@placeholder.invalid:1/placeholder",
@@ -60,8 +60,8 @@ func (r *Recorder) PublicRender(ctx context.Context, checked *engine.Checked, ow
 	return nil
 }
 
-// publicJob replaces generated values, the chart's defaults for secret inputs, and all of valuesFrom. That includes
-// ConfigMaps, which the API cannot read either.
+// publicJob returns j with placeholders for generated values, the chart's defaults for secret inputs, and all of
+// valuesFrom. That includes ConfigMaps, because zae's API has no read access to them either.
 func publicJob(j worker.Job, checked *engine.Checked, placeholder string) worker.Job {
 	out := worker.Job{
 		Name: j.Name, Namespace: j.Namespace, Spec: j.Spec, Platform: j.Platform, SkipSchema: true, Generated: map[string]string{},
@@ -88,7 +88,8 @@ func publicJob(j worker.Job, checked *engine.Checked, placeholder string) worker
 	return out
 }
 
-// replaceScalars keeps only what decides which objects a chart renders: keys, booleans and whether a value is empty.
+// replaceScalars replaces strings and numbers with placeholders. It keeps only what decides which objects a chart
+// renders: keys, booleans and whether a value is empty.
 func replaceScalars(v any, placeholder string) any {
 	return values.MapScalars(v, func(v any) any {
 		switch v := v.(type) {

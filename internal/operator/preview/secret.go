@@ -35,7 +35,7 @@ func (r *reconciler) clientFor(ctx context.Context, p *v1alpha1.ZaentrumAddonPre
 	}
 	switch {
 	case apierrors.IsNotFound(err) && r.now().Sub(p.CreationTimestamp.Time) < 2*time.Second:
-		return nil, &engine.Waiting{After: 10 * time.Millisecond} // it needs the preview's UID, so it is created second
+		return nil, &engine.Waiting{After: 10 * time.Millisecond} // the Secret needs the preview's UID, so it is created later
 	case apierrors.IsNotFound(err):
 		return nil, &engine.Waiting{Reason: "waiting for Secret " + p.Spec.Secret, After: time.Second}
 	case err != nil:

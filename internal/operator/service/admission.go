@@ -65,7 +65,8 @@ func (p *pass) checkLicense(ctx context.Context, newCapability string) error {
 	return err
 }
 
-// instancesAhead counts the services that take precedence over s: those admitted, and older ones that can be.
+// instancesAhead counts the services that take precedence over s: those already admitted, and older ones whose
+// capability the license allows.
 func instancesAhead(s *services.Service, all []*services.Service, grant license.Grant) (n int) {
 	for _, other := range all {
 		older := cmp.Or(other.CreationTimestamp.Compare(s.CreationTimestamp.Time),
@@ -104,7 +105,8 @@ func (p *pass) readLicense(ctx context.Context) (_ license.Grant, source string,
 	return *l.Fallback, "the expired license", nil
 }
 
-// licenseToken returns the token, or nil if there is none. A change of the Secret reconciles dependent again.
+// licenseToken returns the token, or nil if there is none. It also tracks the license Secret, so that dependent is
+// reconciled again when the Secret changes.
 func (r *reconciler) licenseToken(ctx context.Context, dependent key) ([]byte, error) {
 	r.tracker.track(dependent, key{serviceplan.KindSecret, r.LicenseSecret.Namespace, r.LicenseSecret.Name})
 	var secret corev1.Secret

@@ -17,7 +17,7 @@ import (
 )
 
 // When a binding Secret changes, these annotations record what the addon was running: the values checksum of its pods,
-// and a digest of the bound values. The addon has picked up the change once its pods have another checksum.
+// and a digest of the bound values. The addon has picked up the change once its pods have a different checksum.
 const (
 	annotationPreviousChecksum = "zaentrum.io/previous-values-checksum"
 	annotationPreviousDigest   = "zaentrum.io/previous-binding-digest"

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/operator/service/license"
 )
 
-// listRequests returns the consumer names of the CapabilityRequests that name a capability.
+// listRequests returns the CapabilityRequests that ask for a capability, each as "request/NAME".
 func listRequests(ctx context.Context, from client.Reader, id string) (names []string, _ error) {
 	var list services.CapabilityRequestList
 	err := from.List(ctx, &list)

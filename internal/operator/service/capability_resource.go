@@ -51,7 +51,8 @@ func (r *reconciler) reconcileCapability(ctx context.Context, k key) (requeueAft
 	return cmp.Or(wait, sweepInterval), err
 }
 
-// claim removes the request before acting on it, so that it cannot take over a release that is installed later.
+// claim handles a request to take ownership of an operator's release. It removes the claim annotation first, so that a
+// leftover request cannot take over a release that is installed later.
 func (r *reconciler) claim(ctx context.Context, c *services.Capability) error {
 	request, ok := c.Annotations[services.AnnotationClaim]
 	if !ok {
@@ -104,7 +105,7 @@ var warningConditions = map[string]string{
 	capability.ReasonUpgradeFailed:       capability.ReasonUpgradeFailed,
 }
 
-// prerequisites returns what zae installs before a capability. An adopted one needs nothing.
+// prerequisites returns the capabilities that zae installs before s. An adopted capability has none.
 func (r *reconciler) prerequisites(s capability.Status) []string {
 	if s.Provenance == capability.Adopted {
 		return nil

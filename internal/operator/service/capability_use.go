@@ -57,7 +57,7 @@ func (p *pass) ensureCapability(ctx context.Context) (err error) {
 	return nil
 }
 
-// needsUser reports whether a release is unlikely to become ready by waiting.
+// needsUser reports whether a release is unlikely to become ready unless the user intervenes.
 func needsUser(reason string) bool {
 	return slices.Contains([]string{
 		capability.ReasonInstallFailed, capability.ReasonUpgradeFailed, capability.ReasonNameOccupied, capability.ReasonCRDsClaimed,
@@ -81,7 +81,8 @@ func (p *pass) observeCapability(s capability.Status) services.CapabilityState {
 	return state
 }
 
-// releaseCapabilities gives up the operators that the spec no longer needs. The last consumer waits for the uninstall.
+// releaseCapabilities releases the operators that the spec no longer needs. If the service is an operator's last
+// consumer, it waits until the operator is uninstalled.
 func (p *pass) releaseCapabilities(ctx context.Context) error {
 	held := applied(p.svc).Capabilities
 	if len(held) == 0 || p.desiredCapability() != "" {
@@ -105,7 +106,7 @@ func (p *pass) releaseCapability(ctx context.Context, id string) error {
 	users, err := p.directConsumers(ctx, id)
 	self := consumerName(p.svc.Kind, p.svc)
 	if err != nil || slices.ContainsFunc(users, func(user string) bool { return user != self }) {
-		return err // if the others are leaving too, reconcileCapability uninstalls
+		return err // if the other consumers are releasing it too, reconcileCapability uninstalls it
 	}
 	switch result, err := p.installer.Release(ctx, id); {
 	case err != nil:

@@ -148,7 +148,8 @@ func parseExternal(name string, data secretData, schemes []scheme) (connection, 
 	}, nil
 }
 
-// hasUnescapedPassword detects a "/", "?" or "#" in the password, which turns part of the credentials into the host.
+// hasUnescapedPassword detects an unescaped "/", "?" or "#" in the password, which causes part of the credentials to be
+// parsed as the host.
 func hasUnescapedPassword(u *url.URL) bool {
 	parameter, _, _ := strings.Cut(u.RawQuery, "=")
 	return strings.Contains(u.EscapedPath()+parameter+u.Fragment, "@")

@@ -77,7 +77,7 @@ func serviceUses(s *services.Service) (keys []key) {
 
 func using(k key) client.ListOption { return client.MatchingFields{indexUses: k.String()} }
 
-// undecodableKey stands for the unknown bindings of the addons that cannot be decoded.
+// undecodableKey returns the index key for a namespace's undecodable addons, whose bindings are unknown.
 func undecodableKey(namespace string) key { return key{"Undecodable", namespace, ""} }
 
 // findAddons finds the bound addons among those that match any filter. A consumer that becomes undecodable stays bound.

@@ -31,7 +31,7 @@ type datastore struct {
 	services.ObjectReference
 	adopted  bool
 	object   *unstructured.Unstructured // nil for a release
-	workload *capability.Controller     // of a release, if it has one
+	workload *capability.Controller     // the release's workload, if it has one
 	notReady error
 }
 
@@ -71,7 +71,8 @@ func (d *datastore) readyCondition() (ready, outdated bool) {
 	return false, false
 }
 
-// checkReady does not copy the condition's message, in which an operator may quote credentials.
+// checkReady returns an error unless the Ready condition is true and current. It omits the condition's message, in
+// which an operator may quote credentials.
 func (d *datastore) checkReady() error {
 	if ready, outdated := d.readyCondition(); !ready || outdated {
 		return notReady(d.ObjectReference, d.stringField("status.phase"))

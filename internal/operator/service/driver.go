@@ -19,10 +19,10 @@ type tree = map[string]any
 type driver struct {
 	bindingType  string   // the connection Secret's type key
 	schemes      []scheme // accepted in external URIs; the first is used in the cluster
-	chart        string   // catalog ID, if the managed form is a Helm release
+	chart        string   // catalog ID, if the managed datastore is a Helm release
 	referencedBy services.Kind
 
-	// credentials completes the generated Secret, if the kind has one.
+	// credentials fills in the data of the generated Secret, if the kind has one.
 	credentials func(in input, data secretData)
 	// spec returns the spec of an upstream resource, or the values of a release.
 	spec func(in input, kind string) tree
@@ -44,7 +44,7 @@ var drivers = map[services.Kind]driver{
 	services.KindChatUI:      chatUIDriver,
 }
 
-// input is what a driver builds the managed form from.
+// input is what a driver builds a managed datastore from.
 type input struct {
 	services.Managed // Name is that of the primary object
 	authSecret       string
@@ -69,7 +69,8 @@ func newInput(s *services.Service, references map[services.Ref]*corev1.Secret) (
 	return in, err
 }
 
-// merge applies the user's overrides to defaults. They cannot change fixed, which the connection depends on.
+// merge applies the user's overrides to defaults. The values in fixed take precedence over both, because the connection
+// depends on them.
 func (in input) merge(defaults, fixed tree) tree {
 	return values.Overlay(values.Overlay(defaults, in.overrides), fixed)
 }

@@ -32,7 +32,8 @@ endpoints:
         fetch: true
 `
 
-// chatUICredentials fills the Secret that becomes LibreChat's environment. The chart's default keys are public.
+// chatUICredentials fills the Secret that becomes LibreChat's environment. It generates the encryption and JWT keys,
+// because the chart's defaults are publicly known.
 func chatUICredentials(in input, data secretData) {
 	generate(data, "CREDS_KEY", 32)
 	generate(data, "CREDS_IV", 16)

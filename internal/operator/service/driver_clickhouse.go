@@ -33,7 +33,7 @@ func clickHouseSpec(in input, kind string) tree {
 func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connection, err error) {
 	const password = "spec.settings.defaultUserPassword"
 	if cmp.Or(d.stringField(password+".passwordType"), "password") != "password" || d.field(password+".configMap") != nil {
-		return c, blocked("PasswordUnavailable", "the password of %s is hashed or not in a Secret; use mode external", d)
+		return c, blocked("PasswordUnavailable", "the password of %s is hashed or not in a Secret; set spec.mode to external instead", d)
 	}
 	c = connection{host: d.Name + "-clickhouse-headless", username: "default", database: "default", notReady: d.checkReady()}
 	if c.password, err = d.secretValue(ctx, r, password+".secret"); err != nil || d.adopted {

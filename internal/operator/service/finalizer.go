@@ -17,7 +17,8 @@ import (
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
-// reasonCleaningUp is the reason of the Deleting condition once cleanup has begun. A later binding does not stop it.
+// reasonCleaningUp is the reason of the Deleting condition once cleanup has begun. A binding that is added later does
+// not stop the cleanup.
 const reasonCleaningUp = "CleaningUp"
 
 func (p *pass) addFinalizer(ctx context.Context) error {
@@ -39,7 +40,7 @@ func (p *pass) setFinalizers(ctx context.Context, finalizers []string) error {
 	return err
 }
 
-// finalize returns nil once the finalizer has been removed.
+// finalize handles a service that is being deleted. It returns nil once the finalizer has been removed.
 func (p *pass) finalize(ctx context.Context) error {
 	i := slices.Index(p.svc.Finalizers, services.Finalizer)
 	if i < 0 {
@@ -78,7 +79,7 @@ func (p *pass) checkUnused(ctx context.Context) error {
 
 // cleanUp deletes the datastore before releasing its operator, which must still run the datastore's finalizers.
 func (p *pass) cleanUp(ctx context.Context) error {
-	p.setCondition(services.ConditionDeleting, true, reasonCleaningUp, "the Ready condition reports the progress")
+	p.setCondition(services.ConditionDeleting, true, reasonCleaningUp, "cleaning up; see the Ready condition for progress")
 	if err := runSteps(ctx, p.recordObjects, p.removeOrphans, p.removeConnection); err != nil {
 		return err
 	}
@@ -92,8 +93,8 @@ func (p *pass) removeConnection(ctx context.Context) error {
 	return p.remove(ctx, secretRef(p.svc.Ref().ConnectionSecretName()))
 }
 
-// abandon skips the cleanup and hands the objects over. A failed handover is retried if it would lose data, for example
-// while the operator's webhook is unavailable.
+// abandon skips the cleanup and hands the objects over to the user. A handover can fail, for example while the
+// operator's webhook is unavailable. It is retried if the object and its data would otherwise be garbage-collected.
 func (p *pass) abandon(ctx context.Context) error {
 	message := "Deleted without cleanup"
 	for _, o := range serviceplan.Owned(p.svc) {

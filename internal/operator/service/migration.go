@@ -27,7 +27,8 @@ func (p *pass) migrating() bool {
 	return meta.IsStatusConditionTrue(p.svc.Status.Conditions, services.ConditionMigrating)
 }
 
-// startMigration records the target of the spec, and sets the Migrating condition if another one is in use.
+// startMigration records the datastore that the spec selects. It sets the Migrating condition if that datastore or the
+// referenced services differ from those in use.
 func (p *pass) startMigration() {
 	status := &p.svc.Status
 	from, to := status.Applied.Target, serviceplan.Target(p.svc)
@@ -48,7 +49,8 @@ func (p *pass) startMigration() {
 	}
 }
 
-// completeMigration cleans up after earlier specs. It runs once the connection Secret points to a ready datastore.
+// completeMigration removes the objects and releases the operators that only earlier specs needed. It runs once the
+// connection Secret points to a ready datastore.
 func (p *pass) completeMigration(ctx context.Context) error {
 	if err := runSteps(ctx, p.checkOrphansUnused, p.removeOrphans, p.releaseCapabilities); err != nil || !p.migrating() {
 		return err

@@ -51,8 +51,8 @@ func (p *pass) getObject(ctx context.Context, o services.ObjectReference) (*unst
 	return u, client.IgnoreNotFound(err)
 }
 
-// recordObjects saves the desired objects and the orphans before any of them is created or deleted. It records nothing
-// if a name is taken, so that no part of a conflicting datastore is created.
+// recordObjects lists the desired objects and the orphans in status.applied before any of them is created or deleted.
+// It records nothing if a name is taken, so that no part of a conflicting datastore is created.
 func (p *pass) recordObjects(ctx context.Context) error {
 	desired, owned := serviceplan.Desired(p.svc), serviceplan.Owned(p.svc)
 	for i, o := range slices.Backward(desired) {
@@ -134,7 +134,8 @@ func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, s
 	case err != nil:
 		return err
 	case live == nil:
-		// Apply ignores the version when it creates. If the user created the object meanwhile, it conflicts.
+		// Server-side apply ignores the resourceVersion when it creates an object. If the user has created the object
+		// in the meantime, this resourceVersion causes a conflict instead of an overwrite.
 		desired.SetResourceVersion("1")
 	case !p.owns(live):
 		return nameConflict(*o)

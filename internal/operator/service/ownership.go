@@ -21,7 +21,8 @@ const (
 	annotationOwnerUID = "zaentrum.io/owner-uid"
 )
 
-// owns compares names instead of UIDs, which change when a cluster is restored from a backup.
+// owns reports whether o belongs to the service. It compares names instead of UIDs, which change when a cluster is
+// restored from a backup.
 func (p *pass) owns(o metav1.Object) bool {
 	return p.marks.Owns(o) && o.GetAnnotations()[annotationOwner] == p.svc.Ref().String()
 }
@@ -66,7 +67,7 @@ func nameConflict(o services.ObjectReference) error {
 	return blocked(services.ReasonNameConflict, "%s exists and does not belong to this service; adopt it or use another name", o)
 }
 
-// handOver leaves an owned object to the user.
+// handOver removes zae's ownership marks from an object, so that the user manages it from then on.
 func (p *pass) handOver(ctx context.Context, o services.ObjectReference) error {
 	if o.Kind == serviceplan.KindRelease {
 		return p.installer.HandOverWorkload(ctx, p.track(o.Kind, o.Name))

@@ -73,8 +73,8 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	return p.requeueAfter, err
 }
 
-// serve provisions the datastore and passes its connection on. Addons receive the last published connection even while
-// provisioning is held up.
+// serve provisions the datastore and copies its connection to the bound addons. They receive the last published
+// connection even while provisioning is waiting or blocked.
 func (p *pass) serve(ctx context.Context) error {
 	p.startMigration()
 	err := runSteps(ctx, p.ensureCapability, p.resolveReferences, p.recordObjects, p.applyObjects, p.connect, p.recordReferences)

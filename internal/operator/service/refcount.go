@@ -49,7 +49,8 @@ func (r *reconciler) directConsumers(ctx context.Context, id string) (names []st
 	return append(names, requests...), err
 }
 
-// allConsumers also includes the services that need a capability as a prerequisite. The result is sorted.
+// allConsumers is like directConsumers, but also includes the services that need a capability as a prerequisite. The
+// result is sorted.
 func (r *reconciler) allConsumers(ctx context.Context, id string) (names []string, _ error) {
 	for _, d := range r.catalog.Capabilities {
 		if !slices.Contains(r.catalog.WithPrerequisites(d.ID), id) {
@@ -71,8 +72,8 @@ func (r *reconciler) allConsumers(ctx context.Context, id string) (names []strin
 // settleTime is how long a count must be stable before it is copied to the services.
 const settleTime = 5 * time.Second
 
-// consumerCounts debounces the counts shown in each service's status. Without it, creating n services would cause n²
-// status updates. No decision depends on them.
+// consumerCounts debounces the capability consumer counts shown in each service's status. Without it, creating n
+// services would cause n² status updates. The counts are only informational.
 type consumerCounts struct{ byID sync.Map }
 
 type consumerCount struct {

@@ -32,7 +32,8 @@ func (p *pass) resolveReferences(ctx context.Context) error {
 	return nil
 }
 
-// recordReferences reports to the referenced services that their current connection is in use.
+// recordReferences stores the revision of each referenced connection in status.applied. The referenced services read it
+// to learn that this service has switched to their current connection.
 func (p *pass) recordReferences(context.Context) error {
 	revisions := map[string]string{}
 	for ref, secret := range p.references {
@@ -42,7 +43,7 @@ func (p *pass) recordReferences(context.Context) error {
 	return nil
 }
 
-// referencesChanged reports whether the spec refers to other services than those in use.
+// referencesChanged reports whether the spec refers to a different set of services than the one in use.
 func referencesChanged(s *services.Service) bool {
 	deployed, desired := applied(s).References, s.References()
 	isNew := func(ref services.Ref) bool { return deployed[ref.String()] == "" }

@@ -17,7 +17,7 @@ import (
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
-// annotationRevision on a Secret changes with its data. It is random, so it can be published.
+// annotationRevision on a Secret changes with its data. It is random, so it reveals nothing about the data.
 const annotationRevision = "zaentrum.io/revision"
 
 type secretData = map[string][]byte

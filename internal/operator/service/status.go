@@ -18,7 +18,8 @@ import (
 // maxMessage keeps messages within the limit of an event's note.
 const maxMessage = 1000
 
-// pendingError ends a reconcile with a condition. Unless it has a cause it is not retried, because a watch resumes it.
+// pendingError ends a reconcile with a condition. The reconcile is retried only if cause is set; otherwise a watch
+// event triggers the next one.
 type pendingError struct {
 	reason, message string
 	blocked         bool // the user must act
@@ -61,7 +62,7 @@ func truncate(message string) string {
 	return strings.ToValidUTF8(message[:maxMessage], "") + "…"
 }
 
-// setCondition reports whether the condition's reason changed.
+// setCondition sets a condition and reports whether its reason changed.
 func setCondition(conditions *[]metav1.Condition, generation int64, name string, value bool, reason, message string) bool {
 	c := metav1.Condition{Type: name, Status: metav1.ConditionFalse, Reason: reason, Message: truncate(message), ObservedGeneration: generation}
 	if value {

@@ -48,7 +48,7 @@ func newTracker() *tracker {
 	}
 }
 
-// track must be called before the read, so that no change is missed.
+// track records that reader depends on dependency. Call it before reading the dependency, so that no change is missed.
 func (t *tracker) track(reader, dependency key) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -21,7 +21,8 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// admit decides an update or delete of a strict object. The webhook's match conditions exempt the controller itself.
+// admit allows or denies an update or delete of a strict object. The webhook's match conditions exempt the controller
+// itself.
 func (r *reconciler) admit(ctx context.Context, req admission.Request) admission.Response {
 	var before, after unstructured.Unstructured
 	err := before.UnmarshalJSON(req.OldObject.Raw)
@@ -44,7 +45,8 @@ func (r *reconciler) admit(ctx context.Context, req admission.Request) admission
 	return admission.Denied(fmt.Sprintf("%s: the object is managed by TemplateInstance %s with sync: strict; change the instance or its Template instead", problem, owner))
 }
 
-// violation returns what strict sync forbids about a change, or "". after is empty for a delete, and is modified.
+// violation describes why strict sync forbids a change, or returns "" if it is allowed. For a delete, after is empty.
+// For an update, violation modifies after.
 func violation(before, after *unstructured.Unstructured) string {
 	annotations := before.GetAnnotations()
 	if before.GetLabels()[labelStrict] == "" || annotations[annotationObject] != (manifest.Object{Tree: before.Object}).QualifiedID().String() {
@@ -57,7 +59,7 @@ func violation(before, after *unstructured.Unstructured) string {
 		}
 		return "cannot delete"
 	}
-	if terminating { // the API server lets finalizers only be removed
+	if terminating { // allow finalizer removal; the API server already rejects additions
 		after.SetFinalizers(before.GetFinalizers())
 	}
 	ignored, _ := ignore.Parse(strings.Split(annotations[annotationIgnore], "\n")) // if empty, nothing is ignored

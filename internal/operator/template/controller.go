@@ -55,7 +55,7 @@ type Options struct {
 func Run(ctx context.Context, o Options) error {
 	// One shard serves all template namespaces, so that they share their watches.
 	o.Namespaces, o.LeaderElectionNamespace = nil, o.Namespace
-	o.UndeclaredPermissionsOptional = true // one extension's missing grant must not make the webhook unready
+	o.UndeclaredPermissionsOptional = true // one extension's missing permission must not make the webhook unready
 	o.SetDefaults()
 	o.Workers = cmp.Or(o.Workers, 8)
 	o.MaxRetryDelay = cmp.Or(o.MaxRetryDelay, operator.RBACRetry)
@@ -147,7 +147,7 @@ func (r *reconciler) instancesOf(ctx context.Context, tmpl client.Object) (reque
 	return requests
 }
 
-// phases counts the instances by phase. A standby replica reports none.
+// phases counts the instances by phase, and those whose prune awaits approval. A standby replica reports none.
 func (r *reconciler) phases() (counts map[string]int, held int) {
 	if usable, _ := r.shard.Cache.Usable(); !usable || !r.shard.IsLeader() {
 		return nil, 0

@@ -37,8 +37,8 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err := p.setOutputs(report.Live); err != nil {
 		return err
 	}
-	// A desired object can stay Terminating for days. It delays pruning only for its own kind, which it may be replacing,
-	// so that other revocations take effect.
+	// A desired object can stay Terminating for days. Delay pruning only for objects of the same kind, which it may be
+	// replacing. Other kinds are pruned now, so that revoking access is not delayed.
 	removal = removal.exceptKindsOf(report.Waiting)
 	if held := p.hold(removal.deletes); held != nil {
 		p.setHeld(held)
@@ -50,7 +50,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if len(report.Waiting) > 0 {
 		return waitingError("waiting for the deletion of " + summarize(report.Waiting) + " before recreating it")
 	}
-	if p.unwatched { // its CRD has been created since
+	if p.unwatched { // a kind's CRD was missing earlier in this pass; requeue to watch that kind
 		p.requeue(coalesceDelay)
 	}
 	p.status.Applied, p.status.Objects = true, len(p.desired)

@@ -42,7 +42,7 @@ func reasonOf(err error) string {
 
 func isConflict(err error) bool { return err != nil && fault.CodeOf(err) == fault.Conflict }
 
-// patchError describes the result of patching a cached object.
+// patchError wraps the error, if any, from patching a cached object. NotFound counts as a conflict.
 func patchError(err error, what string) error {
 	switch {
 	case err == nil:

@@ -89,7 +89,8 @@ func (p *pass) recorded() (inventory, error) {
 // lister returns the instance's objects in one scope.
 type lister func(context.Context, scope) ([]unstructured.Unstructured, error)
 
-// listCached also subscribes to the objects. They are shared with the cache and must not be modified.
+// listCached lists the instance's objects from the cache and subscribes to their changes. The objects are shared with
+// the cache and must not be modified.
 func (p *pass) listCached(ctx context.Context, s scope) (out []unstructured.Unstructured, err error) {
 	uid := string(p.instance.UID)
 	hasOutputs := slices.ContainsFunc(p.template.Spec.Outputs, func(o v1alpha1.Output) bool { return o.Kind == s.kind.Kind })
@@ -145,7 +146,7 @@ func (p *pass) observe(ctx context.Context, scopes inventory, list lister) (err 
 		case meta.IsNoMatchError(err):
 			p.unwatched = true
 		case apierrors.IsForbidden(err) && s.namespace != "" && p.namespaceDeleted(ctx, s.namespace):
-			// The RoleBinding was deleted with the namespace, and so are the objects.
+			// The RoleBinding was deleted with the namespace, and the objects are deleted with it too.
 		case err != nil:
 			return err
 		}

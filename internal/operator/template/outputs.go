@@ -14,8 +14,8 @@ func (p *pass) setOutputs(live manifest.Set) (err error) {
 	return because("InvalidOutputs", err)
 }
 
-// refreshOutputs reads the outputs of objects that this pass has not applied. Those may hold a Secret's previous value,
-// which can no longer be redacted.
+// refreshOutputs reads the outputs of objects that this pass has not applied. It skips instances that read Secrets,
+// because their objects may hold a Secret's previous value, which can no longer be redacted.
 func (p *pass) refreshOutputs(ctx context.Context, scopes inventory) error {
 	if len(p.template.Spec.Outputs) == 0 {
 		return p.setOutputs(nil)

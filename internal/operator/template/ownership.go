@@ -43,7 +43,8 @@ func (ownership) Adopts(o apply.Owner, m metav1.Object) bool {
 		m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID)
 }
 
-// Release keeps the owner annotation, by which an instance of the same name takes the object back.
+// Release removes the owner and strict labels if the object's deletion policy is to orphan it. It keeps the owner
+// annotation, so that an instance with the same name can adopt the object again.
 func (ownership) Release(m metav1.Object) (bool, error) {
 	orphan, err := template.Orphaned(m.GetAnnotations())
 	if orphan {
@@ -74,7 +75,7 @@ func (p *pass) mark(o manifest.Object) {
 	object.Stamp(o)
 }
 
-// marks returns zae's own labels or annotations, which can never be ignored.
+// marks returns zae's own labels or annotations, to which ignoreFields never applies.
 func marks(tree map[string]any, field string) map[string]any {
 	out := map[string]any{}
 	for key, value := range object.Map(object.Map(tree["metadata"])[field]) {

@@ -31,7 +31,7 @@ func (c templateController) Permissions() (all []operator.Permission) {
 		add(operator.Permission{
 			Group: webhookKind.Group, Resource: "validatingwebhookconfigurations", Name: Name, Purpose: "register the webhook", Impact: "strict instances fail",
 		}, "list", "watch", "patch")
-		add(operator.Permission{Resource: "namespaces", Purpose: "detect terminating namespaces", Impact: "strict objects stay protected in them"}, "get")
+		add(operator.Permission{Resource: "namespaces", Purpose: "detect terminating namespaces", Impact: "strict objects stay protected in terminating namespaces"}, "get")
 	}
 	return all
 }

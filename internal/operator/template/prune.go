@@ -17,7 +17,7 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-// removal is the objects to prune, by deletion policy.
+// removal holds the objects to prune, grouped by deletion policy.
 type removal struct{ deletes, orphans manifest.Set }
 
 func (r removal) exceptKindsOf(ids []manifest.ID) removal {
@@ -59,11 +59,11 @@ func stage(id manifest.ID) int {
 	}
 }
 
-// hold is the mass-deletion brake. It returns nil if the deletions may proceed.
+// hold guards against mass deletion. It returns the deletions that need approval, or nil if they may proceed.
 func (p *pass) hold(deletes manifest.Set) *v1alpha1.HeldPrune {
 	total := len(p.observed.Owned) - len(p.observed.Terminating)
 	if p.status.Objects > 0 {
-		// Objects created since the last prune do not count, or renaming everything would release the brake.
+		// Objects created since the last prune do not count, or renaming everything would bypass the approval.
 		total = min(total, p.status.Objects)
 	}
 	if !template.HoldsPrune(len(deletes), total) {

@@ -58,12 +58,13 @@ func (p *pass) resolve(ctx context.Context) (err error) {
 // rendering is the result of the last render. Reusing it also keeps random functions from causing an update loop.
 type rendering struct {
 	inputs  string
-	objects []byte // JSON, which needs a fraction of the memory of the trees
+	objects []byte // JSON, which needs a fraction of the memory of decoded objects
 	err     error
 	retryAt time.Time
 }
 
-// brokenRetry is how long a broken or runaway template stays out of the workers, unless its inputs change.
+// brokenRetry is the delay before retrying a template that is invalid or exceeded a worker's limits. A change to its
+// inputs is rendered immediately.
 const brokenRetry = 10 * time.Minute
 
 // render sets p.desired and p.ids.

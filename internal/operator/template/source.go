@@ -54,7 +54,8 @@ func (c cachedSource) List(ctx context.Context, kind schema.GroupVersionKind, na
 	return out, err
 }
 
-// candidates uses an index where it can, so that the cost per tenant does not grow with the cluster.
+// candidates returns the cached objects that may match. It uses an index where it can, so that the cost per tenant does
+// not grow with the cluster.
 func candidates(store toolscache.Indexer, kind schema.GroupVersionKind, namespace string, selector labels.Selector) ([]any, error) {
 	if namespace != "" {
 		return store.ByIndex(toolscache.NamespaceIndex, namespace)

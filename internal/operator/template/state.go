@@ -47,7 +47,8 @@ func (r *reconciler) forget(key client.ObjectKey) {
 	}
 }
 
-// driftBackoff slows down a fight with a competing writer. It is reset when the rendered objects change.
+// driftBackoff slows down drift correction when another writer keeps changing the objects. It is reset when the
+// rendered objects change.
 type driftBackoff struct {
 	converged bool // the rendered objects were applied, so any further change is drift
 	reverts   int

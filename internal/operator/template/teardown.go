@@ -63,7 +63,7 @@ func (r *reconciler) protectTemplate(ctx context.Context, req ctrl.Request) (ctr
 	if err != nil || inUse && tmpl.DeletionTimestamp != nil {
 		return ctrl.Result{}, err
 	}
-	if err := r.setFinalizer(ctx, &tmpl, finalizerInUse, inUse); !isConflict(err) { // a conflict is followed by an event
+	if err := r.setFinalizer(ctx, &tmpl, finalizerInUse, inUse); !isConflict(err) { // after a conflict, a watch event triggers a retry
 		return ctrl.Result{}, err
 	}
 	return ctrl.Result{}, nil

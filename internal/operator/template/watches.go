@@ -103,7 +103,7 @@ func statusOnly(before, after *unstructured.Unstructured) bool {
 	return !reflect.DeepEqual(before.Object["status"], after.Object["status"]) && len(apply.ChangedFields(before.Object, after.Object)) == 0
 }
 
-// subscriber is woken when something changes that it read in its last reconcile. It is not safe for concurrent use.
+// subscriber is woken by a change to anything that it read in its last reconcile. It is not safe for concurrent use.
 type subscriber struct {
 	watches           *watches
 	wake              func()

@@ -30,7 +30,7 @@ const certificateSecret = Name + "-webhook"
 var webhookKind = registrationv1.SchemeGroupVersion.WithKind("ValidatingWebhookConfiguration")
 
 // webhookServer serves the admission webhook on every replica. The leader also maintains its Secret and its
-// configuration. Both are installed empty, so that RBAC can name them.
+// configuration. Both are installed empty, so that RBAC rules can be restricted to their names.
 type webhookServer struct {
 	*reconciler
 	host         string
@@ -117,7 +117,7 @@ func (w *webhookServer) refresh(ctx context.Context, sub *subscriber, leader boo
 	if err != nil {
 		return err
 	}
-	if rotated != nil { // the resulting event loads it
+	if rotated != nil { // the Secret's watch event triggers loading the new certificate
 		patch := lockedPatch(&secret)
 		secret.Data = rotated
 		if err := w.client.Patch(ctx, &secret, patch); err != nil {
@@ -151,7 +151,8 @@ func (w *webhookServer) configure(ctx context.Context, sub *subscriber, bundle [
 	return patchError(w.client.Patch(ctx, &config, patch), "the webhook configuration")
 }
 
-// definition spells out the API server's defaults, so that it can be compared with the stored one.
+// definition returns the desired webhook. It sets the API server's defaults explicitly, so that the result can be
+// compared with the stored webhook.
 func (w *webhookServer) definition(bundle []byte) registrationv1.ValidatingWebhook {
 	target := registrationv1.WebhookClientConfig{CABundle: bundle}
 	if w.WebhookURL != nil {
@@ -168,7 +169,7 @@ func (w *webhookServer) definition(bundle []byte) registrationv1.ValidatingWebho
 			Rule:       registrationv1.Rule{APIGroups: all, APIVersions: all, Resources: all, Scope: new(registrationv1.AllScopes)},
 		}},
 		ObjectSelector: &metav1.LabelSelector{MatchLabels: map[string]string{labelStrict: "true"}},
-		// The API server evaluates these itself, so they also hold during an outage.
+		// The API server evaluates these itself, so they also apply while the webhook is unavailable.
 		MatchConditions: []registrationv1.MatchCondition{
 			{Name: "not-the-controller", Expression: fmt.Sprintf("request.userInfo.username != %q", w.username)},
 			{Name: "not-namespace-deletion", Expression: `request.userInfo.username != "system:serviceaccount:kube-system:namespace-controller"`},

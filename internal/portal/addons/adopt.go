@@ -19,7 +19,8 @@ func checkAdopt(value string) error {
 	return httpx.Invalid("adopt must be %s, or %s followed by a release name", v1alpha1.AdoptRestored, v1alpha1.AdoptHelmPrefix)
 }
 
-// adoptionUnplanned reports whether the plan predates the adopt annotation, which does not change the generation.
+// adoptionUnplanned reports whether the plan predates the adopt annotation. observedGeneration cannot show this,
+// because annotations do not change the generation.
 func adoptionUnplanned(a *v1alpha1.ZaentrumAddon) bool {
 	adopt := a.Annotations[v1alpha1.AnnotationAdopt]
 	return adopt != "" && (a.Status.Plan == nil || a.Status.Plan.Adopt != adopt)

@@ -124,8 +124,8 @@ func hasReason(reason string) func(*v1alpha1.ZaentrumAddon) bool {
 
 func holder(l *coordinationv1.Lease) string { return ptr.Deref(l.Spec.HolderIdentity, "") }
 
-// registryChecks reports the result of the operator's last pull from each registry. It pulls at least every five
-// minutes.
+// registryChecks reports the result of the operator's last pull from each registry. The operator pulls at least every
+// five minutes.
 func registryChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
 	type found struct{ pulled, failing []string }
 	hosts := map[string]*found{}

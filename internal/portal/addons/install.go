@@ -16,7 +16,7 @@ import (
 )
 
 // Install serves POST /api/portal/addon-charts/{name}/install. The update is conditional on the resourceVersion whose
-// plan was checked, so a plan produced in between is checked again.
+// plan was checked, so if the plan changes before the update, the new plan is checked too.
 func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.WriteAnswer, error) {
 	etags, err := httpx.IfMatch(c.Request.Header)
 	if err != nil {

@@ -9,7 +9,8 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
-// desiredVersion prefers the plan's version for an archive URL, which ignores the version in the spec.
+// desiredVersion returns the chart version that the spec selects. For an archive URL it prefers the plan's version,
+// because the version in the spec does not affect what is fetched.
 func desiredVersion(a *v1alpha1.ZaentrumAddon) string {
 	if plan := currentPlan(a); plan != nil && !isOCI(a.Spec.Chart.Ref) {
 		return cmp.Or(plan.Chart.Version, a.Spec.Chart.Version)

@@ -10,8 +10,8 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
-// Propose validates a change like the real write, and returns the resulting addon without storing it. Its spec reads
-// the returned secret inputs from the preview Secret with the given name suffix.
+// Propose validates a change like the real write, and returns the resulting addon without storing it. It also returns
+// the request's secret inputs. The addon's spec expects them in a preview Secret whose name ends in suffix.
 func (s *Service) Propose(c *httpx.Call, in apitype.PreviewRequest, suffix string) (*v1alpha1.ZaentrumAddon, map[string]string, error) {
 	m, err := s.proposedMutation(c, in)
 	if err != nil {
@@ -49,7 +49,8 @@ func (s *Service) proposedMutation(c *httpx.Call, in apitype.PreviewRequest) (mu
 	return specMutation(in.Name, *in.Spec)
 }
 
-// specMutation replaces the whole spec. Like kubectl, it resolves no version.
+// specMutation replaces the whole spec. As with kubectl apply, the version is used as written, without a registry
+// lookup.
 func specMutation(name string, in apitype.ResourceSpec) (mutation, error) {
 	if _, err := chart.Source(in.Chart.Ref, in.Chart.Version, in.Chart.Digest); err != nil {
 		return mutation{}, err

@@ -26,7 +26,7 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 			out.Objects = append(out.Objects, object)
 		}
 	}
-	out.PVCs = append(out.PVCs, a.Status.VolumeClaims...) // known without a plan, but not under an older CRD
+	out.PVCs = append(out.PVCs, a.Status.VolumeClaims...) // set even without a plan; an older CRD drops the field
 	slices.Sort(out.PVCs)
 	out.PVCs = slices.Compact(out.PVCs)
 	for _, secret := range a.Status.ValuesSecrets {

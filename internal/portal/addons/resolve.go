@@ -17,7 +17,7 @@ import (
 )
 
 // annotationRepositories maps archive URLs to their origins, as JSON, so that an upgrade needs only a version. It
-// covers the history too, which keeps it correct after a rollback or a cancelled change.
+// covers the history too, which keeps it correct after a rollback or a canceled change.
 const annotationRepositories = "zaentrum.io/repositories"
 
 // origin is a chart name in a repository or, without a repository, a chart reference.

@@ -64,8 +64,8 @@ func (s *Service) Discard(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 	})
 }
 
-// withoutPendingChange returns the spec of the deployed revision. It fails unless it can restore all of it, because
-// resuming would install the rest.
+// withoutPendingChange returns the spec of the deployed revision. It fails if any part of that spec cannot be restored,
+// because resuming would then install part of the pending change.
 func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec, error) {
 	if pendingChange(a) == nil {
 		return a.Spec, checkInstalled(a)
@@ -91,8 +91,9 @@ func checkInstalled(a *v1alpha1.ZaentrumAddon) error {
 	return nil
 }
 
-// revertedByReapply returns the spec fields that an external manager's next apply should reset, given those that it
-// declares. That includes a plan's suspension only if the rest of the plan is reset too; otherwise it would be installed.
+// revertedByReapply returns the spec fields that an external manager's next apply should reset, given the fields that
+// the manager declares. If the addon was suspended for a plan, the result includes suspend only if the whole pending
+// change is reset too; otherwise resuming would install what is left of that change.
 func revertedByReapply(a *v1alpha1.ZaentrumAddon, declared []string) []string {
 	if suspendedExternally(a) {
 		return declared
@@ -118,7 +119,7 @@ func setSuspend(suspend bool) func(*v1alpha1.ZaentrumAddonSpec) error {
 	}
 }
 
-// act writes m to the addon in the path.
+// act writes m to the addon named in the request path.
 func (s *Service) act(c *httpx.Call, in apitype.InstallRequest, m mutation) (apitype.WriteAnswer, error) {
 	if err := checkPrecondition(in.Generation); err != nil {
 		return apitype.WriteAnswer{}, err

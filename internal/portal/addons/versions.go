@@ -95,7 +95,8 @@ type versionEntry struct {
 	err       error
 }
 
-// selectVersion uses the cache only for an exact version that it lists, so that a version pushed a moment ago is found.
+// selectVersion resolves a version or range. It uses the cached catalog only if that lists the exact version, so that a
+// version pushed a moment ago is found.
 func (l *VersionCache) selectVersion(ctx context.Context, from origin, version string) (v1alpha1.ChartSource, error) {
 	catalog, err := l.get(ctx, from, func(c *chart.Catalog) bool { return c != nil && slices.Contains(c.Versions, version) })
 	if err != nil {

@@ -1,6 +1,6 @@
-// Package contention detects a second addon controller. The platform's own controller uses zae's field manager and
-// another Lease, so neither server-side apply nor leader election keeps the two apart. But it does not set zae's
-// annotation zaentrum.io/applied, so its apply removes that annotation.
+// Package contention detects a second addon controller. The platform's own controller uses the same field manager as
+// zae but a different Lease, so neither server-side apply nor leader election keeps the two apart. However, that
+// controller does not set zae's annotation zaentrum.io/applied, so its apply removes that annotation.
 package contention
 
 import (
@@ -15,12 +15,13 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Pause is how long to leave an addon to the other controller. That controller's later applies change nothing and are
-// invisible, so only applying again shows whether it still runs.
+// Pause is how long zae stops applying an addon after a conflict. The other controller's later applies change nothing
+// and are invisible, so only applying again shows whether it still runs.
 const Pause = 30 * time.Minute
 
-// Managed fields have a resolution of one second, so an apply in the same second as ours looks like a manual edit.
-// repeatLimit of those on one object within repeatWindow count as a controller too.
+// Timestamps in managedFields have a resolution of one second, so another controller's apply in the same second as ours
+// looks like a manual edit. If that happens to one object repeatLimit times within repeatWindow, it counts as a
+// conflict too.
 const (
 	repeatLimit  = 3
 	repeatWindow = 30 * time.Second
@@ -36,13 +37,13 @@ type Detector struct {
 	generation int64
 }
 
-// loss records that an object lost the annotation.
+// loss records that an object lost the zaentrum.io/applied annotation.
 type loss struct {
 	uid  types.UID
 	seen time.Time
 }
 
-// Record remembers the objects as an apply left them.
+// Record stores when zae last applied each object. Call it with the live objects after an apply.
 func (d *Detector) Record(live manifest.Set) {
 	d.applied = make(map[types.UID]int64, len(live))
 	for _, o := range live {

@@ -20,7 +20,7 @@ const (
 	// eventInterval is the minimum time between drift events for one object. Corrections in between are counted.
 	eventInterval = 10 * time.Minute
 
-	// Drift is corrected immediately burst times, then once per interval. This prevents a hot loop with
+	// Up to burst corrections run immediately, and later ones run once per interval. This prevents a hot loop with
 	// another controller that keeps resetting a field.
 	burst    = 20
 	interval = 2 * time.Second
@@ -41,7 +41,7 @@ type event struct {
 	suppressed int // corrections since then
 }
 
-// Report is a correction that is due an event.
+// Report is a correction for which an event should be recorded.
 type Report struct {
 	apply.Drift
 	previous event

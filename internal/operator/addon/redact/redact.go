@@ -20,7 +20,7 @@ const (
 	MinSecret = 4
 	// minPrefix is the shortest prefix of a secret to redact at the end of truncated text.
 	minPrefix = 6
-	// maxForm is how much of a value to search for. Status strings are shorter than this.
+	// maxForm is how many leading bytes of a secret are searched for. Status strings are shorter than this.
 	maxForm = 4096
 	// maxLines limits the cost of redacting one value.
 	maxLines = 256
@@ -33,8 +33,9 @@ type Redactor struct {
 	replace *strings.Replacer
 }
 
-// New returns a Redactor that matches each secret verbatim, in either case, line by line, escaped, in hex and in
-// base64. Derived strings are matched verbatim at any length. The string public is never redacted.
+// New returns a Redactor that matches each secret verbatim, in upper and lower case, line by line, escaped, in hex and
+// in base64. The strings in derived are matched verbatim, even if they are shorter than MinSecret. The value passed as
+// public is never redacted.
 func New(secrets, derived []string, public string) *Redactor {
 	var forms []string
 	for _, v := range secrets {

@@ -15,7 +15,7 @@ import (
 
 // Format is the format in which a status is stored.
 type Format struct {
-	// Platform stores plan.changes as strings.
+	// Platform selects the platform's format, which stores plan.changes as strings.
 	Platform bool
 }
 
@@ -28,7 +28,7 @@ func (f Format) Normalize(status *v1alpha1.ZaentrumAddonStatus) {
 	}
 }
 
-// From returns a patch from the stored addon that conflicts if the addon has changed.
+// From returns a patch relative to stored. The patch fails with a conflict if the addon has changed since it was read.
 func (f Format) From(stored *v1alpha1.ZaentrumAddon) client.Patch {
 	if f.Platform || stored.StatusError != "" { // a merge patch would keep the fields that could not be decoded
 		return replacement(f)

@@ -1,4 +1,4 @@
-// Package vpn manages the NetworkPolicy that restricts the egress of an addon's VPN pods to the cluster.
+// Package vpn manages the NetworkPolicy that lets an addon's VPN pods connect only to destinations inside the cluster.
 //
 // The policy has no owner reference, because the garbage collector would delete it while the pods of a removed addon
 // are still terminating. [Policies.Release] deletes it instead.
@@ -36,7 +36,8 @@ func podLabels(addon string) map[string]string {
 	return map[string]string{v1alpha1.LabelAddon: addon, v1alpha1.LabelVPN: "true"}
 }
 
-// policySpec allows egress to cidrs only. Without a valid one it has no rule, since an empty rule allows everything.
+// policySpec allows egress to cidrs only. If no CIDR is valid, the spec has no egress rule, since an empty rule would
+// allow everything.
 func policySpec(addon string, cidrs []string) networkingv1.NetworkPolicySpec {
 	spec := networkingv1.NetworkPolicySpec{
 		PodSelector: metav1.LabelSelector{MatchLabels: podLabels(addon)},
@@ -93,8 +94,8 @@ func belongsTo(policy *networkingv1.NetworkPolicy, addon string) bool {
 	return policy.Labels[v1alpha1.LabelAddon] == addon || policy.Spec.PodSelector.MatchLabels[v1alpha1.LabelAddon] == addon
 }
 
-// Release deletes an addon's policy unless a pod that it selects may still run. It reports whether it is done. The
-// caller must make sure that no workload can create such a pod.
+// Release deletes an addon's policy unless a pod that it selects may still run. It reports whether the policy is gone.
+// The caller must make sure that no workload can create such a pod.
 func (p *Policies) Release(ctx context.Context, addon types.NamespacedName) (bool, error) {
 	policy := p.cached(addon)
 	if policy == nil {
