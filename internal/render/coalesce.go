@@ -11,7 +11,7 @@ import (
 )
 
 // This file reimplements Helm's value coalescing, because every exported Helm function for it prints conflicting values
-// to the global logger. A differential test keeps the two equal.
+// to the global logger. A differential test checks that both implementations agree.
 
 // globalKey holds the values that every subchart sees.
 const globalKey = "global"
@@ -23,8 +23,8 @@ func (m *subchartTypeError) Error() string {
 	return fmt.Sprintf("values: %s must be an object: it holds subchart values", m.path)
 }
 
-// coalesce fills values in place with the defaults of the chart and its subcharts. A null deletes the default unless
-// keep is set, which preserves it for a later pass. at is the path prefix for errors.
+// coalesce fills values in place with the defaults of the chart and its subcharts. A null deletes the default. If keep
+// is set, the null is preserved for a later pass instead. at is the path prefix for errors.
 func coalesce(h *helmchart.Chart, values map[string]any, keep bool, at string) error {
 	applyDefaults(h, values, keep)
 	for _, sub := range h.Dependencies() {
@@ -70,7 +70,8 @@ func hasSubchart(h *helmchart.Chart, name string) bool {
 	return slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return sub.Name() == name })
 }
 
-// mergeTables merges under into over, and over wins. As in Helm, nulls in over are also written to under.
+// mergeTables merges the map "under" into the map "over", whose values take precedence. As in Helm, nulls in "over" are
+// also written to "under".
 func mergeTables(over, under map[string]any, keep bool) {
 	for key, v := range over {
 		if v != nil {
@@ -138,8 +139,9 @@ func table(m map[string]any, key string) (map[string]any, bool) {
 	return t, ok
 }
 
-// markDeleted prepares already merged values for coalescing. It sets deleted defaults to null so that they are not
-// restored, and removes top-level nulls that came from the defaults so that they are not deleted.
+// markDeleted prepares already merged values for coalescing. It sets deleted defaults to null so that coalescing does
+// not restore them. It also removes top-level nulls that came from the defaults, so that coalescing copies them back
+// instead of treating them as deletions.
 func markDeleted(values, defaults map[string]any, top bool) {
 	for key, def := range defaults {
 		v, exists := values[key]

@@ -80,7 +80,8 @@ func matchesDependency(d *helmchart.Dependency, sub *helmchart.Chart) bool {
 	return d.Name == sub.Name() && chartutil.IsCompatibleRange(d.Version, sub.Metadata.Version)
 }
 
-// enabled evaluates the first condition that is a boolean, then the tags. The default is true.
+// enabled reports whether a dependency is enabled. The first condition path that holds a boolean decides; if there is
+// none, the tags do. The default is true.
 func enabled(d *helmchart.Dependency, values map[string]any, path string) bool {
 	for _, c := range strings.Split(strings.TrimSpace(d.Condition), ",") {
 		if c == "" {
@@ -106,8 +107,8 @@ func lookup(values map[string]any, path string) any {
 	return v
 }
 
-// importValues merges import-values into each parent's defaults, innermost first. The parent's value wins, then the first
-// import.
+// importValues merges import-values into each parent's defaults, innermost first. The parent's own values take
+// precedence over imports, and earlier imports over later ones.
 func importValues(h *helmchart.Chart) error {
 	for _, sub := range h.Dependencies() {
 		if err := importValues(sub); err != nil {

@@ -25,7 +25,7 @@ func ParseGoTemplate(name, text string) (*GoTemplate, error) {
 	return &GoTemplate{t}, nil
 }
 
-// addNilChecks pipes the value of every action that prints through nilCheck.
+// addNilChecks appends nilCheck to the pipeline of every action that prints a value.
 func addNilChecks(lists ...*parse.ListNode) {
 	for _, list := range lists {
 		if list == nil {
@@ -83,7 +83,7 @@ func (g *GoTemplate) Objects(data any, limit int, verbatim bool) (manifest.Set, 
 	return set, nil
 }
 
-// goTemplateError shortens an error of text/template to its location and cause.
+// goTemplateError shortens a text/template error to its location and cause.
 func goTemplateError(name string, err error, verbatim bool) error {
 	location, message := name, strings.TrimPrefix(err.Error(), "template: "+name)
 	if match := position().FindStringSubmatch(message); match != nil {

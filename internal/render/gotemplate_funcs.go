@@ -81,7 +81,7 @@ func decodeBase64(s string) (string, error) {
 	return string(data), err
 }
 
-// regexps caches compiled patterns, because a parent template matches every namespace against the same few.
+// regexps caches compiled patterns, because a parent template matches every namespace against the same few patterns.
 var regexps = lru.New(256)
 
 func matchRegexp(pattern, s string) (bool, error) {

@@ -67,7 +67,8 @@ func HelmLint(root string, values map[string]any, namespace string) (found []Hel
 	return found
 }
 
-// helmMessages maps a prefix of Helm's message, or a substring if it starts with …, to a message without values.
+// helmMessages maps Helm's messages to replacements that quote no values. The field theirs matches a prefix of Helm's
+// message or, if it starts with …, any substring.
 var helmMessages = []struct{ theirs, ours string }{
 	{"name is required", "the chart has no name"},
 	{"chart name ", "the chart's name is invalid"},

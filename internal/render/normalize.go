@@ -61,8 +61,9 @@ func normalize(o manifest.Object) (warnings []string) {
 	return slices.Compact(warnings)
 }
 
-// dedupe removes each entry of parent[field] whose key is repeated by a later entry, if drop agrees. following holds
-// the entries after first, up to and including next. The guardrails refuse any duplicates that remain.
+// dedupe removes each entry of parent[field] whose key is repeated by a later entry, if drop returns true. drop
+// receives the entry as first and its duplicate as next; following holds the entries after first, up to and including
+// next. The guardrails refuse any duplicates that remain.
 func dedupe(parent map[string]any, field, key string, drop func(first, next map[string]any, following []any) bool) {
 	list := asList(parent[field])
 	var kept []any
@@ -78,7 +79,7 @@ func dedupe(parent map[string]any, field, key string, drop func(first, next map[
 	}
 }
 
-// inlineEnv expands $(name) in the entries that see env's value, so that env can be dropped. It returns false if
+// inlineEnv expands $(name) to env's value in the following entries, so that env can be dropped. It returns false if
 // the value is referenced but known only at run time.
 func inlineEnv(name string, env map[string]any, following []any) bool {
 	value, _ := env["value"].(string)

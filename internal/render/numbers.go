@@ -10,11 +10,11 @@ import (
 	layers "zaentrum.io/zae/internal/values"
 )
 
-// Templates see integers below one of these magnitudes as float64.
+// Each render uses one of these limits. Integers whose magnitude is below the limit reach the templates as float64.
 const (
 	// smallAsFloat matches Helm, except for numbers that it would print with an exponent.
 	smallAsFloat = 1e6
-	// noneAsFloat is for charts written against earlier versions of zae, which use gt .n 1 or printf "%d".
+	// noneAsFloat is for charts that were written for earlier zae versions and use gt .n 1 or printf "%d".
 	noneAsFloat = 0
 	// allAsFloat is for charts that work around Helm's exponents with printf "%.0f".
 	allAsFloat = math.MaxFloat64
@@ -70,8 +70,9 @@ func executeWithNumbers(in Input) output {
 	return best
 }
 
-// problems counts printf type mismatches such as %!d(float64=2). An error outranks any count, and a number type
-// error ranks highest so that it does not hide the chart's real error.
+// problems scores an output; lower is better. The score is the number of printf type mismatches, such as
+// %!d(float64=2). An error scores worse than any count, and a number type error scores worst, so that it does not hide
+// the chart's real error from another attempt.
 func (o output) problems() int {
 	if o.err != nil {
 		if text := o.err.Error(); strings.Contains(text, "float64") || strings.Contains(text, "incompatible types") {

@@ -20,7 +20,8 @@ var renderedErrors = []struct{ message, functions string }{
 	{"looking for beginning of", "fromJson or fromJsonArray"},
 }
 
-// findRenderedErrors reports the files whose output contains such a message, unless the chart or a value contains it too.
+// findRenderedErrors reports the files whose output contains a message from renderedErrors, unless the chart or a value
+// contains it too.
 func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[string]any) []string {
 	var out []string
 	reported := map[string]bool{}

@@ -47,7 +47,7 @@ func sources(h *helmchart.Chart, prefix string, at []string, out *[]Source) {
 	}
 }
 
-// keysOf returns a subchart's values keys: its aliases, or its name.
+// keysOf returns the keys that hold a subchart's values: its aliases, or its name.
 func keysOf(h *helmchart.Chart, name string) []string {
 	var keys []string
 	for _, d := range h.Metadata.Dependencies {

@@ -10,8 +10,8 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// errorPrefixes precede the location in Helm and text/template errors. The chart controls everything after the location,
-// which can contain a value or a forged location.
+// errorPrefixes precede the location in Helm and text/template errors. The chart controls the text after the location,
+// so that text can contain a value or a forged location.
 var errorPrefixes = []string{"execution error at (", "parse error at (", "execution error in (", "parse error in (", "template: "}
 
 // position matches the line and column after a template name.

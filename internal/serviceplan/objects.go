@@ -26,7 +26,7 @@ var capabilities = map[services.Kind]string{
 	services.KindGateway:    "litellm-operator",
 }
 
-// Capability returns the operator that the managed form of a kind needs, or "".
+// Capability returns the operator that a service of this kind needs in managed mode, or "".
 func Capability(kind services.Kind) string { return capabilities[kind] }
 
 // NeedsCapability reports whether s is a consumer of its kind's operator: its spec needs the operator, or it still owns
@@ -35,8 +35,9 @@ func NeedsCapability(s *services.Service) bool {
 	return Capability(s.Kind) != "" && (len(Desired(s)) > 0 || len(Owned(s)) > 0)
 }
 
-// managedForm returns the upstream kind and the suffix of its name. The suffix prevents collisions between operators
-// that name Services and StatefulSets exactly like their resource.
+// managedForm returns the kind and name suffix of the primary object that zae creates in managed mode. The suffix
+// prevents collisions between operators that give their Services and StatefulSets the same name as their custom
+// resource.
 func managedForm(s *services.Service) (kind, suffix string) {
 	switch s.Kind {
 	case services.KindPostgres:
@@ -118,8 +119,8 @@ func Orphans(s *services.Service) []services.ObjectReference {
 	return slices.DeleteFunc(Owned(s), func(o services.ObjectReference) bool { return slices.ContainsFunc(desired, o.Is) })
 }
 
-// HandsOver reports whether an orphan is left to the user instead of deleted: the policy retains it, or the spec now
-// adopts it.
+// HandsOver reports whether an orphan is left to the user instead of deleted: the deletion policy is Retain, or the
+// spec now adopts it.
 func HandsOver(s *services.Service, orphan services.ObjectReference) bool {
 	return s.Spec.DeletionPolicy == services.DeletionRetain ||
 		s.Mode() != services.ModeManaged && slices.ContainsFunc(withDependencies(Primary(s)), orphan.Is)

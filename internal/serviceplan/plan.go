@@ -82,8 +82,8 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 	return p.Plan
 }
 
-// expectedObjects returns what s may own by the time a change is applied. The status may lag behind the spec, unless it
-// reports that the desired name belongs to a foreign object.
+// expectedObjects returns what s may own by the time a change is applied. The status may lag behind the spec, so the
+// desired objects count as owned, unless the status reports that a foreign object has the desired name.
 func expectedObjects(s *services.Service) *services.Applied {
 	ready := meta.FindStatusCondition(s.Status.Conditions, services.ConditionReady)
 	if ready != nil && ready.Reason == services.ReasonNameConflict && ready.ObservedGeneration == s.Generation {
@@ -168,7 +168,8 @@ func (p *planner) cleanUp(current, next *services.Service) {
 	}
 }
 
-// release plans the removal of one consumer. resourcesRemain is true if the operator still has a datastore to run.
+// release plans whether a kind's operators are kept or uninstalled when one service stops using them. resourcesRemain
+// is true if the operator still has a datastore to run.
 func (p *planner) release(kind services.Kind, resourcesRemain bool) {
 	for _, o := range slices.Backward(p.operators(kind)) {
 		switch c, dependent := p.capabilities[o.Name], p.ownedDependent(o.Name); {

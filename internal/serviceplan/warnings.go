@@ -32,7 +32,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 		warn("existing volumes cannot shrink, so the smaller size may be rejected")
 	}
 	if p.DeletesData && desired.Mode() == services.ModeExternal {
-		warn("the external URI is not tested before the deletion; to keep the data, set the deletion policy to Retain")
+		warn("the external URI is not tested before the existing data is deleted; to keep the data, set the deletion policy to Retain")
 	}
 }
 

@@ -17,8 +17,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// ErrNoBrowser means that the browser or the loopback listener could not be started, or that the client may not use
-// browser sign-in.
+// ErrNoBrowser means that the browser or the loopback listener could not be started, or that the client is not allowed
+// to use browser sign-in.
 var ErrNoBrowser = errors.New("no browser")
 
 // BrowserOptions configures a browser sign-in.

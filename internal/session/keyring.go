@@ -104,7 +104,7 @@ func (p *timedKeyring) get(ctx context.Context, account string) (string, error) 
 		return err
 	})
 	if err != nil {
-		return "", err // a late call may still write to secret
+		return "", err // an abandoned call may still write to secret
 	}
 	return secret, nil
 }
@@ -121,7 +121,7 @@ func (p *timedKeyring) remove(ctx context.Context, account string) error {
 	return err
 }
 
-// call runs do with a timeout. Keyring calls cannot be cancelled, so a late one is abandoned.
+// call runs do with a timeout. Keyring calls cannot be cancelled, so one that times out is abandoned.
 func (p *timedKeyring) call(ctx context.Context, do func() error) error {
 	if p.timedOut {
 		return errKeyringTimeout

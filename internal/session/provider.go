@@ -157,7 +157,7 @@ func Discover(ctx context.Context, w HTTPConfig, issuer, clientID string) (*Prov
 			Scopes:   []string{"openid", "profile"},
 			Endpoint: oauth2.Endpoint{
 				AuthURL: doc.Auth, TokenURL: doc.Token, DeviceAuthURL: doc.Device,
-				AuthStyle: oauth2.AuthStyleInParams, // a public client has no secret, and probing sends a code twice
+				AuthStyle: oauth2.AuthStyleInParams, // there is no client secret; auto-detection would send a code twice
 			},
 		},
 	}, nil
@@ -247,7 +247,7 @@ func (p *Provider) pollDevice(ctx context.Context, da *oauth2.DeviceAuthResponse
 			return token, nil
 		case ctx.Err() != nil || da.Expiry.IsZero():
 		case errors.Is(err, context.DeadlineExceeded) && !time.Now().Before(da.Expiry):
-			if outage == nil || time.Since(start) > callTimeout { // the issuer has recovered since
+			if outage == nil || time.Since(start) > callTimeout { // no outage, or the issuer has since recovered
 				return nil, fault.New(fault.Unauthenticated, "the device code has expired").WithHint("run zae login again")
 			}
 			err = outage

@@ -62,7 +62,7 @@ const (
 	writeLockName   = "sessions.change.lock"
 	lockRetry       = 20 * time.Millisecond
 	refreshLockWait = 45 * time.Second // longer than a refresh may take
-	writeLockWait   = 15 * time.Second // longer than a keyring may take
+	writeLockWait   = 15 * time.Second // longer than a keyring call may take
 	logoutWait      = 3 * time.Second
 	maxStore        = 1 << 20
 )
@@ -113,8 +113,8 @@ func (s *Store) Location(sess Session) Location {
 	return Location{File: s.Path()}
 }
 
-// account returns the session's keyring account. It depends on the directory because two stores share no lock, so they
-// must not refresh the same session.
+// account returns the session's keyring account name. The name includes a hash of the store's directory: stores in
+// different directories share no lock, so they must not refresh the same session.
 func (s *Store) account(sess Session) string {
 	sum := sha256.Sum256([]byte(s.dir))
 	return sess.Instance + " " + sess.Issuer + " " + hex.EncodeToString(sum[:4])
@@ -346,7 +346,7 @@ func (s *Store) replace(ctx context.Context, doc document, sess Session, pending
 	doc.Sessions = slices.DeleteFunc(doc.Sessions, sess.sameKey)
 	doc.Sessions = append(doc.Sessions, kept)
 	var err error
-	if pending == nil { // space may have been freed since
+	if pending == nil { // reserving disk space failed earlier, but space may be free now
 		if pending, err = s.begin(); err == nil {
 			defer pending.Drop()
 		}
@@ -472,7 +472,7 @@ func (s *Store) read() (document, error) {
 		return document{}, s.fileError("read", err)
 	}
 	if !info.Mode().IsRegular() || info.Size() > maxStore {
-		return document{}, s.fileError("read", &fs.PathError{Err: errors.New("not a regular file of at most 1 MiB")})
+		return document{}, s.fileError("read", &fs.PathError{Err: errors.New("not a regular file, or larger than 1 MiB")})
 	}
 	text, err := os.ReadFile(s.Path())
 	if err != nil {

@@ -119,7 +119,7 @@ func (b TokenSource) refresh(ctx context.Context, instance string) (string, erro
 		return "", err
 	}
 	switch {
-	case b.validFor(sess, sess.refreshMargin()): // another process was faster
+	case b.validFor(sess, sess.refreshMargin()): // another process already refreshed it
 		return sess.AccessToken, nil
 	case sess.RefreshToken == "":
 		if b.validFor(sess, 0) {
@@ -135,7 +135,7 @@ func (b TokenSource) refresh(ctx context.Context, instance string) (string, erro
 	next := b.NewSession(sess.Instance, sess.Issuer, sess.ClientID, token)
 	next.SignedIn, next.InKeyring = sess.SignedIn, sess.InKeyring
 	if next.RefreshToken == "" {
-		next.RefreshToken = sess.RefreshToken // the issuer does not rotate
+		next.RefreshToken = sess.RefreshToken // the issuer does not rotate refresh tokens
 	}
 	// The old refresh token is now invalid, so save the new one even if interrupted.
 	loc, err := b.Store.saveRefreshed(context.WithoutCancel(ctx), next, pending)

@@ -29,7 +29,7 @@ type AuditEntry struct {
 	ID                        int64
 	At                        time.Time
 	Subject, Client, Username string
-	// Verb is the operation id. Addon is empty if the request failed before it was known.
+	// Verb is the operation id. Addon is empty if the request failed before the addon's name was known.
 	Verb, Addon string
 	Outcome     Outcome
 	// Code is the error code, if any. Status is the HTTP status, or 0 while in progress.

@@ -101,7 +101,8 @@ func isConnectionError(err error) bool {
 	return false
 }
 
-// isPoolerError reports a duplicate or missing prepared statement, which means that a pooler switched the session.
+// isPoolerError reports a duplicate or missing prepared statement, which means that a pooler switched to another server
+// connection.
 func isPoolerError(err error) bool {
 	dbErr, ok := errors.AsType[*pgconn.PgError](err)
 	return ok && (dbErr.Code == "42P05" || dbErr.Code == "26000")

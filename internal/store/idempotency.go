@@ -15,9 +15,10 @@ type Request struct {
 	Fingerprint string
 	// Attempt is unique to this attempt.
 	Attempt string
-	// Suffix names the objects that the write creates. All attempts use the first attempt's suffix.
+	// Suffix is the name suffix of the objects that the write creates. All attempts use the first attempt's suffix.
 	Suffix string
-	// At is the current time. The attempt counts as dead after BusyUntil, and the key is deleted after Expires.
+	// At is the current time. The attempt is considered abandoned after BusyUntil, and the key is deleted after
+	// Expires.
 	At, BusyUntil, Expires time.Time
 }
 

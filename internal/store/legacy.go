@@ -9,8 +9,8 @@ import (
 // in the same database may use too, so that table is neither trusted nor changed.
 const versionTable = "zae_schema_version"
 
-// legacyMigrations are those that earlier releases recorded in goose's default table, each with a query that is valid
-// only after it.
+// legacyMigrations are those that earlier releases recorded in goose's default table, each with a query that succeeds
+// only if the migration has been applied.
 var legacyMigrations = []struct {
 	version int64
 	probe   string
@@ -33,7 +33,7 @@ func (s *sqlStore) legacyVersions(ctx context.Context) (versions []int64, _ erro
 	return versions, nil
 }
 
-// recordLegacyVersions adds the migrations that an earlier release applied to versionTable.
+// recordLegacyVersions records in versionTable the migrations that an earlier release applied.
 func (s *sqlStore) recordLegacyVersions(ctx context.Context) error {
 	versions, err := s.legacyVersions(ctx)
 	if err != nil {

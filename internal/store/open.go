@@ -23,8 +23,8 @@ var migrations embed.FS
 const migrationTimeout = 5 * time.Minute
 
 // Open opens and migrates the database. dsn is an SQLite path or postgres://USER@HOST:PORT/NAME; several processes may
-// share the latter. A schema from a newer release is left unchanged and is fault.Invalid, a bad dsn is fault.Usage, and
-// an unreachable database is fault.Database. Errors never contain the password.
+// share a PostgreSQL database. Open returns fault.Invalid for a schema from a newer release, which it leaves unchanged,
+// fault.Usage for a bad dsn, and fault.Database if the database is unreachable. Errors never contain the password.
 func Open(ctx context.Context, dsn string) (Store, error) {
 	s, err := open(dsn)
 	if err != nil {
@@ -113,7 +113,8 @@ func provider(db *sql.DB, d dialect) (*goose.Provider, error) {
 	}
 	options := []goose.ProviderOption{
 		goose.WithDisableGlobalRegistry(true), goose.WithLogger(goose.NopLogger()), goose.WithTableName(versionTable),
-		goose.WithAllowOutofOrder(true), // beside another goose user, an earlier release may have skipped the first migration
+		// An earlier release may have skipped the first migration if another application used goose in this database.
+		goose.WithAllowOutofOrder(true),
 	}
 	if d.lock != nil {
 		locker, err := d.lock()

@@ -203,7 +203,7 @@ func (s *sqlStore) Remove(ctx context.Context, key string, source Source) ([]str
 				return fmt.Errorf("database: %w", err)
 			}
 		}
-		// A chart addon whose name is taken has a failure but no rows.
+		// A chart addon whose name is taken has a recorded registration failure but no other rows.
 		if owner == ownerFor(source) || source == SourceChart {
 			return clearFailure(ctx, tx, key)
 		}
@@ -303,7 +303,7 @@ func (s *sqlStore) Clear(ctx context.Context, key string) error {
 
 func clearFailure(ctx context.Context, q querier, key string) error {
 	if _, err := q.ExecContext(ctx, "DELETE FROM registration_errors WHERE addon = $1", key); err != nil {
-		return fmt.Errorf("database: failure of %s: %w", key, err)
+		return fmt.Errorf("database: clear the registration failure of %s: %w", key, err)
 	}
 	return nil
 }

@@ -2,7 +2,7 @@
 // and slots, idempotency keys and the audit log, but no secrets or input values.
 //
 // An addon's rows are replaced or removed in one transaction, never merged. Each key has one owner and cannot be taken
-// over, except that a chart addon replaces an address addon with the same name and Service.
+// over, except that a chart addon replaces an addon registered by address with the same name and Service.
 package store
 
 import (
@@ -83,10 +83,11 @@ const (
 
 // Store is the database. It is safe for concurrent use.
 type Store interface {
-	// Register replaces an addon's rows and clears its failure. It fails with fault.NameTaken, changing nothing, if a
-	// key or workload has another owner or the addon is registered at a different address.
+	// Register replaces an addon's rows and clears its registration failure. It fails with fault.NameTaken, changing
+	// nothing, if a key or workload has another owner or the addon is registered at a different address.
 	Register(ctx context.Context, r Registration) error
-	// Remove deletes the rows and failure of an addon from source. It returns the sorted row keys, such as app/example.
+	// Remove deletes an addon's rows and registration failure, if the addon has the given source. It returns the sorted
+	// row keys, such as app/example.
 	Remove(ctx context.Context, key string, source Source) ([]string, error)
 	// Rows returns the keys that Remove would delete.
 	Rows(ctx context.Context, key string, source Source) ([]string, error)
@@ -107,9 +108,9 @@ type Store interface {
 	PutApp(ctx context.Context, app appmanifest.App) error
 	// Fail records a registration failure. The timestamp changes only when the message does.
 	Fail(ctx context.Context, key, message string, at time.Time) error
-	// Clear deletes an addon's failure.
+	// Clear deletes an addon's registration failure.
 	Clear(ctx context.Context, key string) error
-	// Failure returns nil if the addon has none.
+	// Failure returns an addon's registration failure, or nil if it has none.
 	Failure(ctx context.Context, key string) (*Failure, error)
 	// Failures returns all failures, by addon.
 	Failures(ctx context.Context) (map[string]Failure, error)
@@ -126,7 +127,8 @@ type Store interface {
 	EndAudit(ctx context.Context, e AuditEntry) error
 	// Audit returns entries, newest first.
 	Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error)
-	// TrimAudit deletes entries older than before and keeps at most limit, of which a tenth may be forbidden requests.
+	// TrimAudit deletes entries older than the given time, and keeps at most limit entries. Forbidden requests may use
+	// at most a tenth of that limit.
 	TrimAudit(ctx context.Context, before time.Time, limit int) error
 	Ping(ctx context.Context) error
 	Close() error

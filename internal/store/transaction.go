@@ -115,7 +115,8 @@ func (s *sqlStore) retry(ctx context.Context, do func() (bool, error)) error {
 	}
 }
 
-// backoff sleeps with exponential jitter, so that conflicting transactions separate. It returns false if ctx is done.
+// backoff sleeps for a random, exponentially growing time, so that conflicting transactions retry at different times.
+// It returns false if ctx is done.
 func backoff(ctx context.Context, attempt int) bool {
 	select {
 	case <-ctx.Done():

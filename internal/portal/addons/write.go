@@ -129,7 +129,8 @@ func (s *Service) write(c *httpx.Call, m mutation) (apitype.WriteAnswer, error) 
 	return zero, fault.New(fault.Conflict, "too many concurrent changes to addon %s", m.name)
 }
 
-// handOver lets an external manager's next apply revert a write. The write has succeeded, so a failure is only logged.
+// handOver transfers the written fields to the addon's external manager, such as Flux, so that its next apply reverts
+// the write. The write has already succeeded, so a failure is only logged.
 func (s *Service) handOver(ctx context.Context, r *cluster.Resource, declared []string) {
 	before := r.Addon.Spec.Values
 	if len(declared) == 0 || r.Decode() != nil {
@@ -137,11 +138,12 @@ func (s *Service) handOver(ctx context.Context, r *cluster.Resource, declared []
 	}
 	pending := pendingChange(&r.Addon)
 	if reflect.DeepEqual(before, r.Addon.Spec.Values) && (pending == nil || !slices.Contains(pending.Changes, apitype.PendingValues)) {
-		// An unrelated write must not make the next apply delete deployed values that the file never had.
+		// This write did not change the values. Handing them over would make the next apply delete deployed values that
+		// the manager's file never contained.
 		declared = slices.DeleteFunc(declared, func(field string) bool { return field == "values" })
 	}
 	if err := s.Cluster.HandOver(ctx, r, revertedByReapply(&r.Addon, declared)); err != nil {
-		s.Cluster.Log.WarnContext(ctx, "the next apply may not revert this change", "addon", r.Addon.Name,
+		s.Cluster.Log.WarnContext(ctx, "the external manager's next apply might not revert this change", "addon", r.Addon.Name,
 			"reason", cluster.Fault(err, "transfer field ownership").Error())
 	}
 }
@@ -191,7 +193,8 @@ func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secr
 	if spec.ValuesFrom, err = m.secrets.apply(spec.ValuesFrom, secret); err != nil {
 		return nil, false, err
 	}
-	// An apply that ended the API's suspension left the annotation behind, and a later one may have suspended the addon.
+	// The annotation can be stale: an external apply that resumes the addon does not remove it, and a later apply may
+	// have suspended the addon again.
 	committed := !keepSuspended(&r.Addon) && pendingChange(&r.Addon) == nil && slices.Contains(r.DeclaredFields(), "suspend")
 	if !r.Addon.Spec.Suspend || !spec.Suspend || committed {
 		r.SetAnnotation(annotationKeepSuspended, "")

@@ -26,7 +26,7 @@ import (
 const (
 	// storeTimeout keeps a hung database from delaying a write for long.
 	storeTimeout = 5 * time.Second
-	// trimEvery is the number of entries between two retention runs.
+	// trimEvery is the number of entries written between two deletions of old entries.
 	trimEvery = 200
 	// maxPaths limits each list of paths in an entry.
 	maxPaths                     = 200
@@ -35,9 +35,9 @@ const (
 
 // Limits configures retention.
 type Limits struct {
-	// Age defaults to one year.
+	// Age is how long entries are kept. It defaults to one year.
 	Age time.Duration
-	// Entries is approximate, and defaults to 100,000.
+	// Entries is the approximate maximum number of entries. It defaults to 100,000.
 	Entries int
 }
 

@@ -25,7 +25,7 @@ import (
 type Config struct {
 	// Issuer is the OpenID issuer URL. If empty, no token is accepted.
 	Issuer string
-	// ClientID is the CLI's client, published through discovery. Default zae.
+	// ClientID is the CLI's OAuth client ID, published through discovery. Default zae.
 	ClientID string
 	// Scopes lists the scopes that the CLI and the settings page request. If empty, they use openid and profile.
 	Scopes []string
@@ -130,7 +130,8 @@ type Caller struct {
 // Key identifies one user of one client, or one service account.
 func (c Caller) Key() string { return c.Client + "\n" + c.Subject }
 
-// RequireAdmin is like Authenticate, but returns the caller with fault.Forbidden if they are not an admin.
+// RequireAdmin is like Authenticate, but also requires admin access. For a caller without it, it returns both the
+// caller and fault.Forbidden.
 func (a *Authenticator) RequireAdmin(ctx context.Context, r *http.Request) (Caller, error) {
 	who, claims, err := a.verify(ctx, r)
 	if err != nil {
@@ -230,7 +231,8 @@ func stringClaim(claims map[string]any, name string) string {
 	return s
 }
 
-// stringsAt returns the strings at a dotted path. A top-level claim named like the whole path takes precedence.
+// stringsAt returns the strings at a dotted path. A top-level claim whose name is the whole path, including the dots,
+// takes precedence.
 func stringsAt(claims map[string]any, path string) (all []string) {
 	at, ok := claims[path]
 	if !ok {

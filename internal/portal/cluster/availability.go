@@ -88,7 +88,7 @@ func (c *Client) probe(ctx context.Context) (string, error) {
 	}
 	missing, reviewErr := c.missingPermissions(ctx)
 	if err != nil && len(missing) == 0 {
-		missing = []string{"list zaentrumaddons"} // the list was forbidden, even though the reviews allow it
+		missing = []string{"list zaentrumaddons"} // the list was forbidden, although the access reviews allow it
 	}
 	if len(missing) > 0 {
 		return NoteForbidden + strings.Join(missing, ", ") + " in namespace " + c.Namespace, nil

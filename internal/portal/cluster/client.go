@@ -41,15 +41,16 @@ type Client struct {
 	checked time.Time
 }
 
-// CheckNotReserved rejects the name of a platform Service. field describes the name in the error.
+// CheckNotReserved rejects the name of a platform Service. field labels the name in the error message.
 func (c *Client) CheckNotReserved(field, name string) error {
-	if name == "zae-api" || slices.Contains(c.PlatformServices, name) { // zae-api is our Service beside a platform
+	if name == "zae-api" || slices.Contains(c.PlatformServices, name) { // zae-api is zae's own Service
 		return fault.New(fault.NameTaken, "%s %s is a platform service", field, name)
 	}
 	return nil
 }
 
-// Get reads an addon from the API server. It fails with fault.NotFound, or fault.Unavailable if the CRD is missing.
+// Get reads an addon from the Kubernetes API server. It fails with fault.NotFound, or fault.Unavailable if the CRD is
+// missing.
 func (c *Client) Get(ctx context.Context, name string) (*Resource, error) {
 	r := NewResource(c.Namespace, name)
 	if err := c.API.Get(ctx, client.ObjectKeyFromObject(r.Object), r.Object); err != nil {
@@ -70,7 +71,7 @@ func (c *Client) Save(ctx context.Context, r *Resource) error {
 	return err
 }
 
-// DryRun checks that the API server would accept Save.
+// DryRun checks that the Kubernetes API server would accept Save.
 func (c *Client) DryRun(ctx context.Context, r *Resource) error {
 	return createOrUpdate(ctx, client.NewDryRunClient(c.API), r.Object.DeepCopy())
 }
@@ -82,7 +83,8 @@ func createOrUpdate(ctx context.Context, w client.Writer, object client.Object) 
 	return w.Update(ctx, object, FieldManager)
 }
 
-// Delete deletes exactly this version of the addon, so that its keep-values annotation cannot change in between.
+// Delete deletes exactly this version of the addon, so that its keep-values annotation cannot change between the read
+// and the deletion.
 func (c *Client) Delete(ctx context.Context, r *Resource) error {
 	uid, version := r.Object.GetUID(), r.Object.GetResourceVersion()
 	// Foreground deletion would remove the values Secrets before the finalizer has orphaned them.
@@ -96,7 +98,7 @@ func (c *Client) Delete(ctx context.Context, r *Resource) error {
 
 // List returns all addons, unordered. The caller must not modify them. It reads from the watch's cache, which may
 // briefly lag behind other replicas, but always includes this replica's own writes. Without a connected watch it
-// queries the API server.
+// queries the Kubernetes API server.
 func (c *Client) List(ctx context.Context) ([]*v1alpha1.ZaentrumAddon, error) {
 	w := c.watch.Load()
 	if w == nil || !w.current() {
@@ -120,7 +122,7 @@ func (c *Client) List(ctx context.Context) ([]*v1alpha1.ZaentrumAddon, error) {
 	return out, nil
 }
 
-// ListLive reads all addons from the API server.
+// ListLive reads all addons from the Kubernetes API server, bypassing the cache.
 func (c *Client) ListLive(ctx context.Context) ([]*v1alpha1.ZaentrumAddon, error) {
 	var all v1alpha1.ZaentrumAddonList
 	if err := c.API.List(ctx, &all, client.InNamespace(c.Namespace)); err != nil {

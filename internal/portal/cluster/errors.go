@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
-// kindMissing distinguishes a missing CRD from a missing object.
+// kindMissing reports whether err means that the CRD is missing, rather than one object.
 func kindMissing(err error) bool {
 	if meta.IsNoMatchError(err) || runtime.IsNotRegisteredError(err) {
 		return true
@@ -40,7 +40,7 @@ func (c *Client) Diagnose(ctx context.Context, err error, action string) error {
 	return Fault(err, action)
 }
 
-// Fault translates an API server error. The server's message is dropped because it may quote submitted values.
+// Fault translates a Kubernetes API error. The server's message is dropped because it may quote submitted values.
 func Fault(err error, action string) error {
 	switch {
 	case kindMissing(err):

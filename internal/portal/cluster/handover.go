@@ -31,13 +31,14 @@ func (r *Resource) DeclaredFields() []string {
 }
 
 // HandOver records the given top-level spec fields of a saved addon as applied by its external manager. An apply
-// removes only what the same manager applied before, and conflicts with other owners; after HandOver it restores
-// exactly what it declares. This takes a second update, because the API server assigns changed fields to their writer.
+// removes only fields that the same manager applied before, and conflicts on fields that other managers own. After
+// HandOver, the manager's next apply restores exactly what its file declares. This takes a second update, because
+// Kubernetes makes the writer of a change the owner of the changed fields.
 func (c *Client) HandOver(ctx context.Context, saved *Resource, fields []string) error {
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		r, err := c.Get(ctx, saved.Addon.Name)
 		if err != nil || r.Addon.UID != saved.Addon.UID || r.Addon.Generation != saved.Addon.Generation {
-			return err // a later change has its own writer
+			return err // the writer of a later change does its own handover
 		}
 		before := r.Object.DeepCopy()
 		r.updateLastApplied(fields)
@@ -72,8 +73,8 @@ func (r *Resource) updateLastApplied(fields []string) {
 	r.SetAnnotation(corev1.LastAppliedConfigAnnotation, string(encoded)+"\n")
 }
 
-// transferOwnership moves portal-api's share of the fields to the external manager. Its other spec fields become
-// unowned, so that an apply neither removes them nor conflicts with them.
+// transferOwnership moves portal-api's ownership of the given fields to the external manager. portal-api also gives up
+// its other spec fields, so that an apply neither removes them nor conflicts with them.
 func (r *Resource) transferOwnership(fields []string) {
 	entries := r.Object.GetManagedFields()
 	to := slices.IndexFunc(entries, appliesSpec)

@@ -60,7 +60,7 @@ func encodeFieldSet(set map[string]any) *metav1.FieldsV1 {
 	return fields
 }
 
-// stripUnusedFields reduces a cached addon's bookkeeping to what ManagedBy reads.
+// stripUnusedFields reduces a cached addon's managedFields and last-applied annotation to what ManagedBy reads.
 func stripUnusedFields(object any) (any, error) {
 	a, ok := object.(*v1alpha1.ZaentrumAddon)
 	if !ok {

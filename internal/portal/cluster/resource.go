@@ -65,7 +65,7 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 	if old.Suspend != spec.Suspend {
 		fields["suspend"] = spec.Suspend
 		if !spec.Suspend && ManagedBy(r.Object) != "" {
-			fields["suspend"] = nil // leave no field that the manager's file lacks
+			fields["suspend"] = nil // remove the field, since the manager's file does not set it
 		}
 	}
 	if !reflect.DeepEqual(old.Values, spec.Values) {

@@ -7,7 +7,8 @@ import (
 	"slices"
 )
 
-// UsePlatformShapes makes DecodeBody accept "values": null, and WriteProblem add a message field, for this request.
+// UsePlatformShapes selects the format of the zaentrum platform's own clients for this request: DecodeBody accepts
+// "values": null, and WriteProblem adds a message field.
 func UsePlatformShapes(w http.ResponseWriter) {
 	if o, ok := w.(*Recorder); ok {
 		o.platform = true

@@ -14,7 +14,8 @@ type ConcurrencyLimiter struct {
 	open map[string]int
 }
 
-// Acquire takes a slot in every quota. If one is full, it takes none and returns a nil function with that quota.
+// Acquire takes a slot in every quota. If any quota is full, it takes no slot, and returns a nil release function and
+// the full quota.
 func (l *ConcurrencyLimiter) Acquire(quotas ...Quota) (release func(), full Quota) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -16,8 +16,9 @@ import (
 	"zaentrum.io/zae/internal/trace"
 )
 
-// Reject drains a limited amount of the request body and writes a problem. Without draining, a client that is still
-// sending would see a connection reset instead. A client waiting for 100 Continue is not asked for its body.
+// Reject drains a limited amount of the request body and writes err as a problem response. Without draining, a client
+// that is still sending would see a connection reset instead. A client waiting for 100 Continue is not asked for its
+// body.
 func Reject(log *slog.Logger, w http.ResponseWriter, r *http.Request, err error) {
 	if r.Header.Get("Expect") == "" {
 		_, _ = io.CopyN(io.Discard, r.Body, maxBody)
@@ -84,7 +85,7 @@ type Recorder struct {
 	platform bool // see UsePlatformShapes
 }
 
-// WriteHeader records the first final status.
+// WriteHeader records the first status that is not 1xx.
 func (o *Recorder) WriteHeader(status int) {
 	if o.Status == 0 && status >= 200 {
 		o.Status = status

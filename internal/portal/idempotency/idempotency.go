@@ -29,7 +29,7 @@ import (
 
 const (
 	keyTTL = 24 * time.Hour
-	// attemptGrace is added to the request timeout before an unfinished attempt counts as dead.
+	// attemptGrace is added to the request timeout before an unfinished attempt is considered abandoned.
 	attemptGrace = 10 * time.Second
 	maxKey       = 255
 )
@@ -47,7 +47,7 @@ type Keys struct {
 type Attempt struct {
 	id, token, suffix string
 	resumed           bool // an earlier attempt may have written something
-	wrote             bool // this attempt may have
+	wrote             bool // this attempt may have written something
 }
 
 type attemptKey struct{}
@@ -204,7 +204,8 @@ func (a *Attempt) MarkWriting() {
 	}
 }
 
-// IgnoreAlreadyExists filters the error from creating the request's Secret. Only an earlier attempt knows its name.
+// IgnoreAlreadyExists ignores an AlreadyExists error from creating the request's Secret. The name is random and
+// specific to the idempotency key, so only an earlier attempt can have created the Secret.
 func (a *Attempt) IgnoreAlreadyExists(err error) error {
 	if a != nil && apierrors.IsAlreadyExists(err) {
 		return nil

@@ -22,7 +22,7 @@ type Registered struct {
 	Refresh  bool               `json:"refresh"`
 	// Adopt is always false, because zae refuses to take over a manually registered app.
 	Adopt bool `json:"adopt"`
-	// PreviousAddress is set if the addon moves.
+	// PreviousAddress is set if the addon's address changes.
 	PreviousAddress string `json:"previousAddress"`
 }
 
@@ -45,7 +45,7 @@ func (h *Handlers) AddAddress(c *httpx.Call, in apitype.AddressRequest) (Registe
 	return out, nil
 }
 
-// Unregistered is the response to removing an address addon.
+// Unregistered is the response to removing an addon registered by address.
 type Unregistered struct {
 	Name    string `json:"name"`
 	Removed struct {

@@ -1,5 +1,5 @@
-// Package platform serves the addon calls in the shapes that the zaentrum platform's own clients expect. Responses
-// keep zae's fields wherever the two do not collide.
+// Package platform serves the addon endpoints in the JSON formats that the zaentrum platform's own clients expect.
+// Responses also include zae's own fields, unless they conflict with the platform's.
 package platform
 
 import (

@@ -17,7 +17,7 @@ import (
 	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
-// Limits for fetching the manifests of address addons, so that a slow one cannot hold up the list.
+// Limits for fetching the manifests of addons registered by address, so that a slow one cannot hold up the list.
 const (
 	refreshTimeout     = 2 * time.Second
 	refreshConcurrency = 8
@@ -52,7 +52,7 @@ func (h *Handlers) Get(c *httpx.Call, _ httpx.Empty) (Row, error) {
 	return rows[0], nil
 }
 
-// rows lists the addons with this name or, if it is empty, all of them.
+// rows returns the row of the named addon, or all rows if name is empty.
 func (h *Handlers) rows(ctx context.Context, name string) ([]Row, error) {
 	all, listErr := h.Addons.All(ctx)
 	registered, addonsErr := h.Store.Addons(ctx)

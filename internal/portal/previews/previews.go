@@ -1,5 +1,5 @@
 // Package previews implements the endpoint that plans a change without storing it. Each request creates a
-// ZaentrumAddonPreview, waits for the operator's result and deletes it.
+// ZaentrumAddonPreview, waits for the operator's result and then deletes the resource.
 package previews
 
 import (
@@ -86,7 +86,8 @@ func response(addon *v1alpha1.ZaentrumAddon, result *v1alpha1.PreviewStatus) (ap
 	return out, err
 }
 
-// checkLimit counts the previews of all replicas. Concurrent requests can pass together, so the operator checks again.
+// checkLimit enforces the limit on previews across all replicas. Concurrent requests can all pass this check and exceed
+// the limit, so the operator checks again.
 func (h *Handlers) checkLimit(ctx context.Context) error {
 	var list v1alpha1.ZaentrumAddonPreviewList
 	if err := h.Cluster.API.List(ctx, &list, client.InNamespace(h.Cluster.Namespace)); err != nil {
@@ -135,11 +136,12 @@ func (h *Handlers) wait(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview) (
 	case p.Status.Message != "":
 		return nil, fault.New(fault.NotReady, "the preview timed out: %s", p.Status.Message).WithHint("retry later")
 	}
-	return nil, fault.New(fault.NotReady, "the operator did not answer the preview in time").
+	return nil, fault.New(fault.NotReady, "timed out waiting for the operator to compute the preview").
 		WithHint("check that the operator is running and up to date, and that its Role includes zaentrumaddonpreviews")
 }
 
-// delete also runs after a disconnect or timeout. If it fails, the preview expires.
+// delete deletes the preview, even after a disconnect or timeout. If that fails, the operator deletes it when it
+// expires.
 func (h *Handlers) delete(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), deleteTimeout)
 	defer cancel()

@@ -18,7 +18,8 @@ const dialTimeout = 5 * time.Second
 
 var errBlockedAddress = errors.New("resolves to a blocked address")
 
-// Dialer connects only to named Services. It checks the resolved address at connect time to prevent DNS rebinding.
+// Dialer connects to Services by name only, and rejects IP literals. It checks the resolved address at connect time to
+// prevent DNS rebinding.
 type Dialer struct {
 	// Namespace, if set, qualifies single-label names.
 	Namespace string

@@ -41,7 +41,7 @@ func isSpoofableHeader(name string) bool {
 	return strings.ContainsRune(lower, '_')
 }
 
-// droppedResponseHeaders would affect the portal's whole origin, not just the app.
+// droppedResponseHeaders are removed because they would affect the portal's whole origin, not just the app.
 var droppedResponseHeaders = []string{
 	"Accept-Ch", "Activate-Storage-Access", "Alt-Svc", "Clear-Site-Data", "Critical-Ch", "Expect-Ct", "Nel", "No-Vary-Search",
 	"Origin-Agent-Cluster", "Origin-Trial", "Permissions-Policy", "Public-Key-Pins", "Refresh", "Report-To", "Reporting-Endpoints",
@@ -52,7 +52,8 @@ var droppedResponseHeaders = []string{
 	"X-Content-Type-Options", "X-Frame-Options", "X-Permitted-Cross-Domain-Policies", "X-Xss-Protection", "Traceparent", "Traceresponse",
 }
 
-// isDroppedResponseHeader also matches CORS headers and instructions to an ingress proxy, such as X-Accel-Redirect.
+// isDroppedResponseHeader matches droppedResponseHeaders, CORS headers and instructions to an ingress proxy, such as
+// X-Accel-Redirect.
 func isDroppedResponseHeader(name string) bool {
 	if slices.Contains(droppedResponseHeaders, name) {
 		return true
@@ -109,7 +110,8 @@ func (ex *exchange) rewriteRequestHeaders(in *http.Request, out http.Header) {
 	}
 }
 
-// cookiePrefix namespaces an app's cookies in the browser, so that it can neither read nor overwrite any others.
+// cookiePrefix namespaces an app's cookies in the browser, so that the app cannot read or overwrite the cookies of the
+// portal or other apps.
 func (ex *exchange) cookiePrefix() string { return "zae." + ex.app.Key + "." }
 
 // rewriteResponseHeaders makes an app's response safe for the portal's origin, or returns why it must be rejected.
@@ -125,7 +127,8 @@ func (ex *exchange) rewriteResponseHeaders(res *http.Response) error {
 			delete(h, name)
 		}
 	}
-	// Other schemes would make the browser show a password prompt in the portal's name.
+	// Keep only Bearer challenges. Other schemes would make the browser show a password prompt that appears to come
+	// from the portal.
 	challenges := slices.DeleteFunc(h.Values("Www-Authenticate"), func(c string) bool {
 		scheme, _, _ := strings.Cut(c, " ")
 		return !strings.EqualFold(scheme, "Bearer")

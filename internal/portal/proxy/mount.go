@@ -8,8 +8,7 @@ import (
 	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
-// mount is one of the two prefixes for an app: its API, which needs a token, or its console, which browsers load
-// without.
+// mount is one of an app's two URL prefixes: its API, which requires a token, or its console, which does not.
 type mount int
 
 const (

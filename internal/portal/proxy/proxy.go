@@ -35,7 +35,8 @@ type Limits struct {
 	Idle time.Duration
 	// Caller is the timeout for each read from or write to the client. Default 1 minute.
 	Caller time.Duration
-	// Concurrent requests: per app (100), per caller and app (25), for one console's files (64) and in total (1000).
+	// Limits on concurrent requests, with their defaults: per app (100), per caller and app (25), for one console's
+	// files (64) and in total (1000).
 	PerApp, PerCaller, Files, All int
 }
 
@@ -131,7 +132,7 @@ type exchange struct {
 
 	w      http.ResponseWriter // the client's writer
 	cancel context.CancelFunc
-	// flooded is set when the app exceeds maxInterim.
+	// flooded is set when the app sends more than maxInterim 1xx responses.
 	flooded atomic.Bool
 	result  string // the metric label
 	status  int    // the app's status, or 0 without a response

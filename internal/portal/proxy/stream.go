@@ -88,7 +88,7 @@ type isolatedWriter struct {
 	timeout     time.Duration
 	header      http.Header
 	wroteHeader bool
-	// onFlood is called when interim exceeds maxInterim.
+	// interim counts 1xx responses. onFlood is called when the count exceeds maxInterim.
 	interim int
 	onFlood func()
 }

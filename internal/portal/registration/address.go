@@ -85,7 +85,7 @@ func (s *Service) RegisterAddress(c *httpx.Call, in apitype.AddressRequest) (Add
 		return out, nil
 	}
 	audit.From(c.WriteCtx).SetAddress(old, address.URL())
-	// A chart addon with this name may have been created concurrently. It wins, so undo the registration.
+	// A chart addon with this name may have been created concurrently. It takes precedence, so undo the registration.
 	if before == nil {
 		if err := s.checkChartAddonNames(c.WriteCtx, manifest); err != nil {
 			if _, undoErr := s.Store.Remove(c.WriteCtx, manifest.Service, store.SourceAddress); undoErr != nil {
@@ -102,7 +102,8 @@ func differs(m *appmanifest.Manifest, registered *store.Addon) bool {
 	return err != nil || !bytes.Equal(doc, registered.Manifest)
 }
 
-// RefreshAvailable reports whether an address addon is reachable and serves a manifest other than the registered one.
+// RefreshAvailable reports whether an addon registered by address is reachable and serves a manifest other than the
+// registered one.
 func (s *Service) RefreshAvailable(ctx context.Context, registered *store.Addon) bool {
 	manifest, err := s.Fetcher.manifest(ctx, registered.Address)
 	return err == nil && differs(manifest, registered)
@@ -215,7 +216,8 @@ func workloadTaken(workload, addon string) error {
 	return fault.New(fault.NameTaken, "workload %s belongs to addon %s", workload, addon)
 }
 
-// space resolves a launchpad section key from the manifest, then from other addons' tiles, or creates a new section.
+// space returns the launchpad section with this key. It searches the manifest, then other addons' tiles, and otherwise
+// returns a new section.
 func (s *Service) space(ctx context.Context, m *appmanifest.Manifest, key string) (*appmanifest.Space, error) {
 	if own := m.UI.Space; own != nil && own.Key == key {
 		return own, nil

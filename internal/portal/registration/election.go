@@ -62,7 +62,7 @@ func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, lease *l
 	elected := make(chan context.Context, 1)
 	elector, err := leaderelection.NewLeaderElector(leaderelection.LeaderElectionConfig{
 		Name: LeaseName, Lock: lease, LeaseDuration: lease.election.Lease, RenewDeadline: lease.election.Renew, RetryPeriod: lease.election.Retry,
-		// ReleaseOnCancel would release the lease before in-flight registrations have finished.
+		// ReleaseOnCancel is not set, because it would release the lease before in-flight registrations have finished.
 		Callbacks: leaderelection.LeaderCallbacks{
 			OnStartedLeading: func(leading context.Context) { elected <- leading },
 			OnStoppedLeading: func() {},
@@ -112,8 +112,8 @@ type leaseLock struct {
 	failing bool      // an error has been logged
 }
 
-// held reports whether the lease was renewed recently enough to be certain. It stops a process that was paused past the
-// deadline from writing alongside the new leader.
+// held reports whether the lease was renewed recently enough to be certain that this replica still holds it. It stops a
+// process that was paused past the deadline from writing alongside the new leader.
 func (l *leaseLock) held() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

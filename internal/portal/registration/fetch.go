@@ -62,7 +62,7 @@ func (f *Fetcher) manifest(ctx context.Context, address string) (*appmanifest.Ma
 	return manifest, err
 }
 
-// read also returns the HTTP status, or 0 if there was no response.
+// read fetches and parses the manifest. It also returns the HTTP status, or 0 if there was no response.
 func (f *Fetcher) read(ctx context.Context, span trace.Context, address string) (int, *appmanifest.Manifest, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address+appmanifest.WellKnownPath, nil)
 	if err != nil {

@@ -132,7 +132,8 @@ func (r *registrar) processNext(ctx context.Context) bool {
 	case ctx.Err() != nil:
 	case err != nil:
 		wait := r.backoff.When(name)
-		// Poll for a taken name: another replica or a changed manifest can free it without an event.
+		// Retry sooner if a name is taken: another replica or a changed manifest can free the name without a watch
+		// event.
 		if fault.CodeOf(err) == fault.NameTaken {
 			wait = min(wait, r.svc.NameInterval)
 		}
@@ -178,7 +179,8 @@ func (r *registrar) reconcile(ctx context.Context, name string) (time.Duration, 
 	return r.svc.RefreshInterval, nil
 }
 
-// planIsDeployed reports whether the plan is for the deployed chart. Otherwise its primary annotation may not apply.
+// planIsDeployed reports whether the plan is for the deployed chart. If not, the primary Service named in the plan's
+// chart annotations may not be the deployed one.
 func planIsDeployed(a *v1alpha1.ZaentrumAddon) bool {
 	applied, plan := a.Status.LastAppliedChart, a.Status.Plan
 	return applied != nil && plan != nil && applied.Digest != "" && applied.Digest == plan.Chart.Digest
@@ -193,7 +195,8 @@ func stateHash(a *v1alpha1.ZaentrumAddon) ([sha256.Size]byte, error) {
 	return sha256.Sum256(raw), nil
 }
 
-// untilRefresh returns the time until an unchanged addon's manifest is due again. It is zero for a changed addon.
+// untilRefresh returns the time until an unchanged addon's manifest must be fetched again. It is zero for a changed
+// addon.
 func (r *registrar) untilRefresh(name string, state [sha256.Size]byte) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -295,7 +298,7 @@ func (r *registrar) checkWorkload(addon, workload string) error {
 }
 
 // upToDate reports whether the database already has this registration. Comparing the app and slot rows detects a
-// changed primary or public origin.
+// changed primary Service or public origin.
 func (r *registrar) upToDate(ctx context.Context, desired store.Registration) (bool, error) {
 	addon, err := r.svc.Store.Addon(ctx, desired.Manifest.Service)
 	if err != nil || addon == nil || addon.Source != desired.Source || addon.Chart != desired.Chart {
@@ -322,7 +325,7 @@ func (r *registrar) recordFailure(ctx context.Context, name string, err error) e
 	if errors.Is(err, errNotLeader) || !r.isLeader() {
 		return err
 	}
-	if fault.CodeOf(err) == fault.Database { // not the addon's fault, and it could not be stored anyway
+	if fault.CodeOf(err) == fault.Database { // not the addon's fault, and the failure cannot be stored
 		r.markDatabaseDown(err)
 		return err
 	}

@@ -34,7 +34,7 @@ func (h *Handlers) Capability(c *httpx.Call, _ httpx.Empty) (servicesv1.Capabili
 }
 
 // Claim serves POST /api/portal/capabilities/{name}/claim. It leaves the work to the controller, because a Helm release
-// is stored in a Secret.
+// is stored in a Secret, which portal-api does not read.
 func (h *Handlers) Claim(c *httpx.Call, _ httpx.Empty) (out apitype.CapabilityClaim, _ error) {
 	dryRun, err := parseDryRun(c)
 	if err != nil {

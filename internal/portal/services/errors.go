@@ -16,8 +16,8 @@ import (
 
 var (
 	unknownField = lazy.Regexp(`unknown field "(spec\.[\w.]+)"`)
-	// violatedRule matches the end of a validation message, after any rejected value. Only the choices of an enum may be
-	// quoted, so the match cannot start inside a string value.
+	// violatedRule matches the end of a validation message, after any rejected value. It allows quotation marks only
+	// around the choices of an enum, so the match cannot start inside a quoted value.
 	violatedRule = lazy.Regexp(`(?:^|: )(?:\S+ in body )?(supported values: (?:"\w+"(?:, )?)+|[A-Za-z][^":]*)$`)
 )
 

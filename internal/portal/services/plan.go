@@ -38,8 +38,8 @@ func overrides(s *servicesv1.Service) *runtime.RawExtension {
 	return cmp.Or(s.Spec.Managed, &servicesv1.Managed{}).Overrides
 }
 
-// confirmation identifies the service's generation, the change and the data that it deletes. It omits the operator
-// steps, which change whenever another service is created or deleted.
+// confirmation returns a hash of the service's generation, the change and the data that it deletes. It omits the steps
+// for third-party operators, which change whenever another service is created or deleted.
 func confirmation(before *servicesv1.Service, change apitype.ServiceChange) string {
 	destructive := slices.DeleteFunc(slices.Clone(change.Plan.Steps), func(s serviceplan.Step) bool { return !s.DeletesData })
 	sum := sha256.Sum256(fmt.Appendln(nil, change.Service.ID(), before.UID, before.Generation, change.Fields, destructive))
@@ -55,7 +55,7 @@ func checkConfirmed(change apitype.ServiceChange, confirm string) error {
 		return fault.New(fault.Conflict, "service %s changed after the plan was made; nothing was applied", id).WithHint("review a new plan and try again")
 	case confirm == "" && change.Plan.DeletesData:
 		return fault.New(fault.PlanBlocked, "this change deletes the data of service %s and must be confirmed", id).
-			WithHint("send it with dryRun=true, then pass the returned confirm value")
+			WithHint("send the request with dryRun=true, then pass the returned confirm value")
 	}
 	return nil
 }

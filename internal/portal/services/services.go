@@ -74,7 +74,7 @@ func (h *Handlers) object(ref servicesv1.Ref) *unstructured.Unstructured {
 	return u
 }
 
-// parseRef does not quote invalid input, which could be a misplaced secret.
+// parseRef parses a service's kind and name. Its error does not quote invalid input, which could be a misplaced secret.
 func parseRef(kind, name string) (servicesv1.Ref, error) {
 	ref, err := servicesv1.ParseRef(kind + "/" + name)
 	if err != nil {

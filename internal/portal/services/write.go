@@ -74,7 +74,8 @@ func (h *Handlers) write(c *httpx.Call, v verb, kind, name string, spec map[stri
 	return out, err
 }
 
-// attempt plans the mutation from a dry run, which validates it and adds the CRD's defaults, and then applies it.
+// attempt dry-runs the mutation to validate it and add the CRD's defaults, computes the plan, and then applies the
+// mutation.
 func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.ServiceChange, _ error) {
 	current, err := h.current(ctx, m)
 	if err != nil {

@@ -243,7 +243,7 @@ func (s *addonStreams) process(ctx context.Context, name string) {
 	s.mu.Unlock()
 }
 
-// refetch reads an addon that is missing from the cache from the API server.
+// refetch queries the Kubernetes API server for an addon that is missing from the cache.
 func (s *addonStreams) refetch(ctx context.Context, name string, t *topic) {
 	r, err := s.hub.Addons.Cluster.Get(ctx, name)
 	s.mu.Lock()
@@ -295,7 +295,7 @@ func (t *topic) sendInitial(match func(*Subscriber) bool) {
 	}
 }
 
-// end sends a final event to the subscribers that have started.
+// end sends a final event to the subscribers that already have the initial state.
 func (t *topic) end(e *event) {
 	for r := range t.subscribers {
 		if r.started {

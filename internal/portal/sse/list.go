@@ -65,7 +65,7 @@ func (l *listStreams) run(ctx context.Context) {
 
 // send delivers the current list to the subscribers that do not have it, and reports whether there were any.
 func (l *listStreams) send(ctx context.Context) (sent bool) {
-	// Skip subscribers that join while the list is being built: theirs may be newer.
+	// Skip subscribers that join while the list is being built: their initial list may be newer than this one.
 	l.mu.Lock()
 	waiting := slices.Collect(maps.Keys(l.subscribers))
 	l.mu.Unlock()

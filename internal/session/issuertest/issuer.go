@@ -29,7 +29,7 @@ type Issuer struct {
 
 	// Pending is the number of polls that get authorization_pending.
 	Pending int
-	// Fail makes the token endpoint return this error code; FailStatus, an HTML page with this status.
+	// Fail makes the token endpoint return this error code. FailStatus makes it return an HTML page with this status.
 	Fail       string
 	FailStatus int
 	// Lifetime applies to access tokens (default 1h), CodeLifetime to device codes (default 10m).

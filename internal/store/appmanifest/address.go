@@ -23,8 +23,8 @@ type Address struct {
 }
 
 // ParseAddress parses http://NAME[:PORT] or http://NAME.NAMESPACE.svc[.cluster.local][:PORT], with an optional trailing
-// slash. namespace is the platform's. IP addresses, external names and Kubernetes system Services are fault.Invalid.
-// Errors never quote the address.
+// slash. namespace is the platform's. IP addresses, external names and Kubernetes system Services are rejected with
+// fault.Invalid. Errors never quote the address.
 func ParseAddress(raw, namespace string) (Address, error) {
 	invalid := func(reason string) (Address, error) {
 		return Address{}, fault.New(fault.Invalid, "proxyUrl: %s", reason).

@@ -18,7 +18,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// WellKnownPath is where an addon's primary serves its manifest.
+// WellKnownPath is where an addon's primary Service serves its manifest.
 const WellKnownPath = "/.well-known/zaentrum-capability.json"
 
 // MaxBytes is the maximum manifest size.
@@ -237,7 +237,7 @@ func (m *Manifest) JSON() ([]byte, error) {
 	return out, nil
 }
 
-// ComponentsOrDefault returns the declared components or, if there are none, a single primary for workload.
+// ComponentsOrDefault returns the declared components or, if there are none, a single primary component for workload.
 func (m *Manifest) ComponentsOrDefault(workload string) []Component {
 	if len(m.Components) > 0 {
 		return slices.Clone(m.Components)
