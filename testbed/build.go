@@ -107,7 +107,7 @@ func (m module) build(ctx context.Context, dir, cache string, bins *Binaries, pr
 		names, packages = append(names, p.name), append(packages, p.pkg)
 	}
 	what := strings.Join(names, ", ") + " " + version
-	progress("building %s, about %s, once", what, m.duration)
+	progress("building %s (takes about %s; the result is cached)", what, m.duration)
 	start := time.Now()
 	out, err := os.MkdirTemp(cache, "build-")
 	if err != nil {

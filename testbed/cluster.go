@@ -37,7 +37,7 @@ const nodeIP = "192.0.2.1"
 //go:embed stages/*.yaml
 var stages embed.FS
 
-// writeStages concatenates the stages into kwok's configuration file.
+// writeStages concatenates the embedded kwok Stage resources into kwok's configuration file.
 func (b *Bed) writeStages(path string) error {
 	entries, err := stages.ReadDir("stages")
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// lock takes an exclusive lock on a file, and calls waiting once when another process holds it. The kernel drops the
-// lock of a process that dies.
+// lock takes an exclusive lock on a file, blocking while another process holds it. If it has to block, it calls waiting
+// once. The kernel drops the lock of a process that dies.
 func lock(ctx context.Context, path string, waiting func()) (unlock func(), err error) {
 	for notified := false; ; {
 		unlock, err := tryLock(path)

@@ -30,7 +30,7 @@ const (
 	certificateLifetime = 365 * 24 * time.Hour
 )
 
-// clients have the subjects that the default RBAC bindings expect.
+// clients maps each client to the certificate subject that the default RBAC bindings expect.
 var clients = map[string]pkix.Name{
 	"admin":                   {CommonName: "testbed-admin", Organization: []string{"system:masters"}},
 	"kube-controller-manager": {CommonName: "system:kube-controller-manager"},

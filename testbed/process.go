@@ -167,7 +167,7 @@ func (c *child) stop(grace time.Duration) error {
 }
 
 func (c *child) kill() error {
-	// Skip c.op, so that a kill interrupts a start or stop in progress.
+	// Do not lock c.op, so that a kill interrupts a start or stop in progress.
 	return c.terminate(syscall.SIGKILL, 0)
 }
 

@@ -19,7 +19,7 @@ var phases = []v1alpha1.Phase{
 
 const noPhase v1alpha1.Phase = "None"
 
-// refusedByCluster is the rule label for objects that the API server rejects.
+// refusedByCluster is the rule label for objects that the Kubernetes API server rejects.
 const refusedByCluster = "cluster"
 
 // listTimeout limits how long a scrape waits for the cache.
@@ -34,8 +34,8 @@ var (
 	valuesErrors       = prometheus.NewDesc("zae_plan_values_errors", "Values errors in current plans.", nil, nil)
 )
 
-// Addons is a shard's source of addon metrics. It is read on each scrape, so the metrics cannot go stale. Only the
-// leader lists addons, and the list is not modified.
+// Addons supplies the addon metrics of one shard (a watched namespace, or the whole cluster). It is read on each
+// scrape, so the metrics cannot go stale. List is called only on the leader, and its result is never modified.
 type Addons struct {
 	Namespace string
 	Leading   func() bool

@@ -24,8 +24,8 @@ const (
 	KeyError      = "error"
 )
 
-// NewLog returns a JSON logger that is also safe for libraries to use: it strips API server messages, which can quote
-// secret values.
+// NewLog returns a JSON logger that is also safe for libraries to use: it strips Kubernetes API server messages, which
+// can quote secret values.
 func NewLog(w io.Writer, debug bool) *slog.Logger {
 	level := slog.LevelInfo
 	if debug {
@@ -72,7 +72,7 @@ func (h *handler) WithAttrs(attrs []slog.Attr) slog.Handler {
 
 func (h *handler) WithGroup(name string) slog.Handler { return &handler{h.Handler.WithGroup(name)} }
 
-// unsolicited starts a net/http log message that quotes untrusted response data.
+// unsolicited is the prefix of a net/http log message that quotes untrusted response data.
 const unsolicited = "Unsolicited response received on idle HTTP channel"
 
 func sanitizeMessage(message string) string {
@@ -87,7 +87,7 @@ func errorOf(a slog.Attr) error {
 	return err
 }
 
-// sanitize replaces an error attribute with its safe text, under zae's key.
+// sanitize replaces an error attribute with its ErrorText, and renames the key "err" to KeyError.
 func sanitize(a slog.Attr) slog.Attr {
 	err := errorOf(a)
 	if err == nil {
@@ -158,7 +158,8 @@ func wordOf(s, otherwise string) string {
 	return otherwise
 }
 
-// dropKeys returns a strings.Map function that empties brackets, because map and list keys can contain secrets.
+// dropKeys returns a strings.Map function that removes the text between square brackets, because map and list keys can
+// contain secrets.
 func dropKeys() func(rune) rune {
 	inside := false
 	return func(r rune) rune {

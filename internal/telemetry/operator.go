@@ -142,7 +142,7 @@ func (t *Operator) Pruned(ctx context.Context, ids []manifest.ID) {
 	}
 }
 
-// RenderSkipped counts a reconcile that skipped rendering, and its objects.
+// RenderSkipped counts a reconcile that skipped rendering, and one saved apply request for each of its objects.
 func (t *Operator) RenderSkipped(objects int) {
 	t.skippedRenders.Inc()
 	t.saved.Add(float64(objects))

@@ -34,7 +34,7 @@ type step struct {
 
 type spanKey struct{}
 
-// spanOf returns the span in ctx. The result may be nil, on which recording does nothing.
+// spanOf returns the span in ctx. The result may be nil; recording on a nil span does nothing.
 func spanOf(ctx context.Context) *ReconcileSpan {
 	p, _ := ctx.Value(spanKey{}).(*ReconcileSpan)
 	return p

@@ -26,7 +26,7 @@ type Templates struct {
 	gauges  atomic.Pointer[func(chan<- prometheus.Metric)]
 }
 
-// NewTemplates returns unregistered metrics. The functions are called on each scrape.
+// NewTemplates returns metrics that the caller must register. charts and workers are called on each scrape.
 func NewTemplates(charts func() chart.Stats, workers func() worker.Stats) *Templates {
 	t := &Templates{
 		objects: prometheus.NewCounterVec(prometheus.CounterOpts{

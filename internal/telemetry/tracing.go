@@ -119,8 +119,8 @@ func (t *Tracing) Request(ctx context.Context, parent trace.Context) (trace.Cont
 	}
 }
 
-// Call starts a client span and returns the context to propagate. End it with the HTTP status, or 0, and a result; any
-// result except "" and ProxyAnswered marks it as failed.
+// Call starts a client span and returns the context to propagate. The returned function ends the span, and takes the
+// HTTP status (0 if there is none) and a result. Any result except "" and ProxyAnswered marks the span as failed.
 func (t *Tracing) Call(parent trace.Context, name string) (trace.Context, func(status int, result string)) {
 	if t == nil || !parent.Valid() {
 		return childOrNew(parent), func(int, string) {}
@@ -148,7 +148,7 @@ func childOrNew(parent trace.Context) trace.Context {
 	return c
 }
 
-// sender logs once when exports start failing and once when they recover. It never quotes the collector.
+// sender logs once when exports start failing and once when they recover. It never logs the collector's response.
 type sender struct {
 	sdktrace.SpanExporter
 	log     *slog.Logger

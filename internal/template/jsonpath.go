@@ -17,7 +17,7 @@ type fieldPath struct {
 	text      string // without braces
 	compiled  *jsonpath.JSONPath
 	multiple  bool // it can match several values
-	unordered bool // it iterates over maps
+	unordered bool // it iterates over maps, so matches come in random order
 }
 
 func parsePath(text string) (*fieldPath, error) {
@@ -78,8 +78,8 @@ func (p *fieldPath) find(tree map[string]any) (found []any, err error) {
 	return found, nil
 }
 
-// value returns the match, or a list if the path can match several values. No match is errAbsent, so that a misspelled
-// field is not mistaken for an empty list.
+// value returns the match, or a list if the path can match several values. If nothing matches, it returns errAbsent, so
+// that a misspelled field is not mistaken for an empty list.
 func (p *fieldPath) value(tree map[string]any) (any, error) {
 	found, err := p.find(tree)
 	switch {

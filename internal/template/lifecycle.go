@@ -8,8 +8,8 @@ import (
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
-// Orphaned reports whether an object with these annotations is released instead of deleted. If the two annotations
-// disagree, Orphan wins.
+// Orphaned reports whether an object with these annotations is left in the cluster instead of deleted. If the two
+// deletion policy annotations disagree, Orphan wins.
 func Orphaned(annotations map[string]string) (bool, error) {
 	orphan := false
 	for _, key := range []string{templates.AnnotationDeletionPolicy, templates.AnnotationDeletionPolicyCompat} {

@@ -50,7 +50,8 @@ func prepare(set manifest.Set, src Source, namespace string, params *Parameters)
 	return nil
 }
 
-// checkMetadata refuses missing identity fields, and wrong types that the unstructured getters would read as empty.
+// checkMetadata rejects a missing apiVersion, kind or name. It also rejects fields of the wrong type, which the
+// unstructured getters would read as empty.
 func checkMetadata(o manifest.Object) error {
 	id := o.ID()
 	if id.GVK().Version == "" || id.Kind == "" {

@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Size limits that keep a status far below the limit of etcd, in bytes.
+// Size limits that keep a status far below etcd's object size limit, in bytes.
 const (
 	maxOutputValue = 1 << 10
 	maxOutputs     = 128 << 10
@@ -38,7 +38,7 @@ func Outputs(defs []templates.Output, live manifest.Set, params *Parameters) (ou
 			if id.GVK().GroupKind() != kind {
 				continue
 			}
-			found, _ := path.find(o.Tree) // another controller's status must not fail the instance
+			found, _ := path.find(o.Tree) // an unexpected type in a live object must not fail the instance
 			if len(found) == 0 {
 				continue
 			}

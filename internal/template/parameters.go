@@ -16,8 +16,8 @@ import (
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
-// Source reads cluster state. Its objects are never modified. A read that is forbidden, times out or finds an unsynced
-// cache must return an error other than NotFound, because an empty result would prune objects.
+// Source reads cluster state. Callers never modify the objects that it returns. A read that is forbidden, times out or
+// finds an unsynced cache must return an error other than NotFound, because an empty result would prune objects.
 type Source interface {
 	// Namespaced reports the scope of a kind, or a meta.NoKindMatchError if the kind is not served.
 	Namespaced(gvk schema.GroupVersionKind) (bool, error)
@@ -61,7 +61,7 @@ func Resolve(ctx context.Context, src Source, t *templates.Template, instance *t
 	return p, nil
 }
 
-// mergeParameters returns the override or the default of every declared parameter.
+// mergeParameters returns every declared parameter, as the instance sets it or else with the template's default.
 func mergeParameters(t *templates.Template, instance *templates.TemplateInstance) ([]templates.Parameter, error) {
 	overrides := map[string]templates.Parameter{}
 	for _, p := range instance.Spec.Parameters {

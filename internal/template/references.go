@@ -28,7 +28,7 @@ var (
 	instanceKind  = templates.GroupVersion.WithKind(templates.KindTemplateInstance)
 )
 
-// errAbsent is the only error that selects defaultValue.
+// errAbsent is the only error that makes a parameter fall back to its defaultValue.
 var errAbsent = errors.New("does not exist")
 
 // resolver reads the parameters of one instance.
@@ -178,7 +178,8 @@ func (r resolver) namespaces(ctx context.Context, ref *templates.ObjectFieldRef)
 	return names, nil
 }
 
-// withoutManagedFields omits the largest part of most objects, without modifying tree.
+// withoutManagedFields returns tree without metadata.managedFields, the largest part of most objects. It does not
+// modify tree.
 func withoutManagedFields(tree map[string]any) map[string]any {
 	metadata, _ := tree["metadata"].(map[string]any)
 	if metadata["managedFields"] == nil {

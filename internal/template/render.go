@@ -26,7 +26,7 @@ type Limits struct {
 // DefaultLimits are the limits that apply unless a flag changes them.
 var DefaultLimits = Limits{Objects: 50_000, OutputBytes: 64 << 20, MemoryBytes: 512 << 20, CPU: 30 * time.Second}
 
-// Worker returns the limits for the pool of a Renderer.
+// Worker returns the limits for a Renderer's worker pool.
 func (l Limits) Worker() worker.Limits {
 	cpu := cmp.Or(l.CPU, DefaultLimits.CPU)
 	return worker.Limits{CPU: cpu, Wall: 2*time.Minute + 4*cpu, Memory: cmp.Or(l.MemoryBytes, DefaultLimits.MemoryBytes)}
@@ -44,7 +44,8 @@ type Renderer struct {
 	Limits  Limits
 }
 
-// Render returns an instance's objects in apply order, each with the namespace that its scope requires.
+// Render returns an instance's objects in apply order. Namespaced objects default to the instance's namespace, and
+// cluster-scoped objects have none.
 func (r Renderer) Render(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance, params *Parameters) (manifest.Set, error) {
 	set, err := r.execute(ctx, t.Spec, instance, params)
 	if err == nil {
@@ -89,7 +90,8 @@ func (r Renderer) execute(ctx context.Context, spec templates.TemplateSpec, inst
 	return set, err
 }
 
-// UserLabels returns .instance.labels. It omits the controller's labels, so that a child renders the same offline.
+// UserLabels returns .instance.labels. It omits the controller's labels, so that a child instance renders the same
+// offline as in a cluster.
 func UserLabels(instance *templates.TemplateInstance) map[string]string {
 	out := map[string]string{}
 	for key, value := range instance.Labels {

@@ -45,7 +45,8 @@ func (s *Snapshot) Knows(kind schema.GroupKind) bool {
 	return builtIn || seen
 }
 
-// Namespaced implements Source. A custom kind has the scope of its CRD, or else of its objects, or else is namespaced.
+// Namespaced implements Source. A custom kind's scope comes from its CRD, or else from its objects in the snapshot.
+// With neither, the kind is assumed to be namespaced.
 func (s *Snapshot) Namespaced(gvk schema.GroupVersionKind) (bool, error) {
 	kind := gvk.GroupKind()
 	if !s.serves(gvk) {

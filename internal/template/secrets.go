@@ -17,7 +17,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// minDistinct is the length from which a secret is unlikely to occur in other text by accident.
+// minDistinct is the minimum length at which a secret is unlikely to occur in other text by accident.
 const minDistinct = 8
 
 // Sensitive reports whether any parameter came from a Secret.
@@ -35,7 +35,8 @@ func (p *Parameters) Redact(text string) string {
 	return strings.NewReplacer(pairs...).Replace(text)
 }
 
-// addSecret records a secret value. If it is a YAML or JSON document, the longer strings in it are secrets too.
+// addSecret records a secret value. If it is a YAML or JSON document, its strings of at least minDistinct bytes are
+// recorded too.
 func (p *Parameters) addSecret(v any) {
 	p.sensitive = true
 	text := toText(v)
@@ -109,7 +110,7 @@ func stringsIn(v any) (found []string) {
 	return found
 }
 
-// redactedError masks secrets in the message of an error that callers can still inspect.
+// redactedError masks secrets in the message of an error. Callers can still unwrap the original error.
 type redactedError struct {
 	cause  error
 	params *Parameters

@@ -25,7 +25,7 @@ type Snapshot struct {
 	served     map[schema.GroupKind][]string // versions, if the CRD is known
 }
 
-// indexKey selects the objects of a kind: all of them, those in a namespace, or those that have had a label.
+// indexKey selects the objects of a kind: all of them, those in a namespace, or those that have or once had a label.
 type indexKey struct {
 	kind             schema.GroupKind
 	namespace, label string
@@ -68,7 +68,7 @@ func (s *Snapshot) Add(o manifest.Object) {
 		s.objects[id] = u
 		keys = slices.Compact([]indexKey{{kind: kind}, {kind: kind, namespace: id.Namespace}})
 	}
-	if kind == namespaceKind.GroupKind() { // each child may select its few namespaces among thousands
+	if kind == namespaceKind.GroupKind() { // index by label: each instance may select a few namespaces out of thousands
 		for name, value := range u.GetLabels() {
 			if key := (indexKey{kind: kind, label: name + "=" + value}); !exists || !slices.Contains(s.index[key], u) {
 				keys = append(keys, key)

@@ -26,7 +26,7 @@ type Result struct {
 	Nested Resources
 }
 
-// Path returns the ancestors of the instance's children.
+// Path returns the keys from the root down to this instance, which are the Ancestors of its children.
 func (r Result) Path() []string { return append(slices.Clone(r.Ancestors), r.Instance.Key()) }
 
 // Evaluate resolves and renders an instance and checks its children. t is nil if the Template does not exist.
@@ -57,8 +57,8 @@ func (r Result) failed(err error) Result {
 	return Result{Instance: r.Instance, Ancestors: r.Ancestors, Err: err}
 }
 
-// RenderTree evaluates the root instances of in and, if recursive, their descendants, level by level. It adds the
-// rendered objects to s and the rendered Templates to in, where the next level can read them.
+// RenderTree evaluates the roots among in.Instances and, if recursive, their descendants, level by level. It adds the
+// rendered objects to s and the rendered Templates to in.Templates, where the next level can read them.
 func (r Renderer) RenderTree(ctx context.Context, s *Snapshot, in Resources, recursive bool) ([]Result, error) {
 	var all, level []Result
 	for _, instance := range Roots(in.Instances) {

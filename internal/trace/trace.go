@@ -1,5 +1,5 @@
 // Package trace carries a W3C trace context from the CLI through the API to the operator. A parsed context holds only
-// IDs, so it is safe to log whatever the client sent.
+// IDs, so it is safe to log, regardless of what the client sent.
 package trace
 
 import (

@@ -18,7 +18,8 @@ type From struct {
 	Text string
 	// Document is the parsed content, used when TargetPath is empty.
 	Document map[string]any
-	// Secret marks Text or Document as coming from a Secret, regardless of the schema.
+	// Secret marks Text or Document as coming from a Secret. It is then sensitive even if the schema does not mark it
+	// as a secret.
 	Secret bool
 }
 

@@ -1,13 +1,13 @@
 package values
 
 // Merge returns a deep copy of the chart defaults dst with the user values src applied, as Helm does: objects merge by
-// key and other values replace. A null deletes a default, and is kept if there is none.
+// key and other values replace. A null deletes the key's default; if the key has no default, the null is kept.
 func Merge(dst, src map[string]any) map[string]any {
 	return merge(dst, src, nil, true)
 }
 
 // merge implements two special cases from Helm. Under the subchart keys in keep, nulls are kept so that they can delete
-// the subchart's defaults. A null over a null default deletes the key only at the top level.
+// the subchart's defaults. If both the value and its default are null, the key is deleted only at the top level.
 func merge(dst, src map[string]any, keep map[string]bool, top bool) map[string]any {
 	out := CloneTree(dst)
 	for key, v := range src {

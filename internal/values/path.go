@@ -34,7 +34,7 @@ func ParsePath(dotted string) ([]string, error) {
 // JoinPath joins keys into a dotted path.
 func JoinPath(path []string) string { return strings.Join(path, ".") }
 
-// Get returns the value at path and whether it exists. An explicit null exists.
+// Get returns the value at path and whether it exists. An explicit null counts as existing.
 func Get(tree map[string]any, path []string) (any, bool) {
 	var at any = tree
 	for _, key := range path {

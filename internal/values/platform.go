@@ -61,7 +61,7 @@ func Platform(z *v1alpha1.Zaentrum) (map[string]any, error) {
 	}, nil
 }
 
-// LegacyPlatform returns .Values.zaentrum as derived by releases that ignored spec.tls and spec.vpn.
+// LegacyPlatform returns .Values.zaentrum as derived by earlier zae versions, which ignored spec.tls and spec.vpn.
 func LegacyPlatform(z *v1alpha1.Zaentrum) (map[string]any, error) {
 	legacy := *z
 	legacy.Spec.TLS = nil

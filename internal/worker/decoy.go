@@ -103,7 +103,7 @@ func (l *decoy) kept() []string {
 	return out
 }
 
-// charClasses are the character classes. Hex digits have their own so that a hex string stays valid.
+// charClasses are the character classes. Hex digits have separate classes so that a hex string stays valid.
 var charClasses = []string{"abcdef", "ghijklmnopqrstuvwxyz", "ABCDEF", "GHIJKLMNOPQRSTUVWXYZ", "123456789"}
 
 // next returns the next character in r's class, or r if it is not a letter or digit.

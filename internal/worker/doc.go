@@ -4,5 +4,5 @@
 // environment and with limits on CPU time, wall time, memory and output. If a process dies or exceeds a limit, its job
 // fails with an *Overrun and the next job gets a new process.
 //
-// Responses are size-limited data. Crash output is never passed on.
+// A worker's responses are plain data of limited size. A crashed worker's stderr is never returned or logged.
 package worker

@@ -58,7 +58,8 @@ type Job struct {
 	Texts bool
 	// SkipSchema renders without validating the values against the schema.
 	SkipSchema bool
-	// LegacyPlatform, if set, holds the platform values of earlier releases.
+	// LegacyPlatform, if set, is .Values.zaentrum as earlier zae versions computed it. It is used for
+	// Result.LegacyChecksum.
 	LegacyPlatform map[string]any
 }
 
@@ -68,7 +69,7 @@ type Result struct {
 	Checksum string
 	// Inputs reports the source of each input's value.
 	Inputs []v1alpha1.PlanInput
-	// ValuesErrors are sorted and unique, and contain no values.
+	// ValuesErrors are sorted and unique, and never quote an input's value.
 	ValuesErrors []string
 	// Objects is empty if there are ValuesErrors.
 	Objects manifest.Set
@@ -82,7 +83,7 @@ type Result struct {
 	Notes []string
 	// Taint is nil unless it was requested and there are secrets.
 	Taint *Taint
-	// LegacyChecksum is the checksum with Job.LegacyPlatform, if that is set.
+	// LegacyChecksum is Checksum computed with Job.LegacyPlatform as the platform values, or "" if that is not set.
 	LegacyChecksum string
 }
 
@@ -90,9 +91,9 @@ type Result struct {
 type Overrun struct {
 	// Message is the message for users.
 	Message string
-	// Cause is one of Bounds.
+	// Cause is one of OverrunCauses.
 	Cause string
-	// Retryable means that a retry may succeed, because the machine may have been the cause.
+	// Retryable means that a retry may succeed, because the cause may be an overloaded machine, not the chart.
 	Retryable bool
 
 	retryFresh bool // something other than this job may have killed the process
@@ -203,8 +204,8 @@ func (l *loaded) helmLint(root string, j Job) []render.HelmFinding {
 	return found[:min(len(found), maxListed)]
 }
 
-// render merges, validates and renders. If twice is set, it also checks for nondeterminism and secret-derived data;
-// spend is the job's CPU time after which no more decoys are tried.
+// render merges, validates and renders. If twice is set, it also checks for nondeterminism and secret-derived data. It
+// stops trying decoys (see Taint) once the job has used the CPU time given by spend.
 func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Duration) *Result {
 	until := cpuTime() + spend
 	layers := l.layers(j)

@@ -24,7 +24,7 @@ func setRlimits(memory int64) {
 	set(unix.RLIMIT_CORE, 0)
 	set(unix.RLIMIT_FSIZE, 0)
 	set(unix.RLIMIT_NOFILE, 16)
-	if !raceDetector { // it needs shadow memory
+	if !raceDetector { // the race detector needs extra shadow memory
 		// Leave room for runtime overhead.
 		set(unix.RLIMIT_DATA, uint64(min(memory, math.MaxInt64/2))+192<<20)
 	}

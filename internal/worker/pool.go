@@ -37,7 +37,8 @@ const (
 
 	// overrunTTL is how long an overrun is cached, so that a hostile chart costs little but is eventually retried.
 	overrunTTL = 10 * time.Minute
-	// timeoutTTL is how long a timeout is cached. Load may have caused it, but immediate retries would add to the load.
+	// timeoutTTL is how long a timeout is cached. High load may have caused it, but immediate retries would add to the
+	// load.
 	timeoutTTL = time.Minute
 )
 
@@ -141,8 +142,8 @@ func (p *Pool) Inspect(ctx context.Context, a *chart.Archive) (*Chart, error) {
 	return r.Chart, nil
 }
 
-// Render merges and validates the values and renders the chart. The first run of a job renders again to detect
-// nondeterminism and, if requested, secret-derived data. An exceeded limit is an *Overrun.
+// Render merges and validates the values and renders the chart. The first time it sees a job, it repeats the render to
+// detect nondeterminism and, if requested, secret-derived data. An exceeded limit is an *Overrun.
 func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, error) {
 	text, err := sorted.Marshal(j)
 	if err != nil {

@@ -30,7 +30,7 @@ type process struct {
 	exited chan struct{}
 }
 
-// start starts a worker. The ended channel is closed once it has exited.
+// start starts a worker. Its exited channel is closed when the process exits.
 func start(cmd *exec.Cmd) (*process, error) {
 	w := &process{cmd: cmd, stderr: &prefixBuffer{}, digests: map[string]bool{}, exited: make(chan struct{})}
 	cmd.Env = []string{"GOMAXPROCS=2", "GOTRACEBACK=none"} // inherit no tokens or cluster settings

@@ -132,8 +132,8 @@ func (s *server) do(q *request) *response {
 // watchdogInterval is the watchdog's polling interval.
 const watchdogInterval = 10 * time.Millisecond
 
-// watchdog exits the process if the current job passes the CPU time until or the memory limit. Templates cannot be
-// interrupted any other way.
+// watchdog exits the process if its CPU time passes the deadline (until) or it exceeds the memory limit. Templates
+// cannot be interrupted any other way.
 func (s *server) watchdog(until time.Duration, done <-chan struct{}) {
 	ticker := time.NewTicker(watchdogInterval)
 	for {

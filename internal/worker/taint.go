@@ -28,17 +28,17 @@ type Taint struct {
 	Strings []string
 	// Numbers are the derived integers.
 	Numbers []int64
-	// Decoys are the decoys, by input path or by location in a valuesFrom document.
+	// Decoys are the stand-in values used for the secrets, by input path or by location in a valuesFrom document.
 	Decoys map[string]string
-	// Untraceable lists the inputs for which no decoy renders. If there are any, Texts has every string that is not in the
-	// chart's source.
+	// Untraceable lists the inputs for which the chart accepted no decoy. If there are any, Strings has every rendered
+	// string that is not in the chart's source.
 	Untraceable []string
 }
 
 const (
 	// maxTries limits the renders with decoys.
 	maxTries = 24
-	// maxTainted and maxDependentText limit the count and byte length of Taint.Strings.
+	// maxTainted limits the number of Taint.Strings, and maxTaintedLen the bytes in each.
 	maxTainted    = 4096
 	maxTaintedLen = 4096
 )
@@ -70,8 +70,9 @@ func (l *loaded) secretsIn(j Job, merged map[string]any) map[string]string {
 	return out
 }
 
-// documentSecrets returns the strings in whole-document Secrets, by location. Such documents also hold ordinary
-// settings, so it skips words from the chart's source, such as enum values, for which no decoy would render.
+// documentSecrets returns the strings in Secrets that valuesFrom reads as whole values documents, by location. Such
+// documents also hold ordinary settings, so it skips words from the chart's source, such as enum values, whose decoys
+// the chart would reject.
 func (l *loaded) documentSecrets(j Job) map[string]string {
 	out, seen := map[string]string{}, map[string]bool{j.Name: true}
 	source := sync.OnceValue(l.sourceText)
@@ -100,8 +101,8 @@ func (l *loaded) documentSecrets(j Job) map[string]string {
 	return out
 }
 
-// findTaint finds the data in set that derives from secret inputs or document secrets. It stops trying decoys at the
-// CPU time until.
+// findTaint finds the data in set that derives from secret inputs or document secrets. It stops trying decoys when the
+// process's CPU time passes the deadline (until).
 func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Set, declared, documents map[string]string, until time.Duration) *Taint {
 	secrets := maps.Clone(declared)
 	maps.Copy(secrets, documents)
@@ -189,8 +190,8 @@ func (t *decoySearch) find(ctx context.Context) manifest.Set {
 	return t.set
 }
 
-// changeWhole changes entire secrets, and returns those that the chart rejects. It bisects the list, because a
-// document can have more strings than there are tries.
+// changeWhole changes entire secrets, and returns those that the chart rejects. It bisects the list, because a document
+// can have more strings than maxTries.
 func (t *decoySearch) changeWhole(ctx context.Context, paths []string) (rejected []string) {
 	change := func(to bool) {
 		for _, path := range paths {
@@ -316,7 +317,7 @@ func (c *taintDiff) object(o manifest.Object, other map[string]any) {
 	c.compare(tree, other)
 }
 
-// keysOf returns the map with nil values.
+// keysOf returns a map with the keys of tree and nil values.
 func keysOf(tree map[string]any) map[string]any {
 	out := make(map[string]any, len(tree))
 	for k := range tree {
@@ -368,7 +369,8 @@ func (c *taintDiff) compare(v, other any) {
 	}
 }
 
-// recordShared records a string that both renders share. It is still derived if it contains a retained secret fragment.
+// recordShared records a string that both renders share. It still counts as derived if it contains a part of a secret
+// that the decoy left unchanged.
 func (c *taintDiff) recordShared(text string) {
 	lower := strings.ToLower(c.maskSecrets.Replace(text))
 	if slices.ContainsFunc(c.kept, func(part string) bool { return strings.Contains(lower, part) }) {
@@ -378,7 +380,7 @@ func (c *taintDiff) recordShared(text string) {
 	c.clean[text] = true
 }
 
-// taintAll records a value that has no counterpart in the decoy render.
+// taintAll marks as derived the contents of a value that has no counterpart in the decoy render.
 func (c *taintDiff) taintAll(v any) {
 	switch v := v.(type) {
 	case map[string]any:

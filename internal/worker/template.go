@@ -36,7 +36,7 @@ func (p *Pool) RenderTemplate(ctx context.Context, a *chart.Archive, j TemplateJ
 		return nil, fault.New(fault.Invalid, "cannot encode the parameters for the renderer").WithCause(err)
 	}
 	if len(job)+len(a.Bytes) > maxFrame {
-		return nil, fault.New(fault.TooLarge, "the parameters exceed %d MiB; select less with jsonPath", maxFrame>>20)
+		return nil, fault.New(fault.TooLarge, "the parameters exceed %d MiB; use jsonPath to select less data", maxFrame>>20)
 	}
 	sum := sha256.Sum256(job)
 	r, err := p.submit(ctx, a, &request{Digest: a.Digest, Job: job, Template: true, MaxOutput: j.MaxOutput}, a.Digest+string(sum[:]))
@@ -108,7 +108,7 @@ func (l *loaded) renderValues(j TemplateJob, overrides map[string]any) (manifest
 		return nil, l.schemaErr
 	}
 	merged := l.layers(Job{Spec: overrides}).Merged()
-	if l.chart.Defaults[v1alpha1.PlatformKey] != nil || overrides[v1alpha1.PlatformKey] != nil { // reserved only in addons
+	if l.chart.Defaults[v1alpha1.PlatformKey] != nil || overrides[v1alpha1.PlatformKey] != nil { // Merged drops this key, which only addons reserve
 		merged[v1alpha1.PlatformKey] = values.Merge(values.CloneTree(l.chart.Defaults), overrides)[v1alpha1.PlatformKey]
 	}
 	in := render.Input{Chart: l.chart, Name: j.ReleaseName, Namespace: j.Namespace, Values: merged, Verbatim: j.Verbatim, MaxOutput: j.MaxOutput}

@@ -54,13 +54,13 @@ func checkRedirect(c Client, uri string) error {
 func checkAuthorize(c Client, req *zoidc.AuthRequest) *zoidc.Error {
 	switch {
 	case req.ResponseType != zoidc.ResponseTypeCode:
-		return &zoidc.Error{ErrorType: "unsupported_response_type", Description: "only code"}
+		return &zoidc.Error{ErrorType: "unsupported_response_type", Description: "response_type must be code"}
 	case !c.allows(zoidc.GrantTypeCode):
 		return zoidc.ErrUnauthorizedClient().WithDescription("the client may not use the code flow")
 	case req.RequestParam != "":
 		return zoidc.ErrRequestNotSupported()
 	case !slices.Contains(req.Scopes, zoidc.ScopeOpenID):
-		return zoidc.ErrInvalidScope().WithDescription("openid is missing")
+		return zoidc.ErrInvalidScope().WithDescription("the openid scope is missing")
 	case slices.Contains(req.Prompt, zoidc.PromptNone):
 		return zoidc.ErrLoginRequired()
 	case req.CodeChallenge == "" && c.Secret == "":

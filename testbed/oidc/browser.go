@@ -36,7 +36,7 @@ func Authorize(ctx context.Context, authorizationURL, user string) (callback str
 	}
 	id := login.Query().Get("id")
 	if login.Path != loginPath || id == "" {
-		return login.String(), nil // an error for the client
+		return login.String(), nil // the provider redirected back to the client with an error
 	}
 	login.RawQuery = ""
 	req, err := formRequest(ctx, login.String(), url.Values{"id": {id}, "user": {user}})

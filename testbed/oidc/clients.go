@@ -13,7 +13,7 @@ import (
 // User is an account at the provider.
 type User struct {
 	Name     string // preferred_username
-	Subject  string // sub; empty: derived from the name
+	Subject  string // sub; derived from Name if empty
 	Email    string
 	FullName string
 	Roles    []string // realm_access.roles

@@ -43,7 +43,7 @@ type Options struct {
 	Audience []string
 	// AccessTokenLifetime is 5 minutes when zero.
 	AccessTokenLifetime time.Duration
-	// RefreshTokenLifetime is 30 minutes from the last use when zero.
+	// RefreshTokenLifetime is measured from the last refresh. It defaults to 30 minutes.
 	RefreshTokenLifetime time.Duration
 	// DeviceLifetime is the lifetime of a device code. It defaults to 10 minutes.
 	DeviceLifetime time.Duration
@@ -71,12 +71,12 @@ type Provider struct {
 	decoder *schema.Decoder
 
 	mu       sync.Mutex
-	keys     []jose.JSONWebKey // the last one signs
+	keys     []jose.JSONWebKey // the last one is the signing key
 	logins   map[string]*login
 	codes    map[string]*code
 	devices  map[string]*device  // by device code
 	sessions map[string]*session // by id
-	refresh  map[string]*session // by refresh token, used ones too
+	refresh  map[string]*session // by refresh token, including used ones
 	revoked  map[string]bool     // ids of access tokens
 }
 
@@ -354,7 +354,7 @@ func (p *Provider) verify(token string) (map[string]any, error) {
 		return nil, err
 	}
 	if exp, _ := claims["exp"].(float64); claims["iss"] != p.issuer || !p.o.Now().Before(time.Unix(int64(exp), 0)) {
-		return nil, errors.New("expired, or of another issuer")
+		return nil, errors.New("the token has expired or is from another issuer")
 	}
 	return claims, nil
 }

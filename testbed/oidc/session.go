@@ -30,7 +30,8 @@ func bearerToken(r *http.Request) string {
 	return ""
 }
 
-// revoke ends the session of a refresh token, or one access token; RFC 7009.
+// revoke implements RFC 7009. Revoking a refresh token ends its session; revoking an access token affects only that
+// token.
 func (p *Provider) revoke(w http.ResponseWriter, r *http.Request) logEntry {
 	c, oe := p.client(r)
 	if oe != nil {

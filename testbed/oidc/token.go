@@ -116,7 +116,7 @@ func (p *Provider) exchangeRefresh(c Client, form url.Values) (*session, *zoidc.
 	}
 	for _, scope := range strings.Fields(form.Get("scope")) {
 		if !slices.Contains(s.scopes, scope) {
-			return nil, zoidc.ErrInvalidScope().WithDescription("more than was granted")
+			return nil, zoidc.ErrInvalidScope().WithDescription("the requested scope exceeds the granted scope")
 		}
 	}
 	return s, nil
@@ -162,7 +162,7 @@ func checkVerifier(challenge *zoidc.CodeChallenge, verifier string) *zoidc.Error
 	case challenge == nil && verifier == "":
 		return nil
 	case challenge == nil:
-		return zoidc.ErrInvalidGrant().WithDescription("a code_verifier without a code_challenge before")
+		return zoidc.ErrInvalidGrant().WithDescription("code_verifier was sent, but the authorization request had no code_challenge")
 	case !zoidc.VerifyCodeChallenge(challenge, verifier):
 		return zoidc.ErrInvalidGrant().WithDescription("the code_verifier is missing or wrong")
 	}

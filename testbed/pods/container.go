@@ -16,7 +16,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// bwrapArgs translates a pod template. It supports the fields that zae's chart uses, except hostAliases and resources.
+// bwrapArgs translates a pod template into bubblewrap arguments. It supports the fields that zae's chart uses, except
+// hostAliases and resources.
 func (r *Runner) bwrapArgs(ctx context.Context, p *pod) ([]string, error) {
 	c := p.container()
 	root, image, err := r.pull(ctx, c.Image)

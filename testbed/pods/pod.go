@@ -33,7 +33,8 @@ type pod struct {
 	err  error // valid once done is closed
 }
 
-// start returns an exited pod if it fails, so that the failure is retried like a crash.
+// start launches a pod. On failure it returns a pod that has already exited, so that the failure is retried like a
+// crash.
 func (r *Runner) start(ctx context.Context, key types.NamespacedName, template corev1.PodTemplateSpec) *pod {
 	p := &pod{key: key, template: template, started: time.Now(), done: make(chan struct{})}
 	if err := r.launch(ctx, p); err != nil {

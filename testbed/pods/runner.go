@@ -38,9 +38,9 @@ type Options struct {
 	Logf func(format string, args ...any)
 }
 
-// Runner keeps the processes in step with the Deployments.
+// Runner keeps the processes in sync with the Deployments.
 type Runner struct {
-	// URL leads to the Deployment zae-api, in place of an ingress.
+	// URL forwards to the Deployment zae-api, in place of an ingress.
 	URL string
 
 	bed     *testbed.Bed
@@ -156,7 +156,8 @@ func (r *Runner) RunJob(ctx context.Context, namespace, name string) error {
 	}
 }
 
-// dialAPI waits for the API server, because kwok reports its pod ready before the process starts.
+// dialAPI connects to zae-api. It first waits for the probes to pass, because kwok reports its pod ready before the
+// process starts.
 func (r *Runner) dialAPI(ctx context.Context) (net.Conn, error) {
 	current, err := r.sync(ctx)
 	for _, p := range current {

@@ -24,7 +24,7 @@ const (
 // relays connections through Unix sockets in Dir. Closing its stdin stops it, so it cannot outlive the runner.
 type sandbox struct {
 	Dir       string
-	Args      []string          // of bwrap
+	Args      []string          // arguments for bwrap
 	Ports     map[string]string // addresses in the pod, by port name
 	Reachable []string          // addresses on the host
 }

@@ -10,7 +10,8 @@ import (
 	"zaentrum.io/zae/testbed/pods"
 )
 
-// Empty is a stack for zae install. It creates nothing in the cluster, and runs the zae Deployments that appear.
+// Empty is a stack for testing zae install. It creates nothing in the cluster, and runs the zae Deployments that are
+// later created there.
 type Empty struct {
 	*Stack
 	Pods *pods.Runner
@@ -18,8 +19,9 @@ type Empty struct {
 	Values string
 }
 
-// StartEmpty uses the options Bed, Zae, Namespace, Primary and Progress. Without a Namespace, it runs the Deployments
-// of all namespaces. Pods can also connect to the reachable loopback addresses.
+// StartEmpty starts an Empty stack. It uses only the options Bed, Zae, Namespace, Primary and Progress. Without a
+// Namespace, it runs the Deployments of all namespaces. Pods can also connect to the loopback addresses listed in
+// reachable.
 func StartEmpty(ctx context.Context, o Options, reachable ...string) (_ *Empty, err error) {
 	e := &Empty{Stack: &Stack{Bed: o.Bed, Namespace: o.Namespace, options: o}}
 	defer func() {

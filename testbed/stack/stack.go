@@ -46,7 +46,7 @@ type Stack struct {
 	Namespace string
 	URL       string           // of the API
 	Home      string           // the CLI's home directory
-	Operator  *testbed.Process // the first one
+	Operator  *testbed.Process // the first operator; see AddOperator for more
 	API       *testbed.Process
 	Primary   *testbed.Process
 	// MetricsURL and Credential belong to the first operator; see [Operator].

@@ -9,7 +9,7 @@ import (
 )
 
 // TutorialFile copies a file from examples/templates into the stack's home directory and returns the copy's path. It
-// substitutes the stack's namespace and the old, new string pairs in edits.
+// substitutes the stack's namespace and applies edits, which are pairs of old and new strings.
 func (s *Stack) TutorialFile(name string, edits ...string) (string, error) {
 	data, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "templates", name))
 	if err != nil {

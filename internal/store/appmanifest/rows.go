@@ -52,7 +52,7 @@ type SlotRow struct {
 type Place struct {
 	// ProxyURL is the addon's address inside the cluster: http://<primary>.
 	ProxyURL string
-	// Workload is the primary's Deployment and Service.
+	// Workload is the name of the primary component's Deployment and Service.
 	Workload string
 	// PublicOrigin, if set, makes relative slot URLs absolute.
 	PublicOrigin string

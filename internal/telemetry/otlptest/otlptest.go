@@ -130,7 +130,7 @@ func (c *Collector) Spans() []Span {
 	return append([]Span(nil), c.spans...)
 }
 
-// Named returns the spans with a name.
+// Named returns the spans with the given name.
 func (c *Collector) Named(name string) []Span {
 	var out []Span
 	for _, s := range c.Spans() {

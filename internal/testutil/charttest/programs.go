@@ -14,7 +14,7 @@ const helmModule = "helm.sh/helm/v3"
 // Programs builds release binaries of zae, from the module at root, and of the Helm version that it depends on.
 func Programs(b testing.TB, root string) (zae, helm string) {
 	b.Helper()
-	b.Setenv("CGO_ENABLED", "0") // as both are released
+	b.Setenv("CGO_ENABLED", "0") // as in the release builds of zae and Helm
 	dir := b.TempDir()
 	zae, helm = filepath.Join(dir, "zae"), filepath.Join(dir, "helm")
 	build := []string{"go", "build", "-trimpath", "-ldflags", "-s -w", "-o"}

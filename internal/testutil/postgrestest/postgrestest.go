@@ -117,7 +117,7 @@ func (s *Server) URL(tb testing.TB) string {
 	s.database++
 	name := fmt.Sprintf("test%d", s.database)
 	s.mu.Unlock()
-	// It inherits a linguistic collation, as on many real servers.
+	// The database inherits a locale-aware collation, as on many real servers.
 	s.Do(tb, "CREATE DATABASE "+name)
 	return s.address(name)
 }

@@ -29,8 +29,8 @@ var apis = map[string]struct{ apiVersion, kinds string }{
 		"KubernetesAuthEngineConfig KubernetesAuthEngineRole JWTOIDCAuthEngineConfig JWTOIDCAuthEngineRole"},
 }
 
-// CRDs returns the CRDs that zae uses from some projects. It reads the real ones from $ZAE_UPSTREAM_CRDS/PROJECT/NAME.yaml,
-// or generates schemaless ones if that variable is not set, and logs which.
+// CRDs returns the CRDs that zae uses from the given projects. It reads the real ones from
+// $ZAE_UPSTREAM_CRDS/PROJECT/NAME.yaml, or generates schemaless ones if that variable is not set, and logs which.
 func CRDs(tb testing.TB, projects ...string) []*apiextensionsv1.CustomResourceDefinition {
 	tb.Helper()
 	dir := os.Getenv("ZAE_UPSTREAM_CRDS")
@@ -59,7 +59,7 @@ func CRDs(tb testing.TB, projects ...string) []*apiextensionsv1.CustomResourceDe
 	return crds
 }
 
-// InstallCRDs creates or updates the result of CRDs and waits until it is served.
+// InstallCRDs creates or updates the projects' CRDs (see [CRDs]) and waits until they are served.
 func InstallCRDs(tb testing.TB, config *rest.Config, projects ...string) {
 	tb.Helper()
 	_, err := envtest.InstallCRDs(config, envtest.CRDInstallOptions{CRDs: CRDs(tb, projects...), MaxTime: 2 * time.Minute})
@@ -69,7 +69,7 @@ func InstallCRDs(tb testing.TB, config *rest.Config, projects ...string) {
 // Schemaless returns a namespaced CRD that accepts any object.
 func Schemaless(gvk schema.GroupVersionKind) *apiextensionsv1.CustomResourceDefinition {
 	plural, _ := meta.UnsafeGuessKindToResource(gvk)
-	plural.Resource = strings.NewReplacer("redises", "redis", "keies", "keys").Replace(plural.Resource) // wrong guesses
+	plural.Resource = strings.NewReplacer("redises", "redis", "keies", "keys").Replace(plural.Resource) // fix wrong plurals
 	version := apiextensionsv1.CustomResourceDefinitionVersion{
 		Name: gvk.Version, Served: true, Storage: true,
 		Schema: &apiextensionsv1.CustomResourceValidation{

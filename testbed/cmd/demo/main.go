@@ -254,7 +254,7 @@ func (d *demo) waitDeleted(addon string) {
 
 // keepRunning prints connection details and blocks until ctx is done.
 func keepRunning(ctx context.Context, s *stack.Stack) error {
-	title("It stays up until Ctrl-C. To go on by hand, in another terminal:")
+	title("The demo keeps running until Ctrl-C. To continue manually, run in another terminal:")
 	for _, e := range s.Env() {
 		if strings.HasPrefix(e, "XDG_CONFIG_HOME=") || strings.HasPrefix(e, "ZAE_URL=") {
 			fmt.Println("export", e)
@@ -269,7 +269,7 @@ func keepRunning(ctx context.Context, s *stack.Stack) error {
 	fmt.Println("registry: " + s.Bed.Registry + "  issuer: " + s.Bed.Issuer + "  logs: " + s.Bed.LogDir)
 	fmt.Println("Pods are simulated. Any addon can be installed and become Ready, but only the one named example can register,")
 	fmt.Println("so omit --wait for other addons.")
-	fmt.Println("The services and template controllers are running. Operators are stand-ins, and only PostgreSQL's has a fake,")
+	fmt.Println("The services and template controllers are running. Of the third-party operators, only PostgreSQL's is simulated,")
 	fmt.Println("so managed clickhouse, redis and gateway services do not become Ready.")
 	<-ctx.Done()
 	return nil

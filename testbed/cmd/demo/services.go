@@ -34,7 +34,7 @@ func (d *demo) services() {
 		return
 	}
 
-	title("Migrate to an external database, which releases the operators")
+	title("Migrate to an external database, so that the unused operators are uninstalled")
 	fmt.Println("(the Secret company-db holds its URI)")
 	d.err = d.stack.Apply(d.ctx, "---\n"+externalSecret)
 	d.zae("service", "update", "postgres/main", "--external", "company-db", "--yes", "--wait")

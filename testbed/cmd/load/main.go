@@ -156,7 +156,7 @@ func (l *load) phases(ctx context.Context) (map[string]int, error) {
 
 // usage is the operator's cumulative resource use.
 type usage struct {
-	cpu, workers time.Duration // workers includes those that have exited
+	cpu, workers time.Duration // CPU time of the operator, and of its running and exited render workers
 	peak         int64         // memory in bytes
 	reconciles   float64
 	requests     bench.Requests

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/testbed/internal/bench"
 )
 
-// Processes that run at a time.
+// Maximum numbers of concurrent processes.
 const (
 	helmProcesses    = 8
 	kubectlProcesses = 4

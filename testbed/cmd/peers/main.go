@@ -33,7 +33,7 @@ func main() {
 	flag.StringVar(&o.tools, "tools", "zae,helm,kubectl", "comma-separated tools to measure")
 	flag.StringVar(&o.sizes, "addons", "20,200", "comma-separated numbers of addons")
 	flag.BoolVar(&o.upgrade, "upgrade", true, "also measure an upgrade")
-	flag.DurationVar(&o.timeout, "within", 30*time.Minute, "timeout for one tool at one size")
+	flag.DurationVar(&o.timeout, "within", 30*time.Minute, "timeout per tool and addon count")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	err := run(ctx, o)

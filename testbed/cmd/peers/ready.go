@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/testbed/internal/bench"
 )
 
-// waitReady watches the addons, or for the other tools the Deployments, until all are ready at a generation.
+// waitReady watches the addons, or for the other tools the Deployments, until all are ready at the given generation.
 func (t *trial) waitReady(ctx context.Context, generation int64) error {
 	resource, want := schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"}, t.addons*bench.Deployments
 	if t.tool == "zae" {

@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// trial is one tool at one size, on its own control plane.
+// trial measures one tool with a given number of addons, on its own control plane.
 type trial struct {
 	options
 	tool   string

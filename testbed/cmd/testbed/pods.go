@@ -10,7 +10,8 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// runPods publishes the example addon and the stand-in charts, and runs the zae Deployments that appear.
+// runPods publishes the example addon and the stand-in charts, and runs the zae Deployments that are later created in
+// the cluster.
 func runPods(ctx context.Context, b *testbed.Bed, reachable []string, progress io.Writer) (*stack.Empty, error) {
 	for _, version := range []string{"1.2.0", "1.3.0"} {
 		if _, _, err := (&stack.Stack{Bed: b}).PushChart(ctx, "examples/example/"+version, "example", version); err != nil {

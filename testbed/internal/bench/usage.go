@@ -91,7 +91,7 @@ func CPUTime(pid int) (own, children time.Duration, err error) {
 	if !ok || len(fields) < 15 {
 		return 0, 0, errors.New("unexpected format of /proc/PID/stat")
 	}
-	ticks := func(i int) time.Duration { // fields after the name count from 3 (proc(5))
+	ticks := func(i int) time.Duration { // i is the field number in proc(5); fields[0] is field 3
 		n, _ := strconv.ParseInt(fields[i-3], 10, 64)
 		return time.Duration(n) * time.Second / 100
 	}
