@@ -1,5 +1,5 @@
 # Generated from deploy/chart by make generate.
-# The API server. Set the image, --issuer and --public-origin.
+# The zae API server. Set the image, --issuer and --public-origin.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

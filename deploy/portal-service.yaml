@@ -1,5 +1,5 @@
 # Generated from deploy/chart by make generate.
-# The API under the platform's name for it. Do not apply this over the platform's own Service.
+# Exposes the zae API under the Service name that the platform uses. Do not apply this over the platform's own Service.
 apiVersion: v1
 kind: Service
 metadata:

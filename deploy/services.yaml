@@ -1,5 +1,5 @@
 # Generated from deploy/chart by make generate.
-# The services controller. Set the image, and apply it in the namespace zae-services, restricted to cluster admins.
+# The services controller. Set the image and apply it in zae-services. Restrict that namespace to cluster admins.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -311,8 +311,8 @@ func TestCheckEmbeddedPage(t *testing.T) {
 	}{
 		"all of it":   {built, "code <page> code script() code", ""},
 		"not built":   {empty, "code <page> code script() code", "the settings page was not built"},
-		"no document": {built, "code script() code", "has no index.html"},
-		"no script":   {built, "code <page> code", "has no assets/index.js"},
+		"no document": {built, "code script() code", "does not embed the settings page file index.html"},
+		"no script":   {built, "code <page> code", "does not embed the settings page file assets/index.js"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
