@@ -22,6 +22,8 @@ func TestServices_Lifecycle(t *testing.T) {
 
 	h.zae(0, "addon", "add", h.ref("example"), "--version", "1.2.0", "--bind", "database.url=postgres/main", "--yes", "--wait")
 	pods := h.waitConnection("main-rw", h.secretValue("main-app", "password"), "")
+	h.checkOutput(h.zae(0, "addon", "export", "example"),
+		"name: "+h.get("zaddon/example", ".spec.valuesFrom[0].name"), "bound to these inputs are not exported: database.url")
 
 	t.Log("rotate the password")
 	h.kubectl("patch", "secret/main-app", "-p", fmt.Sprintf(`{"stringData": {"password": %q}}`, h.canary))

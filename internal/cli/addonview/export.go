@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -75,6 +76,7 @@ type export struct {
 	omitted    []string // plain values dropped because they contain a secret that targetPath cannot address
 	configMaps []string // referenced ConfigMaps
 	documents  []string // Secrets referenced as whole values documents
+	bound      []string // inputs that are bound to a service
 	generated  []string
 	nulls      []string // plain values that are null
 	suspended  bool
@@ -106,7 +108,9 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 	from := []any{}
 	for _, s := range r.Spec.ValuesFrom {
 		entry := omitEmpty(map[string]any{"kind": string(s.Kind), "name": s.Name, "valuesKey": s.ValuesKey, "targetPath": s.TargetPath})
-		switch {
+		switch _, bound := servicesv1.BindingOf(x.name, s); {
+		case bound: // the services controller creates this Secret
+			x.bound = append(x.bound, s.TargetPath)
 		case s.Kind == v1alpha1.ValuesFromSecret && s.TargetPath != "":
 			entry = secretEntry(secret, s.TargetPath)
 			x.keys = append(x.keys, s.TargetPath)
@@ -238,6 +242,7 @@ func (x *export) printNotes(p *ui.Printer) {
 	list("note: values omitted because their secrets cannot be moved to the exported Secret", x.omitted)
 	list("note: referenced ConfigMaps are not exported", x.configMaps)
 	list("note: Secrets referenced as whole documents are not exported", x.documents)
+	list("note: the services bound to these inputs are not exported", x.bound)
 	list("note: a fresh install generates new values for", x.generated)
 	list("warning: use kubectl apply --server-side; client-side apply drops these null values, which restores the chart's defaults", x.nulls)
 	if x.suspended {
