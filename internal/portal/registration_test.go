@@ -1,6 +1,7 @@
 package portal_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -8,6 +9,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -174,9 +176,22 @@ func TestRegistration_Lifecycle(t *testing.T) {
 	stop()
 }
 
+// lateStore fails the first call of Sources, like a database that is still starting.
+type lateStore struct {
+	store.Store
+	started atomic.Bool
+}
+
+func (s *lateStore) Sources(ctx context.Context) (map[string]store.Source, error) {
+	if !s.started.Swap(true) {
+		return nil, errors.New("the database is starting")
+	}
+	return s.Store.Sources(ctx)
+}
+
 func TestRegistration_CleansUpOnStart(t *testing.T) {
 	t.Parallel()
-	b := newFixture(t)
+	b := newFixture(t, func(o *portal.Options) { o.Store = &lateStore{Store: o.Store} })
 	for name, source := range map[string]store.Source{"gone": store.SourceChart, "byaddress": store.SourceAddress} {
 		b.must(b.db.Register(t.Context(), store.Registration{
 			Source: source, Manifest: &appmanifest.Manifest{Service: name}, Place: appmanifest.Place{ProxyURL: "http://" + name, Workload: name},
@@ -184,7 +199,7 @@ func TestRegistration_CleansUpOnStart(t *testing.T) {
 	}
 	b.must(b.db.Fail(t.Context(), "never-was", "unreachable", time.Now()))
 	b.run()
-	b.eventually("what is gone is unregistered", func() error {
+	b.eventually("deleted addons are unregistered", func() error {
 		all, err := b.db.Addons(t.Context())
 		failures, err2 := b.db.Failures(t.Context())
 		if err != nil || err2 != nil || len(all) != 1 || all[0].Key != "byaddress" || len(failures) != 0 {

@@ -94,24 +94,31 @@ func (r *registrar) run(ctx context.Context) error {
 		return nil
 	}
 	r.informer.MarkSynced()
-	r.enqueueKnown(ctx)
 	for range workers {
 		group.Go(func() {
 			for r.processNext(ctx) {
 			}
 		})
 	}
+	for pause := r.svc.RetryInterval; !r.enqueueKnown(ctx); pause = min(2*pause, maxRetryInterval) {
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			return nil
+		}
+	}
 	<-ctx.Done()
 	return nil
 }
 
-// enqueueKnown queues every addon in the database, to catch those deleted while no replica was watching.
-func (r *registrar) enqueueKnown(ctx context.Context) {
+// enqueueKnown queues every addon in the database, to catch those deleted while no replica was watching. It reports
+// whether the database could be read.
+func (r *registrar) enqueueKnown(ctx context.Context) bool {
 	addons, sourcesErr := r.svc.Store.Sources(ctx)
 	failures, failuresErr := r.svc.Store.Failures(ctx)
 	if err := cmp.Or(sourcesErr, failuresErr); err != nil {
 		r.svc.Log.Error("cannot read the database", telemetry.KeyError, err)
-		return
+		return false
 	}
 	for key := range addons {
 		r.queue.Add(key)
@@ -119,6 +126,7 @@ func (r *registrar) enqueueKnown(ctx context.Context) {
 	for key := range failures {
 		r.queue.Add(key)
 	}
+	return true
 }
 
 func (r *registrar) processNext(ctx context.Context) bool {
