@@ -412,11 +412,11 @@ func (c *taintDiff) taintString(text string) {
 func containsWord(source, text string) bool {
 	letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	for rest := source; text != ""; {
-		before, after, found := strings.Cut(rest, text)
+		_, after, found := strings.Cut(rest, text)
 		if !found {
 			return false
 		}
-		last, _ := utf8.DecodeLastRuneInString(before)
+		last, _ := utf8.DecodeLastRuneInString(source[:len(source)-len(after)-len(text)])
 		first, _ := utf8.DecodeRuneInString(after)
 		if !letter(last) && !letter(first) {
 			return true
