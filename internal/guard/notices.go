@@ -139,7 +139,7 @@ func resourceRequests(_ *scope, o *object) []hit {
 func primaryReadiness(s *scope, o *object) []hit {
 	selector := s.primaryObject().at("spec", "selector")
 	containers := o.pod().at("containers")
-	if selector.blank() || containers.blank() || !selects(selector, o) {
+	if selector.blank() || containers.blank() || !s.selects(selector, o) {
 		return nil
 	}
 	for _, c := range containers.items() {

@@ -58,21 +58,22 @@ func serviceSelectsOwnPods(s *scope, o *object) []hit {
 		return nil
 	}
 	for _, w := range s.objects {
-		if w.template().raw != nil && selects(selector, w) {
+		if w.template().raw != nil && s.selects(selector, w) {
 			return nil
 		}
 	}
 	return []hit{selector.hit("selects none of the chart's pods")}
 }
 
-// selects reports whether a selector matches the pods of w, including the component label that the operator adds.
-func selects(selector value, w *object) bool {
+// selects reports whether a selector matches the pods of w, including the labels that the operator adds.
+func (s *scope) selects(selector value, w *object) bool {
 	labels := w.template().at("metadata", "labels")
 	for _, k := range selector.keys() {
 		want := selector.at(k)
 		fits := want.text() == labels.at(k).text() && labels.at(k).raw != nil
 		if droppedFromPods(k) {
-			fits = k == v1alpha1.LabelComponent && w.id.Kind == kindDeployment && want.is(w.id.Name)
+			fits = k == v1alpha1.LabelAddon && want.is(s.Addon) ||
+				k == v1alpha1.LabelComponent && w.id.Kind == kindDeployment && want.is(w.id.Name)
 		}
 		if !fits {
 			return false

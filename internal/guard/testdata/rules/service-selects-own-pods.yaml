@@ -3,13 +3,14 @@ pass:
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {selector: {app: app}}}
   - {apiVersion: v1, kind: Service, metadata: {name: b}, spec: {selector: {zaentrum.io/component: app}}}
+  - {apiVersion: v1, kind: Service, metadata: {name: c}, spec: {selector: {zaentrum.io/addon: app}}}
   - {apiVersion: v1, kind: Service, metadata: {name: d}}
 fail:
 - case: unmatched labels
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {selector: {app: portal-api}}}
   - {apiVersion: v1, kind: Service, metadata: {name: b}, spec: {selector: {app: app, tier: web}}}
-  - {apiVersion: v1, kind: Service, metadata: {name: c}, spec: {selector: {zaentrum.io/addon: app}}}
+  - {apiVersion: v1, kind: Service, metadata: {name: c}, spec: {selector: {zaentrum.io/addon: other}}}
   - {apiVersion: v1, kind: Service, metadata: {name: d}, spec: {selector: {zaentrum.io/component: portal-api}}}
   - {apiVersion: v1, kind: Service, metadata: {name: e}, spec: {selector: {app.kubernetes.io/managed-by: Helm}}}
   want:
