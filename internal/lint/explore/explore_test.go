@@ -224,3 +224,11 @@ func FuzzPattern(f *testing.F) {
 		matching(text, 1)
 	})
 }
+
+func TestElideSentinels(t *testing.T) {
+	for _, m := range []Sampler{{}, {long: true}} {
+		if got := ElideSentinels("a-" + m.Sentinel("name") + "-b"); got != "a-…-b" {
+			t.Errorf("long=%t: got %q", m.long, got)
+		}
+	}
+}

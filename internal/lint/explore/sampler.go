@@ -289,7 +289,7 @@ func FitLength(text string, in inputs.Input) string {
 }
 
 // SentinelPattern matches a sentinel in any letter case.
-var SentinelPattern = lazy.Regexp(`(?i)zs[0-9a-f]{8,16}(?:qx)?`)
+var SentinelPattern = lazy.Regexp(`(?i)zs[0-9a-f]{8,23}(?:qx)?`)
 
 // ElideSentinels hides sample values, which mean nothing to the user.
 func ElideSentinels(text string) string { return SentinelPattern().ReplaceAllString(text, "…") }
