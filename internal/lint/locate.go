@@ -96,7 +96,7 @@ func (l *linter) unlocated() []*locateBatch {
 }
 
 // notAnObject ends the renderer's error for a document that is not a mapping.
-const notAnObject = ": a document that is not an object"
+const notAnObject = ": a rendered YAML document is not an object"
 
 // invalidYAML ends the renderer's error for output that does not parse.
 const invalidYAML = ": not valid YAML"

@@ -81,7 +81,7 @@ func hasKey(v any, key string) bool {
 func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, error) {
 	tree, ok := doc.(map[string]any)
 	if !ok {
-		return set, errors.New("a document that is not an object")
+		return set, errors.New("a rendered YAML document is not an object")
 	}
 	if isTestHook(tree) {
 		return set, nil

@@ -50,8 +50,8 @@ func TestRender_ErrorsOmitValues(t *testing.T) {
 		"an alias that is a value":            {one("a: *{{ .Values.secret }}\n"), "templates/worker.yaml: not valid YAML"},
 		"a duplicate key that is a value":     {one("{{ .Values.secret }}: 1\n{{ .Values.secret }}: 2\n"), "templates/worker.yaml: line 2 of its output: duplicate key, first set on line 1"},
 		"a key that is a mapping":             {one("? {a: {{ .Values.secret }}}\n: 1\n"), "templates/worker.yaml: line 1 of its output: map key is not a string"},
-		"a document that is a value":          {one("{{ .Values.secret }}\n"), "templates/worker.yaml: a document that is not an object"},
-		"a document that is a list":           {one("- {{ .Values.secret }}\n"), "templates/worker.yaml: a document that is not an object"},
+		"a document that is a value":          {one("{{ .Values.secret }}\n"), "templates/worker.yaml: a rendered YAML document is not an object"},
+		"a document that is a list":           {one("- {{ .Values.secret }}\n"), "templates/worker.yaml: a rendered YAML document is not an object"},
 		"a List of values":                    {one("kind: List\nitems: [{{ .Values.secret }}]\n"), "templates/worker.yaml: a List item is not an object"},
 		"a List with a field of its own":      {one("apiVersion: v1\nkind: List\nhostNetwork: true\nitems: []\n"), "templates/worker.yaml: a List has an unknown field"},
 		"a List with its items misspelt":      {one("kind: List\nitmes: [{{ .Values.secret }}]\n"), "templates/worker.yaml: a List has an unknown field"},
@@ -91,7 +91,7 @@ func TestRender_ErrorsOmitValues(t *testing.T) {
 
 func TestRender_ReportsEveryInvalidFile(t *testing.T) {
 	_, errs := Render(t.Context(), inputOf(chartOf(t, exampleChart("templates/b.yaml", "x: y\na: b: c", "templates/a.yaml", "a: b\n---\nx\n", "templates/c.yaml", "a: b")), nil))
-	want := []string{"templates/a.yaml: a document that is not an object", "templates/b.yaml: line 2 of its output: not valid YAML"}
+	want := []string{"templates/a.yaml: a rendered YAML document is not an object", "templates/b.yaml: line 2 of its output: not valid YAML"}
 	if d := cmp.Diff(want, errs); d != "" {
 		t.Error(d)
 	}
