@@ -43,9 +43,9 @@ type RequestStatus struct {
 	Response []byte
 }
 
-func (s *sqlStore) BeginRequest(ctx context.Context, r Request) (b RequestStatus, _ error) {
+func (s *sqlStore) BeginRequest(ctx context.Context, r Request) (b RequestStatus, err error) {
 	now := r.At.UnixMilli()
-	return b, s.update(ctx, func(ctx context.Context, tx querier) error {
+	err = s.update(ctx, func(ctx context.Context, tx querier) error {
 		b = RequestStatus{Suffix: r.Suffix}
 		if _, err := tx.ExecContext(ctx, "DELETE FROM requests WHERE expires <= $1", now); err != nil {
 			return err
@@ -77,6 +77,7 @@ func (s *sqlStore) BeginRequest(ctx context.Context, r Request) (b RequestStatus
 		_, err = tx.ExecContext(ctx, "UPDATE requests SET attempt = $1, busy_until = $2 WHERE id = $3", r.Attempt, r.BusyUntil.UnixMilli(), r.ID)
 		return err
 	})
+	return b, err
 }
 
 func (s *sqlStore) CompleteRequest(ctx context.Context, id, attempt string, response []byte) error {
