@@ -79,11 +79,11 @@ func (c localCharts) FetchFromRepository(ctx context.Context, repoURL, name, ver
 // remoteCharts pulls each chart once per command, even if the pull fails.
 type remoteCharts struct {
 	fetcher *chart.Fetcher
-	pulled  memo[[3]string, *chart.Archive]
+	pulled  memo[[4]string, *chart.Archive]
 }
 
 func (c *remoteCharts) FetchFromRepository(ctx context.Context, repoURL, name, version, digest string) (*chart.Archive, error) {
-	return c.pulled.get([3]string{repoURL, name, version}, func() (*chart.Archive, error) {
+	return c.pulled.get([4]string{repoURL, name, version, digest}, func() (*chart.Archive, error) {
 		return c.fetcher.FetchFromRepository(ctx, repoURL, name, version, digest)
 	})
 }
