@@ -7,8 +7,9 @@ components:
           description: Set for addons registered by address.
           type: string
         changedAt:
-          description: When the addon was last installed or, if never, created. For
-            an address addon, when it was last registered.
+          description: When the addon was last installed, or when it was created if
+            it was never installed. For an addon registered by address, when it was
+            last registered.
           format: date-time
           type: string
         chart:
@@ -22,11 +23,13 @@ components:
           description: The deployed chart's version. Omitted until the addon is installed.
           type: string
         desiredVersion:
-          description: The version in the spec or, for an archive URL, in its plan.
+          description: The chart version in the spec or, for an archive URL, the chart
+            version in the plan.
           type: string
         managedBy:
-          description: 'The tool that applies the resource and will revert other changes:
-            Flux, Argo CD, Helm, kubectl or a field manager.'
+          description: 'The tool that applies the resource and will revert changes
+            made elsewhere: Flux, Argo CD, Helm, kubectl or the name of another field
+            manager.'
           type: string
         message:
           description: Why the phase is PlanFailed, Degraded or Failed, or which fields
@@ -82,13 +85,14 @@ components:
           description: The deployed chart's version. Omitted until the addon is installed.
           type: string
         desiredVersion:
-          description: The version in the spec or, for an archive URL, in its plan.
+          description: The chart version in the spec or, for an archive URL, the chart
+            version in the plan.
           type: string
         generation:
           type: integer
         groups:
-          description: The objects that contain the inputs, in schema order, parents
-            first.
+          description: The schema objects that group the inputs, in schema order,
+            parents first.
           items:
             $ref: '#/components/schemas/Group'
           type: array
@@ -106,8 +110,9 @@ components:
         lastAppliedChart:
           $ref: '#/components/schemas/AppliedChart'
         managedBy:
-          description: 'The tool that applies the resource and will revert other changes:
-            Flux, Argo CD, Helm, kubectl or a field manager.'
+          description: 'The tool that applies the resource and will revert changes
+            made elsewhere: Flux, Argo CD, Helm, kubectl or the name of another field
+            manager.'
           type: string
         message:
           type: string
@@ -132,7 +137,7 @@ components:
         plan:
           $ref: '#/components/schemas/Plan'
         planDigest:
-          description: Identifies what the plan does. Equal digests mean that a stored
+          description: A digest of the plan's content. Equal digests mean that a stored
             plan matches a previewed one.
           type: string
         registered:
@@ -293,7 +298,7 @@ components:
       type: object
     AppliedChart:
       description: AppliedChart is a chart that was applied. Unlike in a ChartSource,
-        Digest is always the archive's.
+        Digest is always the digest of the chart archive.
       properties:
         digest:
           type: string
@@ -398,7 +403,7 @@ components:
           type: string
         chart:
           $ref: '#/components/schemas/Chart'
-          description: The desired chart. URL queries are removed.
+          description: The desired chart. Any query string is removed from its URL.
         inputs:
           description: The sorted paths of the plain values.
           items:
@@ -430,10 +435,11 @@ components:
       properties:
         plan:
           $ref: '#/components/schemas/ServicePlan'
-          description: It has no steps if the capability is already owned.
+          description: The plan for the claim. It has no steps if the capability is
+            already owned.
         request:
-          description: The capability's claim.request has this value once the claim
-            is processed. Omitted if nothing was requested.
+          description: The ID of the claim request. It appears in the capability's
+            claim.request once the claim is processed. Omitted if nothing was requested.
           type: string
       required:
       - plan
@@ -450,7 +456,7 @@ components:
       type: object
     CapabilityState:
       description: 'CapabilityState is the provenance and readiness of an operator.
-        It is informational: the controller never decides from it.'
+        It is informational: the controller never bases a decision on it.'
       properties:
         bundledChartVersion:
           description: BundledChartVersion is the version that the catalog pins.
@@ -510,7 +516,7 @@ components:
         controller:
           $ref: '#/components/schemas/ServiceController'
         evidence:
-          description: Evidence lists the observations behind the provenance.
+          description: Evidence lists the observations that determined the provenance.
           items:
             type: string
           type: array
@@ -525,8 +531,8 @@ components:
         name:
           type: string
         prerequisites:
-          description: Prerequisites are all capabilities that are installed first,
-            in order.
+          description: Prerequisites are all capabilities that must be installed before
+            this one, in install order.
           items:
             type: string
           type: array
@@ -953,8 +959,8 @@ components:
             oneOf, if or dependencies. It is never Required.
           type: boolean
         default:
-          description: Default is the schema's default, which only the form applies.
-            It is omitted for secrets.
+          description: Default is the schema's default, which only the settings page's
+            form applies. It is omitted for secrets.
         description:
           type: string
         enum:
@@ -1109,7 +1115,7 @@ components:
           type: string
         run:
           description: Run is a digest of the Job's inputs. The Job runs again when
-            it changes.
+            the digest changes.
           type: string
         startTime:
           description: StartTime is when the Job was created.
@@ -1125,7 +1131,8 @@ components:
       description: LoggedEvent is one Kubernetes event.
       properties:
         at:
-          description: The last occurrence. For a repeated event, since is the first.
+          description: The time of the last occurrence. For a repeated event, the
+            since field holds the time of the first.
           format: date-time
           type: string
         count:
@@ -1298,8 +1305,8 @@ components:
           description: If set, the request fails unless the addon is at this generation.
           type: integer
         repo:
-          description: A chart repository. If set, chart is a name in it, and defaults
-            to the name of the current chart.
+          description: A chart repository. If set, chart is the name of a chart in
+            this repository, and defaults to the name of the current chart.
           type: string
         secretRefs:
           additionalProperties:
@@ -1358,8 +1365,8 @@ components:
       properties:
         adopt:
           description: Adopt is the value of the zaentrum.io/adopt annotation that
-            this plan was computed with. Clients wait for it, because changing an
-            annotation does not change the generation.
+            this plan was computed with. Clients wait until it matches the annotation,
+            because changing an annotation does not change the generation.
           type: string
         changes:
           $ref: '#/components/schemas/Changes'
@@ -1375,8 +1382,8 @@ components:
           type: array
         findings:
           description: Findings are the guardrail violations and warnings with their
-            rule IDs, in the order of Violations and Warnings. Rejections by the API
-            server are not included.
+            rule IDs, in the order of Violations and Warnings. Rejections by the Kubernetes
+            API server are not included.
           items:
             $ref: '#/components/schemas/Finding'
           type: array
@@ -1528,7 +1535,7 @@ components:
           description: The same as detail. Set only by serve-api --compat=platform.
           type: string
         note:
-          description: Why the feature is unavailable. Set only for the code unavailable.
+          description: Why the feature is unavailable. Set only if code is "unavailable".
           type: string
         status:
           type: integer
@@ -1575,8 +1582,8 @@ components:
           description: Pass this to DELETE, so that it fails if the addon has changed.
           type: integer
         incomplete:
-          description: Whether objects may be missing, because the addon has no usable
-            plan.
+          description: Whether the list of objects may be incomplete, because the
+            addon has no usable plan.
           type: boolean
         name:
           type: string
@@ -1596,8 +1603,8 @@ components:
             type: string
           type: array
         valuesSecrets:
-          description: The Secrets with secret inputs and generated values. keepValues
-            keeps them.
+          description: The Secrets with secret inputs and generated values. They are
+            not deleted if keepValues is set.
           items:
             type: string
           type: array
@@ -1666,7 +1673,7 @@ components:
         name:
           type: string
         notes:
-          description: What cannot be restored.
+          description: Notes on the parts of the revision that cannot be restored.
           items:
             type: string
           type: array
@@ -1721,12 +1728,13 @@ components:
       - status
       type: object
     ServiceApplied:
-      description: Applied records the target of the connection Secret and everything
-        that must be cleaned up. Objects are recorded before they are created, so
-        a crash loses none.
+      description: Applied records the datastore that the connection Secret points
+        to, and everything that must be cleaned up. Objects are recorded before they
+        are created, so a crash cannot leak any.
       properties:
         capabilities:
-          description: Capabilities have been requested and not yet released.
+          description: Capabilities are the operators that this service has requested
+            and not yet released.
           items:
             type: string
           type: array
@@ -1739,13 +1747,13 @@ components:
           type: array
         orphans:
           description: Orphans are objects of an earlier spec that have yet to be
-            deleted or handed over.
+            deleted or, with the Retain policy, handed over to the user.
           items:
             $ref: '#/components/schemas/ServiceObjectReference'
           type: array
         ref:
-          description: Ref is the upstream resource, Helm release or external Secret,
-            as KIND/NAME.
+          description: Ref is the third-party operator's custom resource, the Helm
+            release or the external Secret, as KIND/NAME.
           type: string
         references:
           additionalProperties:
@@ -1822,8 +1830,8 @@ components:
           description: Provenance is owned, adopted or external.
           type: string
         ref:
-          description: Ref is the upstream resource, Helm release or external Secret,
-            as KIND/NAME.
+          description: Ref is the third-party operator's custom resource, the Helm
+            release or the external Secret, as KIND/NAME.
           type: string
         type:
           type: string
@@ -1832,8 +1840,8 @@ components:
       description: External describes a datastore that runs elsewhere.
       properties:
         secretName:
-          description: SecretName names a Secret in the same namespace with the key
-            uri. It is never modified.
+          description: SecretName names a Secret in the same namespace that has the
+            key uri. zae never modifies the Secret.
           type: string
       required:
       - secretName
@@ -1869,8 +1877,8 @@ components:
             Changing it replaces the datastore.
           type: string
         overrides:
-          description: Overrides is merged into the upstream spec or the chart's values.
-            It must not contain credentials.
+          description: Overrides is merged into the spec of the third-party operator's
+            custom resource, or into the chart's values. It must not contain credentials.
           type: object
         storage:
           description: Storage is the volume size per instance. The default is 1Gi.
@@ -2134,8 +2142,8 @@ components:
           description: The number of output values that did not fit in the status.
           type: integer
         parent:
-          description: The instance that rendered this one. It is namespace/name if
-            it is in another namespace.
+          description: The instance that rendered this one. Formatted as namespace/name
+            if the parent is in another namespace.
           type: string
         phase:
           description: One of Pending, Planned, Ready, Failed or Deleting.
@@ -2164,8 +2172,8 @@ components:
           description: The number of managed objects.
           type: integer
         parent:
-          description: The instance that rendered this one. It is namespace/name if
-            it is in another namespace.
+          description: The instance that rendered this one. Formatted as namespace/name
+            if the parent is in another namespace.
           type: string
         phase:
           description: One of Pending, Planned, Ready, Failed or Deleting.
@@ -2242,7 +2250,8 @@ components:
       type: object
     Tiles:
       description: Tiles is the response to GET /api/portal/tiles, sorted by the space's
-        ord and key, then the tile's. The default space has ord 0 and no key.
+        ord and key, then by the tile's ord and key. The default space has ord 0 and
+        no key.
       properties:
         tiles:
           items:
@@ -2321,11 +2330,14 @@ components:
           description: Optional tolerates a missing object or key.
           type: boolean
         targetPath:
-          description: TargetPath sets this dotted path to the key's raw string instead.
+          description: TargetPath is a dotted values path. If set, the key's content
+            is assigned to that path as a string instead of being parsed as a values
+            document.
           type: string
         valuesKey:
-          description: 'ValuesKey is the key to read, values.yaml by default: a whole
-            YAML or JSON values document unless TargetPath is set.'
+          description: ValuesKey is the key to read, values.yaml by default. The key
+            must hold a complete YAML or JSON values document unless TargetPath is
+            set.
           type: string
       required:
       - kind
@@ -3638,7 +3650,7 @@ paths:
           description: OK.
           headers:
             X-Accel-Buffering:
-              description: Always no, so that proxies do not buffer events.
+              description: Always set to no, so that proxies do not buffer events.
               schema:
                 type: string
         "401":
@@ -5207,9 +5219,9 @@ paths:
   /api/portal/addon-previews:
     post:
       description: The response has the plan and a diff in which secrets are masked.
-        A refused plan is a result, not an error. To apply the change, send it with
-        the returned generation and chart version, and install if the stored planDigest
-        is the same.
+        A refused plan is a result, not an error. To apply the change, submit it with
+        the returned generation and chart version, then install it if the addon's
+        planDigest matches the preview's.
       operationId: previewAddonChart
       requestBody:
         content:
@@ -6053,7 +6065,7 @@ paths:
           description: OK.
           headers:
             X-Accel-Buffering:
-              description: Always no, so that proxies do not buffer events.
+              description: Always set to no, so that proxies do not buffer events.
               schema:
                 type: string
         "401":
@@ -6266,8 +6278,8 @@ paths:
         name: addon
         schema:
           type: string
-      - description: Only list entries older than this id. Pass the previous page's
-          next value.
+      - description: Only list entries older than this id. Pass the value of the next
+          field from the previous page.
         in: query
         name: before
         schema:
@@ -6478,7 +6490,7 @@ paths:
                 type: string
       security:
       - bearer: []
-      summary: List the operators that services can need.
+      summary: List the operators that services can depend on.
       x-access: an admin's token
   /api/portal/capabilities/{name}:
     get:
@@ -7209,8 +7221,8 @@ paths:
         name: dryRun
         schema:
           type: string
-      - description: The confirm value of a dry run. Required if the plan deletes
-          data.
+      - description: The confirm value returned by a dry run. Required if the plan
+          deletes data.
         in: query
         name: confirm
         schema:
@@ -7457,8 +7469,8 @@ paths:
         name: dryRun
         schema:
           type: string
-      - description: The confirm value of a dry run. Required if the plan deletes
-          data.
+      - description: The confirm value returned by a dry run. Required if the plan
+          deletes data.
         in: query
         name: confirm
         schema:
@@ -7791,8 +7803,8 @@ paths:
         name: dryRun
         schema:
           type: string
-      - description: The confirm value of a dry run. Required if the plan deletes
-          data.
+      - description: The confirm value returned by a dry run. Required if the plan
+          deletes data.
         in: query
         name: confirm
         schema:
@@ -8135,7 +8147,7 @@ paths:
       operationId: listTemplateInstances
       parameters:
       - description: Words that must all occur in the name, template, phase, message
-          or outputs (as name=value), in any case.
+          or outputs (as name=value). Case is ignored.
         in: query
         name: q
         schema:

@@ -65,8 +65,9 @@ spec:
                     and valueFrom.
                   properties:
                     defaultValue:
-                      description: DefaultValue is used if the object or field in
-                        valueFrom does not exist. It is never used for a failed read.
+                      description: |-
+                        DefaultValue is used if the object or field in valueFrom does not exist. It is not used if the read fails for
+                        another reason.
                       x-kubernetes-preserve-unknown-fields: true
                     name:
                       maxLength: 253
@@ -303,11 +304,12 @@ spec:
                 - digest
                 type: object
               kinds:
-                description: Kinds are the kinds that prune and teardown search. A
-                  kind is recorded before its first object is written.
+                description: |-
+                  Kinds are the kinds to search for managed objects when pruning or when the instance is deleted. A kind is
+                  recorded before its first object is written.
                 items:
-                  description: RenderedKind is a kind of which an instance may manage
-                    objects.
+                  description: RenderedKind is a kind of object that an instance may
+                    manage.
                   properties:
                     apiVersion:
                       type: string
@@ -346,8 +348,8 @@ spec:
                   or by name for cluster-scoped objects.
                 type: object
               outputsOmitted:
-                description: OutputsOmitted counts the output values that exceed the
-                  size limit of the status.
+                description: OutputsOmitted counts the output values that were omitted
+                  to keep the status within its size limit.
                 type: integer
               phase:
                 description: Phase is the lifecycle phase of an instance.

@@ -98,8 +98,8 @@ spec:
                       chart's values from .parameters and .instance.
                     type: string
                   version:
-                    description: Version is accepted for compatibility. Both values
-                      use zae's Helm library.
+                    description: 'Version is the Helm version. It is accepted only
+                      for compatibility: zae always uses its built-in Helm library.'
                     enum:
                     - v3
                     - v4
@@ -108,8 +108,8 @@ spec:
                 - chart
                 type: object
               ignoreFields:
-                description: IgnoreFields are the fields that others may change, such
-                  as spec.roles[*].jwtTokens.
+                description: IgnoreFields are the fields that users and other controllers
+                  may change, such as spec.roles[*].jwtTokens.
                 items:
                   type: string
                 maxItems: 64

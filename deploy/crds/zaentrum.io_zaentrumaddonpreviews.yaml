@@ -81,8 +81,9 @@ spec:
                         pattern: ^(oci|https)://[^\s]+$
                         type: string
                       version:
-                        description: Version is the tag, required for an oci:// chart.
-                          An https archive is one version and ignores it.
+                        description: |-
+                          Version is the tag, required for an oci:// chart. It is ignored for an https:// archive, whose URL determines the
+                          version.
                         maxLength: 128
                         pattern: ^([A-Za-z0-9_][A-Za-z0-9._+-]*)?$
                         type: string
@@ -128,14 +129,15 @@ spec:
                           description: Optional tolerates a missing object or key.
                           type: boolean
                         targetPath:
-                          description: TargetPath sets this dotted path to the key's
-                            raw string instead.
+                          description: |-
+                            TargetPath is a dotted values path. If set, the key's content is assigned to that path as a string instead of
+                            being parsed as a values document.
                           maxLength: 1024
                           type: string
                         valuesKey:
                           description: |-
-                            ValuesKey is the key to read, values.yaml by default: a whole YAML or JSON values document unless
-                            TargetPath is set.
+                            ValuesKey is the key to read, values.yaml by default. The key must hold a complete YAML or JSON values document
+                            unless TargetPath is set.
                           maxLength: 253
                           type: string
                       required:
@@ -230,8 +232,8 @@ spec:
                 properties:
                   adopt:
                     description: |-
-                      Adopt is the value of the zaentrum.io/adopt annotation that this plan was computed with. Clients wait for it,
-                      because changing an annotation does not change the generation.
+                      Adopt is the value of the zaentrum.io/adopt annotation that this plan was computed with. Clients wait until it
+                      matches the annotation, because changing an annotation does not change the generation.
                     type: string
                   changes:
                     description: Changes are the differences from the deployed objects.
@@ -335,7 +337,7 @@ spec:
                   findings:
                     description: |-
                       Findings are the guardrail violations and warnings with their rule IDs, in the order of Violations and Warnings.
-                      Rejections by the API server are not included.
+                      Rejections by the Kubernetes API server are not included.
                     items:
                       description: Finding is one guardrail violation or warning.
                       properties:

@@ -80,8 +80,9 @@ spec:
                     pattern: ^(oci|https)://[^\s]+$
                     type: string
                   version:
-                    description: Version is the tag, required for an oci:// chart.
-                      An https archive is one version and ignores it.
+                    description: |-
+                      Version is the tag, required for an oci:// chart. It is ignored for an https:// archive, whose URL determines the
+                      version.
                     maxLength: 128
                     pattern: ^([A-Za-z0-9_][A-Za-z0-9._+-]*)?$
                     type: string
@@ -127,14 +128,15 @@ spec:
                       description: Optional tolerates a missing object or key.
                       type: boolean
                     targetPath:
-                      description: TargetPath sets this dotted path to the key's raw
-                        string instead.
+                      description: |-
+                        TargetPath is a dotted values path. If set, the key's content is assigned to that path as a string instead of
+                        being parsed as a values document.
                       maxLength: 1024
                       type: string
                     valuesKey:
                       description: |-
-                        ValuesKey is the key to read, values.yaml by default: a whole YAML or JSON values document unless
-                        TargetPath is set.
+                        ValuesKey is the key to read, values.yaml by default. The key must hold a complete YAML or JSON values document
+                        unless TargetPath is set.
                       maxLength: 253
                       type: string
                   required:
@@ -264,7 +266,8 @@ spec:
                       description: DigestPinned is true if spec.chart.digest was set.
                       type: boolean
                     generation:
-                      description: Generation is metadata.generation at that time.
+                      description: Generation is the addon's metadata.generation when
+                        the revision was applied.
                       format: int64
                       type: integer
                     installedAt:
@@ -281,12 +284,12 @@ spec:
                       format: int64
                       type: integer
                     values:
-                      description: Values are spec.values at that time.
+                      description: Values are the spec.values of this revision.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     valuesFrom:
-                      description: ValuesFrom is spec.valuesFrom at that time. It
-                        holds references only, never secret data.
+                      description: ValuesFrom is the spec.valuesFrom of this revision.
+                        It holds references only, never secret data.
                       items:
                         description: |-
                           ValuesSource reads values from one key of a Secret or ConfigMap. The object must be named zaentrum-addon-<addon>-…
@@ -307,14 +310,15 @@ spec:
                             description: Optional tolerates a missing object or key.
                             type: boolean
                           targetPath:
-                            description: TargetPath sets this dotted path to the key's
-                              raw string instead.
+                            description: |-
+                              TargetPath is a dotted values path. If set, the key's content is assigned to that path as a string instead of
+                              being parsed as a values document.
                             maxLength: 1024
                             type: string
                           valuesKey:
                             description: |-
-                              ValuesKey is the key to read, values.yaml by default: a whole YAML or JSON values document unless
-                              TargetPath is set.
+                              ValuesKey is the key to read, values.yaml by default. The key must hold a complete YAML or JSON values document
+                              unless TargetPath is set.
                             maxLength: 253
                             type: string
                         required:
@@ -356,7 +360,7 @@ spec:
                       type: string
                     run:
                       description: Run is a digest of the Job's inputs. The Job runs
-                        again when it changes.
+                        again when the digest changes.
                       type: string
                     startTime:
                       description: StartTime is when the Job was created.
@@ -394,7 +398,7 @@ spec:
                 type: string
               observedGeneration:
                 description: |-
-                  ObservedGeneration is the generation the status was written for. A plan is current when it equals
+                  ObservedGeneration is the generation the status was written for. The plan is current when this field equals
                   metadata.generation.
                 format: int64
                 type: integer
@@ -408,8 +412,8 @@ spec:
                 properties:
                   adopt:
                     description: |-
-                      Adopt is the value of the zaentrum.io/adopt annotation that this plan was computed with. Clients wait for it,
-                      because changing an annotation does not change the generation.
+                      Adopt is the value of the zaentrum.io/adopt annotation that this plan was computed with. Clients wait until it
+                      matches the annotation, because changing an annotation does not change the generation.
                     type: string
                   changes:
                     description: Changes are the differences from the deployed objects.
@@ -513,7 +517,7 @@ spec:
                   findings:
                     description: |-
                       Findings are the guardrail violations and warnings with their rule IDs, in the order of Violations and Warnings.
-                      Rejections by the API server are not included.
+                      Rejections by the Kubernetes API server are not included.
                     items:
                       description: Finding is one guardrail violation or warning.
                       properties:
@@ -661,7 +665,7 @@ spec:
               reviewed:
                 description: |-
                   Reviewed is the chart last planned while the addon was suspended. When set, content republished under the same
-                  version is not applied until it has been planned too. It is retained when a later plan fails.
+                  version is not applied until it has been planned too. The field is retained when a later plan fails.
                 properties:
                   digest:
                     type: string
@@ -675,7 +679,7 @@ spec:
               valuesSecrets:
                 description: |-
                   ValuesSecrets lists the addon's values Secrets without their data, sorted by name. It includes unreferenced
-                  Secrets, those kept from a previous addon of the same name, and the generated one.
+                  Secrets, those kept from a previous addon of the same name, and the Secret with the generated values.
                 items:
                   description: ValuesSecret is a values Secret of an addon, without
                     its data.

@@ -95,7 +95,8 @@ spec:
                   namespace when empty.
                 type: string
               tls:
-                description: TLS, when set, makes the derived issuer use https.
+                description: TLS, when set, makes the issuer URL that is derived from
+                  the hostname use https.
                 properties:
                   secretName:
                     type: string

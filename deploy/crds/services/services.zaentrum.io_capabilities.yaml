@@ -36,8 +36,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Capability reports on a third-party operator. The controller maintains one per catalog entry. Deleting it has no
-          effect on the operator.
+          Capability reports the state of a third-party operator. The services controller maintains one per catalog entry.
+          Deleting a Capability does not affect the operator.
         properties:
           apiVersion:
             description: |-
@@ -158,7 +158,7 @@ spec:
                 - namespace
                 type: object
               evidence:
-                description: Evidence lists the observations behind the provenance.
+                description: Evidence lists the observations that determined the provenance.
                 items:
                   type: string
                 type: array
@@ -174,8 +174,8 @@ spec:
               name:
                 type: string
               prerequisites:
-                description: Prerequisites are all capabilities that are installed
-                  first, in order.
+                description: Prerequisites are all capabilities that must be installed
+                  before this one, in install order.
                 items:
                   type: string
                 type: array

@@ -27,8 +27,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          CapabilityRequest keeps operators installed without a service. It counts as one consumer of each, and their
-          Capability resources report the result.
+          CapabilityRequest keeps operators installed even if no service needs them. It counts as one consumer of each listed
+          operator. Each operator's Capability resource reports the result.
         properties:
           apiVersion:
             description: |-

@@ -56,8 +56,9 @@ spec:
             description: DatastoreSpec is the desired state of a datastore.
             properties:
               adopt:
-                description: Adopt names the upstream resource, or for Meilisearch
-                  the Helm release. It is never modified.
+                description: |-
+                  Adopt names the existing custom resource of the datastore's operator or, for Meilisearch, the existing Helm
+                  release. zae never modifies it.
                 properties:
                   name:
                     maxLength: 253
@@ -68,8 +69,9 @@ spec:
                 type: object
               deletionPolicy:
                 default: Delete
-                description: DeletionPolicy applies on deletion and on migration.
-                  Retain hands the managed objects over to the user.
+                description: |-
+                  DeletionPolicy applies when the service is deleted or migrated to another datastore. With Retain, zae leaves the
+                  objects in place and stops managing them.
                 enum:
                 - Delete
                 - Retain
@@ -78,8 +80,8 @@ spec:
                 description: External describes a datastore that runs elsewhere.
                 properties:
                   secretName:
-                    description: SecretName names a Secret in the same namespace with
-                      the key uri. It is never modified.
+                    description: SecretName names a Secret in the same namespace that
+                      has the key uri. zae never modifies the Secret.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                     type: string
@@ -87,8 +89,8 @@ spec:
                 - secretName
                 type: object
               managed:
-                description: Managed configures the objects that zae creates. Other
-                  modes ignore it.
+                description: Managed configures the objects that zae creates. It is
+                  ignored in adopt and external mode.
                 properties:
                   instances:
                     description: Instances is the number of replicas. The default
@@ -104,8 +106,9 @@ spec:
                     pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                     type: string
                   overrides:
-                    description: Overrides is merged into the upstream spec or the
-                      chart's values. It must not contain credentials.
+                    description: |-
+                      Overrides is merged into the spec of the third-party operator's custom resource, or into the chart's values. It
+                      must not contain credentials.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   storage:
@@ -147,11 +150,12 @@ spec:
             properties:
               applied:
                 description: |-
-                  Applied records the target of the connection Secret and everything that must be cleaned up. Objects are recorded
-                  before they are created, so a crash loses none.
+                  Applied records the datastore that the connection Secret points to, and everything that must be cleaned up. Objects
+                  are recorded before they are created, so a crash cannot leak any.
                 properties:
                   capabilities:
-                    description: Capabilities have been requested and not yet released.
+                    description: Capabilities are the operators that this service
+                      has requested and not yet released.
                     items:
                       type: string
                     type: array
@@ -181,8 +185,9 @@ spec:
                       type: object
                     type: array
                   orphans:
-                    description: Orphans are objects of an earlier spec that have
-                      yet to be deleted or handed over.
+                    description: |-
+                      Orphans are objects of an earlier spec that have yet to be deleted or, with the Retain policy, handed over to the
+                      user.
                     items:
                       description: ObjectReference identifies an object in the service's
                         namespace. A Helm release has the kind HelmRelease.
@@ -199,8 +204,8 @@ spec:
                       type: object
                     type: array
                   ref:
-                    description: Ref is the upstream resource, Helm release or external
-                      Secret, as KIND/NAME.
+                    description: Ref is the third-party operator's custom resource,
+                      the Helm release or the external Secret, as KIND/NAME.
                     type: string
                   references:
                     additionalProperties:
@@ -227,8 +232,8 @@ spec:
                   in install order.
                 items:
                   description: |-
-                    CapabilityState is the provenance and readiness of an operator. It is informational: the controller never decides
-                    from it.
+                    CapabilityState is the provenance and readiness of an operator. It is informational: the controller never bases a
+                    decision on it.
                   properties:
                     bundledChartVersion:
                       description: BundledChartVersion is the version that the catalog
@@ -362,8 +367,8 @@ spec:
                     description: Provenance is owned, adopted or external.
                     type: string
                   ref:
-                    description: Ref is the upstream resource, Helm release or external
-                      Secret, as KIND/NAME.
+                    description: Ref is the third-party operator's custom resource,
+                      the Helm release or the external Secret, as KIND/NAME.
                     type: string
                   type:
                     type: string
