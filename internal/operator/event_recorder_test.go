@@ -67,6 +67,7 @@ func TestEventRecorder_FlushesOnShutdown(t *testing.T) {
 					t.Fatal(err)
 				}
 				for _, reason := range c.reported {
+					synctest.Wait() // the broadcaster may restart a series if it handles equal events concurrently
 					o.Eventf(about, nil, corev1.EventTypeNormal, reason, "Reconcile", "note")
 				}
 				time.Sleep(c.ends)
