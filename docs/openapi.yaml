@@ -1475,10 +1475,9 @@ components:
       properties:
         addon:
           $ref: '#/components/schemas/AddonChart'
-          description: The addon as it would be with the change stored and planned;
+          description: The addon as it would be after the change is stored and planned;
             its phase is Planned or PlanFailed. Its generation is the current one,
-            or 0 if the addon does not exist, and serves as the precondition of the
-            real write.
+            or 0 for a new addon. Send it as the precondition when you apply the change.
         diff:
           description: The objects that would be created, updated or deleted. Empty
             if a values error or a guardrail blocks the plan.

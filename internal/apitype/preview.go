@@ -27,8 +27,8 @@ type PreviewRequest struct {
 
 // Preview is the response to POST /api/portal/addon-previews.
 type Preview struct {
-	// The addon as it would be with the change stored and planned; its phase is Planned or PlanFailed. Its generation
-	// is the current one, or 0 if the addon does not exist, and serves as the precondition of the real write.
+	// The addon as it would be after the change is stored and planned; its phase is Planned or PlanFailed. Its
+	// generation is the current one, or 0 for a new addon. Send it as the precondition when you apply the change.
 	Addon AddonChart `json:"addon"`
 	// The objects that would be created, updated or deleted. Empty if a values error or a guardrail blocks the plan.
 	Diff []v1alpha1.ObjectDiff `json:"diff"`

@@ -87,8 +87,8 @@ func (c *Cluster) Fingerprint(owned manifest.Set) Fingerprint {
 	return p
 }
 
-// Matches reports whether the objects are unchanged as far as Apply is concerned. Status and other managers' fields are
-// ignored unless exact is set.
+// Matches reports whether the owned objects are unchanged since the fingerprint was taken. Status and other
+// managers' fields are ignored unless exact is set.
 func (p Fingerprint) Matches(c *Cluster, owned manifest.Set, exact bool) bool {
 	if len(owned) != len(p) {
 		return false

@@ -59,7 +59,7 @@ const (
 	accepted      outcome = iota
 	refused               // the object is unacceptable; retrying does not help
 	conflict              // the object changed since it was observed
-	requestFailed         // nothing is known about the object
+	requestFailed         // the request itself failed, so the object may still be valid
 )
 
 func classify(err error) outcome {

@@ -65,7 +65,7 @@ type visit struct {
 
 	fixed      int  // cost of comparisons and their messages
 	keywords   int  // number of keywords, each of which can produce an error
-	inPlace    int  // schemas tried on the value itself
+	inPlace    int  // number of subschemas applied to the value itself rather than to its items or keys
 	each       int  // schemas tried on each item or key
 	names      int  // size of the patterns tried on each key
 	pattern    int  // size of the pattern tried on a string
@@ -112,7 +112,8 @@ func (m *meter) visit(s *subschema, format string) *visit {
 	return v
 }
 
-// enter is the format hook, called when evaluation of the schema starts.
+// enter charges the meter for evaluating the schema against value. The validator calls it as the "format" callback
+// when evaluation starts.
 func (v *visit) enter(value any) bool {
 	m := v.meter
 	m.parts += 2

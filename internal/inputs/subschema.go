@@ -337,7 +337,7 @@ func (g *graph) checkInPlace() error {
 	visit = func(s *subschema) (int, error) {
 		switch h := height[s]; {
 		case h == open:
-			return 0, invalid(displayPath(s.pointer()), "the schema applies itself to the same value in an infinite loop")
+			return 0, invalid(displayPath(s.pointer()), "circular schema reference: validation would enter an infinite loop")
 		case h > 0:
 			return h, nil
 		}

@@ -198,13 +198,13 @@ func TestCheck_Findings(t *testing.T) {
 			[]string{"templates/more.yaml:6:3 error secret-leak ConfigMap/pins: data.pin: p is exposed outside Secret data"}},
 		"fields derived from a secret": {map[string]string{schema: schemaOf(secret, required), more: configMap("sums", "a: {{ .Values.p | sha1sum }}", "b: {{ .Values.p | b32enc }}", "c: {{ .Values.p | quote }}", "d: {{ .Values.p | sha512sum }}")},
 			[]string{
-				"templates/more.yaml:6:3 warning secret-derived ConfigMap/sums: data.a: changes with a secret input",
-				"templates/more.yaml:7:3 warning secret-derived ConfigMap/sums: data.b: changes with a secret input",
+				"templates/more.yaml:6:3 warning secret-derived ConfigMap/sums: data.a: the value depends on a secret input",
+				"templates/more.yaml:7:3 warning secret-derived ConfigMap/sums: data.b: the value depends on a secret input",
 				"templates/more.yaml:8:3 error secret-leak ConfigMap/sums: data.c: p is exposed outside Secret data",
-				"templates/more.yaml:9:3 warning secret-derived ConfigMap/sums: data.d: changes with a secret input",
+				"templates/more.yaml:9:3 warning secret-derived ConfigMap/sums: data.d: the value depends on a secret input",
 			}},
 		"a name derived from a secret": {map[string]string{schema: schemaOf(secret, required), more: "apiVersion: v1\nkind: Secret\nmetadata:\n  name: key-{{ .Values.p | sha1sum | trunc 8 }}\nstringData:\n  a: b\n"},
-			[]string{"templates/more.yaml:4:3 warning secret-derived Secret/key-NUMBER: metadata.name: changes with a secret input"}},
+			[]string{"templates/more.yaml:4:3 warning secret-derived Secret/key-NUMBER: metadata.name: the value depends on a secret input"}},
 		"a subchart's secret default": {inner(map[string]string{
 			schema:                     schemaOf(`"inner": {"type": "object", "properties": {"auth": {"type": "object", "properties": {` + secret + `}}}}`),
 			"charts/inner/values.yaml": "auth:\n  p: changeit\n",
@@ -288,9 +288,9 @@ func TestCheck_Findings(t *testing.T) {
 			"    checksum/a: {{ printf \"%x\" .Values.p | quote }}\n    checksum/b: {{ printf \"%x\" .Values.p | trunc 8 | quote }}\n    checksum/c: {{ .Values.p | sha1sum }}\n" +
 			"    checksum/d: {{ .Values.p | adler32sum | quote }}\n    config-hash: {{ .Values.p | b32enc | trunc 12 | quote }}\n    hash: {{ .Values.p | sha512sum | trunc 10 | quote }}\n"},
 			[]string{
-				"templates/more.yaml:6:5 warning secret-derived ConfigMap/sums: metadata.annotations[checksum/a]: changes with a secret input",
-				"templates/more.yaml:7:5 warning secret-derived ConfigMap/sums: metadata.annotations[checksum/b]: changes with a secret input",
-				"templates/more.yaml:10:5 warning secret-derived ConfigMap/sums: metadata.annotations.config-hash: changes with a secret input",
+				"templates/more.yaml:6:5 warning secret-derived ConfigMap/sums: metadata.annotations[checksum/a]: the value depends on a secret input",
+				"templates/more.yaml:7:5 warning secret-derived ConfigMap/sums: metadata.annotations[checksum/b]: the value depends on a secret input",
+				"templates/more.yaml:10:5 warning secret-derived ConfigMap/sums: metadata.annotations.config-hash: the value depends on a secret input",
 			}},
 		"keys derived from a secret": {map[string]string{schema: schemaOf(secret, required), more: configMap("sums", "{{ .Values.p | sha1sum | trunc 5 }}: x")},
 			[]string{"templates/more.yaml:5:1 warning secret-derived ConfigMap/sums: data: its entries depend on a secret input"}},

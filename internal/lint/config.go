@@ -111,7 +111,7 @@ func parseIgnoreEntry(n *yaml.Node, bad func(*yaml.Node, string, string, ...any)
 		key, value := n.Content[i], n.Content[i+1]
 		to := map[string]*string{"rule": &e.rule, "file": &e.file, "reason": &e.reason}[key.Value]
 		if to == nil || value.Kind != yaml.ScalarNode {
-			bad(key, "", "invalid key %q: expected a string named rule, file or reason", key.Value)
+			bad(key, "", "invalid entry %q: the key must be rule, file or reason, and the value must be a string", key.Value)
 			ok = false
 			continue
 		}

@@ -90,7 +90,7 @@ func (l *linter) compareSecretRenders(a, b manifest.Set, before, after map[strin
 				l.addField("secret-leak", o, leaf.path, path+" is exposed outside Secret data", index)
 				continue
 			}
-			l.addField("secret-derived", o, leaf.path, "changes with a secret input", index)
+			l.addField("secret-derived", o, leaf.path, "the value depends on a secret input", index)
 		}
 	}
 }

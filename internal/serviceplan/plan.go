@@ -119,9 +119,9 @@ func (p *planner) operators(kind services.Kind) []services.ObjectReference {
 func (p *planner) provision(s *services.Service) {
 	switch s.Mode() {
 	case services.ModeAdopt:
-		p.add(Adopt, Primary(s), "never modified or deleted")
+		p.add(Adopt, Primary(s), "zae will not modify or delete it")
 	case services.ModeExternal:
-		p.add(Use, Primary(s), "never modified or deleted")
+		p.add(Use, Primary(s), "zae will not modify or delete it")
 	case services.ModeManaged:
 		for _, o := range p.operators(s.Kind) {
 			p.ensure(o)

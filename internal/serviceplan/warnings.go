@@ -13,7 +13,7 @@ import (
 // DefaultStorage is the volume size if managed.storage is not set.
 const DefaultStorage = "1Gi"
 
-// addWarnings reports the effects that the steps do not show. current is nil for a creation.
+// addWarnings warns about effects that the plan's steps do not show. current is nil if the service is being created.
 func (p *planner) addWarnings(current, desired *services.Service) {
 	warn := func(format string, args ...any) { p.Warnings = append(p.Warnings, fmt.Sprintf(format, args...)) }
 	managed := desired.Mode() == services.ModeManaged

@@ -95,7 +95,7 @@ func (s *sqlStore) migrate(ctx context.Context) error {
 // migrationStep runs step. Without a migration lock other processes can interfere, so it retries retryable errors.
 func (s *sqlStore) migrationStep(ctx context.Context, step func(context.Context, *goose.Provider) error, retryable func(error) bool) error {
 	for attempt := 1; ; attempt++ {
-		p, err := provider(s.db, s.dialect) // a provider tries to create the version table only once
+		p, err := provider(s.db, s.dialect) // recreate it: goose tries to create its version table only once
 		if err != nil {
 			return err
 		}

@@ -108,7 +108,8 @@ func (l *loaded) renderValues(j TemplateJob, overrides map[string]any) (manifest
 		return nil, l.schemaErr
 	}
 	merged := l.layers(Job{Spec: overrides}).Merged()
-	if l.chart.Defaults[v1alpha1.PlatformKey] != nil || overrides[v1alpha1.PlatformKey] != nil { // Merged drops this key, which only addons reserve
+	if l.chart.Defaults[v1alpha1.PlatformKey] != nil || overrides[v1alpha1.PlatformKey] != nil {
+		// Merged drops PlatformKey because it is reserved in addon charts. Templates may use it, so restore it.
 		merged[v1alpha1.PlatformKey] = values.Merge(values.CloneTree(l.chart.Defaults), overrides)[v1alpha1.PlatformKey]
 	}
 	in := render.Input{Chart: l.chart, Name: j.ReleaseName, Namespace: j.Namespace, Values: merged, Verbatim: j.Verbatim, MaxOutput: j.MaxOutput}

@@ -61,7 +61,7 @@ func (p *Provider) revoke(w http.ResponseWriter, r *http.Request) logEntry {
 func (p *Provider) introspect(w http.ResponseWriter, r *http.Request) logEntry {
 	c, oe := p.client(r)
 	if oe == nil && c.Secret == "" {
-		oe = zoidc.ErrInvalidClient().WithDescription("only for confidential clients")
+		oe = zoidc.ErrInvalidClient().WithDescription("token introspection requires a confidential client")
 	}
 	if oe != nil {
 		return p.fail(w, logEntry{err: oe})

@@ -24,9 +24,9 @@ type Flags struct {
 
 // Register adds the flags to the root command's own flags.
 func (f *Flags) Register(flags *pflag.FlagSet) {
-	flags.StringArrayVar(&f.args, "arg", nil, "path parameter `KEY=VALUE` of a declared command (repeatable)")
-	flags.StringArrayVar(&f.query, "query", nil, "query parameter `KEY=VALUE` of a declared command (repeatable)")
-	flags.StringVar(&f.data, "data", "", "request body of a declared command, as `JSON`")
+	flags.StringArrayVar(&f.args, "arg", nil, "path parameter `KEY=VALUE` for a command provided by an addon (repeatable)")
+	flags.StringArrayVar(&f.query, "query", nil, "query parameter `KEY=VALUE` for a command provided by an addon (repeatable)")
+	flags.StringVar(&f.data, "data", "", "request body for a command provided by an addon, as `JSON`")
 }
 
 // Used reports whether any of the flags is set.

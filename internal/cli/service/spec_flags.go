@@ -19,7 +19,7 @@ var specFlags = []struct {
 }{
 	{name: "mode", path: "mode", usage: "datastore `MODE`: managed, adopt or external"},
 	{name: "adopt", path: "adopt.name", mode: servicesv1.ModeAdopt, usage: "use the existing datastore `NAME` without modifying it"},
-	{name: "external", path: "external.secretName", mode: servicesv1.ModeExternal, usage: "connect to the uri in this existing `SECRET`"},
+	{name: "external", path: "external.secretName", mode: servicesv1.ModeExternal, usage: "connect using the uri key of this existing `SECRET`"},
 	{name: "instances", path: "managed.instances", usage: "`NUMBER` of replicas"},
 	{name: "storage", path: "managed.storage", usage: "volume `SIZE` per replica, such as 10Gi"},
 	{name: "storage-class", path: "managed.storageClass", usage: "storage `CLASS` of the volumes"},

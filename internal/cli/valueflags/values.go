@@ -141,7 +141,7 @@ func (g *Values) ApplyTo(stored map[string]any) map[string]any {
 	return overlay(stored, g.Merged)
 }
 
-// Reapply updates values that were already sent, at the paths that Retype changed.
+// Reapply updates sent, the previously submitted values, in place at each path that Retype changed.
 func (g *Values) Reapply(sent map[string]any, changed [][]string) {
 	desired := overlay(g.stored, g.Merged)
 	for _, path := range changed {

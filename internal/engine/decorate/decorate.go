@@ -1,4 +1,5 @@
-// Package decorate adds an addon's labels, annotations and pod defaults to rendered objects (contract §3).
+// Package decorate adds labels, annotations and pod defaults to an addon's rendered objects, as section 3 of the
+// addon contract specifies.
 package decorate
 
 import (

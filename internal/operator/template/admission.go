@@ -21,8 +21,8 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// admit allows or denies an update or delete of a strict object. The webhook's match conditions exempt the controller
-// itself.
+// admit allows or denies an update or delete of an object managed with sync: strict. The webhook's match conditions
+// exempt the controller itself.
 func (r *reconciler) admit(ctx context.Context, req admission.Request) admission.Response {
 	var before, after unstructured.Unstructured
 	err := before.UnmarshalJSON(req.OldObject.Raw)

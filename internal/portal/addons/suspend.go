@@ -70,7 +70,7 @@ func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec
 	if pendingChange(a) == nil {
 		return a.Spec, checkInstalled(a)
 	}
-	const hint = "review a plan instead: zae addon rollback %s --to 1"
+	const hint = "roll back instead, which shows a plan first: zae addon rollback %s --to 1"
 	spec, recorded := a.DeployedSpec()
 	if !recorded {
 		return spec, httpx.Invalid("cannot discard the change: the deployed values of addon %s were not recorded", a.Name).WithHint(hint, a.Name)

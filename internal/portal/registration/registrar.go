@@ -85,7 +85,7 @@ func (r *registrar) run(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("watch addons: %w", err)
 	}
-	defer func() { _ = r.informer.RemoveEventHandler(handler) }() // the informer outlives this term
+	defer func() { _ = r.informer.RemoveEventHandler(handler) }() // the informer outlives this leadership term
 	var group sync.WaitGroup
 	defer group.Wait()
 	defer r.queue.ShutDown()

@@ -44,7 +44,7 @@ type Issuer struct {
 	OnToken func(http.ResponseWriter, *http.Request) bool
 
 	mu        sync.Mutex
-	challenge string // of the device grant
+	challenge string // PKCE code challenge of the device authorization request
 	codes     map[string]url.Values
 	polls     int
 	refreshes int
