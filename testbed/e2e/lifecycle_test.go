@@ -135,10 +135,13 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 	uid := d.get("pvc/archive", ".metadata.uid")
 	d.run(1, "add --yes "+d.ref("archive"), "zae addon adopt")
 	d.run(0, "adopt archive --dry-run", "adopt PersistentVolumeClaim/archive")
-	d.run(0, "adopt archive --plan-only --yes")
+	d.kubectl("annotate", "zaddon/archive", "zaentrum.io/adopt=restored")
+	d.waitPhase("archive", "Planned")
 	if got := d.get("zaddon/archive", ".status.volumeClaims"); got != "" {
 		d.Errorf("volumeClaims = %s before the adoption, want none", got)
 	}
+	d.kubectl("annotate", "zaddon/archive", "zaentrum.io/adopt-")
+	d.waitPhase("archive", "PlanFailed")
 	d.run(0, "adopt archive --yes", "adopt PersistentVolumeClaim/archive", "resource-policy")
 	if got := d.get("pvc/archive", ".metadata.uid} {.metadata.ownerReferences[0].name"); got != uid+" archive" {
 		d.Errorf("UID and owner = %q, want %s archive", got, uid)
