@@ -6,13 +6,12 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/services"
 	"zaentrum.io/zae/internal/portal/templates"
 )
 
 // routes returns all endpoints of the API.
 func (s *Server) routes() []route {
-	return slices.Concat(s.coreRoutes(), s.lifecycleRoutes(), s.previewRoutes(), s.serviceRoutes(), s.templateRoutes())
+	return slices.Concat(s.coreRoutes(), s.lifecycleRoutes(), s.removalRoutes(), s.previewRoutes(), s.serviceRoutes(), s.templateRoutes())
 }
 
 func (s *Server) coreRoutes() []route {
@@ -42,16 +41,6 @@ func (s *Server) coreRoutes() []route {
 				"Changing the chart or version clears the digest, unless the body sets one.",
 			codes: append(refused, fault.Registry, fault.ChartMissing, fault.Chart),
 		}, s.addons.Patch),
-		endpoint(s, route{
-			method: "DELETE", path: chart, id: "deleteAddonChart", access: chartAdmin, status: http.StatusOK,
-			summary: "Delete a chart addon, its objects and its registration.",
-			detail:  "Pass generation to fail if the addon was installed or changed since you read it.",
-			query: []parameter{
-				{"keepValues", "Set to true to keep the values Secrets and generated values. Defaults to false."},
-				{"generation", "Only delete the addon if it is at this generation."},
-			},
-			codes: refused,
-		}, s.addons.Delete),
 		endpoint(s, route{
 			method: "POST", path: chart + "/install", id: "installAddonChart", access: chartAdmin, status: http.StatusAccepted,
 			summary: "Install a chart addon's current plan.",
@@ -198,54 +187,6 @@ func (s *Server) lifecycleRoutes() []route {
 			summary: "Get the patch that restores a revision.", codes: []fault.Code{fault.Malformed, fault.Invalid},
 			query: []parameter{{"revision", "The revision's number. Defaults to the previous healthy revision."}},
 		}, s.addons.Rollback),
-		endpoint(s, route{
-			method: "GET", path: chart + "/removal", id: "getRemoval", access: chartAdmin, status: http.StatusOK,
-			summary: "List what deleting an addon would delete, including its PVCs.",
-		}, s.addons.Removal),
-	}
-}
-
-func (s *Server) serviceRoutes() []route {
-	const service, capability = apitype.PathServices + "/{kind}/{name}", apitype.PathCapabilities + "/{name}"
-	h := &services.Handlers{Cluster: s.cluster, Random: s.o.Random}
-	dryRun := parameter{"dryRun", "Set to true to return the plan and change nothing."}
-	write := []parameter{dryRun, {"confirm", "The confirm value returned by a dry run. Required if the plan deletes data."}}
-	planned := map[int]string{http.StatusOK: "Dry run: shows the plan."}
-	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.Invalid, fault.PlanBlocked}
-	return []route{
-		endpoint(s, route{
-			method: "GET", path: apitype.PathServices, id: "listServices", access: inClusterAdmin, status: http.StatusOK,
-			summary: "List platform services.",
-		}, h.List),
-		endpoint(s, route{
-			method: "POST", path: apitype.PathServices, id: "createService", access: inClusterAdmin, status: http.StatusAccepted,
-			summary: "Create a service.", query: write, otherStatuses: planned, codes: append(refused, fault.NameTaken),
-		}, h.Create),
-		endpoint(s, route{
-			method: "GET", path: service, id: "getService", access: inClusterAdmin, status: http.StatusOK,
-			summary: "Get a service's spec and status.", codes: []fault.Code{fault.Invalid},
-		}, h.Get),
-		endpoint(s, route{
-			method: "PATCH", path: service, id: "patchService", access: inClusterAdmin, status: http.StatusAccepted,
-			summary: "Update a service, or switch it to another datastore.", query: write, otherStatuses: planned, codes: refused,
-		}, h.Patch),
-		endpoint(s, route{
-			method: "DELETE", path: service, id: "deleteService", access: inClusterAdmin, status: http.StatusOK,
-			summary: "Delete a service that is not in use.", query: write, codes: refused,
-		}, h.Delete),
-		endpoint(s, route{
-			method: "GET", path: apitype.PathCapabilities, id: "listCapabilities", access: inClusterAdmin, status: http.StatusOK,
-			summary: "List the operators that services can depend on.",
-		}, h.Capabilities),
-		endpoint(s, route{
-			method: "GET", path: capability, id: "getCapability", access: inClusterAdmin, status: http.StatusOK,
-			summary: "Get an operator's provenance, versions and consumers.",
-		}, h.Capability),
-		endpoint(s, route{
-			method: "POST", path: capability + "/claim", id: "claimCapability", access: inClusterAdmin, status: http.StatusAccepted,
-			summary: "Request ownership of an operator's Helm release.", query: []parameter{dryRun}, otherStatuses: planned,
-			codes: []fault.Code{fault.PlanBlocked, fault.Refused, fault.NotJSON, fault.TooLarge},
-		}, h.Claim),
 	}
 }
 
