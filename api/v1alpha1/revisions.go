@@ -2,12 +2,64 @@ package v1alpha1
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
 	"reflect"
 	"slices"
+	"strconv"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime"
 	kjson "k8s.io/apimachinery/pkg/util/json"
 )
+
+const (
+	// AnnotationChangedBy on a ZaentrumAddon names the user who wrote a generation through the API, as
+	// <generation>:<user>.
+	AnnotationChangedBy = "zaentrum.io/changed-by"
+	// LabelRevisionValues set to "true" marks a ConfigMap that holds the values of a revision, under RevisionValuesKey.
+	LabelRevisionValues = "zaentrum.io/revision-values"
+	// RevisionValuesKey is the binaryData key with one part of the gzipped JSON of a revision's values.
+	RevisionValuesKey = "values.json.gz"
+)
+
+// ChangedBy returns the user who wrote the current generation through the API, or "".
+func (a *ZaentrumAddon) ChangedBy() string {
+	generation, user, _ := strings.Cut(a.Annotations[AnnotationChangedBy], ":")
+	if generation != strconv.FormatInt(a.Generation, 10) {
+		return ""
+	}
+	return user
+}
+
+// ValuesDigest identifies plain values, regardless of their formatting.
+func ValuesDigest(v *runtime.RawExtension) string {
+	canonical, _ := json.Marshal(valuesTree(v)) // decoded from JSON, so it cannot fail
+	return fmt.Sprintf("sha256:%x", sha256.Sum256(canonical))
+}
+
+// ValuesKnown reports whether the revision's values can be compared with others.
+func (i *Installation) ValuesKnown() bool { return !i.ValuesLeftOut || i.ValuesDigest != "" }
+
+// HasValues reports whether the revision is known to have these plain values.
+func (i *Installation) HasValues(v *runtime.RawExtension) bool {
+	if i.ValuesLeftOut {
+		return i.ValuesDigest != "" && i.ValuesDigest == ValuesDigest(v)
+	}
+	return reflect.DeepEqual(valuesTree(i.Values), valuesTree(v))
+}
+
+// SameValues reports whether two revisions are known to have the same plain values.
+func (i *Installation) SameValues(other *Installation) bool {
+	switch {
+	case !other.ValuesLeftOut:
+		return i.HasValues(other.Values)
+	case !i.ValuesLeftOut:
+		return other.HasValues(i.Values)
+	}
+	return i.ValuesDigest != "" && i.ValuesDigest == other.ValuesDigest
+}
 
 // NumberRevisions numbers the entries of a history that have no revision yet, counting up from the oldest. zae calls it
 // on every read, so history stored by an earlier zae version gets the same numbers that the operator later persists.
@@ -34,13 +86,22 @@ func (a *ZaentrumAddon) DeployedVersion() string {
 }
 
 // DeployedSpec returns the spec that discards any pending change and resumes the addon. It returns false if the
-// deployed revision or its values were not recorded.
+// deployed revision was not recorded, or if its values are neither in the status nor in the spec.
 func (a *ZaentrumAddon) DeployedSpec() (ZaentrumAddonSpec, bool) {
-	if len(a.Status.History) == 0 || a.Status.History[0].ValuesLeftOut {
+	if len(a.Status.History) == 0 {
 		return ZaentrumAddonSpec{}, false
 	}
 	deployed := a.Status.History[0].DeepCopy()
-	spec := ZaentrumAddonSpec{Chart: ChartSource(deployed.Chart), Values: deployed.Values, ValuesFrom: deployed.ValuesFrom}
+	if deployed.ValuesLeftOut {
+		if !deployed.HasValues(a.Spec.Values) {
+			return ZaentrumAddonSpec{}, false
+		}
+		deployed.Values = a.Spec.Values.DeepCopy()
+	}
+	spec := ZaentrumAddonSpec{
+		Chart: ChartSource(deployed.Chart), Values: deployed.Values, ValuesFrom: deployed.ValuesFrom,
+		RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
+	}
 	// Without a digest, the operator applies the content that was last planned for this version.
 	r := a.Status.Reviewed
 	republished := r != nil && r.Ref == spec.Chart.Ref && r.Version == spec.Chart.Version && r.Digest != spec.Chart.Digest
@@ -63,11 +124,11 @@ func (a *ZaentrumAddon) HasPendingChange() bool {
 	if desired.Digest = cmp.Or(desired.Digest, deployed.Digest); desired != *deployed {
 		return true
 	}
-	spec, recorded := a.DeployedSpec()
-	if !recorded {
+	if len(a.Status.History) == 0 || !a.Status.History[0].ValuesKnown() {
 		return plan == nil || plan.Blocked() || !plan.Changes.Empty()
 	}
-	return !slices.Equal(spec.ValuesFrom, a.Spec.ValuesFrom) || !reflect.DeepEqual(valuesTree(spec.Values), valuesTree(a.Spec.Values))
+	revision := &a.Status.History[0]
+	return !slices.Equal(revision.ValuesFrom, a.Spec.ValuesFrom) || !revision.HasValues(a.Spec.Values)
 }
 
 // valuesTree decodes values for comparison. Absent and empty values are both nil.

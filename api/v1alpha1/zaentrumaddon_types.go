@@ -77,6 +77,13 @@ type ZaentrumAddonSpec struct {
 	// Suspend makes the operator compute and report the plan without applying or pruning anything.
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
+
+	// RevisionHistoryLimit is the number of revisions to keep for rollback, 10 by default.
+	//
+	// +optional
+	// +kubebuilder:validation:Minimum=2
+	// +kubebuilder:validation:Maximum=50
+	RevisionHistoryLimit int32 `json:"revisionHistoryLimit,omitempty"`
 }
 
 // ChartSource names a chart.
@@ -240,6 +247,12 @@ type ZaentrumAddonStatus struct {
 	// +listType=atomic
 	VolumeClaims []string `json:"volumeClaims,omitempty"`
 
+	// PendingPrune lists the objects that the chart no longer renders, PVCs first. They are deleted once the deployed
+	// revision is healthy; until then a rollback finds them intact.
+	// +optional
+	// +listType=atomic
+	PendingPrune []ObjectRef `json:"pendingPrune,omitempty"`
+
 	// Jobs lists the last run of each Job, sorted by name. A finished Job stays listed after it is deleted, and does
 	// not run again until it changes.
 	// +optional
@@ -252,10 +265,10 @@ type ZaentrumAddonStatus struct {
 	// +listType=atomic
 	ValuesSecrets []ValuesSecret `json:"valuesSecrets,omitempty"`
 
-	// History lists up to 5 distinct revisions for rollback, newest first. It always includes the last Ready one.
+	// History lists the revisions for rollback, newest first. It always includes the last healthy one.
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=5
+	// +kubebuilder:validation:MaxItems=50
 	History []Installation `json:"history,omitempty"`
 
 	// +optional
@@ -264,8 +277,12 @@ type ZaentrumAddonStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// MaxHistory is the maximum length of status.history.
-const MaxHistory = 5
+const (
+	// DefaultRevisionHistoryLimit is the default of spec.revisionHistoryLimit.
+	DefaultRevisionHistoryLimit = 10
+	// MaxHistory is the maximum length of status.history in the CRDs of releases without spec.revisionHistoryLimit.
+	MaxHistory = 5
+)
 
 // Installation is one deployed revision of an addon.
 type Installation struct {
@@ -290,14 +307,38 @@ type Installation struct {
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Values *runtime.RawExtension `json:"values,omitempty"`
 
-	// ValuesLeftOut is true if the values were omitted because they were too large or contained a secret.
+	// ValuesLeftOut is true if Values omits the values. Large values are in ValuesConfigMaps instead, and values that
+	// contain a secret are not recorded.
 	// +optional
 	ValuesLeftOut bool `json:"valuesLeftOut,omitempty"`
+
+	// ValuesDigest identifies values that are left out.
+	// +optional
+	ValuesDigest string `json:"valuesDigest,omitempty"`
+
+	// ValuesConfigMaps names the ConfigMaps that hold the compressed values, in order.
+	// +optional
+	// +listType=atomic
+	ValuesConfigMaps []string `json:"valuesConfigMaps,omitempty"`
 
 	// ValuesFrom is the spec.valuesFrom of this revision. It holds references only, never secret data.
 	// +optional
 	// +listType=atomic
 	ValuesFrom []ValuesSource `json:"valuesFrom,omitempty"`
+
+	// Sources tracks the content of the objects in ValuesFrom.
+	// +optional
+	// +listType=atomic
+	Sources []RevisionSource `json:"sources,omitempty"`
+
+	// KeptClaims lists the PVCs that stayed larger than the revision renders them, as NAME=SIZE with the rendered size.
+	// +optional
+	// +listType=atomic
+	KeptClaims []string `json:"keptClaims,omitempty"`
+
+	// ChangedBy is the user who installed the revision through the API, or else the field manager that wrote the spec.
+	// +optional
+	ChangedBy string `json:"changedBy,omitempty"`
 
 	// InstalledAt is when the revision was first applied.
 	InstalledAt metav1.Time `json:"installedAt"`
@@ -306,10 +347,36 @@ type Installation struct {
 	// +optional
 	Generation int64 `json:"generation,omitempty"`
 
-	// Ready is true if the addon became Ready with this revision.
+	// Ready is true if the revision was healthy: its rollout finished and its Jobs completed.
 	// +optional
 	Ready bool `json:"ready,omitempty"`
 }
+
+// RevisionSource is a Secret or ConfigMap that a revision read values from.
+type RevisionSource struct {
+	Kind ValuesSourceKind `json:"kind"`
+	Name string           `json:"name"`
+
+	// Digest identifies the content that the revision last read. It is empty if the object did not exist. For a Secret
+	// it is a keyed hash, which cannot be used to test a guessed value.
+	// +optional
+	Digest string `json:"digest,omitempty"`
+
+	// State is set if the object no longer has that content.
+	// +optional
+	State SourceState `json:"state,omitempty"`
+}
+
+// SourceState is what happened to a RevisionSource after its revision was deployed.
+//
+// +kubebuilder:validation:Enum=Changed;Deleted
+type SourceState string
+
+// The states of a RevisionSource.
+const (
+	SourceChanged SourceState = "Changed"
+	SourceDeleted SourceState = "Deleted"
+)
 
 // ValuesSecret is a values Secret of an addon, without its data.
 type ValuesSecret struct {
@@ -338,6 +405,14 @@ type Component struct {
 	// Reason explains why the component is not ready.
 	// +optional
 	Reason string `json:"reason,omitempty"`
+
+	// Failing is true if Reason is a problem, such as a crashing container, rather than normal rollout progress.
+	// +optional
+	Failing bool `json:"failing,omitempty"`
+
+	// RestartedAt is the time of the last restart request that was applied.
+	// +optional
+	RestartedAt *metav1.Time `json:"restartedAt,omitempty"`
 }
 
 // JobRun is the last run of one applied Job.
@@ -365,6 +440,10 @@ type JobRun struct {
 	// Run is a digest of the Job's inputs. The Job runs again when the digest changes.
 	// +optional
 	Run string `json:"run,omitempty"`
+
+	// RerunAt is the time of the last rerun request that was applied.
+	// +optional
+	RerunAt *metav1.Time `json:"rerunAt,omitempty"`
 }
 
 // JobState is the state of a Job.

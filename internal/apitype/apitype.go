@@ -88,7 +88,14 @@ type PatchRequest struct {
 	SecretValues map[string]string    `json:"secretValues,omitempty"`
 	SecretRefs   map[string]SecretRef `json:"secretRefs,omitempty"`
 	ClearSecrets []string             `json:"clearSecrets,omitempty"`
-	Suspend      *bool                `json:"suspend,omitempty"`
+	// Replaces the plain values with those of this revision. It cannot be combined with values.
+	ValuesRevision int64 `json:"valuesRevision,omitempty"`
+	// Replaces all valuesFrom entries, including the secret inputs. secretValues, secretRefs and clearSecrets apply to the
+	// result.
+	ValuesFrom *[]v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
+	Suspend    *bool                    `json:"suspend,omitempty"`
+	// If true, an addon that was suspended with suspendAddon stays suspended even if suspend is false.
+	KeepSuspended bool `json:"keepSuspended,omitempty"`
 	// Sets the zaentrum.io/adopt annotation and suspends the addon for planning. An empty string removes it.
 	Adopt *string `json:"adopt,omitempty"`
 	// If set, the request fails unless the addon is at this generation.
@@ -99,6 +106,9 @@ type PatchRequest struct {
 type InstallRequest struct {
 	// If set, the request fails unless the addon is at this generation.
 	Generation *int64 `json:"generation,omitempty"`
+	// For install only. If set, the server rolls back unless the addon becomes healthy, or removes the addon if this is its
+	// first install.
+	Atomic *AtomicOptions `json:"atomic,omitempty"`
 }
 
 // Chart is an addon's desired chart.
@@ -159,6 +169,16 @@ type AddonChart struct {
 	Repo string `json:"repo,omitempty"`
 	// The zaentrum.io/adopt annotation.
 	Adopt string `json:"adopt,omitempty"`
+	// The objects that the chart no longer renders, PVCs first. They are deleted once the deployed revision is healthy.
+	PendingPrune []v1alpha1.ObjectRef `json:"pendingPrune,omitempty"`
+	// All valuesFrom entries, in order. Omitted if they are all secret inputs.
+	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
+	// Whether the addon was suspended with suspendAddon, rather than only to plan a change.
+	KeepSuspended bool `json:"keepSuspended,omitempty"`
+	// The atomic install that wrote the current generation, if any.
+	Atomic *AtomicStatus `json:"atomic,omitempty"`
+	// The optional request fields that this server accepts: atomic and restore.
+	Features []string `json:"features,omitempty"`
 }
 
 // EventStreamType is the media type of event streams.
@@ -245,6 +265,8 @@ type DeleteAnswer struct {
 	// Whether a ZaentrumAddon existed and is now being deleted.
 	Resource   bool `json:"resource"`
 	KeptValues bool `json:"keptValues"`
+	// Whether the addon's PVCs are kept.
+	KeptData bool `json:"keptData,omitempty"`
 	// The registration rows that were removed, as kind/key.
 	Removed []string `json:"removed"`
 }

@@ -28,6 +28,8 @@ type ResourceSpec struct {
 	Values     map[string]any          `json:"values,omitempty"`
 	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
 	Suspend    bool                    `json:"suspend,omitempty"`
+	// The number of revisions to keep. Defaults to 10.
+	RevisionHistoryLimit int32 `json:"revisionHistoryLimit,omitempty"`
 }
 
 // History is the response to GET /api/portal/addon-charts/{name}/history, newest first.
@@ -36,20 +38,32 @@ type History struct {
 	Installs []Install `json:"installs"`
 }
 
-// Install is a revision that differs from the previous one in chart, values or secret references.
+// Install is a revision that differs from the previous one in chart, values or valuesFrom.
 type Install struct {
 	// A number that increases with each revision and never changes. Omitted if the operator does not record it.
 	Revision int64 `json:"revision,omitempty"`
 	// The applied chart, with the digest of its archive.
 	Chart  v1alpha1.AppliedChart `json:"chart"`
 	Values map[string]any        `json:"values"`
-	// Whether the values were not recorded, because they were too large or contained a secret.
+	// Whether values is empty because the values contained a secret, are lost, or do not fit in this response.
 	ValuesLeftOut bool `json:"valuesLeftOut,omitempty"`
-	// The source of each secret input. Unreferenced Secrets are deleted after ten minutes.
+	// Whether the values are left out only because of the size of this response. getRollback returns them.
+	ValuesStored bool `json:"valuesStored,omitempty"`
+	// The source of each secret input.
 	SecretRefs  map[string]SecretRef `json:"secretRefs"`
 	InstalledAt metav1.Time          `json:"installedAt"`
-	// Whether this revision became Ready.
+	// Whether the revision was healthy: its rollout finished and its Jobs completed.
 	Ready bool `json:"ready"`
+	// The version in Chart.yaml, which is also known for an archive URL.
+	ChartVersion string `json:"chartVersion,omitempty"`
+	// All valuesFrom entries, in order. Omitted if they are all secret inputs.
+	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
+	// The user who installed the revision, or the field manager of a change that was not made through the API.
+	ChangedBy string `json:"changedBy,omitempty"`
+	// What differs from the next older revision in the list, without any value.
+	Changes []string `json:"changes,omitempty"`
+	// Whether this is the newest revision that matches the addon's spec.
+	Desired bool `json:"desired,omitempty"`
 }
 
 // ChartVersions is the response to GET /api/portal/addon-charts/{name}/versions.

@@ -1,6 +1,10 @@
 package apitype
 
-import "zaentrum.io/zae/api/v1alpha1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
 
 // LatestVersion is the version range that selects the latest stable version.
 const LatestVersion = "*"
@@ -41,6 +45,39 @@ type Rollback struct {
 	Patch PatchRequest `json:"patch"`
 	// Notes on the parts of the revision that cannot be restored.
 	Notes []string `json:"notes"`
+	// Whether the patch leaves the chart, values and valuesFrom as they are.
+	Unchanged bool `json:"unchanged,omitempty"`
+}
+
+// The entries of AddonChart.Features.
+const (
+	// FeatureAtomic is InstallRequest.Atomic.
+	FeatureAtomic = "atomic"
+	// FeatureRestore is ValuesFrom, ValuesRevision and KeepSuspended in PatchRequest.
+	FeatureRestore = "restore"
+)
+
+// AtomicOptions configures an atomic install.
+type AtomicOptions struct {
+	// How long the addon may take to become healthy, at most one day. Defaults to 300.
+	TimeoutSeconds int64 `json:"timeoutSeconds,omitempty"`
+}
+
+// AtomicStatus is the progress of an atomic install.
+type AtomicStatus struct {
+	// Pending, Succeeded, RollingBack, RolledBack, Removing or Failed. Failed means that the install failed and was not
+	// undone.
+	State v1alpha1.AtomicState `json:"state"`
+	// The generation that the install request wrote.
+	Generation int64 `json:"generation"`
+	// The revision to restore. Omitted for a first install, which is removed instead.
+	Revision int64 `json:"revision,omitempty"`
+	// When the install fails unless the addon is healthy.
+	Deadline metav1.Time `json:"deadline"`
+	// Why the install failed.
+	Reason string `json:"reason,omitempty"`
+	// Why the install cannot be undone, or what the rollback could not restore.
+	Note string `json:"note,omitempty"`
 }
 
 // Removal is the response to GET /api/portal/addon-charts/{name}/removal: what deleting the addon would delete.

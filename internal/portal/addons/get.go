@@ -40,7 +40,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		SecretKeys: cluster.SecretKeys(a.Spec.ValuesFrom), SecretRefs: cluster.SecretRefs(a.Spec.ValuesFrom),
 		Registered: registered.Registered, RegistrationError: registered.Error,
 		DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
-		Adopt: a.Annotations[v1alpha1.AnnotationAdopt],
+		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], PendingPrune: a.Status.PendingPrune,
 	}
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
 	out.Inputs, out.Groups = chartInputs(a.Status.Plan)

@@ -1,0 +1,79 @@
+package v1alpha1
+
+import (
+	"encoding/json"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// AnnotationAtomic on a ZaentrumAddon holds an AtomicRequest as JSON. Only the API server writes it.
+const AnnotationAtomic = "zaentrum.io/atomic"
+
+// AtomicState is the state of an atomic install.
+type AtomicState string
+
+// The states of an atomic install.
+const (
+	// AtomicPending means that the addon is neither healthy nor has failed yet.
+	AtomicPending AtomicState = "Pending"
+	// AtomicSucceeded means that the addon became healthy.
+	AtomicSucceeded AtomicState = "Succeeded"
+	// AtomicRollingBack means that the previous spec is stored, with a digest that pins its archive until it is applied.
+	AtomicRollingBack AtomicState = "RollingBack"
+	// AtomicRolledBack means that the previous spec is restored.
+	AtomicRolledBack AtomicState = "RolledBack"
+	// AtomicRemoving means that the first install failed and the addon is being removed.
+	AtomicRemoving AtomicState = "Removing"
+	// AtomicFailed means that the install failed and cannot be undone.
+	AtomicFailed AtomicState = "Failed"
+)
+
+// AtomicRequest asks the API server to undo an install that does not become healthy. It is stored with the addon, so it
+// outlives the client and the server process.
+//
+// +kubebuilder:object:generate=false
+type AtomicRequest struct {
+	State AtomicState `json:"state"`
+	// UID and Current identify the addon and the generation that the request applies to. Any other change to the spec,
+	// including a suspension, ends the request.
+	UID     types.UID `json:"uid"`
+	Current int64     `json:"current"`
+	// Generation is the generation that the install wrote.
+	Generation int64 `json:"generation"`
+	// Revision is the revision to restore, or 0 to remove the addon.
+	Revision int64       `json:"revision,omitempty"`
+	Deadline metav1.Time `json:"deadline"`
+	// Registered is true if the addon had a working manifest, which the install must not break.
+	Registered bool `json:"registered,omitempty"`
+	// User requested the install.
+	User string `json:"user,omitempty"`
+	// Reason is why the install failed.
+	Reason string `json:"reason,omitempty"`
+	// Note is why the install cannot be undone or, after a rollback, what was not restored.
+	Note string `json:"note,omitempty"`
+}
+
+// LastAtomicRequest returns the addon's last atomic request, or nil. A later change may have ended it.
+func (a *ZaentrumAddon) LastAtomicRequest() *AtomicRequest {
+	text := a.Annotations[AnnotationAtomic]
+	var request AtomicRequest
+	if text == "" || json.Unmarshal([]byte(text), &request) != nil || request.UID != a.UID {
+		return nil
+	}
+	return &request
+}
+
+// AtomicRequest returns the atomic request that applies to the current generation, or nil.
+func (a *ZaentrumAddon) AtomicRequest() *AtomicRequest {
+	if request := a.LastAtomicRequest(); request != nil && request.Current == a.Generation {
+		return request
+	}
+	return nil
+}
+
+// AtomicPending reports whether the current generation may still be rolled back by an atomic request.
+func (a *ZaentrumAddon) AtomicPending() bool {
+	request := a.AtomicRequest()
+	return request != nil && request.State == AtomicPending
+}
