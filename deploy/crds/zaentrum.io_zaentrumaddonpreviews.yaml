@@ -98,6 +98,13 @@ spec:
                       rule: '!self.ref.startsWith(''oci://'') || !self.ref.substring(6).contains(''@'')'
                     - message: ref must not include a tag; set version instead
                       rule: '!self.ref.startsWith(''oci://'') || !self.ref.substring(self.ref.lastIndexOf(''/'')).contains('':'')'
+                  revisionHistoryLimit:
+                    description: RevisionHistoryLimit is the number of revisions to
+                      keep for rollback, 10 by default.
+                    format: int32
+                    maximum: 50
+                    minimum: 2
+                    type: integer
                   suspend:
                     description: Suspend makes the operator compute and report the
                       plan without applying or pruning anything.

@@ -97,6 +97,13 @@ spec:
                   rule: '!self.ref.startsWith(''oci://'') || !self.ref.substring(6).contains(''@'')'
                 - message: ref must not include a tag; set version instead
                   rule: '!self.ref.startsWith(''oci://'') || !self.ref.substring(self.ref.lastIndexOf(''/'')).contains('':'')'
+              revisionHistoryLimit:
+                description: RevisionHistoryLimit is the number of revisions to keep
+                  for rollback, 10 by default.
+                format: int32
+                maximum: 50
+                minimum: 2
+                type: integer
               suspend:
                 description: Suspend makes the operator compute and report the plan
                   without applying or pruning anything.
@@ -163,6 +170,10 @@ spec:
                     desired:
                       format: int32
                       type: integer
+                    failing:
+                      description: Failing is true if Reason is a problem, such as
+                        a crashing container, rather than normal rollout progress.
+                      type: boolean
                     kind:
                       type: string
                     name:
@@ -172,6 +183,11 @@ spec:
                       type: integer
                     reason:
                       description: Reason explains why the component is not ready.
+                      type: string
+                    restartedAt:
+                      description: RestartedAt is the time of the last restart request
+                        that was applied.
+                      format: date-time
                       type: string
                   required:
                   - desired
@@ -241,11 +257,16 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               history:
-                description: History lists up to 5 distinct revisions for rollback,
-                  newest first. It always includes the last Ready one.
+                description: History lists the revisions for rollback, newest first.
+                  It always includes the last healthy one.
                 items:
                   description: Installation is one deployed revision of an addon.
                   properties:
+                    changedBy:
+                      description: ChangedBy is the user who installed the revision
+                        through the API, or else the field manager that wrote the
+                        spec.
+                      type: string
                     chart:
                       description: Chart is the chart that was applied.
                       properties:
@@ -274,19 +295,70 @@ spec:
                       description: InstalledAt is when the revision was first applied.
                       format: date-time
                       type: string
+                    keptClaims:
+                      description: KeptClaims lists the PVCs that stayed larger than
+                        the revision renders them, as NAME=SIZE with the rendered
+                        size.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
                     ready:
-                      description: Ready is true if the addon became Ready with this
-                        revision.
+                      description: 'Ready is true if the revision was healthy: its
+                        rollout finished and its Jobs completed.'
                       type: boolean
                     revision:
                       description: Revision numbers the revisions from 1. It never
                         changes and is not reused.
                       format: int64
                       type: integer
+                    sources:
+                      description: Sources tracks the content of the objects in ValuesFrom.
+                      items:
+                        description: RevisionSource is a Secret or ConfigMap that
+                          a revision read values from.
+                        properties:
+                          digest:
+                            description: |-
+                              Digest identifies the content that the revision last read. It is empty if the object did not exist. For a Secret
+                              it is a keyed hash, which cannot be used to test a guessed value.
+                            type: string
+                          kind:
+                            description: ValuesSourceKind is the kind of object a
+                              ValuesSource reads.
+                            enum:
+                            - Secret
+                            - ConfigMap
+                            type: string
+                          name:
+                            type: string
+                          state:
+                            description: State is set if the object no longer has
+                              that content.
+                            enum:
+                            - Changed
+                            - Deleted
+                            type: string
+                        required:
+                        - kind
+                        - name
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
                     values:
                       description: Values are the spec.values of this revision.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                    valuesConfigMaps:
+                      description: ValuesConfigMaps names the ConfigMaps that hold
+                        the compressed values, in order.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    valuesDigest:
+                      description: ValuesDigest identifies values that are left out.
+                      type: string
                     valuesFrom:
                       description: ValuesFrom is the spec.valuesFrom of this revision.
                         It holds references only, never secret data.
@@ -328,14 +400,15 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     valuesLeftOut:
-                      description: ValuesLeftOut is true if the values were omitted
-                        because they were too large or contained a secret.
+                      description: |-
+                        ValuesLeftOut is true if Values omits the values. Large values are in ValuesConfigMaps instead, and values that
+                        contain a secret are not recorded.
                       type: boolean
                   required:
                   - chart
                   - installedAt
                   type: object
-                maxItems: 5
+                maxItems: 50
                 type: array
                 x-kubernetes-list-type: atomic
               jobs:
@@ -357,6 +430,11 @@ spec:
                       type: string
                     reason:
                       description: Reason explains why the Job failed or cannot run.
+                      type: string
+                    rerunAt:
+                      description: RerunAt is the time of the last rerun request that
+                        was applied.
+                      format: date-time
                       type: string
                     run:
                       description: Run is a digest of the Job's inputs. The Job runs
@@ -402,6 +480,23 @@ spec:
                   metadata.generation.
                 format: int64
                 type: integer
+              pendingPrune:
+                description: |-
+                  PendingPrune lists the objects that the chart no longer renders, PVCs first. They are deleted once the deployed
+                  revision is healthy; until then a rollback finds them intact.
+                items:
+                  description: ObjectRef names an object in the addon's namespace.
+                  properties:
+                    kind:
+                      type: string
+                    name:
+                      type: string
+                  required:
+                  - kind
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               phase:
                 description: Phase is the lifecycle phase of an addon. It is empty
                   before the first reconcile.
