@@ -1,6 +1,11 @@
 package manifest
 
-import "k8s.io/apimachinery/pkg/runtime/schema"
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
 
 // dataKinds lists the kinds whose deletion destroys stored data.
 var dataKinds = map[schema.GroupKind]bool{
@@ -22,11 +27,25 @@ var dataKinds = map[schema.GroupKind]bool{
 	{Group: "services.zaentrum.io", Kind: "RedisInstance"}:       true,
 	{Group: "services.zaentrum.io", Kind: "MeilisearchInstance"}: true,
 	{Group: "services.zaentrum.io", Kind: "ChatUI"}:              true,
-	{Group: "services.zaentrum.io", Kind: "Gateway"}:             true,
+
+	// The Helm release of a service, which is not an API object and so has no group. Uninstalling it deletes its PVCs.
+	{Kind: "HelmRelease"}: true,
 
 	{Group: "redhatcop.redhat.io", Kind: "Namespace"}:         true,
 	{Group: "redhatcop.redhat.io", Kind: "SecretEngineMount"}: true,
 }
 
-// IsData reports whether deleting the object destroys stored data. Every plan, prompt and controller decides this here.
-func (id ID) IsData() bool { return dataKinds[id.GVK().GroupKind()] }
+// keySuffixes end the names of the Secrets in which zae keeps a datastore's password or encryption keys.
+var keySuffixes = []string{
+	"-clickhouse-auth", "-redis-auth", "-redis-repl-auth", "-meilisearch-auth", "-librechat-auth", "-postgres-gateway-key",
+}
+
+// IsData reports whether deleting the object destroys stored data, or a key that is needed to read it. Every plan, prompt
+// and controller decides this here.
+func (id ID) IsData() bool {
+	kind := id.GVK().GroupKind()
+	if kind == (schema.GroupKind{Kind: "Secret"}) {
+		return slices.ContainsFunc(keySuffixes, func(suffix string) bool { return strings.HasSuffix(id.Name, suffix) })
+	}
+	return dataKinds[kind]
+}
