@@ -21,8 +21,8 @@ func (s *Stack) StartServices(ctx context.Context) (*Operator, error) {
 }
 
 // StartTemplates starts the template controller and its webhook for the stack's namespace, and lets the API read
-// instances. Run at most one per testbed.
-func (s *Stack) StartTemplates(ctx context.Context) (*Operator, error) {
+// instances. args are additional flags. Run at most one per testbed.
+func (s *Stack) StartTemplates(ctx context.Context, args ...string) (*Operator, error) {
 	if err := s.install(ctx, s.Namespace, "templates.yaml", "api-templates.yaml"); err != nil {
 		return nil, err
 	}
@@ -30,7 +30,7 @@ func (s *Stack) StartTemplates(ctx context.Context) (*Operator, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.startController(ctx, "templates", s.Namespace, "--webhook-addr", webhook, "--webhook-url", "https://"+webhook)
+	return s.startController(ctx, "templates", s.Namespace, append(args, "--webhook-addr", webhook, "--webhook-url", "https://"+webhook)...)
 }
 
 // install creates a namespace and applies shipped manifests in it.
