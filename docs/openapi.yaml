@@ -1760,6 +1760,13 @@ components:
           description: References maps each referenced service to the revision of
             its connection that is in use.
           type: object
+        takenOver:
+          description: TakenOver lists the datastores, as KIND/NAME, that zae created
+            and the user now manages, for example after a helm upgrade. They are never
+            deleted, and neither are the objects that they need.
+          items:
+            type: string
+          type: array
         type:
           type: string
       type: object
@@ -1931,6 +1938,8 @@ components:
           $ref: '#/components/schemas/ServiceLocalReference'
         deletionPolicy:
           type: string
+        deletionProtection:
+          type: boolean
         external:
           $ref: '#/components/schemas/ServiceExternal'
         gatewayRef:
@@ -1943,6 +1952,8 @@ components:
           type: string
         postgresRef:
           $ref: '#/components/schemas/ServiceLocalReference'
+        skipVerify:
+          type: boolean
         type:
           type: string
       type: object

@@ -115,6 +115,9 @@ type ServiceSpec struct {
 	PostgresRef    *LocalReference `json:"postgresRef,omitempty"`
 	GatewayRef     *LocalReference `json:"gatewayRef,omitempty"`
 	MeilisearchRef *LocalReference `json:"meilisearchRef,omitempty"`
+
+	DeletionProtection bool `json:"deletionProtection,omitempty"`
+	SkipVerify         bool `json:"skipVerify,omitempty"`
 }
 
 // FromUnstructured converts a resource of any service kind.

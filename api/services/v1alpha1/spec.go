@@ -40,6 +40,9 @@ type CommonSpec struct {
 	// objects in place and stops managing them.
 	// +kubebuilder:default=Delete
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
+
+	// DeletionProtection holds any deletion or migration that would delete data, until it is set to false.
+	DeletionProtection bool `json:"deletionProtection,omitempty"`
 }
 
 // DatastoreSpec is the desired state of a datastore.
@@ -59,6 +62,10 @@ type DatastoreSpec struct {
 	Adopt *LocalReference `json:"adopt,omitempty"`
 
 	External *External `json:"external,omitempty"`
+
+	// SkipVerify lets a migration delete the old datastore without connecting to the new one. A URI that names the old
+	// datastore is still refused. Remove the field after the migration, or it applies to the next one too.
+	SkipVerify bool `json:"skipVerify,omitempty"`
 }
 
 // RedisSpec is the desired state of a RedisInstance.

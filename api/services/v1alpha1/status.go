@@ -23,6 +23,19 @@ const (
 	ConditionMigrating         = "Migrating"
 	ConditionDeleting          = "Deleting"
 	ConditionLicensed          = "Licensed" // only set if a license is required
+	// ConditionConnected reports whether the controller can connect with the published credentials. It does not affect
+	// the phase.
+	ConditionConnected = "Connected"
+)
+
+// Reasons of ConditionReady while the controller keeps data that the spec would have it delete.
+const (
+	// ReasonDeletionProtected means that spec.deletionProtection is set.
+	ReasonDeletionProtected = "DeletionProtected"
+	// ReasonDatastoreInUse means that the new connection, or another service, leads to the old datastore.
+	ReasonDatastoreInUse = "DatastoreInUse"
+	// ReasonVerificationFailed means that the new datastore is not known to work, or to be another server.
+	ReasonVerificationFailed = "VerificationFailed"
 )
 
 // ReasonInUse is the reason of ConditionDeleting while consumers block the deletion.
@@ -83,6 +96,9 @@ type Applied struct {
 	// Orphans are objects of an earlier spec that have yet to be deleted or, with the Retain policy, handed over to the
 	// user.
 	Orphans []ObjectReference `json:"orphans,omitempty"`
+	// TakenOver lists the datastores, as KIND/NAME, that zae created and the user now manages, for example after a helm
+	// upgrade. They are never deleted, and neither are the objects that they need.
+	TakenOver []string `json:"takenOver,omitempty"`
 	// Capabilities are the operators that this service has requested and not yet released.
 	Capabilities []string `json:"capabilities,omitempty"`
 }

@@ -30,6 +30,11 @@ func (in *Applied) DeepCopyInto(out *Applied) {
 		*out = make([]ObjectReference, len(*in))
 		copy(*out, *in)
 	}
+	if in.TakenOver != nil {
+		in, out := &in.TakenOver, &out.TakenOver
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Capabilities != nil {
 		in, out := &in.Capabilities, &out.Capabilities
 		*out = make([]string, len(*in))

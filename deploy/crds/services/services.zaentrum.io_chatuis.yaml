@@ -63,6 +63,10 @@ spec:
                 - Delete
                 - Retain
                 type: string
+              deletionProtection:
+                description: DeletionProtection holds any deletion or migration that
+                  would delete data, until it is set to false.
+                type: boolean
               gatewayRef:
                 description: GatewayRef names the Gateway that serves the models.
                 properties:
@@ -199,6 +203,13 @@ spec:
                     description: References maps each referenced service to the revision
                       of its connection that is in use.
                     type: object
+                  takenOver:
+                    description: |-
+                      TakenOver lists the datastores, as KIND/NAME, that zae created and the user now manages, for example after a helm
+                      upgrade. They are never deleted, and neither are the objects that they need.
+                    items:
+                      type: string
+                    type: array
                   type:
                     type: string
                 type: object

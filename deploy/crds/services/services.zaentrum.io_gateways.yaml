@@ -63,6 +63,10 @@ spec:
                 - Delete
                 - Retain
                 type: string
+              deletionProtection:
+                description: DeletionProtection holds any deletion or migration that
+                  would delete data, until it is set to false.
+                type: boolean
               managed:
                 description: Managed configures the objects that zae creates. It is
                   ignored in adopt and external mode.
@@ -187,6 +191,13 @@ spec:
                     description: References maps each referenced service to the revision
                       of its connection that is in use.
                     type: object
+                  takenOver:
+                    description: |-
+                      TakenOver lists the datastores, as KIND/NAME, that zae created and the user now manages, for example after a helm
+                      upgrade. They are never deleted, and neither are the objects that they need.
+                    items:
+                      type: string
+                    type: array
                   type:
                     type: string
                 type: object

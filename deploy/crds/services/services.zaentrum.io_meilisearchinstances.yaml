@@ -76,6 +76,10 @@ spec:
                 - Delete
                 - Retain
                 type: string
+              deletionProtection:
+                description: DeletionProtection holds any deletion or migration that
+                  would delete data, until it is set to false.
+                type: boolean
               external:
                 description: External describes a datastore that runs elsewhere.
                 properties:
@@ -135,6 +139,11 @@ spec:
                 - adopt
                 - external
                 type: string
+              skipVerify:
+                description: |-
+                  SkipVerify lets a migration delete the old datastore without connecting to the new one. A URI that names the old
+                  datastore is still refused. Remove the field after the migration, or it applies to the next one too.
+                type: boolean
             type: object
             x-kubernetes-validations:
             - message: managed.name is not supported for this kind
@@ -213,6 +222,13 @@ spec:
                     description: References maps each referenced service to the revision
                       of its connection that is in use.
                     type: object
+                  takenOver:
+                    description: |-
+                      TakenOver lists the datastores, as KIND/NAME, that zae created and the user now manages, for example after a helm
+                      upgrade. They are never deleted, and neither are the objects that they need.
+                    items:
+                      type: string
+                    type: array
                   type:
                     type: string
                 type: object
