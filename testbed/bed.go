@@ -67,7 +67,7 @@ type Bed struct {
 	progress  progressFunc
 	temporary bool
 	unlock    func()
-	pki       pki
+	pki       PKI
 	spawner   *spawner
 	identity  *oidc.Provider
 
@@ -118,8 +118,7 @@ const lockFile = "testbed.lock"
 
 func (b *Bed) prepare(dir string) error {
 	if dir == "" {
-		removeStale()
-		tmp, err := os.MkdirTemp("", temporaryPrefix)
+		tmp, err := makeTempDir()
 		if err != nil {
 			return err
 		}
@@ -154,32 +153,14 @@ func (b *Bed) prepare(dir string) error {
 	}
 	b.LogDir = filepath.Join(dir, "logs")
 	b.AuditLog = filepath.Join(b.LogDir, "audit.log")
-	if b.pki, err = createPKI(filepath.Join(dir, "pki")); err != nil {
+	if b.pki, err = CreatePKI(filepath.Join(dir, "pki"), net.ParseIP(nodeIP)); err != nil {
 		return err
 	}
-	b.CAFile = b.pki.path(caCert)
+	b.CAFile = b.pki.CAFile()
 	if err := os.WriteFile(b.config("audit-policy.yaml"), auditPolicy, 0o644); err != nil {
 		return err
 	}
 	return b.writeStages(b.config("stages.yaml"))
-}
-
-const temporaryPrefix = "zae-testbed-"
-
-// removeStale removes the temporary directories of killed testbeds.
-func removeStale() {
-	dirs, _ := filepath.Glob(filepath.Join(os.TempDir(), temporaryPrefix+"*"))
-	for _, dir := range dirs {
-		path := filepath.Join(dir, lockFile)
-		// A testbed that has just started may not hold its lock yet.
-		if info, err := os.Stat(path); err != nil || time.Since(info.ModTime()) < time.Minute {
-			continue
-		}
-		if unlock, err := tryLock(path); err == nil {
-			os.RemoveAll(dir)
-			unlock()
-		}
-	}
 }
 
 func (b *Bed) config(name string) string { return filepath.Join(b.Dir, "config", name) }
@@ -223,7 +204,7 @@ func (b *Bed) startControlPlane(ctx context.Context) error {
 	}
 
 	for name := range clients {
-		if err := b.pki.writeKubeconfig(b.kubeconfig(name+".kubeconfig"), b.APIServer, name); err != nil {
+		if err := b.pki.WriteKubeconfig(b.kubeconfig(name+".kubeconfig"), b.APIServer, name); err != nil {
 			return err
 		}
 	}
@@ -236,18 +217,15 @@ func (b *Bed) startControlPlane(ctx context.Context) error {
 		path string
 		args []string
 	}{
-		{"kube-controller-manager", b.Binaries.ControllerManager, []string{
+		{"kube-controller-manager", b.Binaries.ControllerManager, append([]string{
 			"--kubeconfig=" + controllers,
 			"--secure-port=0",
 			"--leader-elect=false",
-			"--use-service-account-credentials=true", // so that each controller has only its own role, as in a real cluster
 			"--authentication-skip-lookup=true",
-			"--root-ca-file=" + b.CAFile,
-			"--service-account-private-key-file=" + b.pki.path(accountKey),
 			"--cluster-cidr=" + podCIDR,
 			"--service-cluster-ip-range=" + serviceCIDR,
 			"--kube-api-qps=200", "--kube-api-burst=400",
-		}},
+		}, b.pki.ControllerManagerArgs()...)},
 		{"kube-scheduler", b.Binaries.Scheduler, []string{
 			"--kubeconfig=" + scheduler,
 			"--secure-port=0",
@@ -272,27 +250,21 @@ func (b *Bed) startControlPlane(ctx context.Context) error {
 }
 
 func (b *Bed) apiServerArgs(etcdURL string, port int) []string {
-	return []string{
+	return append([]string{
 		"--etcd-servers=" + etcdURL,
 		"--secure-port=" + strconv.Itoa(port),
 		"--bind-address=127.0.0.1",
 		"--advertise-address=127.0.0.1",
 		"--endpoint-reconciler-type=none", // the default refuses a loopback address
-		"--tls-cert-file=" + b.pki.path(serverCert),
-		"--tls-private-key-file=" + b.pki.path(serverKey),
-		"--client-ca-file=" + b.CAFile,
-		"--service-account-key-file=" + b.pki.path(accountPubKey),
-		"--service-account-signing-key-file=" + b.pki.path(accountKey),
-		"--service-account-issuer=https://kubernetes.default.svc",
 		"--service-cluster-ip-range=" + serviceCIDR,
-		"--authorization-mode=RBAC",
-		"--allow-privileged=true", // as in real clusters
+		"--kubelet-preferred-address-types=ExternalIP", // simulated nodes have none, so a request for logs dials nothing
+		"--allow-privileged=true",                      // as in real clusters
 		"--audit-policy-file=" + b.config("audit-policy.yaml"),
 		"--audit-log-path=" + b.AuditLog,
 		"--audit-log-mode=blocking", // tests read the log right after a request
 		"--audit-log-maxsize=1024",
 		"--shutdown-delay-duration=0s",
-	}
+	}, b.pki.APIServerArgs()...)
 }
 
 // startServers starts the in-process servers.

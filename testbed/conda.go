@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strings"
 )
 
 // condaVersion is the Kubernetes version that is installed by default.
@@ -23,30 +24,28 @@ func installFromConda(ctx context.Context, cache, version string, progress progr
 	if !versionPattern.MatchString(version) {
 		return "", fmt.Errorf("invalid version %q; use a version such as %s", version, condaVersion)
 	}
-	prefix := filepath.Join(cache, "kubernetes-"+version)
-	unlock, err := lock(ctx, prefix+".lock", func() { progress("waiting for another process to install Kubernetes") })
-	if err != nil {
-		return "", err
-	}
-	defer unlock()
-	complete := filepath.Join(prefix, ".complete")
-	if _, err := os.Stat(complete); err == nil {
-		return prefix, nil
-	}
+	return fillOnce(ctx, filepath.Join(cache, "kubernetes-"+version), progress, func(prefix string) error {
+		progress("installing Kubernetes %s from conda-forge", version)
+		return CondaCreate(ctx, prefix, "kubernetes-server="+version, "kubernetes-client="+version)
+	})
+}
+
+// KubernetesVersion returns the selected version of conda-forge's Kubernetes packages.
+func KubernetesVersion() string {
+	return cmp.Or(strings.TrimPrefix(os.Getenv(versionEnv), "v"), condaVersion)
+}
+
+// CondaCreate installs packages from conda-forge into a new prefix.
+func CondaCreate(ctx context.Context, prefix string, packages ...string) error {
 	for _, tool := range []string{"micromamba", "mamba", "conda"} {
 		if _, err := exec.LookPath(tool); err != nil {
 			continue
 		}
-		progress("installing Kubernetes %s with %s", version, tool)
-		if err := os.RemoveAll(prefix); err != nil { // left by an interrupted install
-			return "", err
+		args := []string{"create", "--prefix", prefix, "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"}
+		if output, err := exec.CommandContext(ctx, tool, append(args, packages...)...).CombinedOutput(); err != nil {
+			return fmt.Errorf("%s: %w\n%s", tool, err, bytes.TrimSpace(output))
 		}
-		cmd := exec.CommandContext(ctx, tool, "create", "--prefix", prefix, "--yes", "--quiet",
-			"--override-channels", "--channel", "conda-forge", "kubernetes-server="+version, "kubernetes-client="+version)
-		if output, err := cmd.CombinedOutput(); err != nil {
-			return "", fmt.Errorf("%s: %w\n%s", tool, err, bytes.TrimSpace(output))
-		}
-		return prefix, os.WriteFile(complete, nil, 0o644)
+		return nil
 	}
-	return "", errors.New("none of micromamba, mamba and conda is installed")
+	return errors.New("none of micromamba, mamba and conda is installed")
 }

@@ -20,8 +20,8 @@ import (
 // tokenSeconds is the lifetime of service account tokens.
 const tokenSeconds = 24 * 60 * 60
 
-// writeKubeconfig writes a self-contained kubeconfig for a control plane identity.
-func (p pki) writeKubeconfig(path, apiServer, name string) error {
+// WriteKubeconfig writes a self-contained kubeconfig for admin, kube-controller-manager or kube-scheduler.
+func (p PKI) WriteKubeconfig(path, apiServer, name string) error {
 	ca, err := os.ReadFile(p.path(caCert))
 	if err != nil {
 		return err
@@ -50,7 +50,7 @@ func newKubeconfig(user, namespace string, cluster *clientcmdapi.Cluster, auth *
 }
 
 // adminClient is an HTTP client with the cluster-admin's certificate.
-func (p pki) adminClient() (*http.Client, error) {
+func (p PKI) adminClient() (*http.Client, error) {
 	ca, err := os.ReadFile(p.path(caCert))
 	if err != nil {
 		return nil, err

@@ -4,6 +4,7 @@ import (
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
+	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
@@ -15,10 +16,42 @@ import (
 	"time"
 )
 
-// pki is the directory with a Bed's throwaway CA and certificates.
-type pki struct{ dir string }
+// PKI is a directory with a throwaway CA and the certificates of a control plane.
+type PKI struct{ dir string }
 
-func (p pki) path(name string) string { return filepath.Join(p.dir, name) }
+// CAFile returns the path of the CA's certificate.
+func (p PKI) CAFile() string { return p.path(caCert) }
+
+// ServerCertificate returns the API server's certificate.
+func (p PKI) ServerCertificate() (tls.Certificate, error) {
+	return tls.LoadX509KeyPair(p.path(serverCert), p.path(serverKey))
+}
+
+// APIServerArgs returns the flags of kube-apiserver for authentication and authorization.
+func (p PKI) APIServerArgs() []string {
+	return []string{
+		"--tls-cert-file=" + p.path(serverCert),
+		"--tls-private-key-file=" + p.path(serverKey),
+		"--client-ca-file=" + p.CAFile(),
+		"--kubelet-client-certificate=" + p.path("admin.crt"),
+		"--kubelet-client-key=" + p.path("admin.key"),
+		"--service-account-key-file=" + p.path(accountPubKey),
+		"--service-account-signing-key-file=" + p.path(accountKey),
+		"--service-account-issuer=https://kubernetes.default.svc",
+		"--authorization-mode=RBAC",
+	}
+}
+
+// ControllerManagerArgs returns the flags of kube-controller-manager for service accounts.
+func (p PKI) ControllerManagerArgs() []string {
+	return []string{
+		"--use-service-account-credentials=true", // so that each controller has only its own role, as in a real cluster
+		"--root-ca-file=" + p.CAFile(),
+		"--service-account-private-key-file=" + p.path(accountKey),
+	}
+}
+
+func (p PKI) path(name string) string { return filepath.Join(p.dir, name) }
 
 // File names. Each client also has NAME.crt and NAME.key.
 const (
@@ -37,9 +70,10 @@ var clients = map[string]pkix.Name{
 	"kube-scheduler":          {CommonName: "system:kube-scheduler"},
 }
 
-// createPKI creates the CA, the server and client certificates, and the service account key.
-func createPKI(dir string) (pki, error) {
-	p := pki{dir}
+// CreatePKI creates the CA, the server and client certificates, and the service account key. The server certificate is
+// valid for loopback, the Service kubernetes, addr and names.
+func CreatePKI(dir string, addr net.IP, names ...string) (PKI, error) {
+	p := PKI{dir}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return p, err
 	}
@@ -84,8 +118,8 @@ func createPKI(dir string) (pki, error) {
 	if err := issue(serverCert, serverKey, x509.Certificate{
 		Subject:     pkix.Name{CommonName: "kube-apiserver"},
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
-		DNSNames:    []string{"localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc"},
-		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1), net.ParseIP(serviceIP)},
+		DNSNames:    append([]string{"localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc"}, names...),
+		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1), net.ParseIP(serviceIP), addr},
 	}); err != nil {
 		return p, err
 	}
@@ -108,7 +142,7 @@ func createPKI(dir string) (pki, error) {
 	return p, p.write(accountPubKey, "PUBLIC KEY", der)
 }
 
-func (p pki) key(file string) (*ecdsa.PrivateKey, error) {
+func (p PKI) key(file string) (*ecdsa.PrivateKey, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
@@ -120,7 +154,7 @@ func (p pki) key(file string) (*ecdsa.PrivateKey, error) {
 	return key, p.write(file, "EC PRIVATE KEY", der)
 }
 
-func (p pki) write(file, kind string, der []byte) error {
+func (p PKI) write(file, kind string, der []byte) error {
 	data := pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der})
 	if err := os.WriteFile(p.path(file), data, 0o600); err != nil {
 		return fmt.Errorf("certificates: %w", err)

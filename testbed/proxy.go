@@ -33,7 +33,7 @@ func (b *Bed) ProxyAPIServer(name string, wrap func(http.Handler) http.Handler) 
 	}
 	pool := x509.NewCertPool()
 	pool.AppendCertsFromPEM(ca)
-	certificate, err := tls.LoadX509KeyPair(b.pki.path(serverCert), b.pki.path(serverKey))
+	certificate, err := b.pki.ServerCertificate()
 	if err != nil {
 		return "", err
 	}

@@ -34,6 +34,8 @@ import (
 type Options struct {
 	// Addr is the loopback address to listen on; empty takes a free port.
 	Addr string
+	// Issuer is the URL of a proxy in front of the provider. It defaults to the provider's own.
+	Issuer string
 	// Log gets one line per request, never with a token, a code or a secret. May be nil.
 	Log io.Writer
 	// Clients and Users default to [DefaultClients] and [DefaultUsers].
@@ -172,7 +174,7 @@ func Serve(ctx context.Context, o Options) (*Provider, error) {
 		return nil, fmt.Errorf("openid provider: %w", err)
 	}
 	p.Server = s
-	p.issuer = "http://" + s.Addr()
+	p.issuer = cmp.Or(o.Issuer, "http://"+s.Addr())
 	context.AfterFunc(ctx, func() { _ = s.Kill() })
 	return p, nil
 }

@@ -89,9 +89,9 @@ func Package(dir string) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// Push pushes a chart archive to ref (host:port/path[:tag]) without credentials and returns the manifest's digest.
+// Push pushes a chart archive to ref (host:port/path[:tag]) and returns the manifest's digest.
 // Loopback registries use plain HTTP. The tag defaults to the chart's version, with + replaced by _.
-func Push(ctx context.Context, ref string, archive []byte) (manifestDigest string, err error) {
+func Push(ctx context.Context, ref string, archive []byte, options ...remote.Option) (manifestDigest string, err error) {
 	config, err := chartConfig(archive)
 	if err != nil {
 		return "", fmt.Errorf("push chart: %w", err)
@@ -116,7 +116,7 @@ func Push(ctx context.Context, ref string, archive []byte) (manifestDigest strin
 	if err != nil {
 		return "", fmt.Errorf("push chart: %w", err)
 	}
-	if err := remote.Write(tag, image, remote.WithContext(ctx)); err != nil {
+	if err := remote.Write(tag, image, append(options, remote.WithContext(ctx))...); err != nil {
 		return "", fmt.Errorf("push chart to %s: %w", tag, err)
 	}
 	digest, err := image.Digest()
