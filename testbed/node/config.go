@@ -1,0 +1,51 @@
+package node
+
+import (
+	"embed"
+	"os"
+	"path/filepath"
+	"strings"
+	"text/template"
+)
+
+const containerdSocket = "/run/containerd/containerd.sock"
+
+//go:embed config
+var configTemplates embed.FS
+
+// writeConfig writes the programs' configuration files and the scripts.
+func (n *Node) writeConfig() error {
+	templates, err := template.New("").Option("missingkey=error").ParseFS(configTemplates, "config/*")
+	if err != nil {
+		return err
+	}
+	values := map[string]string{
+		"Dir": n.Dir, "Debian": n.programs.debian, "CA": n.CAFile, "Kubeconfig": n.Kubeconfig, "Socket": containerdSocket,
+		"NodeIP": nodeIP, "EdgeIP": edgeIP, "PodCIDR": podCIDR, "Zone": zone, "Registry": Registry, "Pause": pauseImage,
+	}
+	for _, path := range []string{
+		"etc/containerd.toml", "etc/cni/bridge.conflist", "etc/kubelet.yaml", "etc/kube-proxy.yaml", "etc/Corefile",
+		"etc/hosts", "etc/resolv.conf", "bin/iptables", "enter",
+	} {
+		var text strings.Builder
+		if err := templates.ExecuteTemplate(&text, filepath.Base(path), values); err != nil {
+			return err
+		}
+		if err := os.WriteFile(n.path(path), []byte(text.String()), 0o755); err != nil {
+			return err
+		}
+	}
+	links := map[string]string{"kubectl": n.programs.Kubectl}
+	for _, program := range []string{"usr/bin/containerd-shim-runc-v2", "usr/sbin/runc"} {
+		links[filepath.Base(program)] = filepath.Join(n.programs.debian, program)
+	}
+	for _, name := range []string{"iptables-save", "iptables-restore", "ip6tables", "ip6tables-save", "ip6tables-restore"} {
+		links[name] = "iptables"
+	}
+	for name, target := range links {
+		if err := os.Symlink(target, n.path("bin", name)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

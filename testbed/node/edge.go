@@ -1,0 +1,121 @@
+package node
+
+import (
+	"context"
+	"crypto/tls"
+	"fmt"
+	"log"
+	"net"
+	"net/http"
+	"net/http/httputil"
+	"os"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/testbed/oidc"
+	"zaentrum.io/zae/testbed/registry"
+)
+
+// edge is the reverse proxy in front of the registry, the OpenID provider and zae's API. It routes by the first label
+// of the host name: registry, id, or the namespace of a Service zae-api.
+type edge struct {
+	node     *Node
+	registry *registry.Server
+	// published is the listener on the host's loopback, or nil.
+	published net.Listener
+	proxy     *httputil.ReverseProxy
+	ctx       context.Context
+	stop      context.CancelFunc
+}
+
+func startEdge(n *Node, publish bool) (_ *edge, err error) {
+	e := &edge{node: n}
+	e.ctx, e.stop = context.WithCancel(context.Background())
+	defer func() {
+		if err != nil {
+			e.stop()
+		}
+	}()
+	file, err := os.Create(logPath(n.Dir, "edge"))
+	if err != nil {
+		return nil, err
+	}
+	context.AfterFunc(e.ctx, func() { file.Close() })
+	e.proxy = &httputil.ReverseProxy{Rewrite: e.route, Transport: e, FlushInterval: -1, ErrorLog: log.New(file, "", log.LstdFlags)}
+	if publish {
+		if e.published, err = new(net.ListenConfig).Listen(e.ctx, "tcp", "127.0.0.1:0"); err != nil {
+			return nil, err
+		}
+		context.AfterFunc(e.ctx, func() { e.published.Close() })
+	}
+	if e.registry, err = registry.Serve(e.ctx, registry.Options{Log: file}); err != nil {
+		return nil, err
+	}
+	n.Identity, err = oidc.Serve(e.ctx, oidc.Options{Issuer: e.url("id"), Log: file, AccessTokenLifetime: 24 * time.Hour})
+	if err == nil && publish {
+		go e.serve(e.ctx, e.published)
+	}
+	return e, err
+}
+
+func (e *edge) url(name string) string {
+	if e.published == nil {
+		return "https://" + name + "." + zone
+	}
+	return fmt.Sprintf("http://%s.localhost:%d", name, e.publishedPort())
+}
+
+func (e *edge) publishedPort() int { return e.published.Addr().(*net.TCPAddr).Port }
+
+// listen serves the edge inside the node until it is killed.
+func (e *edge) listen(b *boot) error {
+	certificate, err := e.node.pki.ServerCertificate()
+	if err != nil {
+		return err
+	}
+	ports := map[int]*tls.Config{443: {Certificates: []tls.Certificate{certificate}, MinVersion: tls.VersionTLS12}}
+	if e.published != nil {
+		ports[e.publishedPort()] = nil
+	}
+	for port, config := range ports {
+		var listener net.Listener
+		if err := b.inNetwork(func() (err error) {
+			listener, err = net.ListenTCP("tcp4", &net.TCPAddr{IP: net.ParseIP(edgeIP), Port: port})
+			return err
+		}); err != nil {
+			return err
+		}
+		if config != nil {
+			listener = tls.NewListener(listener, config)
+		}
+		b.background(func(ctx context.Context) { e.serve(ctx, listener) })
+	}
+	return nil
+}
+
+func (e *edge) serve(ctx context.Context, listener net.Listener) {
+	server := &http.Server{Handler: e.proxy, ErrorLog: e.proxy.ErrorLog, ReadHeaderTimeout: time.Minute}
+	context.AfterFunc(ctx, func() { server.Close() })
+	_ = server.Serve(listener) // returns when it is closed
+}
+
+func (e *edge) route(r *httputil.ProxyRequest) {
+	r.SetXForwarded()
+	r.Out.URL.Scheme = "http"
+	switch name, _, _ := strings.Cut(r.In.Host, "."); name {
+	case "registry":
+		r.Out.URL.Host = e.registry.Addr()
+	case "id":
+		r.Out.URL.Host = e.node.Identity.Addr()
+	default:
+		r.Out.URL.Host = "zae-api." + name + ".svc.cluster.local"
+	}
+}
+
+// RoundTrip sends a routed request to a server of this process, or into the node.
+func (e *edge) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.URL.Host == e.registry.Addr() || r.URL.Host == e.node.Identity.Addr() {
+		return http.DefaultTransport.RoundTrip(r)
+	}
+	return e.node.Transport.RoundTrip(r)
+}

@@ -1,0 +1,115 @@
+package node
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"strings"
+	"syscall"
+)
+
+const hostname = "node"
+
+// runInit is PID 1 of the node. It returns when its standard input is closed or one of its programs exits.
+func runInit(dir string) error {
+	if os.Getpid() != 1 {
+		return errors.New("init must run in its own namespaces")
+	}
+	if err := setUpMounts(dir); err != nil {
+		return err
+	}
+	if err := setUpNetwork(); err != nil {
+		return err
+	}
+	exits := make(chan os.Signal, 1)
+	signal.Notify(exits, syscall.SIGCHLD)
+	fmt.Println()
+
+	requests, running := readRequests(), map[int]string{}
+	for {
+		select {
+		case p, ok := <-requests:
+			if !ok {
+				return nil
+			}
+			pid, err := startProgram(dir, p)
+			if err != nil {
+				return fmt.Errorf("start %s: %w", p.Name, err)
+			}
+			running[pid] = p.Name
+		case <-exits:
+			if name := reap(running); name != "" {
+				log, _ := os.ReadFile(logPath(dir, name))
+				return fmt.Errorf("%s exited:\n%s", name, log[max(0, len(log)-2000):])
+			}
+		}
+	}
+}
+
+func readRequests() <-chan program {
+	requests := make(chan program)
+	go func() {
+		defer close(requests)
+		for decoder := json.NewDecoder(os.Stdin); ; {
+			var p program
+			if decoder.Decode(&p) != nil {
+				return
+			}
+			requests <- p
+		}
+	}()
+	return requests
+}
+
+func logPath(dir, name string) string { return filepath.Join(dir, "logs", name+".log") }
+
+func startProgram(dir string, p program) (pid int, err error) {
+	log, err := os.OpenFile(logPath(dir, p.Name), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
+	if err != nil {
+		return 0, err
+	}
+	defer log.Close()
+	cmd := exec.Command(p.Args[0], p.Args[1:]...) //nolint:noctx // it runs as long as init
+	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, log, log
+	cmd.Env = append(p.Env, "PATH="+filepath.Join(dir, "bin")+":"+systemPath, "TMPDIR=/run", "HOME=/run")
+	if err := cmd.Start(); err != nil {
+		return 0, err
+	}
+	return cmd.Process.Pid, nil
+}
+
+// reap collects exited children, including orphans. It returns the name of a program that was among them.
+func reap(running map[int]string) string {
+	for {
+		pid, _ := syscall.Wait4(-1, nil, syscall.WNOHANG, nil)
+		if name := running[pid]; pid <= 0 || name != "" {
+			return name
+		}
+	}
+}
+
+// setUpNetwork creates no default route, so that nothing in the node can reach the host or the internet.
+func setUpNetwork() error {
+	if err := syscall.Sethostname([]byte(hostname)); err != nil {
+		return err
+	}
+	cmd := exec.Command("ip", "-batch", "-") //nolint:noctx // it returns at once
+	cmd.Stdin = strings.NewReader(`link set lo up
+link add eth0 type veth peer name void
+link set void up
+link set eth0 up
+address add ` + nodeIP + `/24 dev eth0
+address add ` + edgeIP + `/24 dev eth0
+route add ` + serviceCIDR + ` dev eth0 src ` + nodeIP + "\n")
+	if output, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("ip: %w: %s", err, output)
+	}
+	if err := writeValue("/proc/sys/net", "bridge/bridge-nf-call-iptables", "1"); err != nil {
+		return fmt.Errorf("the real node needs the kernel module br_netfilter: %w", err)
+	}
+	return writeValue("/proc/sys/net", "ipv4/ip_forward", "1")
+}
