@@ -20,12 +20,14 @@ CONDA         := $(shell command -v micromamba || command -v mamba || command -v
 CONDA_CREATE  := "$(CONDA)" create -qy --override-channels -c conda-forge -p
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
-# The commit that compatibility is tested against, and the supported Kubernetes versions.
-RELEASED      := 4a91e65
+# The releases that upgrades are tested from, and the supported Kubernetes versions. "make test" uses only RELEASED.
+RELEASED      := 4e9ff69
+OLD_RELEASES  := 4a91e65
 OLDEST_K8S    := 1.29
 NEWEST_K8S    := 1.37
 MAIN_TESTS    := TestMainJob|TestCLI_Lifecycle|TestSelfInstall_Lifecycle
-export ZAE_RELEASED := $(CACHE)/zae-$(RELEASED)
+export ZAE_RELEASES := $(CACHE)
+releases       = $(patsubst %,$(CACHE)/zae-%/bin/zae,$(1))
 # Builds, tests, linters and tools use the same compiler flags, so that each dependency is compiled once.
 export CGO_ENABLED := 0
 export GOFLAGS     := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
@@ -34,6 +36,7 @@ GOTEST        := go test -vet=off -timeout 45m
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 # End-to-end tests mostly wait, so more of them run at once than there are cores.
 E2E           := cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 6
+NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -parallel 8 -run '$(or $(RUN),.)'
 # Packages with concurrency. "make test" uses the race detector only where it is cheap.
 RACE_FAST     := $(patsubst %,./internal/%,client lastwrite operator operator/addon portal/sse session)
 RACE_ALL      := $(patsubst %,./internal/%/...,apply capability chart client engine lastwrite operator portal session store telemetry worker)
@@ -163,10 +166,10 @@ check: need lint web/node_modules/.checked ## lint and run the unit tests affect
 	$(GOTEST) -short ./...
 
 .PHONY: test
-test: need need-browser lint page-check testbed $(ZAE_HELM) bin/zae ## lint and run unit, API server and end-to-end tests
+test: need need-browser lint page-check testbed $(ZAE_HELM) $(call releases,$(RELEASED)) bin/zae ## lint and run unit, API server and end-to-end tests
 	$(ASSETS) $(GOTEST) -count=1 -p 4 ./...
 	ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -count=1 -race -short $(RACE_FAST)
-	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -v /e2e)
+	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 	$(E2E)
 
 .PHONY: test-all
@@ -174,7 +177,17 @@ test-all: export ZAE_TEST_ALL := 1
 test-all: export PATH := $(PATH):$(SERVERS)/bin
 test-all: export RELEASE_ONLY := linux_$(shell go env GOARCH)
 test-all: export ZAE_DEB = $(CURDIR)/dist/zae_*_$(RELEASE_ONLY).deb
-test-all: $(SERVERS)/bin/vault $(ZAE_HELM) $(ZAE_RELEASED)/bin/zae verify-release test test-race test-versions crosscheck ## also run the slow tests and release checks
+test-all: $(SERVERS)/bin/vault $(ZAE_HELM) $(call releases,$(OLD_RELEASES)) verify-release test test-node test-race test-versions crosscheck ## also run the slow tests and release checks
+
+.PHONY: test-node
+test-node: bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
+	@hack/need iproute2 postgresql
+	$(NODE_TESTS)
+
+.PHONY: test-cluster
+test-cluster: export ZAE_TEST_CLUSTER := 1
+test-cluster: bin/zae ## run the tests with real pods on your own installation; see docs/testing.md
+	$(NODE_TESTS)
 
 .PHONY: test-race
 test-race: need testbed ## run the API server tests of concurrent packages with the race detector
@@ -186,12 +199,14 @@ test-versions: bin/zae ## run the main end-to-end tests on the oldest and the ne
 	export KUBERNETES=$(NEWEST_K8S) ZAE_TESTBED_BIN= && $(E2E) -run '$(MAIN_TESTS)'
 
 .PHONY: test-upgrade
-test-upgrade: $(ZAE_RELEASED)/bin/zae bin/zae ## upgrade from the released binary to this one
+test-upgrade: $(call releases,$(RELEASED) $(OLD_RELEASES)) bin/zae ## upgrade from the released binaries to this one
 	export ZAE_TEST_ALL=1 && $(E2E) -run TestUpgradeFromRelease
 
-$(ZAE_RELEASED)/bin/zae:
-	mkdir -p $(ZAE_RELEASED) && git archive $(RELEASED) | tar -x -C $(ZAE_RELEASED)
-	cd $(ZAE_RELEASED) && go build -buildvcs=false -o $@ ./cmd/zae
+$(CACHE)/zae-%/bin/zae:
+	@git cat-file -e '$*^{commit}' || { echo "the upgrade tests need commit $*: run git fetch --unshallow"; exit 1; }
+	@echo "building the released zae $*, once"
+	@mkdir -p $(CACHE)/zae-$* && git archive $* | tar -x -C $(CACHE)/zae-$*
+	@cd $(CACHE)/zae-$* && go build -buildvcs=false -o $@ ./cmd/zae
 
 # The real servers for the extensions' slow tests.
 $(SERVERS)/bin/vault:
@@ -203,7 +218,7 @@ crosscheck: ## type-check the source for every released platform
 	go run ./hack/crosscheck darwin/amd64 darwin/arm64 linux/amd64 linux/arm64 windows/amd64 windows/arm64
 
 .PHONY: e2e
-e2e: testbed need-browser $(ZAE_HELM) bin/zae ## run end-to-end tests; RUN=Pattern selects some, SCREENSHOTS=1 updates the screenshots
+e2e: testbed need-browser $(ZAE_HELM) $(call releases,$(RELEASED) $(if $(ZAE_TEST_ALL),$(OLD_RELEASES))) bin/zae ## run end-to-end tests; RUN=Pattern selects some, SCREENSHOTS=1 updates the screenshots
 	$(E2E) -run '$(or $(RUN),.)'
 
 .PHONY: chaos
@@ -238,7 +253,8 @@ fuzz: ## run each fuzz target; FUZZTIME=1m, RUN=Pattern
 	hack/fuzz '$(or $(FUZZTIME),1m)' '$(or $(RUN),.)'
 
 .PHONY: demo
-demo: bin/zae ## run zae on a local control plane; CHART=path [VALUES=file] adds your chart, KEEP=1 leaves it running
+demo: bin/zae ## run zae on a local control plane; CHART=path [VALUES=file] adds your chart, KEEP=1 leaves it running, REAL=1 runs real pods
+	@$(if $(REAL),hack/need iproute2 postgresql)
 	@cd testbed && go build -ldflags '-s -w' -o ../bin/demo ./cmd/demo
 	@bin/demo -zae "$(CURDIR)/bin/zae" -chart "$${CHART:-}" -values "$${VALUES:-}"
 

@@ -39,8 +39,10 @@ func (s *Stack) pushStandIns(ctx context.Context) (string, error) {
 	return catalog, os.WriteFile(catalog, []byte(strings.ReplaceAll(string(data), "REGISTRY", s.Bed.Registry)), 0o600)
 }
 
-// copyResolved copies a tree and replaces symlinks, which registry.Package rejects, with their targets.
-func copyResolved(dir string, source fs.FS) error {
+// copyResolved copies a tree and replaces symlinks, which registry.Package rejects, with their targets. edits are
+// pairs of old and new strings.
+func copyResolved(dir string, source fs.FS, edits ...string) error {
+	replacer := strings.NewReplacer(edits...)
 	return fs.WalkDir(source, ".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
@@ -52,6 +54,6 @@ func copyResolved(dir string, source fs.FS) error {
 		if err != nil {
 			return err
 		}
-		return os.WriteFile(filepath.Join(dir, path), data, 0o600)
+		return os.WriteFile(filepath.Join(dir, path), []byte(replacer.Replace(string(data))), 0o600)
 	})
 }

@@ -1,0 +1,60 @@
+package nodetest
+
+import (
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+const notesPath = "/api/portal/apps/example/api/notes"
+
+func TestMainJob(t *testing.T) {
+	h := newNode(t)
+	services, err := h.PushCloudNativePG(h.ctx)
+	h.must(err)
+	chart, err := h.PushExample(h.ctx)
+	h.must(err)
+
+	h.install(services...)
+	h.run(0, "service create postgres/main --yes --wait")
+	h.run(0, "addon add "+chart+" --version 1.2.0 --bind database.url=postgres/main --yes --wait")
+	h.addNote("before the upgrade")
+	if got := h.psql("main", "select text from notes"); got != "before the upgrade" {
+		t.Fatalf("the database has %q", got)
+	}
+
+	h.run(0, "addon upgrade example --version 1.3.0 --yes --wait")
+	h.run(0, "addon list", "example", "1.3.0", "Ready")
+	if status, body, err := h.request("GET", notesPath, ""); err != nil || !strings.Contains(body, "before the upgrade") {
+		t.Fatalf("reading the notes after the upgrade: %d %s %v", status, body, err)
+	}
+
+	h.addNote("just before the kill")
+	h.must(h.Node.Kill())
+	h.must(h.Node.Boot(h.ctx))
+	h.eventually("both notes can be read after the kill", func() bool {
+		_, body, _ := h.request("GET", notesPath, "")
+		return strings.Contains(body, "before the upgrade") && strings.Contains(body, "just before the kill")
+	})
+
+	h.run(0, "addon remove example --yes --wait")
+	h.run(0, "service delete postgres/main --yes --wait")
+	h.eventually("zae has uninstalled the operators", func() bool {
+		return h.kubectl("get", "deploy", "-A", "-l", "app.kubernetes.io/name in (cloudnative-pg,cert-manager)", "-o", "name") == ""
+	})
+	h.run(0, "uninstall --yes --delete-data --delete-crds")
+	h.eventually("no pod or volume is left", func() bool {
+		volumes, err := os.ReadDir(filepath.Join(h.Node.Dir, "volumes"))
+		h.must(err)
+		return len(volumes) == 0 && h.kubectl("get", "pod,pvc", "-A", "-o", "name") == ""
+	})
+}
+
+func (h *harness) addNote(text string) {
+	h.Helper()
+	if status, body, err := h.request("POST", notesPath, `{"text":"`+text+`"}`); status != http.StatusCreated {
+		h.Fatalf("adding a note: %d %s %v", status, body, err)
+	}
+}

@@ -1,0 +1,121 @@
+// Package nodetest tests zae with real pods. zae is installed with zae install and no development flag. Most tests
+// share one installation, which is on the testbed's node or, with ZAE_TEST_CLUSTER, the user's own.
+package nodetest
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"sync"
+	"testing"
+
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/node"
+	"zaentrum.io/zae/testbed/stack"
+)
+
+var (
+	zae      string
+	scratch  string
+	existing = os.Getenv("ZAE_TEST_CLUSTER") != ""
+	// stopShared is set once a test has started the shared node.
+	stopShared = func() error { return nil }
+)
+
+func TestMain(m *testing.M) {
+	if err := run(m); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+func run(m *testing.M) (err error) {
+	if !existing {
+		if err := node.Supported(); err != nil {
+			return err
+		}
+	}
+	var remove func() error
+	if scratch, remove, err = testbed.TempDir(); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, remove()) }()
+	if zae = os.Getenv("ZAE_BIN"); zae == "" {
+		if zae, err = stack.BuildZae(context.Background(), scratch); err != nil {
+			return err
+		}
+	}
+	m.Run()
+	return stopShared()
+}
+
+// sharedNode is started by the first test that needs it.
+var sharedNode = sync.OnceValues(func() (*node.Node, error) {
+	n, err := startNode(context.Background())
+	if err == nil {
+		stopShared = n.Stop
+	}
+	return n, err
+})
+
+func startNode(ctx context.Context) (*node.Node, error) {
+	return node.Start(ctx, node.Options{Progress: os.Stderr})
+}
+
+// shared is the installation that most tests use.
+var shared = sync.OnceValues(func() (*stack.Real, error) {
+	ctx := context.Background()
+	if existing {
+		return attachExisting(ctx)
+	}
+	n, err := sharedNode()
+	if err != nil {
+		return nil, err
+	}
+	r, err := onNode(ctx, n, "zaentrum")
+	if err != nil {
+		return nil, err
+	}
+	services, err := r.PushCloudNativePG(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return r, r.Install(ctx, append(services, smallInstallation...)...)
+})
+
+// smallInstallation lets several installations and their addons fit the allocatable CPU of a two-core node.
+var smallInstallation = []string{"--set", "operator.replicas=1,services.replicas=1"}
+
+func onNode(ctx context.Context, n *node.Node, namespace string) (*stack.Real, error) {
+	r, err := stack.OnNode(n, stack.Options{Zae: zae, Namespace: namespace})
+	if err != nil {
+		return nil, err
+	}
+	return r, pushBusybox(ctx, r)
+}
+
+func attachExisting(ctx context.Context) (*stack.Real, error) {
+	e := stack.Existing{Dir: scratch}
+	for name, value := range map[string]*string{"KUBECONFIG": &e.Kubeconfig, "ZAE_URL": &e.URL, "ZAE_TOKEN": &e.Token, "ZAE_TEST_REGISTRY": &e.Registry} {
+		if *value = os.Getenv(name); *value == "" {
+			return nil, fmt.Errorf("%s is not set; see docs/testing.md", name)
+		}
+	}
+	r, err := stack.OnExisting(e, stack.Options{Zae: zae, Namespace: cmp.Or(os.Getenv("ZAE_TEST_NAMESPACE"), "zaentrum")})
+	if err != nil {
+		return nil, err
+	}
+	return r, pushBusybox(ctx, r)
+}
+
+// pushBusybox pushes the image that test charts name as REGISTRY/busybox:1.
+func pushBusybox(ctx context.Context, r *stack.Real) error {
+	busybox, err := images.Busybox(ctx, os.Stderr)
+	if err == nil {
+		_, err = r.PushImage(ctx, "busybox:1", busybox)
+	}
+	return err
+}
