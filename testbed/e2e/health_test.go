@@ -152,7 +152,7 @@ func TestRollout_ReportsStallAndRecovers(t *testing.T) {
 		{"stall-image-pull", "fault: image-pull", "Degraded", "ImagePullBackOff: image example.org/web:1" + imageNotFound, ""},
 		{"stall-root-image", "fault: root-image", "Degraded", "CreateContainerConfigError: container web: the image runs as root: build it with a non-root USER, or set runAsUser", ""},
 		{"stall-missing-key", "fault: missing-key", "Degraded", "CreateContainerConfigError: container web: Secret stall-missing-key-env has no key database-url", ""},
-		{"stall-crash-loop", "fault: crash-loop", "Installing", "CrashLoopBackOff: container web exited with code 1 repeatedly: see its logs", ""},
+		{"stall-crash-loop", "fault: crash-loop", "Installing", "CrashLoopBackOff: container web exited with code 1 repeatedly: run zae addon logs stall-crash-loop stall-crash-loop", ""},
 		{"stall-node", "node: nowhere", "Installing", "Unschedulable: no node is available: no node matches its node selector or affinity", "node: ''"},
 		{"stall-cpu", "cpu: '5000'", "Installing", "Unschedulable: no node is available: not enough cpu", "cpu: 1m"},
 	}

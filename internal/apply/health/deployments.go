@@ -4,101 +4,112 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// rollout is the status of a Deployment.
-type rollout struct {
-	desired, total, updated, ready, available int64
-	deadline                                  time.Duration
-
-	observed    bool // the controller has seen this generation
-	progressing statusCondition
-	failing     statusCondition // ReplicaFailure
-
-	name       string
-	replicaSet string // the current ReplicaSet; empty if unknown
+// verdict is the health of a Deployment with its effect on the addon.
+type verdict struct {
+	Rollout
+	state State
 }
 
-// owns reports whether p belongs to the current ReplicaSet or, if that is unknown, to any ReplicaSet of the Deployment.
-func (r rollout) owns(p *corev1.Pod) bool {
-	ref := controller(p)
-	return ref.Kind == "ReplicaSet" && p.Labels[v1alpha1.LabelComponent] == r.name && (r.replicaSet == "" || ref.Name == r.replicaSet)
+func installing(reason string, failing bool) verdict {
+	return verdict{Rollout{Reason: reason, Failing: failing}, Installing}
 }
 
-func rolloutOf(u *unstructured.Unstructured) rollout {
-	r := rollout{
-		name:      u.GetName(),
-		desired:   intAt(u, 1, "spec", "replicas"),
-		total:     intAt(u, 0, "status", "replicas"),
-		updated:   intAt(u, 0, "status", "updatedReplicas"),
-		ready:     intAt(u, 0, "status", "readyReplicas"),
-		available: intAt(u, 0, "status", "availableReplicas"),
-		deadline:  time.Duration(intAt(u, 600, "spec", "progressDeadlineSeconds")) * time.Second,
-		observed:  intAt(u, 0, "status", "observedGeneration") >= cmp.Or(u.GetGeneration(), 1),
-	}
-	r.progressing = condition(u, "Progressing")
-	r.failing = condition(u, "ReplicaFailure")
-	// Every Progressing message quotes the ReplicaSet's name.
-	if _, after, ok := strings.Cut(r.progressing.message, `"`); ok {
-		name, _, _ := strings.Cut(after, `"`)
-		if strings.HasPrefix(name, u.GetName()+"-") {
-			r.replicaSet = name
-		}
-	}
-	return r
+func degraded(reason string) verdict {
+	return verdict{Rollout{Reason: reason, Failing: true}, Degraded}
 }
 
-// state returns Degraded during a rollout only for a permanent problem or after the progress deadline, because
-// clients stop waiting when they see it.
-func (r rollout) state(all []*corev1.Pod, live manifest.Set, grace *gracePeriods) (State, string) {
+func stalled(reason string) verdict {
+	return verdict{Rollout{Reason: reason, Failing: true, Stalled: true}, Degraded}
+}
+
+// assess returns Degraded during a rollout only for a permanent problem or after the progress deadline, because
+// clients stop waiting when they see it. recorded is the reason that was reported last.
+func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, grace *gracePeriods) verdict {
 	if !r.observed {
-		return Installing, "the rollout has not started"
+		return installing("the rollout has not started", false)
 	}
-	pods := filter(all, r.owns)
-	progress, worst := r.progress(), worstProblem(pods, live)
-	if r.failing.status == "True" {
-		terminating := slices.ContainsFunc(all, func(p *corev1.Pod) bool {
-			return p.DeletionTimestamp != nil && !grace.expired(p.DeletionTimestamp.Time, podCreationGrace)
-		})
-		worst = worse(worst, diagnoseCreate(r.failing.reason, r.failing.message, terminating))
+	own := filter(all, r.owns)
+	r.identify(own, grace)
+	pods := filter(own, r.isCurrent)
+	if loop := r.evictionLoop(pods, grace); loop != "" {
+		return degraded(loop)
 	}
-	// NewReplicaSetAvailable persists after a rollout completes, and briefly into the next one, while old pods remain.
-	// The controller enforces no deadline in this state.
-	rolledOut := r.progressing.reason == "NewReplicaSetAvailable" && r.updated == r.total
+	progress := r.progress()
+	if progress == "" {
+		if n := len(filter(own, func(p *corev1.Pod) bool { return r.stillServes(p, grace) })); n > 0 {
+			return installing(fmt.Sprintf("old pods terminating: %d", n), false)
+		}
+		return verdict{state: Ready}
+	}
+
+	worst := worse(worstProblem(filter(pods, isActive), live), diagnoseStartup(r.podSpec, pods, live, grace))
+	worst = worse(worst, r.creationProblem(all, grace))
+	rolledOut := r.rolledOut(pods, grace)
+	evicted := r.unreplacedEviction(pods, grace)
+	if evicted == "" && rolledOut {
+		evicted = recordedEviction(recorded)
+	}
 	switch {
-	case progress == "":
-		return Ready, ""
 	case r.progressing.reason == "DeploymentPaused":
-		return Degraded, "DeploymentPaused: the rollout is paused, " + progress
-	case worst.permanent, rolledOut && (worst.severity == crashLooping || worst.severity == createFailed):
-		return Degraded, worst.text
-	case r.progressing.status == "False":
-		return Degraded, cmp.Or(r.progressing.reason, "Stalled") + ": " + withProblem(progress, worst)
+		return stalled("DeploymentPaused: the rollout is paused, " + progress)
+	case worst.permanent:
+		return stalled(worst.text)
+	case rolledOut && evicted != "":
+		return degraded(withReplacement(evicted, worst))
+	case rolledOut && (worst.severity == crashLooping || worst.severity == createFailed):
+		return degraded(worst.text)
+	case r.timedOut(grace):
+		return stalled(cmp.Or(r.progressing.reason, "Stalled") + ": " + withProblem(progress, worst))
 	case rolledOut && r.updated >= r.desired && !r.scalingUp(pods, grace):
-		return Degraded, withProblem(progress, worst)
+		return degraded(withProblem(progress, worst))
+	case evicted != "":
+		return installing(withReplacement(evicted, worst), true)
 	case worst.severity > starting:
-		return Installing, worst.text
+		return installing(worst.text, worst.severity > unboundVolume)
 	}
-	return Installing, progress // normal startup steps are omitted, since each would cost a status write
+	return installing(progress, false) // normal startup steps are omitted, since each would cost a status write
+}
+
+// creationProblem explains the ReplicaFailure condition. One from before the last change may be about an old
+// ReplicaSet, so the controller gets time to clear it. It keeps its timestamp if the new ReplicaSet fails too.
+func (r rollout) creationProblem(all []*corev1.Pod, grace *gracePeriods) problem {
+	if r.failing.status != "True" || r.failing.predates(r.changed) && !grace.expired(r.changed, podCreationGrace) {
+		return problem{}
+	}
+	terminating := slices.ContainsFunc(all, func(p *corev1.Pod) bool {
+		return p.DeletionTimestamp != nil && !grace.expired(p.DeletionTimestamp.Time, podCreationGrace)
+	})
+	return diagnoseCreate(r.failing.reason, r.failing.message, terminating)
 }
 
 // scalingUp reports whether the unavailable replicas are explained by pods that were added after the rollout completed
-// and are younger than the progress deadline.
+// and are still starting.
 func (r rollout) scalingUp(pods []*corev1.Pod, grace *gracePeriods) bool {
-	established := filter(pods, func(p *corev1.Pod) bool {
-		return p.DeletionTimestamp == nil && p.Status.Phase != corev1.PodFailed && p.Status.Phase != corev1.PodSucceeded &&
-			(!r.progressing.updated.Before(&p.CreationTimestamp) || grace.expired(p.CreationTimestamp.Time, r.deadline))
-	})
+	established := filter(pods, func(p *corev1.Pod) bool { return r.established(p, grace) })
 	// Counting the established pods works even if the pod cache has not seen the new ones yet.
 	return len(pods) > 0 && int64(len(established)) <= r.available
+}
+
+// drainGrace is ample time for kube-proxy to stop sending connections to a terminating pod.
+const drainGrace = 10 * time.Second
+
+// stillServes reports whether p is a pod of an old ReplicaSet that may still answer through a Service. A Deployment's
+// status does not count terminating pods.
+func (r rollout) stillServes(p *corev1.Pod, grace *gracePeriods) bool {
+	if r.replicaSet == "" || controller(p).Name == r.replicaSet || hasStopped(p) {
+		return false
+	}
+	if p.DeletionTimestamp == nil { // the pod cache lags behind the Deployment
+		return r.progressing.updated != nil && !grace.expired(r.progressing.updated.Time, drainGrace)
+	}
+	return !grace.expired(deletionRequested(p), drainGrace)
 }
 
 func withProblem(progress string, p problem) string {

@@ -32,7 +32,6 @@ conditions: [{type: Progressing, status: "True", reason: NewReplicaSetAvailable,
 		return deployment("d", "", `observedGeneration: 2, conditions: [{type: ReplicaFailure, status: "True", message: `+message+`}]`)
 	}
 	started := func(minute int) string { return "startTime: '" + atMinute(minute).Format(time.RFC3339) + "'" }
-	type pods = []*corev1.Pod
 	old, terminating := created(0, "{}"), created(0, "{}")
 	terminating.DeletionTimestamp = atMinute(30)
 	pending := podOf(t, "Job", "j", unschedulableStatus("1 Insufficient cpu"))

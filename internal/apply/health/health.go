@@ -38,10 +38,21 @@ type Status struct {
 	RecheckAt time.Time
 }
 
-// Assess computes the health of the live Deployments and Jobs. The reason comes from the first object in the worst
-// state; a Job counts only if it failed or cannot run. pods is optional. recorded are finished runs, whose Jobs may no
-// longer exist.
+// Recorded is the health that was reported last. It keeps causes that the cluster no longer shows, and the runs of
+// deleted Jobs.
+type Recorded struct {
+	Components []v1alpha1.Component
+	Jobs       []v1alpha1.JobRun
+}
+
+// Assess is Recorded.Assess for a status that records only Jobs.
 func Assess(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun, now time.Time) Status {
+	return Recorded{Jobs: recorded}.Assess(live, pods, now)
+}
+
+// Assess computes the health of the live Deployments and Jobs. The reason comes from the first object in the worst
+// state; a Job counts only if it failed or cannot run. pods is optional.
+func (recorded Recorded) Assess(live manifest.Set, pods []*corev1.Pod, now time.Time) Status {
 	var h Status
 	grace := &gracePeriods{now: now}
 	for _, o := range live.InApplyOrder() {
@@ -50,18 +61,43 @@ func Assess(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun, n
 		}
 		id := o.ID()
 		r := rolloutOf(o.Unstructured())
-		state, reason := r.state(pods, live, grace)
+		v := r.assess(pods, live, recorded.reason(id.Name), grace)
 		h.Components = append(h.Components, v1alpha1.Component{
-			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: reason,
+			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: v.Reason,
 		})
-		h.worsen(state, id.String()+": "+reason)
+		h.worsen(v.state, id.String()+": "+v.Reason)
 	}
-	for _, j := range jobs(live, pods, recorded, grace) {
+	for _, j := range jobs(live, pods, recorded.Jobs, grace) {
 		h.Jobs = append(h.Jobs, j.JobRun)
 		h.worsen(j.health())
 	}
 	h.RecheckAt = grace.next
 	return h
+}
+
+func (recorded Recorded) reason(component string) string {
+	for _, c := range recorded.Components {
+		if c.Name == component {
+			return c.Reason
+		}
+	}
+	return ""
+}
+
+// Rollout is the health of one Deployment.
+type Rollout struct {
+	// Reason explains why the Deployment is not ready, or is empty.
+	Reason string
+	// Failing is set if Reason is a problem rather than a step of a normal rollout.
+	Failing bool
+	// Stalled is set if Kubernetes will not complete the rollout without intervention.
+	Stalled bool
+}
+
+// AssessRollout computes the health of a live Deployment. related are the PVCs, ConfigMaps and Secrets that were applied
+// with it.
+func AssessRollout(deployment *unstructured.Unstructured, pods []*corev1.Pod, related manifest.Set, now time.Time) Rollout {
+	return rolloutOf(deployment).assess(pods, related, "", &gracePeriods{now: now}).Rollout
 }
 
 // gracePeriods evaluates deadlines and tracks the next one to expire.
@@ -97,6 +133,11 @@ func (h *Status) worsen(state State, reason string) {
 type statusCondition struct {
 	status, reason, message string
 	since, updated          *metav1.Time
+}
+
+// predates reports whether the condition was last updated before t.
+func (c statusCondition) predates(t time.Time) bool {
+	return c.updated != nil && c.updated.Time.Before(t)
 }
 
 // condition returns the condition of the given type, or the zero value.

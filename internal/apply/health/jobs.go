@@ -31,7 +31,10 @@ func RunOf(o manifest.Object) v1alpha1.JobRun { return jobOf(o, nil, nil, &grace
 
 type job struct {
 	v1alpha1.JobRun
-	stuck bool // it will not finish without intervention
+	stuck bool // it will not complete without intervention
+	// unexplained is set if the pods that could explain a failure may have been deleted.
+	unexplained bool
+	failing     bool // the controller has decided to fail it, and waits for its pods to terminate
 }
 
 // jobs returns the runs of live Jobs and the recorded runs of deleted ones, sorted by name.
@@ -42,7 +45,7 @@ func jobs(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun, gra
 			out = append(out, jobOf(o, pods, live, grace).withRecordedReason(recorded))
 		}
 	}
-	for _, r := range recorded {
+	for _, r := range FinishedRuns(recorded) {
 		if !slices.ContainsFunc(out, func(now job) bool { return now.Name == r.Name || now.Run == r.Run }) {
 			r.Deleted = true
 			out = append(out, job{JobRun: r})
@@ -64,40 +67,64 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 		return ref.Kind == "Job" && ref.Name == j.Name && ref.UID == u.GetUID()
 	})
 	worst := worstProblem(pods, live)
+	if slices.ContainsFunc(pods, isRunning) { // the command does start
+		worst.permanent = worstProblem(filter(pods, isActive), live).permanent
+	}
 	complete := condition(u, "Complete")
 	failed := condition(u, "Failed")
 	suspended, _, _ := unstructured.NestedBool(u.Object, "spec", "suspend")
 	started := timeOf(status["startTime"]) // reset when a suspended Job resumes
 	noPods := len(pods) == 0 && intAt(u, 0, "status", "active")+intAt(u, 0, "status", "succeeded")+intAt(u, 0, "status", "failed") == 0
+	j.failing = condition(u, "FailureTarget").status == "True"
+	if complete.status != "True" && failed.status != "True" && !j.failing {
+		worst = worse(worst, diagnoseStartup(podSpecOf(u), pods, live, grace))
+	}
 	switch {
 	case complete.status == "True":
 		// The two timestamps can differ by a second, and an external controller may set only the condition.
 		j.State, j.FinishTime = v1alpha1.JobComplete, cmp.Or(timeOf(status["completionTime"]), complete.since)
 	case failed.status == "True":
 		j.State, j.FinishTime, j.Reason = v1alpha1.JobFailed, failed.since, failed.reason
-		if worst.severity == jobPodFailed {
-			j.Reason = cmp.Or(j.Reason, "Failed") + ": " + worst.text
+		if j.unexplained = worst.severity <= starting; !j.unexplained {
+			j.Reason = failureReason(j.Reason, worst.text)
 		}
 	case suspended:
 		j.State = v1alpha1.JobSuspended
 	case worst.severity > starting:
 		j.Reason = worst.text
 		// A Job with failing or crashing pods fails by itself when it reaches its backoff limit.
-		endsByItself := worst.severity == jobPodFailed || worst.severity == crashLooping
-		j.stuck = worst.permanent || !endsByItself && started != nil && grace.expired(started.Time, jobStartGrace)
+		endsByItself := worst.severity == podFailed || worst.severity == crashLooping
+		j.stuck = worst.permanent || j.failing || !endsByItself && started != nil && grace.expired(started.Time, jobStartGrace)
 	case noPods && started != nil && intAt(u, 1, "spec", "parallelism") > 0 && grace.expired(started.Time, podCreationGrace):
 		// Jobs have no ReplicaFailure condition; the cause is only in an event.
 		j.stuck, j.Reason = true, "FailedCreate: no pod has been created: see kubectl describe job "+j.Name
+	default:
+		j.unexplained = !slices.ContainsFunc(pods, isActive) && (j.failing || intAt(u, 0, "status", "active") == 0)
 	}
 	return j
 }
 
-// withRecordedReason keeps the detailed failure reason after the pods that explained it are deleted.
+// failureReason joins the reason of a Job's Failed condition with its pod's problem. It drops the command that shows
+// the logs, because the Job controller deletes a pod that was crashing.
+func failureReason(condition, cause string) string {
+	cause, _, _ = strings.Cut(strings.TrimPrefix(cause, crashLoopPrefix), crashLoopSuffix)
+	return cmp.Or(condition, "Failed") + ": " + cause
+}
+
+// withRecordedReason keeps the cause of a failure after the pods that explained it are deleted.
 func (j job) withRecordedReason(recorded []v1alpha1.JobRun) job {
-	for _, r := range recorded {
-		if r.Run == j.Run && r.State == j.State && strings.HasPrefix(r.Reason, j.Reason) {
-			j.Reason = r.Reason
-		}
+	i := slices.IndexFunc(recorded, func(r v1alpha1.JobRun) bool {
+		return r.Name == j.Name && r.Run == j.Run && r.StartTime.Equal(j.StartTime) && r.Reason != ""
+	})
+	if i < 0 || !j.unexplained {
+		return j
+	}
+	switch r := recorded[i]; {
+	case r.State == j.State && strings.HasPrefix(r.Reason, j.Reason):
+		j.Reason = r.Reason
+		j.stuck = j.stuck || j.failing
+	case r.State == v1alpha1.JobRunning && j.State == v1alpha1.JobFailed:
+		j.Reason = failureReason(j.Reason, r.Reason)
 	}
 	return j
 }

@@ -65,7 +65,7 @@ func TestAssess_Jobs(t *testing.T) {
 		},
 		"a Job whose pods crash tries again": {
 			live: job("j", "", "active: 1"), pods: []*corev1.Pod{podOf(t, "Job", "j", "containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 3}}}]")},
-			jobs: run(v1alpha1.JobRunning, "CrashLoopBackOff: container w exited with code 3 repeatedly: see its logs", nil),
+			jobs: run(v1alpha1.JobRunning, "CrashLoopBackOff: container w exited with code 3 repeatedly: run zae addon logs example j", nil),
 		},
 		"a Job whose image cannot be pulled is stuck": {
 			live: job("j", "", "active: 1"), pods: []*corev1.Pod{podOf(t, "Job", "j", waitingStatus("ErrImagePull", "not found"))},

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/manifest"
@@ -29,7 +30,8 @@ const (
 	healthy  severity = iota
 	starting          // normal during startup; shown only once a rollout has stalled
 	unboundVolume
-	jobPodFailed // the Job retries up to its backoff limit
+	slowStart
+	podFailed // a Job retries up to its backoff limit
 	unschedulable
 	crashLooping
 	pullFailed
@@ -58,69 +60,95 @@ func worstProblem(pods []*corev1.Pod, live manifest.Set) problem {
 	return w
 }
 
-// diagnose returns a pod's problem. Terminating pods have none.
+// diagnose returns a pod's problem. Of terminating pods, only a Job's have one: the Job controller deletes a pod that
+// restarts too often, and with it the cause.
 func diagnose(p *corev1.Pod, live manifest.Set) problem {
+	if e := evictionOf(p); e.cause != "" {
+		return transient(podFailed, evictedPrefix+e.cause)
+	}
 	switch {
-	case p.DeletionTimestamp != nil, p.Status.Phase == corev1.PodSucceeded:
+	case p.Status.Phase == corev1.PodSucceeded:
 		return problem{}
+	case p.DeletionTimestamp != nil:
+		if controller(p).Kind != "Job" {
+			return problem{}
+		}
+		return diagnoseExits(p)
 	case p.Status.Phase == corev1.PodFailed:
 		return diagnoseFailed(p)
 	}
-	for _, c := range p.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			return diagnoseScheduling(c.Reason, c.Message, live)
-		}
+	if c := podCondition(p, corev1.PodScheduled); c.Status == corev1.ConditionFalse {
+		return diagnoseScheduling(c.Reason, c.Message, live)
 	}
 	var w problem
-	for _, c := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
-		if next := diagnoseContainer(&c); next.severity > starting || w.severity == healthy {
+	for _, c := range containerStatuses(p) {
+		if next := diagnoseContainer(p, &c); next.severity > starting || w.severity == healthy {
 			w = worse(w, next)
 		}
+	}
+	if controller(p).Kind == "Job" { // its first exit counts, because it may be the last
+		w = worse(w, diagnoseExits(p))
 	}
 	return w
 }
 
 func diagnoseFailed(p *corev1.Pod) problem {
-	severity := starting
-	if controller(p).Kind == "Job" {
-		severity = jobPodFailed
-	}
-	for _, c := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
-		if t := c.State.Terminated; t != nil && t.ExitCode != 0 {
-			return transient(severity, "container "+c.Name+" "+describeExit(t))
-		}
+	if exit := diagnoseExits(p); exit.severity > healthy {
+		return exit
 	}
 	if reason := object.SafeReason(p.Status.Reason); reason != "" {
-		return transient(severity, "pod failed ("+reason+")")
+		return transient(podFailed, "pod failed ("+reason+")")
 	}
-	return transient(severity, "pod failed")
+	return transient(podFailed, "pod failed")
 }
 
-func diagnoseContainer(c *corev1.ContainerStatus) problem {
+// diagnoseExits explains the first container that failed. It skips exits that the pod's deletion caused.
+func diagnoseExits(p *corev1.Pod) problem {
+	for _, c := range containerStatuses(p) {
+		for _, t := range []*corev1.ContainerStateTerminated{c.State.Terminated, c.LastTerminationState.Terminated} {
+			if t == nil {
+				continue
+			}
+			if t.ExitCode == 0 {
+				break // it has succeeded since any earlier failure
+			}
+			if neverStarted(t.Reason) {
+				return permanent(startFailed, describeStartError("container "+c.Name, t.Message))
+			}
+			killed := signalOf(t) > 0 && t.Reason != "OOMKilled"
+			if p.DeletionTimestamp == nil || !killed {
+				return transient(podFailed, "container "+c.Name+" "+describeExit(t))
+			}
+		}
+	}
+	return problem{}
+}
+
+func diagnoseContainer(p *corev1.Pod, c *corev1.ContainerStatus) problem {
 	container := "container " + c.Name
 	last := c.LastTerminationState.Terminated
 	switch s := c.State; {
 	case s.Waiting != nil:
-		return diagnoseWaiting(c, s.Waiting)
+		return diagnoseWaiting(p, c, s.Waiting)
 	case s.Terminated != nil && s.Terminated.ExitCode != 0:
-		return diagnoseCrash(c, s.Terminated)
+		return diagnoseCrash(p, c, s.Terminated)
 	// A restarted container counts as crashing until it is ready; otherwise every restart would look like a recovery.
 	case s.Running != nil && !c.Ready && c.RestartCount >= crashLoopRestarts && last != nil:
-		return diagnoseCrash(c, last)
+		return diagnoseCrash(p, c, last)
 	case s.Running != nil && !c.Ready:
 		return transient(starting, container+" is running but not ready")
 	}
 	return problem{}
 }
 
-func diagnoseWaiting(c *corev1.ContainerStatus, w *corev1.ContainerStateWaiting) problem {
+func diagnoseWaiting(p *corev1.Pod, c *corev1.ContainerStatus, w *corev1.ContainerStateWaiting) problem {
 	container := "container " + c.Name
 	switch w.Reason {
 	case "", "ContainerCreating", "PodInitializing":
 		return transient(starting, container+" is being created")
 	case "CrashLoopBackOff":
 		if last := c.LastTerminationState.Terminated; last != nil {
-			return diagnoseCrash(c, last)
+			return diagnoseCrash(p, c, last)
 		}
 		return transient(starting, container+" is restarting")
 	case "InvalidImageName":
@@ -129,7 +157,7 @@ func diagnoseWaiting(c *corev1.ContainerStatus, w *corev1.ContainerStateWaiting)
 		return permanent(pullFailed, "ErrImageNeverPull: image "+c.Image+" is not on the node and imagePullPolicy is Never")
 	case "ErrImagePull", "ImagePullBackOff", "RegistryUnavailable", "ImageInspectError", "SignatureValidationFailed":
 		// The kubelet alternates between the first two reasons; report them as one.
-		return diagnosePull(c.Image, w.Message)
+		return diagnosePull(p, c.Image, w.Message)
 	case "CreateContainerConfigError":
 		cause := describeConfigError(w.Message) // an unknown cause may be a kubelet cache timeout
 		return problem{startFailed, w.Reason + ": " + container + ": " + cmp.Or(cause, "invalid configuration: see the pod's events"), cause != ""}
@@ -152,7 +180,7 @@ func neverStarted(reason string) bool {
 // crashLoopRestarts allows for containers that exit once or twice while their dependencies start.
 const crashLoopRestarts = 2
 
-func diagnoseCrash(c *corev1.ContainerStatus, last *corev1.ContainerStateTerminated) problem {
+func diagnoseCrash(p *corev1.Pod, c *corev1.ContainerStatus, last *corev1.ContainerStateTerminated) problem {
 	container := "container " + c.Name
 	switch {
 	case neverStarted(last.Reason):
@@ -160,15 +188,45 @@ func diagnoseCrash(c *corev1.ContainerStatus, last *corev1.ContainerStateTermina
 	case c.RestartCount < crashLoopRestarts:
 		return transient(starting, container+" "+describeExit(last))
 	}
-	return transient(crashLooping, "CrashLoopBackOff: "+container+" "+describeExit(last)+" repeatedly: see its logs")
+	return transient(crashLooping, crashLoopPrefix+container+" "+describeExit(last)+crashLoopSuffix+logsCommand(p, c.Name))
+}
+
+const (
+	crashLoopPrefix = "CrashLoopBackOff: "
+	crashLoopSuffix = " repeatedly: run "
+)
+
+// logsCommand returns the command that prints a container's logs.
+func logsCommand(p *corev1.Pod, container string) string {
+	ref := controller(p)
+	workload := ref.Name
+	if ref.Kind == "ReplicaSet" {
+		workload = deploymentOf(ref.Name)
+	}
+	command := "zae addon logs " + p.Labels[v1alpha1.LabelAddon] + " " + workload
+	if !isAddonPod(p) {
+		command = "kubectl logs --namespace " + p.Namespace + " " + p.Name
+	}
+	if len(containerStatuses(p)) > 1 {
+		command += " --container " + container
+	}
+	return command
+}
+
+// signalOf returns the signal that ended a container, or 0.
+func signalOf(t *corev1.ContainerStateTerminated) int32 {
+	if t.ExitCode > 128 && t.ExitCode < 160 {
+		return t.ExitCode - 128
+	}
+	return 0
 }
 
 func describeExit(t *corev1.ContainerStateTerminated) string {
 	switch {
 	case t.Reason == "OOMKilled":
 		return "exceeded its memory limit (OOMKilled)"
-	case t.ExitCode > 128 && t.ExitCode < 160:
-		return fmt.Sprintf("exited with code %d (signal %d)", t.ExitCode, t.ExitCode-128)
+	case signalOf(t) > 0:
+		return fmt.Sprintf("exited with code %d (signal %d)", t.ExitCode, signalOf(t))
 	default:
 		return fmt.Sprintf("exited with code %d", t.ExitCode)
 	}
@@ -190,8 +248,10 @@ func summarize(list []pattern, text string) string {
 	return ""
 }
 
+const needsPullSecret = "requires a pull secret: set the platform's spec.imagePullSecrets"
+
 var permanentPullErrors = []pattern{
-	{[]string{"unauthorized", "authentication required", "access denied", "authorization failed", "forbidden", "denied:"}, "requires a pull secret: set the platform's spec.imagePullSecrets"},
+	{[]string{"unauthorized", "authentication required", "access denied", "authorization failed", "forbidden", "denied:"}, needsPullSecret},
 	{[]string{"no match for platform", "no matching manifest"}, "is not built for the node's architecture"},
 	{[]string{"manifest unknown", "name unknown", "not found"}, "not found: check its name and tag"},
 	{[]string{"x509", "certificate"}, "cannot be pulled: the node does not trust the registry's certificate"},
@@ -205,7 +265,7 @@ var transientPullErrors = []pattern{
 }
 
 // diagnosePull assumes that the kubelet's retries can succeed unless it recognizes a permanent cause.
-func diagnosePull(image, text string) problem {
+func diagnosePull(p *corev1.Pod, image, text string) problem {
 	text = strings.ReplaceAll(text, image, "")
 	prefix := "ImagePullBackOff: image " + image + " "
 	// Transient causes come first: a timeout can quote a URL with a word such as "Signature".
@@ -213,6 +273,9 @@ func diagnosePull(image, text string) problem {
 		return transient(pullFailed, prefix+cause)
 	}
 	cause := summarize(permanentPullErrors, text)
+	if cause == needsPullSecret && !isAddonPod(p) {
+		cause = "requires a pull secret: set the value imagePullSecrets"
+	}
 	return problem{pullFailed, prefix + cmp.Or(cause, "cannot be pulled"), cause != ""}
 }
 
@@ -245,6 +308,7 @@ func describeConfigError(text string) string {
 }
 
 var startErrors = []pattern{
+	{[]string{"error mounting"}, "a volume cannot be mounted"}, // its cause can be one of the next two
 	{[]string{"executable file not found", "no such file or directory"}, "command not found in the image"},
 	{[]string{"permission denied"}, "permission denied for its command"},
 	{[]string{"exec format error"}, "its image is not built for the node's architecture"},

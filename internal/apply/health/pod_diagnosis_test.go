@@ -60,7 +60,7 @@ func TestAssess_PodProblems(t *testing.T) {
 		waits      = "0 of 1 pods available"
 		ended      = "lastState: {terminated: {exitCode: 3, reason: Error, message: c4n4ry}}"
 		never      = "lastState: {terminated: {exitCode: 128, reason: StartError, message: 'exec: \"c4n4ry\": executable file not found in $PATH'}}"
-		crash      = "CrashLoopBackOff: container w exited with code 3 repeatedly: see its logs"
+		crash      = "CrashLoopBackOff: container w exited with code 3 repeatedly: run zae addon logs example d"
 		noStart    = "RunContainerError: container w cannot be started: command not found in the image"
 		pull       = "ImagePullBackOff: image example/w:1 "
 	)
@@ -97,9 +97,9 @@ func TestAssess_PodProblems(t *testing.T) {
 		"a crash loop":                    {"containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff, message: c4n4ry}}, " + ended + "}]", installing, crash},
 		"a crash loop, just crashed":      {"containerStatuses: [{name: w, restartCount: 4, state: {terminated: {exitCode: 3}}}]", installing, crash},
 		"a crash loop, just restarted":    {"containerStatuses: [{name: w, restartCount: 2, state: {running: {}}, " + ended + "}]", installing, crash},
-		"out of memory":                   {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]", installing, "CrashLoopBackOff: container w exceeded its memory limit (OOMKilled) repeatedly: see its logs"},
-		"killed":                          {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: Error}}}]", installing, "CrashLoopBackOff: container w exited with code 137 (signal 9) repeatedly: see its logs"},
-		"an init container comes first":   {"initContainerStatuses: [{name: init, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}]\ncontainerStatuses: [{name: w, state: {waiting: {reason: PodInitializing}}}]", installing, "CrashLoopBackOff: container init exited with code 3 repeatedly: see its logs"},
+		"out of memory":                   {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]", installing, "CrashLoopBackOff: container w exceeded its memory limit (OOMKilled) repeatedly: run zae addon logs example d"},
+		"killed":                          {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: Error}}}]", installing, "CrashLoopBackOff: container w exited with code 137 (signal 9) repeatedly: run zae addon logs example d"},
+		"an init container comes first":   {"initContainerStatuses: [{name: init, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}]\ncontainerStatuses: [{name: w, state: {waiting: {reason: PodInitializing}}}]", installing, "CrashLoopBackOff: container init exited with code 3 repeatedly: run zae addon logs example d --container init"},
 		"the worst container is reported": {"containerStatuses: [{name: a, restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, " + ended + "}, {name: w, image: 'example/w:1', state: {waiting: {reason: ErrImagePull}}}]", installing, pull + "cannot be pulled"},
 
 		"no room on any node":                      {unschedulableStatus("0/3 nodes are available: 2 Insufficient memory, 3 Insufficient cpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod."), installing, "Unschedulable: no node is available: not enough cpu, memory"},
@@ -121,7 +121,6 @@ func TestAssess_PodProblems(t *testing.T) {
 		"a crash loop of unknown kind":   {"containerStatuses: [{name: w, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}}]", installing, waits},
 		"one restart is transient":       {"containerStatuses: [{name: w, restartCount: 1, state: {running: {}}, " + ended + "}]", installing, waits},
 		"not ready is transient":         {"containerStatuses: [{name: w, state: {running: {}}}]", installing, waits},
-		"a pod that failed is replaced":  {"phase: Failed\nreason: Evicted", installing, waits},
 		"no status is transient":         {"{}", installing, waits},
 	} {
 		t.Run(name, func(t *testing.T) {

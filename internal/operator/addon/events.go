@@ -4,12 +4,15 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/addon/drift"
 	"zaentrum.io/zae/internal/telemetry"
@@ -60,6 +63,7 @@ func (r *reconciler) logPanic(ctx context.Context, a *v1alpha1.ZaentrumAddon, er
 // repeat events.
 func (r *reconciler) recordPhaseChange(ctx context.Context, a *v1alpha1.ZaentrumAddon, before *v1alpha1.ZaentrumAddonStatus) {
 	if a.Status.Phase == before.Phase {
+		r.recordEvictions(a, before)
 		return
 	}
 	kind, level := corev1.EventTypeNormal, slog.LevelInfo
@@ -70,6 +74,17 @@ func (r *reconciler) recordPhaseChange(ctx context.Context, a *v1alpha1.Zaentrum
 	r.logAddon(ctx, a, level, "phase changed", slog.String("from", string(before.Phase)), slog.String("phase", string(a.Status.Phase)),
 		slog.String("reason", a.Status.Message))
 	r.recordEvent(a, nil, kind, string(a.Status.Phase), a.Status.Message)
+}
+
+// recordEvictions records an eviction that did not change the phase, since the status forgets it once the pod is replaced.
+func (r *reconciler) recordEvictions(a *v1alpha1.ZaentrumAddon, before *v1alpha1.ZaentrumAddonStatus) {
+	evicted := func(c v1alpha1.Component) bool { return strings.HasPrefix(c.Reason, health.ReasonEvicted) }
+	for _, c := range a.Status.Components {
+		reported := slices.ContainsFunc(before.Components, func(b v1alpha1.Component) bool { return b.Name == c.Name && evicted(b) })
+		if evicted(c) && !reported {
+			r.recordEvent(a, nil, corev1.EventTypeWarning, health.ReasonEvicted, c.Kind+"/"+c.Name+": "+c.Reason)
+		}
+	}
 }
 
 // recordRepublished reports a moved tag once per digest.
