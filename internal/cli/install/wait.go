@@ -34,25 +34,54 @@ func await(ctx context.Context, a *cmdutil.App, timeout time.Duration, hint stri
 	return context.Cause(ctx)
 }
 
+// awaitRollout waits for the release's Deployments. It fails early if one of them stays stalled.
 func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeout time.Duration) error {
-	const hint = "the release was applied; check the pods with kubectl describe and kubectl logs, then run zae install again"
+	const hint = "the release was applied; correct the problem and run zae install again. kubectl describe pod shows details"
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	lastProgress := a.Process.Now()
 	return await(ctx, a, timeout, hint, func() (string, error) {
-		for _, o := range in.desired.Objects {
-			if id := o.QualifiedID(); id.Kind == kindDeployment {
-				if reason, err := in.notReady(ctx, id, a.Process.Now()); reason != "" || err != nil {
-					return reason, err
-				}
-			}
+		now := a.Process.Now()
+		worst, err := in.worstRollout(ctx, now)
+		if !worst.Stalled {
+			lastProgress = now
+		} else if now.Sub(lastProgress) >= a.Timing.Degraded {
+			stop(fault.New(fault.NotReady, "%s", worst.Reason).WithHint(hint))
 		}
-		return "", nil
+		return worst.Reason, err
 	})
 }
 
-// notReady returns why a Deployment is not ready, or "".
-func (in *installation) notReady(ctx context.Context, id manifest.ID, now time.Time) (string, error) {
+// worstRollout returns the first Deployment that is stalled, or else failing, or else not ready.
+func (in *installation) worstRollout(ctx context.Context, now time.Time) (health.Rollout, error) {
+	var worst health.Rollout
+	for _, o := range in.desired.Objects {
+		id := o.QualifiedID()
+		if id.Kind != kindDeployment {
+			continue
+		}
+		r, err := in.rollout(ctx, id, now)
+		if err != nil {
+			return health.Rollout{}, err
+		}
+		if r.Reason == "" {
+			continue
+		}
+		r.Reason = id.String() + ": " + r.Reason
+		if r.Stalled {
+			return r, nil
+		}
+		if worst.Reason == "" || (r.Failing && !worst.Failing) {
+			worst = r
+		}
+	}
+	return worst, nil
+}
+
+func (in *installation) rollout(ctx context.Context, id manifest.ID, now time.Time) (health.Rollout, error) {
 	live, err := get(ctx, in.Kube, id)
 	if live == nil {
-		return id.String() + ": not found", err
+		return health.Rollout{Reason: "not found"}, err
 	}
 	var found corev1.PodList
 	err = in.Kube.List(ctx, &found, client.InNamespace(id.Namespace), client.MatchingLabels{nameLabel: id.Name})
@@ -60,5 +89,5 @@ func (in *installation) notReady(ctx context.Context, id manifest.ID, now time.T
 	for i := range found.Items {
 		pods = append(pods, &found.Items[i])
 	}
-	return health.Assess(manifest.Set{{Tree: live.Object}}, pods, nil, now).Reason, ignoreForbidden(err)
+	return health.AssessRollout(live, pods, in.desired.Objects, now), ignoreForbidden(err)
 }
