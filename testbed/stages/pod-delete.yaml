@@ -1,4 +1,4 @@
-# A deleted pod terminates immediately (grace period 0). Finalizers still delay its removal.
+# A deleted pod without a preStop hook terminates immediately. Finalizers still delay its removal.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -11,5 +11,6 @@ spec:
     matchExpressions:
     - jq: {key: '.metadata.deletionTimestamp', operator: Exists}
     - jq: {key: '.metadata.deletionGracePeriodSeconds', operator: NotIn, values: ["0"]}
+    - jq: {key: '.spec.containers.[].lifecycle.preStop', operator: DoesNotExist}
   steps:
   - delete: true
