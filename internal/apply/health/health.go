@@ -64,6 +64,7 @@ func (recorded Recorded) Assess(live manifest.Set, pods []*corev1.Pod, now time.
 		v := r.assess(pods, live, recorded.reason(id.Name), grace)
 		h.Components = append(h.Components, v1alpha1.Component{
 			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: v.Reason,
+			Failing: v.Failing, RestartedAt: restartedAt(o),
 		})
 		h.worsen(v.state, id.String()+": "+v.Reason)
 	}
@@ -98,6 +99,12 @@ type Rollout struct {
 // with it.
 func AssessRollout(deployment *unstructured.Unstructured, pods []*corev1.Pod, related manifest.Set, now time.Time) Rollout {
 	return rolloutOf(deployment).assess(pods, related, "", &gracePeriods{now: now}).Rollout
+}
+
+// restartedAt returns the time of the last restart or rerun request that was applied to a workload, or nil.
+func restartedAt(o manifest.Object) *metav1.Time {
+	at, _, _ := unstructured.NestedFieldNoCopy(o.Tree, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationRestartedAt)
+	return timeOf(at)
 }
 
 // gracePeriods evaluates deadlines and tracks the next one to expire.

@@ -74,11 +74,11 @@ func TestAssess_Deployments(t *testing.T) {
 		},
 		"a pod that fails after the rollout is degraded": {
 			deployment("d", two, "observedGeneration: 2, replicas: 2, updatedReplicas: 2, readyReplicas: 1, availableReplicas: 1"+completeOnce), health.Degraded, "Deployment/d: 1 of 2 pods available",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 1, Desired: 2, Reason: "1 of 2 pods available"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 1, Desired: 2, Reason: "1 of 2 pods available", Failing: true}},
 		},
 		"past its progress deadline is degraded": {
 			deployment("d", two, "observedGeneration: 2, replicas: 2, updatedReplicas: 2"+pastDeadline), health.Degraded, "Deployment/d: ProgressDeadlineExceeded: 0 of 2 pods available",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "ProgressDeadlineExceeded: 0 of 2 pods available"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "ProgressDeadlineExceeded: 0 of 2 pods available", Failing: true}},
 		},
 		"past its deadline, and complete after all": {
 			deployment("d", two, "observedGeneration: 2, replicas: 2, updatedReplicas: 2, readyReplicas: 2, availableReplicas: 2"+pastDeadline), health.Ready, "",
@@ -86,30 +86,30 @@ func TestAssess_Deployments(t *testing.T) {
 		},
 		"quota exceeded": {
 			deployment("d", two, "observedGeneration: 2"+noQuota), health.Degraded, "Deployment/d: FailedCreate: cannot create pods: quota compute exceeded (pods, requests.cpu): raise the quota or lower the requests",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: quota compute exceeded (pods, requests.cpu): raise the quota or lower the requests"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: quota compute exceeded (pods, requests.cpu): raise the quota or lower the requests", Failing: true}},
 		},
 		"pods that a webhook refuses": {
 			deployment("d", two, "observedGeneration: 2"+webhook), health.Degraded, "Deployment/d: FailedCreate: cannot create pods: rejected by an admission webhook",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: rejected by an admission webhook"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: rejected by an admission webhook", Failing: true}},
 		},
 		"pods that cannot be created, unknown cause": {
 			deployment("d", two, "observedGeneration: 2"+oddFailure), health.Degraded, "Deployment/d: FailedCreate: cannot create pods: see the ReplicaSet's events",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: see the ReplicaSet's events"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: see the ReplicaSet's events", Failing: true}},
 		},
 		"a paused rollout is stuck": {
 			deployment("d", two, "observedGeneration: 2"+paused), health.Degraded, "Deployment/d: DeploymentPaused: the rollout is paused, 0 of 2 pods updated",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "DeploymentPaused: the rollout is paused, 0 of 2 pods updated"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "DeploymentPaused: the rollout is paused, 0 of 2 pods updated", Failing: true}},
 		},
 		"a free-text reason is omitted": {
 			deployment("d", two, "observedGeneration: 2"+oddReason), health.Degraded, "Deployment/d: Stalled: 0 of 2 pods updated",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "Stalled: 0 of 2 pods updated"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "Stalled: 0 of 2 pods updated", Failing: true}},
 		},
 		"the first of the worst gives the reason": {
 			deployment("c", two, "observedGeneration: 2"+pastDeadline) + deployment("a", two, "") + deployment("b", two, "observedGeneration: 2"+paused), health.Degraded, "Deployment/b: DeploymentPaused: the rollout is paused, 0 of 2 pods updated",
 			[]v1alpha1.Component{
 				{Name: "a", Kind: "Deployment", Desired: 2, Reason: "the rollout has not started"},
-				{Name: "b", Kind: "Deployment", Desired: 2, Reason: "DeploymentPaused: the rollout is paused, 0 of 2 pods updated"},
-				{Name: "c", Kind: "Deployment", Desired: 2, Reason: "ProgressDeadlineExceeded: 0 of 2 pods updated"},
+				{Name: "b", Kind: "Deployment", Desired: 2, Reason: "DeploymentPaused: the rollout is paused, 0 of 2 pods updated", Failing: true},
+				{Name: "c", Kind: "Deployment", Desired: 2, Reason: "ProgressDeadlineExceeded: 0 of 2 pods updated", Failing: true},
 			},
 		},
 		"a Deployment of another group does not count": {

@@ -59,7 +59,7 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	u := o.Unstructured()
 	j := job{JobRun: v1alpha1.JobRun{
 		Name: u.GetName(), State: v1alpha1.JobRunning, Run: u.GetAnnotations()[v1alpha1.AnnotationRun],
-		StartTime: timeOf(object.Map(o.Tree["metadata"])["creationTimestamp"]),
+		StartTime: timeOf(object.Map(o.Tree["metadata"])["creationTimestamp"]), RerunAt: restartedAt(o),
 	}}
 	status := object.Map(o.Tree["status"])
 	pods = filter(pods, func(p *corev1.Pod) bool {
