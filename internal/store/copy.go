@@ -12,10 +12,16 @@ import (
 )
 
 // tables lists all tables in foreign key order.
-var tables = []string{"addons", "apps", "tiles", "slots", "components", "registration_errors", "requests", "audit"}
+var tables = []string{"addons", "apps", "tiles", "slots", "components", "registration_errors", "registration_attempts", "requests", "audit"}
 
-// Copy copies a snapshot of one database into another and returns the number of rows. The source may be in use, but
-// must have this release's schema. The target is created if needed and must be empty. On error no rows are copied.
+// oldestCopySchema is the oldest schema that Copy reads, so that backups from earlier releases can be restored.
+const oldestCopySchema = 11
+
+// tableSince is the schema version that added each table after oldestCopySchema.
+var tableSince = map[string]int64{"registration_attempts": 12}
+
+// Copy copies a snapshot of one database into another and returns the number of rows. The source may be in use and is
+// not migrated. The target is created if needed and must be empty. On error no rows are copied.
 func Copy(ctx context.Context, from, to string) (int, error) {
 	source, err := openExisting(ctx, from)
 	if err != nil {
@@ -48,7 +54,7 @@ func openExisting(ctx context.Context, dsn string) (*sqlStore, error) {
 		sources := p.ListSources()
 		target := sources[len(sources)-1].Version
 		current, err = s.schemaVersion(ctx)
-		if err == nil && current != target {
+		if err == nil && (current < oldestCopySchema || current > target) {
 			err = fault.New(fault.Invalid, "database %s has schema version %d, but this release uses %d", s.name, current, target).
 				WithHint("run the copy with the zae release that uses this database")
 		}
@@ -61,6 +67,10 @@ func openExisting(ctx context.Context, dsn string) (*sqlStore, error) {
 }
 
 func copyRows(ctx context.Context, source, target *sqlStore) (total int, _ error) {
+	version, err := source.schemaVersion(ctx)
+	if err != nil {
+		return 0, source.startupError(err)
+	}
 	in, err := source.db.BeginTx(ctx, txSnapshot)
 	if err != nil {
 		return 0, source.startupError(err)
@@ -79,6 +89,9 @@ func copyRows(ctx context.Context, source, target *sqlStore) (total int, _ error
 		if existing > 0 {
 			return 0, fault.New(fault.Usage, "database %s is not empty: it has %d rows in %s", target.name, existing, table).
 				WithHint("copy into a new database")
+		}
+		if version < tableSince[table] {
+			continue
 		}
 		rows, err := copyTable(ctx, in, out, table)
 		if err != nil {

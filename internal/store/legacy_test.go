@@ -16,9 +16,13 @@ import (
 )
 
 func TestMigrate_LeavesDefaultVersionTable(t *testing.T) {
-	released, err := fs.Sub(migrations, "migrations")
-	if err != nil {
-		t.Fatal(err)
+	released := fstest.MapFS{}
+	for _, name := range []string{"00001_rows.sql", "00010_requests.sql", "00011_audit.sql"} {
+		data, err := migrations.ReadFile("migrations/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		released[name] = &fstest.MapFile{Data: data}
 	}
 	other := func(version string) fs.FS {
 		return fstest.MapFS{version + "_other.sql": {Data: []byte("-- +goose Up\nCREATE TABLE other (id BIGINT);")}}

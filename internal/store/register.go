@@ -203,6 +203,11 @@ func (s *sqlStore) Remove(ctx context.Context, key string, source Source) ([]str
 				return fmt.Errorf("database: %w", err)
 			}
 		}
+		if source == SourceChart {
+			if _, err := tx.ExecContext(ctx, "DELETE FROM registration_attempts WHERE addon = $1", key); err != nil {
+				return fmt.Errorf("database: %w", err)
+			}
+		}
 		// A chart addon whose name is taken has a recorded registration failure but no other rows.
 		if owner == ownerFor(source) || source == SourceChart {
 			return clearFailure(ctx, tx, key)

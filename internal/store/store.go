@@ -114,6 +114,13 @@ type Store interface {
 	Failure(ctx context.Context, key string) (*Failure, error)
 	// Failures returns all failures, by addon.
 	Failures(ctx context.Context) (map[string]Failure, error)
+	// RecordAttempt records the result of registering a revision of a chart addon. For the revision that is already
+	// recorded, the only change that it accepts is from failed to registered.
+	RecordAttempt(ctx context.Context, key string, attempt Attempt) error
+	// Attempt returns a chart addon's recorded attempt, or the zero value.
+	Attempt(ctx context.Context, key string) (Attempt, error)
+	// Attempts returns all recorded attempts, by addon.
+	Attempts(ctx context.Context) (map[string]Attempt, error)
 	// BeginRequest starts an attempt, unless another is running or has succeeded. It also deletes expired requests.
 	BeginRequest(ctx context.Context, r Request) (RequestStatus, error)
 	// CompleteRequest stores an attempt's response.

@@ -30,6 +30,9 @@ const (
 	// Several workers keep a slow addon from blocking the others.
 	workers          = 4
 	maxRetryInterval = 5 * time.Minute
+	// An addon is Ready only once its old pods have left the Service, but an operator that cannot watch pods reports
+	// Ready earlier. A new revision's manifest is therefore fetched once more after this delay.
+	recheckDelay = 10 * time.Second
 )
 
 // Service registers chart addons in the background and serves the address and launchpad endpoints.
@@ -57,17 +60,19 @@ type registrar struct {
 
 	mu           sync.Mutex
 	registered   map[string]snapshot
-	databaseDown bool // the current outage has been logged
+	revisions    map[string]string // the revision last tried, by addon
+	databaseDown bool              // the current outage has been logged
 }
 
 // snapshot records an addon's state at its last successful registration.
 type snapshot struct {
-	state [sha256.Size]byte
-	at    time.Time
+	state     [sha256.Size]byte
+	revision  string
+	refreshAt time.Time
 }
 
 func newRegistrar(s *Service, informer *cluster.Watch, isLeader func() bool) *registrar {
-	r := &registrar{svc: s, informer: informer, isLeader: isLeader, registered: map[string]snapshot{}}
+	r := &registrar{svc: s, informer: informer, isLeader: isLeader, registered: map[string]snapshot{}, revisions: map[string]string{}}
 	r.queue = workqueue.NewTypedDelayingQueue[string]()
 	r.backoff = workqueue.NewTypedItemExponentialFailureRateLimiter[string](s.RetryInterval, maxRetryInterval)
 	return r
@@ -174,17 +179,62 @@ func (r *registrar) reconcile(ctx context.Context, name string) (time.Duration, 
 	if wait := r.untilRefresh(name, state); wait > 0 {
 		return wait, nil
 	}
-	if err := r.register(ctx, addon); err != nil {
+	revision := deployedRevision(addon)
+	r.resetBackoff(name, revision)
+	err = r.register(ctx, addon)
+	if err == nil {
+		err = r.recordAttempt(ctx, name, revision, true)
+	}
+	if err != nil {
 		if ctx.Err() != nil {
 			return 0, err
 		}
-		return 0, r.recordFailure(ctx, name, err)
+		return 0, r.recordFailure(ctx, name, revision, err)
 	}
 	r.markDatabaseUp()
+	return r.scheduleRefresh(name, revision, state), nil
+}
+
+// resetBackoff keeps the failures of an earlier revision from delaying the retries of a new one.
+func (r *registrar) resetBackoff(name, revision string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.registered[name] = snapshot{state: state, at: r.svc.Now()}
-	return r.svc.RefreshInterval, nil
+	if r.revisions[name] != revision {
+		r.revisions[name] = revision
+		r.backoff.Forget(name)
+	}
+}
+
+// scheduleRefresh notes a successful registration and returns the time until the next fetch.
+func (r *registrar) scheduleRefresh(name, revision string, state [sha256.Size]byte) time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	wait := r.svc.RefreshInterval
+	switch last, ok := r.registered[name]; {
+	case !ok:
+	case last.revision != revision:
+		wait = min(wait, recheckDelay)
+	case last.refreshAt.After(r.svc.Now()): // a status change does not postpone the scheduled fetch
+		wait = last.refreshAt.Sub(r.svc.Now())
+	}
+	r.registered[name] = snapshot{state: state, revision: revision, refreshAt: r.svc.Now().Add(wait)}
+	return wait
+}
+
+// recordAttempt stores the result for StateOf. Callers store the manifest or the error first, so that a reader who sees
+// the result sees those too.
+func (r *registrar) recordAttempt(ctx context.Context, name, revision string, registered bool) error {
+	last, err := r.svc.Store.Attempt(ctx, name)
+	if err != nil {
+		return err
+	}
+	if last.Revision == revision && (last.Registered || !registered) {
+		return nil
+	}
+	if !r.isLeader() {
+		return errNotLeader
+	}
+	return r.svc.Store.RecordAttempt(ctx, name, store.Attempt{Revision: revision, Registered: registered, Since: r.svc.Now()})
 }
 
 // planIsDeployed reports whether the plan is for the deployed chart. If not, the primary Service named in the plan's
@@ -212,7 +262,7 @@ func (r *registrar) untilRefresh(name string, state [sha256.Size]byte) time.Dura
 	if !ok || last.state != state {
 		return 0
 	}
-	return r.svc.RefreshInterval - r.svc.Now().Sub(last.at)
+	return last.refreshAt.Sub(r.svc.Now())
 }
 
 // register fetches the addon's manifest and stores its rows if they have changed.
@@ -329,7 +379,7 @@ func (r *registrar) upToDate(ctx context.Context, desired store.Registration) (b
 }
 
 // recordFailure stores why registration failed, and returns the error so that the addon is retried.
-func (r *registrar) recordFailure(ctx context.Context, name string, err error) error {
+func (r *registrar) recordFailure(ctx context.Context, name, revision string, err error) error {
 	if errors.Is(err, errNotLeader) || !r.isLeader() {
 		return err
 	}
@@ -347,6 +397,9 @@ func (r *registrar) recordFailure(ctx context.Context, name string, err error) e
 	if failed == nil && (before == nil || before.Message != message) {
 		r.svc.Log.Warn("addon not registered", slog.String(telemetry.KeyAddon, name), slog.String("reason", message))
 		failed = r.svc.Store.Fail(ctx, name, message, r.svc.Now())
+	}
+	if failed == nil {
+		failed = r.recordAttempt(ctx, name, revision, false)
 	}
 	return errors.Join(err, failed)
 }
@@ -374,6 +427,7 @@ func (r *registrar) markDatabaseUp() {
 func (r *registrar) unregister(ctx context.Context, name string) error {
 	r.mu.Lock()
 	delete(r.registered, name)
+	delete(r.revisions, name)
 	r.mu.Unlock()
 	if !r.isLeader() {
 		return errNotLeader

@@ -42,3 +42,9 @@ func (n *notifyingStore) Clear(ctx context.Context, key string) error {
 	n.changed(key)
 	return err
 }
+
+func (n *notifyingStore) RecordAttempt(ctx context.Context, key string, attempt store.Attempt) error {
+	err := n.Store.RecordAttempt(ctx, key, attempt)
+	n.changed(key)
+	return err
+}
