@@ -69,7 +69,7 @@ type Options struct {
 // Proxy forwards requests to registered apps.
 type Proxy struct {
 	Options
-	transport *http.Transport
+	transport *rotatingTransport
 	reverse   *httputil.ReverseProxy
 	open      httpx.ConcurrencyLimiter
 	tunnels   tunnels
@@ -79,7 +79,7 @@ type Proxy struct {
 func New(d *Dialer, o Options) *Proxy {
 	o.Limits = o.Limits.withDefaults()
 	p := &Proxy{Options: o}
-	p.transport = &http.Transport{
+	transport := &http.Transport{
 		Proxy: nil, // ignore HTTP_PROXY
 		DialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
 			conn, err := d.Dial(ctx, network, addr)
@@ -92,12 +92,13 @@ func New(d *Dialer, o Options) *Proxy {
 		TLSNextProto:           map[string]func(string, *tls.Conn) http.RoundTripper{}, // HTTP/1.1 only
 		ResponseHeaderTimeout:  p.Limits.Header,
 		ExpectContinueTimeout:  time.Second,
-		IdleConnTimeout:        30 * time.Second,
+		IdleConnTimeout:        maxReuse,
 		MaxIdleConns:           256,
 		MaxIdleConnsPerHost:    8,
 		MaxResponseHeaderBytes: 64 << 10,
 		DisableCompression:     true, // pass encoded bodies through
 	}
+	p.transport = &rotatingTransport{now: o.Now, current: transport}
 	p.reverse = &httputil.ReverseProxy{
 		Transport:      p.transport,
 		Rewrite:        p.rewrite,
