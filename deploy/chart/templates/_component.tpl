@@ -55,6 +55,9 @@ spec:
             {{- if not $api }}
             - --cache-dir=/var/cache/zae
             {{- end }}
+            {{- if and $api (not $sqlite) }}
+            - --shutdown-delay=5s
+            {{- end }}
             {{- if and $all.compat (has .component (list "api" "operator")) }}
             - --compat={{ $all.compat }}
             {{- end }}

@@ -33,6 +33,7 @@ const drainTimeout = 10 * time.Second
 func NewAPI(a *cmdutil.App) *cobra.Command {
 	var (
 		kubeconfig, listen, metrics, database, traces, compat string
+		shutdownDelay                                         time.Duration
 		elect                                                 bool
 		resolve                                               map[string]string
 		o                                                     portal.Options
@@ -92,7 +93,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 				return ignoreShutdown(ctx, err)
 			}
 			o.Store = db
-			err = serveAPI(ctx, o, listen, metrics)
+			err = serveAPI(ctx, o, listen, metrics, shutdownDelay)
 			return ignoreShutdown(ctx, errors.Join(err, db.Close()))
 		}),
 	}
@@ -102,6 +103,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.StringVar(&listen, "listen", ":8080", "`ADDRESS` to listen on")
 	flags.StringVar(&metrics, "metrics-addr", "", "serve /metrics on `ADDRESS` instead of --listen")
 	flags.StringVar(&compat, "compat", "", "compatibility `MODE`: platform serves the response shapes that the platform's own clients expect")
+	flags.DurationVar(&shutdownDelay, "shutdown-delay", 0, "`DURATION` to keep serving after SIGTERM, while Kubernetes removes the pod from its Service")
 	flags.BoolVar(&elect, "leader-elect", true, "elect one replica to register addons")
 	flags.DurationVar(&o.Audit.Age, "audit-age", 365*24*time.Hour, "`DURATION` to keep audit entries")
 	flags.IntVar(&o.Audit.Entries, "audit-entries", 100_000, "maximum `NUMBER` of audit entries")
@@ -176,8 +178,11 @@ func portalClient(config *rest.Config) (client.WithWatch, error) {
 	return lenient.NewClient(config, client.Options{Scheme: scheme})
 }
 
-// serveAPI serves until ctx is done, then drains in-flight requests. Streams and WebSockets are closed immediately.
-func serveAPI(ctx context.Context, o portal.Options, listen, metrics string) error {
+// serveAPI serves until shutdownDelay after stop is done. It then closes streams and WebSockets, and waits for
+// in-flight requests.
+func serveAPI(stop context.Context, o portal.Options, listen, metrics string, shutdownDelay time.Duration) error {
+	ctx, cancel := delayShutdown(stop, shutdownDelay, o.Log)
+	defer cancel()
 	o.SeparateMetrics = metrics != ""
 	server, err := portal.New(o)
 	if err != nil {
@@ -188,7 +193,9 @@ func serveAPI(ctx context.Context, o portal.Options, listen, metrics string) err
 	if err != nil {
 		return err
 	}
-	servers := map[*http.Server]net.Listener{server.HTTPServer(listen): listener}
+	api := server.HTTPServer(listen)
+	api.Handler = closeConnectionsAfter(stop, api.Handler)
+	servers := map[*http.Server]net.Listener{api: listener}
 	log := o.Log
 	if flags := server.Development(); len(flags) > 0 {
 		log = log.With("development", flags)

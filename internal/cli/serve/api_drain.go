@@ -1,0 +1,42 @@
+package serve
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"time"
+)
+
+// delayShutdown returns a context that is done delay after stop. Kubernetes sends SIGTERM while it is still removing the
+// pod from its Service, so new connections keep arriving for a moment.
+func delayShutdown(stop context.Context, delay time.Duration, log *slog.Logger) (context.Context, context.CancelFunc) {
+	if delay <= 0 {
+		return context.WithCancel(stop)
+	}
+	ctx, cancel := context.WithCancel(context.WithoutCancel(stop))
+	go func() {
+		defer cancel()
+		select {
+		case <-stop.Done():
+		case <-ctx.Done():
+			return
+		}
+		log.Info("draining before shutdown", "delay", delay.String())
+		select {
+		case <-time.After(delay):
+		case <-ctx.Done():
+		}
+	}()
+	return ctx, cancel
+}
+
+// closeConnectionsAfter ends keep-alive with each response once stop is done, so that clients reconnect to another
+// replica. Closing idle connections instead would race with a client that is sending its next request.
+func closeConnectionsAfter(stop context.Context, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if stop.Err() != nil {
+			w.Header().Set("Connection", "close")
+		}
+		next.ServeHTTP(w, r)
+	})
+}
