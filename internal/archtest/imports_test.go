@@ -69,7 +69,7 @@ var restricted = []struct {
 		"github.com/spf13/cobra", "github.com/spf13/viper", "github.com/spf13/pflag",
 		"charm.land/huh", "charm.land/lipgloss", "charm.land/bubbletea",
 	}, []string{"internal/cli", "hack/gendocs"}},
-	{[]string{"database/sql", "modernc.org/sqlite", "github.com/jackc/pgx", "github.com/pressly/goose"}, []string{"internal/store"}},
+	{[]string{"database/sql", "modernc.org/sqlite", "github.com/jackc/pgx", "github.com/pressly/goose"}, []string{"internal/store", "examples"}},
 	{[]string{"github.com/prometheus"}, []string{"internal/telemetry"}},
 	{[]string{"go.opentelemetry.io"}, []string{"internal/telemetry", "internal/trace"}},
 	{[]string{module + "/internal/telemetry"}, []string{"internal/operator", "internal/portal", "internal/cli"}},

@@ -1,9 +1,9 @@
 package main
 
 import (
-	"bytes"
+	"cmp"
 	"encoding/json"
-	"html/template"
+	"log/slog"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -12,7 +12,9 @@ import (
 // Options configures the handler.
 type Options struct {
 	Service, Version string
-	DatabaseURL      string // secret
+	Database         *Database // nil for none
+	Issuer           string
+	Log              *slog.Logger
 	ConfigKey        string // secret
 	Data             string // directory; empty for none
 }
@@ -106,26 +108,37 @@ const (
 const (
 	manifestPath = "/.well-known/zaentrum-capability.json"
 	setupPath    = "/api/setup"
+	notesPath    = "/api/notes"
 )
 
-// NewHandler serves the manifest, the setup status, the console and a health check.
+// NewHandler serves the manifest, the setup status, the notes, the console and a health check.
 func NewHandler(o Options) http.Handler {
+	notes := &notesAPI{db: o.Database, auth: &authenticator{issuer: o.Issuer}, log: cmp.Or(o.Log, slog.Default())}
 	mux := http.NewServeMux()
-	mux.HandleFunc("GET "+manifestPath, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, manifest(o)) })
-	mux.HandleFunc("GET "+setupPath, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, status(o)) })
-	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) {
-		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-		_, _ = w.Write([]byte("ok\n"))
+	mux.HandleFunc("GET "+manifestPath, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, http.StatusOK, manifest(o)) })
+	mux.HandleFunc("GET "+setupPath, func(w http.ResponseWriter, r *http.Request) {
+		_, err := o.Database.list(r.Context())
+		writeJSON(w, http.StatusOK, status(o, err))
 	})
-	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) { writeConsole(w, o) })
+	mux.HandleFunc("GET "+notesPath, notes.list)
+	mux.HandleFunc("POST "+notesPath, notes.add)
+	mux.HandleFunc("GET /healthz", healthy)
+	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) { writeConsole(w, r, o) })
+	mux.HandleFunc("GET /console.js", writeConsoleScript)
 	return securityHeaders(mux)
 }
 
-// securityHeaders blocks scripts, external styles and forms.
+// healthy ignores the database, because restarting the pod would not end an outage.
+func healthy(w http.ResponseWriter, _ *http.Request) {
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	_, _ = w.Write([]byte("ok\n"))
+}
+
+// securityHeaders blocks inline scripts and everything from other origins.
 func securityHeaders(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
-		h.Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'")
+		h.Set("Content-Security-Policy", "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'")
 		h.Set("X-Content-Type-Options", "nosniff")
 		h.Set("Referrer-Policy", "no-referrer")
 		h.Set("Cache-Control", "no-store")
@@ -164,7 +177,8 @@ func manifest(o Options) Manifest {
 	return m
 }
 
-func status(o Options) Status {
+// status reports the setup state. dbErr is the result of reading the notes.
+func status(o Options, dbErr error) Status {
 	s := Status{State: stateReady}
 	add := func(key, state, summary string) {
 		s.Sections = append(s.Sections, SectionStatus{key, state, summary})
@@ -172,14 +186,8 @@ func status(o Options) Status {
 			s.State = state
 		}
 	}
-	switch {
-	case o.DatabaseURL == "":
-		add("database", stateNeedsSetup, "no connection URL is set")
-	case !validDatabase(o.DatabaseURL):
-		add("database", stateNeedsSetup, "the connection URL is not a postgres:// address")
-	default:
-		add("database", stateReady, "a connection URL is set")
-	}
+	state, summary := diagnose(dbErr)
+	add("database", state, summary)
 	if o.ConfigKey == "" {
 		add("encryption", stateNeedsSetup, "no encryption key is set")
 	} else {
@@ -205,58 +213,13 @@ func writable(dir string) bool {
 	return os.Remove(filepath.Clean(f.Name())) == nil
 }
 
-func writeJSON(w http.ResponseWriter, v any) {
+func writeJSON(w http.ResponseWriter, status int, v any) {
 	text, err := json.Marshal(v)
 	if err != nil {
 		http.Error(w, "internal error", http.StatusInternalServerError)
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(status)
 	_, _ = w.Write(append(text, '\n'))
 }
-
-func writeConsole(w http.ResponseWriter, o Options) {
-	var page bytes.Buffer
-	err := console.Execute(&page, struct {
-		Options
-		Status   Status
-		Sections []Section
-	}{o, status(o), manifest(o).Setup.Sections})
-	if err != nil {
-		http.Error(w, "internal error", http.StatusInternalServerError)
-		return
-	}
-	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	_, _ = w.Write(page.Bytes())
-}
-
-// console is one page without scripts, so that it works under any path the portal serves it at.
-var console = template.Must(template.New("console").Parse(`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>{{.Service}}</title>
-<style>
-:root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif }
-body { max-width: 40rem; margin: 2rem auto; padding: 0 1rem }
-dt { font-weight: 600; margin-top: 1rem }
-dd { margin: 0 }
-</style>
-</head>
-<body>
-<main>
-<h1>{{.Service}} <small>{{.Version}}</small></h1>
-<p>Setup: <strong>{{.Status.State}}</strong></p>
-<dl>
-{{- range $i, $section := .Sections}}
-{{- with index $.Status.Sections $i}}
-<dt id="/{{.Key}}">{{$section.Title}}</dt>
-<dd>{{.Summary}} ({{.State}})</dd>
-{{- end}}
-{{- end}}
-</dl>
-</main>
-</body>
-</html>
-`))

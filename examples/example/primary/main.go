@@ -1,8 +1,9 @@
-// Command primary serves the example addon's manifest, setup status and console. It demonstrates what the platform
-// expects of a primary component. It does no real work and trusts no request header.
+// Command primary is the example addon: a notice board that keeps its notes in PostgreSQL. It runs as the primary
+// component, as the migration Job (-migrate) or as the worker (-worker).
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -12,7 +13,6 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
-	"net/url"
 	"os"
 	"os/signal"
 	"syscall"
@@ -37,14 +37,16 @@ func run(ctx context.Context, args []string, getenv func(string) string, stderr 
 		addr    string
 		check   string
 		migrate bool
+		worker  bool
 	)
 	flags := flag.NewFlagSet("primary", flag.ContinueOnError)
 	flags.SetOutput(stderr)
-	flags.StringVar(&addr, "addr", ":8080", "`address` to listen on")
+	flags.StringVar(&addr, "addr", "", "`address` to listen on (default :8080, or :8081 with -worker)")
 	flags.StringVar(&o.Version, "version", "dev", "version the manifest reports")
 	flags.StringVar(&o.Service, "service", "example", "name of the addon")
 	flags.StringVar(&o.Data, "data", "", "`directory` to keep data in; none when empty")
 	flags.BoolVar(&migrate, "migrate", false, "bring the database up to date and exit")
+	flags.BoolVar(&worker, "worker", false, "run the worker, which counts the words of new notes")
 	flags.StringVar(&check, "check", "", "fetch a manifest from this `URL`, check it and exit")
 	if err := flags.Parse(args); err != nil {
 		return err
@@ -53,15 +55,20 @@ func run(ctx context.Context, args []string, getenv func(string) string, stderr 
 		return fmt.Errorf("unexpected argument %q", flags.Arg(0))
 	}
 	log := slog.New(slog.NewTextHandler(stderr, nil))
-	o.DatabaseURL = getenv("DATABASE_URL")
+	o.Log = log
+	o.Database = openDatabase(ctx, getenv("DATABASE_URL"))
+	defer o.Database.close()
+	o.Issuer = getenv("OIDC_ISSUER")
 	o.ConfigKey = getenv("EXAMPLE_CONFIG_KEY")
 	switch {
 	case migrate:
-		return migrateDatabase(o.DatabaseURL, log)
+		return o.Database.migrate(ctx, log)
+	case worker:
+		return runWorker(ctx, cmp.Or(addr, ":8081"), o.Database, log)
 	case check != "":
 		return checkManifest(ctx, check, o.Service)
 	default:
-		return serve(ctx, addr, NewHandler(o), log)
+		return serve(ctx, cmp.Or(addr, ":8080"), NewHandler(o), log)
 	}
 }
 
@@ -97,22 +104,6 @@ func serve(ctx context.Context, addr string, handler http.Handler, log *slog.Log
 		return err
 	}
 	return nil
-}
-
-// migrateDatabase is where a real addon would run its idempotent migrations.
-func migrateDatabase(address string, log *slog.Logger) error {
-	if !validDatabase(address) {
-		return errors.New("DATABASE_URL is not a postgres:// address")
-	}
-	log.Info("the database is up to date")
-	return nil
-}
-
-// validDatabase reports whether address is a PostgreSQL URL. Parse errors are dropped because they may quote the
-// password.
-func validDatabase(address string) bool {
-	u, err := url.Parse(address)
-	return err == nil && (u.Scheme == "postgres" || u.Scheme == "postgresql") && u.Host != ""
 }
 
 // checkManifest implements helm test: it verifies that the manifest is served and names the service.

@@ -58,15 +58,16 @@ func TestManifest_IsValid(t *testing.T) {
 	}
 }
 
-func TestSetupStatus(t *testing.T) {
+func TestSetupStatus_WithoutDatabase(t *testing.T) {
+	unreachable := openDatabase(t.Context(), "postgres://u:c4n4ry@/x?host="+t.TempDir())
+	defer unreachable.close()
 	for name, tc := range map[string]struct {
 		o    Options
 		want string
 	}{
-		"all given":            {Options{DatabaseURL: "postgres://u:c4n4ry@db/x", ConfigKey: "c4n4ry", Data: t.TempDir()}, stateReady},
-		"nothing given":        {Options{}, stateNeedsSetup},
-		"invalid database URL": {Options{DatabaseURL: "c4n4ry", ConfigKey: "c4n4ry"}, stateNeedsSetup},
-		"unwritable directory": {Options{DatabaseURL: "postgres://u:c4n4ry@db/x", ConfigKey: "c4n4ry", Data: "/nowhere"}, stateDegraded},
+		"nothing set":          {Options{}, stateNeedsSetup},
+		"invalid database URL": {Options{Database: openDatabase(t.Context(), "c4n4ry"), ConfigKey: "c4n4ry"}, stateNeedsSetup},
+		"unreachable database": {Options{Database: unreachable, ConfigKey: "c4n4ry", Data: t.TempDir()}, stateDegraded},
 	} {
 		t.Run(name, func(t *testing.T) {
 			tc.o.Service = "example"
@@ -133,12 +134,6 @@ func TestServe_StopsOnCancel(t *testing.T) {
 func noEnv(string) string { return "" }
 
 func TestMigrate_RequiresDatabaseURL(t *testing.T) {
-	env := func(string) string { return "postgres://u:c4n4ry@db/x" }
-	for range 2 {
-		if err := run(context.Background(), []string{"-migrate"}, env, io.Discard); err != nil {
-			t.Error(err)
-		}
-	}
 	err := run(context.Background(), []string{"-migrate"}, func(string) string { return "c4n4ry" }, io.Discard)
 	if err == nil || strings.Contains(err.Error(), "c4n4ry") {
 		t.Errorf("%v", err)
