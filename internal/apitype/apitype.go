@@ -154,6 +154,9 @@ type AddonChart struct {
 	SecretRefs        map[string]SecretRef `json:"secretRefs"`
 	Registered        bool                 `json:"registered"`
 	RegistrationError string               `json:"registrationError,omitempty"`
+	// Whether the manifest of the deployed revision is registered: Pending, Succeeded or Failed. Registered is also true
+	// while the manifest of an earlier revision is in use.
+	RegistrationState RegistrationState `json:"registrationState,omitempty"`
 	// The deployed chart's version. Omitted until the addon is installed.
 	DeployedVersion string `json:"deployedVersion,omitempty"`
 	// The chart version in the spec or, for an archive URL, the chart version in the plan.

@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/registration"
 	"zaentrum.io/zae/internal/store"
 )
 
@@ -43,6 +44,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], PendingPrune: a.Status.PendingPrune,
 	}
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
+	out.RegistrationState = registration.StateOf(a, registered.Attempt)
 	out.Inputs, out.Groups = chartInputs(a.Status.Plan)
 	out.PlanDigest = apitype.PlanDigest(a.Status.Plan)
 	var err error
@@ -54,6 +56,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 type Registration struct {
 	Registered bool
 	Error      string // from the last failed attempt
+	Attempt    store.Attempt
 }
 
 // RegistrationOf reads a chart addon's registration status from the database.
@@ -62,11 +65,15 @@ func (s *Service) RegistrationOf(ctx context.Context, name string) (Registration
 	if err != nil {
 		return Registration{}, err
 	}
-	failure, err := s.Store.Failure(ctx, name)
-	if err != nil || failure == nil {
-		return Registration{Registered: owner == store.OwnedByChart}, err
+	out := Registration{Registered: owner == store.OwnedByChart}
+	if out.Attempt, err = s.Store.Attempt(ctx, name); err != nil {
+		return out, err
 	}
-	return Registration{Registered: owner == store.OwnedByChart, Error: failure.Message}, nil
+	failure, err := s.Store.Failure(ctx, name)
+	if failure != nil {
+		out.Error = failure.Message
+	}
+	return out, err
 }
 
 // nonNil makes a nil slice encode as [] instead of null.
