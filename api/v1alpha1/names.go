@@ -33,6 +33,14 @@ const (
 	// AnnotationKeepValues with the value "true" on a ZaentrumAddon keeps its values Secrets and
 	// generated values when it is deleted.
 	AnnotationKeepValues = "zaentrum.io/keep-values"
+	// AnnotationKeepData with the value "true" on a ZaentrumAddon keeps its PVCs when it is deleted. It implies
+	// AnnotationKeepValues.
+	AnnotationKeepData = "zaentrum.io/keep-data"
+	// AnnotationOwner on an addon's PVC replaces the owner reference, so that garbage collection never deletes data. The
+	// value is <addon UID>/<PVC name>, or OwnerKept.
+	AnnotationOwner = "zaentrum.io/owner"
+	// AnnotationReplan on a ZaentrumAddon requests a new plan for an unchanged spec. The plan repeats its value.
+	AnnotationReplan = "zaentrum.io/replan"
 	// AnnotationValuesChecksum on pod templates is the SHA-256 of the merged values.
 	AnnotationValuesChecksum = "zaentrum.io/values-checksum"
 	// AnnotationApplied on an applied object is the digest of what was applied, without Secret data.
@@ -54,6 +62,9 @@ const (
 	AnnotationAdopt = "zaentrum.io/adopt"
 )
 
+// OwnerKept is the value of AnnotationOwner on a PVC that a removed addon kept.
+const OwnerKept = "kept"
+
 // Values of AnnotationAdopt.
 const (
 	// AdoptRestored selects objects that carry the addon's labels, such as those restored from a backup.
@@ -73,6 +84,9 @@ const (
 
 // FinalizerValues is the finalizer that lets values Secrets outlive their addon (contract §2).
 const FinalizerValues = "zaentrum.io/addon-values"
+
+// FinalizerData is the finalizer of an addon with PVCs. The operator deletes or keeps them before it removes it.
+const FinalizerData = "zaentrum.io/addon-data"
 
 const (
 	// ReservedPrefix is the name prefix of values objects. Charts may not use it.

@@ -50,6 +50,15 @@ type Plan struct {
 	// +optional
 	Changes Changes `json:"changes,omitempty"`
 
+	// DeletesData lists the objects in changes.removed that hold data. They are deleted once the new revision is healthy.
+	// +optional
+	// +listType=atomic
+	DeletesData []ObjectRef `json:"deletesData,omitempty"`
+
+	// Replan is the value of the zaentrum.io/replan annotation that this plan was computed with.
+	// +optional
+	Replan string `json:"replan,omitempty"`
+
 	// Adopt is the value of the zaentrum.io/adopt annotation that this plan was computed with. Clients wait until it
 	// matches the annotation, because changing an annotation does not change the generation.
 	// +optional

@@ -51,16 +51,24 @@ type ZaentrumAddonPreviewList struct {
 	Items           []ZaentrumAddonPreview `json:"items"`
 }
 
-// PreviewSpec is a proposed change to an addon.
+// PreviewSpec is a proposed change to an addon, or a request to list what removed addons left.
+//
+// +kubebuilder:validation:XValidation:rule="(has(self.listKept) && self.listKept) || (has(self.addon) && has(self.proposed))",message="addon and proposed are required unless listKept is set"
 type PreviewSpec struct {
 	// Addon is the name of the addon, which need not exist.
 	//
+	// +optional
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	Addon string `json:"addon"`
+	Addon string `json:"addon,omitempty"`
 
 	// Proposed replaces the addon's spec. Its suspend field is ignored.
-	Proposed ZaentrumAddonSpec `json:"proposed"`
+	// +optional
+	Proposed ZaentrumAddonSpec `json:"proposed,omitzero"`
+
+	// ListKept asks for status.kept instead of a plan.
+	// +optional
+	ListKept bool `json:"listKept,omitempty"`
 
 	// Annotations are added to those of the addon.
 	// +optional
@@ -102,6 +110,30 @@ type PreviewStatus struct {
 	// +optional
 	// +listType=atomic
 	ValuesSecrets []ValuesSecret `json:"valuesSecrets,omitempty"`
+
+	// Kept answers spec.listKept. It is sorted by addon, with data first.
+	// +optional
+	// +listType=atomic
+	Kept []KeptObject `json:"kept,omitempty"`
+}
+
+// KeptObject is a PVC or values Secret that a removed addon left.
+type KeptObject struct {
+	// Addon is the name of the removed addon.
+	Addon string `json:"addon"`
+	Kind  string `json:"kind"`
+	Name  string `json:"name"`
+
+	// Size is the storage that a PVC requests.
+	// +optional
+	Size string `json:"size,omitempty"`
+
+	// NeedsAdoption is true for a PVC that was orphaned or restored instead of kept. A new addon takes it back only when
+	// asked to adopt it.
+	// +optional
+	NeedsAdoption bool `json:"needsAdoption,omitempty"`
+
+	CreatedAt metav1.Time `json:"createdAt"`
 }
 
 // DiffAction is what would happen to an object.

@@ -49,7 +49,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: PreviewSpec is a proposed change to an addon.
+            description: PreviewSpec is a proposed change to an addon, or a request
+              to list what removed addons left.
             properties:
               addon:
                 description: Addon is the name of the addon, which need not exist.
@@ -61,6 +62,9 @@ spec:
                   type: string
                 description: Annotations are added to those of the addon.
                 type: object
+              listKept:
+                description: ListKept asks for status.kept instead of a plan.
+                type: boolean
               proposed:
                 description: Proposed replaces the addon's spec. Its suspend field
                   is ignored.
@@ -164,10 +168,10 @@ spec:
                 maxLength: 253
                 pattern: ^zaentrum-addon-[-a-z0-9]+$
                 type: string
-            required:
-            - addon
-            - proposed
             type: object
+            x-kubernetes-validations:
+            - message: addon and proposed are required unless listKept is set
+              rule: (has(self.listKept) && self.listKept) || (has(self.addon) && has(self.proposed))
           status:
             description: PreviewStatus is the result of a preview.
             properties:
@@ -217,6 +221,39 @@ spec:
                       type: integer
                   required:
                   - action
+                  - kind
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              kept:
+                description: Kept answers spec.listKept. It is sorted by addon, with
+                  data first.
+                items:
+                  description: KeptObject is a PVC or values Secret that a removed
+                    addon left.
+                  properties:
+                    addon:
+                      description: Addon is the name of the removed addon.
+                      type: string
+                    createdAt:
+                      format: date-time
+                      type: string
+                    kind:
+                      type: string
+                    name:
+                      type: string
+                    needsAdoption:
+                      description: |-
+                        NeedsAdoption is true for a PVC that was orphaned or restored instead of kept. A new addon takes it back only when
+                        asked to adopt it.
+                      type: boolean
+                    size:
+                      description: Size is the storage that a PVC requests.
+                      type: string
+                  required:
+                  - addon
+                  - createdAt
                   - kind
                   - name
                   type: object
@@ -333,6 +370,22 @@ spec:
                       version:
                         type: string
                     type: object
+                  deletesData:
+                    description: DeletesData lists the objects in changes.removed
+                      that hold data. They are deleted once the new revision is healthy.
+                    items:
+                      description: ObjectRef names an object in the addon's namespace.
+                      properties:
+                        kind:
+                          type: string
+                        name:
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   effects:
                     description: |-
                       Effects describe the side effects of applying the plan: Jobs that run again, pods that restart, PVCs that are
@@ -431,6 +484,10 @@ spec:
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                  replan:
+                    description: Replan is the value of the zaentrum.io/replan annotation
+                      that this plan was computed with.
+                    type: string
                   valuesErrors:
                     description: ValuesErrors are schema and render errors, such as
                       a missing required input.

@@ -601,6 +601,22 @@ spec:
                       version:
                         type: string
                     type: object
+                  deletesData:
+                    description: DeletesData lists the objects in changes.removed
+                      that hold data. They are deleted once the new revision is healthy.
+                    items:
+                      description: ObjectRef names an object in the addon's namespace.
+                      properties:
+                        kind:
+                          type: string
+                        name:
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   effects:
                     description: |-
                       Effects describe the side effects of applying the plan: Jobs that run again, pods that restart, PVCs that are
@@ -699,6 +715,10 @@ spec:
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                  replan:
+                    description: Replan is the value of the zaentrum.io/replan annotation
+                      that this plan was computed with.
+                    type: string
                   valuesErrors:
                     description: ValuesErrors are schema and render errors, such as
                       a missing required input.

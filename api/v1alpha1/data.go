@@ -1,0 +1,17 @@
+package v1alpha1
+
+import "slices"
+
+// KeepsData reports whether the addon's PVCs outlive it.
+func (a *ZaentrumAddon) KeepsData() bool { return a.Annotations[AnnotationKeepData] == "true" }
+
+// KeepsValues reports whether the addon's values Secrets outlive it. Kept data may be unreadable without them.
+func (a *ZaentrumAddon) KeepsValues() bool {
+	return a.Annotations[AnnotationKeepValues] == "true" || a.KeepsData()
+}
+
+// JobsFinished reports whether every Job is complete, or suspended by the chart. A revision is healthy once it is rolled
+// out and this holds.
+func JobsFinished(jobs []JobRun) bool {
+	return !slices.ContainsFunc(jobs, func(j JobRun) bool { return j.State != JobComplete && j.State != JobSuspended })
+}
