@@ -160,8 +160,8 @@ func (c *Cluster) newStep(ctx context.Context, o Owner, want manifest.Object, li
 	}
 	if c.Preserve != nil || !c.controls(o, s.id, live) {
 		s.version = live.GetResourceVersion()
-		s.adopts = o.Adopts(live)
-		s.fromHelm = s.adopts && o.Adopt.HelmRelease != ""
+		s.adopts = c.adopts(o, s.id, live)
+		s.fromHelm = s.adopts && o.OriginOf(s.id, live).HelmRelease != ""
 	}
 	if c.Preserve == nil {
 		return s, false, nil

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/object"
 )
 
@@ -23,7 +24,11 @@ func (c *Cluster) dryRunFromHelm(ctx context.Context, o Owner, s *step) (*unstru
 		}
 	}
 	// The object has fields that our schema lacks. The patch only moves ownership, and the apply removes the fields.
-	migrated.SetOwnerReferences(s.want.Unstructured().GetOwnerReferences())
+	want := s.want.Unstructured()
+	migrated.SetOwnerReferences(want.GetOwnerReferences())
+	if s.id.IsDataKind() {
+		object.Child(migrated.Object, "metadata", "annotations")[v1alpha1.AnnotationOwner] = want.GetAnnotations()[v1alpha1.AnnotationOwner]
+	}
 	if _, err := c.dryRunPatch(ctx, s, s.live, migrated.Object); err != nil {
 		return nil, err
 	}

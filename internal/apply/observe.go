@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/validate/content"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/apply/object"
@@ -21,7 +20,7 @@ import (
 type Observation struct {
 	// Owned are the live objects that the owner controls or is about to adopt, in apply order.
 	Owned manifest.Set
-	// Adopted are the Owned objects that match Owner.Adopt and are not controlled yet.
+	// Adopted are the Owned objects that are not controlled yet: kept data, and those that match Owner.Adopt.
 	Adopted []manifest.ID
 	// Foreign are desired objects that exist but are not controlled by the owner.
 	Foreign []manifest.ID
@@ -63,7 +62,7 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 			id := c.id(manifest.Object{Tree: items[i].Object})
 			listed[id] = true
 			u := c.newest(o, id, &items[i])
-			if u == nil || c.reserved(id.Name) || o.Adopts(u) { // adoption needs the current, complete object
+			if u == nil || c.reserved(id.Name) || c.adopts(o, id, u) { // adoption needs the current, complete object
 				continue
 			}
 			if c.controls(o, id, u) || c.mayWrite(o, id, u) && slices.Contains(desired, id) {
@@ -142,7 +141,7 @@ func (c *Cluster) getLive(ctx context.Context, o Owner, id manifest.ID, obs *Obs
 	if err != nil {
 		return RequestError(err, "read %s", id)
 	}
-	if o.Adopts(u) {
+	if c.adopts(o, id, u) {
 		obs.Adopted = append(obs.Adopted, id)
 	}
 	if c.mayWrite(o, id, u) {
@@ -163,7 +162,7 @@ func (o *Observation) addOwned(id manifest.ID, u *unstructured.Unstructured) {
 
 func (o *Observation) addForeign(id manifest.ID, m metav1.Object, owner Owner) {
 	o.Foreign = append(o.Foreign, id)
-	if origin := owner.OriginOf(m); origin != (object.Origin{}) {
+	if origin := owner.OriginOf(id, m); origin != (object.Origin{}) {
 		o.Adoptable[id] = origin
 	}
 	ref := metav1.GetControllerOf(m)
@@ -185,9 +184,4 @@ func (o *Observation) sort() {
 	for _, ids := range [][]manifest.ID{o.Adopted, o.Foreign, o.ForeignTerminating, o.Terminating} {
 		slices.SortFunc(ids, manifest.CompareIDs)
 	}
-}
-
-func controlledBy(m metav1.Object, uid types.UID) bool {
-	ref := metav1.GetControllerOf(m)
-	return ref != nil && ref.UID == uid && uid != ""
 }

@@ -42,9 +42,14 @@ func (c *Cluster) controls(o Owner, id manifest.ID, m metav1.Object) bool {
 	if c.Ownership != nil {
 		return c.Ownership.Controls(o, id, m)
 	}
-	return controlledBy(m, o.UID)
+	return o.Controls(id, m)
 }
 
 func (c *Cluster) mayWrite(o Owner, id manifest.ID, m metav1.Object) bool {
-	return c.controls(o, id, m) || o.Adopts(m) || c.Ownership != nil && c.Ownership.Adopts(o, m)
+	return c.controls(o, id, m) || c.adopts(o, id, m) || (c.Ownership != nil && c.Ownership.Adopts(o, m))
+}
+
+// adopts reports whether the owner takes over an object because of its origin. An Ownership has its own rules instead.
+func (c *Cluster) adopts(o Owner, id manifest.ID, m metav1.Object) bool {
+	return c.Ownership == nil && o.Adopts(id, m)
 }

@@ -26,7 +26,8 @@ func validRelease(name string) bool { return len(content.IsDNS1123Subdomain(name
 
 // checkOwnership refuses rendered objects that already exist and do not belong to the addon. If an object can be
 // adopted, its finding suggests zae addon adopt.
-func checkOwnership(addon string, obs *apply.Observation) []guard.Finding {
+func checkOwnership(owner apply.Owner, obs *apply.Observation) []guard.Finding {
+	addon := owner.Name
 	var all []guard.Finding
 	for _, id := range obs.Foreign {
 		for _, f := range guard.CheckOwnership([]manifest.ID{id}, obs.ForeignOwners) {
@@ -35,11 +36,20 @@ func checkOwnership(addon string, obs *apply.Observation) []guard.Finding {
 				f.Message += "; it appears to have been restored from a backup: run zae addon adopt " + addon
 			case validRelease(origin.HelmRelease):
 				f.Message += fmt.Sprintf("; it belongs to a Helm release: run zae addon adopt %s --helm-release %s", addon, origin.HelmRelease)
+			case origin.HelmHook && owner.Adopt.HelmRelease != "":
+				f.Message += fmt.Sprintf("; it is a Helm hook, but no record of release %s lists it: if it is no longer needed, delete it and repeat the command",
+					owner.Adopt.HelmRelease)
+			case origin.HelmHook:
+				f.Message += fmt.Sprintf("; it is a Helm hook: run zae addon adopt %s --helm-release RELEASE", addon)
 			}
 			all = append(all, f)
 		}
 	}
 	return all
+}
+
+func hasForeignHook(obs *apply.Observation) bool {
+	return slices.ContainsFunc(obs.Foreign, func(id manifest.ID) bool { return obs.Adoptable[id].HelmHook })
 }
 
 // adoptionWarnings returns the warnings for a value of the adoption annotation.
@@ -59,11 +69,17 @@ func adoptionWarnings(value string, obs *apply.Observation) []string {
 	return nil
 }
 
-// addAdoptionEffects reports adopted Secrets whose data changes, since stored data may depend on the current values.
-func addAdoptionEffects(p *v1alpha1.Plan, adopted []manifest.ID, changes []apply.Change) {
+// addAdoptionEffects reports the kept data that is taken back, and adopted Secrets whose data changes, since stored
+// data may depend on the current values.
+func addAdoptionEffects(p *v1alpha1.Plan, owner apply.Owner, obs *apply.Observation, changes []apply.Change) {
+	for _, id := range obs.Adopted {
+		if o, ok := obs.Owned.Find(id); ok && owner.OriginOf(id, o.Unstructured()).Kept {
+			p.Effects = append(p.Effects, id.String()+" was kept when the addon was removed, and is taken back with its data")
+		}
+	}
 	isData := func(field string) bool { return strings.HasPrefix(field, "data") }
 	for _, ch := range changes {
-		if ch.ID.Kind == "Secret" && slices.Contains(adopted, ch.ID) && slices.ContainsFunc(ch.Fields, isData) {
+		if ch.ID.Kind == "Secret" && slices.Contains(obs.Adopted, ch.ID) && slices.ContainsFunc(ch.Fields, isData) {
 			p.Effects = append(p.Effects, ch.ID.String()+" is overwritten with different data; to keep its values, set them as secret inputs first")
 		}
 	}

@@ -2,23 +2,26 @@ package engine
 
 import (
 	"context"
-	"time"
+	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
 )
 
 // Converged is the result of Converge.
 type Converged struct {
 	*Previewed
-	// Applied is set if every desired object was applied and every obsolete one was pruned. It is false if the plan is
-	// blocked, a write was rejected, or an object waits for its predecessor to be deleted.
+	// Applied is set if every desired object was applied and every obsolete one was pruned or is in PendingPrune. It is
+	// false if the plan is blocked, a write was rejected, or an object waits for its predecessor to be deleted.
 	Applied bool
 	Report  apply.Report
 	// Pruned lists the objects that were deleted because the chart no longer renders them.
 	Pruned []manifest.ID
+	// PendingPrune lists the obsolete objects that are kept until the revision is healthy.
+	PendingPrune []manifest.ID
 	// Live are the addon's objects after the apply.
 	Live manifest.Set
 }
@@ -32,25 +35,22 @@ func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*C
 	}
 	out := &Converged{Previewed: previewed, Live: previewed.Observed.Owned}
 	if previewed.Changeset != nil {
-		if err := e.converge(ctx, r, owner, out); err != nil {
+		if err := e.apply(ctx, r, owner, out); err != nil {
 			return nil, err
 		}
 	}
-	out.Health = e.Health(owner, out.Live, out.currentRuns(r, owner))
+	out.Health = e.Assess(owner, out.Live, health.Recorded{Components: r.Components, Jobs: out.currentRuns(r, owner)})
 	out.Health.MarkWaiting(out.Report.Waiting)
+	if out.Changeset != nil && out.Report.Complete() {
+		if err := e.prune(ctx, r, owner, out); err != nil {
+			return nil, err
+		}
+		out.Applied = true
+	}
 	return out, nil
 }
 
-// Health assesses an addon's live objects and cached pods. runs are the Job runs recorded in its status.
-func (e *Engine) Health(owner apply.Owner, live manifest.Set, runs []v1alpha1.JobRun) health.Status {
-	now := time.Now
-	if e.Now != nil {
-		now = e.Now
-	}
-	return health.Assess(live, e.Cluster.Pods(owner), health.FinishedRuns(runs), now())
-}
-
-func (e *Engine) converge(ctx context.Context, r Request, owner apply.Owner, out *Converged) error {
+func (e *Engine) apply(ctx context.Context, r Request, owner apply.Owner, out *Converged) error {
 	if r.BeforeApply != nil {
 		if err := r.BeforeApply(ctx, out.Desired); err != nil {
 			return err
@@ -66,16 +66,27 @@ func (e *Engine) converge(ctx context.Context, r Request, owner apply.Owner, out
 	if err != nil {
 		return err
 	}
-	if len(out.Report.Refused) > 0 {
-		return nil
+	if len(out.Report.Refused) == 0 {
+		out.Live = out.Report.Live
 	}
-	out.Live = out.Report.Live
-	if !out.Report.Complete() {
-		return nil
+	return nil
+}
+
+// prune deletes obsolete workloads and Services at once, and other objects only when the revision is healthy. Until
+// then the previous pods may use them, the previous ReplicaSet may need them to replace a pod, and a rollback must find
+// them intact.
+func (e *Engine) prune(ctx context.Context, r Request, owner apply.Owner, out *Converged) (err error) {
+	desired := out.Desired.IDs()
+	healthy := out.Health.State == health.Ready && v1alpha1.JobsFinished(out.Health.Jobs)
+	if !healthy || r.MayRollBack {
+		for _, o := range e.Cluster.Obsolete(owner, desired, out.Observed) {
+			if !object.IsDeployment(o) && !object.IsJob(o) && !object.Is(o, "", "Service") {
+				out.PendingPrune = append(out.PendingPrune, o.ID())
+			}
+		}
 	}
-	end = e.step(ctx, StepPrune)
-	out.Pruned, err = e.Cluster.Prune(ctx, owner, out.Desired.IDs(), out.Observed)
+	end := e.step(ctx, StepPrune)
+	out.Pruned, err = e.Cluster.Prune(ctx, owner, slices.Concat(desired, out.PendingPrune), out.Observed)
 	end(err)
-	out.Applied = err == nil
 	return err
 }

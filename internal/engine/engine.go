@@ -54,12 +54,18 @@ type Request struct {
 	Verbatim bool
 	// Jobs are the runs recorded in the addon's status.
 	Jobs []v1alpha1.JobRun
+	// Components are the components recorded in the addon's status.
+	Components []v1alpha1.Component
 	// UID and Workloads are the UID and the live Deployments and Jobs of an existing addon. Engine.render uses them to
 	// detect a legacy values checksum.
 	UID       types.UID
 	Workloads manifest.Set
 	// Adopt is the value of the annotation zaentrum.io/adopt.
 	Adopt string
+	// Annotations are the addon's. They hold its restart and rerun requests.
+	Annotations map[string]string
+	// MayRollBack is set while even a healthy revision may still be rolled back automatically.
+	MayRollBack bool
 	// Stabilize, if set, replaces the rendered objects, to keep the output of a nondeterministic chart stable.
 	Stabilize func(*Checked) manifest.Set
 	// OnTaint, if set, receives Checked.Taint right after rendering, so that all later output can be redacted.

@@ -62,7 +62,7 @@ func (e *Engine) Preview(ctx context.Context, r Request, owner apply.Owner) (*Pr
 	if err != nil {
 		return nil, err
 	}
-	out.Health = e.Health(owner, out.Observed.Owned, r.Jobs)
+	out.Health = e.Assess(owner, out.Observed.Owned, health.Recorded{Components: r.Components, Jobs: r.Jobs})
 	return out, nil
 }
 
@@ -106,20 +106,27 @@ type observer func(context.Context, apply.Owner, []manifest.ID) (*apply.Observat
 func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked Checked, observe observer, reuse reusable) (_ *Previewed, err error) {
 	out := &Previewed{Checked: &checked}
 	marks := Decoration(owner, checked.PartOf, checked.Checksum)
+	checked.Objects = r.withRestarts(checked.Objects, nil)
 	// Finished Jobs need no live lookup: they are either cached, or deleted and not to be recreated.
 	ids := without(checked.Objects, skippedJobs(checked.Objects, marks, r.Jobs, nil)).IDs()
 	end := e.step(ctx, StepObserve)
 	out.Observed, err = observe(ctx, owner, ids)
+	if err == nil && owner.Adopt.HelmRelease != "" && hasForeignHook(out.Observed) {
+		if owner.Hooks, err = e.Cluster.HelmHooks(ctx, owner.Namespace, owner.Adopt.HelmRelease); err == nil {
+			out.Observed, err = observe(ctx, owner, ids)
+		}
+	}
 	end(err)
 	if err != nil {
 		return nil, err
 	}
+	checked.Objects = r.withRestarts(checked.Objects, out.Observed.Owned)
 	out.SkippedJobs = skippedJobs(checked.Objects, marks, r.Jobs, out.Observed.Owned)
 	if n := len(out.Observed.Foreign); n > 0 && n == len(out.Observed.ForeignTerminating) && !checked.Blocked() {
 		// The only conflicts are objects that are about to be deleted.
 		return nil, &Waiting{Reason: fmt.Sprintf("waiting for the previous %s to be deleted", out.Observed.ForeignTerminating[0]), After: deletionPollInterval}
 	}
-	checked.Findings = slices.Concat(checked.Findings, checkOwnership(owner.Name, out.Observed))
+	checked.Findings = slices.Concat(checked.Findings, checkOwnership(owner, out.Observed))
 	if checked.Objects != nil {
 		checked.Warnings = slices.Concat(adoptionWarnings(r.Adopt, out.Observed), checked.Warnings)
 	}
@@ -153,7 +160,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	}
 	plan.AddChanges(out.Plan, changes(out.Changeset))
 	addRerunEffects(out.Plan, r.Jobs)
-	addAdoptionEffects(out.Plan, out.Observed.Adopted, out.Changeset.Changes)
+	addAdoptionEffects(out.Plan, owner, out.Observed, out.Changeset.Changes)
 	return out, nil
 }
 

@@ -36,10 +36,8 @@ func AddChanges(p *v1alpha1.Plan, changes []Change) {
 			p.Effects = append(p.Effects, ch.Ref.String()+" "+effect)
 		}
 	}
-	for _, r := range p.Changes.Removed {
-		if r.Kind == "PersistentVolumeClaim" {
-			p.Effects = append(p.Effects, r.String()+" is deleted; its data may be lost, depending on the storage class")
-		}
+	for _, r := range Data(p.Changes.Removed) {
+		p.Effects = append(p.Effects, r.String()+" is deleted; its data may be lost, depending on the storage class")
 	}
 }
 

@@ -45,7 +45,23 @@ func Compute(in Input) *v1alpha1.Plan {
 		}
 	}
 	p.Changes = changes(desired, owned(in.Owned))
+	p.DeletesData = Data(p.Changes.Removed)
 	return p
+}
+
+// IsData reports whether an object of an addon holds data. The data kinds that a chart may render are in the core group.
+func IsData(r v1alpha1.ObjectRef) bool {
+	return manifest.ID{APIVersion: "v1", Kind: r.Kind}.IsDataKind()
+}
+
+// Data returns the objects that hold data.
+func Data(objects []v1alpha1.ObjectRef) (data []v1alpha1.ObjectRef) {
+	for _, o := range objects {
+		if IsData(o) {
+			data = append(data, o)
+		}
+	}
+	return data
 }
 
 // owned returns the live objects without the addon's values objects, which no chart renders.

@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Owner is the resource that controls a set of objects. Deleting it deletes them.
+// Owner is the resource that controls a set of objects.
 type Owner struct {
 	APIVersion string
 	Kind       string
@@ -24,6 +24,8 @@ type Owner struct {
 	UID        types.UID
 	// Adopt, if set, lets the owner take over desired objects of this origin.
 	Adopt Origin
+	// Hooks are the hooks of the Helm release in Adopt. Helm does not mark them as part of the release.
+	Hooks []manifest.ID
 }
 
 // serverSetMetadata must not come from a template: some of these fields act as preconditions.
@@ -46,11 +48,17 @@ func Normalize(o manifest.Object) {
 	}
 }
 
-// Prepare normalizes o and sets its namespace and sole owner reference.
+// Prepare normalizes o and sets its namespace and sole owner. Data gets an annotation instead of an owner reference, so
+// that garbage collection never deletes it.
 func Prepare(o manifest.Object, owner Owner) {
 	Normalize(o)
 	metadata := Child(o.Tree, "metadata")
 	metadata["namespace"] = owner.Namespace
+	if id := o.ID(); id.IsDataKind() {
+		delete(metadata, "ownerReferences")
+		Child(metadata, "annotations")[v1alpha1.AnnotationOwner] = owner.Mark(id.Name)
+		return
+	}
 	metadata["ownerReferences"] = []any{map[string]any{
 		"apiVersion":         owner.APIVersion,
 		"kind":               owner.Kind,

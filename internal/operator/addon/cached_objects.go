@@ -8,7 +8,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -34,12 +33,23 @@ func cachedObjects(ctx context.Context, c client.Reader, addon types.NamespacedN
 	return objects, nil
 }
 
+// cachedData is cachedObjects for the kinds that hold data.
+func cachedData(ctx context.Context, c client.Reader, addon types.NamespacedName) (manifest.Set, error) {
+	var names []string
+	for _, gvk := range dataKinds() {
+		names = append(names, gvk.Kind)
+	}
+	return cachedObjects(ctx, c, addon, names...)
+}
+
 // hasRestoredData reports whether a PVC of the addon is waiting to be adopted. Its data may be useless without the
-// addon's values, so the values must not be deleted while the PVC exists.
+// addon's values, so the values must not be deleted while the PVC exists. Call it only for an addon that owns no PVC.
 func hasRestoredData(ctx context.Context, c client.Reader, addon types.NamespacedName) (bool, error) {
-	claims, err := cachedObjects(ctx, c, addon, "PersistentVolumeClaim")
-	return slices.ContainsFunc(claims, func(o manifest.Object) bool {
-		u := o.Unstructured()
-		return len(u.GetOwnerReferences()) == 0 && u.GetDeletionTimestamp() == nil && u.GetLabels()[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy
-	}), err
+	data, err := cachedData(ctx, c, addon)
+	return slices.ContainsFunc(data, awaitsAdoption(apply.Owner{Name: addon.Name})), err
+}
+
+// awaitsAdoption matches the objects that have the addon's labels but no owner, and were not kept.
+func awaitsAdoption(addon apply.Owner) func(manifest.Object) bool {
+	return func(o manifest.Object) bool { return addon.OriginOf(o.ID(), o.Unstructured()).Restored }
 }

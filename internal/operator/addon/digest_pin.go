@@ -20,7 +20,7 @@ type resolvedChart struct {
 func (r *reconciler) resolveChart(ctx context.Context, a *v1alpha1.ZaentrumAddon) (resolvedChart, error) {
 	src := a.Spec.Chart
 	archive, err := r.charts.Resolve(ctx, src)
-	if fault.CodeOf(err) == fault.ChartMissing && !a.Spec.Suspend && src.Digest == "" && matchesSpec(a, a.Status.LastAppliedChart) {
+	if fault.CodeOf(err) == fault.ChartMissing && !a.Spec.Suspend && src.Digest == "" && specIsDeployed(a) {
 		// Retention policies, expired URLs and firewalls also cause 403 and 404, so keep maintaining a deployed addon.
 		// The fetcher serves a pinned digest from its cache.
 		src.Digest = plannedDigest(a)
@@ -86,7 +86,7 @@ func (o *outcome) addPin(a *v1alpha1.ZaentrumAddon, pin digestPin) {
 	if o.applied != nil && a.Spec.Chart.Digest != "" && matchesSpec(a, a.Status.Reviewed) {
 		// An explicit digest counts as a review, so removing it from the spec later does not roll back to an archive
 		// that was reviewed earlier.
-		o.reviewed = o.applied.DeepCopy()
+		o.reviewed = chartAt(a, o.applied.Digest)
 	}
 	if o.unchanged != nil && pin.resolved.digest != "" {
 		o.unchanged.chart = pin.resolved
@@ -118,7 +118,7 @@ func plannedDigest(a *v1alpha1.ZaentrumAddon) string {
 		return s.Reviewed.Digest
 	case s.Plan != nil && matchesSpec(a, s.Plan.Chart.Requested):
 		return s.Plan.Chart.Digest
-	case matchesSpec(a, s.LastAppliedChart):
+	case specIsDeployed(a):
 		return s.LastAppliedChart.Digest
 	}
 	return ""
@@ -126,6 +126,12 @@ func plannedDigest(a *v1alpha1.ZaentrumAddon) string {
 
 func matchesSpec(a *v1alpha1.ZaentrumAddon, c *v1alpha1.AppliedChart) bool {
 	return c != nil && c.Ref == a.Spec.Chart.Ref && c.Version == a.Spec.Chart.Version
+}
+
+// specIsDeployed reports whether the spec selects the deployed chart. The version does not select an https archive.
+func specIsDeployed(a *v1alpha1.ZaentrumAddon) bool {
+	deployed := a.Status.LastAppliedChart
+	return matchesSpec(a, deployed) || (deployed != nil && deployed.Ref == a.Spec.Chart.Ref && isArchiveURL(deployed.Ref))
 }
 
 // republished describes a chart whose content changed under the same reference and version.

@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator"
@@ -55,8 +56,8 @@ func (r *reconciler) outcomeOfError(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if err != nil {
 		return nil, err
 	}
-	o.claims = claimNames(a, observed.Owned)
-	o.health = new(r.engine.Health(owner(a), observed.Owned, a.Status.Jobs))
+	o.setOwned(a, observed.Owned)
+	o.health = new(r.engine.Assess(owner(a), observed.Owned, health.Recorded{Components: a.Status.Components, Jobs: a.Status.Jobs}))
 	return o, nil
 }
 

@@ -10,77 +10,111 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/validate/content"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
 )
 
-func keepsValues(a *v1alpha1.ZaentrumAddon) bool {
-	return a.Annotations[v1alpha1.AnnotationKeepValues] == "true"
+// finalizerHandlesValues reports whether a finalizer, instead of garbage collection, deletes the addon's values Secrets.
+// This is always so for an addon with PVCs, whose data may be unreadable without them.
+func finalizerHandlesValues(a *v1alpha1.ZaentrumAddon) bool {
+	return a.KeepsValues() || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData)
 }
 
-// syncFinalizer sets the finalizer only while keep-values is on, so that a stopped operator does not block the deletion
-// of other addons. It reports whether it patched the addon.
-func (r *reconciler) syncFinalizer(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
-	keeps := keepsValues(a) && !r.namespace.terminating()
-	if keeps == controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerValues) {
+// syncFinalizers sets finalizers only on addons that have or desire PVCs or that keep their values, so that a stopped
+// operator does not block the deletion of others. It reports whether it patched the addon.
+func (r *reconciler) syncFinalizers(ctx context.Context, a *v1alpha1.ZaentrumAddon, desired manifest.Set) (bool, error) {
+	hasData, err := r.removeDataOwnerReferences(ctx, a)
+	if err != nil {
+		return false, err
+	}
+	hasData = hasData || slices.ContainsFunc(desired.IDs(), manifest.ID.IsDataKind)
+	// The data finalizer stays once it is set, because the cache may not show a new PVC yet.
+	hasData = hasData || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData)
+	active := !r.namespace.terminating()
+	patched := a.DeepCopy()
+	setFinalizer(patched, v1alpha1.FinalizerData, active && hasData)
+	setFinalizer(patched, v1alpha1.FinalizerValues, active && a.KeepsValues())
+	if slices.Equal(patched.Finalizers, a.Finalizers) {
 		return false, nil
 	}
-	if keeps {
+	if active && finalizerHandlesValues(patched) {
 		// Check with the API server: just after startup, the namespace watch may not have seen the deletion.
 		if terminating, err := r.namespaceTerminating(ctx, a.Namespace); err != nil || terminating {
 			return false, err
 		}
-		// Orphan the Secrets first, so that once the finalizer is set, even a foreground deletion keeps them.
+		// Orphan the Secrets first, so that once a finalizer is set, even a foreground deletion keeps them.
 		if err := r.orphanValuesSecrets(ctx, a, false); err != nil {
 			return false, err
 		}
 	}
-	before := optimisticPatch(a)
-	if keeps {
-		controllerutil.AddFinalizer(a, v1alpha1.FinalizerValues)
-	} else {
-		controllerutil.RemoveFinalizer(a, v1alpha1.FinalizerValues)
-	}
-	if err := r.client.Patch(ctx, a, before); err != nil {
+	if err := r.client.Patch(ctx, patched, optimisticPatch(a)); err != nil {
 		return false, fmt.Errorf("finalizer: %w", err)
 	}
+	a.ObjectMeta = patched.ObjectMeta
 	r.state(a).recordWrite(a, r.now())
 	return true, nil
 }
 
-// finalize keeps a deleted addon's values Secrets, if requested, and removes the finalizer.
+func setFinalizer(a *v1alpha1.ZaentrumAddon, name string, present bool) {
+	if present {
+		controllerutil.AddFinalizer(a, name)
+	} else {
+		controllerutil.RemoveFinalizer(a, name)
+	}
+}
+
+// finalize keeps or deletes a deleted addon's data and values Secrets, and removes the finalizers.
 func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
-	if !controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerValues) {
+	released := a.DeepCopy()
+	setFinalizer(released, v1alpha1.FinalizerData, false)
+	setFinalizer(released, v1alpha1.FinalizerValues, false)
+	if len(released.Finalizers) == len(a.Finalizers) {
 		return nil
 	}
-	keep := keepsValues(a)
-	if keep {
-		var err error
-		if keep, err = r.canKeepValues(ctx, a.Namespace); err != nil {
+	terminating, err := r.namespaceTerminating(ctx, a.Namespace)
+	if err != nil {
+		return err
+	}
+	if !terminating { // otherwise everything is deleted with the namespace
+		if err := r.cleanUp(ctx, a); err != nil {
 			return err
 		}
 	}
-	if keep {
-		if err := r.orphanValuesSecrets(ctx, a, true); err != nil {
-			return err
-		}
-		r.logAddon(ctx, a, slog.LevelInfo, "values kept")
-	}
-	before := optimisticPatch(a)
-	controllerutil.RemoveFinalizer(a, v1alpha1.FinalizerValues)
-	if err := r.client.Patch(ctx, a, before); err != nil && !isStale(err) {
+	if err := r.client.Patch(ctx, released, optimisticPatch(a)); err != nil && !isStale(err) {
 		return fmt.Errorf("finalizer: %w", err)
 	}
 	return nil
 }
 
-// canKeepValues returns false if the namespace or the platform is being deleted, as the values could never be reused.
-func (r *reconciler) canKeepValues(ctx context.Context, namespace string) (bool, error) {
-	if terminating, err := r.namespaceTerminating(ctx, namespace); err != nil || terminating {
-		return false, err
+// cleanUp keeps what the addon's annotations ask to keep, and deletes what garbage collection does not.
+func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) (err error) {
+	keepValues := a.KeepsValues()
+	if keepValues && !a.KeepsData() { // without the platform, the values could never be reused
+		if keepValues, err = r.hasPlatform(ctx, a.Namespace); err != nil {
+			return err
+		}
 	}
+	if keepValues {
+		if err := r.orphanValuesSecrets(ctx, a, true); err != nil {
+			return err
+		}
+		r.logAddon(ctx, a, slog.LevelInfo, "values kept")
+	}
+	switch {
+	case a.KeepsData():
+		return r.keepData(ctx, a)
+	case controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData):
+		return r.deleteData(ctx, a, !keepValues)
+	}
+	return nil
+}
+
+// hasPlatform reports whether the namespace has a platform that is not being deleted.
+func (r *reconciler) hasPlatform(ctx context.Context, namespace string) (bool, error) {
 	var platforms v1alpha1.ZaentrumList
 	if err := r.live.List(ctx, &platforms, client.InNamespace(namespace)); err != nil {
 		return false, err
@@ -97,24 +131,16 @@ func (r *reconciler) namespaceTerminating(ctx context.Context, namespace string)
 }
 
 // orphanValuesSecrets removes the addon's owner reference from the values Secrets that it uses, and labels them as kept
-// if keep is set. It bypasses the cache, because a missed Secret would be lost. Unreferenced Secrets are left to be
-// deleted.
+// if keep is set. Unreferenced Secrets are left to be deleted.
 func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon, keep bool) error {
-	if len(a.Name) > content.LabelValueMaxLength {
-		return nil // the name is not a valid label value, so no Secret is labeled with it
-	}
-	var secrets metav1.PartialObjectMetadataList
-	secrets.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("SecretList"))
-	err := r.live.List(ctx, &secrets, client.InNamespace(a.Namespace), client.MatchingLabels{v1alpha1.LabelAddon: a.Name})
+	secrets, err := r.usedValuesSecrets(ctx, a)
 	if err != nil {
-		return fmt.Errorf("keep values: %w", err)
+		return err
 	}
-	for i := range secrets.Items {
-		s := &secrets.Items[i]
-		if !isValuesSecret(s, a.Name) || !ownedBy(s, a) && (isKept(s) || !keep) || !references(a, s.Name) {
+	for _, s := range secrets {
+		if !ownedBy(s, a) && (isKept(s) || !keep) {
 			continue
 		}
-		s.SetGroupVersionKind(secretKind)
 		before := optimisticPatch(s)
 		s.OwnerReferences = withoutOwner(s.OwnerReferences, a)
 		if keep {
@@ -126,4 +152,33 @@ func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.Zaentr
 		}
 	}
 	return nil
+}
+
+// usedValuesSecrets lists the values Secrets that the addon references. It bypasses the cache, because a missed Secret
+// could be lost.
+func (r *reconciler) usedValuesSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon) ([]*metav1.PartialObjectMetadata, error) {
+	secrets, err := r.listLive(ctx, a, secretKind)
+	return slices.DeleteFunc(secrets, func(s *metav1.PartialObjectMetadata) bool {
+		return !isValuesSecret(s, a.Name) || !references(a, s.Name)
+	}), err
+}
+
+// listLive lists the metadata of the objects with the addon's label from the API server.
+func (r *reconciler) listLive(ctx context.Context, a *v1alpha1.ZaentrumAddon, gvks ...schema.GroupVersionKind) ([]*metav1.PartialObjectMetadata, error) {
+	if len(a.Name) > content.LabelValueMaxLength {
+		return nil, nil // the name is not a valid label value, so no object is labeled with it
+	}
+	var objects []*metav1.PartialObjectMetadata
+	for _, gvk := range gvks {
+		var list metav1.PartialObjectMetadataList
+		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
+		if err := r.live.List(ctx, &list, client.InNamespace(a.Namespace), client.MatchingLabels{v1alpha1.LabelAddon: a.Name}); err != nil {
+			return nil, fmt.Errorf("list %s objects: %w", gvk.Kind, err)
+		}
+		for i := range list.Items {
+			list.Items[i].SetGroupVersionKind(gvk)
+			objects = append(objects, &list.Items[i])
+		}
+	}
+	return objects, nil
 }

@@ -127,7 +127,7 @@ func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAd
 		Type: corev1.SecretTypeOpaque,
 		Data: data,
 	}
-	if !keepsValues(a) { // see syncSecretOwners
+	if !finalizerHandlesValues(a) { // see syncSecretOwners
 		s.OwnerReferences = []metav1.OwnerReference{ownerReference(a)}
 	}
 	// The Secret may have been garbage collected because the addon was deleted, which the cache may not show yet.

@@ -89,9 +89,13 @@ func (s *secretSet) setDerived(d derivedValues) {
 func (r *reconciler) knownSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*secretSet, error) {
 	known := &secretSet{addonName: a.Name}
 	known.setDerived(r.state(a).derived)
-	list, err := valuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a))
+	return known, known.addValuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a))
+}
+
+func (s *secretSet) addValuesSecrets(ctx context.Context, c client.Reader, addon client.ObjectKey) error {
+	list, err := valuesSecrets(ctx, c, addon)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	for i := range list {
 		u := &list[i]
@@ -102,16 +106,16 @@ func (r *reconciler) knownSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon
 			if !ok {
 				continue
 			}
-			known.add(text)
+			s.add(text)
 			if document, err := values.Decode([]byte(text)); err == nil {
-				known.addTree(document)
+				s.addTree(document)
 			}
-			if known.tooMany() { // resolveValuesFrom reports this
-				return known, nil
+			if s.tooMany() { // resolveValuesFrom reports this
+				return nil
 			}
 		}
 	}
-	return known, nil
+	return nil
 }
 
 func (s *secretSet) redactor() *redact.Redactor { return redact.New(s.values, s.derived, s.addonName) }

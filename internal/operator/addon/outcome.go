@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/operator/addon/redact"
 )
 
 // Condition reasons.
@@ -47,6 +47,8 @@ type outcome struct {
 	health            *health.Status
 	applied, reviewed *v1alpha1.AppliedChart
 	claims            []string
+	keptClaims        []string
+	pendingPrune      []v1alpha1.ObjectRef // counts only if claims is set
 
 	republished *republished
 	unchanged   *unchanged    // set if repeating the reconcile would change nothing
@@ -77,11 +79,16 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 		o = blockedOutcome(a, p)
 	}
 	o.plan, o.health = p.Plan, &p.Health
-	o.claims = claimNames(a, p.Observed.Owned)
+	o.setOwned(a, p.Observed.Owned)
+	if lost := terminatingData(p); lost != "" {
+		o.plan.Warnings = append(o.plan.Warnings, lost)
+	}
+	o.plan.Warnings = append(o.plan.Warnings, ignoredVersionWarning(a, p.Chart.Facts)...)
 	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan)...)
 	o.plan.Effects = append(o.plan.Effects, policyEffects(a, p)...)
 	o.plan.Chart.Requested = chartAt(a, a.Spec.Chart.Digest)
 	o.plan.Adopt = truncate(a.Annotations[v1alpha1.AnnotationAdopt], maxMessage)
+	o.plan.Replan = truncate(a.Annotations[v1alpha1.AnnotationReplan], maxMessage)
 	return o
 }
 
@@ -99,8 +106,8 @@ func blockedOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 		reason = reasonRefused
 	}
 	o := failedOutcome(a, reason, "plan blocked by "+strings.Join(parts, "; "), 0)
-	if p.Refused() || p.Retryable {
-		o.retryAfter = slowRetry // no watch event reports a raised quota or a less busy node
+	if p.Refused() || p.Retryable || len(p.Observed.Foreign) > 0 {
+		o.retryAfter = slowRetry // no watch event reports a raised quota, a less busy node or a deleted foreign object
 	}
 	return o
 }
@@ -122,9 +129,9 @@ func previewOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 // convergeOutcome is the outcome for an addon that is not suspended.
 func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 	o := planOutcome(a, c.Previewed)
-	o.claims = claimNames(a, slices.Concat(c.Observed.Owned, c.Live))
+	o.setOwned(a, slices.Concat(c.Observed.Owned, c.Live))
 	if c.Blocked() {
-		if c.Refused() && isDeployed(a.Status.History, a.Generation, chartAt(a, c.Chart.Facts.Digest)) {
+		if c.Refused() && isDeployed(a.Status.History, a.Generation, deployedChart(a, c.Chart.Facts)) {
 			o.appendMessage("drift in the other objects is still corrected")
 		}
 		return o
@@ -137,10 +144,10 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 	}
 	if c.Applied {
 		// Clearing the applied changes now saves the next reconcile a status write.
-		o.plan.Changes, o.plan.Effects = v1alpha1.Changes{}, nil
+		o.plan.Changes, o.plan.DeletesData, o.plan.Effects = v1alpha1.Changes{}, nil, nil
 		o.planned.message = summarizePlan(o.plan)
-		o.applied = chartAt(a, c.Chart.Facts.Digest)
-		if len(c.Report.Applied)+len(c.Pruned) == 0 {
+		o.applied, o.pendingPrune = deployedChart(a, c.Chart.Facts), dataFirst(c.PendingPrune)
+		if len(c.Report.Applied)+len(c.Pruned)+len(c.PendingPrune) == 0 {
 			o.markUnchanged(c.Previewed)
 		}
 	}
@@ -148,8 +155,11 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 	if len(c.Report.Waiting) > 0 {
 		h.State, h.Reason = health.Installing, fmt.Sprintf("waiting for the previous %s to terminate", c.Report.Waiting[0])
 	}
+	if lost := terminatingData(c.Previewed); lost != "" {
+		h.State, h.Reason = health.Degraded, lost
+	}
 	o.setHealth(a, h)
-	o.message += staleNote(c.Stale) + terminatingNote(c)
+	o.message += staleNote(c.Stale) + terminatingNote(c) + pendingPruneNote(o.pendingPrune)
 	return o
 }
 
@@ -197,17 +207,25 @@ func chartAt(a *v1alpha1.ZaentrumAddon, digest string) *v1alpha1.AppliedChart {
 	return &v1alpha1.AppliedChart{Ref: a.Spec.Chart.Ref, Version: a.Spec.Chart.Version, Digest: digest}
 }
 
-// claimNames returns the sorted names of the PVCs among objects, except those that await adoption. It is never nil.
-func claimNames(a *v1alpha1.ZaentrumAddon, objects manifest.Set) []string {
-	names := []string{}
-	for _, o := range objects {
-		if id := o.ID(); id.Kind == "PersistentVolumeClaim" && ownedBy(o.Unstructured(), a) {
-			names = append(names, id.Name)
-		}
+// deployedChart is chartAt for an applied chart. The version in the spec does not select an https archive, so the
+// archive's own version replaces it.
+func deployedChart(a *v1alpha1.ZaentrumAddon, facts v1alpha1.PlanChart) *v1alpha1.AppliedChart {
+	deployed := chartAt(a, facts.Digest)
+	if isArchiveURL(deployed.Ref) && deployed.Version != "" {
+		deployed.Version = truncate(redact.Printable(facts.Version), maxChartText)
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return deployed
 }
+
+func ignoredVersionWarning(a *v1alpha1.ZaentrumAddon, facts v1alpha1.PlanChart) []string {
+	requested := a.Spec.Chart.Version
+	if actual := deployedChart(a, facts).Version; actual != requested {
+		return []string{fmt.Sprintf("spec.chart.version %s is ignored: the archive at spec.chart.ref has version %s; to change the version, change the URL", requested, actual)}
+	}
+	return nil
+}
+
+func isArchiveURL(ref string) bool { return strings.HasPrefix(ref, "https://") }
 
 func countAndFirst(n int, noun, first string) string {
 	if n == 1 {

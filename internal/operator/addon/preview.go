@@ -35,6 +35,9 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 	// A shared fetcher would let a preview consume the result that an addon is waiting for.
 	fetcher := newAsyncFetcher(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
 	plan := func(ctx context.Context, dryRun client.Client, p *v1alpha1.ZaentrumAddonPreview) (v1alpha1.PreviewStatus, error) {
+		if p.Spec.ListKept {
+			return r.listKept(ctx, p.Namespace)
+		}
 		key := client.ObjectKey{Namespace: p.Namespace, Name: p.Spec.Addon}
 		current := &v1alpha1.ZaentrumAddon{}
 		if err := r.live.Get(ctx, key, current); apierrors.IsNotFound(err) {

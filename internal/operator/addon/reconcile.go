@@ -69,9 +69,9 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	defer r.finish(ctx, a, span, &result, &err)
 
 	if a.DeletionTimestamp != nil {
-		return ctrl.Result{}, r.finalize(ctx, a)
+		return requeue(0, r.finalize(ctx, a))
 	}
-	if patched, err := r.syncFinalizer(ctx, a); patched || err != nil {
+	if patched, err := r.syncFinalizers(ctx, a, nil); patched || err != nil {
 		return requeue(staleCacheRetry, err)
 	}
 	r.checkPolicyDrift(a)
@@ -221,9 +221,9 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		from.refuse("values: %v", err)
 	}
 	return engine.Request{
-		Name: a.Name, Namespace: a.Namespace, Chart: a.Spec.Chart, Platform: platform, Jobs: a.Status.Jobs,
+		Name: a.Name, Namespace: a.Namespace, Chart: a.Spec.Chart, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
-		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads,
+		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
 		OnApplied: func(report apply.Report) { r.recordApply(ctx, a, known, report) },
 		OnTaint: func(found *worker.Taint) {
 			derived := &r.state(a).derived
@@ -249,10 +249,17 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 // converge plans and applies an addon.
 func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request) (*outcome, error) {
 	// Deployed pods need their VPN policy even if the chart cannot be fetched or the plan is blocked.
-	request.BeforeApply = r.policyEnsurer(a, request.Platform.Spec.VPN)
-	if err := request.BeforeApply(ctx, request.Workloads); err != nil {
+	ensurePolicy := r.policyEnsurer(a, request.Platform.Spec.VPN)
+	if err := ensurePolicy(ctx, request.Workloads); err != nil {
 		return nil, err
 	}
+	request.BeforeApply = func(ctx context.Context, desired manifest.Set) error {
+		if _, err := r.syncFinalizers(ctx, a, desired); err != nil {
+			return err
+		}
+		return ensurePolicy(ctx, desired)
+	}
+	request.MayRollBack = a.AtomicPending()
 	pin, err := r.pinDigest(ctx, a)
 	if err != nil {
 		return nil, err

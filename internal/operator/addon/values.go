@@ -189,11 +189,11 @@ func (r *reconciler) getValuesObject(ctx context.Context, a *v1alpha1.ZaentrumAd
 	return u, nil
 }
 
-// syncSecretOwners makes the addon own its values Secrets, so that they are deleted with it. With keep-values it
-// removes the ownership instead, because a foreground deletion removes dependents without waiting for the finalizer.
+// syncSecretOwners makes the addon own its values Secrets, so that they are deleted with it. If a finalizer
+// decides about them, it removes the ownership instead, because a foreground deletion does not wait for finalizers.
 // Secrets with the keep label are skipped.
 func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumAddon, secrets []*unstructured.Unstructured) error {
-	if a.Status.LastAppliedChart == nil && !keepsValues(a) { // a restored PVC would outlive the addon, so its Secrets must too
+	if a.Status.LastAppliedChart == nil && !finalizerHandlesValues(a) { // a restored PVC would outlive the addon, so its Secrets must too
 		if restored, err := hasRestoredData(ctx, r.client, client.ObjectKeyFromObject(a)); restored || err != nil {
 			return err
 		}
@@ -206,12 +206,12 @@ func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumA
 		return err
 	}
 	for _, s := range secrets {
-		if isKept(s) || ownedBy(s, a) == !keepsValues(a) || s.GetDeletionTimestamp() != nil {
+		if isKept(s) || ownedBy(s, a) == !finalizerHandlesValues(a) || s.GetDeletionTimestamp() != nil {
 			continue
 		}
 		meta := metadataOf(s)
 		before := optimisticPatch(meta)
-		if keepsValues(a) {
+		if finalizerHandlesValues(a) {
 			meta.SetOwnerReferences(withoutOwner(meta.GetOwnerReferences(), a))
 		} else {
 			meta.SetOwnerReferences(append(meta.GetOwnerReferences(), ownerReference(a)))

@@ -1,0 +1,137 @@
+package addon
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// An addon's data has no owner reference, so no kind of garbage collection deletes it. Only pruning and deleteData do.
+
+// dataKinds returns the kinds that a chart may render and that hold data.
+func dataKinds() []schema.GroupVersionKind {
+	return slices.DeleteFunc(slices.Clone(kinds), func(gvk schema.GroupVersionKind) bool { return !idOf(metadata(gvk)).IsDataKind() })
+}
+
+func idOf(m *metav1.PartialObjectMetadata) manifest.ID {
+	return manifest.ID{APIVersion: m.APIVersion, Kind: m.Kind, Name: m.Name}
+}
+
+// removeDataOwnerReferences replaces the owner references that earlier versions put on data, even if the addon is
+// suspended or cannot be planned. It reports whether the addon owns data.
+func (r *reconciler) removeDataOwnerReferences(ctx context.Context, a *v1alpha1.ZaentrumAddon) (hasData bool, _ error) {
+	data, err := cachedData(ctx, r.client, client.ObjectKeyFromObject(a))
+	if err != nil {
+		return false, err
+	}
+	for _, o := range data {
+		u := o.Unstructured()
+		if !owner(a).Controls(o.ID(), u) {
+			continue
+		}
+		hasData = true
+		if ownedBy(u, a) {
+			if err := r.markData(ctx, a, metadataOf(u), owner(a).Mark(u.GetName())); err != nil {
+				return false, err
+			}
+		}
+	}
+	return hasData, nil
+}
+
+// markData sets the owner annotation of a data object and removes the addon's owner reference.
+func (r *reconciler) markData(ctx context.Context, a *v1alpha1.ZaentrumAddon, m *metav1.PartialObjectMetadata, mark string) error {
+	id, before := idOf(m), optimisticPatch(m)
+	m.OwnerReferences = withoutOwner(m.OwnerReferences, a)
+	metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.AnnotationOwner, mark)
+	if err := r.client.Patch(ctx, m, before); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("update the owner of a %s: %w", id.Kind, err)
+	}
+	return nil
+}
+
+// keepData marks a deleted addon's data as kept, so that a new addon of the same name takes it back.
+func (r *reconciler) keepData(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	data, err := r.listLive(ctx, a, dataKinds()...)
+	if err != nil {
+		return err
+	}
+	for _, m := range data {
+		if owner(a).Controls(idOf(m), m) {
+			if err := r.markData(ctx, a, m, v1alpha1.OwnerKept); err != nil {
+				return err
+			}
+		}
+	}
+	r.logAddon(ctx, a, slog.LevelInfo, "data kept")
+	return nil
+}
+
+// deleteData deletes a deleted addon's data and, if withValues is set, its values Secrets.
+func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, withValues bool) error {
+	if requested, err := r.dataDeletionRequested(ctx, a); err != nil || !requested {
+		return err
+	}
+	data, err := r.listLive(ctx, a, dataKinds()...)
+	if err != nil {
+		return err
+	}
+	for _, m := range data {
+		if owner(a).OriginOf(idOf(m), m).Restored { // it outlives the addon, and may be unreadable without the values
+			withValues = false
+		}
+	}
+	doomed := slices.DeleteFunc(data, func(m *metav1.PartialObjectMetadata) bool { return !owner(a).Controls(idOf(m), m) })
+	if withValues {
+		secrets, err := r.usedValuesSecrets(ctx, a)
+		if err != nil {
+			return err
+		}
+		doomed = append(doomed, slices.DeleteFunc(secrets, func(s *metav1.PartialObjectMetadata) bool { return isKept(s) })...)
+	}
+	for _, m := range doomed {
+		// As in garbage collection, another owner keeps the object.
+		if m.DeletionTimestamp != nil || len(withoutOwner(m.OwnerReferences, a)) > 0 {
+			continue
+		}
+		kind := m.Kind
+		if err := r.client.Delete(ctx, m, client.Preconditions{UID: &m.UID, ResourceVersion: &m.ResourceVersion}); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("delete a %s: %w", kind, err)
+		}
+	}
+	return nil
+}
+
+// dataDeletionRequested reports whether the addon's deletion includes its dependents. It reads from the API server,
+// because keep-data may have been set, or the finalizer removed, after the cached version.
+func (r *reconciler) dataDeletionRequested(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
+	current := metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))
+	if err := r.live.Get(ctx, client.ObjectKeyFromObject(a), current); err != nil {
+		return false, client.IgnoreNotFound(err)
+	}
+	if current.ResourceVersion != a.ResourceVersion {
+		return false, fault.New(fault.Conflict, "the cached addon is out of date")
+	}
+	if slices.Contains(a.Finalizers, metav1.FinalizerOrphanDependents) {
+		return false, nil
+	}
+	// The garbage collector may already have finished a deletion with --cascade=orphan and removed that finalizer. Every
+	// chart renders a Service, which has then lost its owner. Other deletions leave it owned, or delete it.
+	services, err := r.listLive(ctx, a, corev1.SchemeGroupVersion.WithKind("Service"))
+	if err != nil {
+		return false, err
+	}
+	owned := slices.ContainsFunc(services, func(m *metav1.PartialObjectMetadata) bool { return ownedBy(m, a) })
+	orphaned := slices.ContainsFunc(services, func(m *metav1.PartialObjectMetadata) bool { return owner(a).OriginOf(idOf(m), m).Restored })
+	return owned || !orphaned, nil
+}

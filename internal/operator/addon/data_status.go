@@ -1,0 +1,83 @@
+package addon
+
+import (
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// setOwned records the PVCs among objects, except those that await adoption, and which of the objects that were pending
+// deletion still exist.
+func (o *outcome) setOwned(a *v1alpha1.ZaentrumAddon, objects manifest.Set) {
+	o.claims = []string{}
+	var pending []manifest.ID
+	for _, obj := range objects {
+		id := obj.ID()
+		if id.IsDataKind() && owner(a).Controls(id, obj.Unstructured()) {
+			o.claims = append(o.claims, id.Name)
+		}
+		if slices.Contains(a.Status.PendingPrune, refOf(id)) && !slices.Contains(pending, id) {
+			pending = append(pending, id)
+		}
+	}
+	slices.Sort(o.claims)
+	o.claims, o.pendingPrune = slices.Compact(o.claims), dataFirst(pending)
+}
+
+// setObjects writes the PVCs and the objects that are pending deletion to the status, if the reconcile observed them.
+func (o *outcome) setObjects(s *v1alpha1.ZaentrumAddonStatus) {
+	if o.claims != nil {
+		s.VolumeClaims, s.PendingPrune = o.claims, o.pendingPrune
+	}
+}
+
+func refOf(id manifest.ID) v1alpha1.ObjectRef {
+	return v1alpha1.ObjectRef{Kind: id.Kind, Name: id.Name}
+}
+
+func dataFirst(ids []manifest.ID) []v1alpha1.ObjectRef {
+	var data, others []v1alpha1.ObjectRef
+	for _, id := range ids {
+		if id.IsDataKind() {
+			data = append(data, refOf(id))
+		} else {
+			others = append(others, refOf(id))
+		}
+	}
+	return append(data, others...)
+}
+
+func pendingPruneNote(pending []v1alpha1.ObjectRef) string {
+	if len(pending) == 0 {
+		return ""
+	}
+	names := make([]string, len(pending))
+	for i, ref := range pending {
+		names[i] = ref.String()
+	}
+	return "; pending deletion: " + fault.JoinFirst(names)
+}
+
+// terminatingData describes the first desired PVC that is being deleted and how to save its volume, or returns "".
+// Kubernetes cannot cancel a deletion, and only delays it while a pod uses the PVC.
+func terminatingData(p *engine.Previewed) string {
+	for _, id := range p.Observed.Terminating {
+		if _, desired := p.Objects.Find(id); !desired || !id.IsDataKind() {
+			continue
+		}
+		message := id.String() + " is being deleted, and is replaced by an empty one as soon as no pod uses it"
+		claim, _ := p.Observed.Owned.Find(id)
+		if volume, _, _ := unstructured.NestedString(claim.Tree, "spec", "volumeName"); volume != "" {
+			message += fmt.Sprintf(`; to save the volume, do not restart the pods until you have copied the data or run: `+
+				`kubectl patch pv %s -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`, volume)
+		}
+		return message
+	}
+	return ""
+}

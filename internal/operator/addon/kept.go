@@ -1,0 +1,72 @@
+package addon
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// listKept answers a preview with spec.listKept. The operator does this because the API server may not read Secrets.
+func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.PreviewStatus, error) {
+	status := v1alpha1.PreviewStatus{Phase: v1alpha1.PhasePlanned}
+	for _, gvk := range append(dataKinds(), secretKind) {
+		// Read from the API server, so that the list reflects a removal that has just finished.
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
+		selector := client.ListOption(client.HasLabels{v1alpha1.LabelAddon})
+		if gvk == secretKind {
+			selector = client.MatchingLabels{v1alpha1.LabelKeep: "true"}
+		}
+		if err := r.live.List(ctx, list, client.InNamespace(namespace), selector); err != nil {
+			return status, err
+		}
+		for i := range list.Items {
+			kept, err := r.describeKept(ctx, &list.Items[i])
+			if err != nil {
+				return status, err
+			}
+			if kept != nil {
+				status.Kept = append(status.Kept, *kept)
+			}
+		}
+	}
+	slices.SortStableFunc(status.Kept, func(a, b v1alpha1.KeptObject) int { return cmp.Compare(a.Addon, b.Addon) })
+	return status, nil
+}
+
+// describeKept returns nil unless a removed addon left the object, and no addon uses it again.
+func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructured) (*v1alpha1.KeptObject, error) {
+	key := client.ObjectKey{Namespace: u.GetNamespace(), Name: u.GetLabels()[v1alpha1.LabelAddon]}
+	if key.Name == "" || u.GetDeletionTimestamp() != nil {
+		return nil, nil
+	}
+	a := &v1alpha1.ZaentrumAddon{}
+	if err := r.live.Get(ctx, key, a); apierrors.IsNotFound(err) {
+		a = &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	} else if err != nil {
+		return nil, err
+	}
+	id := idOf(metadataOf(u))
+	origin := owner(a).OriginOf(id, u)
+	leftData := id.IsDataKind() && (origin.Kept || origin.Restored)
+	leftValues := !id.IsDataKind() && isValuesSecret(u, a.Name) && (a.UID == "" || !references(a, id.Name))
+	if !leftData && !leftValues {
+		return nil, nil
+	}
+	known := &secretSet{addonName: a.Name}
+	if err := known.addValuesSecrets(ctx, r.client, key); err != nil {
+		return nil, err
+	}
+	size, _, _ := unstructured.NestedString(u.Object, "spec", "resources", "requests", "storage")
+	return &v1alpha1.KeptObject{
+		Addon: a.Name, Kind: id.Kind, Name: known.redactor().Redact(id.Name), Size: size,
+		NeedsAdoption: leftData && origin.Restored, CreatedAt: u.GetCreationTimestamp(),
+	}, nil
+}
