@@ -22,6 +22,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          fetch-depth: 0 # the upgrade test builds the released commit
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
@@ -44,3 +45,31 @@ jobs:
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends postgresql bash-completion dbus-daemon dbus-bin gnome-keyring
       - run: make test
+
+  test-node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    # The node is built from Debian's packages, and needs root and the host's cgroup tree.
+    container:
+      image: debian:12
+      options: --privileged --cgroupns=host
+      volumes: ["/lib/modules:/lib/modules:ro"]
+    steps:
+      - name: Install system packages
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends bzip2 ca-certificates git kmod make
+          modprobe -a br_netfilter iptable_nat overlay
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: go.mod
+          cache-dependency-path: "**/go.sum"
+      - uses: mamba-org/setup-micromamba@v2
+      - name: make test-node
+        # containerd's overlay mounts cannot be on the container's own overlay file system.
+        run: |
+          git config --global --add safe.directory "$PWD"
+          TMPDIR="$RUNNER_TEMP" make test-node PAGE=no

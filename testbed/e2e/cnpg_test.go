@@ -1,17 +1,13 @@
 package e2e
 
 import (
-	"os"
-	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/images"
 )
-
-const cnpgModule = "github.com/cloudnative-pg/cloudnative-pg"
 
 // The real CloudNativePG manager accepts zae's Cluster and creates its Secret, Services and PVC. The Cluster cannot
 // become Ready, because PostgreSQL does not run. The manager's Helm release is still the stand-in.
@@ -44,11 +40,11 @@ func TestServices_RealCloudNativePG(t *testing.T) {
 // startCloudNativePG builds the manager that testbed/cnpg pins, installs its CRDs and runs it without any listener.
 func (h *harness) startCloudNativePG() {
 	h.Helper()
-	dir, empty := h.TempDir(), h.TempDir()
-	manager := filepath.Join(dir, "operator", "manager_"+runtime.GOARCH) // the manager hashes the binary at this path
-	h.goInCNPGModule("build", "-trimpath", "-ldflags=-s -w", "-o", manager, cnpgModule+"/cmd/manager")
+	cnpg, err := images.BuildCloudNativePG(h.ctx, h.Output())
+	h.must(err)
+	empty := h.TempDir()
 
-	crds := filepath.Join(h.goInCNPGModule("list", "-m", "-f", "{{.Dir}}", cnpgModule), "config", "crd", "bases")
+	crds := filepath.Join(cnpg.Source, "config", "crd", "bases")
 	deleteCRDs := func() { h.kubectl("delete", "--ignore-not-found", "-f", crds) }
 	deleteCRDs() // an earlier test may have left the stand-in's
 	h.Cleanup(deleteCRDs)
@@ -57,7 +53,7 @@ func (h *harness) startCloudNativePG() {
 	h.kubectl("wait", "--for=condition=Available", "--timeout=2m", "apiservice/v1.postgresql.cnpg.io")
 
 	process, err := bed.Run(h.ctx, testbed.Program{
-		Name: "cloudnative-pg", Path: manager, Dir: dir,
+		Name: "cloudnative-pg", Path: cnpg.Manager, Dir: filepath.Dir(filepath.Dir(cnpg.Manager)),
 		Args: []string{"controller", "--webhook-port=-1", "--metrics-bind-address=0"},
 		Env: []string{
 			"KUBECONFIG=" + bed.Kubeconfig, "WATCH_NAMESPACE=" + h.Namespace, "OPERATOR_NAMESPACE=" + h.Namespace,
@@ -66,14 +62,4 @@ func (h *harness) startCloudNativePG() {
 	})
 	h.must(err)
 	h.Cleanup(func() { h.stopAndLog(process) })
-}
-
-func (h *harness) goInCNPGModule(args ...string) string {
-	h.Helper()
-	cmd := exec.CommandContext(h.ctx, "go", args...)
-	cmd.Dir = filepath.Join(testbed.Root(), "testbed", "cnpg")
-	cmd.Env, cmd.Stderr = append(os.Environ(), "GOWORK=off", "CGO_ENABLED=0"), h.Output()
-	out, err := cmd.Output()
-	h.must(err)
-	return strings.TrimSpace(string(out))
 }

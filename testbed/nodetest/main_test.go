@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed"
-	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
 )
@@ -94,7 +93,7 @@ func onNode(ctx context.Context, n *node.Node, namespace string) (*stack.Real, e
 	if err != nil {
 		return nil, err
 	}
-	return r, pushBusybox(ctx, r)
+	return r, r.PushBusybox(ctx)
 }
 
 func attachExisting(ctx context.Context) (*stack.Real, error) {
@@ -108,14 +107,5 @@ func attachExisting(ctx context.Context) (*stack.Real, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r, pushBusybox(ctx, r)
-}
-
-// pushBusybox pushes the image that test charts name as REGISTRY/busybox:1.
-func pushBusybox(ctx context.Context, r *stack.Real) error {
-	busybox, err := images.Busybox(ctx, os.Stderr)
-	if err == nil {
-		_, err = r.PushImage(ctx, "busybox:1", busybox)
-	}
-	return err
+	return r, r.PushBusybox(ctx)
 }

@@ -26,6 +26,15 @@ func (r *Real) PushImage(ctx context.Context, name string, image images.Image) (
 	return r.Image(name), image.Push(ctx, r.Bed.Registry+"/"+name)
 }
 
+// PushBusybox pushes the image that test charts name as REGISTRY/busybox:1.
+func (r *Real) PushBusybox(ctx context.Context) error {
+	busybox, err := images.Busybox(ctx, r.options.Progress)
+	if err == nil {
+		_, err = r.PushImage(ctx, "busybox:1", busybox)
+	}
+	return err
+}
+
 // PushFS pushes a chart as name, tagged with its version, and returns the untagged reference. It replaces the word
 // REGISTRY in the chart's files with r.Registry, and applies edits, which are pairs of old and new strings.
 func (r *Real) PushFS(ctx context.Context, name string, chart fs.FS, edits ...string) (string, error) {

@@ -11,9 +11,13 @@ import (
 	"zaentrum.io/zae/testbed/registry"
 )
 
+// Catalog returns the path of the capability catalog, which exists once the stand-in charts have been pushed.
+func (s *Stack) Catalog() string { return filepath.Join(s.Home, "stand-ins", "catalog.yaml") }
+
 // pushStandIns pushes the charts in examples/capabilities and returns the path of a catalog that points to them.
 func (s *Stack) pushStandIns(ctx context.Context) (string, error) {
-	dir := filepath.Join(s.Home, "stand-ins")
+	catalog := s.Catalog()
+	dir := filepath.Dir(catalog)
 	if err := copyResolved(dir, os.DirFS(filepath.Join(testbed.Root(), "examples", "capabilities"))); err != nil {
 		return "", err
 	}
@@ -31,7 +35,6 @@ func (s *Stack) pushStandIns(ctx context.Context) (string, error) {
 			return "", err
 		}
 	}
-	catalog := filepath.Join(dir, "catalog.yaml")
 	data, err := os.ReadFile(catalog)
 	if err != nil {
 		return "", err

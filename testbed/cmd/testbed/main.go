@@ -25,6 +25,7 @@ const usage = `usage:
   testbed up [--dir D] [--env-file F] [--nodes N]  run a testbed until interrupted
              [--run-pods]                          also run the Deployments of zae install, under bubblewrap
              [--host-port PORT]...                 let those pods connect to 127.0.0.1:PORT
+  testbed node [--env-file F]                      run a cluster with real pods until interrupted; needs root
   testbed approve USER_CODE --issuer URL [--user admin]
   testbed token --issuer URL [--user admin] [--client zae]
   testbed kubeconfig --dir D --namespace N --service-account S -o FILE
@@ -61,6 +62,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		"build":      build,
 		"assets":     assets,
 		"up":         up,
+		"node":       upNode,
 		"approve":    approve,
 		"token":      token,
 		"kubeconfig": kubeconfig,
@@ -148,21 +150,26 @@ func up(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 			defer func() { _ = s.Stop() }() // it can only fail to delete files
 			env = append(env, [2]string{"ZAE_URL", s.URL}, [2]string{"TESTBED_VALUES", s.Values})
 		}
-		for _, e := range env {
-			fmt.Fprintf(stdout, "  %s=%s\n", e[0], e[1])
-		}
-		if *envFile != "" {
-			if err := writeEnv(*envFile, env); err != nil {
-				return err
-			}
-			defer os.Remove(*envFile)
-		}
-		fmt.Fprintln(stdout, "testbed is up")
-		<-ctx.Done()
-		fmt.Fprintln(stdout, "stopping")
-		return nil
+		return announce(ctx, stdout, *envFile, env)
 	}()
 	return errors.Join(err, b.Stop())
+}
+
+// announce prints the environment, writes it to envFile if that is set, and waits for an interrupt.
+func announce(ctx context.Context, stdout io.Writer, envFile string, env [][2]string) error {
+	for _, e := range env {
+		fmt.Fprintf(stdout, "  %s=%s\n", e[0], e[1])
+	}
+	if envFile != "" {
+		if err := writeEnv(envFile, env); err != nil {
+			return err
+		}
+		defer os.Remove(envFile)
+	}
+	fmt.Fprintln(stdout, "testbed is up")
+	<-ctx.Done()
+	fmt.Fprintln(stdout, "stopping")
+	return nil
 }
 
 func environment(b *testbed.Bed) [][2]string {

@@ -1,0 +1,49 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+
+	"zaentrum.io/zae/testbed/node"
+	"zaentrum.io/zae/testbed/stack"
+)
+
+// upNode runs an empty real node whose registry has the example addon, BusyBox and CloudNativePG.
+func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error) {
+	fs := flag.NewFlagSet("node", flag.ContinueOnError)
+	envFile := fs.String("env-file", "", "write the node's addresses and paths to this file as shell export commands")
+	if _, err := parse(fs, args, 0); err != nil {
+		return err
+	}
+	n, err := node.Start(ctx, node.Options{Progress: stdout})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, n.Stop()) }()
+	r, err := stack.OnNode(n, stack.Options{Zae: "zae", Namespace: "zaentrum", Progress: stdout})
+	if err != nil {
+		return err
+	}
+	if _, err := r.PushCloudNativePG(ctx); err != nil {
+		return err
+	}
+	if _, err := r.PushExample(ctx); err != nil {
+		return err
+	}
+	if err := r.PushBusybox(ctx); err != nil {
+		return err
+	}
+	return announce(ctx, stdout, *envFile, [][2]string{
+		{"TESTBED_ENTER", n.Enter},
+		{"TESTBED_REGISTRY", r.Registry},
+		{"TESTBED_ISSUER", n.Identity.Issuer()},
+		{"TESTBED_CA", n.CAFile},
+		{"TESTBED_CATALOG", r.Catalog()},
+		{"TESTBED_LOGS", n.LogDir},
+		{"ZAE_URL", r.URL},
+		{"ZAE_TOKEN", r.Token},
+	})
+}
