@@ -39,7 +39,7 @@ func TestMainJob(t *testing.T) {
 		return strings.Contains(body, "before the upgrade") && strings.Contains(body, "just before the kill")
 	})
 
-	h.run(0, "addon remove example --yes --wait")
+	h.run(0, "addon remove example --yes")
 	h.run(0, "service delete postgres/main --yes --wait")
 	h.eventually("zae has uninstalled the operators", func() bool {
 		return h.kubectl("get", "deploy", "-A", "-l", "app.kubernetes.io/name in (cloudnative-pg,cert-manager)", "-o", "name") == ""
