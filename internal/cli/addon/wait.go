@@ -16,8 +16,9 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// waitReady waits until the addon is Ready and registered and its Jobs are done. It fails early only on Failed, or if
-// Degraded or a registration error persists. The operator reports problems that may resolve on their own as Installing.
+// waitReady waits until the addon is Ready, its deployed revision is registered and its Jobs are done. It fails early
+// only on Failed, or if Degraded or a registration error persists. The operator reports problems that may resolve on
+// their own as Installing.
 func (ch *change) waitReady(ctx context.Context) error {
 	f := &readyWaiter{ch: ch, start: ch.a.Process.Now(), view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name}}
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, f.observe)
@@ -83,12 +84,12 @@ func (f *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 	}
 	pace := f.ch.a.Timing
 	switch {
-	case doc.Phase == v1alpha1.PhaseReady && doc.Registered:
+	case doc.Phase == v1alpha1.PhaseReady && watch.Registered(doc):
 		f.bad = ""
 		return watch.ActiveJobs(doc) == 0, nil
-	case doc.Phase == v1alpha1.PhaseReady && doc.RegistrationError != "":
-		if f.persisted("registration: "+doc.RegistrationError, pace.Registration) {
-			return false, f.ch.notReady("%s is running but not registered: %s", f.ch.name, doc.RegistrationError)
+	case doc.Phase == v1alpha1.PhaseReady && watch.RegistrationError(doc) != "":
+		if f.persisted("registration: "+watch.RegistrationError(doc), pace.Registration) {
+			return false, f.ch.notReady("%s is running but not registered: %s", f.ch.name, watch.RegistrationError(doc))
 		}
 	case doc.Phase == v1alpha1.PhaseFailed || doc.Phase == v1alpha1.PhasePlanFailed:
 		return false, f.ch.notReady("%s is %s: %s", f.ch.name, doc.Phase, f.state())

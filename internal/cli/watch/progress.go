@@ -120,7 +120,7 @@ func addonMark(doc *apitype.AddonChart, generation int64) ui.Role {
 	switch {
 	case doc.ObservedGeneration < generation:
 		return ui.Normal
-	case doc.Phase == v1alpha1.PhaseReady && doc.Registered && ActiveJobs(doc) == 0:
+	case doc.Phase == v1alpha1.PhaseReady && Registered(doc) && ActiveJobs(doc) == 0:
 		return ui.Good
 	case doc.Phase == v1alpha1.PhaseFailed, doc.Phase == v1alpha1.PhasePlanFailed, doc.Phase == v1alpha1.PhaseDegraded:
 		return ui.Bad
@@ -142,12 +142,12 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	switch {
 	case doc.Phase == v1alpha1.PhaseInstalling && waiting > 0:
 		return "applied, waiting for " + ui.Count(waiting, "component")
-	case doc.Phase == v1alpha1.PhaseReady && doc.Registered && ActiveJobs(doc) > 0:
+	case doc.Phase == v1alpha1.PhaseReady && Registered(doc) && ActiveJobs(doc) > 0:
 		return "Ready and registered, waiting for " + ui.Count(ActiveJobs(doc), "job")
-	case doc.Phase == v1alpha1.PhaseReady && doc.Registered:
+	case doc.Phase == v1alpha1.PhaseReady && Registered(doc):
 		return "Ready and registered"
-	case doc.Phase == v1alpha1.PhaseReady && doc.RegistrationError != "":
-		return "Ready, not registered: " + doc.RegistrationError
+	case doc.Phase == v1alpha1.PhaseReady && RegistrationError(doc) != "":
+		return "Ready, not registered: " + RegistrationError(doc)
 	case doc.Phase == v1alpha1.PhaseReady:
 		return "Ready, waiting for registration"
 	case doc.Phase == "":
@@ -174,7 +174,7 @@ func ActiveJobs(doc *apitype.AddonChart) int {
 }
 
 // rolloutStep matches the component reasons that report normal rollout progress rather than a problem.
-var rolloutStep = lazy.Regexp(`^(\d+ of \d+ pods (updated|available)|the rollout has not started|old pods left: \d+)$`)
+var rolloutStep = lazy.Regexp(`^(\d+ of \d+ pods (updated|available)|the rollout has not started|old pods (left|terminating): \d+)$`)
 
 func componentText(c v1alpha1.Component) string {
 	text := fmt.Sprintf("%d/%d ready", c.Ready, c.Desired)
@@ -230,8 +230,8 @@ func emitState(e *ui.Emitter, addon string, r Row) {
 	case r.job != nil:
 		s.Subject, s.Name, s.State, s.Reason = "job", show(r.job.Name), string(r.job.State), show(r.job.Reason)
 	case r.addon != nil:
-		s.Phase, s.Generation, s.Registered = v1alpha1.Phase(show(string(r.addon.Phase))), r.addon.Generation, &r.addon.Registered
-		s.Reason = show(r.addon.RegistrationError)
+		s.Phase, s.Generation, s.Registered = v1alpha1.Phase(show(string(r.addon.Phase))), r.addon.Generation, new(Registered(r.addon))
+		s.Reason = show(RegistrationError(r.addon))
 	}
 	e.Emit(s)
 }

@@ -170,15 +170,14 @@ func (s *addonStreams) resync(ctx context.Context) {
 	if quiet {
 		return
 	}
-	sources, failures, err := s.registrations(ctx)
+	registrationOf, err := s.registrations(ctx)
 	if err != nil {
 		return // the next resync retries
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for name, t := range s.topics {
-		next := addons.Registration{Registered: sources[name] == store.SourceChart, Error: failures[name].Message}
-		if t.last != nil && next != t.registration {
+		if t.last != nil && registrationOf(name) != t.registration {
 			t.stale = true
 		}
 		if addon, err := s.informer.Get(name); err == nil && addon == nil {
@@ -192,15 +191,25 @@ func (s *addonStreams) resync(ctx context.Context) {
 	}
 }
 
-func (s *addonStreams) registrations(ctx context.Context) (map[string]store.Source, map[string]store.Failure, error) {
+// registrations reads all registrations at once, and returns a function that looks one up.
+func (s *addonStreams) registrations(ctx context.Context) (func(name string) addons.Registration, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.hub.RequestTimeout)
 	defer cancel()
 	sources, err := s.hub.Addons.Store.Sources(ctx)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	failures, err := s.hub.Addons.Store.Failures(ctx)
-	return sources, failures, err
+	if err != nil {
+		return nil, err
+	}
+	attempts, err := s.hub.Addons.Store.Attempts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return func(name string) addons.Registration {
+		return addons.Registration{Registered: sources[name] == store.SourceChart, Error: failures[name].Message, Attempt: attempts[name]}
+	}, nil
 }
 
 // process publishes a topic's pending states.
