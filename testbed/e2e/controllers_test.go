@@ -14,11 +14,11 @@ import (
 var servicesLock, templatesLock sync.Mutex
 
 // startController runs a cluster-wide controller until the test ends, and holds lock meanwhile.
-func (h *harness) startController(lock *sync.Mutex, start func(context.Context) (*stack.Operator, error)) *stack.Operator {
+func (h *harness) startController(lock *sync.Mutex, start func(context.Context, ...string) (*stack.Operator, error), args ...string) *stack.Operator {
 	h.Helper()
 	lock.Lock()
 	h.Cleanup(lock.Unlock)
-	controller, err := start(h.ctx)
+	controller, err := start(h.ctx, args...)
 	h.must(err)
 	h.Cleanup(func() {
 		h.record(string(httpGet(h, controller.MetricsURL, "")))
@@ -38,7 +38,7 @@ func (h *harness) stopAndLog(p *testbed.Process) {
 // startServices starts the services controller on a cluster without operators, and restores that state afterwards.
 func (h *harness) startServices() *stack.Operator {
 	h.Helper()
-	controller := h.startController(&servicesLock, h.StartServices)
+	controller := h.startController(&servicesLock, func(ctx context.Context, _ ...string) (*stack.Operator, error) { return h.StartServices(ctx) })
 	h.Cleanup(func() {
 		h.kubectl("delete", "zaddon,postgresclusters", "--all", "--timeout="+waitTimeout.String())
 		h.waitOperatorsAbsent()
