@@ -49,6 +49,7 @@ func describeInterface(t *testing.T) []string {
 			e.addDocument(name+" ", doc[section])
 		}
 	}
+	e.addChartValues(t)
 	e.addSource(t)
 	e.addOutput(t)
 	slices.Sort(e)

@@ -1,4 +1,4 @@
-// Package compat tests that the released interface stays backward compatible and that data stored by the released
-// version can be read unchanged. The files in testdata were written by commit 4a91e65; docs/testing.md describes how to
-// record a new release.
+// Package compat tests that the interface of each release stays backward compatible and that the data it stored can be
+// read unchanged. Each directory in testdata was written by the commit that it is named after; docs/testing.md
+// describes how to record a new release.
 package compat

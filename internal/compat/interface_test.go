@@ -3,26 +3,29 @@ package compat
 import (
 	"flag"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 )
 
-var record = flag.Bool("record", false, "record this checkout as the released interface")
-
-const baseline = "testdata/interface.txt"
+var record = flag.String("record", "", "record this checkout as the interface of the release `COMMIT`")
 
 func TestInterface_OnlyGrows(t *testing.T) {
 	current := describeInterface(t)
-	if *record {
-		must(t, os.WriteFile(baseline, []byte(strings.Join(current, "\n")+"\n"), 0o644))
+	if *record != "" {
+		dir := filepath.Join("testdata", *record)
+		must(t, os.MkdirAll(dir, 0o755))
+		must(t, os.WriteFile(filepath.Join(dir, "interface.txt"), []byte(strings.Join(current, "\n")+"\n"), 0o644))
 	}
-	released := strings.Split(strings.TrimSpace(read(t, baseline)), "\n")
-	for _, entry := range missing(released, current) {
-		if !schemaless(entry, current) {
-			t.Errorf("removed or changed since the release: %s", entry)
+	forEachRelease(t, "interface.txt", func(t *testing.T, path string) {
+		released := strings.Split(strings.TrimSpace(read(t, path)), "\n")
+		for _, entry := range missing(released, current) {
+			if !schemaless(entry, current) {
+				t.Errorf("removed or changed since the release: %s", entry)
+			}
 		}
-	}
+	})
 }
 
 // schemaless reports whether the entry describes a list in plan.changes for which the CRD accepts any value. A CRD

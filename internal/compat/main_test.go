@@ -2,6 +2,7 @@ package compat
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -32,6 +33,20 @@ func zae(t *testing.T, configDir string, args ...string) string {
 		t.Fatalf("zae %s: exit %d: %s", strings.Join(args, " "), exit, &stderr)
 	}
 	return stdout.String()
+}
+
+// forEachRelease runs test with the path of a fixture, for each release that has one. A release has no fixture for a
+// format that it did not change.
+func forEachRelease(t *testing.T, fixture string, test func(t *testing.T, path string)) {
+	t.Helper()
+	paths, err := filepath.Glob(filepath.Join("testdata", "*", fixture))
+	must(t, err)
+	if len(paths) == 0 {
+		t.Fatalf("no release has the fixture %s", fixture)
+	}
+	for _, path := range paths {
+		t.Run(filepath.Base(filepath.Dir(path)), func(t *testing.T) { test(t, path) })
+	}
 }
 
 func read(t *testing.T, path string) string {

@@ -7,6 +7,7 @@ import (
 	"go/types"
 	"io/fs"
 	"os"
+	"path"
 	"reflect"
 	"regexp"
 	"slices"
@@ -15,34 +16,44 @@ import (
 )
 
 // jsonPackages declare CLI output. The API's types are covered by the OpenAPI document.
-var jsonPackages = []string{"cli", "guard", "inputs", "lint"}
+var jsonPackages = []string{"capability", "cli", "guard", "inputs", "lint", "serviceplan"}
 
 var (
 	metricName = regexp.MustCompile(`^"zae_[a-z_]+"$`)
-	reasonName = regexp.MustCompile(`^[Rr]eason[A-Z]`)
+	// markName matches the keys of zae's labels, annotations and finalizers.
+	markName = regexp.MustCompile(`^"([a-z]+\.)?zaentrum\.io/[a-z-]+"$`)
 )
 
 // addSource adds the parts of the interface that only the source lists.
 func (e *entries) addSource(t *testing.T) {
-	for _, dir := range []string{"api/v1alpha1", "internal"} {
-		must(t, fs.WalkDir(os.DirFS(root), dir, func(path string, _ fs.DirEntry, err error) error {
-			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
-				return err
+	for dir, files := range parsePackages(t, "api", "internal") {
+		e.addReasons(files)
+		for _, file := range files {
+			e.addWireNames(strings.Split(dir, "/")[1], file)
+			if strings.HasPrefix(dir, "api/") {
+				e.addExports(dir, file)
 			}
-			file, err := parser.ParseFile(token.NewFileSet(), root+path, nil, parser.SkipObjectResolution)
-			if err != nil {
-				return err
-			}
-			e.addWireNames(strings.Split(path, "/")[1], file)
-			if dir != "internal" {
-				e.addExports(file)
-			}
-			return nil
-		}))
+		}
 	}
 }
 
-// addWireNames adds metric names, condition and event reasons, and JSON fields.
+// parsePackages returns the files of each package below the directories, without tests.
+func parsePackages(t *testing.T, dirs ...string) map[string][]*ast.File {
+	packages := map[string][]*ast.File{}
+	for _, dir := range dirs {
+		must(t, fs.WalkDir(os.DirFS(root), dir, func(name string, _ fs.DirEntry, err error) error {
+			if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
+				return err
+			}
+			file, err := parser.ParseFile(token.NewFileSet(), root+name, nil, parser.SkipObjectResolution)
+			packages[path.Dir(name)] = append(packages[path.Dir(name)], file)
+			return err
+		}))
+	}
+	return packages
+}
+
+// addWireNames adds metric names, marks and JSON fields.
 func (e *entries) addWireNames(pkg string, file *ast.File) {
 	for node := range ast.Preorder(file) {
 		switch node := node.(type) {
@@ -50,11 +61,8 @@ func (e *entries) addWireNames(pkg string, file *ast.File) {
 			if pkg == "telemetry" && metricName.MatchString(node.Value) {
 				e.add("metric", node.Value)
 			}
-		case *ast.ValueSpec:
-			if len(node.Values) == 1 && reasonName.MatchString(node.Names[0].Name) {
-				if literal, ok := node.Values[0].(*ast.BasicLit); ok && literal.Kind == token.STRING {
-					e.add("reason", literal.Value)
-				}
+			if pkg != "telemetry" && markName.MatchString(node.Value) {
+				e.add("mark", node.Value)
 			}
 		case *ast.StructType:
 			var fields []string
@@ -79,15 +87,19 @@ func jsonTag(field *ast.Field) string {
 }
 
 // addExports adds the exported declarations of a public package.
-func (e *entries) addExports(file *ast.File) {
+func (e *entries) addExports(dir string, file *ast.File) {
+	prefix := "go " + dir
+	if dir == "api/v1alpha1" {
+		prefix = "go" // the only public package of the first release
+	}
 	ast.FileExports(file)
 	ast.Inspect(file, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.FuncDecl:
-			e.add("go func", typesOf(node.Recv), node.Name, typesOf(node.Type.Params), typesOf(node.Type.Results))
+			e.add(prefix, "func", typesOf(node.Recv), node.Name, typesOf(node.Type.Params), typesOf(node.Type.Results))
 		case *ast.ValueSpec:
 			for i, name := range node.Names {
-				words := []any{"go value", name}
+				words := []any{prefix, "value", name}
 				if node.Type != nil {
 					words = append(words, types.ExprString(node.Type))
 				}
@@ -99,10 +111,10 @@ func (e *entries) addExports(file *ast.File) {
 		case *ast.TypeSpec:
 			if s, ok := node.Type.(*ast.StructType); ok {
 				for _, field := range s.Fields.List {
-					e.add("go field", node.Name, field.Names, types.ExprString(field.Type), jsonTag(field))
+					e.add(prefix, "field", node.Name, field.Names, types.ExprString(field.Type), jsonTag(field))
 				}
 			} else {
-				e.add("go type", node.Name, types.ExprString(node.Type))
+				e.add(prefix, "type", node.Name, types.ExprString(node.Type))
 			}
 		default:
 			return true

@@ -19,20 +19,27 @@ import (
 	"zaentrum.io/zae/internal/testutil/postgrestest"
 )
 
+// databaseRows is the content of every release's database.
+const databaseRows = "testdata/4a91e65/database.json"
+
 func TestStoredData_SQLite(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "portal.db")
-	must(t, os.WriteFile(path, []byte(read(t, "testdata/sqlite.db")), 0o600))
-	containsJSON(t, read(t, "testdata/database.json"), readDatabase(t, path))
+	forEachRelease(t, "sqlite.db", func(t *testing.T, fixture string) {
+		path := filepath.Join(t.TempDir(), "portal.db")
+		must(t, os.WriteFile(path, []byte(read(t, fixture)), 0o600))
+		containsJSON(t, read(t, databaseRows), readDatabase(t, path))
+	})
 }
 
 func TestStoredData_PostgreSQL(t *testing.T) {
-	url := postgrestest.URL(t)
-	db, err := sql.Open("pgx", url)
-	must(t, err)
-	defer db.Close()
-	_, err = db.Exec(read(t, "testdata/postgres.sql"))
-	must(t, err)
-	containsJSON(t, read(t, "testdata/database.json"), readDatabase(t, url))
+	forEachRelease(t, "postgres.sql", func(t *testing.T, dump string) {
+		url := postgrestest.URL(t)
+		db, err := sql.Open("pgx", url)
+		must(t, err)
+		defer db.Close()
+		_, err = db.Exec(read(t, dump))
+		must(t, err)
+		containsJSON(t, read(t, databaseRows), readDatabase(t, url))
+	})
 }
 
 // readDatabase reads every table through the store and returns the results as JSON.
@@ -72,7 +79,7 @@ func TestStoredData_ConfigAndSession(t *testing.T) {
 	}))
 	defer fakeAPI.Close()
 	fixture := func(name string) string {
-		return strings.ReplaceAll(read(t, "testdata/"+name), "https://media.example.org", fakeAPI.URL)
+		return strings.ReplaceAll(read(t, "testdata/4a91e65/"+name), "https://media.example.org", fakeAPI.URL)
 	}
 	dir := t.TempDir()
 	must(t, os.Mkdir(filepath.Join(dir, "zae"), 0o700))
