@@ -195,7 +195,7 @@ func (c *Cluster) writeInto(ctx context.Context, o Owner, s step, response clien
 	response.SetName(s.id.Name)
 	// Server-side apply always rejects unknown fields. Validation would parse the body again, only to find duplicate keys.
 	opts = append(opts, client.FieldOwner(c.FieldManager), client.ForceOwnership, client.FieldValidation(metav1.FieldValidationIgnore))
-	return c.Client.Patch(ctx, response, client.RawPatch(types.ApplyPatchType, body), opts...)
+	return c.Client.Patch(ctx, response, client.RawPatch(types.ApplyPatchType, escapeForYAML(body)), opts...)
 }
 
 // interpret turns the result of a write into a refusal or an error.
