@@ -1,7 +1,6 @@
 package template
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -19,14 +18,9 @@ import (
 
 // DecodeFile parses the objects in a YAML or JSON file and expands lists, such as the output of kubectl get.
 func DecodeFile(name string, data []byte) (manifest.Set, error) {
-	data, err := values.ToYAML(data)
+	docs, err := values.Documents(data)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	docs, err := manifest.Decode(data)
-	if err != nil {
-		_, explained := values.DecodeFile(data) // adds the cause of a syntax error
-		return nil, fmt.Errorf("%s: %w", name, cmp.Or(explained, err))
 	}
 	var set manifest.Set
 	for i, doc := range docs {

@@ -27,7 +27,8 @@ func Decode(data []byte) (map[string]any, error) { return decode(data, false) }
 // DecodeFile is like Decode, but merges multiple documents in order, as Helm 4 does.
 func DecodeFile(data []byte) (map[string]any, error) { return decode(data, true) }
 
-func decode(data []byte, multiple bool) (map[string]any, error) {
+// Documents parses any YAML or JSON file that a user supplies. Errors report the line and the cause, never a value.
+func Documents(data []byte) ([]any, error) {
 	data, err := ToYAML(data)
 	if err != nil {
 		return nil, err
@@ -36,6 +37,14 @@ func decode(data []byte, multiple bool) (map[string]any, error) {
 	if err != nil {
 		return nil, fault.New(fault.Malformed, "%s%s%s", err, syntaxCause(data), pasteError(data)).WithCause(err)
 	}
+	return docs, nil
+}
+
+func decode(data []byte, multiple bool) (map[string]any, error) {
+	docs, err := Documents(data)
+	if err != nil {
+		return nil, err
+	}
 	if len(docs) > 1 && !multiple {
 		return nil, fault.New(fault.Malformed, "expected one document, found %d", len(docs))
 	}
@@ -43,7 +52,8 @@ func decode(data []byte, multiple bool) (map[string]any, error) {
 	for _, doc := range docs {
 		tree, ok := doc.(map[string]any)
 		if !ok {
-			return nil, fault.New(fault.Malformed, "not an object%s", pasteError(data)).WithHint("values must be a mapping, such as key: value")
+			text, _ := ToUTF8(data) // Documents has accepted it
+			return nil, fault.New(fault.Malformed, "not an object%s", pasteError(text)).WithHint("values must be a mapping, such as key: value")
 		}
 		Overlay(out, tree)
 	}

@@ -111,13 +111,10 @@ func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Z
 	if err != nil {
 		return nil, cmdutil.ReadError(err, bad("%s", cmdutil.ReadFailure(err)))
 	}
-	docs, err := manifest.Decode(text)
-	var place *manifest.DecodeError
+	docs, err := values.Documents(text)
 	switch {
-	case errors.As(err, &place):
-		return nil, bad("is invalid: %s", place)
 	case err != nil:
-		return nil, bad("is not valid YAML")
+		return nil, bad("is invalid: %s", err)
 	case len(docs) != 1:
 		return nil, bad("contains %d documents, expected one", len(docs))
 	}

@@ -22,8 +22,11 @@ func TestParseRequest(t *testing.T) {
 	edit := func(from, to string) string { return strings.ReplaceAll(addonFile, from, to) }
 	two := edit("name: example", "name: other") + "---\n" + addonFile
 	for title, tt := range map[string]struct{ file, name, err string }{
-		"plain":           {file: addonFile},
-		"Windows":         {file: "\ufeff" + edit("\n", "\r\n")},
+		"plain":   {file: addonFile},
+		"Windows": {file: "\ufeff" + edit("\n", "\r\n")},
+		"JSON escapes": {file: `{"apiVersion": "zaentrum.io\/v1alpha1", "kind": "ZaentrumAddon", "metadata": {"name": "example"},
+	"spec": {"chart": {"ref": "oci:\/\/registry.example.org\/example"}, "values": {"size": 9007199254740993, "mood": "\ud83d\ude00"}}}`},
+		"tab":             {file: edit("  chart", "\tchart"), err: "indented with a tab"},
 		"with a Secret":   {file: "kind: Secret\n---\n" + addonFile},
 		"list":            {file: "kind: List\nitems:\n- " + edit("\n", "\n  ")},
 		"selected":        {file: two, name: "example"},

@@ -14,7 +14,6 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -39,10 +38,7 @@ func readRequest(ctx context.Context, a *cmdutil.App, file, name string) (apityp
 
 func parseRequest(data []byte, name string) (_ apitype.PreviewRequest, ignored int, err error) {
 	var zero apitype.PreviewRequest
-	if data, err = values.ToUTF8(data); err != nil {
-		return zero, 0, err
-	}
-	documents, err := manifest.Decode(data)
+	documents, err := values.Documents(data)
 	if err != nil {
 		return zero, 0, err
 	}
