@@ -64,7 +64,7 @@ func (d *differ) object(ref v1alpha1.ObjectRef, action v1alpha1.DiffAction, chan
 	out := v1alpha1.ObjectDiff{Kind: ref.Kind, Name: m.name(), Action: action}
 	for _, field := range slices.Compact(fields) {
 		encoded, _ := json.Marshal(field) // cannot fail
-		if len(encoded) > min(d.room, maxFieldBytes) {
+		if len(encoded) > d.room || max(len(field.Old), len(field.New)) > maxFieldBytes {
 			out.Omitted++
 			continue
 		}

@@ -19,6 +19,7 @@ func TestDiff(t *testing.T) {
 		}
 		return manifest.Set{{Tree: documents[0].(map[string]any)}}
 	}
+	large := strings.Repeat("x", maxFieldBytes*2/3)
 	for name, tt := range map[string]struct{ live, deployed, desired, want string }{
 		"quantity": {
 			"spec: {resources: {cpu: 500m}}", "spec: {resources: {cpu: 0.5}}", "spec: {resources: {cpu: 1}}", "[{spec.resources.cpu 0.5 1}] 0",
@@ -32,7 +33,8 @@ func TestDiff(t *testing.T) {
 		"constant Secret": {
 			"kind: Secret\ndata: {a: YQ==}", "kind: Secret\ndata: {a: YQ==}", "kind: Secret\ndata: {a: Yg==}", "[{data.a (masked) (masked)}] 0",
 		},
-		"too large": {"", "", "b: 1\na: " + strings.Repeat("x", maxFieldBytes), "[{b  1}] 1"},
+		"large on both sides": {"a: " + large, "a: " + large, "a: y" + large, fmt.Sprintf("[{a %q %q}] 0", large, "y"+large)},
+		"too large":           {"", "", "b: 1\na: " + strings.Repeat("x", maxFieldBytes), "[{b  1}] 1"},
 	} {
 		live, desired := decode(tt.live), decode(tt.desired)
 		diff := Diff(&engine.Previewed{
