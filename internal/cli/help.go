@@ -31,9 +31,13 @@ Examples:
 {{- range $group := .Groups}}
 
 {{.Title}}:
+{{- if eq .ID "` + groupPlumbing + `"}}
+ {{range $all}}{{if eq .GroupID $group.ID}} {{.Name}}{{end}}{{end}}
+{{- else}}
 {{- range $all}}{{if and .IsAvailableCommand (eq .GroupID $group.ID)}}
   {{rpad .Name .NamePadding}}  {{.Short}}
 {{- end}}{{end}}
+{{- end}}
 {{- end}}
 {{- if not .AllChildCommandsHaveGroup}}
 
@@ -90,6 +94,7 @@ func customizeHelp(root *cobra.Command) {
 			}
 		}
 	}
+	groupByTask(root)
 }
 
 func usageText(width int) string {
