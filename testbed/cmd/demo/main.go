@@ -1,5 +1,6 @@
 // Command demo installs, upgrades and removes an addon on a local control plane, and shows services and tenant
 // templates. Pods are simulated, so only the example addon, whose server runs as a local process, can register.
+// With REAL=1 in the environment, the example addon and its database run on a real node instead.
 package main
 
 import (
@@ -45,6 +46,12 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 		if _, err := os.Stat(path); path != "" && err != nil {
 			return err
 		}
+	}
+	if os.Getenv("REAL") != "" {
+		if chart != "" {
+			return errors.New("CHART cannot be combined with REAL=1: the node has no route out, so it cannot pull your images")
+		}
+		return runReal(ctx, zae, keep)
 	}
 	title("Start a local control plane")
 	options := testbed.Full()
@@ -205,16 +212,16 @@ func (d *demo) page() {
 		return
 	}
 	title("Manage addons in a browser")
-	d.err = printPageURL(d.ctx, d.stack)
+	d.err = printPageURL(d.ctx, http.DefaultClient, d.stack)
 }
 
 // printPageURL prints the settings page's URL, if the binary includes the page.
-func printPageURL(ctx context.Context, s *stack.Stack) error {
+func printPageURL(ctx context.Context, client *http.Client, s *stack.Stack) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.Page(), nil)
 	if err != nil {
 		return err
 	}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := client.Do(req)
 	if err != nil {
 		return err
 	}
@@ -263,7 +270,7 @@ func keepRunning(ctx context.Context, s *stack.Stack) error {
 	fmt.Println("export KUBECONFIG=" + s.Bed.Kubeconfig)
 	fmt.Printf("alias zae=%s\n", s.Binary())
 	fmt.Printf("alias kubectl='%s -n %s'\n", s.Bed.Binaries.Kubectl, s.Namespace)
-	if err := printPageURL(ctx, s); err != nil {
+	if err := printPageURL(ctx, http.DefaultClient, s); err != nil {
 		return err
 	}
 	fmt.Println("registry: " + s.Bed.Registry + "  issuer: " + s.Bed.Issuer + "  logs: " + s.Bed.LogDir)
