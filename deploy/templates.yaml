@@ -52,6 +52,9 @@ rules:
   - apiGroups: [templates.zaentrum.io]
     resources: [templateinstances/status]
     verbs: [patch]
+  - apiGroups: [apps]
+    resources: [controllerrevisions]
+    verbs: [get, create, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -71,6 +71,9 @@ components:
         adopt:
           description: The zaentrum.io/adopt annotation.
           type: string
+        atomic:
+          $ref: '#/components/schemas/AtomicStatus'
+          description: The atomic install that wrote the current generation, if any.
         chart:
           $ref: '#/components/schemas/Chart'
         components:
@@ -88,6 +91,12 @@ components:
           description: The chart version in the spec or, for an archive URL, the chart
             version in the plan.
           type: string
+        features:
+          description: 'The optional request fields that this server accepts: atomic
+            and restore.'
+          items:
+            type: string
+          type: array
         generation:
           type: integer
         groups:
@@ -107,6 +116,10 @@ components:
           items:
             $ref: '#/components/schemas/JobRun'
           type: array
+        keepSuspended:
+          description: Whether the addon was suspended with suspendAddon, rather than
+            only to plan a change.
+          type: boolean
         lastAppliedChart:
           $ref: '#/components/schemas/AppliedChart'
         managedBy:
@@ -124,6 +137,12 @@ components:
           $ref: '#/components/schemas/PendingChange'
           description: Set if the addon is installed and suspended, and its spec differs
             from the deployed revision.
+        pendingPrune:
+          description: The objects that the chart no longer renders, PVCs first. They
+            are deleted once the deployed revision is healthy.
+          items:
+            $ref: '#/components/schemas/ObjectRef'
+          type: array
         phase:
           enum:
           - ""
@@ -144,6 +163,11 @@ components:
           type: boolean
         registrationError:
           type: string
+        registrationState:
+          description: 'Whether the manifest of the deployed revision is registered:
+            Pending, Succeeded or Failed. Registered is also true while the manifest
+            of an earlier revision is in use.'
+          type: string
         repo:
           description: The index.yaml repository that the archive URL came from. If
             set, a patch needs only a version.
@@ -162,6 +186,12 @@ components:
           type: boolean
         values:
           type: object
+        valuesFrom:
+          description: All valuesFrom entries, in order. Omitted if they are all secret
+            inputs.
+          items:
+            $ref: '#/components/schemas/ValuesSource'
+          type: array
       required:
       - name
       - chart
@@ -318,6 +348,45 @@ components:
           type: array
       required:
       - apps
+      type: object
+    AtomicOptions:
+      additionalProperties: false
+      description: AtomicOptions configures an atomic install.
+      properties:
+        timeoutSeconds:
+          description: How long the addon may take to become healthy, at most one
+            day. Defaults to 300.
+          type: integer
+      type: object
+    AtomicStatus:
+      description: AtomicStatus is the progress of an atomic install.
+      properties:
+        deadline:
+          description: When the install fails unless the addon is healthy.
+          format: date-time
+          type: string
+        generation:
+          description: The generation that the install request wrote.
+          type: integer
+        note:
+          description: Why the install cannot be undone, or what the rollback could
+            not restore.
+          type: string
+        reason:
+          description: Why the install failed.
+          type: string
+        revision:
+          description: The revision to restore. Omitted for a first install, which
+            is removed instead.
+          type: integer
+        state:
+          description: Pending, Succeeded, RollingBack, RolledBack, Removing or Failed.
+            Failed means that the install failed and was not undone.
+          type: string
+      required:
+      - state
+      - generation
+      - deadline
       type: object
     Audit:
       description: 'Audit is the response to GET /api/portal/audit: a page of entries,
@@ -662,6 +731,10 @@ components:
       properties:
         desired:
           type: integer
+        failing:
+          description: Failing is true if Reason is a problem, such as a crashing
+            container, rather than normal rollout progress.
+          type: boolean
         kind:
           type: string
         name:
@@ -670,6 +743,11 @@ components:
           type: integer
         reason:
           description: Reason explains why the component is not ready.
+          type: string
+        restartedAt:
+          description: RestartedAt is the time of the last restart request that was
+            applied.
+          format: date-time
           type: string
       required:
       - name
@@ -762,6 +840,9 @@ components:
     DeleteAnswer:
       description: DeleteAnswer is the response to deleting an addon.
       properties:
+        keptData:
+          description: Whether the addon's PVCs are kept.
+          type: boolean
         keptValues:
           type: boolean
         name:
@@ -1055,16 +1136,35 @@ components:
       type: object
     Install:
       description: Install is a revision that differs from the previous one in chart,
-        values or secret references.
+        values or valuesFrom.
       properties:
+        changedBy:
+          description: The user who installed the revision, or the field manager of
+            a change that was not made through the API.
+          type: string
+        changes:
+          description: What differs from the next older revision in the list, without
+            any value.
+          items:
+            type: string
+          type: array
         chart:
           $ref: '#/components/schemas/AppliedChart'
           description: The applied chart, with the digest of its archive.
+        chartVersion:
+          description: The version in Chart.yaml, which is also known for an archive
+            URL.
+          type: string
+        desired:
+          description: Whether this is the newest revision that matches the addon's
+            spec.
+          type: boolean
         installedAt:
           format: date-time
           type: string
         ready:
-          description: Whether this revision became Ready.
+          description: 'Whether the revision was healthy: its rollout finished and
+            its Jobs completed.'
           type: boolean
         revision:
           description: A number that increases with each revision and never changes.
@@ -1073,14 +1173,23 @@ components:
         secretRefs:
           additionalProperties:
             $ref: '#/components/schemas/SecretRef'
-          description: The source of each secret input. Unreferenced Secrets are deleted
-            after ten minutes.
+          description: The source of each secret input.
           type: object
         values:
           type: object
+        valuesFrom:
+          description: All valuesFrom entries, in order. Omitted if they are all secret
+            inputs.
+          items:
+            $ref: '#/components/schemas/ValuesSource'
+          type: array
         valuesLeftOut:
-          description: Whether the values were not recorded, because they were too
-            large or contained a secret.
+          description: Whether values is empty because the values contained a secret,
+            are lost, or do not fit in this response.
+          type: boolean
+        valuesStored:
+          description: Whether the values are left out only because of the size of
+            this response. getRollback returns them.
           type: boolean
       required:
       - chart
@@ -1094,6 +1203,10 @@ components:
       description: InstallRequest is the optional body of POST /api/portal/addon-charts/{name}/install,
         discard, suspend and resume.
       properties:
+        atomic:
+          $ref: '#/components/schemas/AtomicOptions'
+          description: For install only. If set, the server rolls back unless the
+            addon becomes healthy, or removes the addon if this is its first install.
         generation:
           description: If set, the request fails unless the addon is at this generation.
           type: integer
@@ -1112,6 +1225,10 @@ components:
           type: string
         reason:
           description: Reason explains why the Job failed or cannot run.
+          type: string
+        rerunAt:
+          description: RerunAt is the time of the last rerun request that was applied.
+          format: date-time
           type: string
         run:
           description: Run is a digest of the Job's inputs. The Job runs again when
@@ -1304,6 +1421,10 @@ components:
         generation:
           description: If set, the request fails unless the addon is at this generation.
           type: integer
+        keepSuspended:
+          description: If true, an addon that was suspended with suspendAddon stays
+            suspended even if suspend is false.
+          type: boolean
         repo:
           description: A chart repository. If set, chart is the name of a chart in
             this repository, and defaults to the name of the current chart.
@@ -1322,6 +1443,16 @@ components:
           description: Replaces the plain values. An empty object resets them to the
             chart's defaults.
           type: object
+        valuesFrom:
+          description: Replaces all valuesFrom entries, including the secret inputs.
+            secretValues, secretRefs and clearSecrets apply to the result.
+          items:
+            $ref: '#/components/schemas/ValuesSource'
+          type: array
+        valuesRevision:
+          description: Replaces the plain values with those of this revision. It cannot
+            be combined with values.
+          type: integer
         version:
           description: An exact version or a semver range; * is the latest stable
             version. The exact version is stored.
@@ -1655,6 +1786,9 @@ components:
       properties:
         chart:
           $ref: '#/components/schemas/Chart'
+        revisionHistoryLimit:
+          description: The number of revisions to keep. Defaults to 10.
+          type: integer
         suspend:
           type: boolean
         values:
@@ -1683,6 +1817,10 @@ components:
         target:
           $ref: '#/components/schemas/Install'
           description: The revision to restore.
+        unchanged:
+          description: Whether the patch leaves the chart, values and valuesFrom as
+            they are.
+          type: boolean
       required:
       - name
       - target
@@ -2131,6 +2269,20 @@ components:
         Parameters are never returned, because a parent can pass secret values to
         its children.
       properties:
+        dataDeletions:
+          description: The number of objects with stored data that are deleted on
+            approval or after the grace period.
+          type: integer
+        dataToDelete:
+          description: The first of the objects that dataDeletions counts.
+          items:
+            type: string
+          type: array
+        deleteAfter:
+          description: The end of the grace period for that data. Absent if the deletions
+            need approval.
+          format: date-time
+          type: string
         heldDeletions:
           description: The number of deletions that are waiting for approval.
           type: integer
@@ -2171,6 +2323,10 @@ components:
     TemplateInstanceSummary:
       description: TemplateInstanceSummary is an entry in the list of template instances.
       properties:
+        dataDeletions:
+          description: The number of objects with stored data that are deleted on
+            approval or after the grace period.
+          type: integer
         heldDeletions:
           description: The number of deletions that are waiting for approval.
           type: integer

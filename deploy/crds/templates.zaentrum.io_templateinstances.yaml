@@ -224,6 +224,43 @@ spec:
               applied:
                 description: Applied is true once an apply has succeeded.
                 type: boolean
+              brake:
+                description: Brake is the state of the mass-deletion brake.
+                properties:
+                  baseline:
+                    description: Baseline is the number of objects that the instance
+                      had when the outstanding deletions began.
+                    type: integer
+                  engaged:
+                    description: Engaged is true from the time that deletions are
+                      held until they are approved or no longer need approval.
+                    type: boolean
+                  recent:
+                    description: Recent counts past deletions, oldest first.
+                    items:
+                      description: RecentDeletions counts the objects that were pruned
+                        at about the same time.
+                      properties:
+                        count:
+                          description: Count is the number of deleted objects.
+                          type: integer
+                        expires:
+                          description: Expires is the time after which the deletions
+                            no longer count, unless the brake is engaged.
+                          format: date-time
+                          type: string
+                        total:
+                          description: Total is the number of objects that the instance
+                            had before.
+                          type: integer
+                      required:
+                      - count
+                      - expires
+                      - total
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               conditions:
                 items:
                   description: Condition contains details for one aspect of the current
@@ -289,10 +326,30 @@ spec:
                   count:
                     description: Count is the number of objects in the set.
                     type: integer
+                  data:
+                    description: Data is the data that the set deletes, including
+                      that of child instances.
+                    properties:
+                      count:
+                        description: Count is the number of objects.
+                        type: integer
+                      objects:
+                        description: Objects names the first objects.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - count
+                    type: object
                   digest:
                     description: Digest identifies the set. An approval applies to
                       one digest.
                     type: string
+                  nested:
+                    description: Nested is the number of objects beneath the child
+                      instances in the set.
+                    type: integer
                   objects:
                     description: Objects names the first objects of the set.
                     items:
@@ -304,9 +361,8 @@ spec:
                 - digest
                 type: object
               kinds:
-                description: |-
-                  Kinds are the kinds to search for managed objects when pruning or when the instance is deleted. A kind is
-                  recorded before its first object is written.
+                description: Kinds are the kinds to search for managed objects when
+                  pruning or when the instance is deleted.
                 items:
                   description: RenderedKind is a kind of object that an instance may
                     manage.
@@ -351,6 +407,34 @@ spec:
                 description: OutputsOmitted counts the output values that were omitted
                   to keep the status within its size limit.
                 type: integer
+              pendingPrune:
+                description: PendingPrune describes data that is deleted after a grace
+                  period.
+                properties:
+                  data:
+                    description: Data includes the data of child instances.
+                    properties:
+                      count:
+                        description: Count is the number of objects.
+                        type: integer
+                      objects:
+                        description: Objects names the first objects.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - count
+                    type: object
+                  deleteAfter:
+                    description: DeleteAfter is the earliest time at which any of
+                      the data is deleted.
+                    format: date-time
+                    type: string
+                required:
+                - data
+                - deleteAfter
+                type: object
               phase:
                 description: Phase is the lifecycle phase of an instance.
                 type: string
@@ -391,6 +475,22 @@ spec:
                     x-kubernetes-list-type: atomic
                   create:
                     type: integer
+                  data:
+                    description: Data is the data that the plan deletes, including
+                      that of child instances.
+                    properties:
+                      count:
+                        description: Count is the number of objects.
+                        type: integer
+                      objects:
+                        description: Objects names the first objects.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - count
+                    type: object
                   delete:
                     type: integer
                   orphan:

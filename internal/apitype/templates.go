@@ -1,5 +1,7 @@
 package apitype
 
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 // PathTemplateInstances is the read-only endpoint for template instances.
 const PathTemplateInstances = "/api/portal/template-instances"
 
@@ -26,6 +28,8 @@ type TemplateInstanceSummary struct {
 	Objects int `json:"objects"`
 	// The number of deletions that are waiting for approval.
 	HeldDeletions int `json:"heldDeletions,omitempty"`
+	// The number of objects with stored data that are deleted on approval or after the grace period.
+	DataDeletions int `json:"dataDeletions,omitempty"`
 }
 
 // TemplateInstance is the response to GET /api/portal/template-instances/{name}. Parameters are never returned, because
@@ -33,6 +37,10 @@ type TemplateInstanceSummary struct {
 type TemplateInstance struct {
 	TemplateInstanceSummary
 	Namespace string `json:"namespace"`
+	// The first of the objects that dataDeletions counts.
+	DataToDelete []string `json:"dataToDelete,omitempty"`
+	// The end of the grace period for that data. Absent if the deletions need approval.
+	DeleteAfter *metav1.Time `json:"deleteAfter,omitempty"`
 	// The output values, sorted by name and object.
 	Outputs []TemplateOutput `json:"outputs"`
 	// The number of output values that did not fit in the status.

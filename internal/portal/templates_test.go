@@ -62,6 +62,12 @@ func TestTemplateInstances_Search(t *testing.T) {
 	if one.Parent != "root" || !slices.Equal(one.Outputs, []apitype.TemplateOutput{{Name: "synced", Object: "acme/app", Value: "False"}}) {
 		t.Errorf("got %+v", one)
 	}
+	failed.Status.HeldPrune = &templatesv1.HeldPrune{Count: 3, Nested: 9, Data: &templatesv1.DataList{Count: 2, Objects: []string{"Namespace/a"}}}
+	b.must(b.cluster.Status().Update(t.Context(), failed))
+	b.expect("GET", apitype.PathTemplateInstances+"/zeta", nil, 200, &one)
+	if one.HeldDeletions != 12 || one.DataDeletions != 2 || !slices.Equal(one.DataToDelete, []string{"Namespace/a"}) {
+		t.Errorf("with held deletions, got %+v", one)
+	}
 	b.expectProblem(b.do("GET", apitype.PathTemplateInstances+"/other", nil), 404, "not-found")
 	b.expectProblem(b.do("GET", apitype.PathTemplateInstances+"?limit=0", nil), 400, "malformed")
 	b.expectProblem(b.do("DELETE", apitype.PathTemplateInstances+"/zeta", nil), 405, "malformed")

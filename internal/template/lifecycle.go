@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 )
 
-// Orphaned reports whether an object with these annotations is left in the cluster instead of deleted. If the two
-// deletion policy annotations disagree, Orphan wins.
+// Orphaned reports whether the annotations set the deletion policy Orphan. If the two deletion policy annotations
+// disagree, Orphan wins.
 func Orphaned(annotations map[string]string) (bool, error) {
 	orphan := false
 	for _, key := range []string{templates.AnnotationDeletionPolicy, templates.AnnotationDeletionPolicyCompat} {
@@ -23,8 +25,13 @@ func Orphaned(annotations map[string]string) (bool, error) {
 	return orphan, nil
 }
 
-// HoldsPrune reports whether deleting this many of an instance's objects needs approval.
-func HoldsPrune(deletes, total int) bool { return deletes > 10 && 2*deletes > total }
+// HasDeletionPolicy reports whether an object has either deletion policy annotation.
+func HasDeletionPolicy(o metav1.Object) bool {
+	annotations := o.GetAnnotations()
+	_, native := annotations[templates.AnnotationDeletionPolicy]
+	_, compat := annotations[templates.AnnotationDeletionPolicyCompat]
+	return native || compat
+}
 
 // CheckNesting refuses an instance that is its own ancestor or is nested too deeply. Ancestors start with the root.
 func CheckNesting(ancestors []string, key string) error {

@@ -14,7 +14,10 @@ const (
 	AnnotationOwner = "templates.zaentrum.io/instance"
 	// AnnotationAdopt holds the namespace/name of an instance that may take over an existing object.
 	AnnotationAdopt = "templates.zaentrum.io/adopt"
-	// AnnotationDeletionPolicy is DeletionPolicyDelete (the default) or DeletionPolicyOrphan.
+	// AnnotationAdopted is "true" on data that existed before the instance managed it. The controller sets it.
+	AnnotationAdopted = "templates.zaentrum.io/adopted"
+	// AnnotationDeletionPolicy is DeletionPolicyDelete or DeletionPolicyOrphan. The default is Orphan for adopted data,
+	// and Delete otherwise.
 	AnnotationDeletionPolicy = "templates.zaentrum.io/deletion-policy"
 	// AnnotationDeletionPolicyCompat is an alias of AnnotationDeletionPolicy.
 	AnnotationDeletionPolicyCompat = "templates.v2.stakater.com/deletion-policy"
@@ -30,6 +33,8 @@ const (
 const (
 	// AnnotationApprovePrune approves the pending deletions if its value equals status.heldPrune.digest.
 	AnnotationApprovePrune = "templates.zaentrum.io/approve-prune"
+	// AnnotationCheckpoint holds what the controller needs for a teardown if the status is lost. Its format is internal.
+	AnnotationCheckpoint = "templates.zaentrum.io/checkpoint"
 	// AnnotationSensitiveParameters lists, separated by commas, the parameters to treat like values from a Secret. It
 	// is set on a child instance when its parent passes it a sensitive value.
 	AnnotationSensitiveParameters = "templates.zaentrum.io/sensitive-parameters"

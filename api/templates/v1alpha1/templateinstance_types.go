@@ -150,8 +150,9 @@ const (
 
 // The condition types of an instance.
 const (
-	ConditionReady     = "Ready"
-	ConditionPruneHeld = "PruneHeld"
+	ConditionReady        = "Ready"
+	ConditionPruneHeld    = "PruneHeld"
+	ConditionPrunePending = "PrunePending"
 )
 
 // TemplateInstanceStatus is the observed state of an instance.
@@ -170,8 +171,7 @@ type TemplateInstanceStatus struct {
 	// Objects is the number of managed objects.
 	Objects int `json:"objects,omitempty"`
 
-	// Kinds are the kinds to search for managed objects when pruning or when the instance is deleted. A kind is
-	// recorded before its first object is written.
+	// Kinds are the kinds to search for managed objects when pruning or when the instance is deleted.
 	// +listType=atomic
 	Kinds []RenderedKind `json:"kinds,omitempty"`
 
@@ -180,6 +180,13 @@ type TemplateInstanceStatus struct {
 
 	// HeldPrune describes a mass deletion that needs approval.
 	HeldPrune *HeldPrune `json:"heldPrune,omitempty"`
+
+	// PendingPrune describes data that is deleted after a grace period.
+	PendingPrune *PendingPrune `json:"pendingPrune,omitempty"`
+
+	// Brake is the state of the mass-deletion brake.
+	// +optional
+	Brake BrakeStatus `json:"brake,omitzero"`
 
 	// Outputs holds the values of each output by namespace/name, or by name for cluster-scoped objects.
 	Outputs map[string]map[string]string `json:"outputs,omitempty"`
@@ -202,19 +209,6 @@ type RenderedKind struct {
 	Namespaces []string `json:"namespaces,omitempty"`
 }
 
-// HeldPrune is a set of deletions that needs approval.
-type HeldPrune struct {
-	// Digest identifies the set. An approval applies to one digest.
-	Digest string `json:"digest"`
-
-	// Count is the number of objects in the set.
-	Count int `json:"count"`
-
-	// Objects names the first objects of the set.
-	// +listType=atomic
-	Objects []string `json:"objects,omitempty"`
-}
-
 // Plan counts objects by action and lists the changes.
 type Plan struct {
 	Create    int `json:"create"`
@@ -226,6 +220,9 @@ type Plan struct {
 	// Changes may be truncated. The counts are always complete.
 	// +listType=atomic
 	Changes []Change `json:"changes,omitempty"`
+
+	// Data is the data that the plan deletes, including that of child instances.
+	Data *DataList `json:"data,omitempty"`
 }
 
 // Add records and counts a change.

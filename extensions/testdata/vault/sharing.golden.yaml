@@ -11,8 +11,6 @@ metadata:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Namespace
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: bank
   namespace: zae-vault
 spec:
@@ -29,8 +27,6 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: bank-kv
   namespace: zae-vault
 spec:
@@ -53,8 +49,6 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Namespace
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: shop
   namespace: zae-vault
 spec:
@@ -71,8 +65,6 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: shop-kv
   namespace: zae-vault
 spec:
@@ -95,8 +87,6 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Namespace
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: shared
   namespace: zae-vault
 spec:
@@ -113,8 +103,6 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: shared-kv
   namespace: zae-vault
 spec:

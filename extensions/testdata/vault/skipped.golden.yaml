@@ -15,8 +15,6 @@ metadata:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Namespace
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: idle
   namespace: zae-vault
 spec:
@@ -33,8 +31,6 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: idle-kv
   namespace: zae-vault
 spec:
@@ -57,8 +53,6 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Namespace
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: shared
   namespace: zae-vault
 spec:
@@ -75,8 +69,6 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
-  annotations:
-    templates.zaentrum.io/deletion-policy: Delete
   name: shared-kv
   namespace: zae-vault
 spec:

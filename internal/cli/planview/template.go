@@ -36,3 +36,18 @@ func PrintTemplateSummary(p *ui.Printer, plan *templates.Plan) {
 	line := fmt.Sprintf("plan: %d add, %d update, %d delete, %d orphan, %d keep", plan.Create, plan.Update, plan.Delete, plan.Orphan, plan.Unchanged)
 	p.Printf("%s\n", ui.Style(ui.Strong, line))
 }
+
+// PrintDataList prints the data that a template or installer plan deletes. It prints nothing if data is nil.
+func PrintDataList(p *ui.Printer, title string, data *templates.DataList) {
+	if data == nil {
+		return
+	}
+	p.Printf("%s\n", ui.Style(ui.Bad, title))
+	for _, name := range data.Objects {
+		p.Printf("  %s\n", name)
+	}
+	if more := data.Count - len(data.Objects); more > 0 {
+		p.Printf("  … and %d more\n", more)
+	}
+	p.Printf("\n")
+}

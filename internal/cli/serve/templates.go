@@ -5,6 +5,7 @@ import (
 	"context"
 	"net"
 	"net/url"
+	"time"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/validate/content"
@@ -27,6 +28,8 @@ func templatesController(flags *pflag.FlagSet) runController {
 	flags.StringSliceVar(&t.TemplateNamespaces, "template-namespace", nil, "`NAMESPACES` whose instances are reconciled (default: --leader-elect-namespace)")
 	flags.StringVar(&t.webhookAddr, "webhook-addr", ":9443", "`ADDRESS` for the strict sync webhook; 0 to disable")
 	flags.StringVar(&t.webhookURL, "webhook-url", "", "https `URL` of the webhook, to serve it from outside the cluster")
+	flags.DurationVar(&t.GracePeriod, "prune-grace-period", time.Minute, "wait this `DURATION` before pruning data, such as a Namespace or PVC")
+	flags.DurationVar(&t.BrakeWindow, "prune-brake-window", 10*time.Minute, "count deletions toward the mass-deletion brake for this `DURATION`")
 	cmdutil.RegisterTemplateLimits(flags, &t.Renderer.Limits)
 	return t.run
 }
@@ -40,6 +43,8 @@ func (t *templatesOptions) complete(o *operatorOptions) error {
 		return fault.New(fault.Usage, "--watch-namespace does not apply to --controllers=templates").WithHint("pass --template-namespace")
 	case t.Namespace == "":
 		return fault.New(fault.Usage, "the template controller needs a namespace").WithHint("pass --template-namespace or --leader-elect-namespace")
+	case t.GracePeriod < 0 || t.BrakeWindow < 0:
+		return fault.New(fault.Usage, "--prune-grace-period and --prune-brake-window cannot be negative")
 	case o.renderWorkers < 1:
 		return fault.New(fault.Usage, "--render-workers must be at least 1")
 	}

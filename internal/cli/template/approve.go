@@ -9,6 +9,7 @@ import (
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -25,9 +26,9 @@ func newApprove(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "approve INSTANCE",
 		Short: "approve the deletions that an instance is holding",
-		Long: `Approve a mass deletion. The controller holds any change that would delete more than 10 objects and
-more than half of an instance's objects. The approval covers exactly the set that is held now; a
-different set needs a new approval.`,
+		Long: `Approve a mass deletion. The controller holds deletions once they add up, within ten minutes, to more
+than 10 objects and more than half of an instance's objects. The approval covers exactly the set that
+is held now, and deletes it without a grace period; a different set needs a new approval.`,
 		Example: `  zae template approve tenants -n zaentrum`,
 		Args:    cmdutil.ExactArgs("INSTANCE"),
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runApprove(ctx, a, args[0], &o) }),
@@ -81,10 +82,14 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 
 func printHeld(p *ui.Printer, key string, held *templates.HeldPrune) {
 	p.Printf("%s  digest %s\n", ui.Style(ui.Strong, "Held deletions of "+key), held.Digest)
+	planview.PrintDataList(p, "Data that would be deleted:", held.Data)
 	for _, object := range held.Objects {
 		p.Printf("  %s  %s\n", ui.Style(ui.Bad, "delete"), object)
 	}
 	if more := held.Count - len(held.Objects); more > 0 {
 		p.Printf("  … and %d more\n", more)
+	}
+	if held.Nested > 0 {
+		p.Printf("  The teardown of these instances deletes or orphans %s.\n", ui.Count(held.Nested, "more object"))
 	}
 }

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -10,7 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -58,7 +61,7 @@ func fakeController(t *testing.T, c client.Client, input string) {
 				u := o.Unstructured()
 				u.SetLabels(map[string]string{templates.LabelOwner: string(i.UID)})
 				u.SetAnnotations(map[string]string{templates.AnnotationOwner: i.Key()})
-				check(t, c.Create(t.Context(), u))
+				check(t, c.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("fake")))
 				i.Status.Kinds = append(i.Status.Kinds, templates.RenderedKind{APIVersion: u.GetAPIVersion(), Kind: u.GetKind()})
 			}
 		})
@@ -113,6 +116,17 @@ func TestClusterCommands(t *testing.T) {
 		updateStatus(t, c, "tenant-t00", func(i *templates.TemplateInstance) { i.Status.ObservedGeneration = 0 })
 		run(t, "", "status tenant-t00"+k).expect(t, 0, "Pending")
 	})
+	t.Run("diff lists data", func(t *testing.T) {
+		const homes = `{apiVersion: templates.zaentrum.io/v1alpha1, kind: Template, metadata: {name: homes, namespace: zaentrum}, spec: {gotemplate: %q}}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: homes, namespace: zaentrum}, spec: {templateRef: {name: homes}}}`
+		const namespace = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: %s}}\n"
+		fakeController(t, c, fmt.Sprintf(homes, fmt.Sprintf(namespace+namespace, "created", "adopted")))
+		adopted := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": "adopted"}}}
+		check(t, c.Patch(t.Context(), adopted, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+templates.AnnotationAdopted+`":"true"}}}`))))
+		run(t, fmt.Sprintf(homes, "# nothing"), "diff -f -"+k).
+			expect(t, 0, "Data that would be deleted: Namespace/created Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted")
+	})
 	t.Run("approve", func(t *testing.T) {
 		expectApproval := func(want string) {
 			var i templates.TemplateInstance
@@ -124,9 +138,10 @@ func TestClusterCommands(t *testing.T) {
 		run(t, "", "approve tenants -y"+k).expect(t, 1, "no held deletions")
 		updateStatus(t, c, "tenants", func(i *templates.TemplateInstance) {
 			i.Status.HeldPrune = &templates.HeldPrune{Digest: "abc", Count: 24, Objects: []string{"first"}}
+			i.Status.HeldPrune.Data = &templates.DataList{Count: 2, Objects: []string{"Namespace/home"}}
 		})
 		run(t, "", "status tenants"+k).expect(t, 0, "PruneHeld", "digest abc", "zae template approve zaentrum/tenants --kubeconfig")
-		run(t, "", "approve tenants"+k).expect(t, 2, "delete first … and 23 more", "--yes")
+		run(t, "", "approve tenants"+k).expect(t, 2, "Data that would be deleted: Namespace/home … and 1 more delete first … and 23 more", "--yes")
 		run(t, "", "approve tenants -y --digest old"+k).expect(t, 1, "do not match")
 		expectApproval("")
 		run(t, "", "approve tenants -y --digest abc"+k).expect(t, 0, "24 objects")

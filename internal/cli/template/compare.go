@@ -11,17 +11,15 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-// compare plans the change from an instance's live objects to the objects rendered after an edit. Where possible, it
-// finds updates by comparing the renders before and after the edit, because live objects also hold defaults and other
-// writers' fields.
-func compare(live map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) templates.Plan {
-	var plan templates.Plan
+// compare plans the creates and updates from an instance's live objects to the objects rendered after an edit, and
+// returns the obsolete objects. Where possible, it finds updates by comparing the renders before and after the edit,
+// because live objects also hold defaults and other writers' fields.
+func compare(live map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set) {
 	add := func(action templates.Action, o manifest.Object, fields []string) {
 		for i, field := range fields {
 			fields[i] = before.Parameters.Redact(after.Parameters.Redact(field))
 		}
-		id := o.QualifiedID()
-		plan.Add(templates.Change{Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: fields})
+		plan.Add(change(action, o, fields))
 	}
 	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
 	deployed := map[manifest.ID]map[string]any{}
@@ -47,14 +45,19 @@ func compare(live map[manifest.ID]manifest.Object, before, after template.Result
 			plan.Unchanged++
 		}
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(stale), manifest.CompareIDs) {
-		action := templates.ActionDelete
-		if orphan, _ := template.Orphaned(stale[id].Unstructured().GetAnnotations()); orphan {
-			action = templates.ActionOrphan
-		}
-		add(action, stale[id], nil)
+	return plan, sortedObjects(stale)
+}
+
+func change(action templates.Action, o manifest.Object, fields []string) templates.Change {
+	id := o.QualifiedID()
+	return templates.Change{Action: action, APIVersion: id.APIVersion, Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Fields: fields}
+}
+
+func sortedObjects(objects map[manifest.ID]manifest.Object) (set manifest.Set) {
+	for _, id := range slices.SortedFunc(maps.Keys(objects), manifest.CompareIDs) {
+		set = append(set, objects[id])
 	}
-	return plan
+	return set
 }
 
 // project returns the parts of live that desired sets.

@@ -71,7 +71,7 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if err != nil {
 		return err
 	}
-	report, err := predict(ctx, r, &liveSource{client: c.client}, live, edited)
+	report, err := predict(ctx, r, &liveSource{client: c.client}, live, edited, a.Process.Now())
 	if err != nil {
 		return err
 	}
@@ -136,6 +136,7 @@ func (r *diffReport) add(d instanceDiff) {
 }
 
 func (r *diffReport) print(p *ui.Printer, all bool) {
+	planview.PrintDataList(p, "Data that would be deleted:", r.Objects.Data)
 	for i, d := range r.Instances {
 		if i == shownInstances && !all {
 			p.Printf("… and %s; pass --all to show them\n", ui.Count(len(r.Instances)-i, "more instance"))

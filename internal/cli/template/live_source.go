@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -74,6 +75,9 @@ func (s *liveSource) snapshot(ctx context.Context, key readKey) (*template.Snaps
 		if err != nil {
 			return nil, err
 		}
+		for _, o := range set {
+			o.Unstructured().SetManagedFields(nil)
+		}
 		return template.NewSnapshot(set, "")
 	})
 }
@@ -81,7 +85,7 @@ func (s *liveSource) snapshot(ctx context.Context, key readKey) (*template.Snaps
 // owned returns the live objects of an instance by unversioned ID. A failed read sets s.err.
 func (s *liveSource) owned(ctx context.Context, instance *templates.TemplateInstance) map[manifest.ID]manifest.Object {
 	out := map[manifest.ID]manifest.Object{}
-	for _, kind := range instance.Status.Kinds {
+	for _, kind := range template.RenderedKinds(instance) {
 		namespaces := kind.Namespaces
 		if len(namespaces) == 0 {
 			namespaces = []string{""}
@@ -95,6 +99,11 @@ func (s *liveSource) owned(ctx context.Context, instance *templates.TemplateInst
 		}
 	}
 	return out
+}
+
+// data returns the live objects of an instance that hold data.
+func (s *liveSource) data(ctx context.Context, instance *templates.TemplateInstance) (manifest.Set, error) {
+	return slices.DeleteFunc(sortedObjects(s.owned(ctx, instance)), func(o manifest.Object) bool { return !o.ID().IsData() }), s.err
 }
 
 func (s *liveSource) listByOwner(ctx context.Context, key readKey) (map[types.UID]manifest.Set, error) {
@@ -116,7 +125,6 @@ func (s *liveSource) list(ctx context.Context, key readKey, options ...client.Li
 			return nil, err
 		}
 		for _, u := range page.Items {
-			u.SetManagedFields(nil)
 			set = append(set, manifest.Object{Tree: u.Object})
 		}
 		if token = page.GetContinue(); token == "" {

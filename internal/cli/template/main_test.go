@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
@@ -34,6 +35,7 @@ func run(t *testing.T, stdin, args string) outcome {
 	var stdout, stderr strings.Builder
 	a := cmdutil.NewApp(cmdutil.Process{
 		Env: func(string) (string, bool) { return "", false }, Stdin: strings.NewReader(stdin), Stdout: &stdout, Stderr: &stderr,
+		Now: time.Now,
 	}, cmdutil.DefaultTiming)
 	cmd := New(a)
 	cmd.SilenceErrors, cmd.SilenceUsage = true, true

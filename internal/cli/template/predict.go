@@ -5,10 +5,12 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -21,17 +23,22 @@ type predictor struct {
 	live     map[string]*templates.TemplateInstance
 	children map[string][]*templates.TemplateInstance
 	visited  map[string]bool
+	family   template.Family
+	now      time.Time
+	data     manifest.Set // deleted by any instance
 	report   diffReport
 }
 
 // predict reports what the controller would do if edited were applied.
-func predict(ctx context.Context, r template.Renderer, source *liveSource, live []*templates.TemplateInstance, edited template.Resources) (*diffReport, error) {
+func predict(ctx context.Context, r template.Renderer, source *liveSource, live []*templates.TemplateInstance, edited template.Resources, now time.Time) (*diffReport, error) {
 	p := &predictor{
 		renderer: r, source: source, edited: edited.Templates, inFiles: byKey(edited.Instances), live: byKey(live),
-		children: byParent(live), visited: map[string]bool{}, report: diffReport{Instances: []instanceDiff{}},
+		children: byParent(live), visited: map[string]bool{}, report: diffReport{Instances: []instanceDiff{}}, now: now,
+		family: template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.data(ctx, i) }),
 	}
 	p.visitExisting(ctx, append(template.Roots(live), edited.Instances...), nil)
 	slices.SortStableFunc(p.report.Instances, func(a, b instanceDiff) int { return b.severity() - a.severity() })
+	p.report.Objects.Data = template.ListData(p.data, len(p.data))
 	return &p.report, cmp.Or(ctx.Err(), source.err)
 }
 
@@ -84,13 +91,42 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 		return
 	}
 	owned := p.source.owned(ctx, live)
-	plan := compare(owned, p.deployed(ctx, live, ancestors), after, t.Spec.IgnoreFields)
-	p.report.add(instanceDiff{Instance: key, Plan: plan, Suspended: desired.Spec.Suspend, PruneHeld: template.HoldsPrune(plan.Delete, len(owned))})
+	plan, obsolete := compare(owned, p.deployed(ctx, live, ancestors), after, t.Spec.IgnoreFields)
+	held, err := p.planRemoval(&plan, live, sortedObjects(owned), obsolete)
+	if err != nil {
+		p.report.add(instanceDiff{Instance: key, Error: err.Error(), AlreadyFailing: live.Status.Phase == templates.PhaseFailed})
+		return
+	}
+	p.report.add(instanceDiff{Instance: key, Plan: plan, Suspended: desired.Spec.Suspend, PruneHeld: held})
 	maps.Copy(p.edited, after.Nested.Templates)
 	for _, child := range after.Nested.Instances {
 		p.visit(ctx, child, after.Path())
 	}
 	p.visitDeleted(ctx, plan)
+}
+
+// planRemoval adds the obsolete objects of an instance to its plan, and reports whether the brake would hold them.
+func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateInstance, owned, obsolete manifest.Set) (held bool, _ error) {
+	removal, err := p.family.Classify(live, owned, obsolete)
+	if err != nil {
+		return false, err
+	}
+	impact, err := p.family.Impact(removal.Deletes...)
+	if err != nil {
+		return false, err
+	}
+	for _, o := range removal.Deletes {
+		if plan.Add(change(templates.ActionDelete, o, nil)); o.ID().IsData() {
+			p.data = append(p.data, o)
+		}
+	}
+	for _, o := range removal.Orphans {
+		plan.Add(change(templates.ActionOrphan, o, nil))
+	}
+	plan.Data = template.ListData(impact.Data, len(impact.Data))
+	brake := template.Brake(live.Status.Brake)
+	brake.Baseline = cmp.Or(brake.Baseline, p.family.Size(live, owned))
+	return brake.Holds(impact, p.now), nil
 }
 
 // deployed renders an instance without the edit. The result is empty unless that render can be assumed to match what
@@ -115,9 +151,12 @@ func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan) {
 		key := c.Namespace + "/" + c.Name
 		isInstance := c.APIVersion == templates.GroupVersion.String() && c.Kind == templates.KindTemplateInstance
 		if c.Action == templates.ActionDelete && isInstance && p.live[key] != nil && p.enter(ctx, key) {
-			teardown := compare(p.source.owned(ctx, p.live[key]), template.Result{}, template.Result{}, nil)
-			p.report.add(instanceDiff{Instance: key, Plan: teardown})
-			p.visitDeleted(ctx, teardown)
+			teardown, owned := instanceDiff{Instance: key}, sortedObjects(p.source.owned(ctx, p.live[key]))
+			if _, err := p.planRemoval(&teardown.Plan, p.live[key], owned, owned); err != nil {
+				teardown.Error = err.Error()
+			}
+			p.report.add(teardown)
+			p.visitDeleted(ctx, teardown.Plan)
 		}
 	}
 }

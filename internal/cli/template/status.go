@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -29,7 +30,8 @@ func newStatus(a *cmdutil.App) *cobra.Command {
 		Use:   "status INSTANCE",
 		Short: "show an instance and its children as a tree",
 		Long: `Show a TemplateInstance and its descendants, failures first, followed by its outputs, its plan if
-it is suspended, and any deletions that need approval. Ready means that the objects were applied.`,
+it is suspended, and any deletions that are pending or need approval. Ready means that the objects
+were applied.`,
 		Example: `  zae template status tenants -n zaentrum
   zae template status zaentrum/tenant-acme -o json`,
 		Args: cmdutil.ExactArgs("INSTANCE"),
@@ -63,8 +65,14 @@ func runStatus(ctx context.Context, a *cmdutil.App, name string, o *statusOption
 		printOutputs(a.Out, root)
 		if root.Plan != nil {
 			a.Out.Printf("\n%s  generation %d\n", ui.Style(ui.Strong, "Plan for "+root.key()), root.ObservedGeneration)
+			planview.PrintDataList(a.Out, "Data that would be deleted:", root.Plan.Data)
 			planview.PrintTemplateChanges(a.Out, root.Plan)
 			planview.PrintTemplateSummary(a.Out, root.Plan)
+		}
+		if pending := root.PendingPrune; pending != nil {
+			a.Out.Printf("\n")
+			planview.PrintDataList(a.Out, "Data that will be deleted after "+pending.DeleteAfter.UTC().Format(time.RFC3339)+":", &pending.Data)
+			a.Err.Printf("hint: to keep it, restore its source or set spec.suspend to true\n")
 		}
 		if root.HeldPrune != nil {
 			a.Out.Printf("\n")

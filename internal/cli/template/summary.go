@@ -49,7 +49,7 @@ func (s summary) rank() int {
 	switch {
 	case s.Phase == templates.PhaseFailed:
 		rank = rankFailed
-	case s.HeldPrune != nil:
+	case s.HeldPrune != nil, s.PendingPrune != nil:
 		rank = rankHeld
 	case s.Phase == templates.PhaseReady:
 		rank = rankReady
@@ -67,6 +67,9 @@ func sortFailuresFirst(list []summary) {
 func (s summary) phase() ui.Styled {
 	if s.HeldPrune != nil {
 		return ui.Style(ui.Bad, string(s.Phase)+","+templates.ConditionPruneHeld)
+	}
+	if s.PendingPrune != nil {
+		return ui.Style(ui.Changed, string(s.Phase)+","+templates.ConditionPrunePending)
 	}
 	return ui.Style(map[templates.Phase]ui.Role{templates.PhaseReady: ui.Good, templates.PhaseFailed: ui.Bad}[s.Phase], string(s.Phase))
 }

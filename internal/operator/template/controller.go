@@ -47,6 +47,11 @@ type Options struct {
 	// WebhookURL is the address at which the API server reaches Webhook. The default is the controller's Service.
 	WebhookURL *url.URL
 
+	// GracePeriod delays the pruning of data. Zero prunes it at once.
+	GracePeriod time.Duration
+	// BrakeWindow is how long a deletion counts toward the mass-deletion brake. Zero counts each reconcile alone.
+	BrakeWindow time.Duration
+
 	Workers       int           // concurrent reconciles; default 8
 	MaxRetryDelay time.Duration // default 20s
 }
@@ -119,7 +124,7 @@ func (r *reconciler) register(mgr ctrl.Manager) error {
 	specChanged := predicate.GenerationChangedPredicate{}
 	instances := ctrl.NewControllerManagedBy(mgr).Named("template-instance").
 		WithOptions(controller.Options{MaxConcurrentReconciles: r.Workers}).
-		For(&v1alpha1.TemplateInstance{}, builder.WithPredicates(predicate.Or[client.Object](specChanged, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{}))).
+		For(&v1alpha1.TemplateInstance{}, builder.WithPredicates(predicate.Or[client.Object](specChanged, predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: needsReconcile}))).
 		Watches(&v1alpha1.Template{}, handler.EnqueueRequestsFromMapFunc(r.instancesOf), builder.WithPredicates(specChanged)).
 		WatchesRawSource(source.Func(func(_ context.Context, q queue) error {
 			r.queue = q

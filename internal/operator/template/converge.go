@@ -5,11 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
 )
 
 // converge applies the desired objects and prunes the rest. Every check precedes the first write.
@@ -23,11 +26,11 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
-	removal, err := classify(p.obsolete())
+	removal, err := p.classify(ctx)
 	if err != nil {
 		return err
 	}
-	if err := p.recordInventory(ctx, scopes); err != nil {
+	if err := p.beforeApply(ctx, scopes, changes, removal); err != nil {
 		return err
 	}
 	report, err := p.apply(ctx, changes)
@@ -39,58 +42,72 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	}
 	// A desired object can stay Terminating for days. Delay pruning only for objects of the same kind, which it may be
 	// replacing. Other kinds are pruned now, so that revoking access is not delayed.
-	removal = removal.exceptKindsOf(report.Waiting)
-	if held := p.hold(removal.deletes); held != nil {
+	removal.Deletes, removal.Orphans = exceptKindsOf(removal.Deletes, report.Waiting), exceptKindsOf(removal.Orphans, report.Waiting)
+	held, pending, err := p.prune(ctx, removal)
+	if err != nil {
+		return err
+	}
+	if held != nil {
 		p.setHeld(held)
 		return nil
 	}
-	if err := p.prune(ctx, removal); err != nil {
-		return err
-	}
 	if len(report.Waiting) > 0 {
-		return waitingError("waiting for the deletion of " + summarize(report.Waiting) + " before recreating it")
+		message := "waiting for the deletion of " + summarize(report.Waiting) + " before recreating it"
+		return waitingError(message + describePending(pending))
 	}
 	if p.unwatched { // a kind's CRD was missing earlier in this pass; requeue to watch that kind
 		p.requeue(coalesceDelay)
 	}
 	p.status.Applied, p.status.Objects = true, len(p.desired)
-	p.setReady()
+	p.setReady(pending)
 	return p.shrinkInventory(ctx, scopes)
 }
 
 // dryRun first assumes that uncached objects do not exist, which saves a GET for each. That is safe because a create
 // fails if the object exists. A new instance with one object needs no dry run at all, unless its first attempt fails.
 func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
-	p.cluster.SkipSingleCreateDryRun = p.status.Phase == "" && !p.instance.Spec.Suspend
+	p.cluster.SkipSingleCreateDryRun = p.status.Phase == "" && len(p.status.Kinds) == 0 && !p.instance.Spec.Suspend
+	p.markAdopted()
 	changes, err := p.cluster.DryRun(ctx, p.owner, p.desired, p.observed, p.instance.Spec.Suspend)
 	if isConflict(err) {
 		if p.observed, err = p.cluster.Observe(ctx, p.owner, p.ids); err != nil {
 			return nil, err
 		}
+		p.markAdopted()
 		changes, err = p.cluster.DryRun(ctx, p.owner, p.desired, p.observed, false)
 	}
 	switch {
 	case err != nil:
 		return nil, err
 	case len(changes.Foreign) > 0:
-		return nil, because("OwnershipConflict", fmt.Errorf("%s: already exists and is not managed by this instance; to adopt it, annotate it with %s=%s",
-			summarize(changes.Foreign), v1alpha1.AnnotationAdopt, p.instance.Key()))
+		return nil, because("OwnershipConflict", fmt.Errorf("%s: already exists and is not managed by this instance; to adopt it, annotate it with %s=%s (%s)",
+			summarize(changes.Foreign), v1alpha1.AnnotationAdopt, p.instance.Key(), adoptionWarning(changes.Foreign)))
 	case len(changes.Refused) > 0:
 		return nil, errors.New(summarize(changes.Refused))
 	}
 	return changes, nil
 }
 
-// recordInventory stores what a teardown needs, in case the controller crashes during the apply.
-func (p *pass) recordInventory(ctx context.Context, scopes inventory) error {
-	if err := p.setFinalizer(ctx, p.instance, finalizerTeardown, true); err != nil {
+func adoptionWarning(ids []manifest.ID) string {
+	if slices.ContainsFunc(ids, func(id manifest.ID) bool { return !id.IsData() }) {
+		return "an adopted object is deleted when it is no longer rendered, unless it holds data or has " + v1alpha1.AnnotationDeletionPolicy + "=Orphan"
+	}
+	return "adopted data is kept when it is no longer rendered, unless it has " + v1alpha1.AnnotationDeletionPolicy + "=Delete"
+}
+
+// beforeApply stores what a teardown and the brake need, in case the controller crashes during the apply. A small apply
+// that replaces nothing needs no status write.
+func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply.Changeset, removal template.Removal) error {
+	if err := p.storeInventory(ctx, scopes); err != nil {
 		return err
 	}
-	kinds := statusKinds(scopes)
-	if reflect.DeepEqual(kinds, p.status.Kinds) {
+	p.status.Brake.Baseline = p.baseline(removal.Deletes)
+	stored := p.instance.Status
+	large := len(p.desired)+len(scopes) > maxListed && !reflect.DeepEqual(stored.Kinds, p.status.Kinds)
+	replaces := len(changes.Creates) > 0 && stored.Brake.Baseline != p.status.Brake.Baseline
+	if !large && !replaces {
 		return nil
 	}
-	p.status.Kinds = kinds
 	p.setPhase(v1alpha1.PhasePending, "Applying", "applying "+countObjects(len(p.desired)))
 	return p.writeStatus(ctx)
 }

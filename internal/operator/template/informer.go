@@ -19,6 +19,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/manifest"
 )
 
 // scope identifies an informer. An empty namespace or name matches all.
@@ -26,6 +27,11 @@ type scope struct {
 	kind            schema.GroupVersionKind
 	namespace, name string
 	owned           bool // only objects with the owner label
+}
+
+// id returns an ID that has only the scope's kind.
+func (s scope) id() manifest.ID {
+	return manifest.ID{APIVersion: s.kind.GroupVersion().String(), Kind: s.kind.Kind}
 }
 
 // informer caches one scope. It stops at the first error, so that a cache that may be stale is never read.

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -28,7 +29,8 @@ var (
 	instanceKind  = v1alpha1.GroupVersion.WithKind(v1alpha1.KindTemplateInstance)
 )
 
-// inventory is the set of scopes in which an instance may own objects. It is stored as status.kinds.
+// inventory is the set of scopes in which an instance may own objects. It is stored in status.kinds and in the
+// checkpoint.
 type inventory = sets.Set[scope]
 
 func inventoryOf(ids []manifest.ID) inventory {
@@ -62,10 +64,20 @@ func statusKinds(scopes inventory) (kinds []v1alpha1.RenderedKind) {
 	return kinds
 }
 
-// recorded returns the inventory in the status. A version that is no longer served is replaced by one that is.
+// storeInventory saves the checkpoint now, and sets the status for the next write.
+func (p *pass) storeInventory(ctx context.Context, scopes inventory) error {
+	p.status.Kinds = statusKinds(scopes)
+	return p.saveCheckpoint(ctx, scopes)
+}
+
 func (p *pass) recorded() (inventory, error) {
+	return p.scopesOf(slices.Concat(p.status.Kinds, p.checkpoint.Kinds))
+}
+
+// scopesOf returns the inventory of stored kinds. A version that is no longer served is replaced by one that is.
+func (p *pass) scopesOf(kinds []v1alpha1.RenderedKind) (inventory, error) {
 	out := inventory{}
-	for _, k := range p.status.Kinds {
+	for _, k := range kinds {
 		s := scope{kind: schema.FromAPIVersionAndKind(k.APIVersion, k.Kind), owned: true}
 		mapping, err := p.watches.mapping(s.kind.GroupKind(), s.kind.Version)
 		if meta.IsNoMatchError(err) {
@@ -91,11 +103,15 @@ type lister func(context.Context, scope) ([]unstructured.Unstructured, error)
 
 // listCached lists the instance's objects from the cache and subscribes to their changes. The objects are shared with
 // the cache and must not be modified.
-func (p *pass) listCached(ctx context.Context, s scope) (out []unstructured.Unstructured, err error) {
-	uid := string(p.instance.UID)
+func (p *pass) listCached(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
 	hasOutputs := slices.ContainsFunc(p.template.Spec.Outputs, func(o v1alpha1.Output) bool { return o.Kind == s.kind.Kind })
+	return p.listOwned(ctx, s, p.instance.UID, hasOutputs)
+}
+
+func (p *pass) listOwned(ctx context.Context, s scope, owner types.UID, watchStatus bool) (out []unstructured.Unstructured, _ error) {
+	uid := string(owner)
 	store, err := p.state.subscriber.read(ctx, s, func(e *event) bool {
-		return (hasOutputs || !e.statusOnly) && slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set[v1alpha1.LabelOwner] == uid })
+		return (watchStatus || !e.statusOnly) && slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set[v1alpha1.LabelOwner] == uid })
 	})
 	if err != nil {
 		return nil, err
@@ -160,14 +176,14 @@ func (p *pass) observe(ctx context.Context, scopes inventory, list lister) (err 
 // shrinkInventory forgets the scopes that are no longer rendered, once the API server confirms that they are empty.
 func (p *pass) shrinkInventory(ctx context.Context, scopes inventory) error {
 	rendered := inventoryOf(p.ids)
-	if rendered.Equal(scopes) {
-		return nil
+	if !rendered.Equal(scopes) {
+		if err := p.observe(ctx, scopes.Difference(rendered), p.listLive); err != nil {
+			return err
+		}
+		scopes = rendered.Union(inventoryOf(qualifiedIDs(p.obsolete())))
+		p.status.Kinds = statusKinds(scopes)
 	}
-	if err := p.observe(ctx, scopes.Difference(rendered), p.listLive); err != nil {
-		return err
-	}
-	p.status.Kinds = statusKinds(rendered.Union(inventoryOf(qualifiedIDs(p.obsolete()))))
-	return nil
+	return p.rememberApplied(ctx, scopes)
 }
 
 func qualifiedIDs(objects manifest.Set) []manifest.ID {

@@ -22,6 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/client-go/rest"
 
+	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
@@ -126,6 +127,10 @@ func TestKills_LeaveNothingLostOrStuck(t *testing.T) {
 		f.instance("parent", literal(tenants...))
 	}
 	converged := func() bool {
+		// Unfinished rounds can leave enough obsolete children to engage the brake.
+		if digest, held := f.field(instanceKind, "parent", "status", "heldPrune", "digest").(string); held {
+			f.annotate(instanceKind, "parent", v1alpha1.AnnotationApprovePrune, digest)
+		}
 		return !slices.ContainsFunc([]schema.GroupVersionKind{instanceKind, configMapKind, secretKind}, func(kind schema.GroupVersionKind) bool {
 			return !slices.Equal(f.owned(kind), tenants)
 		})

@@ -2,9 +2,11 @@ package template
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
@@ -30,8 +32,12 @@ const (
 	annotationObject = markPrefix + "object"
 )
 
-// ownership implements apply.Ownership.
-type ownership struct{}
+// ownership implements apply.Ownership. Only Release uses its fields.
+type ownership struct {
+	instance  metav1.Object
+	orphanAll bool
+	siblings  manifest.Set // the instance's other objects
+}
 
 func (ownership) Controls(o apply.Owner, id manifest.ID, m metav1.Object) bool {
 	return m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID) && m.GetAnnotations()[annotationObject] == id.String()
@@ -43,17 +49,27 @@ func (ownership) Adopts(o apply.Owner, m metav1.Object) bool {
 		m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID)
 }
 
-// Release removes the owner and strict labels if the object's deletion policy is to orphan it. It keeps the owner
-// annotation, so that an instance with the same name can adopt the object again.
-func (ownership) Release(m metav1.Object) (bool, error) {
-	orphan, err := template.Orphaned(m.GetAnnotations())
-	if orphan {
-		set := m.GetLabels()
-		delete(set, v1alpha1.LabelOwner)
-		delete(set, labelStrict)
-		m.SetLabels(set)
+// Release removes the owner and strict labels if the object is to be orphaned. It keeps the owner annotation, so that an
+// instance with the same name can adopt the object again. Data also loses its owner references to the instance's other
+// objects, whose deletion would otherwise garbage collect it.
+func (w ownership) Release(m metav1.Object) (bool, error) {
+	var id manifest.ID
+	id.APIVersion, id.Kind = m.(runtime.Object).GetObjectKind().GroupVersionKind().ToAPIVersionAndKind()
+	if !w.orphanAll { // the object may have changed since it was classified
+		if keep, err := template.Keeps(w.instance, id, m); !keep {
+			return false, err
+		}
 	}
-	return orphan, err
+	set := m.GetLabels()
+	delete(set, v1alpha1.LabelOwner)
+	delete(set, labelStrict)
+	m.SetLabels(set)
+	if owners := m.GetOwnerReferences(); id.IsData() && len(owners) > 0 {
+		m.SetOwnerReferences(slices.DeleteFunc(owners, func(owner metav1.OwnerReference) bool {
+			return slices.ContainsFunc(w.siblings, func(o manifest.Object) bool { return o.Unstructured().GetUID() == owner.UID })
+		}))
+	}
+	return true, nil
 }
 
 // mark prepares a rendered object for the applier.
@@ -64,7 +80,12 @@ func (p *pass) mark(o manifest.Object) {
 	set[v1alpha1.LabelOwner] = string(p.instance.UID)
 	annotations[v1alpha1.AnnotationOwner] = p.instance.Key()
 	annotations[annotationObject] = id.String()
-	delete(set, labelStrict) // may have been copied from a source object
+	delete(set, labelStrict) // these may have been copied from a source object
+	delete(annotations, v1alpha1.AnnotationAdopted)
+	delete(annotations, v1alpha1.AnnotationCheckpoint)
+	if mayHoldData(id) && !deletesExplicitly(o) { // garbage collection would bypass the brake and the grace period
+		o.Unstructured().SetOwnerReferences(nil)
+	}
 	if p.template.Spec.Sync == v1alpha1.SyncStrict {
 		set[labelStrict] = "true"
 		annotations[annotationIgnore] = strings.Join(p.template.Spec.IgnoreFields, "\n")
@@ -73,6 +94,28 @@ func (p *pass) mark(o manifest.Object) {
 		controllerutil.AddFinalizer(o.Unstructured(), finalizerTeardown)
 	}
 	object.Stamp(o)
+}
+
+func deletesExplicitly(o manifest.Object) bool {
+	orphaned, _ := template.Orphaned(o.Unstructured().GetAnnotations()) // validated by the renderer
+	return template.HasDeletionPolicy(o.Unstructured()) && !orphaned
+}
+
+// markAdopted annotates the desired data that existed before the instance managed it. The write that adopts an object
+// therefore also protects it.
+func (p *pass) markAdopted() {
+	adopted := map[manifest.ID]bool{}
+	for _, o := range p.observed.Owned {
+		if id, live := o.QualifiedID(), o.Unstructured(); id.IsData() {
+			adopted[id.Unversioned()] = !(ownership{}).Controls(p.owner, id, live) || template.Adopted(p.instance, live)
+		}
+	}
+	for i, o := range p.desired {
+		if adopted[p.ids[i].Unversioned()] {
+			object.Child(o.Tree, "metadata", "annotations")[v1alpha1.AnnotationAdopted] = "true"
+			object.Stamp(o)
+		}
+	}
 }
 
 // marks returns zae's own labels or annotations, to which ignoreFields never applies.

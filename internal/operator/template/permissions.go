@@ -21,6 +21,10 @@ func (c templateController) Permissions() (all []operator.Permission) {
 		for _, p.Resource = range []string{"templates", "templateinstances"} {
 			add(p, "list", "watch")
 		}
+		add(operator.Permission{
+			Group: "apps", Resource: "controllerrevisions", Namespace: namespace, Optional: true,
+			Purpose: "detect kubectl delete --cascade=orphan", Impact: "such a deletion may delete the instance's data",
+		}, "get", "create", "delete")
 	}
 	if c.Webhook != nil {
 		add(operator.Permission{

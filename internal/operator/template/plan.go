@@ -12,15 +12,20 @@ import (
 // plan reports what converge would do.
 func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	p.state.drift = driftBackoff{}
+	p.state.grace = graceTimers{}
 	changes, err := p.dryRun(ctx)
 	if err != nil {
 		return err
 	}
-	removal, err := classify(p.obsolete())
+	removal, err := p.classify(ctx)
 	if err != nil {
 		return err
 	}
-	plan := &v1alpha1.Plan{Unchanged: len(p.desired) - len(changes.Creates) - len(changes.Changes)}
+	impact, err := p.family.Impact(removal.Deletes...)
+	if err != nil {
+		return err
+	}
+	plan := &v1alpha1.Plan{Data: p.listData(impact.Data), Unchanged: len(p.desired) - len(changes.Creates) - len(changes.Changes)}
 	add := func(action v1alpha1.Action, paths []string, ids ...manifest.ID) {
 		for _, id := range ids {
 			plan.Add(v1alpha1.Change{
@@ -29,8 +34,8 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		}
 	}
 	// Deletions come first, so that they survive truncation.
-	add(v1alpha1.ActionDelete, nil, qualifiedIDs(removal.deletes)...)
-	add(v1alpha1.ActionOrphan, nil, qualifiedIDs(removal.orphans)...)
+	add(v1alpha1.ActionDelete, nil, qualifiedIDs(removal.Deletes)...)
+	add(v1alpha1.ActionOrphan, nil, qualifiedIDs(removal.Orphans)...)
 	for _, change := range changes.Changes {
 		add(v1alpha1.ActionUpdate, change.Fields, change.ID)
 	}
@@ -45,7 +50,11 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	}
 
 	message := fmt.Sprintf("suspended: %d to create, %d to update, %d to delete, %d to orphan", plan.Create, plan.Update, plan.Delete, plan.Orphan)
-	if p.hold(removal.deletes) != nil {
+	if plan.Data != nil {
+		message += "; the deletions include " + describeData(plan.Data)
+	}
+	brake := p.brake()
+	if brake.Baseline = p.baseline(removal.Deletes); brake.Holds(impact, p.Now()) {
 		message += "; the deletions will need approval"
 	}
 	p.setPhase(v1alpha1.PhasePlanned, "Suspended", message)

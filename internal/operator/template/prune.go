@@ -3,51 +3,85 @@ package template
 import (
 	"cmp"
 	"context"
-	"fmt"
+	"errors"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/api/meta"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
-// removal holds the objects to prune, grouped by deletion policy.
-type removal struct{ deletes, orphans manifest.Set }
-
-func (r removal) exceptKindsOf(ids []manifest.ID) removal {
-	listed := func(o manifest.Object) bool {
-		return slices.ContainsFunc(ids, func(id manifest.ID) bool { return id.GVK().GroupKind() == o.ID().GVK().GroupKind() })
-	}
-	return removal{slices.DeleteFunc(r.deletes, listed), slices.DeleteFunc(r.orphans, listed)}
-}
-
 func (p *pass) obsolete() manifest.Set { return p.cluster.Obsolete(p.owner, p.ids, p.observed) }
 
-func classify(objects manifest.Set) (r removal, _ error) {
+// classify decides what happens to the obsolete objects, and sorts them by stage.
+func (p *pass) classify(ctx context.Context) (template.Removal, error) {
+	objects := p.obsolete()
+	if len(objects) == 0 {
+		return template.Removal{}, nil
+	}
 	slices.SortFunc(objects, func(a, b manifest.Object) int {
 		x, y := a.QualifiedID(), b.QualifiedID()
 		return cmp.Or(cmp.Compare(stage(x), stage(y)), manifest.CompareIDs(x, y))
 	})
-	for _, o := range objects {
-		switch orphan, err := template.Orphaned(o.Unstructured().GetAnnotations()); {
-		case err != nil:
-			return removal{}, because("InvalidDeletionPolicy", fmt.Errorf("%s: %w", o.QualifiedID(), err))
-		case orphan:
-			r.orphans = append(r.orphans, o)
-		default:
-			r.deletes = append(r.deletes, o)
-		}
+	if err := p.loadFamily(ctx); err != nil {
+		return template.Removal{}, err
 	}
-	return r, nil
+	removal, err := p.family.Classify(p.instance, p.observed.Owned, objects)
+	if _, invalid := errors.AsType[*template.PolicyError](err); invalid {
+		err = because("InvalidDeletionPolicy", err)
+	}
+	return removal, err
 }
 
-// stage orders objects by dependency. Higher stages are removed first.
+// loadFamily sets p.family from the caches, if the instance has children.
+func (p *pass) loadFamily(ctx context.Context) error {
+	if !slices.ContainsFunc(p.observed.Owned, func(o manifest.Object) bool { return template.IsInstance(o.ID()) }) {
+		return nil
+	}
+	items, err := p.instances(ctx)
+	all := make([]*v1alpha1.TemplateInstance, len(items))
+	for i := range items {
+		all[i] = &items[i]
+	}
+	p.family = template.NewFamily(all, func(i *v1alpha1.TemplateInstance) (manifest.Set, error) { return p.dataOf(ctx, i) })
+	return err
+}
+
+// dataOf returns the cached objects of a descendant that hold data.
+func (p *pass) dataOf(ctx context.Context, instance *v1alpha1.TemplateInstance) (data manifest.Set, _ error) {
+	scopes, err := p.scopesOf(template.RenderedKinds(instance))
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range sorted(scopes) {
+		if !s.id().IsData() {
+			continue
+		}
+		items, err := p.listOwned(ctx, s, instance.UID, false)
+		if err != nil && !meta.IsNoMatchError(err) {
+			return nil, err
+		}
+		for _, u := range items {
+			if o := (manifest.Object{Tree: u.Object}); (ownership{}).Controls(apply.Owner{UID: instance.UID}, o.QualifiedID(), &u) {
+				data = append(data, o)
+			}
+		}
+	}
+	return data, nil
+}
+
+func exceptKindsOf(objects manifest.Set, ids []manifest.ID) manifest.Set {
+	return slices.DeleteFunc(objects, func(o manifest.Object) bool {
+		return slices.ContainsFunc(ids, func(id manifest.ID) bool { return id.GVK().GroupKind() == o.ID().GVK().GroupKind() })
+	})
+}
+
+// stage orders objects by dependency. Higher stages are deleted first.
 func stage(id manifest.ID) int {
 	switch id.GVK().GroupKind().String() {
 	case "Namespace", "CustomResourceDefinition.apiextensions.k8s.io":
@@ -59,41 +93,55 @@ func stage(id manifest.ID) int {
 	}
 }
 
-// hold guards against mass deletion. It returns the deletions that need approval, or nil if they may proceed.
-func (p *pass) hold(deletes manifest.Set) *v1alpha1.HeldPrune {
-	total := len(p.observed.Owned) - len(p.observed.Terminating)
-	if p.status.Objects > 0 {
-		// Objects created since the last prune do not count, or renaming everything would bypass the approval.
-		total = min(total, p.status.Objects)
+// prune removes obsolete objects, unless the brake holds them. Data waits for its grace period.
+func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.HeldPrune, pending *v1alpha1.PendingPrune, _ error) {
+	impact, err := p.family.Impact(r.Deletes...)
+	if err != nil {
+		return nil, nil, err
 	}
-	if !template.HoldsPrune(len(deletes), total) {
-		return nil
+	approved := len(r.Deletes) > 0 && p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == digest(r.Deletes, impact)
+	if p.status.Brake.Engaged = !approved && p.brake().Holds(impact, p.Now()); p.status.Brake.Engaged {
+		p.state.grace = graceTimers{}
+		return p.describeHeld(r.Deletes, impact), nil, nil
 	}
-	var uids []types.UID // so that an old approval never covers recreated objects
-	for _, o := range deletes {
-		uids = append(uids, o.Unstructured().GetUID())
+	if err := p.orphan(ctx, r.Orphans); err != nil {
+		return nil, nil, err
 	}
-	held := &v1alpha1.HeldPrune{Digest: object.Hash(uids), Count: len(deletes)}
-	if p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == held.Digest {
-		return nil
+	if approved { // the user has seen the data by name, and the approval also covers the deletions that led to the hold
+		p.status.Brake.Recent = nil
+		_, err = p.delete(ctx, r.Deletes)
+	} else {
+		var due manifest.Set
+		if due, pending, err = p.deferData(r.Deletes); err == nil {
+			err = p.deleteCounted(ctx, due)
+		}
 	}
-	for _, o := range first(deletes, maxListed) {
-		held.Objects = append(held.Objects, p.redact(o.QualifiedID().String()))
+	if err == nil && pending == nil {
+		p.status.Brake.Baseline = 0
 	}
-	return held
+	return nil, pending, err
 }
 
-func (p *pass) prune(ctx context.Context, r removal) error {
-	remove := func(objects manifest.Set, reason string) error {
-		ids, err := p.cluster.Prune(ctx, p.owner, nil, &apply.Observation{Owned: objects})
-		if action := strings.ToLower(reason); len(ids) > 0 {
-			p.Telemetry.Changed(action, ids)
-			p.event(corev1.EventTypeNormal, reason, action+" "+summarize(ids))
-		}
-		return because("PruneFailed", err)
+// orphan releases objects that are sorted by stage. It starts with Namespaces and CRDs: after a restart, nothing would
+// show that they hold data that was released before them.
+func (p *pass) orphan(ctx context.Context, objects manifest.Set) error {
+	objects = slices.Clone(objects)
+	slices.Reverse(objects) // Prune iterates backward
+	_, err := p.remove(ctx, objects, ownership{orphanAll: true, siblings: p.observed.Owned}, "Orphaned")
+	return err
+}
+
+func (p *pass) delete(ctx context.Context, objects manifest.Set) ([]manifest.ID, error) {
+	return p.remove(ctx, objects, ownership{instance: p.instance}, "Pruned")
+}
+
+func (p *pass) remove(ctx context.Context, objects manifest.Set, policy ownership, reason string) ([]manifest.ID, error) {
+	p.cluster.Ownership = policy
+	defer func() { p.cluster.Ownership = ownership{} }() // the cluster outlives the pass
+	ids, err := p.cluster.Prune(ctx, p.owner, nil, &apply.Observation{Owned: objects})
+	if action := strings.ToLower(reason); len(ids) > 0 {
+		p.Telemetry.Changed(action, ids)
+		p.event(corev1.EventTypeNormal, reason, action+" "+summarize(ids))
 	}
-	if err := remove(r.orphans, "Orphaned"); err != nil {
-		return err
-	}
-	return remove(r.deletes, "Pruned")
+	return ids, because("PruneFailed", err)
 }

@@ -31,17 +31,19 @@ type reconciler struct {
 // pass is one reconcile of one instance. Its steps fill in the fields from top to bottom.
 type pass struct {
 	*reconciler
-	state    *instanceState
-	cluster  *apply.Cluster
-	owner    apply.Owner
-	instance *v1alpha1.TemplateInstance       // as stored
-	status   *v1alpha1.TemplateInstanceStatus // to be stored
+	state      *instanceState
+	cluster    *apply.Cluster
+	owner      apply.Owner
+	instance   *v1alpha1.TemplateInstance       // as stored
+	status     *v1alpha1.TemplateInstanceStatus // to be stored
+	checkpoint template.Checkpoint              // to be stored
 
 	template   v1alpha1.Template
 	parameters *template.Parameters
 	desired    manifest.Set
 	ids        []manifest.ID // of desired
 	observed   *apply.Observation
+	family     template.Family
 	unwatched  bool // a kind was not served, so no event will report its objects
 }
 
@@ -62,8 +64,10 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	defer state.subscriber.commit()
 	p := &pass{
 		reconciler: r, state: state, cluster: state.cluster, instance: instance, status: instance.Status.DeepCopy(),
-		owner: apply.Owner{Namespace: instance.Namespace, Name: instance.Name, UID: instance.UID},
+		owner: apply.Owner{Namespace: instance.Namespace, Name: instance.Name, UID: instance.UID}, checkpoint: template.CheckpointOf(instance),
 	}
+	p.restoreStatus()
+	defer func() { state.brake = p.status.Brake }()
 	step := p.sync
 	if instance.DeletionTimestamp != nil {
 		step = p.teardown
@@ -72,15 +76,23 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 }
 
 func (p *pass) sync(ctx context.Context) error {
-	if err := p.loadTemplate(ctx); err != nil {
-		return because("InvalidTemplate", err)
-	}
 	scopes, err := p.recorded()
 	if err != nil {
 		return err
 	}
+	if len(scopes) > 0 { // the status and the checkpoint restore each other, even if the instance fails or is suspended
+		if err := p.storeInventory(ctx, scopes); err != nil {
+			return err
+		}
+	}
+	if err := p.loadTemplate(ctx); err != nil {
+		return because("InvalidTemplate", err)
+	}
 	if p.template.Spec.Sync == v1alpha1.SyncOnce && p.status.Applied {
-		p.setReady()
+		if err := p.rememberApplied(ctx, scopes); err != nil {
+			return err
+		}
+		p.setReady(nil)
 		return p.refreshOutputs(ctx, scopes)
 	}
 	if err := p.resolve(ctx); err != nil {

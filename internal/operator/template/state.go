@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/lastwrite"
 )
 
-// instanceState is kept between reconciles. It only saves work: a restart loses nothing.
+// instanceState is kept between reconciles. A restart loses nothing that matters for safety.
 type instanceState struct {
 	uid        types.UID
 	subscriber *subscriber
@@ -20,6 +20,8 @@ type instanceState struct {
 	lastWrite  lastwrite.Write
 	rendered   rendering
 	drift      driftBackoff
+	grace      graceTimers
+	brake      v1alpha1.BrakeStatus // a copy, in case the status is lost
 	failures   int
 }
 

@@ -15,7 +15,9 @@ import (
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lastwrite"
+	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/template"
 )
 
 // Limits that keep the status far below the size that etcd accepts.
@@ -64,7 +66,7 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	}
 	s := p.status
 	s.Phase, s.Message, s.ObservedGeneration = phase, p.redact(message), p.instance.Generation
-	s.Plan, s.HeldPrune, s.Conditions = nil, nil, nil
+	s.Plan, s.HeldPrune, s.PendingPrune, s.Conditions = nil, nil, nil, nil
 	p.addCondition(v1alpha1.ConditionReady, phase == v1alpha1.PhaseReady, reason)
 }
 
@@ -82,15 +84,49 @@ func (p *pass) addCondition(kind string, value bool, reason string) {
 	p.status.Conditions = append(p.status.Conditions, c)
 }
 
-func (p *pass) setReady() {
-	p.setPhase(v1alpha1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects))
+// setReady reports that the objects are applied. pending may be nil.
+func (p *pass) setReady(pending *v1alpha1.PendingPrune) {
+	p.setPhase(v1alpha1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects)+describePending(pending))
+	if p.status.PendingPrune = pending; pending != nil {
+		p.addCondition(v1alpha1.ConditionPrunePending, true, "GracePeriod")
+	}
+}
+
+func describePending(pending *v1alpha1.PendingPrune) string {
+	if pending == nil {
+		return ""
+	}
+	return fmt.Sprintf("; %s will be deleted after %s", describeData(&pending.Data), pending.DeleteAfter.UTC().Format(time.RFC3339))
 }
 
 func (p *pass) setHeld(held *v1alpha1.HeldPrune) {
-	p.setPhase(v1alpha1.PhasePending, v1alpha1.ConditionPruneHeld,
-		fmt.Sprintf("deleting %s needs approval: run zae template approve %s -n %s", countObjects(held.Count), p.instance.Name, p.instance.Namespace))
+	message := fmt.Sprintf("deleting %s needs approval: run zae template approve %s -n %s", countObjects(held.Count+held.Nested), p.instance.Name, p.instance.Namespace)
+	if held.Data != nil {
+		message += "; this deletes " + describeData(held.Data)
+	}
+	p.setPhase(v1alpha1.PhasePending, v1alpha1.ConditionPruneHeld, message)
 	p.addCondition(v1alpha1.ConditionPruneHeld, true, "MassDeletion")
 	p.status.HeldPrune = held
+}
+
+// listData returns nil if there is no data.
+func (p *pass) listData(data manifest.Set) *v1alpha1.DataList {
+	list := template.ListData(data, maxListed)
+	if list != nil {
+		for i, name := range list.Objects {
+			list.Objects[i] = p.redact(name)
+		}
+	}
+	return list
+}
+
+func describeData(data *v1alpha1.DataList) string {
+	names := first(data.Objects, 3)
+	text := "the data in " + strings.Join(names, ", ")
+	if more := data.Count - len(names); more > 0 {
+		text += fmt.Sprintf(" and %d more", more)
+	}
+	return text
 }
 
 // writeStatus stores the status if it has changed, and records an event for a new problem or a recovery.
@@ -108,6 +144,8 @@ func (p *pass) writeStatus(ctx context.Context) error {
 	switch {
 	case needsAttention(after) && after.Message != before.Message:
 		p.event(corev1.EventTypeWarning, after.Conditions[0].Reason, after.Message)
+	case after.PendingPrune != nil && after.Message != before.Message:
+		p.event(corev1.EventTypeWarning, v1alpha1.ConditionPrunePending, after.Message)
 	case needsAttention(&before) && after.Phase == v1alpha1.PhaseReady:
 		p.event(corev1.EventTypeNormal, "Recovered", after.Message)
 	}

@@ -12,15 +12,20 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
 )
 
 // errFinalized ends a pass that has no status to write, because the teardown is complete.
 var errFinalized = errors.New("the instance is finalized")
 
-// teardown removes the instance's objects stage by stage. It relies only on status.kinds, and lists from the API
-// server, since a lagging cache could leak an object.
+// teardown removes the instance's objects stage by stage. It relies only on the recorded inventory, and lists from the
+// API server, since a lagging cache could leak an object.
 func (p *pass) teardown(ctx context.Context) error {
 	scopes, err := p.recorded()
+	if err != nil {
+		return err
+	}
+	keepData, err := p.deletedAsOrphan(ctx)
 	if err != nil {
 		return err
 	}
@@ -29,24 +34,55 @@ func (p *pass) teardown(ctx context.Context) error {
 			return err
 		}
 		if len(p.observed.Owned) == 0 {
-			return cmp.Or(p.setFinalizer(ctx, p.instance, finalizerTeardown, false), errFinalized)
+			return p.finalize(ctx, keepData)
+		}
+		removal, err := p.classify(ctx)
+		if err != nil {
+			return err
+		}
+		if keepData {
+			removal = keepingData(removal)
+		}
+		if len(removal.Orphans) > 0 {
+			if err := p.orphan(ctx, removal.Orphans); err != nil {
+				return err
+			}
+			continue
 		}
 		current := 0
 		for _, o := range p.observed.Owned {
 			current = max(current, stage(o.ID()))
 		}
-		objects := slices.DeleteFunc(p.obsolete(), func(o manifest.Object) bool { return stage(o.ID()) < current })
+		objects := slices.DeleteFunc(removal.Deletes, func(o manifest.Object) bool { return stage(o.ID()) < current })
 		if len(objects) == 0 {
 			return waitingError("waiting for the finalizers of " + summarize(p.observed.Terminating))
 		}
-		removal, err := classify(objects)
-		if err != nil {
-			return err
-		}
-		if err := p.prune(ctx, removal); err != nil {
+		if _, err := p.delete(ctx, objects); err != nil {
 			return err
 		}
 	}
+}
+
+// keepingData orphans the data and the child instances that r would delete.
+func keepingData(r template.Removal) template.Removal {
+	out := template.Removal{Orphans: r.Orphans}
+	for _, o := range r.Deletes {
+		if mayHoldData(o.ID()) {
+			out.Orphans = append(out.Orphans, o)
+		} else {
+			out.Deletes = append(out.Deletes, o)
+		}
+	}
+	return out
+}
+
+func (p *pass) finalize(ctx context.Context, orphaned bool) error {
+	if orphaned { // otherwise the marker is garbage collected
+		if err := p.deleteCascadeMarker(ctx); err != nil {
+			return err
+		}
+	}
+	return cmp.Or(p.setFinalizer(ctx, p.instance, finalizerTeardown, false), errFinalized)
 }
 
 // protectTemplate keeps a finalizer on a Template for as long as an instance references it.

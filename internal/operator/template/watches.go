@@ -19,6 +19,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
+	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 )
 
@@ -99,8 +100,13 @@ func (w *watches) notify(s scope, before, after *unstructured.Unstructured) {
 	}
 }
 
+// statusOnly reports whether an update changed only the status, or the checkpoint of a child instance.
 func statusOnly(before, after *unstructured.Unstructured) bool {
-	return !reflect.DeepEqual(before.Object["status"], after.Object["status"]) && len(apply.ChangedFields(before.Object, after.Object)) == 0
+	changed := apply.ChangedFields(before.Object, after.Object)
+	if len(changed) == 0 {
+		return !reflect.DeepEqual(before.Object["status"], after.Object["status"])
+	}
+	return slices.Equal(changed, []string{"metadata.annotations[" + v1alpha1.AnnotationCheckpoint + "]"})
 }
 
 // subscriber is woken by a change to anything that it read in its last reconcile. It is not safe for concurrent use.

@@ -82,7 +82,7 @@ func (h *Handlers) each(ctx context.Context, visit func(apitype.TemplateInstance
 // rank orders instances by how much attention they need.
 func rank(s apitype.TemplateInstanceSummary) int {
 	switch {
-	case s.Phase == string(templatesv1.PhaseFailed) || s.HeldDeletions > 0:
+	case s.Phase == string(templatesv1.PhaseFailed) || s.HeldDeletions+s.DataDeletions > 0:
 		return 0
 	case s.Parent == "":
 		return 1
@@ -110,8 +110,14 @@ func document(i *templatesv1.TemplateInstance) apitype.TemplateInstance {
 		},
 		Namespace: i.Namespace, Outputs: []apitype.TemplateOutput{}, OutputsOmitted: status.OutputsOmitted,
 	}
-	if status.HeldPrune != nil {
-		out.HeldDeletions = status.HeldPrune.Count
+	if held := status.HeldPrune; held != nil {
+		out.HeldDeletions = held.Count + held.Nested
+		if held.Data != nil {
+			out.DataDeletions, out.DataToDelete = held.Data.Count, held.Data.Objects
+		}
+	}
+	if pending := status.PendingPrune; pending != nil {
+		out.DataDeletions, out.DataToDelete, out.DeleteAfter = pending.Data.Count, pending.Data.Objects, &pending.DeleteAfter
 	}
 	for _, name := range slices.Sorted(maps.Keys(status.Outputs)) {
 		for _, object := range slices.Sorted(maps.Keys(status.Outputs[name])) {

@@ -47,9 +47,16 @@ function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => 
     <>
       {doc.heldDeletions ? (
         <Notice kind="warn" title={`${count(doc.heldDeletions, 'deletion')} waiting for approval`}>
+          <DataToDelete doc={doc} />
           <p>
             To review them, run <code>{`zae template approve ${doc.name} --namespace ${doc.namespace}`}</code>
           </p>
+        </Notice>
+      ) : null}
+      {doc.deleteAfter ? (
+        <Notice kind="warn" title={`Data will be deleted after ${new Date(doc.deleteAfter).toLocaleString()}`}>
+          <DataToDelete doc={doc} />
+          <p>To keep it, restore its source or suspend the instance.</p>
         </Notice>
       ) : null}
       <Card title="Overview" aside={<Refresh onClick={onRefresh} />}>
@@ -64,6 +71,23 @@ function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => 
           <dd>{message(doc)}</dd>
         </dl>
       </Card>
+    </>
+  )
+}
+
+function DataToDelete({ doc }: { doc: TemplateInstance }) {
+  const names = doc.dataToDelete ?? []
+  if (names.length === 0) return null
+  const more = (doc.dataDeletions ?? 0) - names.length
+  return (
+    <>
+      <p>This permanently deletes the data in:</p>
+      <ul>
+        {names.map((name, i) => (
+          <li key={i}>{sanitize(name)}</li>
+        ))}
+        {more > 0 ? <li>{`and ${more} more`}</li> : null}
+      </ul>
     </>
   )
 }
@@ -118,6 +142,7 @@ function InstanceState({ instance }: { instance: TemplateInstanceSummary }) {
     <span className="row tight">
       <Badge tone={tones[instance.phase] ?? 'busy'}>{instance.phase}</Badge>
       {instance.heldDeletions ? <Badge tone="warn">Needs approval</Badge> : null}
+      {instance.dataDeletions && !instance.heldDeletions ? <Badge tone="warn">Deleting data soon</Badge> : null}
     </span>
   )
 }

@@ -1,0 +1,69 @@
+package template
+
+import (
+	"context"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// An instance's objects have no owner references, so kubectl delete --cascade=orphan does nothing to them, and the
+// garbage collector removes its finalizer before the controller is sure to see it. An instance that can have data
+// therefore owns one empty ControllerRevision, the cascade marker. An orphaning deletion leaves the marker without an
+// owner; any other deletes it.
+
+func mayHoldData(id manifest.ID) bool { return id.IsData() || template.IsInstance(id) }
+
+func (p *pass) cascadeMarker() *appsv1.ControllerRevision {
+	return &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: p.instance.Namespace, Name: Name + "-" + string(p.instance.UID)}}
+}
+
+func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error {
+	if p.checkpoint.CascadeMarker || !slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return mayHoldData(s.id()) }) {
+		return nil
+	}
+	marker := p.cascadeMarker()
+	marker.Data = runtime.RawExtension{Raw: []byte("{}")}
+	marker.OwnerReferences = []metav1.OwnerReference{{
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindTemplateInstance, Name: p.instance.Name, UID: p.instance.UID,
+	}}
+	switch err := client.IgnoreAlreadyExists(p.client.Create(ctx, marker)); {
+	case err == nil:
+		p.checkpoint.CascadeMarker = true
+	case !apierrors.IsForbidden(err): // the role of an earlier version lacks this permission; the runtime reports that
+		return apply.RequestError(err, "create the cascade marker")
+	}
+	return nil
+}
+
+// deletedAsOrphan reports whether the instance was deleted with the propagation policy Orphan.
+func (p *pass) deletedAsOrphan(ctx context.Context) (bool, error) {
+	if orphaning := slices.Contains(p.instance.Finalizers, metav1.FinalizerOrphanDependents); orphaning || !p.checkpoint.CascadeMarker {
+		return orphaning, nil
+	}
+	marker := p.cascadeMarker()
+	err := p.live.Get(ctx, client.ObjectKeyFromObject(marker), marker)
+	if client.IgnoreNotFound(err) != nil {
+		return false, apply.RequestError(err, "get the cascade marker")
+	}
+	return err == nil && len(marker.OwnerReferences) == 0, nil
+}
+
+func (p *pass) deleteCascadeMarker(ctx context.Context) error {
+	if !p.checkpoint.CascadeMarker {
+		return nil
+	}
+	if err := client.IgnoreNotFound(p.client.Delete(ctx, p.cascadeMarker())); err != nil {
+		return apply.RequestError(err, "delete the cascade marker")
+	}
+	return nil
+}

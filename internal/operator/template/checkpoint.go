@@ -1,0 +1,81 @@
+package template
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+	controllerevent "sigs.k8s.io/controller-runtime/pkg/event"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/lastwrite"
+)
+
+// maxCheckpointNamespaces keeps the checkpoint below the size limit for annotations. Only the status lists any further
+// namespaces of Secrets.
+const maxCheckpointNamespaces = 2000
+
+// saveCheckpoint stores what a teardown needs in the instance's metadata, and adds the finalizer. It sends no request
+// if both are up to date.
+func (p *pass) saveCheckpoint(ctx context.Context, scopes inventory) error {
+	if err := p.createCascadeMarker(ctx, scopes); err != nil {
+		return err
+	}
+	p.checkpoint.Kinds = statusKinds(scopes)
+	for i, kind := range p.checkpoint.Kinds {
+		p.checkpoint.Kinds[i].Namespaces = first(kind.Namespaces, maxCheckpointNamespaces)
+	}
+	text, err := json.Marshal(p.checkpoint)
+	if err != nil {
+		return err
+	}
+	if p.instance.Annotations[v1alpha1.AnnotationCheckpoint] == string(text) && slices.Contains(p.instance.Finalizers, finalizerTeardown) {
+		return nil
+	}
+	updated := p.instance.DeepCopy()
+	metav1.SetMetaDataAnnotation(&updated.ObjectMeta, v1alpha1.AnnotationCheckpoint, string(text))
+	controllerutil.AddFinalizer(updated, finalizerTeardown)
+	if err := p.client.Patch(ctx, updated, lockedPatch(p.instance)); err != nil {
+		return patchError(err, "the checkpoint")
+	}
+	p.instance, p.state.lastWrite = updated, lastwrite.Of(updated)
+	return nil
+}
+
+// rememberApplied keeps an instance with sync: once from applying again if its status is lost.
+func (p *pass) rememberApplied(ctx context.Context, scopes inventory) error {
+	p.checkpoint.AppliedOnce = nil
+	if p.template.Spec.Sync == v1alpha1.SyncOnce {
+		p.checkpoint.AppliedOnce = new(p.status.Objects)
+	}
+	return p.saveCheckpoint(ctx, scopes)
+}
+
+// restoreStatus recovers what a pass cannot compute again, in case the status was lost.
+func (p *pass) restoreStatus() {
+	if p.status.Phase == "" {
+		p.state.brake.DeepCopyInto(&p.status.Brake)
+	}
+	if objects := p.checkpoint.AppliedOnce; objects != nil && !p.status.Applied {
+		p.status.Applied, p.status.Objects = true, *objects
+	}
+}
+
+// needsReconcile accepts the updates that do not change an instance's generation or labels, but still need a pass: a
+// lost status or checkpoint, and any other annotation.
+func needsReconcile(e controllerevent.UpdateEvent) bool {
+	before, after := e.ObjectOld.(*v1alpha1.TemplateInstance), e.ObjectNew.(*v1alpha1.TemplateInstance)
+	statusLost := (before.Status.Phase != "" && after.Status.Phase == "") || len(after.Status.Kinds) < len(before.Status.Kinds)
+	checkpointLost := before.Annotations[v1alpha1.AnnotationCheckpoint] != "" && after.Annotations[v1alpha1.AnnotationCheckpoint] == ""
+	return statusLost || checkpointLost || !maps.Equal(userAnnotations(before), userAnnotations(after))
+}
+
+func userAnnotations(instance client.Object) map[string]string {
+	annotations := maps.Clone(instance.GetAnnotations())
+	delete(annotations, v1alpha1.AnnotationCheckpoint)
+	return annotations
+}

@@ -1,0 +1,55 @@
+package template
+
+import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+)
+
+// Brake decides which deletions need approval. It counts over a window of time, because Kubernetes deletes the sources
+// of a bulk removal one by one.
+type Brake templates.BrakeStatus
+
+// Holds reports whether a set of deletions needs approval. Once the brake is engaged, data stays held even if the set
+// shrinks. Otherwise, restoring the sources one by one would delete the data of those that come last.
+func (b Brake) Holds(impact Impact, now time.Time) bool {
+	if impact.Objects == 0 {
+		return false
+	}
+	if b.Engaged && len(impact.Data) > 0 {
+		return true
+	}
+	deleted, total := impact.Objects, b.Baseline
+	for _, recent := range b.current(now) {
+		deleted, total = deleted+recent.Count, max(total, recent.Total)
+	}
+	return deleted > 10 && 2*deleted > total
+}
+
+// current returns a copy of the deletions that still count. None expires while the brake is engaged, so that waiting
+// never replaces an approval.
+func (b Brake) current(now time.Time) []templates.RecentDeletions {
+	return slices.DeleteFunc(slices.Clone(b.Recent), func(r templates.RecentDeletions) bool {
+		return !b.Engaged && !now.Before(r.Expires.Time)
+	})
+}
+
+// Record returns the brake with count more deletions, which count for at least the window. Expiry times are rounded up,
+// so that the list stays short.
+func (b Brake) Record(count int, now time.Time, window time.Duration) Brake {
+	if count == 0 || window == 0 {
+		return b
+	}
+	step := max((window / 20).Truncate(time.Second), time.Second)
+	expires := metav1.NewTime(now.Add(window + step).Truncate(step))
+	b.Recent = b.current(now)
+	if n := len(b.Recent); n == 0 || !b.Recent[n-1].Expires.Equal(&expires) {
+		b.Recent = append(b.Recent, templates.RecentDeletions{Expires: expires})
+	}
+	last := &b.Recent[len(b.Recent)-1]
+	last.Count, last.Total = last.Count+count, max(last.Total, b.Baseline)
+	return b
+}

@@ -1,0 +1,243 @@
+package template
+
+import (
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// IsInstance reports whether id is a TemplateInstance.
+func IsInstance(id manifest.ID) bool { return id.GVK().GroupKind() == instanceKind.GroupKind() }
+
+// Keeps reports whether an instance orphans one of its live objects instead of deleting it. Without a deletion policy,
+// it orphans only data that it adopted.
+func Keeps(instance metav1.Object, id manifest.ID, o metav1.Object) (bool, error) {
+	if HasDeletionPolicy(o) {
+		return Orphaned(o.GetAnnotations())
+	}
+	return id.IsData() && Adopted(instance, o), nil
+}
+
+// Family predicts what removing an instance's objects does, including the teardown of its descendants.
+type Family struct {
+	children map[types.UID][]*templates.TemplateInstance
+	byUID    map[types.UID]*templates.TemplateInstance
+	listData func(*templates.TemplateInstance) (manifest.Set, error)
+}
+
+// NewFamily indexes instances by their parent. listData returns the live objects of an instance that hold data.
+func NewFamily(all []*templates.TemplateInstance, listData func(*templates.TemplateInstance) (manifest.Set, error)) Family {
+	f := Family{map[types.UID][]*templates.TemplateInstance{}, map[types.UID]*templates.TemplateInstance{}, listData}
+	for _, i := range all {
+		parent := types.UID(i.Labels[templates.LabelOwner])
+		f.children[parent], f.byUID[i.UID] = append(f.children[parent], i), i
+	}
+	return f
+}
+
+// Removal holds obsolete objects, grouped by what happens to them.
+type Removal struct{ Deletes, Orphans manifest.Set }
+
+// Classify groups the obsolete objects among those that an instance owns, and keeps their order. A Namespace or CRD
+// without a deletion policy is orphaned if deleting it would delete data that the instance or a descendant keeps.
+func (f Family) Classify(instance *templates.TemplateInstance, owned, obsolete manifest.Set) (r Removal, err error) {
+	var kept holders
+	if slices.ContainsFunc(obsolete, isHolder) {
+		kept = holders{}
+		if err := f.addKept(kept, instance, owned, false, templates.MaxDepth); err != nil {
+			return r, err
+		}
+	}
+	for _, o := range obsolete {
+		switch keep, err := Keeps(instance, o.ID(), o.Unstructured()); {
+		case err != nil:
+			return Removal{}, &PolicyError{o.QualifiedID(), err}
+		case keep, kept.contains(o):
+			r.Orphans = append(r.Orphans, o)
+		default:
+			r.Deletes = append(r.Deletes, o)
+		}
+	}
+	return r, nil
+}
+
+// PolicyError reports an invalid deletion policy on a live object.
+type PolicyError struct {
+	id  manifest.ID
+	err error
+}
+
+func (e *PolicyError) Error() string { return fmt.Sprintf("%s: %s", e.id, e.err) }
+
+// holders is a set of namespaces (by name) and kinds that contain kept data.
+type holders map[any]bool
+
+func isHolder(o manifest.Object) bool {
+	return o.ID().GVK() == namespaceKind || o.ID().GVK() == crdKind
+}
+
+func (h holders) contains(o manifest.Object) bool {
+	if len(h) == 0 || !isHolder(o) || HasDeletionPolicy(o.Unstructured()) {
+		return false
+	}
+	if o.ID().GVK() == namespaceKind {
+		return h[o.ID().Name]
+	}
+	group, _, _ := unstructured.NestedString(o.Tree, "spec", "group")
+	kind, _, _ := unstructured.NestedString(o.Tree, "spec", "names", "kind")
+	return h[schema.GroupKind{Group: group, Kind: kind}]
+}
+
+// addKept adds the holders of the data that an instance and its descendants keep. An orphaned instance keeps all.
+func (f Family) addKept(h holders, instance *templates.TemplateInstance, owned manifest.Set, orphaned bool, depth int) error {
+	for _, o := range owned {
+		id := o.QualifiedID()
+		if !id.IsData() {
+			continue
+		}
+		if keep, err := Keeps(instance, id, o.Unstructured()); orphaned || keep || err != nil {
+			h[id.Namespace], h[id.GVK().GroupKind()] = true, true
+		}
+	}
+	for _, child := range f.childrenOf(instance, depth) {
+		data, err := f.listData(child)
+		if err != nil {
+			return err
+		}
+		childOrphaned, _ := Orphaned(child.Annotations) // an invalid policy is reported when the child is pruned
+		if err := f.addKept(h, child, data, orphaned || childOrphaned, depth-1); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// childrenOf returns nothing at depth 0, so that edited owner labels cannot cause an infinite recursion.
+func (f Family) childrenOf(instance *templates.TemplateInstance, depth int) []*templates.TemplateInstance {
+	if depth == 0 {
+		return nil
+	}
+	return f.children[instance.UID]
+}
+
+// Impact is the effect of deleting objects.
+type Impact struct {
+	// Objects counts the objects and everything beneath the instances among them, whatever its deletion policy.
+	Objects int
+	// Data is the data that is lost, directly or by the teardown of an instance.
+	Data manifest.Set
+}
+
+// Impact returns the effect of deleting live objects.
+func (f Family) Impact(deletes ...manifest.Object) (Impact, error) {
+	impact := Impact{Objects: len(deletes) + f.Beneath(deletes)}
+	for _, o := range deletes {
+		if o.ID().IsData() {
+			impact.Data = append(impact.Data, o)
+		} else if child := f.instance(o); child != nil {
+			data, err := f.TeardownData(child)
+			if err != nil {
+				return Impact{}, err
+			}
+			impact.Data = append(impact.Data, data...)
+		}
+	}
+	return impact, nil
+}
+
+// TeardownData returns the data that deleting an instance deletes.
+func (f Family) TeardownData(instance *templates.TemplateInstance) (manifest.Set, error) {
+	return f.teardownData(instance, templates.MaxDepth)
+}
+
+func (f Family) teardownData(instance *templates.TemplateInstance, depth int) (manifest.Set, error) {
+	owned, err := f.listData(instance)
+	if err != nil {
+		return nil, err
+	}
+	owned = slices.DeleteFunc(owned, isTerminating)
+	// An invalid policy blocks only that instance's teardown, and may yet be corrected to Delete.
+	var valid, invalid manifest.Set
+	for _, o := range owned {
+		if _, err := Orphaned(o.Unstructured().GetAnnotations()); err != nil {
+			invalid = append(invalid, o)
+		} else {
+			valid = append(valid, o)
+		}
+	}
+	removal, err := f.Classify(instance, owned, valid)
+	if err != nil {
+		return nil, err
+	}
+	removal.Deletes = append(removal.Deletes, invalid...)
+	for _, child := range f.childrenOf(instance, depth) {
+		if orphaned, _ := Orphaned(child.Annotations); orphaned {
+			continue
+		}
+		data, err := f.teardownData(child, depth-1)
+		if err != nil {
+			return nil, err
+		}
+		removal.Deletes = append(removal.Deletes, data...)
+	}
+	return removal.Deletes, nil
+}
+
+// Size returns the number of objects that an instance has, including those of its descendants. Objects created since
+// its last complete apply do not count, or renaming everything would bypass the brake.
+func (f Family) Size(instance *templates.TemplateInstance, owned manifest.Set) int {
+	owned = slices.DeleteFunc(slices.Clone(owned), isTerminating)
+	size := len(owned)
+	if applied := instance.Status.Objects; applied > 0 {
+		size = min(size, applied)
+	}
+	return size + f.Beneath(owned)
+}
+
+// Beneath returns the number of objects beneath the instances in a set.
+func (f Family) Beneath(objects manifest.Set) (n int) {
+	for _, o := range objects {
+		if child := f.instance(o); child != nil {
+			n += f.beneath(child, templates.MaxDepth)
+		}
+	}
+	return n
+}
+
+func (f Family) beneath(instance *templates.TemplateInstance, depth int) int {
+	n := instance.Status.Objects
+	for _, child := range f.childrenOf(instance, depth) {
+		n += f.beneath(child, depth-1)
+	}
+	return n
+}
+
+// instance returns the instance that o is, or nil.
+func (f Family) instance(o manifest.Object) *templates.TemplateInstance {
+	if !IsInstance(o.ID()) {
+		return nil
+	}
+	return f.byUID[o.Unstructured().GetUID()]
+}
+
+func isTerminating(o manifest.Object) bool { return o.Unstructured().GetDeletionTimestamp() != nil }
+
+// ListData names data for a plan or status, sorted and limited to the first limit objects. It returns nil for no data.
+func ListData(data manifest.Set, limit int) *templates.DataList {
+	if len(data) == 0 {
+		return nil
+	}
+	names := make([]string, len(data))
+	for i, o := range data {
+		names[i] = o.QualifiedID().String()
+	}
+	slices.Sort(names)
+	return &templates.DataList{Count: len(names), Objects: names[:min(len(names), limit)]}
+}
