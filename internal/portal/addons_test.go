@@ -296,7 +296,7 @@ func TestGet_OmitsSecretValues(t *testing.T) {
 		SecretRefs: map[string]apitype.SecretRef{
 			"a.first": {Name: "zaentrum-addon-example-a", Key: "values.yaml"}, "z.last": {Name: "zaentrum-addon-example-a", Key: "k"},
 		},
-		Registered: true, RegistrationError: "did not answer",
+		Registered: true, RegistrationError: "did not answer", RegistrationState: apitype.RegistrationPending,
 		DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", PlanDigest: apitype.PlanDigest(a.Status.Plan),
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
