@@ -110,12 +110,17 @@ func (addonController) CacheOptions() cache.Options {
 	return o
 }
 
-// stripMetadata drops managed fields and kubectl's last-applied annotation. It checks before writing because it is
-// also called on objects that are already cached and shared.
+// stripMetadata drops kubectl's last-applied annotation and the managed fields, except for the name of the manager that
+// last wrote an addon's spec. It checks before writing because it is also called on objects that are already cached and
+// shared.
 func stripMetadata(o any) (any, error) {
 	if m, ok := o.(metav1.Object); ok {
-		if m.GetManagedFields() != nil {
-			m.SetManagedFields(nil)
+		if entries := m.GetManagedFields(); len(entries) > 0 && entries[0].Operation != "" {
+			entries = nil
+			if a, isAddon := o.(*v1alpha1.ZaentrumAddon); isAddon {
+				entries = []metav1.ManagedFieldsEntry{{Manager: specManager(a)}}
+			}
+			m.SetManagedFields(entries)
 		}
 		if m.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != "" {
 			delete(m.GetAnnotations(), corev1.LastAppliedConfigAnnotation)

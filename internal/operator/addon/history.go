@@ -2,6 +2,7 @@ package addon
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -15,43 +16,49 @@ import (
 )
 
 const (
-	maxHistoryValuesBytes = 16 << 10
+	// maxHistoryBytes limits the history without its values, which long valuesFrom lists could make too large.
+	maxHistoryBytes = 192 << 10
 	// Shorter secrets would match plain values by coincidence, and the spec shows those values anyway.
 	minHistorySecretLength = 8
+	maxChangedBy           = 256
 )
 
-// updateHistory adds the applied revision, unless it equals the latest.
+// updateHistory adds the applied revision, unless it equals the latest. The revision holds its values at any size;
+// storeValues moves large ones out of the status.
 func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) []v1alpha1.Installation {
-	if isDeployed(history, a.Generation, o.applied) {
-		return withPin(history, a)
+	history = slices.Clone(history)
+	unchanged := len(history) > 0 && history[0].Chart == *o.applied &&
+		slices.Equal(history[0].ValuesFrom, a.Spec.ValuesFrom) && history[0].HasValues(a.Spec.Values)
+	if !unchanged && !isDeployed(history, a.Generation, o.applied) {
+		revision := v1alpha1.Installation{
+			Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation,
+			ChangedBy: truncate(redact.Printable(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
+		}
+		if o.plan != nil {
+			revision.ChartVersion = truncate(redact.Printable(o.plan.Chart.Version), maxChartText)
+		}
+		recordValues(&revision, a, o.plan)
+		history = slices.Insert(history, 0, revision)
+		v1alpha1.NumberRevisions(history)
+	} else if history[0].ValuesLeftOut && o.plan != nil {
+		// This records values that an earlier release left out, and recreates a deleted ConfigMap.
+		recordValues(&history[0], a, o.plan)
 	}
-	revision := v1alpha1.Installation{
-		Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation,
-		DigestPinned: a.Spec.Chart.Digest != "",
+	// Without DigestPinned, discarding a pending change would drop the digest from the spec.
+	history[0].DigestPinned, history[0].KeptClaims = a.Spec.Chart.Digest != "", o.keptClaims
+	return history
+}
+
+// recordValues copies the addon's plain values to a revision, unless they may contain a secret.
+func recordValues(revision *v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, plan *v1alpha1.Plan) {
+	revision.Values, revision.ValuesLeftOut, revision.ValuesDigest, revision.ValuesConfigMaps = nil, false, "", nil
+	if a.Spec.Values == nil || len(a.Spec.Values.Raw) == 0 {
+		return
 	}
-	if o.plan != nil {
-		revision.ChartVersion = truncate(redact.Printable(o.plan.Chart.Version), maxChartText)
+	revision.Values = &runtime.RawExtension{Raw: compacted(a.Spec.Values.Raw)}
+	if hasPlainSecret(a, plan) {
+		omitValues(revision)
 	}
-	if a.Spec.Values != nil && len(a.Spec.Values.Raw) > 0 {
-		revision.Values = &runtime.RawExtension{Raw: compacted(a.Spec.Values.Raw)}
-	}
-	if revision.Values != nil && (len(revision.Values.Raw) > maxHistoryValuesBytes || hasPlainSecret(a, o.plan)) {
-		omitValues(&revision)
-	}
-	if len(history) > 0 && sameInstallation(history[0], revision) {
-		return withPin(history, a)
-	}
-	history = append([]v1alpha1.Installation{revision}, history...)
-	v1alpha1.NumberRevisions(history)
-	if len(history) <= v1alpha1.MaxHistory {
-		return history
-	}
-	kept, rest := slices.Clone(history[:v1alpha1.MaxHistory]), history[v1alpha1.MaxHistory:]
-	ready := func(i v1alpha1.Installation) bool { return i.Ready }
-	if good := slices.IndexFunc(rest, ready); good >= 0 && !slices.ContainsFunc(kept, ready) {
-		kept[len(kept)-1] = rest[good] // keep a rollback target
-	}
-	return kept
 }
 
 // isDeployed reports whether the latest revision was applied from this generation and chart.
@@ -59,26 +66,95 @@ func isDeployed(history []v1alpha1.Installation, generation int64, chart *v1alph
 	return len(history) > 0 && history[0].Generation == generation && history[0].Chart == *chart
 }
 
-// withPin records whether the latest revision is pinned. Earlier zae versions did not record this, and without it,
-// discarding a pending change would drop the digest from the spec.
-func withPin(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon) []v1alpha1.Installation {
-	history = slices.Clone(history)
-	history[0].DigestPinned = a.Spec.Chart.Digest != ""
+// markHealthy records whether the deployed revision is healthy. The revision of an atomic install is healthy only once
+// the API server has accepted it, because it may still break the addon's manifest.
+func markHealthy(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon) {
+	if len(s.History) == 0 {
+		return
+	}
+	deployed, request := &s.History[0], a.LastAtomicRequest()
+	// The addon may have been suspended since the request succeeded.
+	accepted := request != nil && request.State == v1alpha1.AtomicSucceeded &&
+		request.Generation <= deployed.Generation && deployed.Generation <= request.Current
+	jobFailed := slices.ContainsFunc(s.Jobs, func(j v1alpha1.JobRun) bool { return j.State == v1alpha1.JobFailed })
+	switch {
+	case s.Phase == v1alpha1.PhaseDegraded && jobFailed: // earlier releases did not wait for Jobs
+		deployed.Ready = false
+	case accepted, s.Phase == v1alpha1.PhaseReady && v1alpha1.JobsFinished(s.Jobs) && !a.AtomicPending():
+		deployed.Ready = true
+	}
+}
+
+// restorable returns the revisions that a discard, a default rollback or an atomic install may restore. They stay in
+// the history, and their values Secrets are kept.
+func restorable(a *v1alpha1.ZaentrumAddon, history []v1alpha1.Installation) (revisions []v1alpha1.Installation) {
+	request := a.AtomicRequest()
+	var healthy, target bool
+	for i, revision := range history {
+		keep := i == 0 || a.AtomicPending() && revision.Revision == request.Revision
+		if revision.Ready && !target {
+			target = i > 0 && !sameInstallation(&revision, &history[0])
+			keep = keep || target || !healthy
+			healthy = true
+		}
+		if keep {
+			revisions = append(revisions, revision)
+		}
+	}
+	return revisions
+}
+
+func sameInstallation(a, b *v1alpha1.Installation) bool {
+	sameValues := a.SameValues(b) || !a.ValuesKnown() || !b.ValuesKnown() // a rollback keeps the current values
+	return a.Chart == b.Chart && slices.Equal(a.ValuesFrom, b.ValuesFrom) && sameValues
+}
+
+// trimHistory drops the oldest revisions beyond limit or maxHistoryBytes, except restorable ones.
+func trimHistory(a *v1alpha1.ZaentrumAddon, history []v1alpha1.Installation, limit int) []v1alpha1.Installation {
+	protected := restorable(a, history)
+	for i := len(history) - 1; i > 0 && (len(history) > limit || sizeWithoutValues(history) > maxHistoryBytes); i-- {
+		if !slices.ContainsFunc(protected, func(p v1alpha1.Installation) bool { return p.Revision == history[i].Revision }) {
+			history = slices.Delete(history, i, i+1)
+		}
+	}
 	return history
 }
 
-// sameInstallation compares chart and values. A revision with omitted values equals no other.
-func sameInstallation(a, b v1alpha1.Installation) bool {
-	if a.Chart != b.Chart || a.ValuesLeftOut || b.ValuesLeftOut || !slices.Equal(a.ValuesFrom, b.ValuesFrom) {
-		return false
+func historyLimit(a *v1alpha1.ZaentrumAddon) int {
+	if a.SpecError != "" { // the limit is unknown
+		return len(a.Status.History)
 	}
-	raw := func(v *runtime.RawExtension) []byte {
-		if v == nil || string(v.Raw) == "{}" {
-			return nil
+	return int(cmp.Or(a.Spec.RevisionHistoryLimit, v1alpha1.DefaultRevisionHistoryLimit))
+}
+
+func sizeWithoutValues(history []v1alpha1.Installation) int {
+	history = slices.Clone(history)
+	for i := range history {
+		history[i].Values = nil
+	}
+	return size(&v1alpha1.ZaentrumAddonStatus{History: history})
+}
+
+// forgetDigests drops the digest of values that contained a secret, once their revision is no longer deployed. The
+// digest could be used to test a guess of that secret.
+func forgetDigests(history []v1alpha1.Installation) {
+	for i := 1; i < len(history); i++ {
+		if len(history[i].ValuesConfigMaps) == 0 {
+			history[i].ValuesDigest = ""
 		}
-		return v.Raw
 	}
-	return bytes.Equal(raw(a.Values), raw(b.Values))
+}
+
+// specManager returns the field manager that last wrote the spec, or "". A cached addon has only that entry.
+func specManager(a *v1alpha1.ZaentrumAddon) string {
+	var last metav1.ManagedFieldsEntry
+	for _, e := range a.ManagedFields {
+		fields, _ := json.Marshal(e.FieldsV1) // decoded from JSON, so it cannot fail
+		if (e.FieldsV1 == nil || bytes.Contains(fields, []byte(`"f:spec"`))) && !e.Time.Before(last.Time) {
+			last = e
+		}
+	}
+	return last.Manager
 }
 
 // compacted removes whitespace from JSON, so that formatting does not affect comparisons.
@@ -92,6 +168,7 @@ func compacted(raw []byte) []byte {
 
 func omitValues(revision *v1alpha1.Installation) {
 	if revision.Values != nil {
+		revision.ValuesDigest = v1alpha1.ValuesDigest(revision.Values)
 		revision.Values, revision.ValuesLeftOut = nil, true
 	}
 }

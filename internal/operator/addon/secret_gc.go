@@ -189,8 +189,8 @@ func (c *secretCollector) annotate(ctx context.Context, s *unstructured.Unstruct
 	return ignoreStale(c.client.Patch(ctx, m, patch))
 }
 
-// references reports whether the spec or the deployed revision uses a values Secret. The deployed revision counts
-// because a pending or failed change can still be reverted. An addon that cannot be decoded may use any Secret.
+// references reports whether the spec or a restorable revision uses a values Secret. An addon that cannot be decoded may
+// use any Secret.
 func references(a *v1alpha1.ZaentrumAddon, name string) bool {
 	if name == v1alpha1.GeneratedSecretName(a.Name) || a.Undecodable() {
 		return true
@@ -205,5 +205,13 @@ func references(a *v1alpha1.ZaentrumAddon, name string) bool {
 	if len(a.Status.History) == 0 {
 		return a.Spec.Suspend // deployed before history was recorded, so it may use any values Secret
 	}
-	return slices.ContainsFunc(a.Status.History[0].ValuesFrom, reads)
+	return slices.ContainsFunc(restorableSources(a), reads)
+}
+
+// restorableSources returns the valuesFrom entries of the deployed revision and the rollback target.
+func restorableSources(a *v1alpha1.ZaentrumAddon) (sources []v1alpha1.ValuesSource) {
+	for _, revision := range restorable(a, a.Status.History) {
+		sources = append(sources, revision.ValuesFrom...)
+	}
+	return sources
 }

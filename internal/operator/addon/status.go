@@ -32,17 +32,14 @@ func computeStatus(a *v1alpha1.ZaentrumAddon, o *outcome, secrets []v1alpha1.Val
 	if o.health != nil {
 		s.Components, s.Jobs = o.health.Components, o.health.Jobs
 	}
-	if o.claims != nil {
-		s.VolumeClaims = o.claims
-	}
+	o.setObjects(&s)
 	if o.applied != nil {
 		s.LastAppliedChart = o.applied
 		s.History = updateHistory(s.History, a, o, now)
 	}
 	s = *s.DeepCopy()
-	if s.Phase == v1alpha1.PhaseReady && len(s.History) > 0 {
-		s.History[0].Ready = true
-	}
+	markHealthy(&s, a)
+	s.History = trimHistory(a, s.History, historyLimit(a))
 	setConditions(&s, a, o, now)
 	return s
 }
@@ -56,45 +53,73 @@ type patchResult struct {
 // patchStatus writes the outcome to the status. If the installed CRD rejects that status, patchStatus writes one that
 // reports the rejection and has no plan.
 func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *secretSet) (patchResult, error) {
-	result, err := r.writeStatus(ctx, a, o, known)
+	result, err := r.writeStatus(ctx, a, o, known, historyLimit(a))
+	if apierrors.IsInvalid(err) && len(a.Status.History) == v1alpha1.MaxHistory { // the CRD may be an earlier release's
+		result, err = r.writeStatus(ctx, a, o, known, v1alpha1.MaxHistory)
+	}
 	if !apierrors.IsInvalid(err) {
 		return result, err
 	}
 	message := r.format.ExplainRejection(err)
 	r.warnOnce(ctx, a, v1alpha1.ReasonStatusRejected, message)
 	rejected := failedOutcome(a, v1alpha1.ReasonStatusRejected, message, 0)
-	rejected.ready, rejected.health, rejected.applied = rejected.planned, o.health, o.applied
+	rejected.ready, rejected.health, rejected.applied, rejected.keptClaims = rejected.planned, o.health, o.applied, o.keptClaims
 	r.state(a).steady = nil
-	if _, err = r.writeStatus(ctx, a, rejected, known); apierrors.IsInvalid(err) {
+	if _, err = r.writeStatus(ctx, a, rejected, known, max(len(a.Status.History), v1alpha1.MaxHistory)); apierrors.IsInvalid(err) {
 		err = nil // only the event and the log can report it
 	}
 	return patchResult{deferredFor: r.maxRetryDelay}, err
 }
 
-// writeStatus patches the status if it has changed, updates a, and records events.
-func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *secretSet) (patchResult, error) {
+// writeStatus completes the next status and stores it, together with the values of its revisions.
+func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *secretSet, maxRevisions int) (patchResult, error) {
 	secrets := a.Status.ValuesSecrets
+	var objects valuesObjects                        // nil if the cache cannot be read
 	if usable, _ := r.shard.Cache.Usable(); usable { // reading an unsynced cache would block
 		if list, err := valuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy); err == nil {
 			secrets = summarizeSecrets(list, a.Name)
 		}
+		objects, _ = r.valuesObjects(ctx, a)
 	}
 	status := computeStatus(a, o, secrets, metav1.NewTime(r.now()))
+	status.History = trimHistory(a, status.History, maxRevisions)
+	if objects != nil {
+		trackSources(status.History, objects, o.applied != nil)
+		dropStoredSecrets(status.History, objects, known)
+	}
 	known.redactStatus(&status)
-	result := patchResult{truncated: limitStatus(&status)}
+	var result patchResult
+	if !r.storeValues(ctx, a, &status, objects) {
+		result.deferredFor = r.maxRetryDelay
+	}
+	result.truncated = limitStatus(&status)
+	forgetDigests(status.History)
 	r.format.Normalize(&status)
+
+	history := status.DeepCopy().History // the installed CRD may not store all of it
+	deferredFor, err := r.sendStatus(ctx, a, o, status)
+	result.deferredFor = cmp.Or(deferredFor, result.deferredFor)
+	// With a CRD that drops the history, only the status of an apply names the ConfigMaps that are in use.
+	if err == nil && deferredFor == 0 && o.applied != nil && o.plan != nil {
+		err = r.deleteUnusedValues(ctx, history, objects)
+	}
+	return result, err
+}
+
+// sendStatus patches the status if it has changed, updates a, and records events. If the patch is rate-limited, it
+// returns when the patch is due.
+func (r *reconciler) sendStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, status v1alpha1.ZaentrumAddonStatus) (time.Duration, error) {
 	if a.StatusError == "" && equality.Semantic.DeepEqual(a.Status, status) {
-		return result, nil
+		return 0, nil
 	}
 	state := r.state(a)
 	if age := r.now().Sub(state.lastWriteAt); age >= 0 && age < progressInterval && onlyProgressChanged(&a.Status, &status) {
-		result.deferredFor = progressInterval - age
-		return result, nil
+		return progressInterval - age, nil
 	}
 	patched := a.DeepCopy()
 	patched.Status = status
 	if err := r.client.Status().Patch(ctx, patched, r.format.From(a)); err != nil {
-		return result, client.IgnoreNotFound(fmt.Errorf("status: %w", err))
+		return 0, client.IgnoreNotFound(fmt.Errorf("status: %w", err))
 	}
 	if a.StatusError != "" {
 		r.warnOnce(ctx, a, reasonUndecodable, a.StatusError+"; the status was rebuilt")
@@ -104,7 +129,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	r.recordPhaseChange(ctx, patched, &a.Status)
 	r.recordRepublished(ctx, patched, &a.Status, o.republished)
 	*a = *patched
-	return result, nil
+	return 0, nil
 }
 
 const (

@@ -55,6 +55,7 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 		if s.foundInValues(status.History[i].Values) {
 			omitValues(&status.History[i])
 		}
+		texts(status.History[i].KeptClaims)
 	}
 	p := status.Plan
 	if p == nil {

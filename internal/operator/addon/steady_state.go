@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
@@ -56,19 +55,17 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	for i := range platforms.Items {
 		versions[platforms.Items[i].UID] = strconv.FormatInt(platforms.Items[i].Generation, 10)
 	}
-	secrets, err := valuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy)
+	objects, err := r.valuesObjects(ctx, a) // including those of earlier revisions, whose state the history reports
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range secrets {
-		versions[s.GetUID()] = s.GetResourceVersion()
+	for _, u := range objects {
+		versions[u.GetUID()] = u.GetResourceVersion()
 	}
 	for _, src := range a.Spec.ValuesFrom {
-		u := object(corev1.SchemeGroupVersion.WithKind(string(src.Kind)))
-		if err := r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: src.Name}, u, client.UnsafeDisableDeepCopy); err != nil {
-			return nil, client.IgnoreNotFound(err)
+		if objects[valuesObjectID{src.Kind, src.Name}] == nil {
+			return nil, nil
 		}
-		versions[u.GetUID()] = u.GetResourceVersion()
 	}
 	return versions, nil
 }

@@ -44,7 +44,7 @@ func (r *reconciler) markQueued() predicate.Predicate {
 }
 
 func (c *secretCollector) register(b *builder.Builder) error {
-	changed := predicate.Or(onUpdate(specOrMetadataChanged), onUpdate(deployedSourcesChanged))
+	changed := predicate.Or(onUpdate(specOrMetadataChanged), onUpdate(restorableSourcesChanged))
 	return b.Watches(object(secretKind), handler.EnqueueRequestsFromMapFunc(addonByLabel)).
 		Watches(&v1alpha1.ZaentrumAddon{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(changed)).
 		Complete(c)
@@ -64,15 +64,9 @@ func specOrMetadataChanged(before, after *v1alpha1.ZaentrumAddon) bool {
 		!maps.Equal(before.Annotations, after.Annotations) || !slices.Equal(before.Finalizers, after.Finalizers)
 }
 
-// deployedSourcesChanged detects a new revision that may leave a values Secret unreferenced.
-func deployedSourcesChanged(before, after *v1alpha1.ZaentrumAddon) bool {
-	sources := func(a *v1alpha1.ZaentrumAddon) []v1alpha1.ValuesSource {
-		if len(a.Status.History) == 0 {
-			return nil
-		}
-		return a.Status.History[0].ValuesFrom
-	}
-	return !slices.Equal(sources(before), sources(after))
+// restorableSourcesChanged detects a new or newly healthy revision, which may leave a values Secret unreferenced.
+func restorableSourcesChanged(before, after *v1alpha1.ZaentrumAddon) bool {
+	return !slices.Equal(restorableSources(before), restorableSources(after))
 }
 
 func addonByLabel(_ context.Context, o client.Object) []reconcile.Request {

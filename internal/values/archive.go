@@ -1,0 +1,38 @@
+package values
+
+import (
+	"bytes"
+	"compress/gzip"
+	"errors"
+	"io"
+	"slices"
+)
+
+const (
+	// maxPartBytes keeps a part below the size limit of a ConfigMap.
+	maxPartBytes = 900 << 10
+	// maxDocumentBytes is above the largest request that Kubernetes accepts.
+	maxDocumentBytes = 4 << 20
+)
+
+// Compress gzips a values document and splits it into parts that each fit in a ConfigMap.
+func Compress(document []byte) [][]byte {
+	var out bytes.Buffer
+	w := gzip.NewWriter(&out)
+	_, _ = w.Write(document) // writing to a buffer cannot fail
+	_ = w.Close()
+	return slices.Collect(slices.Chunk(out.Bytes(), maxPartBytes))
+}
+
+// Decompress reverses Compress.
+func Decompress(parts [][]byte) ([]byte, error) {
+	r, err := gzip.NewReader(bytes.NewReader(slices.Concat(parts...)))
+	if err != nil {
+		return nil, err
+	}
+	document, err := io.ReadAll(io.LimitReader(r, maxDocumentBytes+1))
+	if len(document) > maxDocumentBytes {
+		return nil, errors.New("the values document is too large")
+	}
+	return document, err
+}
