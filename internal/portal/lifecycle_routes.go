@@ -28,7 +28,8 @@ func (s *Server) revisionRoutes() []route {
 		endpoint(s, route{
 			method: "GET", path: chart + "/rollback", id: "getRollback", access: chartAdmin, status: http.StatusOK,
 			summary: "Get the patch that restores a revision.", codes: []fault.Code{fault.Malformed, fault.Invalid},
-			query: []parameter{{"revision", "The revision's number. Defaults to the previous healthy revision."}},
+			detail: "It changes nothing. The notes list what the patch cannot restore.",
+			query:  []parameter{{"revision", "The revision's number. Defaults to the previous healthy revision."}},
 		}, s.addons.Rollback),
 	}
 }

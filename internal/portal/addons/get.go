@@ -42,6 +42,8 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		Registered: registered.Registered, RegistrationError: registered.Error,
 		DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], PendingPrune: a.Status.PendingPrune,
+		ValuesFrom: unlessOnlyInputs(a.Spec.ValuesFrom), KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
+		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore},
 	}
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
 	out.RegistrationState = registration.StateOf(a, registered.Attempt)
@@ -94,38 +96,16 @@ func (s *Service) Resource(c *httpx.Call, _ httpx.Empty) (apitype.Resource, erro
 	out := apitype.Resource{
 		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon,
 		Metadata: apitype.ResourceMeta{Name: a.Name, Namespace: a.Namespace},
-		Spec:     apitype.ResourceSpec{Chart: cluster.APIChart(a.Spec.Chart), ValuesFrom: a.Spec.ValuesFrom, Suspend: a.Spec.Suspend},
+		Spec: apitype.ResourceSpec{
+			Chart: cluster.APIChart(a.Spec.Chart), ValuesFrom: a.Spec.ValuesFrom, Suspend: a.Spec.Suspend,
+			RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
+		},
 	}
 	if keep, ok := a.Annotations[v1alpha1.AnnotationKeepValues]; ok {
 		out.Metadata.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: keep}
 	}
 	out.Spec.Values, err = apiValues(a.Name, a.Spec.Values)
 	return out, err
-}
-
-// History serves GET /api/portal/addon-charts/{name}/history.
-func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error) {
-	out := apitype.History{Name: c.Name, Installs: []apitype.Install{}}
-	r, err := s.Cluster.Get(c.Ctx, c.Name)
-	if err != nil {
-		return out, err
-	}
-	for _, revision := range r.Addon.Status.History {
-		item, err := apiInstall(c.Name, revision)
-		if err != nil {
-			return out, err
-		}
-		out.Installs = append(out.Installs, item)
-	}
-	return out, nil
-}
-
-func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, error) {
-	values, err := apiValues(name, revision.Values)
-	return apitype.Install{
-		Revision: revision.Revision, Chart: revision.Chart, Values: values, ValuesLeftOut: revision.ValuesLeftOut,
-		SecretRefs: cluster.SecretRefs(revision.ValuesFrom), InstalledAt: revision.InstalledAt, Ready: revision.Ready,
-	}, err
 }
 
 // apiValues decodes plain values into a non-nil map.

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
@@ -26,9 +27,10 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 		return apitype.WriteAnswer{}, err
 	}
 	var seen int64 // the generation at the first attempt
+	var atomic *v1alpha1.AtomicRequest
 	return s.write(c, mutation{
 		name: c.Name,
-		validate: func(addon *v1alpha1.ZaentrumAddon) error {
+		validate: func(addon *v1alpha1.ZaentrumAddon) (err error) {
 			if seen != 0 && addon.Generation != seen {
 				return fault.New(fault.Conflict, "addon %s changed during the install request", addon.Name).
 					WithHint("review the new plan first")
@@ -41,9 +43,18 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 				return fault.New(fault.Conflict, "the plan of addon %s changed since it was read", addon.Name).
 					WithHint("review the new plan and install it with its ETag")
 			}
-			return checkInstallable(addon)
+			if err := checkInstallable(addon); err != nil || in.Atomic == nil {
+				return err
+			}
+			atomic, err = s.newAtomicRequest(c.WriteCtx, addon, *in.Atomic)
+			return err
 		},
 		change: setSuspend(false),
+		annotate: func(r *cluster.Resource) {
+			if atomic != nil {
+				setAtomicRequest(r, atomic)
+			}
+		},
 	})
 }
 
@@ -80,9 +91,9 @@ func plural(n int, item, many string) string {
 }
 
 // planETag identifies an addon's UID, generation and plan, so that an install can require the plan the user reviewed.
-// Progress (phase, conditions, components) does not affect it.
+// A suspension by another admin changes it too. Progress (phase, conditions, components) does not.
 func planETag(a *v1alpha1.ZaentrumAddon) string {
 	sum := sha256.New()
-	_ = json.NewEncoder(sum).Encode([]any{a.UID, a.Generation, a.Status.ObservedGeneration >= a.Generation, a.Status.Plan}) // cannot fail
+	_ = json.NewEncoder(sum).Encode([]any{a.UID, a.Generation, a.Status.ObservedGeneration >= a.Generation, a.Status.Plan, keepSuspended(a)}) // cannot fail
 	return `"` + base64.RawURLEncoding.EncodeToString(sum.Sum(nil)) + `"`
 }

@@ -2,7 +2,10 @@ package addons
 
 import (
 	"cmp"
+	"context"
+	"strings"
 
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -16,9 +19,10 @@ import (
 func (s *Service) Patch(c *httpx.Call, in apitype.PatchRequest) (apitype.WriteAnswer, error) {
 	var zero apitype.WriteAnswer
 	if in.Chart == nil && in.Version == nil && in.Digest == nil && in.Values == nil && in.Suspend == nil &&
+		in.ValuesFrom == nil && in.ValuesRevision == 0 &&
 		in.Repo == "" && in.Adopt == nil && len(in.SecretValues) == 0 && len(in.SecretRefs) == 0 && len(in.ClearSecrets) == 0 {
 		return zero, httpx.Invalid("the patch is empty").
-			WithHint("set chart, repo, version, digest, values, secretValues, secretRefs, clearSecrets, adopt or suspend")
+			WithHint("set chart, repo, version, digest, values, valuesFrom, secretValues, secretRefs, clearSecrets, adopt or suspend")
 	}
 	m, err := s.patchMutation(c, c.Name, in)
 	if err != nil {
@@ -42,11 +46,21 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 	if err != nil {
 		return zero, err
 	}
+	if err := checkRestore(name, in); err != nil {
+		return zero, err
+	}
 	var source v1alpha1.ChartSource
+	var staySuspended bool
 	var from origin
 	return mutation{
 		name: name, generation: in.Generation, secrets: secrets,
 		validate: func(addon *v1alpha1.ZaentrumAddon) (err error) {
+			staySuspended = in.KeepSuspended && keepSuspended(addon)
+			if in.ValuesRevision != 0 {
+				if tree, err = s.revisionValues(c.WriteCtx, addon, in.ValuesRevision); err != nil {
+					return err
+				}
+			}
 			var exact apitype.PatchRequest
 			if exact, from, err = s.resolvePatch(c.WriteCtx, addon, in); err != nil {
 				return err
@@ -58,10 +72,13 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 		},
 		change: func(spec *v1alpha1.ZaentrumAddonSpec) error {
 			// Suspend by default, so that a new chart or an adoption can be reviewed before it is applied.
-			spec.Suspend = ptr.Deref(in.Suspend, spec.Suspend || source != spec.Chart || adopt != "")
+			spec.Suspend = staySuspended || ptr.Deref(in.Suspend, spec.Suspend || source != spec.Chart || adopt != "")
 			spec.Chart = source
-			if in.Values != nil {
+			if in.Values != nil || in.ValuesRevision != 0 {
 				spec.Values = tree
+			}
+			if in.ValuesFrom != nil {
+				spec.ValuesFrom = *in.ValuesFrom
 			}
 			return nil
 		},
@@ -72,6 +89,37 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 			}
 		},
 	}, nil
+}
+
+// checkRestore validates the fields that restore a revision. The CRD validates the rest of each valuesFrom entry.
+func checkRestore(name string, in apitype.PatchRequest) error {
+	if in.ValuesRevision < 0 || in.ValuesRevision > 0 && in.Values != nil {
+		return httpx.Invalid("valuesRevision must be at least 1 and cannot be combined with values")
+	}
+	for i, entry := range ptr.Deref(in.ValuesFrom, nil) {
+		if entry.Kind != v1alpha1.ValuesFromSecret && entry.Kind != v1alpha1.ValuesFromConfigMap {
+			return httpx.Invalid("valuesFrom[%d]: kind must be Secret or ConfigMap", i)
+		}
+		if prefix := v1alpha1.ValuesObjectPrefix(name); !strings.HasPrefix(entry.Name, prefix) {
+			return httpx.Invalid("valuesFrom[%d]: the object does not belong to the addon", i).WithHint("its name must start with %s", prefix)
+		}
+	}
+	return nil
+}
+
+// revisionValues returns the plain values of a revision.
+func (s *Service) revisionValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, number int64) (*runtime.RawExtension, error) {
+	revision, err := rollbackTarget(a, number)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.loadValues(ctx, a, &revision); err != nil {
+		return nil, err
+	}
+	if revision.ValuesLeftOut {
+		return nil, httpx.Invalid("the values of revision %d of addon %s were not recorded", number, a.Name)
+	}
+	return revision.Values, nil
 }
 
 // patchedSource returns the chart source after a patch. A new chart or version clears the digest unless the patch sets

@@ -63,9 +63,7 @@ func differences(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (par
 	if desired.Digest = cmp.Or(desired.Digest, revision.Chart.Digest); desired != revision.Chart {
 		parts = append(parts, apitype.PendingChart)
 	}
-	now, errNow := apiValues(a.Name, a.Spec.Values)
-	then, errThen := apiValues(a.Name, revision.Values)
-	if !revision.ValuesLeftOut && (errNow != nil || errThen != nil || !jsonEqual(then, now)) {
+	if revision.ValuesKnown() && !revision.HasValues(a.Spec.Values) {
 		parts = append(parts, apitype.PendingValues)
 	}
 	if !slices.Equal(a.Spec.ValuesFrom, revision.ValuesFrom) {

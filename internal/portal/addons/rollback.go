@@ -1,6 +1,7 @@
 package addons
 
 import (
+	"encoding/json"
 	"maps"
 	"math"
 	"slices"
@@ -12,6 +13,9 @@ import (
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
+
+// maxPatchValuesBytes keeps a rollback patch within the limit of a request body. Larger values are referenced instead.
+const maxPatchValuesBytes = 256 << 10
 
 // Rollback serves GET /api/portal/addon-charts/{name}/rollback.
 func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, error) {
@@ -27,20 +31,31 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 	if err != nil {
 		return out, err
 	}
-	target, err := rollbackTarget(&r.Addon, number)
+	a := &r.Addon
+	target, err := rollbackTarget(a, number)
 	if err != nil {
+		return out, err
+	}
+	if err := s.loadValues(c.Ctx, a, &target); err != nil {
 		return out, err
 	}
 	if out.Target, err = apiInstall(c.Name, target); err != nil {
 		return out, err
 	}
-	out.Patch, out.Notes = rollbackPatch(&r.Addon, out.Target)
-	documents := func(from []v1alpha1.ValuesSource) []v1alpha1.ValuesSource {
-		return slices.DeleteFunc(slices.Clone(from), cluster.IsSecretInput)
+	spec, notes := restoredSpec(a, target)
+	out.Notes = nonNil(notes)
+	out.Unchanged = len(differences(a, v1alpha1.Installation{Chart: target.Chart, Values: spec.Values, ValuesFrom: spec.ValuesFrom})) == 0
+	out.Patch = apitype.PatchRequest{
+		Chart: &spec.Chart.Ref, Version: &spec.Chart.Version, Digest: &spec.Chart.Digest, Suspend: new(true), Generation: &a.Generation,
 	}
-	if !slices.Equal(documents(target.ValuesFrom), documents(r.Addon.Spec.ValuesFrom)) {
-		out.Notes = append(out.Notes, "valuesFrom entries other than secret inputs are not rolled back")
+	switch encoded, _ := json.Marshal(out.Target.Values); {
+	case target.ValuesLeftOut:
+	case len(encoded) > maxPatchValuesBytes:
+		out.Patch.ValuesRevision = target.Revision
+	default:
+		out.Patch.Values = &out.Target.Values
 	}
+	patchSources(&out.Patch, a, spec.ValuesFrom)
 	return out, nil
 }
 
@@ -63,41 +78,101 @@ func rollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installat
 	return v1alpha1.Installation{}, f
 }
 
-// rollbackPatch returns the patch that restores a revision, and a note for each part that it cannot restore.
-func rollbackPatch(a *v1alpha1.ZaentrumAddon, target apitype.Install) (apitype.PatchRequest, []string) {
-	notes := []string{}
-	patch := apitype.PatchRequest{
-		Chart: &target.Chart.Ref, Version: &target.Chart.Version, Digest: &target.Chart.Digest, Values: &target.Values,
-		SecretRefs: map[string]apitype.SecretRef{}, Suspend: new(true), Generation: &a.Generation,
-	}
-	if target.ValuesLeftOut {
-		patch.Values = nil
+// restoredSpec returns the spec that comes closest to a revision, pinned to its archive, and a note for each part of the
+// revision that it does not restore. The revision's values must be loaded.
+func restoredSpec(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (spec v1alpha1.ZaentrumAddonSpec, notes []string) {
+	spec = *a.Spec.DeepCopy()
+	spec.Chart = v1alpha1.ChartSource(revision.Chart)
+	if !revision.ValuesLeftOut {
+		spec.Values = revision.Values
+	} else if !revision.HasValues(a.Spec.Values) {
 		notes = append(notes, "the revision's plain values were not recorded; keeping the current values")
 	}
-	current := cluster.SecretRefs(a.Spec.ValuesFrom)
-	for _, path := range slices.Sorted(maps.Keys(target.SecretRefs)) {
-		ref := target.SecretRefs[path]
-		switch now, set := current[path]; {
-		case now == ref:
-		case secretAvailable(a, path, ref):
-			patch.SecretRefs[path] = ref
-		case set:
-			notes = append(notes, "the revision's Secret for "+path+" no longer exists; keeping the current value")
-		default:
-			notes = append(notes, "the revision's Secret for "+path+" no longer exists; set it again if it is required")
-		}
-	}
-	for _, path := range slices.Sorted(maps.Keys(current)) {
-		if _, keep := target.SecretRefs[path]; !keep {
-			patch.ClearSecrets = append(patch.ClearSecrets, path)
-		}
-	}
-	return patch, notes
+	from, sourceNotes := restoredSources(a, revision)
+	spec.ValuesFrom = from
+	return spec, append(notes, sourceNotes...)
 }
 
-// secretAvailable reports whether an input can be read from ref. A binding Secret is recreated on demand.
-func secretAvailable(a *v1alpha1.ZaentrumAddon, path string, ref apitype.SecretRef) bool {
-	_, bound := ref.Binding(a.Name, path)
-	return bound || cluster.SecretRefs(a.Spec.ValuesFrom)[path] == ref ||
-		slices.ContainsFunc(a.Status.ValuesSecrets, func(s v1alpha1.ValuesSecret) bool { return s.Name == ref.Name })
+// restoredSources returns a revision's valuesFrom. An entry whose object was deleted is replaced by what the spec has in
+// its place, because falling back to the chart's defaults is more likely to do harm.
+func restoredSources(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (from []v1alpha1.ValuesSource, notes []string) {
+	note := func(text string) {
+		if !slices.Contains(notes, text) {
+			notes = append(notes, text)
+		}
+	}
+	for _, entry := range revision.ValuesFrom {
+		what := sourceName(entry)
+		if cluster.IsSecretInput(entry) {
+			what = "the revision's Secret for " + entry.TargetPath
+		}
+		state := sourceState(a, revision, entry)
+		if state == v1alpha1.SourceChanged {
+			note(what + " was modified after the revision was deployed; using its current content")
+		}
+		if state != v1alpha1.SourceDeleted {
+			from = append(from, entry)
+			continue
+		}
+		replaced := false
+		for _, current := range a.Spec.ValuesFrom {
+			if current.TargetPath == entry.TargetPath && !slices.Contains(revision.ValuesFrom, current) {
+				replaced = true
+				if !slices.Contains(from, current) {
+					from = append(from, current)
+				}
+			}
+		}
+		switch {
+		case replaced && entry.TargetPath == "":
+			note(what + " no longer exists; keeping the current values documents")
+		case replaced:
+			note(what + " no longer exists; keeping the current value")
+		case cluster.IsSecretInput(entry):
+			note(what + " no longer exists; set it again if it is required")
+		default:
+			note(what + " no longer exists; its values are not restored")
+		}
+	}
+	return from, notes
+}
+
+// sourceState reports what happened to the object behind one of a revision's entries. The operator tracks that, because
+// the API cannot read Secrets.
+func sourceState(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation, entry v1alpha1.ValuesSource) v1alpha1.SourceState {
+	if _, bound := (apitype.SecretRef{Name: entry.Name, Key: entry.Key()}).Binding(a.Name, entry.TargetPath); bound {
+		return "" // a binding Secret is recreated on demand, and must have the service's current credentials
+	}
+	for _, source := range revision.Sources {
+		if source.Kind == entry.Kind && source.Name == entry.Name {
+			return source.State
+		}
+	}
+	// The revision was recorded by an earlier release.
+	listed := slices.ContainsFunc(a.Status.ValuesSecrets, func(s v1alpha1.ValuesSecret) bool { return s.Name == entry.Name })
+	if entry.Kind == v1alpha1.ValuesFromSecret && !listed && !entry.Optional && !slices.Contains(a.Spec.ValuesFrom, entry) {
+		return v1alpha1.SourceDeleted
+	}
+	return ""
+}
+
+// patchSources adds the fields that change the addon's valuesFrom to from. It prefers secretRefs and clearSecrets, which
+// clients can show as inputs.
+func patchSources(patch *apitype.PatchRequest, a *v1alpha1.ZaentrumAddon, from []v1alpha1.ValuesSource) {
+	current, refs := cluster.SecretRefs(a.Spec.ValuesFrom), cluster.SecretRefs(from)
+	var cleared []string
+	for _, path := range slices.Sorted(maps.Keys(current)) {
+		if ref, kept := refs[path]; !kept {
+			cleared = append(cleared, path)
+		} else if ref == current[path] {
+			delete(refs, path)
+		}
+	}
+	if changes, err := newSecretChanges(a.Name, nil, refs, cleared); err == nil {
+		if result, err := changes.apply(a.Spec.ValuesFrom, ""); err == nil && slices.Equal(result, from) {
+			patch.SecretRefs, patch.ClearSecrets = refs, cleared
+			return
+		}
+	}
+	patch.ValuesFrom = new(nonNil(from))
 }

@@ -49,6 +49,9 @@ func (s *Service) Discard(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 	var restored v1alpha1.ZaentrumAddonSpec
 	return s.act(c, in, mutation{
 		validate: func(a *v1alpha1.ZaentrumAddon) (err error) {
+			if err := s.loadDeployedValues(c.WriteCtx, a); err != nil {
+				return err
+			}
 			restored, err = withoutPendingChange(a)
 			return err
 		},
@@ -70,15 +73,22 @@ func withoutPendingChange(a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec
 	if pendingChange(a) == nil {
 		return a.Spec, checkInstalled(a)
 	}
-	const hint = "roll back instead, which shows a plan first: zae addon rollback %s --to 1"
 	spec, recorded := a.DeployedSpec()
 	if !recorded {
-		return spec, httpx.Invalid("cannot discard the change: the deployed values of addon %s were not recorded", a.Name).WithHint(hint, a.Name)
+		return spec, httpx.Invalid("cannot discard the change: the deployed values of addon %s were not recorded", a.Name).
+			WithHint("edit the values back and review the plan: zae addon values %s --include-pending", a.Name)
 	}
-	for path, ref := range cluster.SecretRefs(spec.ValuesFrom) {
-		if !secretAvailable(a, path, ref) {
-			return spec, httpx.Invalid("cannot discard the change: the Secret with the deployed value of %s no longer exists", path).WithHint(hint, a.Name)
+	deployed := a.Status.History[0]
+	for _, entry := range spec.ValuesFrom {
+		if sourceState(a, deployed, entry) != v1alpha1.SourceDeleted {
+			continue
 		}
+		what := sourceName(entry)
+		if cluster.IsSecretInput(entry) {
+			what = "the Secret with the deployed value of " + entry.TargetPath
+		}
+		return spec, httpx.Invalid("cannot discard the change: %s no longer exists", what).
+			WithHint("roll back instead, which shows a plan first: zae addon rollback %s --revision %d", a.Name, deployed.Revision)
 	}
 	spec.Suspend = keepSuspended(a) || suspendedExternally(a)
 	return spec, nil
@@ -100,7 +110,7 @@ func revertedByReapply(a *v1alpha1.ZaentrumAddon, declared []string) []string {
 	}
 	declared = slices.DeleteFunc(slices.Clone(declared), func(field string) bool { return field == "suspend" })
 	pending := pendingChange(a)
-	if _, recorded := a.DeployedSpec(); !recorded || pending == nil || keepSuspended(a) {
+	if history := a.Status.History; len(history) == 0 || !history[0].ValuesKnown() || pending == nil || keepSuspended(a) {
 		return declared
 	}
 	fields := map[string]string{apitype.PendingChart: "chart", apitype.PendingValues: "values", apitype.PendingSecrets: "valuesFrom"}
@@ -123,6 +133,9 @@ func setSuspend(suspend bool) func(*v1alpha1.ZaentrumAddonSpec) error {
 func (s *Service) act(c *httpx.Call, in apitype.InstallRequest, m mutation) (apitype.WriteAnswer, error) {
 	if err := checkPrecondition(in.Generation); err != nil {
 		return apitype.WriteAnswer{}, err
+	}
+	if in.Atomic != nil {
+		return apitype.WriteAnswer{}, httpx.Invalid("atomic applies only to an install")
 	}
 	m.name, m.generation = c.Name, in.Generation
 	return s.write(c, m)

@@ -1,7 +1,9 @@
 package addons
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"reflect"
 	"slices"
@@ -34,6 +36,10 @@ type mutation struct {
 	change func(*v1alpha1.ZaentrumAddonSpec) error
 	// annotate optionally updates the annotations.
 	annotate func(*cluster.Resource)
+	// stamp optionally sets annotations that depend on the generation that the write results in.
+	stamp func(r *cluster.Resource, generation int64)
+	// user is recorded as the author of the change. It defaults to the caller.
+	user string
 }
 
 // checkPrecondition validates the optional generation in a request for an existing addon.
@@ -205,9 +211,16 @@ func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secr
 	if m.annotate != nil {
 		m.annotate(r)
 	}
+	generation := r.Addon.Generation
 	if changed, err = r.SetSpec(spec); changed {
+		generation++
 		r.SetTrace(ctx)
 		idempotency.From(ctx).Annotate(r)
+		r.SetAnnotation(v1alpha1.AnnotationChangedBy, fmt.Sprintf("%d:%s", generation, cmp.Or(m.user, audit.From(ctx).User())))
+		carryAtomicRequest(r, spec)
+	}
+	if m.stamp != nil {
+		m.stamp(r, generation)
 	}
 	return r, changed || !maps.Equal(r.Object.GetAnnotations(), r.Addon.Annotations), err
 }

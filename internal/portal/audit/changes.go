@@ -22,7 +22,7 @@ func (entry *Entry) SetBefore(a *v1alpha1.ZaentrumAddon) {
 // SetAfter records the addon's state after the write. The paths in secrets always count as changed.
 func (entry *Entry) SetAfter(a *v1alpha1.ZaentrumAddon, secrets []string) {
 	entry.changes.After = stateWithoutValues(a)
-	changed := append(changedPaths(entry.before, cluster.Values(a)), secrets...)
+	changed := append(ChangedPaths(entry.before, cluster.Values(a)), secrets...)
 	if entry.changes.Before != nil {
 		for _, path := range entry.changes.Before.SecretInputs {
 			if !slices.Contains(entry.changes.After.SecretInputs, path) {
@@ -93,8 +93,8 @@ func walkLeaves(at string, value any, visit func(string, any)) {
 	}
 }
 
-// changedPaths returns the leaves that were added, removed or modified.
-func changedPaths(before, after map[string]any) []string {
+// ChangedPaths returns the leaves that were added, removed or modified, unordered.
+func ChangedPaths(before, after map[string]any) []string {
 	text := func(tree map[string]any) map[string]string {
 		out := map[string]string{}
 		walkLeaves("", tree, func(path string, value any) {

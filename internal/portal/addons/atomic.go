@@ -1,0 +1,113 @@
+package addons
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/store"
+)
+
+const (
+	defaultAtomicTimeout = 5 * time.Minute
+	maxAtomicSeconds     = 24 * 60 * 60
+)
+
+// newAtomicRequest returns the request to store with the install of a's plan. It fails unless the deployed revision can
+// be restored.
+func (s *Service) newAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, o apitype.AtomicOptions) (*v1alpha1.AtomicRequest, error) {
+	if o.TimeoutSeconds < 0 || o.TimeoutSeconds > maxAtomicSeconds {
+		return nil, httpx.Invalid("atomic.timeoutSeconds must be between 1 and %d", maxAtomicSeconds)
+	}
+	if !a.Spec.Suspend {
+		return nil, httpx.Invalid("addon %s has no pending plan to install atomically", a.Name)
+	}
+	timeout := defaultAtomicTimeout
+	if o.TimeoutSeconds > 0 {
+		timeout = time.Duration(o.TimeoutSeconds) * time.Second
+	}
+	request := &v1alpha1.AtomicRequest{
+		State: v1alpha1.AtomicPending, UID: a.UID, Generation: a.Generation + 1, Current: a.Generation + 1,
+		Deadline: metav1.NewTime(s.Now().Add(timeout)), User: audit.From(ctx).User(), Note: undoObstacle(a),
+	}
+	if a.Status.LastAppliedChart == nil {
+		return request, nil
+	}
+	if err := s.loadDeployedValues(ctx, a); err != nil {
+		return nil, err
+	}
+	if _, recorded := a.DeployedSpec(); !recorded {
+		return nil, httpx.Invalid("cannot install atomically: the deployed values of addon %s were not recorded", a.Name).
+			WithHint("install the plan without automatic rollback")
+	}
+	owner, err := s.Store.Owner(ctx, a.Name)
+	request.Revision, request.Registered = a.Status.History[0].Revision, owner == store.OwnedByChart
+	return request, err
+}
+
+// undoObstacle explains why undoing a's plan could delete objects that the install does not create, or returns "".
+func undoObstacle(a *v1alpha1.ZaentrumAddon) string {
+	plan := a.Status.Plan
+	if a.Status.LastAppliedChart != nil {
+		if len(plan.Changes.Adopted) > 0 {
+			return "rolling back could delete the objects that this install adopted"
+		}
+		return ""
+	}
+	existed := func(o v1alpha1.ObjectRef) bool { return !slices.Contains(plan.Changes.Added, o) }
+	adopts := a.Annotations[v1alpha1.AnnotationAdopt] != "" || len(plan.Changes.Adopted) > 0
+	if adopts || len(plan.Changes.Removed) > 0 || slices.ContainsFunc(plan.Objects, existed) {
+		return "removing it would delete objects that this install did not create"
+	}
+	return ""
+}
+
+// loadDeployedValues calls loadValues for the deployed revision, if there is one.
+func (s *Service) loadDeployedValues(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	if len(a.Status.History) == 0 {
+		return nil
+	}
+	return s.loadValues(ctx, a, &a.Status.History[0])
+}
+
+func setAtomicRequest(r *cluster.Resource, request *v1alpha1.AtomicRequest) {
+	encoded, _ := json.Marshal(request) // cannot fail
+	r.SetAnnotation(v1alpha1.AnnotationAtomic, string(encoded))
+}
+
+// carryAtomicRequest extends the addon's atomic request to the next generation if that only removes the digest, as a
+// client does after a rollback to a republished version. Every other change ends the request.
+func carryAtomicRequest(r *cluster.Resource, next v1alpha1.ZaentrumAddonSpec) {
+	request, spec := r.Addon.AtomicRequest(), r.Addon.Spec
+	if request == nil || spec.Chart.Digest == "" {
+		return
+	}
+	spec.Chart.Digest = ""
+	if spec.Chart == next.Chart && spec.Suspend == next.Suspend && slices.Equal(spec.ValuesFrom, next.ValuesFrom) &&
+		v1alpha1.ValuesDigest(spec.Values) == v1alpha1.ValuesDigest(next.Values) {
+		request.Current++
+		setAtomicRequest(r, request)
+	}
+}
+
+func atomicStatus(a *v1alpha1.ZaentrumAddon) *apitype.AtomicStatus {
+	request := a.AtomicRequest()
+	if last := a.LastAtomicRequest(); last != nil && last.State == v1alpha1.AtomicRemoving && a.DeletionTimestamp != nil {
+		request = last // the deletion incremented the generation
+	}
+	if request == nil {
+		return nil
+	}
+	return &apitype.AtomicStatus{
+		State: request.State, Generation: request.Generation, Revision: request.Revision, Deadline: request.Deadline,
+		Reason: request.Reason, Note: request.Note,
+	}
+}

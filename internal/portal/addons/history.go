@@ -1,0 +1,156 @@
+package addons
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/values"
+)
+
+// maxHistoryValuesBytes limits the values in one history response, because clients limit the size of a response.
+const maxHistoryValuesBytes = 4 << 20
+
+// History serves GET /api/portal/addon-charts/{name}/history.
+func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error) {
+	out := apitype.History{Name: c.Name, Installs: []apitype.Install{}}
+	r, err := s.Cluster.Get(c.Ctx, c.Name)
+	if err != nil {
+		return out, err
+	}
+	history := r.Addon.Status.History
+	for i := range history {
+		// Values that cannot be read are reported as left out. Only restoring them is an error.
+		_ = s.loadValues(c.Ctx, &r.Addon, &history[i])
+	}
+	desired := slices.IndexFunc(history, func(revision v1alpha1.Installation) bool { return len(differences(&r.Addon, revision)) == 0 })
+	room := maxHistoryValuesBytes
+	for i, revision := range history {
+		item, err := apiInstall(c.Name, revision)
+		if err != nil {
+			return out, err
+		}
+		item.Desired = i == desired
+		if i+1 < len(history) {
+			item.Changes = describeChanges(c.Name, &history[i+1], &revision)
+		}
+		if revision.Values != nil {
+			if room -= len(revision.Values.Raw); room < 0 {
+				item.Values, item.ValuesLeftOut, item.ValuesStored = map[string]any{}, true, true
+			}
+		}
+		out.Installs = append(out.Installs, item)
+	}
+	return out, nil
+}
+
+func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, error) {
+	tree, err := apiValues(name, revision.Values)
+	return apitype.Install{
+		Revision: revision.Revision, Chart: revision.Chart, Values: tree, ValuesLeftOut: revision.ValuesLeftOut,
+		SecretRefs: cluster.SecretRefs(revision.ValuesFrom), InstalledAt: revision.InstalledAt, Ready: revision.Ready,
+		ChartVersion: revision.ChartVersion, ValuesFrom: unlessOnlyInputs(revision.ValuesFrom), ChangedBy: revision.ChangedBy,
+	}, err
+}
+
+// unlessOnlyInputs returns from, or nil if secretRefs already describes it.
+func unlessOnlyInputs(from []v1alpha1.ValuesSource) []v1alpha1.ValuesSource {
+	if len(otherSources(from)) == 0 {
+		return nil
+	}
+	return from
+}
+
+// otherSources returns the entries that are not secret inputs: values documents and ConfigMap keys.
+func otherSources(from []v1alpha1.ValuesSource) []v1alpha1.ValuesSource {
+	return slices.DeleteFunc(slices.Clone(from), cluster.IsSecretInput)
+}
+
+// loadValues fills in the values that the status leaves out of a revision, from the spec or from the revision's
+// ConfigMaps. They stay left out if they were not recorded or no longer exist.
+func (s *Service) loadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, revision *v1alpha1.Installation) error {
+	if !revision.ValuesLeftOut || len(revision.ValuesConfigMaps) == 0 {
+		return nil
+	}
+	if revision.HasValues(a.Spec.Values) {
+		revision.Values, revision.ValuesLeftOut = a.Spec.Values, false
+		return nil
+	}
+	var parts [][]byte
+	for _, name := range revision.ValuesConfigMaps {
+		if !strings.HasPrefix(name, v1alpha1.ValuesObjectPrefix(a.Name)) {
+			return nil
+		}
+		var stored corev1.ConfigMap
+		err := s.Cluster.API.Get(ctx, client.ObjectKey{Namespace: s.Cluster.Namespace, Name: name}, &stored)
+		if apierrors.IsNotFound(err) {
+			return nil
+		}
+		if err != nil {
+			return cluster.Fault(err, "read ConfigMap "+name)
+		}
+		parts = append(parts, stored.BinaryData[v1alpha1.RevisionValuesKey])
+	}
+	raw, err := values.Decompress(parts)
+	if stored := (&runtime.RawExtension{Raw: raw}); err == nil && revision.HasValues(stored) {
+		revision.Values, revision.ValuesLeftOut = stored, false
+	}
+	return nil
+}
+
+// describeChanges lists what differs between two revisions. It names paths and objects, never values.
+func describeChanges(name string, from, to *v1alpha1.Installation) (changes []string) {
+	add := func(what string, names []string) {
+		if slices.Sort(names); len(names) > 0 {
+			changes = append(changes, what+": "+fault.JoinFirst(slices.Compact(names)))
+		}
+	}
+	before, after := cmp.Or(from.ChartVersion, from.Chart.Version), cmp.Or(to.ChartVersion, to.Chart.Version)
+	switch {
+	case before != after && before != "" && after != "":
+		changes = append(changes, "version "+before+" to "+after)
+	case from.Chart.Ref != to.Chart.Ref:
+		changes = append(changes, "chart reference")
+	case from.Chart != to.Chart:
+		changes = append(changes, "chart archive")
+	}
+	switch {
+	case from.SameValues(to):
+	case from.ValuesLeftOut || to.ValuesLeftOut:
+		changes = append(changes, "values: not recorded")
+	default:
+		old, _ := apiValues(name, from.Values) // History reports the error
+		updated, _ := apiValues(name, to.Values)
+		add("values", audit.ChangedPaths(old, updated))
+	}
+	var inputs, objects []string
+	for _, entry := range slices.Concat(from.ValuesFrom, to.ValuesFrom) {
+		switch {
+		case slices.Contains(from.ValuesFrom, entry) && slices.Contains(to.ValuesFrom, entry):
+		case cluster.IsSecretInput(entry):
+			inputs = append(inputs, entry.TargetPath)
+		default:
+			objects = append(objects, sourceName(entry))
+		}
+	}
+	add("secrets", inputs)
+	add("valuesFrom", objects)
+	if len(inputs)+len(objects) == 0 && !slices.Equal(from.ValuesFrom, to.ValuesFrom) {
+		changes = append(changes, "order of valuesFrom")
+	}
+	return changes
+}
+
+func sourceName(entry v1alpha1.ValuesSource) string { return string(entry.Kind) + "/" + entry.Name }
