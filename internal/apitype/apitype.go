@@ -174,7 +174,7 @@ type AddonChart struct {
 	Adopt string `json:"adopt,omitempty"`
 	// The objects that the chart no longer renders, PVCs first. They are deleted once the deployed revision is healthy.
 	PendingPrune []v1alpha1.ObjectRef `json:"pendingPrune,omitempty"`
-	// All valuesFrom entries, in order. Omitted if they are all secret inputs.
+	// All valuesFrom entries, in order, including the secret inputs.
 	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
 	// Whether the addon was suspended with suspendAddon, rather than only to plan a change.
 	KeepSuspended bool `json:"keepSuspended,omitempty"`

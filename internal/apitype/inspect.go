@@ -56,7 +56,7 @@ type Install struct {
 	Ready bool `json:"ready"`
 	// The version in Chart.yaml, which is also known for an archive URL.
 	ChartVersion string `json:"chartVersion,omitempty"`
-	// All valuesFrom entries, in order. Omitted if they are all secret inputs.
+	// All valuesFrom entries, in order, including the secret inputs.
 	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
 	// The user who installed the revision, or the field manager of a change that was not made through the API.
 	ChangedBy string `json:"changedBy,omitempty"`

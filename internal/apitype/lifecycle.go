@@ -1,6 +1,8 @@
 package apitype
 
 import (
+	"slices"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -56,6 +58,12 @@ const (
 	// FeatureRestore is ValuesFrom, ValuesRevision and KeepSuspended in PatchRequest.
 	FeatureRestore = "restore"
 )
+
+// Supports reports whether the server that sent the document has a feature.
+func (a *AddonChart) Supports(feature string) bool { return slices.Contains(a.Features, feature) }
+
+// MaxAtomicSeconds is the longest timeout of an atomic install.
+const MaxAtomicSeconds = 24 * 60 * 60
 
 // AtomicOptions configures an atomic install.
 type AtomicOptions struct {

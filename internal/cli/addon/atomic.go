@@ -4,128 +4,213 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/addondebug"
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
-// atomicTimeout is the default timeout with --atomic. It leaves time to restore a replaced values Secret, which the
-// operator deletes after ten minutes.
-const atomicTimeout = 5 * time.Minute
+const (
+	// atomicTimeout is the default timeout with --atomic.
+	atomicTimeout = 5 * time.Minute
+	// verdictSlack is how long after its deadline the server may take to decide an atomic install.
+	verdictSlack = time.Minute
+	// logsLead is how long before the deadline a failing container's logs are read. The rollback deletes its pod.
+	logsLead = 3 * time.Second
+)
 
-// prepareAtomic records the revision to restore if the install fails.
+// prepareAtomic decides whether the server can restore the deployed revision. If it cannot, the CLI has to.
 func (ch *change) prepareAtomic(ctx context.Context) error {
-	before := ch.before
-	if !ch.flags.atomic || before == nil || before.LastAppliedChart == nil {
+	if !ch.flags.atomic || ch.before == nil || ch.before.LastAppliedChart == nil {
 		return nil
 	}
-	if !before.Suspended && before.PlanCurrent() && before.Phase != v1alpha1.PhaseFailed {
-		ch.deployed = &apitype.Install{Chart: *before.LastAppliedChart, Values: before.Values, SecretRefs: before.SecretRefs}
+	if ch.before.Supports(apitype.FeatureAtomic) {
+		if deployed := ch.deployedRevision(ctx); deployed != nil && !deployed.ValuesLeftOut {
+			ch.serverRestores = true
+			return nil
+		}
 	}
-	if deployed := ch.deployedRevision(ctx); deployed == nil || deployed.ValuesLeftOut {
-		return fault.New(fault.Invalid, "cannot use --atomic: the deployed values of %s are not recorded; %s", ch.name, valueflags.NothingSent).
-			WithHint("pass --wait instead")
-	}
-	return nil
+	return ch.prepareFallback(ctx)
 }
 
-// unreadyRollbackError reports a rollback that was installed but did not become Ready.
-type unreadyRollbackError struct{ error }
+// atomicOnServer reports whether the server carries out --atomic for the planned change.
+func (ch *change) atomicOnServer() bool {
+	return ch.flags.atomic && ch.planned != nil && ch.planned.Supports(apitype.FeatureAtomic) &&
+		(ch.serverRestores || ch.planned.LastAppliedChart == nil)
+}
 
-// undoFailed implements --atomic for an install that failed with cause. It always returns an error.
-func (ch *change) undoFailed(ctx context.Context, cause error) error {
-	undo, outcome := ch.rollBackFailed, "rolled back"
-	if ch.before == nil || ch.before.LastAppliedChart == nil {
-		undo, outcome = ch.removeFailed, "removed"
+// sendInstall installs the plan with the given ETag.
+func (ch *change) sendInstall(ctx context.Context, tag string) (*client.Response[apitype.WriteAnswer], error) {
+	if !ch.atomicOnServer() {
+		return ch.c.Install(ctx, ch.name, tag)
 	}
-	err := undo(ctx)
-	if unready, ok := errors.AsType[unreadyRollbackError](err); ok {
+	seconds := min(int64(math.Ceil(ch.flags.timeout.Seconds())), apitype.MaxAtomicSeconds)
+	return ch.c.InstallAtomic(ctx, ch.name, tag, apitype.AtomicOptions{TimeoutSeconds: cmp.Or(seconds, apitype.MaxAtomicSeconds)})
+}
+
+// warnNotAtomic warns, before a plan is confirmed, that --atomic cannot undo it.
+func (ch *change) warnNotAtomic(doc *apitype.AddonChart) {
+	if ch.flags.atomic && doc.Plan != nil && len(doc.Plan.Changes.Adopted) > 0 {
+		ch.a.Err.Printf("%s --atomic cannot undo this plan, because it adopts existing objects\n", ui.Style(ui.Changed, "warning:"))
+	}
+}
+
+// followAtomic reports the progress of an install that the server decides. Interrupting it changes nothing.
+func (ch *change) followAtomic(ctx context.Context, installed int64) error {
+	f := &atomicFollower{
+		ch: ch, installed: installed, start: ch.a.Process.Now(),
+		view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name},
+	}
+	err := watch.Addon(ctx, ch.a, ch.c, ch.name, 2*ch.flags.timeout+verdictSlack, func(got *client.Response[apitype.AddonChart]) (bool, error) {
+		return f.observe(ctx, &got.Doc)
+	})
+	f.view.End()
+	if err == nil && f.status.State == v1alpha1.AtomicSucceeded {
+		f.printReady()
+		return nil
+	}
+	return f.failure(err)
+}
+
+// atomicFollower follows the state of one atomic install.
+type atomicFollower struct {
+	ch        *change
+	view      *watch.Progress
+	installed int64 // the generation that the install wrote
+	start     time.Time
+
+	last        *apitype.AddonChart
+	status      apitype.AtomicStatus
+	brokenSince time.Time // when the restored revision became Failed or Degraded
+	printedLogs bool
+}
+
+func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (bool, error) {
+	ch := f.ch
+	switch {
+	case doc.Generation < f.installed:
+		return false, nil // the document predates the install
+	case doc.Atomic == nil || doc.Atomic.Generation != f.installed:
+		return false, fault.From(watch.ConflictError(ch.name, doc.Generation, f.installed)).
+			WithHint("that change ends --atomic, so nothing more is rolled back; see: zae addon status %s", ch.name)
+	}
+	wasPending := f.status.State == "" || f.status.State == v1alpha1.AtomicPending
+	f.last, f.status = doc, *doc.Atomic
+	switch f.status.State {
+	case v1alpha1.AtomicPending, v1alpha1.AtomicSucceeded:
+		f.view.Update(doc, f.installed)
+		f.printLogs(ctx, doc)
+		return f.status.State == v1alpha1.AtomicSucceeded, nil
+	case v1alpha1.AtomicFailed:
+		return true, nil
+	case v1alpha1.AtomicRemoving:
+		if wasPending {
+			f.announce("removing it and keeping its values")
+		}
+		return false, nil
+	}
+	if wasPending {
+		f.announce("rolling back to " + cmp.Or(doc.Chart.Version, "the previous chart"))
+	}
+	f.view.Update(doc, doc.Generation)
+	return f.rolledBack(doc), nil
+}
+
+func (f *atomicFollower) announce(action string) {
+	f.view.End()
+	f.ch.a.Err.Printf("%s did not become Ready; %s\n", f.ch.name, action)
+	if f.status.Note != "" {
+		f.ch.a.Err.Printf("note: %s\n", f.status.Note)
+	}
+}
+
+// printLogs prints the logs of a failing container once, when the server is about to roll back.
+func (f *atomicFollower) printLogs(ctx context.Context, doc *apitype.AddonChart) {
+	failing := slices.ContainsFunc(doc.Components, func(c v1alpha1.Component) bool { return c.Failing })
+	expiring := f.ch.a.Process.Now().Sub(f.start) >= f.ch.flags.timeout-logsLead
+	if f.printedLogs || !doc.PlanCurrent() || doc.Phase != v1alpha1.PhaseDegraded && (!failing || !expiring) {
+		return
+	}
+	f.printedLogs = true
+	f.view.End()
+	addondebug.PrintFailureLogs(ctx, f.ch.a, f.ch.c, f.ch.name)
+}
+
+// rolledBack reports whether the restored revision is healthy, or has been broken for too long to keep waiting.
+func (f *atomicFollower) rolledBack(doc *apitype.AddonChart) bool {
+	if !doc.PlanCurrent() {
+		return false
+	}
+	if doc.Phase != v1alpha1.PhaseFailed && doc.Phase != v1alpha1.PhaseDegraded {
+		f.brokenSince = time.Time{}
+		return f.status.State == v1alpha1.AtomicRolledBack && doc.Phase == v1alpha1.PhaseReady && watch.ActiveJobs(doc) == 0 &&
+			doc.RegistrationState != apitype.RegistrationPending
+	}
+	now := f.ch.a.Process.Now()
+	if f.brokenSince.IsZero() {
+		f.brokenSince = now
+	}
+	return now.Sub(f.brokenSince) >= f.ch.a.Timing.Degraded
+}
+
+func (f *atomicFollower) printReady() {
+	ch, doc := f.ch, f.last
+	registered := " and registered"
+	if doc.RegistrationState != apitype.RegistrationSucceeded {
+		registered = ""
+	}
+	f.view.Line("result", "Ready"+registered+" after "+ch.a.Process.Now().Sub(f.start).Round(time.Second).String())
+	if registered == "" {
+		ch.a.Err.Printf("note: %s is not registered, so it has no route: %s\n", ch.name, cmp.Or(doc.RegistrationError, "its manifest was not fetched yet"))
+	}
+	if ch.flags.output == cmdutil.FormatTable {
+		name := strings.Join(ui.NonEmpty(ch.name, doc.DeployedVersion), " ")
+		ch.a.Out.Printf("%s%s is %s%s\n", ch.a.Out.Mark(ui.Good), name, ui.Style(ui.Good, "Ready"), registered)
+	}
+}
+
+// failure emits the outcome of an install that did not succeed, and returns its error. err is the error of the watch.
+func (f *atomicFollower) failure(err error) error {
+	ch, state := f.ch, f.status.State
+	undecided := state == "" || state == v1alpha1.AtomicPending
+	// The server deletes the addon right after its verdict, which a client that polls can miss.
+	missedRemoval := undecided && ch.planned.LastAppliedChart == nil && f.last != nil && f.last.Phase != v1alpha1.PhaseReady
+	failed := func(outcome ui.Outcome, format string, args ...any) *fault.Fault {
+		ch.emitEnd(outcome, "")
+		reason := f.status.Reason
+		if reason == "" {
+			reason = "did not become Ready: " + f.last.Message
+		}
+		return fault.New(fault.NotReady, "%s %s; "+format, append([]any{ch.name, reason}, args...)...)
+	}
+	const check = "to check: zae addon status %s"
+	switch code := fault.CodeOf(err); {
+	case code == fault.NotFound && (state == v1alpha1.AtomicRemoving || missedRemoval):
+		return failed(ui.EndReverted, "it was removed because --atomic is set")
+	case state == v1alpha1.AtomicFailed:
+		return failed(ui.EndLeft, "--atomic could not undo the change: %s", f.status.Note).WithHint(check, ch.name)
+	case err == nil && f.last.Phase == v1alpha1.PhaseReady:
+		return failed(ui.EndReverted, "it was rolled back because --atomic is set")
+	case err == nil, errors.Is(err, watch.ErrTimeout) && !undecided && state != v1alpha1.AtomicRemoving:
+		return failed(ui.EndLeft, "--atomic restored the previous spec, but %s is %s: %s", ch.name, f.last.Phase, f.last.Message).WithHint(check, ch.name)
+	case code == fault.Conflict, code == fault.NotFound:
 		ch.emitEnd(ui.EndLeft, "")
-		return fault.New(fault.NotReady, "%s; --atomic restored the previous spec, but %s", fault.From(cause).Message, fault.From(unready.error).Message).
-			WithCause(unready.error).WithHint("to check: zae addon status %s", ch.name)
-	}
-	if err != nil {
-		ch.emitEnd(ui.EndLeft, "")
-		return fault.New(fault.NotReady, "%s; --atomic could not undo the change: %s", fault.From(cause).Message, fault.From(err).Message).
-			WithCause(err).WithHint("to check: zae addon status %s", ch.name)
-	}
-	ch.emitEnd(ui.EndReverted, "")
-	return fault.New(fault.NotReady, "%s; it was %s because --atomic is set", fault.From(cause).Message, outcome)
-}
-
-func (ch *change) rollBackFailed(ctx context.Context) error {
-	if len(ch.planned.Plan.Changes.Adopted) > 0 {
-		return fault.New(fault.Refused, "rolling back could delete the objects that this command adopted")
-	}
-	now, err := ch.c.Get(ctx, ch.name)
-	if err != nil {
 		return err
+	case errors.Is(err, watch.ErrTimeout):
+		err = fault.New(fault.NotReady, "the server has not finished the atomic install of %s", ch.name)
 	}
-	if now.Doc.Generation != ch.generation {
-		return watch.ConflictError(ch.name, now.Doc.Generation, ch.generation)
+	ch.emitEnd(ui.EndInstalled, "")
+	if undecided {
+		return fault.From(err).WithHint("the server continues the install and undoes it if it fails; "+check, ch.name)
 	}
-	ch.a.Err.Printf("%s did not become Ready; rolling back to %s\n", ch.name, cmp.Or(ch.deployed.Chart.Version, "the previous chart"))
-	back := &change{
-		a: ch.a, c: ch.c, name: ch.name, before: &now.Doc, values: &valueflags.Values{},
-		flags: changeFlags{yes: true, timeout: ch.flags.timeout, output: ch.flags.output},
-	}
-	patch, err := back.rollbackPatch(ctx, *ch.deployed)
-	if err != nil {
-		return err
-	}
-	if err := back.sendRollback(ctx, patch, ch.deployed.Chart.Digest, ch.before.Chart.Digest != ""); err != nil {
-		return err
-	}
-	planned, err := back.waitForPlan(ctx)
-	if err != nil {
-		return err
-	}
-	back.planned = &planned.Doc
-	v := planview.New(back.planned, &now.Doc, nil)
-	back.printPlan(v)
-	if refusal := v.Refusal(); refusal != nil {
-		return cmp.Or(back.patch(ctx, restorePatch(back.planned, &now.Doc)), refusal)
-	}
-	// No ETag: the failing rollout may still change the plan, and the spec was confirmed when it was first installed.
-	if _, err := back.install(ctx, "", true); err != nil {
-		return err
-	}
-	if err := back.clearTemporary(ctx); err != nil {
-		return err
-	}
-	if err = back.waitReady(ctx); fault.CodeOf(err) == fault.NotReady {
-		return unreadyRollbackError{err}
-	}
-	return err
-}
-
-// onlyAdds reports whether none of the addon's objects existed before the plan.
-func onlyAdds(plan *v1alpha1.Plan) bool {
-	existed := func(o v1alpha1.ObjectRef) bool { return !slices.Contains(plan.Changes.Added, o) }
-	return len(plan.Changes.Removed) == 0 && !slices.ContainsFunc(plan.Objects, existed)
-}
-
-// removeFailed removes an addon whose first install failed, unless that would delete objects that existed before.
-func (ch *change) removeFailed(ctx context.Context) error {
-	if ch.planned.Adopt != "" || !onlyAdds(ch.planned.Plan) {
-		return fault.New(fault.Refused, "removing it would delete objects that this command did not create")
-	}
-	ch.a.Err.Printf("%s did not become Ready; removing it\n", ch.name)
-	now, err := ch.c.Get(ctx, ch.name)
-	if err != nil {
-		return err
-	}
-	// Values are kept because a Job may already have encrypted external data with a generated key.
-	printRemoval(ch.a.Err, ch.name, &now.Doc, planRemoval(&now.Doc, true, nil))
-	if _, err := ch.c.Delete(ctx, ch.name, true, ch.generation); err != nil {
-		return err
-	}
-	return waitDeleted(ctx, ch.a, ch.c, ch.name, ch.flags.timeout)
+	return fault.From(err).WithHint("the server continues to undo the install; "+check, ch.name)
 }

@@ -39,6 +39,8 @@ type change struct {
 	pinned      bool // the digest was set only to fetch a republished or deleted version
 	replaces    bool // zae addon add targets an installed addon
 	noop        bool // the change turned out to change nothing
+	// serverRestores is set with --atomic if the server can restore the deployed revision.
+	serverRestores bool
 
 	planned  *apitype.AddonChart // the latest plan; nil until there is one
 	deployed *apitype.Install    // the deployed revision, loaded on demand; may be nil
@@ -316,6 +318,9 @@ func (ch *change) promptMissing(ctx context.Context, v *planview.View) error {
 // install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it
 // installs nothing and returns true.
 func (ch *change) install(ctx context.Context, tag string, confirmed bool) (replanned bool, _ error) {
+	if !confirmed {
+		ch.warnNotAtomic(ch.planned)
+	}
 	if !ch.flags.yes && !confirmed {
 		if ch.replaces { // the first warning may have scrolled out of view
 			ch.a.Err.Printf("%s this replaces the installed addon %s\n", ui.Style(ui.Changed, "warning:"), ch.name)
@@ -330,7 +335,7 @@ func (ch *change) install(ctx context.Context, tag string, confirmed bool) (repl
 	planned := ch.generation
 	ch.installSent = true
 	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
-		return ch.c.Install(ctx, ch.name, tag)
+		return ch.sendInstall(ctx, tag)
 	})
 	switch {
 	case err != nil && ch.generation == 0: // outcome unknown
@@ -339,8 +344,8 @@ func (ch *change) install(ctx context.Context, tag string, confirmed bool) (repl
 	case err != nil && ch.generation == planned: // rejected
 		ch.installSent = false
 		if fault.CodeOf(err) == fault.Conflict {
-			if replanned, _ := ch.planChanged(ctx, tag); replanned {
-				return true, nil
+			if replanned, cause := ch.planChanged(ctx, tag); replanned || fault.CodeOf(cause) == fault.Conflict {
+				return replanned, cause
 			}
 		}
 		return false, err
@@ -359,7 +364,17 @@ func (ch *change) planChanged(ctx context.Context, tag string) (bool, error) {
 	if now.Doc.Generation != ch.generation {
 		return false, watch.ConflictError(ch.name, now.Doc.Generation, ch.generation)
 	}
+	if ch.suspendedMeanwhile(&now.Doc) {
+		return false, fault.New(fault.Conflict, "another admin suspended %s; nothing was installed", ch.name).
+			WithHint("to install the change and resume the addon, run the command again")
+	}
 	return tag != "" && now.ETag != "" && now.ETag != tag, nil
+}
+
+// suspendedMeanwhile reports whether an admin suspended the addon after this command started. That does not change the
+// generation, because the addon is already suspended for the plan.
+func (ch *change) suspendedMeanwhile(now *apitype.AddonChart) bool {
+	return now.KeepSuspended && (ch.before == nil || !ch.before.KeepSuspended)
 }
 
 // isNoopPlan reports whether neither the spec nor any object of a deployed addon changes. It is false with --plan-only.
@@ -369,7 +384,8 @@ func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
 		return false
 	}
 	return planview.ChangesNothing(doc.Plan) && doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart) &&
-		sameTree(doc.Values, previous.Values) && maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(previous.SecretRefs))
+		sameTree(doc.Values, previous.Values) && maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(previous.SecretRefs)) &&
+		slices.Equal(doc.ValuesFrom, previous.ValuesFrom)
 }
 
 // isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.

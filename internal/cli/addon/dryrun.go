@@ -56,21 +56,44 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 	return ch.c.Preview(ctx, req)
 }
 
-// proposal lets zae addon diff preview a change that is described by the flags of zae addon upgrade.
-type proposal struct{ upgradeOptions }
+// proposal lets zae addon diff preview a rollback, or a change that is described by the flags of zae addon upgrade.
+type proposal struct {
+	upgradeOptions
+	revision     int64
+	revisionFlag *pflag.Flag
+}
 
-func (p *proposal) Register(flags *pflag.FlagSet) { p.registerSpec(flags) }
+func (p *proposal) Register(flags *pflag.FlagSet) {
+	p.registerSpec(flags)
+	flags.Int64Var(&p.revision, "revision", 0, "show what a rollback to revision `NUMBER` would change")
+	p.revisionFlag = flags.Lookup("revision")
+}
 
-func (p *proposal) Empty() bool { return p.empty() }
+func (p *proposal) Empty() bool { return p.empty() && !p.revisionFlag.Changed }
 
 func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, timeout time.Duration) (*client.Response[apitype.Preview], error) {
+	if p.revisionFlag.Changed && (p.revision < 1 || !p.empty()) {
+		return nil, fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with flags that change the chart or values")
+	}
 	ch, err := newChangeToExisting(ctx, a, name, &changeFlags{dryRun: true, timeout: timeout}, &p.values)
 	if err != nil {
 		return nil, err
 	}
-	patch, err := p.prepare(ctx, ch)
+	patch, err := p.request(ctx, ch)
 	if err != nil {
 		return nil, err
 	}
 	return ch.preview(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
+}
+
+func (p *proposal) request(ctx context.Context, ch *change) (apitype.PatchRequest, error) {
+	if p.revision == 0 {
+		return p.prepare(ctx, ch)
+	}
+	rollback, err := ch.planRollback(ctx, p.revision, 0)
+	if err != nil {
+		return apitype.PatchRequest{}, err
+	}
+	ch.printNotes(rollback)
+	return rollback.Patch, nil
 }

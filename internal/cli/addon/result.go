@@ -27,12 +27,19 @@ func (ch *change) finish(ctx context.Context, err error) error {
 
 // afterInstall waits if --wait is set, and prints the result.
 func (ch *change) afterInstall(ctx context.Context) (err error) {
-	result, undo := ui.EndUnchanged, ""
+	result, undo, installed := ui.EndUnchanged, "", ch.generation
 	if !ch.noop {
 		result, undo = ui.EndInstalled, ch.undo()
 		err = ch.clearTemporary(ctx)
 	}
-	if err == nil && ch.flags.wait {
+	if !ch.noop && ch.atomicOnServer() {
+		if fault.CodeOf(err) == fault.NotReady {
+			err = nil // the server decides that
+		}
+		if failure := ch.followAtomic(ctx, installed); failure != nil {
+			return failure
+		}
+	} else if err == nil && ch.flags.wait {
 		err = ch.waitReady(ctx)
 	}
 	if ch.flags.atomic && !ch.noop && fault.CodeOf(err) == fault.NotReady {

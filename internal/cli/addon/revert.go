@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/planview"
@@ -65,6 +66,10 @@ func (ch *change) abort(ctx context.Context) {
 		if undo = ch.reverseUpgradeCommand(left); undo != "" {
 			ch.a.Err.Printf("to revert it manually: %s\n", undo)
 		}
+	case done && ch.suspendedMeanwhile(&now.Doc) && !ch.before.Suspended:
+		ch.a.Err.Printf("%s was reverted to %s; nothing was installed\n", ch.name, beforeText(ch.before))
+		ch.a.Err.Printf("%s stays suspended, because another admin suspended it; to resume it: zae addon resume %[1]s\n", ch.name)
+		ch.emitEnd(ui.EndReverted, "")
 	case done:
 		ch.a.Err.Printf("%s was reverted to %s; nothing was installed\n", ch.name, beforeText(ch.before))
 		ch.printUnchanged()
@@ -258,6 +263,9 @@ func (s sentWrite) chart() apitype.Chart {
 
 // valuesMatch reports whether now has the plain values that the write would produce.
 func (s sentWrite) valuesMatch(now *apitype.AddonChart) bool {
+	if s.patch.ValuesRevision != 0 {
+		return true // only the server has those values
+	}
 	tree := s.base.Values
 	if s.patch.Values != nil {
 		tree = *s.patch.Values
@@ -280,6 +288,9 @@ func sameTree(a, b map[string]any) bool {
 
 // secretsMatch reports whether now has the secret references that the write would produce.
 func (s sentWrite) secretsMatch(now *apitype.AddonChart) bool {
+	if s.patch.ValuesFrom != nil {
+		return slices.Equal(*s.patch.ValuesFrom, now.ValuesFrom)
+	}
 	want, is := withDefaultKeys(s.base.SecretRefs), withDefaultKeys(now.SecretRefs)
 	maps.Copy(want, withDefaultKeys(s.patch.SecretRefs))
 	for _, path := range s.patch.ClearSecrets {
@@ -305,7 +316,7 @@ func withDefaultKeys(refs map[string]apitype.SecretRef) map[string]apitype.Secre
 	return all
 }
 
-// restorePatch returns the patch that turns now into before.
+// restorePatch returns the patch that turns now into before, but keeps a suspension by another admin.
 func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 	suspended := before.Suspended
 	patch := apitype.PatchRequest{Suspend: &suspended}
@@ -326,7 +337,14 @@ func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 		}
 		patch.Values = &tree
 	}
-	// Values Secrets are immutable, so restoring a reference restores the value.
+	// The API never updates a values Secret, so restoring a reference restores the value.
+	if now.Supports(apitype.FeatureRestore) {
+		patch.KeepSuspended = true
+		if !slices.Equal(now.ValuesFrom, before.ValuesFrom) {
+			patch.ValuesFrom = new(append([]v1alpha1.ValuesSource{}, before.ValuesFrom...))
+		}
+		return patch
+	}
 	for _, path := range slices.Sorted(maps.Keys(now.SecretRefs)) {
 		if _, ok := before.SecretRefs[path]; !ok {
 			patch.ClearSecrets = append(patch.ClearSecrets, path)

@@ -2,10 +2,7 @@ package addon
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"maps"
-	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -29,11 +26,11 @@ func newRollback(a *cmdutil.App) *cobra.Command {
 		Use:        "rollback NAME",
 		SuggestFor: []string{"undo", "revert"},
 		Short:      "roll back an addon to a previous revision",
-		Long: `Roll back to the previous healthy revision: its chart (by digest), plain values and secret inputs.
-zae shows the plan and installs it when you confirm. The addon's data is not rolled back.
+		Long: `Roll back to the previous healthy revision: its chart (by digest), plain values and valuesFrom entries.
+zae names anything that it cannot restore, shows the plan and installs it when you confirm. The
+addon's data is not rolled back, and a PVC that has grown keeps its size.
 
-Secret inputs are restored only if their Secrets still exist; an unused Secret is deleted after ten
-minutes. The operator keeps the last 5 revisions: list them with zae addon history and select one with
+The operator keeps the last 10 revisions: list them with zae addon history and select one with
 --revision. --to instead takes a position in --list, where 1 is always the newest.`,
 		Example: `  zae addon rollback example
   zae addon rollback example --dry-run
@@ -70,12 +67,12 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err != nil {
 		return err
 	}
-	history, err := ch.c.History(ctx, name)
+	rollback, err := ch.planRollback(ctx, int64(o.revision), o.to)
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
-	target, err := o.target(ch.before, history.Doc.Installs)
-	if err != nil {
+	target, patch := rollback.Target, rollback.Patch
+	if err := ch.checkRestores(rollback); err != nil {
 		return err
 	}
 	replaced := []string{apitype.PendingChart, apitype.PendingSecrets}
@@ -85,10 +82,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err := ch.checkPending(ctx, replaced...); err != nil {
 		return err
 	}
-	patch, err := ch.rollbackPatch(ctx, target)
-	if err != nil {
-		return ch.noteCancelled(err)
-	}
+	ch.printNotes(rollback)
 	a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(target))
 	if o.dryRun {
 		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
@@ -118,77 +112,97 @@ func (ch *change) sendRollback(ctx context.Context, patch apitype.PatchRequest, 
 	return ch.patch(ctx, apitype.PatchRequest{Digest: &digest})
 }
 
-// target returns the revision that the flags select.
-func (o *rollbackOptions) target(doc *apitype.AddonChart, installs []apitype.Install) (apitype.Install, error) {
-	i, flag := o.to-1, fmt.Sprintf("--to %d", o.to)
-	switch {
-	case o.revision > 0:
-		flag = fmt.Sprintf("--revision %d", o.revision)
-		if i = slices.IndexFunc(installs, func(r apitype.Install) bool { return r.Revision == int64(o.revision) }); i < 0 {
-			return apitype.Install{}, fault.New(fault.Usage, "%s: not in the history of %s; %s", flag, doc.Name, valueflags.NothingSent).
-				WithHint("to list revisions: zae addon history %s", doc.Name)
+// planRollback returns the server's answer for the revision with this number or at this position. If both are 0, the
+// server selects the previous healthy revision.
+func (ch *change) planRollback(ctx context.Context, number int64, position int) (*apitype.Rollback, error) {
+	if number != 0 || position != 0 {
+		revision, err := ch.findRevision(ctx, number, position)
+		if err != nil {
+			return nil, err
 		}
-	case o.to == 0:
-		return previousHealthy(doc, installs)
-	case o.to > len(installs):
-		return apitype.Install{}, fault.New(fault.Usage, "%s: %s has only %s; %s", flag, doc.Name, ui.Count(len(installs), "revision"), valueflags.NothingSent).
-			WithHint("to list revisions: zae addon rollback %s --list", doc.Name)
+		if number = revision.Revision; number == 0 {
+			return ch.rollbackFromHistory(revision), nil
+		}
 	}
-	if addonview.IsDesired(doc, installs[i]) && !doc.Suspended {
-		return apitype.Install{}, fault.New(fault.Usage, "%s: %s is already at that revision; %s", flag, doc.Name, valueflags.NothingSent)
+	got, err := ch.c.Rollback(ctx, ch.name, number)
+	switch code := fault.CodeOf(err); {
+	case err == nil:
+		got.Doc.Patch.Generation = nil // the change is conditional on the state that it started from
+		return &got.Doc, nil
+	case code == fault.NotFound: // the addon exists, so the server lacks the endpoint
+		revision, err := ch.findRevision(ctx, number, 0)
+		return ch.rollbackFromHistory(revision), err
+	case code == fault.Invalid && number == 0:
+		return nil, noHealthyRevision(ch.name)
 	}
-	return installs[i], nil
+	return nil, err
 }
 
-// previousHealthy returns the latest Ready revision that differs from the spec.
-func previousHealthy(doc *apitype.AddonChart, installs []apitype.Install) (apitype.Install, error) {
-	for _, revision := range installs {
-		if revision.Ready && (!addonview.IsDesired(doc, revision) || doc.Suspended && doc.LastAppliedChart == nil) {
+// findRevision looks a revision up in the history. If number and position are 0, it returns the newest healthy revision
+// other than the running one.
+func (ch *change) findRevision(ctx context.Context, number int64, position int) (revision apitype.Install, _ error) {
+	history, err := ch.c.History(ctx, ch.name)
+	if err != nil {
+		return revision, err
+	}
+	for i, revision := range history.Doc.Installs {
+		previous := number == 0 && position == 0 && revision.Ready && differsFrom(ch.before, &revision)
+		if previous || i+1 == position || number != 0 && revision.Revision == number {
 			return revision, nil
 		}
 	}
-	f := fault.New(fault.Invalid, "cannot roll back: %s has no previous healthy revision", doc.Name)
-	if len(installs) > 1 {
-		return apitype.Install{}, f.WithHint("select a revision with --revision; to list them: zae addon history %s", doc.Name)
+	switch {
+	case number != 0:
+		return revision, fault.New(fault.Usage, "--revision %d: not in the history of %s; %s", number, ch.name, valueflags.NothingSent).
+			WithHint("to list revisions: zae addon history %s", ch.name)
+	case position != 0:
+		count := ui.Count(len(history.Doc.Installs), "revision")
+		return revision, fault.New(fault.Usage, "--to %d: %s has only %s; %s", position, ch.name, count, valueflags.NothingSent).
+			WithHint("to list revisions: zae addon rollback %s --list", ch.name)
 	}
-	return apitype.Install{}, f.WithHint("see: zae addon status %s", doc.Name)
+	return revision, noHealthyRevision(ch.name)
 }
 
-// rollbackPatch returns the patch that restores a revision, and prints a note for anything it cannot restore.
-func (ch *change) rollbackPatch(ctx context.Context, revision apitype.Install) (apitype.PatchRequest, error) {
-	target := &apitype.AddonChart{
-		Chart:     apitype.Chart{Ref: revision.Chart.Ref, Version: revision.Chart.Version, Digest: revision.Chart.Digest},
-		Suspended: true, Adopt: ch.before.Adopt, Values: revision.Values, SecretRefs: maps.Clone(revision.SecretRefs),
-	}
+func noHealthyRevision(name string) error {
+	return fault.New(fault.Invalid, "cannot roll back: %s has no previous healthy revision", name).
+		WithHint("to list the revisions that --revision can select: zae addon history %s", name)
+}
+
+// rollbackFromHistory stands in for the rollback endpoint, which the first release lacks. The plan reports a Secret
+// that no longer exists.
+func (ch *change) rollbackFromHistory(revision apitype.Install) *apitype.Rollback {
+	rollback := &apitype.Rollback{Name: ch.name, Target: revision}
 	if revision.ValuesLeftOut {
-		target.Values = ch.before.Values
-		ch.a.Err.Printf("note: the revision's plain values were not recorded; keeping the current values\n")
+		revision.Values = ch.before.Values
+		rollback.Notes = []string{"the revision's plain values were not recorded; keeping the current values"}
 	}
-	known, err := ch.c.ValuesSecrets(ctx, ch.name)
-	if errors.Is(err, errors.ErrUnsupported) { // the server cannot list Secrets; the plan will report a missing one
-		return restorePatch(ch.before, target), nil
+	rollback.Patch, rollback.Unchanged = revisionPatch(ch.before, revision), !differsFrom(ch.before, &revision)
+	return rollback
+}
+
+// revisionPatch returns the patch that turns now into a revision and suspends the addon for planning.
+func revisionPatch(now *apitype.AddonChart, revision apitype.Install) apitype.PatchRequest {
+	return restorePatch(now, &apitype.AddonChart{
+		Chart: apitype.Chart(revision.Chart), Suspended: true, Adopt: now.Adopt,
+		Values: revision.Values, SecretRefs: revision.SecretRefs, ValuesFrom: revision.ValuesFrom,
+	})
+}
+
+// checkRestores fails if a rollback would change nothing. On a suspended addon it still resumes the revision.
+func (ch *change) checkRestores(rollback *apitype.Rollback) error {
+	switch {
+	case !rollback.Unchanged:
+	case len(rollback.Notes) > 0:
+		return fault.New(fault.Invalid, "cannot roll back: nothing of that revision can be restored (%s); %s", strings.Join(rollback.Notes, "; "), valueflags.NothingSent).
+			WithHint("to see what differs between revisions: zae addon history %s", ch.name)
+	case !ch.before.Suspended:
+		return fault.New(fault.Usage, "%s is already at that revision; %s", ch.name, valueflags.NothingSent)
 	}
-	if err != nil {
-		return apitype.PatchRequest{}, err
+	return nil
+}
+
+func (ch *change) printNotes(rollback *apitype.Rollback) {
+	for _, note := range rollback.Notes {
+		ch.a.Err.Printf("note: %s\n", note)
 	}
-	for _, path := range slices.Sorted(maps.Keys(target.SecretRefs)) {
-		ref := target.SecretRefs[path]
-		now, set := ch.before.SecretRefs[path]
-		if _, bound := ref.Binding(ch.name, path); bound || set && now == ref { // a binding Secret is recreated on demand
-			continue
-		}
-		if slices.ContainsFunc(known.Doc.Secrets, func(s apitype.ValuesSecret) bool {
-			return s.Seen && s.Name == ref.Name && slices.Contains(s.Keys, ref.Key)
-		}) {
-			continue
-		}
-		if set {
-			target.SecretRefs[path] = now
-			ch.a.Err.Printf("note: the revision's Secret for %s no longer exists; keeping the current value\n", path)
-		} else {
-			delete(target.SecretRefs, path)
-			ch.a.Err.Printf("note: the revision's Secret for %s no longer exists; if it is required, pass it with --set-secret\n", path)
-		}
-	}
-	return restorePatch(ch.before, target), nil
 }

@@ -106,7 +106,9 @@ func (s stateChange) run(ctx context.Context, ch *change, verb string) error {
 }
 
 func checkSuspend(_ context.Context, ch *change) (string, error) {
-	if ch.before.Suspended && ch.before.Pending == nil { // with a pending change, a discard or re-apply would resume it
+	// An addon that is suspended only for a plan would be resumed by a discard, a re-apply or the command that planned it.
+	doc := ch.before
+	if doc.KeepSuspended || doc.Suspended && doc.Pending == nil && !doc.Supports(apitype.FeatureRestore) {
 		return "is already suspended", nil
 	}
 	warnManaged(ch.a, ch.before, reapplyWaits)

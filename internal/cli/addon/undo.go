@@ -8,7 +8,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 )
@@ -33,7 +32,7 @@ func (ch *change) undo() string {
 // rollbackCommand returns the command that rolls back to the revision that was deployed at planning time, or "".
 func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 	switch {
-	case ch.deployed == nil || ch.deployed.ValuesLeftOut || now == nil || addonview.IsDesired(now, *ch.deployed):
+	case ch.deployed == nil || ch.deployed.ValuesLeftOut || now == nil || !differsFrom(now, ch.deployed):
 		return ""
 	case !ch.installed: // the deployed revision is still the latest one
 		return "zae addon rollback " + ch.name + " --to 1"
@@ -42,6 +41,19 @@ func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 	default: // rollback would select an older revision
 		return ""
 	}
+}
+
+// differsFrom reports whether there is anything to undo between a revision and the addon's spec.
+func differsFrom(now *apitype.AddonChart, revision *apitype.Install) bool {
+	return chartChanged(now, &revision.Chart) || !sameTree(now.Values, revision.Values) ||
+		!maps.Equal(now.SecretRefs, revision.SecretRefs) || !slices.Equal(now.ValuesFrom, revision.ValuesFrom)
+}
+
+// otherSources returns the valuesFrom entries that no flag can set.
+func otherSources(doc *apitype.AddonChart) []v1alpha1.ValuesSource {
+	return slices.DeleteFunc(slices.Clone(doc.ValuesFrom), func(s v1alpha1.ValuesSource) bool {
+		return s.Kind == v1alpha1.ValuesFromSecret && s.TargetPath != ""
+	})
 }
 
 // emitEnd emits the outcome if --events is set.
@@ -65,7 +77,7 @@ func (ch *change) printUndo() {
 
 // reverseUpgradeCommand returns the upgrade that restores the previous spec, or "" if flags cannot express it.
 func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
-	if now == nil {
+	if now == nil || !slices.Equal(otherSources(now), otherSources(ch.before)) {
 		return ""
 	}
 	args := []string{ch.name}

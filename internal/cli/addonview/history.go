@@ -1,9 +1,8 @@
 package addonview
 
 import (
+	"cmp"
 	"context"
-	"maps"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,8 +21,8 @@ func NewHistory(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "history NAME",
 		Short: "list an addon's revisions",
-		Long: `List the last 5 revisions of an addon, newest first. Revision numbers are stable; pass one to
-zae addon rollback --revision.`,
+		Long: `List the revisions of an addon, newest first, with who installed each one and what it changed.
+Revision numbers are stable; pass one to zae addon diff --revision or zae addon rollback --revision.`,
 		Example: `  zae addon history example`,
 		Args:    cmdutil.ExactArgs("NAME"),
 		PreRunE: checkNameArg,
@@ -64,10 +63,12 @@ func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.In
 		a.Err.Printf("no revisions found for %s\n", doc.Name)
 		return
 	}
-	// After a rollback, several revisions match the spec.
-	desired := slices.IndexFunc(installs, func(r apitype.Install) bool { return IsDesired(doc, r) })
+	header := []string{column, "VERSION", "DIGEST", "INSTALLED", "WAS READY", "VALUES", "NOTE", "BY", "CHANGES"}
+	if !slices.ContainsFunc(installs, func(r apitype.Install) bool { return r.ChangedBy != "" || len(r.Changes) > 0 }) {
+		header = header[:len(header)-2] // earlier releases report neither
+	}
 	var t ui.Table
-	t.Header(column, "VERSION", "DIGEST", "INSTALLED", "WAS READY", "VALUES", "NOTE")
+	t.Header(header...)
 	for i, revision := range installs {
 		ready := "no"
 		if revision.Ready {
@@ -77,32 +78,25 @@ func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.In
 		if i == 0 {
 			notes = append(notes, "deployed")
 		}
-		if i == desired {
+		if revision.Desired {
 			notes = append(notes, "desired")
 		}
-		t.Row(revisionNumber(revision), ui.OrDash(revision.Chart.Version), ui.ShortDigest(revision.Chart.Digest), a.Since(&revision.InstalledAt), ready, valuesCount(revision), ui.OrDash(strings.Join(notes, ", ")))
+		row := []string{
+			revisionNumber(revision), ui.OrDash(cmp.Or(revision.ChartVersion, revision.Chart.Version)), ui.ShortDigest(revision.Chart.Digest),
+			a.Since(&revision.InstalledAt), ready, valuesCount(revision), ui.OrDash(strings.Join(notes, ", ")),
+			ui.OrDash(revision.ChangedBy), ui.OrDash(strings.Join(revision.Changes, "; ")),
+		}
+		t.Row(row[:len(header)]...)
 	}
 	t.Print(a.Out)
 }
 
 func valuesCount(revision apitype.Install) string {
+	if revision.ValuesStored {
+		return "large"
+	}
 	if revision.ValuesLeftOut {
 		return "not recorded"
 	}
 	return ui.Count(len(valueflags.LeafPaths(revision.Values, nil)), "value")
-}
-
-// IsDesired reports whether a revision matches the addon's current spec.
-func IsDesired(doc *apitype.AddonChart, revision apitype.Install) bool {
-	if revision.ValuesLeftOut || doc.Chart.Ref != revision.Chart.Ref || doc.Chart.Version != revision.Chart.Version || !maps.Equal(doc.SecretRefs, revision.SecretRefs) {
-		return false
-	}
-	digest := doc.Chart.Digest
-	if digest == "" && doc.Plan != nil && doc.PlanCurrent() {
-		digest = doc.Plan.Chart.Digest
-	}
-	if digest != "" && digest != revision.Chart.Digest {
-		return false
-	}
-	return len(doc.Values)+len(revision.Values) == 0 || reflect.DeepEqual(doc.Values, revision.Values)
 }

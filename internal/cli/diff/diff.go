@@ -40,12 +40,13 @@ func New(a *cmdutil.App, p Proposal) *cobra.Command {
 		Use:   "diff [NAME]",
 		Short: "show the old and new field values of a change",
 		Long: `Show how an addon's objects would change, without changing or suspending the addon. Describe the
-change with the flags of zae addon upgrade, or pass a ZaentrumAddon resource with --file. With
-neither, the stored spec is compared with the deployed objects.
+change with the flags of zae addon upgrade, select a revision with --revision, or pass a ZaentrumAddon
+resource with --file. Otherwise, the stored spec is compared with the deployed objects.
 
 Secrets and values that may derive from them are masked. A refused plan exits with status 1.`,
 		Example: `  zae addon diff example --version 1.3.0 --set worker.replicas=3
   zae addon diff --file addons/example.yaml -o markdown > comment.md
+  zae addon diff example --revision 3
   zae addon diff example --exit-code`,
 		Args: cmdutil.OptionalArg("NAME"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return run(ctx, a, cmp.Or(args...), &o) }),

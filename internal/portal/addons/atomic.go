@@ -16,16 +16,13 @@ import (
 	"zaentrum.io/zae/internal/store"
 )
 
-const (
-	defaultAtomicTimeout = 5 * time.Minute
-	maxAtomicSeconds     = 24 * 60 * 60
-)
+const defaultAtomicTimeout = 5 * time.Minute
 
 // newAtomicRequest returns the request to store with the install of a's plan. It fails unless the deployed revision can
 // be restored.
 func (s *Service) newAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, o apitype.AtomicOptions) (*v1alpha1.AtomicRequest, error) {
-	if o.TimeoutSeconds < 0 || o.TimeoutSeconds > maxAtomicSeconds {
-		return nil, httpx.Invalid("atomic.timeoutSeconds must be between 1 and %d", maxAtomicSeconds)
+	if o.TimeoutSeconds < 0 || o.TimeoutSeconds > apitype.MaxAtomicSeconds {
+		return nil, httpx.Invalid("atomic.timeoutSeconds must be between 1 and %d", apitype.MaxAtomicSeconds)
 	}
 	if !a.Spec.Suspend {
 		return nil, httpx.Invalid("addon %s has no pending plan to install atomically", a.Name)

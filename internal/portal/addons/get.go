@@ -42,7 +42,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		Registered: registered.Registered, RegistrationError: registered.Error,
 		DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], PendingPrune: a.Status.PendingPrune,
-		ValuesFrom: unlessOnlyInputs(a.Spec.ValuesFrom), KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
+		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
 		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore},
 	}
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential

@@ -61,21 +61,8 @@ func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, e
 	return apitype.Install{
 		Revision: revision.Revision, Chart: revision.Chart, Values: tree, ValuesLeftOut: revision.ValuesLeftOut,
 		SecretRefs: cluster.SecretRefs(revision.ValuesFrom), InstalledAt: revision.InstalledAt, Ready: revision.Ready,
-		ChartVersion: revision.ChartVersion, ValuesFrom: unlessOnlyInputs(revision.ValuesFrom), ChangedBy: revision.ChangedBy,
+		ChartVersion: revision.ChartVersion, ValuesFrom: revision.ValuesFrom, ChangedBy: revision.ChangedBy,
 	}, err
-}
-
-// unlessOnlyInputs returns from, or nil if secretRefs already describes it.
-func unlessOnlyInputs(from []v1alpha1.ValuesSource) []v1alpha1.ValuesSource {
-	if len(otherSources(from)) == 0 {
-		return nil
-	}
-	return from
-}
-
-// otherSources returns the entries that are not secret inputs: values documents and ConfigMap keys.
-func otherSources(from []v1alpha1.ValuesSource) []v1alpha1.ValuesSource {
-	return slices.DeleteFunc(slices.Clone(from), cluster.IsSecretInput)
 }
 
 // loadValues fills in the values that the status leaves out of a revision, from the spec or from the revision's

@@ -3,6 +3,7 @@ package addons
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime"
@@ -46,15 +47,15 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 	if err != nil {
 		return zero, err
 	}
-	if err := checkRestore(name, in); err != nil {
-		return zero, err
-	}
 	var source v1alpha1.ChartSource
 	var staySuspended bool
 	var from origin
 	return mutation{
 		name: name, generation: in.Generation, secrets: secrets,
 		validate: func(addon *v1alpha1.ZaentrumAddon) (err error) {
+			if err := checkRestore(addon, in); err != nil {
+				return err
+			}
 			staySuspended = in.KeepSuspended && keepSuspended(addon)
 			if in.ValuesRevision != 0 {
 				if tree, err = s.revisionValues(c.WriteCtx, addon, in.ValuesRevision); err != nil {
@@ -92,7 +93,7 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 }
 
 // checkRestore validates the fields that restore a revision. The CRD validates the rest of each valuesFrom entry.
-func checkRestore(name string, in apitype.PatchRequest) error {
+func checkRestore(a *v1alpha1.ZaentrumAddon, in apitype.PatchRequest) error {
 	if in.ValuesRevision < 0 || in.ValuesRevision > 0 && in.Values != nil {
 		return httpx.Invalid("valuesRevision must be at least 1 and cannot be combined with values")
 	}
@@ -100,7 +101,7 @@ func checkRestore(name string, in apitype.PatchRequest) error {
 		if entry.Kind != v1alpha1.ValuesFromSecret && entry.Kind != v1alpha1.ValuesFromConfigMap {
 			return httpx.Invalid("valuesFrom[%d]: kind must be Secret or ConfigMap", i)
 		}
-		if prefix := v1alpha1.ValuesObjectPrefix(name); !strings.HasPrefix(entry.Name, prefix) {
+		if prefix := v1alpha1.ValuesObjectPrefix(a.Name); !strings.HasPrefix(entry.Name, prefix) && !slices.Contains(a.Spec.ValuesFrom, entry) {
 			return httpx.Invalid("valuesFrom[%d]: the object does not belong to the addon", i).WithHint("its name must start with %s", prefix)
 		}
 	}
