@@ -54,7 +54,7 @@ func (ch *change) sendInstall(ctx context.Context, tag string) (*client.Response
 		return ch.c.Install(ctx, ch.name, tag)
 	}
 	seconds := min(int64(math.Ceil(ch.flags.timeout.Seconds())), apitype.MaxAtomicSeconds)
-	return ch.c.InstallAtomic(ctx, ch.name, tag, apitype.AtomicOptions{TimeoutSeconds: cmp.Or(seconds, apitype.MaxAtomicSeconds)})
+	return ch.c.InstallAtomic(ctx, ch.name, tag, apitype.AtomicOptions{TimeoutSeconds: seconds})
 }
 
 // warnNotAtomic warns, before a plan is confirmed, that --atomic cannot undo it.

@@ -1,5 +1,5 @@
 import { deepEqual, getOwn } from '../api/json'
-import type { AddonChart, Change, CreateRequest, PatchRequest, SecretRef, Values } from '../api/types'
+import type { AddonChart, Change, CreateRequest, Install, PatchRequest, SecretRef, Values } from '../api/types'
 import { isObject } from '../form/tree'
 
 /** A change that exists only in this tab's memory until the user confirms it. */
@@ -9,7 +9,7 @@ export interface Draft {
   base: AddonChart | undefined
   patch: PatchRequest
   /** Set if the patch restores a revision. The notes list what it cannot restore. */
-  rollback?: { notes: string[] }
+  rollback?: { notes: string[]; target?: Install }
 }
 
 /** Returns the request that creates a new addon. */
@@ -18,10 +18,16 @@ export function createRequest({ name, patch }: Draft): CreateRequest {
   return { name, chart, version, digest, values, secretValues, secretRefs }
 }
 
+/** Returns the secret references that a draft's edits apply to. A patch with valuesFrom replaces the stored ones. */
+function startingRefs({ base, patch }: Draft): Record<string, SecretRef> {
+  if (!patch.valuesFrom) return base?.secretRefs ?? {}
+  return Object.fromEntries(patch.valuesFrom.flatMap(({ kind, name, valuesKey, targetPath }) => (kind === 'Secret' && targetPath ? [[targetPath, { name, key: valuesKey }]] : [])))
+}
+
 /** Adds an edit to a draft. Returns undefined if the result no longer differs from the stored addon. */
 export function applyChange(draft: Draft, change: Change): Draft | undefined {
   const { base, patch: old } = draft
-  const stored = base?.secretRefs ?? {}
+  const stored = startingRefs(draft)
   // Each path is in only one of the three secret fields; the later edit wins.
   const edited = new Set([...Object.keys({ ...change.secretValues, ...change.secretRefs }), ...(change.clearSecrets ?? [])])
   const merge = <T>(a: Record<string, T> = {}, b: Record<string, T> = {}) => [...Object.entries(a).filter(([path]) => !edited.has(path)), ...Object.entries(b)]
@@ -31,6 +37,7 @@ export function applyChange(draft: Draft, change: Change): Draft | undefined {
   const patch: PatchRequest = {
     ...old,
     values: deepEqual(values, base?.values ?? {}) ? undefined : values,
+    valuesRevision: change.values ? undefined : old.valuesRevision,
     secretValues: toRecord(merge(old.secretValues, change.secretValues)),
     secretRefs: toRecord(merge(old.secretRefs, change.secretRefs).filter(([path, ref]) => !deepEqual(ref, getOwn(stored, path)))),
     clearSecrets: cleared.length > 0 ? cleared : undefined,
@@ -39,10 +46,12 @@ export function applyChange(draft: Draft, change: Change): Draft | undefined {
 }
 
 /** Returns the inputs as they would be stored. A typed secret has no Secret yet, so its reference has no name. */
-export function draftInputs({ base, patch }: Draft): { values: Values; secretRefs: Record<string, SecretRef> } {
-  const kept = Object.entries(base?.secretRefs ?? {}).filter(([path]) => !patch.clearSecrets?.includes(path))
+export function draftInputs(draft: Draft): { values: Values; secretRefs: Record<string, SecretRef> } {
+  const { base, patch, rollback } = draft
+  const values = patch.valuesRevision ? rollback?.target?.values : patch.values
+  const kept = Object.entries(startingRefs(draft)).filter(([path]) => !patch.clearSecrets?.includes(path))
   const typed = Object.keys(patch.secretValues ?? {}).map((path): [string, SecretRef] => [path, { name: '' }])
-  return { values: patch.values ?? base?.values ?? {}, secretRefs: { ...Object.fromEntries([...kept, ...typed]), ...patch.secretRefs } }
+  return { values: values ?? base?.values ?? {}, secretRefs: { ...Object.fromEntries([...kept, ...typed]), ...patch.secretRefs } }
 }
 
 /** Whether the draft still has the same meaning on top of another generation. */

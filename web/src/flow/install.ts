@@ -19,16 +19,17 @@ export async function saveDraft(api: Api, draft: Draft, previewed?: AddonChart):
 }
 
 /** Waits for the plan of a generation and installs it. Returns false, without installing, if it is not the reviewed plan. */
-export async function installReviewed(api: Api, reviewed: AddonChart, generation: number): Promise<boolean> {
+export async function installReviewed(api: Api, reviewed: AddonChart, generation: number, atomic = false): Promise<boolean> {
   const { name } = reviewed
   let failure = new ApiError({ status: 0, code: 'busy', detail: `The operator has not planned ${name} yet`, hint: 'The change is saved but not installed. Install or discard it when the plan appears.' })
   for (let poll = 0; poll < maxPolls; poll++) {
     const { doc, etag } = await api.addon(name)
-    if (doc.generation !== generation) return false
+    // A suspension does not change the generation of an addon that is already suspended for its plan.
+    if (doc.generation !== generation || (doc.keepSuspended && !reviewed.keepSuspended)) return false
     if (isPlanned(doc) && (doc.phase !== 'PlanFailed' || poll >= failedPolls)) {
       if (!doc.planDigest || doc.planDigest !== reviewed.planDigest) return false
       try {
-        await api.install(name, generation, etag)
+        await api.install(name, generation, etag, atomic)
         return true
       } catch (err) {
         failure = asApiError(err)

@@ -76,6 +76,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
   /** The generation whose stored change the user chose to install. Opening its plan counts as that choice. */
   const [accepted, setAccepted] = useState(mode === 'plan' && !draft ? live?.generation : undefined)
   const [mismatch, setMismatch] = useState(false)
+  const [atomic, setAtomic] = useState(false)
   const [error, setError] = useState<ApiError>()
   const review = usePreview(name, stored, draft)
   const { doc, current } = review
@@ -121,7 +122,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
     let failure: ApiError | undefined
     try {
       if (draft) saved = await saveDraft(api, draft, reviewed)
-      if (reviewed && (await installReviewed(api, reviewed, saved ?? reviewed.generation))) {
+      if (reviewed && (await installReviewed(api, reviewed, saved ?? reviewed.generation, atomic))) {
         announce(`${name} is being installed`)
         if (isCurrentPage()) go({ page: 'addon', name })
         else setDraft((now) => (now === draft ? undefined : now))
@@ -186,6 +187,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
       ) : stored?.suspended && stored.lastAppliedChart ? (
         <Notice kind="warn" title={`${name} is suspended. Installing resumes it.`} />
       ) : null}
+      {stored?.pending && stored.keepSuspended ? <Notice kind="warn" title={`An admin suspended ${name}. Installing resumes it.`} /> : null}
       {draft?.rollback?.notes.length ? (
         <Notice kind="warn" title="This revision cannot be fully restored">
           <p>{draft.rollback.notes.join('; ')}</p>
@@ -226,6 +228,9 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
             <Button disabledReason={frozen ? 'Please wait' : undefined} showReason={false} onClick={draft ? discardEdits : () => go({ page: 'remove', name })}>
               {draft && stored ? 'Discard edits' : 'Cancel'}
             </Button>
+          ) : null}
+          {doc?.features?.includes('atomic') ? (
+            <Checkbox label={stored?.lastAppliedChart ? 'Roll back if it fails' : 'Remove it if it fails'} checked={atomic} disabled={frozen !== undefined} onChange={(e) => setAtomic(e.target.checked)} />
           ) : null}
           <p className="bar-status small soft" aria-live="polite">
             {installBlocker ?? (draft ? 'This is a preview. Nothing is saved until you install.' : 'Nothing changes until you install')}

@@ -1,0 +1,101 @@
+import { useCallback, useState } from 'react'
+import type { AddonChart, Install } from '../api/types'
+import { useAction } from '../flow/action'
+import { useDraft } from '../flow/draft-context'
+import { useFetch } from '../flow/watch'
+import { useRouter } from '../router'
+import { useServices } from '../services'
+import { Ago, Button, Card, Notice, useNow } from '../ui'
+import { sanitize } from '../ui/text'
+import { ErrorNotice } from './common'
+import { shortDigest } from './plan'
+
+/** Lists the revisions with what each one changed. Each earlier one has a button that previews a rollback. */
+export function Revisions({ doc }: { doc: AddonChart }) {
+  const { api } = useServices()
+  const { go } = useRouter()
+  const [, setDraft] = useDraft()
+  const now = useNow(15_000)
+  const { run, error, disabledReason: busy } = useAction()
+  const [unchanged, setUnchanged] = useState<{ revision: number; notes: string[] }>()
+  const { name } = doc
+  // The operator updates the history together with the status.
+  const statusKey = `${doc.observedGeneration} ${doc.phase} ${doc.jobs.map((j) => j.state).join()}`
+  // oxlint-disable-next-line react/exhaustive-deps -- reload when the status changes
+  const { doc: history } = useFetch(useCallback((signal: AbortSignal) => api.history(name, signal), [api, name, statusKey]))
+  const installs = history?.installs ?? []
+  if (installs.length < 2) return null
+
+  const rollBack = (revision: number) =>
+    run(api.rollback(name, revision), ({ patch, notes, target, unchanged: same }) => {
+      if (same && (notes.length > 0 || !doc.suspended)) {
+        setUnchanged({ revision, notes })
+        return
+      }
+      setDraft({ name, base: doc, patch: { ...patch, generation: undefined }, rollback: { notes, target } })
+      go({ page: 'plan', name })
+    })
+
+  return (
+    <Card title="Revisions">
+      {error ? <ErrorNotice error={error} /> : null}
+      {unchanged ? (
+        <Notice kind="warn" live title={`A rollback to revision ${unchanged.revision} would change nothing`}>
+          <p>{sanitize(unchanged.notes.join('; ')) || 'The addon already has its chart, values and secrets.'}</p>
+        </Notice>
+      ) : null}
+      <ul className="events">
+        {installs.map((revision, i) => (
+          <li key={`${label(revision)} ${revision.installedAt} ${revision.chart.digest ?? ''}`}>
+            <span className="faint">
+              <Ago at={revision.installedAt} now={now} />
+            </span>
+            <div className="row spread">
+              <Summary revision={revision} deployed={i === 0} />
+              {i === 0 ? null : (
+                <Button small aria-label={`Plan rollback: ${label(revision)}`} disabledReason={doc.deleting ? 'The addon is being removed' : busy} showReason={false} onClick={() => rollBack(revision.revision ?? 0)}>
+                  Plan rollback
+                </Button>
+              )}
+            </div>
+          </li>
+        ))}
+      </ul>
+    </Card>
+  )
+}
+
+const label = ({ chartVersion, chart, revision }: Install) => sanitize(chartVersion || chart.version || 'Archive URL') + (revision ? ` (revision ${revision})` : '')
+
+function Summary({ revision, deployed }: { revision: Install; deployed: boolean }) {
+  const details = [...(revision.changes ?? []), ...(revision.changedBy ? [`by ${revision.changedBy}`] : [])]
+  return (
+    <div className="stack tight">
+      <span>
+        {label(revision)} <code className="small faint">{shortDigest(revision.chart.digest)}</code>
+        {deployed ? <span className="soft"> deployed</span> : revision.ready ? null : <span className="warn-text"> never became Ready</span>}
+      </span>
+      {details.length > 0 ? <span className="small soft">{sanitize(details.join('; '))}</span> : null}
+    </div>
+  )
+}
+
+/** Reports an install that the server will undo if it fails, or has undone. */
+export function AtomicNotice({ doc: { name, atomic } }: { doc: AddonChart }) {
+  if (!atomic || atomic.state === 'Succeeded') return null
+  if (atomic.state === 'Pending') {
+    const undo = atomic.revision ? `rolls back to revision ${atomic.revision}` : 'removes it'
+    return (
+      <Notice title={atomic.note ? 'This install cannot be undone automatically' : `If ${name} does not become healthy, the server ${undo}`}>
+        <p className="soft">{atomic.note ? sanitize(atomic.note) : `The deadline is ${new Date(atomic.deadline).toLocaleTimeString()}. You can close this page.`}</p>
+      </Notice>
+    )
+  }
+  const outcomes: Record<string, string> = { Failed: 'was not undone', Removing: 'the addon is being removed' }
+  return (
+    <Notice kind="warn" live title={`The install failed and ${outcomes[atomic.state] ?? `was rolled back to revision ${atomic.revision}`}`}>
+      <p>{sanitize(`${name} ${atomic.reason ?? ''}`)}</p>
+      {atomic.note ? <p className="soft">{sanitize(atomic.note)}</p> : null}
+    </Notice>
+  )
+}
