@@ -33,6 +33,12 @@ func (a *ZaentrumAddon) ChangedBy() string {
 	return user
 }
 
+// SameArchive reports whether two charts have the same reference and digest, and the same version unless the reference
+// is the URL of an archive.
+func (c AppliedChart) SameArchive(other AppliedChart) bool {
+	return c.Ref == other.Ref && c.Digest == other.Digest && (c.Version == other.Version || strings.HasPrefix(c.Ref, "https://"))
+}
+
 // ValuesDigest identifies plain values, regardless of their formatting.
 func ValuesDigest(v *runtime.RawExtension) string {
 	canonical, _ := json.Marshal(valuesTree(v)) // decoded from JSON, so it cannot fail
@@ -77,9 +83,9 @@ func (a *ZaentrumAddon) DeployedVersion() string {
 	case s.LastAppliedChart == nil:
 		return ""
 	case s.Plan != nil && s.Plan.Chart.Digest == s.LastAppliedChart.Digest:
-		return cmp.Or(s.LastAppliedChart.Version, s.Plan.Chart.Version)
+		return cmp.Or(s.Plan.Chart.Version, s.LastAppliedChart.Version)
 	case len(s.History) > 0:
-		return cmp.Or(s.LastAppliedChart.Version, s.History[0].ChartVersion)
+		return cmp.Or(s.History[0].ChartVersion, s.LastAppliedChart.Version)
 	default:
 		return s.LastAppliedChart.Version
 	}
@@ -121,7 +127,7 @@ func (a *ZaentrumAddon) HasPendingChange() bool {
 	if plan != nil && a.Status.ObservedGeneration == a.Generation {
 		desired.Digest = cmp.Or(desired.Digest, plan.Chart.Digest)
 	}
-	if desired.Digest = cmp.Or(desired.Digest, deployed.Digest); desired != *deployed {
+	if desired.Digest = cmp.Or(desired.Digest, deployed.Digest); !desired.SameArchive(*deployed) {
 		return true
 	}
 	if len(a.Status.History) == 0 || !a.Status.History[0].ValuesKnown() {

@@ -174,6 +174,8 @@ type AddonChart struct {
 	Adopt string `json:"adopt,omitempty"`
 	// The objects that the chart no longer renders, PVCs first. They are deleted once the deployed revision is healthy.
 	PendingPrune []v1alpha1.ObjectRef `json:"pendingPrune,omitempty"`
+	// Whether a refused plan is being computed again, because its change was submitted again.
+	Replanning bool `json:"replanning,omitempty"`
 	// All valuesFrom entries, in order, including the secret inputs.
 	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
 	// Whether the addon was suspended with suspendAddon, rather than only to plan a change.

@@ -15,7 +15,7 @@ type Resource struct {
 	Spec       ResourceSpec `json:"spec"`
 }
 
-// ResourceMeta holds the name, the namespace and the keep-values annotation, if set.
+// ResourceMeta holds the name, the namespace and the keep-values and keep-data annotations, if set.
 type ResourceMeta struct {
 	Name        string            `json:"name"`
 	Namespace   string            `json:"namespace"`

@@ -103,4 +103,6 @@ type Removal struct {
 	Rows []string `json:"rows"`
 	// Whether the list of objects may be incomplete, because the addon has no usable plan.
 	Incomplete bool `json:"incomplete,omitempty"`
+	// What the deletion does to the addon's data and values. Omitted by servers that do not support keepData.
+	Impact *RemovalImpact `json:"impact,omitempty"`
 }

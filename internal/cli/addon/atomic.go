@@ -5,13 +5,11 @@ import (
 	"context"
 	"errors"
 	"math"
-	"slices"
 	"strings"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/addondebug"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
@@ -24,8 +22,6 @@ const (
 	atomicTimeout = 5 * time.Minute
 	// verdictSlack is how long after its deadline the server may take to decide an atomic install.
 	verdictSlack = time.Minute
-	// logsLead is how long before the deadline a failing container's logs are read. The rollback deletes its pod.
-	logsLead = 3 * time.Second
 )
 
 // prepareAtomic decides whether the server can restore the deployed revision. If it cannot, the CLI has to.
@@ -71,7 +67,7 @@ func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 		view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name},
 	}
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, 2*ch.flags.timeout+verdictSlack, func(got *client.Response[apitype.AddonChart]) (bool, error) {
-		return f.observe(ctx, &got.Doc)
+		return f.observe(&got.Doc)
 	})
 	f.view.End()
 	if err == nil && f.status.State == v1alpha1.AtomicSucceeded {
@@ -91,10 +87,9 @@ type atomicFollower struct {
 	last        *apitype.AddonChart
 	status      apitype.AtomicStatus
 	brokenSince time.Time // when the restored revision became Failed or Degraded
-	printedLogs bool
 }
 
-func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (bool, error) {
+func (f *atomicFollower) observe(doc *apitype.AddonChart) (bool, error) {
 	ch := f.ch
 	switch {
 	case doc.Generation < f.installed:
@@ -108,7 +103,6 @@ func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (
 	switch f.status.State {
 	case v1alpha1.AtomicPending, v1alpha1.AtomicSucceeded:
 		f.view.Update(doc, f.installed)
-		f.printLogs(ctx, doc)
 		return f.status.State == v1alpha1.AtomicSucceeded, nil
 	case v1alpha1.AtomicFailed:
 		return true, nil
@@ -131,18 +125,6 @@ func (f *atomicFollower) announce(action string) {
 	if f.status.Note != "" {
 		f.ch.a.Err.Printf("note: %s\n", f.status.Note)
 	}
-}
-
-// printLogs prints the logs of a failing container once, when the server is about to roll back.
-func (f *atomicFollower) printLogs(ctx context.Context, doc *apitype.AddonChart) {
-	failing := slices.ContainsFunc(doc.Components, func(c v1alpha1.Component) bool { return c.Failing })
-	expiring := f.ch.a.Process.Now().Sub(f.start) >= f.ch.flags.timeout-logsLead
-	if f.printedLogs || !doc.PlanCurrent() || doc.Phase != v1alpha1.PhaseDegraded && (!failing || !expiring) {
-		return
-	}
-	f.printedLogs = true
-	f.view.End()
-	addondebug.PrintFailureLogs(ctx, f.ch.a, f.ch.c, f.ch.name)
 }
 
 // rolledBack reports whether the restored revision is healthy, or has been broken for too long to keep waiting.

@@ -109,7 +109,7 @@ func (ch *change) installRevision(ctx context.Context, revision apitype.Install,
 // onlyAdds reports whether none of the addon's objects existed before the plan.
 func onlyAdds(plan *v1alpha1.Plan) bool {
 	existed := func(o v1alpha1.ObjectRef) bool { return !slices.Contains(plan.Changes.Added, o) }
-	return len(plan.Changes.Removed) == 0 && !slices.ContainsFunc(plan.Objects, existed)
+	return len(plan.Changes.Removed)+len(plan.Changes.Adopted) == 0 && !slices.ContainsFunc(plan.Objects, existed)
 }
 
 // removeFailed removes an addon whose first install failed, unless that would delete objects that existed before.

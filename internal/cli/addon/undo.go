@@ -18,7 +18,8 @@ const maxCommand = 4000
 // undo returns the command that undoes the change, or "" if no single command can.
 func (ch *change) undo() string {
 	switch {
-	case ch.planned != nil && ch.planned.Adopt != "": // removal would delete the adopted objects
+	case ch.planned != nil && (ch.planned.Adopt != "" || ch.planned.Plan != nil && len(ch.planned.Plan.Changes.Adopted) > 0):
+		// Removal would delete the adopted objects.
 		return ""
 	case ch.before == nil || ch.before.LastAppliedChart == nil:
 		return "zae addon remove " + ch.name

@@ -15,7 +15,7 @@ func keepsClaimSize(a *v1alpha1.ZaentrumAddon) func(name, rendered string) bool 
 		return nil
 	}
 	returnsTo := func(revision v1alpha1.Installation) bool {
-		return revision.Generation != a.Generation && matchesSpec(a, &revision.Chart) &&
+		return revision.Generation != a.Generation && revision.Chart.SameArchive(*chartAt(a, revision.Chart.Digest)) &&
 			(revision.HasValues(a.Spec.Values) || !revision.ValuesKnown())
 	}
 	return func(name, rendered string) bool {

@@ -27,7 +27,7 @@ const (
 // storeValues moves large ones out of the status.
 func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) []v1alpha1.Installation {
 	history = slices.Clone(history)
-	unchanged := len(history) > 0 && history[0].Chart == *o.applied &&
+	unchanged := len(history) > 0 && history[0].Chart.SameArchive(*o.applied) &&
 		slices.Equal(history[0].ValuesFrom, a.Spec.ValuesFrom) && history[0].HasValues(a.Spec.Values)
 	if !unchanged && !isDeployed(history, a.Generation, o.applied) {
 		revision := v1alpha1.Installation{
@@ -63,7 +63,7 @@ func recordValues(revision *v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, pl
 
 // isDeployed reports whether the latest revision was applied from this generation and chart.
 func isDeployed(history []v1alpha1.Installation, generation int64, chart *v1alpha1.AppliedChart) bool {
-	return len(history) > 0 && history[0].Generation == generation && history[0].Chart == *chart
+	return len(history) > 0 && history[0].Generation == generation && history[0].Chart.SameArchive(*chart)
 }
 
 // markHealthy records whether the deployed revision is healthy. The revision of an atomic install is healthy only once
@@ -106,7 +106,7 @@ func restorable(a *v1alpha1.ZaentrumAddon, history []v1alpha1.Installation) (rev
 
 func sameInstallation(a, b *v1alpha1.Installation) bool {
 	sameValues := a.SameValues(b) || !a.ValuesKnown() || !b.ValuesKnown() // a rollback keeps the current values
-	return a.Chart == b.Chart && slices.Equal(a.ValuesFrom, b.ValuesFrom) && sameValues
+	return a.Chart.SameArchive(b.Chart) && slices.Equal(a.ValuesFrom, b.ValuesFrom) && sameValues
 }
 
 // trimHistory drops the oldest revisions beyond limit or maxHistoryBytes, except restorable ones.

@@ -3,15 +3,19 @@ package addon
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/lenient"
+	"zaentrum.io/zae/internal/values"
 )
 
 // install updates a as if a new revision had been applied.
@@ -49,7 +53,7 @@ func formatHistory(a *v1alpha1.ZaentrumAddon) string {
 
 func TestHistory_RecordsRevisions(t *testing.T) {
 	t.Parallel()
-	a := &v1alpha1.ZaentrumAddon{}
+	a := &v1alpha1.ZaentrumAddon{Spec: v1alpha1.ZaentrumAddonSpec{RevisionHistoryLimit: 5}}
 	for _, step := range []struct {
 		version, values string
 		phase           v1alpha1.Phase
@@ -89,13 +93,10 @@ func TestHistory_OmitsSecrets(t *testing.T) {
 	if got := formatHistory(a); got != "1-!" {
 		t.Errorf("a secret input among the plain values: %s", got)
 	}
+	install(a, "1", `{"db": "c4n4ry"}`, v1alpha1.PhaseReady, schema) // as after a suspension
 	install(a, "1", `{"db":"c4n4ry","x":1}`, v1alpha1.PhaseReady, schema)
-	if got := formatHistory(a); got != "1-! 1-!" { // omitted values never compare equal
+	if got := formatHistory(a); got != "1-! 1-!" {
 		t.Errorf("another one: %s", got)
-	}
-	install(a, "2", `{"x":"`+strings.Repeat("x", maxHistoryValuesBytes)+`"}`, v1alpha1.PhaseReady, schema)
-	if got := formatHistory(a); !strings.HasPrefix(got, "2-! ") {
-		t.Errorf("long values: %.60s", got)
 	}
 	install(a, "3", `{"a":["url with c4n4ry-secret in it"]}`, v1alpha1.PhaseReady, schema)
 	known := &secretSet{}
@@ -109,21 +110,107 @@ func TestHistory_OmitsSecrets(t *testing.T) {
 	}
 }
 
-func TestHistory_DropsValuesWhenStatusIsTooLarge(t *testing.T) {
+func TestHistory_HealthyOnlyAfterJobsAndAtomicVerdict(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		phase   v1alpha1.Phase
+		job     v1alpha1.JobState
+		atomic  v1alpha1.AtomicState
+		was, is bool
+	}{
+		"Job running":                    {phase: v1alpha1.PhaseReady, job: v1alpha1.JobRunning},
+		"Job complete":                   {phase: v1alpha1.PhaseReady, job: v1alpha1.JobComplete, is: true},
+		"Job failed after an early mark": {phase: v1alpha1.PhaseDegraded, job: v1alpha1.JobFailed, was: true},
+		"pods lost later":                {phase: v1alpha1.PhaseDegraded, job: v1alpha1.JobComplete, was: true, is: true},
+		"atomic install undecided":       {phase: v1alpha1.PhaseReady, job: v1alpha1.JobComplete, atomic: v1alpha1.AtomicPending},
+		"suspended after atomic install": {phase: v1alpha1.PhasePlanned, job: v1alpha1.JobComplete, atomic: v1alpha1.AtomicSucceeded, is: true},
+	} {
+		a := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Generation: 2}}
+		request, _ := json.Marshal(v1alpha1.AtomicRequest{State: test.atomic, Generation: 2, Current: 2})
+		a.Annotations = map[string]string{v1alpha1.AnnotationAtomic: string(request)}
+		s := v1alpha1.ZaentrumAddonStatus{
+			Phase: test.phase, Jobs: []v1alpha1.JobRun{{State: test.job}}, History: []v1alpha1.Installation{{Generation: 2, Ready: test.was}},
+		}
+		if markHealthy(&s, a); s.History[0].Ready != test.is {
+			t.Errorf("%s: healthy = %t, want %t", name, s.History[0].Ready, test.is)
+		}
+	}
+}
+
+func TestHistory_KeepsTenAndBoundsItsSize(t *testing.T) {
 	t.Parallel()
 	a := &v1alpha1.ZaentrumAddon{}
-	for i := range v1alpha1.MaxHistory {
-		install(a, fmt.Sprint(i), fmt.Sprintf(`{"x%d":%q}`, i, strings.Repeat("x", maxHistoryValuesBytes-100)), v1alpha1.PhaseReady, "")
+	for i := range 12 {
+		install(a, fmt.Sprint(i+1), "", v1alpha1.PhaseReady, "")
 	}
-	a.Status.Plan.ValuesSchema = strings.Repeat("s", maxStatusBytes-40<<10)
-	if limitStatus(&a.Status) {
-		t.Error("more than the history was cut")
+	if got, want := formatHistory(a), "12! 11! 10! 9! 8! 7! 6! 5! 4! 3!"; got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
-	if got := formatHistory(a); got != "4-! 3-! 2-! 1-! 0-!" {
-		t.Errorf("%.80s", got)
+	a.Spec.ValuesFrom = slices.Repeat([]v1alpha1.ValuesSource{{Name: strings.Repeat("n", 250)}}, 200)
+	for i := range 10 {
+		install(a, fmt.Sprint(i+13), "", v1alpha1.PhaseInstalling, "")
 	}
-	if a.Status.Plan.ValuesSchema == "" || size(&a.Status) > maxStatusBytes {
-		t.Error("the schema went before the history, or the status is too long")
+	if got, want := formatHistory(a), "22 21 20 12!"; got != want {
+		t.Errorf("with long valuesFrom lists: got %s, want %s", got, want)
+	}
+}
+
+func TestHistory_StoresLargeValuesInConfigMaps(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("app", "1.0.0", configMap("app"))
+	h.start()
+	stored := func() []corev1.ConfigMap {
+		var list corev1.ConfigMapList
+		h.must(h.List(h.Context(), &list, client.InNamespace(h.key("app").Namespace), client.HasLabels{v1alpha1.LabelRevisionValues}))
+		return list.Items
+	}
+	a := h.addon("app", "app", "1.0.0")
+	a.Spec.Values = rawValues(`{"notes":"` + strings.Repeat("x", maxHistoryValuesBytes) + `","url":"later-a-secret"}`)
+	revision := h.create(a, v1alpha1.PhaseReady).Status.History[0]
+	first := stored()
+	if len(first) != 1 || revision.Values != nil || !slices.Equal(revision.ValuesConfigMaps, []string{first[0].Name}) || !ownedBy(&first[0], h.getAddon("app")) {
+		t.Fatalf("%d ConfigMaps hold the values of %+v", len(first), revision)
+	}
+	if got, err := values.Decompress([][]byte{first[0].BinaryData[v1alpha1.RevisionValuesKey]}); err != nil || !revision.HasValues(rawValues(string(got))) {
+		t.Errorf("the ConfigMap holds other values: %v", err)
+	}
+
+	h.must(h.Delete(h.Context(), &first[0]))
+	h.waitFor("the deleted ConfigMap is recreated", func() bool { return len(stored()) == 1 })
+
+	secret := h.secret("zaentrum-addon-app-values", "app", map[string]string{"url": "later-a-secret"})
+	h.change("app", func(a *v1alpha1.ZaentrumAddon) {
+		a.Spec.Values = nil
+		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: secret.Name, ValuesKey: "url", TargetPath: "url"}}
+	})
+	old := h.waitPhase("app", v1alpha1.PhaseReady).Status.History[1]
+	h.waitFor("the values that contain a secret are deleted", func() bool { return len(stored()) == 0 })
+	if old.ValuesKnown() || len(old.ValuesConfigMaps) > 0 {
+		t.Errorf("the revision still identifies those values: %+v", old)
+	}
+}
+
+func TestHistory_KeepsSecretsOfRollbackTarget(t *testing.T) {
+	t.Parallel()
+	a := &v1alpha1.ZaentrumAddon{}
+	for _, step := range []struct {
+		secret string
+		phase  v1alpha1.Phase
+		kept   string
+	}{
+		{"a", v1alpha1.PhaseReady, "a"},
+		{"b", v1alpha1.PhaseDegraded, "ab"},
+		{"c", v1alpha1.PhaseDegraded, "ac"},
+		{"d", v1alpha1.PhaseReady, "ad"},
+		{"e", v1alpha1.PhaseReady, "de"},
+	} {
+		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: step.secret}}
+		install(a, "1", "", step.phase, "")
+		kept := slices.DeleteFunc(strings.Split("abcde", ""), func(name string) bool { return !references(a, name) })
+		if got := strings.Join(kept, ""); got != step.kept {
+			t.Errorf("after %s is %s, the Secrets %s are kept, want %s", step.secret, step.phase, got, step.kept)
+		}
 	}
 }
 
@@ -144,7 +231,7 @@ func TestHistory_RevisionNumbersAreStable(t *testing.T) {
 	if err := lenient.DecodeAddon([]byte(unnumbered), a); err != nil {
 		t.Fatal(err)
 	}
-	for next := 3; next < 10; next++ {
+	for next := 3; next < 15; next++ {
 		for _, entry := range a.Status.History {
 			if fmt.Sprint(entry.Revision) != entry.Chart.Version {
 				t.Fatalf("install %s is revision %d in %s", entry.Chart.Version, entry.Revision, formatHistory(a))

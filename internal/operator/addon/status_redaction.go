@@ -34,6 +34,9 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	}
 	text(&status.Message)
 	texts(status.VolumeClaims)
+	for i := range status.PendingPrune {
+		text(&status.PendingPrune[i].Name)
+	}
 	for i := range status.Conditions {
 		text(&status.Conditions[i].Message)
 	}
@@ -65,7 +68,7 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	texts(p.Violations)
 	texts(p.Effects)
 	texts(p.Warnings)
-	for _, list := range [][]v1alpha1.ObjectRef{p.Objects, p.Changes.Added, p.Changes.Removed, p.Changes.Adopted} {
+	for _, list := range [][]v1alpha1.ObjectRef{p.Objects, p.Changes.Added, p.Changes.Removed, p.Changes.Adopted, p.DeletesData} {
 		for i := range list {
 			kind(&list[i].Kind)
 			text(&list[i].Name)

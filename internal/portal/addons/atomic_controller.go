@@ -193,7 +193,7 @@ func (c *atomicController) rollBack(ctx context.Context, a *v1alpha1.ZaentrumAdd
 // a leftover digest would block a later version change that is made by applying a manifest.
 func (c *atomicController) unpin(ctx context.Context, a *v1alpha1.ZaentrumAddon, request *v1alpha1.AtomicRequest) error {
 	applied := a.Status.LastAppliedChart
-	if a.Status.ObservedGeneration < a.Generation || applied == nil || v1alpha1.ChartSource(*applied) != a.Spec.Chart {
+	if a.Status.ObservedGeneration < a.Generation || applied == nil || !applied.SameArchive(v1alpha1.AppliedChart(a.Spec.Chart)) {
 		return nil
 	}
 	next, spec := *request, a.Spec.DeepCopy()

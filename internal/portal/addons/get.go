@@ -43,7 +43,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], PendingPrune: a.Status.PendingPrune,
 		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
-		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore},
+		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore}, Replanning: replanning(a),
 	}
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
 	out.RegistrationState = registration.StateOf(a, registered.Attempt)
@@ -101,8 +101,11 @@ func (s *Service) Resource(c *httpx.Call, _ httpx.Empty) (apitype.Resource, erro
 			RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
 		},
 	}
-	if keep, ok := a.Annotations[v1alpha1.AnnotationKeepValues]; ok {
-		out.Metadata.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: keep}
+	out.Metadata.Annotations = map[string]string{}
+	for _, key := range []string{v1alpha1.AnnotationKeepValues, v1alpha1.AnnotationKeepData} {
+		if keep, ok := a.Annotations[key]; ok {
+			out.Metadata.Annotations[key] = keep
+		}
 	}
 	out.Spec.Values, err = apiValues(a.Name, a.Spec.Values)
 	return out, err

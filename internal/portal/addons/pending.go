@@ -60,7 +60,7 @@ func differences(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (par
 	if plan := currentPlan(a); plan != nil { // the spec may have a manifest digest, but a plan has the archive's
 		desired.Digest = cmp.Or(plan.Chart.Digest, desired.Digest)
 	}
-	if desired.Digest = cmp.Or(desired.Digest, revision.Chart.Digest); desired != revision.Chart {
+	if desired.Digest = cmp.Or(desired.Digest, revision.Chart.Digest); !desired.SameArchive(revision.Chart) {
 		parts = append(parts, apitype.PendingChart)
 	}
 	if revision.ValuesKnown() && !revision.HasValues(a.Spec.Values) {

@@ -219,6 +219,7 @@ func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secr
 		r.SetAnnotation(v1alpha1.AnnotationChangedBy, fmt.Sprintf("%d:%s", generation, cmp.Or(m.user, audit.From(ctx).User())))
 		carryAtomicRequest(r, spec)
 	}
+	requestReplan(r, changed)
 	if m.stamp != nil {
 		m.stamp(r, generation)
 	}
