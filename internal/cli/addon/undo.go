@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"cmp"
 	"maps"
 	"net/url"
 	"slices"
@@ -46,7 +47,12 @@ func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 
 // differsFrom reports whether there is anything to undo between a revision and the addon's spec.
 func differsFrom(now *apitype.AddonChart, revision *apitype.Install) bool {
-	return chartChanged(now, &revision.Chart) || !sameTree(now.Values, revision.Values) ||
+	chart := v1alpha1.AppliedChart(now.Chart)
+	if now.Plan != nil && now.PlanCurrent() {
+		chart.Digest = cmp.Or(chart.Digest, now.Plan.Chart.Digest)
+	}
+	chart.Digest = cmp.Or(chart.Digest, revision.Chart.Digest)
+	return !chart.SameArchive(revision.Chart) || !sameTree(now.Values, revision.Values) ||
 		!maps.Equal(now.SecretRefs, revision.SecretRefs) || !slices.Equal(now.ValuesFrom, revision.ValuesFrom)
 }
 

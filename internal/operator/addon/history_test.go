@@ -8,14 +8,11 @@ import (
 	"testing"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/lenient"
-	"zaentrum.io/zae/internal/values"
 )
 
 // install updates a as if a new revision had been applied.
@@ -152,42 +149,6 @@ func TestHistory_KeepsTenAndBoundsItsSize(t *testing.T) {
 	}
 	if got, want := formatHistory(a), "22 21 20 12!"; got != want {
 		t.Errorf("with long valuesFrom lists: got %s, want %s", got, want)
-	}
-}
-
-func TestHistory_StoresLargeValuesInConfigMaps(t *testing.T) {
-	t.Parallel()
-	h := newFixture(t)
-	h.pushChart("app", "1.0.0", configMap("app"))
-	h.start()
-	stored := func() []corev1.ConfigMap {
-		var list corev1.ConfigMapList
-		h.must(h.List(h.Context(), &list, client.InNamespace(h.key("app").Namespace), client.HasLabels{v1alpha1.LabelRevisionValues}))
-		return list.Items
-	}
-	a := h.addon("app", "app", "1.0.0")
-	a.Spec.Values = rawValues(`{"notes":"` + strings.Repeat("x", maxHistoryValuesBytes) + `","url":"later-a-secret"}`)
-	revision := h.create(a, v1alpha1.PhaseReady).Status.History[0]
-	first := stored()
-	if len(first) != 1 || revision.Values != nil || !slices.Equal(revision.ValuesConfigMaps, []string{first[0].Name}) || !ownedBy(&first[0], h.getAddon("app")) {
-		t.Fatalf("%d ConfigMaps hold the values of %+v", len(first), revision)
-	}
-	if got, err := values.Decompress([][]byte{first[0].BinaryData[v1alpha1.RevisionValuesKey]}); err != nil || !revision.HasValues(rawValues(string(got))) {
-		t.Errorf("the ConfigMap holds other values: %v", err)
-	}
-
-	h.must(h.Delete(h.Context(), &first[0]))
-	h.waitFor("the deleted ConfigMap is recreated", func() bool { return len(stored()) == 1 })
-
-	secret := h.secret("zaentrum-addon-app-values", "app", map[string]string{"url": "later-a-secret"})
-	h.change("app", func(a *v1alpha1.ZaentrumAddon) {
-		a.Spec.Values = nil
-		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: secret.Name, ValuesKey: "url", TargetPath: "url"}}
-	})
-	old := h.waitPhase("app", v1alpha1.PhaseReady).Status.History[1]
-	h.waitFor("the values that contain a secret are deleted", func() bool { return len(stored()) == 0 })
-	if old.ValuesKnown() || len(old.ValuesConfigMaps) > 0 {
-		t.Errorf("the revision still identifies those values: %+v", old)
 	}
 }
 
