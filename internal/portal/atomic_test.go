@@ -22,7 +22,7 @@ func (b *fixture) readStoredValues(name string) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: b.addon(name).Namespace, Name: v1alpha1.ValuesObjectPrefix(name) + "revision-0"},
 		BinaryData: map[string][]byte{v1alpha1.RevisionValuesKey: values.Compress(raw)[0]},
 	}
-	b.must(admin.Create(b.t.Context(), stored))
+	b.must(b.cluster.Create(b.t.Context(), stored))
 	b.setStatus(name, func(a *v1alpha1.ZaentrumAddon) {
 		a.Status.History = []v1alpha1.Installation{{
 			Chart: v1alpha1.AppliedChart(a.Spec.Chart), InstalledAt: metav1.Now(), ValuesLeftOut: true,
