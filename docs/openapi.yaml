@@ -168,6 +168,10 @@ components:
             Pending, Succeeded or Failed. Registered is also true while the manifest
             of an earlier revision is in use.'
           type: string
+        replanning:
+          description: Whether a refused plan is being computed again, because its
+            change was submitted again.
+          type: boolean
         repo:
           description: The index.yaml repository that the archive URL came from. If
             set, a patch needs only a version.
@@ -187,8 +191,7 @@ components:
         values:
           type: object
         valuesFrom:
-          description: All valuesFrom entries, in order. Omitted if they are all secret
-            inputs.
+          description: All valuesFrom entries, in order, including the secret inputs.
           items:
             $ref: '#/components/schemas/ValuesSource'
           type: array
@@ -1178,8 +1181,7 @@ components:
         values:
           type: object
         valuesFrom:
-          description: All valuesFrom entries, in order. Omitted if they are all secret
-            inputs.
+          description: All valuesFrom entries, in order, including the secret inputs.
           items:
             $ref: '#/components/schemas/ValuesSource'
           type: array
@@ -1504,6 +1506,12 @@ components:
           description: Changes are the differences from the deployed objects.
         chart:
           $ref: '#/components/schemas/PlanChart'
+        deletesData:
+          description: DeletesData lists the objects in changes.removed that hold
+            data. They are deleted once the new revision is healthy.
+          items:
+            $ref: '#/components/schemas/ObjectRef'
+          type: array
         effects:
           description: 'Effects describe the side effects of applying the plan: Jobs
             that run again, pods that restart, PVCs that are deleted with their data,
@@ -1528,6 +1536,10 @@ components:
           items:
             $ref: '#/components/schemas/ObjectRef'
           type: array
+        replan:
+          description: Replan is the value of the zaentrum.io/replan annotation that
+            this plan was computed with.
+          type: string
         valuesErrors:
           description: ValuesErrors are schema and render errors, such as a missing
             required input.
@@ -1711,6 +1723,10 @@ components:
         generation:
           description: Pass this to DELETE, so that it fails if the addon has changed.
           type: integer
+        impact:
+          $ref: '#/components/schemas/RemovalImpact'
+          description: What the deletion does to the addon's data and values. Omitted
+            by servers that do not support keepData.
         incomplete:
           description: Whether the list of objects may be incomplete, because the
             addon has no usable plan.
@@ -1746,6 +1762,47 @@ components:
       - valuesSecrets
       - rows
       type: object
+    RemovalImpact:
+      description: RemovalImpact is what deleting an addon does to its data and values.
+      properties:
+        generatedValues:
+          description: The paths of the generated values that are deleted likewise.
+            If this is empty and losesKeys is set, they are unknown.
+          items:
+            type: string
+          type: array
+        keepData:
+          description: Whether the addon has the annotation zaentrum.io/keep-data,
+            which makes keepData the default.
+          type: boolean
+        keptSecrets:
+          description: The values Secrets in use that are never deleted, such as those
+            kept from an earlier addon of the same name.
+          items:
+            type: string
+          type: array
+        losesKeys:
+          description: Whether stored data may depend on generated values. They are
+            deleted unless keepValues or keepData is set.
+          type: boolean
+        losesVolumes:
+          description: Whether the addon has, or may have, PVCs. They are deleted
+            unless keepData is set.
+          type: boolean
+        secretInputs:
+          description: The paths of the secret inputs that are deleted unless keepValues
+            or keepData is set.
+          items:
+            type: string
+          type: array
+      required:
+      - keepData
+      - losesVolumes
+      - losesKeys
+      - secretInputs
+      - generatedValues
+      - keptSecrets
+      type: object
     Resource:
       description: 'Resource is the response to GET /api/portal/addon-charts/{name}/resource:
         the ZaentrumAddon without server-set fields, ready for kubectl apply.'
@@ -1766,7 +1823,7 @@ components:
       type: object
     ResourceMeta:
       description: ResourceMeta holds the name, the namespace and the keep-values
-        annotation, if set.
+        and keep-data annotations, if set.
       properties:
         annotations:
           additionalProperties:

@@ -35,6 +35,7 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	text(&status.Message)
 	texts(status.VolumeClaims)
 	for i := range status.PendingPrune {
+		kind(&status.PendingPrune[i].Kind)
 		text(&status.PendingPrune[i].Name)
 	}
 	for i := range status.Conditions {
@@ -64,6 +65,7 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	if p == nil {
 		return
 	}
+	text(&p.Replan)
 	texts(p.ValuesErrors)
 	texts(p.Violations)
 	texts(p.Effects)
