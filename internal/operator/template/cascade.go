@@ -28,7 +28,11 @@ func (p *pass) cascadeMarker() *appsv1.ControllerRevision {
 }
 
 func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error {
-	if p.checkpoint.CascadeMarker || !slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return mayHoldData(s.id()) }) {
+	if p.checkpoint.CascadeMarker {
+		return nil
+	}
+	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return mayHoldData(s.id()) })
+	if !dataKind && !slices.ContainsFunc(p.ids, manifest.ID.IsData) { // a Secret is classified by its name
 		return nil
 	}
 	marker := p.cascadeMarker()

@@ -169,6 +169,20 @@ func TestGrace_DelaysOnlyData(t *testing.T) {
 	f.awaitAlive(pvcKind, all[:4])
 }
 
+func TestGrace_CoversTheKeySecretOfAChild(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.grant(f.ns, allVerbs, "secrets")
+	f.start()
+	f.template("child", `{apiVersion: v1, kind: Secret, metadata: {name: {{ .instance.name }} }}`)
+	f.template("x", childInstances)
+	f.instance("x", literal("cache-redis-auth", "plain"))
+	f.await("cache-redis-auth", "Ready")
+	f.await("plain", "Ready")
+	f.instance("x", literal())
+	f.await("x", "the data in Secret/"+f.ns+"/cache-redis-auth will be deleted")
+	f.eventually("[cache-redis-auth]", func() any { return f.owned(secretKind) })
+}
+
 func TestGrace_EndsWithoutAnEvent(t *testing.T) {
 	f, _ := newDataFixture(t)
 	f.options.GracePeriod = 500 * time.Millisecond

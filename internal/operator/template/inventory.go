@@ -143,6 +143,12 @@ func (r *reconciler) namespaceDeleted(ctx context.Context, name string) bool {
 	return apierrors.IsNotFound(err) || namespace.DeletionTimestamp != nil
 }
 
+// deletedWithNamespace reports whether a list failed because the RoleBinding was deleted with the scope's namespace. The
+// objects are then deleted with it too.
+func (p *pass) deletedWithNamespace(ctx context.Context, s scope, err error) bool {
+	return apierrors.IsForbidden(err) && s.namespace != "" && p.namespaceDeleted(ctx, s.namespace)
+}
+
 // snapshot is the applier's cache: the objects of one instance, by kind.
 type snapshot map[schema.GroupVersionKind][]unstructured.Unstructured
 
@@ -161,9 +167,7 @@ func (p *pass) observe(ctx context.Context, scopes inventory, list lister) (err 
 		switch {
 		case meta.IsNoMatchError(err):
 			p.unwatched = true
-		case apierrors.IsForbidden(err) && s.namespace != "" && p.namespaceDeleted(ctx, s.namespace):
-			// The RoleBinding was deleted with the namespace, and the objects are deleted with it too.
-		case err != nil:
+		case err != nil && !p.deletedWithNamespace(ctx, s, err):
 			return err
 		}
 		objects[s.kind] = append(objects[s.kind], items...)

@@ -59,15 +59,16 @@ func (p *pass) dataOf(ctx context.Context, instance *v1alpha1.TemplateInstance) 
 		return nil, err
 	}
 	for _, s := range sorted(scopes) {
-		if !s.id().IsData() {
+		if !s.id().IsData() && s.kind != secretKind { // a Secret is classified by its name
 			continue
 		}
 		items, err := p.listOwned(ctx, s, instance.UID, false)
-		if err != nil && !meta.IsNoMatchError(err) {
+		if err != nil && !meta.IsNoMatchError(err) && !p.deletedWithNamespace(ctx, s, err) {
 			return nil, err
 		}
 		for _, u := range items {
-			if o := (manifest.Object{Tree: u.Object}); (ownership{}).Controls(apply.Owner{UID: instance.UID}, o.QualifiedID(), &u) {
+			o := manifest.Object{Tree: u.Object}
+			if id := o.QualifiedID(); id.IsData() && (ownership{}).Controls(apply.Owner{UID: instance.UID}, id, &u) {
 				data = append(data, o)
 			}
 		}
