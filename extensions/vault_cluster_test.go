@@ -55,7 +55,7 @@ func (c vaultCluster) uninstall() {
 	if c.useHelm {
 		c.helm("uninstall", vaultRelease)
 	} else {
-		expect(c, c.zaeExtension("uninstall vault --yes"), "exit 0")
+		expect(c, c.zaeExtension("uninstall vault --yes"), "on cluster https://", "exit 0")
 	}
 	c.await(vaultRelease, "not found")
 	for _, suffix := range []string{"", "-core", "-eso"} {
@@ -133,6 +133,9 @@ func TestVault_Lifecycle(t *testing.T) {
 	check(t, c.admin.Patch(t.Context(), mount, patch(`{"metadata": {"finalizers": null}}`)))
 	c.awaitObject("shop/bank/api/orders", secret)
 
+	if !c.useHelm {
+		expect(t, c.zaeExtension("uninstall vault --dry-run"), "Data that would be deleted: Namespace/zae-vault/bank", "SecretEngineMount/zae-vault/bank-kv")
+	}
 	c.uninstall()
 	c.awaitObject("not found", secret)
 	c.awaitObject("uid", vaultRef("v1", "ServiceAccount", vaultRelease, vaultRelease))

@@ -17,7 +17,24 @@ import (
 
 // KubeFlags select a cluster as kubectl does, for commands that access it directly with the caller's credentials
 // instead of through zae's API.
-type KubeFlags struct{ Kubeconfig, Context string }
+type KubeFlags struct {
+	Kubeconfig, Context string
+	// UsesURL is set by a command for which --url has a meaning of its own. Load refuses that flag otherwise.
+	UsesURL bool
+
+	cluster string
+}
+
+// RefuseURL fails if --url is set, for a command that would ignore it and act on the kubeconfig's cluster.
+func RefuseURL(a *App) error {
+	if a.Flags.URL == "" {
+		return nil
+	}
+	return fault.New(fault.Usage, "--url does not apply: this command uses the kubeconfig, not a zae server").WithHint("omit it, and select the cluster as for kubectl")
+}
+
+// Cluster names the server and the context, for plans and prompts. Call it after Load.
+func (f *KubeFlags) Cluster() string { return f.cluster }
 
 // Register adds --kubeconfig and --context.
 func (f *KubeFlags) Register(flags *pflag.FlagSet) {
@@ -27,6 +44,9 @@ func (f *KubeFlags) Register(flags *pflag.FlagSet) {
 
 // Load returns the client configuration and the context's namespace.
 func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err error) {
+	if err := RefuseURL(a); err != nil && !f.UsesURL {
+		return nil, "", err
+	}
 	rules := &clientcmd.ClientConfigLoadingRules{
 		ExplicitPath: f.Kubeconfig,
 		Precedence:   filepath.SplitList(cmp.Or(a.Env("KUBECONFIG"), clientcmd.RecommendedHomeFile)),
@@ -40,6 +60,14 @@ func (f *KubeFlags) Load(a *App) (config *rest.Config, namespace string, err err
 		return nil, "", fault.New(fault.Usage, "no cluster is configured").WithHint("pass --kubeconfig or set KUBECONFIG")
 	case err != nil:
 		return nil, "", fault.New(fault.Usage, "cannot load the kubeconfig: %s", err).WithCause(err)
+	}
+	f.cluster = config.Host
+	if u, err := url.Parse(config.Host); err == nil && u.User != nil {
+		u.User = nil
+		f.cluster = u.String()
+	}
+	if raw, err := loader.RawConfig(); err == nil && cmp.Or(f.Context, raw.CurrentContext) != "" {
+		f.cluster += " (context " + cmp.Or(f.Context, raw.CurrentContext) + ")"
 	}
 	config.QPS, config.Timeout, config.WarningHandler = -1, time.Minute, rest.NoWarnings{}
 	return config, namespace, nil

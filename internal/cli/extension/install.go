@@ -54,6 +54,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *installOpti
 		return err
 	}
 	plan := helmcmd.Diff(r.Stored.Objects, desired.Objects)
+	helmcmd.ListData(plan, nil)
 	r.PrintPlan(a.Err, plan)
 	if err := r.checkPrerequisites(ctx, a.Err, desired.Objects); err != nil {
 		return err
@@ -64,7 +65,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *installOpti
 	if o.DryRun {
 		return o.PrintResult(a, r.Release, name, plan, "planned")
 	}
-	if err := o.Confirm(ctx, a, "Install", name, false); err != nil {
+	if err := o.Confirm(ctx, a, "Install", name, plan.Data != nil); err != nil {
 		return err
 	}
 	if err := r.Helm.Apply(ctx, spec); err != nil {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -47,12 +48,19 @@ func runUninstall(ctx context.Context, a *cmdutil.App, name string, o *uninstall
 		return fault.New(fault.NotFound, "%s is not installed in namespace %q", name, r.Namespace).WithHint("pass its namespace with -n")
 	}
 	plan := helmcmd.Diff(r.Stored.Objects, nil)
+	data, err := r.tenantData(ctx)
+	if apierrors.IsForbidden(err) { // the uninstall itself does not need this permission
+		a.Err.Printf("warning: the plan omits the tenants' data: %s\n", err)
+	} else if err != nil {
+		return cmdutil.KubeError(err)
+	}
+	helmcmd.ListData(plan, data)
 	r.PrintPlan(a.Err, plan)
 	a.Err.Printf("%s\n", r.teardown)
 	if o.DryRun {
 		return o.PrintResult(a, r.Release, name, plan, "planned")
 	}
-	if err := o.Confirm(ctx, a, "Uninstall", name, r.deletesData); err != nil {
+	if err := o.Confirm(ctx, a, "Uninstall", name, r.deletesData || plan.Data != nil); err != nil {
 		return err
 	}
 	if err := r.Helm.Uninstall(ctx, r.Key, o.timeout); err != nil {

@@ -18,12 +18,12 @@ import (
 type Flags struct {
 	Namespace string
 	Output    cmdutil.Format
-	kube      cmdutil.KubeFlags
+	Kube      cmdutil.KubeFlags
 }
 
 // Register adds the flags. The current value of Namespace is the default of --namespace.
 func (f *Flags) Register(flags *pflag.FlagSet, namespaceUsage string) {
-	f.kube.Register(flags)
+	f.Kube.Register(flags)
 	f.Output.Register(flags)
 	flags.StringVarP(&f.Namespace, "namespace", "n", f.Namespace, namespaceUsage)
 }
@@ -42,20 +42,22 @@ func (f *ChangeFlags) Register(flags *pflag.FlagSet, namespaceUsage string) {
 	flags.BoolVar(&f.DryRun, "dry-run", false, "show the plan and change nothing")
 }
 
-// Confirm prompts unless --yes is set.
+// Confirm prompts unless --yes is set. If data is deleted, the user must type the name.
 func (f *ChangeFlags) Confirm(ctx context.Context, a *cmdutil.App, verb, name string, deletesData bool) error {
 	if err := a.RequireConfirmable(f.yes); err != nil || f.yes {
 		return err
 	}
-	if deletesData {
-		return a.ConfirmDataLoss(ctx, name)
+	question := verb + " " + name + " on cluster " + f.Kube.Cluster() + "?"
+	if !deletesData {
+		return a.Confirm(ctx, question)
 	}
-	return a.Confirm(ctx, verb+" "+name+"?")
+	a.Err.Printf("%s\n", question)
+	return a.ConfirmDataLoss(ctx, name)
 }
 
 // PrintResult prints the outcome in the selected format.
 func (f *ChangeFlags) PrintResult(a *cmdutil.App, r *Release, name string, plan *templates.Plan, result string) error {
-	doc := map[string]any{"name": name, "namespace": r.Namespace, "plan": plan, "result": result}
+	doc := map[string]any{"name": name, "cluster": r.Name, "namespace": r.Namespace, "plan": plan, "result": result}
 	return a.Print(f.Output, doc, []string{name}, func() { a.Out.Printf("%s %s\n", name, result) })
 }
 

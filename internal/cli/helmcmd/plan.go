@@ -26,9 +26,26 @@ func Preview(spec helmrelease.Spec, hint string) (*helmrelease.Rendered, error) 
 	return nil, fault.New(fault.Invalid, "%s", message).WithCause(err).WithHint("%s", hint)
 }
 
-// PrintPlan prints the changes to a release.
+// ListData sets plan.Data to the data among its deletions, and the data that is deleted as a consequence.
+func ListData(plan *templates.Plan, indirect manifest.Set) {
+	var names []string
+	for _, c := range plan.Changes {
+		if id := (manifest.ID{APIVersion: c.APIVersion, Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}); c.Action == templates.ActionDelete && id.IsData() {
+			names = append(names, id.String())
+		}
+	}
+	for _, o := range indirect {
+		names = append(names, o.QualifiedID().String())
+	}
+	if slices.Sort(names); len(names) > 0 {
+		plan.Data = &templates.DataList{Count: len(names), Objects: names}
+	}
+}
+
+// PrintPlan prints the cluster, the data that is deleted and the changes to a release.
 func (r *Release) PrintPlan(p *ui.Printer, plan *templates.Plan) {
-	p.Printf("%s\n", ui.Style(ui.Strong, "Helm release "+r.Key.String()))
+	p.Printf("%s\n", ui.Style(ui.Strong, "Helm release "+r.Key.String()+" on cluster "+r.Name))
+	planview.PrintDataList(p, "Data that would be deleted:", plan.Data)
 	planview.PrintTemplateChanges(p, plan)
 	planview.PrintTemplateSummary(p, plan)
 }

@@ -22,6 +22,7 @@ const Manager = "zae"
 
 // Cluster is a connection with the caller's credentials.
 type Cluster struct {
+	Name      string // the server and the kubeconfig context
 	Namespace string
 	Config    *rest.Config
 	Kube      client.Client
@@ -30,7 +31,7 @@ type Cluster struct {
 
 // Connect loads the kubeconfig. It sends no request.
 func (f *Flags) Connect(a *cmdutil.App) (*Cluster, error) {
-	config, namespace, err := f.kube.Load(a)
+	config, namespace, err := f.Kube.Load(a)
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +45,7 @@ func (f *Flags) Connect(a *cmdutil.App) (*Cluster, error) {
 	}
 	marks := helmrelease.DefaultMarks()
 	marks.Manager = Manager
-	return &Cluster{cmp.Or(f.Namespace, namespace), config, kube, helmrelease.New(config, kube, marks)}, nil
+	return &Cluster{f.Kube.Cluster(), cmp.Or(f.Namespace, namespace), config, kube, helmrelease.New(config, kube, marks)}, nil
 }
 
 // Release is a Helm release. If it is not installed, Record is nil and Stored is empty.

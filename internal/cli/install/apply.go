@@ -34,7 +34,10 @@ func (in *installation) apply(ctx context.Context) error {
 		}
 	}
 	in.spec.SkipCRD = func(name string) bool { return !slices.Contains(crds, name) }
-	return in.Helm.Apply(ctx, in.spec)
+	if err := in.Helm.Apply(ctx, in.spec); err != nil {
+		return err
+	}
+	return ignoreForbidden(deleteKeptValues(ctx, in.Release)) // the release has the values now
 }
 
 // takeOver replaces an object in place, and fails if it has changed since the plan. A patch would merge Service

@@ -32,7 +32,7 @@ checks the cluster, shows a plan, asks for confirmation and waits for the rollou
 that zae does not own, unless you pass --take-over.
 
 A first installation needs an image, the public --url and an --issuer. Run it again to upgrade; the
-previous values are kept. --export=values lists all options.`,
+previous values are kept, also after zae uninstall. --export=values lists all options.`,
 		Example: `  zae install --push-image registry.example.org/tools --url https://media.example.org \
     --issuer https://id.example.org/realms/zaentrum --set ingress.enabled=true
   zae install --set templates.enabled=true --dry-run
@@ -42,6 +42,7 @@ previous values are kept. --export=values lists all options.`,
 	}
 	flags := cmd.Flags()
 	o.register(flags)
+	o.Kube.UsesURL = true // the public URL
 	o.values.Register(flags)
 	o.push.register(flags)
 	flags.StringVar(&o.image, "image", "", "deploy this `IMAGE`; the tag defaults to zae's version")
@@ -65,6 +66,8 @@ func (o *installOptions) validate() error {
 		return fault.New(fault.Usage, "--image and --push-image are mutually exclusive")
 	case o.push.binary != "" && o.push.registry == "":
 		return fault.New(fault.Usage, "--image-binary requires --push-image")
+	case o.export != "" && o.Kube.Kubeconfig+o.Kube.Context != "":
+		return fault.New(fault.Usage, "--export uses no cluster, so --kubeconfig and --context do not apply").WithHint("pass them to the command that applies the output")
 	case o.export != "" && len(o.takeOver) > 0:
 		return fault.New(fault.Usage, "--export and --take-over are mutually exclusive")
 	}
@@ -97,7 +100,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	unchanged := len(plan.Changes) == 0 && in.recorded()
 	if unchanged {
 		result = "unchanged"
-	} else if err := o.Confirm(ctx, a, verb, releaseName, false); err != nil {
+	} else if err := o.Confirm(ctx, a, verb, releaseName, plan.Data != nil); err != nil {
 		return err
 	}
 	if err := o.push.run(ctx, a); err != nil {

@@ -45,7 +45,7 @@ func TestExport_Options(t *testing.T) {
 	for flags, want := range map[string][]string{
 		"": {
 			"image: registry.invalid:5000/zae:1.2.3", "hostname: media.invalid identity: issuer: https://id.invalid/realm",
-			"startupProbe", "--metrics-addr=:9090", "enableServiceLinks: false", "fsGroup", "!runAsUser", "!cluster-admin",
+			"startupProbe", "--metrics-addr=:9090", "enableServiceLinks: false", "fsGroup", "!runAsUser", "!cluster-admin", "!--shutdown-delay",
 		},
 		"--export=all":          {"name: zaentrumaddonpreviews.zaentrum.io", "kind: Namespace", "!name: templates.templates"},
 		"--export=tenancy-crds": {"name: integrationconfigs.tenancy", "--- apiVersion", "name: tenants.tenancy", "!Deployment"},
@@ -55,7 +55,7 @@ func TestExport_Options(t *testing.T) {
 		"--set operator.allNamespaces=true,api.enabled=false":                      {"kind: ClusterRole ", "!--watch-namespace", "!zae-api", "!kind: Zaentrum"},
 		"--set ingress.enabled=true,ingress.tlsSecret=tls,ingress.className=nginx": {"host: media.invalid", "secretName: tls", "path: /portal/app"},
 		"--set postgresql.url=postgres://zae@db:5432/zae,postgresql.passwordSecret.name=db,api.replicas=2,backup.claimName=b": {
-			"--database=postgres://zae@db:5432/zae", "PGPASSWORD", "kind: CronJob", "!Recreate", "!zae-api-registry",
+			"--database=postgres://zae@db:5432/zae", "PGPASSWORD", "kind: CronJob", "!Recreate", "!zae-api-registry", "--shutdown-delay=5s",
 		},
 		"--set services.enabled=true,services.apiReadOnly=true":                                           {"chatuis verbs: - get - list ---", "capabilities verbs: - list ---"},
 		"--set monitoring.enabled=true":                                                                   {"honorLabels: true", "alert: ZaeAddonFailed", `"panels"`},
@@ -85,6 +85,7 @@ func TestExport_RejectsInvalidInput(t *testing.T) {
 	for flags, want := range map[string]string{
 		"":                                      "is required",
 		"--export=crd":                          "--export must be",
+		"--context prod":                        "--export uses no cluster",
 		"-n Media":                              "invalid namespace",
 		"--take-over all":                       "must be crd or service",
 		"--push-image https://registry.invalid": "without a scheme",

@@ -21,6 +21,9 @@ type installation struct {
 	spec    helmrelease.Spec
 	desired *helmrelease.Rendered
 	targets []target
+
+	omittedCRDs manifest.Set // of disabled components
+	resumed     bool         // the previous values were kept by an uninstall
 }
 
 // target is an object that the installation writes.
@@ -36,13 +39,18 @@ func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *instal
 	if in.Release, err = o.Open(ctx, a, releaseName); err != nil {
 		return nil, err
 	}
+	if in.Record == nil {
+		if in.resumed, err = restoreValues(ctx, in.Release); err != nil {
+			return nil, err
+		}
+	}
 	if in.spec, err = o.spec(ctx, a, in.Stored.Values); err != nil {
 		return nil, err
 	}
 	if err := in.skipExistingPlatform(ctx); err != nil {
 		return nil, cmdutil.KubeError(err)
 	}
-	if in.desired, err = render(in.spec); err != nil {
+	if in.desired, in.omittedCRDs, err = render(in.spec); err != nil {
 		return nil, err
 	}
 	if err := spareForeign(ctx, in.Release, in.desired.Objects); err != nil {

@@ -41,6 +41,7 @@ func (in *installation) plan() *templates.Plan {
 			plan.Add(c)
 		}
 	}
+	helmcmd.ListData(plan, nil)
 	return plan
 }
 

@@ -34,10 +34,10 @@ type preflight struct {
 
 func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	p := &preflight{installation: in, app: a, options: o}
-	a.Err.Printf("%s\n", ui.Style(ui.Strong, "Preflight for "+in.Config.Host))
+	a.Err.Printf("%s\n", ui.Style(ui.Strong, "Preflight for "+in.Name))
 	for _, check := range []func(context.Context) error{
 		p.checkVersion, p.checkPermissions, p.checkAdmission, p.checkStorage, p.checkImage, p.checkIssuer, p.checkOtherOperators, p.checkLeases,
-		p.checkReferences,
+		p.checkReferences, p.checkUnmanaged,
 	} {
 		if err := check(ctx); err != nil {
 			return cmdutil.KubeError(err)
@@ -45,6 +45,8 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 	}
 	p.checkOwnership()
 	p.checkTakeOver()
+	p.checkKeptValues()
+	p.checkURLChange()
 	p.checkDatabaseChange()
 	if p.failures == 0 {
 		return nil

@@ -20,13 +20,31 @@ func (p *preflight) checkTakeOver() {
 	}
 }
 
+func (p *preflight) checkKeptValues() {
+	switch {
+	case p.resumed && p.options.values.Reset:
+		p.warn("--reset-values discards the values that zae uninstall kept", "to review them, read the Secret "+keptValuesSecret+" first")
+	case p.resumed:
+		p.pass("using the values that zae uninstall kept")
+	}
+}
+
+// checkURLChange warns a user who passes --url to select an installation, as with other commands.
+func (p *preflight) checkURLChange() {
+	previous, _ := p.Stored.Values["url"].(string)
+	if flag := p.app.Flags.URL; flag != "" && previous != "" && strings.TrimRight(flag, "/") != strings.TrimRight(previous, "/") {
+		p.warn("--url changes the public URL of this installation, which is "+previous, "to select another installation, pass --context or --kubeconfig")
+	}
+}
+
 func (p *preflight) checkDatabaseChange() {
 	database := func(values map[string]any) string {
 		url, _ := field(values, "postgresql.url").(string)
 		url, _, _ = strings.Cut(url, "?")
 		return url
 	}
-	if deploys(p.Stored, apiName) && deploys(p.desired, apiName) && database(p.Stored.Values) != database(p.spec.Values) {
+	hadAPI := deploys(p.Stored, apiName) || (p.resumed && field(p.Stored.Values, "api.enabled") != false)
+	if hadAPI && deploys(p.desired, apiName) && database(p.Stored.Values) != database(p.spec.Values) {
 		p.warn("the API server's database changes, and its data is not copied", "to keep the audit log and manual registrations, run zae registry copy first")
 	}
 }

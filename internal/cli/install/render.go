@@ -56,20 +56,21 @@ var groupUsers = map[string][]string{
 	"templates.zaentrum.io": {"zae-templates"},
 }
 
-// render renders the chart and omits the CRDs of disabled components.
-func render(spec helmrelease.Spec) (*helmrelease.Rendered, error) {
+// render renders the chart and returns the CRDs of disabled components separately.
+func render(spec helmrelease.Spec) (_ *helmrelease.Rendered, omitted manifest.Set, _ error) {
 	hint := "list the options with zae install --export=values"
 	if spec.Values["image"] == nil || spec.Values["url"] == nil || spec.Values["issuer"] == nil {
 		hint = "a first installation needs --url, --issuer, and --image or --push-image"
 	}
 	rendered, err := helmcmd.Preview(spec, hint)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
+	all := rendered.CRDs
 	if rendered.CRDs = neededCRDs(rendered); len(rendered.CRDs) == 0 {
-		return nil, fault.New(fault.Invalid, "all components are disabled").WithHint("to remove zae, run zae uninstall")
+		return nil, nil, fault.New(fault.Invalid, "all components are disabled").WithHint("to remove zae, run zae uninstall")
 	}
-	return rendered, nil
+	return rendered, slices.DeleteFunc(all, func(crd manifest.Object) bool { return helmcmd.Index(rendered.CRDs, crd.QualifiedID()) >= 0 }), nil
 }
 
 func neededCRDs(r *helmrelease.Rendered) manifest.Set {

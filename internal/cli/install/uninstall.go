@@ -32,15 +32,15 @@ func NewUninstall(a *cmdutil.App) *cobra.Command {
 		Use:   "uninstall",
 		Short: "remove zae from a cluster",
 		Long: `Remove the controllers and the API server that zae install created, using your kubeconfig. Addons keep
-running. CRDs and data are kept too, so that zae install can resume with them.`,
+running. CRDs, data and the install values are kept too, so that zae install can resume with them.`,
 		Example: `  zae uninstall
   zae uninstall --delete-addons --delete-data --delete-crds --dry-run`,
 		Args: noArgs("zae addon remove"),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runUninstall(ctx, a, &o) }),
 	}
 	o.register(cmd.Flags())
-	cmd.Flags().BoolVar(&o.addons, "delete-addons", false, "also delete the namespace's addons, with their PVCs")
-	cmd.Flags().BoolVar(&o.data, "delete-data", false, "also delete the PVCs and the Zaentrum resource that zae install created")
+	cmd.Flags().BoolVar(&o.addons, "delete-addons", false, "also delete the namespace's addons, with their PVCs unless they have zaentrum.io/keep-data")
+	cmd.Flags().BoolVar(&o.data, "delete-data", false, "also delete the install values, and the PVCs and Zaentrum resource that zae install created")
 	cmd.Flags().BoolVar(&o.crds, "delete-crds", false, "also delete zae's CRDs, unless they are in use")
 	return cmd
 }
@@ -75,12 +75,22 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 	if o.DryRun {
 		return o.PrintResult(a, release, releaseName, plan, "planned")
 	}
-	if err := o.Confirm(ctx, a, "Uninstall", releaseName, len(r.addons)+len(r.data) > 0); err != nil {
+	if err := o.Confirm(ctx, a, "Uninstall", releaseName, plan.Data != nil || len(r.addons)+len(r.data) > 0); err != nil {
 		return err
+	}
+	if !o.data {
+		if err := keepValues(ctx, release); err != nil {
+			return err
+		}
 	}
 	// Addons are deleted first, because the operator removes their finalizers.
 	if err := r.delete(ctx, a, o, r.addons); err != nil {
 		return err
+	}
+	if o.data { // an interrupted uninstall may have kept them
+		if err := deleteKeptValues(ctx, release); err != nil {
+			return cmdutil.KubeError(err)
+		}
 	}
 	if err := r.Helm.Uninstall(ctx, r.Key, o.timeout); err != nil {
 		return cmdutil.KubeError(err)
@@ -95,6 +105,8 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 type removal struct {
 	*helmcmd.Release
 	addons, data, crds manifest.Set
+	addonData          manifest.Set // deleted by the operator
+	keptAddons         manifest.Set
 	kept               []string
 }
 
@@ -111,12 +123,15 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 	case o.data && managed:
 		return fault.New(fault.Refused, "the namespace still has %s, which may use the data", ui.Count(len(addons), "addon")).WithHint("also pass --delete-addons")
 	default:
-		r.kept = append(r.kept, ui.Count(len(addons), "addon"))
+		r.keptAddons, r.kept = addons, append(r.kept, ui.Count(len(addons), "addon"))
 	}
-	if o.data {
-		if err := r.findData(ctx); err != nil {
-			return cmdutil.KubeError(err)
-		}
+	if err := r.findAddonData(ctx); err != nil {
+		return cmdutil.KubeError(err)
+	}
+	if !o.data {
+		r.kept = append(r.kept, "the install values, in Secret "+keptValuesSecret)
+	} else if err := r.findData(ctx); err != nil {
+		return cmdutil.KubeError(err)
 	}
 	if !o.crds {
 		r.kept = append(r.kept, "CRDs")
@@ -171,33 +186,8 @@ func (r *removal) remainingUsers(ctx context.Context, crd manifest.Object) (mani
 		statusOnly := kind.Kind == "Capability" && field(o.Tree, "status.provenance") != "owned"
 		return statusOnly || helmcmd.Index(removed, o.QualifiedID()) >= 0
 	})
-	for _, name := range groupUsers[kind.Group] {
-		found, err := list(ctx, r.Kube, schema.FromAPIVersionAndKind("apps/v1", kindDeployment), client.MatchingLabels{nameLabel: name})
-		if err != nil {
-			return nil, err
-		}
-		users = append(users, slices.DeleteFunc(found, func(o manifest.Object) bool { return helmrelease.ReleaseOf(o.Unstructured()) == r.Key })...)
-	}
-	return users, nil
-}
-
-// warnUnmanaged reports the services and templates whose finalizers no controller will remove.
-func (r *removal) warnUnmanaged(ctx context.Context, p *ui.Printer) error {
-	for _, crd := range neededCRDs(r.Stored) {
-		kind := definedKind(crd)
-		if kind.Group == addonKind.Group {
-			continue
-		}
-		found, err := list(ctx, r.Kube, kind)
-		if ignoreForbidden(err) != nil {
-			return err
-		}
-		found = slices.DeleteFunc(found, func(o manifest.Object) bool { return len(o.Unstructured().GetFinalizers()) == 0 })
-		if len(found) > 0 {
-			p.Printf("warning: %s cannot be updated or deleted until zae is reinstalled\n", ui.Count(len(found), kind.Kind+" resource"))
-		}
-	}
-	return nil
+	deployments, err := otherUsers(ctx, r.Release, kind.Group)
+	return append(users, deployments...), err
 }
 
 func (r *removal) plan() *templates.Plan {
@@ -208,6 +198,7 @@ func (r *removal) plan() *templates.Plan {
 	for _, o := range extra {
 		plan.Add(change(templates.ActionDelete, o.QualifiedID(), nil))
 	}
+	helmcmd.ListData(plan, r.addonData)
 	return plan
 }
 

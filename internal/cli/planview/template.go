@@ -12,13 +12,17 @@ import (
 // PrintTemplateChanges prints one row per change in the plan of a template instance.
 func PrintTemplateChanges(p *ui.Printer, plan *templates.Plan) {
 	t := ui.Table{Indent: "  "}
+	why := "no longer rendered"
+	if plan.Create+plan.Update+plan.Unchanged == 0 { // an uninstall or a teardown
+		why = ""
+	}
 	for _, c := range plan.Changes {
 		id := manifest.ID{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}
 		switch c.Action {
 		case templates.ActionCreate:
 			t.Row(ui.Style(ui.Good, "add"), id)
 		case templates.ActionDelete:
-			t.Row(ui.Style(ui.Bad, "delete"), id, "no longer rendered")
+			t.Row(ui.Style(ui.Bad, "delete"), id, why)
 		case templates.ActionOrphan:
 			t.Row(ui.Style(ui.Changed, "orphan"), id, "kept, but no longer managed")
 		default:

@@ -38,6 +38,9 @@ const tracesUsage = "`URL` of an OTLP/HTTP collector for traces (or OTEL_EXPORTE
 
 // clusterConfig uses --kubeconfig, KUBECONFIG or the in-cluster config, in that order. It returns nil if none applies.
 func clusterConfig(a *cmdutil.App, kubeconfig string) (*rest.Config, error) {
+	if err := cmdutil.RefuseURL(a); err != nil {
+		return nil, err
+	}
 	if kubeconfig == "" {
 		kubeconfig = a.Env("KUBECONFIG")
 	}

@@ -58,12 +58,12 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 	case o.digest != "" && o.digest != held.Digest:
 		return fault.New(fault.Conflict, "the held deletions of %s do not match --digest", key).WithHint("review them: %s", c.command("status", key))
 	}
-	printHeld(a.Err, key, held)
+	printHeld(a.Err, key+" on cluster "+c.Cluster(), held)
 	if err := a.RequireConfirmable(o.yes); err != nil {
 		return err
 	}
 	if !o.yes {
-		if err := a.Confirm(ctx, "Permanently delete "+ui.Count(held.Count, "object")+"?"); err != nil {
+		if err := a.Confirm(ctx, "Permanently delete "+ui.Count(held.Count, "object")+" on cluster "+c.Cluster()+"?"); err != nil {
 			return err
 		}
 	}
@@ -74,7 +74,7 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 	if err := c.client.Patch(ctx, approved, client.MergeFrom(instance)); err != nil {
 		return clusterError(err)
 	}
-	return a.Print(o.output, map[string]any{"namespace": instance.Namespace, "name": instance.Name, "approved": held}, []string{key}, func() {
+	return a.Print(o.output, map[string]any{"cluster": c.Cluster(), "namespace": instance.Namespace, "name": instance.Name, "approved": held}, []string{key}, func() {
 		a.Out.Printf("approved the deletion of %s\n", ui.Count(held.Count, "object"))
 		a.Err.Printf("see: %s\n", c.command("status", key))
 	})

@@ -45,6 +45,7 @@ func (f *clusterFlags) command(args ...string) string {
 type cluster struct {
 	clusterFlags // with the namespace resolved
 	client       client.Client
+	namespaceSet bool // by --namespace
 }
 
 func (f *clusterFlags) connect(a *cmdutil.App) (*cluster, error) {
@@ -52,7 +53,7 @@ func (f *clusterFlags) connect(a *cmdutil.App) (*cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &cluster{clusterFlags: clusterFlags{f.KubeFlags, cmp.Or(f.namespace, namespace)}}
+	c := &cluster{clusterFlags: clusterFlags{f.KubeFlags, cmp.Or(f.namespace, namespace)}, namespaceSet: f.namespace != ""}
 	if c.client, err = newClient(config); err != nil {
 		return nil, fault.New(fault.Usage, "cannot load the kubeconfig: %s", err).WithCause(err)
 	}
@@ -70,6 +71,9 @@ func newClient(config *rest.Config) (client.Client, error) {
 // instance returns the instance that a NAME or NAMESPACE/NAME argument refers to.
 func (c *cluster) instance(ctx context.Context, name string) (*templates.TemplateInstance, error) {
 	if namespace, bare, ok := strings.Cut(name, "/"); ok {
+		if c.namespaceSet && namespace != c.namespace {
+			return nil, fault.New(fault.Usage, "%q is not in namespace %q", name, c.namespace).WithHint("omit --namespace")
+		}
 		c.namespace, name = namespace, bare
 	}
 	if len(validation.IsDNS1123Subdomain(name))+len(validation.IsDNS1123Label(c.namespace)) > 0 {

@@ -143,8 +143,9 @@ func TestClusterCommands(t *testing.T) {
 		run(t, "", "status tenants"+k).expect(t, 0, "PruneHeld", "digest abc", "zae template approve zaentrum/tenants --kubeconfig")
 		run(t, "", "approve tenants"+k).expect(t, 2, "Data that would be deleted: Namespace/home … and 1 more delete first … and 23 more", "--yes")
 		run(t, "", "approve tenants -y --digest old"+k).expect(t, 1, "do not match")
+		run(t, "", "approve zaentrum/tenants -y -n other"+k).expect(t, 2, "omit --namespace")
 		expectApproval("")
-		run(t, "", "approve tenants -y --digest abc"+k).expect(t, 0, "24 objects")
+		run(t, "", "approve tenants -y --digest abc"+k).expect(t, 0, "24 objects", "on cluster "+config.Host+" (context x)")
 		expectApproval("abc")
 	})
 	t.Run("forbidden", func(t *testing.T) {

@@ -78,7 +78,11 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if report.Checked == 0 {
 		a.Err.Printf("warning: no instance uses these templates; check their names and namespace\n")
 	}
-	if err := a.Print(o.output, report, nil, func() { report.print(a.Out, o.all) }); err != nil || report.Failed == 0 {
+	err = a.Print(o.output, report, nil, func() {
+		a.Out.Printf("%s\n", ui.Style(ui.Strong, "Cluster "+c.Cluster()))
+		report.print(a.Out, o.all)
+	})
+	if err != nil || report.Failed == 0 {
 		return err
 	}
 	return fault.New(fault.PlanBlocked, "%s would fail", ui.Count(report.Failed, "instance"))

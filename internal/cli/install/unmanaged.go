@@ -1,0 +1,81 @@
+package install
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// otherUsers returns the Deployments outside the release that need the CRDs of an API group.
+func otherUsers(ctx context.Context, r *helmcmd.Release, group string) (users manifest.Set, _ error) {
+	for _, name := range groupUsers[group] {
+		found, err := list(ctx, r.Kube, appsv1.SchemeGroupVersion.WithKind(kindDeployment), client.MatchingLabels{nameLabel: name})
+		if err != nil {
+			return nil, err
+		}
+		users = append(users, slices.DeleteFunc(found, func(o manifest.Object) bool { return helmrelease.ReleaseOf(o.Unstructured()) == r.Key })...)
+	}
+	return users, nil
+}
+
+// unmanaged counts the services or templates of a CRD that no controller outside the release would reconcile, for
+// example as "2 PostgresCluster resources". It returns "" if there are none.
+func unmanaged(ctx context.Context, r *helmcmd.Release, crd manifest.Object) (string, error) {
+	kind := definedKind(crd)
+	if kind.Group == addonKind.Group { // the platform may reconcile these
+		return "", nil
+	}
+	found, err := list(ctx, r.Kube, kind)
+	if found = slices.DeleteFunc(found, hasNoFinalizer); len(found) == 0 {
+		return "", ignoreForbidden(err)
+	}
+	others, err := otherUsers(ctx, r, kind.Group)
+	if slices.ContainsFunc(others, isRunningServer) {
+		return "", nil
+	}
+	return ui.Count(len(found), kind.Kind+" resource"), ignoreForbidden(err)
+}
+
+func hasNoFinalizer(o manifest.Object) bool { return len(o.Unstructured().GetFinalizers()) == 0 }
+
+// checkUnmanaged warns about existing resources of the components that the values disable.
+func (p *preflight) checkUnmanaged(ctx context.Context) error {
+	for _, crd := range p.omittedCRDs {
+		resources, err := unmanaged(ctx, p.Release, crd)
+		if err != nil {
+			return err
+		}
+		if component, _, _ := strings.Cut(definedKind(crd).Group, "."); resources != "" {
+			p.warn(resources+" would have no controller, and could not be updated or deleted", "pass --set "+component+".enabled=true")
+		}
+	}
+	return nil
+}
+
+// warnUnmanaged reports the resources whose finalizers no controller will remove.
+func (r *removal) warnUnmanaged(ctx context.Context, p *ui.Printer) error {
+	warn := func(resources string) {
+		p.Printf("warning: %s cannot be updated or deleted until zae is reinstalled\n", resources)
+	}
+	if addons := slices.DeleteFunc(slices.Clone(r.keptAddons), hasNoFinalizer); len(addons) > 0 && deploys(r.Stored, operatorName) {
+		warn(ui.Count(len(addons), "addon"))
+	}
+	for _, crd := range neededCRDs(r.Stored) {
+		resources, err := unmanaged(ctx, r.Release, crd)
+		if err != nil {
+			return err
+		}
+		if resources != "" {
+			warn(resources)
+		}
+	}
+	return nil
+}
