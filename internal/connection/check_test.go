@@ -1,0 +1,206 @@
+package connection
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/netip"
+	"net/url"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/internal/testutil/postgrestest"
+)
+
+const canary = "c4n4ry"
+
+// fakeNetwork maps host names to loopback addresses. Other names do not resolve.
+type fakeNetwork map[string]string
+
+func (n fakeNetwork) dial(ctx context.Context, network, address string) (net.Conn, error) {
+	host, _, _ := net.SplitHostPort(address)
+	if n[host] == "" {
+		return nil, &net.DNSError{Name: host, IsNotFound: true}
+	}
+	return (&net.Dialer{}).DialContext(ctx, network, n[host])
+}
+
+// checkVerify compares the result of a migration's checks from old to each URI with a reason, "same" or "ok".
+func checkVerify(t *testing.T, n fakeNetwork, p *Protocol, old string, results map[string]string) {
+	t.Helper()
+	parse := func(uri string) Connection {
+		c, err := p.Parse(uri)
+		if err != nil {
+			t.Fatalf("%s: %v", uri, err)
+		}
+		return c
+	}
+	for uri, want := range results {
+		err := Dialer(n.dial).Ping(t.Context(), parse(uri))
+		if err == nil {
+			err = Dialer(n.dial).Distinct(t.Context(), parse(uri), parse(old))
+		}
+		got := "ok"
+		if e, ok := errors.AsType[*Error](err); ok {
+			got = e.Reason
+		} else if err != nil {
+			got = map[bool]string{true: "same"}[errors.Is(err, ErrSameServer)]
+		}
+		if got != want || strings.Contains(fmt.Sprint(err), canary) {
+			t.Errorf("%s: got %s (%v), want %s", uri, got, err, want)
+		}
+	}
+}
+
+func TestVerify_Postgres(t *testing.T) {
+	t.Parallel()
+	old, other := postgrestest.Start(t), postgrestest.Start(t)
+	n := fakeNetwork{}
+	add := func(s *postgrestest.Server, names ...string) {
+		u, err := url.Parse(s.Address())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range names {
+			n[name] = u.Host
+		}
+	}
+	for _, s := range []*postgrestest.Server{old, other} {
+		s.Do(t, "CREATE ROLE app LOGIN PASSWORD '"+canary+"'") // not a superuser
+		s.Do(t, "CREATE DATABASE app OWNER app")
+	}
+	replica := old.StartStandby(t)
+	add(old, "old", "alias")
+	add(other, "new")
+	add(replica, "replica")
+	const login = "postgres://app:" + canary + "@"
+	checkVerify(t, n, Postgres, login+"old/app", map[string]string{
+		login + "new/app": "ok",
+		login + "new/app?schema=public&sslmode=disable":      "ok",
+		login + "alias/app":                                  "same",
+		login + "alias/postgres":                             "same",
+		login + "replica/app":                                "same",
+		login + "new,alias/app?target_session_attrs=primary": "same",
+		login + "new/app?host=alias":                         "same",
+		login + "new,unknown/app":                            ReasonUnreachable,
+		login + "unknown/app":                                ReasonUnreachable,
+		login + "new/" + canary:                              ReasonConnectionFailed,
+		login + "new/app?sslmode=require":                    ReasonConnectionFailed,
+		login + "new/app?sslmode=" + canary:                  ReasonNotChecked,
+		login + "new/app?sslcert=/" + canary:                 ReasonNotChecked,
+		"postgres://" + canary + ":wrong@new/app":            ReasonAuthenticationFailed,
+	})
+	checkVerify(t, n, Postgres, login+"unknown/app", map[string]string{login + "new/app": ReasonUnreachable})
+	checkVerify(t, n, Postgres, login+"new/app", map[string]string{login + "replica/app": ReasonConnectionFailed}) // read-only
+
+	// A promoted copy has the system identifier of the old server, but no longer depends on it.
+	replica.Do(t, "SELECT pg_promote()")
+	checkVerify(t, n, Postgres, login+"old/app", map[string]string{login + "replica/app": "ok"})
+}
+
+// fakeRedis answers the commands of a check, and repeats a rejected password.
+func fakeRedis(t *testing.T, runID, replicationID string) (address string) {
+	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = listener.Close() })
+	info := fmt.Sprintf("# Server\r\nrun_id:%s\r\n# Replication\r\nmaster_replid:%s\r\n", runID, replicationID)
+	go func() {
+		for conn, err := listener.Accept(); err == nil; conn, err = listener.Accept() {
+			go func() {
+				defer func() { _ = conn.Close() }()
+				for lines := bufio.NewScanner(conn); lines.Scan(); {
+					_, _ = fmt.Fprint(conn, map[string]string{
+						"hello": "-ERR unknown command\r\n", "ping": "+PONG\r\n", "info": fmt.Sprintf("$%d\r\n%s\r\n", len(info), info),
+					}[lines.Text()])
+					if lines.Text() == "wrong-"+canary {
+						_, _ = fmt.Fprintf(conn, "-WRONGPASS %s\r\n", lines.Text())
+					}
+				}
+			}()
+		}
+	}()
+	return listener.Addr().String()
+}
+
+func TestVerify_Redis(t *testing.T) {
+	t.Parallel()
+	n := fakeNetwork{"old": fakeRedis(t, "1", "a"), "replica": fakeRedis(t, "2", "a"), "new": fakeRedis(t, "3", "b"), "proxy": fakeRedis(t, "", "")}
+	n["alias"] = n["old"]
+	checkVerify(t, n, Redis, "redis://old", map[string]string{
+		"redis://new":                       "ok",
+		"redis://alias":                     "same",
+		"redis://replica":                   "same",
+		"redis://proxy":                     ReasonConnectionFailed,
+		"redis://unknown":                   ReasonUnreachable,
+		"redis://:wrong-" + canary + "@new": ReasonAuthenticationFailed,
+	})
+}
+
+func serve(t *testing.T, h http.HandlerFunc) (address string) {
+	server := httptest.NewServer(h)
+	t.Cleanup(server.Close)
+	return server.Listener.Addr().String()
+}
+
+func TestVerify_Meilisearch(t *testing.T) {
+	t.Parallel()
+	fake := func(key string) string {
+		return serve(t, func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("Content-Type", "application/json")
+			if r.URL.Path != "/version" || r.Header.Get("Authorization") != "Bearer "+key {
+				w.WriteHeader(http.StatusForbidden)
+			}
+		})
+	}
+	n := fakeNetwork{
+		"old": fake("one"), "new": fake(canary),
+		"page": serve(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprint(w, "<html>") }),
+		"redirect": serve(t, func(w http.ResponseWriter, r *http.Request) {
+			http.Redirect(w, r, "http://new/version", http.StatusFound)
+		}),
+	}
+	n["alias"] = n["old"]
+	checkVerify(t, n, Meilisearch, "http://:one@old", map[string]string{
+		"http://:" + canary + "@new":      "ok",
+		"http://:" + canary + "@redirect": ReasonConnectionFailed,
+		"http://:one@alias":               ReasonConnectionFailed,
+		"http://:one@new":                 ReasonAuthenticationFailed,
+		"http://page":                     ReasonConnectionFailed,
+	})
+}
+
+func TestPing_ClickHouseFailures(t *testing.T) {
+	t.Parallel()
+	n := fakeNetwork{"fake": serve(t, func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("X-ClickHouse-Exception-Code", "516")
+		http.Error(w, "Code: 516. DB::Exception: "+canary+": Authentication failed. (AUTHENTICATION_FAILED)", http.StatusForbidden)
+	})}
+	checkVerify(t, n, ClickHouse, "http://old", map[string]string{
+		"http://me:" + canary + "@fake": ReasonAuthenticationFailed,
+		"clickhouse://unknown":          ReasonUnreachable,
+		"https://unknown":               ReasonUnreachable,
+	})
+}
+
+func TestGuardedDialer_RefusesLoopbackForEveryProtocol(t *testing.T) {
+	t.Parallel()
+	address := serve(t, func(http.ResponseWriter, *http.Request) { t.Error("the server received a request") })
+	dial := GuardedDialer(func(netip.Addr) (string, bool) { return "", false })
+	for prefix, p := range map[string]*Protocol{
+		"postgres://": Postgres, "redis://": Redis, "clickhouse://": ClickHouse, "https://": ClickHouse, "http://": Meilisearch,
+	} {
+		c, err := p.Parse(prefix + address)
+		if err == nil {
+			err = dial.Ping(t.Context(), c)
+		}
+		if e, ok := errors.AsType[*Error](err); !ok || e.Reason != ReasonAddressRefused {
+			t.Errorf("%s: got %v, want a refusal", prefix, err)
+		}
+	}
+}
