@@ -67,7 +67,7 @@ func detect(d *Descriptor, o *observation) Status {
 }
 
 func detectOwned(s Status, d *Descriptor, o *observation, controllers []*liveWorkload) Status {
-	s.Provenance = Owned
+	s.Provenance, s.uninstalling = Owned, o.record.Uninstalling()
 	if o.record.Chart != d.Chart.Name {
 		return nameOccupied(s, d, o)
 	}

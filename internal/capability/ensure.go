@@ -82,7 +82,11 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 	if plan(d, o, m.opts.Upgrade) != op {
 		return errPostponed
 	}
+	spec := helmrelease.Spec{Release: d.Release, Archive: archive, Values: d.Values, KeepValues: op.checksum == "", Timeout: d.timeout()}
 	if op.verb == install && !d.isWorkload() {
+		if err := m.checkOrphanedCRDs(ctx, d, spec, o); err != nil {
+			return err
+		}
 		if err := m.ensureNamespace(ctx, d.Release.Namespace); err != nil {
 			return err
 		}
@@ -90,9 +94,7 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 			return err
 		}
 	}
-	err = state.helm.Apply(ctx, helmrelease.Spec{
-		Release: d.Release, Archive: archive, Values: d.Values, KeepValues: op.checksum == "", Timeout: d.timeout(),
-	})
+	err = state.helm.Apply(ctx, spec)
 	if err == nil {
 		m.reportApplied(d, state, op)
 	}

@@ -41,7 +41,8 @@ func (m *Manager) reportChanges(state *releaseState, s Status) {
 			m.emit(state, corev1.EventTypeWarning, w.Reason, "%s", w.Message)
 		}
 	}
-	starting := !before.Ready && s.Reason != ReasonInstallFailed && (s.Provenance == Absent || s.Provenance == Owned)
+	failed := s.Reason == ReasonInstallFailed || s.Reason == ReasonCRDsNewer
+	starting := !before.Ready && !failed && (s.Provenance == Absent || s.Provenance == Owned)
 	if !s.Ready && !starting && s.Reason != before.Reason {
 		m.emit(state, corev1.EventTypeWarning, "CapabilityNotReady", "%s is not ready: %s", s.Name, s.Message)
 	}

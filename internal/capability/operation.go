@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/internal/helmrelease"
 )
 
-// UpgradePolicy controls whether owned releases are upgraded to the version that the catalog pins. No policy
+// UpgradePolicy controls whether owned operators are upgraded to the version that the catalog pins. No policy
 // downgrades.
 type UpgradePolicy string
 
@@ -77,6 +77,9 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	// If another installation exists, a repair could start a second controller.
 	if s.Provenance != Owned || s.hasWarning(ReasonRivalController) || s.hasWarning(ReasonNameOccupied) {
 		return operation{}
+	}
+	if d.isWorkload() { // its chart selects the engine, which may be unable to open the data of another version
+		policy = UpgradeNone
 	}
 	op.version = policy.target(o.record.Version, d.Chart.Version)
 	switch {

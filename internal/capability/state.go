@@ -183,6 +183,8 @@ func (s *releaseState) withProgress(status Status) Status {
 			return status.withWarning(ReasonUpgradeFailed, "%v", s.err)
 		}
 		return status
+	case errors.Is(s.err, errCRDsNewer):
+		return status.notReady(ReasonCRDsNewer, "%v", s.err)
 	case s.err != nil:
 		return status.notReady(ReasonInstallFailed, "%v", s.err)
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
 )
 
 // Provenance records who installed a capability.
@@ -33,6 +35,7 @@ const (
 	ReasonCRDsNotEstablished     = "CRDsNotEstablished"
 	ReasonCRDsTerminating        = "CRDsTerminating"
 	ReasonCRDsClaimed            = "CRDsClaimed"
+	ReasonCRDsNewer              = services.ReasonCRDsNewer
 	ReasonNoWorkloads            = "NoWorkloads"
 	ReasonWorkloadNotReady       = "WorkloadNotReady"
 	ReasonWebhookNotServing      = "WebhookNotServing"
@@ -65,7 +68,12 @@ type Status struct {
 	WatchNamespaces []string `json:"watchNamespaces,omitempty"`
 	// Claimable reports whether Manager.Claim can take over the release.
 	Claimable bool `json:"claimable,omitempty"`
+
+	uninstalling bool // according to the release record
 }
+
+// Uninstalling reports whether an uninstall has begun, even if it was interrupted.
+func (s Status) Uninstalling() bool { return s.uninstalling || s.Reason == ReasonUninstalling }
 
 // Controller identifies the workload that runs a capability.
 type Controller struct {

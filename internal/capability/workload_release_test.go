@@ -92,3 +92,25 @@ func TestWorkload_IsConfinedToItsNamespace(t *testing.T) {
 		f.expectContains(write, f.d.ID+"/secrets")
 	}
 }
+
+func TestWorkload_KeepsItsChartVersion(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	publish := func(version string) Workload {
+		f.stop()
+		files := map[string]string{"templates/operator.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: engine-{{ .Chart.Version }}-{{ .Values.size }}}"}
+		return f.workload(f.chartDir("engine", version, files), "engine")
+	}
+	for size, version := range []string{"1.0.0", "2.0.0"} {
+		w := publish(version)
+		w.Values = map[string]any{"size": size}
+		if f.ensureWorkload(w, ReasonNoWorkloads); !f.exists(f.configMap(fmt.Sprint("engine-1.0.0-", size))) {
+			t.Errorf("with the pin at %s, the release does not have the first version and the new values", version)
+		}
+	}
+	w := publish("2.0.1")
+	w.Release.Name, w.Values = "new", map[string]any{"size": 1}
+	if s := f.ensureWorkload(w, ReasonNoWorkloads); s.InstalledChartVersion != "2.0.1" {
+		t.Errorf("a new release has version %s", s.InstalledChartVersion)
+	}
+}

@@ -82,7 +82,7 @@ func (c *Client) Apply(ctx context.Context, spec Spec) error {
 	if err != nil {
 		return err
 	}
-	if record != nil && record.Status == release.StatusUninstalling.String() {
+	if record != nil && record.Uninstalling() {
 		if err := c.Uninstall(ctx, spec.Release, spec.Timeout); err != nil {
 			return err
 		}

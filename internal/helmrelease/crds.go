@@ -62,6 +62,21 @@ func crdManifest(chart *helmchart.Chart) string {
 	return strings.Join(files, separator)
 }
 
+func decodeCRDs(manifest string) (crds []*apiextensionsv1.CustomResourceDefinition, _ error) {
+	docs, err := parse(manifest)
+	for _, doc := range docs {
+		if doc.GetKind() != crdKind {
+			continue
+		}
+		crd := &apiextensionsv1.CustomResourceDefinition{}
+		if err := yaml.Unmarshal([]byte(doc.source), crd); err != nil {
+			return nil, fmt.Errorf("decode CRD %s: %w", doc.GetName(), err)
+		}
+		crds = append(crds, crd)
+	}
+	return crds, err
+}
+
 // keepCRDs is a post-renderer that protects CRDs, and so all custom resources, from helm uninstall.
 type keepCRDs struct{}
 

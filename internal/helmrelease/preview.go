@@ -5,8 +5,10 @@ import (
 	"errors"
 
 	"helm.sh/helm/v3/pkg/action"
+	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/kube"
 	"helm.sh/helm/v3/pkg/release"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/internal/manifest"
@@ -74,4 +76,37 @@ func parseObjects(source, text string) (objects manifest.Set, err error) {
 		objects = append(objects, manifest.Object{Source: source, Tree: doc.Object})
 	}
 	return objects, err
+}
+
+// CRDs returns the CRDs that installing a release would apply. It changes nothing.
+func (c *Client) CRDs(ctx context.Context, spec Spec) ([]*apiextensionsv1.CustomResourceDefinition, error) {
+	loaded, vals, err := load(spec)
+	if err != nil {
+		return nil, err
+	}
+	var rel *release.Release
+	err = c.run(ctx, spec, func(cfg *action.Configuration) error {
+		discovery, err := cfg.RESTClientGetter.ToDiscoveryClient()
+		if err != nil {
+			return err
+		}
+		version, err := discovery.ServerVersion()
+		if err != nil {
+			return err
+		}
+		install := action.NewInstall(cfg)
+		install.ReleaseName, install.Namespace = spec.Release.Name, spec.Release.Namespace
+		// ClientOnly skips the ownership check, which orphaned CRDs fail. The server option keeps lookup working.
+		install.DryRun, install.ClientOnly, install.DryRunOption, install.SkipSchemaValidation = true, true, "server", true
+		install.KubeVersion = &chartutil.KubeVersion{Version: version.GitVersion, Major: version.Major, Minor: version.Minor}
+		if install.APIVersions, err = action.GetVersionSet(discovery); err != nil {
+			return err
+		}
+		rel, err = install.Run(loaded, vals)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return decodeCRDs(rel.Manifest + separator + crdManifest(loaded))
 }

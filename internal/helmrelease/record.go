@@ -61,6 +61,9 @@ func (r *Record) Owned() bool { return r.Labeled && r.Annotated }
 // Deployed reports whether the last operation on the release succeeded.
 func (r *Record) Deployed() bool { return r.Status == release.StatusDeployed.String() }
 
+// Uninstalling reports whether an uninstall is in progress or was interrupted.
+func (r *Record) Uninstalling() bool { return r.Status == release.StatusUninstalling.String() }
+
 // Checksum returns the Record.Checksum of a release that was applied with these values.
 func Checksum(vals map[string]any) string {
 	return fmt.Sprintf("%.32s", values.Checksum(values.CloneTree(vals)))

@@ -18,6 +18,9 @@ const (
 	ConditionUninstallBlocked = "UninstallBlocked"
 )
 
+// ReasonCRDsNewer is the reason of an absent operator that is not installed, because that would downgrade its CRDs.
+const ReasonCRDsNewer = "CRDsNewer"
+
 // AnnotationClaim on a Capability requests ownership of its Helm release. Its value identifies the request. The
 // controller removes the annotation and reports the result in status.claim.
 const AnnotationClaim = "zaentrum.io/claim"
