@@ -151,6 +151,51 @@ func TestServices_MigrationNeedsConfirmation(t *testing.T) {
 	}
 }
 
+func TestServices_DeletionProtection(t *testing.T) {
+	b := newServicesFixture(t)
+	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main","spec":{"deletionProtection":true}}`, 202)
+	for method, body := range map[string]any{"DELETE": nil, "PATCH": `{"spec":{"managed":{"name":"other"}}}`} {
+		planned := b.changeService(method, mainPath+"?dryRun=true", body, 200)
+		if !planned.Plan.Protected {
+			t.Errorf("%s: got %+v, want a protected plan", method, planned.Plan)
+		}
+		b.expectProblem(b.do(method, mainPath+"?confirm="+planned.Confirm, body), 409, "plan-blocked")
+	}
+
+	// After kubectl delete, the controller holds the deletion. The API accepts only the changes that resolve it.
+	p := b.postgres()
+	p.Finalizers = []string{servicesv1.Finalizer}
+	b.must(b.cluster.Update(t.Context(), p))
+	p.Status.Applied = &servicesv1.Applied{Objects: []servicesv1.ObjectReference{{Kind: serviceplan.KindCluster, Name: "main"}}}
+	b.must(b.cluster.Status().Update(t.Context(), p))
+	b.must(b.cluster.Delete(t.Context(), p))
+	const unprotect = `{"spec":{"deletionProtection":false}}`
+	b.expectProblem(b.do("PATCH", mainPath, `{"spec":{"managed":{"instances":3}}}`), 409, "being-deleted")
+	b.expectProblem(b.do("PATCH", mainPath, unprotect), 409, "plan-blocked") // not confirmed
+	b.changeService("PATCH", mainPath+"?confirm="+b.changeService("PATCH", mainPath+"?dryRun=true", unprotect, 200).Confirm, unprotect, 202)
+	if b.postgres().Spec.DeletionProtection {
+		t.Error("deletion protection is still on")
+	}
+}
+
+func TestServices_SkipVerifyAppliesToOneMigration(t *testing.T) {
+	b := newServicesFixture(t)
+	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main","spec":{"mode":"external","external":{"secretName":"a"}}}`, 202)
+	for _, step := range []struct {
+		spec string
+		want bool
+	}{
+		{`{"external":{"secretName":"b"},"skipVerify":true}`, true},
+		{`{"deletionPolicy":"Retain"}`, true},
+		{`{"mode":"managed"}`, false},
+	} {
+		b.changeService("PATCH", mainPath, `{"spec":`+step.spec+`}`, 202)
+		if got := b.postgres().Spec.SkipVerify; got != step.want {
+			t.Errorf("after %s: skipVerify is %t", step.spec, got)
+		}
+	}
+}
+
 func TestServices_EveryKindThroughTheClient(t *testing.T) {
 	b := newServicesFixture(t)
 	instance, err := apiclient.ParseInstance(b.url)

@@ -19,6 +19,8 @@ const (
 	KindLiteLLM          = "LiteLLMInstance"
 )
 
+const replicationSuffix = "-redis-repl"
+
 var capabilities = map[services.Kind]string{
 	services.KindPostgres:   "cloudnative-pg",
 	services.KindClickHouse: "clickhouse-operator",
@@ -46,7 +48,7 @@ func managedForm(s *services.Service) (kind, suffix string) {
 		return KindClickHouse, ""
 	case services.KindRedis:
 		if s.Spec.Type == services.RedisReplication {
-			return KindRedisReplication, "-redis-repl"
+			return KindRedisReplication, replicationSuffix
 		}
 		return KindRedis, "-redis"
 	case services.KindGateway:
@@ -119,9 +121,11 @@ func Orphans(s *services.Service) []services.ObjectReference {
 	return slices.DeleteFunc(Owned(s), func(o services.ObjectReference) bool { return slices.ContainsFunc(desired, o.Is) })
 }
 
-// HandsOver reports whether an orphan is left to the user instead of deleted: the deletion policy is Retain, or the
-// spec now adopts it.
+// HandsOver reports whether an orphan is left to the user instead of deleted: the deletion policy is Retain, the user
+// has taken over its datastore, or the spec now adopts it.
 func HandsOver(s *services.Service, orphan services.ObjectReference) bool {
-	return s.Spec.DeletionPolicy == services.DeletionRetain ||
-		s.Mode() != services.ModeManaged && slices.ContainsFunc(withDependencies(Primary(s)), orphan.Is)
+	primary := PrimaryOf(s, orphan)
+	adopted := s.Mode() == services.ModeAdopt && Primary(s).Is(primary)
+	supplied := s.Mode() == services.ModeExternal && Primary(s).Is(orphan)
+	return s.Spec.DeletionPolicy == services.DeletionRetain || takenOver(s, primary) || adopted || supplied
 }

@@ -44,11 +44,15 @@ type Step struct {
 
 // Plan is the predicted effect of a change.
 type Plan struct {
+	// Data names the objects, as KIND/NAME, whose data the change permanently deletes.
+	Data []string `json:"data,omitempty"`
 	// Steps are in execution order. There are none if the spec is unchanged.
 	Steps       []Step `json:"steps"`
 	DeletesData bool   `json:"deletesData"`
 	// BlockedBy lists the consumers that prevent a deletion.
 	BlockedBy []string `json:"blockedBy,omitempty"`
+	// Protected is true if deletion protection refuses the change.
+	Protected bool     `json:"protected,omitempty"`
 	Warnings  []string `json:"warnings,omitempty"`
 }
 
@@ -70,12 +74,18 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 	if desired == nil {
 		next.DeletionTimestamp = &metav1.Time{}
 		p.BlockedBy = current.Status.UsedBy
-	} else {
+	} else if next.DeletionTimestamp == nil {
 		p.provision(&next)
+	}
+	if desired != nil && current != nil && next.Spec.DeletionProtection {
+		before := *current
+		before.Status.Applied = next.Status.Applied
+		p.held = DataToDelete(&before)
 	}
 	if current != nil {
 		p.cleanUp(current, &next)
 	}
+	p.Protected = p.DeletesData && next.Spec.DeletionProtection
 	if desired != nil {
 		p.addWarnings(current, desired)
 	}
@@ -83,23 +93,29 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 }
 
 // expectedObjects returns what s may own by the time a change is applied. The status may lag behind the spec, so the
-// desired objects count as owned, unless the status reports that a foreign object has the desired name.
+// desired objects count as owned, unless the status reports that the controller does not create them.
 func expectedObjects(s *services.Service) *services.Applied {
 	ready := meta.FindStatusCondition(s.Status.Conditions, services.ConditionReady)
-	if ready != nil && ready.Reason == services.ReasonNameConflict && ready.ObservedGeneration == s.Generation {
+	if ready != nil && ready.ObservedGeneration == s.Generation &&
+		(ready.Reason == services.ReasonNameConflict || ready.Reason == services.ReasonDeletionProtected) {
 		return s.Status.Applied
 	}
-	return &services.Applied{Objects: Desired(s), Orphans: Orphans(s)}
+	return &services.Applied{Objects: Desired(s), Orphans: Orphans(s), TakenOver: cmp.Or(s.Status.Applied, &services.Applied{}).TakenOver}
 }
 
 type planner struct {
 	Plan
 	capabilities map[string]services.CapabilityStatus
+	// held is data that an earlier change would delete, and that deletion protection keeps. It must not cause a later
+	// change to be refused, least of all the one that turns protection on.
+	held []services.ObjectReference
 }
 
 func (p *planner) add(action Action, o services.ObjectReference, detail string) {
-	data := action == Delete && o.Kind != KindSecret && o.Kind != KindLiteLLM
-	p.DeletesData = p.DeletesData || data
+	data := action == Delete && IsData(o)
+	if data {
+		p.Data, p.DeletesData = append(p.Data, o.String()), true
+	}
 	p.Steps = append(p.Steps, Step{action, o.Kind, o.Name, detail, data})
 }
 
@@ -139,7 +155,11 @@ func (p *planner) provision(s *services.Service) {
 func (p *planner) ensure(o services.ObjectReference) {
 	switch c := p.capabilities[o.Name]; c.Provenance {
 	case services.ProvenanceAbsent:
-		p.add(Install, o, "version "+c.BundledChartVersion)
+		if c.Reason == services.ReasonCRDsNewer {
+			p.add(Wait, o, c.Message)
+		} else {
+			p.add(Install, o, "version "+c.BundledChartVersion)
+		}
 	case services.ProvenanceOwned:
 		p.add(Use, o, "already installed by zae")
 	case services.ProvenanceAdopted:
@@ -156,12 +176,21 @@ func (p *planner) cleanUp(current, next *services.Service) {
 	}
 	retained := false
 	for _, o := range slices.Backward(Orphans(next)) {
-		if HandsOver(next, o) {
-			retained = true
+		switch {
+		case takenOver(next, o):
+			p.add(Keep, o, "changed outside zae, and no longer managed by it")
+		case HandsOver(next, o):
 			p.add(HandOver, o, "kept, and no longer managed by zae")
-		} else {
+		case slices.ContainsFunc(p.held, o.Is):
+			p.add(Wait, o, "kept while deletion protection is on")
+		default:
 			p.add(Delete, o, "")
+			continue
 		}
+		retained = true
+	}
+	if current.Spec.PostgresRef != nil && len(Orphans(next)) > 0 {
+		p.add(Keep, GatewayKey(current), "encrypts the gateway's data in postgres/"+current.Spec.PostgresRef.Name)
 	}
 	if NeedsCapability(current) && len(Desired(next)) == 0 {
 		p.release(current.Kind, retained || next.Mode() == services.ModeAdopt)

@@ -31,8 +31,8 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	case managed && storageBytes(desired) < storageBytes(current):
 		warn("existing volumes cannot shrink, so the smaller size may be rejected")
 	}
-	if p.DeletesData && desired.Mode() == services.ModeExternal {
-		warn("the external URI is not tested before the existing data is deleted; to keep the data, set the deletion policy to Retain")
+	if p.DeletesData && desired.Spec.SkipVerify && desired.DeletionTimestamp == nil {
+		warn("the new datastore is not tested before the existing data is deleted; to keep the data, set the deletion policy to Retain")
 	}
 }
 

@@ -35,8 +35,11 @@ func TestServices_Lifecycle(t *testing.T) {
 	external := url.URL{Scheme: "postgresql", User: url.UserPassword("app", h.canary), Host: "db.example.org:5432", Path: "app"}
 	h.kubectl("create", "secret", "generic", "company-db", "--from-literal=uri="+external.String())
 	version := h.get("secret/company-db", ".metadata.resourceVersion")
-	h.checkOutput(h.zae(0, "service", "update", "postgres/main", "--external", "company-db", "--yes", "--wait"),
-		"permanently deleted", `uninstall +\S*cloudnative-pg`)
+	h.checkOutput(h.zae(1, "service", "update", "postgres/main", "--external", "company-db", "--yes", "--wait"),
+		"Deletes data: Cluster/main", "Cluster/main is kept", "--skip-verify") // no database runs here
+	h.waitConnection("main-rw", h.canary, "")
+	h.checkOutput(h.zae(0, "service", "update", "postgres/main", "--skip-verify", "--yes", "--wait"),
+		"permanently deleted", "not tested", `uninstall +\S*cloudnative-pg`)
 	h.waitConnection("db.example.org", h.canary, pods)
 	h.waitOperatorsAbsent()
 	h.checkOutput(h.zae(0, scan...), "cert-manager: absent", "cloudnative-pg: absent")

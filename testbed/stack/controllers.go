@@ -1,6 +1,10 @@
 package stack
 
-import "context"
+import (
+	"bytes"
+	"context"
+	"os/exec"
+)
 
 const servicesNamespace = "zae-services"
 
@@ -17,7 +21,17 @@ func (s *Stack) StartServices(ctx context.Context) (*Operator, error) {
 	if err := s.install(ctx, s.Namespace, "api-services.yaml"); err != nil {
 		return nil, err
 	}
-	return s.startController(ctx, "services", servicesNamespace, "--capability-catalog", catalog)
+	args := []string{"--capability-catalog", catalog}
+	// Simulated datastores cannot be reached, and their names and addresses may belong to real hosts. Released versions
+	// lack the flag, and connect to nothing.
+	help, err := exec.CommandContext(ctx, s.options.Zae, "serve-operator", "--help").Output()
+	if err != nil {
+		return nil, err
+	}
+	if bytes.Contains(help, []byte("--check-connections")) {
+		args = append(args, "--check-connections=false")
+	}
+	return s.startController(ctx, "services", servicesNamespace, args...)
 }
 
 // StartTemplates starts the template controller and its webhook for the stack's namespace, and lets the API read

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/helmrelease"
 	"zaentrum.io/zae/internal/operator/service"
@@ -21,6 +22,7 @@ import (
 type servicesOptions struct {
 	service.Options
 	catalog, upgrade, licenseKey, licenseSecret string
+	checkConnections                            bool
 }
 
 func servicesController(flags *pflag.FlagSet) runController {
@@ -32,6 +34,7 @@ func servicesController(flags *pflag.FlagSet) runController {
 	flags.StringVar(&s.Capabilities.Marks.Prefix, "provenance-prefix", marks.Prefix, "`PREFIX` of the provenance annotation")
 	flags.StringVar(&s.licenseKey, "license-public-key", "", "require a license, verified with the Ed25519 key in `FILE`")
 	flags.StringVar(&s.licenseSecret, "license-secret", "zae-license", "`[NAMESPACE/]NAME` of the license Secret")
+	flags.BoolVar(&s.checkConnections, "check-connections", true, "connect to datastores, to report failures and verify migrations")
 	return s.run
 }
 
@@ -46,6 +49,9 @@ func (s *servicesOptions) run(ctx context.Context, o *operatorOptions) error {
 	}
 	defer stop()
 	s.Capabilities.Fetcher = fetcher
+	if s.checkConnections {
+		s.Dial = connection.GuardedDialer(o.fetch.Deny)
+	}
 	return service.Run(ctx, s.Options)
 }
 

@@ -60,7 +60,7 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 func (ch *change) finish(ctx context.Context, c *client.Client, ref servicesv1.Ref, doc apitype.ServiceChange, result string) (err error) {
 	switch {
 	case !ch.wait:
-	case ch.outcome == outcomeDeleted:
+	case ch.outcome == outcomeDeleted, doc.Service.Status.Phase == servicesv1.PhaseDeleting:
 		result, err = "was deleted", ch.waitDeleted(ctx, ch.a, c, ref)
 	default:
 		result = "is Ready"

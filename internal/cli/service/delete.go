@@ -18,7 +18,8 @@ func newDelete(a *cmdutil.App) *cobra.Command {
 		SuggestFor: []string{"remove", "uninstall"},
 		Short:      "delete a service",
 		Long: `Delete a service and its managed datastore. Operators that zae installed are uninstalled once nothing
-needs them. Adopted and external datastores are kept. A service in use cannot be deleted.
+needs them. Adopted and external datastores are kept. A service cannot be deleted while it is in use,
+or while deletion protection keeps its data.
 
 If the plan deletes data, you must type the service's name or pass --yes. To keep the data, first run
 zae service update with --deletion-policy Retain.`,

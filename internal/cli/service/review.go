@@ -51,6 +51,9 @@ func (f *writeFlags) review(ctx context.Context, a *cmdutil.App, id string, plan
 	case len(plan.BlockedBy) > 0:
 		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(plan.BlockedBy)).
 			WithHint("remove its consumers, or unbind an addon with zae addon upgrade NAME --unbind PATH")
+	case plan.Protected:
+		return fault.New(fault.PlanBlocked, "service %s has deletion protection, and this change deletes its data", id).
+			WithHint("run zae service update %s with --deletion-protection=false, or with --deletion-policy Retain to keep the data", id)
 	case f.yes || f.dryRun:
 		return context.Cause(ctx)
 	case plan.DeletesData:
@@ -68,6 +71,9 @@ var actionRoles = map[serviceplan.Action]ui.Role{
 
 func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype.FieldChange) {
 	p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+id))
+	if len(plan.Data) > 0 {
+		p.Printf("  %s %s\n", ui.Style(ui.Bad, "Deletes data:"), strings.Join(plan.Data, ", "))
+	}
 	steps := ui.Table{Indent: "  "}
 	for _, s := range plan.Steps {
 		var detail any = s.Detail

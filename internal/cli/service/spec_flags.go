@@ -30,15 +30,24 @@ var specFlags = []struct {
 	{name: "meilisearch", path: "meilisearchRef.name", usage: "`NAME` of the meilisearch service that a chatui uses"},
 }
 
+// boolFlags maps the boolean flags to fields of the spec.
+var boolFlags = map[string]string{"deletion-protection": "deletionProtection", "skip-verify": "skipVerify"}
+
 func registerSpecFlags(flags *pflag.FlagSet) {
 	for _, f := range specFlags {
 		flags.String(f.name, "", f.usage)
 	}
+	flags.Bool("deletion-protection", false, "refuse any deletion or migration that deletes data; turn it off with =false")
 }
 
 // specFromFlags returns a merge patch built from the flags that were passed.
 func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 	spec := map[string]any{}
+	for name, field := range boolFlags {
+		if flags.Changed(name) {
+			spec[field], _ = flags.GetBool(name) // it is registered as a bool
+		}
+	}
 	for _, f := range specFlags {
 		if !flags.Changed(f.name) {
 			continue

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -45,6 +47,10 @@ func runStatus(ctx context.Context, a *cmdutil.App, ref servicesv1.Ref, o *waitF
 	return a.Print(o.output, doc, []string{doc.ID()}, func() { printStatus(a.Out, doc) })
 }
 
+var connectedText = map[metav1.ConditionStatus]string{
+	metav1.ConditionTrue: "yes", metav1.ConditionFalse: "no", metav1.ConditionUnknown: "not checked",
+}
+
 func printStatus(p *ui.Printer, s apitype.Service) {
 	var t ui.Table
 	t.Row("service", s.ID())
@@ -57,9 +63,15 @@ func printStatus(p *ui.Printer, s apitype.Service) {
 	if modeText(s) == string(servicesv1.ModeManaged) {
 		addRows(&t, "deletion policy", string(s.Spec.DeletionPolicy))
 	}
+	if s.Spec.DeletionProtection {
+		t.Row("deletion protection", "on")
+	}
 	addRows(&t, "to be deleted", pendingDeletions(s)...)
 	if s.Status.Binding != nil {
 		t.Row("connection", "Secret/"+s.Status.Binding.Name)
+	}
+	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionConnected); c != nil {
+		t.Row("connected", strings.Join(ui.NonEmpty(connectedText[c.Status], c.Message), ": "))
 	}
 	t.Row("used by", listText(s.Status.UsedBy))
 	t.Print(p)

@@ -21,11 +21,16 @@ func newUpdate(a *cmdutil.App) *cobra.Command {
 
 Changing the mode or type switches the service and its addons to another datastore. Data is not
 copied. A managed datastore that is no longer needed is deleted, unless the deletion policy is
-Retain. If the plan deletes data, you must type the service's name or pass --yes.`,
+Retain. If the plan deletes data, you must type the service's name or pass --yes.
+
+Before it deletes the old datastore, zae connects to the new one and checks that it is another
+server. If that fails, the old datastore stays, and zae service status shows why.`,
 		Example: `  zae service update postgres/main --instances 3 --wait
-  zae service update postgres/main --external prod-db --deletion-policy Retain`,
+  zae service update postgres/main --external prod-db --deletion-policy Retain
+  zae service update postgres/main --deletion-protection`,
 	}
 	registerSpecFlags(cmd.Flags())
+	cmd.Flags().Bool("skip-verify", false, "delete the old datastore without connecting to the new one")
 	ch.register(cmd.Flags(), "the service is Ready")
 	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error {
 		spec, err := specFromFlags(cmd.Flags())

@@ -40,9 +40,13 @@ func (p *pass) syncBindings(ctx context.Context) (err error) {
 func (p *pass) syncBinding(ctx context.Context, a *addons.ZaentrumAddon) error {
 	_, err := p.writeSecret(ctx, p.svc.Ref().BindingSecretName(a.Name), func(s *corev1.Secret) error {
 		if previous := p.boundDigest(a, s); len(s.Data) > 0 && previous != p.boundDigest(a, p.connection) {
-			checksums, _, err := p.addonRollout(ctx, a)
+			rollout, err := p.addonRollout(ctx, a)
 			if err != nil {
 				return err
+			}
+			checksums := rollout.deployments
+			if len(checksums) == 0 { // it only has Jobs
+				checksums = rollout.pods
 			}
 			if len(checksums) > 0 && !slices.Contains(checksums, s.Annotations[annotationPreviousChecksum]) {
 				annotate(s, annotationPreviousChecksum, checksums[0])
@@ -78,30 +82,45 @@ func (p *pass) boundDigest(a *addons.ZaentrumAddon, s *corev1.Secret) string {
 	return values.Checksum(bound)
 }
 
-// addonSwitched reports whether all of an addon's Deployments are available with the current connection.
+// addonSwitched reports whether all of an addon's Deployments are available with the current connection, and its
+// old pods are gone.
 func (p *pass) addonSwitched(ctx context.Context, a *addons.ZaentrumAddon) (bool, error) {
 	s, err := p.getSecret(ctx, p.svc.Ref().BindingSecretName(a.Name))
 	if s == nil || a.SpecError != "" {
 		return false, err
 	}
-	checksums, complete, err := p.addonRollout(ctx, a)
-	outdated := slices.Contains(checksums, s.Annotations[annotationPreviousChecksum]) &&
+	rollout, err := p.addonRollout(ctx, a)
+	outdated := slices.Contains(slices.Concat(rollout.deployments, rollout.pods), s.Annotations[annotationPreviousChecksum]) &&
 		s.Annotations[annotationPreviousDigest] != p.boundDigest(a, s)
-	return complete && !outdated, err
+	return rollout.complete && !outdated, err
 }
 
-// addonRollout returns the values checksums of an addon's Deployments, and whether all of them are rolled out.
-func (p *pass) addonRollout(ctx context.Context, a *addons.ZaentrumAddon) (checksums []string, complete bool, _ error) {
+// rollout is the state of an addon's workloads.
+type rollout struct {
+	deployments, pods []string // their values checksums
+	complete          bool     // all Deployments are rolled out, and no pod is terminating
+}
+
+func (p *pass) addonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r rollout, _ error) {
+	labels := client.MatchingLabels{addons.LabelAddon: a.Name}
 	var list appsv1.DeploymentList
-	if err := p.live.List(ctx, &list, client.InNamespace(a.Namespace), client.MatchingLabels{addons.LabelAddon: a.Name}); err != nil {
-		return nil, false, err
+	if err := p.live.List(ctx, &list, client.InNamespace(a.Namespace), labels); err != nil {
+		return r, err
 	}
-	complete = true
+	pods, err := p.activePods(ctx, labels)
+	if err != nil {
+		return r, err
+	}
+	r.complete = true
 	for _, d := range list.Items {
-		checksums = append(checksums, d.Spec.Template.Annotations[addons.AnnotationValuesChecksum])
+		r.deployments = append(r.deployments, d.Spec.Template.Annotations[addons.AnnotationValuesChecksum])
 		s, desired := d.Status, *d.Spec.Replicas
-		complete = complete && s.ObservedGeneration == d.Generation &&
+		r.complete = r.complete && s.ObservedGeneration == d.Generation &&
 			s.Replicas == desired && s.UpdatedReplicas == desired && s.AvailableReplicas == desired
 	}
-	return checksums, complete, nil
+	for _, pod := range pods {
+		r.pods = append(r.pods, pod.Annotations[addons.AnnotationValuesChecksum])
+		r.complete = r.complete && pod.DeletionTimestamp == nil
+	}
+	return r, nil
 }

@@ -53,7 +53,6 @@ var bindingTests = map[string]func(*fixture){
 		f.provision(db, "")
 		f.waitAddonURI("postgresql://app:" + canary + "@main-rw.NS.svc:5432/app")
 		f.waitField(db, "status.usedBy", "[addon/notes]")
-		f.waitField("Cluster/main", "metadata.ownerReferences", nil) // safe from foreground deletion
 
 		f.patch("Secret/main-app", "stringData: {password: "+canary+"2}")
 		f.waitAddonURI("postgresql://app:" + canary + "2@main-rw.NS.svc:5432/app")

@@ -61,7 +61,7 @@ func (p *pass) ensureCapability(ctx context.Context) (err error) {
 func needsUser(reason string) bool {
 	return slices.Contains([]string{
 		capability.ReasonInstallFailed, capability.ReasonUpgradeFailed, capability.ReasonNameOccupied, capability.ReasonCRDsClaimed,
-		capability.ReasonCRDsIncomplete, capability.ReasonAdoptedTooOld, capability.ReasonAdoptedScopeMismatch,
+		capability.ReasonCRDsIncomplete, capability.ReasonCRDsNewer, capability.ReasonAdoptedTooOld, capability.ReasonAdoptedScopeMismatch,
 	}, reason)
 }
 

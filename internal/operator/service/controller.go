@@ -1,8 +1,8 @@
 // Package service is the controller for platform services. One reconciler serves all six kinds, with a driver per kind.
 // Start reading at Reconcile.
 //
-// A reconcile reads its objects from the API server, and watches only decide when it runs. No Secret data is cached, and
-// none is written to a status, event or log.
+// A reconcile reads its objects from the API server, and watches only decide when it runs. The only Secret data
+// kept in memory are the published connections, for the monitor. None is written to a status, event or log.
 package service
 
 import (
@@ -27,6 +27,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/helmrelease"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/serviceplan"
@@ -45,6 +46,9 @@ type Options struct {
 	// LicenseKey verifies the license in LicenseSecret. Without it, nothing is limited.
 	LicenseKey    ed25519.PublicKey
 	LicenseSecret types.NamespacedName
+	// Dial connects to datastores. If it is nil, no connection is checked, and a migration deletes data only with
+	// spec.skipVerify.
+	Dial connection.Dialer
 
 	Metrics metrics.RegistererGatherer // optional
 	Workers int                        // concurrent reconciles; default 8
@@ -73,6 +77,7 @@ type reconciler struct {
 	dynamic   dynamic.Interface // needs no discovery, so a missing CRD is an ordinary NotFound
 	installer *capability.Manager
 	tracker   *tracker
+	monitor   *monitor
 	counts    consumerCounts
 	metrics   *telemetry.Services
 	admission sync.Mutex // serializes license checks
@@ -92,6 +97,7 @@ func (*reconciler) CacheOptions() cache.Options { return cache.Options{DefaultTr
 func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(), err error) {
 	mgr := s.Manager
 	r.shard, r.tracker = s, newTracker()
+	r.monitor = newMonitor(ctx, r.Dial, r.tracker.queue.Add)
 	context.AfterFunc(ctx, r.tracker.queue.ShutDown)
 	if err := r.setupClients(mgr); err != nil {
 		return nil, err
@@ -115,8 +121,13 @@ func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(),
 	for _, d := range r.catalog.Capabilities {
 		r.tracker.queue.Add(capabilityKey(d.ID))
 	}
-	if wait, err = r.watchUpstream(ctx); err != nil {
+	waitForWatches, err := r.watchUpstream(ctx)
+	if err != nil {
 		return nil, err
+	}
+	wait = func() {
+		waitForWatches()
+		r.monitor.running.Wait()
 	}
 	return wait, errors.Join(r.watch(ctx), mgr.Add(r.installer), mgr.Add(c))
 }

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -29,11 +30,17 @@ func (p *pass) getStatefulSet(ctx context.Context, name string) (*appsv1.Statefu
 // datastore is an upstream resource or Helm release as it exists in the cluster.
 type datastore struct {
 	services.ObjectReference
-	adopted  bool
-	object   *unstructured.Unstructured // nil for a release
-	workload *capability.Controller     // the release's workload, if it has one
+	adopted      bool
+	object       *unstructured.Unstructured // nil for a release
+	workload     *capability.Controller     // the release's workload, if it has one
+	chartVersion string
+	deleting     bool
+	// notReady explains why the datastore cannot accept connections yet.
 	notReady error
 }
+
+// waitFor marks the datastore as not ready, unless err is nil or there is an earlier cause.
+func (d *datastore) waitFor(err error) { d.notReady = cmp.Or(d.notReady, err) }
 
 // field returns the value at a dotted path, or nil.
 func (d *datastore) field(path string) any {

@@ -5,9 +5,11 @@ import (
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
@@ -17,23 +19,21 @@ type tree = map[string]any
 
 // driver holds what differs between the kinds of service. Package serviceplan names their objects.
 type driver struct {
-	bindingType  string   // the connection Secret's type key
-	schemes      []scheme // accepted in external URIs; the first is used in the cluster
-	chart        string   // catalog ID, if the managed datastore is a Helm release
+	bindingType  string // the connection Secret's type key
+	protocol     *connection.Protocol
+	chart        string // catalog ID, if the managed datastore is a Helm release
 	referencedBy services.Kind
+	// labelsRestartPods is true if the operator copies the labels of its resource to the pod template.
+	labelsRestartPods bool
 
 	// credentials fills in the data of the generated Secret, if the kind has one.
 	credentials func(in input, data secretData)
 	// spec returns the spec of an upstream resource, or the values of a release.
 	spec func(in input, kind string) tree
 	// connect returns the connection of a managed or adopted datastore, with the name of its Service as the host.
-	connect func(ctx context.Context, r reader, d *datastore) (connection, error)
+	// It also records in d whether the datastore is ready.
+	connect func(ctx context.Context, r reader, d *datastore) (connection.Connection, error)
 }
-
-// scheme is a URI scheme and its default port.
-type scheme struct{ name, port string }
-
-var httpSchemes = []scheme{{"http", "80"}, {"https", "443"}}
 
 var drivers = map[services.Kind]driver{
 	services.KindPostgres:    postgresDriver,
@@ -51,7 +51,12 @@ type input struct {
 	overrides        tree
 	references       map[services.Kind]*corev1.Secret
 	// revision changes with the referenced connections. Putting it in a pod template restarts the pods.
-	revision string
+	revision    string
+	bookkeeping []string                   // the annotations that zae sets on an upstream resource
+	saltKey     tree                       // selects a gateway's encryption key
+	live        *unstructured.Unstructured // the upstream resource, if it exists
+	// legacy omits the fields that earlier versions of zae did not set.
+	legacy bool
 }
 
 func newInput(s *services.Service, references map[services.Ref]*corev1.Secret) (in input, err error) {

@@ -7,16 +7,17 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/connection"
 )
 
 var chatUIDriver = driver{
 	bindingType: "librechat",
-	schemes:     httpSchemes,
+	protocol:    connection.LibreChat,
 	chart:       capability.ChatUI,
 	credentials: chatUICredentials,
 	spec:        chatUIValues,
-	connect: func(_ context.Context, _ reader, d *datastore) (connection, error) {
-		return connection{host: d.Name, port: "3080"}, nil
+	connect: func(_ context.Context, _ reader, d *datastore) (connection.Connection, error) {
+		return connection.Connection{Host: d.Name, Port: "3080"}, nil
 	},
 }
 

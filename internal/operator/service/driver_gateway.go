@@ -6,11 +6,15 @@ import (
 	"strconv"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/connection"
 )
+
+// envRevision restarts a gateway when the connection of its database changes.
+const envRevision = "ZAE_CONNECTION_REVISION"
 
 var gatewayDriver = driver{
 	bindingType:  "litellm",
-	schemes:      httpSchemes,
+	protocol:     connection.LiteLLM,
 	referencedBy: services.KindChatUI,
 	spec:         gatewaySpec,
 	connect:      connectGateway,
@@ -19,21 +23,25 @@ var gatewayDriver = driver{
 func gatewaySpec(in input, _ string) tree {
 	env, _ := in.overrides["extraEnvVars"].([]any)
 	database := tree{"name": in.references[services.KindPostgres].Name, "key": services.KeyURI}
-	return in.merge(tree{"replicas": in.replicas(1)}, tree{
+	defaults := tree{"replicas": in.replicas(1)}
+	if in.overrides["saltKey"] == nil && !in.legacy {
+		defaults["saltKey"] = tree{"secretRef": in.saltKey}
+	}
+	return in.merge(defaults, tree{
 		"masterKey":    tree{"autoGenerate": true},
 		"database":     tree{"external": tree{"connectionSecretRef": database}},
-		"extraEnvVars": append(env, tree{"name": "ZAE_CONNECTION_REVISION", "value": in.revision}),
+		"extraEnvVars": append(env, tree{"name": envRevision, "value": in.revision}),
 	})
 }
 
-func connectGateway(ctx context.Context, r reader, d *datastore) (c connection, err error) {
+func connectGateway(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {
 	port, _ := d.field("spec.service.port").(int64)
-	c = connection{host: d.Name, port: strconv.FormatInt(cmp.Or(port, 4000), 10)}
+	c = connection.Connection{Host: d.Name, Port: strconv.FormatInt(cmp.Or(port, 4000), 10)}
 	if _, outdated := d.readyCondition(); outdated || d.field("status.ready") != true {
-		c.notReady = notReady(d.ObjectReference, "")
+		d.waitFor(notReady(d.ObjectReference, ""))
 	}
-	if c.password, err = d.secretValue(ctx, r, "spec.masterKey.secretRef"); err == nil && c.password == "" {
-		c.password, err = secretValue(ctx, r, d.Name+"-master-key", "master-key")
+	if c.Password, err = d.secretValue(ctx, r, "spec.masterKey.secretRef"); err == nil && c.Password == "" {
+		c.Password, err = secretValue(ctx, r, d.Name+"-master-key", "master-key")
 	}
 	return c, err
 }

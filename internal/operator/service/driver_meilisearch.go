@@ -6,6 +6,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -13,7 +14,7 @@ const meilisearchKey = "MEILI_MASTER_KEY"
 
 var meilisearchDriver = driver{
 	bindingType:  "meilisearch",
-	schemes:      httpSchemes,
+	protocol:     connection.Meilisearch,
 	chart:        capability.Meilisearch,
 	referencedBy: services.KindChatUI,
 	credentials:  func(_ input, data secretData) { generate(data, meilisearchKey, 32) },
@@ -28,16 +29,16 @@ func meilisearchValues(in input, _ string) tree {
 	)
 }
 
-func connectMeilisearch(ctx context.Context, r reader, d *datastore) (c connection, err error) {
-	c = connection{host: d.Name, port: "7700"}
+func connectMeilisearch(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {
+	c = connection.Connection{Host: d.Name, Port: "7700"}
 	switch {
 	case !d.adopted:
-		c.password, err = secretValue(ctx, r, serviceplan.AuthSecretName(d.ObjectReference), meilisearchKey)
+		c.Password, err = secretValue(ctx, r, serviceplan.AuthSecretName(d.ObjectReference), meilisearchKey)
 	case d.workload == nil || d.workload.Kind != kindStatefulSet:
 		err = blocked("AdoptTargetNotFound", "%s has no Meilisearch StatefulSet", d)
 	default:
-		c.host = d.workload.Name // the chart uses one name for the Service and the StatefulSet
-		c.password, err = adoptedMasterKey(ctx, r, d.workload.Name)
+		c.Host = d.workload.Name // the chart uses one name for the Service and the StatefulSet
+		c.Password, err = adoptedMasterKey(ctx, r, d.workload.Name)
 	}
 	return c, err
 }

@@ -3,17 +3,21 @@ package service
 import (
 	"context"
 
+	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/values"
 )
 
 const redisImage = "quay.io/opstree/redis:v7.0.15"
 
 var redisDriver = driver{
 	bindingType: "redis",
-	schemes:     []scheme{{"redis", "6379"}, {"rediss", "6379"}},
+	protocol:    connection.Redis,
 	credentials: generatePassword,
 	spec:        redisSpec,
 	connect:     connectRedis,
+
+	labelsRestartPods: true,
 }
 
 func redisSpec(in input, kind string) tree {
@@ -25,22 +29,31 @@ func redisSpec(in input, kind string) tree {
 	if kind == serviceplan.KindRedisReplication {
 		spec["clusterSize"] = in.replicas(2)
 	}
-	return in.merge(spec, tree{"kubernetesConfig": tree{"redisSecret": in.passwordRef()}})
+	config := tree{"redisSecret": in.passwordRef()}
+	if !in.legacy { // the operator copies all other annotations to the pod template
+		overridden, _ := values.Get(in.overrides, []string{"kubernetesConfig", "ignoreAnnotations"})
+		ignored, _ := values.Clone(overridden).([]any)
+		for _, name := range in.bookkeeping {
+			ignored = append(ignored, name)
+		}
+		config["ignoreAnnotations"] = ignored
+	}
+	return in.merge(spec, tree{"kubernetesConfig": config})
 }
 
 // connectRedis takes readiness from the StatefulSet, because the operator does not report it.
-func connectRedis(ctx context.Context, r reader, d *datastore) (connection, error) {
-	c := connection{host: d.Name}
+func connectRedis(ctx context.Context, r reader, d *datastore) (connection.Connection, error) {
+	c := connection.Connection{Host: d.Name}
 	if d.Kind == serviceplan.KindRedisReplication {
-		c.host += "-master"
+		c.Host += "-master"
 	}
 	set, err := r.getStatefulSet(ctx, d.Name)
 	if err != nil {
 		return c, err
 	}
 	if ready := set.Status.ReadyReplicas; ready == 0 || ready < *set.Spec.Replicas || set.Status.ObservedGeneration != set.Generation {
-		c.notReady = notReady(d.ObjectReference, "waiting for StatefulSet "+d.Name)
+		d.waitFor(notReady(d.ObjectReference, "waiting for StatefulSet "+d.Name))
 	}
-	c.password, err = d.secretValue(ctx, r, "spec.kubernetesConfig.redisSecret")
+	c.Password, err = d.secretValue(ctx, r, "spec.kubernetesConfig.redisSecret")
 	return c, err
 }

@@ -10,7 +10,7 @@ import (
 func TestServices(t *testing.T) {
 	f := startCluster(t)
 	f.provision(db, "")
-	for _, tests := range []map[string]func(*fixture){driverTests, migrationTests, finalizerTests, bindingTests} {
+	for _, tests := range []map[string]func(*fixture){driverTests, migrationTests, finalizerTests, bindingTests, dataTests, verificationTests, keyTests} {
 		f.parallel(tests)
 	}
 }
@@ -19,7 +19,7 @@ var driverTests = map[string]func(*fixture){
 	"postgres/applies overrides and corrects drift": func(f *fixture) {
 		f.provision(db, "managed: {instances: 3, storage: 2Gi, storageClass: fast, overrides: {description: mine}}")
 		f.equal("uri", "postgresql://app:"+canary+"@main-rw.NS.svc:5432/app", f.connection(db, "uri"))
-		f.equal("owner", f.get(db).GetUID(), f.get("Cluster/main").GetOwnerReferences()[0].UID)
+		f.equal("owner references", 0, len(f.get("Cluster/main").GetOwnerReferences()))
 		f.equal("recorded UID", f.get("Cluster/main").GetUID(), f.service(db).Status.Applied.Objects[0].UID)
 		f.waitField("Cluster/main", "spec.description", "mine")
 		f.patch("Cluster/main", "spec: {instances: 1}")

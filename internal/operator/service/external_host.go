@@ -9,11 +9,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/connection"
 )
 
-// checkExternalHost blocks the deletion of a datastore that the external URI still points to.
-func (p *pass) checkExternalHost(ctx context.Context, deleting []services.ObjectReference) error {
+// checkExternalHosts blocks the deletion of a datastore that any host of the external URI names.
+func (p *pass) checkExternalHosts(ctx context.Context, next connection.Connection, replaced []*datastore) error {
 	if p.svc.Mode() != services.ModeExternal {
 		return nil
 	}
@@ -21,9 +21,9 @@ func (p *pass) checkExternalHost(ctx context.Context, deleting []services.Object
 	if err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace)); err != nil {
 		return err
 	}
-	for _, o := range deleting {
-		if o.Kind != serviceplan.KindSecret && servesHost(o.Name, p.svc.Namespace, string(p.connection.Data[services.KeyHost]), list.Items) {
-			return blocked("DatastoreInUse", "the external URI points to %s, which would be deleted; change the URI or set deletionPolicy to Retain", o)
+	for _, d := range replaced {
+		if slices.ContainsFunc(next.Hosts(), func(host string) bool { return servesHost(d.Name, p.svc.Namespace, host, list.Items) }) {
+			return blocked(services.ReasonDatastoreInUse, "the external URI points to %s, which would be deleted; change the URI or set deletionPolicy to Retain", d)
 		}
 	}
 	return nil

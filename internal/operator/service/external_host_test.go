@@ -29,18 +29,3 @@ func TestServesHost(t *testing.T) {
 		}
 	}
 }
-
-func TestParseExternal_RejectsUnescapedPasswords(t *testing.T) {
-	for uri, valid := range map[string]bool{
-		"postgres://app:12/34@db/app":   false,
-		"postgres://app:#word@db/app":   false,
-		"postgres://app:?word@db/app":   false,
-		"postgres://app:a@b/c@db/app":   false,
-		"postgres://app:12%2F34@db/app": true,
-		"postgres://db/app?user=me@org": true,
-	} {
-		if _, err := parseExternal("db", secretData{"uri": []byte(uri)}, postgresDriver.schemes); (err == nil) != valid {
-			t.Errorf("%s: got %v", uri, err)
-		}
-	}
-}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -40,46 +41,62 @@ func (p *pass) setFinalizers(ctx context.Context, finalizers []string) error {
 	return err
 }
 
-// finalize handles a service that is being deleted. It returns nil once the finalizer has been removed.
-func (p *pass) finalize(ctx context.Context) error {
+// finalize handles a service that is being deleted. It returns nil once the finalizer has been removed. referenced
+// is the result of removeOwnerReferences: the service must outlive any owner reference to it.
+func (p *pass) finalize(ctx context.Context, referenced error) error {
 	i := slices.Index(p.svc.Finalizers, services.Finalizer)
 	if i < 0 {
 		return nil
 	}
-	if p.svc.Annotations[services.AnnotationAbandon] == "true" {
-		if err := p.abandon(ctx); err != nil {
-			return err
-		}
-	} else if p.svc.Status.Applied != nil {
-		if err := runSteps(ctx, p.checkUnused, p.cleanUp); err != nil {
-			return err
-		}
+	var err error
+	switch abandoned := p.svc.Annotations[services.AnnotationAbandon] == "true"; {
+	case abandoned && referenced == nil:
+		err = p.abandon(ctx)
+	case !abandoned && p.svc.Status.Applied != nil:
+		err = runSteps(ctx, p.findTakenOver, p.checkDeletable, p.cleanUp)
+	}
+	if err = cmp.Or(err, referenced); err != nil {
+		return err
 	}
 	return client.IgnoreNotFound(p.setFinalizers(ctx, slices.Concat(p.svc.Finalizers[:i], p.svc.Finalizers[i+1:])))
 }
 
-// checkUnused blocks the deletion while there are consumers, and keeps their credentials current meanwhile.
-func (p *pass) checkUnused(ctx context.Context) error {
+// checkDeletable holds the deletion while there are consumers or protected data, and keeps the consumers' credentials
+// current meanwhile.
+func (p *pass) checkDeletable(ctx context.Context) error {
 	status := &p.svc.Status
 	if reasonOf(status.Conditions, services.ConditionDeleting) == reasonCleaningUp {
 		return nil
 	}
-	if err := p.findConsumers(ctx); err != nil || len(status.UsedBy) == 0 {
+	if err := p.findConsumers(ctx); err != nil {
 		return err
 	}
-	inUse := blocked(services.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion", strings.Join(status.UsedBy, ", "))
-	p.setCondition(services.ConditionDeleting, true, inUse.reason, inUse.message)
+	err := p.checkProtection(ctx)
+	if len(status.UsedBy) > 0 {
+		err = blocked(services.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion", strings.Join(status.UsedBy, ", "))
+	}
+	if err == nil {
+		return nil
+	}
+	hold := classify(err)
+	p.setCondition(services.ConditionDeleting, true, hold.reason, hold.message)
 	if status.Datastore != nil && status.Applied.Target == serviceplan.Target(p.svc) {
 		if err := cmp.Or(p.connect(ctx), p.syncBindings(ctx)); err != nil {
-			inUse.cause = classify(err).cause
+			hold.cause = classify(err).cause
 		}
 	}
-	return inUse
+	return hold
 }
 
 // cleanUp deletes the datastore before releasing its operator, which must still run the datastore's finalizers.
 func (p *pass) cleanUp(ctx context.Context) error {
 	p.setCondition(services.ConditionDeleting, true, reasonCleaningUp, "cleaning up; see the Ready condition for progress")
+	p.monitor.forget(p.key)
+	if p.svc.Kind == services.KindGateway {
+		if _, err := p.keepGatewayKey(ctx); err != nil && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
+			return err
+		}
+	}
 	if err := runSteps(ctx, p.recordObjects, p.removeOrphans, p.removeConnection); err != nil {
 		return err
 	}
@@ -93,27 +110,24 @@ func (p *pass) removeConnection(ctx context.Context) error {
 	return p.remove(ctx, secretRef(p.svc.Ref().ConnectionSecretName()))
 }
 
-// abandon skips the cleanup and hands the objects over to the user. A handover can fail, for example while the
-// operator's webhook is unavailable. It is retried if the object and its data would otherwise be garbage-collected.
+// abandon skips the cleanup and hands the objects over to the user. A failure is only reported, because abandoning is
+// the way to delete a service whose operator is broken. The connection Secret stays while it has consumers.
 func (p *pass) abandon(ctx context.Context) error {
 	message := "Deleted without cleanup"
 	for _, o := range serviceplan.Owned(p.svc) {
-		if err := p.handOver(ctx, o); err != nil {
-			if isStale(err) || p.deletedWithService(ctx, o) {
-				return fmt.Errorf("cannot hand over %s: %w", o, err)
-			}
+		if err := p.handOver(ctx, o); isStale(err) {
+			return err
+		} else if err != nil {
 			message += fmt.Sprintf("; cannot hand over %s: %v", o, err)
 		}
 	}
+	err := p.findConsumers(ctx)
+	if err == nil && len(p.svc.Status.UsedBy) == 0 {
+		err = p.removeConnection(ctx)
+	}
+	if err != nil {
+		message += fmt.Sprintf("; cannot delete the connection Secret: %v", err)
+	}
 	p.event(corev1.EventTypeWarning, "Abandoned", "", message)
 	return nil
-}
-
-// deletedWithService reports whether Kubernetes may start to garbage-collect o once the service is gone.
-func (p *pass) deletedWithService(ctx context.Context, o services.ObjectReference) bool {
-	if o.Kind == serviceplan.KindRelease {
-		return false
-	}
-	live, err := p.getObject(ctx, o)
-	return err != nil || live != nil && live.GetDeletionTimestamp() == nil && len(live.GetOwnerReferences()) > 0
 }

@@ -45,12 +45,9 @@ var finalizerTests = map[string]func(*fixture){
 	"finalizer/abandon": func(f *fixture) {
 		f.provision(db, "")
 		f.patch(db, `metadata: {annotations: {zaentrum.io/abandon: "true"}}`)
-		allow := f.deny(http.MethodPut, f.clusterPath("main"))
-		f.delete(db)
-		f.wait(db, "Forbidden") // the Cluster still has its owner reference
-		allow()
-		f.wait(db, gone)
+		f.remove(db)
 		f.checkHandedOver("Cluster/main")
+		f.checkExists(false, "Secret/main-postgres-connection")
 		f.waitEvents("Abandoned")
 	},
 	"finalizer/datastore adopted by another service": func(f *fixture) {

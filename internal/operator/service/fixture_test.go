@@ -35,6 +35,7 @@ type cluster struct {
 	metrics               *prometheus.Registry
 	stop                  func()
 	secrets               sync.Map // passwords that must not appear in any output
+	hosts                 sync.Map // the loopback address of each host name that resolves
 	denied                sync.Map // "METHOD PATH" of requests that receive a fake 403
 }
 
@@ -58,6 +59,7 @@ func newCluster(tb testing.TB) *fixture {
 	f.options = service.Options{
 		Options:      operator.Options{MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: telemetry.NewLog(log, false)},
 		Capabilities: capability.Options{Catalog: catalog, Fetcher: f.fetcher(f.registry), RetryInterval: 200 * time.Millisecond},
+		Dial:         f.fakeDial,
 	}
 	upstreamtest.FakeRollouts(tb, clustertest.Config(tb))
 	f.fakeOperators()

@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
-// rolloutPoll is how often a migration checks the Deployments of bound addons, which are not watched.
+// rolloutPoll is how often a migration checks the Deployments and pods of its consumers, which are not watched.
 const rolloutPoll = 5 * time.Second
 
 var provenances = map[services.Mode]string{
@@ -27,6 +27,12 @@ func (p *pass) migrating() bool {
 	return meta.IsStatusConditionTrue(p.svc.Status.Conditions, services.ConditionMigrating)
 }
 
+// switching reports whether the connection Secret points to another datastore than the spec selects.
+func (p *pass) switching() bool {
+	from := p.svc.Status.Applied.Target
+	return from.Ref != "" && from != serviceplan.Target(p.svc)
+}
+
 // startMigration records the datastore that the spec selects. It sets the Migrating condition if that datastore or the
 // referenced services differ from those in use.
 func (p *pass) startMigration() {
@@ -37,7 +43,7 @@ func (p *pass) startMigration() {
 	}
 	var message string
 	switch {
-	case from.Ref != "" && from != to:
+	case p.switching():
 		message = fmt.Sprintf("Migrating from %s (%s) to %s (%s)", from.Ref, from.Mode, to.Ref, to.Mode)
 	case referencesChanged(p.svc):
 		message = fmt.Sprintf("Switching to the services %v", p.svc.References())
@@ -52,7 +58,7 @@ func (p *pass) startMigration() {
 // completeMigration removes the objects and releases the operators that only earlier specs needed. It runs once the
 // connection Secret points to a ready datastore.
 func (p *pass) completeMigration(ctx context.Context) error {
-	if err := runSteps(ctx, p.checkOrphansUnused, p.removeOrphans, p.releaseCapabilities); err != nil || !p.migrating() {
+	if err := runSteps(ctx, p.checkProtection, p.checkOrphansUnused, p.removeOrphans, p.releaseCapabilities); err != nil || !p.migrating() {
 		return err
 	}
 	message := "Migrated to " + p.svc.Status.Applied.Ref
@@ -67,23 +73,27 @@ func (p *pass) checkOrphansUnused(ctx context.Context) error {
 	if len(deleting) == 0 {
 		return nil
 	}
-	if err := p.checkExternalHost(ctx, deleting); err != nil {
-		return err
-	}
 	for _, o := range deleting {
 		for _, s := range p.consumers.adopters {
 			if serviceplan.Primary(s).Is(o) {
-				return blocked("DatastoreInUse", "%s adopts %s, which would be deleted; change that service or set deletionPolicy to Retain", s.Ref(), o)
+				return blocked(services.ReasonDatastoreInUse, "%s adopts %s, which would be deleted; change that service or set deletionPolicy to Retain", s.Ref(), o)
 			}
 		}
 	}
-	return p.checkConsumersSwitched(ctx)
+	if err := p.checkConsumersSwitched(ctx); err != nil {
+		return err
+	}
+	return p.checkReplacement(ctx, p.published)
 }
 
 func (p *pass) checkConsumersSwitched(ctx context.Context) error {
 	var behind consumers
 	for _, s := range p.consumers.dependents {
-		if revision, ok := applied(s).References[p.svc.Ref().String()]; ok && revision != p.connection.Annotations[annotationRevision] {
+		switched, err := p.dependentSwitched(ctx, s)
+		if err != nil {
+			return err
+		}
+		if !switched {
 			behind.dependents = append(behind.dependents, s)
 		}
 	}
@@ -94,11 +104,11 @@ func (p *pass) checkConsumersSwitched(ctx context.Context) error {
 		}
 		if !switched {
 			behind.addons = append(behind.addons, a)
-			p.requeueWithin(rolloutPoll)
 		}
 	}
 	if names := behind.names(); len(names) > 0 {
-		return waiting("WaitingForConsumers", "waiting for %s to become ready with the new connection", strings.Join(names, ", "))
+		p.requeueWithin(rolloutPoll)
+		return waiting("WaitingForConsumers", "waiting for %s to become ready with the new connection, and for the old pods to terminate", strings.Join(names, ", "))
 	}
 	return nil
 }
@@ -107,7 +117,7 @@ func (p *pass) checkConsumersSwitched(ctx context.Context) error {
 func (p *pass) removeOrphans(ctx context.Context) error {
 	record := p.svc.Status.Applied
 	for i, o := range slices.Backward(record.Orphans) {
-		if err := p.save(ctx); err != nil {
+		if err := runSteps(ctx, p.findTakenOver, p.checkProtection, p.save, p.checkUnchanged); err != nil {
 			return err
 		}
 		act, reason, message := p.remove, "GarbageCollected", "Deleted "+o.String()
@@ -125,6 +135,9 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 			p.event(corev1.EventTypeNormal, reason, o.String(), message)
 		}
 		record.Orphans = record.Orphans[:i]
+	}
+	if len(record.Objects) == 0 {
+		record.TakenOver = nil
 	}
 	return nil
 }

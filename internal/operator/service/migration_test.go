@@ -24,7 +24,7 @@ func migrate(from, to, host string, remaining ...string) func(*fixture) {
 }
 
 var migrationTests = map[string]func(*fixture){
-	"migration/managed to adopt":    migrate(managed, adopt, "their-db-rw.NS.svc", "their-db"),
+	"migration/managed to adopt":    migrate(managed, adopt+skipVerify, "their-db-rw.NS.svc", "their-db"),
 	"migration/adopt to managed":    migrate(adopt, managed, "main-rw.NS.svc", "main", "their-db"),
 	"migration/external to managed": migrate(external, managed, "main-rw.NS.svc", "main", "their-db"),
 	"migration/external to adopt":   migrate(external, adopt, "their-db-rw.NS.svc", "their-db"),
@@ -43,13 +43,13 @@ var migrationTests = map[string]func(*fixture){
 		const ref = "redis/cache"
 		f.provision(ref, "")
 		f.checkExists(true, "Redis/cache-redis")
-		f.update(ref, "type: replication", "Ready")
+		f.update(ref, "type: replication"+skipVerify, "Ready")
 		f.equal("uri", "redis://:"+f.secret("cache-redis-repl-auth", "password")+"@cache-redis-repl-master.NS.svc:6379", f.connection(ref, "uri"))
 		f.checkExists(false, "Redis/cache-redis", "Secret/cache-redis-auth")
 	},
 	"migration/rename waits for the new datastore": func(f *fixture) {
 		f.provision(db, "")
-		f.update(db, "managed: {name: slow}", "DatastoreNotReady")
+		f.update(db, "managed: {name: slow}"+skipVerify, "DatastoreNotReady")
 		f.equal("host", "main-rw.NS.svc", f.connection(db, "host"))
 		f.equal("orphans", "[Cluster/main]", f.service(db).Status.Applied.Orphans)
 		f.checkExists(true, "Cluster/main")

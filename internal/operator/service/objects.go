@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -26,18 +25,9 @@ const (
 	reasonWaitingForDeletion = "WaitingForDeletion"
 )
 
-var upstreamResources = map[string]schema.GroupVersionResource{
-	serviceplan.KindCluster:          {Group: "postgresql.cnpg.io", Version: "v1", Resource: "clusters"},
-	serviceplan.KindKeeper:           {Group: "clickhouse.com", Version: "v1alpha1", Resource: "keeperclusters"},
-	serviceplan.KindClickHouse:       {Group: "clickhouse.com", Version: "v1alpha1", Resource: "clickhouseclusters"},
-	serviceplan.KindRedis:            {Group: "redis.redis.opstreelabs.in", Version: "v1beta2", Resource: "redis"},
-	serviceplan.KindRedisReplication: {Group: "redis.redis.opstreelabs.in", Version: "v1beta2", Resource: "redisreplications"},
-	serviceplan.KindLiteLLM:          {Group: "litellm.palena.ai", Version: "v1alpha1", Resource: "litellminstances"},
-}
-
 // resource returns a client for an upstream kind or for Secrets.
 func (p *pass) resource(kind string) dynamic.ResourceInterface {
-	resource := upstreamResources[kind]
+	resource := serviceplan.UpstreamResources[kind]
 	if kind == serviceplan.KindSecret {
 		resource = corev1.SchemeGroupVersion.WithResource("secrets")
 	}
@@ -83,6 +73,12 @@ func (p *pass) applyObjects(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	in.bookkeeping = p.bookkeeping()
+	if p.svc.Kind == services.KindGateway {
+		if in.saltKey, err = p.keepGatewayKey(ctx); err != nil {
+			return err
+		}
+	}
 	for i := range p.svc.Status.Applied.Objects {
 		switch o := &p.svc.Status.Applied.Objects[i]; o.Kind {
 		case serviceplan.KindSecret:
@@ -93,7 +89,7 @@ func (p *pass) applyObjects(ctx context.Context) error {
 		case serviceplan.KindRelease:
 			err = p.applyRelease(ctx, *o, p.driver.spec(in, o.Kind))
 		default:
-			err = p.applyResource(ctx, o, p.driver.spec(in, o.Kind))
+			err = p.applyResource(ctx, o, in)
 		}
 		if err != nil {
 			return err
@@ -121,18 +117,25 @@ func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, cha
 	return nil
 }
 
-// applyResource applies an upstream resource unless it is up to date, and stores its UID in o.
-func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, spec tree) error {
-	desired := &unstructured.Unstructured{Object: tree{"spec": spec}}
-	desired.SetGroupVersionKind(upstreamResources[o.Kind].GroupVersion().WithKind(o.Kind))
-	desired.SetName(o.Name)
-	p.mark(desired)
-	annotate(desired, addons.AnnotationApplied, values.Checksum(desired.Object)) // detects removed fields
+// newResource builds an upstream resource.
+func (p *pass) newResource(o services.ObjectReference, in input) *unstructured.Unstructured {
+	u := &unstructured.Unstructured{Object: tree{"spec": p.driver.spec(in, o.Kind)}}
+	u.SetGroupVersionKind(serviceplan.UpstreamResources[o.Kind].GroupVersion().WithKind(o.Kind))
+	u.SetName(o.Name)
+	p.mark(u)
+	return u
+}
 
+// applyResource applies an upstream resource unless it is up to date, and stores its UID in o.
+func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, in input) error {
 	live, err := p.getObject(ctx, *o)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	in.live = live
+	desired := p.newResource(*o, in)
+	annotate(desired, addons.AnnotationApplied, values.Checksum(desired.Object)) // detects removed fields
+	switch {
 	case live == nil:
 		// Server-side apply ignores the resourceVersion when it creates an object. If the user has created the object
 		// in the meantime, this resourceVersion causes a conflict instead of an overwrite.
@@ -141,7 +144,7 @@ func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, s
 		return nameConflict(*o)
 	case live.GetDeletionTimestamp() != nil:
 		return waiting(reasonWaitingForDeletion, "%s is being deleted and will be recreated", o)
-	case isSubset(desired.Object, live.Object):
+	case isSubset(desired.Object, live.Object), p.appliedByEarlierVersion(*o, in, live):
 		o.UID = string(live.GetUID())
 		return nil
 	default:

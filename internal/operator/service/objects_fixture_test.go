@@ -196,7 +196,9 @@ const (
 	db           = "postgres/main"
 	managed      = "mode: managed"
 	adopt        = "mode: adopt, adopt: {name: their-db}"
-	external     = "mode: external, external: {secretName: their-secret}"
+	verified     = "mode: external, external: {secretName: their-secret}"
+	skipVerify   = ", skipVerify: true" // the fake operators run no server
+	external     = verified + skipVerify
 	externalURI  = "postgres://user:" + canary + "@db.example.org/notes?sslmode=require"
 	clusterSpec  = "spec: {instances: 1, storage: {size: 1Gi}}"
 	workloadSpec = "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}"

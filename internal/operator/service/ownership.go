@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
@@ -27,30 +28,38 @@ func (p *pass) owns(o metav1.Object) bool {
 	return p.marks.Owns(o) && o.GetAnnotations()[annotationOwner] == p.svc.Ref().String()
 }
 
-// mark makes the service the owner of o. It omits the owner reference while the service is in use or retains its data,
-// because a foreground deletion removes dependents without waiting for the finalizer.
+// mark makes the service the owner of o. It sets no owner reference, so that only the finalizer deletes o: a foreground
+// deletion would remove a dependent regardless of the deletion policy and of consumers.
 func (p *pass) mark(o metav1.Object) {
-	p.unmark(o)
 	p.marks.Stamp(o)
 	annotate(o, annotationOwner, p.svc.Ref().String())
 	annotate(o, annotationOwnerUID, string(p.svc.UID))
-	if len(p.svc.Status.UsedBy) == 0 && p.svc.Spec.DeletionPolicy != services.DeletionRetain {
-		o.SetOwnerReferences(append(o.GetOwnerReferences(), metav1.OwnerReference{
-			APIVersion: p.svc.APIVersion, Kind: string(p.svc.Kind), Name: p.svc.Name, UID: p.svc.UID,
-		}))
-	}
 }
 
-func (p *pass) unmark(o metav1.Object) {
-	p.marks.Strip(o)
-	annotations := o.GetAnnotations()
-	delete(annotations, annotationOwner)
-	delete(annotations, annotationOwnerUID)
-	delete(annotations, addons.AnnotationApplied)
-	o.SetAnnotations(annotations)
-	o.SetOwnerReferences(slices.DeleteFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
-		return ref.APIVersion == p.svc.APIVersion && ref.Kind == string(p.svc.Kind) && ref.Name == p.svc.Name
-	}))
+// bookkeeping returns the annotations that zae sets on an upstream resource.
+func (p *pass) bookkeeping() []string {
+	return []string{p.marks.Annotation(), annotationOwner, annotationOwnerUID, addons.AnnotationApplied}
+}
+
+// findTakenOver records which of the service's datastores have lost their ownership marks.
+func (p *pass) findTakenOver(ctx context.Context) error {
+	primaries := sets.New[services.ObjectReference]()
+	for _, o := range serviceplan.Owned(p.svc) {
+		primaries.Insert(serviceplan.PrimaryOf(p.svc, o))
+	}
+	var takenOver []string
+	for o := range primaries {
+		foreign, err := p.isForeign(ctx, o)
+		if err != nil {
+			return err
+		}
+		if foreign {
+			takenOver = append(takenOver, o.String())
+		}
+	}
+	slices.Sort(takenOver)
+	p.svc.Status.Applied.TakenOver = takenOver
+	return nil
 }
 
 func annotate(o metav1.Object, name, value string) {
@@ -76,7 +85,13 @@ func (p *pass) handOver(ctx context.Context, o services.ObjectReference) error {
 	if live == nil || !p.owns(live) {
 		return err
 	}
-	p.unmark(live)
+	annotations := live.GetAnnotations()
+	maps.DeleteFunc(annotations, func(name, _ string) bool { return slices.Contains(p.bookkeeping(), name) })
+	live.SetAnnotations(annotations)
+	// The label alone does not make an object owned.
+	if !p.driver.labelsRestartPods || o.Kind == serviceplan.KindSecret {
+		p.marks.Strip(live)
+	}
 	_, err = p.resource(o.Kind).Update(ctx, live, metav1.UpdateOptions{FieldManager: LeaderElectionID})
 	return err
 }

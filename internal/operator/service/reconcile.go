@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/serviceplan"
 )
@@ -50,6 +51,7 @@ type pass struct {
 	consumers    consumers
 	references   map[services.Ref]*corev1.Secret // connection Secrets of the referenced services
 	connection   *corev1.Secret                  // nil until it has been published
+	published    connection.Connection           // what this reconcile wrote to that Secret
 	requeueAfter time.Duration
 }
 
@@ -57,6 +59,9 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	r.tracker.forget(k)
 	u := newObject(services.Kind(k.Kind))
 	if err := r.live.Get(ctx, client.ObjectKey{Namespace: k.Namespace, Name: k.Name}, u); err != nil {
+		if apierrors.IsNotFound(err) {
+			r.monitor.forget(k)
+		}
 		return 0, client.IgnoreNotFound(err)
 	}
 	s, err := services.FromUnstructured(u)
@@ -64,9 +69,15 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 		return 0, err
 	}
 	p := &pass{reconciler: r, key: k, driver: drivers[s.Kind], svc: s, saved: *s.Status.DeepCopy()}
+	// This can fail while an operator's webhook is down, which must not keep the other steps from running.
+	referenced := p.removeOwnerReferences(ctx)
+	if referenced != nil {
+		p.requeueWithin(rolloutPoll)
+	}
 	if s.DeletionTimestamp == nil {
 		err = runSteps(ctx, p.addFinalizer, p.findConsumers, p.admit, p.serve, p.completeMigration)
-	} else if err = p.finalize(ctx); err == nil {
+		err = cmp.Or(err, referenced)
+	} else if err = p.finalize(ctx, referenced); err == nil {
 		return 0, nil
 	}
 	err = p.report(ctx, err)
@@ -77,7 +88,8 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 // connection even while provisioning is waiting or blocked.
 func (p *pass) serve(ctx context.Context) error {
 	p.startMigration()
-	err := runSteps(ctx, p.ensureCapability, p.resolveReferences, p.recordObjects, p.applyObjects, p.connect, p.recordReferences)
+	err := runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.ensureCapability, p.resolveReferences, p.recordObjects,
+		p.applyObjects, p.connect, p.recordReferences)
 	p.setResult(services.ConditionDatastoreReady, err)
 	return cmp.Or(p.syncBindings(ctx), err)
 }

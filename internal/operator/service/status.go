@@ -100,6 +100,7 @@ func (p *pass) report(ctx context.Context, result error) error {
 	}
 	status := &p.svc.Status
 	status.ObservedGeneration = p.svc.Generation
+	p.reportConnection()
 	changed := p.setResult(services.ConditionReady, result)
 	if result == nil {
 		status.Phase, status.Message = services.PhaseReady, "using "+status.Applied.Ref

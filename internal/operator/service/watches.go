@@ -154,7 +154,7 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 	stops := map[string]context.CancelFunc{} // needs no lock: a handler is called sequentially
 	crd := metadataOnly("apiextensions.k8s.io/v1", "CustomResourceDefinition")
 	return running.Wait, r.handle(ctx, crd, func(before, after client.Object) {
-		for kind, resource := range upstreamResources {
+		for kind, resource := range serviceplan.UpstreamResources {
 			if resource.GroupResource().String() != cmp.Or(after, before).GetName() {
 				continue
 			}

@@ -51,6 +51,9 @@ func checkConfirmed(change apitype.ServiceChange, confirm string) error {
 	switch id := change.Service.ID(); {
 	case len(change.Plan.BlockedBy) > 0:
 		return fault.New(fault.PlanBlocked, "service %s is in use by %s", id, fault.JoinFirst(change.Plan.BlockedBy)).WithHint("unbind or remove its consumers first")
+	case change.Plan.Protected:
+		return fault.New(fault.PlanBlocked, "service %s has deletion protection, and this change deletes its data", id).
+			WithHint("set deletionProtection to false, or keep the data by setting deletionPolicy to Retain")
 	case confirm != "" && confirm != change.Confirm:
 		return fault.New(fault.Conflict, "service %s changed after the plan was made; nothing was applied", id).WithHint("review a new plan and try again")
 	case confirm == "" && change.Plan.DeletesData:

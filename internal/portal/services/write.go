@@ -2,6 +2,7 @@ package services
 
 import (
 	"context"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/serviceplan"
 )
 
 type verb string
@@ -90,6 +92,10 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 		if desired, err = h.send(ctx, client.NewDryRunClient(h.Cluster.API), m, current); err != nil {
 			return out, err
 		}
+		if inheritsSkipVerify(m, current, desired) {
+			m.spec = maps.Clone(m.spec)
+			m.spec["skipVerify"], desired.Spec.SkipVerify = nil, false
+		}
 	}
 	if out, err = planChange(current, desired, capabilities); err != nil {
 		return out, err
@@ -103,6 +109,22 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 	}
 	_, err = h.send(ctx, h.Cluster.API, m, current)
 	return out, err
+}
+
+// inheritsSkipVerify reports whether a new migration would skip verification only because an earlier one did.
+func inheritsSkipVerify(m mutation, current, desired *servicesv1.Service) bool {
+	_, set := m.spec["skipVerify"]
+	return !set && current != nil && desired.Spec.SkipVerify && serviceplan.Target(current) != serviceplan.Target(desired)
+}
+
+// onlyAffectsDeletion reports whether m changes nothing but what a deletion does, which is how a held one is resolved.
+func (m mutation) onlyAffectsDeletion() bool {
+	for field := range m.spec {
+		if field != "deletionProtection" && field != "deletionPolicy" {
+			return false
+		}
+	}
+	return m.verb == verbUpdate
 }
 
 // referenceWarnings reports references to missing services. They are not errors, so services can be created in any order.
@@ -128,7 +150,7 @@ func (h *Handlers) current(ctx context.Context, m mutation) (*servicesv1.Service
 		return nil, err
 	case m.verb == verbDelete:
 		return s, h.refreshBoundAddons(ctx, s)
-	case s.DeletionTimestamp != nil:
+	case s.DeletionTimestamp != nil && !m.onlyAffectsDeletion():
 		return nil, fault.New(fault.Deleting, "service %s is being deleted", m.ref).WithHint("retry after the deletion finishes")
 	case m.verb == verbCreate:
 		return nil, fault.New(fault.NameTaken, "service %s already exists", m.ref).WithHint("choose another name, or change it with zae service update")

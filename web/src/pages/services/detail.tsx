@@ -34,8 +34,11 @@ export default function ServicePage({ kind, name }: ServiceRef) {
   )
 }
 
+const connectedText: Record<string, string> = { True: 'Yes', False: 'No', Unknown: 'Not checked' }
+
 function Details({ service: { spec, status } }: { service: Service }) {
   const { mode = 'managed' } = spec
+  const connected = status.conditions?.find((c) => c.type === 'Connected')
   const facts = {
     Status: sanitize(status.message ?? ''),
     Mode: mode,
@@ -43,7 +46,9 @@ function Details({ service: { spec, status } }: { service: Service }) {
     Provenance: status.datastore?.provenance,
     'Chart version': status.datastore?.chartVersion,
     ...(mode === 'managed' ? { Instances: spec.managed?.instances, Storage: spec.managed?.storage, 'Deletion policy': spec.deletionPolicy } : {}),
+    'Deletion protection': spec.deletionProtection ? 'On' : undefined,
     'Connection Secret': status.binding?.name,
+    Connected: connected && [connectedText[connected.status], sanitize(connected.message)].filter(Boolean).join(': '),
     'Used by': <Consumers ids={status.usedBy} />,
   }
   return (

@@ -55,7 +55,7 @@ export function PlanDialog({ verb, id, send, next, onClose }: Props) {
       <Button disabledReason={busy} showReason={false} onClick={onClose}>
         Cancel
       </Button>
-      {doc && !doc.plan.blockedBy ? (
+      {doc && !isRefused(doc.plan) ? (
         <Button variant={verb === 'Delete' ? 'danger' : 'primary'} disabledReason={doc.plan.deletesData && typed.trim() !== id ? 'Type the name to confirm' : busy} showReason={false} onClick={() => void apply(doc)}>
           {verb} service
         </Button>
@@ -66,10 +66,12 @@ export function PlanDialog({ verb, id, send, next, onClose }: Props) {
     <Dialog title={`${verb} ${id}`} foot={foot} onClose={() => (sending ? undefined : onClose())}>
       {error ? <ErrorNotice error={error} /> : null}
       <Loaded from={planned}>{({ plan }) => <Steps plan={plan} />}</Loaded>
-      {doc?.plan.deletesData && !doc.plan.blockedBy ? <TextInput label={`This permanently deletes data. Type "${id}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} /> : null}
+      {doc?.plan.deletesData && !isRefused(doc.plan) ? <TextInput label={`This permanently deletes data. Type "${id}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} /> : null}
     </Dialog>
   )
 }
+
+const isRefused = (plan: ServicePlan) => plan.blockedBy !== undefined || plan.protected === true
 
 const tones: Record<string, Tone> = { install: 'good', create: 'good', wait: 'warn', delete: 'bad', uninstall: 'bad' }
 
@@ -96,8 +98,17 @@ function Steps({ plan }: { plan: ServicePlan }) {
       </Notice>
     )
   }
+  const data = plan.data?.join(', ')
+  if (plan.protected) {
+    return (
+      <Notice kind="warn" live title="This service has deletion protection">
+        <p>{`It keeps ${data ?? 'its data'}. To turn it off, run zae service update with --deletion-protection=false.`}</p>
+      </Notice>
+    )
+  }
   return (
     <>
+      {data ? <p className="bad-text">{`Deletes data: ${data}`}</p> : null}
       <Table label="Plan" rows={plan.steps} rowKey={(s) => `${s.action} ${s.kind}/${s.name}`} columns={columns} />
       {plan.warnings?.map((text) => <Notice key={text} kind="warn" title={text} />)}
     </>

@@ -8,7 +8,7 @@ import { visit, waitForPage } from '../../testing/visit'
 const main: Service = { kind: 'postgres', name: 'main', generation: 1, spec: {}, status: { phase: 'Ready', binding: { name: 'main-postgres-connection' }, usedBy: ['addon/notes'] } }
 const cache: Service = { kind: 'redis', name: 'cache', generation: 1, spec: {}, status: { phase: 'Progressing' } }
 const operator: CapabilityStatus = { name: 'cloudnative-pg', provenance: 'adopted', installedChartVersion: '0.28.0', bundledChartVersion: '0.29.0', ready: true, consumers: 2 }
-const destructive: ServicePlan = { deletesData: true, steps: [{ action: 'delete', kind: 'Cluster', name: 'main', deletesData: true }] }
+const destructive: ServicePlan = { data: ['Cluster/main'], deletesData: true, steps: [{ action: 'delete', kind: 'Cluster', name: 'main', deletesData: true }] }
 
 let server: FakeServer
 let listed: () => Response
@@ -51,9 +51,10 @@ describe('services', () => {
     await type('Mode', 'managed')
     await type('Instances', '2')
     await type('Storage', '5Gi')
+    await type('Deletion protection', 'on')
     await press('Plan')
     await screen.findByText('Capability/cloudnative-pg')
-    const body = { kind: 'postgres', name: 'main', spec: { mode: 'managed', managed: { instances: 2, storage: '5Gi' } } }
+    const body = { kind: 'postgres', name: 'main', spec: { mode: 'managed', managed: { instances: 2, storage: '5Gi' }, deletionProtection: true } }
     expect(server.writes()).toEqual([['POST /services?dryRun=true', body]])
     await press('Create service')
     await waitForPage('postgres/main')
@@ -70,6 +71,7 @@ describe('services', () => {
     await press('Delete service')
     await type(/permanently deletes data/, 'postgres/main')
     expect(sent()).toEqual([])
+    await screen.findByText('Deletes data: Cluster/main')
     await press('Delete service')
     await screen.findByText('the service changed')
     await press('Delete service')
@@ -84,6 +86,17 @@ describe('services', () => {
     visit(server, { page: 'service', kind: 'postgres', name: 'main' })
     await press('Delete')
     await screen.findByText('This service is in use')
+    expect(screen.queryByText('Delete service')).toBeNull()
+  })
+
+  it('shows a failed connection, and does not offer to delete protected data', async () => {
+    const conditions = [{ type: 'Connected', status: 'False', reason: 'Unreachable', message: 'connection refused', lastTransitionTime: '2026-01-01T00:00:00Z' }]
+    server.always('GET /services/redis/cache', () => json({ ...cache, spec: { deletionProtection: true }, status: { phase: 'Ready', conditions } }))
+    server.always('DELETE', planned({ ...destructive, protected: true }, 'c1'))
+    visit(server, { page: 'service', kind: 'redis', name: 'cache' })
+    await screen.findByText('No: connection refused')
+    await press('Delete')
+    await screen.findByText('This service has deletion protection')
     expect(screen.queryByText('Delete service')).toBeNull()
   })
 

@@ -9,6 +9,8 @@ export interface SpecField {
   help?: string
   required?: boolean
   numeric?: boolean
+  /** Any text stands for true. */
+  flag?: boolean
   /** Labels by value. The first is the default. */
   options?: Record<string, string>
 }
@@ -24,6 +26,7 @@ const instances = { path: 'managed.instances', label: 'Instances', help: 'Defaul
 const storage = { path: 'managed.storage', label: 'Storage', help: 'Volume size per instance. Default: 1Gi' }
 const storageClass = { path: 'managed.storageClass', label: 'Storage class', help: "Default: the cluster's default class" }
 const policy = { path: 'deletionPolicy', label: 'When the service is deleted', options: { Delete: 'Delete its data', Retain: 'Keep it running, unmanaged' } }
+const protection = { path: 'deletionProtection', label: 'Deletion protection', flag: true, options: { '': 'Off', on: 'On: refuse changes that delete its data' } }
 
 /** Returns the fields that apply to a kind in the draft's mode. The server validates their values. */
 export function specFields(kind: string, draft: Draft, existing: Service[]): SpecField[] {
@@ -33,21 +36,21 @@ export function specFields(kind: string, draft: Draft, existing: Service[]): Spe
     return { path: `${to}Ref.name`, label: `${kinds[to]} service`, required, options: { '': empty, ...Object.fromEntries(names) } }
   }
   if (kind === 'gateway') return [reference('postgres', true), policy]
-  if (kind === 'chatui') return [reference('gateway', true), reference('meilisearch', false), policy]
+  if (kind === 'chatui') return [reference('gateway', true), reference('meilisearch', false), policy, protection]
   if (draft.mode === 'external') return [mode, external]
   const common = kind === 'redis' ? [mode, redisType] : [mode]
   if (draft.mode === 'adopt') return [...common, adopt]
   const scales = kind === 'redis' ? draft.type === 'replication' : kind !== 'meilisearch'
-  return [...common, ...(scales ? [instances] : []), storage, storageClass, policy]
+  return [...common, ...(scales ? [instances] : []), storage, storageClass, policy, protection]
 }
 
 /** Builds a spec from the visible fields, so that text left in a hidden one is not sent. */
 export function specOf(fields: SpecField[], draft: Draft): Record<string, unknown> {
   const spec: Record<string, unknown> = {}
-  for (const { path, numeric } of fields) {
+  for (const { path, numeric, flag } of fields) {
     const text = draft[path]?.trim()
     if (!text) continue
-    const value = numeric ? Number(text) : text
+    const value = flag ?? (numeric ? Number(text) : text)
     const [key = '', child] = path.split('.')
     spec[key] = child === undefined ? value : { ...(spec[key] as object | undefined), [child]: value }
   }

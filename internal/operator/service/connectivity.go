@@ -1,0 +1,147 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/connection"
+)
+
+const (
+	// checkInterval is the time between successful checks, and the limit of the backoff after a failure.
+	checkInterval   = 10 * time.Minute
+	firstCheckRetry = 5 * time.Second
+	maxChecks       = 16 // at a time
+)
+
+// monitor checks the published connections in the background, so that an unreachable server delays no reconcile. It
+// sends no Kubernetes request, and enqueues a service only when the result changes.
+type monitor struct {
+	dial    connection.Dialer
+	enqueue func(key)
+	slots   chan struct{}
+	start   func(run func(context.Context)) context.CancelFunc
+	running sync.WaitGroup
+
+	mu     sync.Mutex
+	checks map[key]*check
+}
+
+// check is the repeated check of one revision of a connection.
+type check struct {
+	revision string
+	stop     context.CancelFunc
+	result   *metav1.Condition // nil if unknown
+}
+
+func newMonitor(ctx context.Context, dial connection.Dialer, enqueue func(key)) *monitor {
+	m := &monitor{dial: dial, enqueue: enqueue, slots: make(chan struct{}, maxChecks), checks: map[key]*check{}}
+	m.start = func(run func(context.Context)) context.CancelFunc {
+		ctx, stop := context.WithCancel(ctx)
+		m.running.Go(func() { run(ctx) })
+		return stop
+	}
+	return m
+}
+
+// watch starts to check a connection, unless it already does. stored is the result from before a restart, or nil.
+func (m *monitor) watch(k key, revision string, c connection.Connection, stored *metav1.Condition) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if previous := m.checks[k]; previous != nil {
+		if previous.revision == revision {
+			return
+		}
+		previous.stop()
+		stored = nil
+	}
+	next := &check{revision: revision, result: stored.DeepCopy()}
+	next.stop = m.start(func(ctx context.Context) { m.run(ctx, k, next, c) })
+	m.checks[k] = next
+}
+
+func (m *monitor) forget(k key) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if c := m.checks[k]; c != nil {
+		c.stop()
+		delete(m.checks, k)
+	}
+}
+
+// result returns the Connected condition, or nil if there is no result yet.
+func (m *monitor) result(k key) (_ *metav1.Condition, watched bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if c := m.checks[k]; c != nil {
+		return c.result.DeepCopy(), true
+	}
+	return nil, false
+}
+
+func (m *monitor) run(ctx context.Context, k key, state *check, c connection.Connection) {
+	for retry := firstCheckRetry; ; {
+		m.slots <- struct{}{}
+		result := connectedCondition(m.dial.Ping(ctx, c))
+		<-m.slots
+		if ctx.Err() != nil {
+			return
+		}
+		m.mu.Lock()
+		if previous := state.result; previous == nil || previous.Reason != result.Reason || previous.Message != result.Message {
+			state.result = &result
+			m.enqueue(k)
+		}
+		m.mu.Unlock()
+		delay := checkInterval
+		if result.Status == metav1.ConditionFalse {
+			delay, retry = retry, min(2*retry, checkInterval)
+		} else {
+			retry = firstCheckRetry
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(delay):
+		}
+	}
+}
+
+func connectedCondition(err error) metav1.Condition {
+	c := metav1.Condition{Type: services.ConditionConnected, Status: metav1.ConditionTrue, Reason: "Connected"}
+	if e, ok := errors.AsType[*connection.Error](err); ok {
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, e.Reason, e.Message
+		if e.Reason == connection.ReasonNotChecked {
+			c.Status = metav1.ConditionUnknown
+		}
+	}
+	return c
+}
+
+// monitorConnection checks the published connection for as long as its datastore is ready.
+func (p *pass) monitorConnection(c connection.Connection, ready bool) {
+	conditions := &p.svc.Status.Conditions
+	if !ready || p.Dial == nil || p.connection == nil {
+		p.monitor.forget(p.key)
+		meta.RemoveStatusCondition(conditions, services.ConditionConnected)
+		return
+	}
+	p.monitor.watch(p.key, p.connection.Annotations[annotationRevision], c, meta.FindStatusCondition(*conditions, services.ConditionConnected))
+}
+
+// reportConnection copies the monitor's latest result to the status.
+func (p *pass) reportConnection() {
+	switch c, watched := p.monitor.result(p.key); {
+	case c != nil:
+		c.ObservedGeneration = p.svc.Generation
+		meta.SetStatusCondition(&p.svc.Status.Conditions, *c)
+	case watched:
+		meta.RemoveStatusCondition(&p.svc.Status.Conditions, services.ConditionConnected)
+	}
+}

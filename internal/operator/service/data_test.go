@@ -1,0 +1,206 @@
+package service_test
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"net/http"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/values"
+)
+
+// This API server has no garbage collector, so these tests check for what would let one delete data.
+func (f *fixture) waitUnreferenced(refs ...string) {
+	f.Helper()
+	for _, ref := range refs {
+		f.waitField(ref, "metadata.ownerReferences", nil)
+		f.checkExists(true, ref)
+	}
+}
+
+func (f *fixture) ownerReference(service string) string {
+	s := f.get(service)
+	return fmt.Sprintf("ownerReferences: [{apiVersion: %s, kind: %s, name: %s, uid: %s}]", s.GetAPIVersion(), s.GetKind(), s.GetName(), s.GetUID())
+}
+
+// redisPodMetadata returns what redis-operator copies from its resource to the pod template.
+func (f *fixture) redisPodMetadata(ref string) string {
+	u := f.get(ref)
+	annotations := maps.Clone(u.GetAnnotations())
+	ignored, _, _ := unstructured.NestedStringSlice(u.Object, "spec", "kubernetesConfig", "ignoreAnnotations")
+	for _, name := range ignored {
+		delete(annotations, name)
+	}
+	return fmt.Sprint(u.GetLabels(), annotations)
+}
+
+var dataTests = map[string]func(*fixture){
+	"data/an owner reference is removed in any phase": func(f *fixture) {
+		f.provision(db, "")
+		f.update(db, external+", deletionPolicy: Retain", "SecretNotFound")
+		for _, ref := range []string{"Cluster/main", "Secret/main-postgres-connection"} {
+			f.patch(ref, "metadata: {"+f.ownerReference(db)+"}")
+			f.waitUnreferenced(ref)
+		}
+	},
+	"data/a service outlives an owner reference to it": func(f *fixture) {
+		f.provision(db, "")
+		allow := f.deny(http.MethodPut, f.clusterPath("main"))
+		f.patch("Cluster/main", "metadata: {"+f.ownerReference(db)+"}")
+		f.patch(db, `metadata: {annotations: {zaentrum.io/abandon: "true"}}`)
+		f.delete(db)
+		f.wait(db, "Forbidden")
+		allow()
+		f.wait(db, gone)
+		f.checkHandedOver("Cluster/main")
+	},
+	"data/protection holds a migration and a deletion": func(f *fixture) {
+		f.provision(db, "deletionProtection: true")
+		f.update(db, "managed: {name: other}"+skipVerify, "DeletionProtected")
+		f.checkExists(false, "Cluster/other")
+		f.update(db, "managed: null", "Ready")
+		f.delete(db)
+		f.wait(db, "DeletionProtected")
+		f.patch("Secret/main-app", "stringData: {password: "+canary+"2}")
+		f.eventually("password", canary+"2", func() any { return f.connection(db, "password") })
+		f.checkExists(true, "Cluster/main")
+		f.update(db, "deletionProtection: false", gone)
+		f.checkExists(false, "Cluster/main")
+	},
+	"data/protection holds a migration that has switched": func(f *fixture) {
+		f.createExternalSecret()
+		f.provision(db, "")
+		allow := f.deny(http.MethodDelete, f.clusterPath("main"))
+		f.update(db, external, "Forbidden")
+		f.update(db, "deletionProtection: true", "DeletionProtected")
+		allow()
+		f.update(db, "deletionPolicy: Retain", "Ready")
+		f.checkHandedOver("Cluster/main")
+	},
+	"data/bookkeeping does not restart Redis": func(f *fixture) {
+		const ref, redis = "redis/cache", "Redis/cache-redis"
+		f.provision(ref, "")
+		before := f.redisPodMetadata(redis)
+		f.update(ref, "deletionPolicy: Retain, managed: {storage: 2Gi}", "Ready")
+		f.equal("pod metadata after an update", before, f.redisPodMetadata(redis))
+		f.remove(ref)
+		f.equal("pod metadata after the handover", before, f.redisPodMetadata(redis))
+		f.create(ref, "")
+		f.wait(ref, "NameConflict")
+	},
+	"data/ClickHouse keeps its version": func(f *fixture) {
+		const ref, tag = "clickhouse/olap", "spec.containerTemplate.image.tag"
+		f.provision(ref, "")
+		f.equal("Keeper's tag", "25.8", f.field("KeeperCluster/olap", tag))
+		f.patch("ClickHouseCluster/olap", `spec: {containerTemplate: {image: {tag: "24.3"}}}`)
+		f.update(ref, "managed: {storage: 2Gi}", "Ready")
+		f.equal("tag", "24.3", f.field("ClickHouseCluster/olap", tag))
+	},
+}
+
+const gatewayKey = "main-postgres-gateway-key"
+
+// saltKeyOf returns the key that a LiteLLMInstance is configured with.
+func (f *fixture) saltKeyOf(name string) string {
+	f.Helper()
+	ref, ok := f.field("LiteLLMInstance/"+name, "spec.saltKey.secretRef").(map[string]any)
+	if !ok {
+		f.Fatalf("%s has no salt key", name)
+	}
+	key := f.secret(ref["name"].(string), ref["key"].(string))
+	f.secrets.Store(key, true)
+	return key
+}
+
+var keyTests = map[string]func(*fixture){
+	"keys/a gateway's key stays with its database": func(f *fixture) {
+		const ref = "gateway/llm"
+		f.provision(db, "")
+		f.provision(ref, "postgresRef: {name: main}")
+		key := f.saltKeyOf("llm-gateway")
+		f.equal("key length", 64, len(key))
+		f.update(ref, "managed: {name: renamed}", "Ready")
+		f.equal("key after a rename", key, f.saltKeyOf("renamed-gateway"))
+		f.remove(ref)
+		f.waitUnreferenced("Secret/" + gatewayKey)
+		f.provision("gateway/second", "postgresRef: {name: main}")
+		f.equal("key of a new gateway", key, f.saltKeyOf("second-gateway"))
+		f.provision("postgres/copy", "")
+		f.update("gateway/second", "postgresRef: {name: copy}", "Ready")
+		f.equal("key on a copy of the database", key, f.saltKeyOf("second-gateway"))
+	},
+	"keys/a release that was taken over keeps its Secret": func(f *fixture) {
+		const ref = "meilisearch/find"
+		f.provision(ref, "")
+		f.patch("Secret/sh.helm.release.v1.find-meilisearch.v1", "metadata: {annotations: null}") // as helm upgrade does
+		f.wait(ref, "NameConflict")
+		f.waitField(ref, "status.applied.takenOver", "[HelmRelease/find-meilisearch]")
+		f.equal("data in the plan", "[]", serviceplan.Compute(f.service(ref), nil, nil).Data)
+		f.remove(ref)
+		f.checkExists(true, "StatefulSet/find-meilisearch")
+		f.checkHandedOver("Secret/find-meilisearch-auth")
+	},
+}
+
+// createAsReleased creates a service and its resource as zae stored them before it stopped setting owner references.
+func (f *fixture) createAsReleased(service, serviceSpec, resource, spec string) {
+	f.create(service, "metadata: {finalizers: ["+services.Finalizer+"]}, spec: {"+serviceSpec+"}")
+	u := f.object(resource, fmt.Sprintf(`metadata: {%s, labels: {app.kubernetes.io/managed-by: zaentrum-operator},
+		annotations: {zaentrum.io/provenance: owned, zaentrum.io/owner: %s, zaentrum.io/owner-uid: %s}}, spec: {%s}`,
+		f.ownerReference(service), service, f.get(service).GetUID(), spec))
+	u.SetNamespace("")
+	annotations := u.GetAnnotations()
+	annotations["zaentrum.io/applied"] = values.Checksum(u.Object)
+	u.SetAnnotations(annotations)
+	u.SetNamespace(f.namespace)
+	f.must(server.admin.Apply(context.Background(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("zae-services")))
+	f.must(f.fakeStatus(service, fmt.Sprintf("applied: {objects: [{kind: %s, name: %s}]}", u.GetKind(), u.GetName())))
+}
+
+func TestUpgrade_MigratesResourcesWithoutRestartingThem(t *testing.T) {
+	f := startCluster(t)
+	f.provision(db, "")
+	f.stop()
+	f.createAsReleased("redis/cache", "", "Redis/cache-redis", `
+		kubernetesConfig: {image: "quay.io/opstree/redis:v7.0.15", redisSecret: {name: cache-redis-auth, key: password}},
+		podSecurityContext: {runAsUser: 1000, fsGroup: 1000},
+		storage: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}`)
+	revision := f.get("Secret/main-postgres-connection").GetAnnotations()["zaentrum.io/revision"]
+	for _, name := range []string{"a", "b", "deleted"} {
+		f.create("Secret/"+name+"-gateway-master-key", "stringData: {master-key: "+canary+name+"}")
+		f.createAsReleased("gateway/"+name, "postgresRef: {name: main}", "LiteLLMInstance/"+name+"-gateway", fmt.Sprintf(`
+			replicas: 1, masterKey: {autoGenerate: true}, extraEnvVars: [{name: ZAE_CONNECTION_REVISION, value: %q}],
+			database: {external: {connectionSecretRef: {name: main-postgres-connection, key: uri}}}`, revision))
+	}
+	f.delete("gateway/deleted")
+	resources := map[string]string{"redis/cache": "Redis/cache-redis", "gateway/a": "LiteLLMInstance/a-gateway", "gateway/b": "LiteLLMInstance/b-gateway"}
+	state := func(ref string) string {
+		u := f.get(ref)
+		return fmt.Sprint(u.GetUID(), u.GetGeneration(), u.GetLabels(), u.GetAnnotations())
+	}
+	before := map[string]string{}
+	for _, resource := range resources {
+		before[resource] = state(resource)
+	}
+
+	f.start(nil)
+	for service, resource := range resources {
+		f.wait(service, "Ready")
+		f.waitUnreferenced(resource)
+		f.equal(resource, before[resource], state(resource))
+	}
+
+	// Each gateway encrypted with its own master key, which its next instance must have as the salt key.
+	f.wait("gateway/deleted", gone)
+	f.create("gateway/deleted", "spec: {postgresRef: {name: main}}")
+	for _, name := range []string{"a", "b", "deleted"} {
+		f.update("gateway/"+name, "managed: {name: new-"+name+"}", "Ready")
+		f.equal("salt key", canary+name, f.saltKeyOf("new-"+name+"-gateway"))
+	}
+}

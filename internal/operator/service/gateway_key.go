@@ -1,0 +1,82 @@
+package service
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// saltKey is the entry of a database's key Secret that its gateways share. A gateway that already encrypted with
+// another key has its own entry, salt-key.NAME.
+const saltKey = "salt-key"
+
+// keepGatewayKey stores the key that encrypts a gateway's rows in a Secret that outlives the gateway, and returns a
+// selector for it. A key that is in use is copied, never replaced.
+func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
+	name := serviceplan.GatewayKey(p.svc).Name
+	inUse, source, err := p.gatewayKeyInUse(ctx)
+	if err != nil || (len(inUse) == 0 && p.svc.DeletionTimestamp != nil) {
+		return nil, err
+	}
+	live, err := p.getSecret(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	s := cmp.Or(live, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.svc.Namespace, Name: name}}).DeepCopy()
+	if s.Data == nil {
+		s.Data = secretData{}
+	}
+	entry, own := saltKey, saltKey+"."+p.svc.Name
+	switch {
+	case len(inUse) == 0:
+		generate(s.Data, saltKey, 32)
+	case len(s.Data[saltKey]) == 0: // also after a switch to another database, to which the rows may have been copied
+		s.Data[saltKey] = inUse
+	case !bytes.Equal(s.Data[saltKey], inUse) && !strings.HasSuffix(source, serviceplan.GatewayKeySuffix):
+		s.Data[own] = inUse
+	}
+	if len(s.Data[own]) > 0 {
+		entry = own
+	}
+	if live == nil {
+		p.marks.Stamp(s)
+		err = p.live.Create(ctx, s)
+	} else if !maps.EqualFunc(live.Data, s.Data, bytes.Equal) {
+		err = p.live.Update(ctx, s)
+	}
+	return tree{"name": name, "key": entry}, err
+}
+
+// gatewayKeyInUse returns the key that the newest instance of the gateway encrypts with, if there is one, and the name
+// of its Secret. Without a salt key, LiteLLM uses the master key, which the operator deletes with the instance.
+func (p *pass) gatewayKeyInUse(ctx context.Context) (value []byte, secret string, _ error) {
+	for _, o := range slices.Backward(serviceplan.Owned(p.svc)) {
+		live, err := p.getObject(ctx, o)
+		if err != nil {
+			return nil, "", err
+		}
+		if live == nil {
+			continue
+		}
+		d := &datastore{object: live}
+		field, entry := "spec.masterKey", "master-key"
+		if d.field("spec.saltKey.secretRef") != nil || d.field("spec.saltKey.autoGenerate") == true {
+			field, entry = "spec.saltKey", saltKey
+		}
+		secret = cmp.Or(d.stringField(field+".secretRef.name"), o.Name+"-"+entry)
+		s, err := p.getSecret(ctx, secret)
+		if s == nil {
+			return nil, "", err
+		}
+		return s.Data[cmp.Or(d.stringField(field+".secretRef.key"), entry)], secret, nil
+	}
+	return nil, "", nil
+}

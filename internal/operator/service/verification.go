@@ -1,0 +1,78 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// checkReplacement returns nil if next is known to work and to be independent of the datastores that the migration
+// deletes. It runs before consumers are switched, so that a mistake costs no outage, and again before the deletion.
+func (p *pass) checkReplacement(ctx context.Context, next connection.Connection) error {
+	replaced, err := p.replacedDatastores(ctx)
+	if err != nil || len(replaced) == 0 {
+		return err
+	}
+	if err := p.checkExternalHosts(ctx, next, replaced); err != nil || p.svc.Spec.SkipVerify {
+		return err
+	}
+	if err := p.Dial.Ping(ctx, next); err != nil {
+		return p.unverified(replaced[0], "cannot connect to the new datastore", err)
+	}
+	if p.svc.Mode() == services.ModeManaged { // zae has just created it, so it is another server
+		return nil
+	}
+	for _, d := range replaced {
+		old, err := p.connectionOf(ctx, d)
+		if err == nil {
+			err = p.Dial.Distinct(ctx, next, old)
+		}
+		if errors.Is(err, connection.ErrSameServer) {
+			p.retryVerification()
+			return blocked(services.ReasonDatastoreInUse,
+				"the new connection leads to %s or a replica of it, which would be deleted; change the connection or set deletionPolicy to Retain", d)
+		}
+		if err != nil {
+			return p.unverified(d, "cannot establish that the new datastore is another server", err)
+		}
+	}
+	return nil
+}
+
+// replacedDatastores returns the datastores that a migration has yet to delete.
+func (p *pass) replacedDatastores(ctx context.Context) (replaced []*datastore, _ error) {
+	for _, o := range serviceplan.DataToDelete(p.svc) {
+		if !serviceplan.PrimaryOf(p.svc, o).Is(o) {
+			continue
+		}
+		d, err := p.getDatastore(ctx, o)
+		if err != nil {
+			return nil, err
+		}
+		if d != nil && !d.deleting {
+			replaced = append(replaced, d)
+		}
+	}
+	return replaced, nil
+}
+
+func (p *pass) unverified(kept *datastore, what string, cause error) error {
+	p.retryVerification()
+	return blocked(services.ReasonVerificationFailed, "%s is kept: %s: %v; fix the cause, or run zae service update %s --skip-verify",
+		kept, what, cause, p.svc.Ref())
+}
+
+// retryVerification backs off with the age of the migration, since no watch reports that a server has become reachable.
+func (p *pass) retryVerification() {
+	delay := time.Minute
+	if c := meta.FindStatusCondition(p.svc.Status.Conditions, services.ConditionMigrating); c != nil {
+		delay = min(max(p.Now().Sub(c.LastTransitionTime.Time)/4, time.Second), delay)
+	}
+	p.requeueWithin(delay)
+}
