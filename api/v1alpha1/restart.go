@@ -22,3 +22,9 @@ func RequestTime(value string) metav1.Time {
 	}
 	return at.Rfc3339Copy()
 }
+
+// RerunPending reports whether another run was requested after the given one.
+func (a *ZaentrumAddon) RerunPending(run JobRun) bool {
+	requested := RequestTime(a.Annotations[AnnotationRerunPrefix+run.Name])
+	return !requested.IsZero() && (run.RerunAt == nil || run.RerunAt.Before(&requested))
+}

@@ -42,6 +42,8 @@ api:
   replicas: 1
   # Create the Service portal-api in addition to zae-api.
   portalService: true
+  # Let admins read the logs of addon pods. The Role then covers the logs of every pod in the namespace.
+  logs: true
   # The PVC for SQLite.
   storage: {size: 1Gi, className: ""}
   resources:

@@ -12,7 +12,7 @@ type Audit struct {
 	Next int64 `json:"next,omitempty"`
 }
 
-// AuditEntry records one write request.
+// AuditEntry records one write, or one read of logs.
 type AuditEntry struct {
 	// Later entries have higher ids.
 	ID   int64       `json:"id"`
@@ -38,6 +38,8 @@ type AuditEntry struct {
 type AuditChanges struct {
 	// The target if it is not an addon, such as services/postgres/main or capabilities/cert-manager.
 	Resource string `json:"resource,omitempty"`
+	// The components or Jobs that were restarted or rerun, or whose logs were selected.
+	Workloads []string `json:"workloads,omitempty"`
 	// Whether the plan for a service deletes data.
 	DeletesData bool `json:"deletesData,omitempty"`
 	// The state before the write. Omitted if the addon did not exist or was not read.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 	"time"
@@ -54,7 +55,8 @@ type watcher[T any] struct {
 	c *Client
 	// kind is the name of the events that carry a T.
 	path, kind string
-	// read and interval are used for polling.
+	query      url.Values
+	// read and interval are used for polling. read is nil if the stream cannot be replaced by polling.
 	read     func(context.Context) (*Response[T], error)
 	interval time.Duration
 	onUpdate func(*Response[T]) (bool, error)
@@ -134,7 +136,7 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 	errIdle := w.c.unreachable("stopped sending heartbeats")
 	watchdog := time.AfterFunc(min(firstByteTimeout, w.c.o.IdleTimeout), func() { cancel(errIdle) })
 	defer watchdog.Stop()
-	r := request{method: http.MethodGet, path: w.path, accept: apitype.EventStreamType, lastEvent: w.lastID}
+	r := request{method: http.MethodGet, path: w.path, query: w.query, accept: apitype.EventStreamType, lastEvent: w.lastID}
 	req, token, err := w.c.prepare(ctx, limited, r)
 	if err != nil {
 		return false, "", err
@@ -190,7 +192,9 @@ func (w *watcher[T]) handleNonStream(ctx context.Context, r request, res *http.R
 	if err == nil || res.StatusCode < 400 {
 		return errNoStream
 	}
-	err = redactToken(err, token)
+	if err = redactToken(err, token); w.read == nil {
+		return err
+	}
 	switch fault.CodeOf(err) {
 	case fault.NotFound:
 		got, err := w.read(ctx)

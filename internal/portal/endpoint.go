@@ -48,9 +48,7 @@ func endpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
 
 // streamEndpoint returns r with a handler for server-sent events. The request timeout covers only subscribing.
 func streamEndpoint(s *Server, r route, subscribe func(context.Context, *http.Request, auth.Caller) (*sse.Subscriber, error)) route {
-	r.media, r.codes = apitype.EventStreamType, []fault.Code{fault.Busy, fault.RateLimited}
-	r.header = []parameter{{"Last-Event-ID", "The id of the last event received, to resume a stream."}}
-	r.responseHeaders = []parameter{{"X-Accel-Buffering", "Always set to no, so that proxies do not buffer events."}}
+	r = r.asStream()
 	r.handler = func(w http.ResponseWriter, req *http.Request) {
 		ctx, cancel := context.WithTimeout(req.Context(), s.o.RequestTimeout)
 		defer cancel()
@@ -68,6 +66,34 @@ func streamEndpoint(s *Server, r route, subscribe func(context.Context, *http.Re
 	return r
 }
 
+// feedEndpoint is like streamEndpoint, for a stream that is not shared. Opening it is authorized and audited like a JSON
+// request.
+func feedEndpoint(s *Server, r route, open handlerFunc[httpx.Empty, sse.Feed]) route {
+	r = r.asStream()
+	r.handler = func(w http.ResponseWriter, req *http.Request) {
+		var from auth.Caller
+		feed, _, err := invoke(s, r, w, req, func(c *httpx.Call, in httpx.Empty) (_ sse.Feed, err error) {
+			if from, err = s.auth.Authenticate(c.Ctx, req); err != nil { // for the token's expiry, which ends the stream
+				return nil, err
+			}
+			return open(c, in)
+		})
+		if err != nil {
+			httpx.WriteProblem(s.log, w, req, err)
+			return
+		}
+		s.events.ServeFeed(w, req, from, feed)
+	}
+	return r
+}
+
+func (rt route) asStream() route {
+	rt.media, rt.codes = apitype.EventStreamType, slices.Concat(rt.codes, []fault.Code{fault.Busy, fault.RateLimited})
+	rt.header = []parameter{{"Last-Event-ID", "The id of the last event received, to resume a stream."}}
+	rt.responseHeaders = []parameter{{"X-Accel-Buffering", "Always set to no, so that proxies do not buffer events."}}
+	return rt
+}
+
 // invoke authorizes and handles a request. Every JSON endpoint goes through it, so every write is audited.
 func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Request, do handlerFunc[In, Out]) (out Out, status int, err error) {
 	ctx, cancel := context.WithTimeout(r.Context(), s.o.RequestTimeout)
@@ -76,13 +102,13 @@ func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Req
 	defer cancelWrite()
 	from, err := s.authorize(ctx, rt, r)
 	if err != nil {
-		if rt.writes() {
+		if rt.audited() {
 			s.audit.Rejected(r, from, rt.id, err)
 		}
 		return out, 0, err
 	}
 	c := &httpx.Call{Request: r, Caller: from.Key(), Name: r.PathValue("name"), Header: w.Header(), Status: rt.status, Ctx: ctx, WriteCtx: writeCtx}
-	if rt.writes() {
+	if rt.audited() {
 		entry := s.audit.Begin(c, from, rt.id)
 		err = fault.New(fault.Internal, "panic") // overwritten unless the handler panics
 		defer func() { s.audit.End(r, entry, rt.status, w.Header().Get(apitype.HeaderReplayed) != "", err) }()
@@ -155,7 +181,7 @@ func (s *Server) authorize(ctx context.Context, rt route, r *http.Request) (from
 	if from, err = s.auth.RequireAdmin(ctx, r); err != nil {
 		return from, err
 	}
-	if rt.writes() {
+	if rt.audited() {
 		if err := s.rates.allow(from); err != nil {
 			return from, err
 		}

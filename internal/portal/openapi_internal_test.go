@@ -14,6 +14,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/invopop/jsonschema"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -128,8 +129,8 @@ func newOpenAPIGenerator(t *testing.T) *openAPIGenerator {
 
 // name returns a type's schema name, which must be unique.
 func (d *openAPIGenerator) name(t reflect.Type) string {
-	if t.Name() == "" {
-		return "" // anonymous types are inlined
+	if t.Name() == "" || t == reflect.TypeFor[time.Time]() {
+		return "" // inlined
 	}
 	name := t.Name()
 	if strings.Contains(t.PkgPath(), "/service") && !strings.HasPrefix(name, "Capability") { // addons also have a Plan and a Phase
@@ -160,7 +161,7 @@ func (d *openAPIGenerator) special(t reflect.Type) *jsonschema.Schema {
 	case reflect.TypeFor[v1alpha1.DiffAction]():
 		return enum("create", "update", "delete")
 	case reflect.TypeFor[apitype.EndReason]():
-		return enum(string(apitype.EndShutdown), string(apitype.EndExpired), string(apitype.EndSlow))
+		return enum(string(apitype.EndShutdown), string(apitype.EndExpired), string(apitype.EndSlow), string(apitype.EndFinished), string(apitype.EndLimit))
 	}
 	return nil
 }
@@ -300,7 +301,7 @@ func (d *openAPIGenerator) responses(r route) map[string]any {
 		case media == apitype.EventStreamType:
 			schema = map[string]any{
 				"type": "string",
-				"description": "Server-sent events. The data is an AddonChart for addon, Addons for addons, Deleted for deleted and StreamEnd for end. " +
+				"description": "Server-sent events. The data is an AddonChart for addon, Addons for addons, Logs for logs, Deleted for deleted and StreamEnd for end. " +
 					"The stream closes after deleted or end.",
 			}
 		case strings.HasPrefix(media, "text/"), media == mediaYAML:

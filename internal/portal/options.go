@@ -17,6 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -38,6 +39,8 @@ type Options struct {
 	// Client must be uncached, since writes are based on its reads, and must know the types in Scheme. It is nil
 	// outside a cluster. Create it with lenient.NewClient.
 	Client client.WithWatch
+	// Pods reads container logs. Without it, logs are unavailable.
+	Pods corev1client.PodsGetter
 	// Namespace is the platform's namespace.
 	Namespace string
 	// Store is the database. The caller closes it after Run returns.

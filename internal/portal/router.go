@@ -22,7 +22,9 @@ type route struct {
 	access          access
 	// readOnly marks a POST that changes nothing, so it is not audited, rate limited or tracked by Idempotency-Key.
 	readOnly bool
-	status   int // on success
+	// sensitive marks a read that is audited and rate limited like a write.
+	sensitive bool
+	status    int // on success
 	// otherStatuses describes additional responses that are not problem details (RFC 9457).
 	otherStatuses map[int]string
 	// media is the response type. It defaults to application/json.
@@ -73,6 +75,8 @@ func (r route) problems() []fault.Code {
 func (r route) idempotent() bool { return r.writes() && r.method != http.MethodDelete }
 
 func (r route) writes() bool { return isWriteMethod(r.method) && !r.readOnly }
+
+func (r route) audited() bool { return r.writes() || r.sensitive }
 
 func bodyType[T any]() reflect.Type {
 	if t := reflect.TypeFor[T](); t != reflect.TypeFor[httpx.Empty]() {

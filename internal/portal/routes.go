@@ -11,7 +11,7 @@ import (
 
 // routes returns all endpoints of the API.
 func (s *Server) routes() []route {
-	return slices.Concat(s.coreRoutes(), s.lifecycleRoutes(), s.removalRoutes(), s.previewRoutes(), s.serviceRoutes(), s.templateRoutes())
+	return slices.Concat(s.coreRoutes(), s.revisionRoutes(), s.removalRoutes(), s.debugRoutes(), s.previewRoutes(), s.serviceRoutes(), s.templateRoutes())
 }
 
 func (s *Server) coreRoutes() []route {
@@ -122,7 +122,7 @@ func (s *Server) coreRoutes() []route {
 		}, s.registration.Slots),
 		endpoint(s, route{
 			method: "GET", path: apitype.PathAudit, id: "listAudit", access: admin, status: http.StatusOK,
-			summary: "List audited write requests, newest first.",
+			summary: "List audited writes and reads of logs, newest first.",
 			query: []parameter{
 				{"addon", "Only list entries for this addon."},
 				{"before", "Only list entries older than this id. Pass the value of the next field from the previous page."},
@@ -162,31 +162,6 @@ func (s *Server) coreRoutes() []route {
 			method: "GET", path: "/metrics", id: "getMetrics", status: http.StatusOK, media: textPlain, codes: []fault.Code{fault.NotFound},
 			summary: "Get Prometheus metrics, unless they are served on a separate address.", handler: s.serveMetrics,
 		},
-	}
-}
-
-func (s *Server) lifecycleRoutes() []route {
-	const chart = apitype.PathAddonCharts + "/{name}"
-	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused}
-	return []route{
-		endpoint(s, route{
-			method: "POST", path: chart + "/discard", id: "discardAddonChange", access: chartAdmin, status: http.StatusAccepted,
-			summary: "Discard a pending change by restoring the deployed revision's spec.", codes: refused,
-			detail: "The addon is resumed, unless it was suspended with suspendAddon. Without a pending change, nothing is written.",
-		}, s.addons.Discard),
-		endpoint(s, route{
-			method: "POST", path: chart + "/suspend", id: "suspendAddon", access: chartAdmin, status: http.StatusAccepted,
-			summary: "Stop applying changes and correcting drift, leaving the workloads running.", codes: refused,
-		}, s.addons.Suspend),
-		endpoint(s, route{
-			method: "POST", path: chart + "/resume", id: "resumeAddon", access: chartAdmin, status: http.StatusAccepted,
-			summary: "Resume an installed addon that has no pending change.", codes: refused,
-		}, s.addons.Resume),
-		endpoint(s, route{
-			method: "GET", path: chart + "/rollback", id: "getRollback", access: chartAdmin, status: http.StatusOK,
-			summary: "Get the patch that restores a revision.", codes: []fault.Code{fault.Malformed, fault.Invalid},
-			query: []parameter{{"revision", "The revision's number. Defaults to the previous healthy revision."}},
-		}, s.addons.Rollback),
 	}
 }
 

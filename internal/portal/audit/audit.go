@@ -1,4 +1,4 @@
-// Package audit records who requested each write and what its outcome was.
+// Package audit records who requested each write or read of logs, and what its outcome was.
 package audit
 
 import (
@@ -169,6 +169,9 @@ func (a *Logger) writeLog(ctx context.Context, n *Entry) {
 	if c := n.changes; c.Resource != "" {
 		attrs = append(attrs, slog.String("resource", c.Resource), slog.Bool("deletesData", c.DeletesData))
 	}
+	if c := n.changes; len(c.Workloads) > 0 {
+		attrs = append(attrs, slog.Any("workloads", c.Workloads))
+	}
 	if c := n.changes; c.Before != nil {
 		attrs = append(attrs, slog.Any("before", c.Before))
 	}
@@ -198,6 +201,9 @@ func (a *Logger) trim(ctx context.Context) {
 
 // SetAddon records which addon the write affects.
 func (n *Entry) SetAddon(addon string) { n.row.Addon = addon }
+
+// SetWorkloads records which components or Jobs the request is for.
+func (n *Entry) SetWorkloads(names []string) { n.changes.Workloads = truncatePaths(names) }
 
 // SetDryRun marks the request as a dry run.
 func (n *Entry) SetDryRun() { n.dryRun = true }

@@ -46,11 +46,15 @@ type Hub struct {
 	open  httpx.ConcurrencyLimiter
 	addon *addonStreams
 	list  *listStreams
+	// stopped is done once Run is, and ends the feeds.
+	stopped context.Context
+	stop    context.CancelFunc
 }
 
 // NewHub returns a Hub, which accepts subscribers only during Run.
 func NewHub(o Options) *Hub {
 	h := &Hub{Options: o}
+	h.stopped, h.stop = context.WithCancel(context.Background())
 	h.addon = &addonStreams{hub: h, topics: map[string]*topic{}}
 	h.list = &listStreams{hub: h, dirty: make(chan struct{}, 1), subscribers: map[*Subscriber]struct{}{}}
 	return h
@@ -66,6 +70,7 @@ func (h *Hub) Run(ctx context.Context, watch *cluster.Watch) {
 		group.Go(func() { h.addon.run(ctx, watch) })
 	}
 	h.list.run(ctx)
+	h.stop()
 	group.Wait()
 }
 

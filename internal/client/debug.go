@@ -1,0 +1,142 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"net/http"
+	"net/url"
+	"strconv"
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// LogOptions selects logs. The zero value selects the recent lines of all containers.
+type LogOptions struct {
+	Workload, Container string
+	// Since is a duration or an RFC 3339 time.
+	Since string
+	Tail  *int
+	// Previous and Failing cannot be followed.
+	Previous, Failing bool
+}
+
+func (o LogOptions) query() url.Values {
+	query := url.Values{}
+	for name, value := range map[string]string{"workload": o.Workload, "container": o.Container, "since": o.Since} {
+		if value != "" {
+			query.Set(name, value)
+		}
+	}
+	for name, set := range map[string]bool{"previous": o.Previous, "failing": o.Failing} {
+		if set {
+			query.Set(name, "true")
+		}
+	}
+	if o.Tail != nil {
+		query.Set("tail", strconv.Itoa(*o.Tail))
+	}
+	return query
+}
+
+// Pods lists the pods that the addon controls.
+func (c *Client) Pods(ctx context.Context, name string) (*Response[apitype.Pods], error) {
+	return call[apitype.Pods](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/pods"})
+}
+
+// Logs reads the logs of the addon's containers.
+func (c *Client) Logs(ctx context.Context, name string, o LogOptions) (*Response[apitype.Logs], error) {
+	got, err := call[apitype.Logs](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/logs", query: o.query()})
+	return got, explainNoLogs(err, name)
+}
+
+// Restart requests a rollout of one component, or of all if component is empty.
+func (c *Client) Restart(ctx context.Context, name, component string) (*Response[apitype.RestartAnswer], error) {
+	body := apitype.RestartRequest{Component: component}
+	got, err := call[apitype.RestartAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/restart", body: body})
+	return got, explainMissingEndpoint(err, "restarts", "upgrade zae in the cluster, or use kubectl rollout restart in the platform's namespace")
+}
+
+// Rerun requests another run of a finished Job.
+func (c *Client) Rerun(ctx context.Context, name, job string) (*Response[apitype.RestartAnswer], error) {
+	body := apitype.RerunRequest{Job: job}
+	got, err := call[apitype.RestartAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/rerun", body: body})
+	return got, explainMissingEndpoint(err, "reruns", "upgrade zae in the cluster")
+}
+
+func explainNoLogs(err error, name string) error {
+	command := "kubectl logs --selector " + v1alpha1.LabelAddon + "=" + name + " --all-containers --prefix"
+	return explainMissingEndpoint(err, "logs", "upgrade zae in the cluster, or run this in the platform's namespace: "+command)
+}
+
+// explainMissingEndpoint replaces the error from a server that lacks an endpoint with one that wraps
+// errors.ErrUnsupported. A missing object has the same code, so only the message tells them apart.
+func explainMissingEndpoint(err error, feature, hint string) error {
+	missing := errors.Is(err, errors.ErrUnsupported) || (fault.CodeOf(err) == fault.NotFound && fault.From(err).Message == "no such endpoint")
+	if !missing {
+		return err
+	}
+	return fault.New(fault.Unavailable, "this server does not support %s", feature).WithHint("%s", hint).WithCause(errors.ErrUnsupported)
+}
+
+// FollowLogs calls onLogs with recent and new lines until it fails, the followed Job finishes, the addon is deleted
+// (fault.NotFound) or ctx is done. It resumes broken streams without repeating lines.
+func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLogs func(apitype.Logs) error) error {
+	if c.IsPlatform(ctx) {
+		return explainNoLogs(c.unsupported("logs"), name)
+	}
+	// last holds the time of each container's last line, and resumed its value when the current stream was opened.
+	last := map[[2]string]time.Time{}
+	var resumed map[[2]string]time.Time
+	noted := map[string]bool{}
+	w := &watcher[apitype.Logs]{
+		c: c, path: addonPath(name) + "/logs/events", query: o.query(), kind: apitype.EventLogs,
+		errDeleted: fault.New(fault.NotFound, "addon %s was removed", name),
+		onUpdate: func(got *Response[apitype.Logs]) (bool, error) {
+			var fresh apitype.Logs
+			for _, line := range got.Doc.Lines {
+				if source := [2]string{line.Pod, line.Container}; line.Time.After(resumed[source]) {
+					last[source] = line.Time
+					fresh.Lines = append(fresh.Lines, line)
+				}
+			}
+			for _, note := range got.Doc.Notes {
+				if !noted[note] {
+					noted[note] = true
+					fresh.Notes = append(fresh.Notes, note)
+				}
+			}
+			return false, onLogs(fresh)
+		},
+	}
+	for failures, opened := 0, false; ; {
+		resumed = maps.Clone(last)
+		gotEvent, end, err := w.stream(ctx)
+		switch {
+		case errors.Is(err, errStop):
+			return w.result
+		case ctx.Err() != nil:
+			return context.Cause(ctx)
+		case errors.Is(err, errNoStream):
+			return c.unreachable("did not open a log stream").WithHint("turn off response buffering in the ingress, or omit --follow")
+		case end == apitype.EndFinished:
+			return nil
+		case end == apitype.EndLimit:
+			return fault.New(fault.TooLarge, "the log stream reached the server's size limit").WithHint("select fewer containers, or run the command again")
+		case err != nil && (!isTransient(err) || failures >= maxLogFailures || !opened):
+			return explainNoLogs(err, name)
+		case gotEvent || end != "":
+			failures = 0
+		}
+		if err := sleep(ctx, min(time.Second/4<<failures, maxBackoff)); err != nil {
+			return err
+		}
+		failures, opened = min(failures+1, maxLogFailures), true
+	}
+}
+
+// maxLogFailures is the number of consecutive reconnects, which together outlast a restart of the server.
+const maxLogFailures = 7

@@ -1,0 +1,118 @@
+// Package logs serves the container logs of an addon's pods. Logs can contain anything that an addon prints, so they
+// are only passed to the caller and never stored or logged.
+package logs
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+// Limits, which docs/debugging.md lists.
+const (
+	maxLineBytes     = 8 << 10
+	maxResponseBytes = 4 << 20
+	maxStreamBytes   = 64 << 20
+	maxContainers    = 20 // read at once for one request
+
+	maxRequests, maxRequestsPerCaller = 16, 4
+)
+
+// Service holds the handlers' dependencies.
+type Service struct {
+	Cluster *cluster.Client
+	// Pods reads logs, which Cluster cannot do.
+	Pods corev1client.PodsGetter
+
+	open httpx.ConcurrencyLimiter
+}
+
+// ListPods serves GET /api/portal/addon-charts/{name}/pods.
+func (s *Service) ListPods(c *httpx.Call, _ httpx.Empty) (apitype.Pods, error) {
+	out := apitype.Pods{Name: c.Name, Pods: []apitype.Pod{}}
+	_, pods, err := s.newFinder(c.Name).find(c.Ctx)
+	for _, p := range pods {
+		item := apitype.Pod{Name: p.Name, Workload: p.workload, Containers: []string{}}
+		for _, container := range p.containers() {
+			item.Containers = append(item.Containers, container.Name)
+		}
+		out.Pods = append(out.Pods, item)
+	}
+	return out, err
+}
+
+// request is a validated request for logs.
+type request struct {
+	query
+	finder *finder
+	addon  *v1alpha1.ZaentrumAddon
+	// containers are the selected containers, as last seen.
+	containers []container
+	release    func()
+}
+
+// begin validates a request and takes a slot for it. The caller must call release.
+func (s *Service) begin(c *httpx.Call, q query) (*request, error) {
+	if s.Pods == nil {
+		return nil, s.disabled(c.Name)
+	}
+	r := &request{query: q, finder: s.newFinder(c.Name)}
+	addon, pods, err := r.finder.find(c.Ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := q.check(addon, pods); err != nil {
+		return nil, err
+	}
+	r.addon, r.containers = addon, q.selectContainers(addon, pods)
+	if q.workload != "" {
+		audit.From(c.WriteCtx).SetWorkloads([]string{q.workload})
+	}
+	r.release, err = s.acquire(c.Caller)
+	return r, err
+}
+
+// noPodsNote explains why no container is selected.
+func (r *request) noPodsNote() string {
+	if r.workload != "" {
+		return r.workload + " has no pods"
+	}
+	return fmt.Sprintf("addon %s has no pods", r.addon.Name)
+}
+
+func (s *Service) acquire(caller string) (release func(), err error) {
+	const retry = 5 * time.Second
+	perCaller := httpx.Quota{Key: caller, Max: maxRequestsPerCaller}
+	release, full := s.open.Acquire(perCaller, httpx.Quota{Max: maxRequests})
+	switch {
+	case release != nil:
+		return release, nil
+	case full == perCaller:
+		return nil, httpx.RetryAfter(fault.New(fault.RateLimited, "you have reached the limit of %d open log requests", full.Max).
+			WithHint("stop following another log"), retry)
+	}
+	return nil, httpx.RetryAfter(fault.New(fault.Busy, "the server has reached its limit of %d open log requests", full.Max), retry)
+}
+
+// explain translates an error from reading pods or their logs.
+func (s *Service) explain(ctx context.Context, addon string, err error) error {
+	if apierrors.IsForbidden(err) {
+		return s.disabled(addon)
+	}
+	return s.Cluster.Diagnose(ctx, err, "list the pods of addon "+addon)
+}
+
+func (s *Service) disabled(addon string) error {
+	return fault.New(fault.Unavailable, "logs are turned off on this server: its Role does not allow reading pods and their logs (chart value api.logs)").
+		WithHint("run kubectl logs --namespace %s --selector %s=%s --all-containers --prefix", s.Cluster.Namespace, v1alpha1.LabelAddon, addon)
+}
