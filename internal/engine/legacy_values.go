@@ -61,5 +61,6 @@ func (r Request) deployedWith(checksum string, rendered manifest.Set) bool {
 		run := decorate.RunID(o, Decoration(apply.Owner{Name: r.Name, UID: r.UID}, "", checksum))
 		return slices.ContainsFunc(r.Jobs, func(j v1alpha1.JobRun) bool { return j.Run == run })
 	}
-	return checksum != "" && (slices.ContainsFunc(r.Workloads, hasChecksum) || slices.ContainsFunc(rendered, hasRun))
+	recorded := Request{Jobs: r.Jobs} // a pending rerun is not part of a recorded run
+	return checksum != "" && (slices.ContainsFunc(r.Workloads, hasChecksum) || slices.ContainsFunc(recorded.withRestarts(rendered, nil), hasRun))
 }
