@@ -63,6 +63,8 @@ const environmentText = `Environment variables:
   ZAE_CONTEXT       context to use; overridden by ZAE_URL
   ZAE_TOKEN         access token; overrides the stored session and is never stored or printed
   ZAE_SESSIONS      set to "file" to store new sessions in a file instead of the system keyring
+  ZAE_WAIT_LOG_LINES
+                    log lines of the failing container that a failed --wait prints (default: 20)
   BROWSER           colon-separated commands that open a browser
   DISPLAY, WAYLAND_DISPLAY, SSH_CONNECTION, SSH_TTY
                     used to detect whether a browser can be opened

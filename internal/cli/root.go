@@ -4,6 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/internal/cli/addon"
+	"zaentrum.io/zae/internal/cli/addondebug"
 	"zaentrum.io/zae/internal/cli/auth"
 	"zaentrum.io/zae/internal/cli/authoring"
 	"zaentrum.io/zae/internal/cli/check"
@@ -22,18 +23,15 @@ import (
 func newRoot(a *cmdutil.App) *cobra.Command {
 	root := cmdutil.Group(&cobra.Command{
 		Use:   "zae COMMAND",
-		Short: "install and manage addons on a zaentrum platform",
-		Long: `zae installs, upgrades and removes addons on a zaentrum platform. It shows a plan before every
-change.
+		Short: "extend a Kubernetes platform with addons, services and tenant templates",
+		Long: `zae extends a Kubernetes platform with addons (Helm charts), services (databases and similar
+backends) and tenant templates. It shows a plan before every change.
 
 Select the server with --url, ZAE_URL or zae context. Authenticate with zae login or ZAE_TOKEN.
-Addons can declare commands: list them with zae discover, and run one as zae SERVICE COMMAND.
-
-Exit status: 0 success; 1 refused, failed, declined or timed out; 2 invalid usage; 3 not found or
-unavailable; 4 server unreachable, or not a zae server; 5 not signed in or forbidden; 6 the server
-needs a newer zae; 130 and 143 interrupted. See zae help exit-codes.`,
+Addons can declare commands: list them with zae discover, and run one as zae SERVICE COMMAND.`,
 		Example: `  zae login --url https://media.example.org
-  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 --set-secret database.url
+  zae service create postgres/main --wait
+  zae addon add oci://ghcr.io/example/charts/example --bind database.url=postgres/main --wait
   zae addon list`,
 		SilenceErrors: true,
 		SilenceUsage:  true,
@@ -93,6 +91,7 @@ func newAddon(a *cmdutil.App) *cobra.Command {
 	})
 	cmd.AddGroup(&cobra.Group{ID: cmdutil.GroupAddons, Title: "Manage addons"}, &cobra.Group{ID: cmdutil.GroupCharts, Title: "Develop charts (no server needed)"})
 	addToGroup(cmd, cmdutil.GroupAddons, addon.Commands(a)...)
+	addToGroup(cmd, cmdutil.GroupAddons, addondebug.Commands(a)...)
 	addToGroup(cmd, cmdutil.GroupCharts,
 		authoring.NewExplain(a),
 		authoring.NewInit(a),

@@ -50,6 +50,7 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 		"clear-secret":    completePaths(isSecret, ""),
 		"version":         completeVersions,
 		"revision":        completeRevisions(true),
+		"container":       completeContainers,
 		"to":              completeRevisions(false),
 	} {
 		if f := cmd.LocalFlags().Lookup(flag); f != nil && f.Value.Type() != "bool" {
@@ -96,6 +97,9 @@ func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc 
 		return cobra.NoFileCompletions
 	}
 	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		if len(args) == 1 && takesWorkload(cmd) {
+			return withTimeout(a, completeWorkloads)(cmd, args, typed)
+		}
 		if len(args) > 0 {
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		}
