@@ -22,6 +22,7 @@ const lazyPages = {
   upgrade: () => import('./pages/upgrade'),
   remove: () => import('./pages/remove'),
   setup: () => import('./pages/setup'),
+  logs: () => import('./pages/logs'),
   rules: () => import('./pages/rules'),
   services: () => import('./pages/services/list'),
   service: () => import('./pages/services/detail'),
@@ -34,6 +35,7 @@ const ChangePage = lazy(lazyPages.change)
 const UpgradePage = lazy(lazyPages.upgrade)
 const RemovePage = lazy(lazyPages.remove)
 const SetupPage = lazy(lazyPages.setup)
+const LogsPage = lazy(lazyPages.logs)
 const RulesPage = lazy(lazyPages.rules)
 const ServiceListPage = lazy(lazyPages.services)
 const ServicePage = lazy(lazyPages.service)
@@ -221,6 +223,8 @@ function Page({ availability }: { availability: Availability | undefined }) {
       return <RemovePage key={route.name} name={route.name} />
     case 'setup':
       return <SetupPage key={route.name} name={route.name} />
+    case 'logs':
+      return <LogsPage name={route.name} workload={route.workload} />
     case 'services':
       return <ServiceListPage />
     case 'service':

@@ -6,6 +6,7 @@ export type Route =
   | { page: 'list' }
   | { page: 'add' }
   | { page: 'addon' | 'plan' | 'upgrade' | 'values' | 'remove' | 'setup'; name: string }
+  | { page: 'logs'; name: string; workload?: string }
   | { page: 'services' | 'create-service' | 'templates' }
   | { page: 'service'; kind: string; name: string }
   | { page: 'template'; name: string }
@@ -31,6 +32,7 @@ export function routeOf(pathname: string): Route {
     return { page: 'not-found' }
   }
   const [first, second, third, ...more] = segments
+  if (first === 'addon' && second !== undefined && third === 'logs' && more.length < 2) return { page: 'logs', name: second, workload: more[0] ?? '' }
   if (more.length > 0) return { page: 'not-found' }
   if (first === undefined || first === 'index.html') return { page: 'list' }
   if (first === 'addon' && second !== undefined) {
@@ -57,6 +59,8 @@ export function pathOf(route: Route): string {
     case 'remove':
     case 'setup':
       return `${base}/addon/${encodeURIComponent(route.name)}/${route.page}`
+    case 'logs':
+      return `${base}/addon/${encodeURIComponent(route.name)}/logs${route.workload ? `/${encodeURIComponent(route.workload)}` : ''}`
     case 'service':
       return `${base}/services/${encodeURIComponent(route.kind)}/${encodeURIComponent(route.name)}`
     case 'template':

@@ -15,10 +15,13 @@ import type {
   DeleteAnswer,
   EventLog,
   History,
+  Logs,
   PatchRequest,
+  Pods,
   Preview,
   PreviewRequest,
   Removal,
+  RestartAnswer,
   Rollback,
   Service,
   ServiceChange,
@@ -84,6 +87,7 @@ const servicePath = (kind: string, name: string) => `${root}/services/${encodeUR
 const withQuery = (path: string, query: Record<string, string>) => `${path}?${new URLSearchParams(query).toString()}`
 
 export const addonStreamPath = (name: string) => `${charts(name)}/events`
+export const logStreamPath = (name: string, query: string) => `${charts(name)}/logs/events?${query}`
 export const listStreamPath = `${root}/addons/events`
 
 /** Client for the API in docs/api.md. */
@@ -106,6 +110,8 @@ export class Api {
   audit = (limit: number, addon?: string, signal?: AbortSignal) =>
     this.read<Audit>(`${root}/audit?limit=${limit}${addon ? `&addon=${encodeURIComponent(addon)}` : ''}`, signal)
   eventLog = (name: string, signal?: AbortSignal) => this.read<EventLog>(`${charts(name)}/event-log`, signal)
+  logs = (name: string, query: string, signal?: AbortSignal) => this.read<Logs>(`${charts(name)}/logs?${query}`, signal)
+  pods = (name: string, signal?: AbortSignal) => this.read<Pods>(`${charts(name)}/pods`, signal)
   history = (name: string, signal?: AbortSignal) => this.read<History>(`${charts(name)}/history`, signal)
   versions = (name: string, signal?: AbortSignal) => this.read<ChartVersions>(`${charts(name)}/versions`, signal)
   valuesSecrets = (name: string, signal?: AbortSignal) => this.read<ValuesSecrets>(`${charts(name)}/values-secrets`, signal)
@@ -133,17 +139,19 @@ export class Api {
   addAddress = (body: AddressRequest) => this.write<AddressAnswer>({ method: 'POST', path: `${root}/addons`, body })
   discard = (name: string, generation: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/discard`, body: { generation } })
   resume = (name: string, generation: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/resume`, body: { generation } })
+  restart = (name: string, component?: string) => this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/restart`, body: component ? { component } : {} })
+  rerun = (name: string, job: string) => this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/rerun`, body: { job } })
   patch = (name: string, body: PatchRequest) => this.write<WriteAnswer>({ method: 'PATCH', path: charts(name), body })
 
   /** Installs the plan of a generation. With an ETag, fails if the plan has changed. */
-  install(name: string, generation: number, etag: string | undefined) {
+  install(name: string, generation: number, etag: string | undefined, atomic = false) {
     const headers: Record<string, string> = etag ? { 'If-Match': etag } : {}
-    return this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/install`, body: { generation }, headers })
+    return this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/install`, body: atomic ? { generation, atomic: {} } : { generation }, headers })
   }
 
   /** Deletes the addon if it is still at this generation. DELETE is idempotent, so it needs no key. */
-  async remove(name: string, keepValues: boolean, generation: number): Promise<DeleteAnswer> {
-    return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: `${charts(name)}?keepValues=${keepValues}&generation=${generation}` }))
+  async remove(name: string, keepValues: boolean, generation: number, keepData?: boolean): Promise<DeleteAnswer> {
+    return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: `${charts(name)}?keepValues=${keepValues}&generation=${generation}${keepData === undefined ? '' : `&keepData=${keepData}`}` }))
   }
 
   async removeAddress(name: string): Promise<DeleteAnswer> {

@@ -27,7 +27,7 @@ export function lastWrites(entries: AuditEntry[]): Map<string, LastChange> {
   return out
 }
 
-const verbs = new Set(['createAddonChart', 'addAddon', 'installAddonChart', 'deleteAddonChart', 'removeAddon', 'patchAddonChart', 'discardAddonChange', 'suspendAddon', 'resumeAddon'])
+const verbs = new Set(['createAddonChart', 'addAddon', 'installAddonChart', 'deleteAddonChart', 'removeAddon', 'patchAddonChart', 'discardAddonChange', 'suspendAddon', 'resumeAddon', 'restartAddon', 'rerunAddonJob'])
 
 function describeWrite(e: AuditEntry, all: AuditEntry[]): string {
   switch (e.verb) {
@@ -43,6 +43,10 @@ function describeWrite(e: AuditEntry, all: AuditEntry[]): string {
       return 'suspended'
     case 'resumeAddon':
       return 'resumed'
+    case 'restartAddon':
+      return 'restarted'
+    case 'rerunAddonJob':
+      return 'Job rerun'
   }
   const { deployed, changed } = findBaseline(all)
   const next = e.after?.chart ?? all.find((x) => x.after?.chart)?.after?.chart

@@ -13,6 +13,7 @@ import { RegisterDialog } from './address'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice } from './common'
 import { PendingNotice, SuspendedNotice } from './pending'
 import { shortDigest } from './plan'
+import { RestartButton, WorkloadActions } from './restart'
 import { consolePath } from './setup'
 
 /** Shows an addon's install progress and live status. */
@@ -54,6 +55,8 @@ export default function AddonPage({ name }: { name: string }) {
             ) : null}
             <Button onClick={() => go({ page: 'upgrade', name })}>{planned ? 'Change chart or version' : 'Upgrade'}</Button>
             <Button onClick={() => go({ page: 'values', name })}>Values</Button>
+            {planned ? null : <Button onClick={() => go({ page: 'logs', name })}>Logs</Button>}
+            {doc.components.length > 1 ? <RestartButton doc={doc} /> : null}
             <Button onClick={() => go({ page: 'remove', name })}>{planned ? 'Cancel' : 'Remove'}</Button>
           </>
         ) : null}
@@ -180,10 +183,12 @@ export function addonText(doc: AddonChart): string {
   if (doc.deleting) return 'Removing'
   if (doc.observedGeneration < doc.generation) return 'Accepted, waiting for the operator'
   const waiting = doc.components.filter((c) => c.ready < c.desired || c.reason).length
+  const failing = doc.components.filter((c) => c.failing).map((c) => c.name)
   switch (doc.phase) {
     case '':
       return 'Waiting for the operator'
     case 'Installing':
+      if (failing.length > 0) return `Applied, but ${failing.join(', ')} ${failing.length === 1 ? 'is' : 'are'} failing`
       return waiting > 0 ? `Applied, waiting for ${count(waiting, 'component')}` : 'Installing'
     case 'Ready':
       if (doc.registered) return 'Ready and registered'
@@ -208,8 +213,8 @@ function Progress({ doc }: { doc: AddonChart }) {
       <ul className="progress">
         {doc.components.map((c) => {
           const ready = c.ready >= c.desired && !c.reason
-          // While Installing, a reason describes progress. Real failures change the phase to Degraded.
-          const progressing = !ready && (doc.phase === 'Installing' || !observed)
+          // While Installing, a reason describes progress unless the component is failing.
+          const progressing = !ready && !c.failing && (doc.phase === 'Installing' || !observed)
           const invalid = c.reason !== undefined && c.reason !== '' && !progressing
           return (
             <li key={c.name}>
@@ -219,6 +224,7 @@ function Progress({ doc }: { doc: AddonChart }) {
               <div className="stack tight">
                 <span>{c.name}</span>
                 {c.reason ? <span className={invalid ? 'small warn-text' : 'small soft'}>{c.reason}</span> : null}
+                <WorkloadActions doc={doc} component={c.name} />
               </div>
               <span className="small faint">
                 {progressing && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}
@@ -239,7 +245,8 @@ function Progress({ doc }: { doc: AddonChart }) {
             </span>
             <div className="stack tight">
               <span>Job {j.name}</span>
-              {j.reason ? <span className={`small ${j.state === 'Failed' ? 'bad-text' : 'soft'}`}>{j.reason}</span> : null}
+              {j.reason ? <span className={`small ${j.state === 'Failed' ? 'bad-text' : j.state === 'Running' ? 'warn-text' : 'soft'}`}>{j.reason}</span> : null}
+              <WorkloadActions doc={doc} job={j} />
             </div>
             <span className="small faint">{j.state}</span>
           </li>

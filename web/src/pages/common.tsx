@@ -79,6 +79,7 @@ export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
     )
   }
   if ('plan' in addon && phase === 'PlanFailed' && countMissingInputs(addon) > 0) return <Badge>Inputs needed</Badge>
+  if (phase === 'Installing' && addon.components.some((c) => c.failing)) return <Badge tone="warn">Installing, failing</Badge>
   return <Badge tone={tones[phase]}>{phase || 'Waiting for the operator'}</Badge>
 }
 

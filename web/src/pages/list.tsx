@@ -152,22 +152,25 @@ function matches(a: Addon, query: string): boolean {
 
 /** Lists an addon's problems, most important first. */
 function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | 'soft' }[] {
-  const unhealthy = a.components.find((c) => c.reason)
+  const unhealthy = failingComponent(a) ?? a.components.find((c) => c.reason)
   const message = failing(a) ? (a.message ?? '') : ''
   return [
     ...(message ? [{ text: message, look: a.phase === 'Degraded' ? ('warn-text' as const) : ('bad-text' as const) }] : []),
-    // Skip a reason that the message already includes. While Installing, it is progress, not a warning.
-    ...(unhealthy?.reason && !message.includes(unhealthy.reason) ? [{ text: `${unhealthy.name}: ${unhealthy.reason}`, look: a.phase === 'Installing' ? ('soft' as const) : ('warn-text' as const) }] : []),
+    // Skip a reason that the message already includes. While Installing, it is progress unless the component is failing.
+    ...(unhealthy?.reason && !message.includes(unhealthy.reason) ? [{ text: `${unhealthy.name}: ${unhealthy.reason}`, look: a.phase === 'Installing' && !unhealthy.failing ? ('soft' as const) : ('warn-text' as const) }] : []),
     ...(a.registrationError ? [{ text: `Not registered: ${a.registrationError}`, look: 'bad-text' as const }] : []),
   ]
 }
 
 const failing = (a: Addon) => a.phase === 'PlanFailed' || a.phase === 'Failed' || a.phase === 'Degraded'
 
+/** A component can fail long before the phase does, such as with a crash loop during a rollout. */
+const failingComponent = (a: Addon) => a.components.find((c) => c.failing)
+
 function matchesFilter(a: Addon, show: Filter): boolean {
   switch (show) {
     case 'attention':
-      return failing(a) || !!a.registrationError
+      return failing(a) || !!failingComponent(a) || !!a.registrationError
     case 'planned':
       return a.suspended
     case 'ready':
@@ -188,6 +191,7 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
   const title = sanitize(addon.title || addon.name)
   const where = addon.chart ? redactReference(addon.chart.ref) : addon.address
   const reasons = reasonsOf(addon)
+  const broken = failingComponent(addon)
   const change = last ?? changeFromStatus(addon)
   return (
     <li className="list-row" data-name={addon.name}>
@@ -216,6 +220,11 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
             {r.text}
           </span>
         ))}
+        {broken || addon.phase === 'Degraded' ? (
+          <Link to={{ page: 'logs', name: addon.name, workload: broken?.name ?? '' }} aria-label={`Logs of ${broken?.name ?? addon.name}`}>
+            Logs
+          </Link>
+        ) : null}
       </div>
       <div className="cell-last small">{change ? <LastChangeCell change={change} /> : <span className="faint wide-only">–</span>}</div>
       <Actions addon={addon} />
@@ -284,6 +293,7 @@ function Actions({ addon }: { addon: Addon }) {
         ...(addon.suspended ? [{ text: 'Plan', to: { page: 'plan', name } as const }] : []),
         { text: addon.suspended && !addon.chart.lastApplied ? 'Change chart or version' : 'Upgrade', to: { page: 'upgrade', name } },
         { text: 'Values', to: { page: 'values', name } },
+        ...(addon.chart.lastApplied ? [{ text: 'Logs', to: { page: 'logs', name } as const }] : []),
         ...(addon.registered ? [{ text: 'Setup', to: { page: 'setup', name } as const }] : []),
         addon.suspended && !addon.chart.lastApplied ? { text: 'Cancel', to: { page: 'remove', name } } : { text: 'Remove', to: { page: 'remove', name } },
       ]

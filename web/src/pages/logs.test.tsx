@@ -1,0 +1,78 @@
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { beforeEach, describe, expect, it } from 'vitest'
+import type { LogLine } from '../api/types'
+import { FakeServer, json, problem } from '../testing/fake-server'
+import { click, visit, waitForPage } from '../testing/visit'
+
+let instance: FakeServer
+
+const line = (text: string, fraction = '1'): LogLine => ({ time: `2026-01-02T03:04:05.${fraction}Z`, workload: 'crash', pod: 'crash-1', container: 'app', text })
+const queries = (path: string) => instance.requests.filter((r) => r.path === `/addon-charts/crash/${path}`).map((r) => r.query)
+const crashing = { name: 'crash', kind: 'Deployment', ready: 0, desired: 1, reason: 'CrashLoopBackOff: container app exited', failing: true }
+
+beforeEach(() => {
+  instance = new FakeServer()
+  instance.put('crash', { phase: 'Installing', components: [crashing], jobs: [{ name: 'migrate', state: 'Failed' }] })
+  instance.always('GET /addon-charts/crash/pods', () => json({ name: 'crash', pods: [{ name: 'crash-1', workload: 'crash', containers: ['init', 'app'] }] }))
+})
+
+describe('a crash loop', () => {
+  it('needs attention, with its logs one click away', async () => {
+    instance.put('starting', { phase: 'Installing', components: [{ ...crashing, reason: '0 of 1 pods available', failing: false }] })
+    instance.always('GET /addon-charts/crash/logs', () => json({ lines: [line('<b>panic</b>')], notes: ['crash-2/app has not started'] }))
+    visit(instance, { page: 'list' })
+    await screen.findByRole('link', { name: 'starting' })
+    fireEvent.change(screen.getByLabelText('Show'), { target: { value: 'attention' } })
+    expect(screen.queryByRole('link', { name: 'starting' })).toBeNull()
+    expect(screen.getByText(`crash: ${crashing.reason}`).className).toContain('warn-text')
+
+    fireEvent.click(screen.getByRole('link', { name: 'Logs of crash' }))
+    expect(await screen.findByText('<b>panic</b>')).toBeTruthy()
+    expect(screen.getByText('crash-2/app has not started')).toBeTruthy()
+    await screen.findByRole('option', { name: 'init' })
+    fireEvent.change(screen.getByLabelText('Container'), { target: { value: 'init' } })
+    fireEvent.click(screen.getByLabelText('Previous run'))
+    await waitFor(() => expect(queries('logs').at(-1)).toBe('?workload=crash&container=init&tail=200&previous=true'))
+  })
+})
+
+describe('logs', () => {
+  it('shows the kubectl command if they are turned off', async () => {
+    instance.always('GET /addon-charts/crash/logs', () => problem(503, 'unavailable', 'logs are turned off', { hint: 'run kubectl logs' }))
+    visit(instance, { page: 'logs', name: 'crash' })
+    expect((await screen.findByRole('alert')).textContent).toMatch(/kubectl logs/)
+  })
+
+  it('follows across a reconnect without repeating lines', async () => {
+    const stream = (...events: [string, unknown][]) =>
+      new Response(events.map(([kind, data]) => `event: ${kind}\ndata: ${JSON.stringify(data)}\n\n`).join(''), { headers: { 'Content-Type': 'text/event-stream' } })
+    instance.once('GET /addon-charts/crash/logs', () => json({ lines: [] }))
+    visit(instance, { page: 'logs', name: 'crash', workload: 'migrate' })
+    await screen.findByText('No log lines found')
+    instance.once('GET /addon-charts/crash/logs/events', () => stream(['logs', { lines: [line('one')] }], ['end', { reason: 'shutdown' }]))
+    instance.once('GET /addon-charts/crash/logs/events', () => stream(['logs', { lines: [line('one'), line('two', '100000001')] }], ['end', { reason: 'finished' }]))
+    fireEvent.click(screen.getByLabelText('Follow'))
+    await screen.findByText('The Job has finished', {}, { timeout: 30_000 })
+    expect(screen.getAllByText(/^(one|two)$/).map((e) => e.textContent)).toEqual(['one', 'two'])
+  })
+})
+
+describe('restart and rerun', () => {
+  it('ask first, and are disabled with a reason while suspended', async () => {
+    instance.always('POST /addon-charts/crash/re', () => json({ name: 'crash' }, {}, 202))
+    visit(instance, { page: 'addon', name: 'crash' })
+    await waitForPage('crash')
+    expect((await screen.findByText(crashing.reason)).className).toContain('warn-text')
+    for (const [verb, target] of [['Restart', 'crash'], ['Rerun', 'migrate']] as const) {
+      await click(`${verb} ${target}`)
+      fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: verb }))
+      await screen.findAllByText(`${verb} of ${target} requested`)
+    }
+    expect(instance.writes()).toEqual([
+      ['POST /addon-charts/crash/restart', { component: 'crash' }],
+      ['POST /addon-charts/crash/rerun', { job: 'migrate' }],
+    ])
+    act(() => instance.put('crash', { suspended: true }))
+    expect(await screen.findByRole('button', { name: 'Restart crash', description: 'The addon is suspended' })).toBeTruthy()
+  })
+})

@@ -1,0 +1,76 @@
+import { useState } from 'react'
+import type { AddonChart, JobRun } from '../api/types'
+import { useAction } from '../flow/action'
+import { Link } from '../router'
+import { useServices } from '../services'
+import { Button, Dialog } from '../ui'
+import { ErrorNotice } from './common'
+
+interface Props {
+  doc: AddonChart
+  /** Without a component or Job, the button restarts all components. */
+  component?: string
+  job?: JobRun
+}
+
+/** The buttons below a component or Job. */
+export function WorkloadActions(props: Props) {
+  const workload = props.job?.name ?? props.component ?? ''
+  return (
+    <div className="row tight">
+      <Link className="button small" aria-label={`Logs of ${workload}`} to={{ page: 'logs', name: props.doc.name, workload }}>
+        Logs
+      </Link>
+      <RestartButton {...props} />
+    </div>
+  )
+}
+
+function blockedReason({ doc, job }: Props): string | undefined {
+  if (doc.deleting) return 'The addon is being removed'
+  if (doc.pending) return 'A change is pending'
+  if (doc.suspended) return 'The addon is suspended'
+  if (job && job.state !== 'Complete' && job.state !== 'Failed') return 'The Job has not finished'
+  return undefined
+}
+
+/** Restarts components or reruns a Job, after a confirmation. */
+export function RestartButton(props: Props) {
+  const { doc, component, job } = props
+  const { api, flash } = useServices()
+  const { run, error, disabledReason: busy } = useAction()
+  const [confirming, setConfirming] = useState(false)
+  const close = () => setConfirming(false)
+  const verb = job ? 'Rerun' : 'Restart'
+  const workload = job?.name ?? component
+  const target = workload ?? 'all components'
+  const confirm = () =>
+    run(job ? api.rerun(doc.name, job.name) : api.restart(doc.name, component), () => {
+      close()
+      flash({ kind: 'good', text: `${verb} of ${target} requested` })
+    })
+  return (
+    <>
+      <Button small={workload !== undefined} aria-label={`${verb} ${target}`} disabledReason={blockedReason(props)} showReason={workload !== undefined} onClick={() => setConfirming(true)}>
+        {verb}
+      </Button>
+      {confirming ? (
+        <Dialog
+          title={`${verb} ${target}?`}
+          onClose={close}
+          foot={
+            <>
+              <Button onClick={close}>Cancel</Button>
+              <Button variant="primary" disabledReason={busy} showReason={false} onClick={confirm}>
+                {verb}
+              </Button>
+            </>
+          }
+        >
+          <p>{job ? 'The Job runs again. Its previous run is deleted, together with its logs.' : 'The pods are replaced with a rolling update, unless the chart sets another strategy. Their logs are deleted with them.'}</p>
+          {error ? <ErrorNotice error={error} /> : null}
+        </Dialog>
+      ) : null}
+    </>
+  )
+}
