@@ -45,6 +45,21 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events] # to show an addon's events
     verbs: [list]
+  - apiGroups: [""]
+    resources: [configmaps] # to read large values of earlier revisions
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [pods/log] # this rule and the next three are for zae addon logs
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  - apiGroups: [apps]
+    resources: [deployments, replicasets]
+    verbs: [list]
+  - apiGroups: [batch]
+    resources: [jobs]
+    verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
