@@ -135,7 +135,7 @@ func secretNote(s apitype.ValuesSecret) string {
 	case !s.Seen:
 		notes = append(notes, "deleted, or not yet seen by the operator")
 	case len(s.Referenced) == 0 && !s.Generated && !s.Kept:
-		notes = append(notes, "unused; deleted after ten minutes")
+		notes = append(notes, "unused; deleted after ten minutes unless a rollback needs it")
 	}
 	return ui.OrDash(strings.Join(notes, "; "))
 }
