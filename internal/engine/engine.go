@@ -66,6 +66,8 @@ type Request struct {
 	Annotations map[string]string
 	// MayRollBack is set while even a healthy revision may still be rolled back automatically.
 	MayRollBack bool
+	// KeepsClaimSize, if set, reports whether a PVC that is larger than the rendered size stays as it is.
+	KeepsClaimSize func(name, rendered string) bool
 	// Stabilize, if set, replaces the rendered objects, to keep the output of a nondeterministic chart stable.
 	Stabilize func(*Checked) manifest.Set
 	// OnTaint, if set, receives Checked.Taint right after rendering, so that all later output can be redacted.

@@ -29,7 +29,9 @@ type Previewed struct {
 	Plan      *v1alpha1.Plan
 	// SkippedJobs are the Jobs that finished, were deleted and have not changed. They are not recreated.
 	SkippedJobs []manifest.ID
-	Health      health.Status
+	// KeptClaims lists the PVCs that stay larger than rendered, as NAME=SIZE with the rendered size.
+	KeptClaims []string
+	Health     health.Status
 }
 
 // Blocked reports whether a values error, a guardrail or the cluster prevents applying.
@@ -130,6 +132,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	if checked.Objects != nil {
 		checked.Warnings = slices.Concat(adoptionWarnings(r.Adopt, out.Observed), checked.Warnings)
 	}
+	out.KeptClaims = checked.keepClaimSizes(out.Observed.Owned, r.KeepsClaimSize)
 	out.Plan = checked.Plan(out.Observed.Owned)
 	out.Plan.Changes.Added = withoutRefs(out.Plan.Changes.Added, out.SkippedJobs)
 	for _, id := range out.Observed.Adopted {

@@ -78,7 +78,7 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	if p.Blocked() {
 		o = blockedOutcome(a, p)
 	}
-	o.plan, o.health = p.Plan, &p.Health
+	o.plan, o.health, o.keptClaims = p.Plan, &p.Health, p.KeptClaims
 	o.setOwned(a, p.Observed.Owned)
 	if lost := terminatingData(p); lost != "" {
 		o.plan.Warnings = append(o.plan.Warnings, lost)

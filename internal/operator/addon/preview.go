@@ -135,6 +135,7 @@ func (r previewRun) renderDeployed(ctx context.Context, platform *v1alpha1.Zaent
 	ctx, cancel := context.WithTimeout(ctx, deployedRenderTimeout)
 	defer cancel()
 	a := r.current.DeepCopy()
+	r.loadDeployedValues(ctx, a)
 	if history := a.Status.History; len(history) > 0 && !history[0].ValuesLeftOut {
 		a.Spec.Values, a.Spec.ValuesFrom = history[0].Values, history[0].ValuesFrom
 	}
