@@ -102,7 +102,11 @@ func TestApply_CreatesOwnedObjects(t *testing.T) {
 	for _, o := range r.Live {
 		u := o.Unstructured()
 		refs := u.GetOwnerReferences()
-		if len(refs) != 1 || refs[0].UID != b.owner.UID || !*refs[0].Controller || !*refs[0].BlockOwnerDeletion {
+		if o.ID().IsData() {
+			if len(refs) > 0 || !b.owner.Controls(o.ID(), u) {
+				t.Errorf("%s: owner references %v and annotations %v, want only the owner annotation", o.ID(), refs, u.GetAnnotations())
+			}
+		} else if len(refs) != 1 || refs[0].UID != b.owner.UID || !*refs[0].Controller || !*refs[0].BlockOwnerDeletion {
 			t.Errorf("%s: owner references %v", o.ID(), refs)
 		}
 		for k, v := range applytest.Options(b.owner).Labels {

@@ -93,11 +93,15 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	}
 	doomed := slices.DeleteFunc(data, func(m *metav1.PartialObjectMetadata) bool { return !owner(a).Controls(idOf(m), m) })
 	if withValues {
-		secrets, err := r.usedValuesSecrets(ctx, a)
+		secrets, err := r.listLive(ctx, a, secretKind)
 		if err != nil {
 			return err
 		}
-		doomed = append(doomed, slices.DeleteFunc(secrets, func(s *metav1.PartialObjectMetadata) bool { return isKept(s) })...)
+		for _, s := range secrets {
+			if isValuesSecret(s, a.Name) && !isKept(s) && everReferenced(a, s.Name) {
+				doomed = append(doomed, s)
+			}
+		}
 	}
 	for _, m := range doomed {
 		// As in garbage collection, another owner keeps the object.
@@ -110,6 +114,17 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 		}
 	}
 	return nil
+}
+
+// everReferenced reports whether the addon uses a values Secret, or a recorded revision did. Any other Secret may be meant
+// for the addon's successor, and is left to expire.
+func everReferenced(a *v1alpha1.ZaentrumAddon, secret string) bool {
+	reads := func(src v1alpha1.ValuesSource) bool {
+		return src.Kind == v1alpha1.ValuesFromSecret && src.Name == secret
+	}
+	return references(a, secret) || slices.ContainsFunc(a.Status.History, func(revision v1alpha1.Installation) bool {
+		return slices.ContainsFunc(revision.ValuesFrom, reads)
+	})
 }
 
 // dataDeletionRequested reports whether the addon's deletion includes its dependents. It reads from the API server,

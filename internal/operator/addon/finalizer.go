@@ -131,14 +131,16 @@ func (r *reconciler) namespaceTerminating(ctx context.Context, namespace string)
 }
 
 // orphanValuesSecrets removes the addon's owner reference from the values Secrets that it uses, and labels them as kept
-// if keep is set. Unreferenced Secrets are left to be deleted.
+// if keep is set. It bypasses the cache, because a missed Secret would be lost. Unreferenced Secrets are left to be
+// deleted.
 func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon, keep bool) error {
-	secrets, err := r.usedValuesSecrets(ctx, a)
+	secrets, err := r.listLive(ctx, a, secretKind)
 	if err != nil {
 		return err
 	}
 	for _, s := range secrets {
-		if !ownedBy(s, a) && (isKept(s) || !keep) {
+		done := !ownedBy(s, a) && (isKept(s) || !keep)
+		if done || !isValuesSecret(s, a.Name) || !references(a, s.Name) {
 			continue
 		}
 		before := optimisticPatch(s)
@@ -152,15 +154,6 @@ func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.Zaentr
 		}
 	}
 	return nil
-}
-
-// usedValuesSecrets lists the values Secrets that the addon references. It bypasses the cache, because a missed Secret
-// could be lost.
-func (r *reconciler) usedValuesSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon) ([]*metav1.PartialObjectMetadata, error) {
-	secrets, err := r.listLive(ctx, a, secretKind)
-	return slices.DeleteFunc(secrets, func(s *metav1.PartialObjectMetadata) bool {
-		return !isValuesSecret(s, a.Name) || !references(a, s.Name)
-	}), err
 }
 
 // listLive lists the metadata of the objects with the addon's label from the API server.

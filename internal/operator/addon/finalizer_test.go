@@ -20,7 +20,7 @@ import (
 func TestKeepValues_OrphansSecrets(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	h.create(h.example(), v1alpha1.PhaseInstalling)
+	h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	keep := func(value string) {
 		h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 			metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, value)
@@ -69,7 +69,7 @@ func TestKeepValues_OrphansSecrets(t *testing.T) {
 func TestKeepValues_SkippedWithoutPlatform(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	h.create(h.example(), v1alpha1.PhaseInstalling)
+	h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 		controllerutil.AddFinalizer(a, v1alpha1.FinalizerValues)
@@ -87,7 +87,7 @@ func TestKeepValues_SkippedWithoutPlatform(t *testing.T) {
 func TestKeepValues_IsReversible(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	a := h.example()
+	a := h.exampleWithoutData()
 	a.Labels, a.Annotations = map[string]string{"mine": "yes"}, map[string]string{"mine": "yes"}
 	a.Finalizers = []string{"example.org/mine"}
 	a = h.create(a, v1alpha1.PhaseInstalling)
@@ -128,7 +128,7 @@ func TestKeepValues_IsReversible(t *testing.T) {
 func TestKeepValues_OrphansBeforeFinalizer(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	a := h.create(h.example(), v1alpha1.PhaseInstalling)
+	a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
 	h.waitAdopted(a, secrets...)
 	var early []string
@@ -205,7 +205,7 @@ func TestKeepValues_NeverOwnsGeneratedSecret(t *testing.T) {
 func TestKeepValues_SkippedInTerminatingNamespace(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	a := h.create(h.example(), v1alpha1.PhaseInstalling)
+	a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepValues, "true")
 	})
@@ -225,7 +225,7 @@ func TestKeepValues_SkippedInTerminatingNamespace(t *testing.T) {
 func TestKeepValues_NamespaceDeletionRemovesFinalizer(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	h.create(h.example(), v1alpha1.PhaseInstalling)
+	h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	h.pushChart("other", "1.0.0", configMap("other"))
 	h.create(h.addon("other", "other", "1.0.0"), v1alpha1.PhaseReady)
 	for _, name := range []string{"example", "other"} {
@@ -291,7 +291,7 @@ func TestKeepValues_CoversReferencedSecrets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			h := newFixture(t)
-			a := h.create(h.example(), v1alpha1.PhaseInstalling)
+			a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 			h.waitAdopted(a, "zaentrum-addon-example-values-a", "zaentrum-addon-example-generated")
 			h.secret("zaentrum-addon-example-db", "example", map[string]string{"database.url": canary})
 			h.secret("zaentrum-addon-example-spare", "example", nil)

@@ -141,15 +141,21 @@ func TestRestore_KeepsValuesUnderNewUIDs(t *testing.T) {
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationAdopt, v1alpha1.AdoptRestored)
 	})
-	h.waitPhase("example", v1alpha1.PhaseInstalling)
-	for name, o := range map[string]client.Object{claim.Name: claim, generated.Name: live, a.Spec.ValuesFrom[0].Name: &corev1.Secret{}} {
-		h.waitFor("the addon to own "+name, func() bool {
-			return h.exists(o, name) && slices.ContainsFunc(o.GetOwnerReferences(), func(r metav1.OwnerReference) bool { return r.UID == a.UID })
-		})
+	if got := h.waitPhase("example", v1alpha1.PhaseInstalling).Status.VolumeClaims; !slices.Equal(got, claims) {
+		t.Errorf("the addon owns the PVCs %q, want %q", got, claims)
 	}
+	h.wantIntact(claim)
+	h.must(h.Get(t.Context(), h.key(generated.Name), live))
 	for key, value := range generated.Data {
 		if !slices.Equal(live.Data[key], value) {
 			t.Errorf("%s was generated again", key)
+		}
+	}
+	h.must(h.Delete(t.Context(), a))
+	h.waitDeleted("example")
+	for name, o := range map[string]client.Object{claim.Name: claim, generated.Name: live, a.Spec.ValuesFrom[0].Name: &corev1.Secret{}} {
+		if h.exists(o, name) {
+			t.Errorf("%s was not deleted with the addon that adopted it", name)
 		}
 	}
 }

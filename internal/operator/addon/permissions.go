@@ -17,10 +17,10 @@ func (addonController) Permissions() []operator.Permission {
 		{Group: group, Resource: "zaentrumaddons", Verb: "list", Cache: true, Purpose: "cache addons", Impact: noList},
 		{Group: group, Resource: "zaentrumaddons", Verb: "watch", Cache: true, Purpose: "react to addon changes", Impact: "no addon is reconciled"},
 		{Group: group, Resource: "zaentrumaddons", Verb: "get",
-			Purpose: "recheck the addon before generating a value, creating a Job or deleting a values Secret",
-			Impact:  "addons with a new Job or generated input fail, and unreferenced Secrets are not deleted"},
-		{Group: group, Resource: "zaentrumaddons", Verb: "patch", Purpose: "manage the `keep-values` finalizer",
-			Impact: "addons with `keep-values` are not reconciled"},
+			Purpose: "recheck the addon before generating a value, creating a Job, or deleting data or a values Secret",
+			Impact:  "addons with a new Job or generated input fail, deleting an addon with PVCs blocks, and unreferenced Secrets are not deleted"},
+		{Group: group, Resource: "zaentrumaddons", Verb: "patch", Purpose: "manage the finalizers for data and values",
+			Impact: "addons with PVCs or `keep-values` are not reconciled"},
 		{Group: group, Resource: "zaentrumaddons/status", Verb: "patch", Purpose: "report phase, plan and progress",
 			Impact: "addons are reconciled but their status is not updated; an event reports this"},
 		{Group: group, Resource: "zaentrumaddons/finalizers", Verb: "update", Purpose: "set `blockOwnerDeletion` on owner references",
@@ -32,11 +32,11 @@ func (addonController) Permissions() []operator.Permission {
 	for _, k := range []struct{ group, resource, list, get, create, patch, delete string }{
 		{resource: "serviceaccounts"},
 		{resource: "configmaps", get: "; read values"},
-		{resource: "persistentvolumeclaims"},
-		{resource: "services", list: overlap},
+		{resource: "persistentvolumeclaims", list: "; find the data of removed addons", delete: "; delete the data of removed addons"},
+		{resource: "services", list: overlap + "; detect an orphaning deletion"},
 		{group: "apps", resource: "deployments", list: overlap},
 		{group: "batch", resource: "jobs", list: overlap, delete: "; rerun changed Jobs"},
-		{resource: "secrets", list: "; find values Secrets to keep", get: "; read values", create: "; store generated values",
+		{resource: "secrets", list: "; find values Secrets to keep or delete; find the hooks of a Helm release to adopt", get: "; read values", create: "; store generated values",
 			patch: "; set owners of values Secrets", delete: "; delete unreferenced values Secrets"},
 	} {
 		add := func(verb, purpose, impact string) {
@@ -71,10 +71,10 @@ func (addonController) Permissions() []operator.Permission {
 		{Resource: "pods", Verb: "list", Purpose: "diagnose failing pods" + overlap, Impact: "addons with new selectors or pod labels fail"},
 		{Resource: "pods", Verb: "watch", Optional: true, Purpose: "diagnose failing pods; wait for a previous Job's pods",
 			Impact: "health comes from Deployments and Jobs only, and a changed Job does not wait for its old pods"},
-		{Resource: "namespaces", Verb: "get", Purpose: "check for namespace deletion before keeping values",
-			Impact: "deleting an addon with `keep-values` blocks"},
+		{Resource: "namespaces", Verb: "get", Purpose: "check for namespace deletion before setting or handling a finalizer",
+			Impact: "addons with PVCs or `keep-values` are not applied, and their deletion blocks"},
 		{Resource: "namespaces", Verb: "watch", NamespacedOnly: true, Optional: true,
 			Purpose: "notice namespace deletion before the Role is deleted (not in the ClusterRole)",
-			Impact:  "an addon with `keep-values` can block the deletion of its namespace"},
+			Impact:  "an addon with PVCs or `keep-values` can block the deletion of its namespace"},
 	}...)
 }

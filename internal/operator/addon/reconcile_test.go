@@ -71,7 +71,8 @@ func TestReconcile_PhaseFollowsHealth(t *testing.T) {
 	}
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
 	h.eventually(func() string {
-		if h.exists(&corev1.ConfigMap{}, "example-legacy") || !h.exists(&corev1.ConfigMap{}, "example-features") {
+		pending := h.getAddon("example").Status.PendingPrune
+		if len(pending) != 1 || pending[0].Name != "example-legacy" || !h.exists(&corev1.ConfigMap{}, "example-features") {
 			return "the upgrade was not applied"
 		}
 		return ""
