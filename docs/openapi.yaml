@@ -1246,6 +1246,44 @@ components:
       - name
       - state
       type: object
+    KeptObject:
+      description: KeptObject is a PVC or values Secret that a removed addon left.
+      properties:
+        addon:
+          description: Addon is the name of the removed addon.
+          type: string
+        createdAt:
+          format: date-time
+          type: string
+        kind:
+          type: string
+        name:
+          type: string
+        needsAdoption:
+          description: NeedsAdoption is true for a PVC that was orphaned or restored
+            instead of kept. A new addon takes it back only when asked to adopt it.
+          type: boolean
+        size:
+          description: Size is the storage that a PVC requests.
+          type: string
+      required:
+      - addon
+      - kind
+      - name
+      - createdAt
+      type: object
+    KeptObjects:
+      description: KeptObjects is the response to GET /api/portal/addon-kept-objects.
+      properties:
+        objects:
+          description: The PVCs and values Secrets that removed addons left, sorted
+            by addon, PVCs first.
+          items:
+            $ref: '#/components/schemas/KeptObject'
+          type: array
+      required:
+      - objects
+      type: object
     LoggedEvent:
       description: LoggedEvent is one Kubernetes event.
       properties:
@@ -2950,6 +2988,12 @@ paths:
           Defaults to false.
         in: query
         name: keepValues
+        schema:
+          type: string
+      - description: Set to true to keep the PVCs, which implies keepValues. Defaults
+          to the addon's zaentrum.io/keep-data annotation.
+        in: query
+        name: keepData
         schema:
           type: string
       - description: Only delete the addon if it is at this generation.
@@ -5438,6 +5482,136 @@ paths:
       security:
       - bearer: []
       summary: List the available versions of an addon's chart, newest first.
+      x-access: an admin's token
+  /api/portal/addon-kept-objects:
+    get:
+      description: The operator compiles the list, because the API cannot read Secrets
+        or PVCs.
+      operationId: listKeptObjects
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/KeptObjects'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "504":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-ready
+                  status:
+                    const: 504
+          description: 'not-ready: not ready in time'
+      security:
+      - bearer: []
+      summary: List the PVCs and values Secrets that removed addons left.
       x-access: an admin's token
   /api/portal/addon-previews:
     post:

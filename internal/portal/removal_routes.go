@@ -5,6 +5,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/previews"
 )
 
 func (s *Server) removalRoutes() []route {
@@ -17,6 +18,7 @@ func (s *Server) removalRoutes() []route {
 			detail:  "Pass generation to fail if the addon was installed or changed since you read it.",
 			query: []parameter{
 				{"keepValues", "Set to true to keep the values Secrets and generated values. Defaults to false."},
+				{"keepData", "Set to true to keep the PVCs, which implies keepValues. Defaults to the addon's zaentrum.io/keep-data annotation."},
 				{"generation", "Only delete the addon if it is at this generation."},
 			},
 			codes: refused,
@@ -25,5 +27,11 @@ func (s *Server) removalRoutes() []route {
 			method: "GET", path: chart + "/removal", id: "getRemoval", access: chartAdmin, status: http.StatusOK,
 			summary: "List what deleting an addon would delete, including its PVCs.",
 		}, s.addons.Removal),
+		endpoint(s, route{
+			method: "GET", path: apitype.PathKept, id: "listKeptObjects", access: chartAdmin, status: http.StatusOK,
+			summary: "List the PVCs and values Secrets that removed addons left.",
+			detail:  "The operator compiles the list, because the API cannot read Secrets or PVCs.",
+			codes:   []fault.Code{fault.NotReady, fault.RateLimited},
+		}, (&previews.Handlers{Cluster: s.cluster}).ListKept),
 	}
 }

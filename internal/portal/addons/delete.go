@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -20,11 +21,7 @@ import (
 // Delete serves DELETE /api/portal/addon-charts/{name}.
 func (s *Service) Delete(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, error) {
 	out := apitype.DeleteAnswer{Name: c.Name, Removed: []string{}}
-	keep, err := keepValues(c)
-	if err != nil {
-		return out, err
-	}
-	generation, err := queryGeneration(c)
+	d, err := parseDeletion(c)
 	if err != nil {
 		return out, err
 	}
@@ -34,10 +31,13 @@ func (s *Service) Delete(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, er
 	if err != nil {
 		return out, err
 	}
-	if out.Resource, err = s.deleteResource(c.WriteCtx, c.Name, keep, generation); err != nil {
+	deleted, err := s.deleteAddon(c.WriteCtx, c.Name, d)
+	if err != nil {
 		return out, err
 	}
-	out.KeptValues = out.Resource && keep
+	if deleted != nil {
+		out.Resource, out.KeptValues, out.KeptData = true, deleted.values, deleted.data
+	}
 	audit.From(c.WriteCtx).SetDeleted(out.KeptValues)
 	if out.Removed, err = s.Store.Remove(c.WriteCtx, c.Name, store.SourceChart); err != nil {
 		return out, err
@@ -53,15 +53,43 @@ func (s *Service) Delete(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, er
 	return out, nil
 }
 
-func keepValues(c *httpx.Call) (bool, error) {
-	values := c.Request.URL.Query()["keepValues"]
+// deletion is a request to delete an addon.
+type deletion struct {
+	keepValues bool
+	keepData   *bool // nil follows the addon's annotation
+	generation *int64
+}
+
+// retention is what outlives a deleted addon.
+type retention struct{ values, data bool }
+
+func (d deletion) retention(addon *v1alpha1.ZaentrumAddon) retention {
+	data := ptr.Deref(d.keepData, addon.KeepsData())
+	return retention{values: d.keepValues || data, data: data}
+}
+
+func parseDeletion(c *httpx.Call) (d deletion, err error) {
+	keepValues, err := queryBool(c, "keepValues")
+	if err != nil {
+		return d, err
+	}
+	d.keepValues = ptr.Deref(keepValues, false)
+	if d.keepData, err = queryBool(c, "keepData"); err != nil {
+		return d, err
+	}
+	d.generation, err = queryGeneration(c)
+	return d, err
+}
+
+func queryBool(c *httpx.Call, name string) (*bool, error) {
+	values := c.Request.URL.Query()[name]
 	switch {
 	case len(values) == 0:
-		return false, nil
+		return nil, nil
 	case values[0] == "true" || values[0] == "false":
-		return values[0] == "true", nil
+		return new(values[0] == "true"), nil
 	}
-	return false, httpx.Malformed("keepValues must be true or false")
+	return nil, httpx.Malformed("%s must be true or false", name)
 }
 
 func queryGeneration(c *httpx.Call) (*int64, error) {
@@ -76,66 +104,82 @@ func queryGeneration(c *httpx.Call) (*int64, error) {
 	return &n, nil
 }
 
-// deleteResource records on the addon whether to keep its values, then deletes it. It reports whether the addon
-// existed.
-func (s *Service) deleteResource(ctx context.Context, name string, keep bool, generation *int64) (bool, error) {
+// deleteAddon records on the addon what to keep, then deletes it. It returns nil if the addon did not exist.
+func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (*retention, error) {
 	action := "delete addon " + name
 	var first types.UID
+	var keep retention
 	for attempt := range maxAttempts {
 		if err := backoff(ctx, attempt); err != nil {
-			return false, cluster.Fault(err, action)
+			return nil, cluster.Fault(err, action)
 		}
 		r, err := s.Cluster.Get(ctx, name)
-		if fault.CodeOf(err) == fault.NotFound {
-			if first != "" && keep { // deleted concurrently, so the values may not have been kept
-				return false, fault.New(fault.Conflict, "addon %s was deleted during the request", name)
-			}
-			return first != "", nil
-		}
-		if err != nil {
-			return false, err
+		switch missing := fault.CodeOf(err) == fault.NotFound; {
+		case missing && first == "":
+			return nil, nil
+		case missing && keep.values: // deleted concurrently, so nothing may have been kept
+			return nil, fault.New(fault.Conflict, "addon %s was deleted during the request", name)
+		case missing:
+			return &keep, nil
+		case err != nil:
+			return nil, err
 		}
 		audit.From(ctx).SetBefore(&r.Addon)
 		uid := r.Object.GetUID()
 		if first != "" && uid != first {
-			return false, fault.New(fault.Conflict, "addon %s was deleted and recreated during the request", name)
+			return nil, fault.New(fault.Conflict, "addon %s was deleted and recreated during the request", name)
 		}
-		first = uid
-		kept := r.Object.GetAnnotations()[v1alpha1.AnnotationKeepValues] == "true"
+		first, keep = uid, d.retention(&r.Addon)
 		if r.Addon.DeletionTimestamp != nil {
-			// keepValues cannot safely change once the deletion has started.
-			if kept != keep {
-				return false, fault.New(fault.Deleting, "addon %s is being deleted with keepValues=%t", name, kept)
+			// What is kept cannot safely change once the deletion has started.
+			if kept := (retention{r.Addon.KeepsValues(), r.Addon.KeepsData()}); kept != keep {
+				return nil, fault.New(fault.Deleting, "addon %s is being deleted with keepValues=%t and keepData=%t", name, kept.values, kept.data)
 			}
-			return true, nil
+			return &keep, nil
 		}
-		if err := checkGeneration(&r.Addon, generation); err != nil {
-			return false, err
+		if err := checkGeneration(&r.Addon, d.generation); err != nil {
+			return nil, err
 		}
-		// Set the finalizer together with the annotation. The operator might not add it before the deletion below.
-		held := controllerutil.ContainsFinalizer(r.Object, v1alpha1.FinalizerValues)
-		if kept != keep || held != keep {
-			r.SetAnnotation(v1alpha1.AnnotationKeepValues, strconv.FormatBool(keep))
+		if keep.record(r) {
 			r.SetTrace(ctx) // deletion increments the generation
-			if keep {
-				controllerutil.AddFinalizer(r.Object, v1alpha1.FinalizerValues)
-			} else {
-				controllerutil.RemoveFinalizer(r.Object, v1alpha1.FinalizerValues)
-			}
 			if err := s.Cluster.Save(ctx, r); cluster.IsWriteConflict(err) {
 				continue
 			} else if err != nil {
-				return false, s.Cluster.Diagnose(ctx, err, action)
+				return nil, s.Cluster.Diagnose(ctx, err, action)
 			}
 		}
 		err = s.Cluster.Delete(ctx, r)
 		switch {
 		case err == nil:
-			return true, nil
+			return &keep, nil
 		case cluster.IsWriteConflict(err):
 			continue
 		}
-		return false, s.Cluster.Diagnose(ctx, err, action)
+		return nil, s.Cluster.Diagnose(ctx, err, action)
 	}
-	return false, fault.New(fault.Conflict, "too many concurrent changes to addon %s", name)
+	return nil, fault.New(fault.Conflict, "too many concurrent changes to addon %s", name)
+}
+
+// record sets the annotations together with their finalizers, which the operator might not add before the deletion. It
+// reports whether the addon changed.
+func (keep retention) record(r *cluster.Resource) (changed bool) {
+	for key, want := range map[string]bool{v1alpha1.AnnotationKeepValues: keep.values, v1alpha1.AnnotationKeepData: keep.data} {
+		if (r.Addon.Annotations[key] == "true") != want {
+			r.SetAnnotation(key, strconv.FormatBool(want))
+			changed = true
+		}
+	}
+	if keep.data { // an operator that predates keep-data leaves this finalizer, so the PVCs are safe with it too
+		changed = controllerutil.AddFinalizer(r.Object, v1alpha1.FinalizerData) || changed
+	}
+	if keep.values {
+		return controllerutil.AddFinalizer(r.Object, v1alpha1.FinalizerValues) || changed
+	}
+	return controllerutil.RemoveFinalizer(r.Object, v1alpha1.FinalizerValues) || changed
+}
+
+// deleteResource is deleteAddon for a caller that leaves keepData to the annotation.
+func (s *Service) deleteResource(ctx context.Context, name string, keepValues bool, generation *int64) (bool, error) {
+	deleted, err := s.deleteAddon(ctx, name, deletion{keepValues: keepValues, generation: generation})
+	return deleted != nil, err
 }

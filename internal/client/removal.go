@@ -1,0 +1,41 @@
+package client
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// RemoveOptions selects what a removal keeps.
+type RemoveOptions struct {
+	KeepValues bool
+	// KeepData, if nil, follows the addon's annotation. A server without Removal.Impact ignores it, so check that first.
+	KeepData *bool
+	// Generation, unless 0, is a precondition.
+	Generation int64
+}
+
+// Remove deletes a chart addon.
+func (c *Client) Remove(ctx context.Context, name string, o RemoveOptions) (*Response[apitype.DeleteAnswer], error) {
+	query := url.Values{"keepValues": {fmt.Sprint(o.KeepValues)}}
+	if o.KeepData != nil {
+		query.Set("keepData", fmt.Sprint(*o.KeepData))
+	}
+	if o.Generation != 0 {
+		query.Set("generation", fmt.Sprint(o.Generation))
+	}
+	return call[apitype.DeleteAnswer](ctx, c, request{method: http.MethodDelete, path: addonPath(name), query: query})
+}
+
+// Kept lists the PVCs and values Secrets that removed addons left.
+func (c *Client) Kept(ctx context.Context) (*Response[apitype.KeptObjects], error) {
+	got, err := call[apitype.KeptObjects](ctx, c, request{method: http.MethodGet, path: apitype.PathKept})
+	if fault.CodeOf(err) == fault.NotFound {
+		return nil, fault.New(fault.Unavailable, "this server cannot list what removed addons left").WithHint("upgrade zae in the cluster").WithCause(err)
+	}
+	return got, err
+}

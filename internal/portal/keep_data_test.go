@@ -1,0 +1,73 @@
+package portal_test
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+)
+
+func TestDelete_KeepData(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	for name, tc := range map[string]struct {
+		query, annotation string
+		kept              bool
+	}{
+		"default":    {},
+		"parameter":  {query: "?keepData=true&keepValues=false", kept: true},
+		"annotation": {query: "?keepValues=false", annotation: "true", kept: true}, // as an older client sends it
+		"override":   {query: "?keepData=false", annotation: "true"},
+	} {
+		b.must(b.cluster.Create(t.Context(), &v1alpha1.ZaentrumAddon{
+			ObjectMeta: metav1.ObjectMeta{
+				Namespace: b.namespace, Name: name, Finalizers: []string{"example.org/hold"},
+				Annotations: map[string]string{v1alpha1.AnnotationKeepData: tc.annotation},
+			},
+			Spec: v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
+		}))
+		var removal apitype.Removal
+		b.expect(http.MethodGet, chartPath(name)+"/removal", nil, http.StatusOK, &removal)
+		if removal.Impact.KeepData != (tc.annotation == "true") {
+			t.Errorf("%s: the removal reports keepData %t", name, removal.Impact.KeepData)
+		}
+		b.expectRejected(http.MethodDelete, chartPath(name)+"?keepData=yes", nil, http.StatusBadRequest, "malformed")
+		var out apitype.DeleteAnswer
+		b.expect(http.MethodDelete, chartPath(name)+tc.query, nil, http.StatusOK, &out)
+		a := b.addon(name)
+		held := slices.Contains(a.Finalizers, v1alpha1.FinalizerData) // set even though no operator runs
+		if got := []bool{out.KeptData, out.KeptValues, a.KeepsData(), a.KeepsValues(), held}; slices.Contains(got, !tc.kept) {
+			t.Errorf("%s: keptData, keptValues, both annotations and the finalizer are %v, want all %t", name, got, tc.kept)
+		}
+	}
+	b.expectRejected(http.MethodDelete, chartPath("parameter")+"?keepData=false", nil, http.StatusConflict, "being-deleted")
+}
+
+func TestWrite_RepeatedRefusedChangeIsPlannedAgain(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), Suspend: true})
+	refuse := func(a *v1alpha1.ZaentrumAddon) {
+		planned(a)
+		a.Status.Plan.Violations, a.Status.Plan.Replan = []string{"Secret/example: exists"}, a.Annotations[v1alpha1.AnnotationReplan]
+	}
+	replanning := func() bool {
+		var doc apitype.AddonChart
+		b.expect(http.MethodGet, chartPath("example"), nil, http.StatusOK, &doc)
+		return doc.Replanning
+	}
+	for range 2 {
+		b.setStatus("example", refuse)
+		if replanning() {
+			t.Fatal("the operator has answered, but the plan is reported as outdated")
+		}
+		b.patchExample(`{"adopt":"helm:example"}`)
+		if !replanning() {
+			t.Fatal("the old refusal is reported as the result of the repeated request")
+		}
+	}
+}

@@ -1,0 +1,41 @@
+package previews
+
+import (
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+// ListKept serves GET /api/portal/addon-kept-objects.
+func (h *Handlers) ListKept(c *httpx.Call, _ httpx.Empty) (apitype.KeptObjects, error) {
+	out := apitype.KeptObjects{Objects: []v1alpha1.KeptObject{}}
+	if err := h.checkLimit(c.Ctx); err != nil {
+		return out, err
+	}
+	p := &v1alpha1.ZaentrumAddonPreview{
+		ObjectMeta: metav1.ObjectMeta{Namespace: h.Cluster.Namespace, GenerateName: "kept-"},
+		Spec:       v1alpha1.PreviewSpec{ListKept: true},
+	}
+	if err := h.Cluster.API.Create(c.Ctx, p, cluster.FieldManager); apierrors.IsInvalid(err) {
+		return out, fault.New(fault.Unavailable, "the installed ZaentrumAddonPreview CRD cannot list kept objects").
+			WithHint("apply this release's CRDs, for example with zae install")
+	} else if err != nil {
+		return out, clusterFault(err, "create previews")
+	}
+	defer h.delete(c.Ctx, p)
+	result, err := h.wait(c.Ctx, p)
+	if err != nil {
+		return out, err
+	}
+	if result.Phase != v1alpha1.PhasePlanned {
+		return out, fault.New(fault.Unavailable, "the operator cannot list kept objects: %s", result.Message).
+			WithHint("check that the operator is up to date")
+	}
+	out.Objects = append(out.Objects, result.Kept...)
+	return out, nil
+}
