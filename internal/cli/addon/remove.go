@@ -22,11 +22,12 @@ import (
 
 type removeOptions struct {
 	changeFlags
-	keep bool
+	client.RemoveOptions
 }
 
 func newRemove(a *cmdutil.App) *cobra.Command {
 	var o removeOptions
+	var keepData bool
 	cmd := &cobra.Command{
 		Use:     "remove NAME",
 		Aliases: []string{"rm"},
@@ -36,17 +37,28 @@ func newRemove(a *cmdutil.App) *cobra.Command {
 		Long: `Remove an addon: its objects, its registration and, unless you pass --keep-values, its secret inputs
 and generated values. Data encrypted with a generated value is unreadable without it.
 
+--keep-data keeps the PVCs and the values. A new addon of the same name takes them back, and
+zae addon list --kept lists them. It is the default for an addon with the annotation
+zaentrum.io/keep-data; pass --keep-data=false to delete such an addon's data.
+
 zae first lists what will be deleted. If that includes data, you must type the addon's name to
 confirm. Afterwards, zae prints the command to add the addon again.
 
 An addon that was registered by address is only unregistered and keeps running.`,
-		Example: `  zae addon remove example --keep-values
+		Example: `  zae addon remove example --keep-data
+  zae addon remove example --keep-values
   zae addon remove example --yes`,
 		Args:    cmdutil.ExactArgs("NAME"),
 		PreRunE: checkNameArg,
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runRemove(ctx, a, args[0], &o) }),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("keep-data") {
+				o.KeepData = &keepData
+			}
+			return runRemove(cmd.Context(), a, args[0], &o)
+		},
 	}
-	cmd.Flags().BoolVar(&o.keep, "keep-values", false, "keep secret inputs and generated values for a reinstall")
+	cmd.Flags().BoolVar(&keepData, "keep-data", false, "keep the PVCs for a reinstall; implies --keep-values")
+	cmd.Flags().BoolVar(&o.KeepValues, "keep-values", false, "keep secret inputs and generated values for a reinstall")
 	o.register(cmd.Flags(), false)
 	o.registerDryRun(cmd.Flags())
 	return cmd
@@ -68,43 +80,37 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	if err != nil {
 		return err
 	}
-	var retained map[string]bool
-	if before != nil {
-		if retained = retainedSecrets(ctx, ch.c, name); ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
+	l, err := loadRemoval(ctx, ch.c, before, o.RemoveOptions)
+	if err != nil {
+		return err
 	}
 	warnManaged(a, before, reapplyRecreates)
-	l := planRemoval(before, o.keep, retained)
-	if before != nil && !listsObjects(before) {
-		if l.addDeployed(ctx, ch.c, name); ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-	}
 	if o.dryRun {
 		if before == nil {
 			return fault.New(fault.NotFound, "addon %s not found", name).WithHint("see: zae addon list")
 		}
-		return l.printDryRun(a, o.output, name, func() { printRemoval(a.Out, name, before, l) })
+		return l.printDryRun(a, o.output, name, func() { l.print(a.Out, name, before) })
 	}
-	var read int64 // the generation that the user confirmed; the delete is conditional on it
+	request := o.RemoveOptions
+	if l.keepData { // as shown, even if the annotation is removed meanwhile
+		request.KeepData = new(true)
+	}
+	deletedClaims, keptClaims := l.claims()
 	if !o.yes {
-		if before != nil {
-			read = before.Generation
-		}
-		printRemoval(a.Err, name, before, l)
+		request.Generation = l.Generation // the one that the user confirms
+		l.print(a.Err, name, before)
 		if err := confirmRemoval(ctx, a, name, l); err != nil {
 			a.Err.Printf("%s was not removed\n", name)
 			return err
 		}
 	} else {
-		for _, claim := range l.claims {
+		for _, claim := range deletedClaims {
 			a.Err.Printf("deleting %s; its data may be lost\n", claim)
 		}
 		l.printIncomplete(a.Err, name)
 	}
 	writeCtx, cancel := a.WriteContext(ctx)
-	removed, err := ch.c.Delete(writeCtx, name, o.keep, read)
+	removed, err := ch.c.Remove(writeCtx, name, request)
 	cancel()
 	if err != nil {
 		if fault.CodeOf(err) == fault.Conflict {
@@ -116,35 +122,23 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		}
 		return err
 	}
+	if l.keepData && removed.Doc.Resource && !removed.Doc.KeptData { // an older replica answered
+		return fault.New(fault.Unavailable, "%s is being removed, but the server did not confirm that its data is kept", name).
+			WithHint("to check: zae addon list --kept")
+	}
 	if removed.Doc.Resource {
 		if err := waitDeleted(ctx, a, ch.c, name, o.timeout); err != nil {
 			return err
 		}
 	}
 	return a.Print(o.output, removed.Raw, []string{removed.Doc.Name}, func() {
-		kept := func(secret string) bool { return removed.Doc.KeptValues || retained[secret] }
-		rows := slices.DeleteFunc(valuesSecrets(before, retained), func(r keptSecret) bool { return !kept(r.name) })
-		printRemoved(a, &removed.Doc, rows)
+		kept := func(secret string) bool { return removed.Doc.KeptValues || slices.Contains(l.KeptSecrets, secret) }
+		rows := slices.DeleteFunc(valuesSecrets(before, l.KeptSecrets), func(r keptSecret) bool { return !kept(r.name) })
+		printRemoved(a, &removed.Doc, keptClaims, rows)
 		if before != nil {
 			printReinstall(a, before, kept)
 		}
 	})
-}
-
-// retainedSecrets returns the Secrets that survive even without --keep-values, such as those kept from an earlier addon
-// of the same name. It is best effort: an error must not block the removal.
-func retainedSecrets(ctx context.Context, c *client.Client, name string) map[string]bool {
-	got, err := c.ValuesSecrets(ctx, name)
-	if err != nil {
-		return nil
-	}
-	out := map[string]bool{}
-	for _, s := range got.Doc.Secrets {
-		if s.Kept {
-			out[s.Name] = true
-		}
-	}
-	return out
 }
 
 // confirmRemoval requires typing the addon's name if data would be lost.
@@ -163,7 +157,7 @@ func waitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, name str
 		return nil
 	case errors.Is(err, watch.ErrTimeout):
 		return fault.New(fault.NotReady, "%s is still being removed after %s", name, timeout).
-			WithHint("to check: zae addon status %s", name)
+			WithHint("is the operator running? to check: zae addon status %s", name)
 	case err != nil && ctx.Err() != nil:
 		return fault.From(err).WithHint("the removal continues; to check: zae addon status %s", name)
 	default:
@@ -171,11 +165,14 @@ func waitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, name str
 	}
 }
 
-func printRemoved(a *cmdutil.App, doc *apitype.DeleteAnswer, kept []keptSecret) {
+func printRemoved(a *cmdutil.App, doc *apitype.DeleteAnswer, claims []v1alpha1.ObjectRef, kept []keptSecret) {
 	var t ui.Table
 	t.Row("removed", "addon "+doc.Name)
 	for _, row := range doc.Removed {
 		t.Row("removed", row)
+	}
+	for _, claim := range claims {
+		t.Row("kept", claim)
 	}
 	for _, r := range kept {
 		t.Row("kept", "Secret/"+r.name, strings.Join(r.paths, ", "))
@@ -193,7 +190,7 @@ type keptSecret struct {
 }
 
 // valuesSecrets returns the Secrets that an addon references, and the Secret of its generated values.
-func valuesSecrets(doc *apitype.AddonChart, retained map[string]bool) []keptSecret {
+func valuesSecrets(doc *apitype.AddonChart, retained []string) []keptSecret {
 	if doc == nil {
 		return nil
 	}
@@ -204,15 +201,8 @@ func valuesSecrets(doc *apitype.AddonChart, retained map[string]bool) []keptSecr
 		}
 	}
 	name := v1alpha1.GeneratedSecretName(doc.Name)
-	if retained[name] {
-		in[name] = nil
-	}
-	if doc.Plan != nil {
-		for _, input := range doc.Plan.Inputs {
-			if input.State == v1alpha1.InputGenerated {
-				in[name] = append(in[name], input.Path)
-			}
-		}
+	if generated := doc.GeneratedPaths(); len(generated) > 0 || slices.Contains(retained, name) {
+		in[name] = generated
 	}
 	var out []keptSecret
 	for _, name := range slices.Sorted(maps.Keys(in)) {
@@ -302,7 +292,7 @@ func removeExternal(ctx context.Context, a *cmdutil.App, c *client.Client, exter
 		return err
 	}
 	return a.Print(o.output, removed.Raw, []string{removed.Doc.Name}, func() {
-		printRemoved(a, &removed.Doc, nil)
+		printRemoved(a, &removed.Doc, nil, nil)
 		a.Err.Printf("to add it again: %s\n", ui.CommandLine("zae addon add", external.Doc.Address))
 	})
 }

@@ -136,6 +136,9 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 		}
 	}
 	chart := omitEmpty(map[string]any{"ref": r.Spec.Chart.Ref, "version": r.Spec.Chart.Version, "digest": r.Spec.Chart.Digest})
+	if strings.HasPrefix(r.Spec.Chart.Ref, "https://") { // the URL selects the version, so editing this field would do nothing
+		delete(chart, "version")
+	}
 	spec := map[string]any{"chart": chart}
 	if len(tree) > 0 {
 		spec["values"] = tree

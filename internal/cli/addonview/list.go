@@ -22,6 +22,7 @@ import (
 // NewList returns the zae addon list command.
 func NewList(a *cmdutil.App) *cobra.Command {
 	var o viewOptions
+	var kept bool
 	cmd := &cobra.Command{
 		Use:     "list",
 		Aliases: []string{"ls"},
@@ -29,15 +30,24 @@ func NewList(a *cmdutil.App) *cobra.Command {
 		Long: `List all addons, whether installed from a chart or registered by address.
 
 With --watch, print changes until you press Ctrl-C. With -o json, each change prints the whole list
-on one line.`,
+on one line.
+
+With --kept, list the PVCs and values Secrets that removed addons left instead.`,
 		Example: `  zae addon list
-  zae addon list -o json`,
+  zae addon list -o json
+  zae addon list --kept`,
 		Args: cmdutil.ExactArgs(),
-		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runList(ctx, a, &o) }),
+		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error {
+			if kept {
+				return runListKept(ctx, a, &o)
+			}
+			return runList(ctx, a, &o)
+		}),
 	}
 	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVar(&o.json, "json", false, "print a JSON array of addons, without the enclosing object of -o json")
 	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "watch for changes")
+	cmd.Flags().BoolVar(&kept, "kept", false, "list the data and values that removed addons left")
 	return cmd
 }
 
@@ -126,6 +136,8 @@ func readyText(components []v1alpha1.Component) string {
 
 func registeredText(registered bool, why string) string {
 	switch {
+	case registered && why != "":
+		return "yes, but the last fetch failed: " + why
 	case registered:
 		return "yes"
 	case why != "":

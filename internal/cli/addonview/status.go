@@ -88,6 +88,9 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	if doc.Pending != nil {
 		t.Row("pending", doc.Pending.Summary)
 	}
+	for _, object := range doc.PendingPrune {
+		t.Row("to be deleted", object.String()+", once the revision is healthy")
+	}
 	if doc.ManagedBy != "" {
 		t.Row("managed by", doc.ManagedBy)
 	}

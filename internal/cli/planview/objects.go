@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/lazy"
+	addonplan "zaentrum.io/zae/internal/plan"
 )
 
 // PrintObjects prints the objects that change and returns the number of objects per operation.
@@ -21,6 +22,11 @@ func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 	}
 	t := ui.Table{Indent: "  "}
 	t.Header(ui.Style(ui.Faint, "op"), ui.Style(ui.Faint, "object"), ui.Style(ui.Faint, "change"), ui.Style(ui.Faint, "waits for"))
+	data, when := deletedData(plan)
+	for _, o := range data {
+		n["delete"]++
+		t.Row(ui.Style(ui.Bad, "delete"), ui.Style(ui.Bad, o.String()), "no longer in the chart; its data may be lost", when)
+	}
 	for _, o := range plan.Objects {
 		m, modified := modifiedObject(plan.Changes.Modified, o)
 		change := strings.Join(append(imageChanges(plan.Changes.Images, o), changedFields(plan.Changes, m)...), ", ")
@@ -47,12 +53,10 @@ func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 		}
 	}
 	for _, o := range plan.Changes.Removed {
-		n["delete"]++
-		change := "no longer in the chart"
-		if o.Kind == "PersistentVolumeClaim" {
-			change += "; its data may be lost"
+		if !slices.Contains(data, o) {
+			n["delete"]++
+			t.Row(ui.Style(ui.Bad, "delete"), o, "no longer in the chart", "deletion")
 		}
-		t.Row(ui.Style(ui.Bad, "delete"), o, change, "deletion")
 	}
 	if n["keep"] > 0 {
 		if len(n) == 1 {
@@ -62,6 +66,15 @@ func (v *View) PrintObjects(p *ui.Printer) map[string]int {
 	}
 	t.Print(p)
 	return n
+}
+
+// deletedData returns the data that a plan deletes, and what the deletion waits for. An older operator neither lists the
+// data nor waits.
+func deletedData(p *v1alpha1.Plan) (data []v1alpha1.ObjectRef, waitsFor string) {
+	if len(p.DeletesData) > 0 {
+		return p.DeletesData, "a healthy revision"
+	}
+	return addonplan.Data(p.Changes.Removed), "deletion"
 }
 
 func modifiedObject(list []v1alpha1.ModifiedObject, o v1alpha1.ObjectRef) (v1alpha1.ModifiedObject, bool) {
@@ -99,7 +112,7 @@ func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string
 }
 
 // ownershipField matches the metadata that every adoption changes, which would crowd out the other fields.
-var ownershipField = lazy.Regexp(`metadata\.(ownerReferences|annotations\[meta\.helm\.sh/|labels\[(zaentrum\.io/|app\.kubernetes\.io/(managed-by|part-of)]))`)
+var ownershipField = lazy.Regexp(`metadata\.(ownerReferences|annotations\[(meta\.helm\.sh/|zaentrum\.io/owner])|labels\[(zaentrum\.io/|app\.kubernetes\.io/(managed-by|part-of)]))`)
 
 func summarizeFields(fields []string, skipImages bool) []string {
 	var out []string

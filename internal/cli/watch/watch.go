@@ -80,8 +80,8 @@ func ConflictError(name string, actual, expected int64) error {
 		WithHint("see: zae addon status %s", name)
 }
 
-// adoptEchoTimeout limits the wait for Plan.Adopt to match the adoption annotation. Older operators and CRDs never
-// report that field.
+// adoptEchoTimeout limits the wait for a plan to reflect the adopt and replan annotations. Older operators and CRDs never
+// report them.
 const adoptEchoTimeout = 30 * time.Second
 
 // Plan waits until the operator has planned the given generation.
@@ -93,9 +93,9 @@ func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, ge
 		if update.Doc.Generation > generation {
 			return false, ConflictError(name, update.Doc.Generation, generation)
 		}
-		// Changing the adoption annotation does not change the generation, so also wait for Plan.Adopt to match it.
+		// Changing an annotation does not change the generation, so also wait for the plan to reflect it.
 		doc := &update.Doc
-		stale := doc.Suspended && doc.Plan != nil && doc.Plan.Adopt != doc.Adopt && time.Now().Before(echoBy)
+		stale := doc.Suspended && doc.Plan != nil && (doc.Plan.Adopt != doc.Adopt || doc.Replanning) && time.Now().Before(echoBy)
 		return doc.ObservedGeneration >= generation && !stale, nil
 	}
 	noticeAt := time.Now().Add(a.Timing.PlanNotice)

@@ -1,0 +1,49 @@
+package addonview
+
+import (
+	"context"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/plan"
+)
+
+func runListKept(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
+	if o.watch || o.json {
+		return fault.New(fault.Usage, "--kept cannot be combined with --watch or --json").WithHint("for JSON, use -o json")
+	}
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	got, err := c.Kept(ctx)
+	if err != nil {
+		return err
+	}
+	names := cmdutil.Names(got.Doc.Objects, func(k v1alpha1.KeptObject) string { return k.Kind + "/" + k.Name })
+	return a.Print(o.output, got.Raw, names, func() { printKept(a, got.Doc.Objects) })
+}
+
+func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
+	if len(objects) == 0 {
+		a.Err.Printf("removed addons left no data or values\n")
+		return
+	}
+	var t ui.Table
+	t.Header("ADDON", "OBJECT", "SIZE", "TO USE IT AGAIN")
+	for _, k := range objects {
+		ref := v1alpha1.ObjectRef{Kind: k.Kind, Name: k.Name}
+		reuse := "zae addon add REF --name " + k.Addon
+		switch {
+		case k.NeedsAdoption:
+			reuse = "zae addon adopt " + k.Addon + " --chart REF"
+		case !plan.IsData(ref) && k.Name != v1alpha1.GeneratedSecretName(k.Addon):
+			reuse += " --secret-ref PATH=" + k.Name
+		}
+		t.Row(k.Addon, ref, ui.OrDash(k.Size), reuse)
+	}
+	t.Print(a.Out)
+	a.Err.Printf("to delete one permanently: kubectl delete OBJECT in the platform's namespace\n")
+}
