@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest'
 import type { Addon, AddonChart, AuditEntry, Plan } from '../api/types'
 import { parseValuesErrors } from './plan-errors'
 import { lastWrites, describeTransition } from './last-change'
-import { losesData, removalImpact } from './removal-impact'
 import { defaultName, isOlder, parseReference } from './reference'
 import { summarizeKinds, sortObjects, countByOp, planRows } from './plan-rows'
 import { mergeAddons } from './watch'
@@ -97,67 +96,12 @@ it('does not list an adopted object as unchanged', () => {
   expect(planRows({ objects: [pvc], changes: { adopted: [pvc] } })).toMatchObject([{ op: 'adopt', object: pvc }])
 })
 
-describe('removal impact', () => {
-  const doc: AddonChart = {
-    name: 'a',
-    chart: { ref: 'oci://r/a' },
-    suspended: false,
-    phase: 'Ready',
-    generation: 1,
-    observedGeneration: 1,
-    components: [],
-    jobs: [],
-    values: {},
-    secretKeys: ['db.url'],
-    secretRefs: {},
-    registered: true,
-    lastAppliedChart: { ref: 'oci://r/a' },
-    plan: {
-      valuesSchema: '{}',
-      inputs: [
-        { path: 'key', state: 'generated' },
-        { path: 'db.url', state: 'set' },
-      ],
-      objects: [
-        { kind: 'Deployment', name: 'a' },
-        { kind: 'PersistentVolumeClaim', name: 'data' },
-      ],
-    },
-  }
-
-  const noPVCs = { pvcs: [] }
-
-  it('includes generated values and secrets', () => {
-    const loss = removalImpact(doc, false)
-    expect(loss).toMatchObject({ generated: ['key'], secrets: ['db.url'], ran: true })
-    expect(losesData(loss, noPVCs)).toBe(true)
-  })
-
-  it('loses no data with kept values and no PVC', () => {
-    expect(losesData(removalImpact(doc, true), noPVCs)).toBe(false)
-    expect(losesData(removalImpact(doc, true), { pvcs: ['data'] })).toBe(true)
-    expect(losesData(removalImpact(doc, true), { pvcs: [], incomplete: true })).toBe(true)
-  })
-
-  it('excludes Secrets kept from a previous install', () => {
-    const noClaim = { ...doc, secretKeys: ['db.url', 'token'], secretRefs: { 'db.url': { name: 'old', key: 'db.url' }, token: { name: 'new', key: 'token' } }, plan: { ...doc.plan, objects: [] } }
-    const secret = (name: string, kept: boolean, generated = false) => ({ name, keys: [], kept, generated, referenced: [], seen: true })
-    const loss = removalImpact(noClaim, false, [secret('old', true), secret('new', false), secret('the-generated', true, true), secret('unreferenced', true)])
-    expect(loss).toMatchObject({ secrets: ['token'], generated: [], retained: ['old', 'the-generated'] })
-    expect(losesData(loss, noPVCs)).toBe(false)
-  })
-
-  it('loses no data if never installed', () => {
-    const planned: AddonChart = { ...doc, suspended: true }
-    delete planned.lastAppliedChart
-    expect(losesData(removalImpact(planned, false), noPVCs)).toBe(false)
-  })
-
-  it('assumes generated values without a plan', () => {
-    const blind: AddonChart = { ...doc }
-    delete blind.plan
-    expect(losesData(removalImpact(blind, false), noPVCs)).toBe(true)
-  })
+it('lists the data that a plan deletes first', () => {
+  const pvc = { kind: 'PersistentVolumeClaim', name: 'data' }
+  const service = { kind: 'Service', name: 'old' }
+  const deployment = { kind: 'Deployment', name: 'new' }
+  const rows = planRows({ objects: [deployment], deletesData: [pvc], changes: { added: [deployment], removed: [service, pvc] } })
+  expect(rows).toMatchObject([{ op: 'delete', object: pvc, waitsFor: 'a healthy revision' }, { object: deployment }, { object: service }])
 })
 
 describe('addon list', () => {

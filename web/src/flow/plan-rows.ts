@@ -16,7 +16,7 @@ const sameObject = (a: ObjectRef) => (b: ObjectRef) => a.kind === b.kind && a.na
 
 export const nameOf = (o: ObjectRef) => `${o.kind}/${o.name}`
 
-/** Returns one row per object, including unchanged ones. */
+/** Returns one row per object, including unchanged ones. Deleted data comes first. */
 export function planRows(plan: Plan): Row[] {
   const changes = plan.changes ?? {}
   const rows = (plan.objects ?? []).map((object): Row => {
@@ -33,11 +33,14 @@ export function planRows(plan: Plan): Row[] {
     if (object.kind === 'Job') return row('update', reason, '')
     return row('update', reason || 'values or chart changed')
   })
-  const removed = (changes.removed ?? []).map((object): Row => {
-    const reason = object.kind === 'PersistentVolumeClaim' ? 'no longer in the chart; its data may be deleted' : 'no longer in the chart'
-    return { op: 'delete', object, reason, waitsFor: 'deletion' }
-  })
-  return [...rows, ...removed]
+  const data = (plan.deletesData ?? []).map((object): Row => ({ op: 'delete', object, reason: 'no longer in the chart; its data may be deleted', waitsFor: 'a healthy revision' }))
+  const removed = (changes.removed ?? []).filter((object) => !deletesData(plan, object)).map((object): Row => ({ op: 'delete', object, reason: 'no longer in the chart', waitsFor: 'deletion' }))
+  return [...data, ...rows, ...removed]
+}
+
+/** Whether the server lists the object as data that the plan deletes. */
+export function deletesData(plan: Plan | undefined, object: ObjectRef): boolean {
+  return (plan?.deletesData ?? []).some(sameObject(object))
 }
 
 export function countByOp(rows: Row[]): Record<Op, number> {

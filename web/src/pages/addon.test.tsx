@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { Install } from '../api/types'
+import type { Install, RemovalImpact } from '../api/types'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, pending, problem } from '../testing/fake-server'
 import { click, waitForPage, visit } from '../testing/visit'
@@ -190,9 +190,37 @@ describe('removal', () => {
     ],
   }
 
+  function answerRemoval(pvcs: string[], impact: Partial<RemovalImpact>) {
+    const defaults = { keepData: false, losesVolumes: pvcs.length > 0, losesKeys: false, secretInputs: [], generatedValues: [], keptSecrets: [] }
+    instance.always('GET /addon-charts/example/removal', () => json({ name: 'example', generation: 1, objects: [], pvcs, valuesSecrets: [], rows: [], impact: { ...defaults, ...impact } }))
+  }
+
+  it('keeps data and values without asking for the name', async () => {
+    instance.put('example', { plan })
+    visit(instance, { page: 'remove', name: 'example' })
+    fireEvent.click(await screen.findByLabelText('Keep data'))
+    expect(screen.getByText('PersistentVolumeClaim/data').closest('p')?.textContent).toBe('Kept: PersistentVolumeClaim/data')
+    expect(screen.queryByLabelText(/Type "example"/)).toBeNull()
+    fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
+    await waitForPage('Addons')
+    expect(instance.writes()).toEqual([['DELETE /addon-charts/example?keepValues=true&generation=1&keepData=true', undefined]])
+  })
+
+  it('follows the keep-data annotation until it is unchecked', async () => {
+    answerRemoval(['data'], { keepData: true })
+    instance.put('example', { plan })
+    visit(instance, { page: 'remove', name: 'example' })
+    const keep = await screen.findByLabelText<HTMLInputElement>('Keep data')
+    expect(keep.checked).toBe(true)
+    fireEvent.click(keep)
+    fireEvent.change(screen.getByLabelText(/Type "example"/), { target: { value: 'example' } })
+    fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
+    await waitForPage('Addons')
+    expect(instance.writes()).toEqual([['DELETE /addon-charts/example?keepValues=false&generation=1&keepData=false', undefined]])
+  })
+
   it('excludes kept Secrets', async () => {
-    const secret = { name: 'zaentrum-addon-example-generated', keys: ['config.key'], kept: true, generated: true, referenced: [], seen: true }
-    instance.always('GET /addon-charts/example/values-secrets', () => Response.json({ name: 'example', secrets: [secret] }))
+    answerRemoval([], { keptSecrets: ['zaentrum-addon-example-generated'] })
     instance.put('example', { plan: { ...plan, objects: [{ kind: 'Deployment', name: 'example' }] } })
     visit(instance, { page: 'remove', name: 'example' })
     await waitForPage('Remove example')

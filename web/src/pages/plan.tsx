@@ -1,5 +1,5 @@
 import type { MouseEvent } from 'react'
-import type { AddonChart, Finding, ObjectDiff, Plan } from '../api/types'
+import type { AddonChart, Finding, ObjectDiff, ObjectRef, Plan } from '../api/types'
 import { chartFailed, parseValuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { groupWarnings, matchFindings } from '../flow/findings'
 import { isOlder, redactReference } from '../flow/reference'
@@ -29,12 +29,43 @@ export function PlanView({ doc, diff }: { doc: AddonChart; diff: ObjectDiff[] })
   return (
     <div className="stack wide">
       <Blockers doc={doc} plan={plan} />
+      <DeletedData plan={plan} />
       <ChartCard doc={doc} plan={plan} />
       <ChangesCard plan={plan} />
       <FieldDiffs diff={diff} />
       <Workloads plan={plan} />
       <Warnings plan={plan} />
     </div>
+  )
+}
+
+function DeletedData({ plan }: { plan: Plan }) {
+  if (!plan.deletesData?.length) return null
+  return (
+    <Notice kind="warn" title="This plan deletes data once the new revision is healthy">
+      <ObjectList label="data to delete" objects={plan.deletesData} />
+    </Notice>
+  )
+}
+
+/** Lists the objects that an installed plan has not deleted yet. */
+export function PendingPruneNotice({ doc }: { doc: AddonChart }) {
+  if (!doc.pendingPrune?.length) return null
+  return (
+    <Notice kind="warn" title="Pending deletion">
+      <p>The chart no longer renders these objects. They are deleted once this revision is healthy; until then, a rollback finds them intact.</p>
+      <ObjectList label="objects pending deletion" objects={doc.pendingPrune} />
+    </Notice>
+  )
+}
+
+function ObjectList({ label, objects }: { label: string; objects: ObjectRef[] }) {
+  return (
+    <ul className="list-plain mono" aria-label={label}>
+      {objects.map((o) => (
+        <li key={nameOf(o)}>{nameOf(o)}</li>
+      ))}
+    </ul>
   )
 }
 

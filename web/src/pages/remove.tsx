@@ -1,7 +1,6 @@
 import { useCallback, useEffect, useState, type ReactNode, type SyntheticEvent } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
-import type { Addon, AddonChart } from '../api/types'
-import { losesData, removalImpact } from '../flow/removal-impact'
+import type { Addon, AddonChart, Removal, RemovalImpact } from '../api/types'
 import { nameOf } from '../flow/plan-rows'
 import { useAddon, useFetch } from '../flow/watch'
 import { useIsCurrentPage, useRouter } from '../router'
@@ -49,21 +48,23 @@ function RemoveChart({ doc, planned, onRequested, onChanged }: { doc: AddonChart
   const { api, flash } = useServices()
   const { go } = useRouter()
   const isCurrentPage = useIsCurrentPage()
-  const [keep, setKeep] = useState(false)
+  const [valuesChecked, setValuesChecked] = useState(false)
+  /** Until the user chooses, the addon's annotation decides. */
+  const [dataChecked, setDataChecked] = useState<boolean>()
   const [typed, setTyped] = useState('')
   const [invalid, setInvalid] = useState('')
   const [error, setError] = useState<ApiError>()
   const [conflict, setConflict] = useState(false)
   const [sending, setSending] = useState(false)
   const { name } = doc
-  // If this request fails, assume that nothing is kept.
-  const secrets = useFetch(useCallback((signal: AbortSignal) => api.valuesSecrets(name, signal), [api, name]))
-  const loss = removalImpact(doc, keep, secrets.doc?.secrets)
   // oxlint-disable-next-line react/exhaustive-deps -- reload when the deployed objects may have changed
   const listing = useFetch(useCallback((signal: AbortSignal) => api.removal(name, signal), [api, name, doc.generation, doc.observedGeneration]))
   const removal = listing.doc
-  if (!removal) return listing.error ? <ErrorNotice error={listing.error} onRetry={listing.reload} /> : <Skeleton label="Loading" />
-  const data = losesData(loss, removal)
+  const impact = removal?.impact
+  if (!removal || !impact) return listing.error ? <ErrorNotice error={listing.error} onRetry={listing.reload} /> : <Skeleton label="Loading" />
+  const keepData = dataChecked ?? impact.keepData
+  const keepValues = valuesChecked || keepData
+  const data = (impact.losesVolumes && !keepData) || (impact.losesKeys && !keepValues)
   const deleting = doc.deleting === true
 
   const submit = async (e: SyntheticEvent) => {
@@ -78,9 +79,10 @@ function RemoveChart({ doc, planned, onRequested, onChanged }: { doc: AddonChart
     setError(undefined)
     setConflict(false)
     setSending(true)
-    onRequested(planned ? `${name} was cancelled; nothing was installed` : keep ? `${name} was removed; its secrets and generated values were kept` : `${name} was removed`)
+    const kept = keepData ? '; its data, secrets and generated values were kept' : keepValues ? '; its secrets and generated values were kept' : ''
+    onRequested(planned ? `${name} was cancelled; nothing was installed` : `${name} was removed${kept}`)
     try {
-      await api.remove(name, keep, removal.generation)
+      await api.remove(name, keepValues, removal.generation, keepData || dataChecked)
     } catch (err) {
       onRequested(undefined)
       const problem = asApiError(err)
@@ -127,40 +129,54 @@ function RemoveChart({ doc, planned, onRequested, onChanged }: { doc: AddonChart
           }
         >
           <div className="stack">
-            <ul className="list-plain">
-              {removal.pvcs.map((pvc) => (
-                <li key={pvc} className="bad-text">
-                  <span className="mono">PersistentVolumeClaim/{pvc}</span>: its data may be deleted
-                </li>
-              ))}
-              {removal.incomplete && loss.ran ? <li className="bad-text">Any other objects of this addon, including PVCs. It has no usable plan, so this list may be incomplete.</li> : null}
-              {removal.objects.map((o) => (
-                <li key={nameOf(o)} className="mono">
-                  {nameOf(o)}
-                </li>
-              ))}
-              {!loss.kept && loss.secrets.length > 0 ? <li>Secret inputs: {loss.secrets.join(', ')}</li> : null}
-              {!loss.kept && loss.generated.length > 0 ? (
-                <li className={loss.ran ? 'bad-text' : undefined}>
-                  Generated values: {loss.generated.join(', ')}
-                  {loss.ran ? ' (data encrypted with them becomes unreadable)' : ' (never used)'}
-                </li>
-              ) : null}
-              {!loss.kept && loss.generated.length === 0 && loss.unknown && loss.ran ? <li className="bad-text">Any generated values (data encrypted with them becomes unreadable)</li> : null}
-              <li>Portal registration: app, tiles and slots</li>
-            </ul>
-            {loss.kept ? <p className="good-text">Kept: secrets and generated values</p> : null}
-            {!loss.kept && loss.retained.length > 0 ? (
-              <p className="good-text">
-                Kept from a previous install: <span className="mono">{loss.retained.join(', ')}</span>
-              </p>
+            <Deletions removal={removal} impact={impact} keepData={keepData} keepValues={keepValues} />
+            {impact.losesVolumes || impact.keepData ? (
+              <Checkbox id="remove-keep-data" label="Keep data" help="Keep the PVCs and values. A later install with the same name takes them back" checked={keepData} onChange={(e) => setDataChecked(e.target.checked)} />
             ) : null}
-            {keep || loss.secrets.length + loss.generated.length > 0 || loss.unknown ? (
-              <Checkbox id="remove-keep" label="Keep values" help="Keep secrets and generated values for a later install with the same name" checked={keep} onChange={(e) => setKeep(e.target.checked)} />
+            {keepValues || impact.losesKeys || impact.secretInputs.length + impact.generatedValues.length > 0 ? (
+              <Checkbox id="remove-keep" label="Keep values" help="Keep secrets and generated values for a later install with the same name" checked={keepValues} disabled={keepData} onChange={(e) => setValuesChecked(e.target.checked)} />
             ) : null}
           </div>
         </Card>
       </form>
+    </>
+  )
+}
+
+/** Lists what is deleted, data first, and then what is kept. */
+function Deletions({ removal, impact, keepData, keepValues }: { removal: Removal; impact: RemovalImpact; keepData: boolean; keepValues: boolean }) {
+  const pvcs = removal.pvcs.map((name) => nameOf({ kind: 'PersistentVolumeClaim', name }))
+  const generated = impact.generatedValues.join(', ')
+  return (
+    <>
+      <ul className="list-plain">
+        {(keepData ? [] : pvcs).map((pvc) => (
+          <li key={pvc} className="bad-text">
+            <span className="mono">{pvc}</span>: its data may be deleted
+          </li>
+        ))}
+        {removal.incomplete && impact.losesVolumes && !keepData ? <li className="bad-text">Any other objects of this addon, including PVCs. It has no usable plan, so this list may be incomplete.</li> : null}
+        {!keepValues && impact.losesKeys ? <li className="bad-text">{generated ? `Generated values: ${generated}` : 'Any generated values'} (data encrypted with them becomes unreadable)</li> : null}
+        {!keepValues && !impact.losesKeys && generated ? <li>Generated values: {generated} (never used)</li> : null}
+        {!keepValues && impact.secretInputs.length > 0 ? <li>Secret inputs: {impact.secretInputs.join(', ')}</li> : null}
+        {removal.objects.map((o) => (
+          <li key={nameOf(o)} className="mono">
+            {nameOf(o)}
+          </li>
+        ))}
+        <li>Portal registration: app, tiles and slots</li>
+      </ul>
+      {keepData && pvcs.length > 0 ? (
+        <p className="good-text">
+          Kept: <span className="mono">{pvcs.join(', ')}</span>
+        </p>
+      ) : null}
+      {keepValues ? <p className="good-text">Kept: secrets and generated values</p> : null}
+      {!keepValues && impact.keptSecrets.length > 0 ? (
+        <p className="good-text">
+          Kept from a previous install: <span className="mono">{impact.keptSecrets.join(', ')}</span>
+        </p>
+      ) : null}
     </>
   )
 }

@@ -202,7 +202,10 @@ export class FakeServer {
       case 'GET removal': {
         const objects = doc.lastAppliedChart ? (doc.plan?.objects ?? []) : []
         const pvcs = objects.filter((o) => o.kind === 'PersistentVolumeClaim')
-        return json({ name, generation: doc.generation, objects: objects.filter((o) => !pvcs.includes(o)), pvcs: pvcs.map((o) => o.name), valuesSecrets: [], rows: [] })
+        const generatedValues = (doc.plan?.inputs ?? []).filter((i) => i.state === 'generated').map((i) => i.path)
+        const losesKeys = doc.lastAppliedChart !== undefined && generatedValues.length > 0
+        const impact = { keepData: false, losesVolumes: pvcs.length > 0, losesKeys, secretInputs: doc.secretKeys, generatedValues, keptSecrets: [] }
+        return json({ name, generation: doc.generation, objects: objects.filter((o) => !pvcs.includes(o)), pvcs: pvcs.map((o) => o.name), valuesSecrets: [], rows: [], impact })
       }
       case 'POST discard':
         return this.install({ ...doc, chart: doc.lastAppliedChart ?? doc.chart, values: {} }, request.body as { generation?: number })
