@@ -90,7 +90,11 @@ func (h *harness) adopt(name string, flags ...string) string {
 	h.waitPhase(name, "Ready")
 	for kind, uid := range uids {
 		want := uid + " " + h.get("zaddon/"+name, ".metadata.uid")
-		if got := h.get(kind+"/"+name, ".metadata.uid} {.metadata.ownerReferences[*].uid"); got != want {
+		owner := ".metadata.ownerReferences[*].uid"
+		if kind == "pvc" {
+			want, owner = want+"/"+name, `.metadata.annotations.zaentrum\.io/owner`
+		}
+		if got := h.get(kind+"/"+name, ".metadata.uid} {"+owner); got != want {
 			h.Errorf("%s has the UID and owner %s, want %s", kind, got, want)
 		}
 	}
@@ -127,19 +131,56 @@ func TestAdopt_RestoredBackup(t *testing.T) {
 	}
 }
 
-func TestAdopt_HelmRelease(t *testing.T) {
-	const name = "migrated"
+// helmInstall installs version 1.0.0 of a chart with the real helm.
+func (h *harness) helmInstall(name string) {
+	h.Helper()
 	helm, err := exec.LookPath(cmp.Or(os.Getenv("ZAE_HELM"), "helm"))
 	if err != nil {
-		t.Fatalf("needs helm: run make e2e, or set ZAE_HELM: %v", err)
+		h.Fatalf("needs helm: run make e2e, or set ZAE_HELM: %v", err)
 	}
-	h := newAdoptionHarness(t, name)
 	install := exec.CommandContext(h.ctx, helm, "install", name, h.ref(name), "--version", "1.0.0", "--plain-http", "--wait",
 		"--set", "key=from-helm,debug=true", "--kubeconfig", bed.Kubeconfig, "-n", h.Namespace)
-	install.Env = []string{"HOME=" + t.TempDir()}
+	install.Env = []string{"HOME=" + h.TempDir()}
 	if out, err := install.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
+		h.Fatalf("%v: %s", err, out)
 	}
+}
+
+func TestAdopt_HelmHooksAfterRefusal(t *testing.T) {
+	const name = "hooked"
+	h := newHarness(t)
+	h.login()
+	h.push(name, "1.0.0", map[string]string{"templates/all.yaml": strings.ReplaceAll(statefulTemplates+`---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: NAME-hook, annotations: {helm.sh/hook: pre-install}}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: NAME-migrate, annotations: {helm.sh/hook: post-install}}
+spec: {template: {spec: {restartPolicy: Never, containers: [{name: migrate, image: example.org/app:1}]}}}
+`, "NAME", name)})
+	h.helmInstall(name)
+	hook, job := h.get("cm/hooked-hook", ".metadata.uid"), h.get("job/hooked-migrate", ".metadata.uid")
+	flags := []string{"--helm-release", name, "--chart", h.ref(name), "--version", "1.0.0"}
+
+	h.kubectl("annotate", "svc", name, "--overwrite", "meta.helm.sh/release-name=other")
+	h.zae(1, append([]string{"addon", "adopt", name, "--yes"}, flags...)...)
+	h.kubectl("annotate", "svc", name, "--overwrite", "meta.helm.sh/release-name="+name)
+	h.adopt(name, flags...)
+	if got, want := h.get("cm/hooked-hook", ".metadata.uid} {.metadata.ownerReferences[*].name"), hook+" "+name; got != want {
+		t.Errorf("the hook has the UID and owner %s, want %s", got, want)
+	}
+	h.eventually("the hook Job runs again", func() bool {
+		uid := h.get("job/hooked-migrate", ".metadata.uid")
+		return uid != "" && uid != job
+	})
+}
+
+func TestAdopt_HelmRelease(t *testing.T) {
+	const name = "migrated"
+	h := newAdoptionHarness(t, name)
+	h.helmInstall(name)
 	if r := h.zae(1, "addon", "add", h.ref(name), "--version", "1.0.0", "--yes"); !strings.Contains(r.Stdout+r.Stderr, "--helm-release "+name) {
 		t.Error(r)
 	}

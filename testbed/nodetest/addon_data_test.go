@@ -1,0 +1,109 @@
+package nodetest
+
+import (
+	"strings"
+	"testing"
+)
+
+// volumeTemplate serves a manifest, and mounts a PVC and a ConfigMap that are named after the value "claim".
+const volumeTemplate = `{{ $name := printf "%s-%s" .Release.Name .Values.claim }}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: {{ $name }}}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: {{ $name }}}
+data:
+  MANIFEST: '{"service":"{{ .Values.service | default .Release.Name }}","kind":"addon","version":"1","ui":{"app":{"title":"data"},"console":true}}'
+---
+apiVersion: v1
+kind: Service
+metadata: {name: {{ .Release.Name }}}
+spec: {selector: {app: {{ .Release.Name }}}, ports: [{port: 80, targetPort: 8080}]}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{ .Release.Name }}}
+spec:
+  selector: {matchLabels: {app: {{ .Release.Name }}}}
+  template:
+    metadata: {labels: {app: {{ .Release.Name }}}}
+    spec:
+      securityContext: {runAsUser: 65532, fsGroup: 65532}
+      terminationGracePeriodSeconds: 1
+      volumes: [{name: www, emptyDir: {}}, {name: data, persistentVolumeClaim: {claimName: {{ $name }}}}]
+      containers:
+        - name: app
+          image: REGISTRY/busybox:{{ .Values.tag }}
+          envFrom: [{configMapRef: {name: {{ $name }}}}]
+          command: [sh, -c, 'mkdir -p /www/.well-known && echo "$MANIFEST" > /www/.well-known/zaentrum-capability.json && exec httpd -f -p 8080 -h /www']
+          readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1}
+          volumeMounts: [{name: www, mountPath: /www}, {name: data, mountPath: /data}]
+`
+
+// addWithFile installs an addon, writes a file to its PVC NAME-old, and returns the command that installs it.
+func (h *harness) addWithFile(name string) string {
+	h.Helper()
+	add := "addon add " + h.pushChart(name, "{claim: old, tag: '1', service: ''}", volumeTemplate) + " --version 1.0.0 --yes --wait"
+	h.run(0, add)
+	h.exec("deploy/"+name, "echo precious > /data/file")
+	return add
+}
+
+// wantFile waits until the addon has one pod, and checks that it reads the file from addWithFile.
+func (h *harness) wantFile(name, when string) {
+	h.Helper()
+	h.eventually(name+" has one ready pod", func() bool {
+		ready := h.kubectl("get", "pod", "-l", "app="+name, "-o", "jsonpath={.items[*].status.containerStatuses[*].ready}{.items[*].metadata.deletionTimestamp}")
+		return strings.TrimSpace(ready) == "true"
+	})
+	if got := h.exec("deploy/"+name, "cat /data/file || true"); got != "precious" {
+		h.Fatalf("%s, the file contains %q", when, got)
+	}
+}
+
+func TestAddonData_FailedAtomicUpgradeRenamesClaim(t *testing.T) {
+	const name = "renamed"
+	h := newHarness(t)
+	h.own("zaddon/" + name)
+	h.addWithFile(name)
+	for _, failure := range []string{"tag=absent", "service=another"} { // a pod that never starts, and an invalid manifest
+		r := h.zae(1, "addon", "upgrade", name, "--set", "claim=new", "--set", failure, "--atomic", "--timeout", "90s", "--yes")
+		if !strings.Contains(r.Stdout, "PersistentVolumeClaim/renamed-old") {
+			t.Errorf("the plan does not name the PVC: %s", r)
+		}
+		h.waitPhase(name, "Ready")
+		h.wantFile(name, "after the rollback from "+failure)
+		h.kubectl("delete", "pod", "-l", "app="+name)
+		h.wantFile(name, "after the pod was deleted")
+		h.eventually("the failed revision's PVC is deleted", func() bool { return h.get("pvc/renamed-new", ".metadata.uid") == "" })
+	}
+
+	h.run(0, "addon upgrade renamed --set claim=new --atomic --yes")
+	h.eventually("a successful upgrade deletes the old PVC", func() bool { return h.get("pvc/renamed-old", ".metadata.uid") == "" })
+}
+
+func TestAddonData_KeepDataAndReinstall(t *testing.T) {
+	const name = "keeper"
+	h := newHarness(t)
+	h.own("zaddon/"+name, "pvc/keeper-old")
+	add := h.addWithFile(name)
+	podsDeleted := func() bool { return len(h.list("pod", "app="+name)) == 0 }
+
+	h.run(0, "addon remove keeper --keep-data --yes", "kept PersistentVolumeClaim/keeper-old")
+	h.eventually("the pods are deleted", podsDeleted)
+	h.run(0, "addon list --kept", "keeper PersistentVolumeClaim/keeper-old 1Gi")
+	h.run(0, add, "PersistentVolumeClaim/keeper-old was kept when the addon was removed")
+	h.wantFile(name, "after a reinstall")
+
+	h.kubectl("annotate", "zaddon", name, "zaentrum.io/keep-data=true")
+	h.kubectl("delete", "zaddon", name, "--cascade=foreground")
+	h.eventually("the pods are deleted", podsDeleted)
+	h.run(0, add)
+	h.wantFile(name, "after a foreground deletion and a reinstall")
+
+	h.run(0, "addon remove keeper --yes")
+	h.eventually("a plain removal deletes the PVC", func() bool { return h.get("pvc/keeper-old", ".metadata.uid") == "" })
+}
