@@ -211,6 +211,7 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	b.do("GET", chartPath("example")+"/event-log", nil)
 	b.createPod("example-1", b.createReplicaSet(b.addon("example"), "example"), runningContainer("app"))
 	b.do("GET", chartPath("example")+"/logs", nil)
+	b.readStoredValues("example")
 	b.expect("PATCH", chartPath("example"), `{"suspend":true}`, 202, &out)
 	b.do("POST", apitype.PathPreviews, `{"name":"example","patch":{}}`)
 	var deleted apitype.DeleteAnswer

@@ -44,9 +44,10 @@ func (s *Server) coreRoutes() []route {
 		endpoint(s, route{
 			method: "POST", path: chart + "/install", id: "installAddonChart", access: chartAdmin, status: http.StatusAccepted,
 			summary: "Install a chart addon's current plan.",
-			detail:  "The body is optional. Pass generation or If-Match to fail if the plan has changed since you read it.",
-			header:  []parameter{{"If-Match", "Only install if the plan has one of these ETags. * matches any plan."}},
-			codes:   append(refused, fault.NoPlan, fault.PlanBlocked),
+			detail: "The body is optional. Pass generation or If-Match to fail if the plan has changed since you read it. " +
+				"With atomic, the server rolls back unless the addon becomes healthy.",
+			header: []parameter{{"If-Match", "Only install if the plan has one of these ETags. * matches any plan."}},
+			codes:  append(refused, fault.NoPlan, fault.PlanBlocked),
 		}, s.addons.Install),
 		streamEndpoint(s, route{
 			method: "GET", path: chart + "/events", id: "watchAddonChart", access: chartAdmin, status: http.StatusOK,
@@ -66,7 +67,7 @@ func (s *Server) coreRoutes() []route {
 		endpoint(s, route{
 			method: "GET", path: chart + "/history", id: "getAddonHistory", access: chartAdmin, status: http.StatusOK,
 			summary: "List the revisions an addon can roll back to, newest first.",
-			detail: "The operator keeps the last 5 revisions that differ in chart, values or secret references. " +
+			detail: "The operator keeps the last 10 revisions, by default, that differ in chart, values or valuesFrom. " +
 				"getRollback returns the patch that restores one.",
 		}, s.addons.History),
 		endpoint(s, route{

@@ -1,7 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Addon, AddonChart, LoggedEvent } from '../api/types'
-import { useAction } from '../flow/action'
-import { useDraft } from '../flow/draft-context'
 import { countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { redactReference } from '../flow/reference'
 import { useAddon, useAddons, useFetch } from '../flow/watch'
@@ -14,6 +12,7 @@ import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, M
 import { PendingNotice, SuspendedNotice } from './pending'
 import { shortDigest } from './plan'
 import { RestartButton, WorkloadActions } from './restart'
+import { AtomicNotice, Revisions } from './revisions'
 import { consolePath } from './setup'
 
 /** Shows an addon's install progress and live status. */
@@ -65,6 +64,7 @@ export default function AddonPage({ name }: { name: string }) {
       {doc ? (
         <>
           <OperatorLagNotice doc={doc} />
+          <AtomicNotice doc={doc} />
           {doc.suspended ? <ManagedNotice addon={doc} /> : null}
           {doc.pending ? <PendingNotice doc={doc} /> : doc.suspended && !planned ? <SuspendedNotice doc={doc} /> : null}
           <div className="columns">
@@ -358,56 +358,6 @@ function Events({ doc }: { doc: AddonChart }) {
           ))}
         </ul>
       )}
-    </Card>
-  )
-}
-
-/** Lists previous revisions, each with a button that previews a rollback. */
-function Revisions({ doc }: { doc: AddonChart }) {
-  const { api } = useServices()
-  const { go } = useRouter()
-  const [, setDraft] = useDraft()
-  const now = useNow(15_000)
-  const { run, error, disabledReason: busy } = useAction()
-  const { name } = doc
-  // The operator updates the history together with the status.
-  const statusKey = `${doc.observedGeneration} ${doc.phase}`
-  // oxlint-disable-next-line react/exhaustive-deps -- reload when the status changes
-  const { doc: history } = useFetch(useCallback((signal: AbortSignal) => api.history(name, signal), [api, name, statusKey]))
-  const earlier = history?.installs.slice(1) ?? []
-  if (earlier.length === 0) return null
-
-  const rollBack = (revision: number) =>
-    run(api.rollback(name, revision), ({ patch, notes }) => {
-      setDraft({ name, base: doc, patch: { ...patch, generation: undefined }, rollback: { notes } })
-      go({ page: 'plan', name })
-    })
-
-  return (
-    <Card title="Previous revisions">
-      {error ? <ErrorNotice error={error} /> : null}
-      <ul className="events">
-        {earlier.map((then) => {
-          const version = (then.chart.version || 'Archive URL') + (then.revision ? ` (revision ${then.revision})` : '')
-          const disabledReason = doc.deleting ? 'The addon is being removed' : busy
-          return (
-            <li key={`${version} ${then.installedAt} ${then.chart.digest ?? ''}`}>
-              <span className="faint">
-                <Ago at={then.installedAt} now={now} />
-              </span>
-              <div className="row spread">
-                <span>
-                  {version} <code className="small faint">{shortDigest(then.chart.digest)}</code>
-                  {then.ready ? null : <span className="warn-text"> never became Ready</span>}
-                </span>
-                <Button small aria-label={`Plan rollback: ${version}`} disabledReason={disabledReason} showReason={false} onClick={() => rollBack(then.revision ?? 0)}>
-                  Plan rollback
-                </Button>
-              </div>
-            </li>
-          )
-        })}
-      </ul>
     </Card>
   )
 }

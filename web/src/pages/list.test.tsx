@@ -215,8 +215,8 @@ describe('row actions', () => {
     delete instance.get('planned').lastAppliedChart
     instance.addresses = [{ name: 'address', address: 'http://address', suspended: false, registered: true, components: [] }]
     visit(instance, { page: 'list' })
-    expect(await actions('runs')).toEqual(['Upgrade', 'Values', 'Setup', 'Remove'])
-    expect(await actions('changed')).toEqual(['Plan', 'Upgrade', 'Values', 'Setup', 'Remove'])
+    expect(await actions('runs')).toEqual(['Upgrade', 'Values', 'Logs', 'Setup', 'Remove'])
+    expect(await actions('changed')).toEqual(['Plan', 'Upgrade', 'Values', 'Logs', 'Setup', 'Remove'])
     expect(await actions('planned')).toEqual(['Plan', 'Change chart or version', 'Values', 'Cancel'])
     expect(await actions('address')).toEqual(['Setup', 'Remove'])
   })
