@@ -10,7 +10,7 @@ import { sanitize } from '../ui/text'
 import { RegisterDialog } from './address'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice } from './common'
 import { PendingNotice, SuspendedNotice } from './pending'
-import { shortDigest } from './plan'
+import { PendingPruneNotice, shortDigest } from './plan'
 import { RestartButton, WorkloadActions } from './restart'
 import { AtomicNotice, Revisions } from './revisions'
 import { consolePath } from './setup'
@@ -67,6 +67,7 @@ export default function AddonPage({ name }: { name: string }) {
           <AtomicNotice doc={doc} />
           {doc.suspended ? <ManagedNotice addon={doc} /> : null}
           {doc.pending ? <PendingNotice doc={doc} /> : doc.suspended && !planned ? <SuspendedNotice doc={doc} /> : null}
+          <PendingPruneNotice doc={doc} />
           <div className="columns">
             <div className="stack wide">
               <Progress doc={doc} />
