@@ -115,8 +115,8 @@ func (s *Server) trustPublicOrigin() (*url.URL, error) {
 	return u, nil
 }
 
-// Run registers addons and feeds the event streams until ctx is done, and waits for its goroutines to exit.
-// Without a cluster it only feeds the addon list stream.
+// Run registers addons, carries out atomic changes and feeds the event streams until ctx is done, and waits for its
+// goroutines to exit. Without a cluster it only feeds the addon list stream.
 func (s *Server) Run(ctx context.Context) error {
 	defer s.Close()
 	if s.o.Client == nil {
@@ -133,6 +133,7 @@ func (s *Server) Run(ctx context.Context) error {
 	defer cancel() // also stops the goroutines if registration fails
 	group.Go(func() { s.events.Run(ctx, watch) })
 	group.Go(func() { watch.Start(ctx) })
+	group.Go(func() { s.addons.RunAtomic(ctx, watch, s.audit) })
 	return s.registration.Run(ctx, watch)
 }
 

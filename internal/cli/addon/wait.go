@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addondebug"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
@@ -23,6 +24,9 @@ func (ch *change) waitReady(ctx context.Context) error {
 	f := &readyWaiter{ch: ch, start: ch.a.Process.Now(), view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name}}
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, f.observe)
 	f.view.End()
+	if errors.Is(err, watch.ErrTimeout) || fault.CodeOf(err) == fault.NotReady {
+		addondebug.PrintFailureLogs(ctx, ch.a, ch.c, ch.name)
+	}
 	switch {
 	case err == nil:
 		f.view.Line("result", fmt.Sprintf("Ready and registered after %s", f.elapsed()))
@@ -42,12 +46,12 @@ func (ch *change) notReady(format string, args ...any) error {
 		WithHint("the operator keeps retrying; to check: zae addon status %s", ch.name)
 }
 
-// degraded returns the error for a Degraded addon. A failed Job is not retried, so it gets its own hint.
+// degraded returns the error for a Degraded addon. A failed Job is not retried automatically, so it gets its own hint.
 func (f *readyWaiter) degraded() error {
 	err := f.ch.notReady("%s is Degraded after %s: %s", f.ch.name, f.elapsed(), f.state())
 	for _, j := range f.last.Jobs {
 		if j.State == v1alpha1.JobFailed && !j.Deleted {
-			return fault.From(err).WithHint("run kubectl logs job/%s in the platform's namespace; the Job runs again when it changes", j.Name)
+			return fault.From(err).WithHint("see: zae addon logs %[1]s %[2]s; to retry: zae addon rerun %[1]s %[2]s", f.ch.name, j.Name)
 		}
 	}
 	return err

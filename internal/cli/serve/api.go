@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 	"golang.org/x/sync/errgroup"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -80,6 +81,9 @@ cluster the server still starts, but chart addons are unavailable.`,
 			if config != nil {
 				o.Deny = apiServerAddresses(ctx, config, a.Env("KUBERNETES_SERVICE_HOST"))
 				if o.Client, err = portalClient(config); err != nil {
+					return err
+				}
+				if o.Pods, err = corev1client.NewForConfig(portalConfig(config)); err != nil {
 					return err
 				}
 				if elect {
@@ -172,10 +176,14 @@ func portalClient(config *rest.Config) (client.WithWatch, error) {
 	if err != nil {
 		return nil, err
 	}
+	return lenient.NewClient(portalConfig(config), client.Options{Scheme: scheme})
+}
+
+func portalConfig(config *rest.Config) *rest.Config {
 	config = rest.CopyConfig(config)
 	config.WarningHandler = rest.NoWarnings{} // a warning may quote a value
 	config.QPS = -1                           // rely on API Priority and Fairness
-	return lenient.NewClient(config, client.Options{Scheme: scheme})
+	return config
 }
 
 // serveAPI serves until shutdownDelay after stop is done. It then closes streams and WebSockets, and waits for

@@ -35,9 +35,9 @@ func (d *demo) services() {
 	}
 
 	title("Migrate to an external database, so that the unused operators are uninstalled")
-	fmt.Println("(the Secret company-db holds its URI)")
+	fmt.Println("(the Secret company-db holds its URI; the demo has no reachable external database, so it skips verification)")
 	d.err = d.stack.Apply(d.ctx, "---\n"+externalSecret)
-	d.zae("service", "update", "postgres/main", "--external", "company-db", "--yes", "--wait")
+	d.zae("service", "update", "postgres/main", "--external", "company-db", "--skip-verify", "--yes", "--wait")
 	d.waitOperatorsAbsent()
 	d.zae("capability", "list")
 	d.zae("addon", "remove", "guestbook", "--yes")
